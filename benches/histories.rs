@@ -79,9 +79,9 @@ fn recorded() {
             ("all levels", &|history| history.judge_all().len()),
         ];
         for (what, judge) in ways {
-            let least = fastest(|| texts.iter().map(|text| judge(&read(text))).sum::<usize>());
+            let min = fastest(|| texts.iter().map(|text| judge(&read(text))).sum::<usize>());
             let bar = if folder == "etcd" { "100 ms" } else { "" };
-            let took = format!("{least:.1} ms");
+            let took = format!("{min:.1} ms");
             row(&format!("{folder}, {} histories, {what}", texts.len()), &took, bar);
         }
     }

@@ -111,7 +111,7 @@ fn ask(trace: &Trace, causality: &Causality, stamps: &Stamps) {
     let mut times: Vec<Duration> =
         pairs.iter().map(|pair| time(|| stamps.at(trace, causality, pair.0))).collect();
     times.sort_unstable();
-    let micros = |place: usize| format!("{:.1} µs", times[place].as_nanos() as f64 / 1e3);
+    let micros = |index: usize| format!("{:.1} µs", times[index].as_nanos() as f64 / 1e3);
     let measured = format!("{} at p99, {} at p50", micros(ASKED * 99 / 100), micros(ASKED / 2));
     row("W2, all stamps of any event of a million", &measured, "at most 100 µs");
 }

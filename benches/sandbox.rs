@@ -52,15 +52,15 @@ fn measure(name: &str, text: &str, faults: &[&str], seeds: u64, compile: fn(Setu
         steps += interpreted.monitored();
     }
 
-    let mut least = [Duration::MAX; 2];
+    let mut min = [Duration::MAX; 2];
     for _ in 0..ROUNDS {
-        for (least, setups) in least.iter_mut().zip([&interpreted, &compiled]) {
+        for (min, setups) in min.iter_mut().zip([&interpreted, &compiled]) {
             let start = ThreadTime::now();
             setups.iter().for_each(|setup| drop(std::hint::black_box(finish(setup))));
-            *least = start.elapsed().min(*least);
+            *min = start.elapsed().min(*min);
         }
     }
-    let [slow, fast] = least.map(|time| turns as f64 / time.as_secs_f64());
+    let [slow, fast] = min.map(|time| turns as f64 / time.as_secs_f64());
     let what = format!("{name}, {turns} turns of {steps} steps: turns a second, interpreted and compiled");
     row(&what, &format!("{slow:.0} and {fast:.0}"), "");
     row(

@@ -21,7 +21,7 @@ fn main() {
         if cfg!(feature = "split") {
             println!("cargo::rustc-link-arg-bins=--emit-relocs");
         }
-        name_browser()
+        configure_test_browser()
     } else if cfg!(feature = "page") {
         list_page()
     } else {
@@ -36,7 +36,7 @@ fn main() {
 ///
 /// The runner reads the browser's path only from a WebDriver capabilities file. This writes one and passes
 /// its path through `rustc-env`, which Cargo also sets for the runner.
-fn name_browser() -> Result<(), String> {
+fn configure_test_browser() -> Result<(), String> {
     const CAPABILITIES: &str = "tests/web/webdriver.json";
     const OPTIONS: &str = "\"goog:chromeOptions\": {";
     println!("cargo::rerun-if-env-changed={BROWSER}");

@@ -63,17 +63,17 @@ impl Bare {
     }
 
     fn push(&mut self, at: u64, item: Item) {
-        let place = match self.free.pop() {
-            Some(place) => {
-                self.items[place as usize] = item;
-                place
+        let index = match self.free.pop() {
+            Some(index) => {
+                self.items[index as usize] = item;
+                index
             }
             None => {
                 self.items.push(item);
                 self.items.len() as u32 - 1
             }
         };
-        self.heap.push(Reverse((at, self.seq, place)));
+        self.heap.push(Reverse((at, self.seq, index)));
         self.seq += 1;
     }
 
@@ -106,9 +106,9 @@ impl Bare {
     }
 
     fn pop(&mut self) -> Option<(u64, Item)> {
-        let Reverse((at, _, place)) = self.heap.pop()?;
-        self.free.push(place);
-        let item = std::mem::replace(&mut self.items[place as usize], Item::Timer { node: 0 });
+        let Reverse((at, _, index)) = self.heap.pop()?;
+        self.free.push(index);
+        let item = std::mem::replace(&mut self.items[index as usize], Item::Timer { node: 0 });
         Some((at, item))
     }
 }

@@ -58,12 +58,12 @@ pub fn backward(trace: &Trace) -> impl Iterator<Item = Backward> + '_ {
 
 /// Returns up to `most` events that causally follow `event` but have a smaller wall-clock reading, so that a
 /// log sorted by time would list them first. They are grouped by node, in each node's order.
-pub fn sorted_before(trace: &Trace, causality: &Causality, event: EventId, most: usize) -> Vec<EventId> {
+pub fn sorted_before(trace: &Trace, causality: &Causality, event: EventId, max: usize) -> Vec<EventId> {
     let wall = trace.wall(event);
     let future = causality.future(event);
     let of_node = |node: NodeId| future.lane(node).filter_map(move |own| causality.event_at(node, own));
     let effects = NodeId::first(trace.nodes()).flat_map(of_node);
-    effects.filter(|effect| trace.wall(*effect) < wall).take(most).collect()
+    effects.filter(|effect| trace.wall(*effect) < wall).take(max).collect()
 }
 
 /// A message anomaly: a loss, duplication, reordering or corruption.
@@ -205,7 +205,7 @@ mod tests {
     fn a_log_sorted_by_time_puts_effects_first() {
         let trace = puppets::trace(2, &[25], "0 a>b, 12 b, 20 b, 26 b");
         let causality = Causality::of(&trace);
-        let before = |most| sorted_before(&trace, &causality, EventId(0), most);
+        let before = |max| sorted_before(&trace, &causality, EventId(0), max);
         assert_eq!(before(9), [1, 2, 3].map(EventId));
         assert_eq!(before(2), [1, 2].map(EventId));
     }

@@ -139,9 +139,9 @@ impl Causality {
 
     /// Indexes at most `events_most` more events, and returns whether the whole trace is now indexed. The new
     /// events are not counted until then.
-    pub fn read_on(&mut self, trace: &Trace, events_most: usize) -> bool {
+    pub fn read_on(&mut self, trace: &Trace, max_events: usize) -> bool {
         let from = self.places.len();
-        for event in from..trace.len().min(from.saturating_add(events_most)) {
+        for event in from..trace.len().min(from.saturating_add(max_events)) {
             self.append(trace, EventId(event as u32));
         }
         let is_done = self.places.len() >= trace.len();
@@ -343,8 +343,8 @@ impl Causality {
 
     /// Returns whether `of`, an event on another node, is in the causal past of `event`.
     #[inline]
-    fn knows(&self, event: EventPosition, of: EventPosition) -> bool {
-        self.lanes[usize::from(event.node)].rows.reaches(event.rows, of.node.into(), of.own)
+    fn knows(&self, event: EventPosition, other: EventPosition) -> bool {
+        self.lanes[usize::from(event.node)].rows.reaches(event.rows, other.node.into(), other.own)
     }
 
     fn fill(&self, place: EventPosition, counts: &mut [u32]) {
@@ -361,7 +361,7 @@ impl Causality {
         self.latest[n * nodes + n] = own;
         for sent in trace.causes_elsewhere(event) {
             if let Some(sent) = self.place(sent) {
-                self.hear_of(n, own, sent);
+                self.merge_receive(n, own, sent);
             }
         }
         let lane = &mut self.lanes[n];
@@ -371,7 +371,7 @@ impl Causality {
 
     /// Merges the vector of the send `sent` into event `own` of node `n`, and stores a new row if that adds
     /// information.
-    fn hear_of(&mut self, n: usize, own: u32, sent: EventPosition) {
+    fn merge_receive(&mut self, n: usize, own: u32, sent: EventPosition) {
         let nodes = self.nodes();
         // A node that already knows of the send also knows of all its causes.
         if self.latest[n * nodes + usize::from(sent.node)] >= sent.own {

@@ -89,7 +89,7 @@ impl Frontier {
     pub fn at(trace: &Trace, causality: &Causality, instant: TrueTime) -> Self {
         let count = |node: NodeId| {
             let event = |own: u32| causality.event_at(node, own);
-            last_that(causality.lane_len(node), |own| event(own).is_some_and(|e| trace.at(e) <= instant))
+            last_matching(causality.lane_len(node), |own| event(own).is_some_and(|e| trace.at(e) <= instant))
         };
         Self { counts: NodeId::first(causality.nodes()).map(count).collect() }
     }
@@ -184,7 +184,7 @@ impl Frontier {
     /// Returns the largest consistent cut that is contained in this one.
     #[must_use]
     pub fn reduced(&self, causality: &Causality) -> Self {
-        let count = |node| self.sound(causality, node);
+        let count = |node| self.consistent_prefix_len(causality, node);
         Self { counts: NodeId::first(causality.nodes()).map(count).collect() }
     }
 
@@ -192,7 +192,7 @@ impl Frontier {
     /// consistent.
     pub fn breach(&self, trace: &Trace, causality: &Causality) -> Option<Breach> {
         // The earliest event with a cause outside the cut must have a direct one: the send of its message.
-        let first = |node| causality.event_at(node, self.sound(causality, node) + 1);
+        let first = |node| causality.event_at(node, self.consistent_prefix_len(causality, node) + 1);
         let is_inside = |event: &EventId| self.contains(trace, *event);
         let event = NodeId::first(causality.nodes()).filter_map(first).filter(is_inside).min()?;
         self.breaches_at(trace, event).next()
@@ -206,7 +206,7 @@ impl Frontier {
         causality: &'a Causality,
     ) -> impl Iterator<Item = Breach> + 'a {
         let of_lane = move |node: NodeId| {
-            let suspect = self.sound(causality, node) + 1..self.count(node) + 1;
+            let suspect = self.consistent_prefix_len(causality, node) + 1..self.count(node) + 1;
             suspect.filter_map(move |own| causality.event_at(node, own))
         };
         let suspects = NodeId::first(causality.nodes()).flat_map(of_lane);
@@ -234,9 +234,9 @@ impl Frontier {
 
     /// Returns how many of a node's events inside the cut have all their causes inside. They form a prefix,
     /// because a node's causal past only grows.
-    fn sound(&self, causality: &Causality, node: NodeId) -> u32 {
+    fn consistent_prefix_len(&self, causality: &Causality, node: NodeId) -> u32 {
         let mut known = vec![0; causality.nodes()];
-        last_that(self.count(node), |own| {
+        last_matching(self.count(node), |own| {
             let Some(event) = causality.event_at(node, own) else { return false };
             causality.vector_into(event, &mut known);
             known.iter().zip(&self.counts).all(|(known, count)| known <= count)
@@ -255,8 +255,8 @@ impl Frontier {
 
 /// Returns the largest number in `1..=most` that passes `test`, or 0 if none does. Once `test` fails, it must
 /// fail for all larger numbers.
-fn last_that(most: u32, mut test: impl FnMut(u32) -> bool) -> u32 {
-    let (mut low, mut high) = (0, most);
+fn last_matching(max: u32, mut test: impl FnMut(u32) -> bool) -> u32 {
+    let (mut low, mut high) = (0, max);
     while low < high {
         let middle = low + (high - low).div_ceil(2);
         if test(middle) {

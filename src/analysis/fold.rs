@@ -75,7 +75,7 @@ impl MessageCursor {
     }
 
     /// Advances the cursor to `event`. Events must be visited in order.
-    fn turn_to(&mut self, trace: &Trace, event: EventId) {
+    fn advance_to(&mut self, trace: &Trace, event: EventId) {
         self.received.clear();
         let first = trace.cause_elsewhere(event).and_then(|_| trace.message(event));
         let messages = first.into_iter().chain(trace.more_received(event));
@@ -112,7 +112,7 @@ impl MessageCursor {
 pub fn run<C: LogicalClock>(trace: &Trace) -> impl Iterator<Item = C::Stamp> {
     let (mut passages, mut clocks) = (MessageCursor::of(trace), NodeClocks::<C>::new(trace));
     trace.events().map(move |event| {
-        passages.turn_to(trace, event);
+        passages.advance_to(trace, event);
         clocks.stamp(trace, event, &passages)
     })
 }
@@ -147,7 +147,7 @@ pub fn each_arrow(trace: &Trace, mut see: impl FnMut((EventId, &EventStamps), (E
         if let Some((cause, before)) = &latest[node] {
             see((*cause, before), (event, &stamps));
         }
-        passages.turn_to(trace, event);
+        passages.advance_to(trace, event);
         for &(message, is_last) in &passages.received {
             if let Some((cause, seen)) = carried.get(&message) {
                 see((*cause, seen), (event, &stamps));

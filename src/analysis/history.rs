@@ -132,9 +132,9 @@ pub struct Moment {
 #[derive(Clone, Debug, Default)]
 pub struct History {
     keys: Vec<String>,
-    key_places: BTreeMap<String, u32>,
+    key_indices: BTreeMap<String, u32>,
     values: Vec<String>,
-    places: BTreeMap<String, Value>,
+    indices: BTreeMap<String, Value>,
     operations: Vec<Operation>,
     moments: Vec<Moment>,
     initial: Option<Value>,
@@ -144,10 +144,10 @@ impl History {
     /// Appends an operation. Operations must be added in order of their call times.
     pub fn add(&mut self, client: u16, key: &str, action: Action, call: u32, answer: Option<u32>) {
         debug_assert!(self.operations.last().is_none_or(|last| last.call <= call), "calls in their order");
-        let key = self.key_places.get(key).copied().unwrap_or_else(|| {
+        let key = self.key_indices.get(key).copied().unwrap_or_else(|| {
             let place = self.keys.len() as u32;
             self.keys.push(key.to_owned());
-            self.key_places.insert(key.to_owned(), place);
+            self.key_indices.insert(key.to_owned(), place);
             place
         });
         self.operations.push(Operation { client, key, action, call, answer, transaction: None, note: 0 });
@@ -172,14 +172,14 @@ impl History {
     pub fn value(&mut self, text: &str) -> Value {
         if self.values.is_empty() {
             self.values.push(String::new());
-            self.places.insert(String::new(), Value::NOTHING);
+            self.indices.insert(String::new(), Value::NOTHING);
         }
-        if let Some(&known) = self.places.get(text) {
+        if let Some(&known) = self.indices.get(text) {
             return known;
         }
         let value = Value(self.values.len() as u32);
         self.values.push(text.to_owned());
-        self.places.insert(text.to_owned(), value);
+        self.indices.insert(text.to_owned(), value);
         value
     }
 
@@ -200,7 +200,7 @@ impl History {
 
     /// Returns the text of a value for display, without a list's trailing separator.
     pub fn shown(&self, value: Value) -> &str {
-        self.text(value).trim_end_matches(ELEMENT)
+        self.text(value).trim_end_matches(ELEMENT_TERMINATOR)
     }
 
     /// Returns the trace position of the call or reply with the logical time `instant`.
@@ -253,7 +253,7 @@ impl History {
     }
 
     fn guessed_initial(&self) -> Value {
-        let Some(&zero) = self.places.get("0") else { return Value::NOTHING };
+        let Some(&zero) = self.indices.get("0") else { return Value::NOTHING };
         let mut first_write = vec![None; self.keys.len()];
         for operation in self.operations.iter().filter(|it| it.action.stored() == Some(zero)) {
             first_write[operation.key as usize].get_or_insert(operation.call);
@@ -270,4 +270,4 @@ impl History {
 }
 
 /// The character that terminates each element of a list value.
-const ELEMENT: char = ',';
+const ELEMENT_TERMINATOR: char = ',';

@@ -55,19 +55,19 @@ impl Tally {
         }
     }
 
-    fn count(&mut self, truth: CausalOrder, said: CausalOrder) {
-        let said = match truth {
-            CausalOrder::Before => said,
-            CausalOrder::After => said.reverse(),
+    fn count(&mut self, truth: CausalOrder, reported: CausalOrder) {
+        let reported = match truth {
+            CausalOrder::Before => reported,
+            CausalOrder::After => reported.reverse(),
             CausalOrder::Concurrent => {
                 self.concurrent += 1;
-                self.invented += u64::from(matches!(said, CausalOrder::Before | CausalOrder::After));
+                self.invented += u64::from(matches!(reported, CausalOrder::Before | CausalOrder::After));
                 return;
             }
             CausalOrder::Same => return,
         };
         self.causal += 1;
-        match said {
+        match reported {
             CausalOrder::Before => {}
             CausalOrder::After => self.reversed += 1,
             CausalOrder::Same => self.tied += 1,
@@ -148,7 +148,7 @@ pub fn pairs(
     (n * n / 2 <= MAX_PAIRS).then(|| one_by_one(trace, causality, said))
 }
 
-fn one_by_one(trace: &Trace, causality: &Causality, said: impl Fn(u32, u32) -> CausalOrder) -> Tally {
+fn one_by_one(trace: &Trace, causality: &Causality, reported: impl Fn(u32, u32) -> CausalOrder) -> Tally {
     let mut tally = Tally::default();
     let mut counts = vec![0; trace.nodes()];
     let places: Vec<(usize, u32)> =
@@ -158,7 +158,7 @@ fn one_by_one(trace: &Trace, causality: &Causality, said: impl Fn(u32, u32) -> C
         // A cause always has a smaller ID than its effect.
         for (one, &(node, own)) in (0..other.0).zip(&places) {
             let truth = if own <= counts[node] { CausalOrder::Before } else { CausalOrder::Concurrent };
-            tally.count(truth, said(one, other.0));
+            tally.count(truth, reported(one, other.0));
         }
     }
     tally

@@ -20,20 +20,20 @@ const QUEUE: [&str; 2] = ["queue", "left in queue"];
 const PROCESSOR: &str = "processor";
 
 /// The maximum number of time intervals into which a run is divided.
-const STRETCHES: u64 = 40;
+const MAX_INTERVALS: u64 = 40;
 
 /// The maximum number of queues that are plotted.
-const QUEUES: usize = 4;
+const MAX_PLOTTED_QUEUES: usize = 4;
 
 /// Returns the shortest round duration (1, 2 or 5 times a power of ten) that divides `length` into at most 40
 /// intervals.
 pub fn stretch(length: Duration) -> Duration {
-    let least = length.0.div_ceil(STRETCHES).max(1);
+    let min = length.0.div_ceil(MAX_INTERVALS).max(1);
     let mut power = 1_u64;
     loop {
         for factor in [1, 2, 5] {
             let step = power.saturating_mul(factor);
-            if step >= least {
+            if step >= min {
                 return Duration(step);
             }
         }
@@ -91,13 +91,13 @@ impl Flows {
         flows
     }
 
-    fn place(&self, at: TrueTime) -> usize {
+    fn index_of(&self, at: TrueTime) -> usize {
         ((at.0 / self.stretch.0) as usize).min(self.sent.len() - 1)
     }
 
     fn count_events(&mut self, trace: &Trace) {
         for event in trace.events() {
-            let (Some(message), at) = (trace.message(event), self.place(trace.at(event))) else { continue };
+            let (Some(message), at) = (trace.message(event), self.index_of(trace.at(event))) else { continue };
             match trace.kind(event) {
                 EventKind::Send => {
                     self.sent[at] += 1;
@@ -121,8 +121,8 @@ impl Flows {
         }
         for (message, at) in last {
             if trace.state(message) == MessageState::Lost {
-                let place = self.place(at);
-                self.lost[place] += 1;
+                let index = self.index_of(at);
+                self.lost[index] += 1;
             }
         }
     }
@@ -137,7 +137,7 @@ impl Flows {
             let number = trace.label_number(sent).ok_or(trip.question);
             let key = (trip.asker, trace.receiver(trip.question), &trip.word, number);
             if asked.insert(key) {
-                let at = self.place(trip.sent);
+                let at = self.index_of(trip.sent);
                 self.asked[at] += 1;
             }
             if let Some((_, came)) = trip.answer {
@@ -146,8 +146,8 @@ impl Flows {
             }
         }
         for at in answers.into_values() {
-            let place = self.place(at);
-            self.answered[place] += 1;
+            let index = self.index_of(at);
+            self.answered[index] += 1;
         }
     }
 
@@ -159,7 +159,7 @@ impl Flows {
     }
 
     fn line(&self, name: &str, counts: &[u64]) -> Line {
-        let points = counts.iter().enumerate().map(|(place, &count)| (place as u64 * self.stretch.0, count));
+        let points = counts.iter().enumerate().map(|(index, &count)| (index as u64 * self.stretch.0, count));
         Line { name: name.to_owned(), points: points.collect() }
     }
 }
@@ -239,7 +239,7 @@ pub fn plots(trace: &Trace, links: &[Link], flows: &Flows) -> Vec<Plot> {
         ("money", say!("flow.money"), say!("flow.money.says"), Quantity::MicroEuros),
     ];
     for (id, title, says, counts) in costs {
-        let line = Line { name: title.to_lowercase(), points: growth(trace, counts) };
+        let line = Line { name: title.to_lowercase(), points: cumulative_usage(trace, counts) };
         all.push(plot(id, title, says, Axis::linear(title, counts), vec![line]));
     }
     all.retain(|plot| !plot.is_empty());
@@ -254,10 +254,10 @@ pub fn queues(trace: &Trace, links: &[Link]) -> Vec<Line> {
         let Some(link) = entry.link else { continue };
         put(depths.entry(link).or_insert_with(|| vec![(0, 0)]), entry.at, entry.size);
     }
-    let most = |points: &[(u64, u64)]| points.iter().map(|point| point.1).max().unwrap_or(0);
+    let max = |points: &[(u64, u64)]| points.iter().map(|point| point.1).max().unwrap_or(0);
     let mut lines: Vec<(LinkId, Vec<(u64, u64)>)> = depths.into_iter().collect();
-    lines.order_by_key(|(link, points)| (std::cmp::Reverse(most(points)), *link));
-    lines.truncate(QUEUES);
+    lines.order_by_key(|(link, points)| (std::cmp::Reverse(max(points)), *link));
+    lines.truncate(MAX_PLOTTED_QUEUES);
     let line = |(link, points): (LinkId, Vec<(u64, u64)>)| {
         let ends =
             links.get(link.index()).map(|link| (trace.shown_name(link.from), trace.shown_name(link.to)));
@@ -271,7 +271,7 @@ pub fn queues(trace: &Trace, links: &[Link]) -> Vec<Line> {
 }
 
 /// Returns the cumulative use of a resource, as `(time, total)` points.
-fn growth(trace: &Trace, counts: Quantity) -> Vec<(u64, u64)> {
+fn cumulative_usage(trace: &Trace, counts: Quantity) -> Vec<(u64, u64)> {
     let mut sum = 0_u64;
     let mut points = vec![(0, 0)];
     for entry in trace.fates() {

@@ -100,8 +100,8 @@ impl Matches {
     /// Returns the events of the match that starts at `first`, in pattern order. An event that matches
     /// several pattern elements is repeated.
     pub fn events(&self, first: EventId) -> Option<&[EventId]> {
-        let place = self.found.binary_search_by_key(&first, |(first, _)| *first).ok()?;
-        Some(&self.found[place].1)
+        let index = self.found.binary_search_by_key(&first, |(first, _)| *first).ok()?;
+        Some(&self.found[index].1)
     }
 
     /// Returns whether the search hit its step limit, so that there may be more matches.

@@ -134,9 +134,9 @@ impl Quantity {
 /// Formats `value` in the largest of `units` that fits, rounded down to three significant digits. Each unit
 /// is 1,000 times the previous one.
 fn scaled(value: u64, units: &[&str]) -> String {
-    let (mut whole, mut rest, mut place) = (value, 0, 0);
-    while whole >= 1_000 && place + 1 < units.len() {
-        (whole, rest, place) = (whole / 1_000, whole % 1_000, place + 1);
+    let (mut whole, mut rest, mut index) = (value, 0, 0);
+    while whole >= 1_000 && index + 1 < units.len() {
+        (whole, rest, index) = (whole / 1_000, whole % 1_000, index + 1);
     }
     let digits = match whole {
         0..10 => format!("{:02}", rest / 10),
@@ -144,7 +144,7 @@ fn scaled(value: u64, units: &[&str]) -> String {
         100.. => String::new(),
     };
     let digits = digits.trim_end_matches('0');
-    format!("{whole}{}{digits} {}", if digits.is_empty() { "" } else { "." }, units[place])
+    format!("{whole}{}{digits} {}", if digits.is_empty() { "" } else { "." }, units[index])
 }
 
 /// A plot in table form, with one row per `x` value and one column per series.
@@ -168,7 +168,7 @@ impl Plot {
             Form::Curve => line.points.iter().find(|point| point.0 == x).map(|point| point.1),
             Form::Steps | Form::Bars => {
                 let behind = line.points.partition_point(|point| point.0 <= x);
-                behind.checked_sub(1).map(|place| line.points[place].1)
+                behind.checked_sub(1).map(|index| line.points[index].1)
             }
         };
         let row = |x: u64| (x, self.lines.iter().map(|line| value(line, x)).collect());

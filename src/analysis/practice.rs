@@ -35,7 +35,7 @@ pub use self::raft_logs::{MAX_SERVERS, log_part};
 pub use self::relation::{Side, explain_concurrent, is_misleading};
 pub use self::snapshot::{is_marker, recorded_cut};
 use self::stamps::Clock;
-pub use self::stamps::{explain_stamp, lamport_slip};
+pub use self::stamps::{explain_stamp, lamport_mistake};
 use crate::lettered::Run;
 
 /// The maximum number of events in an author's figure.

@@ -8,7 +8,7 @@
 use lightcone_engine::base::{Cause, Chance, Draw, EventId, NodeId, Seed, Sort};
 use lightcone_engine::sim::{EventKind, Trace};
 
-use crate::practice::{is_misleading, lamport_slip};
+use crate::practice::{is_misleading, lamport_mistake};
 use crate::{Causality, Frontier, Relation};
 
 /// The kind of a quiz question.
@@ -132,7 +132,7 @@ fn number(trace: &Trace, causality: &Causality, seen: &[EventId], draw: &mut Dra
         let causes = [trace.previous(event), trace.cause_elsewhere(event)];
         let counted_on = causes.map(|cause| cause.map_or(0, |cause| causality.lamport(cause)) + 1);
         causes[1].is_some()
-            && counted_on.iter().any(|&number| lamport_slip(trace, causality, event, number).is_some())
+            && counted_on.iter().any(|&number| lamport_mistake(trace, causality, event, number).is_some())
     };
     let event = pick(&traps(seen, is_trap), draw)?;
     // Typical wrong answers are close to the right one, whose position among the choices is random.
@@ -145,8 +145,8 @@ fn number(trace: &Trace, causality: &Causality, seen: &[EventId], draw: &mut Dra
 /// Generates a question about two events on different nodes. Each relation is the answer a third of the time,
 /// if such pairs exist.
 fn relation(trace: &Trace, causality: &Causality, seen: &[EventId], draw: &mut Draw) -> Option<Question> {
-    let pairs = seen.iter().enumerate().flat_map(|(place, &one)| {
-        let others = seen[place + 1..].iter().map(move |&other| (one, other));
+    let pairs = seen.iter().enumerate().flat_map(|(index, &one)| {
+        let others = seen[index + 1..].iter().map(move |&other| (one, other));
         others.filter(|(one, other)| trace.node(*one) != trace.node(*other))
     });
     let (apart, chained): (Vec<_>, Vec<_>) =
@@ -227,13 +227,13 @@ mod tests {
                 let question =
                     Question::draw(kind, &trace, &causality, &seen, nth).expect("there is something to ask");
                 assert_eq!(Question::draw(kind, &trace, &causality, &seen, nth), Some(question.clone()));
-                let place = question.right(&causality);
-                assert!(place < question.answers(), "{question:?}");
+                let index = question.right(&causality);
+                assert!(index < question.answers(), "{question:?}");
                 if let Question::Number(event, numbers) = &question {
-                    assert_eq!(numbers[place], causality.lamport(*event), "{question:?}");
+                    assert_eq!(numbers[index], causality.lamport(*event), "{question:?}");
                     assert!(numbers.len() >= 3 && numbers.is_sorted(), "{question:?}");
                 }
-                right[place] += 1;
+                right[index] += 1;
             }
             let answers = if kind == Kind::Cut { 2 } else { 3 };
             assert!(right[..answers].iter().all(|count| *count >= 30), "{name}: {right:?}");

@@ -51,7 +51,7 @@ pub struct Query {
 struct Term {
     test: Test,
     /// Whether the term is negated.
-    is_turned: bool,
+    is_negated: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -86,14 +86,14 @@ impl Query {
     /// # Errors
     /// Fails on an unknown field or an invalid value.
     pub fn parse(text: &str) -> Result<Self, BadQuery> {
-        let words = pieces(text).into_iter().map(|piece| word(&piece)).collect::<Result<_, _>>()?;
+        let words = split_terms(text).into_iter().map(|piece| word(&piece)).collect::<Result<_, _>>()?;
         Ok(Self { words })
     }
 
     /// Creates a query for the first event of each match of a drawn pattern. The matches must be
     /// [found](crate::Pattern::find) beforehand.
     pub fn drawn() -> Self {
-        Self { words: vec![Term { test: Test::Drawn, is_turned: false }] }
+        Self { words: vec![Term { test: Test::Drawn, is_negated: false }] }
     }
 
     /// Returns whether the query has no terms.
@@ -114,7 +114,7 @@ impl Query {
         shapes: Option<&'a Shapes>,
         drawn: Option<&'a Matches>,
     ) -> Search<'a> {
-        let words = self.words.iter().map(|word| (prepare(&word.test, trace), word.is_turned));
+        let words = self.words.iter().map(|word| (prepare(&word.test, trace), word.is_negated));
         Search { trace, shapes, drawn, words: words.collect() }
     }
 }
@@ -186,11 +186,11 @@ impl Search<'_> {
                 nodes[trace.node(event).index()]
                     || is_end(Trace::sender, nodes)
                     || is_end(Trace::receiver, nodes)
-                    || holds(trace, event, text)
+                    || label_contains(trace, event, text)
             }
             ResolvedTest::Kind(kind) => trace.kind(event) == *kind,
             ResolvedTest::Node(nodes) => nodes[trace.node(event).index()],
-            ResolvedTest::Label(text) => holds(trace, event, text),
+            ResolvedTest::Label(text) => label_contains(trace, event, text),
             ResolvedTest::From(nodes) => is_end(Trace::sender, nodes),
             ResolvedTest::To(nodes) => is_end(Trace::receiver, nodes),
             ResolvedTest::Message(number) => trace.message(event).is_some_and(|message| message.0 == *number),
@@ -204,18 +204,18 @@ impl Search<'_> {
 }
 
 /// Returns whether the display label of `event` contains `text`, ignoring ASCII case.
-fn holds(trace: &Trace, event: EventId, text: &str) -> bool {
+fn label_contains(trace: &Trace, event: EventId, text: &str) -> bool {
     let word = trace.spoken(trace.label_word(event));
     // Most labels are a word and a number. Format the whole label only if the text could extend into the
     // number.
     if !trace.is_of_log() && !text.bytes().any(|byte| byte == b' ' || byte.is_ascii_digit()) {
-        return holds_text(word, text);
+        return contains_ignoring_case(word, text);
     }
-    holds_text(&trace.spoken_label(event), text)
+    contains_ignoring_case(&trace.spoken_label(event), text)
 }
 
 /// Returns whether `text` contains `part`, ignoring ASCII case.
-fn holds_text(text: &str, part: &str) -> bool {
+fn contains_ignoring_case(text: &str, part: &str) -> bool {
     let (text, part) = (text.as_bytes(), part.as_bytes());
     part.is_empty() || text.windows(part.len()).any(|window| window.eq_ignore_ascii_case(part))
 }
@@ -241,7 +241,7 @@ fn prepare(test: &Test, trace: &Trace) -> ResolvedTest {
 }
 
 /// Splits a query at whitespace, except inside double quotes. An unclosed quote extends to the end.
-fn pieces(text: &str) -> Vec<String> {
+fn split_terms(text: &str) -> Vec<String> {
     let (mut all, mut piece, mut is_quoted) = (Vec::new(), String::new(), false);
     for letter in text.chars() {
         match letter {
@@ -261,13 +261,13 @@ fn pieces(text: &str) -> Vec<String> {
 }
 
 fn word(piece: &str) -> Result<Term, BadQuery> {
-    let (is_turned, rest) = match piece.strip_prefix('-') {
+    let (is_negated, rest) = match piece.strip_prefix('-') {
         Some(rest) if !rest.is_empty() => (true, rest),
         _ => (false, piece),
     };
     let text = |value: &str| value.to_ascii_lowercase();
     let Some((field, value)) = rest.split_once(':').filter(|(_, value)| !value.is_empty()) else {
-        return Ok(Term { test: Test::Any(text(rest)), is_turned });
+        return Ok(Term { test: Test::Any(text(rest)), is_negated });
     };
     let test = match field.to_ascii_lowercase().as_str() {
         "kind" => Test::Kind(EventKind::named(&text(value)).ok_or_else(|| {
@@ -293,5 +293,5 @@ fn word(piece: &str) -> Result<Term, BadQuery> {
             return Err(BadQuery(say!("query.no-field", field = format_args!("{field:?}"))));
         }
     };
-    Ok(Term { test, is_turned })
+    Ok(Term { test, is_negated })
 }

@@ -13,15 +13,15 @@ use lightcone_engine::sim::Trace;
 ///
 /// # Panics
 /// Panics if the interval length is zero.
-pub fn counts(trace: &Trace, stretch: Duration, is_it: impl Fn(EventId) -> bool) -> Vec<u32> {
-    assert!(stretch > Duration::ZERO, "a stretch of time has a length");
+pub fn counts(trace: &Trace, interval: Duration, is_it: impl Fn(EventId) -> bool) -> Vec<u32> {
+    assert!(interval > Duration::ZERO, "a stretch of time has a length");
     let mut counts = Vec::new();
     for event in trace.events() {
-        let place = (trace.at(event).0 / stretch.0) as usize;
-        if place >= counts.len() {
-            counts.resize(place + 1, 0);
+        let index = (trace.at(event).0 / interval.0) as usize;
+        if index >= counts.len() {
+            counts.resize(index + 1, 0);
         }
-        counts[place] += u32::from(is_it(event));
+        counts[index] += u32::from(is_it(event));
     }
     counts
 }

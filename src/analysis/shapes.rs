@@ -86,7 +86,7 @@ impl Shape {
 }
 
 /// The minimum number of distinct peers for a broadcast or gather pattern.
-const MANY: usize = 3;
+const MIN_PEERS: usize = 3;
 
 /// The message patterns that each event of a trace belongs to, stored as one byte of flags per event.
 #[derive(Clone, Debug, Default)]
@@ -100,7 +100,7 @@ impl Shapes {
         let mut shapes = Self { bits: vec![0; trace.len()] };
         shapes.find_replies(trace);
         for node in NodeId::first(trace.nodes()) {
-            shapes.find_runs(trace, causality, node);
+            shapes.find_broadcasts_and_gathers(trace, causality, node);
         }
         shapes.find_crossings(trace, causality);
         shapes.find_doubles_and_violations(trace, causality);
@@ -165,7 +165,7 @@ impl Shapes {
     }
 
     /// Marks a node's broadcasts (runs of sends with no receive) and gathers (runs of receives with no send).
-    fn find_runs(&mut self, trace: &Trace, causality: &Causality, node: NodeId) {
+    fn find_broadcasts_and_gathers(&mut self, trace: &Trace, causality: &Causality, node: NodeId) {
         for (kind, ends, shape, other) in [
             (EventKind::Send, EventKind::Receive, Shape::Broadcast, Trace::receiver as fn(&Trace, _) -> _),
             (EventKind::Receive, EventKind::Send, Shape::Gather, Trace::sender),
@@ -175,7 +175,7 @@ impl Shapes {
                 let mut others: Vec<NodeId> = run.iter().map(|(_, other)| *other).collect();
                 others.order();
                 others.dedup();
-                if others.len() >= MANY {
+                if others.len() >= MIN_PEERS {
                     run.iter().for_each(|(event, _)| self.mark(shape, *event));
                 }
                 run.clear();

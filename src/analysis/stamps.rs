@@ -162,8 +162,8 @@ impl Stamps {
     }
 
     /// Indexes at most `events_most` more events, and returns whether the whole trace is now indexed.
-    pub fn read_on(&mut self, trace: &Trace, events_most: usize) -> bool {
-        for event in self.length..trace.len().min(self.length.saturating_add(events_most)) {
+    pub fn read_on(&mut self, trace: &Trace, max_events: usize) -> bool {
+        for event in self.length..trace.len().min(self.length.saturating_add(max_events)) {
             self.append(trace, EventId(event as u32));
             self.length = event + 1;
         }

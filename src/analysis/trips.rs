@@ -146,18 +146,18 @@ pub fn outcomes<'t>(trips: impl IntoIterator<Item = &'t Trip>, timeout: Duration
 const STEPS: [u64; 8] = [100, 133, 178, 237, 316, 422, 562, 750];
 
 /// Returns the lower edge of the histogram bin with the given index. There are eight bins per decade.
-fn edge(place: usize) -> u64 {
-    10_u64.saturating_pow((place / 8) as u32).saturating_mul(STEPS[place % 8]).div_ceil(100)
+fn edge(index: usize) -> u64 {
+    10_u64.saturating_pow((index / 8) as u32).saturating_mul(STEPS[index % 8]).div_ceil(100)
 }
 
 /// The number of histogram bins. The last one starts far beyond the length of any run.
-const PLACES: usize = 8 * 17;
+const BIN_COUNT: usize = 8 * 17;
 
 /// Returns a histogram of the round-trip times of answered requests, with logarithmic bins.
 pub fn histogram<'t>(trips: impl IntoIterator<Item = &'t Trip>) -> Plot {
     let mut bins: BTreeMap<usize, u64> = BTreeMap::new();
     for took in trips.into_iter().filter_map(Trip::took) {
-        let place = (0..PLACES).rev().find(|place| edge(*place) <= took.0).unwrap_or(0);
+        let place = (0..BIN_COUNT).rev().find(|place| edge(*place) <= took.0).unwrap_or(0);
         *bins.entry(place).or_default() += 1;
     }
     let (first, last) = (bins.keys().next().copied(), bins.keys().next_back().copied());
@@ -205,7 +205,7 @@ mod tests {
     fn histogram_bins_are_logarithmic_and_cover_every_trip() {
         assert_eq!((edge(0), edge(8), edge(16)), (1, 10, 100));
         assert_eq!((edge(17), edge(20), edge(23), edge(24)), (133, 316, 750, 1_000));
-        assert!((0..PLACES).all(|place| edge(place) <= edge(place + 1)));
+        assert!((0..BIN_COUNT).all(|index| edge(index) <= edge(index + 1)));
         let trips: Vec<Trip> = [1_000, 1_329, 1_330, 9_999, 10_000].map(|took| trip(0, Some(took))).into();
         let plot = histogram(&trips);
         let count = |low: u64| plot.lines[0].points.iter().find(|point| point.0 == low).map(|point| point.1);

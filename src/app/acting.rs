@@ -32,8 +32,8 @@ impl Model {
             }
             Err(why) => self.status = say!("update.that-cannot-be-done", why),
         }
-        undo::keep(self, earlier);
-        effect::note_status(self);
+        undo::record(self, earlier);
+        effect::record_status(self);
     }
 
     pub(crate) fn choose(&mut self, choice: Choice) {
@@ -41,15 +41,15 @@ impl Model {
             Choice::Message(name) => Act::Choose(name),
             Choice::Timer(node) => Act::ChooseTimer(node),
         };
-        self.let_happen(&act);
+        self.act_and_step(&act);
     }
 
     /// Applies an act and runs its turn. Stepping back undoes both at once.
-    pub(crate) fn let_happen(&mut self, act: &Act) {
+    pub(crate) fn act_and_step(&mut self, act: &Act) {
         self.pace = Pace::Still;
         let earlier = UndoEntry::of(self);
         let done = self.act(act);
-        undo::keep(self, earlier);
+        undo::record(self, earlier);
         match done {
             // If this act was applied before, the tape may have further actions at this position.
             Ok(()) if self.session.has_action_here() => self.status = screen::done(self, act),
@@ -85,7 +85,7 @@ fn rewind_for(model: &mut Model, act: &Act, shown: TrueTime) -> Option<TrueTime>
 }
 
 /// Returns whether `act` only selects what happens in the next turn.
-pub(crate) const fn lets_happen(act: &Act) -> bool {
+pub(crate) const fn selects_next_turn(act: &Act) -> bool {
     matches!(
         act,
         Act::Deliver(_)

@@ -70,7 +70,7 @@ impl RestCache {
     pub(crate) fn is_at_rest(&mut self, model: &Model) -> bool {
         let moment = model.pictured_moment().filter(|_| !model.is_advancing() && !model.has_open_question());
         // The run has not reached its end if the next beat continues it.
-        let next = crate::beats::view(model).and_then(|beat| model.guide().beats().get(beat.place + 1));
+        let next = crate::beats::view(model).and_then(|beat| model.guide().beats().get(beat.index + 1));
         let Some(moment) = moment.filter(|_| next.is_none_or(|next| !next.is_continued)) else {
             return false;
         };
@@ -152,8 +152,8 @@ impl FuseCache {
             let key = (Arc::clone(engine.setup()), run.tape.clone(), aids.fuses.clone(), end);
             (key, aids.fuses.iter().map(|spec| spec.find(run, end)).collect())
         });
-        let so_far = |&aids::Fuse { node, from, due, put_out }: &aids::Fuse| {
-            (from <= now).then_some(Fuse { node, from, due, put_out: put_out.filter(|at| *at <= now) })
+        let so_far = |&aids::Fuse { node, from, due, cancelled_at }: &aids::Fuse| {
+            (from <= now).then_some(Fuse { node, from, due, cancelled_at: cancelled_at.filter(|at| *at <= now) })
         };
         let movable =
             |name: &String| Some((name.clone(), model.dial_state(name).filter(|dial| dial.is_movable)?));

@@ -62,8 +62,8 @@ impl Model {
 
     /// Returns the comparison between the current run (on the left) and the compared run with this index.
     /// Long runs are compared incrementally on each tick, so this is `None` until that has finished.
-    pub fn comparison(&self, place: usize) -> Option<&Comparison> {
-        self.compared.comparison(place, self.trace())
+    pub fn comparison(&self, index: usize) -> Option<&Comparison> {
+        self.compared.comparison(index, self.trace())
     }
 
     /// Returns whether the runs are short enough to be compared immediately, even during playback.
@@ -77,32 +77,32 @@ impl Model {
     }
 
     /// Performs one slice of the incremental comparison of long runs.
-    fn go_on_comparing(&mut self) {
+    fn advance_comparison(&mut self) {
         let is_done = self.compared.compare_slice(self.session.trace());
-        if is_done && !self.is_comparing() && self.status == self.compares() {
+        if is_done && !self.is_comparing() && self.status == self.comparing_status() {
             self.status = screen::compared(self);
         }
     }
 
     /// Returns the status message shown while long runs are being compared.
-    fn compares(&self) -> String {
+    fn comparing_status(&self) -> String {
         let names: Vec<&str> = self.others().iter().map(ComparedRun::name).collect();
         say!("comparing.comparing-this-run-with", names = names.join(", "))
     }
 
     /// Returns the status message for the comparison: its result, or that it is still in progress.
-    fn says_compared(&self) -> String {
-        if self.is_comparing() { self.compares() } else { screen::compared(self) }
+    fn comparison_status(&self) -> String {
+        if self.is_comparing() { self.comparing_status() } else { screen::compared(self) }
     }
 
     /// Translates the current view to the compared run with this index. Nodes are matched by name, and events
     /// by their counterparts.
-    pub fn other_view(&self, place: usize) -> Option<View> {
-        let (other, comparison) = (self.others().get(place)?, self.comparison(place)?);
+    pub fn other_view(&self, index: usize) -> Option<View> {
+        let (other, comparison) = (self.others().get(index)?, self.comparison(index)?);
         let names = other.trace().names();
         let node = |node: NodeId| {
-            let place = names.iter().position(|name| name == self.name(node))?;
-            Some(NodeId(place as u16))
+            let index = names.iter().position(|name| name == self.name(node))?;
+            Some(NodeId(index as u16))
         };
         let event = |event: EventId| match comparison.left(event) {
             Standing::Same(there) | Standing::Alike(there) => Some(there),
@@ -182,28 +182,28 @@ impl Model {
             return;
         }
         self.view.axis = axis_beside(self.view.view_as);
-        self.set_beside();
-        self.status = self.says_compared();
+        self.sync_compared_runs();
+        self.status = self.comparison_status();
     }
 
     /// Updates the set of compared runs to match the list in the view.
-    pub(crate) fn set_beside(&mut self) {
+    pub(crate) fn sync_compared_runs(&mut self) {
         if self.compared.set(&mut self.view.beside.rivals, &self.session, self.log.as_mut()) {
             self.keep_up();
         }
     }
 
     /// Selects an event in a compared run, and also in the current run if it has a counterpart there.
-    fn select_there(&mut self, place: usize, there: EventId) {
-        let standing = self.comparison(place).map(|comparison| comparison.right(there));
+    fn select_there(&mut self, index: usize, there: EventId) {
+        let standing = self.comparison(index).map(|comparison| comparison.right(there));
         match standing {
             Some(Standing::Same(here) | Standing::Alike(here)) => {
                 self.update(crate::Msg::Select(Selection::Event(here)));
             }
             Some(Standing::Unique) => {
                 self.view.selection = Selection::Nothing;
-                self.compared.select(place, there);
-                self.status = screen::comparison(self, place)
+                self.compared.select(index, there);
+                self.status = screen::comparison(self, index)
                     .and_then(|comparison| comparison.chosen)
                     .unwrap_or_default();
             }
@@ -223,10 +223,10 @@ impl Model {
         if self.compared.is_behind() {
             self.keep_up();
             if !self.compared.is_behind() {
-                self.status = self.says_compared();
+                self.status = self.comparison_status();
             }
         } else if self.is_comparing() {
-            self.go_on_comparing();
+            self.advance_comparison();
         }
     }
 }

@@ -21,7 +21,7 @@ use crate::{FORMAT, Msg, screen, titles};
 const CLAIMS_EVERY: u64 = 32;
 
 /// The maximum number of new turns that a seek simulates immediately. Longer seeks are split into slices.
-const NEAR: u64 = 2_048;
+const MAX_IMMEDIATE_TURNS: u64 = 2_048;
 
 /// The number of events after which replaying a link pauses and notifies the user, since a link could request
 /// hours of work. It is about ten times the length of the longest scene.
@@ -104,7 +104,7 @@ impl Model {
     pub(crate) fn go(&mut self, to: Position, why: SeekReason) {
         self.pace = Pace::Still;
         let recorded = self.trace().kept_turns().max(self.position().turn);
-        if to.turn <= recorded + NEAR {
+        if to.turn <= recorded + MAX_IMMEDIATE_TURNS {
             let reached = self.wind(|run| run.seek(to));
             return self.arrive(&why, reached);
         }
@@ -173,22 +173,22 @@ impl Model {
         self.status = say!("drive.running-until", says);
     }
 
-    pub(crate) fn tick(&mut self, passed: Duration, turns_most: u32) {
+    pub(crate) fn tick(&mut self, passed: Duration, max_turns: u32) {
         if self.session.is_rerunning() {
-            return self.advance_rerun(turns_most);
+            return self.advance_rerun(max_turns);
         }
         match self.pace.clone() {
             Pace::Still => self.catch_up(),
             Pace::Playing(shown) if self.step_kind().tick(self, shown, passed) => {}
             Pace::Playing(shown) if pacing::is_by_events(self) => {
-                if let Err(ended) = pacing::tick(self, shown, passed, turns_most) {
+                if let Err(ended) = pacing::tick(self, shown, passed, max_turns) {
                     self.end(&ended);
                 }
             }
             Pace::Playing(shown) => {
                 let until = Pace::after(shown, passed, self.speed);
                 self.pace = Pace::Playing(until);
-                for _ in 0..turns_most {
+                for _ in 0..max_turns {
                     if !self.session.has_action_here() && self.engine().next_at().is_none_or(|at| at > until)
                     {
                         // Nothing is due yet. If nothing is left at all, fall through so that `advance`
@@ -204,7 +204,7 @@ impl Model {
                 // The turn limit was reached, so hold the displayed time back until the run catches up.
                 self.pace = Pace::Playing(self.engine().now().max(shown));
             }
-            Pace::Until(until) => self.tick_until(&until, turns_most),
+            Pace::Until(until) => self.tick_until(&until, max_turns),
             Pace::Planned(playing) => self.tick_planned(playing, passed),
             Pace::Towards(journey) if self.trace().len() >= MAX_EVENTS && journey.is_of_link() => {
                 self.pace = Pace::Still;
@@ -217,12 +217,12 @@ impl Model {
                 self.status = screen::last_turn(self);
                 self.note_stop();
             }
-            Pace::Towards(journey) => self.tick_towards(journey, turns_most),
+            Pace::Towards(journey) => self.tick_towards(journey, max_turns),
         }
     }
 
-    fn tick_until(&mut self, until: &Until, turns_most: u32) {
-        for _ in 0..turns_most {
+    fn tick_until(&mut self, until: &Until, max_turns: u32) {
+        for _ in 0..max_turns {
             let first = EventId(self.trace().len() as u32);
             if let Err(ended) = self.advance() {
                 if until.is_about_claims() && self.is_claim_broken() {

@@ -95,7 +95,7 @@ impl Model {
     }
 
     /// Describes the events of the pattern match that starts at `first`.
-    fn match_says(&self, first: EventId) -> String {
+    fn describe_match(&self, first: EventId) -> String {
         let Some(events) = self.matches().and_then(|matches| matches.events(first)) else {
             return String::new();
         };
@@ -112,7 +112,7 @@ impl Model {
         if let Some(event) = nearest(self, is_next) {
             self.view.selection = Selection::Event(event);
             self.status =
-                format!("{} {}{}", found(self).says, self.match_says(event), screen::selected(self));
+                format!("{} {}{}", found(self).says, self.describe_match(event), screen::selected(self));
         } else {
             self.status = found(self).says;
         }

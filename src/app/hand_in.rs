@@ -153,7 +153,7 @@ impl HandIn {
             line(&[NUMBER, &lightcone_words::controls::printable(self.student_number.trim())]);
         }
         // In an older format version, this wrong answer would be credited as one that the lesson forced.
-        let mut is_third_version = self.course.is_some() || forced::place(&self.progress).is_some();
+        let mut is_third_version = self.course.is_some() || forced::step_index(&self.progress).is_some();
         for name in self.restored_from_others() {
             is_third_version = true;
             line(&[RESTORED, &lightcone_words::controls::printable(name)]);

@@ -65,7 +65,7 @@ impl History {
 
     /// Returns all branches with their IDs, oldest first.
     pub fn branches(&self) -> impl ExactSizeIterator<Item = (BranchId, &Branch)> {
-        self.branches.iter().enumerate().map(|(place, branch)| (BranchId(place as u32), branch))
+        self.branches.iter().enumerate().map(|(index, branch)| (BranchId(index as u32), branch))
     }
 
     /// Looks up a branch by ID.

@@ -114,16 +114,16 @@ impl Model {
     }
 
     /// Displays the log's execution with the given index.
-    pub(crate) fn choose_execution(&mut self, place: usize) {
-        let Some(log) = self.log.as_mut().filter(|log| log.can_choose(place)) else { return };
+    pub(crate) fn choose_execution(&mut self, index: usize) {
+        let Some(log) = self.log.as_mut().filter(|log| log.can_choose(index)) else { return };
         self.compared.clear(Some(log));
-        if !log.choose(place, |trace| self.session.replace_trace(trace)) {
+        if !log.choose(index, |trace| self.session.replace_trace(trace)) {
             return;
         }
         self.status = log.summary(self.session.trace());
         self.view =
             View { clock: std::mem::take(&mut self.view.clock), ..view_of(log, self.session.trace()) };
-        self.looks = ViewHistory::default();
+        self.view_history = ViewHistory::default();
         self.follow_session(self.trace().nodes());
     }
 

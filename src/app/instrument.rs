@@ -162,7 +162,7 @@ impl Model {
             range: self
                 .guide()
                 .range(name)
-                .map_or((dial.least, dial.most), |range| (range.least, range.most)),
+                .map_or((dial.least, dial.most), |range| (range.min, range.max)),
             is_movable: !self.guide().is_shown || is_control && !self.has_open_question(),
         })
     }

@@ -52,7 +52,7 @@ pub(crate) mod tidying;
 pub use cell::CellRun;
 pub use flow::LessonMsg;
 pub use frame::Playing;
-pub(crate) use frame::seats;
+pub(crate) use frame::reserved_lanes;
 pub(crate) use kinds::ByHand;
 pub use kinds::HandMsg;
 #[doc(hidden)]

@@ -33,7 +33,7 @@ use lightcone_words::say;
 pub const PREFIX: &str = "#v2:";
 
 /// The prefix of version 1 links, which remain readable but are no longer written.
-const FIRST: &str = "v1:";
+const V1_PREFIX: &str = "v1:";
 
 /// Maximum length of a link, in bytes. Browsers and messengers truncate longer ones.
 const MAX_LENGTH: usize = 64 * 1024;
@@ -111,7 +111,7 @@ impl Link {
             return Err(BadLink::TooLong(text.len()));
         }
         let behind = text.split_once('#').map_or(text, |(_, behind)| behind);
-        if let Some(body) = behind.strip_prefix(FIRST) {
+        if let Some(body) = behind.strip_prefix(V1_PREFIX) {
             let mut link = Self::unpack::<i64>(body)?;
             apply_first_defaults(&mut link.spec, &mut link.view);
             return Ok(link);
@@ -131,7 +131,7 @@ impl Link {
         let mut link = fields.check()?;
         further.check(&mut link.view, &link.spec)?;
         // Compared branches belong to the session that created the link, not to the one that opens it.
-        link.view.beside.of_elsewhere();
+        link.view.beside.rename_linked_branches();
         Ok(link)
     }
 }
@@ -240,9 +240,9 @@ impl<D: DialValue> Fields<D> {
             true => Ok(NodeId(id)),
             false => Err(impossible(say!("link.its-view-names-node", id, scene, nodes))),
         };
-        let most = spec.tape.actions().last().map_or(0, |action| action.after_turn).max(self.turn);
-        if most > MAX_TURN {
-            return Err(impossible(say!("link.turn-too-late", most, turn_most = MAX_TURN)));
+        let max = spec.tape.actions().last().map_or(0, |action| action.after_turn).max(self.turn);
+        if max > MAX_TURN {
+            return Err(impossible(say!("link.turn-too-late", most = max, turn_most = MAX_TURN)));
         }
         if lightcone_engine::clocks::find(&self.clock).is_none() {
             return Err(impossible(say!("link.no-such-clock", clock = format!("{:?}", self.clock))));

@@ -72,7 +72,7 @@ pub(crate) struct ViewHistory {
 
 impl ViewHistory {
     /// Returns whether undo is possible, and whether redo is possible.
-    pub(crate) fn ways(&self) -> (bool, bool) {
+    pub(crate) fn can_undo_and_redo(&self) -> (bool, bool) {
         (!self.back.is_empty(), !self.forth.is_empty())
     }
 
@@ -108,7 +108,7 @@ impl Msg {
     }
 
     /// Returns whether this message changes only the view, and so belongs in the view's undo history.
-    pub(crate) fn is_looking(&self) -> bool {
+    pub(crate) fn is_view_change(&self) -> bool {
         match self {
             Self::Look(ViewMsg::Undo | ViewMsg::Redo) => false,
             Self::Look(_)
@@ -126,7 +126,7 @@ impl Msg {
 impl Model {
     /// Returns whether a view change can be undone, and whether one can be redone.
     pub fn can_undo(&self) -> (bool, bool) {
-        self.looks.ways()
+        self.view_history.can_undo_and_redo()
     }
 
     pub(crate) fn look(&mut self, change: ViewMsg) {
@@ -167,13 +167,13 @@ impl Model {
             ViewMsg::MoveLane(node, by) => self.move_lane(node, by),
             ViewMsg::DragLane(node, onto) => {
                 let lanes = self.chosen_lanes();
-                let place = |node: NodeId| lanes.iter().position(|lane| *lane == node);
-                if let (Some(from), Some(to)) = (place(node), place(onto)) {
+                let index = |node: NodeId| lanes.iter().position(|lane| *lane == node);
+                if let (Some(from), Some(to)) = (index(node), index(onto)) {
                     self.move_lane(node, to as i32 - from as i32);
                 }
             }
             ViewMsg::Join(node, other) if node != other => {
-                part_lane(&mut self.view, node);
+                ungroup_lane(&mut self.view, node);
                 let groups = &mut self.view.look.groups;
                 match groups.iter_mut().find(|group| group.contains(&other)) {
                     Some(group) => group.push(node),
@@ -187,7 +187,7 @@ impl Model {
             }
             ViewMsg::Join(..) => {}
             ViewMsg::Part(node) => {
-                part_lane(&mut self.view, node);
+                ungroup_lane(&mut self.view, node);
                 self.status = say!("looks.has-a-lane-by", node = self.shown_name(node));
             }
             ViewMsg::Overlay(id, is_on) => {
@@ -221,8 +221,8 @@ impl Model {
                 self.view.cut = None;
                 self.status = say!("looks.no-cut").to_owned();
             }
-            ViewMsg::Undo => self.look_back(true),
-            ViewMsg::Redo => self.look_back(false),
+            ViewMsg::Undo => self.undo_or_redo_view(true),
+            ViewMsg::Redo => self.undo_or_redo_view(false),
         }
     }
 
@@ -266,17 +266,17 @@ impl Model {
 
     fn move_lane(&mut self, node: NodeId, by: i32) {
         let mut lanes = self.chosen_lanes();
-        let Some(place) = lanes.iter().position(|lane| *lane == node) else { return };
-        let to = place.saturating_add_signed(by as isize).min(lanes.len() - 1);
-        let lane = lanes.remove(place);
+        let Some(index) = lanes.iter().position(|lane| *lane == node) else { return };
+        let to = index.saturating_add_signed(by as isize).min(lanes.len() - 1);
+        let lane = lanes.remove(index);
         lanes.insert(to, lane);
         self.status =
             say!("looks.is-lane-of", node = self.shown_name(node), place = to + 1, lanes = lanes.len());
         self.view.lanes = lanes;
     }
 
-    fn look_back(&mut self, is_back: bool) {
-        let ViewHistory { back, forth, dragged } = &mut self.looks;
+    fn undo_or_redo_view(&mut self, is_back: bool) {
+        let ViewHistory { back, forth, dragged } = &mut self.view_history;
         *dragged = None;
         let (from, to) = if is_back { (back, forth) } else { (forth, back) };
         let Some(view) = from.pop() else {
@@ -295,7 +295,7 @@ impl Model {
 }
 
 /// Removes a lane from its group.
-fn part_lane(view: &mut View, node: NodeId) {
+fn ungroup_lane(view: &mut View, node: NodeId) {
     let groups = &mut view.look.groups;
     groups.iter_mut().for_each(|group| group.retain(|other| *other != node));
     groups.retain(|group| group.len() > 1);

@@ -85,7 +85,7 @@ pub struct Model {
     /// Usually empty.
     pub caveat: String,
     /// The undo and redo history of the view.
-    pub(crate) looks: ViewHistory,
+    pub(crate) view_history: ViewHistory,
     pub(crate) finder: Finder,
     /// The runs before and after the most recent program edit.
     pub(crate) edited: Option<(RunSpec, RunSpec)>,
@@ -97,7 +97,7 @@ pub struct Model {
     pub(crate) undo: Vec<UndoEntry>,
     pub(crate) effect: Option<crate::lab::effect::Effect>,
     /// The serialised sessions of previously visited scenes, by scene ID.
-    pub(crate) left: BTreeMap<String, String>,
+    pub(crate) saved_sessions: BTreeMap<String, String>,
 }
 
 impl Model {
@@ -131,7 +131,7 @@ impl Model {
             notices: Vec::new(),
             status: String::new(),
             caveat: String::new(),
-            looks: ViewHistory::default(),
+            view_history: ViewHistory::default(),
             finder: Finder::default(),
             edited: None,
             continued: None,
@@ -140,9 +140,9 @@ impl Model {
             effect: None,
             submission: Submission::default(),
             debugger: Debugger::default(),
-            left: BTreeMap::new(),
+            saved_sessions: BTreeMap::new(),
         };
-        model.set_beside();
+        model.sync_compared_runs();
         model.status = say!("model.is-ready-step-or", title = titles::scene(model.scene()));
         model
     }
@@ -207,14 +207,14 @@ impl Model {
         match &self.pace {
             Pace::Playing(shown) => (*shown).max(self.engine().now()),
             Pace::Planned(playing) => playing.shown().max(self.engine().now()),
-            Pace::Still => self.session.resting_instant().max(self.closes()),
+            Pace::Still => self.session.resting_instant().max(self.shown_time_limit()),
             Pace::Until(_) | Pace::Towards(_) => self.engine().now(),
         }
     }
 
     /// Returns the run's time limit if the run was cut off there and the step's window includes it, and zero
     /// otherwise. Messages still in flight are then shown as too late.
-    fn closes(&self) -> TrueTime {
+    fn shown_time_limit(&self) -> TrueTime {
         let end = self.engine().setup().horizon;
         let is_shown = self.guide().is_shown && self.guide().frame.is_some_and(|(_, to)| end <= to);
         if is_shown && self.engine().ended() == Some(&Ended::Horizon) { end } else { TrueTime::ZERO }
@@ -261,7 +261,7 @@ impl Model {
     /// Replaces this model with `next`, keeping state that is independent of the run, such as progress and
     /// open panels.
     pub fn become_another(&mut self, mut next: Self) {
-        next.left = std::mem::take(&mut self.left);
+        next.saved_sessions = std::mem::take(&mut self.saved_sessions);
         let is_same_scene = next.scene().id == self.scene().id;
         next.lesson = std::mem::take(&mut self.lesson).carried_over(is_same_scene);
         next.page = std::mem::take(&mut self.page);
@@ -272,11 +272,11 @@ impl Model {
 
     /// Saves the current session and switches to `scene`, restoring its saved session if there is one.
     pub(crate) fn resume(&mut self, scene: &'static Scene) {
-        let left = std::mem::take(&mut self.left);
+        let left = std::mem::take(&mut self.saved_sessions);
         let own = save(self);
-        self.left = left;
-        self.left.insert(self.scene().id.to_owned(), own);
-        let kept = self.left.remove(scene.id).and_then(|text| restore(&text).ok());
+        self.saved_sessions = left;
+        self.saved_sessions.insert(self.scene().id.to_owned(), own);
+        let kept = self.saved_sessions.remove(scene.id).and_then(|text| restore(&text).ok());
         let is_kept = kept.is_some();
         self.become_another(kept.unwrap_or_else(|| Self::new(scene)));
         if is_kept {

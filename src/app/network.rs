@@ -43,7 +43,7 @@ impl Model {
 
     /// Returns whether the message was dropped manually.
     pub fn is_dropped(&self, name: MessageRef) -> bool {
-        self.done().any(|act| *act == Act::Drop(name))
+        self.applied_acts().any(|act| *act == Act::Drop(name))
     }
 
     /// Returns the total delay that was added to the message manually.
@@ -52,10 +52,10 @@ impl Model {
             Act::Delay(own, by) if *own == name => by.0,
             _ => 0,
         };
-        Duration(self.done().map(delay).sum())
+        Duration(self.applied_acts().map(delay).sum())
     }
 
-    fn done(&self) -> impl Iterator<Item = &Act> {
+    fn applied_acts(&self) -> impl Iterator<Item = &Act> {
         self.engine().tape().actions().iter().take(self.position().actions).map(|action| &action.act)
     }
 
@@ -87,7 +87,7 @@ impl Model {
         self.pass_timed_acts();
         self.session.begin_rerun(self.session.spec().clone(), self.shown_now().max(until), change);
         self.session.replace_acts(name, act);
-        self.advance_rerun(crate::rerun::AT_ONCE);
+        self.advance_rerun(crate::rerun::MAX_SYNC_TURNS);
         if !self.session.is_rerunning() {
             self.show_what_follows(!is_drag);
         }
@@ -118,7 +118,7 @@ impl Model {
         else {
             return;
         };
-        let without = self.left_out().to_vec();
+        let without = self.hidden_labels().to_vec();
         let is_over = self.wind(|run| (0..MAX_TURNS).any(|_| run.step().is_err()));
         let trace = self.trace();
         let is_later = |event: &EventId| trace.at(*event) > to && !is_left_out(trace, &without, *event);

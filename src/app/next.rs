@@ -84,20 +84,20 @@ impl PathItem {
 impl Learner<'_> {
     /// Returns the activities of the learning path, in order.
     pub fn path(&self) -> Vec<PathItem> {
-        self.things_of(path::parts())
+        self.items_of(path::parts())
     }
 
-    fn things_of(&self, parts: Vec<path::PathPart>) -> Vec<PathItem> {
+    fn items_of(&self, parts: Vec<path::PathPart>) -> Vec<PathItem> {
         match self.listed {
-            [] => parts.into_iter().flat_map(|part| part.things).collect(),
+            [] => parts.into_iter().flat_map(|part| part.items).collect(),
             listed => listed.iter().copied().map(PathItem::Lesson).collect(),
         }
     }
 
     /// Returns the number of completed activities and the total, in the built-in module or the teacher's
     /// course.
-    pub fn how_far(&self) -> (usize, usize) {
-        let things = self.things_of(path::module());
+    pub fn completed_and_total(&self) -> (usize, usize) {
+        let things = self.items_of(path::module());
         (things.iter().filter(|thing| self.is_done(**thing)).count(), things.len())
     }
 
@@ -122,15 +122,15 @@ impl Learner<'_> {
         let mut from = path.iter().position(|it| Some(*it) == ended);
         let mut passed = 0;
         for part in if self.listed.is_empty() { path::module() } else { Vec::new() } {
-            let (recap, rest) = (part.recap().map(PathItem::Recap), part.things.iter());
+            let (recap, rest) = (part.recap().map(PathItem::Recap), part.items.iter());
             let mut rest = rest.skip_while(|it| Some(**it) != ended).peekable();
             if let Some(recap) = recap.filter(|_| rest.peek().is_some() && !rest.any(is_open)) {
                 return recap;
             }
-            passed += part.things.len();
+            passed += part.items.len();
             from = from.or((recap == ended).then_some(passed));
         }
-        let from = from.or_else(|| self.place_of_return(&path, last)).unwrap_or(0);
+        let from = from.or_else(|| self.resume_index(&path, last)).unwrap_or(0);
         path[from..].iter().chain(&path[..from]).copied().find(is_open).unwrap_or(PathItem::Map)
     }
 
@@ -138,7 +138,7 @@ impl Learner<'_> {
     ///
     /// Lessons in *Going further* count only after the module's final lesson, so that trying one does not
     /// skip the module.
-    fn place_of_return(&self, path: &[PathItem], last: Option<PathItem>) -> Option<usize> {
+    fn resume_index(&self, path: &[PathItem], last: Option<PathItem>) -> Option<usize> {
         let ending = PathItem::Lesson(syllabus::ENDING.id);
         let module =
             path.iter().position(|it| *it == ending && self.listed.is_empty() && !self.is_done(ending));
@@ -151,23 +151,23 @@ impl Learner<'_> {
 
     /// Returns the route to an activity. For a lesson in progress, the route leads to the step at which the
     /// learner should resume.
-    pub fn route(&self, thing: PathItem) -> Route {
-        let PathItem::Lesson(id) = thing else { return thing.route() };
+    pub fn route(&self, item: PathItem) -> Route {
+        let PathItem::Lesson(id) = item else { return item.route() };
         let progress = self.progress(id);
         let steps = progress.steps(id);
-        let moved = self.place_in(id).filter(|(n, _)| n - 1 != progress.way(id).at);
+        let moved = self.progress_in(id).filter(|(n, _)| n - 1 != progress.way(id).at);
         let step = moved.and_then(|(n, _)| steps.get(n - 1));
-        step.map_or_else(|| thing.route(), |step| Route::step(id, step, Form::Guided))
+        step.map_or_else(|| item.route(), |step| Route::step(id, step, Form::Guided))
     }
 
     /// Returns whether the learner has opened a lesson or completed any activity on the path.
     pub fn has_begun(&self) -> bool {
-        self.last_lesson().is_some() || self.how_far().0 > 0
+        self.last_lesson().is_some() || self.completed_and_total().0 > 0
     }
 
     /// Returns the one-based number of the first unfinished step from where the learner left `lesson`, and
     /// the step count. Returns `None` at the start of the lesson.
-    pub fn place_in(&self, lesson: &str) -> Option<(usize, usize)> {
+    pub fn progress_in(&self, lesson: &str) -> Option<(usize, usize)> {
         let way = self.progress(lesson).way(lesson);
         let at = (way.at..way.steps).find(|step| !way.done.contains(step)).unwrap_or(way.at);
         (at > 0).then_some((at + 1, way.steps))
@@ -175,9 +175,9 @@ impl Learner<'_> {
 
     /// Returns whether an activity is completed. Reaching a lesson's summary completes it, even if steps were
     /// skipped.
-    pub fn is_done(&self, thing: PathItem) -> bool {
+    pub fn is_done(&self, item: PathItem) -> bool {
         let stored = |parts: [&str; 2]| (self.stored)(&parts.concat()).unwrap_or_default();
-        match thing {
+        match item {
             PathItem::Dare(dare) => stored(["dares", ""]).split_whitespace().any(|id| id == dare.id()),
             PathItem::Puzzle(id) => !stored(["puzzle-", id]).is_empty(),
             PathItem::Problem(kind) => !stored(["practised-", kind.id()]).is_empty(),

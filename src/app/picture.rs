@@ -48,7 +48,7 @@ pub struct PictureCache {
     staging: StagingCache,
     fuses: aids::FuseCache,
     rest: aids::RestCache,
-    twin: Option<twins::TwinRun>,
+    text_table: Option<twins::TwinRun>,
     /// Whether the pictures are non-interactive. Messages then have no badges, and the user cannot switch
     /// between comparison runs.
     is_still: bool,
@@ -134,10 +134,10 @@ impl PictureCache {
         let flights: Vec<_> = runs.iter().map(|run| run.engine().in_flight()).collect();
         let stamps: Vec<_> = runs.iter().map(|run| move |event: EventId| run.stamp(clock, event)).collect();
         let differs: Vec<_> =
-            (0..runs.len()).map(|place| move |event: EventId| worlds.there(place, event)).collect();
-        let source = |place: usize| Source {
-            stamps: Some(Stamps { title: clock_title(clock), of: &stamps[place] }),
-            ..of_engine(runs[place].engine(), others[place].0, runs[place].causality(), &flights[place])
+            (0..runs.len()).map(|index| move |event: EventId| worlds.there(index, event)).collect();
+        let source = |index: usize| Source {
+            stamps: Some(Stamps { title: clock_title(clock), of: &stamps[index] }),
+            ..of_engine(runs[index].engine(), others[index].0, runs[index].causality(), &flights[index])
         };
         let sources: Vec<Source<'_>> = (0..runs.len()).map(source).collect();
         self.with_source(model, |here| {
@@ -146,10 +146,10 @@ impl PictureCache {
                 differs: &|event| worlds.here(event),
                 apart: worlds.apart_here(),
             };
-            let other = |place: usize| World {
-                run: Compared { name: runs[place].name(), source: &sources[place], view: &others[place].1 },
-                differs: &differs[place],
-                apart: worlds.apart_there(place),
+            let other = |index: usize| World {
+                run: Compared { name: runs[index].name(), source: &sources[index], view: &others[index].1 },
+                differs: &differs[index],
+                apart: worlds.apart_there(index),
             };
             diagram::worlds(&std::iter::once(own).chain((0..runs.len()).map(other)).collect::<Vec<_>>())
         })

@@ -202,7 +202,7 @@ impl Playground {
             PlayMsg::Flip(flip) => {
                 self.close();
                 self.round.flip(flip);
-                (self.is_touched, self.hurry) = (true, hurry::HURRY);
+                (self.is_touched, self.hurry) = (true, hurry::FAST_FORWARD_BUDGET);
                 self.renew_topic();
             }
             PlayMsg::Lose(message) => self.lose(message),
@@ -213,7 +213,7 @@ impl Playground {
                     opened.selected = (opened.selected != Some(event)).then_some(event);
                 }
             }
-            PlayMsg::Again(defence) => self.again(defence),
+            PlayMsg::Again(defence) => self.replay_with_defence(defence),
             PlayMsg::Reset => {
                 self.close();
                 *self = Self { speed: self.speed, ..Self::new(self.dares.clone(), self.is_playing) };
@@ -239,13 +239,13 @@ impl Playground {
         }
     }
 
-    fn show_dare(&mut self, place: usize) {
+    fn show_dare(&mut self, index: usize) {
         if self.is_day() {
             self.update(PlayMsg::Reset);
             self.is_touched = true;
         }
         // Disable the faults used for the previous dare, which would interfere with the next.
-        if self.dares.choose(place) {
+        if self.dares.choose(index) {
             self.close();
             for (fault, _) in
                 self.ledger().switches().broken.into_iter().enumerate().filter(|(_, is_on)| *is_on)
@@ -345,7 +345,7 @@ impl Playground {
         }
     }
 
-    fn again(&mut self, defence: Defence) {
+    fn replay_with_defence(&mut self, defence: Defence) {
         let Some(opened) = &mut self.opened else { return };
         opened.selected = None;
         self.round.replay(opened.number, defence);

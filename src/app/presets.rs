@@ -78,9 +78,9 @@ impl Model {
         let holds = |(id, held): (&String, &bool)| fault(id).is_some_and(|(is_held, _)| is_held == *held);
         let stands = |(name, value): (&String, &i64)| {
             let Ok((owner, dial)) = self.session.spec().find_dial(name) else { return false };
-            let place = lightcone_faults::find(owner)
+            let index = lightcone_faults::find(owner)
                 .and_then(|entry| entry.dials.iter().position(|other| other.id == dial.id));
-            place.zip(fault(owner)).is_some_and(|(place, (_, dials))| dials.get(place) == Some(value))
+            index.zip(fault(owner)).is_some_and(|(index, (_, dials))| dials.get(index) == Some(value))
         };
         settings.assume.iter().all(holds) && settings.dials.iter().all(stands)
     }
@@ -94,7 +94,7 @@ impl Model {
     /// Undoes the preset that was applied to the run's initial settings.
     pub(crate) fn take_preset_back(&mut self) {
         if let Some(before) = self.session.take_settings_before_preset() {
-            self.anew(before, say!("presets.the-settings-are-as").to_owned());
+            self.restart_with(before, say!("presets.the-settings-are-as").to_owned());
         }
     }
 }
@@ -157,17 +157,17 @@ fn is_break(act: &Act) -> bool {
 impl Session {
     /// Returns how many of the tape's next actions make up one step forward: a preset or a single act, plus
     /// any wait before it.
-    pub(crate) fn together_ahead(&self) -> usize {
+    pub(crate) fn actions_in_next_step(&self) -> usize {
         let ahead = self.engine().tape().actions().get(self.position().actions..).unwrap_or_default();
         let waits = usize::from(ahead.first().is_some_and(is_wait));
         waits + length_at_start(&ahead[waits..]).max(1)
     }
 
     /// Returns how many of the most recent actions are undone by one step back.
-    pub(crate) fn together_behind(&self) -> usize {
+    pub(crate) fn actions_in_previous_step(&self) -> usize {
         let behind = self.engine().tape().actions().get(..self.position().actions).unwrap_or_default();
         let last = length_at_end(behind).max(1);
-        let before = behind.len().checked_sub(last + 1).map(|place| &behind[place]);
+        let before = behind.len().checked_sub(last + 1).map(|index| &behind[index]);
         last + usize::from(
             before.is_some_and(|it| {
                 is_wait(it) && Some(it.after_turn) == behind.last().map(|it| it.after_turn)

@@ -63,7 +63,7 @@ pub struct Game {
     /// The queue of moves to play automatically.
     script: VecDeque<Move>,
     /// The index of the fix currently on the board, and the game that broke the original program.
-    cure: Option<(usize, Board)>,
+    fix: Option<(usize, Board)>,
     /// Whether every move of the winning game could be replayed in order on the fixed program.
     order_fits: bool,
     /// The column of the last replayed move, if the whole winning game could be replayed on the fix.
@@ -82,7 +82,7 @@ pub struct Game {
     /// Whether the last move has just been made.
     is_fresh: bool,
     /// Whether reduced motion is enabled.
-    is_calm: bool,
+    reduces_motion: bool,
     /// Whether free play continues after its goal has been reached.
     plays_on: bool,
 }
@@ -105,19 +105,19 @@ pub enum Phase {
 impl Game {
     /// Creates a game without rules or a goal, starting from the current position of `board`.
     pub fn bare(board: &Board) -> Self {
-        Self::with_cures(board, 0)
+        Self::with_fixes(board, 0)
     }
 
-    fn with_cures(board: &Board, cures: usize) -> Self {
+    fn with_fixes(board: &Board, fixes: usize) -> Self {
         Self {
             spec: None,
             played: Played::of(board),
             phase: Phase::Playing,
             script: VecDeque::new(),
-            cure: None,
+            fix: None,
             order_fits: true,
             order_end: None,
-            searches: Searches::new(board, cures),
+            searches: Searches::new(board, fixes),
             continued: None,
             hints: Hints::default(),
             duel: Duel::default(),
@@ -127,21 +127,21 @@ impl Game {
             stamps: Stamps::Hidden,
             pages: BTreeMap::new(),
             is_fresh: false,
-            is_calm: false,
+            reduces_motion: false,
             plays_on: false,
         }
     }
 
     /// Creates a game at the start of a puzzle. Send [`GameMsg::Watch`] to play its fault-free run.
     pub fn new(spec: &Arc<PuzzleSpec>) -> Self {
-        let mut game = Self::with_cures(&spec.board(None), spec.cures.len());
+        let mut game = Self::with_fixes(&spec.board(None), spec.fixes.len());
         game.duel.choice.resize(spec.slots.slots.len(), None);
         Self { spec: Some(Arc::clone(spec)), ..game }
     }
 
     /// Enables or disables reduced motion, which makes automatic runs jump to their end.
-    pub fn set_calm(&mut self, is_calm: bool) {
-        self.is_calm = is_calm;
+    pub fn set_calm(&mut self, reduces_motion: bool) {
+        self.reduces_motion = reduces_motion;
     }
 
     /// Handles a message. Returns the winning moves if the message has just broken the original program.
@@ -152,13 +152,13 @@ impl Game {
         match msg {
             GameMsg::Play(made) if self.phase == Phase::Playing && self.play(made) => {
                 self.note_harm();
-                let is_won = self.cure.is_none() && self.board().harm().is_some();
-                self.continue_cure();
-                self.note_marks();
+                let is_won = self.fix.is_none() && self.board().failed_assertion().is_some();
+                self.continue_fix();
+                self.record_round_wins();
                 return is_won.then(|| self.board().moves());
             }
             GameMsg::Undo if self.can_undo() => {
-                self.take_back_continuation();
+                self.undo_continuation();
                 self.played.undo();
                 self.enter(Phase::Playing, Vec::new());
             }
@@ -184,14 +184,14 @@ impl Game {
                 self.searches.forget_position_verdict();
             }
             GameMsg::Stamps(stamps) => self.stamps = stamps,
-            GameMsg::Cure(cure) => self.try_cure(cure),
+            GameMsg::Cure(fix) => self.try_fix(fix),
             GameMsg::Round(round) => self.open_round(round),
             GameMsg::Fill(slot, option) => self.fill(slot, option),
             GameMsg::Write => self.draft(true),
             GameMsg::Try if self.is_defending() => self.try_defence(),
             GameMsg::Stop if self.is_refereeing() => self.draft(self.is_writing()),
             GameMsg::GoOn if self.spec.is_none() => self.plays_on = true,
-            GameMsg::GoOn => self.go_on(),
+            GameMsg::GoOn => self.advance(),
             GameMsg::Finish => self.finish(),
             GameMsg::DeliverRest if self.phase == Phase::Playing && self.spec.is_none() => {
                 self.deliver_rest();
@@ -208,8 +208,8 @@ impl Game {
             self.end_continuation();
             self.end_attack();
             self.note_harm();
-            self.continue_cure();
-            self.note_marks();
+            self.continue_fix();
+            self.record_round_wins();
         }
     }
 
@@ -222,7 +222,7 @@ impl Game {
 
     fn deliver_rest(&mut self) {
         for _ in 0..MAX_REST {
-            let Some(&oldest @ Move::Deliver(_)) = self.board().offers().first() else { break };
+            let Some(&oldest @ Move::Deliver(_)) = self.board().legal_moves().first() else { break };
             self.play(oldest);
             if self.reached_goal().is_some() {
                 break;
@@ -238,15 +238,15 @@ impl Game {
             if !self.advance_defence(states) {
                 return false;
             }
-        } else if self.searches.cure_referee().is_some() {
-            if !self.searches.advance_cure(states) {
+        } else if self.searches.fix_verifier().is_some() {
+            if !self.searches.advance_fix(states) {
                 return false;
             }
         } else if self.seeks_dead_end() {
-            return self.searches.advance_dead_end(self.played.board(), self.cure(), states)
+            return self.searches.advance_dead_end(self.played.board(), self.fix(), states)
                 && !self.seeks_dead_end();
         }
-        self.note_marks();
+        self.record_round_wins();
         true
     }
 
@@ -262,15 +262,15 @@ impl Game {
         self.searches.forget_position();
         (self.selected, self.tool) = (None, MoveKind::Deliver);
         (self.hints.is_idea_shown, self.hints.is_move_asked) = (false, false);
-        let goes_on = |offer: &Move| matches!(offer.verb(), MoveKind::Deliver | MoveKind::Ring | MoveKind::Script);
-        if self.spec.is_some() && self.can_hint() && !self.board().offers().iter().any(goes_on) {
+        let goes_on = |offer: &Move| matches!(offer.kind(), MoveKind::Deliver | MoveKind::Ring | MoveKind::Script);
+        if self.spec.is_some() && self.can_hint() && !self.board().legal_moves().iter().any(goes_on) {
             self.search_position(false);
         }
     }
 
     fn start(&mut self) {
         self.played.rewind();
-        self.hints.is_helped &= self.cure.is_some();
+        self.hints.is_helped &= self.fix.is_some();
         self.hints.ideas_given.retain(Option::is_some);
         self.enter(Phase::Playing, Vec::new());
     }
@@ -281,14 +281,14 @@ impl Game {
         self.plays_on = self.plays_on && !self.breaches().is_empty();
         self.continued.take_if(|_| phase != Phase::Continuation);
         self.forget_position();
-        while self.is_calm && self.is_running() {
+        while self.reduces_motion && self.is_running() {
             self.tick();
         }
         self.is_fresh = false;
     }
 
     fn solver(&self) -> Option<&Solver> {
-        self.searches.solver(self.cure())
+        self.searches.solver(self.fix())
     }
 
     /// Returns the board in its displayed position.
@@ -304,7 +304,7 @@ impl Game {
     /// Returns the version of the program on the board, with its rules and cards.
     pub fn version(&self) -> Option<&Version> {
         let of_defence = self.defence.as_ref().map(|defence| &defence.version);
-        of_defence.or(self.spec.as_ref().map(|spec| spec.version(self.cure())))
+        of_defence.or(self.spec.as_ref().map(|spec| spec.version(self.fix())))
     }
 
     /// Returns the current phase of the game.
@@ -313,14 +313,14 @@ impl Game {
     }
 
     /// Returns the index of the fix whose program is on the board, if any.
-    pub fn cure(&self) -> Option<usize> {
-        self.cure.as_ref().map(|(cure, _)| *cure)
+    pub fn fix(&self) -> Option<usize> {
+        self.fix.as_ref().map(|(fix, _)| *fix)
     }
 
     /// Returns the game that broke the original program, while that game or a fix is on the board.
     pub fn won(&self) -> Option<&Board> {
-        let own = (self.phase == Phase::Playing && self.board().harm().is_some()).then(|| self.board());
-        self.cure.as_ref().map(|(_, won)| won).or(self.defence.as_ref().map(|defence| &defence.won)).or(own)
+        let own = (self.phase == Phase::Playing && self.board().failed_assertion().is_some()).then(|| self.board());
+        self.fix.as_ref().map(|(_, won)| won).or(self.defence.as_ref().map(|defence| &defence.won)).or(own)
     }
 
     /// Returns whether [`Self::tick`] has a move to play.
@@ -331,7 +331,7 @@ impl Game {
     /// Returns whether [`Self::search`] has work to do.
     pub fn is_searching(&self) -> bool {
         self.searches.is_searching_position()
-            || self.searches.cure_referee().is_some()
+            || self.searches.fix_verifier().is_some()
             || self.is_refereeing()
             || self.seeks_dead_end()
     }
@@ -355,15 +355,15 @@ impl Game {
     }
 
     /// Returns whether the player can currently make a move of this kind.
-    pub fn can_use(&self, verb: MoveKind) -> bool {
-        self.phase == Phase::Playing && self.board().offers().iter().any(|offer| offer.verb() == verb)
+    pub fn can_use(&self, kind: MoveKind) -> bool {
+        self.phase == Phase::Playing && self.board().legal_moves().iter().any(|offer| offer.kind() == kind)
     }
 
     /// Returns the remaining count of each kind of move that is allowed but limited. Timer moves are listed
     /// only while a timer is set.
     pub fn budgets(&self) -> Vec<(MoveKind, u8)> {
-        let (all, left) = (self.board().budget(), self.board().left());
-        let has_timer = self.played.now().seats.iter().any(|seat| seat.taken_by.verb() == MoveKind::Ring);
+        let (all, left) = (self.board().budget(), self.board().remaining_budget());
+        let has_timer = self.played.now().seats.iter().any(|seat| seat.taken_by.kind() == MoveKind::Ring);
         let verbs = [MoveKind::Lose, MoveKind::Copy, MoveKind::Restart, MoveKind::Ring, MoveKind::Deliver].into_iter();
         verbs
             .filter(|verb| all.count(*verb) != Some(0) && (*verb != MoveKind::Ring || has_timer))
@@ -378,7 +378,7 @@ impl Game {
 
     /// Returns the fewest moves needed to win, while the player is attacking the original program.
     pub fn par(&self) -> Option<usize> {
-        self.spec.as_ref()?.par.filter(|_| self.cure.is_none() && self.phase == Phase::Playing)
+        self.spec.as_ref()?.par.filter(|_| self.fix.is_none() && self.phase == Phase::Playing)
     }
 
     /// Returns the goal text for the fix on the board as HTML, if it has one that does not spoil the puzzle.
@@ -386,7 +386,7 @@ impl Game {
         if self.is_defending() {
             return Some(say!("duel.defend"));
         }
-        let goal = &self.spec.as_ref()?.cures[self.cure()?].goal;
+        let goal = &self.spec.as_ref()?.fixes[self.fix()?].goal;
         (!goal.is_empty() && (self.phase == Phase::Playing || self.round() == Round::Patch)).then_some(goal)
     }
 

@@ -13,7 +13,7 @@ use crate::view::Selection;
 
 /// Number of turns simulated synchronously, which takes about 10 ms. A longer rerun continues over the next
 /// ticks.
-pub(crate) const AT_ONCE: u32 = 4_096;
+pub(crate) const MAX_SYNC_TURNS: u32 = 4_096;
 
 impl Model {
     /// Returns the trace and causal order of the previous run, which is drawn faintly behind the current one
@@ -40,7 +40,7 @@ impl Model {
         }
         self.pass_timed_acts();
         self.session.begin_rerun(spec, self.shown_now(), change);
-        self.advance_rerun(AT_ONCE);
+        self.advance_rerun(MAX_SYNC_TURNS);
     }
 
     /// Advances the rerun by at most `max_turns` turns, and shows it once it has caught up.
@@ -68,9 +68,9 @@ impl Model {
             _ => None,
         };
         self.follow_session(nodes);
-        undo::keep(self, earlier.filter(|_| !outcome.is_same_dial));
+        undo::record(self, earlier.filter(|_| !outcome.is_same_dial));
         if let Some(before) = claims {
-            effect::note_rerun(self, &outcome, &before);
+            effect::record_rerun(self, &outcome, &before);
         }
         let why = outcome.is_same.then(|| self.session.why_same(&outcome.change)).flatten();
         self.status = outcome.change.says;

@@ -97,7 +97,7 @@ pub fn save(model: &Model) -> String {
         actions: position.actions as u32,
         speed: model.speed.0.0,
         is_adversary: model.is_adversary,
-        left: model.left.clone().into_iter().collect(),
+        left: model.saved_sessions.clone().into_iter().collect(),
     };
     // After a reload, a survived run would count as the learner's own, and the next search would keep its dials.
     let (spec, view) = match crate::survived::replaced(model) {
@@ -133,7 +133,7 @@ pub fn restore(text: &str) -> Result<Model, BadSession> {
 /// See [`restore`].
 pub fn restore_first_release(text: &str) -> Result<Model, BadSession> {
     let mut model = restore_with(text, apply_first_defaults)?;
-    for text in model.left.values_mut() {
+    for text in model.saved_sessions.values_mut() {
         if let Ok(left) = restore_with(text, apply_first_defaults) {
             *text = save(&left);
         }
@@ -174,7 +174,7 @@ fn restore_with(text: &str, apply_defaults: fn(&mut RunSpec, &mut View)) -> Resu
     let mut model = Model::with(Session::with_history(link.spec, history), view);
     model.speed = crate::Speed(Duration(saved.speed));
     model.is_adversary = saved.is_adversary;
-    model.left = map_of(saved.left);
+    model.saved_sessions = map_of(saved.left);
     model.go(Position { turn: saved.turn, actions: saved.actions as usize }, SeekReason::Session);
     Ok(model)
 }

@@ -43,7 +43,7 @@ pub(crate) struct Session {
     /// The time to display while the run is paused, which may lie between two turns.
     instant: TrueTime,
     /// The name of the dial that was adjusted last, if nothing else has happened since.
-    turned: Option<String>,
+    last_dial: Option<String>,
     /// The initial settings after and before a preset was applied, kept for undoing it.
     before_preset: Option<(Settings, Settings)>,
 }
@@ -72,7 +72,7 @@ impl Session {
             ghost: None,
             rerun: None,
             instant: TrueTime::ZERO,
-            turned: None,
+            last_dial: None,
             before_preset: None,
             run,
             spec,
@@ -151,15 +151,15 @@ impl Session {
     }
 
     /// Treats the run as a search result, even if that cannot be recognised from its tape.
-    pub(crate) fn take_as_found(&mut self) {
+    pub(crate) fn mark_as_search_result(&mut self) {
         let found = Counterexample::of_found(&self.current_spec());
         self.counterexample = OnceCell::from((self.engine().tape().clone(), found));
     }
 
     /// Records which sentence of the counterexample's narration is selected.
-    pub(crate) fn choose_sentence(&mut self, place: usize) {
+    pub(crate) fn choose_sentence(&mut self, index: usize) {
         if let Some((_, Some(found))) = self.counterexample.get_mut() {
-            found.chosen = Some(place);
+            found.chosen = Some(index);
         }
     }
 

@@ -56,7 +56,7 @@ mod tests {
 
     #[test]
     fn lessons_without_a_scene_have_tiles_of_their_own() {
-        let topics = syllabus::topics().chain(syllabus::beside_course());
+        let topics = syllabus::topics().chain(syllabus::standalone_lessons());
         let bare =
             topics.filter(|it| it.emblem().is_none() && lightcone_course::scenes::find(it.id).is_none());
         let mut seen = BTreeSet::new();
@@ -65,7 +65,7 @@ mod tests {
             assert!(seen.insert(svg::write(&picture, Theme::Light)), "{id} has the tile of another");
         }
         assert!(
-            syllabus::beside_course()
+            syllabus::standalone_lessons()
                 .filter(|it| !it.is_challenge())
                 .all(|it| super::subtitle(it) != it.term)
         );

@@ -85,7 +85,7 @@ impl Until {
             Self::WallViolation => new.find(|&event| {
                 trace.cause_elsewhere(event).is_some_and(|sent| trace.wall(event) < trace.wall(sent))
             }),
-            Self::Lamport(least) => new.find(|&event| causality.lamport(event) >= *least),
+            Self::Lamport(min) => new.find(|&event| causality.lamport(event) >= *min),
             Self::Known(known) => new.find(|&event| {
                 known.index() < trace.len()
                     && trace.node(event) != trace.node(*known)
@@ -118,7 +118,7 @@ impl Until {
             Self::End => say!("until.the-end").to_owned(),
             Self::ClaimBroken => say!("until.a-claim-is-broken").to_owned(),
             Self::WallViolation => say!("until.a-message-arrives-before").to_owned(),
-            Self::Lamport(least) => say!("until.a-lamport-stamp-of", least),
+            Self::Lamport(min) => say!("until.a-lamport-stamp-of", least = min),
             Self::Known(event) => say!("until.another-node-knows-of", event),
             Self::Memory { node, path, compare, value } => {
                 let sign = Compare::ALL.iter().find(|(c, _)| c == compare).map_or("", |(_, sign)| *sign);

@@ -9,7 +9,7 @@ use lightcone_engine::base::{Duration, EventId, NodeId, Seed, TrueTime};
 use lightcone_engine::sim::{Act, Choice, MessageRef, Position, Settings, Tape};
 use lightcone_words::say;
 
-use crate::acting::lets_happen;
+use crate::acting::selects_next_turn;
 use crate::comparing::Comparing;
 use crate::drive::SeekReason;
 use crate::finder::Find;
@@ -142,7 +142,7 @@ impl Model {
             }
             _ => self.page.instrument.pointed = None,
         }
-        let before = msg.is_looking().then(|| (self.view.clone(), msg.dragged()));
+        let before = msg.is_view_change().then(|| (self.view.clone(), msg.dragged()));
         let moves = msg.needs_run();
         let may_leave = self.may_leave_lesson(&msg);
         self.leave_counterexample_for(&msg);
@@ -170,11 +170,11 @@ impl Model {
         if moves {
             self.step_kind().moved(self);
         }
-        self.set_beside();
+        self.sync_compared_runs();
         self.follow_chart();
         self.step_kind().updated(self);
         if let Some((before, dragged)) = before {
-            self.looks.keep(before, &self.view, dragged);
+            self.view_history.keep(before, &self.view, dragged);
         }
     }
 
@@ -229,7 +229,7 @@ impl Model {
             Msg::Branch(branch, position) => self.go_to_branch(branch, position),
             Msg::Act(act) => self.by_hand(&act, shown),
             Msg::Network(what) => self.play_network(what),
-            Msg::DeliverNow(name) => self.let_happen(&Act::Deliver(name)),
+            Msg::DeliverNow(name) => self.act_and_step(&Act::Deliver(name)),
             Msg::Choose(choice) => self.choose(choice),
             #[expect(deprecated, reason = "it is released")]
             Msg::Adversary(is_adversary) => {
@@ -314,8 +314,8 @@ impl Model {
     pub(crate) fn step(&mut self) {
         self.pace = Pace::Still;
         // An act that forces an event is redone together with that event's turn.
-        let is_let = self.session.next_action_here().is_some_and(lets_happen);
-        let together = if self.session.has_action_here() { self.session.together_ahead() } else { 1 };
+        let is_let = self.session.next_action_here().is_some_and(selects_next_turn);
+        let together = if self.session.has_action_here() { self.session.actions_in_next_step() } else { 1 };
         let mut done = (0..together).try_for_each(|_| self.advance());
         if is_let && done.is_ok() && !self.session.has_action_here() {
             done = self.advance();
@@ -335,9 +335,9 @@ impl Model {
         let last = actions.checked_sub(1).and_then(|last| self.engine().tape().actions().get(last));
         let to = match last {
             Some(action) if action.after_turn == turn => {
-                Position { turn, actions: actions - self.session.together_behind() }
+                Position { turn, actions: actions - self.session.actions_in_previous_step() }
             }
-            Some(action) if action.after_turn + 1 == turn && lets_happen(&action.act) => {
+            Some(action) if action.after_turn + 1 == turn && selects_next_turn(&action.act) => {
                 Position { turn: turn - 1, actions: actions - 1 }
             }
             _ if turn > 0 => Position { turn: turn - 1, actions },
@@ -377,7 +377,7 @@ impl Model {
             self.step_kind().run_changed(self);
         }
         (self.undo, self.effect) = (changes, None);
-        undo::keep(self, earlier);
+        undo::record(self, earlier);
         self.status = say!("update.the-scene-as-it").to_owned();
     }
 
@@ -412,7 +412,7 @@ impl Model {
                 &Act::Turn { fault: owner.clone(), dial: dial.id.to_owned(), value },
                 self.shown_now(),
             );
-            return self.say_idle(&owner);
+            return self.warn_if_fault_disabled(&owner);
         }
         let mut settings = self.session.wanted_settings().clone();
         settings.dials.insert(name.to_owned(), value);
@@ -422,14 +422,14 @@ impl Model {
     }
 
     /// Warns in the status that a dial has no effect if its fault is disabled.
-    fn say_idle(&mut self, owner: &str) {
+    fn warn_if_fault_disabled(&mut self, owner: &str) {
         let is_held = self.engine().fault(owner).is_some_and(|(is_held, _)| is_held);
         if let Some(entry) = lightcone_faults::find(owner).filter(|_| is_held) {
             self.status += &format!(" {}", say!("update.no-effect", what = titles::fault(entry)));
         }
     }
 
-    pub(crate) fn anew(&mut self, settings: Settings, says: String) {
+    pub(crate) fn restart_with(&mut self, settings: Settings, says: String) {
         self.pace = Pace::Still;
         self.status = match self.change_session(|session| session.start_anew(settings)) {
             Ok(()) => says,

@@ -58,7 +58,7 @@ pub(crate) enum Command {
 }
 
 impl Command {
-    pub(crate) fn carry_out(
+    pub(crate) fn execute(
         self,
         page: serve::Page,
         out: &mut dyn Write,
@@ -69,35 +69,35 @@ impl Command {
                 out.write_all(text.as_bytes())?;
                 Ok(Status::Done)
             }
-            Self::Serve(order) => order.carry_out(page, out, err),
+            Self::Serve(order) => order.execute(page, out, err),
             Self::List { scene: None, json } => list::print(json, out),
             Self::List { scene: Some(scene), json } => list::print_names(&scene, json, out),
             Self::Run(order) => {
                 let (file, spec) = (order.program.clone(), order.spec.clone());
-                crate::program::reviewed(file.as_deref(), &spec, err, |err| order.carry_out(out, err))
+                crate::program::reviewed(file.as_deref(), &spec, err, |err| order.execute(out, err))
             }
-            Self::Claims(batch) => claims::carry_out(&batch, out, err),
+            Self::Claims(batch) => claims::execute(&batch, out, err),
             Self::Sweep { batch, json, file } => {
                 crate::program::reviewed(file.as_deref(), &batch.spec, err, |err| {
-                    sweep::carry_out(&batch, json, out, err)
+                    sweep::execute(&batch, json, out, err)
                 })
             }
             Self::Search(order) => {
                 crate::program::reviewed(order.program.as_deref(), &order.spec, err, |err| {
-                    order.carry_out(out, err)
+                    order.execute(out, err)
                 })
             }
-            Self::Matrix(order) => order.carry_out(out, err),
-            Self::Import(order) => order.carry_out(out, err),
-            Self::Draw(order) => order.carry_out(out, err),
-            Self::Practice(order) => order.carry_out(out),
-            Self::Check(order) => order.carry_out(out, err),
-            Self::Exercise(ask) => ask.carry_out(out),
-            Self::Judge(order) => order.carry_out(out, err),
-            Self::Grade(order) => order.carry_out(out, err),
-            Self::Lint(order) => order.carry_out(out),
-            Self::Pack(order) => order.carry_out(page, out, err),
-            Self::Words(order) => order.carry_out(out),
+            Self::Matrix(order) => order.execute(out, err),
+            Self::Import(order) => order.execute(out, err),
+            Self::Draw(order) => order.execute(out, err),
+            Self::Practice(order) => order.execute(out),
+            Self::Check(order) => order.execute(out, err),
+            Self::Exercise(ask) => ask.execute(out),
+            Self::Judge(order) => order.execute(out, err),
+            Self::Grade(order) => order.execute(out, err),
+            Self::Lint(order) => order.execute(out),
+            Self::Pack(order) => order.execute(page, out, err),
+            Self::Words(order) => order.execute(out),
         }
     }
 }

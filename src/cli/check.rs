@@ -45,7 +45,7 @@ pub(crate) struct CheckCommand {
 }
 
 impl CheckCommand {
-    pub(crate) fn carry_out(self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, CliError> {
+    pub(crate) fn execute(self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, CliError> {
         let wanted = self.level.as_deref().map(level).transpose()?;
         let mut is_kept = true;
         let mut refused = Vec::new();
@@ -130,7 +130,7 @@ impl CheckCommand {
 fn with_progress(what: &str, limit: u64, err: &mut dyn Write, work: impl FnOnce(&mut Budget<'_>)) {
     let mut waiting = Waiting::new(err);
     let mut tell = |spent: u64| {
-        waiting.tell(|_| format!("judging {what}: {} % of the work limit", (spent * 100 / limit).min(100)));
+        waiting.report_progress(|_| format!("judging {what}: {} % of the work limit", (spent * 100 / limit).min(100)));
     };
     work(&mut Budget::with_progress(limit, &mut tell));
     waiting.end();

@@ -15,7 +15,7 @@ use crate::cancel::Extent;
 use crate::{Status, CliError, say};
 
 /// Runs the batch and prints the tallies as JSON. Returns `Failed` if a claim is violated or undecided.
-pub(crate) fn carry_out(batch: &Batch, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, CliError> {
+pub(crate) fn execute(batch: &Batch, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, CliError> {
     let counted = batch.count();
     let row = |(claim, tally): &(&'static Claim, Tally)| Row {
         counts: Counts::of(claim, tally),
@@ -69,8 +69,8 @@ fn complaint(batch: &Batch, claim: &Claim, tally: &Tally) -> Option<String> {
         Judgement::Holds | Judgement::NotJudged => None,
         Judgement::Broken => {
             let how = match (claim.scope, tally.share()) {
-                (Scope::Rate(least), Some(share)) => {
-                    format!("kept in {} of the runs, which is less than {least}", share.kept)
+                (Scope::Rate(min), Some(share)) => {
+                    format!("kept in {} of the runs, which is less than {min}", share.kept)
                 }
                 (Scope::Rate(_) | Scope::ThisRun | Scope::EveryRun, _) => "broken".to_owned(),
             };

@@ -16,7 +16,7 @@ use lightcone_import::{Text, limits, packet_capture};
 use lightcone_words::controls::printable;
 
 use crate::files::{self, Files};
-use crate::import::{read_file, tell_skew, tell_unread};
+use crate::import::{read_file, report_skew, report_unread};
 use crate::run::write_file;
 use crate::{Status, CliError, say, values};
 
@@ -53,7 +53,7 @@ pub(crate) struct DrawCommand {
 }
 
 impl DrawCommand {
-    pub(crate) fn carry_out(self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, CliError> {
+    pub(crate) fn execute(self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, CliError> {
         let form = [
             ("--width", self.width.is_some()),
             ("--theme", self.theme.is_some()),
@@ -137,9 +137,9 @@ impl DrawCommand {
             for error in report::Report::of(&execution).errors {
                 say(err, &format!("{name}, line {}: {}: {}", error.line, error.kind, printable(&error.says)));
             }
-            tell_unread(&execution.remarks, err);
+            report_unread(&execution.remarks, err);
             // Any other axis would move each effect after its cause, and hide the clock skew.
-            let has_skew = tell_skew(&execution, err);
+            let has_skew = report_skew(&execution, err);
             let axis = if has_skew { Axis::Wall } else { log_figure::axis_of_log(&execution.trace) };
             return Ok((execution, axis));
         }

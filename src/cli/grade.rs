@@ -32,7 +32,7 @@ pub(crate) struct GradeCommand {
 }
 
 impl GradeCommand {
-    pub(crate) fn carry_out(self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, CliError> {
+    pub(crate) fn execute(self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, CliError> {
         let mut book = files::gather(&self.files, err)?;
         let (course, own) = course(self.lessons.as_deref())?;
         let scope = if self.lessons.is_some() { Scope::All } else { Scope::BuiltIn };
@@ -160,17 +160,17 @@ fn report(book: &Gradebook, out: &mut dyn Write) -> io::Result<()> {
             row.max_points(),
             row.with(Outcome::Unverified)
         )?;
-        if !row.firsts_in_words().is_empty() {
-            writeln!(out, "  first answers: {}", row.firsts_in_words())?;
+        if !row.describe_first_answers().is_empty() {
+            writeln!(out, "  first answers: {}", row.describe_first_answers())?;
         }
         let is_corrected = |mark: &Mark| matches!(row.first(mark), Some(First::Wrong | First::Shown));
-        for result in row.results_in_words(&|mark| mark.outcome != Outcome::Passed || is_corrected(mark)) {
+        for result in row.describe_results(&|mark| mark.outcome != Outcome::Passed || is_corrected(mark)) {
             writeln!(out, "  {result}")?;
         }
         for remark in remarks {
             writeln!(out, "  note: {remark}")?;
         }
-        for (heading, diff) in row.written_cures() {
+        for (heading, diff) in row.written_fixes() {
             writeln!(out, "  {heading}")?;
             diff.iter().try_for_each(|line| writeln!(out, "    {line}"))?;
         }

@@ -14,7 +14,7 @@ use crate::files::{self, Files};
 use crate::{Status, CliError, say};
 
 /// Maximum number of skipped lines that are reported individually. The rest are only counted.
-const MAX_TOLD: usize = 20;
+const MAX_LISTED: usize = 20;
 
 /// The arguments of `import`.
 #[derive(Debug, clap::Args)]
@@ -49,7 +49,7 @@ impl From<BadLog> for CliError {
 }
 
 impl ImportCommand {
-    pub(crate) fn carry_out(self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, CliError> {
+    pub(crate) fn execute(self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, CliError> {
         let Self { logs, parser, delimiter, fields, execution, json, files } = self;
         let fields = fields_of(&fields)?;
         let options = Options { parser, delimiter, fields, execution };
@@ -59,8 +59,8 @@ impl ImportCommand {
             import.executions.iter().try_for_each(|execution| files.write(execution))?;
         }
         for execution in &import.executions {
-            tell_unread(&execution.remarks, err);
-            tell_skew(execution, err);
+            report_unread(&execution.remarks, err);
+            report_skew(execution, err);
         }
         if json {
             report::write(&import, out)?;
@@ -146,13 +146,13 @@ pub(crate) fn read_at_most(file: &Path, max: usize) -> Result<Vec<u8>, CliError>
 }
 
 /// Prints warnings about skipped lines and gaps in the log, so that nothing is dropped silently.
-pub(crate) fn tell_unread(remarks: &Remarks, err: &mut dyn Write) {
+pub(crate) fn report_unread(remarks: &Remarks, err: &mut dyn Write) {
     let mut tell = |unread: &Unread, what: &str, rest: &str| {
-        for (line, why) in unread.lines.iter().take(MAX_TOLD) {
+        for (line, why) in unread.lines.iter().take(MAX_LISTED) {
             let why = printable(why.as_deref().unwrap_or("belongs to no event"));
             say(err, &format!("{}{what}: {why}", lightcone_formats::place(&remarks.files, *line)));
         }
-        let more = (unread.count as usize).saturating_sub(unread.lines.len().min(MAX_TOLD));
+        let more = (unread.count as usize).saturating_sub(unread.lines.len().min(MAX_LISTED));
         if more > 0 {
             say(err, &format!("and {more} more {rest}"));
         }
@@ -165,7 +165,7 @@ pub(crate) fn tell_unread(remarks: &Remarks, err: &mut dyn Write) {
 }
 
 /// Warns if the hosts' clocks show a message arriving before it was sent. Returns whether it warned.
-pub(crate) fn tell_skew(Execution { trace, remarks, .. }: &Execution, err: &mut dyn Write) -> bool {
+pub(crate) fn report_skew(Execution { trace, remarks, .. }: &Execution, err: &mut dyn Write) -> bool {
     let early = || anomalies::backward(trace).filter(|_| trace.states_walls());
     let Some(worst) = early().max_by_key(|it| it.by().0) else { return false };
     let place = lightcone_formats::place(&remarks.files, trace.line(worst.received.0).unwrap_or(1));

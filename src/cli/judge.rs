@@ -35,13 +35,13 @@ pub(crate) struct Ask {
 const HEAD: &str = "// Judge it:   lightcone judge FILE\n// Compile it: rustc --edition 2024 FILE\n#![crate_type = \"lib\"]\n#![allow(dead_code)]\n\n";
 
 impl Ask {
-    pub(crate) fn carry_out(&self, out: &mut dyn Write) -> Result<Status, CliError> {
+    pub(crate) fn execute(&self, out: &mut dyn Write) -> Result<Status, CliError> {
         let id = self.puzzle.as_deref().or(self.exercise.as_deref()).unwrap_or_default();
         let is_asked = self.puzzle.is_some() || self.lesson.is_some();
         if is_asked || Exercise::find(id).is_none() && puzzle::all(None)?.iter().any(|it| it.id == id) {
             let spec = puzzle::find(id, self.lesson.as_deref())?.spec;
-            let cure = spec.cures.iter().position(|cure| self.solution && cure.is_sound);
-            out.write_all(spec.version(cure).text.as_bytes())?;
+            let fix = spec.fixes.iter().position(|fix| self.solution && fix.is_sound);
+            out.write_all(spec.version(fix).text.as_bytes())?;
             return Ok(Status::Done);
         }
         let exercise = find(id)?;
@@ -131,7 +131,7 @@ impl Row<'_> {
 }
 
 impl JudgeCommand {
-    pub(crate) fn carry_out(self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, CliError> {
+    pub(crate) fn execute(self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, CliError> {
         let name = self.file.display().to_string();
         let text = String::from_utf8(read_at_most(&self.file, MAX_FILE)?)
             .map_err(|_| CliError::Refused(format!("{name} is not valid UTF-8; save it in that encoding")))?;
@@ -172,7 +172,7 @@ impl JudgeCommand {
             serde_json::to_writer(&mut *out, &row(exercise, &text, &report)).map_err(io::Error::from)?;
             out.write_all(b"\n")?;
         } else {
-            tell_own(&report, out)?;
+            report_own_runs(&report, out)?;
         }
         match &report.verdict {
             Verdict::Kept { runs, nodes } => {
@@ -186,7 +186,7 @@ impl JudgeCommand {
             }
             Verdict::Broken(broken) => {
                 if !self.json {
-                    tell(broken, &text, out)?;
+                    report_violation(broken, &text, out)?;
                 }
                 Ok(Status::Failed)
             }
@@ -247,34 +247,34 @@ fn shown(mistake: &SourceError, text: &str) -> String {
 }
 
 /// Prints the results of the learner's tests, and the example run if the program printed anything during it.
-fn tell_own(report: &Report, out: &mut dyn Write) -> io::Result<()> {
+fn report_own_runs(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     for test in &report.tests {
         writeln!(out, "{}", test.says)?;
-        tell_printed(&test.printed, out)?;
+        report_printed(&test.printed, out)?;
     }
-    report.example.iter().filter(|run| run.has_printed()).try_for_each(|run| tell_run(run, out))
+    report.example.iter().filter(|run| run.has_printed()).try_for_each(|run| report_run(run, out))
 }
 
 /// Prints a run with one event per line, each followed by the program's output at that event.
-fn tell_run(run: &Run, out: &mut dyn Write) -> io::Result<()> {
-    tell_printed(&run.printed, out)?;
+fn report_run(run: &Run, out: &mut dyn Write) -> io::Result<()> {
+    report_printed(&run.printed, out)?;
     let width = run.nodes.iter().map(String::len).max().unwrap_or(0);
     for (line, step) in run.lines().iter().zip(&run.steps) {
         let mark = if line.is_marked { '>' } else { ' ' };
         writeln!(out, "{mark} {:width$}  {:<34} {}", line.node, line.what, line.stamp)?;
-        tell_printed(&step.printed, out)?;
+        report_printed(&step.printed, out)?;
     }
     Ok(())
 }
 
-fn tell_printed(lines: &[String], out: &mut dyn Write) -> io::Result<()> {
+fn report_printed(lines: &[String], out: &mut dyn Write) -> io::Result<()> {
     lines.iter().try_for_each(|line| writeln!(out, "      | {line}"))
 }
 
 /// Prints a failing run and the claim that it violates.
-fn tell(broken: &FailedClaim, text: &str, out: &mut dyn Write) -> io::Result<()> {
+fn report_violation(broken: &FailedClaim, text: &str, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "{}\n", broken.why)?;
-    tell_run(&broken.run, out)?;
+    report_run(&broken.run, out)?;
     writeln!(out, "\nBroken: {}", broken.claim)?;
     if let Some(fault) = &broken.fault {
         writeln!(out, "{}", shown(fault, text))?;

@@ -81,7 +81,7 @@ fn answer_with_page<A: Into<OsString> + Clone>(
     // Escape control characters, because any command may print text from an untrusted file.
     let out = &mut Escaping(out);
     let command = args::parse(args);
-    let done = command.and_then(|command| command.carry_out(page, out, err));
+    let done = command.and_then(|command| command.execute(page, out, err));
     let done = done.and_then(|status| out.flush().map(|()| status).map_err(CliError::from));
     match done {
         Ok(Status::Done) | Err(CliError::Closed) => 0,

@@ -34,7 +34,7 @@ pub(crate) struct LintCommand {
 }
 
 impl LintCommand {
-    pub(crate) fn carry_out(self, out: &mut dyn Write) -> Result<Status, CliError> {
+    pub(crate) fn execute(self, out: &mut dyn Write) -> Result<Status, CliError> {
         let (mut all, mut count) = (Report::new("in all"), 0);
         for path in &crate::wildcards::expand(&self.files) {
             for report in reports(path)? {
@@ -89,9 +89,9 @@ fn of_lesson(file: &Path) -> Result<Report, CliError> {
 fn of_folder(folder: &Path) -> Result<Vec<Report>, CliError> {
     let (files, mut reports) = (files_in(&lessons_of(folder))?, Vec::new());
     let id = |file: &Path| lesson::id_of(&file.to_string_lossy());
-    for (place, file) in files.iter().enumerate() {
+    for (index, file) in files.iter().enumerate() {
         let mut report = of_lesson(file)?;
-        if let Some(other) = files[..place].iter().find(|other| id(other) == id(file)) {
+        if let Some(other) = files[..index].iter().find(|other| id(other) == id(file)) {
             report.add(Problem::error(
                 0,
                 format!("{} has the same id, {}; rename one", other.display(), id(file)),

@@ -106,7 +106,7 @@ fn chosen(all: &[Row], ids: &[String]) -> Result<Vec<Row>, CliError> {
 }
 
 impl MatrixCommand {
-    pub(crate) fn carry_out(self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, CliError> {
+    pub(crate) fn execute(self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, CliError> {
         let figures = count(&self.matrix, err)?;
         match self.output {
             Output::Text => write_text(&self.matrix, &figures, out)?,
@@ -143,7 +143,7 @@ fn count(matrix: &Matrix, err: &mut dyn Write) -> Result<Figures, BadSetting> {
         let others: Vec<_> =
             (1..threads as u32).map(|id| scope.spawn(move || work(id, &mut || ()))).collect();
         let own = work(0, &mut || {
-            waiting.tell(|spent| {
+            waiting.report_progress(|spent| {
                 let mut board = lock();
                 board.spend(spent);
                 board.progress(threads)
@@ -238,10 +238,10 @@ fn write_text(matrix: &Matrix, figures: &Figures, out: &mut dyn Write) -> io::Re
         writeln!(out, "{sentence}")?;
     }
     let widest = matrix.columns.iter().map(|column| column.id().len()).max().unwrap_or(0);
-    for (place, row) in matrix.rows.iter().enumerate() {
+    for (index, row) in matrix.rows.iter().enumerate() {
         writeln!(out, "\n{} ({}; {}: {})", row.title, row.id, row.scene.id, row.claim.says)?;
         for (column, broken) in matrix.columns.iter().enumerate() {
-            let tally = figures.tally(Cell { row: place, column });
+            let tally = figures.tally(Cell { row: index, column });
             let Some(share) = tally.share() else { continue };
             let [kept, low, high] = [share.kept, share.low, share.high].map(words::percent);
             write!(out, "  {:widest$}  {kept:>6}  ({low} to {high})", broken.id())?;

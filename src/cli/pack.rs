@@ -46,7 +46,7 @@ pub(crate) struct PackCommand {
 }
 
 impl PackCommand {
-    pub(crate) fn carry_out(
+    pub(crate) fn execute(
         self,
         page: Page,
         out: &mut dyn Write,

@@ -40,7 +40,7 @@ pub(crate) struct PracticeCommand {
 }
 
 impl PracticeCommand {
-    pub(crate) fn carry_out(self, out: &mut dyn Write) -> Result<Status, CliError> {
+    pub(crate) fn execute(self, out: &mut dyn Write) -> Result<Status, CliError> {
         let unknown = |what: &str, given: &str, ids: &[&str]| {
             CliError::Refused(format!("there is no {what} {given:?}; choose one of {}", ids.join(", ")))
         };

@@ -82,7 +82,7 @@ pub(crate) enum Output {
 }
 
 impl RunCommand {
-    pub(crate) fn carry_out(self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, CliError> {
+    pub(crate) fn execute(self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, CliError> {
         let mut engine = self.spec.start();
         let compared =
             self.shared.as_ref().map_or(Ok(false), |shared| compare(&mut engine, shared, self.until, err));

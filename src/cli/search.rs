@@ -135,7 +135,7 @@ fn unsearchable(id: &str) -> CliError {
 }
 
 impl SearchCommand {
-    pub(crate) fn carry_out(&self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, CliError> {
+    pub(crate) fn execute(&self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, CliError> {
         let scene = self.spec.scene;
         let mut orders =
             self.moves.as_ref().map(|moves| orders::AllOrders::new(&self.spec, moves)).transpose()?;
@@ -241,10 +241,10 @@ pub(crate) fn replay(
     })
 }
 
-fn steps(told: &Counterexample, engine: &Engine) -> Vec<Step> {
+fn steps(counterexample: &Counterexample, engine: &Engine) -> Vec<Step> {
     let turns = Turns::of(engine);
     let mut steps = Vec::new();
-    for (at, sentence) in &told.story {
+    for (at, sentence) in &counterexample.story {
         let calls = sentence.turns.iter().filter_map(|&turn| Call::of(&turns, turn)).collect();
         let (event, text) = (sentence.event.0, sentence.text.clone());
         steps.push(Step { turn: at.turn, nth_move: None, event, text, is_main: sentence.is_main, calls });
@@ -263,7 +263,7 @@ fn finish(search: &mut dyn Searcher, err: &mut dyn Write) -> Option<Searched> {
     while searched.is_none() && !cancel::was_asked() {
         searched = search.advance(SLICE);
         let [states, cap] = [search.states(), search.cap()].map(|count| count as u64);
-        waiting.tell(|_| format!("{} of at most {} states", thousands(states), thousands(cap)));
+        waiting.report_progress(|_| format!("{} of at most {} states", thousands(states), thousands(cap)));
     }
     waiting.end();
     searched

@@ -38,7 +38,7 @@ pub(crate) struct ServeCommand {
 
 impl ServeCommand {
     /// Runs the web server. Returns only if the server cannot start.
-    pub(crate) fn carry_out(
+    pub(crate) fn execute(
         self,
         page: Page,
         out: &mut dyn Write,

@@ -17,7 +17,7 @@ use crate::cancel::Extent;
 use crate::{Status, CliError};
 
 /// Runs the batch and prints the results as JSON or text.
-pub(crate) fn carry_out(
+pub(crate) fn execute(
     batch: &Batch,
     json: bool,
     out: &mut dyn Write,

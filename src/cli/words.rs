@@ -54,7 +54,7 @@ pub(crate) struct WordsCommand {
 }
 
 impl WordsCommand {
-    pub(crate) fn carry_out(self, out: &mut dyn Write) -> Result<Status, CliError> {
+    pub(crate) fn execute(self, out: &mut dyn Write) -> Result<Status, CliError> {
         let own = self.missing_in.map(|it| text(&if it.is_file() { it } else { it.join("words.txt") }));
         let own = own.transpose()?.unwrap_or_default();
         let mut files = Vec::new();
@@ -75,8 +75,8 @@ impl WordsCommand {
         }
         writeln!(out, "{HEAD}")?;
         let sections = ["Titles", "Nodes, labels and cards", "Controls and sentences"];
-        for (place, heading) in sections.iter().enumerate() {
-            let lines: Vec<&str> = names.iter().copied().filter(|name| section(name) == place).collect();
+        for (index, heading) in sections.iter().enumerate() {
+            let lines: Vec<&str> = names.iter().copied().filter(|name| section(name) == index).collect();
             if !lines.is_empty() {
                 writeln!(out, "\n# {heading}")?;
             }

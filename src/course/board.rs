@@ -113,7 +113,7 @@ impl Board {
     /// # Errors
     /// Fails if the move is not legal, in which case the board is unchanged.
     pub fn play(&mut self, made: Move) -> Result<(), String> {
-        if !self.offers().contains(&made) {
+        if !self.legal_moves().contains(&made) {
             return Err(translated!("board.not-offered").to_owned());
         }
         let packet = self.engine.in_flight().into_iter().find(|packet| Some(packet.name) == made.message());
@@ -123,9 +123,9 @@ impl Board {
         // Work on a clone, so that a failed move leaves nothing on the tape. A board's engine is cheap to
         // clone.
         let mut engine = self.engine.clone();
-        let cue = carry_out(made, &mut engine)?;
+        let cue = execute(made, &mut engine)?;
         self.engine = engine;
-        self.left = self.left.after(made.verb());
+        self.left = self.left.after(made.kind());
         let trace = self.engine.trace();
         let halt = self.engine.halt().map(|(event, _)| event);
         let events = || trace.events_from(first).filter(|event| Some(*event) != halt);
@@ -177,12 +177,12 @@ impl Board {
 
     /// Returns a preview of the script's next move, or `None` if there is none.
     pub fn cue(&self) -> Option<Cue> {
-        self.has_script().then(|| script::go_on(&mut self.engine.clone()).ok()).flatten()
+        self.has_script().then(|| script::advance(&mut self.engine.clone()).ok()).flatten()
     }
 
     /// Returns the legal moves in this order: deliveries (oldest first), timers, the script's step, drops,
     /// duplications and restarts.
-    pub fn offers(&self) -> Vec<Move> {
+    pub fn legal_moves(&self) -> Vec<Move> {
         if self.engine.halt().is_some() || self.columns.len() >= self.max_moves {
             return Vec::new();
         }
@@ -198,7 +198,7 @@ impl Board {
         offers.extend(self.has_script().then_some(Move::Script));
         offers.extend(on_links().map(Move::Lose).chain(on_links().map(Move::Copy)));
         offers.extend(nodes().filter(|node| self.left.may_restart(*node)).map(Move::Restart));
-        offers.retain(|offer| self.left.allows(offer.verb()));
+        offers.retain(|offer| self.left.allows(offer.kind()));
         offers
     }
 
@@ -233,7 +233,7 @@ impl Board {
             // The engine does not report how overdue a timer is, so fire one in a clone to see which comes
             // first.
             let mut rung = self.engine.clone();
-            if let_happen(&Act::ChooseTimer(node), &mut rung).is_ok() {
+            if choose_and_step(&Act::ChooseTimer(node), &mut rung).is_ok() {
                 let event = rung.trace().events_from(trace.len()).next()?;
                 return Some(rung.trace().label_word(event).to_owned());
             }
@@ -243,9 +243,9 @@ impl Board {
     }
 
     /// Returns the line and message of the program's failed assertion, if any.
-    pub fn harm(&self) -> Option<SourceError> {
+    pub fn failed_assertion(&self) -> Option<SourceError> {
         let (_, mistake) = sandbox::failure(&self.engine)?;
-        let what = sandbox::story::without_frame(&mistake.what);
+        let what = sandbox::story::strip_assert_prefix(&mistake.what);
         // An assertion without a message has only Rust's default text, so reword that.
         let what = match what.strip_prefix("assertion `left ").and_then(|it| it.split_once("` failed ")) {
             Some((_, values)) => say!("board.comparison", line = mistake.line, values),
@@ -282,7 +282,7 @@ impl Board {
     }
 
     /// Returns the remaining move budget.
-    pub fn left(&self) -> Budget {
+    pub fn remaining_budget(&self) -> Budget {
         self.left
     }
 
@@ -302,21 +302,21 @@ impl Board {
     /// solver's moves.
     pub(crate) fn key(&self, offer: Move) -> MoveKey {
         let (trace, packets) = (self.engine.trace(), self.engine.in_flight());
-        let place = offer.message().and_then(|name| packets.iter().position(|it| it.name == name));
-        let message = place.map(|place| {
-            let content = |place: usize| {
-                let packet = &packets[place];
+        let index = offer.message().and_then(|name| packets.iter().position(|it| it.name == name));
+        let message = index.map(|index| {
+            let content = |index: usize| {
+                let packet = &packets[index];
                 (packet.name.from, packet.name.to, trace.payload(packet.message))
             };
-            let (from, _, payload) = content(place);
-            (from, payload.into(), (0..place).filter(|other| content(*other) == content(place)).count())
+            let (from, _, payload) = content(index);
+            (from, payload.into(), (0..index).filter(|other| content(*other) == content(index)).count())
         });
         let timer = if let Move::Ring(node) = offer { self.earliest_timer(node) } else { None };
-        MoveKey { verb: offer.verb(), node: offer.node(), message, timer }
+        MoveKey { kind: offer.kind(), node: offer.node(), message, timer }
     }
 }
 
-fn carry_out(made: Move, engine: &mut Engine) -> Result<Option<Cue>, String> {
+fn execute(made: Move, engine: &mut Engine) -> Result<Option<Cue>, String> {
     match made {
         Move::Lose(name) => engine.act(&Act::Drop(name))?,
         Move::Copy(name) => engine.act(&Act::Duplicate(name))?,
@@ -326,14 +326,14 @@ fn carry_out(made: Move, engine: &mut Engine) -> Result<Option<Cue>, String> {
                 engine.act(&Act::Restart(node))?;
             }
         }
-        Move::Deliver(name) => let_happen(&Act::Choose(name), engine)?,
-        Move::Ring(node) => let_happen(&Act::ChooseTimer(node), engine)?,
-        Move::Script => return script::go_on(engine).map(Some),
+        Move::Deliver(name) => choose_and_step(&Act::Choose(name), engine)?,
+        Move::Ring(node) => choose_and_step(&Act::ChooseTimer(node), engine)?,
+        Move::Script => return script::advance(engine).map(Some),
     }
     Ok(None)
 }
 
-fn let_happen(choice: &Act, engine: &mut Engine) -> Result<(), String> {
+fn choose_and_step(choice: &Act, engine: &mut Engine) -> Result<(), String> {
     engine.act(choice)?;
     engine.step().map(|_| ()).map_err(|why| why.to_string())
 }

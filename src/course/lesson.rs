@@ -143,7 +143,7 @@ impl StagedLesson {
     pub fn parse(name: &str, text: &str, scene: &'static Scene) -> Result<Self, BadLesson> {
         let no_figures =
             |_: &str| Err((0, "a lesson with a figure is read by `StagedLesson::read`".to_owned()));
-        Self::whole(name, read::lesson(name, text, Some(scene), &no_figures))
+        Self::or_first_error(name, read::lesson(name, text, Some(scene), &no_figures))
     }
 
     /// Parses a lesson that names its own scene or contains figures. [`id_of`] derives its ID from the file
@@ -152,11 +152,11 @@ impl StagedLesson {
     /// # Errors
     /// Fails in the same cases as [`Lesson::parse`].
     pub fn read(name: &str, text: &str, figures: ReadFigure<'_>) -> Result<Self, BadLesson> {
-        Self::whole(name, read::lesson(name, text, None, figures))
+        Self::or_first_error(name, read::lesson(name, text, None, figures))
     }
 
-    fn whole(name: &str, (staged, mistakes): (Self, Vec<Problem>)) -> Result<Self, BadLesson> {
-        mistakes.first().map_or(Ok(staged), |mistake| Err(mistake.refusal(name)))
+    fn or_first_error(name: &str, (staged, mistakes): (Self, Vec<Problem>)) -> Result<Self, BadLesson> {
+        mistakes.first().map_or(Ok(staged), |mistake| Err(mistake.to_error(name)))
     }
 }
 

@@ -9,7 +9,7 @@ mod replay;
 
 use lightcone_engine::base::NodeId;
 
-pub use self::guarded::variation_in_words;
+pub use self::guarded::describe_variation;
 pub use self::lint::{SearchedProgram, lint_puzzles};
 pub use self::referee::{Attack, FixVerdict, FixVerifier, has_handler_failed};
 pub use self::replay::Replay;
@@ -21,7 +21,7 @@ use crate::lesson::puzzle::{Mark, Version, run_of};
 pub fn healthy(start: &Board) -> Board {
     let mut board = start.clone();
     while let Some(next) =
-        board.offers().into_iter().find(|it| matches!(it.verb(), MoveKind::Deliver | MoveKind::Ring))
+        board.legal_moves().into_iter().find(|it| matches!(it.kind(), MoveKind::Deliver | MoveKind::Ring))
         && board.play(next).is_ok()
     {}
     board

@@ -76,7 +76,7 @@ pub(crate) fn lay(sheet: &mut PictureBuilder<'_>) {
             }
             _ => continue,
         };
-        let x = along(sheet, node, at).filter(|x| (frame.left - 0.5..=frame.right + 0.5).contains(x));
+        let x = time_coordinate(sheet, node, at).filter(|x| (frame.left - 0.5..=frame.right + 0.5).contains(x));
         let Some((row, x)) = sheet.row(node).zip(x) else { continue };
         let middle = Point::new(x, row.y + row.outward * (0.5 * size + 10.0));
         sheet.block(middle, 0.5 * size);
@@ -114,7 +114,7 @@ fn deadline(sheet: &mut PictureBuilder<'_>, at: TrueTime) {
     let outer = sheet.rows.first().copied().zip(sheet.rows.last().copied());
     let Some((first, last)) = outer.filter(|_| (frame.left..=frame.right + 0.5).contains(&x)) else { return };
     let text = Text(say!("aids.deadline"), Font::Badge, Tone::Ink);
-    let size = sheet.reach_of(text);
+    let size = sheet.label_size(text);
     let places =
         [Point::new(x, last.y + size.y / 2.0 + 9.0), Point::new(x + size.x / 2.0, first.y.midpoint(last.y))];
     let line =
@@ -124,10 +124,10 @@ fn deadline(sheet: &mut PictureBuilder<'_>, at: TrueTime) {
         .aids
         .bars
         .push(Figure::new("deadline", "", Tone::Ink).with(line, Style::line(Tone::Ink, 3.0)));
-    sheet.insist(
+    sheet.put_required(
         &[text],
         &places,
-        LabelAttachment { feet: &[Point::new(x, last.y + 10.0)], ..LabelAttachment::default() },
+        LabelAttachment { leader_targets: &[Point::new(x, last.y + 10.0)], ..LabelAttachment::default() },
         places[1],
     );
 }
@@ -155,7 +155,7 @@ fn grips(sheet: &mut PictureBuilder<'_>) {
 }
 
 /// Returns the coordinate of time `at` on a node's lane, or `None` if the axis does not show physical time.
-fn along(sheet: &PictureBuilder<'_>, node: NodeId, at: TrueTime) -> Option<f64> {
+fn time_coordinate(sheet: &PictureBuilder<'_>, node: NodeId, at: TrueTime) -> Option<f64> {
     match sheet.frame.axis {
         Axis::TrueTime => Some(sheet.frame.x(at.0 as f64)),
         Axis::Wall => Some(sheet.frame.x(sheet.source.trace.wall_at(node, at).0 as f64)),

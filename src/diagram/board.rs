@@ -26,11 +26,11 @@ use crate::shape::{Drawing, Point, Rect};
 use crate::stage::widgets;
 
 /// Minimum width for the horizontal layout, in pixels. In a narrower picture, time runs downwards.
-const MIN_LYING: f64 = 620.0;
+const MIN_HORIZONTAL_WIDTH: f64 = 620.0;
 /// Minimum length of the move history along the time axis, in pixels.
 const MIN_HISTORY: f64 = 90.0;
 /// Maximum height, in pixels, that a vertical move history requests once the run has ended.
-const MAX_ENDING: f64 = 1600.0;
+const MAX_FINAL_HISTORY: f64 = 1600.0;
 
 /// The content of a board diagram: the nodes, the moves played so far and the pending messages.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -80,7 +80,7 @@ pub struct Card {
     /// Whether the node believes that it is the leader.
     pub is_crowned: bool,
     /// Whether the node is down or paused.
-    pub is_out: bool,
+    pub is_inactive: bool,
     /// The node's state, as labelled values.
     pub rows: Vec<Row>,
 }
@@ -167,7 +167,7 @@ pub struct Column {
     /// The lane of the node that the move affects. For a message, this is the receiver's lane.
     pub lane: usize,
     /// The effect of the move.
-    pub deed: MoveEffect,
+    pub effect: MoveEffect,
     /// The move's label.
     pub label: String,
     /// The note that the node's handler recorded during the move; may be empty.
@@ -182,7 +182,7 @@ pub struct Waiting {
     /// The index of the receiver's lane.
     pub lane: usize,
     /// The item's zero-based slot in the inbox. Its position does not depend on the other pending items.
-    pub seat: usize,
+    pub slot: usize,
     /// Where and when the message was sent, or `None` if the item is not a message.
     pub sent: Option<Sent>,
     /// Whether the pending item is a timer.
@@ -214,7 +214,7 @@ pub enum Stamps {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct BoardPicture {
     /// Whether time runs downwards.
-    pub is_upright: bool,
+    pub is_vertical: bool,
     /// The drawing of the lanes and the moves played.
     pub history: Drawing,
     /// The drawing of the inboxes and cards, which comes after `history` on the time axis.
@@ -259,14 +259,14 @@ impl MoveEffect {
 impl BoardView {
     /// Returns the minimum height of the picture at the given width, in pixels. In the vertical layout, this
     /// includes the move history once the run has ended.
-    pub fn least_height(&self, width: f64) -> f64 {
-        if width >= MIN_LYING {
-            return self.cards.len() as f64 * cards::least_gap(self);
+    pub fn min_height(&self, width: f64) -> f64 {
+        if width >= MIN_HORIZONTAL_WIDTH {
+            return self.cards.len() as f64 * cards::min_gap(self);
         }
         let lanes = self.lanes(width, 0.0);
         let ending = if self.is_over {
-            let history = history::History::easy_length(self, lanes);
-            history.min(MAX_ENDING).ceil() + inboxes::Inboxes::new(self, lanes).length + 2.0
+            let history = history::History::preferred_length(self, lanes);
+            history.min(MAX_FINAL_HISTORY).ceil() + inboxes::Inboxes::new(self, lanes).length + 2.0
         } else {
             0.0
         };
@@ -275,22 +275,22 @@ impl BoardView {
 
     /// Lays out the board for an area of `width` by `height` pixels.
     pub fn picture(&self, width: f64, height: f64) -> BoardPicture {
-        let lanes = self.lanes(width, height.max(self.cards.len() as f64 * cards::least_gap(self)));
+        let lanes = self.lanes(width, height.max(self.cards.len() as f64 * cards::min_gap(self)));
         let inboxes = inboxes::Inboxes::new(self, lanes);
         let length = inboxes.length + cards::length(self, lanes);
-        let room = (if lanes.is_upright { height } else { width } - length).max(MIN_HISTORY);
+        let room = (if lanes.is_vertical { height } else { width } - length).max(MIN_HISTORY);
         let history = history::History::new(self, lanes, room);
-        let cards = cards::places(self, lanes, inboxes.length);
+        let cards = cards::positions(self, lanes, inboxes.length);
         let mut front = lanes.drawing(length, &self.title);
         front.layers = inboxes.layers(self);
         front.layers.extend(cards::layers(self, lanes, &cards));
         BoardPicture {
-            is_upright: lanes.is_upright,
-            history: history.draw(&inboxes.places),
+            is_vertical: lanes.is_vertical,
+            history: history.draw(&inboxes.positions),
             front,
             events: history.marks[..self.columns.len()].to_vec(),
             flight: history.flight(),
-            waiting: inboxes.places,
+            waiting: inboxes.positions,
             cards,
         }
     }
@@ -299,7 +299,7 @@ impl BoardView {
     /// by the endpoints of the withheld messages.
     fn stops(&self) -> impl Iterator<Item = (usize, Option<Sent>)> {
         let withheld = self.withheld.iter().map(|it| (it.lane, Some(it.sent)));
-        self.columns.iter().map(|it| (it.lane, it.deed.sent())).chain(withheld)
+        self.columns.iter().map(|it| (it.lane, it.effect.sent())).chain(withheld)
     }
 
     /// Returns all messages in the picture, each with its receiver's lane.
@@ -309,8 +309,8 @@ impl BoardView {
     }
 
     fn lanes(&self, width: f64, height: f64) -> Lanes {
-        let (is_upright, count) = (width < MIN_LYING, self.cards.len().max(1));
-        let gap = if is_upright { width } else { height } / count as f64;
-        Lanes { is_upright, count, first: gap / 2.0, gap, breadth: gap * count as f64 }
+        let (is_vertical, count) = (width < MIN_HORIZONTAL_WIDTH, self.cards.len().max(1));
+        let gap = if is_vertical { width } else { height } / count as f64;
+        Lanes { is_vertical, count, first: gap / 2.0, gap, breadth: gap * count as f64 }
     }
 }

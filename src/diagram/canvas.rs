@@ -112,8 +112,8 @@ fn paint_paths(canvas: &mut impl Canvas, style: Style, shapes: &[&Shape]) {
                 canvas.line_to(*to);
             }
             Shape::Path { points, closed } => {
-                for (place, &point) in points.iter().enumerate() {
-                    if place == 0 { canvas.move_to(point) } else { canvas.line_to(point) }
+                for (index, &point) in points.iter().enumerate() {
+                    if index == 0 { canvas.move_to(point) } else { canvas.line_to(point) }
                 }
                 // Filling closes a path implicitly, so only a stroked path needs this.
                 if *closed && style.stroke.is_some() {

@@ -23,7 +23,7 @@ const TOP: f64 = 22.0;
 /// Bottom margin for the x-axis labels, in pixels.
 const BOTTOM: f64 = 22.0;
 /// Minimum distance between ticks on the x-axis and on the y-axis, in pixels.
-const APART: (f64, f64) = (74.0, 26.0);
+const MIN_TICK_SPACING: (f64, f64) = (74.0, 26.0);
 
 /// The size and display options of a chart.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -141,7 +141,7 @@ pub struct Chart {
 /// assert_eq!(chart.across.last().map(|mark| mark.text.as_str()), Some("2 s"));
 /// ```
 pub fn chart(plot: &Plot, view: ChartView<'_>) -> Chart {
-    let rows = draw::rows_of_names(plot, !view.before.is_empty(), view.width);
+    let rows = draw::legend_rows(plot, !view.before.is_empty(), view.width);
     let names = TOP + draw::ROW * rows.saturating_sub(1) as f64;
     let lower = Point::new((view.width - RIGHT).max(LEFT + 10.0), (view.height - BOTTOM).max(TOP + 10.0));
     let points = || plot.lines.iter().chain(view.before).flat_map(|line| line.points.iter().copied());
@@ -151,14 +151,14 @@ pub fn chart(plot: &Plot, view: ChartView<'_>) -> Chart {
     let stretches = stretch::placed(view.stretches, &across, view.now.unwrap_or(last));
     let rows = stretches.iter().map(|stretch| stretch.row + 1).max().unwrap_or(0);
     let upper = Point::new(LEFT, (names + draw::ROW * rows as f64).min(lower.y - 10.0));
-    let most = points().map(|point| point.1).max().unwrap_or(0).max(view.most);
+    let max = points().map(|point| point.1).max().unwrap_or(0).max(view.most);
     // Leave headroom: a line at the very top would be mistaken for the border of the plot area.
-    let up = Scale::new((0, most + (most / 12).max(1)), (lower.y, upper.y), false);
+    let up = Scale::new((0, max + (max / 12).max(1)), (lower.y, upper.y), false);
     let marks = |scale: &Scale, apart: f64, counts: lightcone_analysis::plots::Quantity| {
-        let mark = |value: u64| Mark { at: scale.place(value), text: counts.show(value) };
+        let mark = |value: u64| Mark { at: scale.position(value), text: counts.show(value) };
         scale.round_values(apart).into_iter().map(mark).collect::<Vec<_>>()
     };
-    let end = view.now.map_or(across.end(), |now| across.place(now));
+    let end = view.now.map_or(across.end(), |now| across.position(now));
     let line = |line: &Line| ChartLine {
         points: path(&line.points, plot.form, (&across, &up), end),
         has_marks: plot.form == Form::Curve,
@@ -172,12 +172,12 @@ pub fn chart(plot: &Plot, view: ChartView<'_>) -> Chart {
         description: describe(plot),
         counts: plot.y.title.to_owned(),
         field: (upper, lower),
-        across: marks(&across, APART.0, plot.x.counts),
-        up: marks(&up, APART.1, plot.y.counts),
+        across: marks(&across, MIN_TICK_SPACING.0, plot.x.counts),
+        up: marks(&up, MIN_TICK_SPACING.1, plot.y.counts),
         bars: if is_bars { bars(plot, &across, &up, view.marker) } else { Vec::new() },
         lines: if is_bars { Vec::new() } else { plot.lines.iter().map(line).collect() },
-        marker: view.marker.map(|value| Mark { at: across.place(value), text: plot.x.counts.show(value) }),
-        now: view.now.map(|now| across.place(now)),
+        marker: view.marker.map(|value| Mark { at: across.position(value), text: plot.x.counts.show(value) }),
+        now: view.now.map(|now| across.position(now)),
         stretches,
         before: (view.before.iter())
             .map(|line| path(&line.points, plot.form, (&across, &up), across.end()))
@@ -195,12 +195,12 @@ impl Chart {
 
 /// Converts data points to a polyline in pixels. In a step plot, the last value extends to `end`.
 fn path(points: &[(u64, u64)], form: Form, (across, up): (&Scale, &Scale), end: f64) -> Vec<Point> {
-    let at = |x: u64, y: u64| Point::new(across.place(x), up.place(y));
+    let at = |x: u64, y: u64| Point::new(across.position(x), up.position(y));
     let mut way = Vec::with_capacity(points.len() * 2 + 1);
     for &(x, y) in points {
         if let (Form::Steps, Some(&before)) = (form, way.last()) {
             let before: Point = before;
-            way.push(Point::new(across.place(x), before.y));
+            way.push(Point::new(across.position(x), before.y));
         }
         way.push(at(x, y));
     }
@@ -217,14 +217,14 @@ fn bars(plot: &Plot, across: &Scale, up: &Scale, marker: Option<u64>) -> Vec<Bar
         if count == 0 {
             continue;
         }
-        let (left, right, top) = (across.place(from), across.place(to), up.place(count));
-        let height = up.place(0) - top;
+        let (left, right, top) = (across.position(from), across.position(to), up.position(count));
+        let height = up.position(0) - top;
         let mut put = |left: f64, right: f64, is_behind: bool| {
             if right > left {
                 bars.push(Bar { at: Point::new(left, top), width: right - left, height, is_behind });
             }
         };
-        match marker.map(|marker| across.place(marker).clamp(left, right)) {
+        match marker.map(|marker| across.position(marker).clamp(left, right)) {
             Some(middle) => {
                 put(left, middle, false);
                 put(middle, right, true);
@@ -238,8 +238,8 @@ fn bars(plot: &Plot, across: &Scale, up: &Scale, marker: Option<u64>) -> Vec<Bar
 /// Returns a summary of the plot for screen readers, with the maximum of each line.
 fn describe(plot: &Plot) -> String {
     let line = |line: &Line| {
-        let most = line.points.iter().map(|point| point.1).max().unwrap_or(0);
-        say!("chart.line-up-to", line = line.name, most = plot.y.counts.show(most))
+        let max = line.points.iter().map(|point| point.1).max().unwrap_or(0);
+        say!("chart.line-up-to", line = line.name, most = plot.y.counts.show(max))
     };
     let lines: Vec<String> = plot.lines.iter().map(line).collect();
     say!("chart.summary", says = plot.says, axis = plot.x.title, lines = lines.join("; "))
@@ -284,7 +284,7 @@ mod tests {
         for is_logarithmic in [false, true] {
             let chart = chart(&plot(Form::Bars, is_logarithmic), VIEW);
             for value in [1_000, 2_500, 40_000, 100_000] {
-                let near = chart.value_at(chart.scale.place(value));
+                let near = chart.value_at(chart.scale.position(value));
                 assert!(near.abs_diff(value) <= value / 1_000 + 1, "{near} for {value}");
             }
             assert_eq!(chart.value_at(-50.0), chart.value_at(chart.field.0.x), "before the field it begins");

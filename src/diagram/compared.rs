@@ -9,7 +9,7 @@ use lightcone_analysis::{Comparison, Standing};
 use lightcone_engine::base::EventId;
 use lightcone_words::say;
 
-use crate::draw::{move_by, turn_layer};
+use crate::draw::{move_by, orient_layer};
 use crate::frame::Frame;
 use crate::layout::{plural, space_time};
 use crate::picture::{Label, Picture};
@@ -20,7 +20,7 @@ use crate::view::{Sight, View, ViewAs, Window};
 use crate::words;
 
 /// Half the side length of the box around an event that occurs in only one run, in pixels.
-const HALF: f64 = 9.0;
+const BOX_HALF_SIZE: f64 = 9.0;
 /// Height reserved for the title above each run's picture, in pixels.
 const TITLE: f64 = 22.0;
 const DASH: &[f64] = &[6.0, 4.0];
@@ -72,7 +72,7 @@ impl Half {
     /// Draws the picture with its difference markers.
     pub fn draw(&self) -> Drawing {
         let mut drawing = self.picture.draw();
-        drawing.layers.push(turn_layer(self.picture.frame.is_vertical, self.marks.clone()));
+        drawing.layers.push(orient_layer(self.picture.frame.is_vertical, self.marks.clone()));
         drawing
     }
 }
@@ -110,18 +110,18 @@ pub fn worlds(runs: &[World<'_>]) -> Vec<Half> {
     let extents = runs.iter().map(|world| world.run.source.index.extent(world.run.source.trace));
     let whole = extents.reduce(|one, other| Window::new(one.from.min(other.from), one.to.max(other.to)));
     let window = runs.first().and_then(|world| world.run.view.window).or(whole);
-    let narrow: Vec<Picture> = runs.iter().map(|world| room(*world, window, 0.0)).collect();
+    let narrow: Vec<Picture> = runs.iter().map(|world| picture_with_margin(*world, window, 0.0)).collect();
     let margin = narrow.iter().map(|picture| picture.frame.left).fold(0.0, f64::max);
     let both = runs.iter().zip(narrow);
     both.map(|(run, picture)| {
         let is_right = picture.frame.left >= margin;
-        world(*run, if is_right { picture } else { room(*run, window, margin) })
+        mark_differences(*run, if is_right { picture } else { picture_with_margin(*run, window, margin) })
     })
     .collect()
 }
 
 /// Lays out a run's picture for the axis range `window`, with at least `margin` pixels for the lane names.
-fn room(world: World<'_>, window: Option<Window>, margin: f64) -> Picture {
+fn picture_with_margin(world: World<'_>, window: Option<Window>, margin: f64) -> Picture {
     let mut view = View { window, margin, ..world.run.view.clone() };
     // Omit the legend: all pictures use the same symbols, and each has little space.
     view.overlays.retain(|overlay| *overlay != crate::overlays::LEGEND);
@@ -129,7 +129,7 @@ fn room(world: World<'_>, window: Option<Window>, margin: f64) -> Picture {
 }
 
 /// Adds markers to a run's picture for the events that differ from the other runs.
-fn world(World { run, differs, apart }: World<'_>, mut picture: Picture) -> Half {
+fn mark_differences(World { run, differs, apart }: World<'_>, mut picture: Picture) -> Half {
     let mut marks = Vec::new();
     let mut labels = Vec::new();
     for dot in &mut picture.dots {
@@ -155,7 +155,7 @@ fn world(World { run, differs, apart }: World<'_>, mut picture: Picture) -> Half
         }
     }
     for (at, label) in labels {
-        say_only(&mut picture, at, label);
+        add_difference_label(&mut picture, at, label);
     }
     if let Some(event) = apart {
         let x = picture.frame.x(run.source.index.place(run.source.trace, event));
@@ -228,7 +228,7 @@ fn title(name: &str, picture: &Picture) -> Figure {
 /// Draws a box around an event that has no counterpart in the other run.
 fn unique(at: Point, run: Compared<'_>, event: EventId, says: &str) -> Figure {
     let name = say!("compared.happened", event = words::event_name(run.source.trace, event), says);
-    frame(Point::new(at.x - HALF, at.y - HALF), (2.0 * HALF, 2.0 * HALF), name)
+    frame(Point::new(at.x - BOX_HALF_SIZE, at.y - BOX_HALF_SIZE), (2.0 * BOX_HALF_SIZE, 2.0 * BOX_HALF_SIZE), name)
 }
 
 fn frame(at: Point, (width, height): (f64, f64), name: String) -> Figure {
@@ -238,7 +238,7 @@ fn frame(at: Point, (width, height): (f64, f64), name: String) -> Figure {
 
 /// Adds a label that says how the event at `at` differs, if it can avoid other text. The label goes above the
 /// event, or beside it in a vertical diagram.
-fn say_only(picture: &mut Picture, at: Point, text: &str) {
+fn add_difference_label(picture: &mut Picture, at: Point, text: &str) {
     let frame = picture.frame;
     // In a vertical diagram, "above" in layout coordinates is left on the screen, and text is not rotated.
     let places: &[(Point, Anchor)] = match frame.is_vertical {
@@ -290,7 +290,7 @@ fn sides(frame: &Frame, label: &Label) -> (f64, f64) {
 /// Draws a line across the lanes just before the first event at which the runs differ.
 fn divergence(picture: &Picture, at: f64) -> Figure {
     let frame = &picture.frame;
-    let x = (at - HALF - 4.0).max(frame.left);
+    let x = (at - BOX_HALF_SIZE - 4.0).max(frame.left);
     let ends = [Point::new(x, frame.top - 16.0), Point::new(x, frame.height - 26.0)];
     // Text is not rotated with the diagram, so the label needs a different position in each orientation.
     let is_near_end = x + 8.0 + Font::Words.width(say!("compared.apart-from-here")) > frame.width;
@@ -307,7 +307,7 @@ fn divergence(picture: &Picture, at: f64) -> Figure {
         // Place the label before the first lane: above the line, or below it if a tick label is in the way.
         true => {
             let first = picture.lanes.iter().map(|lane| lane.y).fold(frame.height, f64::min);
-            let is_wide = 4.0 + Font::Words.width(say!("compared.apart-from-here")) <= first - HALF;
+            let is_wide = 4.0 + Font::Words.width(say!("compared.apart-from-here")) <= first - BOX_HALF_SIZE;
             let text = if is_wide { say!("compared.apart-from-here") } else { say!("compared.apart") };
             let is_named =
                 |at: f64| picture.ticks.iter().any(|tick| (tick.x + 4.0 - at).abs() < Font::Words.size());

@@ -11,7 +11,7 @@ mod wire;
 pub(crate) use self::arrows::{crossed, head, sample};
 pub(crate) use self::bands::band;
 pub(crate) use self::marks::burst;
-pub(crate) use self::turn::{move_by, turn_layer};
+pub(crate) use self::turn::{move_by, orient_layer};
 use crate::frame::Frame;
 use crate::hit::Hit;
 use crate::picture::{Label, Lane, Leader, Picture, Tick};
@@ -20,7 +20,7 @@ use crate::stage::{Details, chip, faces, icons};
 use crate::theme::Tone;
 
 /// Distance between rows of lane names, in pixels.
-pub(crate) const NAME: f64 = 14.0;
+pub(crate) const NAME_ROW_HEIGHT: f64 = 14.0;
 
 impl Picture {
     /// Converts the picture to shapes. Use [`Stage::draw`](crate::Stage::draw) to include the node cards.
@@ -32,7 +32,7 @@ impl Picture {
 /// Draws a picture together with its stage details and node cards.
 pub(crate) fn drawing(picture: &Picture, details: &Details, cards: Vec<Figure>) -> Drawing {
     let frame = &picture.frame;
-    let lanes = picture.lanes.iter().zip(places_of_names(frame, &picture.lanes)).map(|it| lane(frame, it));
+    let lanes = picture.lanes.iter().zip(name_positions(frame, &picture.lanes)).map(|it| lane(frame, it));
     let folds = picture.folds.iter().map(|fold| cut::fold(picture, fold));
     let (behind, messages) = arrows::all(picture, details);
     let traitors = picture.lanes.iter().filter(|lane| details.traitors.contains(&lane.node));
@@ -46,15 +46,15 @@ pub(crate) fn drawing(picture: &Picture, details: &Details, cards: Vec<Figure>) 
         bands::all(picture, details),
     ];
     let traffic = [
-        marks::counted(picture),
+        marks::aggregates(picture),
         behind,
         marks::breaches(picture),
         messages.into_iter().chain(cut::figures(picture)).collect(),
         arrows::tips(picture, details).into_iter().chain(picture.leaders.iter().map(leader)).collect(),
     ];
-    let mut layers: Vec<Vec<Figure>> = ground.map(|layer| turn_layer(frame.is_vertical, layer)).into();
+    let mut layers: Vec<Vec<Figure>> = ground.map(|layer| orient_layer(frame.is_vertical, layer)).into();
     layers.extend(details.aids.bars.iter().map(|bar| vec![bar.clone()]));
-    layers.extend(traffic.map(|layer| turn_layer(frame.is_vertical, layer)));
+    layers.extend(traffic.map(|layer| orient_layer(frame.is_vertical, layer)));
     layers.extend(marks::events(picture, details).map(|layer| thinned(picture, layer)));
     layers.extend(details.signs.iter().chain(&details.aids.signs).map(|sign| vec![sign.clone()]));
     layers.extend(cards.into_iter().map(|card| vec![card]));
@@ -101,7 +101,7 @@ fn text(at: Point, text: &str, anchor: Anchor, font: Font) -> Shape {
 /// label has no other position.
 fn covers(label: &Label, tick: &Tick) -> bool {
     let (width, height) = label.font.extent(&label.text);
-    let apart = (label.at.x - label.font.drop()) - (tick.x - 3.0 - Font::Small.drop());
+    let apart = (label.at.x - label.font.baseline_offset()) - (tick.x - 3.0 - Font::Small.baseline_offset());
     label.anchor.start(label.at.y, width) < 2.0 + Font::Small.width(&tick.text)
         && apart.abs() < height / 2.0 + 4.0
 }
@@ -152,23 +152,23 @@ fn ruler(picture: &Picture, details: &Details) -> Vec<Figure> {
 ///
 /// In a vertical diagram, neighbouring names are staggered in rows so that long names fit. The last row is
 /// nearest to the lanes.
-pub(crate) fn places_of_names(frame: &Frame, lanes: &[Lane]) -> Vec<(Point, Anchor)> {
+pub(crate) fn name_positions(frame: &Frame, lanes: &[Lane]) -> Vec<(Point, Anchor)> {
     if !frame.is_vertical {
         return lanes.iter().map(|lane| (Point::new(frame.left - 12.0, lane.y + 4.5), Anchor::End)).collect();
     }
     let names: Vec<(f64, f64)> = lanes.iter().map(|lane| (lane.y, Font::Bold.width(&lane.text))).collect();
-    let turns = turns_of_names(&names);
+    let turns = name_row_count(&names);
     let row = |nth: usize| (turns - 1 - nth % turns) as f64;
     let place = |(nth, lane): (usize, &Lane)| {
         let half = names[nth].1 / 2.0 + 1.0;
-        Point::new(frame.left - 16.0 - NAME * row(nth), lane.y.min(frame.height - half).max(half))
+        Point::new(frame.left - 16.0 - NAME_ROW_HEIGHT * row(nth), lane.y.min(frame.height - half).max(half))
     };
     lanes.iter().enumerate().map(|lane| (place(lane), Anchor::Middle)).collect()
 }
 
 /// Returns how many staggered rows the lane names need, at most three. Each name is given as
 /// `(position, width)`.
-pub(crate) fn turns_of_names(names: &[(f64, f64)]) -> usize {
+pub(crate) fn name_row_count(names: &[(f64, f64)]) -> usize {
     let have_room = |turns: &usize| {
         let mut pairs = names.iter().zip(names.iter().skip(*turns));
         pairs.all(|((one, width), (other, beside))| (width + beside) / 2.0 + 4.0 <= other - one)
@@ -196,7 +196,7 @@ fn label(picture: &Picture, label: &Label, owner: Option<Hit>) -> Figure {
     if label.anchor != Anchor::Middle || label.font.has_halo() {
         return text_figure(&Label { at, ..label.clone() });
     }
-    let middle = Point::new(at.x, at.y - label.font.drop());
+    let middle = Point::new(at.x, at.y - label.font.baseline_offset());
     let Some(Hit::Event(event)) = label.hit.filter(|_| label.font == Font::Cells) else {
         return Figure {
             hit: label.hit.or(owner),

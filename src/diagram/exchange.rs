@@ -154,13 +154,13 @@ impl Exchange {
     }
 
     /// Returns the given event and its causal future, considering only this exchange's events and messages.
-    pub fn future(&self, of: EventId) -> Vec<&Event> {
+    pub fn future(&self, origin: EventId) -> Vec<&Event> {
         let mut future: Vec<&Event> = Vec::new();
         for event in &self.events {
             let brought = self.messages.iter().find(|message| message.received() == Some(event.id));
             let is_cause =
                 |cause: &&Event| cause.node == event.node || brought.is_some_and(|by| by.sent == cause.id);
-            if event.id == of || future.iter().any(is_cause) {
+            if event.id == origin || future.iter().any(is_cause) {
                 future.push(event);
             }
         }
@@ -168,8 +168,8 @@ impl Exchange {
     }
 
     /// Returns the given event and its causal past, considering only this exchange's events and messages.
-    pub fn past(&self, of: EventId) -> Vec<&Event> {
-        self.events.iter().filter(|event| self.future(event.id).iter().any(|later| later.id == of)).collect()
+    pub fn past(&self, origin: EventId) -> Vec<&Event> {
+        self.events.iter().filter(|event| self.future(event.id).iter().any(|later| later.id == origin)).collect()
     }
 
     fn event(&self, id: EventId) -> &Event {

@@ -8,13 +8,13 @@ use lightcone_engine::base::Sort;
 use crate::view::Window;
 
 /// Maximum number of collapsed ranges on an axis. The longest idle ranges are chosen.
-const MAX: usize = 12;
+const MAX_FOLDS: usize = 12;
 
 /// An idle range is collapsed if it is longer than the run's length divided by this value.
-const PART: f64 = 12.0;
+const MIN_IDLE_DIVISOR: f64 = 12.0;
 
 /// Each collapsed range is drawn with the total uncollapsed length divided by this value.
-const THIN: f64 = 36.0;
+const FOLD_LENGTH_DIVISOR: f64 = 36.0;
 
 /// Maximum number of control points in a piecewise linear time scale. The size is fixed because the scale is
 /// copied with its frame.
@@ -25,7 +25,7 @@ pub(crate) const MAX_KNOTS: usize = 256;
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Folds {
     count: usize,
-    folds: [Fold; MAX],
+    folds: [Fold; MAX_FOLDS],
     /// The control points of a piecewise linear scale, used instead of `folds`: their count and their
     /// `(time, position)` pairs.
     knots: Option<(usize, [(f64, f64); MAX_KNOTS])>,
@@ -49,27 +49,27 @@ impl Folds {
     /// first and last events in a range, if it has any.
     pub(crate) fn of(whole: Window, mut busy: impl FnMut(Window) -> Option<(f64, f64)>) -> Self {
         // A range that is two cells long always contains a whole cell.
-        let cells = 2 * PART as usize;
+        let cells = 2 * MIN_IDLE_DIVISOR as usize;
         let cell = whole.length() / cells as f64;
         let mut idle: Vec<(f64, f64)> = Vec::new();
         let mut last: Option<f64> = None;
-        for place in 0..cells {
-            let from = whole.from + cell * place as f64;
-            let to = if place + 1 == cells { whole.to } else { from + cell };
+        for index in 0..cells {
+            let from = whole.from + cell * index as f64;
+            let to = if index + 1 == cells { whole.to } else { from + cell };
             let Some((first, end)) = busy(Window::new(from, to)) else { continue };
             // Only gaps between events are folded. Zooming removes the time before the first event and after
             // the last.
-            if let Some(last) = last.filter(|last| first - last > whole.length() / PART) {
+            if let Some(last) = last.filter(|last| first - last > whole.length() / MIN_IDLE_DIVISOR) {
                 idle.push((last, first));
             }
             last = Some(last.map_or(end, |last| last.max(end)));
         }
         idle.order_by(|a, b| (b.1 - b.0).total_cmp(&(a.1 - a.0)));
-        idle.truncate(MAX);
+        idle.truncate(MAX_FOLDS);
         idle.order_by(|a, b| a.0.total_cmp(&b.0));
         let hidden: f64 = idle.iter().map(|(from, to)| to - from).sum();
         // Keep the length positive, so that the events of an otherwise idle run appear side by side.
-        let length = ((whole.length() - hidden) / THIN).max(whole.length() * 1e-9);
+        let length = ((whole.length() - hidden) / FOLD_LENGTH_DIVISOR).max(whole.length() * 1e-9);
         let mut folds = Self { count: idle.len(), ..Self::default() };
         let mut shift = 0.0;
         for (fold, (from, to)) in folds.folds.iter_mut().zip(idle) {
@@ -113,11 +113,11 @@ impl Folds {
 
     /// Maps an axis value to its position on the folded axis.
     pub fn folded(&self, value: f64) -> f64 {
-        if let Some(place) = self.through_knots(value, |knot| knot) {
-            return place;
+        if let Some(index) = self.through_knots(value, |knot| knot) {
+            return index;
         }
         let before = self.folds[..self.count].partition_point(|fold| fold.from <= value);
-        match before.checked_sub(1).map(|place| self.folds[place]) {
+        match before.checked_sub(1).map(|index| self.folds[index]) {
             None => value,
             Some(fold) if value < fold.to => {
                 fold.start + (value - fold.from) / (fold.to - fold.from) * fold.length
@@ -127,17 +127,17 @@ impl Folds {
     }
 
     /// Maps a position on the folded axis back to its axis value. This is the inverse of `folded`.
-    pub fn unfolded(&self, place: f64) -> f64 {
-        if let Some(value) = self.through_knots(place, |(at, place)| (place, at)) {
+    pub fn unfolded(&self, position: f64) -> f64 {
+        if let Some(value) = self.through_knots(position, |(at, position)| (position, at)) {
             return value;
         }
-        let before = self.folds[..self.count].partition_point(|fold| fold.start <= place);
+        let before = self.folds[..self.count].partition_point(|fold| fold.start <= position);
         match before.checked_sub(1).map(|at| self.folds[at]) {
-            None => place,
-            Some(fold) if place < fold.start + fold.length => {
-                fold.from + (place - fold.start) / fold.length * (fold.to - fold.from)
+            None => position,
+            Some(fold) if position < fold.start + fold.length => {
+                fold.from + (position - fold.start) / fold.length * (fold.to - fold.from)
             }
-            Some(fold) => fold.to + (place - fold.start - fold.length),
+            Some(fold) => fold.to + (position - fold.start - fold.length),
         }
     }
 

@@ -23,10 +23,10 @@ pub enum Hit {
 }
 
 /// Half the side length of the minimum pointer target, in pixels (WCAG 2.2, 2.5.8).
-pub(crate) const REACH: f64 = 12.0;
+pub(crate) const HIT_RADIUS: f64 = 12.0;
 
 /// Maximum distance from a message's line that still counts as a hit, in pixels.
-const REACH_LINE: f64 = 7.0;
+const LINE_HIT_RADIUS: f64 = 7.0;
 
 impl Picture {
     /// Returns the element at or near a point. Events take priority over message lines, and ties go to the
@@ -36,28 +36,28 @@ impl Picture {
     pub fn hit(&self, at: Point) -> Option<Hit> {
         let chip = self.label_at(at).filter(|hit| matches!(hit, Hit::Message(..)));
         let at = self.frame.turned(at);
-        if chip.is_some() && self.dots.iter().all(|dot| at.distance(dot.at) > REACH / 2.0) {
+        if chip.is_some() && self.dots.iter().all(|dot| at.distance(dot.at) > HIT_RADIUS / 2.0) {
             return chip;
         }
         let event = self.dots.iter().map(|dot| (at.distance(dot.at), Hit::Event(dot.event)));
-        let event = nearest(event, REACH);
+        let event = nearest(event, HIT_RADIUS);
         let arrows = || self.arrows.iter();
         let tips = arrows()
             .filter(|arrow| arrow.received.is_none() && arrow.has_tip)
             .map(|arrow| (at.distance(arrow.to), Hit::Message(arrow.message, arrow.copy)));
         // The tip of a lost or in-flight message has no receive event, so it gets an event's hit radius and
         // priority.
-        let tip = nearest(tips, REACH);
+        let tip = nearest(tips, HIT_RADIUS);
         let line = arrows().map(|arrow| {
             let distance = match arrow.via {
-                None => to_segment(at, arrow.from, arrow.to),
-                Some(via) => to_segment(at, arrow.from, via).min(to_segment(at, via, arrow.to)),
+                None => distance_to_segment(at, arrow.from, arrow.to),
+                Some(via) => distance_to_segment(at, arrow.from, via).min(distance_to_segment(at, via, arrow.to)),
             };
             (distance, Hit::Message(arrow.message, arrow.copy))
         });
         let close = event.into_iter().chain(tip).min_by(|a, b| a.0.total_cmp(&b.0));
         close
-            .or_else(|| nearest(line, REACH_LINE))
+            .or_else(|| nearest(line, LINE_HIT_RADIUS))
             .map(|(_, hit)| hit)
             .or_else(|| self.block_at(at))
             .or_else(|| self.label_at(self.frame.turned(at)))
@@ -69,7 +69,7 @@ impl Picture {
         let at = self.frame.turned(at);
         let handles = self.cut.as_ref()?.handles.iter();
         let near = handles.map(|handle| (at.distance(handle.at), handle.node));
-        let near = near.filter(|(distance, _)| *distance <= REACH);
+        let near = near.filter(|(distance, _)| *distance <= HIT_RADIUS);
         near.min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, node)| node)
     }
 
@@ -105,7 +105,7 @@ fn nearest(all: impl Iterator<Item = (f64, Hit)>, reach: f64) -> Option<(f64, Hi
 }
 
 /// Returns the distance from `at` to the line segment between `from` and `to`.
-pub(crate) fn to_segment(at: Point, from: Point, to: Point) -> f64 {
+pub(crate) fn distance_to_segment(at: Point, from: Point, to: Point) -> f64 {
     let (dx, dy) = (to.x - from.x, to.y - from.y);
     let length = dx * dx + dy * dy;
     let share = if length == 0.0 { 0.0 } else { ((at.x - from.x) * dx + (at.y - from.y) * dy) / length };
@@ -119,8 +119,8 @@ mod tests {
     #[test]
     fn segment_distance_is_clamped_to_the_endpoints() {
         let (a, b) = (Point::new(0.0, 0.0), Point::new(10.0, 0.0));
-        assert_eq!(to_segment(Point::new(5.0, 3.0), a, b), 3.0);
-        assert_eq!(to_segment(Point::new(-3.0, 4.0), a, b), 5.0);
-        assert_eq!(to_segment(Point::new(3.0, 4.0), a, a), 5.0);
+        assert_eq!(distance_to_segment(Point::new(5.0, 3.0), a, b), 3.0);
+        assert_eq!(distance_to_segment(Point::new(-3.0, 4.0), a, b), 5.0);
+        assert_eq!(distance_to_segment(Point::new(3.0, 4.0), a, a), 5.0);
     }
 }

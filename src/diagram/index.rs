@@ -46,16 +46,16 @@ struct LaneIndex {
     events: Vec<u32>,
     /// Indices into `events` of the events that are always drawn, such as crashes, restarts, pauses, resumes
     /// and clock steps.
-    rare: Vec<u32>,
+    always_drawn: Vec<u32>,
     /// Indices into `events` at which the wall clock reads less than at the previous event.
-    breaks: Vec<u32>,
+    backward_jumps: Vec<u32>,
 }
 
 /// A lost copy of a message.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Loss {
     /// The index of the loss among the trace's fate entries.
-    pub(crate) place: u32,
+    pub(crate) index: u32,
     /// The sender.
     pub(crate) sender: NodeId,
     /// The axis value at which the lost message's line begins; `end` is where it stops.
@@ -93,13 +93,13 @@ pub struct Index {
     /// The maximum extent of a lost message's line, in axis units.
     longest_loss: i64,
     /// For each message ID, the receive events after the first.
-    again: BTreeMap<u32, Vec<u32>>,
+    repeat_receives: BTreeMap<u32, Vec<u32>>,
     /// For each duplicated message, the number of copies still in flight.
     copies: BTreeMap<u32, u32>,
     extents: Intervals,
     /// The ID of the first message between each ordered pair of nodes, indexed by
     /// `sender * nodes + receiver`; `u32::MAX` if there is none.
-    talks: Vec<u32>,
+    first_messages: Vec<u32>,
     /// The receive events whose wall-clock time is earlier than that of their send event.
     backward: Vec<u32>,
     /// The client operations to display, computed on first use. `noted` records the version of the trace's
@@ -124,12 +124,12 @@ impl Index {
 
     /// Updates the index with a limited number of new events, and returns whether it has caught up with the
     /// trace. The index cannot be used for a picture until this returns `true`.
-    pub fn follow_on(&mut self, trace: &Trace, axis: Axis, events_most: usize) -> bool {
+    pub fn follow_on(&mut self, trace: &Trace, axis: Axis, max_events: usize) -> bool {
         let measure = Measure::of(axis);
         if self.measure != measure || self.branch != trace.branch() || self.lanes.len() != trace.nodes() {
             *self = Self { measure, branch: trace.branch(), ..Self::default() };
             self.lanes.resize_with(trace.nodes(), LaneIndex::default);
-            self.talks.resize(trace.nodes() * trace.nodes(), u32::MAX);
+            self.first_messages.resize(trace.nodes() * trace.nodes(), u32::MAX);
         }
         if self.noted != trace.noted() {
             (self.noted, self.operations) = (trace.noted(), OnceCell::new());
@@ -141,12 +141,12 @@ impl Index {
         for entry in trace.fates().rev().take(fresh).filter(|entry| entry.outcome == Outcome::Copied) {
             *self.copies.entry(entry.message.0).or_insert(1) += 1;
         }
-        self.take_events(trace, self.events.saturating_add(events_most));
+        self.index_events(trace, self.events.saturating_add(max_events));
         if self.events < trace.len() {
             return false;
         }
-        self.take_messages(trace, trace.messages());
-        self.take_fates(trace);
+        self.index_messages(trace, trace.messages());
+        self.index_fates(trace);
         self.extents.build();
         true
     }
@@ -156,45 +156,45 @@ impl Index {
         self.operations.get_or_init(|| Operations::of(trace))
     }
 
-    fn take_events(&mut self, trace: &Trace, up_to: usize) {
+    fn index_events(&mut self, trace: &Trace, up_to: usize) {
         for event in (self.events..trace.len().min(up_to)).map(|event| EventId(event as u32)) {
-            self.take_event(trace, event);
+            self.index_event(trace, event);
         }
     }
 
     // Not inlined, because a browser switches to optimised code only between calls, never during a loop.
     #[inline(never)]
-    fn take_event(&mut self, trace: &Trace, event: EventId) {
+    fn index_event(&mut self, trace: &Trace, event: EventId) {
         self.events = event.index() + 1;
         if self.measure == Measure::Rank {
             let above = trace.causes(event).map(|cause| self.rank[cause.index()]).max();
             self.rank.push(above.map_or(1, |rank| rank + 1));
         }
-        self.take_into_lane(trace, event);
+        self.add_to_lane(trace, event);
         let first = trace.message(event).filter(|_| trace.kind(event) == EventKind::Receive);
         for message in first.into_iter().chain(trace.more_received(event)) {
             if trace.first_arrival(message).is_some_and(|first| first != event) {
-                self.again.entry(message.0).or_default().push(event.0);
+                self.repeat_receives.entry(message.0).or_default().push(event.0);
             }
             if trace.cause_elsewhere(event).is_some_and(|sent| trace.wall(event) < trace.wall(sent)) {
                 self.backward.push(event.0);
             }
-            self.take_messages(trace, message.index() + 1);
+            self.index_messages(trace, message.index() + 1);
             self.resolve(trace, message, self.value(trace, event));
         }
     }
 
-    fn take_into_lane(&mut self, trace: &Trace, event: EventId) {
+    fn add_to_lane(&mut self, trace: &Trace, event: EventId) {
         let lane = &mut self.lanes[trace.node(event).index()];
         let place = lane.events.len() as u32;
         match trace.kind(event) {
             // There are few enough suspect events to draw each individually.
-            _ if trace.suspects().len() <= MAX_SUSPECTS && trace.is_suspect(event) => lane.rare.push(place),
+            _ if trace.suspects().len() <= MAX_SUSPECTS && trace.is_suspect(event) => lane.always_drawn.push(place),
             EventKind::Crash
             | EventKind::Restart
             | EventKind::Pause
             | EventKind::Resume
-            | EventKind::ClockStep => lane.rare.push(place),
+            | EventKind::ClockStep => lane.always_drawn.push(place),
             EventKind::Local
             | EventKind::Send
             | EventKind::Receive
@@ -205,16 +205,16 @@ impl Index {
         if self.measure == Measure::Wall {
             let wall = trace.wall(event).0;
             if lane.events.last().is_some_and(|&before| trace.wall(EventId(before)).0 > wall) {
-                lane.breaks.push(place);
+                lane.backward_jumps.push(place);
             }
         }
         lane.events.push(event.0);
     }
 
     /// Indexes the messages with IDs below `up_to`, starting each one's extent at its send event.
-    fn take_messages(&mut self, trace: &Trace, up_to: usize) {
+    fn index_messages(&mut self, trace: &Trace, up_to: usize) {
         for message in (self.extents.len()..up_to).map(|message| MessageId(message as u32)) {
-            let talk = &mut self.talks
+            let talk = &mut self.first_messages
                 [trace.sender(message).index() * trace.nodes() + trace.receiver(message).index()];
             *talk = (*talk).min(message.0);
             self.extents.push(trace.sent(message).map_or(0, |event| self.value(trace, event)));
@@ -236,9 +236,9 @@ impl Index {
         self.extents.set(message.index(), start, end);
     }
 
-    fn take_fates(&mut self, trace: &Trace) {
-        for place in self.fates..trace.mark().fates {
-            let entry = trace.fate_entry(place as usize);
+    fn index_fates(&mut self, trace: &Trace) {
+        for index in self.fates..trace.mark().fates {
+            let entry = trace.fate_entry(index as usize);
             if entry.outcome == Outcome::Lost {
                 let start = trace.sent(entry.message).map_or(0, |event| self.value(trace, event));
                 // A loss has a position only in true time: no node's clock observed it, and it is not an
@@ -248,7 +248,7 @@ impl Index {
                 let sender = trace.sender(entry.message);
                 self.longest_loss = self.longest_loss.max(end.saturating_sub(start));
                 let (message, at) = (entry.message, entry.at);
-                self.losses.push(Loss { place, sender, start, end, message, at });
+                self.losses.push(Loss { index, sender, start, end, message, at });
             }
         }
         self.fates = self.fates.max(trace.mark().fates);
@@ -284,7 +284,7 @@ impl Index {
 
     /// Returns the indices in `from..to` of a node's events that are always drawn, such as crashes.
     pub(crate) fn rare(&self, node: NodeId, from: usize, to: usize) -> &[u32] {
-        let rare = &self.lanes[node.index()].rare;
+        let rare = &self.lanes[node.index()].always_drawn;
         let first = rare.partition_point(|&place| (place as usize) < from);
         let last = rare.partition_point(|&place| (place as usize) < to);
         &rare[first..last]
@@ -301,7 +301,7 @@ impl Index {
     ) -> Vec<(usize, usize)> {
         let events = self.lane(trace, node);
         let events = &events[..limit.min(events.len())];
-        let breaks = &self.lanes[node.index()].breaks;
+        let breaks = &self.lanes[node.index()].backward_jumps;
         let ends = breaks.iter().map(|&place| place as usize).chain([usize::MAX]);
         let mut stretches = Vec::new();
         let mut start = 0;
@@ -343,7 +343,7 @@ impl Index {
     pub(crate) fn losses(&self, trace: &Trace, window: Window) -> impl Iterator<Item = &Loss> {
         let fates = trace.mark().fates;
         let (from, to) = (floor(window.from), ceil(window.to));
-        let losses = &self.losses[..self.losses.partition_point(|loss| loss.place < fates)];
+        let losses = &self.losses[..self.losses.partition_point(|loss| loss.index < fates)];
         // In true time, losses are sorted by their end, and none spans more than `longest_loss`.
         let near = match self.measure {
             Measure::Time => {
@@ -366,7 +366,7 @@ impl Index {
 
     /// Returns whether either node has sent a message to the other, up to the trace's current position.
     pub fn have_talked(&self, trace: &Trace, one: NodeId, other: NodeId) -> bool {
-        let first = |from: NodeId, to: NodeId| self.talks.get(from.index() * trace.nodes() + to.index());
+        let first = |from: NodeId, to: NodeId| self.first_messages.get(from.index() * trace.nodes() + to.index());
         let pairs = [first(one, other), first(other, one)];
         pairs.into_iter().flatten().any(|&message| (message as usize) < trace.messages())
     }
@@ -384,7 +384,7 @@ impl Index {
         message: MessageId,
     ) -> impl Iterator<Item = EventId> + '_ {
         let up_to = trace.len();
-        let again = self.again.get(&message.0).into_iter().flatten();
+        let again = self.repeat_receives.get(&message.0).into_iter().flatten();
         again.filter(move |&&event| (event as usize) < up_to).map(|&event| EventId(event))
     }
 
@@ -397,7 +397,7 @@ impl Index {
                 let highest = last.map(|event| self.rank[event.index()]).max().unwrap_or(0);
                 Window::new(0.0, f64::from(highest) + 1.0)
             }
-            Measure::Wall => self.extent_of_walls(trace),
+            Measure::Wall => self.wall_clock_extent(trace),
         }
     }
 
@@ -413,14 +413,14 @@ impl Index {
 
     /// Returns the range of all events' wall-clock times. A clock is monotonic between backward jumps, so
     /// only the ends of each monotonic segment are checked.
-    fn extent_of_walls(&self, trace: &Trace) -> Window {
+    fn wall_clock_extent(&self, trace: &Trace) -> Window {
         let mut extent: Option<(f64, f64)> = None;
         for node in NodeId::first(trace.nodes()) {
             let events = self.lane(trace, node);
-            let breaks = self.lanes[node.index()].breaks.iter().map(|&place| place as usize);
-            let edges = breaks.filter(|&place| place < events.len()).flat_map(|place| [place - 1, place]);
-            for place in edges.chain([0, events.len().saturating_sub(1)]) {
-                let Some(&event) = events.get(place) else { continue };
+            let breaks = self.lanes[node.index()].backward_jumps.iter().map(|&index| index as usize);
+            let edges = breaks.filter(|&index| index < events.len()).flat_map(|index| [index - 1, index]);
+            for index in edges.chain([0, events.len().saturating_sub(1)]) {
+                let Some(&event) = events.get(index) else { continue };
                 let value = self.place(trace, EventId(event));
                 let (low, high) = extent.unwrap_or((value, value));
                 extent = Some((low.min(value), high.max(value)));

@@ -102,7 +102,7 @@ impl Input<'_> {
     }
 
     /// Returns the visible nodes together with the hidden nodes for which the layout reserves a position.
-    pub(crate) fn seated(&self) -> Vec<NodeId> {
+    pub(crate) fn positioned_nodes(&self) -> Vec<NodeId> {
         if self.seats.is_empty() { self.nodes() } else { self.seats.to_vec() }
     }
 
@@ -132,7 +132,7 @@ pub struct Instrument {
     /// The tappable areas.
     pub targets: Vec<Target>,
     /// The instrument's content as a text table.
-    pub twin: TextTable,
+    pub text_table: TextTable,
     /// The fraction of the stage's height given to the strip of lanes below the instrument: at most 0.5, or 0
     /// if the instrument draws the lanes itself.
     ///

@@ -12,7 +12,7 @@ pub(crate) const LANE: Style = Style::line(Tone::Lane, 2.5);
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) struct Lanes {
     /// Whether time runs down.
-    pub(crate) is_upright: bool,
+    pub(crate) is_vertical: bool,
     pub(crate) count: usize,
     /// The position of the first lane, measured perpendicular to the time axis.
     pub(crate) first: f64,
@@ -28,7 +28,7 @@ impl Lanes {
 
     /// Converts coordinates along and across the time axis to a screen point.
     pub(crate) fn at(self, along: f64, across: f64) -> Point {
-        if self.is_upright { Point::new(across, along) } else { Point::new(along, across) }
+        if self.is_vertical { Point::new(across, along) } else { Point::new(along, across) }
     }
 
     pub(crate) fn on(self, lane: usize, along: f64) -> Point {

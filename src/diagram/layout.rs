@@ -71,15 +71,15 @@ pub fn space_time(source: &Source<'_>, view: &View) -> Picture {
 /// Lays out a space-time diagram with the extras in `staging`: node cards, program-defined message labels and
 /// a non-linear time scale.
 pub fn stage(source: &Source<'_>, view: &View, staging: &Staging<'_>) -> Stage {
-    laid(source, view, staging, &[], false)
+    stage_keeping_labels(source, view, staging, &[], false)
 }
 
 /// Lays out the diagram, keeping labels at their previous positions in `held` where possible.
-fn laid(source: &Source<'_>, view: &View, staging: &Staging<'_>, held: &[LabelPosition], is_moving: bool) -> Stage {
-    let mut sheet = PictureBuilder { held, is_moving, ..PictureBuilder::new(source, view, staging) };
+fn stage_keeping_labels(source: &Source<'_>, view: &View, staging: &Staging<'_>, previous_labels: &[LabelPosition], is_moving: bool) -> Stage {
+    let mut sheet = PictureBuilder { previous_labels, is_moving, ..PictureBuilder::new(source, view, staging) };
     sheet.lay_lanes();
     sheet.card_size.or(sheet.dock.map(|(size, _)| size)).into_iter().for_each(|size| sheet.lay_cards(size));
-    overlays::bands::say_why(&mut sheet);
+    overlays::bands::lay_explanation(&mut sheet);
     sheet.lay_events();
     crate::aids::lay(&mut sheet);
     sheet.lay_flames();
@@ -91,7 +91,7 @@ fn laid(source: &Source<'_>, view: &View, staging: &Staging<'_>, held: &[LabelPo
     crate::aids::lay_on_arrows(&mut sheet);
     sheet.lay_unseen();
     sheet.lay_faces();
-    sheet.lay_foot();
+    sheet.lay_footer();
     overlays::fault_signs::lay(&mut sheet);
     // Labels placed earlier take space from later ones. The order is: verdicts, named or in-flight items,
     // timestamps (in a lesson on clocks), and then highlighted items.
@@ -190,7 +190,7 @@ pub(crate) struct PictureBuilder<'a> {
     lifts: BTreeMap<EventId, f64>,
     field: LabelPlacer,
     /// The label positions from the previous picture. `is_moving` is set while the run is playing.
-    held: &'a [LabelPosition],
+    previous_labels: &'a [LabelPosition],
     pub(crate) is_moving: bool,
     /// The timestamps that are displayed, each with its event.
     pub(crate) stamped: Vec<(EventId, String)>,
@@ -241,7 +241,7 @@ impl<'a> PictureBuilder<'a> {
             stamped: Vec::new(),
             lost: Vec::new(),
             field: LabelPlacer::new(view.width, view.height),
-            held: &[],
+            previous_labels: &[],
             is_moving: false,
             picture: Picture {
                 frame,
@@ -318,27 +318,27 @@ impl<'a> PictureBuilder<'a> {
 
     /// Computes an accessible name with `name`, or returns an empty string if the view needs no accessible
     /// names.
-    pub(crate) fn speak(&self, name: impl FnOnce() -> String) -> String {
+    pub(crate) fn accessible_name(&self, name: impl FnOnce() -> String) -> String {
         if self.view.speaks { name() } else { String::new() }
     }
 
     /// Returns a message's accessible name, followed by the description `what`.
     pub(crate) fn message_name(&self, message: MessageId, what: &str) -> String {
-        self.speak(|| format!("{}; {what}", words::message(self.source.trace, message)))
+        self.accessible_name(|| format!("{}; {what}", words::message(self.source.trace, message)))
     }
 
     /// Adds a label at the first candidate position that is free and inside the picture. Returns whether
     /// there was one.
-    pub(crate) fn write(&mut self, text: &str, font: Font, tone: Tone, places: &[(Point, Anchor)]) -> bool {
-        self.write_on_screen(text, font, tone, &self.turned(places))
+    pub(crate) fn write(&mut self, text: &str, font: Font, tone: Tone, positions: &[(Point, Anchor)]) -> bool {
+        self.write_on_screen(text, font, tone, &self.turned(positions))
     }
 
     /// Converts candidate label positions from horizontal layout coordinates to screen coordinates.
-    pub(crate) fn turned(&self, places: &[(Point, Anchor)]) -> Vec<(Point, Anchor)> {
+    pub(crate) fn turned(&self, positions: &[(Point, Anchor)]) -> Vec<(Point, Anchor)> {
         let turned = |&(at, anchor): &(Point, Anchor)| {
             if self.frame.is_vertical { self.beside_lane(at, anchor) } else { (at, anchor) }
         };
-        places.iter().map(turned).collect()
+        positions.iter().map(turned).collect()
     }
 
     /// Adds a label at the first free candidate position, given in screen coordinates. Returns whether there
@@ -348,12 +348,12 @@ impl<'a> PictureBuilder<'a> {
         text: &str,
         font: Font,
         tone: Tone,
-        places: &[(Point, Anchor)],
+        positions: &[(Point, Anchor)],
     ) -> bool {
         if self.picture.labels.len() >= MAX_TEXTS {
             return false;
         }
-        let free = places.iter().find(|(at, anchor)| self.field.take(text, font, *at, *anchor));
+        let free = positions.iter().find(|(at, anchor)| self.field.take(text, font, *at, *anchor));
         let Some(&(at, anchor)) = free else { return false };
         let at = self.frame.turned(at);
         self.picture.labels.push(Label { hit: None, at, text: text.to_owned(), anchor, font, tone });

@@ -325,7 +325,7 @@ fn lay_out(
     source: &NetworkSource<'_>,
     seen: &WorldView,
     staging: &Staging<'_>,
-    dressing: Option<&large::Decorations<'_>>,
+    decorations: Option<&large::Decorations<'_>>,
 ) -> World {
     let (at, view, nodes) = (source.trace.now(), &seen.network, source.roles.len());
     let own = source.topology.places.len();
@@ -334,13 +334,13 @@ fn lay_out(
     let rows = |node: usize| staging.cards.get(node).filter(has_card).map(|card| card.rows.len());
     let rows: Vec<Option<usize>> = (0..nodes).map(rows).collect();
     let mut plan = place::Plan::new(source.topology, (view.width, view.height), at, &rows);
-    if let Some(mover) = dressing.and_then(|dressing| dressing.mover) {
+    if let Some(mover) = decorations.and_then(|decorations| decorations.mover) {
         plan.shift(mover);
     }
     let have_agents_left = source.status.iter().skip(own).all(|status| *status == NodeStatus::Down);
     let mut sheet = NetworkBuilder {
-        dressing,
-        present: if plan.is_large() && have_agents_left { own.min(nodes) } else { nodes },
+        decorations,
+        drawn_nodes: if plan.is_large() && have_agents_left { own.min(nodes) } else { nodes },
         layers: large::Layers::default(),
         source,
         view,
@@ -349,7 +349,7 @@ fn lay_out(
         staging,
         at,
         cards: Vec::new(),
-        details: world::Details { is_dressed: dressing.is_some(), ..world::Details::default() },
+        details: world::Details { is_decorated: decorations.is_some(), ..world::Details::default() },
         walls: Vec::new(),
         field: LabelPlacer::new(view.width, view.height),
         picture: NetworkPicture {
@@ -385,7 +385,7 @@ fn lay_out(
         sheet.lay_packets();
         sheet.lay_ends();
     }
-    if dressing.is_none() {
+    if decorations.is_none() {
         sheet.lay_gauges();
         sheet.lay_names();
     }
@@ -408,9 +408,9 @@ struct NetworkBuilder<'a> {
     without: &'a [String],
     absent: &'a [NodeId],
     staging: &'a Staging<'a>,
-    dressing: Option<&'a large::Decorations<'a>>,
+    decorations: Option<&'a large::Decorations<'a>>,
     /// The number of nodes to draw. The large layout omits an attacker that has left.
-    present: usize,
+    drawn_nodes: usize,
     layers: large::Layers,
     at: TrueTime,
     plan: place::Plan,
@@ -426,8 +426,8 @@ impl NetworkBuilder<'_> {
         self.view.view_as == ViewAs::Outside
     }
 
-    fn write(&mut self, text: &str, font: Font, tone: Tone, places: &[(Point, Anchor)]) -> bool {
-        for &(at, anchor) in places {
+    fn write(&mut self, text: &str, font: Font, tone: Tone, positions: &[(Point, Anchor)]) -> bool {
+        for &(at, anchor) in positions {
             if self.field.take(text, font, at, anchor) {
                 self.picture.labels.push(Label { hit: None, at, text: text.to_owned(), anchor, font, tone });
                 return true;
@@ -459,15 +459,15 @@ impl NetworkPicture {
         let packets = self.packets.iter().map(|packet| (at.distance(packet.at), packet.hit)).collect();
         let nodes = self.nodes.iter().map(|node| (at.distance(node.at), Hit::Node(node.node)));
         let links = self.links.iter().flat_map(|link| {
-            let distance = |&(from, to): &(Point, Point)| crate::hit::to_segment(at, from, to);
+            let distance = |&(from, to): &(Point, Point)| crate::hit::distance_to_segment(at, from, to);
             link.pieces.iter().map(distance).map(|distance| (distance, Hit::Link(link.id)))
         });
         // A packet is a smaller target than the node below it, so it wins, but only on a direct hit.
         nearest(packets, 6.0)
-            .or_else(|| nearest(nodes.collect(), crate::hit::REACH))
+            .or_else(|| nearest(nodes.collect(), crate::hit::HIT_RADIUS))
             .or_else(|| {
                 let packets = self.packets.iter().map(|packet| (at.distance(packet.at), packet.hit));
-                nearest(packets.collect(), crate::hit::REACH)
+                nearest(packets.collect(), crate::hit::HIT_RADIUS)
             })
             .or_else(|| nearest(links.collect(), 6.0))
     }

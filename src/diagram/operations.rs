@@ -29,7 +29,7 @@ pub(crate) struct Operations {
     pub(crate) history: History,
     /// For each operation, its 1-based position in a valid linearization and the instant (a call) at which it
     /// may have taken effect. `None` if it has no position.
-    pub(crate) places: Vec<Option<(u32, u32)>>,
+    pub(crate) positions: Vec<Option<(u32, u32)>>,
     /// For each key, the intervals in which it must have held each value. Omits keys for which they cannot be
     /// determined.
     bands: Vec<Bands>,
@@ -58,7 +58,7 @@ pub(crate) struct Clash {
     /// The indices of the conflicting operations.
     pub(crate) blamed: Vec<usize>,
     /// The index of the affected key in `Operations::bands` and the contradiction found there, if known.
-    of: Option<(usize, Contradiction)>,
+    record: Option<(usize, Contradiction)>,
     /// The consistency level that the operations violate.
     level: Level,
     /// The first and last instant (a call or a reply) of the violation, or `None` if it has no specific time.
@@ -71,7 +71,7 @@ impl Operations {
         let operations = trace.notes().filter(|note| note.kind.is_operation());
         let ends = operations.flat_map(|note| [note.began, note.ended]).flatten().collect();
         let count = history.operations().len();
-        let mut shown = Self { places: vec![None; count], ends, history, ..Self::default() };
+        let mut shown = Self { positions: vec![None; count], ends, history, ..Self::default() };
         if count > MAX_JUDGED {
             return shown;
         }
@@ -80,16 +80,16 @@ impl Operations {
                 let mut moment = 0;
                 for (nth, &operation) in (1..).zip(lines.iter().flat_map(|line| &line.order)) {
                     moment = moment.max(shown.history.operations()[operation].call);
-                    shown.places[operation] = Some((nth, moment));
+                    shown.positions[operation] = Some((nth, moment));
                 }
                 // An unanswered operation may take effect at any later time, so delay it until the next one
                 // in the order.
                 for line in &lines {
                     for pair in line.order.windows(2).rev() {
-                        let next = shown.places[pair[1]].map(|(_, moment)| moment);
+                        let next = shown.positions[pair[1]].map(|(_, moment)| moment);
                         let is_open = shown.history.operations()[pair[0]].answer.is_none();
                         if let (Some((_, moment)), Some(next), true) =
-                            (&mut shown.places[pair[0]], next, is_open)
+                            (&mut shown.positions[pair[0]], next, is_open)
                         {
                             *moment = next;
                         }
@@ -105,7 +105,7 @@ impl Operations {
     fn blame(&mut self) {
         let history = &self.history;
         self.bands = (0..history.keys().len() as u32).filter_map(|key| history.bands(key)).collect();
-        for (place, bands) in self.bands.iter().enumerate() {
+        for (index, bands) in self.bands.iter().enumerate() {
             self.clashes.extend(bands.contradictions.iter().map(|&it| {
                 let blamed = match it {
                     Contradiction::Both(one, other) => {
@@ -113,13 +113,13 @@ impl Operations {
                     }
                     Contradiction::Early(read) => vec![read],
                 };
-                Clash { blamed, of: Some((place, it)), level: Level::Linearizable, span: bands.span(it) }
+                Clash { blamed, record: Some((index, it)), level: Level::Linearizable, span: bands.span(it) }
             }));
         }
         self.clashes.order_by_key(|clash| clash.span);
         if self.clashes.is_empty() && history.operations().len() <= MAX_SHRUNK {
             let level = Level::Linearizable;
-            self.clashes.push(Clash { blamed: history.least(level), of: None, level, span: None });
+            self.clashes.push(Clash { blamed: history.least(level), record: None, level, span: None });
         }
     }
 
@@ -132,7 +132,7 @@ impl Operations {
                 Verdict::Kept(lines) => LevelResult::Kept(lines),
                 Verdict::Broken => {
                     let blamed = self.history.least(level);
-                    LevelResult::Broken(Clash { blamed, of: None, level, span: None })
+                    LevelResult::Broken(Clash { blamed, record: None, level, span: None })
                 }
                 Verdict::Undecided(_) => LevelResult::Unknown,
             }
@@ -141,7 +141,7 @@ impl Operations {
 
     /// Returns the orderings that satisfy the view's consistency level, if any. Always returns `None` for
     /// linearizability.
-    fn kept(&self, view: &View) -> Option<&[Line]> {
+    fn valid_orders(&self, view: &View) -> Option<&[Line]> {
         match (view.level != Level::Linearizable).then(|| self.judged(view.level))? {
             LevelResult::Kept(lines) if !self.history.operations().is_empty() => Some(lines),
             _ => None,
@@ -150,15 +150,15 @@ impl Operations {
 
     /// Returns whether the view selects a consistency level other than linearizability and there is a valid
     /// ordering to show.
-    pub(crate) fn is_order(&self, view: &View) -> bool {
-        self.kept(view).is_some()
+    pub(crate) fn has_valid_order(&self, view: &View) -> bool {
+        self.valid_orders(view).is_some()
     }
 
     /// Returns a label prefix for each operation: its position in the valid ordering, or in each client's
     /// ordering.
     pub(crate) fn order(&self, trace: &Trace, view: &View) -> BTreeMap<usize, String> {
         let mut places: BTreeMap<usize, String> = BTreeMap::new();
-        for line in self.kept(view).unwrap_or_default() {
+        for line in self.valid_orders(view).unwrap_or_default() {
             let whose = line.client.map(|client| History::client_name(trace, NodeId(client)) + " ");
             for (nth, &operation) in (1..).zip(&line.order) {
                 let place = places.entry(operation).or_default();
@@ -186,7 +186,7 @@ impl Operations {
                 if line.order.len() > MAX_LISTED { &format!(" {}", say!("operation.and-so-on")) } else { "" };
             format!("{whose}{}{more}", order.join(", "))
         };
-        let orders: Vec<String> = self.kept(view)?.iter().map(line).collect();
+        let orders: Vec<String> = self.valid_orders(view)?.iter().map(line).collect();
         Some(say!("operation.kept", level = translate(view.level.title()), orders = orders.join("; ")))
     }
 
@@ -217,14 +217,14 @@ impl Operations {
 
     /// Returns the two contradictory value intervals of a violation, if it has them. The interval that holds
     /// its value throughout comes first.
-    pub(crate) fn both(&self, clash: &Clash) -> Option<[&Band; 2]> {
-        let Some((record, Contradiction::Both(part, whole))) = clash.of else { return None };
-        Some([whole, part].map(|place| &self.bands[record].all[place]))
+    pub(crate) fn conflicting_bands(&self, clash: &Clash) -> Option<[&Band; 2]> {
+        let Some((record, Contradiction::Both(part, whole))) = clash.record else { return None };
+        Some([whole, part].map(|index| &self.bands[record].all[index]))
     }
 
     /// Describes the conflicting operations as text, grouped by client, because short operations are too
     /// small to read in the diagram.
-    pub(crate) fn forbidden(&self, trace: &Trace, clash: &Clash) -> String {
+    pub(crate) fn describe_clash(&self, trace: &Trace, clash: &Clash) -> String {
         let mut said: BTreeMap<u16, Vec<String>> = BTreeMap::new();
         // Remove duplicates, because two contradictions may involve the same operation.
         let blamed: BTreeSet<usize> = clash.blamed.iter().copied().collect();
@@ -243,10 +243,10 @@ impl Operations {
     /// Explains a violation, with times precise enough to be distinguished. If `is_brief` is set, the
     /// explanation fits in a line or two.
     pub(crate) fn sentence(&self, trace: &Trace, clash: &Clash, is_brief: bool) -> Option<String> {
-        let Some((record, contradiction)) = clash.of else {
-            return (clash.level != Level::Linearizable).then(|| self.forbidden(trace, clash));
+        let Some((record, contradiction)) = clash.record else {
+            return (clash.level != Level::Linearizable).then(|| self.describe_clash(trace, clash));
         };
-        let both = self.both(clash)?;
+        let both = self.conflicting_bands(clash)?;
         let at = |instant| self.history.moment(instant).map(|moment| Duration(moment.at.0));
         let ends = both.into_iter().flat_map(|band| band.from.into_iter().chain([band.to]));
         let times: Vec<Duration> = ends.filter_map(|(instant, _)| at(instant)).collect();

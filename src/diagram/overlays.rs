@@ -87,8 +87,8 @@ mod tests {
 
     #[test]
     fn every_overlay_has_documentation_and_a_unique_id() {
-        for (place, overlay) in ALL.iter().enumerate() {
-            assert!(ALL[..place].iter().all(|other| other.id != overlay.id), "{}", overlay.id);
+        for (index, overlay) in ALL.iter().enumerate() {
+            assert!(ALL[..index].iter().all(|other| other.id != overlay.id), "{}", overlay.id);
             assert!(named(overlay.id).is_some());
             assert!(Doc::parse(overlay.doc).is_whole(), "{}", overlay.id);
         }

@@ -60,7 +60,7 @@ impl Area {
     }
 
     /// Returns the fraction of this rectangle that `other` covers, from 0 to 1.
-    fn share_below(self, other: Self) -> f64 {
+    fn fraction_covered_by(self, other: Self) -> f64 {
         let low = Point::new(self.0.x.max(other.0.x), self.0.y.max(other.0.y));
         let high = Point::new(self.1.x.min(other.1.x), self.1.y.min(other.1.y));
         if low.x >= high.x || low.y >= high.y { 0.0 } else { Self(low, high).size() / self.size().max(1.0) }
@@ -85,7 +85,7 @@ pub fn of(drawing: &Drawing) -> Vec<Part> {
         let covered = covers.iter().find(|(other, cover, below)| {
             let is_above = *other > layer || (*other == layer && is_text(figure) && is_text(cover));
             let is_other = !std::ptr::eq(*cover, figure);
-            is_mark(figure) && is_above && is_other && area.share_below(*below) > 1.0 / 3.0
+            is_mark(figure) && is_above && is_other && area.fraction_covered_by(*below) > 1.0 / 3.0
         });
         Some(Part {
             class: figure.class,

@@ -9,14 +9,14 @@ mod leaders;
 
 pub use self::badges::add_badges;
 pub(crate) use self::badges::{BADGE, add_clear_badges, badge};
-use crate::hit::{Hit, to_segment};
+use crate::hit::{Hit, distance_to_segment};
 use crate::shape::{Anchor, Drawing, Font, Point, Rect, Shape};
 
 /// Cost of a position at which a label would be misleading. Lower costs only rank acceptable positions.
-pub(crate) const FLAW: f64 = 200.0;
+pub(crate) const MISLEADING_COST: f64 = 200.0;
 /// Cost of a position that is only slightly closer to the label's own arrow than to another. A short leader
 /// line costs less.
-pub(crate) const DOUBT: f64 = 150.0;
+pub(crate) const AMBIGUOUS_COST: f64 = 150.0;
 /// The cost of a label that hides nearly all of its own arrow, and the arrow length in pixels that should
 /// stay visible.
 const HIDDEN: (f64, f64) = (40.0, 22.0);
@@ -81,7 +81,7 @@ impl LabelPlacer {
             let is_arrow = figure.class == "arrow" || figure.kind == "arrow";
             for (shape, _) in figure.shapes.iter().filter(|(_, style)| style.opacity > 0.5) {
                 match (shape, figure.class) {
-                    (&Shape::Line(from, to), "leader") => field.add(Obstacle::Line(from, to, FLAW)),
+                    (&Shape::Line(from, to), "leader") => field.add(Obstacle::Line(from, to, MISLEADING_COST)),
                     (&Shape::Line(from, to), _) if is_arrow => {
                         field.add(Obstacle::Arrow(from, to, figure.hit));
                     }
@@ -92,7 +92,7 @@ impl LabelPlacer {
                         field.block(at, radius - 1.0);
                     }
                     (&Shape::Rect { at, width, height, .. }, "chip" | "label" | "callout" | "grip") => {
-                        field.add(Obstacle::Area(Rect::new(at.x, at.y, width, height), FLAW, figure.hit));
+                        field.add(Obstacle::Area(Rect::new(at.x, at.y, width, height), MISLEADING_COST, figure.hit));
                     }
                     _ => Rect::of_text(shape).into_iter().for_each(|text| field.fill(text)),
                 }
@@ -143,19 +143,19 @@ impl LabelPlacer {
     }
 
     /// Returns the total cost of the obstacles that a label in `area` would cover.
-    pub(crate) fn covered(&self, area: Rect, wish: &LabelRequest<'_>) -> f64 {
+    pub(crate) fn overlap_cost(&self, area: Rect, request: &LabelRequest<'_>) -> f64 {
         let cost = |obstacle: &Obstacle| match *obstacle {
             Obstacle::Area(own, cost, owner)
-                if own.overlaps(area) && (owner.is_none() || owner != wish.owner) =>
+                if own.overlaps(area) && (owner.is_none() || owner != request.owner) =>
             {
                 cost
             }
-            _ if wish.is_passing => 0.0,
-            Obstacle::Head(head) if head.overlaps(area) => 1.5 * FLAW,
+            _ if request.is_passing => 0.0,
+            Obstacle::Head(head) if head.overlaps(area) => 1.5 * MISLEADING_COST,
             Obstacle::Line(from, to, cost) if area.crossing(from, to).is_some() => cost,
             Obstacle::Arrow(from, to, hit) => match area.grown(0.5, 0.5).crossing(from, to) {
                 None => 0.0,
-                Some(_) if !wish.names(hit) => FLAW,
+                Some(_) if !request.names(hit) => MISLEADING_COST,
                 Some((enters, leaves)) => {
                     let (rest, is_cut) = (1.0 - (leaves - enters), leaves - enters > 0.3);
                     if is_cut && rest * from.distance(to) < HIDDEN.1 { HIDDEN.0 } else { 0.0 }
@@ -168,12 +168,12 @@ impl LabelPlacer {
 
     /// Returns the cost of a label's distance from its own arrows. It is `FLAW` if another arrow is as close,
     /// and infinite if the label is too far away.
-    pub(crate) fn stray(&self, area: Rect, wish: &LabelRequest<'_>) -> f64 {
-        if wish.arrows.is_empty() || wish.is_passing {
+    pub(crate) fn distance_cost(&self, area: Rect, request: &LabelRequest<'_>) -> f64 {
+        if request.arrows.is_empty() || request.is_passing {
             return 0.0;
         }
         let arrows = self.obstacles.iter().filter_map(|obstacle| match *obstacle {
-            Obstacle::Arrow(from, to, hit) => Some((from, to, wish.names(hit))),
+            Obstacle::Arrow(from, to, hit) => Some((from, to, request.names(hit))),
             _ => None,
         });
         let Some((start, end, _)) = arrows.clone().find(|arrow| arrow.2) else { return 0.0 };
@@ -181,7 +181,7 @@ impl LabelPlacer {
         // either side.
         let runs_back = |from: Point, to: Point| {
             let (way, back) = (start.direction(end), from.direction(to));
-            way.x * back.x + way.y * back.y < -0.99 && to_segment(from.toward(to, 0.5), start, end) < 2.5
+            way.x * back.x + way.y * back.y < -0.99 && distance_to_segment(from.toward(to, 0.5), start, end) < 2.5
         };
         let (around, [mut own, mut other]) =
             (area.grown(MAX_OFF + MARGIN, MAX_OFF + MARGIN), [f64::INFINITY; 2]);
@@ -195,26 +195,26 @@ impl LabelPlacer {
         match own {
             _ if own > MAX_OFF => f64::INFINITY,
             0.0 if area.width > 0.0 && other > 1.0 => 0.0,
-            _ if other < own + 0.5 => FLAW,
-            _ if other < own + MARGIN => DOUBT,
+            _ if other < own + 0.5 => MISLEADING_COST,
+            _ if other < own + MARGIN => AMBIGUOUS_COST,
             _ => own / 4.0,
         }
     }
 
     /// Returns the cheapest free position among the candidate centres `middles`, with its cost. Ties go to
     /// the earliest candidate.
-    pub(crate) fn best(&self, wish: &LabelRequest<'_>, middles: &[Point]) -> Option<(Point, f64)> {
-        let (mut best, mut least) = (None, f64::INFINITY);
+    pub(crate) fn best(&self, request: &LabelRequest<'_>, middles: &[Point]) -> Option<(Point, f64)> {
+        let (mut best, mut min) = (None, f64::INFINITY);
         for &middle in middles {
-            let area = Rect::around(middle, wish.size);
-            let mut cost = if self.has_room(area) { self.covered(area, wish) } else { f64::INFINITY };
-            if cost < least {
-                cost += self.stray(area, wish);
+            let area = Rect::around(middle, request.size);
+            let mut cost = if self.has_room(area) { self.overlap_cost(area, request) } else { f64::INFINITY };
+            if cost < min {
+                cost += self.distance_cost(area, request);
             }
-            if cost < least {
-                (best, least) = (Some((middle, cost)), cost);
+            if cost < min {
+                (best, min) = (Some((middle, cost)), cost);
             }
-            if least == 0.0 {
+            if min == 0.0 {
                 break;
             }
         }
@@ -233,7 +233,7 @@ fn distance(area: Rect, from: Point, to: Point) -> f64 {
         return 0.0;
     }
     let corners = [area.x, area.right()]
-        .map(|x| [area.y, area.bottom()].map(|y| to_segment(Point::new(x, y), from, to)));
+        .map(|x| [area.y, area.bottom()].map(|y| distance_to_segment(Point::new(x, y), from, to)));
     let ends = [from, to].map(|end| end.distance(area.nearest(end)));
     corners.into_iter().flatten().chain(ends).fold(f64::INFINITY, f64::min)
 }
@@ -271,7 +271,7 @@ mod tests {
         let [crossing, head, far, clean] =
             [(200.0, 100.0), (275.0, 175.0), (350.0, 60.0), (140.0, 40.0)].map(|(x, y)| Point::new(x, y));
         assert_eq!(field.best(&wish, &[crossing, head, far, clean]), Some((clean, 0.0)));
-        assert!(field.best(&wish, &[crossing, head]).is_some_and(|(_, cost)| cost >= FLAW));
+        assert!(field.best(&wish, &[crossing, head]).is_some_and(|(_, cost)| cost >= MISLEADING_COST));
         field.block(clean, 5.0);
         assert_eq!(field.best(&wish, &[far, clean]), None);
     }

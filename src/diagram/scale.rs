@@ -9,17 +9,17 @@ use crate::picture::Tick;
 
 /// Minimum spacing of axis ticks, in pixels. `APART_DOWN` applies to a vertical axis, where the labels are
 /// stacked.
-const APART: f64 = 76.0;
-const APART_DOWN: f64 = 38.0;
+const TICK_SPACING: f64 = 76.0;
+const VERTICAL_TICK_SPACING: f64 = 38.0;
 /// Minimum spacing of the two ticks on either side of a collapsed interval, in pixels.
 const NEAR: f64 = 37.0;
 
 /// Returns the ticks for the axis of `frame`.
 pub(crate) fn ticks(frame: &Frame, is_in_seconds: bool) -> Vec<Tick> {
-    let apart = if frame.is_vertical { APART_DOWN } else { APART };
+    let apart = if frame.is_vertical { VERTICAL_TICK_SPACING } else { TICK_SPACING };
     let room = ((frame.right - frame.left) / apart).max(1.0);
-    let least = frame.folds.length(frame.window) / room;
-    let step = if frame.axis.is_time() { time_step(least) } else { decimal_step(least.max(1.0)) };
+    let min = frame.folds.length(frame.window) / room;
+    let step = if frame.axis.is_time() { time_step(min) } else { decimal_step(min.max(1.0)) };
     let text: Box<dyn Fn(f64) -> String> = if frame.axis.is_time() {
         let unit = unit_of(frame.window.from.abs().max(frame.window.to.abs()), step, is_in_seconds);
         Box::new(move |value| unit.write(value))
@@ -75,7 +75,7 @@ pub(crate) fn stretched_ticks(frame: &Frame, is_in_seconds: bool) -> (Vec<Tick>,
 
 /// Formats the current time, with enough digits to change visibly as it advances and to differ from nearby
 /// ticks on a non-linear axis.
-pub(crate) fn present(frame: &Frame, value: f64, is_in_seconds: bool) -> String {
+pub(crate) fn format_current_time(frame: &Frame, value: f64, is_in_seconds: bool) -> String {
     // At the start of a run the visible range is empty, so it implies no unit.
     if value == 0.0 && frame.window.length() < 500.0 {
         return "0".to_owned();
@@ -101,17 +101,17 @@ pub(crate) fn instant(value: f64, end: f64, step: f64, is_in_seconds: bool) -> S
 
 /// Rounds a minimum step size up to 1, 2 or 5 times a power of ten, with a small tolerance for rounding
 /// errors.
-pub fn decimal_step(least: f64) -> f64 {
+pub fn decimal_step(min: f64) -> f64 {
     // In this range, powers of ten and their reciprocals are exact or nearly so.
-    let least = least.clamp(1e-9, 1e22);
+    let min = min.clamp(1e-9, 1e22);
     let mut tens = 1.0;
-    let power = if least < 1.0 {
-        while 1.0 / tens > least {
+    let power = if min < 1.0 {
+        while 1.0 / tens > min {
             tens *= 10.0;
         }
         1.0 / tens
     } else {
-        while tens * 10.0 <= least {
+        while tens * 10.0 <= min {
             tens *= 10.0;
         }
         tens
@@ -119,23 +119,23 @@ pub fn decimal_step(least: f64) -> f64 {
     [1.0, 2.0, 5.0, 10.0]
         .into_iter()
         .map(|factor| factor * power)
-        .find(|&step| step >= least * 0.999_999)
+        .find(|&step| step >= min * 0.999_999)
         .unwrap_or(10.0 * power)
 }
 
 /// Rounds a tick interval in nanoseconds up to a round value. Above ten seconds it uses clock intervals such
 /// as 30 s or 5 min.
-fn time_step(least: f64) -> f64 {
+fn time_step(min: f64) -> f64 {
     const SECOND: f64 = 1e9;
     const CLOCK: [f64; 9] = [20.0, 30.0, 60.0, 120.0, 300.0, 600.0, 1_800.0, 3_600.0, 7_200.0];
-    if least <= 10.0 * SECOND {
-        return decimal_step(least.max(1.0));
+    if min <= 10.0 * SECOND {
+        return decimal_step(min.max(1.0));
     }
     CLOCK
         .into_iter()
         .map(|seconds| seconds * SECOND)
-        .find(|&step| step >= least)
-        .unwrap_or_else(|| decimal_step(least / (3_600.0 * SECOND)) * 3_600.0 * SECOND)
+        .find(|&step| step >= min)
+        .unwrap_or_else(|| decimal_step(min / (3_600.0 * SECOND)) * 3_600.0 * SECOND)
 }
 
 /// The format shared by all times on an axis: a unit and a number of decimal places.
@@ -197,7 +197,7 @@ mod tests {
             is_vertical: false,
         };
         let ticks = ticks(&frame, false);
-        assert!(ticks.windows(2).all(|pair| pair[1].x - pair[0].x >= APART * 0.99), "{ticks:?}");
+        assert!(ticks.windows(2).all(|pair| pair[1].x - pair[0].x >= TICK_SPACING * 0.99), "{ticks:?}");
         ticks.into_iter().map(|tick| tick.text).collect()
     }
 
@@ -216,13 +216,13 @@ mod tests {
     fn decimal_step_is_the_smallest_sufficient_round_step() {
         // The reference uses logarithms, which the page avoids.
         for nth in 0..2_600 {
-            let least = libm::pow(10.0, f64::from(nth) / 100.0 - 8.0);
-            let power = libm::pow(10.0, libm::floor(libm::log10(least)));
+            let min = libm::pow(10.0, f64::from(nth) / 100.0 - 8.0);
+            let power = libm::pow(10.0, libm::floor(libm::log10(min)));
             let all = [1.0, 2.0, 5.0, 10.0, 20.0].map(|factor| factor * power);
             let expected =
-                all.into_iter().find(|step| *step >= least * 0.999_999).expect("the last is larger");
-            let step = decimal_step(least);
-            assert!((step / expected - 1.0).abs() < 1e-9, "{step} for {least}, and {expected} by logarithms");
+                all.into_iter().find(|step| *step >= min * 0.999_999).expect("the last is larger");
+            let step = decimal_step(min);
+            assert!((step / expected - 1.0).abs() < 1e-9, "{step} for {min}, and {expected} by logarithms");
         }
         assert_eq!([0.0, 0.002, 1.0, 2.5, 1e22].map(decimal_step), [1e-9, 0.002, 1.0, 5.0, 1e22]);
     }

@@ -126,7 +126,7 @@ impl<'a> Source<'a> {
     ///
     /// A loss on a link counts as halfway along that link. If the link is known not to end at the receiver,
     /// one more hop is assumed to remain.
-    pub(crate) fn way_made(&self, entry: &FateEntry) -> f64 {
+    pub(crate) fn fraction_travelled(&self, entry: &FateEntry) -> f64 {
         if entry.link.is_none() {
             // The message was lost at the receiver, unless it had no onward route.
             let is_stranded = entry.fault == "network";

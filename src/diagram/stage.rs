@@ -30,7 +30,7 @@ use lightcone_engine::sim::{Engine, Face, Icon, NodeCard, Trace, Widget};
 pub use self::card::{CardView, PlacedCard, RowView};
 use self::spotlight::Spotlight;
 use crate::fold::Folds;
-use crate::hit::{Hit, REACH};
+use crate::hit::{Hit, HIT_RADIUS};
 use crate::picture::{Arrow, Picture};
 use crate::place::BADGE;
 use crate::shape::{Drawing, Figure, Point, Rect};
@@ -52,7 +52,7 @@ pub struct Staging<'a> {
     /// Whether to draw symbols for faults that arrows alone do not show.
     pub(crate) has_fault_signs: bool,
     /// Whether to omit the labels that say why messages were lost.
-    pub(crate) has_bare_losses: bool,
+    pub(crate) hides_loss_reasons: bool,
     /// The nodes and times at which a flame counter on a card increased. Each is marked with a flame on the
     /// lane.
     pub flames: Vec<(NodeId, TrueTime)>,
@@ -257,7 +257,7 @@ impl Stage {
                 (0.0, 0.0),
             )
         });
-        Rect::around(area.middle(), (area.width.max(2.0 * REACH), area.height.max(2.0 * REACH)))
+        Rect::around(area.middle(), (area.width.max(2.0 * HIT_RADIUS), area.height.max(2.0 * HIT_RADIUS)))
     }
 }
 

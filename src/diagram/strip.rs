@@ -49,12 +49,12 @@ impl Strip {
     /// current position.
     pub fn draw(&self, width: f64, height: f64) -> Drawing {
         let pieces = self.events.len() as f64;
-        let most = f64::from(self.events.iter().copied().max().unwrap_or(0).max(1));
+        let max = f64::from(self.events.iter().copied().max().unwrap_or(0).max(1));
         let x = |piece: f64| width * piece / pieces;
         let mut points = vec![Point::new(0.0, height)];
         for (piece, &events) in self.events.iter().enumerate() {
             // The square root keeps a quiet period visible next to a busy one.
-            let high = (f64::from(events) / most).sqrt() * height * 0.8;
+            let high = (f64::from(events) / max).sqrt() * height * 0.8;
             points.push(Point::new(x(piece as f64 + 0.5), height - high));
         }
         points.push(Point::new(width, height));

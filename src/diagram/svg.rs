@@ -173,8 +173,8 @@ fn write_text(
 
 fn path(points: &[Point]) -> String {
     let mut path = String::new();
-    for (place, point) in points.iter().enumerate() {
-        let letter = if place == 0 { 'M' } else { 'L' };
+    for (index, point) in points.iter().enumerate() {
+        let letter = if index == 0 { 'M' } else { 'L' };
         let _ = write!(path, "{letter}{} {}", number(point.x), number(point.y));
     }
     path

@@ -32,7 +32,7 @@ const MAX_COLUMN: usize = 9;
 /// Approximate maximum width of all columns together, in characters.
 const MAX_COLUMNS: usize = 72;
 /// Width of the time column, in characters.
-const TIME: usize = 14;
+const TIME_WIDTH: usize = 14;
 
 /// Renders the events of a run as text, one per row.
 ///
@@ -69,9 +69,9 @@ pub fn write(source: &Source<'_>, view: &TextView) -> String {
     }
     let rest = all.saturating_sub(view.skip.min(all) + written);
     if rest > 0 {
-        out += &format!("{:>TIME$}  {}\n", "…", say!("listing.more-events", rest));
+        out += &format!("{:>TIME_WIDTH$}  {}\n", "…", say!("listing.more-events", rest));
     }
-    if is_outside { out + &sheet.under_way() } else { out }
+    if is_outside { out + &sheet.in_flight_rows() } else { out }
 }
 
 struct Sheet<'a> {
@@ -97,11 +97,11 @@ impl Sheet<'_> {
         };
         let mut out = String::new();
         for line in 0..lines {
-            let mut text = if line + 1 == lines { format!("{clock:>TIME$}  ") } else { " ".repeat(TIME + 2) };
-            for (place, &node) in self.lanes.iter().enumerate() {
-                if place % lines == line {
+            let mut text = if line + 1 == lines { format!("{clock:>TIME_WIDTH$}  ") } else { " ".repeat(TIME_WIDTH + 2) };
+            for (index, &node) in self.lanes.iter().enumerate() {
+                if index % lines == line {
                     // Pad over the columns whose names are on other lines.
-                    let until = TIME + 2 + place * self.width;
+                    let until = TIME_WIDTH + 2 + index * self.width;
                     let gap = until.saturating_sub(text.chars().count());
                     text += &" ".repeat(gap);
                     text += &printable(trace.shown_name(node));
@@ -115,7 +115,7 @@ impl Sheet<'_> {
 
     fn row(&self, event: EventId) -> String {
         let trace = self.source.trace;
-        let mut cells = self.rest(event);
+        let mut cells = self.lane_cells(event);
         let own = self.column(trace.node(event)).unwrap_or(0) * self.width;
         let is_lost = |message: &MessageId| self.is_outside && trace.state(*message) == MessageState::Lost;
         let loss = |message| trace.fate(message).into_iter().find(|entry| entry.outcome == Outcome::Lost);
@@ -154,18 +154,18 @@ impl Sheet<'_> {
             self.source.stamps.map_or_else(String::new, |stamps| format!(" [{}]", (stamps.of)(event)));
         let what =
             format!("{} {}{stamp}{why}", words::event_name(trace, event), words::what_happened(trace, event));
-        format!("{time:>TIME$}  {row}  {}\n", printable(&what))
+        format!("{time:>TIME_WIDTH$}  {row}  {}\n", printable(&what))
     }
 
     /// Returns the background of an event's row: a vertical line for each lane, or a dot if the node is down.
-    fn rest(&self, event: EventId) -> Vec<char> {
+    fn lane_cells(&self, event: EventId) -> Vec<char> {
         let at = self.source.trace.at(event);
         let mut cells = vec![' '; self.width * self.lanes.len()];
-        for (place, &node) in self.lanes.iter().enumerate() {
+        for (index, &node) in self.lanes.iter().enumerate() {
             let is_down = self.outages.iter().any(|span| {
                 span.nodes.contains(&node) && span.from <= at && span.to.is_none_or(|to| to > at)
             });
-            cells[place * self.width] = if is_down { '·' } else { '│' };
+            cells[index * self.width] = if is_down { '·' } else { '│' };
         }
         cells
     }
@@ -198,7 +198,7 @@ impl Sheet<'_> {
     }
 
     /// Lists the messages that are still in flight at the end of the run.
-    fn under_way(&self) -> String {
+    fn in_flight_rows(&self) -> String {
         let mut out = String::new();
         for packet in self.source.in_flight {
             let copy = if packet.name.copy > 0 {
@@ -208,7 +208,7 @@ impl Sheet<'_> {
             };
             let message = printable(&words::message(self.source.trace, packet.message)).into_owned();
             out += &format!(
-                "{:>TIME$}  {}\n",
+                "{:>TIME_WIDTH$}  {}\n",
                 "",
                 say!("listing.in-flight", message, copy, left = packet.remaining)
             );

@@ -83,8 +83,8 @@ impl Tone {
     /// Returns the colour for the effects of the fault `id`. The first eight entries of `faults` are the
     /// fallacies, which have their own colours; other faults use `Lost`.
     pub fn of_fault(faults: &[FaultSetting], id: &str) -> Self {
-        let place = faults.iter().take(FALLACIES.len()).position(|fault| fault.entry.id == id);
-        place.map_or(Self::Lost, |place| Self::Fallacy(place as u8))
+        let index = faults.iter().take(FALLACIES.len()).position(|fault| fault.entry.id == id);
+        index.map_or(Self::Lost, |index| Self::Fallacy(index as u8))
     }
 
     /// Returns the name of the CSS custom property for this tone, or an empty string if its colour is the

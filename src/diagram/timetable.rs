@@ -93,7 +93,7 @@ pub struct Arrow {
     /// The time at which the message stops waiting at its sender and departs, in seconds.
     pub leaves: f64,
     /// The time at which the message starts waiting at its receiver, or at which it is lost, in seconds.
-    pub comes: f64,
+    pub arrives: f64,
     /// The time and event at which the message is received, or `None` if it is lost. The time may be past the
     /// end of the axis.
     pub received: Option<Moment>,

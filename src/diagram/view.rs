@@ -109,8 +109,8 @@ impl Window {
         let bounded = |value: f64| if value.is_nan() { 0.0 } else { value.clamp(-FAR, FAR) };
         let (from, to) = (bounded(from), bounded(to));
         let (low, high) = if from <= to { (from, to) } else { (to, from) };
-        let least = 1e-6_f64.max(low.abs().max(high.abs()) * 1e-12);
-        Self { from: low, to: high.max(low + least) }
+        let min = 1e-6_f64.max(low.abs().max(high.abs()) * 1e-12);
+        Self { from: low, to: high.max(low + min) }
     }
 
     /// Returns the length of the range.

@@ -116,7 +116,7 @@ pub fn message(trace: &Trace, message: MessageId) -> String {
 }
 
 /// Returns whether `message` was sent by an attacker, that is, a node added by a fault.
-pub(crate) fn is_of_attacker(engine: &Engine, message: MessageId) -> bool {
+pub(crate) fn is_from_attacker(engine: &Engine, message: MessageId) -> bool {
     let trace = engine.trace();
     !trace.is_of_log()
         && trace.sent(message).is_some_and(|sent| trace.node(sent).index() >= engine.setup().nodes.len())
@@ -185,13 +185,13 @@ pub fn denied(assumption: &str) -> String {
 
 /// Formats a simulator time with full precision.
 pub fn exact(at: TrueTime) -> String {
-    spelled(at.0)
+    format_exact(at.0)
 }
 
 /// Formats a wall-clock reading with full precision.
 pub fn wall(reading: WallReading) -> String {
     let sign = if reading.0 < 0 { "−" } else { "" };
-    format!("{sign}{}", spelled(reading.0.unsigned_abs()))
+    format!("{sign}{}", format_exact(reading.0.unsigned_abs()))
 }
 
 /// Formats a signed clock offset to three significant digits, such as `−1.7 s`.
@@ -202,26 +202,26 @@ pub fn rough_difference(nanos: i64) -> String {
 
 /// Formats a duration truncated to three significant digits, such as `26.4 ms`, so that it fits in a label.
 pub fn rough(length: Duration) -> String {
-    Duration(cut_short(length, 1_000)).to_string()
+    Duration(truncate_digits(length, 1_000)).to_string()
 }
 
 /// Formats a duration with three significant digits, or as many more as are needed to distinguish it from
 /// `others`, such as `2.302 s`.
 pub(crate) fn rough_among(length: Duration, others: &[Duration]) -> String {
-    let is_told = |most: &u64| {
-        others.iter().all(|other| *other == length || cut_short(*other, *most) != cut_short(length, *most))
+    let is_told = |max: &u64| {
+        others.iter().all(|other| *other == length || truncate_digits(*other, *max) != truncate_digits(length, *max))
     };
-    let most = std::iter::successors(Some(1_000_u64), |most| most.checked_mul(10)).find(is_told);
-    match most {
+    let max = std::iter::successors(Some(1_000_u64), |max| max.checked_mul(10)).find(is_told);
+    match max {
         None | Some(1_000) => rough(length),
-        Some(most) => spelled(cut_short(length, most)),
+        Some(max) => format_exact(truncate_digits(length, max)),
     }
 }
 
 /// Truncates a duration to the leading digits that form a number below the given limit. Returns nanoseconds.
-fn cut_short(length: Duration, most: u64) -> u64 {
+fn truncate_digits(length: Duration, max: u64) -> u64 {
     let mut unit = 1;
-    while length.0 / unit >= most {
+    while length.0 / unit >= max {
         unit *= 10;
     }
     length.0 / unit * unit
@@ -229,7 +229,7 @@ fn cut_short(length: Duration, most: u64) -> u64 {
 
 /// Formats nanoseconds exactly, with decimals in groups of three, such as `1.002 000 5 s`. `Duration` itself
 /// shows only three decimals.
-fn spelled(nanos: u64) -> String {
+fn format_exact(nanos: u64) -> String {
     let (unit, digits, name) = match nanos {
         0..1_000 => return format!("{nanos} ns"),
         1_000..1_000_000 => (1_000, 3, "µs"),

@@ -162,8 +162,8 @@ impl Packet {
 
     /// Returns the value at the given index, interpreted as signed where the variant requires it, or 0 if
     /// there is none.
-    pub fn value(&self, place: usize) -> i128 {
-        let bits = self.values.get(place).copied().unwrap_or(0);
+    pub fn value(&self, index: usize) -> i128 {
+        let bits = self.values.get(index).copied().unwrap_or(0);
         if matches!(self.variant, Add | Total) { bits.cast_signed().into() } else { bits.into() }
     }
 }

@@ -226,7 +226,7 @@ fn step(acts: &mut WorldActs, node: NodeId, by: i64) {
 }
 
 /// Maps uniform random bits to the range `-most..=most`. For fixed bits, the result scales with `most`.
-fn scaled(bits: u64, most: u64) -> i64 {
-    let size = ((u128::from(bits >> 1) * (u128::from(most) + 1)) >> 63) as i64;
+fn scaled(bits: u64, max: u64) -> i64 {
+    let size = ((u128::from(bits >> 1) * (u128::from(max) + 1)) >> 63) as i64;
     if bits & 1 == 0 { size } else { -size }
 }

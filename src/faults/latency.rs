@@ -135,7 +135,7 @@ struct Latency {
     jitter: Duration,
     shape: Shape,
     tail: Ratio,
-    tail_least: Duration,
+    min_tail: Duration,
     tail_shape_thousandths: u32,
     load: Option<Load>,
     /// Cached state of each link's background-traffic queue, indexed by link id.
@@ -155,7 +155,7 @@ impl Latency {
                 _ => Shape::Uniform,
             },
             tail: share(tail),
-            tail_least: nanos(tail_least),
+            min_tail: nanos(tail_least),
             tail_shape_thousandths: u32::try_from(tail_shape).unwrap_or(u32::MAX),
             load: Load::new(load.unsigned_abs(), nanos(frame)),
             backlogs: Vec::new(),
@@ -178,12 +178,12 @@ impl Fault for Latency {
         effects.delay("distance", self.way(hop.link.delay));
         effects.delay("extra", self.extra);
         if let Some(load) = self.load {
-            let place = hop.id.index();
-            if place >= self.backlogs.len() {
-                self.backlogs.resize_with(place + 1, || None);
+            let index = hop.id.index();
+            if index >= self.backlogs.len() {
+                self.backlogs.resize_with(index + 1, || None);
             }
             let draws = |block| hop.draw_link("load", block);
-            effects.delay("behind others", load.wait(hop.at, &mut self.backlogs[place], draws));
+            effects.delay("behind others", load.wait(hop.at, &mut self.backlogs[index], draws));
         }
         if self.jitter == Duration::ZERO && self.tail == Ratio::ZERO {
             return;
@@ -196,8 +196,8 @@ impl Fault for Latency {
             effects.delay("jitter", jitter(&mut draw, self.shape, self.jitter));
         }
         if is_in_tail {
-            let (least, shape) = (self.tail_least.0, self.tail_shape_thousandths);
-            effects.delay("tail", Duration(hop.draw("tail").pareto(least, shape, MAX_DRAW.0)));
+            let (min, shape) = (self.min_tail.0, self.tail_shape_thousandths);
+            effects.delay("tail", Duration(hop.draw("tail").pareto(min, shape, MAX_DRAW.0)));
         }
     }
 }

@@ -71,10 +71,10 @@ mod tests {
 
     #[test]
     fn ids_are_unique_and_dial_defaults_are_in_range() {
-        for (place, entry) in ALL.iter().enumerate() {
-            assert!(ALL[..place].iter().all(|other| other.id != entry.id), "{} twice", entry.id);
-            for (place, dial) in entry.dials.iter().enumerate() {
-                assert!(entry.dials[..place].iter().all(|other| other.id != dial.id), "{} twice", dial.id);
+        for (index, entry) in ALL.iter().enumerate() {
+            assert!(ALL[..index].iter().all(|other| other.id != entry.id), "{} twice", entry.id);
+            for (index, dial) in entry.dials.iter().enumerate() {
+                assert!(entry.dials[..index].iter().all(|other| other.id != dial.id), "{} twice", dial.id);
                 assert!((dial.least..=dial.most).contains(&dial.default), "{}.{}", entry.id, dial.id);
             }
         }

@@ -74,11 +74,11 @@ struct Waiting {
 impl Lines {
     /// Transmits, queues or drops a frame that arrives at its link. Returns false if the frame is dropped.
     pub(crate) fn meet(&mut self, hop: &Hop<'_>, rule: Rule, effects: &mut Effects) -> bool {
-        let place = hop.id.index();
-        if place >= self.lines.len() {
-            self.lines.resize_with(place + 1, Line::default);
+        let index = hop.id.index();
+        if index >= self.lines.len() {
+            self.lines.resize_with(index + 1, Line::default);
         }
-        let line = &mut self.lines[place];
+        let line = &mut self.lines[index];
         let bytes = hop.frame as u64;
         if line.waiting.is_empty() && line.free_at <= hop.at {
             let takes = rule.transmission(bytes);
@@ -139,9 +139,9 @@ impl Lines {
 
     /// Returns the size in bytes of each non-empty queue.
     pub(crate) fn gauges(&self, world: &World<'_>) -> Vec<Gauge> {
-        let gauge = |(place, line): (usize, &Line)| Gauge {
-            link: Some(LinkId(place as u32)),
-            node: world.topology.links[place].from,
+        let gauge = |(index, line): (usize, &Line)| Gauge {
+            link: Some(LinkId(index as u32)),
+            node: world.topology.links[index].from,
             effect: WAITING,
             size: line.bytes(),
             unit: FateUnit::Bytes,
@@ -161,8 +161,8 @@ impl Line {
         let first = match discipline {
             Discipline::Fifo => 0,
             Discipline::Priority => {
-                let most = self.waiting.iter().map(|waiting| waiting.class).max()?;
-                self.waiting.iter().position(|waiting| waiting.class == most)?
+                let max = self.waiting.iter().map(|waiting| waiting.class).max()?;
+                self.waiting.iter().position(|waiting| waiting.class == max)?
             }
         };
         let next = self.waiting.remove(first)?;

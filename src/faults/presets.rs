@@ -31,8 +31,8 @@ mod tests {
 
     #[test]
     fn presets_use_existing_faults_and_valid_dial_values() {
-        for (place, preset) in ALL.iter().enumerate() {
-            assert!(ALL[..place].iter().all(|other| other.id != preset.id), "{} twice", preset.id);
+        for (index, preset) in ALL.iter().enumerate() {
+            assert!(ALL[..index].iter().all(|other| other.id != preset.id), "{} twice", preset.id);
             assert!(!preset.breaks.is_empty() && !preset.story.is_empty());
             assert!(preset.breaks.iter().all(|id| crate::find(id).is_some()), "{}", preset.id);
             for (name, value) in preset.dials {

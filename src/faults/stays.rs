@@ -80,7 +80,7 @@ mod tests {
         // An exponential distribution's standard deviation equals its mean.
         assert!((mean - MEAN.0 as f64).abs() < 5.0 * MEAN.0 as f64 / n.sqrt(), "mean {mean}");
         // Of the durations that exceed the mean, a fraction 1/e also exceed twice the mean.
-        let lasted = |least: f64| stays.iter().filter(|&&stay| stay > least).count() as f64;
+        let lasted = |min: f64| stays.iter().filter(|&&stay| stay > min).count() as f64;
         let (one, two) = (lasted(MEAN.0 as f64), lasted(2.0 * MEAN.0 as f64));
         let (share, expected) = (two / one, libm::exp(-1.0));
         let deviation = (expected * (1.0 - expected) / one).sqrt();
@@ -91,10 +91,10 @@ mod tests {
     fn heavy_tailed_durations_follow_the_pareto_distribution() {
         let stays = stays(Distribution::HeavyTail);
         let n = stays.len() as f64;
-        let least = MEAN.0 as f64 / 3.0;
+        let min = MEAN.0 as f64 / 3.0;
         for times in [1.5, 2.0, 4.0, 10.0, 30.0] {
             let expected = libm::pow(times, -1.5);
-            let seen = stays.iter().filter(|&&stay| stay > least * times).count() as f64 / n;
+            let seen = stays.iter().filter(|&&stay| stay > min * times).count() as f64 / n;
             let deviation = (expected * (1.0 - expected) / n).sqrt();
             assert!((seen - expected).abs() < 5.0 * deviation, "{seen} beyond {times}, expected {expected}");
         }

@@ -33,7 +33,7 @@ pub fn write(trace: &Trace, mut out: impl io::Write) -> io::Result<()> {
         writeln!(out, "    %% {line}")?;
     }
     for node in NodeId::first(trace.nodes()) {
-        writeln!(out, "    participant n{} as {}", node.0, plain(trace.name(node)))?;
+        writeln!(out, "    participant n{} as {}", node.0, escape(trace.name(node)))?;
     }
     let sent = messages_by_send(trace);
     let mut rest = sent.as_slice();
@@ -89,7 +89,7 @@ fn write_send(
     match trace.state(message) {
         MessageState::Lost => {
             let loss = trace.fate(message).into_iter().rev().find(|entry| entry.outcome == Outcome::Lost);
-            let by = loss.map_or(String::new(), |entry| format!(" ({})", plain(entry.fault)));
+            let by = loss.map_or(String::new(), |entry| format!(" ({})", escape(entry.fault)));
             writeln!(out, "    n{from}-xn{to}: {what}, lost{by}")?;
         }
         MessageState::InFlight => writeln!(out, "    n{from}--)n{to}: {what}, under way")?,
@@ -101,7 +101,7 @@ fn write_send(
             writeln!(
                 out,
                 "    Note over n{from}: sends {what} to {}",
-                plain(trace.name(trace.receiver(message)))
+                escape(trace.name(trace.receiver(message)))
             )?;
         }
     }
@@ -124,13 +124,13 @@ fn what(trace: &Trace, event: EventId) -> String {
     let is_message = matches!(kind, EventKind::Send | EventKind::Receive);
     match (label.is_empty(), is_message || kind == EventKind::Local) {
         (true, _) => kind.name().to_owned(),
-        (false, true) => plain(&label),
-        (false, false) => format!("{} {}", kind.name(), plain(&label)),
+        (false, true) => escape(&label),
+        (false, false) => format!("{} {}", kind.name(), escape(&label)),
     }
 }
 
 /// Escapes `text` for Mermaid by replacing special characters with numeric entities.
-fn plain(text: &str) -> String {
+fn escape(text: &str) -> String {
     let mut out = String::new();
     for letter in printable(text).split_whitespace().collect::<Vec<_>>().join(" ").chars() {
         match letter {

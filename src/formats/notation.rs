@@ -127,7 +127,7 @@ fn parse(text: &str) -> Result<Script, Vec<Mistake>> {
         }
     }
     // Lanes without events are a valid figure, which can serve as a blank to draw on.
-    if mistakes.is_empty() && script.deeds.is_empty() && script.lanes.is_empty() {
+    if mistakes.is_empty() && script.actions.is_empty() && script.lanes.is_empty() {
         let says = "nothing happens; write a line such as `alice -> bob: hello`".to_owned();
         mistakes.push(Mistake { line: 1, column: 1, says });
     }
@@ -183,7 +183,7 @@ struct Script {
     is_closed: bool,
     /// Whether events keep their exact times even if a message's arrow passes through them.
     is_pinned: bool,
-    deeds: Vec<LaneAction>,
+    actions: Vec<LaneAction>,
     /// The instant (time step) at which the next source line happens.
     now: u32,
     events: usize,
@@ -263,16 +263,16 @@ type LineError = (usize, String);
 
 impl Script {
     fn take(&mut self, number: u32, text: &str) -> Result<(), LineError> {
-        let ((mut line, comment), instant) = (line::read(text, self.deeds.is_empty())?, self.now);
+        let ((mut line, comment), instant) = (line::read(text, self.actions.is_empty())?, self.now);
         match &mut line {
             Line::Nothing | Line::Cut(..) => {}
             Line::Title(title) => self.title.clone_from(title),
             Line::Lanes(names) => self.name_lanes(names.clone())?,
             Line::Pinned => self.is_pinned = true,
             Line::Wait(instants) => self.now += *instants,
-            Line::Deeds(deeds) => {
-                for deed in deeds.drain(..) {
-                    self.add(number, deed)?;
+            Line::Deeds(actions) => {
+                for action in actions.drain(..) {
+                    self.add(number, action)?;
                 }
                 self.now += 1;
             }
@@ -282,7 +282,7 @@ impl Script {
     }
 
     fn name_lanes(&mut self, names: Vec<line::Word>) -> Result<(), LineError> {
-        if self.is_closed || !self.deeds.is_empty() {
+        if self.is_closed || !self.actions.is_empty() {
             return Err((1, "the lanes can be listed only once, before anything happens".to_owned()));
         }
         for word in names {
@@ -307,8 +307,8 @@ impl Script {
     }
 
     fn lane(&mut self, word: &line::Word) -> Result<usize, LineError> {
-        if let Some(place) = self.lanes.iter().position(|lane| *lane == word.text) {
-            return Ok(place);
+        if let Some(index) = self.lanes.iter().position(|lane| *lane == word.text) {
+            return Ok(index);
         }
         if self.is_closed {
             let lanes = self.lanes.join(", ");
@@ -317,11 +317,11 @@ impl Script {
         self.add_lane(word)
     }
 
-    fn add(&mut self, number: u32, deed: line::ParsedAction) -> Result<(), LineError> {
-        let lane = self.lane(&deed.lane)?;
-        self.note_names(lane, &deed)?;
+    fn add(&mut self, number: u32, action: line::ParsedAction) -> Result<(), LineError> {
+        let lane = self.lane(&action.lane)?;
+        self.note_names(lane, &action)?;
         let text_of = |word: Option<line::Word>| word.map(|word| word.text).unwrap_or_default();
-        let what = match deed.what {
+        let what = match action.what {
             line::ParsedActionKind::Event(kind) => LaneActionKind::Event(kind),
             line::ParsedActionKind::Message(line::Message { to, readings, name, receives, reached, by, after }) => {
                 let mut lanes: Vec<(usize, Vec<u32>)> = Vec::new();
@@ -357,9 +357,9 @@ impl Script {
         if self.events > MAX_EVENTS {
             return Err((1, format!("there are more than {MAX_EVENTS} events; split it into two figures")));
         }
-        let column = deed.lane.column as u32;
-        let (instant, name, reading, text) = (self.now, text_of(deed.name), deed.reading, deed.text);
-        self.deeds.push(LaneAction {
+        let column = action.lane.column as u32;
+        let (instant, name, reading, text) = (self.now, text_of(action.name), action.reading, action.text);
+        self.actions.push(LaneAction {
             instant,
             lane,
             reading,
@@ -368,8 +368,8 @@ impl Script {
             name,
             line: number,
             column,
-            span: deed.span,
-            spelling: deed.spelling,
+            span: action.span,
+            spelling: action.spelling,
         });
         Ok(())
     }

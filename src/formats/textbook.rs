@@ -11,7 +11,7 @@ const FILLERS: &str = ",;.|-_–—─…·=>→⟶*`";
 const BEFORE_VALUE: [&str; 9] = ["-->", "->", "=>", "→", "<-", "←", ":=", "=", ":"];
 
 /// Separators accepted between a key and its value inside the parentheses, as in `W(x, 1)`.
-const BEHIND_KEY: [char; 3] = [',', '=', '←'];
+const AFTER_KEY: [char; 3] = [',', '=', '←'];
 
 /// Words that mark a line as a title or caption when they start it, even if the line has a colon.
 const HEADINGS: [&str; 9] =
@@ -58,7 +58,7 @@ fn split_word(text: &str) -> (&str, &str) {
         let behind = &text[at + sign.len_utf8()..];
         let is_joint = || match (at, sign) {
             (0, '-') => behind.starts_with(|it: char| it.is_ascii_digit() || it == '.'),
-            _ => behind.starts_with(is_letter) && function(behind).is_none(),
+            _ => behind.starts_with(is_letter) && operation_start(behind).is_none(),
         };
         is_letter(sign) || "_-.".contains(sign) && is_joint()
     };
@@ -75,7 +75,7 @@ pub fn process(line: &str) -> Option<(&str, &str)> {
     let with_colon = line.split_once(':').and_then(|(name, rest)| {
         let (name, rest) = (name.trim_matches(is_filler), rest.trim_start_matches(is_filler));
         let is_name = !name.is_empty() && name.split_whitespace().all(is_word);
-        (is_name && (rest.is_empty() || function(rest).is_some())).then_some((name, rest))
+        (is_name && (rest.is_empty() || operation_start(rest).is_some())).then_some((name, rest))
     });
     with_colon.or_else(|| {
         let (name, rest) = split_word(line.trim_start_matches(is_filler));
@@ -85,7 +85,7 @@ pub fn process(line: &str) -> Option<(&str, &str)> {
         let is_name = stem.starts_with(char::is_alphabetic)
             && !["t", "time", "step"].contains(&stem)
             && (stem.len() < name.len() || name.chars().count() == 1 || line.contains('|'));
-        (is_name && function(rest).is_some()).then_some((name, rest))
+        (is_name && operation_start(rest).is_some()).then_some((name, rest))
     })
 }
 
@@ -122,12 +122,12 @@ pub fn has_operation(line: &str) -> bool {
         line.match_indices(|sign: char| is_filler(sign) || sign == ':').map(|(at, sign)| at + sign.len());
     std::iter::once(0)
         .chain(starts.filter(|&at| !line[..at].ends_with('.')))
-        .any(|at| function(&line[at..]).is_some() && !line.ends_with(';'))
+        .any(|at| operation_start(&line[at..]).is_some() && !line.ends_with(';'))
 }
 
 /// Parses the start of an operation, such as `W(`, `r2(` or `write (`. Returns whether it is a write, its
 /// subscript, and the remaining text.
-fn function(text: &str) -> Option<(bool, &str, &str)> {
+fn operation_start(text: &str) -> Option<(bool, &str, &str)> {
     let rest = text.trim_start_matches(|sign: char| sign.is_ascii_alphabetic());
     let is_write = match text[..text.len() - rest.len()].to_ascii_lowercase().as_str() {
         "read" | "get" | "r" => false,
@@ -141,9 +141,9 @@ fn function(text: &str) -> Option<(bool, &str, &str)> {
 
 /// Parses the operation at the start of `text` and advances past it.
 pub fn operation<'t>(text: &mut &'t str) -> Option<Operation<'t>> {
-    let (is_write, index, rest) = function(text)?;
+    let (is_write, index, rest) = operation_start(text)?;
     let (inside, behind) = rest.split_once(')')?;
-    let (key, value, rest) = match inside.split_once(BEHIND_KEY) {
+    let (key, value, rest) = match inside.split_once(AFTER_KEY) {
         Some((key, value)) => (key.trim_end_matches(':'), value.trim(), behind),
         None => {
             let behind = behind.trim_start();
@@ -157,7 +157,7 @@ pub fn operation<'t>(text: &mut &'t str) -> Option<Operation<'t>> {
     // In `W(x) R(x)1`, the `R` is not a value.
     (is_word(key) && is_value && !rest.starts_with('(')).then(|| {
         *text = rest;
-        Operation { is_write, index, key, value, is_enclosed: inside.contains(BEHIND_KEY) }
+        Operation { is_write, index, key, value, is_enclosed: inside.contains(AFTER_KEY) }
     })
 }
 

@@ -19,7 +19,7 @@ const MAX_ENTRIES: usize = 20_000;
 const MAX_INFLATED: usize = 256 << 20;
 
 /// Number of bytes at the start of a zip entry that are searched for the marker string.
-const START: usize = 1 << 10;
+const MARKER_SEARCH_BYTES: usize = 1 << 10;
 
 /// The upper half of code page 850 (Western). All Latin letters of code page 437 have the same codes in it.
 const CP_850: &str = "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿®¬½¼¡«»░▒▓│┤ÁÂÀ©╣║╗╝¢¥┐\
@@ -123,7 +123,7 @@ impl Search<'_> {
         let mut read_up_to = |length: usize, bytes: &mut Vec<u8>| -> io::Result<usize> {
             (&mut data).take(length.saturating_sub(bytes.len()) as u64).read_to_end(bytes)
         };
-        read_up_to(START, &mut bytes).map_err(|_| damaged())?;
+        read_up_to(MARKER_SEARCH_BYTES, &mut bytes).map_err(|_| damaged())?;
         let letters: Vec<u8> = bytes.iter().copied().filter(|byte| *byte != 0).collect();
         if !is_zip && !letters.windows(self.marker.len().max(1)).any(|it| it == self.marker) {
             return Ok(Vec::new());
@@ -230,14 +230,14 @@ mod tests {
     #[test]
     fn truncated_or_corrupted_zip_never_yields_wrong_content() {
         let whole = zip(&[("a", b"MARK one one one"), ("b", b"MARK two")]);
-        for place in 0..whole.len() {
-            assert!(lengths(&whole[..place]).is_err(), "cut at {place}");
+        for index in 0..whole.len() {
+            assert!(lengths(&whole[..index]).is_err(), "cut at {index}");
             let mut changed = whole.clone();
-            changed[place] ^= 0x55;
+            changed[index] ^= 0x55;
             let Ok(found) = files(&changed, "MARK", 100) else { continue };
-            assert_eq!(found.len(), 2, "byte {place}");
+            assert_eq!(found.len(), 2, "byte {index}");
             for bytes in found.into_iter().filter_map(|it| it.1.ok()) {
-                assert!(bytes == b"MARK one one one" || bytes == b"MARK two", "byte {place}: {bytes:?}");
+                assert!(bytes == b"MARK one one one" || bytes == b"MARK two", "byte {index}: {bytes:?}");
             }
         }
     }

@@ -62,7 +62,7 @@ pub const ALL: &[Format] = &{
     all
 };
 
-const GARBLED: &str = "bytes that are not UTF-8 were replaced, so names that differ only in them count as one; save the \
+const INVALID_UTF8: &str = "bytes that are not UTF-8 were replaced, so names that differ only in them count as one; save the \
                        file as UTF-8";
 
 /// The category of a log format, which determines how detection treats it.
@@ -116,15 +116,15 @@ pub(crate) type DetectedLog = (&'static Format, Vec<Source>);
 
 /// Detects the format of a text, without first removing line prefixes or wrappers.
 pub fn recognise(text: &Text<'_>) -> Option<&'static Format> {
-    first_row(text, |_| true).map(|(format, _)| format)
+    first_matching_format(text, |_| true).map(|(format, _)| format)
 }
 
 /// Detects the format and kind of a text, ignoring container formats.
 pub(crate) fn format_of(text: &Text<'_>) -> Option<&'static (Format, Kind)> {
-    first_row(text, |kind| kind != Kind::Container)
+    first_matching_format(text, |kind| kind != Kind::Container)
 }
 
-fn first_row(text: &Text<'_>, is_wanted: fn(Kind) -> bool) -> Option<&'static (Format, Kind)> {
+fn first_matching_format(text: &Text<'_>, is_wanted: fn(Kind) -> bool) -> Option<&'static (Format, Kind)> {
     // A header with a regular expression takes precedence over the appearance of the events.
     let has_header = shiviz::Header::of(text).is_some();
     let may_read = |kind| is_wanted(kind) && (!has_header || kind == Kind::Expression);
@@ -146,7 +146,7 @@ pub(crate) fn read(text: &Text<'_>, options: &Options) -> Result<DetectedLog, Ba
         }
     };
     if let Some(line) = text.first_garbled_line() {
-        source::doubt(&mut sources, line, GARBLED.to_owned());
+        source::doubt(&mut sources, line, INVALID_UTF8.to_owned());
     }
     Ok((format, sources))
 }
@@ -213,7 +213,7 @@ fn read_as(
     if *kind == Kind::Lines {
         refusal::check_no_figure(text, log)?;
     }
-    match runs::begins(log).as_slice() {
+    match runs::start_lines(log).as_slice() {
         [] => Ok((format, sources)),
         lines => Ok((format, runs::read(text, lines, format, options)?)),
     }

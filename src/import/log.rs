@@ -13,7 +13,7 @@ use crate::limits::{self, MAX_BYTES, MAX_EVENTS, MAX_FIELDS};
 use crate::readers::spans::Fingerprint;
 
 /// Separates a host name from its instance name until all instances have been read.
-pub(crate) const INSTANCE: char = '\u{1f}';
+pub(crate) const INSTANCE_SEPARATOR: char = '\u{1f}';
 
 /// The parsed events of one execution in a log.
 #[derive(Clone, Debug, Default)]
@@ -27,7 +27,7 @@ pub(crate) struct Log {
     pub(crate) unread: Unread,
     /// Warnings about lines that were parsed but are ambiguous or incomplete. They are reported with the
     /// gaps.
-    pub(crate) doubts: Unread,
+    pub(crate) warnings: Unread,
     /// The line number of each span, keyed by fingerprint, for detecting duplicates.
     pub(crate) spans: BTreeMap<Fingerprint, u32>,
     /// References between events by ID. A log that has such references has no vector clocks.
@@ -99,7 +99,7 @@ impl Log {
             self.unread.add(line, Some("the host has no name".to_owned()));
             return Ok(());
         }
-        let host = self.hosts.place(host);
+        let host = self.hosts.intern(host);
         self.hosts.check()?;
         let (from, entries) = (self.texts.len(), self.entries.len());
         limits::check(self.events.len() + 1, MAX_EVENTS, "events")?;
@@ -141,7 +141,7 @@ impl Log {
     /// Returns the entry for `host` in an event's vector clock, or 0 if there is none.
     pub(crate) fn count(&self, event: u32, host: u16) -> u32 {
         let clock = self.clock(event as usize);
-        clock.binary_search_by_key(&host, |entry| entry.host).map_or(0, |place| clock[place].count)
+        clock.binary_search_by_key(&host, |entry| entry.host).map_or(0, |index| clock[index].count)
     }
 
     /// Overwrites one entry of an event's vector clock, and saves the original clock.
@@ -180,7 +180,7 @@ impl Log {
     pub(crate) fn append(&mut self, other: &Self) -> Result<(), BadLog> {
         let events = self.events.len() as u32;
         let places: Vec<u16> =
-            (0..other.hosts.len() as u16).map(|host| self.hosts.take_over(&other.hosts, host)).collect();
+            (0..other.hosts.len() as u16).map(|host| self.hosts.import_host(&other.hosts, host)).collect();
         self.hosts.check()?;
         let place = |host: u16| places[usize::from(host)];
         for (event, logged) in other.events.iter().enumerate() {
@@ -199,10 +199,10 @@ impl Log {
         }
         self.links.append(&other.links, events);
         self.unread.append(&other.unread);
-        self.doubts.append(&other.doubts);
+        self.warnings.append(&other.warnings);
         for (&span, &line) in &other.spans {
             if self.spans.insert(span, line).is_some() {
-                self.doubts.add_by(line, || {
+                self.warnings.add_by(line, || {
                     "an earlier file has this span too, so it counts twice; open only one of the files"
                         .to_owned()
                 });
@@ -215,7 +215,7 @@ impl Log {
     /// Adds `lines` to all line numbers, so that they continue from the preceding files.
     pub(crate) fn shift(&mut self, lines: u32) {
         self.events.iter_mut().for_each(|event| event.line += lines);
-        self.unread.lines.iter_mut().chain(&mut self.doubts.lines).for_each(|(line, _)| *line += lines);
+        self.unread.lines.iter_mut().chain(&mut self.warnings.lines).for_each(|(line, _)| *line += lines);
         self.spans.values_mut().for_each(|line| *line += lines);
     }
 
@@ -242,9 +242,9 @@ impl Log {
     pub(crate) fn name_instances(&mut self) {
         let names = self.hosts.names.clone();
         let mut instances: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
-        for (place, name) in names.iter().enumerate() {
-            if let Some((host, _)) = name.split_once(INSTANCE) {
-                instances.entry(host).or_default().push(place);
+        for (index, name) in names.iter().enumerate() {
+            if let Some((host, _)) = name.split_once(INSTANCE_SEPARATOR) {
+                instances.entry(host).or_default().push(index);
             }
         }
         let mut moved: Vec<u16> = (0..names.len() as u16).collect();
@@ -252,8 +252,8 @@ impl Log {
             match places.as_slice() {
                 // Other events may name the host without its instance.
                 [one] => moved[*one] = self.hosts.look_up(host),
-                _ => places.iter().for_each(|&place| {
-                    self.hosts.names[place] = names[place].replace(INSTANCE, " ").trim_end().to_owned();
+                _ => places.iter().for_each(|&index| {
+                    self.hosts.names[index] = names[index].replace(INSTANCE_SEPARATOR, " ").trim_end().to_owned();
                 }),
             }
         }
@@ -261,7 +261,7 @@ impl Log {
     }
 
     /// Formats a line number for a diagnostic, with the file name if there are several files.
-    pub(crate) fn place(&self, line: u32) -> String {
+    pub(crate) fn location(&self, line: u32) -> String {
         lightcone_formats::place(&self.files, line)
     }
 
@@ -278,8 +278,8 @@ impl Log {
     /// Attaches an extra field to the most recently added event. Empty values are ignored.
     pub(crate) fn note(&mut self, field: &str, text: &str) {
         let Some(event) = self.events.len().checked_sub(1).filter(|_| !text.is_empty()) else { return };
-        let place = match self.fields.iter().position(|known| known == field) {
-            Some(place) => place,
+        let index = match self.fields.iter().position(|known| known == field) {
+            Some(index) => index,
             None if self.fields.len() < MAX_FIELDS => {
                 self.fields.push(field.to_owned());
                 self.fields.len() - 1
@@ -289,7 +289,7 @@ impl Log {
         let (from, to) = (self.texts.len(), self.texts.len() + text.len());
         if let (Ok(from), Ok(to)) = (u32::try_from(from), u32::try_from(to)) {
             self.texts.push_str(text);
-            self.values.push((event as u32, place as u16, (from, to)));
+            self.values.push((event as u32, index as u16, (from, to)));
         }
     }
 
@@ -301,7 +301,7 @@ impl Log {
     }
 
     /// Replaces the text of `event` with the text of `other`.
-    pub(crate) fn retell(&mut self, event: usize, other: usize) {
+    pub(crate) fn copy_text(&mut self, event: usize, other: usize) {
         self.events[event].text = self.events[other].text;
     }
 
@@ -316,7 +316,7 @@ impl Log {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Hosts {
     names: Vec<String>,
-    places: BTreeMap<String, u16>,
+    indices: BTreeMap<String, u16>,
     /// For each host, the host that was last looked up after it. This predicts lookups, since clocks usually
     /// list hosts in a fixed order.
     next: Vec<u16>,
@@ -327,7 +327,7 @@ pub(crate) struct Hosts {
 
 impl Hosts {
     /// Returns the index of a host name, adding the name if it is new.
-    pub(crate) fn place(&mut self, name: &str) -> u16 {
+    pub(crate) fn intern(&mut self, name: &str) -> u16 {
         let guess = self.next.get(usize::from(self.last)).copied().unwrap_or_default();
         let place = match self.names.get(usize::from(guess)) {
             Some(known) if known == name => guess,
@@ -341,15 +341,15 @@ impl Hosts {
     }
 
     fn look_up(&mut self, name: &str) -> u16 {
-        if let Some(&place) = self.places.get(name) {
+        if let Some(&place) = self.indices.get(name) {
             return place;
         }
         // `é` may be one code point, or `e` plus a combining accent, as in macOS file names.
         let composed = Some(name).filter(|name| !name.is_ascii()).map(|name| name.nfc().collect::<String>());
-        let known = composed.as_ref().and_then(|name| self.places.get(name).copied());
+        let known = composed.as_ref().and_then(|name| self.indices.get(name).copied());
         let place = known.unwrap_or_else(|| self.push(composed.clone().unwrap_or_else(|| name.to_owned())));
-        self.places.extend(composed.map(|name| (name, place)));
-        self.places.insert(name.to_owned(), place);
+        self.indices.extend(composed.map(|name| (name, place)));
+        self.indices.insert(name.to_owned(), place);
         place
     }
 
@@ -363,19 +363,19 @@ impl Hosts {
 
     /// Returns the placeholder host for a 0-based position in a list-style vector clock. The real host is
     /// inferred after all events are read.
-    pub(crate) fn numbered(&mut self, place: usize) -> u16 {
-        while self.numbered.len() <= place.min(MAX_HOSTS) {
+    pub(crate) fn numbered(&mut self, index: usize) -> u16 {
+        while self.numbered.len() <= index.min(MAX_HOSTS) {
             let host = self.push(format!("place {}", self.numbered.len() + 1));
             self.numbered.push(host);
         }
-        self.numbered[place.min(MAX_HOSTS)]
+        self.numbered[index.min(MAX_HOSTS)]
     }
 
     /// Maps a host index from `other` to an index in this table, adding the host if necessary.
-    fn take_over(&mut self, other: &Self, host: u16) -> u16 {
+    fn import_host(&mut self, other: &Self, host: u16) -> u16 {
         match other.numbered.iter().position(|&numbered| numbered == host) {
             Some(place) => self.numbered(place),
-            None => self.place(other.name(host)),
+            None => self.intern(other.name(host)),
         }
     }
 

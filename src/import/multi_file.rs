@@ -19,7 +19,7 @@ const MAX_FOLDERS: usize = 16;
 pub(crate) fn join(files: &[LogFile<'_>], options: &Options) -> Result<DetectedLog, BadLog> {
     let (mut texts, mut parts, mut before) = (Vec::new(), Vec::new(), 0);
     let mut bytes = 0;
-    for (file, name) in files.iter().zip(own_names(files)) {
+    for (file, name) in files.iter().zip(distinguishing_names(files)) {
         let named = |bad: BadLog| BadLog(format!("{}: {bad}", file.name));
         let text = Text::of_bytes(file.bytes).map_err(named)?.of_file(name);
         if !detect::has_expression(options) {
@@ -59,7 +59,7 @@ pub(crate) fn join(files: &[LogFile<'_>], options: &Options) -> Result<DetectedL
         }
     }
     if let Some(bad) = first_bad {
-        let sources = id_lines::read_sides(&sides, options)?.ok_or(bad)?;
+        let sources = id_lines::read_jointly(&sides, options)?.ok_or(bad)?;
         first_format = first_format.or(Some(&id_lines::ENTRY));
         sources.into_iter().try_for_each(|source| add_to(&mut all, source, 0, ""))?;
     }
@@ -108,7 +108,7 @@ fn read_together(texts: &[(&str, Text<'_>, u32)], options: &Options) -> Result<O
 
 /// Returns the path component that distinguishes each file, such as `ann` and `ben` for `logs/ann/app.log`
 /// and `logs/ben/app.log`.
-fn own_names<'a>(files: &[LogFile<'a>]) -> Vec<&'a str> {
+fn distinguishing_names<'a>(files: &[LogFile<'a>]) -> Vec<&'a str> {
     let without_end = |part: &'a str| part.split_once('.').map_or(part, |(name, _)| name);
     let parts = |nth| files.iter().map(move |file| file.name.rsplit(['/', '\\']).nth(nth));
     let differ = |names: &Vec<&str>| names.iter().collect::<BTreeSet<_>>().len() == files.len();

@@ -104,7 +104,7 @@ pub(crate) fn check_no_figure(text: &Text<'_>, log: &Log) -> Result<(), BadLog> 
 pub(crate) fn unknown(text: &Text<'_>) -> BadLog {
     let whole = text.whole().trim_start();
     let is_figure = |read: Result<notation::Figure, _>| read.is_ok_and(|figure| figure.trace.messages() > 0);
-    let is_line = |line: &str| (1..=vector_clock_lines::LINE_LONGEST).contains(&line.trim().len());
+    let is_line = |line: &str| (1..=vector_clock_lines::MAX_LINE_LENGTH).contains(&line.trim().len());
     let lines = || Part::whole(text).lines().filter(|(_, line)| is_line(line)).take(LINES_TRIED);
     let code = || lines().filter(|(_, line)| vector_clock_lines::is_code(line) && line.contains(SIGNS));
     let code = code().next().filter(|_| code().count() * 4 > lines().count());
@@ -117,13 +117,13 @@ pub(crate) fn unknown(text: &Text<'_>) -> BadLog {
             .to_owned()
     } else if is_figure(packet_capture::read(text)) {
         FIGURE.to_owned()
-    } else if let Some(BadLog(why)) = textbook::first_refused(text) {
+    } else if let Some(BadLog(why)) = textbook::first_syntax_error(text) {
         why
     } else if let Some((line, _)) = lines().find(|(_, line)| line.contains(NO_ERROR)) {
         format!(
             "no event was found: according to line {line}, TLC found no error, so there is no error trace"
         )
-    } else if let Some((line, why)) = stamped::first_refused(text) {
+    } else if let Some((line, why)) = stamped::first_invalid_clock(text) {
         format!("no event was found; line {line} looks like a host and its clock, but {why}")
     } else if whole.strip_prefix('<').is_some_and(|it| it.starts_with(['!', '?']) || it.contains("</")) {
         format!("no event was found: this is an HTML or XML document, not a log. {KNOWN}")
@@ -131,7 +131,7 @@ pub(crate) fn unknown(text: &Text<'_>) -> BadLog {
         format!(
             "no event was found: line {line} looks like the source of a program; open the program's output instead. {KNOWN}"
         )
-    } else if let Some((line, why)) = vector_clock_lines::first_refused(text) {
+    } else if let Some((line, why)) = vector_clock_lines::rejection_reason(text) {
         format!("no event was found; line {line} {why}. {KNOWN}")
     } else if let Some((line, name)) = sent_twice(lines()) {
         format!(
@@ -177,7 +177,7 @@ const SIGNS: [char; 6] = ['=', '(', '{', ';', '<', '"'];
 /// Finds the first send that reuses an earlier message name. Returns its line number and the name.
 fn sent_twice<'a>(lines: impl Iterator<Item = (u32, &'a str)>) -> Option<(u32, String)> {
     let mut sent = BTreeSet::new();
-    let told = |text: &'a str| phrase::told(&phrase::words(text).collect::<Vec<_>>(), |_| false);
+    let told = |text: &'a str| phrase::parse_phrase(&phrase::words(text).collect::<Vec<_>>(), |_| false);
     let sends = lines.filter_map(|(line, text)| Some((line, told(text)?)));
     let sends = sends.filter(|(_, told)| told.role == Role::Sends && !told.name.is_empty());
     sends.map(|(line, told)| (line, told.name.join(" "))).find(|(_, name)| !sent.insert(name.clone()))

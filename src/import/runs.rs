@@ -13,7 +13,7 @@ use crate::log::Log;
 use crate::{Format, Source, Text};
 
 /// Returns the line numbers at which the second and later runs start.
-pub(crate) fn begins(log: &Log) -> Vec<u32> {
+pub(crate) fn start_lines(log: &Log) -> Vec<u32> {
     let found = if log.links.is_empty() { by_clocks(log) } else { by_times(log) };
     if found.len() < MAX_RUNS { found } else { Vec::new() }
 }
@@ -46,7 +46,7 @@ pub(crate) fn read(
 fn by_clocks(log: &Log) -> Vec<u32> {
     let mut settled = None;
     if !log.hosts.all_numbered().is_empty() {
-        places::settle(settled.insert(log.clone()));
+        places::assign_clock_positions(settled.insert(log.clone()));
     }
     let log = settled.as_ref().unwrap_or(log);
     // For each host: its event with count 1, and its highest count so far.

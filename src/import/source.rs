@@ -36,7 +36,7 @@ impl Source {
     /// Records a warning that a line is ambiguous or incomplete.
     pub(crate) fn doubt(&mut self, line: u32, why: String) {
         match self {
-            Self::Log(log) => log.doubts.add(line, Some(why)),
+            Self::Log(log) => log.warnings.add(line, Some(why)),
             Self::Run(run) => run.remarks.gaps.add(line, Some(why)),
         }
     }
@@ -50,7 +50,7 @@ impl Source {
         };
         if let Self::Log(log) = self {
             log.events.iter_mut().for_each(|event| line(&mut event.line));
-            log.doubts.lines.iter_mut().for_each(|(doubted, _)| line(doubted));
+            log.warnings.lines.iter_mut().for_each(|(doubted, _)| line(doubted));
             log.spans.values_mut().for_each(line);
         }
         self.unread().lines.iter_mut().for_each(|(unread, _)| line(unread));
@@ -89,15 +89,15 @@ pub(crate) fn finish(read: Result<DetectedLog, BadLog>, options: &Options) -> Re
 /// Rebuilds the causal graph of a log.
 fn execution_of(log: &mut Log) -> Result<Execution, BadLog> {
     log.spans.clear();
-    places::settle(log);
+    places::assign_clock_positions(log);
     log.pass_midnight();
     log.name_instances();
     // Spans never have vector clocks, even if none of them references another.
     let has_clocks = log.links.is_empty() && !log.has_no_clocks && !log.links.is_unordered;
     let graph = if has_clocks { rebuild::rebuild_and_blame(log)? } else { links::connect(log) };
     let trace = assemble::assemble(log, &graph);
-    let rebuild::Errors { told: errors, untold: more_errors, gaps: missing, .. } = graph.errors;
-    let mut gaps = std::mem::take(&mut log.doubts);
+    let rebuild::Errors { reported: errors, omitted: more_errors, gaps: missing, .. } = graph.errors;
+    let mut gaps = std::mem::take(&mut log.warnings);
     gaps.append(&missing);
     let (unread, files) = (std::mem::take(&mut log.unread), std::mem::take(&mut log.files));
     let remarks = Remarks { errors, more_errors, unread, gaps, files };
@@ -120,13 +120,13 @@ fn with_events(sources: Vec<Source>) -> Vec<Source> {
         last.unread().append(&before);
     }
     if kept.len() > 1 {
-        name_apart(&mut kept);
+        make_names_unique(&mut kept);
     }
     kept
 }
 
 /// Names unnamed executions, and adds a numeric suffix to duplicate names.
-fn name_apart(sources: &mut [Source]) {
+fn make_names_unique(sources: &mut [Source]) {
     let mut taken = BTreeSet::new();
     for (place, source) in (1..).zip(sources) {
         let name = source.name();
@@ -144,8 +144,8 @@ fn name_apart(sources: &mut [Source]) {
 
 fn wanted(mut sources: Vec<Source>, options: &Options) -> Result<Vec<Source>, BadLog> {
     let Some(wanted) = &options.execution else { return Ok(sources) };
-    if let Some(place) = sources.iter_mut().position(|source| source.name() == wanted) {
-        return Ok(vec![sources.swap_remove(place)]);
+    if let Some(index) = sources.iter_mut().position(|source| source.name() == wanted) {
+        return Ok(vec![sources.swap_remove(index)]);
     }
     let names: Vec<String> =
         sources.iter_mut().take(8).map(|source| format!("{:?}", source.name())).collect();

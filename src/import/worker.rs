@@ -24,7 +24,7 @@ pub fn answer(asked: &[u8], file: impl AsRef<[u8]>) -> Vec<u8> {
     reserve_heap(file.as_ref().len().saturating_mul(3));
     match postcard::from_bytes(asked) {
         Ok(Ask::Log(options, files)) => {
-            let read = read_files(&apart(&files, file.as_ref()), &options);
+            let read = read_files(&split_files(&files, file.as_ref()), &options);
             // Free the file so that its memory is reused, which is faster than touching new memory.
             drop(file);
             pack_log(finish(read, &options).map(titled))
@@ -46,7 +46,7 @@ pub fn answer(asked: &[u8], file: impl AsRef<[u8]>) -> Vec<u8> {
 }
 
 /// Splits concatenated bytes into files, given each file's name and length.
-fn apart<'a>(files: &'a [(String, usize)], mut bytes: &'a [u8]) -> Vec<LogFile<'a>> {
+fn split_files<'a>(files: &'a [(String, usize)], mut bytes: &'a [u8]) -> Vec<LogFile<'a>> {
     let one = |(name, length): &'a (String, usize)| {
         let (own, rest) = bytes.split_at((*length).min(bytes.len()));
         bytes = rest;

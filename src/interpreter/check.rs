@@ -109,7 +109,7 @@ pub(crate) fn read_as<'a>(
         statics,
         templates,
         regions: made.regions.unwrap_or_default(),
-        world: declared.world,
+        declarations: declared.world,
         ledger: RefCell::default(),
         printed: RefCell::default(),
     })
@@ -131,7 +131,7 @@ pub(crate) struct ProgramTables {
 }
 
 fn function(declared: &Declared<'_>, made: &mut ProgramTables, body: &Body<'_>) -> Result<Function, Diagnostic> {
-    let gives = body.signature.gives.clone();
+    let gives = body.signature.return_type.clone();
     made.uses = Uses::default();
     let mut checker = Checker::new(declared, made, body.scope.clone(), gives.clone());
     let mut params = Vec::new();
@@ -162,7 +162,7 @@ fn function(declared: &Declared<'_>, made: &mut ProgramTables, body: &Body<'_>) 
     checker.learn_closures();
     let body_ir = checker.mark(body_ir?, || (body.sig.fn_token.span.into(), marks::block_end(body.block)));
     let slots = checker.finish()?;
-    let lenders = body.signature.lenders;
+    let borrowed_params = body.signature.lenders;
     let takers = lifetimes::takers(body.sig);
     let name = body.signature.name.to_string();
     Ok(Function {
@@ -170,7 +170,7 @@ fn function(declared: &Declared<'_>, made: &mut ProgramTables, body: &Body<'_>) 
         line: body.signature.at.line,
         slots,
         params: patterns,
-        lenders,
+        borrowed_params,
         takers,
         body: body_ir,
         uses: std::mem::take(&mut made.uses),
@@ -203,14 +203,14 @@ struct BreakScope {
     id: Label,
     /// The type of the `break` value, or `None` for `while` and `for`.
     gives: Option<Ty>,
-    is_left: bool,
+    has_break: bool,
     is_loop: bool,
 }
 
 /// A deferred trait obligation: `ty` must satisfy the bound `of` once it is inferred.
 struct Obligation {
     ty: Ty,
-    of: Ty,
+    bound: Ty,
     at: SourcePos,
 }
 
@@ -233,7 +233,7 @@ pub(crate) struct Checker<'a> {
     changes: bool,
     /// Whether the current statement has evaluated a diverging expression, as in `f(return)`.
     diverges: bool,
-    around: Vec<BreakScope>,
+    break_scopes: Vec<BreakScope>,
     labels: Label,
     gives: Ty,
     pending: Vec<Obligation>,
@@ -259,7 +259,7 @@ impl<'a> Checker<'a> {
             closures: Vec::new(),
             changes: false,
             diverges: false,
-            around: Vec::new(),
+            break_scopes: Vec::new(),
             labels: 0,
             gives,
             pending: Vec::new(),
@@ -276,8 +276,8 @@ impl<'a> Checker<'a> {
             ty: ty.clone(),
             at,
             is_mutable,
-            is_late: false,
-            changes: false,
+            has_deferred_init: false,
+            mutates_captures: false,
         });
         (self.slots.len() - 1) as u16
     }
@@ -293,15 +293,15 @@ impl<'a> Checker<'a> {
     }
 
     fn look(&self, ty: &Ty) -> Ty {
-        self.infer.look(ty)
+        self.infer.resolve_shallow(ty)
     }
 
     fn show(&self, ty: &Ty) -> String {
         self.infer.show(ty)
     }
 
-    fn has(&self, ty: &Ty, of: &str) -> bool {
-        self.declared.world.has(&self.infer.full(ty), of, &self.scope.traits)
+    fn has(&self, ty: &Ty, trait_name: &str) -> bool {
+        self.declared.world.has(&self.infer.resolve_deep(ty), trait_name, &self.scope.traits)
     }
 
     /// When scanning for unsupported features, records an error and substitutes a placeholder that fits the
@@ -314,7 +314,7 @@ impl<'a> Checker<'a> {
     }
 
     /// Resolves a type annotation, replacing each `_` with a fresh inference variable.
-    fn written(&mut self, ty: &syn::Type) -> Result<Ty, Diagnostic> {
+    fn resolve_annotation(&mut self, ty: &syn::Type) -> Result<Ty, Diagnostic> {
         let ty = self.declared.ty(ty, &self.scope)?;
         Ok(ty.map(&mut |it| match it {
             Ty::Named(name, _) if &**name == "_" => Some(self.infer.fresh()),
@@ -324,32 +324,32 @@ impl<'a> Checker<'a> {
 
     /// Resolves all pending obligations, finalises the inferred types, and returns the function's slots.
     fn finish(mut self) -> Result<Vec<Slot>, Diagnostic> {
-        let settled = self.settle_all();
+        let settled = self.resolve_all_pending();
         self.infer.check_size(None, SourcePos::default)?;
         settled?;
         for (ty, value, at) in std::mem::take(&mut self.literals) {
-            let Ty::Int(int) = self.infer.done(&ty) else { continue };
+            let Ty::Int(int) = self.infer.resolve_final(&ty) else { continue };
             if !int.holds(value) {
                 let name = Ty::Int(int);
-                return Err(Diagnostic::reading(at, format!("literal out of range for `{name}`"))
+                return Err(Diagnostic::compile_error(at, format!("literal out of range for `{name}`"))
                     .help(format!("`{name}` goes from {} to {}", int.min(), int.max())));
             }
         }
         for ty in &mut self.made.types[self.before.0..] {
-            *ty = self.infer.done(ty);
+            *ty = self.infer.resolve_final(ty);
         }
         for lambda in &mut self.made.lambdas[self.before.1..] {
-            lambda.gives = self.infer.done(&lambda.gives);
+            lambda.gives = self.infer.resolve_final(&lambda.gives);
         }
         for slot in &mut self.slots {
-            slot.ty = self.infer.done(&slot.ty);
+            slot.ty = self.infer.resolve_final(&slot.ty);
             if !slot.name.is_empty() && slot.ty.any(&mut |it| matches!(it, Ty::Var(_))) {
-                let fault = Diagnostic::reading(slot.at, "type annotations needed");
+                let fault = Diagnostic::compile_error(slot.at, "type annotations needed");
                 return Err(fault.help(format!("write the type: `{}: …`", slot.name)));
             }
         }
         if self.slots.len() > 4_000 {
-            return Err(Diagnostic::reading(SourcePos::default(), "a function has too many variables")
+            return Err(Diagnostic::compile_error(SourcePos::default(), "a function has too many variables")
                 .help("split it into two functions"));
         }
         Ok(self.slots)
@@ -357,11 +357,11 @@ impl<'a> Checker<'a> {
 }
 
 /// Returns the source position at which an expression starts.
-pub(crate) fn start(of: &syn::Expr) -> SourcePos {
+pub(crate) fn start(expr: &syn::Expr) -> SourcePos {
     use syn::Expr::*;
     let path =
         |path: &syn::Path| path.segments.first().map_or_else(SourcePos::default, |it| it.ident.span().into());
-    match of {
+    match expr {
         Array(it) => it.bracket_token.span.open().into(),
         Assign(it) => start(&it.left),
         Async(it) => it.async_token.span.into(),
@@ -414,29 +414,29 @@ pub(crate) fn start(of: &syn::Expr) -> SourcePos {
 }
 
 /// Strips the parentheses around an expression.
-fn bare(mut of: &syn::Expr) -> &syn::Expr {
+fn strip_parens(mut expr: &syn::Expr) -> &syn::Expr {
     loop {
-        of = match of {
+        expr = match expr {
             syn::Expr::Paren(inner) => &inner.expr,
             syn::Expr::Group(inner) => &inner.expr,
-            _ => return of,
+            _ => return expr,
         };
     }
 }
 
 /// Formats a place expression for a diagnostic, such as `self.clock[_]`.
-fn words(of: &syn::Expr) -> String {
-    match bare(of) {
+fn describe_place(syntax: &syn::Expr) -> String {
+    match strip_parens(syntax) {
         syn::Expr::Path(path) => {
             path.path.segments.last().map_or_else(String::new, |it| it.ident.to_string())
         }
         syn::Expr::Field(field) => match &field.member {
-            syn::Member::Named(name) => format!("{}.{name}", words(&field.base)),
-            syn::Member::Unnamed(index) => format!("{}.{}", words(&field.base), index.index),
+            syn::Member::Named(name) => format!("{}.{name}", describe_place(&field.base)),
+            syn::Member::Unnamed(index) => format!("{}.{}", describe_place(&field.base), index.index),
         },
-        syn::Expr::Index(index) => format!("{}[_]", words(&index.expr)),
-        syn::Expr::Unary(syn::ExprUnary { op: syn::UnOp::Deref(_), expr, .. }) => format!("*{}", words(expr)),
-        syn::Expr::MethodCall(call) => format!("{}.{}(…)", words(&call.receiver), call.method),
+        syn::Expr::Index(index) => format!("{}[_]", describe_place(&index.expr)),
+        syn::Expr::Unary(syn::ExprUnary { op: syn::UnOp::Deref(_), expr, .. }) => format!("*{}", describe_place(expr)),
+        syn::Expr::MethodCall(call) => format!("{}.{}(…)", describe_place(&call.receiver), call.method),
         _ => "this".to_owned(),
     }
 }

@@ -64,12 +64,12 @@ impl Type {
 
     /// Substitutes the type arguments `args` into the type of a field.
     pub(crate) fn with(&self, field: &Ty, args: &[Ty]) -> Ty {
-        fill(field, &self.generics, args)
+        substitute(field, &self.generics, args)
     }
 }
 
 /// Replaces the type parameters `generics` in `ty` with `args`.
-pub(crate) fn fill(ty: &Ty, generics: &[Name], args: &[Ty]) -> Ty {
+pub(crate) fn substitute(ty: &Ty, generics: &[Name], args: &[Ty]) -> Ty {
     if generics.is_empty() {
         return ty.clone();
     }
@@ -190,7 +190,7 @@ impl Declarations {
     }
 
     /// Returns whether the type is defined in the learner's program.
-    pub(crate) fn is_own(&self, ty: &Ty) -> bool {
+    pub(crate) fn is_user_defined(&self, ty: &Ty) -> bool {
         matches!(ty, Ty::Named(name, _) if self.types.get(name).is_some_and(|own| own.at.line > 0))
     }
 
@@ -289,76 +289,76 @@ impl Declarations {
 
     /// Returns whether `ty` implements the trait `of`. `params` lists the bounds of the type parameters in
     /// scope. Types that are not yet inferred are assumed to implement the trait.
-    pub(crate) fn has(&self, ty: &Ty, of: &str, params: &[(Name, Name)]) -> bool {
-        let each = |parts: &[Ty]| parts.iter().all(|part| self.has(part, of, params));
+    pub(crate) fn has(&self, ty: &Ty, trait_name: &str, params: &[(Name, Name)]) -> bool {
+        let each = |parts: &[Ty]| parts.iter().all(|part| self.has(part, trait_name, params));
         if ty.as_member().is_some() {
-            return self.has(&Ty::Param(ty.to_string().into()), of, params);
+            return self.has(&Ty::Param(ty.to_string().into()), trait_name, params);
         }
-        if of == builtin::INTO_STRING && !matches!(ty, Ty::Param(_)) {
+        if trait_name == builtin::INTO_STRING && !matches!(ty, Ty::Param(_)) {
             return self.converts(ty, &Ty::named(STRING, []));
         }
         match ty {
             Ty::Int(_) | Ty::Bool | Ty::Never | Ty::Var(_) => true,
-            _ if of == "Sized" => true,
-            Ty::Str => matches!(of, "PartialEq" | "Eq" | "PartialOrd" | "Ord" | "Hash" | "Debug" | "Display"),
-            Ty::Tuple(_) | Ty::Array(..) | Ty::Slice(_) if of == "Display" => false,
+            _ if trait_name == "Sized" => true,
+            Ty::Str => matches!(trait_name, "PartialEq" | "Eq" | "PartialOrd" | "Ord" | "Hash" | "Debug" | "Display"),
+            Ty::Tuple(_) | Ty::Array(..) | Ty::Slice(_) if trait_name == "Display" => false,
             Ty::Tuple(parts) => each(parts),
-            Ty::Array(of_items, _) => self.has(of_items, of, params),
+            Ty::Array(of_items, _) => self.has(of_items, trait_name, params),
             Ty::Slice(of_items) => {
-                !matches!(of, "Copy" | "Clone" | "Default") && self.has(of_items, of, params)
+                !matches!(trait_name, "Copy" | "Clone" | "Default") && self.has(of_items, trait_name, params)
             }
-            Ty::Fn(..) => matches!(of, "Copy" | "Clone"),
-            Ty::Ref(true, to) => !matches!(of, "Copy" | "Clone" | "Default") && self.has(to, of, params),
-            Ty::Ref(false, to) => match of {
+            Ty::Fn(..) => matches!(trait_name, "Copy" | "Clone"),
+            Ty::Ref(true, to) => !matches!(trait_name, "Copy" | "Clone" | "Default") && self.has(to, trait_name, params),
+            Ty::Ref(false, to) => match trait_name {
                 "Copy" | "Clone" => true,
                 "Default" => matches!(**to, Ty::Str | Ty::Slice(_)),
-                _ => self.has(to, of, params),
+                _ => self.has(to, trait_name, params),
             },
             Ty::Param(name) => params.iter().any(|(param, has)| {
-                let implies = |has: &str| match of {
+                let implies = |has: &str| match trait_name {
                     "Clone" => has == "Copy",
                     "PartialEq" => matches!(has, "Eq" | "PartialOrd" | "Ord"),
                     "Eq" | "PartialOrd" => has == "Ord",
                     _ => false,
                 };
-                param == name && (&**has == of || implies(has))
+                param == name && (&**has == trait_name || implies(has))
             }),
             Ty::Named(name, args) => match &**name {
-                STRING => of != "Copy",
+                STRING => trait_name != "Copy",
                 CHAR => true,
-                builtin::FLOAT | builtin::FLOAT32 => !matches!(of, "Eq" | "Ord" | "Hash"),
+                builtin::FLOAT | builtin::FLOAT32 => !matches!(trait_name, "Eq" | "Ord" | "Hash"),
                 builtin::INT_ERROR | builtin::FLOAT_ERROR | builtin::BOOL_ERROR => {
-                    matches!(of, "Clone" | "PartialEq" | "Eq" | "Debug" | "Display")
+                    matches!(trait_name, "Clone" | "PartialEq" | "Eq" | "Debug" | "Display")
                 }
-                _ if let Some(written) = self.written_for(name, of) => {
+                _ if let Some(written) = self.written_for(name, trait_name) => {
                     written.bounds.iter().all(|(param, bound)| {
-                        self.has(&fill(param, &written.generics, args), &bound.to_string(), params)
+                        self.has(&substitute(param, &written.generics, args), &bound.to_string(), params)
                     })
                 }
-                name if of == "Display" && name != "Box" => name == "TryFromIntError",
+                name if trait_name == "Display" && name != "Box" => name == "TryFromIntError",
                 builtin::DURATION => true,
-                builtin::FORMAT_ERROR => matches!(of, "Clone" | "Copy" | "PartialEq" | "Eq" | "Debug"),
+                builtin::FORMAT_ERROR => matches!(trait_name, "Clone" | "Copy" | "PartialEq" | "Eq" | "Debug"),
                 REVERSE => each(args),
-                HEAP => of == "Default" || matches!(of, "Clone" | "Debug") && each(args),
-                "Option" => of == "Default" || each(args),
-                "Result" => of != "Default" && each(args),
-                "Ordering" => of != "Default",
+                HEAP => trait_name == "Default" || matches!(trait_name, "Clone" | "Debug") && each(args),
+                "Option" => trait_name == "Default" || each(args),
+                "Result" => trait_name != "Default" && each(args),
+                "Ordering" => trait_name != "Default",
                 "Vec" | "VecDeque" | "BTreeSet" | "BTreeMap" => {
-                    of == "Default" || (of != "Copy" && each(args))
+                    trait_name == "Default" || (trait_name != "Copy" && each(args))
                 }
                 "HashSet" | "HashMap" => {
-                    of == "Default" || matches!(of, "Clone" | "PartialEq" | "Eq" | "Debug") && each(args)
+                    trait_name == "Default" || matches!(trait_name, "Clone" | "PartialEq" | "Eq" | "Debug") && each(args)
                 }
-                "Box" => of != "Copy" && each(args),
-                "Range" if of == "Default" => each(args),
+                "Box" => trait_name != "Copy" && each(args),
+                "Range" if trait_name == "Default" => each(args),
                 "Range" | "RangeInclusive" | "RangeFrom" => {
-                    matches!(of, "Clone" | "PartialEq" | "Eq" | "Debug" | "Hash")
+                    matches!(trait_name, "Clone" | "PartialEq" | "Eq" | "Debug" | "Hash")
                 }
-                "Iter" => of == "Clone",
-                "TryFromIntError" => !matches!(of, "Default" | "PartialOrd" | "Ord"),
+                "Iter" => trait_name == "Clone",
+                "TryFromIntError" => !matches!(trait_name, "Default" | "PartialOrd" | "Ord"),
                 _ => {
                     let own = self.types.get(name);
-                    let has = |own: &Type| own.traits.iter().any(|it| it.trim_start_matches("impl ") == of);
+                    let has = |own: &Type| own.traits.iter().any(|it| it.trim_start_matches("impl ") == trait_name);
                     own.is_some_and(has) && each(args)
                 }
             },
@@ -367,8 +367,8 @@ impl Declarations {
 
     /// Returns a type's manual `Display`, `Debug` or `PartialEq` implementation, whose bounds apply instead
     /// of a derive's.
-    fn written_for(&self, name: &str, of: &str) -> Option<&ManualImpl> {
-        let method = match of {
+    fn written_for(&self, name: &str, trait_name: &str) -> Option<&ManualImpl> {
+        let method = match trait_name {
             "Display" => "fmt",
             "Debug" => DEBUG,
             "PartialEq" => "eq",
@@ -425,10 +425,10 @@ impl Declarations {
             Ty::Ref(is_mutable, list) => match &**list {
                 Ty::Named(name, args) if *is_mutable && &**name == "Iter" => Some((args[0].clone(), "lent")),
                 Ty::Named(name, args) if matches!(&**name, "BTreeMap" | "HashMap") => {
-                    let value = args[1].clone().to(*is_mutable);
-                    Some((Ty::Tuple(vec![args[0].clone().to(false), value]), "pairs"))
+                    let value = args[1].clone().into_ref(*is_mutable);
+                    Some((Ty::Tuple(vec![args[0].clone().into_ref(false), value]), "pairs"))
                 }
-                list => Some((of(list)?.to(*is_mutable), "values")),
+                list => Some((of(list)?.into_ref(*is_mutable), "values")),
             },
             Ty::Named(name, args) => match &**name {
                 "Range" | "RangeInclusive" | "RangeFrom" => {

@@ -12,11 +12,11 @@ pub(crate) fn demand(world: &Declarations, expected: &str) -> Result<(), Diagnos
     for (name, ty) in demanded.world.types.iter().filter(|(_, ty)| ty.at.line > 0) {
         let Some(own) = world.types.get(name) else {
             let word = if ty.is_enum { "enum" } else { "struct" };
-            return Err(Diagnostic::reading(SourcePos::default(), format!("there is no `{word} {name}`"))
+            return Err(Diagnostic::compile_error(SourcePos::default(), format!("there is no `{word} {name}`"))
                 .help("it was in the starting program: *Start over* brings that back"));
         };
         if own.generics.len() != ty.generics.len() {
-            let fault = Diagnostic::reading(
+            let fault = Diagnostic::compile_error(
                 own.at,
                 format!("`{name}` has type parameters, but had none in the starting program"),
             );
@@ -27,7 +27,7 @@ pub(crate) fn demand(world: &Declarations, expected: &str) -> Result<(), Diagnos
             .iter()
             .find(|field| !ty.is_enum && own.variants.first().is_none_or(|own| !own.fields.contains(field)));
         if let Some((field, of)) = missing {
-            let fault = Diagnostic::reading(own.at, format!("`{name}` needs the field `{field}: {of}`"));
+            let fault = Diagnostic::compile_error(own.at, format!("`{name}` needs the field `{field}: {of}`"));
             return Err(fault.help("code outside your program reads and sets this field"));
         }
         let same = |a: &crate::declarations::Type, b: &crate::declarations::Type| {
@@ -46,7 +46,7 @@ pub(crate) fn demand(world: &Declarations, expected: &str) -> Result<(), Diagnos
                 }
             };
             let variants: Vec<String> = ty.variants.iter().map(shown).collect();
-            let fault = Diagnostic::reading(
+            let fault = Diagnostic::compile_error(
                 own.at,
                 format!("`{name}` differs from its definition in the starting program"),
             );
@@ -68,35 +68,35 @@ pub(crate) fn demand(world: &Declarations, expected: &str) -> Result<(), Diagnos
             } else {
                 format!("there is no `{path}`")
             };
-            return Err(Diagnostic::reading(at, what).help(format!("its signature must be `{line}`")));
+            return Err(Diagnostic::compile_error(at, what).help(format!("its signature must be `{line}`")));
         };
         // Accept both `&self` and `&mut self`.
         let bare = |ty: &Ty| if let Ty::Ref(_, to) = ty { Ty::Ref(false, to.clone()) } else { ty.clone() };
         let receiver = |it: &Signature| it.params.first().filter(|_| it.has_self).map(bare);
         let rest = |it: &Signature| it.params[usize::from(it.has_self)..].to_vec();
-        if receiver(found) != receiver(wanted) || rest(found) != rest(wanted) || found.gives != wanted.gives {
+        if receiver(found) != receiver(wanted) || rest(found) != rest(wanted) || found.return_type != wanted.return_type {
             let what = format!("`{path}` must have the signature `{line}`, but here it is `{}`", show(found));
-            return Err(Diagnostic::reading(found.at, what).help("restore the original signature"));
+            return Err(Diagnostic::compile_error(found.at, what).help("restore the original signature"));
         }
     }
     Ok(())
 }
 
 /// Formats a signature in Rust syntax, without parameter names.
-fn show(of: &Signature) -> String {
-    let this = of.on.as_ref();
-    let params = of.params.iter().enumerate().map(|(place, ty)| match (place, ty) {
-        (0, Ty::Ref(is_mutable, _)) if of.has_self => {
+fn show(signature: &Signature) -> String {
+    let this = signature.on.as_ref();
+    let params = signature.params.iter().enumerate().map(|(index, ty)| match (index, ty) {
+        (0, Ty::Ref(is_mutable, _)) if signature.has_self => {
             if *is_mutable { "&mut self" } else { "&self" }.to_owned()
         }
-        (0, _) if of.has_self => "self".to_owned(),
+        (0, _) if signature.has_self => "self".to_owned(),
         (_, ty) => ty.to_string(),
     });
     let params: Vec<String> = params.collect();
-    let gives = match &of.gives {
+    let gives = match &signature.return_type {
         ty if *ty == Ty::unit() => String::new(),
         ty if Some(ty) == this => " -> Self".to_owned(),
         ty => format!(" -> {ty}"),
     };
-    format!("fn {}({}){gives}", of.name, params.join(", "))
+    format!("fn {}({}){gives}", signature.name, params.join(", "))
 }

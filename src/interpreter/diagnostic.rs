@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::text::shown;
+use crate::text::demangle;
 
 /// A source position with a 1-based line and column. Zero means that there is no specific position.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -59,33 +59,33 @@ pub struct Diagnostic {
 }
 
 impl Diagnostic {
-    pub(crate) fn reading(at: impl Into<SourcePos>, what: impl Into<String>) -> Self {
-        Self { at: at.into(), when: DiagnosticKind::Reading, what: shown(&what.into()), help: String::new() }
+    pub(crate) fn compile_error(at: impl Into<SourcePos>, what: impl Into<String>) -> Self {
+        Self { at: at.into(), when: DiagnosticKind::Reading, what: demangle(&what.into()), help: String::new() }
     }
 
     /// Creates an error for code that the interpreter does not support, although it may be valid Rust.
     pub(crate) fn unsupported(at: impl Into<SourcePos>, what: &str, help: &str) -> Self {
-        Self::reading(at, format!("{what} isn't supported here")).help(help)
+        Self::compile_error(at, format!("{what} isn't supported here")).help(help)
     }
 
-    pub(crate) fn running(at: SourcePos, what: impl Into<String>) -> Self {
+    pub(crate) fn runtime_error(at: SourcePos, what: impl Into<String>) -> Self {
         Self { at, when: DiagnosticKind::Running, what: what.into(), help: String::new() }
     }
 
-    pub(crate) fn spent(at: SourcePos, what: impl Into<String>) -> Self {
-        Self { when: DiagnosticKind::Spent, ..Self::running(at, what) }
+    pub(crate) fn step_limit(at: SourcePos, what: impl Into<String>) -> Self {
+        Self { when: DiagnosticKind::Spent, ..Self::runtime_error(at, what) }
     }
 
-    pub(crate) fn deep(at: SourcePos, what: impl Into<String>) -> Self {
-        Self { when: DiagnosticKind::Deep, ..Self::running(at, what) }
+    pub(crate) fn depth_limit(at: SourcePos, what: impl Into<String>) -> Self {
+        Self { when: DiagnosticKind::Deep, ..Self::runtime_error(at, what) }
     }
 
-    pub(crate) fn full(at: SourcePos, what: impl Into<String>) -> Self {
-        Self { when: DiagnosticKind::Full, ..Self::running(at, what) }
+    pub(crate) fn memory_limit(at: SourcePos, what: impl Into<String>) -> Self {
+        Self { when: DiagnosticKind::Full, ..Self::runtime_error(at, what) }
     }
 
     pub(crate) fn help(mut self, help: impl Into<String>) -> Self {
-        self.help = shown(&help.into());
+        self.help = demangle(&help.into());
         self
     }
 

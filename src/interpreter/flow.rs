@@ -22,31 +22,31 @@ use graph::{Graph, Path, BorrowsVariable, Step, Var, Projection};
 pub(crate) use graph::{ReturnBorrows, named_fields};
 
 /// Borrow-checks a function and all closures inside it.
-pub(crate) fn check(of: &Function, lambdas: &[Lambda], world: &Declarations) -> Result<(), Diagnostic> {
-    let Err(fault) = check_with(of, lambdas, world, false) else { return Ok(()) };
-    check_with(of, lambdas, world, true)?;
+pub(crate) fn check(function: &Function, lambdas: &[Lambda], world: &Declarations) -> Result<(), Diagnostic> {
+    let Err(fault) = check_with(function, lambdas, world, false) else { return Ok(()) };
+    check_with(function, lambdas, world, true)?;
     let help = format!("clone or copy the value; if the borrow lasts, the error is: {}", fault.what);
     Err(Diagnostic::unsupported(fault.at, "inferring how long this borrow lasts", &help))
 }
 
 fn check_with(
-    of: &Function,
+    function: &Function,
     lambdas: &[Lambda],
     world: &Declarations,
     is_lenient: bool,
 ) -> Result<(), Diagnostic> {
-    let mut graph = Graph::new(&of.slots, lambdas, world);
+    let mut graph = Graph::new(&function.slots, lambdas, world);
     graph.is_lenient = is_lenient;
-    graph.params = of.params.len();
-    graph.takers.clone_from(&of.takers);
-    ends::forbid(&mut graph, of.lenders);
-    for (slot, pat) in of.params.iter().enumerate() {
+    graph.params = function.params.len();
+    graph.takers.clone_from(&function.takers);
+    ends::add_parameter_loans(&mut graph, function.borrowed_params);
+    for (slot, pat) in function.params.iter().enumerate() {
         graph.pattern(pat, &Path { root: slot, way: Vec::new() }, SourcePos::default());
     }
-    look(&mut graph, &of.body, lambdas, None)
+    check_body(&mut graph, &function.body, lambdas, None)
 }
 
-fn look(
+fn check_body(
     graph: &mut Graph<'_>,
     body: &Ir,
     lambdas: &[Lambda],
@@ -61,7 +61,7 @@ fn look(
         for (slot, pat) in &lambda.params {
             inner.pattern(pat, &Path { root: usize::from(*slot), way: Vec::new() }, SourcePos::default());
         }
-        look(&mut inner, &lambda.body, lambdas, Some(lambda))?;
+        check_body(&mut inner, &lambda.body, lambdas, Some(lambda))?;
     }
     Ok(())
 }
@@ -134,9 +134,9 @@ impl Flow<'_, '_> {
         let mut states: Vec<Option<State>> = vec![None; blocks.len()];
         let is_own = |slot: usize| self.inside.is_none_or(|lambda| lambda.own.contains(&(slot as u16)));
         let late =
-            (0..self.graph.slots.len()).filter(|slot| self.graph.slots[*slot].is_late && is_own(*slot));
+            (0..self.graph.slots.len()).filter(|slot| self.graph.slots[*slot].has_deferred_init && is_own(*slot));
         states[0] =
-            Some(State { unset: late.collect(), held: self.graph.foreign.clone(), ..State::default() });
+            Some(State { unset: late.collect(), held: self.graph.parameter_loans.clone(), ..State::default() });
         let mut due = BTreeSet::from([0]);
         while let Some(block) = due.pop_first() {
             let mut state = states[block].clone().unwrap_or_default();
@@ -161,7 +161,7 @@ impl Flow<'_, '_> {
             let Some(mut state) = state else { continue };
             let after = self.live_after(block, &live);
             for (step, live) in blocks[block].steps.iter().zip(&after) {
-                self.judge(&state, step, live)?;
+                self.check_step(&state, step, live)?;
                 self.step(&mut state, step);
             }
         }
@@ -180,7 +180,7 @@ impl Flow<'_, '_> {
                 }
             }
             Step::Lend(loan, into) => {
-                let of = &self.graph.loans[*loan].of;
+                let of = &self.graph.loans[*loan].path;
                 let mut held = BTreeSet::from([*loan]);
                 let derefs = of.way.iter().filter(|way| **way == Projection::Deref).count();
                 if derefs == 1 || derefs > 1 && !self.graph.is_lenient {
@@ -198,8 +198,8 @@ impl Flow<'_, '_> {
                     // Reassigning a reference, as in `rest = &mut rest[1..]`, ends the loans made through it.
                     let stays = |loan: &usize| {
                         let loan = &self.graph.loans[*loan];
-                        loan.of.root != path.root
-                            || loan.of.way.first() != Some(&Projection::Deref)
+                        loan.path.root != path.root
+                            || loan.path.way.first() != Some(&Projection::Deref)
                             || loan.closure == Some(BorrowsVariable::Yes)
                     };
                     held.retain(stays);
@@ -225,13 +225,13 @@ impl Flow<'_, '_> {
                 let held = from.iter().flat_map(|var| state.of(*var)).collect();
                 state.hold(*into, held);
             }
-            Step::Call { args, holds, pours, into, what, begins } => {
+            Step::Call { args, holds, stored_args, into, what, begins } => {
                 let mut held: BTreeSet<usize> = holds.iter().flat_map(|var| state.of(*var)).collect();
                 if matches!(what, ReturnBorrows::First | ReturnBorrows::Inner)
                     || matches!(what, ReturnBorrows::Of(bits) | ReturnBorrows::AtMost(bits) if bits & 1 == 1)
                 {
                     let first = args.first().map_or_else(BTreeSet::new, |first| state.of(*first));
-                    held.extend(first.iter().flat_map(|loan| state.of(self.graph.loans[*loan].of.root)));
+                    held.extend(first.iter().flat_map(|loan| state.of(self.graph.loans[*loan].path.root)));
                 }
                 if let Some(loan) = begins
                     && held.remove(loan)
@@ -244,7 +244,7 @@ impl Flow<'_, '_> {
                 state.hold(*into, held);
                 state.moved.retain(|moved, _| moved.root != *into);
                 // After `list.push(&x)`, the list holds the loan of `x`.
-                let poured: BTreeSet<usize> = pours.iter().flat_map(|var| state.of(*var)).collect();
+                let poured: BTreeSet<usize> = stored_args.iter().flat_map(|var| state.of(*var)).collect();
                 if poured.is_empty() {
                     return;
                 }
@@ -264,7 +264,7 @@ impl Flow<'_, '_> {
                 }
                 state.held.retain(|_, held| !held.is_empty());
                 let slots = slots.clone().map(usize::from);
-                for slot in slots.filter(|slot| self.graph.slots[*slot].is_late) {
+                for slot in slots.filter(|slot| self.graph.slots[*slot].has_deferred_init) {
                     state.set.remove(&slot);
                     state.unset.insert(slot);
                 }
@@ -309,7 +309,7 @@ impl Flow<'_, '_> {
 
     fn loaned(&self, loan: usize) -> Loaned {
         let loan = &self.graph.loans[loan];
-        Loaned { root: loan.of.root, is_mutable: loan.is_mutable }
+        Loaned { root: loan.path.root, is_mutable: loan.is_mutable }
     }
 
     fn slot(&self, var: Var) -> Option<&Slot> {
@@ -318,15 +318,15 @@ impl Flow<'_, '_> {
 
     /// Checks one step for move and borrow errors, given the `state` before it and the variables `live` after
     /// it.
-    fn judge(&self, state: &State, step: &Step, live: &BTreeSet<Var>) -> Result<(), Diagnostic> {
+    fn check_step(&self, state: &State, step: &Step, live: &BTreeSet<Var>) -> Result<(), Diagnostic> {
         match step {
-            Step::Copy(path, into, at) => self.touch(state, path, (AccessKind::Read, *at), live, &[*into]),
-            Step::Move(path, into, at) => self.touch(state, path, (AccessKind::Move, *at), live, &[*into]),
+            Step::Copy(path, into, at) => self.check_access(state, path, (AccessKind::Read, *at), live, &[*into]),
+            Step::Move(path, into, at) => self.check_access(state, path, (AccessKind::Move, *at), live, &[*into]),
             Step::Lend(loan, into) => {
                 let loan = &self.graph.loans[*loan];
                 // Two-phase borrow: a receiver is only borrowed as shared until the call starts.
-                let touch = |deed| self.touch(state, &loan.of, (deed, loan.at), live, &[*into]);
-                if loan.is_mutable && (!loan.is_later || touch(AccessKind::Borrow).is_err()) {
+                let touch = |action| self.check_access(state, &loan.path, (action, loan.at), live, &[*into]);
+                if loan.is_mutable && (!loan.is_two_phase || touch(AccessKind::Borrow).is_err()) {
                     return touch(AccessKind::BorrowMutably);
                 }
                 touch(AccessKind::Borrow)
@@ -336,24 +336,24 @@ impl Flow<'_, '_> {
                     self.set_once(state, path.root, *at)?;
                 }
                 if path.way.contains(&Projection::Deref) {
-                    ends::put(self, path.root, &state.of(*value), *at)?;
+                    ends::check_stored_references(self, path.root, &state.of(*value), *at)?;
                 }
-                self.touch(state, path, (AccessKind::Assign, *at), live, &[*value])
+                self.check_access(state, path, (AccessKind::Assign, *at), live, &[*value])
             }
             Step::Put(list, values, at) => {
                 let put = values.iter().flat_map(|value| state.of(*value)).collect();
                 let lists = state.of(*list).into_iter().map(|loan| self.loaned(loan));
                 lists
                     .filter(|list| list.is_mutable)
-                    .try_for_each(|list| ends::put(self, list.root, &put, *at))
+                    .try_for_each(|list| ends::check_stored_references(self, list.root, &put, *at))
             }
             Step::Call { args, begins: Some(loan), into, .. } => {
                 let loan = &self.graph.loans[*loan];
                 let needed: BTreeSet<Var> = live.iter().chain(&args[1..]).copied().collect();
-                self.touch(state, &loan.of, (AccessKind::BorrowMutably, loan.at), &needed, &[args[0], *into])
+                self.check_access(state, &loan.path, (AccessKind::BorrowMutably, loan.at), &needed, &[args[0], *into])
             }
-            Step::Return(value) => ends::returned(self, state, *value),
-            Step::End(slots) => ends::ended(self, state, slots, live),
+            Step::Return(value) => ends::check_return(self, state, *value),
+            Step::End(slots) => ends::check_scope_end(self, state, slots, live),
             Step::Call { .. } | Step::Join(..) | Step::Build(..) | Step::Use(_) => Ok(()),
         }
     }
@@ -361,9 +361,9 @@ impl Flow<'_, '_> {
     /// Checks that a variable declared without `mut` is assigned at most once.
     fn set_once(&self, state: &State, var: Var, at: SourcePos) -> Result<(), Diagnostic> {
         match self.slot(var) {
-            Some(slot) if slot.is_late && !slot.is_mutable && state.set.contains(&var) => {
+            Some(slot) if slot.has_deferred_init && !slot.is_mutable && state.set.contains(&var) => {
                 let what = format!("cannot assign twice to immutable variable `{}`", slot.name);
-                Err(Diagnostic::reading(at, what)
+                Err(Diagnostic::compile_error(at, what)
                     .help(format!("write `mut {}` in line {}", slot.name, slot.at.line)))
             }
             _ => Ok(()),
@@ -372,57 +372,57 @@ impl Flow<'_, '_> {
 
     /// Checks that a place may be read, borrowed, assigned or moved in the current state. Loans held by the
     /// variables in `done` are ignored.
-    fn touch(
+    fn check_access(
         &self,
         state: &State,
         path: &Path,
-        (deed, at): (AccessKind, SourcePos),
+        (access, at): (AccessKind, SourcePos),
         live: &BTreeSet<Var>,
         done: &[Var],
     ) -> Result<(), Diagnostic> {
         let name = self.name(path);
-        if deed != AccessKind::Assign
+        if access != AccessKind::Assign
             && state.unset.contains(&path.root)
             && let Some(slot) = self.slot(path.root)
         {
-            let fault = Diagnostic::reading(at, format!("used binding `{}` isn't initialized", slot.name));
+            let fault = Diagnostic::compile_error(at, format!("used binding `{}` isn't initialized", slot.name));
             return Err(fault.help("give it a value on every path that leads here"));
         }
         let empties = |moved: &Path| {
             let is_part = path.root == moved.root
                 && (path.way.starts_with(&moved.way) || moved.way.starts_with(&path.way));
             // A moved place may be assigned a new value.
-            is_part && (deed != AccessKind::Assign || moved.way.len() < path.way.len())
+            is_part && (access != AccessKind::Assign || moved.way.len() < path.way.len())
         };
         if let Some((moved, from)) = state.moved.iter().find(|(moved, _)| empties(moved)) {
-            let verb = if matches!(deed, AccessKind::Borrow | AccessKind::BorrowMutably) { "borrow" } else { "use" };
+            let verb = if matches!(access, AccessKind::Borrow | AccessKind::BorrowMutably) { "borrow" } else { "use" };
             let what = format!("{verb} of moved value: `{}`", self.name(moved));
             let help = if *from == at {
                 "the next iteration of the loop uses it again: clone it, or borrow it with `&`".to_owned()
             } else {
                 format!("it was moved in line {}: clone it there, or borrow it with `&`", from.line)
             };
-            return Err(Diagnostic::reading(at, what).help(help));
+            return Err(Diagnostic::compile_error(at, what).help(help));
         }
         for (holder, loans) in &state.held {
             let is_gone =
-                done.contains(holder) || deed == AccessKind::Assign && path.way.is_empty() && *holder == path.root;
+                done.contains(holder) || access == AccessKind::Assign && path.way.is_empty() && *holder == path.root;
             if is_gone || !live.contains(holder) {
                 continue;
             }
             for loan in loans {
                 let loan = &self.graph.loans[*loan];
-                if clashes(path, deed, loan) {
-                    return Err(self.clash(&name, (deed, at), loan));
+                if clashes(path, access, loan) {
+                    return Err(self.clash(&name, (access, at), loan));
                 }
             }
         }
         Ok(())
     }
 
-    fn clash(&self, name: &str, (deed, at): (AccessKind, SourcePos), loan: &graph::Loan) -> Diagnostic {
+    fn clash(&self, name: &str, (access, at): (AccessKind, SourcePos), loan: &graph::Loan) -> Diagnostic {
         let how = if loan.is_mutable { "mutable" } else { "immutable" };
-        let what = match deed {
+        let what = match access {
             AccessKind::Read => format!("cannot use `{name}` because it was mutably borrowed"),
             AccessKind::Borrow => {
                 format!("cannot borrow `{name}` as immutable because it is also borrowed as {how}")
@@ -445,7 +445,7 @@ impl Flow<'_, '_> {
                 loan.at.line
             )
         };
-        Diagnostic::reading(at, what).help(help)
+        Diagnostic::compile_error(at, what).help(help)
     }
 
     fn name(&self, path: &Path) -> String {
@@ -483,7 +483,7 @@ struct Loaned {
 }
 
 /// Returns whether this standard library type borrows from its source, as iterators and map entries do.
-pub(crate) fn is_lazy(name: &str) -> bool {
+pub(crate) fn borrows_from_source(name: &str) -> bool {
     matches!(name, "Iter" | ENTRY | OCCUPIED | VACANT)
 }
 
@@ -491,7 +491,7 @@ pub(crate) fn is_lazy(name: &str) -> bool {
 fn can_lend(ty: &Ty) -> bool {
     match ty {
         Ty::Ref(..) | Ty::Fn(..) => true,
-        Ty::Named(name, _) => is_lazy(name),
+        Ty::Named(name, _) => borrows_from_source(name),
         _ => false,
     }
 }
@@ -500,24 +500,24 @@ fn can_lend(ty: &Ty) -> bool {
 /// not count.
 fn keeps_references(ty: &Ty) -> bool {
     match ty {
-        Ty::Named(name, _) if is_lazy(name) => false,
+        Ty::Named(name, _) if borrows_from_source(name) => false,
         Ty::Ref(_, to) => keeps_references(to),
         ty => ty.any(&mut |part| matches!(part, Ty::Ref(..))),
     }
 }
 
 /// Returns whether an access to `path` conflicts with a live loan.
-fn clashes(path: &Path, deed: AccessKind, loan: &graph::Loan) -> bool {
-    let is_mutable = loan.is_mutable && !loan.is_later;
-    if path.root != loan.of.root || !is_mutable && matches!(deed, AccessKind::Read | AccessKind::Borrow) {
+fn clashes(path: &Path, access: AccessKind, loan: &graph::Loan) -> bool {
+    let is_mutable = loan.is_mutable && !loan.is_two_phase;
+    if path.root != loan.path.root || !is_mutable && matches!(access, AccessKind::Read | AccessKind::Borrow) {
         return false;
     }
-    let (here, there) = (&path.way, &loan.of.way);
+    let (here, there) = (&path.way, &loan.path.way);
     let common = here.iter().zip(there).all(|(a, b)| a == b);
     if !common {
         return false;
     }
     // Reassigning or moving a reference does not affect the data that it points to.
     let behind = there.get(here.len()..).unwrap_or(&[]);
-    !(matches!(deed, AccessKind::Assign | AccessKind::Move) && behind.contains(&Projection::Deref))
+    !(matches!(access, AccessKind::Assign | AccessKind::Move) && behind.contains(&Projection::Deref))
 }

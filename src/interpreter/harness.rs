@@ -63,7 +63,7 @@ fn run_module(rest: &[&Item], items: &[&Item], mut helpers: Vec<Item>, tested: &
             Item::Fn(test) if attribute(&test.attrs, "test").is_some() => {
                 let mut printed = Vec::new();
                 let outcome = match refusal(test, tested.len()) {
-                    Some(what) => Outcome::NotRun(Diagnostic::reading(test.sig.ident.span(), what)),
+                    Some(what) => Outcome::NotRun(Diagnostic::compile_error(test.sig.ident.span(), what)),
                     None => run(&program_of(test, rest, &helpers), test, &mut printed),
                 };
                 tested.push(Tested { name: test.sig.ident.to_string(), outcome, printed });
@@ -110,7 +110,7 @@ fn misplaced(item: &Item) -> impl Iterator<Item = Tested> {
     parts.iter().filter_map(|part| {
         let syn::ImplItem::Fn(test) = part else { return None };
         attribute(&test.attrs, "test")?;
-        let fault = Diagnostic::reading(test.sig.ident.span(), "a test must be outside `impl`");
+        let fault = Diagnostic::compile_error(test.sig.ident.span(), "a test must be outside `impl`");
         Some(Tested {
             name: test.sig.ident.to_string(),
             outcome: Outcome::NotRun(fault),
@@ -135,7 +135,7 @@ fn run(file: &syn::File, test: &ItemFn, printed: &mut Vec<String>) -> Outcome {
     };
     let done = program.call(ENTRY, None, &mut []);
     *printed = program.take_printed();
-    let failed = |what| Outcome::Failed(Diagnostic::running(SourcePos::from(test.sig.ident.span()), what));
+    let failed = |what| Outcome::Failed(Diagnostic::runtime_error(SourcePos::from(test.sig.ident.span()), what));
     match (done, attribute(&test.attrs, "should_panic").map(expected)) {
         (Err(fault), _) if fault.when.is_limit() => Outcome::NotRun(fault),
         (Err(fault), Some(part)) if fault.what.contains(&part) => Outcome::Passed,
@@ -164,7 +164,7 @@ fn expected(attr: &syn::Attribute) -> String {
 mod tests {
     use super::{MAX_TESTS, Outcome, run_tests};
 
-    fn told(text: &str) -> Vec<String> {
+    fn describe(text: &str) -> Vec<String> {
         let line = |test: super::Tested| match test.outcome {
             Outcome::Passed => format!("{} passed {:?}", test.name, test.printed),
             Outcome::Failed(fault) => format!("{} failed, {fault}", test.name),
@@ -196,7 +196,7 @@ mod tests {
                 #[test] #[ ignore] fn later() {}
             }"#;
         assert_eq!(
-            told(text),
+            describe(text),
             [
                 "top failed, line 4: assertion `left == right` failed (left: 3, right: 4)",
                 r#"helped passed ["{2}"]"#,
@@ -220,13 +220,13 @@ mod tests {
                 fn f() -> u8 { 2 }
                 #[cfg(test)] mod tests { use super::*; #[test] fn both() { assert_eq!((crate::f(), f()), (1, 2)); } }
             }";
-        assert_eq!(told(text), ["both passed []"]);
+        assert_eq!(describe(text), ["both passed []"]);
     }
 
     #[test]
     fn tests_beyond_the_limit_are_reported_as_not_run() {
         let tests: Vec<String> = (0..=MAX_TESTS).map(|nth| format!("#[test] fn t{nth}() {{}}")).collect();
-        let told = told(&tests.concat());
+        let told = describe(&tests.concat());
         assert_eq!(told[MAX_TESTS - 1], "t31 passed []");
         assert_eq!(told[MAX_TESTS], "t32 not run, line 1: only the first 32 tests are run");
     }

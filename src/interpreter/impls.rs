@@ -5,7 +5,7 @@
 //! `T` and `A`. Standard library traits have the prefix `std::`.
 
 use crate::builtin::{FLOAT, FLOAT32, short};
-use crate::declarations::{Declarations, fill};
+use crate::declarations::{Declarations, substitute};
 use crate::ir::Math;
 use crate::types::{Int, MAX_TYPE_PARTS, Name, Ty};
 
@@ -32,8 +32,8 @@ pub(crate) const OPERATORS: [(Math, &str); 10] = [
 ];
 
 /// Returns the operator for a trait name such as `Add` or `AddAssign`.
-pub(crate) fn operator(of: &str) -> Option<Math> {
-    let name = short(of);
+pub(crate) fn operator(trait_name: &str) -> Option<Math> {
+    let name = short(trait_name);
     let name = name.strip_suffix("Assign").unwrap_or(name);
     OPERATORS.iter().find(|(_, known)| *known == name).map(|(math, _)| *math)
 }
@@ -41,7 +41,7 @@ pub(crate) fn operator(of: &str) -> Option<Math> {
 /// The header of a trait implementation.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Impl {
-    pub(crate) of: String,
+    pub(crate) trait_name: String,
     /// The `Self` type, followed by the trait's type arguments.
     pub(crate) types: Vec<Ty>,
     pub(crate) generics: Vec<Name>,
@@ -54,8 +54,8 @@ pub(crate) struct Impl {
 impl Impl {
     /// Returns the built-in implementations of an operator trait for primitive numbers, which satisfy bounds
     /// such as `T: Add`.
-    pub(crate) fn of_numbers(of: &str) -> Vec<Self> {
-        let Some(math) = operator(of).filter(|_| short(of) != of) else { return Vec::new() };
+    pub(crate) fn of_numbers(trait_name: &str) -> Vec<Self> {
+        let Some(math) = operator(trait_name).filter(|_| short(trait_name) != trait_name) else { return Vec::new() };
         let mut numbers = Int::ALL.map(|(_, int)| Ty::Int(int)).to_vec();
         if matches!(math, Math::Add | Math::Sub | Math::Mul | Math::Div | Math::Rem) {
             numbers.extend([Ty::named(FLOAT, []), Ty::named(FLOAT32, [])]);
@@ -81,7 +81,7 @@ impl Impl {
 
     pub(crate) fn associated_type(&self, name: &str, arguments: &[Ty]) -> Option<Ty> {
         let (_, ty) = self.associated.iter().find(|(own, _)| own == name)?;
-        Some(fill(ty, &self.generics, arguments))
+        Some(substitute(ty, &self.generics, arguments))
     }
 }
 
@@ -107,8 +107,8 @@ fn matches(pattern: &Ty, ty: &Ty, generics: &[Name], found: &mut [Ty]) -> bool {
 }
 
 impl Ty {
-    pub(crate) fn bound(of: &str, args: &[Self]) -> Self {
-        Self::named(&format!("<{of}>"), args)
+    pub(crate) fn bound(trait_name: &str, args: &[Self]) -> Self {
+        Self::named(&format!("<{trait_name}>"), args)
     }
 
     /// Returns the trait name and arguments, if this type was created by [`Ty::bound`].
@@ -118,8 +118,8 @@ impl Ty {
     }
 
     /// Builds the type that encodes the trait member `<self as of<args>>::name`.
-    pub(crate) fn member(&self, of: &str, args: &[Self], name: &str) -> Self {
-        Self::named(&format!("<{of}>::{name}"), self.followed_by(args))
+    pub(crate) fn member(&self, trait_name: &str, args: &[Self], name: &str) -> Self {
+        Self::named(&format!("<{trait_name}>::{name}"), self.followed_by(args))
     }
 
     /// Returns the trait, the member name and the [`Impl::types`], if this type was created by
@@ -145,16 +145,16 @@ impl Ty {
 
 impl Declarations {
     /// Finds the program's `impl` of the trait `of` for `types`, and returns it with its type arguments.
-    pub(crate) fn find_impl(&self, of: &str, types: &[Ty]) -> Option<(&Impl, Vec<Ty>)> {
+    pub(crate) fn find_impl(&self, trait_name: &str, types: &[Ty]) -> Option<(&Impl, Vec<Ty>)> {
         self.impls
             .iter()
-            .filter(|block| block.of == of)
+            .filter(|block| block.trait_name == trait_name)
             .find_map(|block| Some((block, block.arguments(types)?)))
     }
 
     /// Returns the IDs of all functions that a call of this trait method may dispatch to.
-    pub(crate) fn implementations(&self, of: &str, method: &str) -> Vec<u32> {
-        let blocks = self.impls.iter().filter(|block| block.of == of);
+    pub(crate) fn implementations(&self, trait_name: &str, method: &str) -> Vec<u32> {
+        let blocks = self.impls.iter().filter(|block| block.trait_name == trait_name);
         blocks
             .filter_map(|block| Some(self.id(self.functions.get(&(block.owner.clone(), method.into()))?)))
             .collect()

@@ -194,7 +194,7 @@ pub(crate) struct Function {
     /// The pattern of each parameter, indexed by slot. A plain identifier has `Pat::Any`.
     pub(crate) params: Vec<Pat>,
     /// A bit mask of the parameters from which the return value may borrow.
-    pub(crate) lenders: u32,
+    pub(crate) borrowed_params: u32,
     /// For each parameter, a bit mask of the parameters whose references may be stored in it.
     pub(crate) takers: Vec<u32>,
     pub(crate) body: Ir,
@@ -221,9 +221,9 @@ pub(crate) struct Slot {
     pub(crate) at: SourcePos,
     pub(crate) is_mutable: bool,
     /// Whether the variable is declared without an initialiser and assigned later.
-    pub(crate) is_late: bool,
+    pub(crate) has_deferred_init: bool,
     /// Whether the variable holds a closure that mutates its captures.
-    pub(crate) changes: bool,
+    pub(crate) mutates_captures: bool,
 }
 
 /// A variable captured by a closure, with its slots outside and inside the closure.

@@ -19,7 +19,7 @@ use crate::declarations::{Declarations, Imports, Kind, Type, Variant};
 use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::library::{Code, Signature};
 use crate::types::{Name, Ty};
-pub(crate) use inner::is_known_within;
+pub(crate) use inner::is_allowed_in_body;
 
 /// A function body that has yet to be checked, with its signature and scope.
 pub(crate) struct Body<'a> {
@@ -94,9 +94,9 @@ pub(crate) struct Declared<'a> {
     /// The user-defined traits, by name.
     traits: BTreeMap<String, &'a syn::ItemTrait>,
     /// The names of the user-defined types that have lifetime parameters.
-    lent: Vec<String>,
+    types_with_lifetimes: Vec<String>,
     /// The (trait name, type name) pair of each trait `impl` in the program.
-    having: Vec<(String, String)>,
+    trait_impls: Vec<(String, String)>,
     /// The types declared inside functions: each type's name, and the start and end of the enclosing body.
     inner: Vec<(String, SourcePos, SourcePos)>,
     /// Counts expansions of generic type aliases, which must be limited because nesting makes them grow
@@ -110,7 +110,7 @@ const NO_IO: &str =
     "the interpreter has no I/O: print with `println!`, keep data in fields, and send messages";
 
 /// Unsupported names and keywords, each with a suggested alternative.
-const ABSENT: &[(&str, &str)] = &[
+const UNSUPPORTED_NAMES: &[(&str, &str)] = &[
     ("u128", "use `u64`"),
     ("i128", "use `i64`"),
     ("Cow", "use a `String`"),
@@ -144,15 +144,15 @@ const ABSENT: &[(&str, &str)] = &[
 
 /// Builds the error for an unsupported name, with a suggested alternative if there is one.
 pub(crate) fn unknown(at: impl Into<SourcePos>, what: &str) -> Diagnostic {
-    let help = ABSENT.iter().find(|(name, _)| *name == what).map_or("", |(_, help)| help);
-    Diagnostic::reading(at, format!("`{what}` isn't supported here")).help(help)
+    let help = UNSUPPORTED_NAMES.iter().find(|(name, _)| *name == what).map_or("", |(_, help)| help);
+    Diagnostic::compile_error(at, format!("`{what}` isn't supported here")).help(help)
 }
 
 /// Collects and validates all declarations in a file.
 pub(crate) fn declare<'a>(file: &'a syn::File, mode: Mode<'a>) -> Result<Declared<'a>, Diagnostic> {
     let mut declared = Declared { mode, world: Declarations::new(), ..Declared::default() };
     let mut items: Vec<&Item> = file.items.iter().filter(|item| !is_test(item)).collect();
-    declared.take_out(&mut items);
+    declared.hoist_local_types(&mut items);
     for item in &items {
         match declared.name(item) {
             // Checking cannot continue if a type was not registered.
@@ -178,7 +178,7 @@ pub(crate) fn declare<'a>(file: &'a syn::File, mode: Mode<'a>) -> Result<Declare
     let derived: Vec<Type> = declared.world.types.values().filter(|ty| ty.at.line > 0).cloned().collect();
     declared.check_imports(&items)?;
     derived.iter().try_for_each(|ty| mode.recover(declared.check_traits(ty), || ()))?;
-    derived.iter().try_for_each(|ty| mode.recover(declared.check_depth(ty), || ()))?;
+    derived.iter().try_for_each(|ty| mode.recover(declared.check_not_recursive(ty), || ()))?;
     declared.world.find_ordered();
     Ok(declared)
 }
@@ -218,7 +218,7 @@ impl<'a> Declared<'a> {
             Item::Impl(syn::ItemImpl { trait_: Some((_, path, _)), self_ty, .. }) => {
                 let last = |path: &syn::Path| path.segments.last().map(|it| it.ident.to_string());
                 if let syn::Type::Path(ty) = &**self_ty {
-                    self.having.extend(last(path).zip(last(&ty.path)));
+                    self.trait_impls.extend(last(path).zip(last(&ty.path)));
                 }
                 Ok(())
             }
@@ -231,14 +231,14 @@ impl<'a> Declared<'a> {
             Item::Macro(item) => {
                 let at =
                     item.mac.path.segments.first().map_or_else(SourcePos::default, |it| it.ident.span().into());
-                Err(Diagnostic::reading(at, "macros of your own aren't supported here")
+                Err(Diagnostic::compile_error(at, "macros of your own aren't supported here")
                     .help("write a function"))
             }
             Item::Union(item) => {
-                Err(Diagnostic::reading(item.union_token.span, "`union` isn't supported here")
+                Err(Diagnostic::compile_error(item.union_token.span, "`union` isn't supported here")
                     .help("use `enum`"))
             }
-            _ => Err(Diagnostic::reading(SourcePos::default(), "this declaration isn't supported here")
+            _ => Err(Diagnostic::compile_error(SourcePos::default(), "this declaration isn't supported here")
                 .help("use `struct`, `enum`, `impl`, `fn` and `const`")),
         }
     }
@@ -262,17 +262,17 @@ impl<'a> Declared<'a> {
                 traits.push(Name::from(name));
                 Ok(())
             });
-            self.mode.recover(read.map_err(|bad| Diagnostic::reading(bad.span(), bad.to_string())), || ())?;
+            self.mode.recover(read.map_err(|bad| Diagnostic::compile_error(bad.span(), bad.to_string())), || ())?;
         }
         if let Some(param) = generics.type_params().find(|param| param.default.is_some()) {
-            let fault = Diagnostic::reading(
+            let fault = Diagnostic::compile_error(
                 param.ident.span(),
                 "a type parameter with a default isn't supported here",
             );
             return Err(fault.help("write the type itself where it is needed"));
         }
         if generics.lifetimes().next().is_some() {
-            self.lent.push(name.to_string());
+            self.types_with_lifetimes.push(name.to_string());
         }
         let at = SourcePos::from(name.span());
         let ty = Type {
@@ -288,10 +288,10 @@ impl<'a> Declared<'a> {
         match self.world.types.insert(ty.name.clone(), ty) {
             Some(before) if before.at.line > 0 && self.inner.iter().any(|(inner, ..)| name == inner) => {
                 let what = format!("a second `{name}`, in a function of its own, isn't supported here");
-                Err(Diagnostic::reading(at, what).help("give it another name"))
+                Err(Diagnostic::compile_error(at, what).help("give it another name"))
             }
             Some(before) if before.at.line > 0 => {
-                Err(Diagnostic::reading(at, format!("the name `{name}` is defined multiple times"))
+                Err(Diagnostic::compile_error(at, format!("the name `{name}` is defined multiple times"))
                     .help(format!("the first is in line {}", before.at.line)))
             }
             _ => Ok(()),
@@ -309,17 +309,17 @@ impl<'a> Declared<'a> {
             Item::Enum(item) => {
                 let scope = self.scope(&item.generics, None)?;
                 let mut default = None;
-                for (place, variant) in item.variants.iter().enumerate() {
-                    let number = self.mode.recover(self.variant_number(item, variant), || place as i128)?;
+                for (index, variant) in item.variants.iter().enumerate() {
+                    let number = self.mode.recover(self.variant_number(item, variant), || index as i128)?;
                     if variant.attrs.iter().any(|attr| attr.path().is_ident("default")) {
-                        default = Some(place);
+                        default = Some(index);
                     }
                     let variant = self.variant(&variant.ident, &variant.fields, &scope)?;
                     self.own(&item.ident).variants.push(Variant { number, ..variant });
                 }
                 let own = self.own(&item.ident);
                 if default.is_none() && own.traits.iter().any(|it| &**it == "Default") {
-                    let fault = Diagnostic::reading(item.ident.span(), "`Default` needs a default variant");
+                    let fault = Diagnostic::compile_error(item.ident.span(), "`Default` needs a default variant");
                     return Err(fault.help("write `#[default]` above one"));
                 }
                 own.default = default.unwrap_or(0);
@@ -342,13 +342,13 @@ impl<'a> Declared<'a> {
         let mut known: Vec<String> = Vec::new();
         let field = |(place, field): (usize, &syn::Field)| {
             let name = field.ident.as_ref().map_or_else(|| place.to_string(), ToString::to_string);
-            if let Some(at) = lifetimes::without_name(&field.ty) {
-                return Err(Diagnostic::reading(at, "missing lifetime specifier")
+            if let Some(at) = lifetimes::first_elided(&field.ty) {
+                return Err(Diagnostic::compile_error(at, "missing lifetime specifier")
                     .help("write `<'a>` after the type's name, and `&'a` here; or keep a `Vec`"));
             }
             if known.contains(&name) {
                 let at = field.ident.as_ref().map_or_else(SourcePos::default, |it| it.span().into());
-                return Err(Diagnostic::reading(at, format!("field `{name}` is already declared")));
+                return Err(Diagnostic::compile_error(at, format!("field `{name}` is already declared")));
             }
             known.push(name.clone());
             Ok((name.into(), self.ty(&field.ty, scope)?))
@@ -372,15 +372,15 @@ impl<'a> Declared<'a> {
     fn constant(
         &mut self,
         name: &syn::Ident,
-        of: Option<&str>,
+        owner: Option<&str>,
         ty: &syn::Type,
         value: &'a syn::Expr,
         scope: Scope,
     ) -> Result<(), Diagnostic> {
-        let path = of.map_or_else(|| name.to_string(), |of| format!("{of}::{name}"));
+        let path = owner.map_or_else(|| name.to_string(), |owner| format!("{owner}::{name}"));
         let ty = self.ty(ty, &scope)?;
         if self.constants.insert(path, Constant { ty, value, scope, is_static: false }).is_some()
-            && of.is_some()
+            && owner.is_some()
         {
             return Err(Diagnostic::unsupported(
                 name.span(),
@@ -394,7 +394,7 @@ impl<'a> Declared<'a> {
     fn add_static(
         &mut self,
         item: &'a syn::ItemStatic,
-        of: Option<&str>,
+        owner: Option<&str>,
         scope: Scope,
     ) -> Result<(), Diagnostic> {
         if let syn::StaticMutability::Mut(_) = item.mutability {
@@ -404,7 +404,7 @@ impl<'a> Declared<'a> {
                 "keep the value in a field of your struct",
             ));
         }
-        let path = of.map_or_else(|| item.ident.to_string(), |of| format!("{of}::{}", item.ident));
+        let path = owner.map_or_else(|| item.ident.to_string(), |owner| format!("{owner}::{}", item.ident));
         let ty = self.ty(&item.ty, &scope)?;
         self.constants.insert(path, Constant { ty, value: &item.expr, scope, is_static: true });
         Ok(())
@@ -432,13 +432,13 @@ impl<'a> Declared<'a> {
                     has_self = true;
                     let Some(on) = scope.on.clone() else {
                         let fault =
-                            Diagnostic::reading(receiver.self_token.span, "`self` is only allowed in `impl`");
+                            Diagnostic::compile_error(receiver.self_token.span, "`self` is only allowed in `impl`");
                         return Err(fault.help("move the function into `impl`, or give it a parameter"));
                     };
                     if receiver.colon_token.is_some() {
                         self.ty(&receiver.ty, scope)?
                     } else if receiver.reference.is_some() {
-                        on.to(receiver.mutability.is_some())
+                        on.into_ref(receiver.mutability.is_some())
                     } else {
                         on
                     }
@@ -446,13 +446,13 @@ impl<'a> Declared<'a> {
                 syn::FnArg::Typed(param) => self.ty_of_param(&param.ty, scope)?,
             });
         }
-        let gives = match &sig.output {
+        let return_type = match &sig.output {
             ReturnType::Default => Ty::unit(),
             ReturnType::Type(_, ty) => self.ty(ty, scope)?,
         };
-        let lenders = lifetimes::lenders(sig, &params, has_self, &self.lent)?;
-        if gives.any(&mut |it| matches!(it, Ty::Fn(..))) {
-            let fault = Diagnostic::reading(
+        let lenders = lifetimes::lenders(sig, &params, has_self, &self.types_with_lifetimes)?;
+        if return_type.any(&mut |it| matches!(it, Ty::Fn(..))) {
+            let fault = Diagnostic::compile_error(
                 sig.ident.span(),
                 "a function that returns a closure isn't supported here",
             );
@@ -470,10 +470,10 @@ impl<'a> Declared<'a> {
                 .filter(|(_, of)| of.is_none())
                 .map(|(name, _)| name.clone())
                 .collect(),
-            own: sig.generics.type_params().filter(|param| is_open(scope, &param.ident)).count(),
+            own_generics: sig.generics.type_params().filter(|param| is_open(scope, &param.ident)).count(),
             params,
             has_self,
-            gives,
+            return_type,
             lenders,
             bounds: scope.bounds.clone(),
             code,
@@ -483,26 +483,26 @@ impl<'a> Declared<'a> {
 
     fn function(
         &mut self,
-        of: &str,
+        owner: &str,
         sig: &'a syn::Signature,
         block: &'a syn::Block,
         mut scope: Scope,
     ) -> Result<(), Diagnostic> {
         let signature = self.signature(sig, &mut scope, Code::Own(self.bodies.len() as u32))?;
-        let key = (Name::from(of), signature.name.clone());
+        let key = (Name::from(owner), signature.name.clone());
         if let Some(first) = self.world.functions.get(&key) {
             // Rust allows the same name in different traits, or in `impl`s with different type arguments.
             if first.on != signature.on
-                || self.having.iter().any(|(name, ty)| ty == of && self.may_declare(name, &sig.ident))
+                || self.trait_impls.iter().any(|(name, ty)| ty == owner && self.may_declare(name, &sig.ident))
             {
-                let what = format!("a second `{}` of `{of}`", sig.ident);
+                let what = format!("a second `{}` of `{owner}`", sig.ident);
                 return Err(Diagnostic::unsupported(
                     sig.ident.span(),
                     &what,
                     "give one of them another name",
                 ));
             }
-            let fault = Diagnostic::reading(
+            let fault = Diagnostic::compile_error(
                 sig.ident.span(),
                 format!("the name `{}` is defined multiple times", sig.ident),
             );
@@ -511,6 +511,6 @@ impl<'a> Declared<'a> {
         self.world.functions.insert(key, signature.clone());
         let place = self.bodies.len();
         self.bodies.push(Body { sig, block, scope, signature });
-        self.within(place, block)
+        self.declare_local_items(place, block)
     }
 }

@@ -4,7 +4,7 @@
 mod way;
 
 use crate::diagnostic::SourcePos;
-use crate::machine::{Machine, EvalResult, PARTS};
+use crate::machine::{Machine, EvalResult, MAX_LIST_LEN};
 use crate::value::{Closure, Place, Value};
 
 #[doc(hidden)]
@@ -119,7 +119,7 @@ impl Iter {
     }
 
     /// Returns the number of remaining items, or `None` if that is unknown without consuming them.
-    fn left(&self) -> Option<u64> {
+    fn remaining_len(&self) -> Option<u64> {
         Some(match self {
             Self::Values(values) => values.len() as u64,
             Self::Refs(_, at, end, _) | Self::Pairs(_, at, end) => (end - at) as u64,
@@ -153,7 +153,7 @@ impl Iter {
     /// Returns the number of remaining items like [`Iter::left`], but fails if it is unknown. Used for `len`
     /// and for reverse iteration.
     pub(crate) fn length(&self, m: &Machine<'_>) -> EvalResult<u64> {
-        match self.left() {
+        match self.remaining_len() {
             Some(left) => Ok(left),
             None => m.fail(SourcePos::default(), "the length of this iterator isn't known before it has run"),
         }
@@ -228,10 +228,10 @@ impl Iter {
             },
             Self::Reversed(inner) => inner.advance(m, !from_back)?,
             Self::Lent(place) => {
-                let mut whole = std::mem::take(m.look_mut(*place));
+                let mut whole = std::mem::take(m.value_at_mut(*place));
                 let item =
                     if let Value::Iter(inner) = &mut whole { inner.advance(m, from_back) } else { Ok(None) };
-                *m.look_mut(*place) = whole;
+                *m.value_at_mut(*place) = whole;
                 item?
             }
             Self::Cloned(inner) => match inner.advance(m, from_back)? {
@@ -325,7 +325,7 @@ impl Iter {
                 }
                 let from = *at;
                 *at += *step;
-                Some(Value::Ref(list.stretch(from, (from + *length).min(*end))))
+                Some(Value::Ref(list.slice(from, (from + *length).min(*end))))
             }
             Self::Cycle(whole, current) => match current.next(m)? {
                 Some(item) => Some(item),
@@ -398,7 +398,7 @@ impl Iter {
             }
             Self::Stretches { list, at, end, length, step } => {
                 let from = *at + (left as usize - 1) * *step;
-                let item = Value::Ref(list.stretch(from, (from + *length).min(*end)));
+                let item = Value::Ref(list.slice(from, (from + *length).min(*end)));
                 *end = if length == step { from } else { *end - 1 };
                 Some(item)
             }
@@ -407,12 +407,12 @@ impl Iter {
     }
 
     /// Collects all remaining items. Fails if they exceed the maximum list length.
-    pub(crate) fn rest(mut self, m: &mut Machine<'_>) -> EvalResult<Vec<Value>> {
+    pub(crate) fn collect_remaining(mut self, m: &mut Machine<'_>) -> EvalResult<Vec<Value>> {
         let mut items = Vec::new();
         while let Some(item) = self.next(m)? {
             items.push(item);
-            if items.len() > PARTS {
-                return m.full(SourcePos::default(), format!("a list can have at most {PARTS} items here"));
+            if items.len() > MAX_LIST_LEN {
+                return m.fail_too_large(SourcePos::default(), format!("a list can have at most {MAX_LIST_LEN} items here"));
             }
         }
         Ok(items)

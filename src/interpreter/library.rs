@@ -20,11 +20,11 @@ pub(crate) struct Signature {
     pub(crate) on: Option<Ty>,
     pub(crate) generics: Vec<Name>,
     /// Number of trailing entries of `generics` that belong to the function rather than to its `Self` type.
-    pub(crate) own: usize,
+    pub(crate) own_generics: usize,
     /// The parameter types, starting with the receiver if there is one.
     pub(crate) params: Vec<Ty>,
     pub(crate) has_self: bool,
-    pub(crate) gives: Ty,
+    pub(crate) return_type: Ty,
     /// Bitmask of the parameters from which the return value may borrow. Only computed for user-defined
     /// functions.
     pub(crate) lenders: u32,
@@ -48,13 +48,13 @@ pub(crate) enum Code {
 type Block = BTreeMap<&'static str, Signature>;
 
 /// Looks up the standard library function `name` in the `std.txt` block named `of`.
-pub(crate) fn find(of: &str, name: &str) -> Option<&'static Signature> {
-    LIBRARY.get(of)?.get(name)
+pub(crate) fn find(owner: &str, name: &str) -> Option<&'static Signature> {
+    LIBRARY.get(owner)?.get(name)
 }
 
 /// Returns the names of all functions in the `std.txt` block named `of`, for spelling suggestions.
-pub(crate) fn all(of: &str) -> impl Iterator<Item = &'static str> {
-    LIBRARY.get(of).into_iter().flat_map(|block| block.keys().copied())
+pub(crate) fn all(owner: &str) -> impl Iterator<Item = &'static str> {
+    LIBRARY.get(owner).into_iter().flat_map(|block| block.keys().copied())
 }
 
 /// Returns every function in `std.txt` as a (block name, function name) pair.
@@ -64,17 +64,17 @@ pub(crate) fn names() -> Vec<(&'static str, &'static str)> {
 }
 
 /// Returns whether any block of `std.txt` declares a function called `name`.
-pub(crate) fn is_anywhere(name: &str) -> bool {
+pub(crate) fn has_function_named(name: &str) -> bool {
     LIBRARY.values().any(|block| block.contains_key(name))
 }
 
 /// Maps a type name from `std.txt` to the internal name used in [`Ty`].
-fn inside(name: &str) -> &str {
+fn internal_name(name: &str) -> &str {
     builtin::find(name).map_or(name, |it| it.name)
 }
 
 /// Leaks a string, so that names needed at every call site can be `&'static str`.
-fn keep(text: String) -> &'static str {
+fn leak(text: String) -> &'static str {
     Box::leak(text.into_boxed_str())
 }
 
@@ -82,25 +82,25 @@ static LIBRARY: LazyLock<BTreeMap<&'static str, Block>> = LazyLock::new(|| {
     let file: syn::File = syn::parse_str(include_str!("std.txt")).expect("std.txt can be read");
     let traits = file.items.into_iter().map(|item| match item {
         syn::Item::Trait(block) => {
-            let of = keep(block.ident.to_string());
-            (inside(of), read_block(of, &block))
+            let of = leak(block.ident.to_string());
+            (internal_name(of), read_block(of, &block))
         }
         _ => unreachable!("std.txt has traits alone"),
     });
     traits.collect()
 });
 
-fn read_block(of: &'static str, block: &syn::ItemTrait) -> Block {
+fn read_block(owner: &'static str, block: &syn::ItemTrait) -> Block {
     let generics = generics(&block.generics);
-    let on = match of {
+    let on = match owner {
         "Any" | "Number" | "Signed" | "Unsigned" | "Bool" | "Array" | "f64" => Some(Ty::Param("Self".into())),
         "Slice" | "Subslice" => Some(Ty::Slice(Box::new(Ty::Param("T".into())))),
         "str" => Some(Ty::Str),
         "mem" | "cmp" | "iter" | "array" => None,
-        _ => Some(Ty::Named(inside(of).into(), generics.iter().cloned().map(Ty::Param).collect())),
+        _ => Some(Ty::Named(internal_name(owner).into(), generics.iter().cloned().map(Ty::Param).collect())),
     };
     let functions = block.items.iter().map(|item| match item {
-        syn::TraitItem::Fn(function) => read_function(of, on.as_ref(), &generics, &function.sig),
+        syn::TraitItem::Fn(function) => read_function(owner, on.as_ref(), &generics, &function.sig),
         _ => unreachable!("std.txt has functions alone"),
     });
     functions.collect()
@@ -115,19 +115,19 @@ fn generics(generics: &syn::Generics) -> Vec<Name> {
 }
 
 fn read_function(
-    of: &str,
+    owner: &str,
     on: Option<&Ty>,
     outer: &[Name],
     sig: &syn::Signature,
 ) -> (&'static str, Signature) {
-    let name = keep(sig.ident.to_string());
+    let name = leak(sig.ident.to_string());
     let types = Reader { on };
     let mut has_self = false;
     let params = sig.inputs.iter().map(|input| match input {
         syn::FnArg::Receiver(receiver) => {
             has_self = true;
             let on = on.cloned().unwrap_or_else(Ty::unit);
-            if receiver.reference.is_some() { on.to(receiver.mutability.is_some()) } else { on }
+            if receiver.reference.is_some() { on.into_ref(receiver.mutability.is_some()) } else { on }
         }
         syn::FnArg::Typed(param) => types.read(&param.ty),
     });
@@ -138,20 +138,20 @@ fn read_function(
         let Some(TypeParamBound::Trait(bound)) = predicate.bounds.first() else { unreachable!("a trait") };
         bounds.push((types.read(&predicate.bounded_ty), types.read_path(&bound.path)));
     }
-    let code = natives::find(of, name);
+    let code = natives::find(owner, name);
     let signature = Signature {
         name: name.into(),
         on: on.cloned(),
         generics: outer.iter().cloned().chain(generics(&sig.generics)).collect(),
-        own: sig.generics.params.len(),
+        own_generics: sig.generics.params.len(),
         params,
         has_self,
-        gives: types.read_return(&sig.output),
+        return_type: types.read_return(&sig.output),
         lenders: u32::MAX,
         bounds,
         code: Code::Native(
             code.unwrap_or(|_, _, _| unreachable!("a test holds that")),
-            keep(format!("{of}::{name}")),
+            leak(format!("{owner}::{name}")),
         ),
         at: SourcePos::default(),
     };
@@ -173,7 +173,7 @@ impl Reader<'_> {
     fn read(&self, ty: &syn::Type) -> Ty {
         match ty {
             syn::Type::Path(path) => self.read_path(&path.path),
-            syn::Type::Reference(to) => self.read(&to.elem).to(to.mutability.is_some()),
+            syn::Type::Reference(to) => self.read(&to.elem).into_ref(to.mutability.is_some()),
             syn::Type::Slice(of) => Ty::Slice(Box::new(self.read(&of.elem))),
             syn::Type::Tuple(parts) => Ty::Tuple(parts.elems.iter().map(|part| self.read(part)).collect()),
             syn::Type::ImplTrait(of) => match of.bounds.first() {
@@ -207,7 +207,7 @@ impl Reader<'_> {
             ("str", _) => Ty::Str,
             ("u128", _) => Ty::Int(Int::U128),
             (name, _) if name.len() == 1 => Ty::Param(name.into()),
-            (name, _) => Int::named(name).map_or_else(|| Ty::named(inside(name), args), Ty::Int),
+            (name, _) => Int::named(name).map_or_else(|| Ty::named(internal_name(name), args), Ty::Int),
         }
     }
 }

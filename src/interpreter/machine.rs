@@ -33,9 +33,9 @@ pub const STEPS: u32 = 100_000;
 pub const CALLS: u16 = 64;
 /// Maximum depth of nested expression evaluation across all active calls. Prevents overflow of the host's
 /// stack.
-const NESTING: u16 = 400;
+const MAX_NESTING: u16 = 400;
 /// Maximum number of elements in a list.
-pub(crate) const PARTS: usize = 65_535;
+pub(crate) const MAX_LIST_LEN: usize = 65_535;
 
 /// The native implementation of a standard library function.
 pub(crate) type Native = fn(&mut Machine<'_>, Vec<Value>, &CallSite) -> EvalResult;
@@ -59,7 +59,7 @@ pub(crate) struct Machine<'p> {
     frame: usize,
     pub(crate) steps: u32,
     /// Steps used by string comparisons that have not yet been deducted from the step budget.
-    owed: Cell<usize>,
+    deferred_steps: Cell<usize>,
     /// The type arguments of the innermost active generic function, if any.
     type_arguments: Option<TypeArguments>,
     /// The unique IDs of the active calls, outermost first.
@@ -68,7 +68,7 @@ pub(crate) struct Machine<'p> {
     nesting: u16,
     /// Stack slots of borrowed constants that were mutated or moved, and must be restored before their next
     /// use.
-    used_up: Vec<u16>,
+    dirty_statics: Vec<u16>,
     /// The format options passed to the user-defined `fmt` method that is currently running.
     style: Style<usize>,
     /// The code coverage regions that this call has entered, sorted.
@@ -99,12 +99,12 @@ impl<'p> Machine<'p> {
             stack,
             frame: 0,
             steps,
-            owed: Cell::new(0),
+            deferred_steps: Cell::new(0),
             type_arguments: None,
             calls: Vec::new(),
             begun: 0,
             nesting: 0,
-            used_up: Vec::new(),
+            dirty_statics: Vec::new(),
             style: Style::debug(),
             entered: Vec::new(),
             printed: String::new(),
@@ -124,7 +124,7 @@ impl<'p> Machine<'p> {
                 Ok(())
             }
             None => {
-                let fault = Diagnostic::spent(at, format!("still running after {STEPS} steps"));
+                let fault = Diagnostic::step_limit(at, format!("still running after {STEPS} steps"));
                 Err(Unwind::Diagnostic(Box::new(fault.help("does the loop come to an end?"))))
             }
         }
@@ -137,7 +137,7 @@ impl<'p> Machine<'p> {
         if function.line > self.traced_up_to && at.line <= self.traced_up_to {
             self.traced.push((&function.name, at));
         }
-        let caller = self.begin(start, function.slots.len(), &function.name, at)?;
+        let caller = self.push_frame(start, function.slots.len(), &function.name, at)?;
         let bound = function.params.iter().enumerate().try_for_each(|(slot, pat)| match pat {
             Pat::Any => Ok(()),
             pat => self.bind(pat, Place::slot(self.frame + slot)),
@@ -146,7 +146,7 @@ impl<'p> Machine<'p> {
             Err(Unwind::Return(value)) => Ok(*value),
             done => done,
         };
-        self.end(caller);
+        self.pop_frame(caller);
         let done = located(done, at);
         if let Ok(value) = &done
             && self.is_dangling(value)
@@ -160,9 +160,9 @@ impl<'p> Machine<'p> {
     }
 
     /// Pushes a stack frame with `slots` slots at index `start`, and returns the start of the caller's frame.
-    fn begin(&mut self, start: usize, slots: usize, name: &str, at: SourcePos) -> EvalResult<usize> {
+    fn push_frame(&mut self, start: usize, slots: usize, name: &str, at: SourcePos) -> EvalResult<usize> {
         if self.calls.len() == usize::from(CALLS) || start + slots > usize::from(u16::MAX) {
-            let fault = Diagnostic::deep(at, format!("`{name}` recurses more than {CALLS} calls deep"));
+            let fault = Diagnostic::depth_limit(at, format!("`{name}` recurses more than {CALLS} calls deep"));
             return Err(Unwind::Diagnostic(Box::new(fault.help("does the recursion come to an end?"))));
         }
         self.stack.resize_with(start + slots, Value::default);
@@ -171,7 +171,7 @@ impl<'p> Machine<'p> {
         Ok(std::mem::replace(&mut self.frame, start))
     }
 
-    fn end(&mut self, caller: usize) {
+    fn pop_frame(&mut self, caller: usize) {
         self.calls.pop();
         self.stack.truncate(self.frame);
         self.frame = caller;
@@ -203,9 +203,9 @@ impl<'p> Machine<'p> {
         } else {
             let slots = usize::from(lambda.own.end);
             self.pay(slots / 16, SourcePos::default())?;
-            self.begin(self.stack.len(), slots, "this closure", SourcePos::default())?
+            self.push_frame(self.stack.len(), slots, "this closure", SourcePos::default())?
         };
-        for (taken, value) in lambda.taken.iter().zip(&mut closure.taken) {
+        for (taken, value) in lambda.taken.iter().zip(&mut closure.captured) {
             self.stack[self.frame + usize::from(taken.inner)] = std::mem::take(value);
         }
         for ((slot, _), value) in lambda.params.iter().zip(args) {
@@ -221,28 +221,28 @@ impl<'p> Machine<'p> {
             done => done,
         };
         self.type_arguments = outer;
-        for (taken, value) in lambda.taken.iter().zip(&mut closure.taken) {
+        for (taken, value) in lambda.taken.iter().zip(&mut closure.captured) {
             *value = std::mem::take(&mut self.stack[self.frame + usize::from(taken.inner)]);
         }
         if is_there {
             self.frame = caller;
         } else {
-            self.end(caller);
+            self.pop_frame(caller);
         }
         done
     }
 
     pub(crate) fn fail<T>(&self, at: SourcePos, what: impl Into<String>) -> EvalResult<T> {
-        Err(Unwind::Diagnostic(Box::new(Diagnostic::running(at, what))))
+        Err(Unwind::Diagnostic(Box::new(Diagnostic::runtime_error(at, what))))
     }
 
     /// Fails with a diagnostic reporting that a size limit was exceeded.
-    pub(crate) fn full<T>(&self, at: SourcePos, what: impl Into<String>) -> EvalResult<T> {
-        Err(Unwind::Diagnostic(Box::new(Diagnostic::full(at, what))))
+    pub(crate) fn fail_too_large<T>(&self, at: SourcePos, what: impl Into<String>) -> EvalResult<T> {
+        Err(Unwind::Diagnostic(Box::new(Diagnostic::memory_limit(at, what))))
     }
 
     pub(crate) fn run(&mut self, ir: &Ir) -> EvalResult {
-        if self.steps == 0 || self.nesting == NESTING {
+        if self.steps == 0 || self.nesting == MAX_NESTING {
             return self.exhausted();
         }
         self.steps -= 1;
@@ -273,14 +273,14 @@ impl<'p> Machine<'p> {
             }
             Ir::Move(at, spot) => {
                 let place = self.find(at)?;
-                match std::mem::take(self.look_mut(place)) {
+                match std::mem::take(self.value_at_mut(place)) {
                     Value::Gone => self.fail(*spot, "use of moved value"),
                     value => Ok(value),
                 }
             }
             Ir::Borrow(at, lent, spot) => {
                 let place = self.find(at)?;
-                match self.look(place) {
+                match self.value_at(place) {
                     Value::Gone => self.fail(*spot, "borrow of moved value"),
                     text if *lent == BorrowKind::Text => Ok(self.referent(text).clone()),
                     _ => Ok(Value::Ref(place)),
@@ -289,7 +289,7 @@ impl<'p> Machine<'p> {
             Ir::Set(at, value, _) => {
                 let value = self.run(value)?;
                 let place = self.find(at)?;
-                *self.look_mut(place) = value;
+                *self.value_at_mut(place) = value;
                 Ok(Value::unit())
             }
             Ir::Math(math, ty, a, b, spot) => {
@@ -299,7 +299,7 @@ impl<'p> Machine<'p> {
             Ir::SetMath(math, ty, at, b, spot) => {
                 let b = self.run(b)?;
                 let place = self.find(at)?;
-                *self.look_mut(place) = self.math(*math, *ty, self.look(place), &b, *spot)?;
+                *self.value_at_mut(place) = self.math(*math, *ty, self.value_at(place), &b, *spot)?;
                 Ok(Value::unit())
             }
             Ir::Compare(relation, ty, a, b) => {
@@ -326,8 +326,8 @@ impl<'p> Machine<'p> {
                 }
                 self.run(last)
             }
-            Ir::List(parts) => self.all(parts).map(Value::List),
-            Ir::Variant(tag, parts) => Ok(Value::Variant(*tag, self.all(parts)?)),
+            Ir::List(parts) => self.run_all(parts).map(Value::List),
+            Ir::Variant(tag, parts) => Ok(Value::Variant(*tag, self.run_all(parts)?)),
             Ir::Call(function, args, types, _, spot) => {
                 let start = self.stack.len();
                 for arg in args {
@@ -341,11 +341,11 @@ impl<'p> Machine<'p> {
                 }
             }
             Ir::Native(native, args, site) => {
-                let args = self.all(args)?;
+                let args = self.run_all(args)?;
                 let done = native(self, args, site);
-                self.pay_owed(site.at)?;
+                self.pay_deferred(site.at)?;
                 match located(done, site.at) {
-                    Ok(made @ Value::Iter(_)) => self.bounded(made, site.at),
+                    Ok(made @ Value::Iter(_)) => self.check_nesting(made, site.at),
                     done => done,
                 }
             }
@@ -363,7 +363,7 @@ impl<'p> Machine<'p> {
         match ir {
             Ir::Is(at, pat, _) => {
                 let place = self.find(at)?;
-                let fits = self.fits(pat, place)?;
+                let fits = self.matches_pattern(pat, place)?;
                 if fits {
                     self.bind(pat, place)?;
                 }
@@ -373,19 +373,19 @@ impl<'p> Machine<'p> {
                 let Ir::Is(at, pat, _) = &**is else { unreachable!("a guard follows a pattern") };
                 self.pay(1, SourcePos::default())?;
                 let place = self.find(at)?;
-                Ok(Value::Bool(self.fits(pat, place)? && self.bind_guarded(pat, place, guard)?))
+                Ok(Value::Bool(self.matches_pattern(pat, place)? && self.bind_guarded(pat, place, guard)?))
             }
             Ir::Match(at, arms, spot) => {
                 let place = self.find(at)?;
                 for arm in arms {
-                    if !self.fits(&arm.pat, place)? {
+                    if !self.matches_pattern(&arm.pat, place)? {
                         continue;
                     }
                     let Some(guard) = &arm.guard else {
                         self.bind(&arm.pat, place)?;
                         return self.run(&arm.body);
                     };
-                    self.pay(self.look(place).weight(), *spot)?;
+                    self.pay(self.value_at(place).weight(), *spot)?;
                     if self.bind_guarded(&arm.pat, place, guard)? {
                         return self.run(&arm.body);
                     }
@@ -422,25 +422,25 @@ impl<'p> Machine<'p> {
                 Ok(Value::List(vec![value; count]))
             }
             Ir::CallValue(at, args, _) => {
-                let args = self.all(args)?;
+                let args = self.run_all(args)?;
                 let mut place = self.find(at)?;
-                while let Value::Ref(to) = self.look(place) {
+                while let Value::Ref(to) = self.value_at(place) {
                     place = *to;
                 }
                 // Take the closure out and put it back after the call, which may mutate its captured state.
-                let Value::Closure(mut closure) = std::mem::take(self.look_mut(place)) else {
+                let Value::Closure(mut closure) = std::mem::take(self.value_at_mut(place)) else {
                     return Ok(Value::Gone);
                 };
                 let done = self.invoke(&mut closure, args);
-                *self.look_mut(place) = Value::Closure(closure);
+                *self.value_at_mut(place) = Value::Closure(closure);
                 done
             }
             Ir::Closure(id, spot) => {
                 let program = self.program;
-                let mut taken = Vec::new();
+                let mut captured = Vec::new();
                 for it in &program.lambdas[*id as usize].taken {
                     let at = PlaceExpr::Slot(it.outer);
-                    taken.push(match it.how {
+                    captured.push(match it.how {
                         CaptureMode::Move if it.fields.is_empty() => self.run(&Ir::Move(at, *spot))?,
                         CaptureMode::Move => self.take_fields(&at, &it.fields)?,
                         CaptureMode::Copy | CaptureMode::Lend => self.run(&Ir::Copy(at, *spot))?,
@@ -448,8 +448,8 @@ impl<'p> Machine<'p> {
                 }
                 let made_in = ((self.calls.len() - 1) as u16, self.calls[self.calls.len() - 1]);
                 let type_arguments = self.type_arguments.clone();
-                let made = Closure { id: *id, frame: self.frame as u32, made_in, taken, type_arguments };
-                self.bounded(Value::Closure(Box::new(made)), *spot)
+                let made = Closure { id: *id, frame: self.frame as u32, made_in, captured, type_arguments };
+                self.check_nesting(Value::Closure(Box::new(made)), *spot)
             }
             Ir::Default(ty, spot) => {
                 let program = self.program;
@@ -467,7 +467,7 @@ impl<'p> Machine<'p> {
         let place = Place::slot(self.frame + usize::from(slot));
         while let Some(item) = items.next(self)? {
             self.pay(1, spot)?;
-            *self.look_mut(place) = item;
+            *self.value_at_mut(place) = item;
             self.bind(pat, place)?;
             match self.run(body) {
                 Err(Unwind::Break(to, _)) if to == label => break,
@@ -478,7 +478,7 @@ impl<'p> Machine<'p> {
         Ok(Value::unit())
     }
 
-    fn all(&mut self, parts: &[Ir]) -> EvalResult<Vec<Value>> {
+    fn run_all(&mut self, parts: &[Ir]) -> EvalResult<Vec<Value>> {
         let mut values = Vec::with_capacity(parts.len());
         for part in parts {
             values.push(self.run(part)?);
@@ -512,7 +512,7 @@ impl From<Diagnostic> for Unwind {
 impl Unwind {
     /// Extracts the error that ended a call. Panics on `break`, `continue` or `return`, which never escape a
     /// call.
-    pub(crate) fn into_fault(self) -> Diagnostic {
+    pub(crate) fn into_diagnostic(self) -> Diagnostic {
         match self {
             Self::Diagnostic(fault) => *fault,
             other @ (Self::Break(..) | Self::Continue(_) | Self::Return(_)) => {

@@ -15,8 +15,8 @@ use crate::machine::{Machine, Native, EvalResult};
 use crate::value::{Closure, Place, Value};
 
 /// Returns the native implementation of the function `name` of the type or module `of`.
-pub(crate) fn find(of: &str, name: &str) -> Option<Native> {
-    match of {
+pub(crate) fn find(owner: &str, name: &str) -> Option<Native> {
+    match owner {
         "Any" => numbers::any(name),
         "Number" | "Signed" | "Unsigned" => numbers::find(name),
         "f64" => measures::float(name),
@@ -25,25 +25,25 @@ pub(crate) fn find(of: &str, name: &str) -> Option<Native> {
         "str" | "String" | "Formatter" => texts::find(name),
         "Slice" if name == "join" => texts::find(name),
         "Subslice" => {
-            Some(|m, a, site| some(m.stretch(place(m, &a[0]), &a[1], site.at).ok().map(Value::Ref)))
+            Some(|m, a, site| some(m.slice(place(m, &a[0]), &a[1], site.at).ok().map(Value::Ref)))
         }
         "BinaryHeap" => heaps::find(name),
         "Slice" | "Array" | "Vec" | "VecDeque" => lists::find(name),
         "BTreeSet" | "HashSet" => maps::set(name),
         "BTreeMap" | "HashMap" => maps::find(name),
-        "Entry" | "OccupiedEntry" | "VacantEntry" => entries::find(of, name),
+        "Entry" | "OccupiedEntry" | "VacantEntry" => entries::find(owner, name),
         "Option" | "Result" if name == "as_deref" => Some(options::AS_DEREF),
-        "Option" | "Result" | "Ordering" | "Bool" => options::find(of, name),
-        "Range" | "RangeInclusive" | "RangeFrom" => numbers::range(of, name),
+        "Option" | "Result" | "Ordering" | "Bool" => options::find(owner, name),
+        "Range" | "RangeInclusive" | "RangeFrom" => numbers::range(owner, name),
         "Iter" => iters::find(name),
-        "Box" | "mem" | "cmp" | "iter" | "array" => iters::free(of, name),
+        "Box" | "mem" | "cmp" | "iter" | "array" => iters::free(owner, name),
         _ => None,
     }
 }
 
-pub(crate) use iters::{CONVERSION, GO_ON};
+pub(crate) use iters::{INTO_ITER, UPDATE_RANGE};
 pub(crate) use maps::{COPIED_PAIRS, SET_OPERATOR};
-pub(crate) use numbers::{CONVERT_ERROR, VARIANT_NUMBER};
+pub(crate) use numbers::{CONVERT_ERROR, DISCRIMINANT};
 
 /// Converts the arguments to an array. The type checker has already verified their number.
 fn args<const N: usize>(args: Vec<Value>) -> [Value; N] {
@@ -54,7 +54,7 @@ fn args<const N: usize>(args: Vec<Value>) -> [Value; N] {
 /// Returns the location that the reference `value` ultimately points to.
 fn place(m: &Machine<'_>, value: &Value) -> Place {
     match value {
-        Value::Ref(place) => m.to_list(*place),
+        Value::Ref(place) => m.follow_refs(*place),
         other => unreachable!("a reference is checked before, not {other:?}"),
     }
 }
@@ -80,9 +80,9 @@ fn some(value: Option<Value>) -> EvalResult {
 
 /// Returns an interpreted `Option` holding a reference to element `index` of the value at `of`, or `None` if
 /// `index` is `None`.
-fn part(m: &Machine<'_>, of: Place, index: Option<usize>) -> EvalResult {
+fn part(m: &Machine<'_>, base: Place, index: Option<usize>) -> EvalResult {
     match index {
-        Some(index) => some(Some(Value::Ref(m.part(of, index)?))),
+        Some(index) => some(Some(Value::Ref(m.part(base, index)?))),
         None => some(None),
     }
 }
@@ -104,10 +104,10 @@ fn sort_key(m: &mut Machine<'_>, item: &Value, key: &mut Closure) -> EvalResult 
     fn detach(m: &Machine<'_>, value: &mut Value, lent: usize) {
         match value {
             Value::Ref(place) if usize::from(place.root) >= lent => {
-                *value = if place.is_stretch {
+                *value = if place.is_slice {
                     Value::List(m.items(*place).to_vec())
                 } else {
-                    m.look(*place).clone()
+                    m.value_at(*place).clone()
                 };
             }
             _ => value.parts_mut().into_iter().flatten().for_each(|part| detach(m, part, lent)),

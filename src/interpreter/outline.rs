@@ -32,19 +32,19 @@ impl Program {
     #[must_use]
     pub fn outline(&self) -> Vec<FunctionOutline> {
         let mut all = vec![FunctionOutline::default(); self.functions.len()];
-        for ((owner, name), signature) in &self.world.functions {
+        for ((owner, name), signature) in &self.declarations.functions {
             let Code::Own(id) = signature.code else { continue };
             let uses = &self.functions[id as usize].uses;
             let field = |(owner, place): &(Name, u16)| {
-                let own = self.world.types.get(owner).filter(|own| !own.is_enum)?;
+                let own = self.declarations.types.get(owner).filter(|own| !own.is_enum)?;
                 Some(format!("{owner}::{}", own.variants.first()?.fields.get(usize::from(*place))?.0))
             };
             all[id as usize] = FunctionOutline {
                 path: if owner.is_empty() { name.to_string() } else { format!("{owner}::{name}") },
-                name: crate::text::shown(name),
+                name: crate::text::demangle(name),
                 at: signature.at,
                 params: signature.params.iter().map(Ty::to_string).collect(),
-                returns: signature.gives != Ty::unit(),
+                returns: signature.return_type != Ty::unit(),
                 calls: uses.calls.iter().map(|id| *id as usize).collect(),
                 asserts: uses.asserts,
                 fields: uses.fields.iter().filter_map(field).collect(),

@@ -10,7 +10,7 @@ use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::ir::{Function, Lambda, Piece};
 use crate::ledger::{Answer, Ledger};
 use crate::library::Signature;
-use crate::machine::{Machine, EvalResult, PARTS, STEPS, Unwind};
+use crate::machine::{Machine, EvalResult, MAX_LIST_LEN, STEPS, Unwind};
 use crate::shape::Shape;
 use crate::types::Ty;
 use crate::value::{Place, Value};
@@ -42,7 +42,7 @@ pub struct Program {
     pub(crate) templates: Vec<Vec<Piece>>,
     /// All code regions that are instrumented for coverage.
     pub(crate) regions: BTreeSet<Region>,
-    pub(crate) world: Declarations,
+    pub(crate) declarations: Declarations,
     pub(crate) ledger: RefCell<Ledger>,
     /// The output printed by the most recent call.
     pub(crate) printed: RefCell<String>,
@@ -85,15 +85,15 @@ impl Program {
     /// # Panics
     /// If the function does not exist, or `on` or `args` do not match its signature. See [`Program::demand`].
     pub fn call(&self, name: &str, on: Option<&mut Value>, args: &mut [Value]) -> Result<Value, Diagnostic> {
-        let signature = self.world.function(name).unwrap_or_else(|| panic!("{name} was not demanded"));
-        let id = self.world.id(signature);
+        let signature = self.declarations.function(name).unwrap_or_else(|| panic!("{name} was not demanded"));
+        let id = self.declarations.id(signature);
         let mut given: Vec<&mut Value> = on.into_iter().chain(args).collect();
         let key = self.ledger.borrow().key(id, &given);
-        let known = key.as_ref().and_then(|key| self.ledger.borrow().again(key, &mut given));
+        let known = key.as_ref().and_then(|key| self.ledger.borrow().replay_cached(key, &mut given));
         let (done, printed) = known.unwrap_or_else(|| {
             let (answer, steps) =
-                Self::call_now(&mut Machine::new(self, STEPS), id, &signature.params, &mut given);
-            self.ledger.borrow_mut().note((name, signature.at, steps), key, &answer, &given);
+                Self::call_uncached(&mut Machine::new(self, STEPS), id, &signature.params, &mut given);
+            self.ledger.borrow_mut().record_call((name, signature.at, steps), key, &answer, &given);
             answer
         });
         self.printed.replace(printed);
@@ -108,11 +108,11 @@ impl Program {
     /// # Panics
     /// Under the same conditions as [`Program::call`].
     pub fn call_traced(&self, name: &str, args: &mut [Value], lines: u32) -> Traced<'_> {
-        let signature = self.world.function(name).unwrap_or_else(|| panic!("{name} was not demanded"));
+        let signature = self.declarations.function(name).unwrap_or_else(|| panic!("{name} was not demanded"));
         let (mut machine, mut given) = (Machine::new(self, STEPS), args.iter_mut().collect::<Vec<_>>());
         machine.traced_up_to = lines;
         let ((done, printed), steps) =
-            Self::call_now(&mut machine, self.world.id(signature), &signature.params, &mut given);
+            Self::call_uncached(&mut machine, self.declarations.id(signature), &signature.params, &mut given);
         let printed = crate::machine::words::lines(&printed);
         Traced { done, steps, printed, calls: machine.traced, entered: machine.entered }
     }
@@ -126,11 +126,11 @@ impl Program {
     /// # Panics
     /// Under the same conditions as [`Program::call`].
     pub fn reads_before_failure(&self, name: &str, args: &mut [Value]) -> Option<(u32, [Option<u16>; 2])> {
-        let signature = self.world.function(name).unwrap_or_else(|| panic!("{name} was not demanded"));
+        let signature = self.declarations.function(name).unwrap_or_else(|| panic!("{name} was not demanded"));
         let (mut machine, mut given) = (Machine::new(self, STEPS), args.iter_mut().collect::<Vec<_>>());
         machine.watched = u16::try_from(machine.stack.len()).ok();
         let ((done, _), _) =
-            Self::call_now(&mut machine, self.world.id(signature), &signature.params, &mut given);
+            Self::call_uncached(&mut machine, self.declarations.id(signature), &signature.params, &mut given);
         Some((done.err()?.at.line, machine.last_read.get()))
     }
 
@@ -141,11 +141,11 @@ impl Program {
     /// Under the same conditions as [`Program::call`].
     #[doc(hidden)]
     pub fn fields_read(&self, name: &str, args: &mut [Value]) -> Vec<(u16, Option<u16>)> {
-        let signature = self.world.function(name).unwrap_or_else(|| panic!("{name} was not demanded"));
+        let signature = self.declarations.function(name).unwrap_or_else(|| panic!("{name} was not demanded"));
         let (mut machine, mut given) = (Machine::new(self, STEPS), args.iter_mut().collect::<Vec<_>>());
         machine.watched = u16::try_from(machine.stack.len()).ok();
         machine.field_reads = Some(Vec::new().into());
-        let _ = Self::call_now(&mut machine, self.world.id(signature), &signature.params, &mut given);
+        let _ = Self::call_uncached(&mut machine, self.declarations.id(signature), &signature.params, &mut given);
         machine.field_reads.take().unwrap_or_default().take().into_iter().rev().collect()
     }
 
@@ -163,7 +163,7 @@ impl Program {
 
     /// Runs a function without consulting the cache. Returns its result and output, and the number of steps
     /// taken.
-    fn call_now(
+    fn call_uncached(
         machine: &mut Machine<'_>,
         id: u32,
         params: &[Ty],
@@ -189,7 +189,7 @@ impl Program {
         }
         let done = machine
             .call(id, start, SourcePos::default())
-            .and_then(|mut value| machine.own(&mut value).map(|()| value));
+            .and_then(|mut value| machine.make_owned(&mut value).map(|()| value));
         let steps = STEPS - machine.steps;
         let borrowed = given.iter_mut().zip(params).filter(|(_, ty)| is_lent(ty));
         let mut weight = 0;
@@ -198,11 +198,11 @@ impl Program {
             std::mem::swap(*value, kept);
         }
         let printed = std::mem::take(&mut machine.printed);
-        if done.is_ok() && weight > PARTS {
-            let fault = Diagnostic::full(SourcePos::default(), format!("more than {PARTS} values are stored"));
+        if done.is_ok() && weight > MAX_LIST_LEN {
+            let fault = Diagnostic::memory_limit(SourcePos::default(), format!("more than {MAX_LIST_LEN} values are stored"));
             return ((Err(fault.help("does something grow with every call?")), printed), steps);
         }
-        ((done.map_err(Unwind::into_fault), printed), steps)
+        ((done.map_err(Unwind::into_diagnostic), printed), steps)
     }
 
     /// Returns the total number of steps taken by all calls so far. Calls answered from the cache take none.
@@ -216,7 +216,7 @@ impl Program {
     /// # Errors
     /// If they have taken more, returns a diagnostic that names the most expensive call.
     pub fn within(&self, steps: u64) -> Result<(), Diagnostic> {
-        self.ledger.borrow().within(steps)
+        self.ledger.borrow().check_budget(steps)
     }
 
     /// Returns the `Default` value of the program's type called `name`.
@@ -227,7 +227,7 @@ impl Program {
         let mut machine = Machine::new(self, STEPS);
         let made = machine.default(&Ty::named(name, []), SourcePos::default());
         self.printed.replace(machine.printed);
-        made.map_err(Unwind::into_fault)
+        made.map_err(Unwind::into_diagnostic)
     }
 
     /// Checks that the program defines the `expected` functions with matching signatures. `expected` is a
@@ -239,14 +239,14 @@ impl Program {
     /// # Panics
     /// If `expected` cannot be parsed.
     pub fn demand(&self, expected: &str) -> Result<(), Diagnostic> {
-        crate::demand::demand(&self.world, expected)
+        crate::demand::demand(&self.declarations, expected)
     }
 
     /// Returns the source position and parameter count (including `self`) of the function with the path
     /// `name`, if it exists.
     #[must_use]
     pub fn function(&self, name: &str) -> Option<(SourcePos, usize)> {
-        self.world.function(name).map(|found| (found.at, found.params.len()))
+        self.declarations.function(name).map(|found| (found.at, found.params.len()))
     }
 
     /// Returns a description of the structure of the declared type `name`.
@@ -254,20 +254,20 @@ impl Program {
     /// # Errors
     /// Fails if the type is not plain data or is too large.
     pub fn shape(&self, name: &str) -> Result<Shape, Diagnostic> {
-        crate::shape::of(&self.world, name)
+        crate::shape::of(&self.declarations, name)
     }
 
     /// Returns whether the function `name` takes `&mut self`. If it does not, it cannot keep state between
     /// calls.
     #[must_use]
     pub fn changes_self(&self, name: &str) -> bool {
-        self.world.function(name).is_some_and(|it| it.has_self && matches!(it.params[0], Ty::Ref(true, _)))
+        self.declarations.function(name).is_some_and(|it| it.has_self && matches!(it.params[0], Ty::Ref(true, _)))
     }
 
     /// Returns the field names of the struct `name` in storage order, or an empty list if it is not a struct.
     #[must_use]
     pub fn fields(&self, name: &str) -> Vec<String> {
-        self.world.types.get(name).map_or_else(Vec::new, |ty| {
+        self.declarations.types.get(name).map_or_else(Vec::new, |ty| {
             let fields = ty.variants.first().filter(|_| !ty.is_enum).map(|it| it.fields.as_slice());
             fields.unwrap_or_default().iter().map(|(name, _)| name.to_string()).collect()
         })
@@ -275,20 +275,20 @@ impl Program {
 
     /// Returns the index of the variant `name` of the enum `of`, as used in [`Value::Variant`].
     #[must_use]
-    pub fn variant(&self, of: &str, name: &str) -> Option<u16> {
-        let place = self.world.types.get(of)?.variants.iter().position(|it| &*it.name == name)?;
-        u16::try_from(place).ok()
+    pub fn variant(&self, owner: &str, name: &str) -> Option<u16> {
+        let index = self.declarations.types.get(owner)?.variants.iter().position(|it| &*it.name == name)?;
+        u16::try_from(index).ok()
     }
 }
 
 impl Machine<'_> {
     /// Replaces every reference in `value` with a copy of its referent, so that it can be returned to the
     /// host.
-    fn own(&mut self, value: &mut Value) -> EvalResult<()> {
+    fn make_owned(&mut self, value: &mut Value) -> EvalResult<()> {
         while let Value::Ref(place) = value {
             *value = self.copy(*place)?;
         }
-        value.parts_mut().map_or(Ok(()), |parts| parts.iter_mut().try_for_each(|part| self.own(part)))
+        value.parts_mut().map_or(Ok(()), |parts| parts.iter_mut().try_for_each(|part| self.make_owned(part)))
     }
 
     /// Evaluates `Default::default()` for the type `ty`.
@@ -314,7 +314,7 @@ impl Machine<'_> {
                 Value::List((0..*length).map(|_| self.default(of, at)).collect::<EvalResult<_>>()?)
             }
             Ty::Ref(_, to) if matches!(**to, Ty::Str) => Value::Str("".into()),
-            Ty::Named(name, args) => match program.world.default_of(name) {
+            Ty::Named(name, args) => match program.declarations.default_of(name) {
                 _ if &**name == "Option" => Value::option(None),
                 _ if &**name == "Box" => self.default(&args[0], at)?,
                 _ if &**name == "Range" => Value::List(vec![self.default(&args[0], at)?; 2]),
@@ -323,18 +323,18 @@ impl Machine<'_> {
                         .iter()
                         .zip(args)
                         .map(|(param, arg)| (param.to_string().into(), self.resolved(arg).into_owned()));
-                    self.call_with(program.world.id(own), arguments.collect(), self.stack.len(), at)?
+                    self.call_with(program.declarations.id(own), arguments.collect(), self.stack.len(), at)?
                 }
                 Some(Signature { code: crate::library::Code::Own(id), .. }) => {
                     self.call(*id, self.stack.len(), at)?
                 }
-                _ => match program.world.types.get(&**name) {
+                _ => match program.declarations.types.get(&**name) {
                     Some(own) => {
                         let variant = &own.variants[own.default];
                         let fields = variant
                             .fields
                             .iter()
-                            .map(|(_, ty)| self.default(&program.world.normalised(own.with(ty, args)), at));
+                            .map(|(_, ty)| self.default(&program.declarations.normalised(own.with(ty, args)), at));
                         let fields = fields.collect::<EvalResult<Vec<_>>>()?;
                         if own.is_enum {
                             Value::Variant(own.default as u16, fields)
@@ -350,9 +350,9 @@ impl Machine<'_> {
     }
 
     /// Stores `value` in the call site's spare stack slot and returns a reference to it.
-    pub(crate) fn keep(&mut self, value: Value, site: &crate::ir::CallSite) -> EvalResult {
+    pub(crate) fn store_temporary(&mut self, value: Value, site: &crate::ir::CallSite) -> EvalResult {
         let place = self.find(&crate::ir::PlaceExpr::Slot(site.spare))?;
-        *self.look_mut(place) = value;
+        *self.value_at_mut(place) = value;
         Ok(Value::Ref(place))
     }
 }

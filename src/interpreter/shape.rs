@@ -62,7 +62,7 @@ impl Walk<'_> {
         self.parts += 1;
         if self.parts > MAX_TYPE_PARTS || depth > DEPTH {
             let what = format!("this type has more than {MAX_TYPE_PARTS} parts or {DEPTH} levels");
-            return Err(Diagnostic::reading(self.at, what).help("use a `Vec` for parts of one kind"));
+            return Err(Diagnostic::compile_error(self.at, what).help("use a `Vec` for parts of one kind"));
         }
         let world = self.world;
         let is_derived = |key: &Ty| ty.is("HashSet") || ty.is("HashMap") || !world.has_own_order(key);
@@ -91,12 +91,12 @@ impl Walk<'_> {
                 }
                 _ => self.declared(ty, name, args, depth)?,
             },
-            _ => return Err(self.refusal(ty)),
+            _ => return Err(self.unsupported_type(ty)),
         })
     }
 
     fn declared(&mut self, ty: &Ty, name: &str, args: &[Ty], depth: usize) -> Result<Shape, Diagnostic> {
-        let own = self.world.types.get(name).ok_or_else(|| self.refusal(ty))?;
+        let own = self.world.types.get(name).ok_or_else(|| self.unsupported_type(ty))?;
         let outer = self.at;
         if own.at.line > 0 {
             self.at = own.at;
@@ -110,7 +110,7 @@ impl Walk<'_> {
                     self.shape(&self.world.normalised(own.with(ty, args)), depth + 1)?,
                 ));
             }
-            variants.push((crate::text::shown(&variant.name), fields));
+            variants.push((crate::text::demangle(&variant.name), fields));
         }
         self.at = outer;
         Ok(match own.is_enum {
@@ -119,8 +119,8 @@ impl Walk<'_> {
         })
     }
 
-    fn refusal(&self, ty: &Ty) -> Diagnostic {
-        Diagnostic::reading(self.at, format!("a `{ty}` cannot be stored or sent"))
+    fn unsupported_type(&self, ty: &Ty) -> Diagnostic {
+        Diagnostic::compile_error(self.at, format!("a `{ty}` cannot be stored or sent"))
             .help("use numbers, `bool`, `String`, tuples, structs, enums and collections of these")
     }
 }

@@ -16,7 +16,7 @@ use crate::library;
 
 /// Number of errors after which error recovery stops. A cycle of constants or types would produce errors
 /// forever.
-const MAX_FAULTS: usize = 200;
+const MAX_ERRORS: usize = 200;
 
 /// Maximum number of additional unsupported features listed in an error's help text.
 const MAX_NAMED: usize = 20;
@@ -30,7 +30,7 @@ impl Mode<'_> {
         stand_in: impl FnOnce() -> T,
     ) -> Result<T, Diagnostic> {
         match (done, self) {
-            (Err(fault), Self::Survey(faults)) if faults.borrow().len() < MAX_FAULTS => {
+            (Err(fault), Self::Survey(faults)) if faults.borrow().len() < MAX_ERRORS => {
                 faults.borrow_mut().push(fault);
                 Ok(stand_in())
             }
@@ -46,7 +46,7 @@ pub(crate) fn complete(first: Diagnostic, file: &syn::File, text: &str) -> Diagn
     let mut scan = Scan::default();
     scan.read(text.parse().unwrap_or_default(), true);
     let mut lacks: Vec<Diagnostic> =
-        faults.take().into_iter().chain(last).filter(|it| scan.is_lack(it)).collect();
+        faults.take().into_iter().chain(last).filter(|it| scan.is_unsupported_feature(it)).collect();
     let checked = lacks.len();
     for (name, fault) in scan.suspects {
         let is_told =
@@ -94,7 +94,7 @@ struct Scan {
 
 impl Scan {
     /// Returns whether an error reports an unsupported feature and is not caused by an earlier error.
-    fn is_lack(&self, fault: &Diagnostic) -> bool {
+    fn is_unsupported_feature(&self, fault: &Diagnostic) -> bool {
         let is_missing = ["no method named", "no function or associated", "unresolved import"];
         let is_missing = is_missing.iter().any(|start| fault.what.starts_with(start));
         (is_missing && !self.declared.contains(subject(fault)) || fault.what.contains(" here"))
@@ -136,7 +136,7 @@ impl Scan {
                     let is_path = is_sign(at + 1, ':') && is_sign(at + 2, ':');
                     let fault = if is_sign(before, '.') && !is_sign(at.wrapping_sub(2), '.') {
                         let is_lacking =
-                            (has_arguments || is_path) && name != "into_iter" && !library::is_anywhere(&name);
+                            (has_arguments || is_path) && name != "into_iter" && !library::has_function_named(&name);
                         is_lacking.then(|| {
                             unknown(ident.span(), &name).help(absent_method("", &name).unwrap_or_default())
                         })

@@ -13,33 +13,33 @@ use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::types::Int;
 pub(crate) use cfg::Build;
 pub(crate) use modules::in_crate;
-pub(crate) use names::shown;
+pub(crate) use names::demangle;
 
 /// Maximum size of the source code in bytes. Learners may write 32,000, which leaves room for code that a
 /// caller appends.
 pub const MAX_BYTES: usize = 36_000;
 /// Maximum nesting depth of brackets.
-const BRACKETS: usize = 60;
+const MAX_BRACKET_DEPTH: usize = 60;
 /// Maximum number of consecutive tokens without a `;`, `,`, `{` or `}`.
-const STRETCH: usize = 300;
+const MAX_TOKEN_RUN: usize = 300;
 
 /// Parses source code into a `syn` syntax tree.
 pub(crate) fn parse(text: &str, build: Build) -> Result<syn::File, Diagnostic> {
     if text.len() > MAX_BYTES {
-        let fault = Diagnostic::reading(
+        let fault = Diagnostic::compile_error(
             SourcePos::default(),
             format!("the program has {} bytes, but the limit is {MAX_BYTES}", text.len()),
         );
         return Err(fault.help("leave out what the exercise does not need"));
     }
-    brackets(text)?;
+    check_brackets(text)?;
     let tokens: TokenStream = text.parse().map_err(|bad: proc_macro2::LexError| {
-        Diagnostic::reading(bad.span(), "this can't be read")
+        Diagnostic::compile_error(bad.span(), "this can't be read")
             .help("is a quote missing, or is there a stray character?")
     })?;
-    measure(&tokens)?;
+    check_token_runs(&tokens)?;
     let tokens = if text.contains("cfg") { build.configure(tokens, Delimiter::Brace) } else { Ok(tokens) };
-    tokens.and_then(modules::flatten).and_then(|tokens| syn::parse2(names::separate(tokens, None))).map_err(
+    tokens.and_then(modules::flatten).and_then(|tokens| syn::parse2(names::mangle_reserved(tokens, None))).map_err(
         |bad| {
             let what = bad.to_string();
             let what = what.replace("unexpected end of input, ", "something is missing here: ");
@@ -50,12 +50,12 @@ pub(crate) fn parse(text: &str, build: Build) -> Result<syn::File, Diagnostic> {
                 // Report the missing separator at the end of the previous line, not at the start of the next.
                 let sign = if what.contains(';') { "a `;`" } else { "a comma" };
                 let help = format!("is {sign} missing at the end of line {}?", end.line);
-                return Diagnostic::reading(end, what).help(help);
+                return Diagnostic::compile_error(end, what).help(help);
             }
-            let help = way_out(text, at, &what);
+            let help = syntax_help(text, at, &what);
             let foreign = FOREIGN_WORDS.into_iter().find(|(_, own)| *own == help);
             let what = foreign.map_or(what, |(word, _)| format!("Rust has no `{word}`"));
-            Diagnostic::reading(at, what).help(help)
+            Diagnostic::compile_error(at, what).help(help)
         },
     )
 }
@@ -63,7 +63,7 @@ pub(crate) fn parse(text: &str, build: Build) -> Result<syn::File, Diagnostic> {
 /// Python's Boolean operators, each with a help message. The parser's own error for them would be misleading.
 const FOREIGN_WORDS: [(&str, &str); 3] = [("and", "write `&&`"), ("or", "write `||`"), ("not", "write `!`")];
 
-fn is_sign(token: &TokenTree, sign: char) -> bool {
+fn is_punct(token: &TokenTree, sign: char) -> bool {
     matches!(token, TokenTree::Punct(punct) if punct.as_char() == sign)
 }
 
@@ -87,7 +87,7 @@ fn end_before(text: &str, at: SourcePos) -> Option<SourcePos> {
 
 /// Returns help text for a syntax error, or an empty string. Recognises syntax from other languages and
 /// common omissions.
-fn way_out(text: &str, at: SourcePos, what: &str) -> String {
+fn syntax_help(text: &str, at: SourcePos, what: &str) -> String {
     let Some(line) = text.lines().nth((at.line as usize).wrapping_sub(1)) else { return String::new() };
     let place =
         line.char_indices().nth((at.column as usize).saturating_sub(1)).map_or(line.len(), |(it, _)| it);
@@ -132,7 +132,7 @@ fn way_out(text: &str, at: SourcePos, what: &str) -> String {
 }
 
 /// Checks that brackets are balanced and not nested too deeply, and reports the first error.
-fn brackets(text: &str) -> Result<(), Diagnostic> {
+fn check_brackets(text: &str) -> Result<(), Diagnostic> {
     let mut open: Vec<(char, SourcePos)> = Vec::new();
     let (mut line, mut column) = (1, 0);
     let mut rest = text.chars().peekable();
@@ -172,7 +172,7 @@ fn brackets(text: &str) -> Result<(), Diagnostic> {
                     }
                 }
                 if depth > 0 {
-                    return Err(Diagnostic::reading(at, "this comment has no end").help("close it with `*/`"));
+                    return Err(Diagnostic::compile_error(at, "this comment has no end").help("close it with `*/`"));
                 }
             }
             // A raw string has no escapes, and ends with as many `#` as it begins with.
@@ -184,7 +184,7 @@ fn brackets(text: &str) -> Result<(), Diagnostic> {
                 column += hashes as u32 + 1;
                 while !read.ends_with(&end) {
                     let c = rest.next().ok_or_else(|| {
-                        Diagnostic::reading(at, "this string has no end")
+                        Diagnostic::compile_error(at, "this string has no end")
                             .help(format!("close it with `{end}`"))
                     })?;
                     (line, column) = if c == '\n' { (line + 1, 0) } else { (line, column + 1) };
@@ -209,12 +209,12 @@ fn brackets(text: &str) -> Result<(), Diagnostic> {
                     }
                 }
                 if is_open {
-                    return Err(Diagnostic::reading(at, "this string has no end").help("close it with `\"`"));
+                    return Err(Diagnostic::compile_error(at, "this string has no end").help("close it with `\"`"));
                 }
             }
             c if !c.is_ascii() && c.is_whitespace() => {
                 let what = format!("unknown start of token: {}", c.escape_unicode());
-                return Err(Diagnostic::reading(at, what).help(
+                return Err(Diagnostic::compile_error(at, what).help(
                     "this character only looks like a space, and may come from a web page: replace \
                      it with a space",
                 ));
@@ -236,9 +236,9 @@ fn brackets(text: &str) -> Result<(), Diagnostic> {
             }
             '(' | '[' | '{' => {
                 open.push((c, at));
-                if open.len() > BRACKETS {
-                    let what = format!("more than {BRACKETS} brackets are open here");
-                    return Err(Diagnostic::reading(at, what).help("give parts of it names with `let`"));
+                if open.len() > MAX_BRACKET_DEPTH {
+                    let what = format!("more than {MAX_BRACKET_DEPTH} brackets are open here");
+                    return Err(Diagnostic::compile_error(at, what).help("give parts of it names with `let`"));
                 }
             }
             ')' | ']' | '}' => {
@@ -256,11 +256,11 @@ fn brackets(text: &str) -> Result<(), Diagnostic> {
                     }
                     Some((it, from)) => {
                         let what = format!("`{c}` does not match the `{it}` of line {}", from.line);
-                        return Err(Diagnostic::reading(at, what)
+                        return Err(Diagnostic::compile_error(at, what)
                             .help("close the most recently opened bracket first"));
                     }
                     None => {
-                        return Err(Diagnostic::reading(at, format!("`{c}` has no opening bracket"))
+                        return Err(Diagnostic::compile_error(at, format!("`{c}` has no opening bracket"))
                             .help("remove it"));
                     }
                 }
@@ -272,29 +272,29 @@ fn brackets(text: &str) -> Result<(), Diagnostic> {
     match open.pop() {
         Some(last) => {
             let (c, at) = suspect.unwrap_or(last);
-            Err(Diagnostic::reading(at, format!("this `{c}` is never closed")))
+            Err(Diagnostic::compile_error(at, format!("this `{c}` is never closed")))
         }
         None => Ok(()),
     }
 }
 
 /// Rejects long token sequences that could nest deeply without brackets, such as a thousand `!` or `&`.
-fn measure(tokens: &TokenStream) -> Result<(), Diagnostic> {
+fn check_token_runs(tokens: &TokenStream) -> Result<(), Diagnostic> {
     let mut stretch = 0;
     for token in tokens.clone() {
         stretch += 1;
         match &token {
             TokenTree::Punct(sign) if matches!(sign.as_char(), ';' | ',') => stretch = 0,
             TokenTree::Group(group) => {
-                measure(&group.stream())?;
+                check_token_runs(&group.stream())?;
                 if group.delimiter() == Delimiter::Brace {
                     stretch = 0;
                 }
             }
             _ => {}
         }
-        if stretch > STRETCH {
-            return Err(Diagnostic::reading(token.span(), "this expression is too long to be read here")
+        if stretch > MAX_TOKEN_RUN {
+            return Err(Diagnostic::compile_error(token.span(), "this expression is too long to be read here")
                 .help("give parts of it names with `let`"));
         }
     }

@@ -12,7 +12,7 @@ pub const MAX_TYPE_PARTS: usize = 500;
 
 /// Returns the error for a type that exceeds `MAX_TYPE_PARTS`.
 pub(crate) fn too_large(at: SourcePos) -> Diagnostic {
-    Diagnostic::reading(at, format!("this type has more than {MAX_TYPE_PARTS} parts, which is the maximum"))
+    Diagnostic::compile_error(at, format!("this type has more than {MAX_TYPE_PARTS} parts, which is the maximum"))
         .help("use a `Vec` or a struct instead of nested tuples; a type that holds itself needs a struct")
 }
 
@@ -119,7 +119,7 @@ impl Ty {
         Self::Named(name.into(), args.into())
     }
 
-    pub(crate) fn to(self, is_mutable: bool) -> Self {
+    pub(crate) fn into_ref(self, is_mutable: bool) -> Self {
         Self::Ref(is_mutable, Box::new(self))
     }
 
@@ -195,8 +195,8 @@ impl Ty {
 impl fmt::Display for Ty {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let list = |f: &mut fmt::Formatter<'_>, items: &[Self]| {
-            for (place, item) in items.iter().enumerate() {
-                write!(f, "{}{item}", if place > 0 { ", " } else { "" })?;
+            for (index, item) in items.iter().enumerate() {
+                write!(f, "{}{item}", if index > 0 { ", " } else { "" })?;
             }
             Ok(())
         };
@@ -270,7 +270,7 @@ impl Infer {
     }
 
     /// Resolves inference variables at the top level of `ty` only.
-    pub(crate) fn look(&self, ty: &Ty) -> Ty {
+    pub(crate) fn resolve_shallow(&self, ty: &Ty) -> Ty {
         let mut ty = ty.clone();
         while let Ty::Var(var) = ty {
             match &self.vars[var] {
@@ -282,27 +282,27 @@ impl Infer {
     }
 
     /// Resolves all bound inference variables in `ty`, recursively.
-    pub(crate) fn full(&self, ty: &Ty) -> Ty {
-        ty.map(&mut |it| match self.look(it) {
+    pub(crate) fn resolve_deep(&self, ty: &Ty) -> Ty {
+        ty.map(&mut |it| match self.resolve_shallow(it) {
             Ty::Var(var) => Some(Ty::Var(var)),
-            known if matches!(it, Ty::Var(_)) => Some(self.full(&known)),
+            known if matches!(it, Ty::Var(_)) => Some(self.resolve_deep(&known)),
             _ => None,
         })
     }
 
     /// Resolves `ty` after inference has finished, defaulting undetermined integer types to `i32`.
-    pub(crate) fn done(&self, ty: &Ty) -> Ty {
-        self.full(ty).map(&mut |it| self.is_open_number(it).then_some(Ty::Int(Int::I32)))
+    pub(crate) fn resolve_final(&self, ty: &Ty) -> Ty {
+        self.resolve_deep(ty).map(&mut |it| self.is_open_number(it).then_some(Ty::Int(Int::I32)))
     }
 
     /// Returns whether `ty` is an integer whose exact type is not yet inferred.
     pub(crate) fn is_open_number(&self, ty: &Ty) -> bool {
-        matches!(self.look(ty), Ty::Var(var) if matches!(self.vars[var], Known::Number))
+        matches!(self.resolve_shallow(ty), Ty::Var(var) if matches!(self.vars[var], Known::Number))
     }
 
     /// Returns whether `ty` is an integer type, whether or not its exact type is inferred yet.
     pub(crate) fn is_number(&self, ty: &Ty) -> bool {
-        matches!(self.look(ty), Ty::Int(_)) || self.is_open_number(ty)
+        matches!(self.resolve_shallow(ty), Ty::Int(_)) || self.is_open_number(ty)
     }
 
     /// Formats `ty` for an error message.
@@ -311,12 +311,12 @@ impl Infer {
             return "{integer}".to_owned();
         }
         let number = |it: &Ty| self.is_open_number(it).then(|| Ty::named("{integer}", []));
-        self.full(ty).map(&mut { number }).to_string()
+        self.resolve_deep(ty).map(&mut { number }).to_string()
     }
 
     /// Unifies two types. Returns `false` if they are incompatible.
     pub(crate) fn unify(&mut self, a: &Ty, b: &Ty) -> bool {
-        let (a, b) = (self.look(a), self.look(b));
+        let (a, b) = (self.resolve_shallow(a), self.resolve_shallow(b));
         match (&a, &b) {
             (Ty::Var(one), Ty::Var(other)) if one == other => true,
             (Ty::Var(var), other) | (other, Ty::Var(var)) => {
@@ -328,7 +328,7 @@ impl Infer {
                     self.vars[*open] = Known::All(Ty::Var(*var));
                     return true;
                 }
-                if other.any(&mut |part| self.look(part) == Ty::Var(*var)) {
+                if other.any(&mut |part| self.resolve_shallow(part) == Ty::Var(*var)) {
                     return false;
                 }
                 self.bind(*var, other)
@@ -386,7 +386,7 @@ impl Infer {
     }
 
     fn expanded_size(&self, ty: &Ty) -> usize {
-        ty.size(&mut |var| match self.look(&Ty::Var(var)) {
+        ty.size(&mut |var| match self.resolve_shallow(&Ty::Var(var)) {
             Ty::Var(_) => 1,
             known => self.expanded_size(&known),
         })

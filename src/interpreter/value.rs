@@ -48,7 +48,7 @@ pub struct Closure {
     /// The call that created the closure, as (index in the call stack, unique call ID).
     pub(crate) made_in: (u16, u32),
     /// The captured values, in the order of the closure's capture list.
-    pub(crate) taken: Vec<Value>,
+    pub(crate) captured: Vec<Value>,
     /// The type arguments of the generic function that created the closure, if any.
     pub(crate) type_arguments: Option<TypeArguments>,
 }
@@ -63,7 +63,7 @@ const DEPTH: usize = 10;
 pub struct Place {
     pub(crate) root: u16,
     length: u8,
-    pub(crate) is_stretch: bool,
+    pub(crate) is_slice: bool,
     pub(crate) start: u16,
     pub(crate) end: u16,
     path: [u16; DEPTH],
@@ -71,7 +71,7 @@ pub struct Place {
 
 impl Place {
     pub(crate) fn slot(root: usize) -> Self {
-        Self { root: root as u16, length: 0, is_stretch: false, start: 0, end: 0, path: [0; DEPTH] }
+        Self { root: root as u16, length: 0, is_slice: false, start: 0, end: 0, path: [0; DEPTH] }
     }
 
     pub(crate) fn path(&self) -> &[u16] {
@@ -81,19 +81,19 @@ impl Place {
     /// Returns the location of the field or element with index `part`, or `None` if the path would be too
     /// long.
     pub(crate) fn part(mut self, part: usize) -> Option<Self> {
-        let part = if self.is_stretch { part + usize::from(self.start) } else { part };
+        let part = if self.is_slice { part + usize::from(self.start) } else { part };
         *self.path.get_mut(usize::from(self.length))? = u16::try_from(part).ok()?;
         self.length += 1;
-        self.is_stretch = false;
+        self.is_slice = false;
         Some(self)
     }
 
     /// Returns the location of the subslice `start..end` of the list at this location.
-    pub(crate) fn stretch(mut self, start: usize, end: usize) -> Self {
-        let first = if self.is_stretch { self.start } else { 0 };
+    pub(crate) fn slice(mut self, start: usize, end: usize) -> Self {
+        let first = if self.is_slice { self.start } else { 0 };
         self.start = first + start as u16;
         self.end = first + end as u16;
-        self.is_stretch = true;
+        self.is_slice = true;
         self
     }
 }
@@ -168,7 +168,7 @@ impl Value {
 
     /// Appends an encoding of the value that is unique within its type. Returns `false` if it contains
     /// something that cannot be encoded, such as a string or reference.
-    pub(crate) fn spell(&self, into: &mut Vec<i128>) -> bool {
+    pub(crate) fn encode_key(&self, into: &mut Vec<i128>) -> bool {
         match self {
             Self::Int(number) => into.push(*number),
             Self::Float(number) => into.push(number.to_bits().into()),
@@ -191,7 +191,7 @@ impl Value {
     pub fn weight(&self) -> usize {
         match self {
             Self::Iter(iter) => 1 + iter.weight(),
-            Self::Closure(closure) => 1 + closure.taken.iter().map(Self::weight).sum::<usize>(),
+            Self::Closure(closure) => 1 + closure.captured.iter().map(Self::weight).sum::<usize>(),
             _ => {
                 1 + self
                     .parts()
@@ -235,8 +235,8 @@ impl std::fmt::Display for Value {
             Self::Str(text) => f.write_str(text),
             Self::List(parts) => {
                 f.write_str("[")?;
-                for (place, part) in parts.iter().enumerate() {
-                    write!(f, "{}{part}", if place > 0 { " " } else { "" })?;
+                for (index, part) in parts.iter().enumerate() {
+                    write!(f, "{}{part}", if index > 0 { " " } else { "" })?;
                 }
                 f.write_str("]")
             }

@@ -23,7 +23,7 @@ pub(crate) static LAMPORT: Exercise = Exercise {
     demands: "struct Lamport; impl Lamport {
         fn default() -> Self {} fn tick(&mut self) -> u64 {} fn merge(&mut self, seen: u64) -> u64 {}
     }",
-    kept: &[],
+    read_only_fields: &[],
     judge: |program, seeds| runs::judge(&Lamport(program), seeds),
     example: |program| example::play(&Lamport(program)),
 };
@@ -40,7 +40,7 @@ pub(crate) static VECTOR: Exercise = Exercise {
     demands: "struct Vector; impl Vector {
         fn new(me: usize, nodes: usize) -> Self {} fn tick(&mut self) -> Vec<u64> {} fn merge(&mut self, seen: &[u64]) -> Vec<u64> {}
     }",
-    kept: &[],
+    read_only_fields: &[],
     judge: |program, seeds| runs::judge(&Vector(program), seeds),
     example: |program| example::play(&Vector(program)),
 };
@@ -56,7 +56,7 @@ trait Clock {
     fn merge(&self, clock: &mut Value, seen: &Value) -> Result<Value, Diagnostic>;
     /// Checks the timestamps of two events, where `is_cause` says whether `earlier` happened before `later`.
     /// On a violation, returns a message with the placeholders `{first}` and `{second}`.
-    fn wrong(&self, earlier: &Value, later: &Value, is_cause: bool) -> Option<&'static str>;
+    fn violation(&self, earlier: &Value, later: &Value, is_cause: bool) -> Option<&'static str>;
     /// Returns an error message if a single timestamp is malformed, for example a vector of the wrong length.
     fn malformed(&self, _stamp: &Value, _nodes: usize) -> Option<String> {
         None
@@ -85,7 +85,7 @@ impl Clock for Lamport<'_> {
         self.0.call("Lamport::merge", Some(clock), &mut [seen.clone()])
     }
 
-    fn wrong(&self, earlier: &Value, later: &Value, is_cause: bool) -> Option<&'static str> {
+    fn violation(&self, earlier: &Value, later: &Value, is_cause: bool) -> Option<&'static str> {
         let is_smaller = earlier.number() < later.number();
         (is_cause && !is_smaller).then_some(translated!("judge.clock.not-smaller"))
     }
@@ -113,7 +113,7 @@ impl Clock for Vector<'_> {
         self.0.call("Vector::merge", Some(clock), &mut [seen.clone()])
     }
 
-    fn wrong(&self, earlier: &Value, later: &Value, is_cause: bool) -> Option<&'static str> {
+    fn violation(&self, earlier: &Value, later: &Value, is_cause: bool) -> Option<&'static str> {
         let pairs = earlier.parts().iter().zip(later.parts()).map(|(a, b)| (a.number(), b.number()));
         let (less, more) = pairs.fold((false, false), |(less, more), (a, b)| (less || a < b, more || a > b));
         let (is_smaller, is_larger) = (less && !more, more && !less);
@@ -188,12 +188,12 @@ impl World {
     fn act<C: Clock>(&mut self, clock: &C, act: Act) -> Result<Option<Violation>, Diagnostic> {
         let (node, sent) = match act {
             Act::Does(node, times) => {
-                let mut wrong = self.one(clock, Act::Does(node, 1), node, None)?;
+                let mut wrong = self.add_event(clock, Act::Does(node, 1), node, None)?;
                 for _ in 1..times {
                     if wrong.is_some() {
                         break;
                     }
-                    wrong = self.again(clock)?;
+                    wrong = self.repeat_last(clock)?;
                 }
                 return Ok(wrong);
             }
@@ -203,15 +203,15 @@ impl World {
                 (to, Some(sent))
             }
         };
-        self.one(clock, act, node, sent)
+        self.add_event(clock, act, node, sent)
     }
 
     /// Repeats the most recent event if it is a local one. Unless the new timestamp causes a violation,
     /// merges the two into one entry.
-    fn again<C: Clock>(&mut self, clock: &C) -> Result<Option<Violation>, Diagnostic> {
+    fn repeat_last<C: Clock>(&mut self, clock: &C) -> Result<Option<Violation>, Diagnostic> {
         let Some(Event { act: Act::Does(node, times), .. }) = self.events.last() else { return Ok(None) };
         let (node, times) = (*node, *times);
-        let wrong = self.one(clock, Act::Does(node, 1), node, None)?;
+        let wrong = self.add_event(clock, Act::Does(node, 1), node, None)?;
         if wrong.is_none()
             && let Some(mut last) = self.events.pop()
             && let Some(before) = self.events.pop()
@@ -223,7 +223,7 @@ impl World {
         Ok(wrong)
     }
 
-    fn one<C: Clock>(
+    fn add_event<C: Clock>(
         &mut self,
         clock: &C,
         act: Act,
@@ -255,14 +255,14 @@ impl World {
         }
         for earlier in (0..here).rev() {
             let is_cause = past >> earlier & 1 == 1;
-            if let Some(words) = clock.wrong(&self.events[earlier].stamp, &self.events[here].stamp, is_cause)
+            if let Some(words) = clock.violation(&self.events[earlier].stamp, &self.events[here].stamp, is_cause)
             {
                 let (first, second) = self.names(earlier, here);
-                let told = |name: String, place: usize| {
-                    say!("judge.clock.stamp", name, stamp = self.events[place].stamp)
+                let told = |name: String, index: usize| {
+                    say!("judge.clock.stamp", name, stamp = self.events[index].stamp)
                 };
                 let why =
-                    upper(&fill(words, &[("first", &told(first, earlier)), ("second", &told(second, here))]));
+                    capitalise(&fill(words, &[("first", &told(first, earlier)), ("second", &told(second, here))]));
                 return Ok(Some(Violation { pair: (earlier, here), why, fault: None }));
             }
         }
@@ -272,8 +272,8 @@ impl World {
     /// Returns the index of the send event and the receiver of message `id`, or `None` if it has not been
     /// sent.
     fn sent(&self, id: usize) -> Option<(usize, usize)> {
-        self.events.iter().enumerate().find_map(|(place, event)| match event.act {
-            Act::Sends(it, _, to) if it == id => Some((place, to)),
+        self.events.iter().enumerate().find_map(|(index, event)| match event.act {
+            Act::Sends(it, _, to) if it == id => Some((index, to)),
             _ => None,
         })
     }
@@ -293,7 +293,7 @@ impl World {
             }
             Act::Does(..) | Act::Sends(..) => (old, new),
             Act::Gets(_) => {
-                let nth = |place: usize| match self.events[place].act {
+                let nth = |index: usize| match self.events[index].act {
                     Act::Gets(id) => id,
                     _ => 0,
                 };
@@ -303,22 +303,22 @@ impl World {
     }
 
     /// Describes the event with the given index, for an error message.
-    fn name(&self, place: usize) -> String {
-        self.name_as(place, "")
+    fn name(&self, index: usize) -> String {
+        self.name_as(index, "")
     }
 
     /// Describes an event, inserting the qualifier `which` (such as "earlier") to distinguish it from a
     /// similar one.
-    fn name_as(&self, place: usize, which: &str) -> String {
+    fn name_as(&self, index: usize, which: &str) -> String {
         let node = |node: usize| format!("S{}", node + 1);
-        match self.events[place].act {
+        match self.events[index].act {
             Act::Does(at, 1) => say!("judge.clock.local", which, node = node(at)),
             Act::Does(at, times) => say!("judge.clock.last-local", times, node = node(at)),
             Act::Talks(at, times) => say!("judge.clock.nth-arrival", times, node = node(at)),
             Act::Sends(_, from, to) => say!("judge.clock.message", which, from = node(from), to = node(to)),
             Act::Gets(id) => {
                 let from = self.sent(id).map_or(0, |(sent, _)| self.events[sent].node);
-                say!("judge.clock.arrival", which, from = node(from), to = node(self.events[place].node))
+                say!("judge.clock.arrival", which, from = node(from), to = node(self.events[index].node))
             }
         }
     }
@@ -340,11 +340,11 @@ impl World {
             let last = nodes.min(known.max(node + 1) + 1);
             acts.extend((0..last).filter(|to| *to != node).map(|to| Act::Sends(self.events.len(), node, to)));
         }
-        acts.extend(self.under_way().into_iter().map(Act::Gets));
+        acts.extend(self.in_flight().into_iter().map(Act::Gets));
         acts
     }
 
-    fn under_way(&self) -> Vec<usize> {
+    fn in_flight(&self) -> Vec<usize> {
         let arrived = |id: &usize| self.events.iter().any(|event| event.act == Act::Gets(*id));
         let sent = self
             .events
@@ -373,25 +373,25 @@ impl World {
         Run { printed: self.printed.clone(), ..Run::new(nodes, self.events.iter().map(step).collect()) }
     }
 
-    fn broken<C: Clock>(&self, wrong: Violation, seed: Option<u64>) -> FailedClaim {
+    fn broken<C: Clock>(&self, violation: Violation, seed: Option<u64>) -> FailedClaim {
         let mut run = self.run();
-        run.steps[wrong.pair.0].is_marked = true;
-        let last = &mut run.steps[wrong.pair.1];
+        run.steps[violation.pair.0].is_marked = true;
+        let last = &mut run.steps[violation.pair.1];
         last.is_marked = true;
-        if wrong.fault.is_some() && !matches!(last.kind, Kind::Gets(_)) {
+        if violation.fault.is_some() && !matches!(last.kind, Kind::Gets(_)) {
             last.kind = Kind::Does(translated!("judge.clock.stops").to_owned());
         }
         FailedClaim {
             claim: C::CLAIM.to_owned(),
-            why: wrong.why,
+            why: violation.why,
             run,
             seed,
-            fault: wrong.fault.map(crate::mistake),
+            fault: violation.fault.map(crate::mistake),
         }
     }
 }
 
-fn upper(words: &str) -> String {
+fn capitalise(words: &str) -> String {
     let mut letters = words.chars();
     letters.next().map_or_else(String::new, |first| first.to_uppercase().chain(letters).collect())
 }

@@ -34,7 +34,7 @@ pub(crate) static ELECTOR: Exercise = Exercise {
             fn wake(&mut self, net: &mut Net) {}
             fn message(&mut self, from: usize, message: Message, net: &mut Net) {}
         }",
-    kept: &[],
+    read_only_fields: &[],
     judge: runs::judge,
     example: example::play,
 };
@@ -81,12 +81,12 @@ struct World<'p> {
     steps: Vec<Step>,
     /// Whether to record readable descriptions of the steps. Disabled for the thousands of searched runs that
     /// are never displayed.
-    is_told: bool,
+    describes_steps: bool,
     /// Whether voting twice in one term is itself reported as a violation. Normally only its consequence, two
     /// leaders, is reported.
-    counts_votes: bool,
+    forbids_double_votes: bool,
     /// Whether a very high term has been injected, which the recorded actions alone would not produce.
-    is_far: bool,
+    has_injected_term: bool,
     acts: Vec<Act>,
     /// The lines printed while the nodes were being created.
     printed: Vec<String>,
@@ -112,13 +112,13 @@ fn name(node: usize) -> String {
 impl<'p> World<'p> {
     fn new(program: &'p Program, nodes: usize) -> Result<Self, Diagnostic> {
         let fields = program.fields("Net");
-        let place = |name: &str| fields.iter().position(|it| it == name).unwrap_or(0);
+        let index = |name: &str| fields.iter().position(|it| it == name).unwrap_or(0);
         let start =
             |me| program.call("Elector::new", None, &mut [Value::Int(me as i128), Value::Int(nodes as i128)]);
         let (nodes, printed) = crate::start_all(program, nodes, |me| start(me).map(Rc::new))?;
         Ok(Self {
             program,
-            fields: (place("sent"), place("leads")),
+            fields: (index("sent"), index("leads")),
             asks: program.variant("Message", "Ask").unwrap_or(0),
             nodes,
             net: Rc::new(program.make_default("Net")?),
@@ -126,9 +126,9 @@ impl<'p> World<'p> {
             leaders: BTreeMap::new(),
             votes: BTreeMap::new(),
             steps: Vec::new(),
-            is_told: true,
-            counts_votes: false,
-            is_far: false,
+            describes_steps: true,
+            forbids_double_votes: false,
+            has_injected_term: false,
             acts: Vec::new(),
             printed,
         })
@@ -144,7 +144,7 @@ impl<'p> World<'p> {
     }
 
     fn step(&mut self, node: usize, kind: Kind, stamp: String) {
-        let kind = if self.is_told { kind } else { Kind::Does(String::new()) };
+        let kind = if self.describes_steps { kind } else { Kind::Does(String::new()) };
         self.steps.push(Step::new(node, kind, stamp));
     }
 
@@ -161,16 +161,16 @@ impl<'p> World<'p> {
                 let [net] = args;
                 (node, net, done)
             }
-            (Act::Arrives(from, to, _), Some(place)) => {
-                self.mail[place].arrived += 1;
-                if let Value::Variant(tag, parts) = &*self.mail[place].message
+            (Act::Arrives(from, to, _), Some(index)) => {
+                self.mail[index].arrived += 1;
+                if let Value::Variant(tag, parts) = &*self.mail[index].message
                     && *tag != self.asks
                     && let Some(term) = parts.first().and_then(Value::number)
                 {
                     self.votes.entry((to, term.into())).or_insert_with(|| BTreeSet::from([to])).insert(from);
                 }
-                self.step(to, Kind::Gets(self.mail[place].step), String::new());
-                let mut args = [Value::Int(from as i128), Value::clone(&self.mail[place].message), net];
+                self.step(to, Kind::Gets(self.mail[index].step), String::new());
+                let mut args = [Value::Int(from as i128), Value::clone(&self.mail[index].message), net];
                 let done =
                     program.call("Elector::message", Some(Rc::make_mut(&mut self.nodes[to])), &mut args);
                 let [_, _, net] = args;
@@ -179,14 +179,14 @@ impl<'p> World<'p> {
             (Act::Arrives(..), None) => unreachable!("it is possible"),
         };
         let here = self.steps.len() - 1;
-        if self.is_told {
+        if self.describes_steps {
             self.steps[here].printed = program.take_printed();
         }
         match done {
-            Ok(_) => self.read(node, &net),
+            Ok(_) => self.apply_outputs(node, &net),
             Err(fault) if fault.when == DiagnosticKind::Unwritten => Err(fault),
             // With such high terms, even a correct program may exceed the interpreter's limits.
-            Err(fault) if self.is_far && fault.when.is_limit() => Err(fault),
+            Err(fault) if self.has_injected_term && fault.when.is_limit() => Err(fault),
             Err(fault) if self.acts.len() > LONG && matches!(fault.when, DiagnosticKind::Spent | DiagnosticKind::Full) => {
                 Err(fault)
             }
@@ -201,7 +201,7 @@ impl<'p> World<'p> {
 
     /// Records the messages and leadership claims that `node` wrote to `net`, and returns the first violation
     /// among them.
-    fn read(&mut self, node: usize, net: &Value) -> Result<Option<Violation>, Diagnostic> {
+    fn apply_outputs(&mut self, node: usize, net: &Value) -> Result<Option<Violation>, Diagnostic> {
         let list = |place: usize| net.parts().get(place).map_or(&[][..], Value::parts);
         let mut before: Option<(&Value, usize)> = None;
         for sent in list(self.fields.0) {
@@ -221,14 +221,14 @@ impl<'p> World<'p> {
             let step = match before {
                 Some((words, step)) if words == message => step,
                 _ => {
-                    self.step(node, Kind::Sends(Vec::new(), self.words(message)), String::new());
+                    self.step(node, Kind::Sends(Vec::new(), self.message_label(message)), String::new());
                     self.steps.len() - 1
                 }
             };
             if let Kind::Sends(receivers, _) = &mut self.steps[step].kind {
                 receivers.push(to);
             }
-            if self.counts_votes
+            if self.forbids_double_votes
                 && let Some((other, first)) = self.voted(node, to, message)
             {
                 self.steps[first].is_marked = true;
@@ -257,21 +257,21 @@ impl<'p> World<'p> {
             let Value::Int(term) = term else { continue };
             self.step(node, Kind::Does(say!("judge.elector.leads", term)), String::new());
             let here = self.steps.len() - 1;
-            let most = self.votes.get(&(node, *term)).map_or(1, BTreeSet::len);
-            if 2 * most <= self.nodes.len() {
+            let max = self.votes.get(&(node, *term)).map_or(1, BTreeSet::len);
+            if 2 * max <= self.nodes.len() {
                 let all = self.nodes.len();
                 let mut others =
                     self.votes.iter().filter(|((voted, _), votes)| *voted == node && 2 * votes.len() > all);
                 let why = if let Some(((_, other), _)) = others.next_back() {
                     say!("judge.elector.other-term", node = name(node), term, other)
-                } else if most == 1 {
+                } else if max == 1 {
                     say!("judge.elector.no-votes", node = name(node), term)
                 } else {
                     say!(
                         "judge.elector.few-votes",
                         node = name(node),
                         term,
-                        most,
+                        most = max,
                         all,
                         hint = self.miscounted(node, *term)
                     )
@@ -325,8 +325,8 @@ impl<'p> World<'p> {
         both.map_or_else(String::new, |both| say!("judge.elector.for-both", node = name(both)))
     }
 
-    fn words(&self, message: &Value) -> String {
-        let (Value::Variant(tag, parts), true) = (message, self.is_told) else { return String::new() };
+    fn message_label(&self, message: &Value) -> String {
+        let (Value::Variant(tag, parts), true) = (message, self.describes_steps) else { return String::new() };
         let term = parts.first().map_or_else(String::new, ToString::to_string);
         if *tag == self.asks { say!("judge.elector.ask", term) } else { say!("judge.elector.yes", term) }
     }
@@ -352,12 +352,12 @@ impl<'p> World<'p> {
         let mut places = Vec::with_capacity(self.steps.len());
         let mut steps: Vec<Step> = Vec::new();
         let mut again = 0;
-        for (place, step) in self.steps.iter().enumerate() {
+        for (index, step) in self.steps.iter().enumerate() {
             let mut step = step.clone();
             match &mut step.kind {
                 Kind::Sends(to, _) => {
                     to.retain(|to| {
-                        let is_it = |mail: &Mail| (mail.step, mail.to) == (place, *to);
+                        let is_it = |mail: &Mail| (mail.step, mail.to) == (index, *to);
                         step.is_marked || self.mail.iter().any(|mail| is_it(mail) && mail.arrived > 0)
                     });
                     if to.is_empty() {
@@ -388,13 +388,13 @@ impl<'p> World<'p> {
         Run { printed: self.printed, ..Run::new((0..self.nodes.len()).map(name).collect(), steps) }
     }
 
-    fn broken(self, wrong: Violation, seed: Option<u64>) -> FailedClaim {
+    fn broken(self, violation: Violation, seed: Option<u64>) -> FailedClaim {
         FailedClaim {
-            claim: wrong.claim.to_owned(),
-            why: wrong.why,
+            claim: violation.claim.to_owned(),
+            why: violation.why,
             run: self.run(),
             seed,
-            fault: wrong.fault.map(crate::mistake),
+            fault: violation.fault.map(crate::mistake),
         }
     }
 

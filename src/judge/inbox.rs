@@ -28,7 +28,7 @@ pub(crate) static CAUSAL: Exercise = Exercise {
             fn new(me: usize, nodes: usize) -> Self {}
             fn rule(&self, from: usize, seen: &[u64]) -> Rule {}
         }",
-    kept: &["delivered"],
+    read_only_fields: &["delivered"],
     judge: runs::judge,
     example: example::play,
 };
@@ -82,7 +82,7 @@ struct World<'p> {
     steps: Vec<Step>,
     acts: Vec<Act>,
     /// Whether any message has arrived twice at the same node.
-    has_twice: bool,
+    has_duplicate: bool,
     /// Number of earlier messages from the first node, which every node has already delivered.
     before: u64,
     /// Custom node names. Nodes without one are called S1, S2 and so on.
@@ -116,7 +116,7 @@ impl<'p> World<'p> {
             notes: Vec::new(),
             steps: Vec::new(),
             acts: Vec::new(),
-            has_twice: false,
+            has_duplicate: false,
             before: 0,
             names: &[],
             printed,
@@ -141,18 +141,18 @@ impl<'p> World<'p> {
         self.steps.push(Step::new(node, kind, stamp));
     }
 
-    fn place(&self, id: usize) -> Option<usize> {
+    fn index_of(&self, id: usize) -> Option<usize> {
         self.notes.iter().position(|note| note.id == id)
     }
 
     fn is_possible(&self, act: Act) -> bool {
         match act {
             Act::Writes(..) => true,
-            Act::Arrives(id, _) => self.place(id).is_some(),
+            Act::Arrives(id, _) => self.index_of(id).is_some(),
         }
     }
 
-    fn told(&self, note: usize) -> String {
+    fn describe(&self, note: usize) -> String {
         say!("judge.causal.note-of", node = self.name(self.notes[note].author), nth = self.notes[note].nth)
     }
 
@@ -175,30 +175,30 @@ impl<'p> World<'p> {
                 Ok(None)
             }
             Act::Arrives(id, node) => {
-                let note = self.place(id).expect("it is possible");
-                self.has_twice |= self.nodes[node].arrived >> note & 1 == 1;
+                let note = self.index_of(id).expect("it is possible");
+                self.has_duplicate |= self.nodes[node].arrived >> note & 1 == 1;
                 self.nodes[node].arrived |= 1 << note;
                 let step = self.steps.len();
                 self.step(node, Kind::Gets(self.notes[note].step), String::new());
-                let (is_new, wrong) = self.ask(node, note, step)?;
+                let (is_new, wrong) = self.apply_rule(node, note, step)?;
                 if wrong.is_some() || !is_new {
                     return Ok(wrong);
                 }
-                self.ask_again(node)
+                self.retry_buffered(node)
             }
         }
     }
 
     /// After a delivery, applies the learner's rule to the node's buffered messages until no more can be
     /// delivered.
-    fn ask_again(&mut self, node: usize) -> Result<Option<Violation>, Diagnostic> {
+    fn retry_buffered(&mut self, node: usize) -> Result<Option<Violation>, Diagnostic> {
         let mut place = 0;
         while place < self.nodes[node].held.len() {
             let note = self.nodes[node].held.remove(place);
             let step = self.steps.len();
             let before = self.nodes[node].held.len();
-            self.step(node, Kind::Does(say!("judge.causal.takes-up", note = self.told(note))), String::new());
-            let (is_new, wrong) = self.ask(node, note, step)?;
+            self.step(node, Kind::Does(say!("judge.causal.takes-up", note = self.describe(note))), String::new());
+            let (is_new, wrong) = self.apply_rule(node, note, step)?;
             if wrong.is_some() {
                 return Ok(wrong);
             }
@@ -219,7 +219,7 @@ impl<'p> World<'p> {
 
     /// Calls the learner's rule for a message and applies its decision. Returns whether the message was
     /// delivered, and any violation.
-    fn ask(&mut self, node: usize, note: usize, step: usize) -> Result<(bool, Option<Violation>), Diagnostic> {
+    fn apply_rule(&mut self, node: usize, note: usize, step: usize) -> Result<(bool, Option<Violation>), Diagnostic> {
         let Note { author, seen, past, .. } = self.notes[note].clone();
         let counted = self.nodes[node].inbox.parts().get(self.field).cloned();
         let mut args = [Value::Int(author as i128), seen];
@@ -233,7 +233,7 @@ impl<'p> World<'p> {
             Err(fault) => {
                 let why = say!(
                     "judge.causal.stops",
-                    note = self.told(note),
+                    note = self.describe(note),
                     node = self.name(node),
                     what = fault.what
                 );
@@ -243,7 +243,7 @@ impl<'p> World<'p> {
             }
         };
         if self.nodes[node].inbox.parts().get(self.field) != counted.as_ref() {
-            let why = say!("judge.causal.changes", note = self.told(note), node = self.name(node));
+            let why = say!("judge.causal.changes", note = self.describe(note), node = self.name(node));
             let marks = vec![self.notes[note].step, step];
             return Ok((false, Some(Violation { claim: ALL, why, fault: None, marks })));
         }
@@ -261,7 +261,7 @@ impl<'p> World<'p> {
         }
         let delivered = self.nodes[node].delivered;
         let wrong = if delivered >> note & 1 == 1 {
-            let why = say!("judge.causal.twice", node = self.name(node), note = self.told(note));
+            let why = say!("judge.causal.twice", node = self.name(node), note = self.describe(note));
             Some(Violation { claim: ONCE, why, fault: None, marks: vec![self.notes[note].step, step] })
         } else {
             let missing = (0..self.notes.len()).find(|it| past & !delivered & 1 << it != 0);
@@ -271,7 +271,7 @@ impl<'p> World<'p> {
                 } else {
                     translated!("judge.causal.had-read")
                 };
-                let (late, early) = (self.told(note), self.told(missing));
+                let (late, early) = (self.describe(note), self.describe(missing));
                 let why = say!(
                     "judge.causal.early",
                     node = self.name(node),
@@ -293,16 +293,16 @@ impl<'p> World<'p> {
     fn begin(mut self, notes: u64) -> Self {
         (0..self.nodes.len()).for_each(|node| self.count(node, 0, notes));
         self.before = notes;
-        self.fold();
+        self.collapse_history();
         self
     }
 
     /// Fast-forwards like `begin`, but calls the learner's rule for every message. Stops before the first
     /// message that is not delivered, or after `steps` interpreter steps.
     fn deliver(&mut self, notes: u64, steps: u64) {
-        let most = self.program.spent() + steps;
+        let max = self.program.spent() + steps;
         let delivers = Ok(Value::Variant(self.rules[0], Vec::new()));
-        while self.before < notes && self.program.spent() < most {
+        while self.before < notes && self.program.spent() < max {
             let mut inbox = self.nodes[1].inbox.clone();
             let mut seen = self.nodes[0].inbox.parts().get(self.field).map_or(&[][..], Value::parts).to_vec();
             if let Some(Value::Int(count)) = seen.first_mut() {
@@ -319,12 +319,12 @@ impl<'p> World<'p> {
             (0..2).for_each(|node| self.count(node, 0, 1));
             self.before += 1;
         }
-        self.fold();
+        self.collapse_history();
     }
 
     /// Collapses the history so far into one event per node. All messages must come from the first node and
     /// have been delivered everywhere.
-    fn fold(&mut self) {
+    fn collapse_history(&mut self) {
         self.before += self.notes.len() as u64;
         self.notes.clear();
         self.acts.clear();
@@ -346,13 +346,13 @@ impl<'p> World<'p> {
     }
 
     /// Performs `acts` and checks the final state. Returns that state or the first violation.
-    fn all(mut self, acts: &[Act]) -> Result<Result<Self, FailedClaim>, Diagnostic> {
+    fn play_and_check(mut self, acts: &[Act]) -> Result<Result<Self, FailedClaim>, Diagnostic> {
         for act in acts {
             if let Some(wrong) = self.act(*act)? {
                 return Ok(Err(self.broken(wrong, None)));
             }
         }
-        match self.end() {
+        match self.check_final_state() {
             Some(wrong) => Ok(Err(self.broken(wrong, None))),
             None => Ok(Ok(self)),
         }
@@ -361,9 +361,9 @@ impl<'p> World<'p> {
     /// Returns the message arrivals that have not happened yet, in send order.
     fn missing(&self) -> Vec<Act> {
         let mut missing = Vec::new();
-        for (place, note) in self.notes.iter().enumerate() {
+        for (index, note) in self.notes.iter().enumerate() {
             let is_missing =
-                |node: &usize| *node != note.author && self.nodes[*node].arrived >> place & 1 == 0;
+                |node: &usize| *node != note.author && self.nodes[*node].arrived >> index & 1 == 0;
             missing.extend((0..self.nodes.len()).filter(is_missing).map(|node| Act::Arrives(note.id, node)));
         }
         missing
@@ -371,7 +371,7 @@ impl<'p> World<'p> {
 
     /// Checks that every message has been delivered and none is still buffered. Call it once all messages
     /// have arrived.
-    fn end(&self) -> Option<Violation> {
+    fn check_final_state(&self) -> Option<Violation> {
         for (node, state) in self.nodes.iter().enumerate() {
             let arrival = |note: usize| {
                 self.steps
@@ -386,24 +386,24 @@ impl<'p> World<'p> {
                 } else {
                     translated!("judge.causal.has-discarded")
                 };
-                let why = say!("judge.causal.never", node = self.name(node), note = self.told(note), how);
+                let why = say!("judge.causal.never", node = self.name(node), note = self.describe(note), how);
                 return Some(Violation { claim: ALL, why, fault: None, marks: mark(note) });
             }
             if let Some(note) = state.held.first() {
-                let why = say!("judge.causal.still-holds", node = self.name(node), note = self.told(*note));
+                let why = say!("judge.causal.still-holds", node = self.name(node), note = self.describe(*note));
                 return Some(Violation { claim: ALL, why, fault: None, marks: mark(*note) });
             }
         }
         None
     }
 
-    fn broken(mut self, wrong: Violation, seed: Option<u64>) -> FailedClaim {
-        for mark in wrong.marks {
+    fn broken(mut self, violation: Violation, seed: Option<u64>) -> FailedClaim {
+        for mark in violation.marks {
             self.steps[mark].is_marked = true;
         }
         // Draw only the messages that arrived. The run ends here, with the others still in flight.
-        for (place, note) in self.notes.iter().enumerate() {
-            let arrived = |node: &usize| self.nodes[*node].arrived >> place & 1 == 1;
+        for (index, note) in self.notes.iter().enumerate() {
+            let arrived = |node: &usize| self.nodes[*node].arrived >> index & 1 == 1;
             let step = &mut self.steps[note.step];
             if let Kind::Sends(to, words) = &mut step.kind {
                 to.retain(arrived);
@@ -413,11 +413,11 @@ impl<'p> World<'p> {
             }
         }
         FailedClaim {
-            claim: wrong.claim.to_owned(),
-            why: wrong.why,
+            claim: violation.claim.to_owned(),
+            why: violation.why,
             run: self.run(),
             seed,
-            fault: wrong.fault.map(crate::mistake),
+            fault: violation.fault.map(crate::mistake),
         }
     }
 

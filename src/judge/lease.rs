@@ -14,7 +14,7 @@ use lightcone_words::{say, translated};
 
 use crate::chance::Chance;
 use crate::shrink::{Played, smaller, smallest};
-use crate::{FailedClaim, Exercise, FULL, JudgeOutcome, Kind, Run, STEPS, Step};
+use crate::{FailedClaim, Exercise, OVERFLOW_VALUES, JudgeOutcome, Kind, Run, STEPS, Step};
 
 pub(crate) static LEASE: Exercise = Exercise {
     id: "lease",
@@ -29,7 +29,7 @@ pub(crate) static LEASE: Exercise = Exercise {
         struct Storage;
         impl Client { fn default() -> Self {} fn may_write(&self, now: u64) -> bool {} }
         impl Storage { fn default() -> Self {} fn accepts(&mut self, token: u64) -> bool {} }",
-    kept: &["asked", "granted", "lease"],
+    read_only_fields: &["asked", "granted", "lease"],
     judge,
     example: example::play,
 };
@@ -47,7 +47,7 @@ const MANY: usize = 40;
 
 /// Number of times that a client checks its lease during the lease's first half, in the test of repeated
 /// checks.
-const LOOKS: u64 = 12;
+const REPEATED_CHECKS: u64 = 12;
 
 /// The lease durations that are tested, in milliseconds.
 const LEASES: [u64; 4] = [1_000, 600, 40_000, 20_000_000];
@@ -74,7 +74,7 @@ fn judge(program: &Program, seeds: Range<u64>) -> Result<JudgeOutcome, Diagnosti
     if let Some(fault) = unwritten {
         return Err(fault);
     }
-    Ok(match smallest(program, seeds, |seed| Ok(draw(program, seed)?.map(|broken| (broken, ()))))? {
+    Ok(match smallest(program, seeds, |seed| Ok(random_run(program, seed)?.map(|broken| (broken, ()))))? {
         Ok((broken, ())) => JudgeOutcome::Broken(broken),
         Err(runs) => JudgeOutcome::Kept(runs, CLIENTS.len() + 1),
     })
@@ -86,19 +86,19 @@ fn small_writes(program: &Program) -> Result<Option<FailedClaim>, Diagnostic> {
     for length in 1..=4_u32 {
         for number in 0..3_u64.pow(length) {
             let tokens: Vec<u64> = (0..length).rev().map(|place| 1 + number / 3_u64.pow(place) % 3).collect();
-            if let Some((_, broken)) = write(program, &tokens, None)? {
+            if let Some((_, broken)) = check_writes(program, &tokens, None)? {
                 return Ok(Some(broken));
             }
         }
     }
     // A solution may be correct only for small tokens.
-    for token in (1..HIGHEST).chain(FULL.map(|full| full - 1)) {
+    for token in (1..HIGHEST).chain(OVERFLOW_VALUES.map(|full| full - 1)) {
         if program.spent() > STEPS / 2 {
             break;
         }
         let tokens = [token, token + 1, token, 1];
-        if let Some((tokens, broken)) = write(program, &tokens, None)? {
-            let (_, broken) = smaller(tokens, broken, |tokens| write(program, tokens, None))?;
+        if let Some((tokens, broken)) = check_writes(program, &tokens, None)? {
+            let (_, broken) = smaller(tokens, broken, |tokens| check_writes(program, tokens, None))?;
             return Ok(Some(broken));
         }
     }
@@ -107,8 +107,8 @@ fn small_writes(program: &Program) -> Result<Option<FailedClaim>, Diagnostic> {
         if program.spent() > STEPS / 2 {
             break;
         }
-        if let Some((tokens, broken)) = write(program, &tokens, None)? {
-            let (_, broken) = smaller(tokens, broken, |tokens| write(program, tokens, None))?;
+        if let Some((tokens, broken)) = check_writes(program, &tokens, None)? {
+            let (_, broken) = smaller(tokens, broken, |tokens| check_writes(program, tokens, None))?;
             return Ok(Some(broken));
         }
     }
@@ -131,17 +131,17 @@ fn long_writes() -> impl Iterator<Item = Vec<u64>> {
     [first(1, 1), first(2, 1), rising].into_iter().chain(late).chain([
         between(0),
         between(1),
-        vec![1, FULL[3]],
+        vec![1, OVERFLOW_VALUES[3]],
     ])
 }
 
 /// Sends writes with the given `tokens` to the learner's storage, in order, and returns the first violation.
-fn write(program: &Program, tokens: &[u64], seed: Option<u64>) -> Result<Played<u64, FailedClaim>, Diagnostic> {
+fn check_writes(program: &Program, tokens: &[u64], seed: Option<u64>) -> Result<Played<u64, FailedClaim>, Diagnostic> {
     let mut storage = program.make_default("Storage")?;
     let printed = program.take_printed();
     let mut answers = Vec::new();
-    for (place, token) in tokens.iter().enumerate() {
-        let highest = tokens[..place].iter().max().copied().unwrap_or(0);
+    for (index, token) in tokens.iter().enumerate() {
+        let highest = tokens[..index].iter().max().copied().unwrap_or(0);
         let (answer, fault) =
             match program.call("Storage::accepts", Some(&mut storage), &mut [Value::Int((*token).into())]) {
                 Ok(answer) => (answer == Value::Bool(true), None),
@@ -160,9 +160,9 @@ fn write(program: &Program, tokens: &[u64], seed: Option<u64>) -> Result<Played<
             None if !answer && *token >= highest => (NEEDLESS, say!("judge.lease.needless.why", token)),
             None => continue,
         };
-        let run = Run { printed, ..writes(&tokens[..=place], &answers) };
+        let run = Run { printed, ..writes(&tokens[..=index], &answers) };
         let broken = FailedClaim { claim: claim.to_owned(), why, run, seed, fault: fault.map(crate::mistake) };
-        return Ok(Some((tokens[..=place].to_vec(), broken)));
+        return Ok(Some((tokens[..=index].to_vec(), broken)));
     }
     Ok(None)
 }
@@ -183,10 +183,10 @@ fn writes(tokens: &[u64], answers: &[(&str, Vec<String>)]) -> Run {
     let storage = CLIENTS.len();
     let mut steps: Vec<Step> = Vec::new();
     let mut sent: Vec<Option<usize>> = vec![None; tokens.len()];
-    for place in 0..tokens.len() {
+    for index in 0..tokens.len() {
         // Before this write arrives, all writes from the same or earlier lock holders have been sent.
         let mut due: Vec<usize> =
-            (place..tokens.len()).filter(|it| sent[*it].is_none() && tokens[*it] <= tokens[place]).collect();
+            (index..tokens.len()).filter(|it| sent[*it].is_none() && tokens[*it] <= tokens[index]).collect();
         due.sort_by_key(|it| (tokens[*it], *it));
         for write in due {
             sent[write] = Some(steps.len());
@@ -197,16 +197,16 @@ fn writes(tokens: &[u64], answers: &[(&str, Vec<String>)]) -> Run {
                 say!("judge.lease.token", token = tokens[write]),
             ));
         }
-        let kind = Kind::Gets(sent[place].unwrap_or(0));
+        let kind = Kind::Gets(sent[index].unwrap_or(0));
         steps.push(Step {
             node: storage,
             kind,
-            stamp: answers[place].0.to_owned(),
-            printed: answers[place].1.clone(),
-            is_marked: place + 1 == tokens.len(),
+            stamp: answers[index].0.to_owned(),
+            printed: answers[index].1.clone(),
+            is_marked: index + 1 == tokens.len(),
         });
     }
-    let highest = (0..tokens.len()).rev().max_by_key(|place| tokens[*place]).unwrap_or(0);
+    let highest = (0..tokens.len()).rev().max_by_key(|index| tokens[*index]).unwrap_or(0);
     if let Some(step) = steps.iter().rposition(|step| step.kind == Kind::Gets(sent[highest].unwrap_or(0))) {
         steps[step].is_marked = true;
     }
@@ -248,7 +248,7 @@ struct LeaseCheck {
 fn small_leases(program: &Program) -> Result<Option<FailedClaim>, Diagnostic> {
     for lease in LEASES {
         // The clock may overflow a narrow integer type in the middle of a lease.
-        for asked in [5_000, 0].into_iter().chain(FULL.map(|full| full - lease.min(FULL[0]) / 2)) {
+        for asked in [5_000, 0].into_iter().chain(OVERFLOW_VALUES.map(|full| full - lease.min(OVERFLOW_VALUES[0]) / 2)) {
             // In the last two cases, the grant is in flight for most of the lease, and for longer than the
             // lease.
             for way in [20, 0, lease / 2 - 1, lease - 100, lease + 50] {
@@ -267,15 +267,15 @@ fn small_leases(program: &Program) -> Result<Option<FailedClaim>, Diagnostic> {
         // A client that has written may write again.
         let mut look = LeaseCheck { asked: 5_000, granted: 5_020, lease, now: 5_020, before: 0 };
         let mut client = look.client(program)?;
-        for before in 0..LOOKS {
-            look = LeaseCheck { now: 5_020 + before * (lease / 2 - 20) / LOOKS, before, ..look };
+        for before in 0..REPEATED_CHECKS {
+            look = LeaseCheck { now: 5_020 + before * (lease / 2 - 20) / REPEATED_CHECKS, before, ..look };
             if let Err(broken) = look.ask(program, &mut client, None)? {
                 return Ok(Some(broken));
             }
         }
     }
     // Pause the client for so long that the elapsed time overflows a narrow integer type.
-    for pause in FULL {
+    for pause in OVERFLOW_VALUES {
         let look = LeaseCheck { asked: 5_000, granted: 5_020, lease: LEASES[0], now: 5_020 + pause, before: 0 };
         if let Err(broken) = look.ask(program, &mut look.client(program)?, None)? {
             return Ok(Some(broken));
@@ -291,8 +291,8 @@ impl LeaseCheck {
         if let Value::List(parts) = &mut client {
             let fields = program.fields("Client");
             for (name, value) in [("asked", self.asked), ("granted", self.granted), ("lease", self.lease)] {
-                if let Some(place) = fields.iter().position(|it| it == name) {
-                    parts[place] = Value::Int(value.into());
+                if let Some(index) = fields.iter().position(|it| it == name) {
+                    parts[index] = Value::Int(value.into());
                 }
             }
         }
@@ -371,7 +371,7 @@ impl LeaseCheck {
 /// Executes a random run in which clients take turns holding the lock. Each checks its lease at random times
 /// and writes if allowed. Some pause before writing, so their writes arrive while another client holds the
 /// lock.
-fn draw(program: &Program, seed: u64) -> Result<Option<FailedClaim>, Diagnostic> {
+fn random_run(program: &Program, seed: u64) -> Result<Option<FailedClaim>, Diagnostic> {
     let mut chance = Chance::new(seed);
     let lease = 100 + chance.below(2_000) as u64;
     let mut mail: Vec<(u64, u64)> = Vec::new();
@@ -403,9 +403,9 @@ fn draw(program: &Program, seed: u64) -> Result<Option<FailedClaim>, Diagnostic>
     }
     mail.sort_unstable();
     let tokens: Vec<u64> = mail.into_iter().map(|(_, token)| token).collect();
-    match write(program, &tokens, Some(seed))? {
+    match check_writes(program, &tokens, Some(seed))? {
         Some((tokens, broken)) => {
-            let (_, broken) = smaller(tokens, broken, |tokens| write(program, tokens, Some(seed)))?;
+            let (_, broken) = smaller(tokens, broken, |tokens| check_writes(program, tokens, Some(seed)))?;
             Ok(Some(broken))
         }
         None => Ok(None),

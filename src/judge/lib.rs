@@ -64,7 +64,7 @@ pub struct Exercise {
     /// The types and function signatures that a solution must define, as Rust source.
     demands: &'static str,
     /// Names of the fields that the judge sets and that the learner's code must not assign to.
-    kept: &'static [&'static str],
+    read_only_fields: &'static [&'static str],
     judge: fn(&Program, Range<u64>) -> Result<JudgeOutcome, Diagnostic>,
     /// Executes the example run, stopping early at a function that is not yet implemented.
     example: fn(&Program) -> Result<Example, Diagnostic>,
@@ -92,7 +92,7 @@ pub const SEEDS: Range<u64> = 0..1_000;
 pub(crate) const STEPS: u64 = 10_000_000;
 
 /// The smallest values that overflow `i16`, `u16`, `i32` and `u32`.
-pub(crate) const FULL: [u64; 4] = [1 << 15, 1 << 16, 1 << 31, 1 << 32];
+pub(crate) const OVERFLOW_VALUES: [u64; 4] = [1 << 15, 1 << 16, 1 << 31, 1 << 32];
 
 /// All exercises, in the order in which they are taught.
 pub const ALL: [&Exercise; 5] =
@@ -176,7 +176,7 @@ impl Exercise {
     fn refused(&self, fault: Diagnostic) -> Verdict {
         let mut mistake = mistake(fault);
         let is_kept = |name: &&&str| mistake.what.contains(&format!("assign to `self.{name}"));
-        if let Some(name) = self.kept.iter().find(is_kept) {
+        if let Some(name) = self.read_only_fields.iter().find(is_kept) {
             mistake.help = say!("judge.kept", name);
         }
         Verdict::Refused(mistake)

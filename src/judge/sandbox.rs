@@ -24,7 +24,7 @@ use cache::read;
 use codec::{decode, encode};
 use protocol::{Function, Protocol};
 use runner::Runner;
-use show::harmless;
+use show::sanitise;
 
 /// Maximum length of a printed line or a failure message, in characters.
 const MAX_SENTENCE: usize = 300;
@@ -67,8 +67,8 @@ fn mistake(fault: &Diagnostic) -> SourceError {
     SourceError {
         line: fault.at.line,
         column: fault.at.column,
-        what: harmless(&fault.what, MAX_SENTENCE),
-        help: harmless(&fault.help, MAX_HELP),
+        what: sanitise(&fault.what, MAX_SENTENCE),
+        help: sanitise(&fault.help, MAX_HELP),
     }
 }
 
@@ -88,26 +88,26 @@ impl Protocol {
                 Reply::Kinds { labels: show::kinds(&self.message), values: traitor::values(&self.message) }
             }
             Request::Inputs => Reply::Inputs {
-                reads_clock: self.graph.names(&["Net::now", "Net::wall"]),
-                draws: self.graph.names(&["Net::random", "Net::seed"]),
+                reads_clock: self.graph.uses_any(&["Net::now", "Net::wall"]),
+                draws: self.graph.uses_any(&["Net::random", "Net::seed"]),
             },
             Request::Call(call) => Reply::Call(self.outcome(call)),
             Request::Lines(call) => Reply::Lines(self.lines_of(text, call)?),
             Request::Culprit(views) => {
                 let check = self.function(Entry::AtEnd)?;
-                Reply::Culprit(culprit::find(&self.program, check, &self.observed(check, views))?)
+                Reply::Culprit(culprit::find(&self.program, check, &self.check_arguments(check, views))?)
             }
             Request::RowsRead(call) => Reply::RowsRead(self.rows_read(call)?),
             Request::Show(state) => {
-                let node = self.node_of(state);
+                let node = self.decode_node(state);
                 Reply::Show { json: show::json(&node, &self.node), rows: show::rows(&node, self.fields()) }
             }
-            Request::Split(state) => Reply::Split(fields::split(&[WHOLE], &self.node_of(state), &self.node)),
+            Request::Split(state) => Reply::Split(fields::split(&[WHOLE], &self.decode_node(state), &self.node)),
             Request::Compare(old, new) => {
-                Reply::Compare(fields::compare(&self.node_of(old), &self.node_of(new), &self.node))
+                Reply::Compare(fields::compare(&self.decode_node(old), &self.decode_node(new), &self.node))
             }
             Request::Fields(old, new) => {
-                Reply::Fields(fields::list(&self.node_of(old), &self.node_of(new), &self.node))
+                Reply::Fields(fields::list(&self.decode_node(old), &self.decode_node(new), &self.node))
             }
             Request::Describe(message) => {
                 let (message, shape) = self.payload(message)?;
@@ -141,31 +141,31 @@ impl Protocol {
 
     /// Decodes a node's serialised state. A node that is down or about to start has default values, except
     /// for its `disk` field.
-    fn node_of(&self, state: &[u8]) -> Value {
+    fn decode_node(&self, state: &[u8]) -> Value {
         if let [WHOLE, bytes @ ..] = state
             && let Some(node) = decode(bytes, &self.node)
         {
             return node;
         }
-        let mut node = self.fresh.0.clone();
-        if let ([DISK, bytes @ ..], Some((place, shape)), Value::List(fields)) =
+        let mut node = self.default_node.0.clone();
+        if let ([DISK, bytes @ ..], Some((index, shape)), Value::List(fields)) =
             (state, self.disk(), &mut node)
             && let Some(disk) = decode(bytes, shape)
         {
-            fields[place] = disk;
+            fields[index] = disk;
         }
         node
     }
 
     /// Takes the decoded node out of the cache, or decodes it with [`Protocol::node_of`] on a miss.
     fn take_node(&self, state: &[u8]) -> Value {
-        self.cache.take_node(state).unwrap_or_else(|| self.node_of(state))
+        self.cache.take_node(state).unwrap_or_else(|| self.decode_node(state))
     }
 
     fn put_node(&self, state: Bytes, node: Value) {
         // Also compare the debug output, in which NaN equals itself.
         debug_assert!(
-            node == self.node_of(&state) || format!("{node:?}") == format!("{:?}", self.node_of(&state))
+            node == self.decode_node(&state) || format!("{node:?}") == format!("{:?}", self.decode_node(&state))
         );
         self.cache.put_node(state, node);
     }
@@ -188,7 +188,7 @@ impl Protocol {
 
     /// Builds the arguments of an `always` or `at_end` check: the node states, then any further per-node data
     /// that its signature requests.
-    fn observed(&self, check: Function, views: &[NodeView]) -> Vec<Value> {
+    fn check_arguments(&self, check: Function, views: &[NodeView]) -> Vec<Value> {
         let nodes = views.iter().map(|view| self.take_node(&view.state)).collect();
         [Value::List(nodes)].into_iter().chain(check.facts(views)).collect()
     }

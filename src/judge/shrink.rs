@@ -63,9 +63,9 @@ pub(crate) fn smallest<T>(
     let mut found: Option<(FailedClaim, T)> = None;
     let mut more = usize::MAX;
     let mut kept = 0;
-    let most = program.spent() + STEPS;
+    let max = program.spent() + STEPS;
     for seed in seeds {
-        if more == 0 || program.spent() > most {
+        if more == 0 || program.spent() > max {
             break;
         }
         more -= 1;

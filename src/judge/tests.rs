@@ -21,7 +21,7 @@ struct SampleSolution {
 ///
 /// A solution without a `struct` consists of snippets separated by `--`, which fill the starter code's
 /// placeholders in order.
-fn written(exercise: &Exercise, file: &str) -> Vec<SampleSolution> {
+fn load_solutions(exercise: &Exercise, file: &str) -> Vec<SampleSolution> {
     // This path must work from this package and from `tests/units`.
     let path = format!("{}/../../src/judge/exercises/{}/{file}.txt", env!("CARGO_MANIFEST_DIR"), exercise.id);
     let all = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"));
@@ -142,7 +142,7 @@ fn sixteen_bit_overflow_is_detected_in_few_steps() {
         ("elector", "terms of two bytes that stop"),
     ] {
         let exercise = Exercise::find(id).expect("it is there");
-        let wrong = written(exercise, "wrong").into_iter().find(|it| it.title.ends_with(title));
+        let wrong = load_solutions(exercise, "wrong").into_iter().find(|it| it.title.ends_with(title));
         let program = Program::read(&wrong.expect("it is there").text).expect("it can be read");
         assert!(matches!((exercise.judge)(&program, SEEDS), Ok(crate::Found::Broken(_))), "{title}");
         assert!(program.spent() < 800_000, "{title}: {} steps", program.spent());
@@ -155,7 +155,7 @@ fn correct_solutions_pass() {
     let mut failed = Vec::new();
     for exercise in ALL {
         let reference = SampleSolution { title: "solution".to_owned(), text: exercise.solution.to_owned() };
-        let all = written(exercise, "right");
+        let all = load_solutions(exercise, "right");
         assert!(all.len() >= 10, "{}: only {} right solutions", exercise.id, all.len());
         for SampleSolution { title, text } in [reference].into_iter().chain(all) {
             let crate::Report { verdict, example, .. } = exercise.report(&text, SEEDS);
@@ -171,7 +171,7 @@ fn correct_solutions_pass() {
 fn wrong_solutions_get_minimal_counterexamples() {
     let mut failed = Vec::new();
     for exercise in ALL {
-        let all = written(exercise, "wrong");
+        let all = load_solutions(exercise, "wrong");
         assert!(all.len() >= 20, "{}: only {} mistakes", exercise.id, all.len());
         for SampleSolution { title, text } in all {
             let (events, _) = title.split_once(' ').expect("a mistake begins with the length of its run");

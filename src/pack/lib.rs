@@ -88,7 +88,7 @@ pub fn pack(
     let listed = site.0.keys().filter(|name| original(name).is_none() && is_listed(name));
     kit.files = listed.cloned().collect();
     if let Some(course) = course {
-        add(&mut site, &mut kit, course)?;
+        install_course(&mut site, &mut kit, course)?;
     }
     previews::update(&mut site, base.filter(|_| is_hosted))?;
     kit.files.retain(|name| site.0.contains_key(name));
@@ -105,12 +105,12 @@ pub fn pack(
 }
 
 /// Installs `course` in the site. Built-in lessons are kept, because lessons link to each other.
-fn add(site: &mut Files, kit: &mut Kit, course: &Course) -> PackResult {
+fn install_course(site: &mut Files, kit: &mut Kit, course: &Course) -> PackResult {
     // Remove translations of `course.txt`, which would override the new one.
     kit.files.retain(|name| !name.ends_with(&format!("/{LIST}")));
     site.0.retain(|name, _| kit.files.iter().any(|kept| kept == original(name).unwrap_or(name)));
     // Restore the placeholders, which a lesson of an earlier course may have replaced.
-    for place in placeholders::places().filter(|place| kit.files.contains(place)) {
+    for place in placeholders::paths().filter(|place| kit.files.contains(place)) {
         site.put(&place, placeholders::CONTENT.to_owned());
     }
     for (id, text) in &course.lessons {

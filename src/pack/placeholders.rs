@@ -10,6 +10,6 @@ const IDS: [&str; 5] = ["lab", "challenges", "play", "practice", "step"];
 pub const CONTENT: &str = "<!-- A placeholder. Replace it if your lesson has this name. -->\n";
 
 /// Returns the paths of all placeholder files in a site.
-pub fn places() -> impl Iterator<Item = String> {
+pub fn paths() -> impl Iterator<Item = String> {
     IDS.into_iter().flat_map(|id| ["md", "md.txt"].map(|ending| format!("{}{id}.{ending}", crate::LESSONS)))
 }

@@ -85,8 +85,8 @@ pub struct Asker {
 
 impl Asker {
     /// Creates a client that sends its request to the node `of`.
-    pub fn new(of: NodeId, patience: Patience) -> Self {
-        Self { of, patience, asked: 0, answers: 0 }
+    pub fn new(target: NodeId, timeout: Patience) -> Self {
+        Self { of: target, patience: timeout, asked: 0, answers: 0 }
     }
 }
 

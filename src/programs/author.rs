@@ -42,7 +42,7 @@ pub const WRITE: &str = "write";
 pub const TRIM: &str = "trim";
 
 /// The time that a station takes to compute a correction.
-const THINKING: Duration = Duration::micros(100);
+const TRIM_DELAY: Duration = Duration::micros(100);
 
 /// The amount that a correction adds to the roll angle, in thousandths of a degree.
 const HALF_A_DEGREE: i32 = 500;
@@ -147,7 +147,7 @@ impl Author {
         }
         cx.persist("known", &self.known);
         if is_news && let Some(trim) = self.trims.take() {
-            cx.set_timer(TimerId::new(TRIM, trim), THINKING);
+            cx.set_timer(TimerId::new(TRIM, trim), TRIM_DELAY);
         }
     }
 }

@@ -46,8 +46,8 @@ pub const SLOW: &str = "slow";
 pub const VERSION: &str = "version";
 
 /// The software version with a performance bug, in which every job takes `MISTAKE` times as long.
-const BAD: u16 = 2;
-const MISTAKE: u64 = 40;
+const BUGGY_VERSION: u16 = 2;
+const BUG_SLOWDOWN: u64 = 40;
 
 const SERVICE: TimerId = TimerId::new("service", 0);
 
@@ -98,7 +98,7 @@ impl Backend {
 
     /// Returns the total factor by which service times are currently multiplied.
     fn slowdown(&self) -> u64 {
-        self.slowness.saturating_mul(if self.version == BAD { MISTAKE } else { 1 })
+        self.slowness.saturating_mul(if self.version == BUGGY_VERSION { BUG_SLOWDOWN } else { 1 })
     }
 
     fn begin(&self, cx: &mut Context<'_>) {

@@ -136,7 +136,7 @@ impl Herald {
         self.held.len()
     }
 
-    fn tell(&mut self, news: News, cx: &mut Context<'_>) {
+    fn announce(&mut self, news: News, cx: &mut Context<'_>) {
         self.read[self.me.index()] += 1;
         self.told.push((self.read.clone(), news));
         for node in NodeId::first(self.read.len()).filter(|&node| node != self.me) {
@@ -161,7 +161,7 @@ impl Herald {
     }
 
     /// Delivers held-back broadcasts until none is deliverable. Each delivery may unblock others.
-    fn read_on(&mut self, cx: &mut Context<'_>) {
+    fn deliver_ready(&mut self, cx: &mut Context<'_>) {
         while let Some(next) =
             self.held.iter().find(|(from, counts, ..)| self.may_read(*from, counts)).cloned()
         {
@@ -172,13 +172,13 @@ impl Herald {
                 continue;
             };
             *read = count.max(*read);
-            cx.end(holds(news), None);
+            cx.end(holdback_label(news), None);
             match news {
                 News::Target(target) => {
                     self.target = target;
                     cx.about(received).local_nth(READS, target);
                     if self.part == Part::Commands {
-                        self.tell(News::Point, cx);
+                        self.announce(News::Point, cx);
                     }
                 }
                 News::Point => {
@@ -229,13 +229,13 @@ impl Actor for Herald {
             Talk::Say(counts, news) => {
                 let is_first = self.held.is_empty();
                 if !self.may_read(from, &counts) {
-                    cx.begin(holds(news), None);
+                    cx.begin(holdback_label(news), None);
                     if is_first && self.asks {
                         cx.set_timer(MISSING, ASKS_EVERY);
                     }
                 }
                 self.held.insert((from, counts, news, cx.received()));
-                self.read_on(cx);
+                self.deliver_ready(cx);
                 if self.held.is_empty() {
                     cx.cancel_timer(MISSING);
                 }
@@ -257,7 +257,7 @@ impl Actor for Herald {
     fn order(&mut self, order: &Order, cx: &mut Context<'_>) {
         if order.what == TARGET {
             self.target = order.number as u32;
-            self.tell(News::Target(self.target), cx);
+            self.announce(News::Target(self.target), cx);
         }
     }
 }
@@ -270,7 +270,7 @@ fn send(to: NodeId, counts: &[u32], news: News, cx: &mut Context<'_>) {
     }
 }
 
-const fn holds(news: News) -> &'static str {
+const fn holdback_label(news: News) -> &'static str {
     match news {
         News::Target(_) => "holds a target back",
         News::Point => "holds \"point\" back",

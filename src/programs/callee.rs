@@ -93,9 +93,9 @@ impl Actor for Callee {
 
     fn card(&self, card: &mut Card) {
         for (caller, ran) in &self.shown {
-            let is_repeat = |place, call| ran.iter().take(place).any(|earlier| earlier == call);
+            let is_repeat = |index, call| ran.iter().take(index).any(|earlier| earlier == call);
             let calls =
-                ran.iter().enumerate().map(|(place, call)| Item::from(call).wrong(is_repeat(place, call)));
+                ran.iter().enumerate().map(|(index, call)| Item::from(call).wrong(is_repeat(index, call)));
             card.keys(format!("ran for {}", card.name(*caller)), calls, 1);
         }
         card.count("runs", self.runs);

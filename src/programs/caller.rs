@@ -45,7 +45,7 @@ pub const GAVE_UP: &str = "gave up";
 /// The label of the span during which the caller waits for a call to end.
 const WAITS: &str = "waits for call";
 
-const PATIENCE: &str = "timeout";
+const TIMEOUT_TIMER: &str = "timeout";
 
 /// Where a caller sends its calls, and how long it waits for them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -90,7 +90,7 @@ impl Caller {
         *asked += 1;
         cx.again(*asked > 1).send_nth(callee, CALL, nth(call), &Remote::Call { call });
         if let Some(patience) = patience {
-            cx.set_timer(TimerId::new(PATIENCE, nth(call)), patience);
+            cx.set_timer(TimerId::new(TIMEOUT_TIMER, nth(call)), patience);
         }
     }
 }
@@ -101,7 +101,7 @@ impl Actor for Caller {
     fn message(&mut self, _: NodeId, message: Remote, cx: &mut Context<'_>) {
         let Remote::Result { call } = message else { return };
         if self.open.remove(&call).is_some() {
-            cx.cancel_timer(TimerId::new(PATIENCE, nth(call)));
+            cx.cancel_timer(TimerId::new(TIMEOUT_TIMER, nth(call)));
             cx.end(WAITS, nth(call));
             self.returned.push(nth(call));
             cx.decide_nth(RETURNED, nth(call));
@@ -143,11 +143,11 @@ impl Actor for Caller {
         match self.manner {
             Manner::Local => {}
             Manner::Waits(_) => {
-                card.value(PATIENCE, "none");
+                card.value(TIMEOUT_TIMER, "none");
                 card.keys("waits for", open, 1);
             }
             Manner::Asks(..) => {
-                card.timers(PATIENCE, PATIENCE);
+                card.timers(TIMEOUT_TIMER, TIMEOUT_TIMER);
                 card.keys(GAVE_UP, self.given_up.iter(), 1);
                 card.keys("waits for", open, 1);
             }

@@ -173,14 +173,14 @@ impl Commander {
             cx.decide_nth(GAVE_UP, key);
             return;
         }
-        let most = self.retry.pause_most(open.attempts);
-        let least = most.0 / FULL_JITTER * (FULL_JITTER - self.jitter);
+        let max = self.retry.pause_most(open.attempts);
+        let min = max.0 / FULL_JITTER * (FULL_JITTER - self.jitter);
         let pause =
-            if self.retry.has_jitter { Duration(cx.chance("pause").between(least, most.0)) } else { most };
+            if self.retry.has_jitter { Duration(cx.chance("pause").between(min, max.0)) } else { max };
         cx.set_timer(TimerId::new("retry", key), pause);
     }
 
-    fn answered(&mut self, key: u32, cx: &mut Context<'_>) {
+    fn handle_reply(&mut self, key: u32, cx: &mut Context<'_>) {
         if self.open.remove(&key).is_none() {
             self.late += 1;
             return;
@@ -197,10 +197,10 @@ impl Actor for Commander {
 
     fn message(&mut self, _: NodeId, message: Command, cx: &mut Context<'_>) {
         match message {
-            Command::Done { key } => self.answered(key, cx),
+            Command::Done { key } => self.handle_reply(key, cx),
             // The command is still outstanding only if the satellite's version is below its key. Otherwise it
             // has already been executed, because no other node sends commands.
-            Command::Conflict { key, version } if version >= key => self.answered(key, cx),
+            Command::Conflict { key, version } if version >= key => self.handle_reply(key, cx),
             Command::Conflict { .. } | Command::Burn { .. } => {}
         }
     }

@@ -71,11 +71,11 @@ impl Matter {
         }
     }
 
-    fn written(self, value: bool) -> &'static str {
+    fn message_label(self, value: bool) -> &'static str {
         self.values()[usize::from(value)][0]
     }
 
-    fn decided(self, value: bool) -> &'static str {
+    fn decision_label(self, value: bool) -> &'static str {
         self.values()[usize::from(value)][1]
     }
 }
@@ -83,7 +83,7 @@ impl Matter {
 /// The name of the span during which a participant has voted yes but does not know the decision.
 pub const IN_DOUBT: &str = "in doubt";
 
-const DOUBT: TimerId = TimerId::new("timeout", 0);
+const DECISION_TIMEOUT: TimerId = TimerId::new("timeout", 0);
 
 /// The term (ballot number) reserved for the coordinator.
 const FIRST_TERM: u32 = 1;
@@ -140,12 +140,12 @@ impl Say {
             Self::Can => "can you?",
             Self::Vote(true) => "yes",
             Self::Vote(false) => "no",
-            Self::Decided(value) => matter.written(*value),
+            Self::Decided(value) => matter.message_label(*value),
             Self::Known => "do you know?",
             Self::Unknown => "I don't know",
             Self::Ask(_) => "your vote?",
             Self::Holds(..) => "you have it",
-            Self::Keep(_, value) => return format!("keep: {}", matter.written(*value)).into(),
+            Self::Keep(_, value) => return format!("keep: {}", matter.message_label(*value)).into(),
             Self::Kept(_) => "kept",
             Self::Refused(_) => "refused",
         }

@@ -47,11 +47,11 @@ pub const DONE: &str = "accepted";
 /// The label of the message from the first client (desk) to the second.
 pub const CALL: &str = "call";
 
-const WAITED: TimerId = TimerId::new("has passed", 0);
+const COMMIT_WAIT: TimerId = TimerId::new("has passed", 0);
 const COLLECTED: TimerId = TimerId::new("collected", 0);
 
 /// How long the satellite collects commands before executing them.
-const COLLECTS: Duration = Duration::millis(25);
+const BATCH_WINDOW: Duration = Duration::millis(25);
 
 /// The clock that a station uses to timestamp commands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -85,14 +85,14 @@ impl Job {
     /// Returns the job's coloured display text, including `stamp` if given.
     fn item(self, stamp: Option<HybridStamp>) -> Item {
         let text =
-            stamp.map_or_else(|| self.word().to_owned(), |it| format!("{} {}", self.word(), shown(it)));
+            stamp.map_or_else(|| self.word().to_owned(), |it| format!("{} {}", self.word(), truncate_to_micros(it)));
         Item::new(text).coloured(self as u32)
     }
 }
 
 /// Truncates a timestamp to microseconds for display, which hides the extra nanosecond that a commit wait
 /// adds.
-fn shown(mut stamp: HybridStamp) -> HybridStamp {
+fn truncate_to_micros(mut stamp: HybridStamp) -> HybridStamp {
     stamp.wall.0 -= stamp.wall.0 % 1_000;
     stamp
 }
@@ -139,12 +139,12 @@ impl Actor for Desk {
 
     fn card(&self, card: &mut Card) {
         card.maybe("sent", self.ordered.map(|job| job.item(None)));
-        card.maybe("stamp heard", self.told.map(|stamp| shown(stamp).to_string()));
+        card.maybe("stamp heard", self.told.map(|stamp| truncate_to_micros(stamp).to_string()));
     }
 
     fn chip(&self, sent: &Talk) -> Option<Item> {
         let Talk::Order(job, told) = *sent else { return None };
-        let after = |stamp| Item::new(format!("{} > {}", job.word(), shown(stamp))).coloured(job as u32);
+        let after = |stamp| Item::new(format!("{} > {}", job.word(), truncate_to_micros(stamp))).coloured(job as u32);
         Some(told.map_or_else(|| job.item(None), after))
     }
 
@@ -194,7 +194,7 @@ impl Committer {
 
     fn commit(&mut self, (desk, stamp, job): (NodeId, HybridStamp, Job), cx: &mut Context<'_>) {
         cx.reply().send(desk, DONE, &Talk::Done(stamp));
-        cx.send(self.satellite, format!("{} {}", job.word(), shown(stamp)), &Talk::Stamped(stamp, job));
+        cx.send(self.satellite, format!("{} {}", job.word(), truncate_to_micros(stamp)), &Talk::Stamped(stamp, job));
     }
 
     /// Commits the waiting job if its timestamp has certainly passed. Otherwise sets a timer to check again,
@@ -208,7 +208,7 @@ impl Committer {
             cx.end("waits", None);
             self.commit(order, cx);
         } else {
-            cx.set_timer(WAITED, left);
+            cx.set_timer(COMMIT_WAIT, left);
         }
     }
 }
@@ -218,9 +218,9 @@ impl Actor for Committer {
 
     fn card(&self, card: &mut Card) {
         card.clock("clock");
-        card.maybe("stamp", self.stamped.map(|stamp| shown(stamp).to_string()));
+        card.maybe("stamp", self.stamped.map(|stamp| truncate_to_micros(stamp).to_string()));
         if matches!(self.stamps, Stamps::Interval(_, true)) {
-            card.timer("commit wait", &WAITED);
+            card.timer("commit wait", &COMMIT_WAIT);
         }
     }
 
@@ -283,7 +283,7 @@ impl Actor for Collector {
         let Talk::Stamped(stamp, job) = talk else { return };
         if self.orders.is_empty() {
             cx.begin("collects", None);
-            cx.set_timer(COLLECTED, COLLECTS);
+            cx.set_timer(COLLECTED, BATCH_WINDOW);
         }
         self.orders.push((stamp, from, job));
     }

@@ -136,7 +136,7 @@ impl Crowd {
         }
     }
 
-    fn wait(&self, cx: &mut Context<'_>) {
+    fn schedule_next_request(&self, cx: &mut Context<'_>) {
         let gap = cx.chance("gap").exponential(self.habits.every.0);
         cx.set_timer(NEXT, Duration(gap));
     }
@@ -157,7 +157,7 @@ impl Crowd {
     }
 
     /// Sends as many queued requests as the concurrency limit allows.
-    fn ask_held(&mut self, cx: &mut Context<'_>) {
+    fn send_queued(&mut self, cx: &mut Context<'_>) {
         let asked = self.open.iter().filter(|open| open.attempts > 0).count();
         let room = self.room.map_or(usize::MAX, |room| room as usize).saturating_sub(asked);
         let held = self.open.iter().filter(|open| open.attempts == 0).map(|open| open.request);
@@ -186,7 +186,7 @@ impl Actor for Crowd {
     type Message = Talk;
 
     fn start(&mut self, cx: &mut Context<'_>) {
-        self.wait(cx);
+        self.schedule_next_request(cx);
     }
 
     fn message(&mut self, _: NodeId, message: Talk, cx: &mut Context<'_>) {
@@ -205,7 +205,7 @@ impl Actor for Crowd {
             Talk::Room { at_once } => self.room = Some(at_once.max(1)),
             Talk::Busy { .. } | Talk::Ask { .. } => {}
         }
-        self.ask_held(cx);
+        self.send_queued(cx);
     }
 
     fn timer(&mut self, timer: TimerId, cx: &mut Context<'_>) {
@@ -217,7 +217,7 @@ impl Actor for Crowd {
             self.open.push(PendingRequest { request: self.requests, attempts: 0 });
             // The timeout starts now, even if the request is queued rather than sent.
             cx.set_timer(TimerId::new(TIMEOUT, self.requests), self.habits.patience);
-            self.wait(cx);
+            self.schedule_next_request(cx);
         } else {
             let attempts = self.open.iter().find(|open| open.request == timer.nth).map(|open| open.attempts);
             match attempts {
@@ -226,7 +226,7 @@ impl Actor for Crowd {
                 None => {}
             }
         }
-        self.ask_held(cx);
+        self.send_queued(cx);
     }
 
     fn order(&mut self, order: &Order, _: &mut Context<'_>) {

@@ -52,7 +52,7 @@ pub const TOGETHER: &str = "together";
 /// The span name that identifies a transaction in an operation history.
 const TRANSACTION: &str = "transaction";
 
-const PATIENCE: TimerId = TimerId::new("timeout", 0);
+const TIMEOUT_TIMER: TimerId = TimerId::new("timeout", 0);
 
 /// A client that reads from and writes to a replicated store, one operation at a time.
 #[derive(Clone, Debug, Serialize)]
@@ -88,10 +88,10 @@ struct PendingOperation {
 
 impl Customer {
     /// Creates a client that sends requests to `members` in round-robin order, with the timeout `patience`.
-    pub fn new(members: Vec<NodeId>, patience: Duration) -> Self {
+    pub fn new(members: Vec<NodeId>, timeout: Duration) -> Self {
         Self {
             members,
-            patience,
+            patience: timeout,
             next: VecDeque::new(),
             together: 0,
             open: None,
@@ -113,14 +113,14 @@ impl Customer {
     }
 
     /// Counts an operation as finished, and ends the current transaction if that was its last operation.
-    fn end_one(&mut self, cx: &mut Context<'_>) {
+    fn finish_operation(&mut self, cx: &mut Context<'_>) {
         if self.together == 1 {
             cx.end(TRANSACTION, None);
         }
         self.together = self.together.saturating_sub(1);
     }
 
-    fn go_on(&mut self, cx: &mut Context<'_>) {
+    fn advance(&mut self, cx: &mut Context<'_>) {
         if self.open.is_some() {
             return;
         }
@@ -138,7 +138,7 @@ impl Customer {
         self.members.rotate_left(1);
         let member = self.members.last().copied().expect("a store has members");
         op.send(member, key, cx.me(), nth, cx);
-        cx.set_timer(PATIENCE, self.patience);
+        cx.set_timer(TIMEOUT_TIMER, self.patience);
     }
 }
 
@@ -152,7 +152,7 @@ impl Actor for Customer {
         };
         card.maybe(WROTE, self.wrote.map(wrote));
         card.maybe(READ, self.read.map(|(key, value)| assigned(key, value)));
-        card.timer("timeout", &PATIENCE);
+        card.timer("timeout", &TIMEOUT_TIMER);
     }
 
     fn chip(&self, sent: &Message) -> Option<Item> {
@@ -167,7 +167,7 @@ impl Actor for Customer {
     fn message(&mut self, _: NodeId, message: Message, cx: &mut Context<'_>) {
         let Message::Done { nth, value, .. } = message else { return };
         let Some(PendingOperation { key, op, call, .. }) = self.open.take_if(|open| open.nth == nth) else { return };
-        cx.cancel_timer(PATIENCE);
+        cx.cancel_timer(TIMEOUT_TIMER);
         match op {
             Op::Write(value) => {
                 self.wrote = Some((key, value, true));
@@ -181,8 +181,8 @@ impl Actor for Customer {
             }
         }
         self.answers.push(value);
-        self.end_one(cx);
-        self.go_on(cx);
+        self.finish_operation(cx);
+        self.advance(cx);
     }
 
     fn is_past(&self, message: &Message) -> bool {
@@ -193,9 +193,9 @@ impl Actor for Customer {
     fn timer(&mut self, _: TimerId, cx: &mut Context<'_>) {
         if self.open.take().is_some() {
             cx.local(GAVE_UP);
-            self.end_one(cx);
+            self.finish_operation(cx);
         }
-        self.go_on(cx);
+        self.advance(cx);
     }
 
     fn order(&mut self, order: &Order, cx: &mut Context<'_>) {
@@ -206,6 +206,6 @@ impl Actor for Customer {
         let (what, key) = order.what.split_once(' ').unwrap_or((&order.what, ""));
         let op = if what == WRITE { Op::Write(order.number as u32) } else { Op::Read };
         self.next.push_back((key.chars().next().unwrap_or(RECORDS[0]), op));
-        self.go_on(cx);
+        self.advance(cx);
     }
 }

@@ -84,28 +84,28 @@ impl Deployer {
         Self { servers, policy, reached: 0, is_in_trouble: false }
     }
 
-    fn install(&self, place: usize, version: u16, cx: &mut Context<'_>) {
-        cx.send_nth(self.servers[place], INSTALL, version.into(), &Task::Install { version });
+    fn install(&self, index: usize, version: u16, cx: &mut Context<'_>) {
+        cx.send_nth(self.servers[index], INSTALL, version.into(), &Task::Install { version });
     }
 
     /// Installs the new version on the next server and starts its health check. Unless the rollout is
     /// gradual, continues with all remaining servers.
-    fn next(&mut self, cx: &mut Context<'_>) {
+    fn deploy_next(&mut self, cx: &mut Context<'_>) {
         if self.reached == self.servers.len() || self.is_in_trouble {
             return;
         }
-        let place = self.reached;
+        let index = self.reached;
         self.reached += 1;
-        self.install(place, NEW, cx);
+        self.install(index, NEW, cx);
         let ticket = self.reached as u32;
-        cx.send_nth(self.servers[place], WORK, ticket, &Task::Work { ticket });
+        cx.send_nth(self.servers[index], WORK, ticket, &Task::Work { ticket });
         cx.set_timer(TimerId::new(PROBE, ticket), self.policy.patience);
         if !self.policy.is_gradual {
-            self.next(cx);
+            self.deploy_next(cx);
         }
     }
 
-    fn unwell(&mut self, nth: u32, cx: &mut Context<'_>) {
+    fn handle_failed_check(&mut self, nth: u32, cx: &mut Context<'_>) {
         cx.local_nth(UNWELL, nth);
         if std::mem::replace(&mut self.is_in_trouble, true) {
             return;
@@ -124,18 +124,18 @@ impl Actor for Deployer {
 
     fn message(&mut self, from: NodeId, message: Task, cx: &mut Context<'_>) {
         let Task::Done { ticket } = message else { return };
-        let place = self.servers.iter().position(|&server| server == from);
-        if place.is_some_and(|place| place as u32 + 1 == ticket) {
+        let index = self.servers.iter().position(|&server| server == from);
+        if index.is_some_and(|index| index as u32 + 1 == ticket) {
             cx.cancel_timer(TimerId::new(PROBE, ticket));
             if self.policy.is_gradual && ticket as usize == self.reached {
-                self.next(cx);
+                self.deploy_next(cx);
             }
         }
     }
 
     fn timer(&mut self, timer: TimerId, cx: &mut Context<'_>) {
         if timer != MENDED {
-            return self.unwell(timer.nth, cx);
+            return self.handle_failed_check(timer.nth, cx);
         }
         cx.decide(ROLL_FORWARD);
         (0..self.servers.len()).for_each(|place| self.install(place, MENDED_VERSION, cx));
@@ -143,7 +143,7 @@ impl Actor for Deployer {
 
     fn order(&mut self, order: &Order, cx: &mut Context<'_>) {
         if order.what == DEPLOY && self.reached == 0 {
-            self.next(cx);
+            self.deploy_next(cx);
         }
     }
 

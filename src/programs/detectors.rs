@@ -140,8 +140,8 @@ mod tests {
                 (0..200_u64).for_each(|nth| detector.heard(Duration::millis(gap + nth % 7), false));
                 detector.patience()
             };
-            let Dial { least, default, most, .. } = entry.dial;
-            let (short, usual, long) = (patience(least, 100), patience(default, 100), patience(most, 100));
+            let Dial { least: min, default, most: max, .. } = entry.dial;
+            let (short, usual, long) = (patience(min, 100), patience(default, 100), patience(max, 100));
             assert!(short <= usual && usual < long, "{}: {short} {usual} {long}", entry.id);
             let learns = patience(default, 900) > patience(default, 100);
             assert_eq!(learns, entry.id != "fixed", "{}", entry.id);

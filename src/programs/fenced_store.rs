@@ -229,7 +229,7 @@ mod tests {
 
     /// Runs a script of reads and writes with fencing tokens, such as `r34 w33`, and returns whether each was
     /// accepted.
-    fn taken(asked: &str, tokens: Tokens) -> Vec<bool> {
+    fn accepted_requests(asked: &str, tokens: Tokens) -> Vec<bool> {
         let mut keeper = Keeper::default();
         let take = |(nth, asked): (usize, &str)| {
             let token: u32 = asked[1..].parse().expect("a token");
@@ -260,9 +260,9 @@ mod tests {
             ("w33", &[Y], &[Y]),
         ];
         for (asked, at_writes, at_all) in cases {
-            assert!(taken(asked, Tokens::None).into_iter().all(|is_taken| is_taken), "{asked}");
-            assert_eq!(taken(asked, Tokens::Writes), at_writes, "{asked}");
-            assert_eq!(taken(asked, Tokens::All), at_all, "{asked}");
+            assert!(accepted_requests(asked, Tokens::None).into_iter().all(|is_taken| is_taken), "{asked}");
+            assert_eq!(accepted_requests(asked, Tokens::Writes), at_writes, "{asked}");
+            assert_eq!(accepted_requests(asked, Tokens::All), at_all, "{asked}");
         }
     }
 

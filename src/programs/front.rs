@@ -58,10 +58,10 @@ pub const OPENS: &str = "breaker opens";
 /// The label of the event recorded when a circuit breaker closes.
 pub const CLOSES: &str = "breaker closes";
 
-const PATIENCE: &str = "timeout";
+const TIMEOUT_TIMER: &str = "timeout";
 
 /// The name of the span during which one backend holds more than half of the front end's request slots.
-const MAX_HAS: &str = "{} has most of the places";
+const HOLDS_MOST_SLOTS: &str = "{} has most of the places";
 
 /// The configuration of a front-end proxy.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -132,7 +132,7 @@ impl Front {
         self.under_way.iter().filter(|it| it.backend == backend).count()
     }
 
-    fn came(&mut self, asked: ClientRequest, is_critical: bool, cx: &mut Context<'_>) {
+    fn admit(&mut self, asked: ClientRequest, is_critical: bool, cx: &mut Context<'_>) {
         let waiting = self.waiting.len();
         if self.guards.admits(cx.monotonic(), waiting, is_critical) {
             self.waiting.push_back(asked);
@@ -142,7 +142,7 @@ impl Front {
     }
 
     /// Dispatches queued requests for as long as a slot is free and a backend is available.
-    fn hand_out(&mut self, cx: &mut Context<'_>) {
+    fn dispatch_queued(&mut self, cx: &mut Context<'_>) {
         while self.under_way.len() < self.plan.places
             && let Some(&asked) = self.waiting.front()
             && let Some(backend) = self.choose(None, cx)
@@ -152,12 +152,12 @@ impl Front {
             let ticket = self.tickets;
             self.under_way.push(InFlight { ticket, asked, backend, second: None });
             cx.send_nth(self.plan.backends[backend], WORK, ticket, &Task::Work { ticket });
-            cx.set_timer(TimerId::new(PATIENCE, ticket), self.plan.patience);
+            cx.set_timer(TimerId::new(TIMEOUT_TIMER, ticket), self.plan.patience);
             if let Some(after) = self.guards.hedges_after() {
                 cx.set_timer(TimerId::new(HEDGE, ticket), after);
             }
         }
-        self.tell_room(cx);
+        self.send_capacity(cx);
     }
 
     /// Picks the next available backend in round-robin order, skipping the one at index `not`.
@@ -168,14 +168,14 @@ impl Front {
         let has = |backend: usize| self.under_way_with(backend);
         let chosen = turns
             .filter(|&backend| Some(backend) != not && has(backend) < self.share)
-            .find(|&backend| self.guards.may_have(backend, has(backend), now))?;
-        self.guards.given(chosen);
+            .find(|&backend| self.guards.can_accept(backend, has(backend), now))?;
+        self.guards.record_dispatch(chosen);
         self.turn = (chosen + 1) % backends;
         Some(chosen)
     }
 
     /// Sends the clients their limit on concurrent requests, if it has changed.
-    fn tell_room(&mut self, cx: &mut Context<'_>) {
+    fn send_capacity(&mut self, cx: &mut Context<'_>) {
         let free = self.plan.places - self.under_way.len();
         let Some(room) = self.guards.room(self.waiting.len(), free, self.room) else { return };
         self.room = room;
@@ -185,25 +185,25 @@ impl Front {
     }
 
     /// Removes and returns the in-flight request with the ID `ticket`, and cancels its timers.
-    fn leave(&mut self, ticket: u32, cx: &mut Context<'_>) -> Option<InFlight> {
-        let place = self.under_way.iter().position(|it| it.ticket == ticket)?;
-        cx.cancel_timer(TimerId::new(PATIENCE, ticket));
+    fn release_slot(&mut self, ticket: u32, cx: &mut Context<'_>) -> Option<InFlight> {
+        let index = self.under_way.iter().position(|it| it.ticket == ticket)?;
+        cx.cancel_timer(TimerId::new(TIMEOUT_TIMER, ticket));
         cx.cancel_timer(TimerId::new(HEDGE, ticket));
-        Some(self.under_way.remove(place))
+        Some(self.under_way.remove(index))
     }
 
     /// Records in the trace which backend, if any, holds more than half of the request slots.
-    fn tell_places(&self, cx: &mut Context<'_>) {
-        for (place, backend) in self.plan.backends.iter().enumerate() {
-            let has = self.under_way.iter().filter(|it| it.backend == place).count();
+    fn report_slots(&self, cx: &mut Context<'_>) {
+        for (index, backend) in self.plan.backends.iter().enumerate() {
+            let has = self.under_way.iter().filter(|it| it.backend == index).count();
             let node = u32::from(backend.0);
-            if 2 * has > self.plan.places { cx.begin(MAX_HAS, node) } else { cx.end(MAX_HAS, node) }
+            if 2 * has > self.plan.places { cx.begin(HOLDS_MOST_SLOTS, node) } else { cx.end(HOLDS_MOST_SLOTS, node) }
         }
     }
 
-    fn learn(&mut self, backend: usize, is_good: bool, cx: &mut Context<'_>) {
+    fn record_outcome(&mut self, backend: usize, is_good: bool, cx: &mut Context<'_>) {
         let nth = backend as u32 + 1;
-        match self.guards.learn(backend, is_good, cx.monotonic()) {
+        match self.guards.record_outcome(backend, is_good, cx.monotonic()) {
             Some(Transition::Opens) => cx.local_nth(OPENS, nth),
             Some(Transition::Closes) => cx.local_nth(CLOSES, nth),
             None => {}
@@ -217,30 +217,30 @@ impl Program for Front {
         match (backend, incoming) {
             (None, _) => {
                 let Some(Talk::Ask { request, is_critical }) = incoming.read() else { return };
-                self.came(ClientRequest { by: from, request }, is_critical, cx);
+                self.admit(ClientRequest { by: from, request }, is_critical, cx);
             }
             (Some(backend), _) => {
                 let Some(Task::Done { ticket }) = incoming.read() else { return };
-                let Some(done) = self.leave(ticket, cx) else { return };
-                self.learn(backend, true, cx);
+                let Some(done) = self.release_slot(ticket, cx) else { return };
+                self.record_outcome(backend, true, cx);
                 let request = done.asked.request;
                 cx.reply().send_nth(done.asked.by, ANSWER, request, &Talk::Answer { request });
             }
         }
-        self.hand_out(cx);
-        self.tell_places(cx);
+        self.dispatch_queued(cx);
+        self.report_slots(cx);
     }
 
     fn timer(&mut self, timer: TimerId, cx: &mut Context<'_>) {
         let ticket = timer.nth;
         if timer.name == HEDGE {
             self.hedge(ticket, cx);
-        } else if let Some(late) = self.leave(ticket, cx) {
+        } else if let Some(late) = self.release_slot(ticket, cx) {
             cx.local_nth(OVERDUE, ticket);
-            self.learn(late.backend, false, cx);
+            self.record_outcome(late.backend, false, cx);
         }
-        self.hand_out(cx);
-        self.tell_places(cx);
+        self.dispatch_queued(cx);
+        self.report_slots(cx);
     }
 
     fn explain(&self, incoming: &Incoming<'_>) -> Option<serde_json::Value> {

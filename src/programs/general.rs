@@ -52,7 +52,7 @@ pub const ATTACK: &str = "attack";
 pub const STAY: &str = "stay";
 
 /// The interval between messengers when the first general sends the plan repeatedly.
-const APART: Duration = Duration::secs(2);
+const REPEAT_INTERVAL: Duration = Duration::secs(2);
 
 /// The condition under which a general attacks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -106,7 +106,7 @@ impl General {
     }
 
     /// Returns how many messengers this general receives if none is captured.
-    fn due(&self) -> usize {
+    fn expected_messengers(&self) -> usize {
         let all = self.acknowledgements as usize + 1;
         match (self.rule, self.is_first) {
             (Rule::Repeat, true) => 0,
@@ -118,8 +118,8 @@ impl General {
 
     fn attacks(&self) -> bool {
         match self.rule {
-            Rule::All => self.came.len() == self.due(),
-            Rule::One | Rule::Repeat => self.came.len() >= self.due().min(1),
+            Rule::All => self.came.len() == self.expected_messengers(),
+            Rule::One | Rule::Repeat => self.came.len() >= self.expected_messengers().min(1),
         }
     }
 
@@ -127,7 +127,7 @@ impl General {
         self.sent.push(nth);
         if self.rule == Rule::Repeat {
             if nth <= self.acknowledgements {
-                cx.set_timer(TimerId::new("retry", nth + 1), APART);
+                cx.set_timer(TimerId::new("retry", nth + 1), REPEAT_INTERVAL);
             }
         } else if nth > 1 {
             cx.reply();
@@ -178,7 +178,7 @@ impl Actor for General {
 
     fn card(&self, card: &mut Card) {
         card.keys("sent", self.sent.iter(), 1);
-        card.keys("received", &self.came, self.due());
+        card.keys("received", &self.came, self.expected_messengers());
         card.maybe("at dawn", self.decision.map(|it| if it == ATTACK { "attacks" } else { "holds back" }));
     }
 

@@ -53,7 +53,7 @@ pub const POUND: u64 = 4_448;
 const REPORT_OF_BOTH: &str = "report {n}, also in pounds";
 
 /// The span names that show a node's unit, for program versions 1 and 2.
-const RECKONS: [&str; 2] = ["in pounds", "in newtons"];
+const UNIT_SPANS: [&str; 2] = ["in pounds", "in newtons"];
 
 /// The impulse units of program versions 1 and 2.
 const UNITS: [&str; 2] = ["lbf·s", "N·s"];
@@ -130,11 +130,11 @@ impl Impulses {
     }
 
     /// Records this node's unit in the trace, if its program version has changed.
-    fn tell_unit(&mut self, cx: &mut Context<'_>) {
+    fn report_unit(&mut self, cx: &mut Context<'_>) {
         let own = cx.version();
         if self.told != own {
-            RECKONS.into_iter().for_each(|words| cx.end(words, None));
-            cx.begin(of_version(RECKONS, own), None);
+            UNIT_SPANS.into_iter().for_each(|words| cx.end(words, None));
+            cx.begin(of_version(UNIT_SPANS, own), None);
             self.told = own;
         }
     }
@@ -177,7 +177,7 @@ fn of_version(words: [&'static str; 2], version: u16) -> &'static str {
 }
 
 /// Divides `amount` by `unit`, rounding to the nearest integer.
-fn whole(amount: u64, unit: u64) -> u32 {
+fn div_round(amount: u64, unit: u64) -> u32 {
     u32::try_from((amount.saturating_add(unit / 2)) / unit).unwrap_or(u32::MAX)
 }
 
@@ -185,14 +185,14 @@ impl Actor for Impulses {
     type Message = Report;
 
     fn start(&mut self, cx: &mut Context<'_>) {
-        self.tell_unit(cx);
+        self.report_unit(cx);
         // A random first delay keeps the nodes from all firing at once.
         let first = cx.chance("first").between(1, self.every.0);
         cx.set_timer(FIRE, Duration(first));
     }
 
     fn message(&mut self, from: NodeId, report: Report, cx: &mut Context<'_>) {
-        self.tell_unit(cx);
+        self.report_unit(cx);
         let sender = self.others.iter().position(|&other| other == from);
         if let (Some(sender), Report::Marked { reads, .. }) = (sender, report) {
             self.reads[sender] = reads;
@@ -202,8 +202,8 @@ impl Actor for Impulses {
                 self.noted = self.noted.saturating_add(milli);
                 let own = cx.version();
                 let unit = if own == 1 { POUND } else { 1_000 };
-                self.last_read = Some(Ok((whole(milli, unit), own)));
-                cx.decide_nth(of_version(NOTED, own), whole(milli, unit));
+                self.last_read = Some(Ok((div_round(milli, unit), own)));
+                cx.decide_nth(of_version(NOTED, own), div_round(milli, unit));
             }
             Err(version) => {
                 self.last_read = Some(Err(version));
@@ -213,18 +213,18 @@ impl Actor for Impulses {
     }
 
     fn timer(&mut self, timer: TimerId, cx: &mut Context<'_>) {
-        self.tell_unit(cx);
+        self.report_unit(cx);
         self.fired += 1;
         let pounds = u64::from(100 + 10 * (self.fired % 7));
         self.last_fired = Some(pounds);
-        cx.local_nth(FIRES, whole(pounds * POUND, 1_000));
-        for (place, &other) in self.others.iter().enumerate() {
-            let report = self.write(pounds, cx.version(), self.reads[place]);
+        cx.local_nth(FIRES, div_round(pounds * POUND, 1_000));
+        for (index, &other) in self.others.iter().enumerate() {
+            let report = self.write(pounds, cx.version(), self.reads[index]);
             let (Report::Bare { amount }
             | Report::Marked { amount, .. }
             | Report::Both { newtons: amount, .. }) = report;
             let label = if matches!(report, Report::Both { .. }) { REPORT_OF_BOTH } else { REPORT };
-            cx.send_nth(other, label, whole(amount, 1_000), &report);
+            cx.send_nth(other, label, div_round(amount, 1_000), &report);
         }
         cx.set_timer(timer, self.every);
     }
@@ -241,7 +241,7 @@ impl Actor for Impulses {
         let (version, unit) = (card.version(), of_version(UNITS, card.version()));
         card.value("version", Item::new(format!("v{version}: {unit}")).coloured(version.into()));
         let size = if version == 1 { POUND } else { 1_000 };
-        card.maybe("fired", self.last_fired.map(|pounds| format!("{} {unit}", whole(pounds * POUND, size))));
+        card.maybe("fired", self.last_fired.map(|pounds| format!("{} {unit}", div_round(pounds * POUND, size))));
         let read = self.last_read.map(|read| match read {
             Ok((amount, version)) => Item::new(format!("{amount} {}", of_version(UNITS, version))),
             Err(version) => Item::new(format!("refused v{version}")).wrong(true),
@@ -250,7 +250,7 @@ impl Actor for Impulses {
     }
 
     fn chip(&self, sent: &Report) -> Option<Item> {
-        let number = |amount| whole(amount, 1_000);
+        let number = |amount| div_round(amount, 1_000);
         Some(match *sent {
             Report::Bare { amount } => Item::new(number(amount).to_string()),
             Report::Marked { amount, version, .. } => {

@@ -76,7 +76,7 @@ pub const WRITE: &str = "write";
 pub const LENT: Duration = Duration::secs(10);
 
 /// The lease expiry timer, used by both the lock service and the lease holder.
-const OVER: TimerId = TimerId::new("lease over", 0);
+const LEASE_EXPIRY: TimerId = TimerId::new("lease over", 0);
 
 /// A message of the lease protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

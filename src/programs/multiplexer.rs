@@ -122,7 +122,7 @@ impl Multiplexer {
     }
 
     /// Ends the current time slot and starts the next, which stays empty if its owner has no frame waiting.
-    fn slot(&mut self, cx: &mut Context<'_>) {
+    fn advance_slot(&mut self, cx: &mut Context<'_>) {
         if let Some(frame) = self.on_line.take() {
             self.send(frame, cx);
         }
@@ -135,7 +135,7 @@ impl Multiplexer {
     }
 
     /// Starts transmitting the next frame if the link is idle.
-    fn begin(&mut self, cx: &mut Context<'_>) {
+    fn transmit_next(&mut self, cx: &mut Context<'_>) {
         if self.on_line.is_none()
             && let Some(frame) = self.queues[0].pop_front()
         {
@@ -174,18 +174,18 @@ impl Actor for Multiplexer {
         }
         queue.push_back(frame);
         if sharing == Sharing::Packets {
-            self.begin(cx);
+            self.transmit_next(cx);
         }
     }
 
     fn timer(&mut self, _: TimerId, cx: &mut Context<'_>) {
         match self.line.sharing {
-            Sharing::Circuit => self.slot(cx),
+            Sharing::Circuit => self.advance_slot(cx),
             Sharing::Packets => {
                 if let Some(frame) = self.on_line.take() {
                     self.send(frame, cx);
                 }
-                self.begin(cx);
+                self.transmit_next(cx);
             }
         }
     }

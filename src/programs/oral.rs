@@ -47,7 +47,7 @@ pub const HEARD: [&str; 2] = ["C: stay", "C: burn"];
 const SIGNED: [&str; 2] = ["stay, signed", "burn, signed"];
 const HEARD_SIGNED: [&str; 2] = ["C signed stay", "C signed burn"];
 
-const DAWN: TimerId = TimerId::new("time is up", 0);
+const DEADLINE: TimerId = TimerId::new("time is up", 0);
 
 /// A secret that serves as an order's signature, or the hash of such a secret.
 type Secret = [u8; 32];
@@ -134,7 +134,7 @@ impl Oral {
         }
     }
 
-    fn commands(&self) -> bool {
+    fn is_commander(&self) -> bool {
         self.me == self.pact.commander
     }
 
@@ -142,12 +142,12 @@ impl Oral {
     /// honest lieutenant relays the order that it received.
     pub fn tells(&self) -> Vec<(NodeId, Told)> {
         let commander = self.pact.commander;
-        let honest = if self.commands() { Some(self.burns) } else { self.heard.get(&commander).copied() };
+        let honest = if self.is_commander() { Some(self.burns) } else { self.heard.get(&commander).copied() };
         let others = (1..=self.pact.lieutenants).map(|nth| NodeId(commander.0 + nth));
         let others = others.filter(|other| *other != self.me);
         let says = |nth: usize| self.lie.as_ref().map_or(honest, |lie| lie.get(nth).copied().flatten());
         // Only the commander can sign both orders. A lieutenant can only forward signatures that it has seen.
-        let can_prove = |burns: bool| self.commands() || self.proven[usize::from(burns)];
+        let can_prove = |burns: bool| self.is_commander() || self.proven[usize::from(burns)];
         let told = |burns: bool| Told {
             burns,
             proof: Some(secret(burns)).filter(|_| self.pact.is_signed && can_prove(burns)),
@@ -157,13 +157,13 @@ impl Oral {
 
     /// Records an order, unless it lacks a required signature or its sender has already sent one. Returns
     /// whether it is a new order from the commander, which must be relayed.
-    pub fn hear(&mut self, from: NodeId, told: &Told) -> bool {
-        let is_proven = told.is_proven();
+    pub fn hear(&mut self, from: NodeId, message: &Told) -> bool {
+        let is_proven = message.is_proven();
         if self.pact.is_signed && !is_proven || self.heard.contains_key(&from) {
             return false;
         }
-        self.proven[usize::from(told.burns)] |= is_proven;
-        self.heard.insert(from, told.burns);
+        self.proven[usize::from(message.burns)] |= is_proven;
+        self.heard.insert(from, message.burns);
         from == self.pact.commander
     }
 
@@ -177,9 +177,9 @@ impl Oral {
         }
     }
 
-    fn tell(&self, cx: &mut Context<'_>) {
+    fn announce(&self, cx: &mut Context<'_>) {
         for (to, told) in self.tells() {
-            let words = match (self.commands(), told.proof.is_some()) {
+            let words = match (self.is_commander(), told.proof.is_some()) {
                 (true, false) => DOES,
                 (true, true) => SIGNED,
                 (false, false) => HEARD,
@@ -195,7 +195,7 @@ impl Actor for Oral {
 
     fn card(&self, card: &mut Card) {
         let commander = self.pact.commander;
-        if self.commands() {
+        if self.is_commander() {
             let orders = self.tells().into_iter().map(|(_, told)| item(told.burns));
             return card.keys("orders", orders, self.pact.lieutenants.into());
         }
@@ -207,11 +207,11 @@ impl Actor for Oral {
         let relayed = self.heard.iter().filter(|(from, _)| **from != commander).map(vote);
         card.keys("others heard", relayed, usize::from(self.pact.lieutenants).saturating_sub(1));
         card.maybe("decision", self.did.map(item));
-        card.timer("deadline", &DAWN);
+        card.timer("deadline", &DEADLINE);
     }
 
     fn chip(&self, sent: &Told) -> Option<Item> {
-        let heard = if self.commands() { "" } else { "heard " };
+        let heard = if self.is_commander() { "" } else { "heard " };
         let signed = if sent.is_proven() { ", signed" } else { "" };
         Some(Item::new(format!("{heard}{}{signed}", item(sent.burns).text)).coloured(sent.burns.into()))
     }
@@ -219,8 +219,8 @@ impl Actor for Oral {
     fn start(&mut self, cx: &mut Context<'_>) {
         if self.lie.is_some() {
             cx.begin("lies", None);
-        } else if !self.commands() {
-            cx.set_timer(DAWN, self.pact.until);
+        } else if !self.is_commander() {
+            cx.set_timer(DEADLINE, self.pact.until);
         }
     }
 
@@ -228,14 +228,14 @@ impl Actor for Oral {
         if self.did.is_some() && !self.heard.contains_key(&from) {
             self.late.insert(from);
         }
-        if self.hear(from, &message) && !self.commands() {
-            self.tell(cx);
+        if self.hear(from, &message) && !self.is_commander() {
+            self.announce(cx);
         }
     }
 
     fn order(&mut self, order: &Order, cx: &mut Context<'_>) {
-        if order.what.as_str() == SPEAK && self.commands() {
-            self.tell(cx);
+        if order.what.as_str() == SPEAK && self.is_commander() {
+            self.announce(cx);
         }
     }
 

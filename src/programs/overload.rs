@@ -71,7 +71,7 @@ impl Clients {
         Self { attempts, ..self }
     }
 
-    fn wait(&self, cx: &mut Context<'_>) {
+    fn schedule_next_request(&self, cx: &mut Context<'_>) {
         let spread = self.every.0 / 5;
         let gap = self.every.0 - spread / 2 + cx.chance("gap").below(spread);
         cx.set_timer(NEXT, Duration(gap));
@@ -88,9 +88,9 @@ impl Clients {
     /// Removes a pending attempt and cancels its timeout. Returns its attempt number, or `None` if it was not
     /// pending.
     fn close(&mut self, request: u32, cx: &mut Context<'_>) -> Option<u32> {
-        let place = self.open.iter().position(|open| open.0 == request)?;
+        let index = self.open.iter().position(|open| open.0 == request)?;
         cx.cancel_timer(TimerId::new(TIMEOUT, request));
-        Some(self.open.remove(place).1)
+        Some(self.open.remove(index).1)
     }
 }
 
@@ -98,7 +98,7 @@ impl Actor for Clients {
     type Message = Talk;
 
     fn start(&mut self, cx: &mut Context<'_>) {
-        self.wait(cx);
+        self.schedule_next_request(cx);
     }
 
     fn message(&mut self, _: NodeId, message: Talk, cx: &mut Context<'_>) {
@@ -119,7 +119,7 @@ impl Actor for Clients {
     fn timer(&mut self, timer: TimerId, cx: &mut Context<'_>) {
         if timer == NEXT {
             self.ask(1, cx);
-            self.wait(cx);
+            self.schedule_next_request(cx);
         } else if let Some(attempt) = self.close(timer.nth, cx).filter(|attempt| *attempt < self.attempts) {
             self.ask(attempt + 1, cx);
         }

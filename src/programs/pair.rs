@@ -93,10 +93,10 @@ pub enum Word {
 
 /// The number of parts in the reply to a page request.
 pub const PARTS: u32 = 4;
-const PAGE: usize = 500;
+const PART_BYTES: usize = 500;
 
 /// The maximum difference between a certificate's date and the server's clock.
-const VALID: Duration = Duration::secs(300);
+const MAX_DATE_SKEW: Duration = Duration::secs(300);
 
 /// The heartbeat interval and timeout of a failover pair.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -137,11 +137,11 @@ impl Member {
     }
 
     fn answer(&self, visitor: NodeId, visit: u32, at: WallReading, cx: &mut Context<'_>) {
-        if cx.wall().0.abs_diff(at.0) > VALID.0 {
+        if cx.wall().0.abs_diff(at.0) > MAX_DATE_SKEW.0 {
             return cx.reply().send_nth(visitor, EXPIRED, visit, &Word::Expired { visit });
         }
         for part in 0..PARTS {
-            cx.reply().send_nth(visitor, PART, visit, &Word::Part { visit, part, page: vec![0; PAGE] });
+            cx.reply().send_nth(visitor, PART, visit, &Word::Part { visit, part, page: vec![0; PART_BYTES] });
         }
     }
 }
@@ -264,7 +264,7 @@ impl Actor for Power {
         let obeys = match self.obeys {
             Obeys::All => true,
             Obeys::First => !self.off.contains(&from),
-            Obeys::Fresh(most) => cx.wall().0.abs_diff(at.0) <= most.0,
+            Obeys::Fresh(max) => cx.wall().0.abs_diff(at.0) <= max.0,
         };
         if !obeys {
             return cx.local(SPARES);

@@ -301,7 +301,7 @@ impl Server {
         self.commit_index
     }
 
-    fn has(&self, bug: Bug) -> bool {
+    fn has_bug(&self, bug: Bug) -> bool {
         self.config.bug == Some(bug)
     }
 
@@ -331,12 +331,12 @@ impl Server {
     }
 
     fn persist_term(&self, cx: &mut Context<'_>) {
-        let voted_for = self.voted_for.filter(|_| !self.has(Bug::VolatileVote));
+        let voted_for = self.voted_for.filter(|_| !self.has_bug(Bug::VolatileVote));
         cx.persist_nth(labels::TERM, self.term, &(self.term, voted_for));
     }
 
     fn persist_log(&self, cx: &mut Context<'_>) {
-        if self.has(Bug::VolatileLog) {
+        if self.has_bug(Bug::VolatileLog) {
             cx.local_nth(labels::LOG, self.last_index());
         } else {
             cx.persist_nth(labels::LOG, self.last_index(), &self.log);
@@ -420,7 +420,7 @@ impl Actor for Server {
     }
 
     fn card(&self, card: &mut Card) {
-        self.fill(card);
+        self.fill_card(card);
     }
 
     fn chip(&self, sent: &Message) -> Option<Item> {

@@ -66,12 +66,12 @@ pub struct Reader {
 
 impl Reader {
     /// Creates a client that reads the sensors of `satellite`, and retries after the timeout `patience`.
-    pub fn new(satellite: NodeId, manner: Manner, patience: Duration) -> Self {
-        Self { satellite, manner, patience, wanted: 0, known: Vec::new() }
+    pub fn new(satellite: NodeId, manner: Manner, timeout: Duration) -> Self {
+        Self { satellite, manner, patience: timeout, wanted: 0, known: Vec::new() }
     }
 
     /// Requests the missing readings. `is_again` marks the requests as retries.
-    fn ask(&self, is_again: bool, cx: &mut Context<'_>) {
+    fn request_missing(&self, is_again: bool, cx: &mut Context<'_>) {
         let missing: BTreeSet<u32> =
             (0..self.wanted).filter(|&sensor| self.known[sensor as usize].is_none()).collect();
         let mut send = |first, count| Survey::Ask { first, count }.send(self.satellite, cx.again(is_again));
@@ -104,12 +104,12 @@ impl Actor for Reader {
             cx.decide_nth(ALL_READ, self.wanted);
         }
         if after == self.known.len() || self.manner == Manner::InTurn {
-            self.ask(false, cx);
+            self.request_missing(false, cx);
         }
     }
 
     fn timer(&mut self, _: TimerId, cx: &mut Context<'_>) {
-        self.ask(true, cx);
+        self.request_missing(true, cx);
     }
 
     fn order(&mut self, order: &Order, cx: &mut Context<'_>) {
@@ -117,7 +117,7 @@ impl Actor for Reader {
         if order.what == READ {
             self.wanted = wanted;
             self.known = vec![None; wanted as usize];
-            self.ask(false, cx);
+            self.request_missing(false, cx);
         }
     }
 

@@ -53,10 +53,10 @@ pub const REQUEST: &str = "request";
 pub const PARTS: u16 = 3;
 
 /// The time that the relay takes to process a request.
-const THINKS: Duration = Duration::millis(200);
+const PROCESSING_TIME: Duration = Duration::millis(200);
 
 /// The interval between consecutive parts of a reply.
-const APART: Duration = Duration::millis(100);
+const PART_INTERVAL: Duration = Duration::millis(100);
 
 /// A message between a caller and the relay. The caller's call number identifies the connection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -174,13 +174,13 @@ impl Relay {
         }
         self.begun += 1;
         self.answers.push(Answer { nth: self.begun, to, call, next: 0 });
-        cx.set_timer(TimerId::new("answer", self.begun), THINKS);
+        cx.set_timer(TimerId::new("answer", self.begun), PROCESSING_TIME);
     }
 
     /// Sends the next part of a reply, or closes the connection after the last part.
-    fn go_on(&mut self, nth: u32, cx: &mut Context<'_>) {
-        let Some(place) = self.answers.iter().position(|answer| answer.nth == nth) else { return };
-        let Answer { to, call, next: part, .. } = self.answers[place];
+    fn send_next_part(&mut self, nth: u32, cx: &mut Context<'_>) {
+        let Some(index) = self.answers.iter().position(|answer| answer.nth == nth) else { return };
+        let Answer { to, call, next: part, .. } = self.answers[index];
         if part < PARTS {
             let telemetry = [part as u8; 16];
             let message = Call::Part { call, part, of: self.says.unwrap_or(PARTS), telemetry };
@@ -190,11 +190,11 @@ impl Relay {
                 }
                 None => cx.reply().send_nth(to, "part", u32::from(part) + 1, &message),
             }
-            cx.set_timer(TimerId::new("answer", nth), APART);
-            self.answers[place].next += 1;
+            cx.set_timer(TimerId::new("answer", nth), PART_INTERVAL);
+            self.answers[index].next += 1;
         } else {
             cx.reply().send_nth(to, "closed", call, &Call::Closed { call });
-            self.answers.remove(place);
+            self.answers.remove(index);
             if let Some(calls) = self.open.get_mut(&to.0) {
                 calls.retain(|other| *other != call);
             }
@@ -229,7 +229,7 @@ impl Actor for Relay {
     }
 
     fn timer(&mut self, timer: TimerId, cx: &mut Context<'_>) {
-        self.go_on(timer.nth, cx);
+        self.send_next_part(timer.nth, cx);
     }
 
     fn order(&mut self, order: &Order, cx: &mut Context<'_>) {

@@ -108,7 +108,7 @@ impl Record {
         self.writes().iter().any(|attitude| attitude.write == write)
     }
 
-    fn take(&mut self, me: NodeId, write: &Write) {
+    fn apply_write(&mut self, me: NodeId, write: &Write) {
         match (self, write) {
             (Self::Latest(latest), Write::Stamped(stamped)) => *latest = (*latest).max(Some(*stamped)),
             (Self::All(siblings), Write::Seen(seen, attitude)) => {
@@ -240,7 +240,7 @@ impl Replica {
 
     /// Replaces the record with `next`. A change is persisted and sent to the local station, and also to the
     /// other replicas if `is_news` is true.
-    fn hold(&mut self, next: Record, came: &[u32], is_news: bool, cx: &mut Context<'_>) {
+    fn update_record(&mut self, next: Record, came: &[u32], is_news: bool, cx: &mut Context<'_>) {
         let before = std::mem::replace(&mut self.record, next);
         let is_changed = before != self.record;
         if is_changed {
@@ -304,13 +304,13 @@ impl Actor for Replica {
         let mut next = self.record.clone();
         match message {
             Store::Write(write) => {
-                next.take(cx.me(), &write);
-                self.hold(next, &[write.attitude().write], true, cx);
+                next.apply_write(cx.me(), &write);
+                self.update_record(next, &[write.attitude().write], true, cx);
             }
             Store::Holds(other) => {
                 next.merge(&other);
                 let came: Vec<u32> = other.writes().iter().map(|attitude| attitude.write).collect();
-                self.hold(next, &came, false, cx);
+                self.update_record(next, &came, false, cx);
             }
         }
     }

@@ -43,7 +43,7 @@ pub const OPENED: &str = "opened";
 pub const RECORDER: &str = "done";
 
 /// The text shown in the diagram before the number of expired requests that were dropped.
-const LEFT: &str = "too old, left undone:";
+const DROPPED_EXPIRED: &str = "too old, left undone:";
 
 /// A message between a ground station and a satellite.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -109,14 +109,14 @@ impl Satellite {
 
     /// Returns whether to drop a request because its deadline `until` has passed. If so, updates the count of
     /// dropped requests in the trace.
-    fn leaves(&mut self, until: i64, cx: &mut Context<'_>) -> bool {
+    fn drops_expired(&mut self, until: i64, cx: &mut Context<'_>) -> bool {
         if cx.wall().0 <= until {
             return false;
         }
         self.outdated += 1;
         if !self.answers_late {
-            cx.doubt(LEFT, None);
-            cx.believe(LEFT, self.outdated);
+            cx.doubt(DROPPED_EXPIRED, None);
+            cx.believe(DROPPED_EXPIRED, self.outdated);
         }
         !self.answers_late
     }
@@ -131,7 +131,7 @@ impl Actor for Satellite {
 
     fn message(&mut self, from: NodeId, message: Telemetry, cx: &mut Context<'_>) {
         match message {
-            Telemetry::Pull { nth, until } if !self.leaves(until, cx) => {
+            Telemetry::Pull { nth, until } if !self.drops_expired(until, cx) => {
                 self.served += 1;
                 if self.shown.is_none_or(|station| station == from) {
                     self.last_done = Some(nth);
@@ -141,7 +141,7 @@ impl Actor for Satellite {
                 let frame = Telemetry::Frame { nth, battery_mv: battery_mv(now), taken: now.0 };
                 cx.reply().send_nth(from, FRAME, nth, &frame);
             }
-            Telemetry::Open { nth, until } if !self.leaves(until, cx) => {
+            Telemetry::Open { nth, until } if !self.drops_expired(until, cx) => {
                 cx.reply().send_nth(from, OPENED, nth, &Telemetry::Opened { nth });
             }
 

@@ -102,7 +102,7 @@ pub struct Counters {
 impl Channel {
     /// Creates the node `own`'s end of a channel to `other`. Both ends must use the same `secret`.
     pub fn new(guard: Guard, secret: &[u8; 32], own: NodeId, other: NodeId) -> Self {
-        let keys = [(own, other), (other, own)].map(|(from, to)| key(secret, from, to));
+        let keys = [(own, other), (other, own)].map(|(from, to)| derive_key(secret, from, to));
         Self { guard, keys, state: Counters::default() }
     }
 
@@ -174,7 +174,7 @@ impl Window {
 }
 
 /// Derives the key for messages from `from` to `to`.
-fn key(secret: &[u8; 32], from: NodeId, to: NodeId) -> [u8; 32] {
+fn derive_key(secret: &[u8; 32], from: NodeId, to: NodeId) -> [u8; 32] {
     let mut mac = hmac(secret);
     mac.update(b"lightcone channel");
     mac.update(&from.0.to_be_bytes());

@@ -132,13 +132,13 @@ impl Seeker {
 
     /// Moves the address that last answered to the front, and the one that last failed to the back. The
     /// client trusts its own observations more than the directory's order.
-    fn order_record(&mut self) {
+    fn rank_addresses(&mut self) {
         let (trusts, avoids) = (self.trusts, self.avoids);
         let rank = |address: &NodeId| i8::from(Some(*address) == avoids) - i8::from(Some(*address) == trusts);
         self.record.order_by_key(rank);
     }
 
-    fn failed(&mut self, cx: &mut Context<'_>) {
+    fn fail_pending_call(&mut self, cx: &mut Context<'_>) {
         let Some((call, to)) = self.open.take() else { return };
         self.failures += 1;
         cx.decide_nth(FAILED, call);
@@ -150,7 +150,7 @@ impl Seeker {
                 to.into_iter().chain([self.directory]).for_each(|address| cx.look_up(address));
                 self.avoids = to;
                 self.trusts = None;
-                self.order_record();
+                self.rank_addresses();
             }
             _ => {}
         }
@@ -168,7 +168,7 @@ impl Actor for Seeker {
         match (message, self.open) {
             (Word::Record { at }, _) if !at.is_empty() => {
                 self.record = at;
-                self.order_record();
+                self.rank_addresses();
                 self.since = Some(cx.monotonic());
                 self.is_lookup_open = false;
                 self.send(cx);
@@ -186,10 +186,10 @@ impl Actor for Seeker {
 
     fn timer(&mut self, timer: TimerId, cx: &mut Context<'_>) {
         if timer == TIMEOUT {
-            return self.failed(cx);
+            return self.fail_pending_call(cx);
         }
         // After a process pause both timers fire together, so the previous call may still be pending.
-        self.failed(cx);
+        self.fail_pending_call(cx);
         self.calls += 1;
         self.open = Some((self.calls, None));
         cx.set_timer(TIMEOUT, self.rhythm.patience);

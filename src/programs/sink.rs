@@ -55,8 +55,8 @@ pub struct Sink {
 impl Sink {
     /// Creates a receiver for the sender `of`, which sends a stream if `is_stream` is true and datagrams
     /// otherwise.
-    pub fn new(of: NodeId, is_stream: bool) -> Self {
-        Self { of, is_stream, missing: 1, early: BTreeSet::new(), delivered: 0 }
+    pub fn new(target: NodeId, is_stream: bool) -> Self {
+        Self { of: target, is_stream, missing: 1, early: BTreeSet::new(), delivered: 0 }
     }
 
     fn deliver(&mut self, nth: u32, cx: &mut Context<'_>) {

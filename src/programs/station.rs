@@ -129,12 +129,12 @@ impl Station {
     }
 
     /// Returns the wall-clock deadline, in nanoseconds, for a request sent now.
-    fn until(&self, cx: &Context<'_>) -> i64 {
+    fn deadline(&self, cx: &Context<'_>) -> i64 {
         cx.wall().0.saturating_add_unsigned(self.plan.patience.0)
     }
 
     fn pull(&mut self, satellite: NodeId, cx: &mut Context<'_>) {
-        let until = self.until(cx);
+        let until = self.deadline(cx);
         let contact = self.contact(satellite);
         contact.asked += 1;
         contact.waits = true;
@@ -158,7 +158,7 @@ impl Station {
         }
     }
 
-    fn heard(&mut self, from: NodeId, heard: Heard, cx: &mut Context<'_>) {
+    fn handle_frame(&mut self, from: NodeId, heard: Heard, cx: &mut Context<'_>) {
         let contact = self.contact(from);
         if !contact.waits || contact.asked != heard.nth {
             self.late += 1;
@@ -176,7 +176,7 @@ impl Station {
     }
 
     fn ask_for_session(&mut self, cx: &mut Context<'_>) {
-        let until = self.until(cx);
+        let until = self.deadline(cx);
         let Some((satellite, asked)) = &mut self.session else { return };
         *asked += 1;
         cx.again(*asked > 1).send_nth(*satellite, "open", *asked, &Telemetry::Open { nth: *asked, until });
@@ -198,7 +198,7 @@ impl Actor for Station {
     fn message(&mut self, from: NodeId, message: Telemetry, cx: &mut Context<'_>) {
         match message {
             Telemetry::Frame { nth, battery_mv, taken } => {
-                self.heard(from, Heard { nth, battery_mv, taken }, cx);
+                self.handle_frame(from, Heard { nth, battery_mv, taken }, cx);
             }
             Telemetry::Opened { .. } if self.session.is_some_and(|(satellite, _)| satellite == from) => {
                 self.session = None;

@@ -161,7 +161,7 @@ impl Stopwatch {
         self.dated
     }
 
-    fn note(&mut self, relay: NodeId, ping: u32, cx: &mut Context<'_>) {
+    fn record_round_trip(&mut self, relay: NodeId, ping: u32, cx: &mut Context<'_>) {
         let (Some(asked), Some(smoothed)) = (self.pinged.remove(&ping), self.relays.get_mut(&relay)) else {
             return;
         };
@@ -169,7 +169,7 @@ impl Stopwatch {
         *smoothed = Some(smoothed.map_or(took, |before| before + (took - before) / 8));
         self.noted.push(Noted { ping, took });
         let received = cx.received();
-        cx.about(received).local(format!("{TOOK} {}", length(took)));
+        cx.about(received).local(format!("{TOOK} {}", format_duration(took)));
         let times = self.relays.iter().filter_map(|(&relay, time)| time.map(|time| (time, relay)));
         let faster = times.min().map(|(_, relay)| relay);
         if faster != self.faster || self.noted.len() == 1 {
@@ -179,13 +179,13 @@ impl Stopwatch {
         }
     }
 
-    fn look(&mut self, pull: u32, cx: &mut Context<'_>) {
+    fn check_timeout(&mut self, pull: u32, cx: &mut Context<'_>) {
         let Some(&since) = self.pulled.get(&pull) else { return };
         if self.habits.gives_up.read(cx) - since >= PATIENCE.0 as i64 {
             self.pulled.remove(&pull);
             cx.local_nth(GAVE_UP, pull);
         } else {
-            cx.set_timer(looks(pull), LOOKS_EVERY);
+            cx.set_timer(check_timer(pull), LOOKS_EVERY);
         }
     }
 
@@ -203,7 +203,7 @@ impl Actor for Stopwatch {
     fn card(&self, card: &mut Card) {
         card.clock("clock");
         if !self.relays.is_empty() {
-            let item = |nanos: i64| Item::new(length(nanos)).wrong(nanos < 0);
+            let item = |nanos: i64| Item::new(format_duration(nanos)).wrong(nanos < 0);
             // Show nothing while a ping is in flight, or the previous measurement would be mistaken for its
             // result.
             let latest = self.noted.last().filter(|_| !self.pinged.contains_key(&self.pings));
@@ -219,16 +219,16 @@ impl Actor for Stopwatch {
         match talk {
             Talk::Ping(nth) => cx.reply().send_nth(from, "pong", nth, &Talk::Pong(nth)),
             Talk::Pull(nth) => cx.reply().send_nth(from, "data", nth, &Talk::Data(nth)),
-            Talk::Pong(nth) => self.note(from, nth, cx),
+            Talk::Pong(nth) => self.record_round_trip(from, nth, cx),
             Talk::Data(nth) => {
                 self.pulled.remove(&nth);
-                cx.cancel_timer(looks(nth));
+                cx.cancel_timer(check_timer(nth));
             }
         }
     }
 
     fn timer(&mut self, timer: TimerId, cx: &mut Context<'_>) {
-        self.look(timer.nth, cx);
+        self.check_timeout(timer.nth, cx);
     }
 
     fn order(&mut self, order: &Order, cx: &mut Context<'_>) {
@@ -241,7 +241,7 @@ impl Actor for Stopwatch {
             }
             (PULL, Some(relay)) => {
                 self.pulled.insert(number, self.habits.gives_up.read(cx));
-                cx.set_timer(looks(number), LOOKS_EVERY);
+                cx.set_timer(check_timer(number), LOOKS_EVERY);
                 cx.send_nth(relay, PULL, number, &Talk::Pull(number));
             }
             (RECORD, _) => self.record(cx),
@@ -250,12 +250,12 @@ impl Actor for Stopwatch {
     }
 }
 
-const fn looks(pull: u32) -> TimerId {
+const fn check_timer(pull: u32) -> TimerId {
     TimerId::new("looks", pull)
 }
 
 /// Formats a signed duration, as in `−970 ms`.
-fn length(nanos: i64) -> String {
+fn format_duration(nanos: i64) -> String {
     let sign = if nanos < 0 { "−" } else { "" };
     format!("{sign}{}", Duration(nanos.unsigned_abs()))
 }
@@ -276,7 +276,7 @@ mod tests {
 
     #[test]
     fn durations_and_dates_are_formatted_readably() {
-        assert_eq!([-970_000_000, 30_003_000, 0].map(length), ["−970 ms", "30.003 ms", "0 ns"]);
+        assert_eq!([-970_000_000, 30_003_000, 0].map(format_duration), ["−970 ms", "30.003 ms", "0 ns"]);
         let dates = [86_395, 3_661, 12 * DAY + 68, -1].map(|second| date(second * 1_000_000_000));
         assert_eq!(dates, ["23:59:55", "01:01:01", "day 12", "day -1"]);
     }

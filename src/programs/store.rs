@@ -110,7 +110,7 @@ impl About {
         Self { key, brings: [None; 2] }
     }
 
-    fn is_usual(&self) -> bool {
+    fn is_default(&self) -> bool {
         *self == Self::default()
     }
 
@@ -133,7 +133,7 @@ pub enum Message {
         /// The read or write to perform.
         op: Op,
         /// The key of the record to operate on.
-        #[serde(default, skip_serializing_if = "About::is_usual", deserialize_with = "About::read")]
+        #[serde(default, skip_serializing_if = "About::is_default", deserialize_with = "About::read")]
         about: About,
     },
     /// The reply to a completed operation.
@@ -145,7 +145,7 @@ pub enum Message {
         /// The value that was written or read.
         value: u32,
         /// The record's key, with any causal dependencies.
-        #[serde(default, skip_serializing_if = "About::is_usual", deserialize_with = "About::read")]
+        #[serde(default, skip_serializing_if = "About::is_default", deserialize_with = "About::read")]
         about: About,
     },
     /// A request for a replica's copy of a record.
@@ -153,7 +153,7 @@ pub enum Message {
         /// The round number, which matches replies to this request.
         round: u32,
         /// The key of the requested record.
-        #[serde(default, skip_serializing_if = "About::is_usual", deserialize_with = "About::read")]
+        #[serde(default, skip_serializing_if = "About::is_default", deserialize_with = "About::read")]
         about: About,
     },
     /// A candidate's request for a vote and for the voter's copy of the record.
@@ -179,7 +179,7 @@ pub enum Message {
         /// The version and value to store.
         held: Held,
         /// The record's key, with any causal dependencies.
-        #[serde(default, skip_serializing_if = "About::is_usual", deserialize_with = "About::read")]
+        #[serde(default, skip_serializing_if = "About::is_default", deserialize_with = "About::read")]
         about: About,
     },
     /// A leader's heartbeat.
@@ -363,7 +363,7 @@ impl Member {
     }
 
     /// Stores the causal dependencies that arrived with a message.
-    fn take_in(&mut self, about: About, cx: &mut Context<'_>) {
+    fn ingest(&mut self, about: About, cx: &mut Context<'_>) {
         for (key, held) in RECORDS.into_iter().zip(about.brings) {
             // A rejection is harmless: a write from an older term has already been superseded.
             let _ = held.map(|held| self.keep(key, held, cx));
@@ -403,7 +403,7 @@ impl Member {
             Op::Write(_) => self.rules.leads != Leads::Nobody,
             Op::Read => !matches!(self.rules.reads, Reads::Newest { .. }),
         };
-        if is_for_leader { self.serve_by_leader(asked, cx) } else { self.look(asked, cx) }
+        if is_for_leader { self.serve_by_leader(asked, cx) } else { self.start_query(asked, cx) }
     }
 
     fn answer(&self, asked: ClientRequest, value: u32, cx: &mut Context<'_>) {
@@ -425,7 +425,7 @@ impl Actor for Member {
     type Message = Message;
 
     fn card(&self, card: &mut Card) {
-        self.fill(card);
+        self.fill_card(card);
     }
 
     fn chip(&self, sent: &Message) -> Option<Item> {
@@ -450,7 +450,7 @@ impl Actor for Member {
             cx.persist_nth("start", self.starts, &self.starts);
         }
         self.note_time(cx);
-        self.wait(cx);
+        self.reset_election_timer(cx);
     }
 
     fn message(&mut self, from: NodeId, message: Message, cx: &mut Context<'_>) {
@@ -459,22 +459,22 @@ impl Actor for Member {
                 self.serve(ClientRequest { from, client, nth, op, key: about.key }, cx);
             }
             Message::Done { client, nth, value, about } => {
-                self.take_in(about, cx);
-                if let Some(place) = self.passed.iter().position(|it| (it.client, it.nth) == (client, nth)) {
-                    let asked = self.passed.remove(place);
+                self.ingest(about, cx);
+                if let Some(index) = self.passed.iter().position(|it| (it.client, it.nth) == (client, nth)) {
+                    let asked = self.passed.remove(index);
                     self.answer(asked, value, cx);
                 }
             }
-            Message::Ask { round, about } => self.tell_held(from, round, about.key, cx),
+            Message::Ask { round, about } => self.send_held(from, round, about.key, cx),
             Message::Vote { round, term, is_trial } => self.vote(from, round, term, is_trial, cx),
             Message::Holds { round, held } => {
-                self.hear_vote(from, round, held, cx);
-                self.hear_held(from, round, held, cx);
+                self.on_vote(from, round, held, cx);
+                self.on_query_reply(from, round, held, cx);
             }
             Message::Keep { round, held, about } => {
-                self.take_in(about, cx);
+                self.ingest(about, cx);
                 match self.keep(about.key, held, cx) {
-                    Ok(()) if held.0.term > 0 && !self.heed(from, held.0.term, cx) => {}
+                    Ok(()) if held.0.term > 0 && !self.accept_leader(from, held.0.term, cx) => {}
                     Ok(()) => {
                         cx.reply().send_nth(
                             from,
@@ -487,15 +487,15 @@ impl Actor for Member {
                 }
             }
             Message::Beat { round, term } => {
-                if self.heed(from, term, cx) && round > 0 {
+                if self.accept_leader(from, term, cx) && round > 0 {
                     cx.reply().send_nth(from, "yes", term, &Message::Yes { round });
                 }
             }
             Message::Yes { round } => {
-                self.hear_yes(from, round, cx);
-                self.hear_kept(from, round, cx);
+                self.on_ack(from, round, cx);
+                self.on_write_ack(from, round, cx);
             }
-            Message::No(refused) => self.hear_no(refused, cx),
+            Message::No(refused) => self.on_rejection(refused, cx),
         }
     }
 
@@ -523,11 +523,11 @@ impl Actor for Member {
         if timer == quorum::AGAIN {
             self.send_again(cx);
         } else if timer == leading::BEAT {
-            self.beat_again(cx);
+            self.on_heartbeat_timer(cx);
         } else if timer == leading::LEASE {
             self.end_lease(cx);
         } else {
-            self.run(cx);
+            self.on_election_timeout(cx);
         }
     }
 

@@ -56,10 +56,10 @@ pub struct Ack {
 /// The initial slow-start threshold, in frames.
 const THRESHOLD: u32 = 16;
 /// The retransmission timeout before any round trip has been measured.
-const FIRST: Duration = Duration::secs(1);
-const FLOOR: Duration = Duration::millis(200);
+const INITIAL_RTO: Duration = Duration::secs(1);
+const MIN_RTO: Duration = Duration::millis(200);
 /// The number of duplicate acknowledgements that triggers a fast retransmit.
-const SAME: u32 = 3;
+const DUPLICATE_ACK_THRESHOLD: u32 = 3;
 
 /// A reliable sender with TCP-style retransmission and congestion control.
 #[derive(Clone, Debug, Serialize)]
@@ -96,7 +96,7 @@ impl Stream {
             made: 0,
             sent: 0,
             window: Window::new(THRESHOLD),
-            timer: Rfc6298::new(4_000, FLOOR, FIRST),
+            timer: Rfc6298::new(4_000, MIN_RTO, INITIAL_RTO),
             under_way: VecDeque::new(),
             same: 0,
             recovers_to: None,
@@ -158,9 +158,9 @@ impl Stream {
 
     /// Handles a duplicate acknowledgement. The third in a row starts fast recovery, unless a recovery is in
     /// progress.
-    fn nothing_new(&mut self, cx: &mut Context<'_>) {
+    fn on_duplicate_ack(&mut self, cx: &mut Context<'_>) {
         self.same += 1;
-        if self.same == SAME && self.recovers_to.is_none() {
+        if self.same == DUPLICATE_ACK_THRESHOLD && self.recovers_to.is_none() {
             self.recovers_to = Some(self.sent);
             self.window.halve(self.under_way.len() as u32);
             self.send_again(cx);
@@ -178,7 +178,7 @@ impl Program for Stream {
         let Some(Ack { missing }) = incoming.read() else { return };
         match self.under_way.front() {
             Some(first) if missing > first.nth => self.acknowledged(missing, cx),
-            Some(first) if missing == first.nth => self.nothing_new(cx),
+            Some(first) if missing == first.nth => self.on_duplicate_ack(cx),
             _ => {}
         }
         self.send(cx);

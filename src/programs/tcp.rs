@@ -47,7 +47,7 @@ const ATTEMPTS: u32 = 3;
 const RTO: Duration = Duration::secs(1);
 /// How long the connection is idle before the first keepalive.
 const IDLE: Duration = Duration::secs(2);
-const WORKS: Duration = Duration::secs(1);
+const SERVICE_TIME: Duration = Duration::secs(1);
 
 /// The kind of a TCP segment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -173,7 +173,7 @@ impl Actor for Endpoint {
         match (message.kind, self.state) {
             (Kind::Request, State::Idle) if self.is_open => {
                 self.state = State::Working;
-                cx.set_timer(WORK, WORKS);
+                cx.set_timer(WORK, SERVICE_TIME);
             }
             (Kind::Reply, State::Waiting) => self.end_call(DONE, cx),
             _ => {}

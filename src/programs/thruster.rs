@@ -171,7 +171,7 @@ impl Thruster {
     }
 
     /// Returns the disk key of the persistent state, or `None` if nothing is persisted.
-    fn place(&self) -> Option<&'static str> {
+    fn disk_key(&self) -> Option<&'static str> {
         match self.remedy {
             Remedy::None => None,
             Remedy::KeysInOneStep | Remedy::Condition => Some(BURNED),
@@ -181,7 +181,7 @@ impl Thruster {
     }
 
     fn write(&self, key: u32, cx: &mut Context<'_>) {
-        if let Some(place) = self.place() {
+        if let Some(place) = self.disk_key() {
             cx.persist_nth(place, key, &self.log);
         }
     }
@@ -214,7 +214,7 @@ impl Thruster {
     }
 
     /// Decides whether a command is new, is a duplicate, or fails its precondition.
-    fn judge(&self, key: u32, form: Form) -> Judgement {
+    fn classify(&self, key: u32, form: Form) -> Judgement {
         if self.has_keys() && self.log.keys.contains(key) {
             Judgement::Known
         } else if form == Form::AddIf && !condition::holds(self.log.burns, key)
@@ -239,7 +239,7 @@ impl Actor for Thruster {
     type Message = Command;
 
     fn start(&mut self, cx: &mut Context<'_>) {
-        let found = self.place().and_then(|place| cx.disk(place));
+        let found = self.disk_key().and_then(|place| cx.disk(place));
         self.log = found.unwrap_or_default();
     }
 
@@ -265,7 +265,7 @@ impl Actor for Thruster {
 
     fn message(&mut self, from: NodeId, message: Command, cx: &mut Context<'_>) {
         let Command::Burn { key, form } = message else { return };
-        match self.judge(key, form) {
+        match self.classify(key, form) {
             Judgement::New => self.burn(key, cx),
             Judgement::Known => match self.on_repeat {
                 OnRepeat::Confirm => {}

@@ -63,9 +63,9 @@ impl Actor for Timekeeper {
 
     fn card(&self, card: &mut Card) {
         card.vector("clock", self.counts.iter().copied().map(u64::from), Some(self.own));
-        for (place, label) in ["got", "had"].into_iter().enumerate() {
+        for (index, label) in ["got", "had"].into_iter().enumerate() {
             match &self.merged {
-                Some(merged) => card.vector(label, merged[place].iter().copied().map(u64::from), None),
+                Some(merged) => card.vector(label, merged[index].iter().copied().map(u64::from), None),
                 None => card.value(label, Item::default()),
             }
         }

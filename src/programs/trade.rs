@@ -40,7 +40,7 @@ pub const CHARGED: &str = "charged";
 /// The label of the event in which the customer receives the goods of a pending purchase.
 pub const HAS: &str = "has";
 
-const PATIENCE: &str = "timeout";
+const TIMEOUT_TIMER: &str = "timeout";
 const THINKS: &str = "thinks";
 
 /// The default number of purchases displayed. `MAX_SLOTS` caps the number, because a corrupted purchase
@@ -49,7 +49,7 @@ const SLOTS: u32 = 4;
 const MAX_SLOTS: u32 = 16;
 
 /// The size in bytes of the purchased picture.
-const PICTURE: usize = 4_000;
+const PICTURE_BYTES: usize = 4_000;
 
 /// A message between the customer, the shop and the bank.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -135,7 +135,7 @@ impl Trader {
         let Part::Customer(shop, patience) = self.part else { return };
         cx.again(is_again).send_nth(shop, BUY, nth, &Trade::Buy { nth });
         if let Some(patience) = patience {
-            cx.set_timer(TimerId::new(PATIENCE, nth), patience);
+            cx.set_timer(TimerId::new(TIMEOUT_TIMER, nth), patience);
         }
     }
 
@@ -171,12 +171,12 @@ impl Program for Trader {
                         customer,
                         "goods",
                         nth,
-                        &Trade::Goods { nth, picture: vec![0; PICTURE] },
+                        &Trade::Goods { nth, picture: vec![0; PICTURE_BYTES] },
                     );
                 }
             }
             (Part::Customer(..), Some(Trade::Goods { nth, .. })) if self.open.remove(&nth).is_some() => {
-                cx.cancel_timer(TimerId::new(PATIENCE, nth));
+                cx.cancel_timer(TimerId::new(TIMEOUT_TIMER, nth));
                 self.handled.push(nth);
                 cx.decide_nth(HAS, nth);
             }
@@ -213,13 +213,13 @@ impl Program for Trader {
             .clamp(self.slots, MAX_SLOTS);
         let slots = (1..=last).map(|nth| self.handled.contains(&nth).then(|| nth.into()));
         let repeats =
-            self.handled.iter().enumerate().filter(|&(place, nth)| self.handled[..place].contains(nth));
+            self.handled.iter().enumerate().filter(|&(index, nth)| self.handled[..index].contains(nth));
         let slots = slots.chain(repeats.map(|(_, nth)| Some(Item::from(nth).wrong(true))));
         match self.part {
             Part::Customer(_, patience) => {
                 card.slots(HAS, slots);
                 if patience.is_some() {
-                    card.timers(PATIENCE, PATIENCE);
+                    card.timers(TIMEOUT_TIMER, TIMEOUT_TIMER);
                 }
             }
             Part::Shop(_) => card.slots("shipped", slots),

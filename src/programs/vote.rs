@@ -52,7 +52,7 @@ const TOSSED: &str = "coin toss:";
 /// time.
 pub const HALF: Duration = Duration::millis(15);
 
-const TALK: TimerId = TimerId::new("talk", 0);
+const PHASE_TIMER: TimerId = TimerId::new("talk", 0);
 
 /// A message of Ben-Or's consensus protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -149,14 +149,14 @@ impl Vote {
 
     /// Returns whether a message is no longer needed, because its phase is over or has enough messages, or
     /// the node has stopped.
-    pub fn is_late(&self, told: Told) -> bool {
+    pub fn is_late(&self, message: Told) -> bool {
         self.is_silent()
-            || told.half() < self.told.half()
-            || self.heard_in(told.half()).count() >= self.enough()
+            || message.half() < self.told.half()
+            || self.heard_in(message.half()).count() >= self.peers_needed()
     }
 
     /// Returns the number of peers to wait for in each phase: all but one.
-    fn enough(&self) -> usize {
+    fn peers_needed(&self) -> usize {
         self.others.len() - 1
     }
 
@@ -165,10 +165,10 @@ impl Vote {
     }
 
     /// Stores a received message for its phase, unless it is a duplicate or no longer needed.
-    pub fn hear(&mut self, from: NodeId, told: Told) {
-        let is_again = self.heard.iter().any(|(by, other)| *by == from && other.half() == told.half());
-        if !is_again && !self.is_late(told) {
-            self.heard.push((from, told));
+    pub fn hear(&mut self, from: NodeId, message: Told) {
+        let is_again = self.heard.iter().any(|(by, other)| *by == from && other.half() == message.half());
+        if !is_again && !self.is_late(message) {
+            self.heard.push((from, message));
             self.heard.order();
         }
     }
@@ -177,7 +177,7 @@ impl Vote {
     /// `toss` must return 0 or 1, and is called only if a coin toss is needed.
     pub fn go_on(&mut self, toss: impl FnOnce() -> u8) -> Option<Told> {
         let half = self.told.half();
-        if self.is_silent() || self.heard_in(half).count() < self.enough() {
+        if self.is_silent() || self.heard_in(half).count() < self.peers_needed() {
             return None;
         }
         let all =
@@ -206,7 +206,7 @@ impl Vote {
         Some(self.told).filter(|_| !self.is_silent())
     }
 
-    fn tell(&self, cx: &mut Context<'_>) {
+    fn announce(&self, cx: &mut Context<'_>) {
         let (word, number) = match self.told.says {
             Says::For(value) => (FOR, Some(value)),
             Says::Backs(Some(value)) => (BACKS, Some(value)),
@@ -218,11 +218,11 @@ impl Vote {
                 None => cx.send(other, word, &self.told),
             }
         }
-        cx.set_timer(TALK, HALF);
+        cx.set_timer(PHASE_TIMER, HALF);
     }
 
     /// Ends the current phase once its minimum duration has passed and enough messages have arrived.
-    fn talk(&mut self, cx: &mut Context<'_>) {
+    fn try_advance(&mut self, cx: &mut Context<'_>) {
         let before = self.clone();
         let mut is_tossed = false;
         let toss = || {
@@ -240,7 +240,7 @@ impl Vote {
         }
         if next.is_some() {
             self.is_due = false;
-            self.tell(cx);
+            self.announce(cx);
         }
     }
 }
@@ -259,7 +259,7 @@ impl Actor for Vote {
         card.value("round", self.round().to_string());
         // The node's own message counts too.
         let heard = 1 + self.heard_in(self.told.half()).count();
-        card.tally("heard", heard, self.others.len() + 1, self.enough() + 1);
+        card.tally("heard", heard, self.others.len() + 1, self.peers_needed() + 1);
     }
 
     fn chip(&self, sent: &Told) -> Option<Item> {
@@ -272,17 +272,17 @@ impl Actor for Vote {
 
     fn start(&mut self, cx: &mut Context<'_>) {
         cx.begin(FOR, u32::from(self.value));
-        self.tell(cx);
+        self.announce(cx);
     }
 
     fn message(&mut self, from: NodeId, message: Told, cx: &mut Context<'_>) {
         self.hear(from, message);
-        self.talk(cx);
+        self.try_advance(cx);
     }
 
     fn timer(&mut self, _: TimerId, cx: &mut Context<'_>) {
         self.is_due = true;
-        self.talk(cx);
+        self.try_advance(cx);
     }
 
     fn is_past(&self, message: &Told) -> bool {

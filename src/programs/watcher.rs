@@ -50,10 +50,10 @@ pub const PING: &str = "ping";
 pub const WORK: &str = "work";
 
 const ROUND: TimerId = TimerId::new("round", 0);
-const PATIENCE: &str = "timeout";
+const TIMEOUT_TIMER: &str = "timeout";
 
 /// The name of the trace note that records a timeout in microseconds, for display in the `waits` view.
-const DECLARED: &str = "timeout-us";
+const TIMEOUT_NOTE: &str = "timeout-us";
 
 /// The number of recent rounds with a repeated probe that are remembered. Replies to older rounds are not
 /// expected.
@@ -143,11 +143,11 @@ impl Watcher {
     }
 
     /// Handles a peer's timeout by suspecting the peer, and retrying or abandoning each overdue probe.
-    fn silent(&mut self, place: usize, cx: &mut Context<'_>) {
+    fn on_timeout(&mut self, index: usize, cx: &mut Context<'_>) {
         let (watch, words, now) = (self.watch, self.words, cx.monotonic());
-        let Some(peer) = self.peers.get_mut(place) else { return };
+        let Some(peer) = self.peers.get_mut(index) else { return };
         if watch.by == By::Beats {
-            return peer.miss(words[0], cx);
+            return peer.on_heartbeat_timeout(words[0], cx);
         }
         // After a process pause, several probes may be overdue.
         while let Some(first) = peer.open.iter().position(|open| open.due <= now) {
@@ -164,9 +164,9 @@ impl Watcher {
     }
 
     /// Handles a peer's reply to a probe.
-    fn answered(&mut self, place: usize, probe: Probe, cx: &mut Context<'_>) {
+    fn on_reply(&mut self, index: usize, probe: Probe, cx: &mut Context<'_>) {
         let (watch, words, now) = (self.watch, self.words, cx.monotonic());
-        let Some(peer) = self.peers.get_mut(place) else { return };
+        let Some(peer) = self.peers.get_mut(index) else { return };
         let is_in_time = peer.open.iter().any(|open| open.probe == probe);
         if is_in_time || watch.learns_late {
             peer.detector.heard(now.since(probe.sent), peer.repeated.contains(&probe.round));
@@ -177,27 +177,27 @@ impl Watcher {
     }
 
     /// Handles a peer's heartbeat.
-    fn beat(&mut self, place: usize, cx: &mut Context<'_>) {
+    fn beat(&mut self, index: usize, cx: &mut Context<'_>) {
         let now = cx.monotonic();
         let (learns_late, words) = (self.watch.learns_late, self.words);
-        let Some(peer) = self.peers.get_mut(place) else { return };
+        let Some(peer) = self.peers.get_mut(index) else { return };
         if let Some(before) = peer.heard.replace(now)
             && (learns_late || !peer.is_suspected)
         {
             peer.detector.heard(now.since(before), false);
         }
         let patience = peer.detector.patience();
-        declare(patience, cx);
+        record_timeout(patience, cx);
         peer.trust(words, cx);
-        cx.set_timer(TimerId::new(PATIENCE, peer.node.0.into()), patience);
+        cx.set_timer(TimerId::new(TIMEOUT_TIMER, peer.node.0.into()), patience);
     }
 }
 
 /// Records in the trace the timeout that starts at the last event. The note is ended immediately, so that it
 /// does not appear in the diagram or the node's state panel.
-fn declare(timeout: Duration, cx: &mut Context<'_>) {
-    cx.believe(DECLARED, u32::try_from(timeout.0 / 1_000).unwrap_or(u32::MAX));
-    cx.doubt(DECLARED, None);
+fn record_timeout(timeout: Duration, cx: &mut Context<'_>) {
+    cx.believe(TIMEOUT_NOTE, u32::try_from(timeout.0 / 1_000).unwrap_or(u32::MAX));
+    cx.doubt(TIMEOUT_NOTE, None);
 }
 
 impl Peer {
@@ -210,17 +210,17 @@ impl Peer {
             By::Work => cx.send_nth(self.node, WORK, probe.round, &Word::Work(probe)),
             By::Pings | By::Beats => cx.send_nth(self.node, PING, probe.round, &Word::Ping(probe)),
         }
-        declare(patience, cx);
+        record_timeout(patience, cx);
     }
 
     /// Handles the heartbeat timeout. The silence is measured again, because after a process pause the timer
     /// may fire even though a heartbeat has just been processed.
-    fn miss(&mut self, word: &'static str, cx: &mut Context<'_>) {
+    fn on_heartbeat_timeout(&mut self, word: &'static str, cx: &mut Context<'_>) {
         let silence = self.heard.map(|heard| cx.monotonic().since(heard));
         let left = silence.map_or(0, |silence| self.detector.patience().0.saturating_sub(silence.0));
         match left {
             0 => self.suspect(word, cx),
-            left => cx.set_timer(TimerId::new(PATIENCE, self.node.0.into()), Duration(left)),
+            left => cx.set_timer(TimerId::new(TIMEOUT_TIMER, self.node.0.into()), Duration(left)),
         }
     }
 
@@ -234,7 +234,7 @@ impl Peer {
 
     /// Sets the timer for the probe that is due first.
     fn wait(&self, cx: &mut Context<'_>) {
-        let timer = TimerId::new(PATIENCE, self.node.0.into());
+        let timer = TimerId::new(TIMEOUT_TIMER, self.node.0.into());
         match self.open.iter().map(|open| open.due).min() {
             Some(due) => cx.set_timer(timer, due.since(cx.monotonic())),
             None => cx.cancel_timer(timer),
@@ -267,7 +267,7 @@ impl Actor for Watcher {
             By::Beats => {
                 for peer in &self.peers {
                     let first = Duration(self.watch.period.0.saturating_add(peer.detector.patience().0));
-                    cx.set_timer(TimerId::new(PATIENCE, peer.node.0.into()), first);
+                    cx.set_timer(TimerId::new(TIMEOUT_TIMER, peer.node.0.into()), first);
                 }
             }
             By::Pings | By::Work => {
@@ -278,12 +278,12 @@ impl Actor for Watcher {
     }
 
     fn message(&mut self, from: NodeId, message: Word, cx: &mut Context<'_>) {
-        let Some(place) = self.peers.iter().position(|peer| peer.node == from) else { return };
+        let Some(index) = self.peers.iter().position(|peer| peer.node == from) else { return };
         match (message, self.watch.by) {
             (Word::Pong(probe), By::Pings) | (Word::Done(probe), By::Work) => {
-                self.answered(place, probe, cx);
+                self.on_reply(index, probe, cx);
             }
-            (Word::Beat { .. }, By::Beats) => self.beat(place, cx),
+            (Word::Beat { .. }, By::Beats) => self.beat(index, cx),
             _ => {}
         }
     }
@@ -298,8 +298,8 @@ impl Actor for Watcher {
             }
             return cx.set_timer(ROUND, self.watch.period);
         }
-        if let Some(place) = self.peers.iter().position(|peer| u32::from(peer.node.0) == timer.nth) {
-            self.silent(place, cx);
+        if let Some(index) = self.peers.iter().position(|peer| u32::from(peer.node.0) == timer.nth) {
+            self.on_timeout(index, cx);
         }
     }
 
@@ -312,7 +312,7 @@ impl Actor for Watcher {
         }
         for peer in &self.peers {
             let name = if self.peers.len() > 1 { card.name(peer.node) + " " } else { String::new() };
-            card.timer(format!("{name}timer"), &TimerId::new(PATIENCE, peer.node.0.into()));
+            card.timer(format!("{name}timer"), &TimerId::new(TIMEOUT_TIMER, peer.node.0.into()));
             card.value(
                 format!("{name}timeout"),
                 Duration::millis(peer.detector.patience().0 / 1_000_000).to_string(),

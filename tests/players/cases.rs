@@ -21,7 +21,7 @@ impl Cases {
     /// Calls `hold` with the seed of every case, or of those selected by the environment variable. A failure
     /// prints the command that reproduces it.
     pub fn each(&self, hold: impl Fn(u64)) {
-        for seed in self.asked().unwrap_or(0..self.count) {
+        for seed in self.selected_range().unwrap_or(0..self.count) {
             let held = catch_unwind(AssertUnwindSafe(|| hold(seed)));
             let Self { binary, test, variable, .. } = self;
             assert!(held.is_ok(), "this repeats it: {variable}={seed} cargo test --test {binary} {test}::");
@@ -35,7 +35,7 @@ impl Cases {
     }
 
     /// Parses the case selection from the environment variable: a single number or a range `A..B`.
-    fn asked(&self) -> Option<Range<u64>> {
+    fn selected_range(&self) -> Option<Range<u64>> {
         let variable = self.variable;
         let text = std::env::var(variable).ok()?;
         let number = |text: &str| -> u64 {

@@ -101,7 +101,7 @@ fn shrunk(area: Rect, by: f64) -> Rect {
     Rect::around(area.middle(), (area.width - 2.0 * by, area.height - 2.0 * by))
 }
 
-fn off(area: Rect, at: Point) -> f64 {
+fn distance_to(area: Rect, at: Point) -> f64 {
     at.distance(Point::new(at.x.clamp(area.x, area.right()), at.y.clamp(area.y, area.bottom())))
 }
 
@@ -110,13 +110,13 @@ pub fn reaches(shape: &Shape, own: Rect, other: Rect) -> bool {
     let core = shrunk(other, SLACK);
     own.overlaps(core)
         && match shape {
-            Shape::Circle { at, radius } => off(core, *at) < *radius,
+            Shape::Circle { at, radius } => distance_to(core, *at) < *radius,
             Shape::Path { points, .. } => {
                 let edges = points.iter().zip(points.iter().cycle().skip(1));
                 let mut outline =
                     edges.flat_map(|(a, b)| (0..8).map(|nth| a.toward(*b, f64::from(nth) / 8.0)));
                 let is_around = own.x < core.x && core.right() < own.right() && own.y < core.y;
-                outline.any(|at| off(core, at) == 0.0) || is_around && core.bottom() < own.bottom()
+                outline.any(|at| distance_to(core, at) == 0.0) || is_around && core.bottom() < own.bottom()
             }
             _ => true,
         }
@@ -141,7 +141,7 @@ fn points_near((from, to): Segment, area: Rect, reach: f64) -> impl Iterator<Ite
         && from.y.max(to.y) > around.y;
     let count = if is_near { from.distance(to) as u32 + 2 } else { 0 };
     let points = (0..count).map(move |nth| from.toward(to, f64::from(nth) / f64::from(count - 1)));
-    points.filter(move |at| off(area, *at) <= reach)
+    points.filter(move |at| distance_to(area, *at) <= reach)
 }
 
 /// Returns an arrow's shapes, excluding the glow drawn under a selected arrow.
@@ -171,7 +171,7 @@ impl<'d> Arrow<'d> {
     /// Returns the arrow's distance from `area`, or `None` if it exceeds `reach`.
     fn distance(&self, area: Rect, reach: f64) -> Option<f64> {
         let points = self.segments.iter().flat_map(|it| points_near(*it, area, reach));
-        points.map(|at| off(area, at)).reduce(f64::min)
+        points.map(|at| distance_to(area, at)).reduce(f64::min)
     }
 
     /// Returns whether this arrow retraces `other` in the opposite direction, as an immediate reply does. A
@@ -276,11 +276,11 @@ fn read(drawing: &Drawing, has_owners: bool) -> Vec<Found> {
         reading.inks.extend(ink(shape).map(|area| Ink { order, figure, shape: &shape.0, area }));
         reading.lines.extend(segments(shape).into_iter().map(|segment| (order, figure, segment)));
     }
-    (0..reading.inks.len()).for_each(|place| reading.check_text(place));
+    (0..reading.inks.len()).for_each(|index| reading.check_text(index));
     reading.check_leaders();
     let all = Vec::from_iter(figures(drawing));
-    for (place, label) in all.iter().enumerate().filter(|(_, figure)| !words(figure).is_empty()) {
-        reading.check_below(label, &all[..place]);
+    for (index, label) in all.iter().enumerate().filter(|(_, figure)| !words(figure).is_empty()) {
+        reading.check_below(label, &all[..index]);
     }
     // A comparison shows two runs whose message IDs overlap, so check each panel separately.
     let panels = all.iter().filter(|it| it.class == "twin").filter_map(|it| box_of(it));
@@ -307,8 +307,8 @@ impl LayoutChecker<'_> {
             && area.bottom() <= self.drawing.height
     }
 
-    fn check_text(&mut self, place: usize) {
-        let Ink { order, figure, shape: Shape::Text { text, font, .. }, area } = self.inks[place] else {
+    fn check_text(&mut self, index: usize) {
+        let Ink { order, figure, shape: Shape::Text { text, font, .. }, area } = self.inks[index] else {
             return;
         };
         let slack = if LABELS.contains(&figure.class) { 0.0 } else { SLACK };
@@ -320,13 +320,13 @@ impl LayoutChecker<'_> {
             let is_other = !std::ptr::eq(other.figure, figure);
             reaches(other.shape, other.area, if are_labels && is_other { shrunk(area, -SLACK) } else { area })
         };
-        if let Some(cover) = self.inks[place + 1..].iter().find(covers) {
+        if let Some(cover) = self.inks[index + 1..].iter().find(covers) {
             self.found.push(Found(Flaw::Covered, format!("“{text}” by {}", cover.figure.class)));
         }
         // A text halo, or a box painted between the line and the text, hides the line.
         let is_seen = |line: usize, at: Point| {
-            let mut between = self.inks[..place].iter().rev().take_while(|it| it.order > line);
-            line > order || !font.has_halo() && !between.any(|it| off(it.area, at) == 0.0)
+            let mut between = self.inks[..index].iter().rev().take_while(|it| it.order > line);
+            line > order || !font.has_halo() && !between.any(|it| distance_to(it.area, at) == 0.0)
         };
         let strikes = |&&(line, owner, segment): &&(usize, &Figure, Segment)| {
             !std::ptr::eq(owner, figure)
@@ -353,7 +353,7 @@ impl LayoutChecker<'_> {
     /// Records a flaw if `label` hides an arrowhead or event dot of the figures painted `below` it.
     fn check_below(&mut self, label: &Figure, below: &[&Figure]) {
         let inks = Vec::from_iter(label.shapes.iter().filter_map(ink));
-        let hides = |at: Point| inks.iter().any(|area| off(*area, at) == 0.0);
+        let hides = |at: Point| inks.iter().any(|area| distance_to(*area, at) == 0.0);
         if below.iter().filter_map(|figure| head(figure)).any(hides) {
             self.found.push(Found(Flaw::HidesHead, format!("“{}”", words(label))));
         }
@@ -398,7 +398,7 @@ impl LayoutChecker<'_> {
         let whole = bounds(pair.chain([area]).flat_map(corners)).unwrap_or(area);
         let is_tied = || {
             let mut leaders = self.lines.iter().filter(|(_, figure, _)| figure.class == "leader");
-            leaders.any(|(.., (from, to))| off(whole, *from) == 0.0 && is_near(Rect::around(*to, (0.0, 0.0))))
+            leaders.any(|(.., (from, to))| distance_to(whole, *from) == 0.0 && is_near(Rect::around(*to, (0.0, 0.0))))
         };
         let is_astray = !own.is_empty() && !is_on_other && !is_near(whole) && !is_tied();
         let all = [
@@ -413,7 +413,7 @@ impl LayoutChecker<'_> {
 
 /// Reports the messages and events in `named` that are drawn without a label. Each is given with its expected
 /// label text.
-pub fn unsaid(drawing: &Drawing, named: &[(Hit, String)]) -> Vec<Found> {
+pub fn missing_labels(drawing: &Drawing, named: &[(Hit, String)]) -> Vec<Found> {
     let is_unsaid = |(hit, text): &&(Hit, String)| {
         let own = || figures(drawing).filter(|figure| figure.hit == Some(*hit));
         let has_label = own().any(|it| matches!(it.class, "chip" | "callout" | "heart"))

@@ -45,7 +45,7 @@ pub fn opening(lesson: &StagedLesson) -> Model {
 }
 
 /// Returns the zero-based index of `step` in the lesson `id`.
-pub fn place(id: &str, step: &str) -> usize {
+pub fn step_index(id: &str, step: &str) -> usize {
     lesson(id).ids.place(step).unwrap_or_else(|| panic!("{id} has no step {step}"))
 }
 
@@ -55,24 +55,24 @@ pub fn learner(id: &str) -> Model {
 }
 
 /// Returns a model that has opened the lesson `id` directly at the given step index, with animations skipped.
-pub fn learner_at(id: &str, place: usize) -> Model {
+pub fn learner_at(id: &str, index: usize) -> Model {
     let lesson = lesson(id);
     let mut model = opening(&lesson);
     model.update(Msg::Guide(LessonMsg::Show(true)));
     model.update(Msg::Guide(LessonMsg::Calm(true)));
-    model.begin_lesson(lesson, Some(place));
+    model.begin_lesson(lesson, Some(index));
     model
 }
 
 /// Goes to the step at the given index and solves it.
-pub fn answered(model: &mut Model, place: usize, step: &Step) {
-    model.update(Msg::Guide(LessonMsg::Step(place)));
+pub fn answered(model: &mut Model, index: usize, step: &Step) {
+    model.update(Msg::Guide(LessonMsg::Step(index)));
     answer(model, step);
 }
 
 /// Answers the current step correctly, or reaches its goal.
 pub fn answer(model: &mut Model, step: &Step) {
-    if let Some(moves) = puzzle_step::spec(model).map(|spec| win(spec)) {
+    if let Some(moves) = puzzle_step::spec(model).map(|spec| winning_moves(spec)) {
         return puzzle_step::submit(model, &moves);
     }
     if let Some(right) = step.choices.iter().position(|choice| choice.is_right) {
@@ -98,7 +98,7 @@ pub fn answer(model: &mut Model, step: &Step) {
 }
 
 /// Returns a shortest winning sequence of moves for a puzzle. The result is cached across tests.
-pub fn win(spec: &PuzzleSpec) -> Vec<Move> {
+pub fn winning_moves(spec: &PuzzleSpec) -> Vec<Move> {
     static FOUND: Memo<Vec<Move>> = Memo::new();
     FOUND
         .get(format!("{:?} {}", spec.budget, spec.given.text), || puzzle_step::solution(spec).expect("a win"))

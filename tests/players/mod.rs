@@ -181,7 +181,7 @@ pub fn faults_with(broken: &[&str], dials: &[(&str, i64)]) -> Vec<FaultSetting> 
 }
 
 /// Dial values that turn off every effect of the `reliable` fault, so that a test can enable just one.
-pub const CALM: [(&str, i64); 4] =
+pub const NO_PACKET_FAULTS: [(&str, i64); 4] =
     [("reliable.loss", 0), ("reliable.duplicate", 0), ("reliable.reorder", 0), ("reliable.corrupt", 0)];
 
 /// Returns a setup in which node 0 sends `beats` messages to the last node, one per interval `every`.
@@ -242,7 +242,7 @@ pub fn finish(engine: &mut Engine) -> Ended {
 
 /// Asserts that the proportion `seen / n` of independent trials is within five standard deviations of
 /// `expected`.
-pub fn assert_share(seen: usize, n: usize, expected: f64, what: &str) {
+pub fn assert_proportion(seen: usize, n: usize, expected: f64, what: &str) {
     let deviation = (expected * (1.0 - expected) / n as f64).sqrt();
     let share = seen as f64 / n as f64;
     assert!((share - expected).abs() <= 5.0 * deviation, "{what}: {share} of {n}, expected {expected}");

@@ -12,7 +12,7 @@ use lightcone::diagram::{Hit, Spotlight, Stage, View};
 use lightcone::scenes::lesson::syllabus;
 use lightcone::sim::{EventKind, Trace};
 
-use super::flaws::{Flaw, flaws, unsaid};
+use super::flaws::{Flaw, flaws, missing_labels};
 
 /// Picture sizes (excluding the caption) and their names, for a 1366 × 657 window and a tall phone.
 pub const SIZES: [((f64, f64), &str); 2] = [((942.0, 516.0), "wide"), ((378.0, 384.0), "phone")];
@@ -108,7 +108,7 @@ pub fn spotlight_faults(model: &Model, layout: &Layout) -> Vec<String> {
     }
     let mut named = named(model, light);
     named.retain(|(hit, _)| matches!(hit, Hit::Message(..)));
-    wrong.extend(unsaid(drawing, &named).iter().map(ToString::to_string));
+    wrong.extend(missing_labels(drawing, &named).iter().map(ToString::to_string));
     wrong
 }
 
@@ -123,8 +123,8 @@ pub fn named(model: &Model, light: &Spotlight) -> Vec<(Hit, String)> {
     let is_deed = |event: &&EventId| {
         matches!(trace.kind(**event), EventKind::Local | EventKind::Decide) && !marked.contains(event)
     };
-    let deeds = light.named_events.iter().filter(is_deed).map(|&it| (Hit::Event(it), trace.spoken_label(it)));
-    messages.chain(deeds).collect()
+    let actions = light.named_events.iter().filter(is_deed).map(|&it| (Hit::Event(it), trace.spoken_label(it)));
+    messages.chain(actions).collect()
 }
 
 /// Draws the model's instrument on a stage of the given size, leaving space for the strip that shows the
@@ -155,7 +155,7 @@ pub fn texts(drawing: &Drawing, class: &str) -> Vec<(String, Rect)> {
 pub fn faults(model: &Model) -> Vec<String> {
     let mut faults = Vec::new();
     for size in [SIZES[0].0, if is_on_path(model) { LOW_PHONE } else { PHONE }] {
-        let Instrument { drawing, handles, targets, twin, strip } = shown(model, size);
+        let Instrument { drawing, handles, targets, text_table, strip } = shown(model, size);
         let mut check =
             |holds: bool, fault: String| faults.extend((!holds).then(|| format!("{} px: {fault}", size.0)));
         check((0.0..=0.5).contains(&strip), format!("the strip takes {strip}"));
@@ -163,8 +163,8 @@ pub fn faults(model: &Model) -> Vec<String> {
             !drawing.title.is_empty() && !drawing.description.is_empty(),
             "no title or description".to_owned(),
         );
-        check(twin.rows.iter().all(|row| row.len() == twin.head.len()), "the twin is ragged".to_owned());
-        check(!twin.head.is_empty(), "no twin".to_owned());
+        check(text_table.rows.iter().all(|row| row.len() == text_table.head.len()), "the twin is ragged".to_owned());
+        check(!text_table.head.is_empty(), "no twin".to_owned());
         let is_inside = |it: Rect| {
             it.x >= -1.0
                 && it.y >= -1.0

@@ -30,7 +30,7 @@ pub fn broken(entry: &'static FaultEntry) -> FaultSetting {
 
 /// The transmission time of one frame, and the capacity of a link's queue.
 pub const FRAME: Duration = Duration::micros(2_500);
-pub const PLACES: usize = 2;
+pub const QUEUE_CAPACITY: usize = 2;
 
 /// A fault that makes each link transmit one frame at a time. Even-numbered frames leave the queue first, and
 /// frames are dropped when it is full.
@@ -54,7 +54,7 @@ impl Fault for Line {
             return effects.wake_at(*free_at, hop.id.0);
         }
         effects.note("queue", waiting.len() as u64, FateUnit::None);
-        if waiting.len() == PLACES {
+        if waiting.len() == QUEUE_CAPACITY {
             return effects.lose("queue full");
         }
         waiting.push_back(hop.name());
@@ -126,4 +126,4 @@ impl Fault for LinkOutage {
     }
 }
 
-pub static PASS: FaultEntry = entry("pass", |_| Box::new(LinkOutage));
+pub static LINK_OUTAGE: FaultEntry = entry("pass", |_| Box::new(LinkOutage));

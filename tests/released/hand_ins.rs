@@ -136,8 +136,8 @@ pub fn steps(hand_in: &str) -> Vec<[&str; 4]> {
 }
 
 fn is_done(progress: &Progress, lesson: &str, id: &str) -> bool {
-    let place = progress.steps(lesson).iter().position(|step| step == id);
-    place.is_some_and(|place| progress.way(lesson).done.contains(&place))
+    let index = progress.steps(lesson).iter().position(|step| step == id);
+    index.is_some_and(|index| progress.way(lesson).done.contains(&index))
 }
 
 #[test]

@@ -36,8 +36,8 @@ static CHANGED: LazyLock<Vec<Option<StagedLesson>>> = LazyLock::new(|| {
 /// Returns the lesson `id` as of `release`, or `None` if its file has not changed since.
 pub fn changed(release: &str, id: &str) -> Option<&'static StagedLesson> {
     let path = format!("editions/{release}/{id}.md");
-    let place = EDITIONS.iter().position(|(kept, _)| *kept == path);
-    CHANGED[place.unwrap_or_else(|| panic!("keep www/{path}, and list it in www/lib.rs"))].as_ref()
+    let index = EDITIONS.iter().position(|(kept, _)| *kept == path);
+    CHANGED[index.unwrap_or_else(|| panic!("keep www/{path}, and list it in www/lib.rs"))].as_ref()
 }
 
 /// Returns the lesson `id` as of `release`.
@@ -62,20 +62,20 @@ fn released_step_number_resolves_to_the_same_kind_or_a_nearby_step() {
         let [address, released] = split(line);
         let (id, number) = address[1..].split_once('/').expect("a lesson and a number");
         let StagedLesson { ids, lesson, .. } = built_in(id);
-        assert!(ids.nearest(number).is_some_and(|place| place < lesson.steps.len()), "{address}");
-        if let Some(place) = ids.place(number) {
+        assert!(ids.nearest(number).is_some_and(|index| index < lesson.steps.len()), "{address}");
+        if let Some(index) = ids.place(number) {
             // A task step may absorb the exercise of a retired step that redirects to it.
-            let now = kind(&lesson.steps[place]);
+            let now = kind(&lesson.steps[index]);
             let was_retired_into_it = |[other, kind]: [&str; 2]| {
                 let number = other.strip_prefix(&format!("#{id}/"));
                 kind == now
-                    && number.is_some_and(|it| (ids.place(it), ids.nearest(it)) == (None, Some(place)))
+                    && number.is_some_and(|it| (ids.place(it), ids.nearest(it)) == (None, Some(index)))
             };
             let has_taken_in = released == "task"
                 && now.starts_with("write ")
                 && steps.iter().map(|line| split(line)).any(was_retired_into_it);
             assert!(now == released || has_taken_in, "{address}: {released} has become {now}");
-            assert_eq!(ids.number(place).to_string(), number, "{address}");
+            assert_eq!(ids.number(index).to_string(), number, "{address}");
             kept += 1;
         }
     }
@@ -109,11 +109,11 @@ fn released_step_ids_resolve_and_keep_their_tasks() {
         let (id, step) = address[1..].split_once('/').expect("a lesson and a step");
         let (id, step) = built_in(id).ids.moved_to(step).unwrap_or((id, step));
         let StagedLesson { ids, lesson, .. } = built_in(id);
-        if ids.nearest(step).is_none_or(|place| place >= lesson.steps.len()) {
+        if ids.nearest(step).is_none_or(|index| index >= lesson.steps.len()) {
             broken.push(format!("{address} leads to no step"));
         }
         let kept = ids.all().iter().position(|own| own == step);
-        let changed = kept.map(|place| task(&lesson.steps[place])).filter(|now| now != released);
+        let changed = kept.map(|index| task(&lesson.steps[index])).filter(|now| now != released);
         broken.extend(
             changed.map(|now| format!("{address} was `{released}` and is `{now}`: give it a new id")),
         );

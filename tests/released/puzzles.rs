@@ -18,13 +18,13 @@ fn address(fragment: &str) -> Address {
     address
 }
 
-static LADDER: LazyLock<Vec<Puzzle>> =
+static PUZZLES: LazyLock<Vec<Puzzle>> =
     LazyLock::new(|| puzzle_sets::ALL.iter().flat_map(|set| Group::of(built_in(set.id)).puzzles).collect());
 
 /// Restores a puzzle game from a URL fragment, and asserts that it wins round 1.
 fn won(fragment: &str) -> Game {
     let Address { puzzle, game: moves } = address(fragment);
-    let found = LADDER.iter().find(|it| it.id == puzzle).unwrap_or_else(|| panic!("{puzzle} is gone"));
+    let found = PUZZLES.iter().find(|it| it.id == puzzle).unwrap_or_else(|| panic!("{puzzle} is gone"));
     let mut game = Game::new(&found.spec);
     assert_eq!((game.resume(&moves), game.won().is_some()), (Ok(()), true), "{fragment}");
     game
@@ -36,7 +36,7 @@ fn released_games_keep_their_stars_fix_numbers_and_outcomes() {
         let [fragment, released] = split(&line);
         let game = won(fragment);
         let spec = game.spec().expect("a puzzle");
-        let now = match (game.cure().map(|cure| spec.cures[cure].is_sound), game.board().harm().is_some()) {
+        let now = match (game.fix().map(|fix| spec.fixes[fix].is_sound), game.board().failed_assertion().is_some()) {
             (None, _) if game.has_star() => "par",
             (Some(true), false) => "holds",
             (Some(false), true) => "fails",
@@ -58,8 +58,8 @@ fn fix_link_restores_its_chosen_options_or_program() {
         } else if choice.is_empty() {
             "slots".to_owned()
         } else {
-            let cures = &game.spec().expect("a puzzle").cures;
-            let holds = cures.iter().any(|cure| cure.choice == choice && cure.is_sound);
+            let fixes = &game.spec().expect("a puzzle").fixes;
+            let holds = fixes.iter().any(|fix| fix.choice == choice && fix.is_sound);
             format!("{choice:?} {}", if holds { "holds" } else { "fails" })
         };
         assert_eq!(now, released.strip_prefix('@').map_or_else(|| released.to_owned(), text), "{fragment}");

@@ -9,7 +9,7 @@ use crate::fixture::{lines_since, since, split};
 use crate::hand_ins::{OPENED, steps, whole_course};
 use crate::lessons::{BUILT_IN, built_in, edition};
 
-fn has((lesson, step): (&str, &str)) -> bool {
+fn step_exists((lesson, step): (&str, &str)) -> bool {
     built_in(lesson).ids.all().iter().any(|id| id == step)
 }
 
@@ -31,7 +31,7 @@ fn every_removed_step_redirects_to_an_existing_step() {
     let listed: Vec<_> = retired::steps().chain(retired::moves()).collect();
     for (from, to) in &listed {
         let is_retired_there = from.0 != to.0 && retired::steps().any(|(gone, _)| gone == *to);
-        assert!(!has(*from) && (has(*to) || is_retired_there), "{from:?} leads to {to:?}");
+        assert!(!step_exists(*from) && (step_exists(*to) || is_retired_there), "{from:?} leads to {to:?}");
     }
     for (from, to) in retired::steps() {
         let ids = &built_in(from.0).ids;

@@ -103,7 +103,7 @@ fn invariants_hold_under_random_user_actions() {
         let seeds = if scene.id == "telemetry" { 4 } else { 6 * SEEDS };
         let mut actions = 0;
         for seed in 0..seeds {
-            let (spec, engine) = meddled_with(scene, seed);
+            let (spec, engine) = run_with_random_acts(scene, seed);
             actions += engine.actions_done() as u64;
             if let Some(says) = broken_claim_on_every_run(&spec, &engine) {
                 panic!("{says:?}, in {}, seed {seed}: {:?}", scene.id, engine.tape());
@@ -118,7 +118,7 @@ fn invariants_hold_under_random_user_actions() {
 }
 
 /// Runs a scene while applying random user actions, such as dropping messages and crashing nodes.
-fn meddled_with(scene: &'static Scene, seed: u64) -> (RunSpec, Engine) {
+fn run_with_random_acts(scene: &'static Scene, seed: u64) -> (RunSpec, Engine) {
     let choice = |dial: &Dial| (format!("{}.{}", scene.id, dial.id), seed as i64 % dial.choices.len() as i64);
     let dials = scene.dials.iter().filter(|dial| dial.unit == Unit::Choice).map(choice).collect();
     let settings = Settings { dials, ..Settings::default() };

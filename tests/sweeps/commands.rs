@@ -6,7 +6,7 @@ mod shell;
 
 use serde_json::Value;
 
-use shell::{json, lightcone, number, refused, rows, scenes};
+use shell::{json, lightcone, number, assert_rejected, rows, scenes};
 
 fn file(name: &str, text: &str) -> String {
     let path = format!("{}/commands-{name}", env!("CARGO_TARGET_TMPDIR"));
@@ -88,6 +88,6 @@ fn oversized_history_error_names_the_limit() {
         (long, "more than 67108864 bytes"),
         (wide, "more than 5000000 elements"),
     ] {
-        refused(&["check", &file("beyond.edn", &history)], &[limit]);
+        assert_rejected(&["check", &file("beyond.edn", &history)], &[limit]);
     }
 }

@@ -9,7 +9,7 @@ mod talker;
 use lightcone::base::{Duration, NodeId};
 use lightcone::sim::{Role, Topology};
 
-use crate::players::{assert_share, faults_with, gossip, run};
+use crate::players::{assert_proportion, faults_with, gossip, run};
 
 #[test]
 fn satellites_and_the_configured_fraction_of_nodes_have_slow_processors() {
@@ -41,5 +41,5 @@ fn satellites_and_the_configured_fraction_of_nodes_have_slow_processors() {
     assert!(took.values().flatten().all(|size| [40_000, 3_000_000].contains(size)));
     assert!((1..=SATELLITES).map(NodeId).all(|node| is_slow(&node)));
     let ground: Vec<NodeId> = took.keys().copied().filter(|node| node.0 > SATELLITES).collect();
-    assert_share(ground.iter().filter(|node| is_slow(node)).count(), ground.len(), 0.3, "slow nodes");
+    assert_proportion(ground.iter().filter(|node| is_slow(node)).count(), ground.len(), 0.3, "slow nodes");
 }

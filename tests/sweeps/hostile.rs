@@ -25,7 +25,7 @@ static LINKS: LazyLock<Vec<String>> = LazyLock::new(|| {
     let links = |scene: &'static Scene| {
         let mut model = Model::new(scene);
         let start = model.link().write();
-        deeds(&mut model);
+        apply_user_acts(&mut model);
         [start, model.link().write()]
     };
     scenes::ALL.iter().flat_map(|scene| links(scene)).collect()
@@ -33,7 +33,7 @@ static LINKS: LazyLock<Vec<String>> = LazyLock::new(|| {
 
 /// Applies a wide range of user actions, one per step. An action that is not currently possible only produces
 /// a notice.
-fn deeds(model: &mut Model) {
+fn apply_user_acts(model: &mut Model) {
     let on_messages: [fn(MessageRef) -> Act; 5] =
         [Act::Duplicate, |name| Act::Delay(name, Duration::millis(3)), Act::Deliver, Act::Choose, Act::Drop];
     for make in on_messages {
@@ -81,7 +81,7 @@ static WORDS: LazyLock<Vec<String>> = LazyLock::new(|| {
 
 /// Generates valid `run` commands that each stop after a few turns.
 fn valid_command() -> impl Strategy<Value = Vec<String>> {
-    let scene = (0..scenes::ALL.len()).prop_map(|place| scenes::ALL[place]);
+    let scene = (0..scenes::ALL.len()).prop_map(|index| scenes::ALL[index]);
     (scene, any::<u64>(), 0..9_u8, any::<[Index; 3]>()).prop_map(|(scene, seed, form, [one, two, value])| {
         let mut words = vec!["run".to_owned(), "--turns".to_owned(), "3".to_owned()];
         if form == 0 {
@@ -125,22 +125,22 @@ fn change<T: std::fmt::Debug + Clone + 'static>(
 }
 
 fn apply<T: Clone>(items: &mut Vec<T>, change: &Change<T>) {
-    let at = |place: &Index| place.index(items.len().max(1));
+    let at = |index: &Index| index.index(items.len().max(1));
     match change {
         _ if items.is_empty() => {}
-        Change::Remove(place) => drop(items.remove(at(place))),
-        Change::Double(place) => items.insert(at(place), items[at(place)].clone()),
+        Change::Remove(index) => drop(items.remove(at(index))),
+        Change::Double(index) => items.insert(at(index), items[at(index)].clone()),
         Change::Swap(one, other) => {
             let (one, other) = (at(one), at(other));
             items.swap(one, other);
         }
-        Change::Put(place, item) => {
-            let place = at(place);
-            items[place] = item.clone();
+        Change::Put(index, item) => {
+            let index = at(index);
+            items[index] = item.clone();
         }
-        Change::Cut(place) => {
-            let place = at(place);
-            items.truncate(place);
+        Change::Cut(index) => {
+            let index = at(index);
+            items.truncate(index);
         }
     }
 }
@@ -195,8 +195,8 @@ fn hostile_act() -> impl Strategy<Value = Act> {
         two.prop_map(|(from, to)| Act::Heal { from, to }),
         (group.clone(), any::<bool>()).prop_map(|(group, one_way)| Act::Partition { group, one_way }),
         group.prop_map(|group| Act::Join { group }),
-        (any::<Index>(), names, vec(0..9_u32, 0..4)).prop_map(|(fault, packets, deeds)| {
-            Act::Only { fault: fault.get(faults::ALL).id.to_owned(), packets, deeds }
+        (any::<Index>(), names, vec(0..9_u32, 0..4)).prop_map(|(fault, packets, actions)| {
+            Act::Only { fault: fault.get(faults::ALL).id.to_owned(), packets, deeds: actions }
         }),
     ]
 }
@@ -211,7 +211,7 @@ fn check(args: &[String]) -> Result<(), TestCaseError> {
 }
 
 /// Returns a link's serialised fields by decoding base64, skipping the checksum and decompressing.
-fn open(link: &str) -> Vec<u8> {
+fn decode_link(link: &str) -> Vec<u8> {
     let body = link.strip_prefix("#v2:").expect("it is a link");
     let packed = URL_SAFE_NO_PAD.decode(body).expect("it is a link");
     miniz_oxide::inflate::decompress_to_vec(&packed[4..]).expect("it is a link")
@@ -219,7 +219,7 @@ fn open(link: &str) -> Vec<u8> {
 
 /// Encodes serialised fields as a link with a valid checksum, so that malformed fields reach the
 /// deserialiser.
-fn close(fields: &[u8]) -> String {
+fn encode_link(fields: &[u8]) -> String {
     let deflated = miniz_oxide::deflate::compress_to_vec(fields, 9);
     let mut packed = crc::Crc::<u32>::new(&crc::CRC_32_ISO_HDLC).checksum(&deflated).to_le_bytes().to_vec();
     packed.extend(deflated);
@@ -273,7 +273,7 @@ fn refuse(text: &str) -> Result<(), TestCaseError> {
 #[test]
 fn unmutated_sample_links_round_trip() {
     for link in LINKS.iter() {
-        assert_eq!(close(&open(link)), *link, "the tests know how a link is packed");
+        assert_eq!(encode_link(&decode_link(link)), *link, "the tests know how a link is packed");
         assert!(refuse(link).is_err(), "a link does not pass for random text");
         let read = Link::parse(link).expect("the model wrote it");
         assert_eq!(read.write(), *link);
@@ -373,7 +373,7 @@ proptest! {
 
     #[test]
     fn links_with_random_payloads_run_or_fail_cleanly(fields in vec(any::<u8>(), 0..200)) {
-        follow(&close(&fields))?;
+        follow(&encode_link(&fields))?;
     }
 
     #[test]
@@ -385,30 +385,30 @@ proptest! {
 
     #[test]
     fn links_with_mutated_fields_run_or_fail_cleanly(link in any::<Index>(), changes in vec(change(any::<u8>()), 1..4)) {
-        let mut fields = open(link.get::<String>(&LINKS));
+        let mut fields = decode_link(link.get::<String>(&LINKS));
         changes.iter().for_each(|change| apply(&mut fields, change));
-        follow(&close(&fields))?;
+        follow(&encode_link(&fields))?;
     }
 }
 
 #[test]
 fn delays_and_clock_changes_are_limited_to_the_exportable_range() {
-    let most = Duration::secs(50 * 24 * 60 * 60);
+    let max = Duration::secs(50 * 24 * 60 * 60);
     let mut model = Model::new(scenes::find("crossed-letters").expect("the smallest scene"));
     while model.engine().in_flight().is_empty() {
         model.update(Msg::Step);
     }
     let name = model.engine().in_flight()[0].name;
     let refused = |model: &Model, act: &Act| model.engine().check(act).expect_err("it is too much");
-    for (most, more) in [
-        (Act::Delay(name, most), Act::Delay(name, Duration(most.0 + 1))),
+    for (max, more) in [
+        (Act::Delay(name, max), Act::Delay(name, Duration(max.0 + 1))),
         (
-            Act::SetClock(NodeId(0), WallReading(-most.0.cast_signed())),
-            Act::SetClock(NodeId(0), WallReading(-most.0.cast_signed() - 1)),
+            Act::SetClock(NodeId(0), WallReading(-max.0.cast_signed())),
+            Act::SetClock(NodeId(0), WallReading(-max.0.cast_signed() - 1)),
         ),
     ] {
         assert!(refused(&model, &more).contains("4320000 s"), "the way out is named");
-        model.update(Msg::Act(most));
+        model.update(Msg::Act(max));
     }
     while model.engine().ended().is_none() {
         model.update(Msg::Step);
@@ -421,7 +421,7 @@ fn delays_and_clock_changes_are_limited_to_the_exportable_range() {
 #[test]
 fn decompression_bomb_link_is_rejected() {
     let fields = vec![0; 64 << 20];
-    let link = close(&fields);
+    let link = encode_link(&fields);
     assert!(link.len() < 100_000, "64 MiB in {} characters", link.len());
     let short = link.len() <= 64 << 10;
     let refused = Link::parse(&link).expect_err("it is far too large").to_string();

@@ -12,7 +12,7 @@ use lightcone::formats::{Import, Options, import};
 use lightcone_import::limits::*;
 
 use cost::{MAX_FACTOR, measured};
-use soundness::{hold, read};
+use soundness::{assert_valid_import, read};
 
 /// Imports a log and asserts that the cost is proportional to its size.
 fn read_bounded(log: &str, options: &Options) -> Result<Import, String> {
@@ -48,9 +48,9 @@ fn very_long_lines_have_linear_cost() {
         ["a", " {", "{\"a\":1,", "\"", "\\", "[", "{\"a\":", "a {\"a\":1} ", "State 1: <", "/\\ x = (", "1 "]
     {
         let line = part.repeat(LARGE / part.len());
-        hold(&read_bounded(&line, &Options::default()));
+        assert_valid_import(&read_bounded(&line, &Options::default()));
         let header = format!("(?<host>\\S*) (?<clock>{{.*}})x(?<event>.*)\n\n{line}");
-        hold(&read_bounded(&header, &Options::default()));
+        assert_valid_import(&read_bounded(&header, &Options::default()));
     }
     // A valid event after the long line is still found.
     let log = format!("{}\na {{\"a\":1}}\nx\n", "z".repeat(LARGE));
@@ -73,7 +73,7 @@ fn deeply_nested_json_has_linear_cost() {
         format!("a {objects}\nx"),
         format!("{{\"host\":\"a\",\"clock\":\"{}\"}}", "\\\\".repeat(deep)),
     ] {
-        hold(&read_bounded(&text, &Options::default()));
+        assert_valid_import(&read_bounded(&text, &Options::default()));
     }
 }
 
@@ -153,6 +153,6 @@ fn oversized_log_error_names_the_limit() {
         let said = import(log.as_bytes(), &Options::default()).map(drop).expect_err("too large").0;
         assert!(said.contains(&format!("more than {limit} ")), "{limit}: {said}");
     }
-    let most = import(runs(MAX_EXECUTIONS).as_bytes(), &Options::default()).expect("just inside");
-    assert_eq!(most.executions.len(), MAX_EXECUTIONS);
+    let max = import(runs(MAX_EXECUTIONS).as_bytes(), &Options::default()).expect("just inside");
+    assert_eq!(max.executions.len(), MAX_EXECUTIONS);
 }

@@ -39,7 +39,7 @@ impl Dice {
     }
 }
 
-fn broken(model: &mut Model, dice: &mut Dice) -> Vec<String> {
+fn layout_violations(model: &mut Model, dice: &mut Dice) -> Vec<String> {
     let mut wrong = Vec::new();
     for (size, name) in SIZES {
         let found = spotlight_faults(model, &Layout::of(&mut PictureCache::default(), model, size));
@@ -54,7 +54,7 @@ fn broken(model: &mut Model, dice: &mut Dice) -> Vec<String> {
                 model.update(Msg::Seek(turn));
                 wait(model);
             }
-            model.instrument().map(|_| shown(model, DESKTOP).twin)
+            model.instrument().map(|_| shown(model, DESKTOP).text_table)
         });
         wrong.extend((back != forward).then(|| format!("turn {middle} differs after going back")));
         model.update(Msg::Seek(end));
@@ -67,17 +67,17 @@ fn labels_and_instruments_stay_valid_after_random_changes() {
     let (mut failed, mut runs) = (Vec::new(), 0);
     for topic in syllabus::topics() {
         let (staged, mut model) = (lesson(topic.id), learner(topic.id));
-        for (place, step) in staged.lesson.steps.iter().enumerate().filter(|(_, step)| step.moment.is_some())
+        for (index, step) in staged.lesson.steps.iter().enumerate().filter(|(_, step)| step.moment.is_some())
         {
-            let address = format!("{}/{}", topic.id, staged.ids.all()[place]);
+            let address = format!("{}/{}", topic.id, staged.ids.all()[index]);
             let mut dice = Dice(address.bytes().map(u64::from).sum());
-            answered(&mut model, place, step);
+            answered(&mut model, index, step);
             for _ in 0..CHANGES {
                 let Some(change) = dice.change(&model) else { break };
                 model.update(change.clone());
                 wait(&mut model);
                 runs += 1;
-                let wrong = broken(&mut model, &mut dice);
+                let wrong = layout_violations(&mut model, &mut dice);
                 failed.extend(wrong.iter().map(|what| format!("{address} after {change:?}, {what}")));
             }
         }

@@ -31,7 +31,7 @@ fn every_fault_breaks_some_row_and_mitigations_beat_naive_versions() {
     }
     let of = |row: &str| matrix.rows.iter().position(|it| it.id == row).expect("a row");
     let held = |row: &str, column: usize| figures.tally(Cell { row: of(row), column }).held;
-    let place = |fault: &str| matrix.columns.iter().position(|it| it.id() == fault).expect("a column");
+    let index = |fault: &str| matrix.columns.iter().position(|it| it.id() == fault).expect("a column");
     for (naive, remedy, fault) in [
         ("calls-naive", "calls-careful", "reliable"),
         ("retry", "keys", "reliable"),
@@ -40,7 +40,7 @@ fn every_fault_breaks_some_row_and_mitigations_beat_naive_versions() {
         ("lww", "lww-hybrid", "clocks"),
         ("wall-order", "lamport-order", "administrator"),
     ] {
-        let (naive_held, remedy_held) = (held(naive, place(fault)), held(remedy, place(fault)));
+        let (naive_held, remedy_held) = (held(naive, index(fault)), held(remedy, index(fault)));
         assert!(naive_held < remedy_held, "{naive} {naive_held}, {remedy} {remedy_held} without {fault}");
     }
     for (column, broken) in matrix.columns.iter().enumerate() {

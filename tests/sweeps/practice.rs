@@ -30,7 +30,7 @@ impl Case<'_> {
         assert_eq!(mistake.is_none(), is_right, "{}: {answer:?}: {mistake:?}", self.name);
         mistake
             .inspect(|mistake| assert!(!mistake.says.contains('{'), "{}", mistake.says))
-            .map(|mistake| mistake.slip)
+            .map(|mistake| mistake.kind)
     }
 
     /// Adds or removes each candidate event in the correct set `right`, and returns the mistake reported for
@@ -87,7 +87,7 @@ fn learner(case: &Case, entries: usize, tick: u32, merge: fn(u32, u32, bool) -> 
     typed(&stamps)
 }
 
-fn hold_stamps(case: &Case, right: &[Vec<u32>]) {
+fn check_timestamp_grading(case: &Case, right: &[Vec<u32>]) {
     case.expect(&typed(right), true);
     let (entries, mut wrong) = (right[0].len(), right.to_vec());
     for event in (0..right.len()).rev() {
@@ -103,7 +103,7 @@ fn hold_stamps(case: &Case, right: &[Vec<u32>]) {
 #[test]
 fn lamport_timestamp_grading_matches_the_oracle() {
     each(Kind::Lamport, |case| {
-        hold_stamps(case, &Vec::from_iter(case.oracle.lamport().into_iter().map(|stamp| vec![stamp])));
+        check_timestamp_grading(case, &Vec::from_iter(case.oracle.lamport().into_iter().map(|stamp| vec![stamp])));
         for answer in [learner(case, 1, 1, |had, _, _| had), learner(case, 1, 1, |_, brought, _| brought)] {
             // Both mistakes give the same timestamp when the clocks differ by one.
             assert!(
@@ -124,7 +124,7 @@ fn lamport_timestamp_grading_matches_the_oracle() {
 #[test]
 fn vector_timestamp_grading_matches_the_oracle() {
     each(Kind::Vector, |case| {
-        hold_stamps(case, &case.oracle.vectors());
+        check_timestamp_grading(case, &case.oracle.vectors());
         let slip = |merge| case.expect(&learner(case, case.problem.run.lanes.len(), 1, merge), false);
         assert_eq!(slip(|had, _, _| had), Some(MistakeKind::NoMaximum), "{}", case.name);
         assert_eq!(
@@ -337,7 +337,7 @@ fn consistency_model_grading_matches_the_oracle() {
         }
         let orders = registers::orders(all, broken, None);
         let swapped = (1..all.len())
-            .map(|place| [&key[..place - 1], &[key[place], key[place - 1]], &key[place + 1..]].concat());
+            .map(|index| [&key[..index - 1], &[key[index], key[index - 1]], &key[index + 1..]].concat());
         for order in swapped.chain(registers::orders(all, 1, None).into_iter().take(8)) {
             case.expect(&answer(right, &order), orders.contains(&order));
         }

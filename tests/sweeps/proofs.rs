@@ -133,18 +133,18 @@ enum OracleVerdict {
 fn enumerate(start: &Board, program: &Program) -> Option<OracleVerdict> {
     let (mut open, mut seen, mut all) = (VecDeque::from([start.clone()]), BTreeSet::new(), Vec::new());
     while let Some(game) = open.pop_front() {
-        if game.harm().is_some() {
+        if game.failed_assertion().is_some() {
             return Some(OracleVerdict::Broken(game.columns().len()));
         }
-        for offer in game.offers() {
+        for offer in game.legal_moves() {
             let mut next = game.clone();
             next.play(offer).expect("it is offered");
             let timers = Vec::from_iter(NodeId::first(2).map(|node| next.timer(node)));
             if seen.insert(format!(
                 "{} {timers:?} {:?} {}",
                 state(next.engine()),
-                next.left(),
-                next.harm().is_some()
+                next.remaining_budget(),
+                next.failed_assertion().is_some()
             )) {
                 open.push_back(next);
             }
@@ -170,11 +170,11 @@ fn enumerate(start: &Board, program: &Program) -> Option<OracleVerdict> {
 fn random_game(start: &Board, solver: Option<&Solver>, draw: &mut Draw) -> Board {
     let mut game = start.clone();
     for _ in 0..draw.below(16) {
-        let offers = game.offers();
+        let offers = game.legal_moves();
         if let Some(solver) = solver {
             let words = |moves: &[Move]| BTreeSet::from_iter(moves.iter().map(|it| Move::write(&[*it])));
             let view = solver.view(&game).map(|(is_broken, moves)| (is_broken, words(&moves)));
-            assert_eq!(view, Some((game.harm().is_some(), words(&offers))), "{}", Move::write(&game.moves()));
+            assert_eq!(view, Some((game.failed_assertion().is_some(), words(&offers))), "{}", Move::write(&game.moves()));
         }
         if !offers.is_empty() {
             game.play(pick(draw, &offers)).expect("it is offered");
@@ -228,7 +228,7 @@ fn solver_matches_naive_enumeration_and_its_proofs_survive_random_runs() {
                 let game = random_game(&other, None, draw);
                 // A proof covers any delays during the game, but only the header's delays after the last
                 // move.
-                let is_broken = game.harm().is_some()
+                let is_broken = game.failed_assertion().is_some()
                     || delay.is_empty()
                         && program.has_at_end()
                         && ends_badly(&game, program.at_end) == Some(true);

@@ -24,7 +24,7 @@ const FAULTS: [&str; 3] = ["reliable", "pauses", "crashes"];
 
 /// The time at which faults stop. It leaves the cluster more than the five seconds that the `progress` claim
 /// allows for recovery.
-const CALM: Duration = Duration::secs(7);
+const FAULTS_END: Duration = Duration::secs(7);
 
 fn raft(dials: &[(&str, &str)]) -> RunSpec {
     RunSpec::of(scenes::find("raft").expect("a scene")).with_dials(dials).expect("its dials")
@@ -75,7 +75,7 @@ fn play(spec: &RunSpec, mut watch: impl FnMut(&Engine)) -> Engine {
             continue;
         }
         next = engine.now() + Duration::millis(draw.below(500));
-        let is_calm = engine.now().since_epoch() >= CALM;
+        let is_calm = engine.now().since_epoch() >= FAULTS_END;
         let node = nodes[draw.below(nodes.len() as u64 - 2) as usize];
         let mut acts = Vec::new();
         match draw.below(4) {
@@ -119,8 +119,8 @@ impl Monitor {
     fn watch(&mut self, engine: &Engine) {
         for node in NodeId::first(engine.trace().nodes()) {
             let Some(server) = engine.program::<Server>(node) else { continue };
-            for (place, entry) in server.log().iter().take(server.commit_index() as usize).enumerate() {
-                match self.committed.get(place) {
+            for (index, entry) in server.log().iter().take(server.commit_index() as usize).enumerate() {
+                match self.committed.get(index) {
                     None => self.committed.push((*entry, server.term())),
                     Some((first, _)) if first != entry => self.broken.push("state-machine-safety"),
                     Some(_) => {}
@@ -136,7 +136,7 @@ impl Monitor {
             }
             let mut committed = self.committed.iter().enumerate();
             if committed
-                .any(|(place, (entry, term))| *term < server.term() && server.log().get(place) != Some(entry))
+                .any(|(index, (entry, term))| *term < server.term() && server.log().get(index) != Some(entry))
             {
                 self.broken.push("leader-completeness");
             }
@@ -161,7 +161,7 @@ fn correct_raft_is_safe_and_recovers_under_combined_faults() {
         overwrites += count("overwrites index");
         reads += count("reads");
         let sessions: Vec<_> = monitor.committed.iter().filter_map(|(entry, _)| entry.session).collect();
-        retried += (0..sessions.len()).filter(|&place| sessions[..place].contains(&sessions[place])).count();
+        retried += (0..sessions.len()).filter(|&index| sessions[..index].contains(&sessions[index])).count();
     }
     // Check that the runs exercise enough difficult cases.
     let seen = [elections, overwrites, reads, retried];

@@ -51,7 +51,7 @@ struct Found {
 /// cached.
 fn found(name: &str) -> Found {
     static FOUND: Memo<Found> = Memo::new();
-    FOUND.get(name.to_owned(), || match searched(&texts::spec(&programs::known(name)), TURNS, 1) {
+    FOUND.get(name.to_owned(), || match searched(&texts::spec(&programs::known_bug_program(name)), TURNS, 1) {
         (Searched::Counterexample { run, claim, .. }, states) => Found { run: *run, claim, states },
         _ => panic!("{name}: nothing was found"),
     })

@@ -34,12 +34,12 @@ fn with_tape(spec: &RunSpec, actions: Vec<Action>) -> RunSpec {
 fn with_one_part_less(spec: &RunSpec) -> Vec<RunSpec> {
     let actions = spec.tape.actions();
     let mut runs = Vec::new();
-    for (place, action) in actions.iter().enumerate() {
+    for (index, action) in actions.iter().enumerate() {
         let but = |act: Option<Act>| {
             let mut actions = actions.to_vec();
             match act {
-                Some(act) => actions[place].act = act,
-                None => drop(actions.remove(place)),
+                Some(act) => actions[index].act = act,
+                None => drop(actions.remove(index)),
             }
             with_tape(spec, actions)
         };
@@ -70,9 +70,9 @@ fn row(line: &str) -> Row {
 fn left(spec: &RunSpec) -> (Vec<MessageRef>, usize) {
     let mut all = (Vec::new(), 0);
     for action in spec.tape.actions() {
-        if let Act::Only { packets, deeds, .. } = &action.act {
+        if let Act::Only { packets, deeds: actions, .. } = &action.act {
             all.0.extend(packets);
-            all.1 += deeds.len();
+            all.1 += actions.len();
         }
     }
     all
@@ -153,9 +153,9 @@ fn random_failure_shrinks_to_one_affected_packet() {
     for seed in 0..60 {
         spec.seed = Seed(seed);
         let Some(shrunk) = shrink(&spec, row.claim, None) else { continue };
-        let (touches, deeds) = left(&shrunk.spec);
+        let (touches, actions) = left(&shrunk.spec);
         assert_eq!(
-            (touches.len(), deeds, shrunk.left),
+            (touches.len(), actions, shrunk.left),
             (1, 0, 1),
             "seed {seed}: {:?} {:?}",
             shrunk.spec.tape,

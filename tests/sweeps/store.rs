@@ -165,11 +165,11 @@ fn leads_in_time(spread: i64, runs: u64) -> u64 {
 fn wider_timeout_randomisation_elects_a_leader_more_often() {
     // A separate model of the same rules gave 0, 21, 74, 99.8 and 100 % for increasing spreads, over 4,000
     // runs each.
-    for (spread, least, most, runs) in
+    for (spread, min, max, runs) in
         [(0, 0, 0, 20), (10, 14, 28, 300), (20, 66, 82, 300), (200, 100, 100, 1_000)]
     {
         let share = leads_in_time(spread, runs);
-        assert!((least..=most).contains(&share), "{spread} ms: {share} %");
+        assert!((min..=max).contains(&share), "{spread} ms: {share} %");
     }
 }
 
@@ -242,7 +242,7 @@ impl System for Quorums<'_> {
 
 /// Searches every interleaving for two anomalies. Returns whether the reader can see 1 and then 0, and
 /// whether it can see 0 after the write has completed.
-fn goes_wrong(setup: &Setup, [writer, reader]: [NodeId; 2], heir: Option<NodeId>) -> [bool; 2] {
+fn find_read_anomalies(setup: &Setup, [writer, reader]: [NodeId; 2], heir: Option<NodeId>) -> [bool; 2] {
     let orders = Orders::new(setup.clone(), Powers::default());
     let quorums = || Quorums { orders: &orders, writer, reader, heir };
     // One search looks for both anomalies, and stops early only when it has found both.
@@ -263,12 +263,12 @@ fn goes_wrong(setup: &Setup, [writer, reader]: [NodeId; 2], heir: Option<NodeId>
 
 /// Searches a leaderless store for non-monotonic and stale reads. `holds` is the write quorum, `of` the read
 /// quorum, and `told` the write-back quorum.
-fn quorums_go_wrong(holds: usize, of: usize, told: usize) -> [bool; 2] {
+fn quorum_violations(holds: usize, read_quorum: usize, write_backs: usize) -> [bool; 2] {
     let mut setup = RunSpec::of(scenes::find("promises").expect("a scene")).setup();
     let rules = Rules {
         leads: Leads::Nobody,
         holds,
-        reads: Reads::Newest { of, told },
+        reads: Reads::Newest { of: read_quorum, told: write_backs },
         keeps_votes: true,
         asks_first: false,
         in_order: false,
@@ -284,7 +284,7 @@ fn quorums_go_wrong(holds: usize, of: usize, told: usize) -> [bool; 2] {
     setup.script = Script::default();
     setup.script.order(Duration::ZERO, A, "write", 1).order(Duration::ZERO, B, "read", 0);
     setup.script.order(Duration::ZERO, B, "read", 0);
-    goes_wrong(&setup, [A, B], None)
+    find_read_anomalies(&setup, [A, B], None)
 }
 
 /// Server M1 leads and M2 may take over. Client B writes to M3 while client A reads from M1. With
@@ -301,7 +301,7 @@ fn reads_that_a_majority_confirms_are_never_stale_in_any_order() {
         for _ in 0..=usize::from(std::env::var_os("LIGHTCONE_ALL_ORDERS").is_some()) {
             setup.script.order(Duration::ZERO, A, "read", 0);
         }
-        assert_eq!(goes_wrong(&setup, [B, A], Some(NodeId(2))), expected, "{reads}");
+        assert_eq!(find_read_anomalies(&setup, [B, A], Some(NodeId(2))), expected, "{reads}");
     }
 }
 
@@ -321,8 +321,8 @@ fn overlapping_quorums_prevent_stale_reads_and_write_back_keeps_them_monotonic()
         (3, 3, false, false, false),
     ];
     for (holds, of, back, late, back_told) in cases {
-        assert_eq!(quorums_go_wrong(holds, of, 1), [back, late], "W {holds}, R {of}");
-        assert_eq!(quorums_go_wrong(holds, of, holds)[0], back_told, "W {holds}, R {of}, told to {holds}");
+        assert_eq!(quorum_violations(holds, of, 1), [back, late], "W {holds}, R {of}");
+        assert_eq!(quorum_violations(holds, of, holds)[0], back_told, "W {holds}, R {of}, told to {holds}");
     }
 }
 
@@ -375,7 +375,7 @@ fn reads_from_a_deposed_leader_match_the_expected_table() {
     let (m1, m2, m3) = (NodeId(1), NodeId(2), NodeId(3));
     let at = Duration::millis;
     for (nth, row) in rows.iter().enumerate() {
-        for (place, mode) in ["memory", "majority", "lease"].into_iter().enumerate() {
+        for (index, mode) in ["memory", "majority", "lease"].into_iter().enumerate() {
             let slow = (row.slow * 10_000).to_string();
             let spec = RunSpec::of(scenes::find("deposed").expect("a scene"))
                 .with_dials(&[("deposed.reads", mode), ("deposed.slow", &slow)])
@@ -408,10 +408,10 @@ fn reads_from_a_deposed_leader_match_the_expected_table() {
             let trace = engine.trace();
             let read = trace.notes().find(|note| note.kind == NoteKind::Read).expect("a read");
             let name = format!("row {}, {mode}", nth + 1);
-            assert_eq!(read.to.and(read.number), row.reads[place], "{name}");
+            assert_eq!(read.to.and(read.number), row.reads[index], "{name}");
             let claim = spec.scene.claim("no-stale-read").expect("a claim");
             let verdict = (claim.check)(&Evidence::new(&engine, &spec, true));
-            assert_eq!(matches!(verdict, Verdict::Broken(_)), row.is_stale[place], "{name}: {verdict:?}");
+            assert_eq!(matches!(verdict, Verdict::Broken(_)), row.is_stale[index], "{name}: {verdict:?}");
         }
     }
 }

@@ -16,7 +16,7 @@ use lightcone::sim::{
 };
 
 use crate::players::cases::Cases;
-use crate::players::stand_ins::{LINE, PASS, SLOW, broken, entry};
+use crate::players::stand_ins::{LINE, LINK_OUTAGE, SLOW, broken, entry};
 use crate::players::{finish, gossip, names};
 
 const CASES: Cases = Cases { binary: "sweeps", test: "swarm", variable: "LIGHTCONE_SWARM", count: 40 };
@@ -29,8 +29,8 @@ fn engine_invariants_hold_for_random_networks_faults_and_actions() {
 #[test]
 fn cases_cover_every_pair_of_faults() {
     let all: Vec<Setup> = (0..CASES.count).map(|seed| setup(seed, &mut CASES.draw(seed, "setup"))).collect();
-    for (place, one) in faults::ALL.iter().enumerate() {
-        for other in &faults::ALL[place + 1..] {
+    for (index, one) in faults::ALL.iter().enumerate() {
+        for other in &faults::ALL[index + 1..] {
             let is_broken = |setup: &Setup, id: &str| {
                 setup.faults.iter().any(|fault| fault.entry.id == id && !fault.is_held)
             };
@@ -83,7 +83,7 @@ fn case(seed: u64, more: &[FaultSetting]) {
     assert_spans(&played);
     assert_accounts(&played);
     assert_repeats(&setup, &played, &passed);
-    assert_winds(&setup, &played, &passed, &mut draw);
+    assert_seeking_reproduces_states(&setup, &played, &passed, &mut draw);
     assert_shrinks(&setup, &played, &mut draw);
 }
 
@@ -102,7 +102,7 @@ fn setup(seed: u64, draw: &mut Draw) -> Setup {
     let topology = topology(draw);
     let nodes = topology.places.len();
     let long = Duration::millis(draw.between(20, 2_500));
-    let all = faults::ALL.iter().chain([&LINE, &SLOW, &PASS]);
+    let all = faults::ALL.iter().chain([&LINE, &SLOW, &LINK_OUTAGE]);
     let faults = all.map(|entry| FaultSetting {
         entry,
         is_held: draw.below(2) == 0,
@@ -287,8 +287,8 @@ fn assert_spans(engine: &Engine) {
         let Some(to) = span.to else { continue };
         assert!(to >= span.from && to <= engine.now(), "{span:?}");
         let has_least = span.kind != SpanKind::Pause;
-        let least = if has_least { engine.setup().stay_least } else { Duration::ZERO };
-        assert!(to.since(span.from) >= least, "{span:?} ended before {least}");
+        let min = if has_least { engine.setup().stay_least } else { Duration::ZERO };
+        assert!(to.since(span.from) >= min, "{span:?} ended before {min}");
     }
 }
 
@@ -351,7 +351,7 @@ fn position(engine: &Engine) -> Position {
 
 /// Asserts that seeking backwards and forwards reproduces the recorded hashes, whether from a checkpoint or
 /// from the start.
-fn assert_winds(setup: &Arc<Setup>, played: &Engine, passed: &[Passed], draw: &mut Draw) {
+fn assert_seeking_reproduces_states(setup: &Arc<Setup>, played: &Engine, passed: &[Passed], draw: &mut Draw) {
     let mut recording = Recording::with_tape(Arc::clone(setup), played.tape().clone());
     let whole = position(played);
     for _ in 0..passed.len().min(12) {

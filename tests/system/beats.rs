@@ -33,7 +33,7 @@ fn opened(step: usize, has_beats: bool) -> Model {
 }
 
 fn place(model: &Model) -> (usize, Option<usize>) {
-    (model.guide().step, beats::view(model).map(|beat| beat.place))
+    (model.guide().step, beats::view(model).map(|beat| beat.index))
 }
 
 fn burns(model: &Model) -> usize {

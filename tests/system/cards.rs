@@ -22,7 +22,7 @@ pub fn variants(scene: &'static Scene) -> Vec<RunSpec> {
         |dial: &Dial| [dial.least, dial.most].map(|value| (format!("{}.{}", scene.id, dial.id), value));
     let ends: Vec<(String, i64)> = scene.dials.iter().flat_map(ends).collect();
     let pairs =
-        ends.iter().enumerate().flat_map(|(place, one)| ends[place..].iter().map(move |other| [one, other]));
+        ends.iter().enumerate().flat_map(|(index, one)| ends[index..].iter().map(move |other| [one, other]));
     let turned = pairs.filter_map(|pair| {
         let dials = pair.into_iter().cloned().collect();
         RunSpec::new(scene.id, None, Settings { dials, ..Settings::default() }, Tape::default()).ok()
@@ -245,7 +245,7 @@ fn counter_widget_counts_events_since_the_last_restart() {
         ("real-causes", "A1", "shots", EventKind::Send, "shoot"),
         ("cascade", "C2", "gave up", EventKind::Decide, "gave up"),
     ] {
-        let mut most = 0;
+        let mut max = 0;
         watch(&spec(scene, &[]), |engine, cards| {
             let (trace, node) = (engine.trace(), node(engine, id));
             if engine.status(node) == NodeStatus::Down {
@@ -256,9 +256,9 @@ fn counter_widget_counts_events_since_the_last_restart() {
             let count =
                 since_start.filter(|&it| trace.kind(it) == kind && trace.label_word(it) == word).count();
             assert_eq!(size(widget(cards, node, row)), count, "{scene}: {row} at {}", engine.now());
-            most = most.max(count);
+            max = max.max(count);
         });
-        assert!(most > 0, "{scene}: {row} stays 0");
+        assert!(max > 0, "{scene}: {row} stays 0");
     }
 }
 
@@ -273,15 +273,15 @@ fn queue_and_pool_widgets_match_the_node_state() {
         ("delivery", "P", "outbox", "/outbox"),
         ("delivery", "B", "log", "/disk/log"),
     ] {
-        let mut most = 0;
+        let mut max = 0;
         watch(&spec(scene, &[]), |engine, cards| {
             let node = node(engine, id);
             let memory = engine.memory(node).expect("the node is up");
             let length = memory.pointer(field).and_then(|it| it.as_array()).expect("a list").len();
             assert_eq!(size(widget(cards, node, row)), length, "{scene}: {row} at {}", engine.now());
-            most = most.max(length);
+            max = max.max(length);
         });
-        assert!(most > 0, "{scene}: {row} stays empty");
+        assert!(max > 0, "{scene}: {row} stays empty");
     }
 }
 
@@ -289,15 +289,15 @@ fn queue_and_pool_widgets_match_the_node_state() {
 fn queue_widget_of_a_paused_or_busy_node_shows_its_inbox() {
     let paused = spec("telemetry", &[("telemetry.cause", "pause")]);
     for (spec, id) in [(spec("herd", &[]), "S"), (spec("six-worlds", &[]), "T7"), (paused, "S23")] {
-        let mut most = 0;
+        let mut max = 0;
         watch(&spec, |engine, cards| {
             let node = node(engine, id);
             if engine.status(node) != NodeStatus::Down {
                 assert_eq!(size(widget(cards, node, "queue")), engine.waiting(node), "{}", spec.scene.id);
-                most = most.max(engine.waiting(node));
+                max = max.max(engine.waiting(node));
             }
         });
-        assert!(most > 1, "{}: nothing piles up", spec.scene.id);
+        assert!(max > 1, "{}: nothing piles up", spec.scene.id);
     }
 }
 

@@ -25,22 +25,22 @@ fn causal_analyses_match_their_brute_force_definitions() {
     CASES.each(|seed| {
         let run = Run::of(seed);
         let walk = Walk::of(run.trace());
-        graph::hold(&run, &walk);
-        clocks::hold(&run, &walk);
-        cuts::hold(&run, &walk);
-        shapes::hold(&run, &walk);
-        messages::hold(&run);
+        graph::verify(&run, &walk);
+        clocks::verify(&run, &walk);
+        cuts::verify(&run, &walk);
+        shapes::verify(&run, &walk);
+        messages::verify(&run);
     });
 }
 
 #[test]
 fn causality_index_of_a_large_run_matches_full_vector_clocks() {
-    graph::hold_large();
+    graph::verify_large_run();
 }
 
 #[test]
 fn run_comparison_matches_a_brute_force_comparison() {
-    let found = (0..CASES.count).map(|seed| compare::hold(&Run::of(seed)));
+    let found = (0..CASES.count).map(|seed| compare::verify(&Run::of(seed)));
     let sums = found.fold([0; 3], |sums, found| [0, 1, 2].map(|at| sums[at] + found[at]));
     assert!(sums.iter().all(|count| *count > 100), "{sums:?} are the same, alike and in one run alone");
 }

@@ -8,7 +8,7 @@ use lightcone::base::Duration;
 use lightcone::scenes::lesson::{Lesson, syllabus};
 use lightcone::scenes::{self, Scene};
 
-pub use crate::players::learner::{lesson, lesson_path, opening, place};
+pub use crate::players::learner::{lesson, lesson_path, opening, step_index};
 
 /// A lesson for the `thruster` scene whose second and third steps use the `crossed-letters` scene.
 const TWO_SCENES: &str = include_str!("course/two-scenes.md");
@@ -67,7 +67,7 @@ fn the_syllabus_has_the_steps_and_terms_of_every_lesson() {
     };
     let contents: String = ids.iter().map(line).collect();
     expect_test::expect_file![path("src/course/lesson/syllabus/contents.txt")].assert_eq(&contents);
-    ids.extend(syllabus::beside_course().map(|topic| topic.id));
+    ids.extend(syllabus::standalone_lessons().map(|topic| topic.id));
     ids.sort_unstable();
     all.sort_unstable();
     assert_eq!(ids, all);

@@ -236,7 +236,7 @@ fn each_violated_clock_property_opens_a_counterexample() {
         }));
         truth::check_geometry(&picture);
     }
-    debris::go_on(&mut model, CaptionTarget::OwnRun);
+    debris::follow_caption_button(&mut model, CaptionTarget::OwnRun);
     assert_eq!(model.trace().hash(), own);
 }
 
@@ -259,7 +259,7 @@ fn next_button_leads_through_all_tasks_to_the_test_harness() {
                 .for_each(|it| debris::add(&mut model, it));
         }
         let onward = caption(&model).onward.expect("a button");
-        debris::go_on(&mut model, onward);
+        debris::follow_caption_button(&mut model, onward);
     }
     assert_eq!((debris::ticks(&model).len(), asked), (8, Clock::ALL.to_vec()));
     assert_eq!((caption(&model).onward, debris::has_attacker(&model)), (Some(CaptionTarget::Harness), false));

@@ -78,9 +78,9 @@ fn input(model: &Model) -> String {
 fn walk(model: &mut Model, step: Step) -> Vec<String> {
     let mut inputs = vec![input(model)];
     while view(model).steps.contains(&step) {
-        let before = view(model).place;
+        let before = view(model).position;
         debugger::step(model, step);
-        assert_ne!(view(model).place, before);
+        assert_ne!(view(model).position, before);
         inputs.push(input(model));
     }
     inputs

@@ -60,11 +60,11 @@ fn the_readme_shows_the_picture_that_its_command_draws() {
 
 #[test]
 fn documented_minimum_rust_version_matches_the_manifest() {
-    let least = concat!("Rust ", env!("CARGO_PKG_RUST_VERSION"), " or newer");
+    let min = concat!("Rust ", env!("CARGO_PKG_RUST_VERSION"), " or newer");
     for path in ["README.md", "docs/reference/install.md"] {
         let text = page(path);
-        assert!(text.contains(least), "{path} does not say `{least}`");
-        assert_eq!(text.matches("Rust 1.").count(), text.matches(least).count(), "{path} names another");
+        assert!(text.contains(min), "{path} does not say `{min}`");
+        assert_eq!(text.matches("Rust 1.").count(), text.matches(min).count(), "{path} names another");
     }
 }
 

@@ -9,7 +9,7 @@ use lightcone_course::board::Move;
 use lightcone_course::lesson::puzzle::PuzzleSpec;
 use lightcone_course::puzzle::{FixVerdict, FixVerifier};
 
-use crate::cli::shell::{json, lightcone, refused};
+use crate::cli::shell::{json, lightcone, assert_rejected};
 use crate::endings::{ending_faults, marks};
 use crate::games::{follow_hints, puzzle, puzzles, settle, survey_board};
 use crate::players::flaws::Survey;
@@ -35,7 +35,7 @@ fn in_words(verdict: FixVerdict) -> String {
     match verdict {
         FixVerdict::Holds(_) => "holds".to_owned(),
         FixVerdict::Broken(attack) => {
-            format!("broken: {} {}", attack.setting, attack.end.harm().expect("a harm").what)
+            format!("broken: {} {}", attack.setting, attack.end.failed_assertion().expect("a harm").what)
         }
         FixVerdict::Missed(why) => format!("missed: {why}"),
         FixVerdict::Undecided(why) => format!("undecided: {why}"),
@@ -53,7 +53,7 @@ fn every_duel_can_be_completed_and_each_fix_gets_the_right_verdict() {
         assert_eq!(game.shown().rules, [spec.given.guilty.expect("a guilty rule")], "{id}");
         press(&mut game);
         if game.round() == Round::Patch {
-            assert!(game.board().harm().is_none() && !game.has_broken_patch(), "{id}");
+            assert!(game.board().failed_assertion().is_none() && !game.has_broken_patch(), "{id}");
             press(&mut game);
             forks.push(format!("{id} {}", game.board().columns().len()));
             follow_hints(&mut game, &mut |_| {});
@@ -63,8 +63,8 @@ fn every_duel_can_be_completed_and_each_fix_gets_the_right_verdict() {
         }
         assert!(game.next() == Some(Next::Fill) && !game.is_bug_known(), "{id}");
         let (mut is_cured, mut has_surprise) = (false, false);
-        for (nth, cure) in spec.cures.iter().enumerate().filter(|(_, cure)| !cure.choice.is_empty()) {
-            for (slot, option) in cure.choice.iter().enumerate() {
+        for (nth, fix) in spec.fixes.iter().enumerate().filter(|(_, fix)| !fix.choice.is_empty()) {
+            for (slot, option) in fix.choice.iter().enumerate() {
                 game.update(GameMsg::Fill(slot, *option));
             }
             assert!(
@@ -77,38 +77,38 @@ fn every_duel_can_be_completed_and_each_fix_gets_the_right_verdict() {
             }
             has_surprise |= game.caption().lead.starts_with("It survives");
             settle(&mut game);
-            let (mut said, name) = (vec![game.caption()], format!("{id}: {}", cure.sentence));
+            let (mut said, name) = (vec![game.caption()], format!("{id}: {}", fix.sentence));
             let paused = marks(&game);
             while game.next().and_then(Next::msg).is_some() {
                 assert!(!game.is_bug_known() && !game.shown().rules.is_empty(), "{name}");
                 if game.next() == Some(Next::Price) {
-                    found.extend(ending_faults(&mut survey, &game, cure, (&id, &format!("fix {}", nth + 1))));
+                    found.extend(ending_faults(&mut survey, &game, fix, (&id, &format!("fix {}", nth + 1))));
                 }
                 press(&mut game);
                 said.push(game.caption());
             }
             survey_board(&mut survey, &id, &game.shown().view);
-            if cure.price_run.is_empty() {
-                found.extend(ending_faults(&mut survey, &game, cure, (&id, &format!("fix {}", nth + 1))));
+            if fix.price_run.is_empty() {
+                found.extend(ending_faults(&mut survey, &game, fix, (&id, &format!("fix {}", nth + 1))));
             }
-            if !cure.is_sound {
+            if !fix.is_sound {
                 let words = Vec::from_iter(paused.iter().map(|(_, words)| words));
-                assert_eq!((words, &marks(&game)), (vec![&cure.version.blame.words], &paused), "{name}");
+                assert_eq!((words, &marks(&game)), (vec![&fix.version.blame.words], &paused), "{name}");
                 let missed = game.checklist().into_iter().filter(|it| it.1 == Some(false));
                 assert!(matches!(&Vec::from_iter(missed)[..], [(one, _)] if !one.contains(". ")), "{name}");
             }
-            is_cured |= cure.is_sound;
-            assert_eq!((game.is_cured(), game.is_bug_known()), (is_cured, cure.is_sound), "{name}");
-            assert_eq!(game.defence_reason(), Some(cure.why.as_str()), "{name}");
-            assert_eq!(game.checklist().iter().all(|it| it.1 == Some(true)), cure.is_sound, "{name}");
+            is_cured |= fix.is_sound;
+            assert_eq!((game.is_fixed(), game.is_bug_known()), (is_cured, fix.is_sound), "{name}");
+            assert_eq!(game.defence_reason(), Some(fix.why.as_str()), "{name}");
+            assert_eq!(game.checklist().iter().all(|it| it.1 == Some(true)), fix.is_sound, "{name}");
             assert_eq!(
                 said.iter().any(|it| it.text.contains(" different states in all)")),
-                cure.is_sound,
+                fix.is_sound,
                 "{name}"
             );
             let is_explained = said.iter().any(|it| !it.html.is_empty() && !it.html.contains('{'));
             let is_explained = is_explained || game.price().is_some();
-            assert_eq!(is_explained, cure.is_sound || game.board().harm().is_some(), "{name}");
+            assert_eq!(is_explained, fix.is_sound || game.board().failed_assertion().is_some(), "{name}");
         }
         found.extend((!has_surprise).then(|| format!("{id}: no wrong cure survives the player's runs")));
         duels += 1;
@@ -141,7 +141,7 @@ fn genuine_fixes_pass_and_cheats_are_rejected() {
 #[test]
 fn fix_may_change_anything_except_header_checks_and_inputs() {
     let spec = example();
-    let right = &spec.cures[2].version.text;
+    let right = &spec.fixes[2].version.text;
     let cases = [
         ("\n", "\r\n", "holds"),
         ("u8 = 5;", "u8=/* five */5; const QUOTE: char = '\"';", "holds"),
@@ -185,7 +185,7 @@ fn url_restores_each_round_without_awarding_credit() {
             (again.write(), again.next(), again.caption()),
             (game.write(), game.next(), game.caption())
         );
-        assert!(!again.is_cured() && !again.has_broken_patch());
+        assert!(!again.is_fixed() && !again.has_broken_patch());
     };
     game.resume(WIN).expect("a win");
     press(&mut game);
@@ -200,13 +200,13 @@ fn url_restores_each_round_without_awarding_credit() {
     game.update(GameMsg::Fill(0, 0));
     press(&mut game);
     is_kept(&mut game);
-    game.set_own(&spec.cures[2].version.text);
+    game.set_own(&spec.fixes[2].version.text);
     game.update(GameMsg::Try);
     game.update(GameMsg::Stop);
-    assert!(!game.is_searching() && !game.is_cured());
+    assert!(!game.is_searching() && !game.is_fixed());
     press(&mut game);
     is_kept(&mut game);
-    assert!(game.is_cured() && game.next() == Some(Next::Onward));
+    assert!(game.is_fixed() && game.next() == Some(Next::Onward));
     game.set_own(&spec.given.text);
     assert!(game.checklist().iter().all(|it| it.1.is_none()) && game.write().ends_with("/own"));
     for bad in ["fix-1", "fix-0", "fix-9", "fixed", "own.!", "own.AAAA"] {
@@ -307,8 +307,8 @@ fn cli_prints_a_puzzle_and_succeeds_only_for_a_correct_fix() {
     }
     std::fs::write(&file, right).expect("a file");
     assert_eq!(json(&judge)["verdict"], "holds");
-    refused(&["judge", &file, "--puzzle", "comit"], &["comit", "commit"]);
-    refused(&["judge", &file, "--puzzle", "commit", "--lesson", EXAMPLE], &["prices"]);
+    assert_rejected(&["judge", &file, "--puzzle", "comit"], &["comit", "commit"]);
+    assert_rejected(&["judge", &file, "--puzzle", "commit", "--lesson", EXAMPLE], &["prices"]);
 }
 
 #[test]
@@ -318,9 +318,9 @@ fn predefined_fixes_are_verified_like_user_written_ones() {
     game.resume(&format!("{WIN}/cure-2")).expect("a cure");
     settle(&mut game);
     assert!(
-        matches!(game.cure_status(1), Some(FixStatus::Refuted(why)) if why.starts_with("With a falling price"))
+        matches!(game.fix_status(1), Some(FixStatus::Refuted(why)) if why.starts_with("With a falling price"))
     );
-    assert!(!game.is_cured() && game.shown().view.good.is_none());
+    assert!(!game.is_fixed() && game.shown().view.good.is_none());
 }
 
 #[test]
@@ -330,7 +330,7 @@ fn fix_that_exceeds_the_stated_model_is_reported_at_its_line() {
     game.update(GameMsg::Write);
     let model = game.model().join(" ");
     assert!(["take effect together", "no clock", "expiry", "one term"].iter().all(|it| model.contains(it)));
-    let right = game.spec().expect("a puzzle").cures[0].version.text.clone();
+    let right = game.spec().expect("a puzzle").fixes[0].version.text.clone();
     for (text, part, words) in [
         (include_str!("verdicts/two-terms.txt").to_owned(), "term", "one term"),
         (

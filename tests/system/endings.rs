@@ -34,8 +34,8 @@ fn puzzles() -> Vec<(String, Arc<PuzzleSpec>)> {
     all
 }
 
-fn attack(spec: &PuzzleSpec, cure: Option<usize>) -> Option<Board> {
-    SearchedProgram::of(spec.board(cure)).ok()?.failing_run()
+fn attack(spec: &PuzzleSpec, fix: Option<usize>) -> Option<Board> {
+    SearchedProgram::of(spec.board(fix)).ok()?.failing_run()
 }
 
 fn won(spec: &Arc<PuzzleSpec>) -> Game {
@@ -67,9 +67,9 @@ fn omissions_in(
     view: &BoardView,
     (width, height): (f64, f64),
 ) -> Vec<String> {
-    let height = height.max(view.least_height(width));
+    let height = height.max(view.min_height(width));
     let picture = view.picture(width, height);
-    let (marks, is_upright, whole) = (picture.events.clone(), picture.is_upright, picture.whole());
+    let (marks, is_vertical, whole) = (picture.events.clone(), picture.is_vertical, picture.whole());
     survey.look(group, case, &whole, Rules::ENDING);
     let mut found = Vec::new();
     let mut law =
@@ -85,7 +85,7 @@ fn omissions_in(
         said("withheld").iter().eq(view.withheld.iter().map(|it| &it.label)),
         "a withheld message has no label",
     );
-    let names = said(if is_upright { "lane-name" } else { "name" });
+    let names = said(if is_vertical { "lane-name" } else { "name" });
     law(names.iter().eq(view.cards.iter().map(|card| &card.name)), "a lane has no name");
 
     law(said("band").len() == view.bands.len(), "a band is not drawn");
@@ -93,12 +93,12 @@ fn omissions_in(
     let mut kept = view.bands.iter().filter(|band| !band.is_replaced);
     law(kept.all(|band| said("band-text").contains(&band.text)), "a band has no text");
 
-    let sent = |deed: MoveEffect| match deed {
+    let sent = |action: MoveEffect| match action {
         MoveEffect::Delivery(sent) | MoveEffect::Loss(sent) | MoveEffect::Copy(sent) => Some(sent),
         _ => None,
     };
     let sents =
-        view.columns.iter().map(|it| sent(it.deed)).chain(view.withheld.iter().map(|it| Some(it.sent)));
+        view.columns.iter().map(|it| sent(it.effect)).chain(view.withheld.iter().map(|it| Some(it.sent)));
     let ends = sents.enumerate().filter_map(|(to, sent)| {
         let from = sent?.copied_in.or(sent?.origin.moves.checked_sub(1));
         Some(Vec::from_iter(from.into_iter().chain([to])))
@@ -115,25 +115,25 @@ pub fn marks(game: &Game) -> Vec<(usize, String)> {
 
 /// Returns the defects in the final picture of a fix. An incorrect fix must highlight the rule at fault, and
 /// a correct fix must show the good outcome.
-pub fn ending_faults(survey: &mut Survey, game: &Game, cure: &OfferedFix, (id, case): (&str, &str)) -> Vec<String> {
+pub fn ending_faults(survey: &mut Survey, game: &Game, fix: &OfferedFix, (id, case): (&str, &str)) -> Vec<String> {
     let (shown, spec) = (game.shown(), game.spec().expect("a puzzle"));
     let mut found = omissions(survey, id, case, &shown.view);
     let mut law = |holds: bool, flaw: &str| found.extend((!holds).then(|| format!("{id}, {case}: {flaw}")));
     law(shown.view.is_over, "the run is not over");
-    if cure.is_sound {
+    if fix.is_sound {
         law(shown.view.good.is_some() && shown.light == HighlightReason::Cure, "no good outcome is drawn");
         law(spec.picture.is_none() || shown.view.picture == spec.picture, "the good outcome has no picture");
         law(marks(game).is_empty(), "a move is marked red");
         return found;
     }
-    let right = Vec::from_iter(spec.cures.iter().filter(|it| it.is_sound).flat_map(|it| &it.version.rules));
-    let lit = Vec::from_iter(shown.rules.iter().map(|rule| &cure.version.rules[*rule]));
+    let right = Vec::from_iter(spec.fixes.iter().filter(|it| it.is_sound).flat_map(|it| &it.version.rules));
+    let lit = Vec::from_iter(shown.rules.iter().map(|rule| &fix.version.rules[*rule]));
     let is_own =
         matches!(lit[..], [rule] if rule.is_changed && right.iter().all(|it| it.sentence != rule.sentence));
     law(is_own && shown.light == HighlightReason::Guilty, "the guilty rule is not the cure's own");
-    let blame = cure.version.blame.words.as_str();
+    let blame = fix.version.blame.words.as_str();
     law(marks(game).iter().any(|(_, words)| words.contains(blame)), "the guilty move has no mark");
-    let effect = &cure.version.effect.words;
+    let effect = &fix.version.effect.words;
     let is_noted = effect.is_empty() || shown.view.columns.iter().any(|column| column.note == *effect);
     law(is_noted, "the effect has no mark");
     law(shown.view.good.is_none(), "a failure has a good outcome");
@@ -148,12 +148,12 @@ fn final_pictures_are_complete_and_free_of_layout_flaws() {
         let view = win.shown().view;
         assert!(view.is_over && (spec.picture.is_none() || view.picture == spec.picture), "{id}");
         found.extend(omissions(&mut survey, &id, "win", &view));
-        for (nth, cure) in spec.cures.iter().enumerate() {
+        for (nth, fix) in spec.fixes.iter().enumerate() {
             let mut game = Game::new(&spec);
             game.set_calm(true);
             let address = format!("{}/cure-{}", Move::write(&win.board().moves()), nth + 1);
             game.resume(&address).expect("a cure");
-            if !cure.is_sound {
+            if !fix.is_sound {
                 let Some(run) = attack(&spec, Some(nth)) else { continue };
                 game.update(GameMsg::Start);
                 // Once the move budget is spent, the game continues automatically.
@@ -162,12 +162,12 @@ fn final_pictures_are_complete_and_free_of_layout_flaws() {
                 }
             }
             // `duels.rs` covers the correct fixes that are assembled from slots.
-            if cure.is_sound && cure.choice.is_empty() {
+            if fix.is_sound && fix.choice.is_empty() {
                 crate::games::settle(&mut game);
-            } else if cure.is_sound {
+            } else if fix.is_sound {
                 continue;
             }
-            found.extend(ending_faults(&mut survey, &game, cure, (&id, &format!("cure {}", nth + 1))));
+            found.extend(ending_faults(&mut survey, &game, fix, (&id, &format!("cure {}", nth + 1))));
         }
     }
     assert!(found.is_empty(), "{found:#?}");

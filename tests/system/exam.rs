@@ -73,14 +73,14 @@ fn exam_route_does_not_shadow_a_custom_lesson_step() {
 fn answers_of_every_problem_kind_are_stored_and_graded() {
     let exam = Exam { kinds: Kind::KNOWN.to_vec(), ..Exam::parse("7").unwrap() };
     let mut sitting = Sitting::read("", &exam);
-    for (place, address) in exam.addresses().enumerate() {
+    for (index, address) in exam.addresses().enumerate() {
         let mut attempt = Attempt::new(address.problem());
-        sitting.keep(place, &attempt);
-        assert_eq!(sitting.mark(place, &attempt.problem).0, Mark::Blank, "{address:?}");
+        sitting.keep(index, &attempt);
+        assert_eq!(sitting.mark(index, &attempt.problem).0, Mark::Blank, "{address:?}");
         attempt.set_answer(attempt.problem.key());
-        sitting.keep(place, &attempt);
+        sitting.keep(index, &attempt);
         sitting = Sitting::read(&sitting.write(), &exam);
-        assert_eq!(sitting.mark(place, &attempt.problem).0, Mark::Right, "{address:?}");
+        assert_eq!(sitting.mark(index, &attempt.problem).0, Mark::Right, "{address:?}");
     }
 }
 
@@ -143,9 +143,9 @@ fn shuffled_choices_match_between_exam_sheet_and_answer_key() {
     assert_eq!(crate::course::lesson(syllabus::ENDING.id).lesson.steps.len(), room::QUESTIONS);
     let ending = crate::course::lesson("60d23731/five-outcomes");
     let right_places = |seed| {
-        Vec::from_iter(ending.lesson.steps.iter().enumerate().map(|(place, step)| {
+        Vec::from_iter(ending.lesson.steps.iter().enumerate().map(|(index, step)| {
             let [sheet, key] =
-                [Print::Worksheet, Print::Key].map(|it| room::question(&ending, place, it, seed).unwrap());
+                [Print::Worksheet, Print::Key].map(|it| room::question(&ending, index, it, seed).unwrap());
             assert!(sheet.choices.iter().all(|it| !it.is_marked && it.reply.is_empty()));
             let right = key.choices.iter().position(|it| it.is_marked).unwrap();
             assert_eq!(sheet.choices[right].text, step.choices.iter().find(|it| it.is_right).unwrap().text);

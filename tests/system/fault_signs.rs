@@ -49,7 +49,7 @@ fn lab_opens_a_completed_demo_run_unless_the_learner_has_a_run() {
     fill_lab(&mut own);
     assert_eq!(own.scene().id, scenes::OPENING.id);
     opening::open(&mut own);
-    assert!(opening::is_shown(&own) && opening::left(&own, scenes::OPENING.id).is_some());
+    assert!(opening::is_shown(&own) && opening::saved_session(&own, scenes::OPENING.id).is_some());
 }
 
 #[test]

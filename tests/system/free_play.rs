@@ -49,7 +49,7 @@ fn waiting(board: &Board) -> Vec<MessageRef> {
 }
 
 /// Plays a move, and asserts that the new board column contains only the events caused by that move.
-fn play_lawfully(board: &mut Board, made: Move, at: &str) {
+fn play_and_check(board: &mut Board, made: Move, at: &str) {
     let (before, cue) = (waiting(board), board.cue());
     let timer = made.node().and_then(|node| board.timer(node));
     board.play(made).unwrap_or_else(|why| panic!("{at}: {why}"));
@@ -92,13 +92,13 @@ fn play_lawfully(board: &mut Board, made: Move, at: &str) {
     let sends = events.iter().filter(|event| trace.kind(**event) == EventKind::Send);
     let sent = sends.filter_map(|event| Some(trace.message_ref(trace.message(*event)?, 0)));
     let gone = Vec::from_iter(before.into_iter().chain(sent).filter(|name| !after.contains(name)));
-    assert_eq!(gone, Vec::from_iter(made.message().filter(|_| made.verb() != MoveKind::Copy)), "{at}");
+    assert_eq!(gone, Vec::from_iter(made.message().filter(|_| made.kind() != MoveKind::Copy)), "{at}");
 }
 
 /// Picks a random legal move. Faults are chosen only one time in six, so that the game makes progress.
 fn any_move(board: &Board, draw: &mut Draw) -> Option<Move> {
-    let is_fault = |offer: &Move| matches!(offer.verb(), MoveKind::Lose | MoveKind::Copy | MoveKind::Restart);
-    let (faults, others): (Vec<Move>, Vec<Move>) = board.offers().into_iter().partition(is_fault);
+    let is_fault = |offer: &Move| matches!(offer.kind(), MoveKind::Lose | MoveKind::Copy | MoveKind::Restart);
+    let (faults, others): (Vec<Move>, Vec<Move>) = board.legal_moves().into_iter().partition(is_fault);
     let offers = if draw.below(6) == 0 { faults } else { others };
     offers.get(draw.below(offers.len().max(1) as u64) as usize).copied()
 }
@@ -112,7 +112,7 @@ fn check_game(run: &RunSpec, name: &str, moves: usize) {
     assert_eq!(board.waiting().len(), board.engine().trace().messages(), "{name}");
     for _ in 0..moves {
         if let Some(made) = any_move(&board, &mut draw) {
-            play_lawfully(&mut board, made, name);
+            play_and_check(&mut board, made, name);
         }
     }
     let (_, game) = open(play.address(&Game::bare(&board)));
@@ -144,12 +144,12 @@ fn moves_in_small_scenes_have_no_side_effects_and_replay_in_the_lab() {
                 let Ok(play) = FreePlay::read(&free::address(&run).game) else { continue };
                 let (mut board, at) = (play.game().0.board().clone(), format!("{name}={value}"));
                 for nth in 0..12 {
-                    let offers = board.offers();
+                    let offers = board.legal_moves();
                     let script = offers.iter().find(|offer| nth % 2 == 0 && **offer == Move::Script);
                     script
                         .or(offers.first())
                         .into_iter()
-                        .for_each(|made| play_lawfully(&mut board, *made, &at));
+                        .for_each(|made| play_and_check(&mut board, *made, &at));
                 }
             }
         }
@@ -164,10 +164,10 @@ fn free_play_supports_calm_periods_traitors_and_workloads() {
         check_game(&with_all_faults(released(name)), name, 120);
     }
     let mut board = open(free::address(&calm)).1.board().clone();
-    while let Some(made) = board.offers().into_iter().find(|offer| offer.verb() == MoveKind::Deliver) {
-        play_lawfully(&mut board, made, "calm");
+    while let Some(made) = board.legal_moves().into_iter().find(|offer| offer.kind() == MoveKind::Deliver) {
+        play_and_check(&mut board, made, "calm");
     }
-    assert!(board.is_quiet() && board.harm().is_none(), "`calm` takes no move");
+    assert!(board.is_quiet() && board.failed_assertion().is_none(), "`calm` takes no move");
 }
 
 #[test]
@@ -180,14 +180,14 @@ fn an_early_timer_breaks_the_default_program_and_hints_lead_to_a_failure() {
         while !game.search(100) {}
         game.hint().into_iter().for_each(|made| _ = game.update(GameMsg::Play(made)));
     }
-    assert!(game.board().harm().is_some());
+    assert!(game.board().failed_assertion().is_some());
     assert!(!open(free::address(&scene("raft"))).1.has_hints());
 }
 
 #[test]
 fn full_inbox_is_paginated_and_game_length_is_capped() {
     let mut game = open(free::address(&scene("heartbeats"))).1;
-    while let Some(made) = game.board().offers().into_iter().rfind(|offer| offer.verb() == MoveKind::Ring) {
+    while let Some(made) = game.board().legal_moves().into_iter().rfind(|offer| offer.kind() == MoveKind::Ring) {
         game.update(GameMsg::Play(made));
     }
     assert_eq!(game.board().columns().len(), MAX_MOVES);
@@ -196,7 +196,7 @@ fn full_inbox_is_paginated_and_game_length_is_capped() {
     let mut unseen = waiting(game.board());
     for _ in 0..unseen.len() {
         let shown = game.shown();
-        assert!(shown.view.waiting.iter().all(|it| it.seat < 6));
+        assert!(shown.view.waiting.iter().all(|it| it.slot < 6));
         for msg in shown.targets.iter().filter_map(|target| target.msg) {
             match msg {
                 GameMsg::Play(made) => unseen.retain(|name| Move::Deliver(*name) != made),

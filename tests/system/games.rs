@@ -89,7 +89,7 @@ pub fn follow_hints(game: &mut Game, look: &mut dyn FnMut(&Game)) -> Option<Vec<
     let mut won = None;
     // The first hint gives the general idea, not a move.
     game.update(GameMsg::Hint);
-    while game.board().harm().is_none() {
+    while game.board().failed_assertion().is_none() {
         game.update(GameMsg::Hint);
         while game.hint().is_none() {
             assert!(game.is_searching(), "{:?}", game.caption());
@@ -107,7 +107,7 @@ pub fn follow_hints(game: &mut Game, look: &mut dyn FnMut(&Game)) -> Option<Vec<
 pub fn survey_board(survey: &mut Survey, id: &str, view: &BoardView) {
     for ((width, height), name) in ROOMS.into_iter().zip(["wide", "phone"]) {
         let picture =
-            view.picture(width, height.max(view.harm.as_ref().map_or(0.0, |_| view.least_height(width))));
+            view.picture(width, height.max(view.harm.as_ref().map_or(0.0, |_| view.min_height(width))));
         let (group, case) = (format!("{id}, {name}"), format!("move {}", view.columns.len()));
         for drawing in [&picture.history, &picture.front] {
             survey.look(&group, &case, drawing, Rules::BOARD);
@@ -148,11 +148,11 @@ fn hints_solve_every_puzzle_optimally_and_each_fix_gets_its_verdict() {
         }
         assert!(game.has_star(), "{id}");
         assert!(game.shown().view.columns.iter().any(|column| !column.cause.is_empty()), "{id}");
-        let (view, claim) = (game.shown().view, game.board().harm().map(|harm| harm.line));
+        let (view, claim) = (game.shown().view, game.board().failed_assertion().map(|harm| harm.line));
         let framed = Vec::from_iter(view.harmed.iter().map(|lane| view.cards[*lane].name.as_str()));
         endings.push(format!("{id}: {}", framed.join(" ")));
         for (width, height) in ROOMS {
-            let height = height.max(view.least_height(width));
+            let height = height.max(view.min_height(width));
             let ending = view.picture(width, height).whole();
             let labels = ending.layers.concat().iter().filter(|it| it.class == "chip").count();
             if ending.width > width + 0.01 || ending.height > height + 0.01 || labels != won.len() {
@@ -168,8 +168,8 @@ fn hints_solve_every_puzzle_optimally_and_each_fix_gets_its_verdict() {
         look(&game);
         game.update(GameMsg::Stamps(Stamps::Hidden));
         // `duels.rs` covers the fixes that are assembled from slots.
-        for (nth, cure) in spec
-            .cures
+        for (nth, fix) in spec
+            .fixes
             .iter()
             .enumerate()
             .filter(|(nth, it)| it.choice.is_empty() || spec.patch() == Some(*nth))
@@ -179,29 +179,29 @@ fn hints_solve_every_puzzle_optimally_and_each_fix_gets_its_verdict() {
                 game.search(1_000);
             }
             assert_eq!(
-                (game.cure_status(nth), game.reason(nth)),
+                (game.fix_status(nth), game.reason(nth)),
                 (None, None),
                 "{id}: told before the replay"
             );
             settle(&mut game);
             look(&game);
-            if game.cure_status(nth) == Some(&FixStatus::Open) {
+            if game.fix_status(nth) == Some(&FixStatus::Open) {
                 assert!(game.goal().is_none() || game.round() == Round::Patch, "{id}");
                 assert_eq!(game.reason(nth), None, "{id}: told before the order is found");
                 game.update(GameMsg::Start);
                 assert_eq!(follow_hints(&mut game, &mut look), None, "{id}: a broken cure is no win");
-                assert_eq!(game.cure_status(nth), Some(&FixStatus::OtherOrder), "{id}");
-                assert_eq!(game.goal().unwrap_or_default(), cure.goal, "{id}");
-                let is_same = asserted(&game, game.board().harm().map(|harm| harm.line)) == claim;
-                if !is_same && game.shown().view.harm != view.harm && cure.goal.is_empty() {
+                assert_eq!(game.fix_status(nth), Some(&FixStatus::OtherOrder), "{id}");
+                assert_eq!(game.goal().unwrap_or_default(), fix.goal, "{id}");
+                let is_same = asserted(&game, game.board().failed_assertion().map(|harm| harm.line)) == claim;
+                if !is_same && game.shown().view.harm != view.harm && fix.goal.is_empty() {
                     endings.push(format!("{id}: cure {} fails by another harm, and has no goal", nth + 1));
                 }
             }
             let is_marked = game.shown().view.columns.iter().any(|column| !column.cause.is_empty());
-            assert_eq!(is_marked, !cure.is_sound, "{id}");
-            assert_eq!(game.reason(nth), Some(cure.why.as_str()), "{id}");
+            assert_eq!(is_marked, !fix.is_sound, "{id}");
+            assert_eq!(game.reason(nth), Some(fix.why.as_str()), "{id}");
             let broken = if game.phase() == Phase::Playing { Mood::Won } else { Mood::Harm };
-            assert_eq!(game.caption().mood, if cure.is_sound { Mood::Safe } else { broken }, "{id}");
+            assert_eq!(game.caption().mood, if fix.is_sound { Mood::Safe } else { broken }, "{id}");
         }
         game.update(GameMsg::Round(Round::Break));
         assert_eq!(game.board().moves(), won, "{id}");
@@ -224,7 +224,7 @@ fn crowded_board_stays_legible_and_tap_targets_keep_their_positions() {
         let before = ROOMS.map(|room| seats(&game, room));
         let taps = Vec::from_iter(game.shown().targets.into_iter().filter_map(|target| target.msg));
         game.update(taps[nth * 5 % taps.len()]);
-        assert_eq!(game.board().columns()[nth].made.verb(), verb.map_or(MoveKind::Deliver, |it| it.1));
+        assert_eq!(game.board().columns()[nth].made.kind(), verb.map_or(MoveKind::Deliver, |it| it.1));
         for (room, before) in ROOMS.into_iter().zip(before) {
             for (key, place) in seats(&game, room) {
                 let is_still = |(old, at): &(String, Point)| (*old == key) == (at.distance(place) < 0.01);
@@ -278,13 +278,13 @@ fn dead_end_is_announced_on_a_hint_or_when_no_moves_remain() {
         settle(game);
         game.caption().lead == "From here no win is left."
     };
-    game.update(GameMsg::Play(game.board().offers()[0]));
+    game.update(GameMsg::Play(game.board().legal_moves()[0]));
     assert!(!is_said(&mut game));
     game.update(GameMsg::Hint);
     assert!(!is_said(&mut game) && game.idea() == Some(&game.caption().html));
     game.update(GameMsg::Hint);
     assert!(is_said(&mut game) && game.hint().is_none());
-    game.update(GameMsg::Play(game.board().offers()[0]));
+    game.update(GameMsg::Play(game.board().legal_moves()[0]));
     assert!(is_said(&mut game));
     game.update(GameMsg::Undo);
     assert!(!is_said(&mut game));
@@ -300,13 +300,13 @@ fn url_restores_the_game_and_invalid_urls_are_explained() {
     game.update(GameMsg::Start);
     assert_eq!(game.goal(), Some("Leave the bill unpaid."));
     assert_eq!(game.budgets(), [(MoveKind::Lose, 1)], "this cure has no timer");
-    game.update(GameMsg::Play(game.board().offers()[0]));
+    game.update(GameMsg::Play(game.board().legal_moves()[0]));
     for (text, columns, phase) in [replayed, (game.write(), game.shown().columns, Phase::Playing)] {
         let route = Route::Step(Address { puzzle: "twice".to_owned(), game: text.clone() });
         assert_eq!(Route::parse(&route.to_fragment(), &|_| None), route);
         let mut again = puzzle("twice");
         assert_eq!(again.resume(&text), Ok(()));
-        assert_eq!((again.shown().columns, again.phase(), again.cure()), (columns, phase, Some(0)));
+        assert_eq!((again.shown().columns, again.phase(), again.fix()), (columns, phase, Some(0)));
     }
     let bad = [
         ("d0.", "cannot be read", 0),
@@ -332,14 +332,14 @@ fn failed_node_is_highlighted_regardless_of_the_last_move() {
 
 #[test]
 fn replay_on_a_fix_reports_whether_the_attack_still_works() {
-    for (id, cure, lead) in [
+    for (id, fix, lead) in [
         ("oven", 0, "The fix survives your run"),
         ("chat", 1, "The same run"),
         ("twice", 0, "The patch stops your attack"),
     ] {
         let mut game = puzzle(id);
         follow_hints(&mut game, &mut |_| {});
-        game.update(GameMsg::Cure(cure));
+        game.update(GameMsg::Cure(fix));
         settle(&mut game);
         assert!(game.caption().lead.starts_with(lead), "{id}: {:?}", game.caption());
     }

@@ -89,9 +89,9 @@ fn every_lesson_is_played_to_its_end_through_its_steps() {
         model.update(Msg::Guide(LessonMsg::Show(true)));
         model.begin_lesson(staged, None);
         played += 1;
-        for (place, step) in steps.iter().enumerate() {
-            let name = format!("{} step {}", topic.id, place + 1);
-            model.update(Msg::Guide(LessonMsg::Step(place)));
+        for (index, step) in steps.iter().enumerate() {
+            let name = format!("{} step {}", topic.id, index + 1);
+            model.update(Msg::Guide(LessonMsg::Step(index)));
             let asks = !step.choices.is_empty();
             if asks {
                 assert_eq!(model.guide().told.result, "", "{name}: nothing is said before the answer");
@@ -169,7 +169,7 @@ fn turn_based_step_shows_feedback_when_the_goal_is_missed() {
 #[test]
 fn lost_game_restarts_on_the_next_press() {
     let mut model = learner("released/undecided");
-    model.update(Msg::Guide(LessonMsg::Step(crate::course::place("released/undecided", "adversary"))));
+    model.update(Msg::Guide(LessonMsg::Step(crate::course::step_index("released/undecided", "adversary"))));
     watch(&mut model);
     let beginning = model.position();
     while !model.is_played_out() {
@@ -185,18 +185,18 @@ fn lost_game_restarts_on_the_next_press() {
 #[test]
 fn shared_game_resumes_at_its_saved_position() {
     let mut model = learner("released/undecided");
-    model.update(Msg::Guide(LessonMsg::Step(crate::course::place("released/undecided", "adversary"))));
+    model.update(Msg::Guide(LessonMsg::Step(crate::course::step_index("released/undecided", "adversary"))));
     watch(&mut model);
     model.update(Msg::Guide(LessonMsg::Commit));
     watch(&mut model);
     let (score, link) = (screen::score(&model), model.link().write());
     let mut other = learner("released/undecided");
     other.play_from(&link);
-    other.update(Msg::Guide(LessonMsg::Step(crate::course::place("released/undecided", "adversary"))));
+    other.update(Msg::Guide(LessonMsg::Step(crate::course::step_index("released/undecided", "adversary"))));
     assert!(score.is_some() && other.position() == model.position(), "{score:?}");
     assert_eq!((screen::score(&other), other.guide().phase), (score, Phase::Asked));
     // The shared position applies only once: reopening the step restarts it.
-    other.update(Msg::Guide(LessonMsg::Step(crate::course::place("released/undecided", "adversary"))));
+    other.update(Msg::Guide(LessonMsg::Step(crate::course::step_index("released/undecided", "adversary"))));
     assert!(other.position() < model.position());
 }
 
@@ -269,7 +269,7 @@ fn dragging_a_message_updates_whether_the_goal_is_met() {
 #[test]
 fn only_the_final_value_of_a_drag_can_earn_the_point() {
     let mut model = learner("cascade");
-    model.update(Msg::Guide(LessonMsg::Step(crate::course::place("cascade", "bulkhead"))));
+    model.update(Msg::Guide(LessonMsg::Step(crate::course::step_index("cascade", "bulkhead"))));
     let mut drag_through = |limits: &[i64]| {
         app::drag::set(&mut model, true);
         for limit in limits {
@@ -336,7 +336,7 @@ fn violations_are_hidden_during_questions_but_shown_during_tasks() {
     );
 
     let mut model = calm("vendor");
-    model.update(Msg::Guide(LessonMsg::Step(crate::course::place("448f7403/vendor", "available"))));
+    model.update(Msg::Guide(LessonMsg::Step(crate::course::step_index("448f7403/vendor", "available"))));
     assert!(!model.lesson_overlays().contains(&"bands"), "B's read was old, and that is the question");
     model.update(Msg::Guide(LessonMsg::Choose(0)));
     model.update(Msg::Guide(LessonMsg::Commit));
@@ -369,7 +369,7 @@ fn quizzed(model: &mut Model, answer: usize) -> usize {
 fn at_released_quiz(id: &str, step: &str) -> Model {
     let (mut model, file) =
         (begun(scenes::find(id).expect("a scene")).expect("a lesson"), format!("released/{id}"));
-    model.begin_lesson(crate::course::lesson(&file), Some(crate::course::place(&file, step)));
+    model.begin_lesson(crate::course::lesson(&file), Some(crate::course::step_index(&file, step)));
     watch(&mut model);
     model
 }
@@ -433,7 +433,7 @@ fn quiz_uses_the_current_run_without_changing_it() {
 fn in_released_promises(step: &str) -> Model {
     let mut model = learner("d223fa9d/promises");
     model.update(Msg::Guide(LessonMsg::Calm(false)));
-    model.update(Msg::Guide(LessonMsg::Step(crate::course::place("d223fa9d/promises", step))));
+    model.update(Msg::Guide(LessonMsg::Step(crate::course::step_index("d223fa9d/promises", step))));
     model
 }
 

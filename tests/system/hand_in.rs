@@ -32,7 +32,7 @@ fn released(id: &str) -> StagedLesson {
     lesson(&format!("released/{id}"))
 }
 
-fn place(id: &str, step: &str) -> usize {
+fn step_index(id: &str, step: &str) -> usize {
     released(id).ids.place(step).expect("a step")
 }
 
@@ -45,7 +45,7 @@ fn learner() -> Model {
 
 fn learner_at(id: &str, step: &str) -> Model {
     let mut model = learner();
-    model.begin_lesson(released(id), Some(place(id, step)));
+    model.begin_lesson(released(id), Some(step_index(id, step)));
     model
 }
 
@@ -95,18 +95,18 @@ fn the_whole_course_earns_every_point_and_fits_into_suspend_data() {
     let (lessons, mut model, mut tasks) = (&*COURSE, learner(), 0);
     for staged in lessons {
         model.begin_lesson(staged.clone(), Some(0));
-        for (place, step) in staged.lesson.steps.iter().enumerate() {
-            send(&mut model, &[LessonMsg::Step(place)]);
+        for (index, step) in staged.lesson.steps.iter().enumerate() {
+            send(&mut model, &[LessonMsg::Step(index)]);
             if let Some(right) = step.choices.iter().position(|choice| choice.is_right) {
                 send(&mut model, &[LessonMsg::Choose(right), LessonMsg::Commit]);
                 tasks += 1;
             } else if step.moment.as_ref().is_some_and(|moment| moment.solution.is_some()) {
                 solve_present(&mut model);
                 tasks += 1;
-            } else if staged.staging[place].problem.is_some() {
+            } else if staged.staging[index].problem.is_some() {
                 problems::solve(&mut model, &[]);
                 tasks += 1;
-            } else if staged.staging[place].puzzle.is_some() {
+            } else if staged.staging[index].puzzle.is_some() {
                 crate::players::learner::answer(&mut model, step);
                 tasks += 1;
             } else if model.guide().phase == Phase::Asked {
@@ -129,7 +129,7 @@ fn the_whole_course_earns_every_point_and_fits_into_suspend_data() {
         assert_eq!(tasks.missing(&mut all.progress.clone(), false), []);
         assert_eq!(tasks.max_points(), row.marks.iter().filter(|mark| mark.lesson == staged.id).count());
     }
-    let others: Vec<StagedLesson> = syllabus::beside_course().map(|topic| lesson(topic.id)).collect();
+    let others: Vec<StagedLesson> = syllabus::standalone_lessons().map(|topic| lesson(topic.id)).collect();
     for StagedLesson { id, lesson, ids, .. } in lessons.iter().chain(&others) {
         let (of, edition) = (Tasks::new(id, lesson, ids).max_points(), fingerprint(&step_words(lesson, ids)));
         points += &format!("{id} {of} {edition}\n");
@@ -194,7 +194,7 @@ fn revealed_solution_earns_no_point_even_if_repeated() {
     send(&mut model, &[LessonMsg::Advance]);
     assert_eq!((model.guide().phase, outcomes_of(&model)), (Phase::Answered, vec![Outcome::Shown]));
     assert!(model.why_uncounted().is_some() && !model.guide().progress.has_point("herd", "jitter"));
-    send(&mut model, &[LessonMsg::Step(place("herd", "jitter"))]);
+    send(&mut model, &[LessonMsg::Step(step_index("herd", "jitter"))]);
     solve_present(&mut model);
     assert_eq!(outcomes_of(&model), [Outcome::Shown]);
 }
@@ -203,7 +203,7 @@ fn revealed_solution_earns_no_point_even_if_repeated() {
 fn a_solved_goal_keeps_its_point_when_its_solution_is_shown_or_the_step_is_played_again() {
     let mut model = learner_at("herd", "jitter");
     solve_present(&mut model);
-    send(&mut model, &[LessonMsg::Again, LessonMsg::Step(place("herd", "jitter")), LessonMsg::Advance]);
+    send(&mut model, &[LessonMsg::Again, LessonMsg::Step(step_index("herd", "jitter")), LessonMsg::Advance]);
     assert_eq!((outcomes_of(&model), model.why_uncounted()), (vec![Outcome::Passed], None));
 }
 
@@ -276,7 +276,7 @@ fn goal_reached_with_a_disallowed_setting_is_flagged_and_can_be_retried() {
     solve_present(&mut model);
     assert_eq!(outcomes_of(&model), [Outcome::Rejected]);
     assert!(model.why_uncounted().is_some());
-    send(&mut model, &[LessonMsg::Step(place("herd", "jitter"))]);
+    send(&mut model, &[LessonMsg::Step(step_index("herd", "jitter"))]);
     solve_present(&mut model);
     assert_eq!(outcomes_of(&model), [Outcome::Passed]);
 }

@@ -53,7 +53,7 @@ fn key_value_verdicts_match_their_file_names() {
 
 /// Builds a history of sequential operations, each given as the EDN fields `call` or `call -> response`. The
 /// prefix `info` marks an unknown outcome.
-fn told(steps: &[&str]) -> History {
+fn sequential_history(steps: &[&str]) -> History {
     let both = |(process, step): (usize, &&str)| {
         let (kind, step) = step.strip_prefix("info ").map_or(("ok", *step), |step| ("info", step));
         let (call, answer) = step.split_once(" -> ").unwrap_or((step, step));
@@ -77,7 +77,7 @@ fn list_append_supports_all_key_and_element_types() {
                 format!(":f :txn, :value [[:r {key} nil]] -> :f :txn, :value [[:r {key} [{all}]]]")
             };
             let judged = |found: &str| {
-                told(&[&append(one), &append(other), &read(found)]).judge(Level::StrictlySerializable)
+                sequential_history(&[&append(one), &append(other), &read(found)]).judge(Level::StrictlySerializable)
             };
             assert!(judged(&format!("{one} {other}")).is_kept(), "{key} {one} {other}");
             assert!(judged(&format!("{other} {one}")).is_broken(), "{key} {one} {other}");
@@ -97,7 +97,7 @@ fn indeterminate_transaction_does_not_absorb_later_operations() {
 
 #[test]
 fn key_value_pairs_are_distinguished_from_list_values() {
-    let keys = |steps: &[&str]| told(steps).keys().len();
+    let keys = |steps: &[&str]| sequential_history(steps).keys().len();
     assert_eq!(keys(&[":f :cas, :value [0 [nil 1]]", ":f :cas, :value [1 [nil 2]]"]), 2);
     assert_eq!(keys(&[":f :write, :value [1 2]", ":f :cas, :value [[1 2] [3 4]]"]), 1);
     assert_eq!(keys(&[":f :write, :value [0 1]", ":f :read, :value [1 nil]"]), 2);

@@ -6,7 +6,7 @@ use lightcone::scenes::sandbox;
 use lightcone::sim::{Act, PlannedFaultKind, MessageRef, PlannedFault};
 
 /// The maximum time allowed in a planned fault, in nanoseconds (50 days).
-const MOST: u64 = 50 * 24 * 60 * 60 * 1_000_000_000;
+const MAX_TIME: u64 = 50 * 24 * 60 * 60 * 1_000_000_000;
 
 #[test]
 fn invalid_planned_fault_is_rejected_with_a_reason() {
@@ -15,8 +15,8 @@ fn invalid_planned_fault_is_rejected_with_a_reason() {
         engine.check(&Act::Plan(PlannedFault { from: TrueTime(from), until: TrueTime(until), fault }))
     };
     let ambush = |after| PlannedFaultKind::Ambush { after: Duration(after) };
-    assert_eq!(check(0, MOST, ambush(MOST)), Ok(()));
-    for (from, until, after) in [(2, 1, 0), (0, MOST + 1, 0), (u64::MAX, u64::MAX, 0), (0, 1, MOST + 1)] {
+    assert_eq!(check(0, MAX_TIME, ambush(MAX_TIME)), Ok(()));
+    for (from, until, after) in [(2, 1, 0), (0, MAX_TIME + 1, 0), (u64::MAX, u64::MAX, 0), (0, 1, MAX_TIME + 1)] {
         assert!(check(from, until, ambush(after)).is_err_and(|why| why.contains("4320000 s")));
     }
     let (known, node) = (NodeId(0), NodeId(77));

@@ -20,21 +20,21 @@ use lightcone::app::{LessonMsg, Model, Msg};
 use lightcone::diagram::instruments::Effect;
 use lightcone::scenes;
 
-use crate::players::learner::{answered, learner, place, wait};
+use crate::players::learner::{answered, learner, step_index, wait};
 pub use crate::players::pictures::{DESKTOP, PHONE, faults, shown, texts};
 
 /// Returns the app model just after a learner has opened the given lesson step.
 pub fn asked(lesson: &str, step: &str) -> Model {
     let mut model = learner(lesson);
-    model.update(Msg::Guide(LessonMsg::Step(place(lesson, step))));
+    model.update(Msg::Guide(LessonMsg::Step(step_index(lesson, step))));
     wait(&mut model);
     model
 }
 
 /// Returns the app model after a learner has answered the given lesson step or reached its goal.
 pub fn solved(lesson: &str, step: &str) -> Model {
-    let (mut model, place) = (learner(lesson), place(lesson, step));
-    answered(&mut model, place, &crate::course::lesson(lesson).lesson.steps[place]);
+    let (mut model, index) = (learner(lesson), step_index(lesson, step));
+    answered(&mut model, index, &crate::course::lesson(lesson).lesson.steps[index]);
     model
 }
 
@@ -69,7 +69,7 @@ fn lab_instruments_are_unchanged_by_rewinding_and_handles_set_their_values() {
         model.update(Msg::Seek(middle));
         forward.update(Msg::Instrument(InstrumentMsg::Show(model.instrument().map(|it| it.kind))));
         if forward.instrument().is_some() {
-            assert_eq!(shown(&model, DESKTOP).twin, shown(&forward, DESKTOP).twin, "{name}");
+            assert_eq!(shown(&model, DESKTOP).text_table, shown(&forward, DESKTOP).text_table, "{name}");
         }
         model.update(Msg::Seek(0));
         assert_eq!(faults(&model), [""; 0], "{name} at the start");
@@ -103,6 +103,6 @@ fn instruments_hide_the_answer_until_the_step_is_solved() {
         assert!(has(&solved(lesson, step), part), "{lesson}/{step}");
     }
     let queue = asked("2acc4a78/telemetry", "stale-requests");
-    let abandoned = shown(&queue, DESKTOP).twin.rows.iter().filter(|row| row[3] == "nobody waits").count();
+    let abandoned = shown(&queue, DESKTOP).text_table.rows.iter().filter(|row| row[3] == "nobody waits").count();
     assert_eq!((abandoned, has(&queue, "wasted")), (21, false));
 }

@@ -93,9 +93,9 @@ fn lesson_program_keeps_its_icons_in_the_diagram_and_in_free_play() {
     assert!(continued::with_cast(&model).program().is_some_and(|text| text.contains("Ann (woman)")));
 }
 
-fn chosen(id: &str, is_calm: bool) -> Model {
+fn open_from_menu(id: &str, reduces_motion: bool) -> Model {
     let mut model = Model::new(if id == scenes::OPENING.id { scenes::OF_LAB } else { scenes::OPENING });
-    model.update(Msg::Guide(LessonMsg::Calm(is_calm)));
+    model.update(Msg::Guide(LessonMsg::Calm(reduces_motion)));
     choose(&mut model, id);
     if menu::is_loading(&model) {
         model.begin_lesson(crate::course::lesson(id), None);
@@ -123,10 +123,10 @@ fn menu_lists_each_scene_and_lesson_once_and_starts_playback() {
     // `delivery` stays in the menu as a lesson that runs sandbox programs. The other legacy scenes have been
     // replaced.
     all.retain(|id| !scenes::is_legacy(id) || *id == "delivery");
-    assert!(chosen("delivery", false).program().is_some());
+    assert!(open_from_menu("delivery", false).program().is_some());
     assert_eq!((ids.len(), ids.iter().copied().collect()), (all.len(), all));
     for id in ids {
-        let model = chosen(id, false);
+        let model = open_from_menu(id, false);
         // The opening scene, `debris`, shows its complete run instead of playing it.
         assert!(model.is_moving() == (id != "debris") && !model.trace().is_empty(), "{id}");
         assert_ne!(screen::caption(&model).text, "Nothing has happened yet.", "{id}");
@@ -147,7 +147,7 @@ fn a_legacy_scene_is_in_the_menu_while_it_is_on_screen() {
 #[test]
 fn playback_and_forecast_match_a_direct_engine_run() {
     for scene in scenes::ALL {
-        let (mut model, mut plain) = (chosen(scene.id, false), RunSpec::of(scene).start());
+        let (mut model, mut plain) = (open_from_menu(scene.id, false), RunSpec::of(scene).start());
         if model.scene().id != scene.id {
             // This scene's menu entry opens the lesson's program instead, so open the scene directly.
             model = Model::new(scene);
@@ -173,7 +173,7 @@ fn playback_and_forecast_match_a_direct_engine_run() {
 #[test]
 fn caption_reports_the_failure_after_the_duplicate_burn() {
     let mut seen = BTreeSet::new();
-    play(&mut chosen("thruster", false), |model| {
+    play(&mut open_from_menu("thruster", false), |model| {
         let burns = model.trace().events().filter(|event| model.trace().label(*event) == "burned 1").count();
         assert_eq!(screen::caption(model).text == "Vega: one command, two burns.", burns == 2);
         seen.insert(burns);
@@ -185,20 +185,20 @@ fn caption_reports_the_failure_after_the_duplicate_burn() {
 fn violated_claims_are_reported_and_link_to_the_violating_turn() {
     let mut checked = 0;
     for scene in scenes::ALL {
-        let mut model = chosen(scene.id, true);
+        let mut model = open_from_menu(scene.id, true);
         play(&mut model, |_| {});
-        for (place, row) in screen::claims(&model).into_iter().enumerate() {
+        for (index, row) in screen::claims(&model).into_iter().enumerate() {
             let (Verdict::Broken(event), true) = (row.verdict, harms::is_promise(scene, row.id)) else {
                 continue;
             };
             let at = format!("{}.{}", scene.id, row.id);
             assert!(screen::caption(&model).is_failure, "{at}");
             claims::show_breach(&mut model, row.id);
-            assert_eq!(model.findings()[place].verdict, row.verdict, "{at}");
+            assert_eq!(model.findings()[index].verdict, row.verdict, "{at}");
             assert_eq!(model.view.selection, event.map_or(Selection::Nothing, Selection::Event), "{at}");
             assert!(screen::caption(&model).is_failure, "{at}, tapped");
             model.update(Msg::StepBack);
-            assert_ne!(model.findings()[place].verdict, row.verdict, "{at}");
+            assert_ne!(model.findings()[index].verdict, row.verdict, "{at}");
             model.update(Msg::Select(Selection::Nothing));
             model.update(Msg::Until(lightcone::app::Until::End));
             play(&mut model, |_| {});
@@ -210,7 +210,7 @@ fn violated_claims_are_reported_and_link_to_the_violating_turn() {
 
 #[test]
 fn caption_updates_when_faults_are_toggled() {
-    let mut model = chosen("switches", true);
+    let mut model = open_from_menu("switches", true);
     for (fault, says) in [("reliable", "Ann is left waiting."), ("latency", "Ann's goods come late.")] {
         assert_eq!(screen::caption(&model).text, "The run ends with every claim kept.");
         model.update(Msg::Assume(fault.to_owned(), false));
@@ -224,7 +224,7 @@ fn first_events_of_every_scene_are_spread_along_the_time_axis() {
     let groups = menu::groups(&Model::new(scenes::OPENING));
     let mut crowded = Vec::new();
     for (id, _) in groups.iter().flat_map(|(_, entries)| entries) {
-        let (mut model, mut cache) = (chosen(id, false), PictureCache::default());
+        let (mut model, mut cache) = (open_from_menu(id, false), PictureCache::default());
         model.update(Msg::Pause);
         let spread = |turn: u64| {
             model.update(Msg::Seek(turn));
@@ -253,7 +253,7 @@ fn diagram_notes_when_vector_timestamps_differ_from_program_vectors() {
         ("clock-sync", "lamport", false),
         ("logical-clocks", "vector", false),
     ] {
-        let mut model = chosen(id, false);
+        let mut model = open_from_menu(id, false);
         model.update(Msg::Pause);
         model.update(Msg::Page(PageMsg::Open(Panel::Tools)));
         model.update(Msg::Clock(clock.to_owned()));
@@ -289,7 +289,7 @@ fn undo_reverts_each_kind_of_change_and_preserves_the_time() {
         |model| model.update(Msg::Reset),
     ];
     for turn in [None, Some(0), Some(5)] {
-        let mut model = chosen("logical-clocks", true);
+        let mut model = open_from_menu("logical-clocks", true);
         turn.into_iter().for_each(|turn| model.update(Msg::Seek(turn)));
         let seen = |it: &Model| (it.link().write(), it.shown_now(), undo::is_at_end(it));
         let mut before = Vec::new();
@@ -314,7 +314,7 @@ fn enabling_a_fault_reports_its_effect_on_messages_and_claims() {
         ("logical-clocks", "reliable", "1 duplicated"),
         ("logical-clocks", "topology", "no difference to this run"),
     ] {
-        let mut model = chosen(id, true);
+        let mut model = open_from_menu(id, true);
         let told = switch_off(&mut model, fault);
         assert!(told.contains(says), "{id}: {told}");
         assert_eq!(effect::has_changed(&model, "vectors-exact"), id == "clock-sync");
@@ -325,7 +325,7 @@ fn enabling_a_fault_reports_its_effect_on_messages_and_claims() {
 
 #[test]
 fn long_clock_sync_run_shows_one_uncluttered_round_at_a_time() {
-    let (mut model, mut cache) = (chosen("clock-sync", true), PictureCache::default());
+    let (mut model, mut cache) = (open_from_menu("clock-sync", true), PictureCache::default());
     clock::choose(&mut model, "vector".to_owned());
     for turn in [5, 8, 14, 200, 780] {
         model.update(Msg::Seek(turn));
@@ -347,7 +347,7 @@ fn long_clock_sync_run_shows_one_uncluttered_round_at_a_time() {
 
 #[test]
 fn lesson_program_uses_the_lesson_wording_and_the_selected_clock() {
-    let mut model = chosen("constellation", true);
+    let mut model = open_from_menu("constellation", true);
     assert_eq!(
         (menu::title(&model), clock::choices(&model).chosen.as_str()),
         ("Clocks on four satellites", "")
@@ -366,14 +366,14 @@ fn lesson_program_uses_the_lesson_wording_and_the_selected_clock() {
 
 #[test]
 fn forged_message_is_not_labelled_as_a_replay() {
-    let mut model = chosen("logical-clocks", true);
+    let mut model = open_from_menu("logical-clocks", true);
     switch_off(&mut model, "secure");
     assert_eq!(model.broken().iter().find(|it| it.fault == Some("secure")).expect("a mark").says, "forged");
 }
 
 #[test]
 fn map_shows_a_card_for_the_satellite_named_in_the_caption() {
-    let mut model = chosen("telemetry", true);
+    let mut model = open_from_menu("telemetry", true);
     play(&mut model, |_| {});
     assert!(screen::caption(&model).text.contains("Vega"));
     let world = model.world(&model.world_view(DESKTOP));

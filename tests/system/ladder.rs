@@ -61,7 +61,7 @@ fn talkative() -> String {
 
 /// Builds a custom lesson for the `ids` challenge, with the Markdown `blocks` appended. Its starter program
 /// loses its counter in a crash.
-fn own(blocks: &str) -> String {
+fn custom_lesson(blocks: &str) -> String {
     let first =
         text("ids", "right").replace("Node { disk: u64 }", "Node { last: u64 }").replace(".disk", ".last");
     format!("# Mine\n\n## Count. {{#count}}\n\n```challenge\n{first}```\n\n{blocks}\n")
@@ -259,7 +259,7 @@ fn hand_in_preserves_drafts_and_full_progress_fits_in_scorm_suspend_data() {
 
 #[test]
 fn revealed_solution_earns_no_point_and_keeps_the_best_submission() {
-    let staged = lesson_file::read("mine.md", &own(MEND)).expect("a lesson");
+    let staged = lesson_file::read("mine.md", &custom_lesson(MEND)).expect("a lesson");
     let mut model = learner(&staged);
     model.update(Msg::Guide(LessonMsg::Advance));
     assert!(model.program().is_some_and(|text| text.contains("self.disk += 1")));
@@ -277,14 +277,14 @@ fn revealed_solution_earns_no_point_and_keeps_the_best_submission() {
 #[test]
 fn linter_runs_a_custom_challenge_and_reports_its_errors() {
     let run = |lines: &str| format!("```run\nhint: Keep it.\n{lines}\n```\n");
-    let whole = own(&format!("{MEND}\n{}", run("seed: 9\npar: 0 messages, 0.02 s")));
+    let whole = custom_lesson(&format!("{MEND}\n{}", run("seed: 9\npar: 0 messages, 0.02 s")));
     assert_eq!(lesson_file::lint("mine.md", &whole).to_string(), "mine.md: no problems\n");
     let staged = lesson_file::read("mine.md", &whole).expect("a lesson");
     assert_eq!((task(&staged).given.seed.0, task(&staged).par.map(|par| par.ms)), (9, Some(20)));
-    let mend = |diff: &str| own(&format!("```mend\n{diff}\n```\n\n{}", run("")));
+    let mend = |diff: &str| custom_lesson(&format!("```mend\n{diff}\n```\n\n{}", run("")));
     let cases = [
         (
-            own(&run("")).replace("// workload: ids", "// workload: ids\n// faults: none"),
+            custom_lesson(&run("")).replace("// workload: ids", "// workload: ids\n// faults: none"),
             "line 5: error: the starting program passes",
         ),
         (mend("- self.last += 1;\n+ self.last += 2;"), "error: this fix fails run "),
@@ -293,19 +293,19 @@ fn linter_runs_a_custom_challenge_and_reports_its_errors() {
             whole.replace("0.02 s", "5 ms"),
             "warning: the fix is over par; it meets `par: 0.0 messages, 10 ms`",
         ),
-        (own(""), "line 5: warning: a challenge should have a `hint:`"),
-        (own(&run("par: 8,5 messages, 100 ms")), "is not a valid par; write `par: 8.5 messages, 100 ms`"),
-        (own(&run("par: 8 messages, 100 ms, 3 kB")), "is not a valid par"),
-        (own(&run("par: 100 ms, 8 messages")), "is not a valid par"),
-        (own(&run("seed: one")), "\"one\" is not a valid seed"),
-        (own(&run("set: reliable = broken")), "\"set\" is not a key of a challenge"),
-        (own(&run("shows: always holds")), "use par, seed, hint, line, cards"),
-        (own("- a\n- **b**\n"), "a challenge has none"),
-        (own("```program\nx\n```"), "holds this step's whole program"),
-        (own("").replace("workload: ids", "workload: idz"), "idz"),
-        (own("").replace("self.last += 1", "self.last += true"), "line 18: error"),
+        (custom_lesson(""), "line 5: warning: a challenge should have a `hint:`"),
+        (custom_lesson(&run("par: 8,5 messages, 100 ms")), "is not a valid par; write `par: 8.5 messages, 100 ms`"),
+        (custom_lesson(&run("par: 8 messages, 100 ms, 3 kB")), "is not a valid par"),
+        (custom_lesson(&run("par: 100 ms, 8 messages")), "is not a valid par"),
+        (custom_lesson(&run("seed: one")), "\"one\" is not a valid seed"),
+        (custom_lesson(&run("set: reliable = broken")), "\"set\" is not a key of a challenge"),
+        (custom_lesson(&run("shows: always holds")), "use par, seed, hint, line, cards"),
+        (custom_lesson("- a\n- **b**\n"), "a challenge has none"),
+        (custom_lesson("```program\nx\n```"), "holds this step's whole program"),
+        (custom_lesson("").replace("workload: ids", "workload: idz"), "idz"),
+        (custom_lesson("").replace("self.last += 1", "self.last += true"), "line 18: error"),
         (
-            own(&run("par: 1 messages, 1 ms")).replace("```challenge", "```program"),
+            custom_lesson(&run("par: 1 messages, 1 ms")).replace("```challenge", "```program"),
             "only a step with a `challenge`",
         ),
         (

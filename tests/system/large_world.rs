@@ -12,7 +12,7 @@ use lightcone::scenes;
 use lightcone::scenes::shop::{self, Defence, Flip, Ledger, Switches};
 use lightcone::sim::{Engine, MessageState, SpanKind};
 
-const USUAL: (f64, f64) = (880.0, 320.0);
+const DEFAULT_SIZE: (f64, f64) = (880.0, 320.0);
 const FRAME: Duration = Duration::millis(50);
 
 fn switches(faults: &[&str], defences: &[Defence]) -> Switches {
@@ -79,7 +79,7 @@ fn assert_within_frame(drawing: &Drawing, case: &str) {
 
 #[test]
 fn the_shop_stays_within_its_frame() {
-    for size in [(374.0, 150.0), (374.0, 250.0), USUAL, (1300.0, 460.0), (374.0, 420.0)] {
+    for size in [(374.0, 150.0), (374.0, 250.0), DEFAULT_SIZE, (1300.0, 460.0), (374.0, 420.0)] {
         play(switches(&shop::FALLACIES, &Defence::ALL), size, 25, |_, world| {
             assert_within_frame(&world.drawing, "shop");
         });
@@ -88,13 +88,13 @@ fn the_shop_stays_within_its_frame() {
 
 #[test]
 fn messages_of_concurrent_orders_rarely_overlap() {
-    for size in [USUAL, (374.0, 250.0)] {
+    for size in [DEFAULT_SIZE, (374.0, 250.0)] {
         let (mut drawn, mut covered) = (0, 0);
         play(switches(&["reliable", "latency"], &[Defence::Retry, Defence::Key]), size, 30, |_, world| {
-            for (place, (_, at)) in world.messages.iter().enumerate() {
+            for (index, (_, at)) in world.messages.iter().enumerate() {
                 let covers = |other: &Point| (other.x - at.x).abs() < 35.0 && (other.y - at.y).abs() < 16.0;
                 drawn += 1;
-                covered += usize::from(world.messages[..place].iter().any(|(_, other)| covers(other)));
+                covered += usize::from(world.messages[..index].iter().any(|(_, other)| covers(other)));
             }
         });
         assert!(drawn > 100 && 100 * covered < drawn, "{size:?}: {covered} of {drawn}");
@@ -105,7 +105,7 @@ fn messages_of_concurrent_orders_rarely_overlap() {
 fn only_delivered_messages_are_drawn_reaching_the_receiver() {
     for fault in ["reliable", "bandwidth", "topology", "administrator"] {
         let (mut arrived, mut fallen, mut states) = (BTreeSet::new(), BTreeSet::new(), BTreeMap::new());
-        play(switches(&[fault], &[Defence::Retry, Defence::Key]), USUAL, 30, |engine, world| {
+        play(switches(&[fault], &[Defence::Retry, Defence::Key]), DEFAULT_SIZE, 30, |engine, world| {
             let trace = engine.trace();
             for &(message, at) in &world.messages {
                 let (hub, radius) = disc(&world.drawing, trace.receiver(message));
@@ -146,7 +146,7 @@ fn each_switch_has_an_immediate_distinct_and_reversible_visual_effect() {
         ]
     });
     let shapes = |engine: &Engine| -> Vec<_> {
-        shop_world(engine, &Ledger::of(engine), engine.now(), USUAL, 1).drawing.shapes().cloned().collect()
+        shop_world(engine, &Ledger::of(engine), engine.now(), DEFAULT_SIZE, 1).drawing.shapes().cloned().collect()
     };
     let spec = shop::round(1, Switches::default());
     let mut seen = vec![shapes(&spec.start())];
@@ -164,7 +164,7 @@ fn each_switch_has_an_immediate_distinct_and_reversible_visual_effect() {
 #[test]
 fn the_firewall_is_closed_while_the_bank_is_cut_off() {
     let mut seen = BTreeSet::new();
-    play(switches(&["administrator"], &[]), USUAL, 15, |engine, world| {
+    play(switches(&["administrator"], &[]), DEFAULT_SIZE, 15, |engine, world| {
         let is_cut = engine.trace().spans().any(|span| span.kind == SpanKind::Partition && span.to.is_none());
         let kinds: Vec<_> = figures(&world.drawing, "firewall").map(|figure| figure.kind).collect();
         assert_eq!(kinds, [if is_cut { "closed" } else { "open" }]);
@@ -192,8 +192,8 @@ fn small_scenes_fit_the_frame_without_overlapping_nodes() {
                 assert_eq!(figures(&drawing, "pipe").count(), world.picture.contacts, "{}", scene.id);
                 let discs: Vec<_> =
                     world.picture.nodes.iter().map(|mark| disc(&drawing, mark.node)).collect();
-                for (place, (at, radius)) in discs.iter().enumerate() {
-                    let is_apart = discs[..place].iter().all(|other| at.distance(other.0) > radius + other.1);
+                for (index, (at, radius)) in discs.iter().enumerate() {
+                    let is_apart = discs[..index].iter().all(|other| at.distance(other.0) > radius + other.1);
                     assert!(is_apart, "{}, {size:?}: {discs:?}", scene.id);
                 }
                 if scene.id != shop::SCENE.id {
@@ -223,7 +223,7 @@ fn node_viewpoint_hides_faults_and_messages_in_flight() {
     }
     (0..2).for_each(|_| model.update(Msg::Step));
     let shown = |model: &Model| {
-        let drawing = model.world(&model.world_view(USUAL)).draw();
+        let drawing = model.world(&model.world_view(DEFAULT_SIZE)).draw();
         ["snail", "wiretap", "firewall", "vacancy", "coins", "foreigner", "chip"]
             .map(|class| figures(&drawing, class).count() > 0)
     };

@@ -46,7 +46,7 @@ const BROWSER_PACKAGES: [&str; 2] = ["web", "workers"];
 
 /// Layering rules, as `(package, modules from lowest to highest)`. A module must not refer to a higher one in
 /// code or documentation.
-const ORDERS: &[(&str, &[&str])] = &[
+const MODULE_LAYERS: &[(&str, &[&str])] = &[
     ("engine", &["base", "clocks", "sim"]),
     ("course", &["scenes", "explore"]),
     ("course", &["lesson", "explore"]),
@@ -90,7 +90,7 @@ fn a_forbidden_dependency_is_found() {
 #[test]
 fn modules_respect_the_layering_rules() {
     let sources = files(&["rs"]);
-    for (package, modules) in ORDERS {
+    for (package, modules) in MODULE_LAYERS {
         for module in *modules {
             let start = format!("src/{package}/{module}/");
             assert!(sources.iter().any(|it| it.path.starts_with(&start)), "{start} does not exist");
@@ -151,7 +151,7 @@ fn simulator_modules_have_no_dependency_cycles() {
     let sources: Vec<&File> =
         files(&["rs"]).into_iter().filter(|it| it.path.starts_with("src/engine/sim")).collect();
     assert!(sources.len() > 10, "the simulator has moved");
-    let left = circles(&sources);
+    let left = dependency_cycles(&sources);
     assert!(left.is_empty(), "these modules of `sim` are in a circle, or depend on one: {left:?}");
     let circle = [
         file("src/engine/sim.rs", "pub use a::{One, Two as Other};\npub use b::Three;"),
@@ -161,8 +161,8 @@ fn simulator_modules_have_no_dependency_cycles() {
         file("src/engine/sim/e.rs", "mod f;\n#[cfg(test)]\nuse super::d::X;"),
     ];
     let circle = circle.each_ref();
-    assert_eq!(circles(&circle).into_keys().collect::<Vec<_>>(), ["a", "b", "d"]);
-    assert!(circles(&circle[2..]).is_empty());
+    assert_eq!(dependency_cycles(&circle).into_keys().collect::<Vec<_>>(), ["a", "b", "d"]);
+    assert!(dependency_cycles(&circle[2..]).is_empty());
 }
 
 /// Runs the layering check on synthetic source files. Each file except the last violates exactly one rule.
@@ -239,7 +239,7 @@ fn offences(sources: &[&File]) -> Vec<String> {
     for file in sources {
         let (package, module) = (package_of(&file.path), module_of(&file.path));
         let Some(own) = module.first() else { continue };
-        let orders = || ORDERS.iter().filter(|(it, _)| *it == package).map(|(_, order)| order.iter());
+        let orders = || MODULE_LAYERS.iter().filter(|(it, _)| *it == package).map(|(_, order)| order.iter());
         let above: Vec<&str> =
             orders().flat_map(|it| it.skip_while(|it| *it != own).skip(1)).copied().collect();
         // Tokenising is slow, so skip the many files that contain no banned word.
@@ -291,7 +291,7 @@ fn floor_offences(file: &File) -> Vec<String> {
 
 /// Returns the simulator modules that are part of a dependency cycle or depend on one, each mapped to its
 /// dependencies. Test-only code is ignored.
-fn circles(sources: &[&File]) -> BTreeMap<String, BTreeSet<String>> {
+fn dependency_cycles(sources: &[&File]) -> BTreeMap<String, BTreeSet<String>> {
     // Maps each name that `sim` re-exports to the module that defines it.
     let mut lent = BTreeMap::new();
     for file in sources.iter().filter(|it| it.path == "src/engine/sim.rs") {
@@ -417,12 +417,12 @@ struct Name {
 /// as other faults, are found.
 fn names(tokens: &[Token], package: &str, module: &[String]) -> Vec<Name> {
     let mut found = Vec::new();
-    for (place, token) in tokens.iter().enumerate() {
-        let after_colons = place > 0 && tokens[place - 1].text == "::";
-        if after_colons || tokens.get(place + 1).is_none_or(|next| next.text != "::") {
+    for (index, token) in tokens.iter().enumerate() {
+        let after_colons = index > 0 && tokens[index - 1].text == "::";
+        if after_colons || tokens.get(index + 1).is_none_or(|next| next.text != "::") {
             continue;
         }
-        let mut start = place + 2;
+        let mut start = index + 2;
         let prefix = match token.text.as_str() {
             root if root == "crate" || root.strip_prefix("lightcone_") == Some(package) => Vec::new(),
             "super" if !module.is_empty() => {
@@ -440,7 +440,7 @@ fn names(tokens: &[Token], package: &str, module: &[String]) -> Vec<Name> {
             _ => continue,
         };
         let mut paths = Vec::new();
-        tree(tokens, start, &prefix, &mut paths);
+        parse_use_tree(tokens, start, &prefix, &mut paths);
         found.extend(paths.into_iter().map(|path| Name { line: token.line, path }));
     }
     found
@@ -448,30 +448,30 @@ fn names(tokens: &[Token], package: &str, module: &[String]) -> Vec<Name> {
 
 /// Parses a use tree such as `a::b`, `a::{b, c::d}` or `*`, and appends each of its paths to `paths` with
 /// `prefix` prepended. Returns the index of the next token.
-fn tree(tokens: &[Token], mut place: usize, prefix: &[String], paths: &mut Vec<Vec<String>>) -> usize {
+fn parse_use_tree(tokens: &[Token], mut index: usize, prefix: &[String], paths: &mut Vec<Vec<String>>) -> usize {
     let mut path = prefix.to_vec();
-    while let Some(token) = tokens.get(place) {
+    while let Some(token) = tokens.get(index) {
         match token.text.as_str() {
             "{" => {
-                place += 1;
-                while let Some(token) = tokens.get(place) {
+                index += 1;
+                while let Some(token) = tokens.get(index) {
                     match token.text.as_str() {
-                        "}" => return place + 1,
-                        "," => place += 1,
-                        _ => place = tree(tokens, place, &path, paths).max(place + 1),
+                        "}" => return index + 1,
+                        "," => index += 1,
+                        _ => index = parse_use_tree(tokens, index, &path, paths).max(index + 1),
                     }
                 }
-                return place;
+                return index;
             }
             text => path.push(text.to_owned()),
         }
-        place += 1;
-        if tokens.get(place).is_none_or(|next| next.text != "::") {
+        index += 1;
+        if tokens.get(index).is_none_or(|next| next.text != "::") {
             break;
         }
-        place += 1;
+        index += 1;
     }
     paths.push(path);
     // Skip a trailing `as alias`, which only renames the path just parsed.
-    if tokens.get(place).is_some_and(|next| next.text == "as") { place + 2 } else { place }
+    if tokens.get(index).is_some_and(|next| next.text == "as") { index + 2 } else { index }
 }

@@ -80,7 +80,7 @@ fn every_scene_has_a_lesson_and_every_lesson_is_in_the_syllabus() {
     let files = std::fs::read_dir("www/lessons").expect("the lessons").count();
     assert_eq!(
         files,
-        syllabus::topics().chain(syllabus::beside_course()).count(),
+        syllabus::topics().chain(syllabus::standalone_lessons()).count(),
         "each lesson stands in the syllabus"
     );
     for scene in scenes::ALL {
@@ -93,13 +93,13 @@ fn of_the_course_correct_answers_cannot_be_guessed_from_position_or_length() {
     let (mut asked, mut first, mut last, mut longest) = (0, 0, 0, 0);
     for (_, StagedLesson { lesson, .. }) in staged_lessons() {
         for step in lesson.steps.iter().filter(|step| !step.choices.is_empty()) {
-            let place = step.choices.iter().position(|choice| choice.is_right).expect("one is right");
+            let index = step.choices.iter().position(|choice| choice.is_right).expect("one is right");
             let length = |choice: &Choice| choice.text.chars().count();
             asked += 1;
-            first += usize::from(place == 0);
-            last += usize::from(place + 1 == step.choices.len());
+            first += usize::from(index == 0);
+            last += usize::from(index + 1 == step.choices.len());
             let others = step.choices.iter().filter(|choice| !choice.is_right).map(length);
-            longest += usize::from(others.max() < Some(length(&step.choices[place])));
+            longest += usize::from(others.max() < Some(length(&step.choices[index])));
         }
     }
     // With two or three choices per question, about 40% would be expected by chance.
@@ -191,7 +191,7 @@ fn lesson_transcripts_match_the_golden_files() {
     for (topic, staged) in staged_lessons() {
         let mut told = format!("{}\n", staged.lesson.title);
         for (id, step) in staged.ids.all().iter().zip(staged.staged_steps()) {
-            tell(&mut told, id, &step.step, &step.staging);
+            describe_step(&mut told, id, &step.step, &step.staging);
         }
         let root = std::env::current_dir().expect("tests run in the repository");
         expect_file![root.join(format!("tests/golden/lessons/{}.txt", topic.id))].assert_eq(&told);
@@ -199,8 +199,8 @@ fn lesson_transcripts_match_the_golden_files() {
 }
 
 /// Appends a transcript of a lesson step, as a learner sees it, to the golden-file output.
-fn tell(told: &mut String, id: &str, step: &Step, staging: &Staging) {
-    let mut line = |text: &str| writeln!(told, "{text}").expect("a string takes all");
+fn describe_step(output: &mut String, id: &str, step: &Step, staging: &Staging) {
+    let mut line = |text: &str| writeln!(output, "{text}").expect("a string takes all");
     line(&format!("\n#{id} {}", step.heading));
     for beat in staging.beats.iter() {
         let moment = beat.moment().expect("a beat has a run");

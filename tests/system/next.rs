@@ -53,15 +53,15 @@ impl Profile {
 
     /// Completes an item of the learning path: opens its route, and stores the progress that its screen would
     /// save.
-    fn finish(&mut self, thing: PathItem) {
-        let route = Route::parse(&self.ask(|learner| learner.route(thing)).to_fragment(), &|_| None);
-        let (name, value) = match (thing, route) {
+    fn finish(&mut self, item: PathItem) {
+        let route = Route::parse(&self.ask(|learner| learner.route(item)).to_fragment(), &|_| None);
+        let (name, value) = match (item, route) {
             (PathItem::Dare(dare), Route::Play(_)) => {
                 let met = self.stored.get("dares").cloned().unwrap_or_default();
                 ("dares".to_owned(), format!("{met} {}", dare.id()))
             }
             (_, Route::Step(address)) => {
-                assert!(PUZZLES.iter().any(|drill| drill.id == address.puzzle), "{thing:?}");
+                assert!(PUZZLES.iter().any(|drill| drill.id == address.puzzle), "{item:?}");
                 for puzzle in self.puzzles.iter().filter(|puzzle| puzzle.id == address.puzzle) {
                     let mut game = Game::new(&puzzle.spec);
                     games::settle(&mut game);
@@ -72,12 +72,12 @@ impl Profile {
             }
             (_, Route::Debris { .. }) => (debris::TICKS.to_owned(), self.rescue()),
             (_, Route::Practice(Some(address))) => {
-                assert!(ways::kinds().any(|(kind, _)| kind == address.kind), "{thing:?}");
+                assert!(ways::kinds().any(|(kind, _)| kind == address.kind), "{item:?}");
                 (format!("practised-{}", address.kind.id()), "1/small".to_owned())
             }
             (_, Route::Lesson(route)) => {
                 let lesson = lesson(route.id);
-                assert!(route.step.is_none_or(|step| lesson.ids.all().contains(&step)), "{thing:?}");
+                assert!(route.step.is_none_or(|step| lesson.ids.all().contains(&step)), "{item:?}");
                 let (mut model, last) = (opening(&lesson), lesson.ids.all().len() - 1);
                 model.update(Msg::Guide(LessonMsg::Show(true)));
                 model.update(Msg::Guide(LessonMsg::Calm(true)));
@@ -106,7 +106,7 @@ impl Profile {
         for _ in 0..40 {
             match debris::caption(&model).expect("a caption").onward {
                 Some(CaptionTarget::Harness) => return debris::ticks(&model).join(" "),
-                Some(onward) => debris::go_on(&mut model, onward),
+                Some(onward) => debris::follow_caption_button(&mut model, onward),
                 None => self.earn_tick(&mut model),
             }
         }
@@ -154,7 +154,7 @@ impl Profile {
 }
 
 /// Returns the short names of the given learning path items, separated by spaces.
-fn names(things: &[PathItem]) -> String {
+fn names(items: &[PathItem]) -> String {
     let name = |thing: &PathItem| match *thing {
         PathItem::Dare(dare) => dare.id().to_owned(),
         PathItem::Puzzle(id) | PathItem::Lesson(id) => id.to_owned(),
@@ -162,7 +162,7 @@ fn names(things: &[PathItem]) -> String {
         PathItem::Recap(recap) => format!("({})", recap.id()),
         PathItem::Lab | PathItem::Map => format!("{thing:?}"),
     };
-    Vec::from_iter(things.iter().map(name)).join(" ")
+    Vec::from_iter(items.iter().map(name)).join(" ")
 }
 
 #[test]
@@ -181,7 +181,7 @@ fn next_button_leads_through_every_activity_of_the_learning_path() {
     assert_eq!(profile.switched, fallacies().collect());
     assert_eq!((profile.switched.len(), profile.drawn, profile.stepped), (8, 7, 2));
     assert!(OUTCOMES.iter().all(|outcome| module.contains(&PathItem::Lesson(outcome.lesson))));
-    assert_eq!(profile.ask(|learner| learner.how_far()), (21, 21));
+    assert_eq!(profile.ask(|learner| learner.completed_and_total()), (21, 21));
 
     let further = profile.follow(ending, PathItem::Map);
     assert_eq!(names(&further), "(ending) real-causes deposit ghost cache vote raft in-doubt commit");
@@ -204,10 +204,10 @@ fn each_incident_has_a_named_question_with_at_most_three_beats() {
     assert_eq!(incidents.len(), 3);
     for ((id, step), name) in incidents.into_iter().zip(["MSS-23", "MSS-17", "Antarctica"]) {
         let staged = lesson(id);
-        let place = staged.ids.all().iter().position(|own| own == step).expect("the incident's step");
-        let step = &staged.lesson.steps[place];
+        let index = staged.ids.all().iter().position(|own| own == step).expect("the incident's step");
+        let step = &staged.lesson.steps[index];
         assert!(step.heading.contains(name) && !step.choices.is_empty() && step.moment.is_some(), "{name}");
-        assert!(staged.staging[place].beats.len() <= 3, "{name}");
+        assert!(staged.staging[index].beats.len() <= 3, "{name}");
     }
 }
 
@@ -216,11 +216,11 @@ fn learning_outcome_needs_a_correct_first_answer_and_links_to_a_step() {
     let ending = lesson(ENDING.id);
     assert_eq!(Vec::from_iter(OUTCOMES.iter().map(|outcome| outcome.question)), ending.ids.all());
     assert_eq!(ENDING.steps(), OUTCOMES.len());
-    for (place, outcome) in OUTCOMES.iter().enumerate() {
+    for (index, outcome) in OUTCOMES.iter().enumerate() {
         let has_step = lesson(outcome.lesson).ids.all().iter().any(|id| id == outcome.step);
         assert!(has_step, "{outcome:?}");
-        for (nth, choice) in ending.lesson.steps[place].choices.iter().enumerate() {
-            let mut model = crate::players::learner::learner_at(ENDING.id, place);
+        for (nth, choice) in ending.lesson.steps[index].choices.iter().enumerate() {
+            let mut model = crate::players::learner::learner_at(ENDING.id, index);
             assert_eq!(outcome.is_met(&model.guide().progress, &ending), None);
             // After a wrong answer, the Next button records the correct one.
             for msg in [LessonMsg::Choose(nth), LessonMsg::Commit, LessonMsg::Correct] {
@@ -265,11 +265,11 @@ fn next_activity_follows_the_lesson_list_of_a_custom_course() {
 fn returning_learner_resumes_the_lesson_in_progress() {
     let under_way = Profile::of(&[(LAST_LESSON, "gossip"), ("progress-gossip", "one+ >two summary")]);
     assert_eq!(under_way.address(), "#gossip");
-    assert_eq!(under_way.ask(|learner| learner.place_in("gossip")), Some((2, 3)));
+    assert_eq!(under_way.ask(|learner| learner.progress_in("gossip")), Some((2, 3)));
     let solved =
         Profile::of(&[(LAST_LESSON, "gossip"), ("progress-gossip", "one >two+ three+ four summary")]);
     assert_eq!(solved.address(), "#gossip/four");
-    assert_eq!(solved.ask(|learner| learner.place_in("gossip")), Some((4, 5)));
+    assert_eq!(solved.ask(|learner| learner.progress_in("gossip")), Some((4, 5)));
     // The learner is not sent back to a skipped step or to skipped dares.
     let ended = Profile::of(&[(LAST_LESSON, "fallacies"), ("progress-fallacies", "break >summary+")]);
     assert_eq!(ended.address(), "#telemetry");

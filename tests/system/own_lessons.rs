@@ -30,7 +30,7 @@ fn answer(model: &mut Model, nth: usize) {
 /// Replaces the first `from` in `lesson` with `to`, and asserts that the linter reports a problem starting
 /// with `wanted`.
 #[track_caller]
-fn finds(lesson: &str, from: &str, to: &str, wanted: &str) {
+fn assert_lint_reports(lesson: &str, from: &str, to: &str, wanted: &str) {
     assert!(lesson.contains(from), "{from}");
     let report = lesson_file::lint("own.md", &lesson.replacen(from, to, 1));
     assert!(report.problems.iter().any(|it| it.to_string().starts_with(wanted)), "{wanted}\n{report}");
@@ -122,12 +122,12 @@ fn lesson_can_alternate_between_figures_and_runs() {
 fn linter_reports_a_marked_answer_that_contradicts_the_run() {
     let moved = RETRIES.replace("- Once", "- **Once**");
     let false_fact = "line 17: error: the marked answer is not what the run shows: `count \"burned 1\" at Vega = 1` is false; the measured value is 2";
-    finds(&moved, "**Twice**", "Twice", false_fact);
-    finds(&moved, "**Twice**", "Twice", "line 9: error: the run shows answer 2, but answer 1 is marked");
+    assert_lint_reports(&moved, "**Twice**", "Twice", false_fact);
+    assert_lint_reports(&moved, "**Twice**", "Twice", "line 9: error: the run shows answer 2, but answer 1 is marked");
     // If the choices are numbers, a `shows` line without an answer number also identifies the correct one.
     let plain = moved.replace("shows 1: count \"burned 1\" at Vega = 1\nshows 2:", "shows:");
-    finds(&plain, "**Twice**", "Twice", "line 9: error: the run shows answer 2");
-    finds(&RUMOUR.replace("- Yes", "- **Yes**"), "**No**", "No", "line 13: error: the run shows answer 2");
+    assert_lint_reports(&plain, "**Twice**", "Twice", "line 9: error: the run shows answer 2");
+    assert_lint_reports(&RUMOUR.replace("- Yes", "- **Yes**"), "**No**", "No", "line 13: error: the run shows answer 2");
 }
 
 #[test]
@@ -178,16 +178,16 @@ fn linter_reports_run_goal_and_figure_errors_with_line_numbers() {
         ),
         ("shows 2:", "button:", "line 12: warning: nothing checks the marked answer"),
     ] {
-        finds(RETRIES, from, to, wanted);
+        assert_lint_reports(RETRIES, from, to, wanted);
     }
-    finds(RUMOUR, "alice -> carol", "alice -> carl", "line 9: error: there is no lane \"carl\"");
-    finds(RUMOUR, "select: \"sells\"", "select: \"buys\"", "line 21: error: the figure has no event");
-    finds(RUMOUR, "clock: vector", "shows: calm holds", "line 22: error: a figure has no claims");
+    assert_lint_reports(RUMOUR, "alice -> carol", "alice -> carl", "line 9: error: there is no lane \"carl\"");
+    assert_lint_reports(RUMOUR, "select: \"sells\"", "select: \"buys\"", "line 21: error: the figure has no event");
+    assert_lint_reports(RUMOUR, "clock: vector", "shows: calm holds", "line 22: error: a figure has no claims");
 }
 
 /// Returns a lesson with one question, whose marked answer is correct only if node C has no event with
 /// `label`.
-fn moving(label: &str) -> String {
+fn lesson_counting_label(label: &str) -> String {
     format!(
         "# Moving\n\nscene: addresses\n\n## Do calls fail? {{#fail}}\n\n- **No**\n- Yes\n\n  Why?\n\n```run\nuntil: 10 s\n\
          shows 1: count \"{label}\" at C = 0\nshows 2: count \"{label}\" at C > 0\n```\n"
@@ -197,13 +197,13 @@ fn moving(label: &str) -> String {
 #[test]
 fn linter_reports_an_unknown_label_without_suggesting_another_answer() {
     let unknown = "error: no event of this lesson is labelled \"failed\"; perhaps write \"call failed\"";
-    finds(&moving("failed"), "", "", &format!("line 14: {unknown}"));
-    let rightly_marked = moving("failed").replace("**No**", "No").replace("Yes", "**Yes**");
+    assert_lint_reports(&lesson_counting_label("failed"), "", "", &format!("line 14: {unknown}"));
+    let rightly_marked = lesson_counting_label("failed").replace("**No**", "No").replace("Yes", "**Yes**");
     let report = lesson_file::lint("own.md", &rightly_marked).to_string();
     assert!(report.contains(unknown) && !report.contains("the run shows answer"), "{report}");
-    finds(&moving("failed call"), "", "", "line 7: error: the run shows answer 2");
+    assert_lint_reports(&lesson_counting_label("failed call"), "", "", "line 7: error: the run shows answer 2");
     // A label that belongs to another scene causes only a warning.
-    finds(&moving("burned 1"), "", "", "line 14: warning: no event of this lesson is labelled");
+    assert_lint_reports(&lesson_counting_label("burned 1"), "", "", "line 14: warning: no event of this lesson is labelled");
     for (from, to, line) in [
         ("{count \"burned 1\" at Vega}", "{count \"burnt 1\" at Vega}", 21),
         ("hint:", "tally: burns = count \"burnt\"\nbutton:", 33),
@@ -211,14 +211,14 @@ fn linter_reports_an_unknown_label_without_suggesting_another_answer() {
         ("hint:", "cut: burnt\nbutton:", 33),
         ("hint:", "shows: count \"burnt\" = 0 if reliable = held\nbutton:", 33),
     ] {
-        finds(RETRIES, from, to, &format!("line {line}: error: no event of this lesson is labelled \"burnt"));
+        assert_lint_reports(RETRIES, from, to, &format!("line {line}: error: no event of this lesson is labelled \"burnt"));
     }
-    finds(RUMOUR, "clock: vector", "shows: count \"buys shares\" = 0", "line 22: error: no event of this");
+    assert_lint_reports(RUMOUR, "clock: vector", "shows: count \"buys shares\" = 0", "line 22: error: no event of this");
 }
 
 #[test]
 fn linter_accepts_a_label_that_occurs_only_with_a_fault_enabled() {
-    let report = lesson_file::lint("own.md", &moving("crash"));
+    let report = lesson_file::lint("own.md", &lesson_counting_label("crash"));
     assert_eq!(report.to_string(), "own.md: no problems\n");
 }
 
@@ -234,14 +234,14 @@ fn linter_warns_about_program_checks_and_directives_with_no_effect() {
             "line 7: warning: line 3 of the program: this comment does not set",
         ),
     ] {
-        finds(counter, from, to, wanted);
+        assert_lint_reports(counter, from, to, wanted);
     }
 }
 
 #[test]
 fn linter_rejects_front_matter_with_a_specific_error() {
     let wanted = "line 1: error: a lesson cannot have front matter (here up to line 3); delete it";
-    finds(RETRIES, "# Why", "---\ntitle: Retries\n---\n# Why", wanted);
+    assert_lint_reports(RETRIES, "# Why", "---\ntitle: Retries\n---\n# Why", wanted);
 }
 
 #[test]

@@ -122,15 +122,15 @@ fn link_reproduces_the_run_in_playground_and_lab_after_random_input() {
             (state >> 33) as usize % bound
         };
         for _ in 0..150 {
-            let (place, switches) = (below(8), play.ledger().switches());
+            let (index, switches) = (below(8), play.ledger().switches());
             let msg = match below(14) {
-                0 => PlayMsg::Flip(Flip::Fault(place, !switches.broken[place])),
-                1 => PlayMsg::Flip(Flip::Defence(Defence::ALL[place], !switches.defences[place])),
-                2 => PlayMsg::Flip(Flip::Timeout(Duration::millis(500 + 500 * place as u64))),
-                3 => PlayMsg::Seek(TrueTime(play.round().now().0 / 8 * (2 + place as u64))),
-                4 => [PlayMsg::Step, PlayMsg::StepBack][place % 2],
+                0 => PlayMsg::Flip(Flip::Fault(index, !switches.broken[index])),
+                1 => PlayMsg::Flip(Flip::Defence(Defence::ALL[index], !switches.defences[index])),
+                2 => PlayMsg::Flip(Flip::Timeout(Duration::millis(500 + 500 * index as u64))),
+                3 => PlayMsg::Seek(TrueTime(play.round().now().0 / 8 * (2 + index as u64))),
+                4 => [PlayMsg::Step, PlayMsg::StepBack][index % 2],
                 5 => PlayMsg::Open(below(play.ledger().orders().len() + 2) as u32),
-                6 => PlayMsg::Again(Defence::ALL[place]),
+                6 => PlayMsg::Again(Defence::ALL[index]),
                 7 => {
                     play.world(WORLD).messages.first().map_or(PlayMsg::Close, |drawn| PlayMsg::Lose(drawn.0))
                 }
@@ -352,7 +352,7 @@ fn correct_defence_is_suggested_only_after_another_has_failed() {
 }
 
 /// Advances the playground until the displayed dare (a challenge for the visitor) is completed.
-fn meet(play: &mut Playground) {
+fn play_until_dare_is_met(play: &mut Playground) {
     assert!((0..6_000).any(|_| {
         play.update(PlayMsg::Tick(FRAME));
         play.dares().card(play.ledger()).is_met
@@ -392,8 +392,8 @@ fn fast_forwarding_does_not_change_the_run() {
         [PlayMsg::Flip(LOSS), PlayMsg::Speed(speed)].into_iter().for_each(|msg| play.update(msg));
         play
     });
-    meet(&mut hurried);
-    meet(&mut slow);
+    play_until_dare_is_met(&mut hurried);
+    play_until_dare_is_met(&mut slow);
     assert_eq!(first(&hurried, Outcome::NoGoods), first(&slow, Outcome::NoGoods));
 }
 
@@ -416,14 +416,14 @@ fn tiles_complete_on_visible_delivery_and_failures_follow_the_switch_marker() {
 #[test]
 fn early_dares_reset_faults_hint_at_switches_and_show_the_winning_orders() {
     let mut play = flipped(&[LOSS]);
-    meet(&mut play);
+    play_until_dare_is_met(&mut play);
     play.update(PlayMsg::NextDare);
     assert!(!play.ledger().switches().broken.contains(&true) && remark(&play).is_empty());
 
     play.update(PlayMsg::Flip(LOSS));
     assert_eq!(remark(&play), "For this dare, switch “The network is reliable” on again.");
     [Flip::Fault(0, false), LATENCY, RETRY].into_iter().for_each(|flip| play.update(PlayMsg::Flip(flip)));
-    meet(&mut play);
+    play_until_dare_is_met(&mut play);
     assert_eq!(play.open_order().map(|order| order.outcome), Some(Outcome::PaidTwice), "its cause is shown");
     play.update(PlayMsg::NextDare);
     assert!(play.is_playing() && play.ledger().switches().has(Defence::Retry));
@@ -431,7 +431,7 @@ fn early_dares_reset_faults_hint_at_switches_and_show_the_winning_orders() {
 
     [LOSS, Flip::Defence(Defence::Key, true)].into_iter().for_each(|flip| play.update(PlayMsg::Flip(flip)));
     assert!(remark(&play).starts_with("The switches are right"), "{}", remark(&play));
-    meet(&mut play);
+    play_until_dare_is_met(&mut play);
     let caption = play.caption();
     let numbers = Vec::from_iter(caption.text.split(' ').filter_map(|word| word.parse::<usize>().ok()));
     let row = &play.ledger().orders()[numbers[0] - 1..numbers[1]];

@@ -119,7 +119,7 @@ fn no_arrow_runs_through_another_event() {
         let mut attempt = Attempt::new(address.problem());
         attempt.toggle(Feedback::Key);
         for width in [PHONE.0, 1_050.0] {
-            let layout = layout(&attempt, (width, attempt.least_height(width)));
+            let layout = layout(&attempt, (width, attempt.min_height(width)));
             let dots = Vec::from_iter((0..layout.figure.events.len()).map(|event| layout.dot(event)));
             let event = |end| if let End::Event(event) = end { Some(event) } else { None };
             let ends = layout
@@ -231,7 +231,7 @@ fn corrupt_answer_is_rejected_or_graded_without_panicking() {
                 continue;
             };
             marked +=
-                usize::from(problem.mark(&answer).is_err_and(|mistake| mistake.slip != MistakeKind::Unfinished));
+                usize::from(problem.mark(&answer).is_err_and(|mistake| mistake.kind != MistakeKind::Unfinished));
         }
     }
     assert!(marked > 300, "{marked}");

@@ -27,7 +27,7 @@ fn main_puzzles_lead_to_the_end_card_and_side_puzzles_form_their_own_chain() {
             assert!(lesson(topic.id).ids.all().iter().any(|id| id == step), "{path}");
         }
         assert!(!puzzle.spec.result.is_empty(), "{}", puzzle.id);
-        assert_eq!(marks::title_at(&marks::place_of_cure(&puzzle.id)), Some(puzzle.spec.title.as_str()));
+        assert_eq!(marks::title_at(&marks::fix_storage_key(&puzzle.id)), Some(puzzle.spec.title.as_str()));
     }
     assert_eq!(
         ["0a/step/oven", "first-step/oven", "oven"].map(marks::title_at),

@@ -19,7 +19,7 @@ const GROUPS: [&str; 5] = ["messages", "data", "leaders", "agreement", "finale"]
 
 /// A program that exercises the solver's edge cases: disk state, a timer, identical messages and a message to
 /// the sender itself. It can fail in four ways: in `always`, after a crash, in `at_end` and in a handler.
-const AWKWARD: &str = "// nodes: A, B, C
+const EDGE_CASE_PROGRAM: &str = "// nodes: A, B, C
 #[derive(Clone, Copy)]
 enum Message { Add(u8), Own }
 #[derive(Default)]
@@ -56,7 +56,7 @@ fn board(text: &str, moves: &str) -> Board {
 
 fn awkward_boards() -> [Board; 2] {
     let moves = "lose 1, copy 1, restart 1, ring 2";
-    [board(AWKWARD, moves), board(&format!("// links: fifo\n{AWKWARD}"), moves)]
+    [board(EDGE_CASE_PROGRAM, moves), board(&format!("// links: fifo\n{EDGE_CASE_PROGRAM}"), moves)]
 }
 
 fn group(name: &str) -> Vec<(String, PuzzleSpec)> {
@@ -69,7 +69,7 @@ fn group(name: &str) -> Vec<(String, PuzzleSpec)> {
 
 /// Plays `games` random games on the engine, and asserts after each move that the solver reports the same
 /// failure status and available moves. Returns the ids of the claims that the games violated.
-fn agree(start: &Board, games: usize) -> Vec<&'static str> {
+fn assert_solver_matches_engine(start: &Board, games: usize) -> Vec<&'static str> {
     let solver = Solver::new(start).expect("a plain program");
     let cause = Cause { from: NodeId(0), to: NodeId(0), nth: 0, copy: 0, hop: 0 };
     let (mut draw, mut claims) = (Chance::new(Seed(7), "test").draw("move", cause), Vec::new());
@@ -81,9 +81,9 @@ fn agree(start: &Board, games: usize) -> Vec<&'static str> {
     for _ in 0..games {
         let mut game = start.clone();
         loop {
-            let (moves, offers) = (Move::write(&game.moves()), game.offers());
+            let (moves, offers) = (Move::write(&game.moves()), game.legal_moves());
             let (is_broken, searched) = solver.view(&game).unwrap_or_else(|| panic!("not followed: {moves}"));
-            assert_eq!((is_broken, sorted(&searched)), (game.harm().is_some(), sorted(&offers)), "{moves}");
+            assert_eq!((is_broken, sorted(&searched)), (game.failed_assertion().is_some(), sorted(&offers)), "{moves}");
             let Some(offer) = offers.get(draw.below(offers.len().max(1) as u64) as usize) else { break };
             game.play(*offer).expect("it is offered");
         }
@@ -95,43 +95,43 @@ fn agree(start: &Board, games: usize) -> Vec<&'static str> {
 #[test]
 fn the_search_and_the_engine_agree_on_random_games() {
     let [plain, fifo] = awkward_boards();
-    let claims = [agree(&plain, 200), agree(&fifo, 100)].concat();
+    let claims = [assert_solver_matches_engine(&plain, 200), assert_solver_matches_engine(&fifo, 100)].concat();
     for claim in ["always", "at-end", "handlers"] {
         assert!(claims.contains(&claim), "no game breaks {claim}");
     }
     for (_, spec) in GROUPS.into_iter().flat_map(group) {
-        agree(&spec.board(None), 6);
-        for cure in 0..spec.cures.len() {
-            let is_broken = !agree(&spec.board(Some(cure)), 2).is_empty();
-            assert!(!(is_broken && spec.cures[cure].is_sound), "{}", spec.title);
+        assert_solver_matches_engine(&spec.board(None), 6);
+        for fix in 0..spec.fixes.len() {
+            let is_broken = !assert_solver_matches_engine(&spec.board(Some(fix)), 2).is_empty();
+            assert!(!(is_broken && spec.fixes[fix].is_sound), "{}", spec.title);
         }
     }
 }
 
 /// Returns the minimum number of further moves that make the program fail, found by trying every sequence on
 /// the engine. Returns `None` if no sequence of up to `most` moves does.
-fn fewest(board: &Board, most: usize) -> Option<usize> {
-    if board.harm().is_some() {
+fn fewest(board: &Board, max: usize) -> Option<usize> {
+    if board.failed_assertion().is_some() {
         return Some(0);
     }
-    let rest = most.checked_sub(1)?;
+    let rest = max.checked_sub(1)?;
     let after = |offer: Move| {
         let mut next = board.clone();
         next.play(offer).expect("it is offered");
         Some(fewest(&next, rest)? + 1)
     };
-    board.offers().into_iter().filter_map(after).min()
+    board.legal_moves().into_iter().filter_map(after).min()
 }
 
 #[test]
 fn the_search_finds_the_shortest_win_from_any_position() {
     let (mut safe, mut breakable) = (0, 0);
-    for text in [AWKWARD.to_owned(), format!("// links: fifo\n{AWKWARD}")] {
+    for text in [EDGE_CASE_PROGRAM.to_owned(), format!("// links: fifo\n{EDGE_CASE_PROGRAM}")] {
         let start = board(&text, "restart 1 B");
         let solver = Solver::new(&start).expect("a plain program");
-        for first in start.offers() {
+        for first in start.legal_moves() {
             let one = start.after(&[first]).expect("it is offered");
-            for second in one.offers() {
+            for second in one.legal_moves() {
                 let two = start.after(&[first, second]).expect("it is offered");
                 let found = match solver.search(&two).run() {
                     Verdict::Breakable(way) => Some(way.len()),
@@ -163,7 +163,7 @@ fn solver_proves_nothing_if_the_program_uses_time_or_randomness() {
     for handler in ["self.n = net.now;", "self.n = net.random(9) as u64;"] {
         assert!(matches!(verdict(handler), Verdict::Unproven(_)), "{handler}");
     }
-    assert!(Solver::new(&board(&format!("// calm: 1 s\n{AWKWARD}"), "")).is_err());
+    assert!(Solver::new(&board(&format!("// calm: 1 s\n{EDGE_CASE_PROGRAM}"), "")).is_err());
 }
 
 #[test]
@@ -176,12 +176,12 @@ fn board_enforces_its_budget_and_rejected_moves_change_nothing() {
         assert!(after(&start, moves).is_err(), "{moves}");
     }
     assert!(after(&start, "d0.1.1").is_ok() && after(&fifo, "d0.1.1").is_err());
-    assert!(after(&board(AWKWARD, "restart 1 B"), "r0").is_err());
+    assert!(after(&board(EDGE_CASE_PROGRAM, "restart 1 B"), "r0").is_err());
     let mut game = after(&start, "c0.1.0-d0.1.0.1-r1").expect("offered moves");
     let before = game.run().tape;
     assert!(game.play(Move::Restart(NodeId(0))).is_err() && game.run().tape == before);
     game.undo();
-    assert_eq!((Move::write(&game.moves()).as_str(), game.left().restarts), ("c0.1.0-d0.1.0.1", 1));
+    assert_eq!((Move::write(&game.moves()).as_str(), game.remaining_budget().restarts), ("c0.1.0-d0.1.0.1", 1));
     for text in ["d", "d0.1", "x0.1.2", "t", "t0.1", "é1", "t0--t0", "d0.1.99999"] {
         assert_eq!(Move::read(text), None, "{text}");
     }
@@ -196,17 +196,17 @@ fn built_in_puzzles_are_solvable_complete_and_hard_enough() {
             let given = SearchedProgram::of(spec.board(None)).expect(&id);
             let won = given.shortest().expect(&id);
             let par = won.columns().len();
-            is_hard = par >= 5 && given.solver.blind_wins(1_000) <= 200;
+            is_hard = par >= 5 && given.solver.random_wins(1_000) <= 200;
             (hard, long) = (hard + usize::from(is_hard), long + usize::from(par >= 10));
             assert!(!ids.contains(&id) && !spec.title.is_empty() && spec.answer.contains("<a href"), "{id}");
-            let offered = Vec::from_iter(spec.cures.iter().filter(|cure| !cure.is_hidden));
-            assert!(offered.len() >= 2 && offered.iter().any(|cure| !cure.is_sound), "{id}");
+            let offered = Vec::from_iter(spec.fixes.iter().filter(|fix| !fix.is_hidden));
+            assert!(offered.len() >= 2 && offered.iter().any(|fix| !fix.is_sound), "{id}");
             assert!(spec.given.guilty.is_some() && !spec.given.idea.is_empty(), "{id}");
-            for (place, column) in won.columns().iter().enumerate() {
-                let is_lit = !spec.given.rules_that_ran(&won.lines(place)).is_empty();
+            for (index, column) in won.columns().iter().enumerate() {
+                let is_lit = !spec.given.rules_that_ran(&won.lines(index)).is_empty();
                 assert!(
-                    is_lit || matches!(column.made.verb(), MoveKind::Lose | MoveKind::Copy),
-                    "{id}: move {place}"
+                    is_lit || matches!(column.made.kind(), MoveKind::Lose | MoveKind::Copy),
+                    "{id}: move {index}"
                 );
             }
             // A link to the won game reproduces the same failing run.
@@ -217,9 +217,9 @@ fn built_in_puzzles_are_solvable_complete_and_hard_enough() {
             // Replaying the winning moves on the unchanged program gives the same moves.
             let (replay, fits) = puzzle::replayed(&won, &given.start);
             assert_eq!((replay.moves(), fits), (won.moves(), true), "{id}");
-            for cure in 0..spec.cures.len() {
-                let (replay, _) = puzzle::replayed(&won, &spec.board(Some(cure)));
-                assert!(replay.harm().is_some() || replay.waiting().is_empty(), "{id}: cure {cure}");
+            for fix in 0..spec.fixes.len() {
+                let (replay, _) = puzzle::replayed(&won, &spec.board(Some(fix)));
+                assert!(replay.failed_assertion().is_some() || replay.waiting().is_empty(), "{id}: cure {fix}");
             }
             ids.push(id);
         }
@@ -289,7 +289,7 @@ fn lab_after_win(spec: PuzzleSpec) -> (Game, Model) {
 fn won_puzzle_keeps_its_nodes_and_failure_in_lab_and_free_play() {
     for (id, spec) in group("messages").into_iter().chain(group("data")) {
         let (game, lab) = lab_after_win(spec);
-        let (board, harm) = (game.shown().view, game.board().harm().expect("a harm").what);
+        let (board, harm) = (game.shown().view, game.board().failed_assertion().expect("a harm").what);
         assert!(lab.notices.is_empty(), "{id}");
         assert_eq!(screen::caption(&lab).text.trim_end_matches('.'), harm.trim_end_matches('.'), "{id}");
         assert!(!screen::last_turn(&lab).contains("line "), "{id}");
@@ -313,7 +313,7 @@ fn won_puzzle_keeps_its_nodes_and_failure_in_lab_and_free_play() {
 
         let address = free::address_after(&lab.spec(), lab.trace());
         let (again, _) = FreePlay::read(&address.game).expect("free play").game();
-        assert_eq!(again.board().harm().map(|it| it.what), Some(harm), "{id}");
+        assert_eq!(again.board().failed_assertion().map(|it| it.what), Some(harm), "{id}");
         let emblems =
             |cards: &[lightcone_diagram::board::Card]| Vec::from_iter(cards.iter().map(|it| it.emblem));
         assert_eq!(emblems(&again.shown().view.cards), emblems(&board.cards), "{id}");

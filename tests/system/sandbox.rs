@@ -190,7 +190,7 @@ fn search_finds_small_reproducible_counterexamples() {
         (&forgetful, "two values were chosen", 0),
         (&COUNTER.replace("*mine = theirs.max(*mine)", "*mine += theirs"), "counted twice", 0),
     ];
-    for (text, sentence, most) in cases {
+    for (text, sentence, max) in cases {
         let (Searched::Counterexample { run, claim, turns, .. }, states) = search(&spec(text)) else {
             panic!("{sentence}: nothing was found")
         };
@@ -199,12 +199,12 @@ fn search_finds_small_reproducible_counterexamples() {
         assert_eq!((claim.id, &*failure.what, run.program()), ("always", sentence, Some(text)));
         assert!(engine.turns().abs_diff(turns as u64) <= 1 && states < 60_000, "{sentence}: {states} states");
         let faults = run.tape.actions().iter().map(|action| match &action.act {
-            Act::Only { packets, deeds, .. } => packets.len() + deeds.len(),
+            Act::Only { packets, deeds: actions, .. } => packets.len() + actions.len(),
             _ => 1,
         });
-        assert!(faults.sum::<usize>() <= most, "{sentence}: {:?}", run.tape);
+        assert!(faults.sum::<usize>() <= max, "{sentence}: {:?}", run.tape);
         let told = narration::of(&lightcone::scenes::Evidence::new(&engine, &run, true));
-        assert!(told.len() > most.min(1) && told[told.len() - 1].text.contains(sentence), "{told:?}");
+        assert!(told.len() > max.min(1) && told[told.len() - 1].text.contains(sentence), "{told:?}");
     }
 }
 

@@ -18,14 +18,14 @@ fn text(name: &str) -> String {
 }
 
 /// Returns a sandbox session that runs the program `name` from `tests/challenges`.
-fn typed(name: &str) -> Model {
+fn sandbox_with_solution(name: &str) -> Model {
     let mut model = Model::new(&sandbox::SCENE);
     model.run_program(&text(name), false);
     model
 }
 
 fn submitted(name: &str) -> Model {
-    let mut model = typed(name);
+    let mut model = sandbox_with_solution(name);
     judged::submit(&mut model);
     model
 }
@@ -42,16 +42,16 @@ fn drawn(model: &Model, size: (f64, f64), class: &str) -> Vec<String> {
 /// Returns the client name and description of each call that the diagram's text alternative blames for the
 /// failure.
 fn at_fault(model: &Model) -> Vec<(String, String)> {
-    let rows = shown(model, DESKTOP).twin.rows.into_iter().filter(|row| !row[4].is_empty());
+    let rows = shown(model, DESKTOP).text_table.rows.into_iter().filter(|row| !row[4].is_empty());
     rows.map(|row| (row[0].clone(), row[1].clone())).collect()
 }
 
 #[test]
 fn entering_a_program_shows_its_first_run_with_a_bar_for_each_call() {
-    let mut model = typed("register/right");
+    let mut model = sandbox_with_solution("register/right");
     assert_eq!((view(&model).standing, view(&model).is_other_run), (SubmissionStatus::Open, false));
     // Each client makes three calls, followed by the read and the write that must be answered for liveness.
-    assert_eq!(shown(&model, DESKTOP).twin.rows.len(), 15);
+    assert_eq!(shown(&model, DESKTOP).text_table.rows.len(), 15);
     assert_eq!(drawn(&model, DESKTOP, "bar").len(), 15);
     let lanes: Vec<&str> = model.view.lanes.iter().map(|node| model.shown_name(*node)).collect();
     assert_eq!(lanes, ["Ada", "N0", "Bo", "N1", "Cy", "N2"]);
@@ -70,8 +70,8 @@ fn a_stale_read_is_drawn_after_the_call_that_saw_the_newer_value() {
     assert!(screen::caption(&model).is_failure && screen::sentences(&model).is_empty());
     let (calls, blamed) = (challenge::calls(model.engine()), at_fault(&model));
     let last = calls.iter().max_by_key(|call| call.answered).expect("a call was answered");
-    assert!(blamed.contains(&(model.shown_name(last.client).to_owned(), last.words())), "{blamed:?}");
-    let old = last.words().split(' ').next_back().expect("a value").to_owned();
+    assert!(blamed.contains(&(model.shown_name(last.client).to_owned(), last.label())), "{blamed:?}");
+    let old = last.label().split(' ').next_back().expect("a value").to_owned();
     for size in [DESKTOP, PHONE] {
         let gap = drawn(&model, size, "gap");
         let new = gap[0].split(' ').next().expect("a value");
@@ -80,7 +80,7 @@ fn a_stale_read_is_drawn_after_the_call_that_saw_the_newer_value() {
             [format!("{new} has replaced {old} by here"), format!("yet {old} is seen after this")]
         );
         let is_witness = |call: &challenge::Call| {
-            call.words().ends_with(&format!(" {new}")) && call.answered.is_some_and(|it| it < last.called)
+            call.label().ends_with(&format!(" {new}")) && call.answered.is_some_and(|it| it < last.called)
         };
         assert!(new != old && calls.iter().any(is_witness), "{gap:?}");
     }
@@ -139,7 +139,7 @@ fn failing_run_is_kept_and_rechecked_after_each_edit() {
 
 #[test]
 fn passed_submission_shows_its_score_until_the_program_changes() {
-    let mut model = typed("once/right");
+    let mut model = sandbox_with_solution("once/right");
     let Outcome::Passed(pass) = judged::outcome(&model.spec()) else { panic!("the text is right") };
     model.submit();
     let first = model.submitted().cloned().expect("it waits for its result");
@@ -172,7 +172,7 @@ fn longer_search_extends_a_pass_and_cancelling_it_keeps_the_pass() {
 #[test]
 fn submission_result_is_discarded_after_cancelling_or_editing() {
     let wrong = text("once/wrong-no-memory");
-    let mut model = typed("once/wrong-no-memory");
+    let mut model = sandbox_with_solution("once/wrong-no-memory");
     let first = model.spec();
     let result = || judged::outcome(&first);
     model.submit();

@@ -8,7 +8,7 @@ use lightcone::app::planning;
 use lightcone::scenes::lesson::{StagedLesson, syllabus};
 use lightcone::scenes::{self, Scene};
 
-use crate::course::{lesson, lesson_path, place};
+use crate::course::{lesson, lesson_path, step_index};
 
 const TOPICS: &str = include_str!("../../www/topics.txt");
 
@@ -17,7 +17,7 @@ fn scene(id: &str) -> &'static Scene {
 }
 
 fn printed(id: &str, step: &str, print: Print) -> PrintedStep {
-    paper::step(&lesson(id), place(id, step), print).expect("a step")
+    paper::step(&lesson(id), step_index(id, step), print).expect("a step")
 }
 
 #[test]

@@ -23,11 +23,11 @@ const MAX_LINES: usize = 600;
 const LONG: [(&str, usize, &str); 0] = [];
 
 /// Extensions of the source, documentation and configuration files to check.
-const WRITTEN: &[&str] = &["rs", "toml", "md", "html", "css", "js", "mjs", "json", "svg", "lock", ""];
+const SOURCE_EXTENSIONS: &[&str] = &["rs", "toml", "md", "html", "css", "js", "mjs", "json", "svg", "lock", ""];
 
 #[test]
 fn every_rust_file_starts_with_a_module_comment() {
-    hold(&files(&["rs"]), opening);
+    assert_no_violations(&files(&["rs"]), opening);
 }
 
 #[test]
@@ -64,18 +64,18 @@ fn repository_root_contains_only_allowed_entries() {
 
 #[test]
 fn web_code_has_no_unwrap_expect_or_panic() {
-    hold(&files(&["rs"]), panics);
+    assert_no_violations(&files(&["rs"]), panics);
 }
 
 #[test]
 fn the_page_has_no_inline_styles() {
-    hold(&files(&["rs", "html"]), inline_styles);
+    assert_no_violations(&files(&["rs", "html"]), inline_styles);
 }
 
 #[test]
 fn user_visible_strings_are_in_the_translation_catalogue() {
     let files = files(&["rs"]);
-    hold(&files, phrases);
+    assert_no_violations(&files, phrases);
     for &(path, start) in NO_PROSE {
         let is_there = files.iter().any(|it| it.path == path && it.text.contains(&format!("\"{start}")));
         assert!(is_there, "{path} needs no exception for `{start}` any more");
@@ -84,13 +84,13 @@ fn user_visible_strings_are_in_the_translation_catalogue() {
 
 #[test]
 fn no_file_has_unfinished_work_markers() {
-    hold(&files(WRITTEN), leftovers);
+    assert_no_violations(&files(SOURCE_EXTENSIONS), leftovers);
 }
 
 #[test]
 fn no_file_is_too_long() {
     let files = files(&["rs", "mjs", "js", "css"]);
-    hold(&files, length);
+    assert_no_violations(&files, length);
     for (path, _, _) in LONG {
         let lines = files.iter().find(|it| it.path == path).map(|it| it.text.lines().count());
         assert!(lines > Some(MAX_LINES), "{path} is {lines:?} lines long and needs no exception any more");
@@ -99,17 +99,17 @@ fn no_file_is_too_long() {
 
 #[test]
 fn no_file_contains_machine_paths_or_registry_addresses() {
-    hold(&files(WRITTEN), places);
+    assert_no_violations(&files(SOURCE_EXTENSIONS), machine_paths);
 }
 
 #[test]
 fn words_are_spelt_the_british_way() {
-    hold(&files(&["rs", "md", "html", "css", "mjs"]), spelling);
+    assert_no_violations(&files(&["rs", "md", "html", "css", "mjs"]), spelling);
 }
 
 #[test]
 fn test_size_variable_is_read_in_only_one_file() {
-    hold(&files(&["rs"]), size_readers);
+    assert_no_violations(&files(&["rs"]), size_readers);
 }
 
 #[test]
@@ -142,7 +142,7 @@ fn each_rule_detects_planted_violations() {
     check(phrases, "src/cli/a.rs", r#"f("no such file")"#, 0);
     undone.iter().for_each(|text| check(leftovers, "src/a.rs", text, 1));
     check(leftovers, "src/a.rs", &format!("{SWEEP}\n{}", SWEEP.replace("a sweep", "flaky")), 1);
-    places_told.iter().for_each(|text| check(places, "README.md", text, 1));
+    places_told.iter().for_each(|text| check(machine_paths, "README.md", text, 1));
     check(size_readers, "tests/a.rs", &format!("var({SIZE});\nvar_os({SIZE});\nconst A: &str = {SIZE};"), 3);
     check(size_readers, "xtask/a.rs", &format!("command.env({SIZE}, all);"), 0);
     check(length, "src/a.rs", &"//!\n".repeat(MAX_LINES + 1), 1);
@@ -185,7 +185,7 @@ fn each_rule_detects_planted_violations() {
 }
 
 /// Asserts that none of `files` violates `rule`.
-fn hold(files: &[&File], rule: fn(&File) -> Vec<String>) {
+fn assert_no_violations(files: &[&File], rule: fn(&File) -> Vec<String>) {
     let broken: Vec<String> = files
         .iter()
         .flat_map(|file| rule(file).into_iter().map(|what| format!("{}: {what}", file.path)))
@@ -243,7 +243,7 @@ fn length(file: &File) -> Vec<String> {
     if lines <= max { Vec::new() } else { vec![format!("has {lines} lines of {max}: split it")] }
 }
 
-fn places(file: &File) -> Vec<String> {
+fn machine_paths(file: &File) -> Vec<String> {
     // Cargo itself writes the registry's address into its lock file.
     if file.path.ends_with("Cargo.lock") {
         return Vec::new();
@@ -342,8 +342,8 @@ fn prose(file: &File) -> String {
     let bare = |line: &str| line.trim_start().trim_start_matches(['/', '!', '*']).to_owned();
     let text = match file.path.rsplit('.').next() {
         Some("rs") => comments_of(text).lines().map(bare).collect::<Vec<_>>().join("\n"),
-        Some("css") => every_second(text, "/*", "*/"),
-        Some("mjs") => every_second(text, "/*", "*/") + &comments_of(text),
+        Some("css") => text_between(text, "/*", "*/"),
+        Some("mjs") => text_between(text, "/*", "*/") + &comments_of(text),
         Some("html") => {
             without(&without(&without(text, "<style", "</style>"), "<script", "</script>"), "<", ">")
         }
@@ -353,7 +353,7 @@ fn prose(file: &File) -> String {
 }
 
 /// Returns the text between each pair of `open` and `close` delimiters, joined by newlines.
-fn every_second(text: &str, open: &str, close: &str) -> String {
+fn text_between(text: &str, open: &str, close: &str) -> String {
     text.split(open).skip(1).filter_map(|part| part.split(close).next()).collect::<Vec<_>>().join("\n")
 }
 

@@ -29,14 +29,14 @@ fn search(start: &Board) -> (Verdict, Solving) {
 }
 
 #[track_caller]
-fn says(text: &str, moves: &str, parts: &[&str]) {
+fn assert_verdict_contains(text: &str, moves: &str, parts: &[&str]) {
     let (verdict, solving) = search(&board(text, moves));
     let sentence = solving.sentence(&verdict);
     assert!(parts.iter().all(|part| sentence.contains(part)), "{sentence}");
 }
 
 #[track_caller]
-fn with(text: &str, old: &str, new: &str) -> String {
+fn replace_existing(text: &str, old: &str, new: &str) -> String {
     assert!(text.contains(old), "{old}");
     text.replace(old, new)
 }
@@ -71,7 +71,7 @@ fn final_check_is_evaluated_for_infinite_runs_and_exhausted_budgets() {
         (program(&flip, &flip, "", ENDS_AT_ONE), "ring 0", 2),
         (program(&twice, "", echo, ENDS_AT_ONE), "", 2),
         (program(&twice, "", "", ENDS_AT_ONE), "deliver 1", 0),
-        (with(DETECTOR, "\"timeout\", 500", "\"timeout\", 150"), "ring 2", 3),
+        (replace_existing(DETECTOR, "\"timeout\", 500", "\"timeout\", 150"), "ring 2", 3),
     ];
     for (text, moves, lap) in broken {
         let start = board(&text, moves);
@@ -90,17 +90,17 @@ fn final_check_is_evaluated_for_infinite_runs_and_exhausted_budgets() {
 
 #[test]
 fn correct_programs_with_heartbeats_and_retries_are_proved() {
-    says(
+    assert_verdict_contains(
         &format!("// links: fifo\n{LAMP}"),
         "",
         &["Proved by trying every order", "Endless runs were judged"],
     );
-    let answers = with(RETRY, "if !self.seen {", "{");
-    says(&answers, "lose 2", &["Proved", "8 timers, 2 lost messages", "a limit that the search set itself"]);
-    says(DETECTOR, "lose 1, ring 4", &["Proved", "4 timers"]);
+    let answers = replace_existing(RETRY, "if !self.seen {", "{");
+    assert_verdict_contains(&answers, "lose 2", &["Proved", "8 timers, 2 lost messages", "a limit that the search set itself"]);
+    assert_verdict_contains(DETECTOR, "lose 1, ring 4", &["Proved", "4 timers"]);
     // The timer that ends the exchange eventually fires, even though a message is always pending.
     let until_tick = "if self.n == 0 { net.send(from, Message::Hi); }";
-    says(
+    assert_verdict_contains(
         &program(&format!("{HI} net.timer(\"stop\", 950);"), "self.n = 1;", until_tick, ENDS_AT_ONE),
         "",
         &["Proved"],
@@ -112,28 +112,28 @@ fn non_repeating_run_is_simulated_to_a_limit_stated_in_the_verdict() {
     let counting = |first: u8| {
         program(&format!("self.n = {first}; {TICK}"), &format!("self.now += 1; {TICK}"), "", ENDS_AT_ONE)
     };
-    says(&counting(1), "ring 2", &["Proved", "followed for at least 200 moves"]);
-    says(&counting(0), "ring 2", &["Broken by a run of 30 moves", "fails when its time is up"]);
-    let flipping = with(&counting(0), "self.now += 1;", "self.now += 1; self.n = 1 - self.n;");
-    says(&flipping, "ring 2", &["Undecided, because “at_end” holds only at times", "; try "]);
+    assert_verdict_contains(&counting(1), "ring 2", &["Proved", "followed for at least 200 moves"]);
+    assert_verdict_contains(&counting(0), "ring 2", &["Broken by a run of 30 moves", "fails when its time is up"]);
+    let flipping = replace_existing(&counting(0), "self.now += 1;", "self.now += 1; self.n = 1 - self.n;");
+    assert_verdict_contains(&flipping, "ring 2", &["Undecided, because “at_end” holds only at times", "; try "]);
     // The condition eventually holds, although later than the default run would end.
-    let slow = with(&counting(0), "self.now += 1;", "self.now += 1; self.n = (self.now > 300) as u8;");
-    says(&slow, "ring 2", &["Proved"]);
+    let slow = replace_existing(&counting(0), "self.now += 1;", "self.now += 1; self.n = (self.now > 300) as u8;");
+    assert_verdict_contains(&slow, "ring 2", &["Proved"]);
     let busy = "net.send(0, Message::Hi);";
     let starving = program(&format!("self.n = 1; {busy} {TICK}"), "self.n = 0;", busy, ENDS_AT_ONE);
-    says(&starving, "ring 0", &["Undecided", "without letting time pass"]);
+    assert_verdict_contains(&starving, "ring 0", &["Undecided", "without letting time pass"]);
 }
 
 #[test]
 fn failure_beyond_the_move_limit_is_found_and_replayed() {
     let counting = program(TICK, &format!("self.n += 1; {TICK}"), "", "");
-    says(&counting, "", &["Proved only for runs with at most 8 timers", "overflows after 256 timeouts"]);
+    assert_verdict_contains(&counting, "", &["Proved only for runs with at most 8 timers", "overflows after 256 timeouts"]);
     // With `ends: 30 s`, the default run lasts long enough to overflow.
     let start = board(&format!("// ends: 30 s\n{counting}"), "");
     let Verdict::BreakableLater(run) = search(&start).0 else { panic!("no overflow") };
     assert_eq!((run.length(), run.close), (256, FailureEnding::Halt));
     assert!(
-        start.continued(&run).is_ok_and(|end| end.harm().is_some_and(|harm| harm.what.contains("overflow")))
+        start.continued(&run).is_ok_and(|end| end.failed_assertion().is_some_and(|harm| harm.what.contains("overflow")))
     );
 }
 
@@ -144,19 +144,19 @@ fn timers_of_one_node_fire_only_in_feasible_orders() {
     assert_eq!(Move::write(&way), "d0.1.0-d1.0.0-t0-d0.1.2-d0.1.1-t1-t1");
     let last_wins = "self.n = if name == \"long\" { 1 } else { 0 };";
     let together = "net.timer(\"long\", 900); net.timer(\"short\", 300);";
-    says(&program(together, last_wins, "", ENDS_AT_ONE), "", &["Proved"]);
+    assert_verdict_contains(&program(together, last_wins, "", ENDS_AT_ONE), "", &["Proved"]);
     // On the board the reply arrives after 200 ms. If it took 600 ms, `short` would fire last.
     let on_answer = "if net.me == 1 { net.send(0, Message::Hi); } else { net.timer(\"short\", 300); }";
     let overtaking = "if name == \"long\" && self.now == 1 { self.n = 2; } self.now = 0;";
-    let on_answer = with(on_answer, "else {", "else { self.now = 1;");
+    let on_answer = replace_existing(on_answer, "else {", "else { self.now = 1;");
     let text = program(&format!("{HI} net.timer(\"long\", 900);"), overtaking, &on_answer, NEVER_TWO);
-    says(&text, "", &["Undecided, because a check fails if a node's timers ring in an order", "; try "]);
-    says(&format!("// delay: 400 ms\n{text}"), "", &["Broken by a run of 3 moves."]);
+    assert_verdict_contains(&text, "", &["Undecided, because a check fails if a node's timers ring in an order", "; try "]);
+    assert_verdict_contains(&format!("// delay: 400 ms\n{text}"), "", &["Broken by a run of 3 moves."]);
 }
 
 #[test]
 fn only_values_read_from_net_count_as_clock_or_randomness_use() {
-    let verdict = |timer: &str, parts| says(&program(TICK, timer, "", NEVER_TWO), "", parts);
+    let verdict = |timer: &str, parts| assert_verdict_contains(&program(TICK, timer, "", NEVER_TWO), "", parts);
     verdict("let (wall, seed) = (1, 2); self.now = wall + seed; println!(\"now at random\");", &["Proved"]);
     verdict(
         "let other = &*net; self.now = other.now;",
@@ -169,8 +169,8 @@ fn only_values_read_from_net_count_as_clock_or_randomness_use() {
 #[test]
 fn proof_lists_the_faults_that_it_does_not_cover() {
     let text = format!("// faults: crashes, loss\n{}", program(HI, "", "", NEVER_TWO));
-    says(&text, "", &["Proved", "try the moves “lose 1, restart 1”"]);
-    says(&text, "restart 2", &["A restart loses no message.", "try the moves “lose 1”."]);
+    assert_verdict_contains(&text, "", &["Proved", "try the moves “lose 1, restart 1”"]);
+    assert_verdict_contains(&text, "restart 2", &["A restart loses no message.", "try the moves “lose 1”."]);
 }
 
 fn settle(game: &mut Game) {
@@ -193,7 +193,7 @@ fn fix_that_loops_forever_gets_a_lint_warning_and_shows_its_cycle() {
     assert!(report.contains("warning") && !report.contains("error:"), "{report}");
     assert!(report.contains("a run breaks this fix") && report.contains("repeats for ever"), "{report}");
     assert_eq!(
-        lesson_file::lint("lamp.md", &with(LESSON, "holds:", "fails:")).to_string().matches("fix (").count(),
+        lesson_file::lint("lamp.md", &replace_existing(LESSON, "holds:", "fails:")).to_string().matches("fix (").count(),
         0
     );
 
@@ -201,7 +201,7 @@ fn fix_that_loops_forever_gets_a_lint_warning_and_shows_its_cycle() {
     game.update(GameMsg::Cure(0));
     settle(&mut game);
     let caption = game.caption();
-    assert_eq!((game.cure_status(0), caption.mood), (Some(&FixStatus::SameOrder), Mood::Harm));
+    assert_eq!((game.fix_status(0), caption.mood), (Some(&FixStatus::SameOrder), Mood::Harm));
     assert_eq!(
         (&*caption.lead, &*caption.text),
         ("The run never ends: its last move repeats for ever.", "The Lamp stays at 80.")
@@ -225,10 +225,10 @@ fn fix_that_loops_forever_gets_a_lint_warning_and_shows_its_cycle() {
 #[test]
 fn free_play_hints_lead_to_a_livelock_that_does_not_count_as_a_win() {
     let mut game = Game::bare(&board(RETRY, "lose 1, ring 1"));
-    while game.board().harm().is_none() {
+    while game.board().failed_assertion().is_none() {
         game.update(GameMsg::Hint);
         settle(&mut game);
-        assert!(game.hint().is_some() || game.board().harm().is_some(), "{:?}", game.caption());
+        assert!(game.hint().is_some() || game.board().failed_assertion().is_some(), "{:?}", game.caption());
         assert_eq!(game.hint().and_then(|made| game.update(GameMsg::Play(made))), None);
     }
     assert_eq!(game.caption().lead, "The run never ends: its last 2 moves repeat for ever.");

@@ -21,7 +21,7 @@ fn text(workload: &str, name: &str) -> String {
 }
 
 /// Returns the sorted names of the deliberately incorrect solutions for `workload`.
-fn wrong(workload: &str) -> Vec<String> {
+fn wrong_solutions(workload: &str) -> Vec<String> {
     let files = std::fs::read_dir(format!("tests/challenges/{workload}")).expect("a folder");
     let names = files.map(|file| file.expect("a file").file_name().to_string_lossy().replace(".txt", ""));
     let mut names: Vec<String> = names.filter(|name| name.starts_with("wrong-")).collect();
@@ -52,7 +52,7 @@ fn failure(base: &RunSpec) -> Failure {
 fn verdicts(name: &str) {
     let right = text(name, "right");
     let mut told = format!("right: {}\n", challenge::score(&spec(&right)).with_bytes());
-    for mistake in wrong(name) {
+    for mistake in wrong_solutions(name) {
         let Failure { run, number, breach, calls, .. } = failure(&spec(&text(name, &mistake)));
         let ended = finish(&Link::parse(&screen::run_link(run.clone())).expect("a link").spec);
         assert_eq!(challenge::judge(&ended).as_ref(), Some(&breach), "{mistake}");
@@ -64,7 +64,7 @@ fn verdicts(name: &str) {
         let offender = calls[*breach.calls.last().expect("a call")].client;
         assert_eq!(ended.trace().node(breach.event), offender, "the lane that {mistake} is marked on");
         let label = &ended.halt().expect("it fails").1.label;
-        let concerned: Vec<String> = breach.calls.iter().map(|it| calls[*it].words()).collect();
+        let concerned: Vec<String> = breach.calls.iter().map(|it| calls[*it].label()).collect();
         let (count, concerned) = (calls.len(), concerned.join(" | "));
         writeln!(told, "\n{mistake}: run {number}, {count} calls, {label}\n  {concerned}").expect("a string");
         sandbox::story(&ended, None).short().for_each(|it| told += &format!("  - {}\n", it.text));

@@ -43,8 +43,8 @@ fn take_turns(spec: &RunSpec, turns: u32) -> Engine {
 
 /// Computes a hash for each seed with the given function, and joins the first 16 characters of each with
 /// spaces.
-fn hashes(of: impl Fn(u64) -> String) -> String {
-    SEEDS.map(|seed| of(seed)[..16].to_owned()).collect::<Vec<_>>().join(" ")
+fn hashes(hash: impl Fn(u64) -> String) -> String {
+    SEEDS.map(|seed| hash(seed)[..16].to_owned()).collect::<Vec<_>>().join(" ")
 }
 
 fn scene(id: &str) -> String {

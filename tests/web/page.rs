@@ -10,11 +10,11 @@ use wasm_bindgen_test::wasm_bindgen_test;
 
 /// Maximum number of times to poll for the mounted page, at intervals of `WAIT` milliseconds. Polling is
 /// needed because the page requests a lock before it renders.
-const LOOKS: u32 = 200;
+const MAX_POLLS: u32 = 200;
 const WAIT: i32 = 25;
 
 /// Sleeps for `WAIT` milliseconds, so that the browser can complete pending requests.
-async fn rest() {
+async fn sleep_briefly() {
     let promise = js_sys::Promise::new(&mut |resolve, _| {
         let timer = window().set_timeout_with_callback_and_timeout_and_arguments_0(&resolve, WAIT);
         assert!(timer.is_ok(), "the browser refused a timer");
@@ -35,7 +35,7 @@ async fn page_mounts_at_its_boot_element_and_shows_a_dialog_on_panic() {
     // Clear the test runner's URL fragment to simulate a first visit.
     window().location().set_hash("").expect("an address");
     lightcone::web::start();
-    rest().await;
+    sleep_briefly().await;
     assert_eq!(heading(), None, "a document without the boot element is left alone");
 
     let boot = document().create_element("div").expect("an element");
@@ -45,8 +45,8 @@ async fn page_mounts_at_its_boot_element_and_shows_a_dialog_on_panic() {
     body.append_child(boot.unchecked_ref()).expect("the body takes an element");
     lightcone::web::start();
     let mut looks = 0;
-    while document().get_element_by_id("boot").is_some() && looks < LOOKS {
-        rest().await;
+    while document().get_element_by_id("boot").is_some() && looks < MAX_POLLS {
+        sleep_briefly().await;
         looks += 1;
     }
     assert_eq!(heading().as_deref(), Some("See why distributed systems go wrong."));

@@ -167,7 +167,7 @@ pub fn check(since: Option<&str>) -> TaskResult {
     }
     report.part("native", "Native tests", || {
         let xtask = has(Step::XtaskTests).then(native::xtask).transpose()?.unwrap_or_default();
-        Ok(xtask + native::some(&plan.units, &plan.binaries)?)
+        Ok(xtask + native::run_selected(&plan.units, &plan.binaries)?)
     });
     let page = page.map(|(page, job)| (page, report.join(job)));
     if has(Step::WasmTests) {

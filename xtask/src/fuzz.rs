@@ -27,7 +27,7 @@ const INSTRUMENTATION: &str = "-Cpasses=sancov-module -Ccodegen-units=1 \
 /// Fails if an argument is invalid, a target cannot be built, or the fuzzer finds a failure. Failing inputs
 /// are saved in `fuzz/artifacts`.
 pub fn run(arguments: &[&str]) -> TaskResult {
-    let (targets, seconds) = asked(arguments)?;
+    let (targets, seconds) = parse_arguments(arguments)?;
     let triple = host()?;
     say::step("Building the fuzz targets (two minutes when nothing is built yet; needs a C++ compiler)");
     shell::run(
@@ -109,7 +109,7 @@ fn seed_figures(corpus: &Path) -> TaskResult {
 }
 
 /// Parses the arguments `[TARGET] [SECONDS]` into the targets to fuzz and the time for each.
-fn asked<'a>(arguments: &[&'a str]) -> TaskResult<(Vec<&'a str>, u32)> {
+fn parse_arguments<'a>(arguments: &[&'a str]) -> TaskResult<(Vec<&'a str>, u32)> {
     let number = |word: &str| word.parse::<u32>().ok().filter(|seconds| *seconds > 0);
     let (named, seconds) = match *arguments {
         [] => (None, SECONDS),
@@ -150,12 +150,12 @@ mod tests {
 
     #[test]
     fn target_and_duration_arguments_are_optional() {
-        assert_eq!(asked(&[]), Ok((TARGETS.to_vec(), SECONDS)));
-        assert_eq!(asked(&["5"]), Ok((TARGETS.to_vec(), 5)));
-        assert_eq!(asked(&["link"]), Ok((vec!["link"], SECONDS)));
-        assert_eq!(asked(&["cli_args", "600"]), Ok((vec!["cli_args"], 600)));
+        assert_eq!(parse_arguments(&[]), Ok((TARGETS.to_vec(), SECONDS)));
+        assert_eq!(parse_arguments(&["5"]), Ok((TARGETS.to_vec(), 5)));
+        assert_eq!(parse_arguments(&["link"]), Ok((vec!["link"], SECONDS)));
+        assert_eq!(parse_arguments(&["cli_args", "600"]), Ok((vec!["cli_args"], 600)));
         for wrong in [&["gate"][..], &["link", "0"], &["link", "soon"], &["link", "1", "2"]] {
-            assert!(asked(wrong).is_err(), "{wrong:?}");
+            assert!(parse_arguments(wrong).is_err(), "{wrong:?}");
         }
     }
 

@@ -79,7 +79,7 @@ impl BuildMode {
     }
 
     /// Returns a message that tells the user how long the first build takes.
-    pub fn wait(self) -> &'static str {
+    pub fn duration_notice(self) -> &'static str {
         if self == Self::Development {
             "The first build takes about 6 minutes on two slow cores; later ones are much quicker."
         } else {

@@ -66,8 +66,8 @@ pub fn cargo() -> Command {
 /// # Errors
 /// Fails if the command cannot be started or exits unsuccessfully. The message includes the command line.
 pub fn run(command: &mut Command) -> TaskResult {
-    let status = command.status().map_err(|why| format!("cannot start `{}`: {why}", line_of(command)))?;
-    if status.success() { Ok(()) } else { Err(format!("`{}` failed ({status})", line_of(command))) }
+    let status = command.status().map_err(|why| format!("cannot start `{}`: {why}", command_line(command)))?;
+    if status.success() { Ok(()) } else { Err(format!("`{}` failed ({status})", command_line(command))) }
 }
 
 /// Runs a command, echoing each line of its stdout and passing it to `reader`. Returns whether the command
@@ -76,7 +76,7 @@ pub fn run(command: &mut Command) -> TaskResult {
 /// # Errors
 /// Fails if the command cannot be started or its output cannot be read.
 pub fn run_reading(command: &mut Command, mut reader: impl FnMut(&str)) -> TaskResult<bool> {
-    let line = line_of(command);
+    let line = command_line(command);
     let failed = |why| format!("cannot run `{line}`: {why}");
     let mut child = command.stdout(Stdio::piped()).spawn().map_err(failed)?;
     if let Some(output) = child.stdout.take() {
@@ -104,7 +104,7 @@ pub fn capture(command: &mut Command) -> Option<String> {
 /// # Errors
 /// Fails under the same conditions as [`run`].
 pub fn output(command: &mut Command) -> TaskResult<String> {
-    let line = line_of(command);
+    let line = command_line(command);
     let output =
         command.stderr(Stdio::inherit()).output().map_err(|why| format!("cannot start `{line}`: {why}"))?;
     if output.status.success() {
@@ -119,7 +119,7 @@ pub fn output(command: &mut Command) -> TaskResult<String> {
 /// # Errors
 /// Fails like [`run`], or if the output is not UTF-8.
 pub fn filter(command: &mut Command, text: &str) -> TaskResult<String> {
-    let line = line_of(command);
+    let line = command_line(command);
     let failed = |why: std::io::Error| format!("cannot run `{line}`: {why}");
     let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().map_err(failed)?;
     let mut input = child.stdin.take();
@@ -140,7 +140,7 @@ pub fn filter(command: &mut Command, text: &str) -> TaskResult<String> {
 }
 
 /// Formats a command and its arguments for display.
-pub fn line_of(command: &Command) -> String {
+pub fn command_line(command: &Command) -> String {
     std::iter::once(command.get_program())
         .chain(command.get_args())
         .map(|word| word.to_string_lossy().into_owned())

@@ -28,7 +28,7 @@ const SOURCES: [&str; 5] = ["src", "www", "docs", "Cargo.toml", "Cargo.lock"];
 const OWN_COURSE: &str = "www/my-course";
 
 /// The interval at which `serve` polls the sources for changes.
-const BEAT: Duration = Duration::from_millis(500);
+const POLL_INTERVAL: Duration = Duration::from_millis(500);
 
 /// How long the server keeps running after a failed first build, so that an open tab can show the error.
 const AFTER_FAILURE: Duration = Duration::from_secs(2);
@@ -59,14 +59,14 @@ pub fn serve(options: &[&str]) -> TaskResult {
     let server = Server::bind(port)?;
     let (url, folder) = (server.url(), shell::root().join(SERVED));
     say::step(&format!("Building the page for {url}"));
-    say::line(&format!("    {}", form.wait()));
+    say::line(&format!("    {}", form.duration_notice()));
     if is_opened {
         let _no_browser = server.open_in_browser();
     }
     let site = Served::new(folder.clone(), form);
     let shared = site.clone();
     std::thread::spawn(move || server.run(shared));
-    let mut seen = stamps();
+    let mut seen = source_timestamps();
     if let Err(why) = prepare(form).and_then(|()| page::make(form, &folder)) {
         site.set(State::Failed(why.clone()));
         std::thread::sleep(AFTER_FAILURE);
@@ -76,8 +76,8 @@ pub fn serve(options: &[&str]) -> TaskResult {
     site.set(State::Ready(rebuilds));
     say::line(&format!("The page is at {url}; it reloads when a source file changes. Stop with Ctrl-C."));
     loop {
-        std::thread::sleep(BEAT);
-        let now = stamps();
+        std::thread::sleep(POLL_INTERVAL);
+        let now = source_timestamps();
         if now == seen {
             continue;
         }
@@ -124,7 +124,7 @@ pub fn base_url(given: Option<&&str>) -> TaskResult<BaseUrl> {
 fn build_for(base: Option<&BaseUrl>, form: BuildMode) -> TaskResult {
     prepare(form)?;
     let watch = say::Stopwatch::start();
-    say::step(&format!("Building the release page. {}", form.wait()));
+    say::step(&format!("Building the release page. {}", form.duration_notice()));
     page::make_for(base, form, &shell::root().join(DIST))?;
     say::line(&format!("    {DIST} ready in {} s", watch.seconds()));
     Ok(())
@@ -154,7 +154,7 @@ fn someone_is_watching() -> bool {
 }
 
 /// Returns a snapshot of all source paths and their modification times, for detecting changes.
-fn stamps() -> impl PartialEq {
+fn source_timestamps() -> impl PartialEq {
     let mut found = Vec::new();
     let mut left: Vec<PathBuf> = SOURCES.iter().map(|name| shell::root().join(name)).collect();
     while let Some(path) = left.pop() {

@@ -53,8 +53,8 @@ mod compare {
             ("W2 madsim", &|| assert!(peer::w2(n) >= n)),
             ("W2 Lightcone", &|| drop(run(&w2, n))),
         ] {
-            let least = (0..7).map(|_| time(work)).min().unwrap_or_default();
-            let rate = n as f64 / least.as_secs_f64() / 1e6;
+            let min = (0..7).map(|_| time(work)).min().unwrap_or_default();
+            let rate = n as f64 / min.as_secs_f64() / 1e6;
             row(&format!("{name}, million deliveries a second"), &format!("{rate:.2}"), "");
         }
         compare("W1, madsim's time against this", "at least 3", || run(&w1, n), || peer::w1(n));

@@ -94,12 +94,12 @@ impl Rows {
 
     /// Returns whether the count of `node` in row `number` is at least `least`.
     #[inline]
-    pub(super) fn reaches(&self, number: u32, node: usize, least: u32) -> bool {
+    pub(super) fn reaches(&self, number: u32, node: usize, min: u32) -> bool {
         let Some(place) = number.checked_sub(1) else { return false };
         let (chunk, row) = (&self.chunks[place as usize / CHUNK], place as usize % CHUNK);
         // For two distant events, the block's base row usually decides the query.
         let base = chunk.bases[row / BLOCK * self.nodes + node];
-        base >= least || self.difference(chunk, row, node) >= least - base
+        base >= min || self.difference(chunk, row, node) >= min - base
     }
 
     /// Writes row `number` into `counts`.
@@ -127,8 +127,8 @@ impl Rows {
     }
 
     /// Returns the position of the first event in whose row the count of `node` is at least `least`, if any.
-    pub(super) fn first_with(&self, node: usize, least: u32) -> Option<u32> {
-        let before = self.search(|number| self.count(number, node) < least);
+    pub(super) fn first_with(&self, node: usize, min: u32) -> Option<u32> {
+        let before = self.search(|number| self.count(number, node) < min);
         (before < self.len()).then(|| self.head(before + 1).own)
     }
 

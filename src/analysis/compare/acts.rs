@@ -15,7 +15,7 @@ pub(super) type EventKey = (EventKind, u32, Option<u32>, Option<(NodeId, NodeId,
 pub(super) type KeyedEvents = Vec<(EventKey, EventId)>;
 
 /// Hashes an event's matching key.
-pub(super) fn mixed((kind, word, number, message): &EventKey) -> usize {
+pub(super) fn hash_key((kind, word, number, message): &EventKey) -> usize {
     // Multiplying by 2^64 divided by the golden ratio spreads nearby values (Knuth 1973, section 6.4).
     let mix = |hash: u64, part: u64| (hash ^ part).wrapping_mul(0x9E37_79B9_7F4A_7C15).rotate_left(29);
     let ends = message.map_or(0, |(from, to, _)| u64::from(from.0) << 32 | u64::from(to.0) << 16);
@@ -27,7 +27,7 @@ pub(super) fn mixed((kind, word, number, message): &EventKey) -> usize {
 
 /// Calls `of` for each pair of events with equal keys, one from each list. The nth occurrence of a key in
 /// `ours` is paired with its nth occurrence in `theirs`.
-pub(super) fn pair(ours: &mut KeyedEvents, theirs: &mut KeyedEvents, mut of: impl FnMut(EventId, EventId)) {
+pub(super) fn pair(ours: &mut KeyedEvents, theirs: &mut KeyedEvents, mut visit: impl FnMut(EventId, EventId)) {
     ours.order();
     theirs.order();
     let mut rest = theirs.as_slice();
@@ -35,7 +35,7 @@ pub(super) fn pair(ours: &mut KeyedEvents, theirs: &mut KeyedEvents, mut of: imp
         let Some((act, _)) = part.first() else { continue };
         rest = &rest[rest.partition_point(|(other, _)| other < act)..];
         let (same, behind) = rest.split_at(rest.partition_point(|(other, _)| other == act));
-        part.iter().zip(same).for_each(|((_, event), (_, twin))| of(*event, *twin));
+        part.iter().zip(same).for_each(|((_, event), (_, twin))| visit(*event, *twin));
         rest = behind;
     }
 }

@@ -7,11 +7,11 @@
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_engine::sim::Trace;
 
-use super::acts::{KeyedEvents, LabelInterner, mixed, pair};
+use super::acts::{KeyedEvents, LabelInterner, hash_key, pair};
 use super::{Comparison, Divergence, Standing};
 
 /// The approximate number of events per bucket, which are sorted in one step.
-const HEAP: usize = 4_096;
+const BUCKET_SIZE: usize = 4_096;
 
 /// An incremental comparison of two traces, up to their current positions.
 ///
@@ -43,7 +43,7 @@ pub struct ComparisonTask {
     there: Vec<NodeId>,
     words: LabelInterner,
     lanes: [Vec<Vec<EventId>>; 2],
-    twins: Vec<Option<EventId>>,
+    counterparts: Vec<Option<EventId>>,
     stage: Stage,
     comparison: Comparison,
 }
@@ -76,22 +76,22 @@ impl ComparisonTask {
             there: NodeId::first(right.nodes()).map(place).collect(),
             words: LabelInterner::of(left, right),
             lanes: [left, right].map(|trace| vec![Vec::new(); trace.nodes()]),
-            twins: vec![None; left.len()],
+            counterparts: vec![None; left.len()],
             stage: Stage::Lanes(0),
             comparison: Comparison::new(left, right),
         }
     }
 
     /// Processes about `events_most` events (at least one), and returns the comparison once it is complete.
-    pub fn step(&mut self, left: &Trace, right: &Trace, events_most: usize) -> Option<Comparison> {
-        let mut room = events_most.max(1);
+    pub fn step(&mut self, left: &Trace, right: &Trace, max_events: usize) -> Option<Comparison> {
+        let mut room = max_events.max(1);
         while room > 0 {
             let stage = std::mem::replace(&mut self.stage, Stage::Lanes(0));
             let (used, next) = match stage {
                 Stage::Lanes(at) => self.fill_lanes([left, right], at, room),
                 Stage::Prefix { node, at } => self.pair_prefix([left, right], (node, at), room),
-                Stage::Heaps { node, at, heaps } => self.heap([left, right], (node, at), heaps, room),
-                Stage::Pairs { node, heaps } => self.pair_heap(node, heaps),
+                Stage::Heaps { node, at, heaps } => self.fill_buckets([left, right], (node, at), heaps, room),
+                Stage::Pairs { node, heaps } => self.pair_bucket(node, heaps),
                 Stage::Causes(at) if at < left.len() => self.judge([left, right], at, room),
                 Stage::Causes(_) => return Some(self.finished()),
             };
@@ -102,14 +102,14 @@ impl ComparisonTask {
     }
 
     fn fill_lanes(&mut self, traces: [&Trace; 2], at: usize, room: usize) -> (usize, Stage) {
-        let most = traces.map(Trace::len).into_iter().max().unwrap_or(0);
-        let to = at.saturating_add(room).min(most);
+        let max = traces.map(Trace::len).into_iter().max().unwrap_or(0);
+        let to = at.saturating_add(room).min(max);
         for (lanes, trace) in self.lanes.iter_mut().zip(traces) {
             for event in (at.min(trace.len())..to.min(trace.len())).map(|event| EventId(event as u32)) {
                 lanes[trace.node(event).index()].push(event);
             }
         }
-        (to - at, if to < most { Stage::Lanes(to) } else { Stage::Prefix { node: 0, at: 0 } })
+        (to - at, if to < max { Stage::Lanes(to) } else { Stage::Prefix { node: 0, at: 0 } })
     }
 
     /// Returns the `[left, right]` event lists of the node that has the index `node` in the right run.
@@ -131,10 +131,10 @@ impl ComparisonTask {
             let (event, twin) = (self.lanes[0][self.there[node].index()][place], self.lanes[1][node][place]);
             if self.words.act(left, event, &self.own) != self.words.act(right, twin, &self.there) {
                 let heaps = ours_len.max(theirs_len) - place;
-                let heaps = vec![Default::default(); heaps.div_ceil(HEAP)];
+                let heaps = vec![Default::default(); heaps.div_ceil(BUCKET_SIZE)];
                 return (place - at + 1, Stage::Heaps { node, at: place, heaps });
             }
-            self.twins[event.index()] = Some(twin);
+            self.counterparts[event.index()] = Some(twin);
         }
         // Once one list ends, the remaining events of the other have no counterparts.
         let is_over = to == ours_len.min(theirs_len);
@@ -144,7 +144,7 @@ impl ComparisonTask {
         )
     }
 
-    fn heap(
+    fn fill_buckets(
         &mut self,
         [left, right]: [&Trace; 2],
         (node, at): (usize, usize),
@@ -152,28 +152,28 @@ impl ComparisonTask {
         room: usize,
     ) -> (usize, Stage) {
         let Some(lanes) = self.lanes(node) else { return (1, Stage::Causes(0)) };
-        let most = lanes[0].len().max(lanes[1].len());
-        let to = at.saturating_add(room).min(most);
+        let max = lanes[0].len().max(lanes[1].len());
+        let to = at.saturating_add(room).min(max);
         let sides = [(left, self.there[node].index()), (right, node)];
         for (side, (trace, lane)) in sides.into_iter().enumerate() {
             let place = if side == 0 { &self.own } else { &self.there };
             let Some(lane) = self.lanes[side].get(lane) else { continue };
             for &event in &lane[at.min(lane.len())..to.min(lane.len())] {
                 let act = self.words.act(trace, event, place);
-                let heap = mixed(&act) % heaps.len();
+                let heap = hash_key(&act) % heaps.len();
                 heaps[heap][side].push((act, event));
             }
         }
         let next =
-            if to < most { Stage::Heaps { node, at: to, heaps } } else { Stage::Pairs { node, heaps } };
+            if to < max { Stage::Heaps { node, at: to, heaps } } else { Stage::Pairs { node, heaps } };
         (to - at, next)
     }
 
-    fn pair_heap(&mut self, node: usize, mut heaps: Vec<[KeyedEvents; 2]>) -> (usize, Stage) {
+    fn pair_bucket(&mut self, node: usize, mut heaps: Vec<[KeyedEvents; 2]>) -> (usize, Stage) {
         let Some([mut ours, mut theirs]) = heaps.pop() else {
             return (1, Stage::Prefix { node: node + 1, at: 0 });
         };
-        let twins = &mut self.twins;
+        let twins = &mut self.counterparts;
         pair(&mut ours, &mut theirs, |event, twin| twins[event.index()] = Some(twin));
         (ours.len() + theirs.len(), Stage::Pairs { node, heaps })
     }
@@ -182,7 +182,7 @@ impl ComparisonTask {
         let to = at.saturating_add(room).min(left.len());
         let comparison = &mut self.comparison;
         for event in (at..to).map(|event| EventId(event as u32)) {
-            let Some(other) = self.twins[event.index()] else { continue };
+            let Some(other) = self.counterparts[event.index()] else { continue };
             let is_same = comparison.have_same_causes((left, event), (right, other));
             let standing = |other| if is_same { Standing::Same(other) } else { Standing::Alike(other) };
             comparison.left[event.index()] = standing(other);
@@ -229,23 +229,23 @@ mod tests {
         let [left, right] = traces();
         let whole = Comparison::of(&left, &right);
         assert!(whole.counts().iter().all(|count| *count > 0), "{:?}", whole.counts());
-        for most in [0, 1, 2, 7, 64, 1_000] {
+        for max in [0, 1, 2, 7, 64, 1_000] {
             let mut task = ComparisonTask::new(&left, &right);
             let mut steps = 0;
             let done = loop {
                 steps += 1;
-                if let Some(done) = task.step(&left, &right, most) {
+                if let Some(done) = task.step(&left, &right, max) {
                     break done;
                 }
             };
             assert_eq!(
                 (&done.left, &done.right, &done.common),
                 (&whole.left, &whole.right, &whole.common),
-                "{most}"
+                "{max}"
             );
-            assert_eq!((done.counts(), done.divergence()), (whole.counts(), whole.divergence()), "{most}");
-            let least = (left.len() + right.len()) / (4 * most.max(1));
-            assert!(steps > least, "{steps} steps of {most} events");
+            assert_eq!((done.counts(), done.divergence()), (whole.counts(), whole.divergence()), "{max}");
+            let min = (left.len() + right.len()) / (4 * max.max(1));
+            assert!(steps > min, "{steps} steps of {max} events");
         }
     }
 
@@ -264,7 +264,7 @@ mod tests {
     #[test]
     fn equal_events_are_paired_in_order_with_several_buckets() {
         // Use enough events for several buckets, and give the right run one extra event at the front.
-        let acts: Vec<String> = (0..3 * HEAP).map(|nth| format!("{} a", nth + 1)).collect();
+        let acts: Vec<String> = (0..3 * BUCKET_SIZE).map(|nth| format!("{} a", nth + 1)).collect();
         let left = puppets::trace(2, &[], &acts.join(", "));
         let right = puppets::trace(2, &[], &format!("0 a>b, {}", acts.join(", ")));
         let done = Comparison::of(&left, &right);

@@ -221,7 +221,7 @@ impl History {
 /// Pairs each band with the latest earlier whole band that contradicts it, if any. A whole band conflicts by
 /// overlapping, and any other by being enclosed.
 fn overlaps(all: &[Band]) -> impl Iterator<Item = Contradiction> + '_ {
-    all.iter().enumerate().filter_map(|(place, band)| {
+    all.iter().enumerate().filter_map(|(index, band)| {
         let end = Some(band.to.0);
         let is_against = |other: &Band| {
             let (from, to) = (other.start(), Some(other.to.0));
@@ -231,6 +231,6 @@ fn overlaps(all: &[Band]) -> impl Iterator<Item = Contradiction> + '_ {
                     false => from < band.start() && end < to,
                 }
         };
-        Some(Contradiction::Both(place, all[..place].iter().rposition(is_against)?))
+        Some(Contradiction::Both(index, all[..index].iter().rposition(is_against)?))
     })
 }

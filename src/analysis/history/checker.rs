@@ -52,7 +52,7 @@ impl<'h> Checker<'h> {
     /// Creates a checker for `history`, without checking anything yet.
     pub fn new(history: &'h History) -> Self {
         let mut by_key = vec![Vec::new(); history.keys.len()];
-        history.operations.iter().enumerate().for_each(|(place, it)| by_key[it.key as usize].push(place));
+        history.operations.iter().enumerate().for_each(|(index, it)| by_key[it.key as usize].push(index));
         let has_appends = history.operations.iter().any(|it| matches!(it.action, Action::Append(_)));
         Self {
             history,
@@ -179,7 +179,7 @@ impl<'h> Checker<'h> {
         if is_list || !witness.iter().all(|&it| kept[it]) {
             return false;
         }
-        let found = |&place: &usize| match operations[place].action {
+        let found = |&index: &usize| match operations[index].action {
             Action::Refused(value) => Some(value),
             action => action.found(),
         };
@@ -255,21 +255,21 @@ impl History {
     }
 
     /// Returns whether the given operations violate `level` regardless of their key's initial value.
-    pub fn is_broken_from_anywhere(&self, level: Level, least: &[usize]) -> bool {
-        Checker::new(self).is_broken_from_anywhere(level, least, &mut one_verdict())
+    pub fn is_broken_from_anywhere(&self, level: Level, min: &[usize]) -> bool {
+        Checker::new(self).is_broken_from_anywhere(level, min, &mut one_verdict())
     }
 
     /// Finds two operations of one client that the ordering `line` reverses: the first completed before the
     /// second began, but is ordered after it.
     pub fn turned_round(&self, line: &Line) -> Option<(usize, usize)> {
         let mut latest: BTreeMap<u16, usize> = BTreeMap::new();
-        line.order.iter().find_map(|&place| {
-            let own = self.operations[place];
-            let later = latest.entry(own.client).or_insert(place);
-            *later = place.max(*later);
+        line.order.iter().find_map(|&index| {
+            let own = self.operations[index];
+            let later = latest.entry(own.client).or_insert(index);
+            *later = index.max(*later);
             let other = self.operations[*later];
             let is_apart = own.transaction.is_none() || own.transaction != other.transaction;
-            (is_apart && own.answer.is_some_and(|answer| answer < other.call)).then_some((place, *later))
+            (is_apart && own.answer.is_some_and(|answer| answer < other.call)).then_some((index, *later))
         })
     }
 }

@@ -27,11 +27,11 @@ pub(super) struct Item {
     /// The item's reads and writes. Empty if the item only carries ordering constraints.
     pub(super) steps: Vec<Step>,
     /// Whether the item may be omitted from the ordering, like a write that got no reply.
-    pub(super) is_free: bool,
+    pub(super) is_optional: bool,
     /// The search priority. Lower ranks are tried first.
     pub(super) rank: u32,
     /// The indices of the items that must come after this one.
-    pub(super) then: Vec<u32>,
+    pub(super) successors: Vec<u32>,
 }
 
 impl Item {
@@ -49,7 +49,7 @@ impl Item {
     }
 
     /// Returns whether the item leaves all values unchanged.
-    pub(super) fn is_quiet(&self) -> bool {
+    pub(super) fn is_read_only(&self) -> bool {
         self.steps.iter().all(|step| match step.action {
             Action::Read(_) | Action::Refused(_) => true,
             Action::Swap(old, new) => old == new,
@@ -69,7 +69,7 @@ pub(super) struct Extent {
 
 /// Adds real-time edges, so that whatever completed before another's call precedes it. `extents` must be
 /// sorted by call time.
-pub(super) fn keep_real_time(items: &mut Vec<Item>, extents: impl Iterator<Item = Extent>) {
+pub(super) fn add_real_time_edges(items: &mut Vec<Item>, extents: impl Iterator<Item = Extent>) {
     // The extents in progress, as `(reply time, last item, call time)`.
     let mut open: BTreeSet<(u32, u32, u32)> = BTreeSet::new();
     // The completed extents that precede no other completed one, as `(reply time, last item)`.
@@ -85,10 +85,10 @@ pub(super) fn keep_real_time(items: &mut Vec<Item>, extents: impl Iterator<Item 
         if ended.len() > MAX_PREDECESSORS {
             let joined = (ended[ended.len() - 1].0, items.len() as u32);
             items.push(Item::default());
-            ended.drain(..).for_each(|(_, item)| items[item as usize].then.push(joined.1));
+            ended.drain(..).for_each(|(_, item)| items[item as usize].successors.push(joined.1));
             ended.push(joined);
         }
-        ended.iter().for_each(|&(_, item)| items[item as usize].then.push(extent.first));
+        ended.iter().for_each(|&(_, item)| items[item as usize].successors.push(extent.first));
         open.extend(extent.answer.map(|answer| (answer, extent.last, extent.call)));
     }
 }
@@ -106,7 +106,7 @@ pub(super) struct Builder<'a> {
     is_looked_at: Vec<bool>,
     items: Vec<Item>,
     /// The item index of each included operation.
-    places: Vec<Option<u32>>,
+    indices: Vec<Option<u32>>,
 }
 
 impl<'a> Builder<'a> {
@@ -123,7 +123,7 @@ impl<'a> Builder<'a> {
             sources: vec![None; count],
             is_found: vec![false; count],
             items: Vec::new(),
-            places: vec![None; count],
+            indices: vec![None; count],
         }
     }
 
@@ -135,18 +135,18 @@ impl<'a> Builder<'a> {
         let operations = self.operations;
         let mut makers: BTreeMap<(u32, Value), Vec<usize>> = BTreeMap::new();
         let mut is_joined = vec![false; initial.len()];
-        for (place, &Operation { key, action, .. }) in operations.iter().enumerate() {
+        for (index, &Operation { key, action, .. }) in operations.iter().enumerate() {
             match action {
                 Action::Write(value) | Action::Swap(_, value) => {
-                    makers.entry((key, value)).or_default().push(place);
+                    makers.entry((key, value)).or_default().push(index);
                 }
                 Action::Append(_) => is_joined[key as usize] = true,
                 Action::Read(_) | Action::Refused(_) => {}
             }
         }
-        for (place, &Operation { key, action, answer, .. }) in operations.iter().enumerate() {
+        for (index, &Operation { key, action, answer, .. }) in operations.iter().enumerate() {
             let (Action::Read(value) | Action::Swap(value, _)) = action else { continue };
-            if answer.is_none() || !self.kept[place] {
+            if answer.is_none() || !self.kept[index] {
                 continue;
             }
             let is_initial = value == initial[key as usize];
@@ -154,7 +154,7 @@ impl<'a> Builder<'a> {
                 _ if is_joined[key as usize] => return Err(value),
                 [] => {}
                 &[maker] if !is_initial => {
-                    self.sources[place] = Some(maker);
+                    self.sources[index] = Some(maker);
                     self.is_found[maker] = true;
                 }
                 _ => return Err(value),
@@ -165,13 +165,13 @@ impl<'a> Builder<'a> {
 
     pub(super) fn linearizable(mut self) -> Vec<Item> {
         let extents = self.for_all();
-        keep_real_time(&mut self.items, extents.into_iter());
+        add_real_time_edges(&mut self.items, extents.into_iter());
         self.items
     }
 
     pub(super) fn sequential(mut self) -> Vec<Item> {
         self.for_all();
-        self.keep_program(|_| true);
+        self.add_program_order_edges(|_| true);
         self.items
     }
 
@@ -189,39 +189,39 @@ impl<'a> Builder<'a> {
 
     /// Adds an item for one operation and returns its index. An excluded operation is optional, and is not
     /// entered in `places`.
-    fn add_operation(&mut self, place: usize, action: Option<Action>) -> u32 {
-        let operation = &self.operations[place];
-        let is_free = !self.kept[place] || (operation.answer.is_none() && !self.is_found[place]);
+    fn add_operation(&mut self, index: usize, action: Option<Action>) -> u32 {
+        let operation = &self.operations[index];
+        let is_optional = !self.kept[index] || (operation.answer.is_none() && !self.is_found[index]);
         let item = self.add(Item {
-            operations: vec![place],
+            operations: vec![index],
             steps: action.map(|action| Step { key: operation.key, action }).into_iter().collect(),
-            is_free,
-            rank: operation.answer.filter(|_| !is_free).unwrap_or(u32::MAX),
-            then: Vec::new(),
+            is_optional,
+            rank: operation.answer.filter(|_| !is_optional).unwrap_or(u32::MAX),
+            successors: Vec::new(),
         });
-        self.places[place] = Some(item).filter(|_| self.kept[place]);
+        self.indices[index] = Some(item).filter(|_| self.kept[index]);
         item
     }
 
     fn put_before(&mut self, earlier: Option<u32>, later: u32) {
         if let Some(earlier) = earlier {
-            self.items[earlier as usize].then.push(later);
+            self.items[earlier as usize].successors.push(later);
         }
     }
 
     /// Returns whether an operation needs an item: it is included, or writes a key that an included operation
     /// observes.
-    fn counts(&self, place: usize) -> bool {
-        let operation = &self.operations[place];
-        self.kept[place] || (operation.action.writes() && self.is_looked_at[operation.key as usize])
+    fn counts(&self, index: usize) -> bool {
+        let operation = &self.operations[index];
+        self.kept[index] || (operation.action.writes() && self.is_looked_at[operation.key as usize])
     }
 
     fn for_all(&mut self) -> Vec<Extent> {
         let mut extents = Vec::new();
-        for (place, operation) in self.operations.iter().enumerate() {
-            if self.counts(place) {
-                let item = self.add_operation(place, Some(operation.action));
-                let answer = operation.answer.filter(|_| self.kept[place]);
+        for (index, operation) in self.operations.iter().enumerate() {
+            if self.counts(index) {
+                let item = self.add_operation(index, Some(operation.action));
+                let answer = operation.answer.filter(|_| self.kept[index]);
                 extents.push(Extent { first: item, last: item, call: operation.call, answer });
             }
         }
@@ -229,10 +229,10 @@ impl<'a> Builder<'a> {
     }
 
     /// Adds program-order edges between each client's operations that satisfy `counts`.
-    fn keep_program(&mut self, counts: impl Fn(&Operation) -> bool) {
+    fn add_program_order_edges(&mut self, counts: impl Fn(&Operation) -> bool) {
         let mut last = BTreeMap::new();
-        for (place, operation) in self.operations.iter().enumerate() {
-            let Some(item) = self.places[place].filter(|_| counts(operation)) else { continue };
+        for (index, operation) in self.operations.iter().enumerate() {
+            let Some(item) = self.indices[index].filter(|_| counts(operation)) else { continue };
             self.put_before(last.get(&operation.client).copied(), item);
             if operation.answer.is_some() {
                 last.insert(operation.client, item);
@@ -241,49 +241,49 @@ impl<'a> Builder<'a> {
     }
 
     /// Builds the constraints for one client's view, which consists of its own reads and all clients' writes.
-    pub(super) fn for_one(&mut self, level: Level, client: u16) -> Vec<Item> {
-        self.places.fill(None);
-        for (place, operation) in self.operations.iter().enumerate() {
-            let is_own = operation.client == client && self.kept[place];
+    pub(super) fn for_client(&mut self, level: Level, client: u16) -> Vec<Item> {
+        self.indices.fill(None);
+        for (index, operation) in self.operations.iter().enumerate() {
+            let is_own = operation.client == client && self.kept[index];
             let action = match operation.action {
                 action if is_own => Some(action),
                 Action::Swap(_, new) => Some(Action::Write(new)),
                 action => Some(action).filter(|action| action.writes()),
             };
-            if self.counts(place) && (action.is_some() || level == Level::Causal) {
-                self.add_operation(place, action);
+            if self.counts(index) && (action.is_some() || level == Level::Causal) {
+                self.add_operation(index, action);
             }
         }
         let is_own_read = |it: &Operation| it.client == client && it.action.looks();
         match level {
             Level::Causal => {
-                self.keep_program(|_| true);
-                for (place, source) in self.sources.clone().into_iter().enumerate() {
-                    let source = source.and_then(|source| self.places[source]);
-                    if let Some(reader) = self.places[place] {
+                self.add_program_order_edges(|_| true);
+                for (index, source) in self.sources.clone().into_iter().enumerate() {
+                    let source = source.and_then(|source| self.indices[source]);
+                    if let Some(reader) = self.indices[index] {
                         self.put_before(source, reader);
                     }
                 }
             }
-            Level::ReadYourWrites => self.keep_own_writes(client),
+            Level::ReadYourWrites => self.add_read_your_writes_edges(client),
             Level::MonotonicWrites => {
-                self.keep_program(is_own_read);
-                self.keep_program(|it| it.action.writes());
+                self.add_program_order_edges(is_own_read);
+                self.add_program_order_edges(|it| it.action.writes());
             }
             Level::WritesFollowReads => {
-                self.keep_program(is_own_read);
-                self.keep_what_was_read();
+                self.add_program_order_edges(is_own_read);
+                self.add_writes_follow_reads_edges();
             }
-            _ => self.keep_program(is_own_read),
+            _ => self.add_program_order_edges(is_own_read),
         }
         std::mem::take(&mut self.items)
     }
 
     /// Adds the read-your-writes edges, from a client's writes to its later reads.
-    fn keep_own_writes(&mut self, client: u16) {
+    fn add_read_your_writes_edges(&mut self, client: u16) {
         let mut written = None;
-        for (place, operation) in self.operations.iter().enumerate() {
-            let Some(item) = self.places[place].filter(|_| operation.client == client) else { continue };
+        for (index, operation) in self.operations.iter().enumerate() {
+            let Some(item) = self.indices[index].filter(|_| operation.client == client) else { continue };
             if operation.action.looks() {
                 self.put_before(written, item);
             }
@@ -298,10 +298,10 @@ impl<'a> Builder<'a> {
 
     /// Adds the writes-follow-reads edges, from the writes that a client has observed to its own later
     /// writes.
-    fn keep_what_was_read(&mut self) {
+    fn add_writes_follow_reads_edges(&mut self) {
         let (kept, mut read) = (self.kept, BTreeMap::new());
-        for (place, operation) in self.operations.iter().enumerate().filter(|it| kept[it.0]) {
-            let source = self.sources[place].and_then(|source| self.places[source]);
+        for (index, operation) in self.operations.iter().enumerate().filter(|it| kept[it.0]) {
+            let source = self.sources[index].and_then(|source| self.indices[source]);
             let before = read.get(&operation.client).copied();
             if source.is_some() {
                 let all = self.add(Item::default());
@@ -310,7 +310,7 @@ impl<'a> Builder<'a> {
                 read.insert(operation.client, all);
             }
             let before = read.get(&operation.client).copied();
-            if let Some(item) = self.places[place].filter(|_| operation.action.writes()) {
+            if let Some(item) = self.indices[index].filter(|_| operation.action.writes()) {
                 self.put_before(before, item);
             }
         }

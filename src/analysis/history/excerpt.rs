@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::solver::{BUILD_COST, Solver};
-use super::{Action, Budget, ELEMENT, Operation, Value};
+use super::{Action, Budget, ELEMENT_TERMINATOR, Operation, Value};
 
 /// Returns the writes to `key` that reads of the values in `found` may have observed. A `None` in `found` is
 /// a failed compare-and-swap, which any other value explains.
@@ -17,15 +17,15 @@ fn visible_writes(
     found: &BTreeSet<Option<Value>>,
     budget: &mut Budget<'_>,
 ) -> Vec<usize> {
-    let action = |place: usize| whole.operations[place].action;
+    let action = |index: usize| whole.operations[index].action;
     let mut writes = whole.by_key[key as usize].clone();
     writes.retain(|&it| action(it).writes());
     if found.contains(&None) {
         return writes;
     }
-    let elements = |value| whole.history.text(value).split_inclusive(ELEMENT);
-    let appended = |place| match action(place) {
-        Action::Append(more) if whole.history.text(more).ends_with(ELEMENT) => elements(more).next(),
+    let elements = |value| whole.history.text(value).split_inclusive(ELEMENT_TERMINATOR);
+    let appended = |index| match action(index) {
+        Action::Append(more) if whole.history.text(more).ends_with(ELEMENT_TERMINATOR) => elements(more).next(),
         _ => None,
     };
     if writes.iter().all(|&it| action(it).stored().is_some()) {
@@ -40,7 +40,7 @@ fn visible_writes(
 
 pub(super) struct Excerpt {
     /// The indices of the excerpt's operations in the full history, in ascending order.
-    places: Vec<usize>,
+    indices: Vec<usize>,
     operations: Vec<Operation>,
     by_key: Vec<Vec<usize>>,
 }
@@ -62,15 +62,15 @@ impl Excerpt {
         let transactions: BTreeSet<u32> = taken.filter_map(|(it, _)| it.transaction).collect();
         let belongs =
             |&it: &usize| is_taken[it] || all[it].transaction.is_some_and(|of| transactions.contains(&of));
-        let places: Vec<usize> = (0..all.len()).filter(belongs).collect();
+        let indices: Vec<usize> = (0..all.len()).filter(belongs).collect();
         let (mut keys, mut operations, mut by_key) = (BTreeMap::new(), Vec::new(), Vec::new());
-        for &place in &places {
-            let key = *keys.entry(all[place].key).or_insert(by_key.len());
+        for &index in &indices {
+            let key = *keys.entry(all[index].key).or_insert(by_key.len());
             by_key.resize(keys.len(), Vec::new());
             by_key[key].push(operations.len());
-            operations.push(Operation { key: key as u32, ..all[place] });
+            operations.push(Operation { key: key as u32, ..all[index] });
         }
-        Self { places, operations, by_key }
+        Self { indices, operations, by_key }
     }
 
     pub(super) fn solver<'a>(&'a self, whole: &Solver<'a>) -> Solver<'a> {
@@ -78,11 +78,11 @@ impl Excerpt {
     }
 
     /// Converts operation indices from the full history to the excerpt.
-    pub(super) fn own(&self, some: &[usize]) -> Vec<usize> {
-        some.iter().filter_map(|place| self.places.binary_search(place).ok()).collect()
+    pub(super) fn in_excerpt(&self, some: &[usize]) -> Vec<usize> {
+        some.iter().filter_map(|place| self.indices.binary_search(place).ok()).collect()
     }
 
     pub(super) fn in_history(&self, own: &[usize]) -> Vec<usize> {
-        own.iter().map(|&it| self.places[it]).collect()
+        own.iter().map(|&it| self.indices[it]).collect()
     }
 }

@@ -63,14 +63,14 @@ pub(super) fn add_edges(
     let order = saturate(&mut graph, &gaps, &versions.written_keys(), budget)
         .map_err(|blamed| versions.with_readers(blamed))?;
     let needed: Vec<bool> = (0..items.len() as u32).map(|item| versions.is_needed(item)).collect();
-    items.iter_mut().zip(needed).for_each(|(item, is_needed)| item.is_free = !is_needed);
+    items.iter_mut().zip(needed).for_each(|(item, is_needed)| item.is_optional = !is_needed);
     items.resize(graph.len(), Item::default());
-    graph.edges[given..].iter().for_each(|edge| items[edge.from as usize].then.push(edge.to));
+    graph.edges[given..].iter().for_each(|edge| items[edge.from as usize].successors.push(edge.to));
     // Each item inherits the best rank among its successors.
     for &item in order.iter().rev() {
         let own = &items[item as usize];
         let rank = if own.steps.is_empty() { u32::MAX } else { own.rank };
-        items[item as usize].rank = own.then.iter().map(|&it| items[it as usize].rank).fold(rank, u32::min);
+        items[item as usize].rank = own.successors.iter().map(|&it| items[it as usize].rank).fold(rank, u32::min);
     }
     Ok(())
 }

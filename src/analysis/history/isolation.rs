@@ -154,7 +154,7 @@ impl Solver<'_> {
     fn interleaved(&self, lines: &[Line], components: &[Component]) -> Vec<usize> {
         let mut calls = vec![0; self.operations.len()];
         for transaction in components.iter().flat_map(|it| &it.transactions) {
-            transaction.operations.iter().for_each(|&place| calls[place] = transaction.call);
+            transaction.operations.iter().for_each(|&index| calls[index] = transaction.call);
         }
         let mut all = Vec::new();
         for line in lines {
@@ -187,8 +187,8 @@ impl Solver<'_> {
     ) -> Option<Vec<usize>> {
         let mut stretched = self.operations.to_vec();
         for transaction in all {
-            for &place in &transaction.operations {
-                (stretched[place].call, stretched[place].answer) = (transaction.call, transaction.answer);
+            for &index in &transaction.operations {
+                (stretched[index].call, stretched[index].answer) = (transaction.call, transaction.answer);
             }
         }
         budget.share(2, |budget| self.stale_read(&self.parts(&stretched, kept), budget))

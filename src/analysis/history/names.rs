@@ -15,7 +15,7 @@ use super::excerpt::Excerpt;
 use super::search::SearchOutcome;
 use super::solver::{Outcome, Solver};
 use super::transactions::{self, Precedence, Transaction};
-use super::{Action, Anomaly, Budget, ELEMENT, Level, Value, anomalies, forced};
+use super::{Action, Anomaly, Budget, ELEMENT_TERMINATOR, Level, Value, anomalies, forced};
 
 /// The maximum number of operations in a counterexample that is classified.
 const MAX_NAMED: usize = 200;
@@ -39,7 +39,7 @@ impl Solver<'_> {
         let budget = &mut Budget::new(MAX_WORK);
         let excerpt = Excerpt::of(self, witness, budget);
         let solver = excerpt.solver(self);
-        let kept = solver.mask(&excerpt.own(witness));
+        let kept = solver.mask(&excerpt.in_excerpt(witness));
         let all = transactions::group(solver.operations, &kept);
         if !keeps(Level::ReadCommitted) && solver.has_dirty_read(&all) {
             return Some(Anomaly::DirtyRead);
@@ -81,10 +81,10 @@ impl Solver<'_> {
         }
         let (keys, locked) = (self.by_key.len(), self.texts.locked());
         let mut items = transactions::items(all, Level::ReadCommitted, Precedence::None, keys as u32, locked);
-        for place in 0..items.len() {
-            let item = &mut items[place];
+        for index in 0..items.len() {
+            let item = &mut items[index];
             // Among the items with operations, only an early read has a successor, namely its commit.
-            if let ([read], &[commit]) = (&item.operations[..], &item.then[..])
+            if let ([read], &[commit]) = (&item.operations[..], &item.successors[..])
                 && reader.operations.contains(read)
             {
                 let steps = std::mem::take(&mut item.steps);
@@ -98,7 +98,7 @@ impl Solver<'_> {
     /// Returns whether two reads of a list diverge, with one of the diverging elements missing from the other
     /// read entirely.
     fn has_lost_append(&self, witness: &[usize]) -> bool {
-        let elements = |value| self.history.text(value).split_inclusive(ELEMENT);
+        let elements = |value| self.history.text(value).split_inclusive(ELEMENT_TERMINATOR);
         let is_lost = |key: u32, one: Value, other: Value| {
             let Some((first, second)) = elements(one).zip(elements(other)).find(|(a, b)| a != b) else {
                 return false;
@@ -129,7 +129,7 @@ impl Solver<'_> {
             Action::Append(more) => {
                 let before = self.history.text(found).strip_suffix(self.history.text(more));
                 before.is_some_and(|it| {
-                    it.is_empty() || it.ends_with(ELEMENT) || !self.history.text(more).ends_with(ELEMENT)
+                    it.is_empty() || it.ends_with(ELEMENT_TERMINATOR) || !self.history.text(more).ends_with(ELEMENT_TERMINATOR)
                 })
             }
             write => write.stored() == Some(found),

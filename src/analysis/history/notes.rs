@@ -6,7 +6,7 @@ use lightcone_engine::base::{EventId, NodeId, Sort, TrueTime};
 use lightcone_engine::sim::{Note, NoteKind, Trace};
 use serde_json::Value as Json;
 
-use super::{Action, ELEMENT, History, Moment};
+use super::{Action, ELEMENT_TERMINATOR, History, Moment};
 
 impl History {
     /// Builds the history of a trace's client operations. Omits unanswered reads, and failed operations,
@@ -26,18 +26,18 @@ impl History {
     fn of_notes(trace: &Trace, has_failed_cas: bool) -> Self {
         let notes: Vec<Note<'_>> = trace.notes().collect();
         let mut ends: Vec<(TrueTime, EventId, usize, bool)> = Vec::new();
-        for (place, note) in notes.iter().enumerate().filter(|(_, note)| note.kind.is_operation()) {
+        for (index, note) in notes.iter().enumerate().filter(|(_, note)| note.kind.is_operation()) {
             let event = |event: Option<EventId>| event.unwrap_or(EventId(u32::MAX));
-            ends.push((note.from, event(note.began), place, false));
-            ends.extend(note.to.map(|to| (to, event(note.ended), place, true)));
+            ends.push((note.from, event(note.began), index, false));
+            ends.extend(note.to.map(|to| (to, event(note.ended), index, true)));
         }
         ends.order();
         let (mut history, mut spelling) = (Self::default(), ValueEncoder::of(&notes));
         let mut called: Vec<Option<usize>> = vec![None; notes.len()];
-        for (instant, &(at, event, place, is_answer)) in (0..).zip(&ends) {
+        for (instant, &(at, event, index, is_answer)) in (0..).zip(&ends) {
             history.moments.push(Moment { at, event: Some(event).filter(|event| event.0 < u32::MAX) });
-            let note = &notes[place];
-            if let Some(operation) = called[place] {
+            let note = &notes[index];
+            if let Some(operation) = called[index] {
                 history.operations[operation].answer = Some(instant);
             } else if !is_answer
                 && (!note.is_refused || has_failed_cas && note.kind == NoteKind::Cas)
@@ -45,8 +45,8 @@ impl History {
             {
                 let added = history.operations.len();
                 history.add(note.node.0, note.words, action, instant, None);
-                history.operations[added].note = place;
-                called[place] = Some(added);
+                history.operations[added].note = index;
+                called[index] = Some(added);
             }
         }
         history.find_transactions(&notes);
@@ -69,13 +69,13 @@ impl History {
     fn find_transactions(&mut self, notes: &[Note<'_>]) {
         let mut last: BTreeMap<NodeId, u32> = BTreeMap::new();
         let mut of_note = vec![None; notes.len()];
-        for (place, note) in notes.iter().enumerate() {
+        for (index, note) in notes.iter().enumerate() {
             if note.kind == NoteKind::Stretch && note.words == "transaction" {
-                last.insert(note.node, place as u32);
+                last.insert(note.node, index as u32);
             }
             let is_within =
                 |&of: &u32| notes[of as usize].to.is_none_or(|to| note.from < to || note.to == Some(to));
-            of_note[place] = last.get(&note.node).copied().filter(is_within);
+            of_note[index] = last.get(&note.node).copied().filter(is_within);
         }
         self.operations.iter_mut().for_each(|operation| operation.transaction = of_note[operation.note]);
     }
@@ -149,7 +149,7 @@ impl<'t> ValueEncoder<'t> {
             _ if note.kind == NoteKind::Append && !value.is_array() => self.element(value),
             Json::Null => String::new(),
             _ if is_empty(value) && (is_appended || !self.is_empty_a_value) => String::new(),
-            Json::String(text) if !text.is_empty() && !text.ends_with(ELEMENT) => {
+            Json::String(text) if !text.is_empty() && !text.ends_with(ELEMENT_TERMINATOR) => {
                 self.wholes.name(value, text)
             }
             _ => self.wholes.name(value, &value.to_string()),
@@ -159,8 +159,8 @@ impl<'t> ValueEncoder<'t> {
     fn element(&mut self, value: &Json) -> String {
         let plain =
             value.as_str().filter(|it| !it.is_empty()).map_or_else(|| value.to_string(), str::to_owned);
-        let mut name = self.elements.name(value, &plain.replace(ELEMENT, " "));
-        name.push(ELEMENT);
+        let mut name = self.elements.name(value, &plain.replace(ELEMENT_TERMINATOR, " "));
+        name.push(ELEMENT_TERMINATOR);
         name
     }
 }

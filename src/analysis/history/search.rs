@@ -73,7 +73,7 @@ struct Search<'a> {
     idle: Vec<Option<u32>>,
     /// For each key, whether it has a failed compare-and-swap, which any value but one explains.
     has_refusal: Vec<bool>,
-    is_quiet: Vec<bool>,
+    is_read_only: Vec<bool>,
     looks: Vec<bool>,
     /// For each item, the number of its predecessors that have not been applied.
     waits: Vec<u32>,
@@ -105,7 +105,7 @@ pub(super) fn search(
     max_steps: usize,
     budget: &mut Budget<'_>,
 ) -> SearchOutcome {
-    let setup = items.iter().map(|item| ITEM_COST + item.then.len() + item.steps.len()).sum::<usize>();
+    let setup = items.iter().map(|item| ITEM_COST + item.successors.len() + item.steps.len()).sum::<usize>();
     if !budget.spend(setup + initial.len()) {
         return SearchOutcome::Undecided;
     }
@@ -120,11 +120,11 @@ impl<'a> Search<'a> {
     fn new(items: &'a [Item], texts: &'a ValueHashes, initial: &[Value], demand: Demand<'a>) -> Self {
         let count = items.len();
         let mut waits = vec![0; count];
-        items.iter().flat_map(|item| &item.then).for_each(|&after| waits[after as usize] += 1);
+        items.iter().flat_map(|item| &item.successors).for_each(|&after| waits[after as usize] += 1);
         let mut free = 0;
         let free_bits = items.iter().map(|item| {
-            free += u32::from(item.is_free);
-            if item.is_free { free - 1 } else { 0 }
+            free += u32::from(item.is_optional);
+            if item.is_optional { free - 1 } else { 0 }
         });
         let free_bits = free_bits.collect();
         let looks: Vec<bool> = items.iter().map(Item::looks).collect();
@@ -142,8 +142,8 @@ impl<'a> Search<'a> {
             is_refused: vec![false; initial.len()],
             idle: vec![None; initial.len()],
             has_refusal,
-            is_quiet: items.iter().map(Item::is_quiet).collect(),
-            open: items.iter().zip(&looks).filter(|(item, looks)| **looks && !item.is_free).count() as u32,
+            is_read_only: items.iter().map(Item::is_read_only).collect(),
+            open: items.iter().zip(&looks).filter(|(item, looks)| **looks && !item.is_optional).count() as u32,
             looks,
             waits,
             next: vec![count as u32; count + 1],
@@ -167,7 +167,7 @@ impl<'a> Search<'a> {
 
     fn run(&mut self, max_steps: usize, budget: &mut Budget<'_>) -> SearchOutcome {
         let (mut frames, mut choices, mut steps) = (Vec::new(), Vec::new(), 0);
-        self.settle();
+        self.apply_matching_reads();
         if self.open == 0 {
             return self.finish();
         }
@@ -187,10 +187,10 @@ impl<'a> Search<'a> {
                 return SearchOutcome::Undecided;
             }
             let Some(item) = choices.pop() else { continue };
-            if !self.take(item) || !self.is_alive(item) {
+            if !self.take(item) || !self.reads_remain_satisfiable(item) {
                 continue;
             }
-            self.settle();
+            self.apply_matching_reads();
             if self.open == 0 {
                 return self.finish();
             }
@@ -206,16 +206,16 @@ impl<'a> Search<'a> {
     fn finish(&mut self) -> SearchOutcome {
         self.take_all(|_, _| true);
         let done = || self.done.iter().map(|&item| &self.items[item as usize]);
-        let mandatory = self.items.iter().filter(|item| !item.is_free).count();
-        match done().filter(|item| !item.is_free).count() == mandatory {
+        let mandatory = self.items.iter().filter(|item| !item.is_optional).count();
+        match done().filter(|item| !item.is_optional).count() == mandatory {
             true => SearchOutcome::Order(done().flat_map(|item| &item.operations).copied().collect()),
             false => SearchOutcome::Nothing,
         }
     }
 
     /// Applies every ready read-only item that matches the current values. This is always safe.
-    fn settle(&mut self) {
-        self.take_all(|search, item| search.is_quiet[item]);
+    fn apply_matching_reads(&mut self) {
+        self.take_all(|search, item| search.is_read_only[item]);
     }
 
     /// Applies all mandatory items that are or become ready, satisfy `is_selected`, and match the current
@@ -227,7 +227,7 @@ impl<'a> Search<'a> {
             && item != end
         {
             self.work += 1;
-            if !is_selected(self, item) || self.items[item].is_free || !self.take(item as u32) {
+            if !is_selected(self, item) || self.items[item].is_optional || !self.take(item as u32) {
                 last = item;
             }
         }
@@ -241,10 +241,10 @@ impl<'a> Search<'a> {
             let item = self.noted[nth];
             let own = &self.items[item as usize];
             let idle = own.writes_to().and_then(|key| self.idle[key]);
-            if self.is_quiet[item as usize] || idle.is_some_and(|idle| idle != item) {
+            if self.is_read_only[item as usize] || idle.is_some_and(|idle| idle != item) {
                 continue;
             }
-            if !own.is_free || self.is_useful(item, &choices[first..]) {
+            if !own.is_optional || self.is_useful(item, &choices[first..]) {
                 choices.push(item);
             }
         }
@@ -273,7 +273,7 @@ impl<'a> Search<'a> {
                 self.is_refused[step.key as usize] = true;
             }
             if let Some(key) = items[item].writes_to().filter(|&key| !self.has_refusal[key])
-                && !items[item].is_free
+                && !items[item].is_optional
                 && !self.texts.can_grow()
                 && !ties.makes.iter().any(|&made| self.demand.is_open(made))
             {
@@ -306,13 +306,13 @@ impl<'a> Search<'a> {
         self.work += others.len();
         let is_same = |other: &u32| {
             let other = &self.items[*other as usize];
-            other.is_free && other.steps == own.steps
+            other.is_optional && other.steps == own.steps
         };
         !others.iter().any(is_same)
     }
 
     /// Returns whether, after applying `item`, every remaining read of its keys can still be satisfied.
-    fn is_alive(&mut self, item: u32) -> bool {
+    fn reads_remain_satisfiable(&mut self, item: u32) -> bool {
         self.items[item as usize].steps.iter().all(|step| {
             self.work += self.demand.cost(step.key);
             self.demand.is_satisfiable(step.key, self.held[step.key as usize])
@@ -335,7 +335,7 @@ impl<'a> Search<'a> {
 
     /// Applies an item, or returns `false` if its reads do not match the current values.
     fn take(&mut self, item: u32) -> bool {
-        let Item { steps, then, .. } = &self.items[item as usize];
+        let Item { steps, successors, .. } = &self.items[item as usize];
         for (nth, step) in steps.iter().enumerate() {
             self.work += READY_COST;
             let held = self.held[step.key as usize];
@@ -352,11 +352,11 @@ impl<'a> Search<'a> {
             self.former.push(held);
             self.hold(step.key, after);
         }
-        self.work += READY_COST * (1 + then.len() + self.demand.ties[item as usize].makes.len());
+        self.work += READY_COST * (1 + successors.len() + self.demand.ties[item as usize].makes.len());
         self.done.push(item);
         self.count(item, true);
         self.unlink(item);
-        for &after in then {
+        for &after in successors {
             self.waits[after as usize] -= 1;
             if self.waits[after as usize] == 0 {
                 self.link(after);
@@ -371,7 +371,7 @@ impl<'a> Search<'a> {
         while self.done.len() > done {
             let Some(item) = self.done.pop() else { return };
             let own = &items[item as usize];
-            for &after in own.then.iter().rev() {
+            for &after in own.successors.iter().rev() {
                 if self.waits[after as usize] == 0 {
                     self.unlink(after);
                 }
@@ -395,7 +395,7 @@ impl<'a> Search<'a> {
 
     fn hold(&mut self, key: u32, content: Content) {
         let held = std::mem::replace(&mut self.held[key as usize], content);
-        self.held_hash ^= held.mixed(key) ^ content.mixed(key);
+        self.held_hash ^= held.hash_with_key(key) ^ content.hash_with_key(key);
     }
 
     /// Appends an item to the ready list.
@@ -416,13 +416,13 @@ impl<'a> Search<'a> {
 
     /// Updates the counters and the state hash when an item is applied (`is_done`) or undone.
     fn count(&mut self, item: u32, is_done: bool) {
-        let place = item as usize;
-        let is_free = self.items[place].is_free;
-        self.demand.count(place, is_free, is_done);
-        if self.looks[place] && !is_free {
+        let index = item as usize;
+        let is_free = self.items[index].is_optional;
+        self.demand.count(index, is_free, is_done);
+        if self.looks[index] && !is_free {
             self.open = if is_done { self.open - 1 } else { self.open + 1 };
         }
-        match self.free_bits[place] {
+        match self.free_bits[index] {
             bit if is_free && bit < MAX_FREE => self.free ^= 1 << bit,
             _ => self.done_hash ^= spread(u64::from(item) + 1),
         }

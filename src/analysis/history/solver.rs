@@ -59,20 +59,20 @@ pub(super) trait Subproblem {
 
 /// The operations on one key, as a separate history whose only key is 0.
 pub(super) struct KeyHistory {
-    places: Vec<usize>,
+    indices: Vec<usize>,
     pub(super) operations: Vec<Operation>,
     pub(super) kept: Vec<bool>,
 }
 
 impl KeyHistory {
     fn in_history(&self, own: Vec<usize>) -> Vec<usize> {
-        own.into_iter().map(|it| self.places[it]).collect()
+        own.into_iter().map(|it| self.indices[it]).collect()
     }
 }
 
 impl Subproblem for KeyHistory {
     fn size(&self) -> usize {
-        self.places.len()
+        self.indices.len()
     }
 
     fn suspects(&self) -> Vec<usize> {
@@ -108,18 +108,18 @@ impl Solver<'_> {
 
     /// Splits the operations by key, skipping keys that have no operation selected by `kept`.
     pub(super) fn parts(&self, operations: &[Operation], kept: &[bool]) -> Vec<KeyHistory> {
-        let part = |places: &Vec<usize>| {
-            let mut places = places.clone();
-            if !places.is_sorted_by_key(|&it| operations[it].call) {
-                places.order_by_key(|&it| operations[it].call);
+        let part = |indices: &Vec<usize>| {
+            let mut indices = indices.clone();
+            if !indices.is_sorted_by_key(|&it| operations[it].call) {
+                indices.order_by_key(|&it| operations[it].call);
             }
             KeyHistory {
-                operations: places.iter().map(|&it| Operation { key: 0, ..operations[it] }).collect(),
-                kept: places.iter().map(|&it| kept[it]).collect(),
-                places,
+                operations: indices.iter().map(|&it| Operation { key: 0, ..operations[it] }).collect(),
+                kept: indices.iter().map(|&it| kept[it]).collect(),
+                indices,
             }
         };
-        self.by_key.iter().filter(|places| places.iter().any(|&it| kept[it])).map(part).collect()
+        self.by_key.iter().filter(|indices| indices.iter().any(|&it| kept[it])).map(part).collect()
     }
 
     pub(super) fn stale_read(&self, parts: &[KeyHistory], budget: &mut Budget<'_>) -> Option<Vec<usize>> {
@@ -160,9 +160,9 @@ impl Solver<'_> {
         let mut all = Vec::new();
         for line in lines {
             let mut moment = 0;
-            for (place, &operation) in line.order.iter().enumerate() {
+            for (index, &operation) in line.order.iter().enumerate() {
                 moment = moment.max(self.operations[operation].call);
-                all.push((moment, place, operation));
+                all.push((moment, index, operation));
             }
         }
         all.order();
@@ -202,12 +202,12 @@ impl Solver<'_> {
         if matches!(level, Level::Causal | Level::WritesFollowReads)
             && let Err(twice) = builder.find_sources(&initial)
         {
-            return self.by_neighbours(level, twice, kept, max_steps, budget);
+            return self.decide_from_other_levels(level, twice, kept, max_steps, budget);
         }
         let mut lines = Vec::new();
         for client in builder.readers() {
             budget.spend(kept.len() * BUILD_COST);
-            match search(&builder.for_one(level, client), self.texts, &initial, max_steps, budget) {
+            match search(&builder.for_client(level, client), self.texts, &initial, max_steps, budget) {
                 SearchOutcome::Nothing => return Outcome::Broken(Vec::new()),
                 SearchOutcome::Undecided => return Outcome::Undecided(Doubt::Limit),
                 SearchOutcome::Order(mut order) => {
@@ -224,7 +224,7 @@ impl Solver<'_> {
 
     /// Decides a causal level from stronger and weaker levels, which is the only way when a read's source is
     /// ambiguous.
-    fn by_neighbours(
+    fn decide_from_other_levels(
         &self,
         level: Level,
         twice: Value,

@@ -26,8 +26,8 @@ pub(super) struct Register<'a> {
 }
 
 impl Register<'_> {
-    fn answer(&self, place: usize) -> Option<u32> {
-        self.operations[place].answer.filter(|_| self.kept[place])
+    fn answer(&self, index: usize) -> Option<u32> {
+        self.operations[index].answer.filter(|_| self.kept[index])
     }
 
     /// Returns a stale read with the operations that make it stale, or a read that no write explains. Returns
@@ -38,10 +38,10 @@ impl Register<'_> {
         let has_appends = all.iter().any(|it| matches!(it.action, Action::Append(_)));
         // The writes of each value, each with the latest reply time among the writes up to it.
         let mut writes: BTreeMap<Value, Vec<(usize, u32)>> = BTreeMap::new();
-        for (place, value) in all.iter().enumerate().filter_map(|(at, it)| Some((at, it.action.stored()?))) {
+        for (index, value) in all.iter().enumerate().filter_map(|(at, it)| Some((at, it.action.stored()?))) {
             let own = writes.entry(value).or_default();
             let latest = own.last().map_or(0, |&(_, latest)| latest);
-            own.push((place, latest.max(self.answer(place).unwrap_or(u32::MAX))));
+            own.push((index, latest.max(self.answer(index).unwrap_or(u32::MAX))));
         }
         let mut answers: Vec<(u32, usize)> =
             (0..all.len()).filter_map(|it| Some((self.answer(it)?, it))).collect();

@@ -112,8 +112,8 @@ fn transactions_are_checked_as_atomic_units() {
 fn witness_contains_only_the_conflicting_operations() {
     let text = "A w1 0-1; B r1 2-3; A w2 4-5; B r2 6-7; C w3 8-9; D r3 10-11; B r2 12-13; A r3 14-15";
     let history = history(text);
-    let least: Vec<String> = history.least(Level::Linearizable).iter().map(|&it| history.says(it)).collect();
-    assert_eq!(least, ["write 2", "write 3", "read 2"]);
+    let min: Vec<String> = history.least(Level::Linearizable).iter().map(|&it| history.says(it)).collect();
+    assert_eq!(min, ["write 2", "write 3", "read 2"]);
     assert_eq!(history.least(Level::ReadYourWrites), [0; 0], "it is kept");
 }
 

@@ -28,7 +28,7 @@ impl Content {
     pub(super) const UNREAD: Self = Self { hash: 0, length: 1 << 31 };
 
     /// Hashes this value together with its key, as one term of the hash of a whole state.
-    pub(super) fn mixed(self, key: u32) -> u64 {
+    pub(super) fn hash_with_key(self, key: u32) -> u64 {
         spread(self.hash ^ (u64::from(self.length) << 32 | u64::from(key)).rotate_left(17))
     }
 }
@@ -41,7 +41,7 @@ pub(super) struct ValueHashes {
     powers: Vec<u64>,
     /// The hash of each prefix of each value, or `None` if the history has no appends. 32 bits are enough,
     /// because a false match only weakens pruning.
-    beginnings: Option<Vec<Vec<u32>>>,
+    prefix_hashes: Option<Vec<Vec<u32>>>,
 }
 
 impl ValueHashes {
@@ -65,7 +65,7 @@ impl ValueHashes {
             powers.push(power);
             beginnings.push(own);
         }
-        Self { contents, powers, beginnings: joined.then_some(beginnings) }
+        Self { contents, powers, prefix_hashes: joined.then_some(beginnings) }
     }
 
     pub(super) fn content(&self, value: Value) -> Content {
@@ -79,7 +79,7 @@ impl ValueHashes {
 
     /// Returns whether the history has appends, so that values can grow.
     pub(super) fn can_grow(&self) -> bool {
-        self.beginnings.is_some()
+        self.prefix_hashes.is_some()
     }
 
     /// Returns a key's content after `action`, or `None` if the action's result contradicts `held`.
@@ -100,7 +100,7 @@ impl ValueHashes {
     /// Returns whether `held` equals `value` or could become it through appends alone.
     pub(super) fn could_become(&self, held: Content, value: Value) -> bool {
         let whole = self.content(value);
-        match &self.beginnings {
+        match &self.prefix_hashes {
             Some(beginnings) if held.length < whole.length => {
                 let last = (held.length as usize).checked_sub(1);
                 last.is_none_or(|last| beginnings[value.0 as usize][last] == held.hash as u32)

@@ -17,7 +17,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use lightcone_engine::base::Sort;
 
-use super::constraints::{Extent, Item, Step, keep_real_time};
+use super::constraints::{Extent, Item, Step, add_real_time_edges};
 use super::{Action, Level, Operation, Value};
 
 /// A transaction, or a single operation outside any transaction.
@@ -56,18 +56,18 @@ pub(super) fn group(operations: &[Operation], kept: &[bool]) -> Vec<Transaction>
     let looks = operations.iter().zip(kept).filter(|(it, kept)| **kept && it.action.looks());
     let read_keys: BTreeSet<u32> = looks.map(|(it, _)| it.key).collect();
     let mut groups: BTreeMap<(Option<u32>, usize), Vec<usize>> = BTreeMap::new();
-    for (place, operation) in operations.iter().enumerate() {
-        let alone = if operation.transaction.is_some() { 0 } else { place };
-        groups.entry((operation.transaction, alone)).or_default().push(place);
+    for (index, operation) in operations.iter().enumerate() {
+        let alone = if operation.transaction.is_some() { 0 } else { index };
+        groups.entry((operation.transaction, alone)).or_default().push(index);
     }
-    let step = |&place: &usize| {
-        let action = match operations[place].action {
-            action if kept[place] => action,
+    let step = |&index: &usize| {
+        let action = match operations[index].action {
+            action if kept[index] => action,
             Action::Swap(_, new) => Action::Write(new),
             action if action.writes() => action,
             _ => return None,
         };
-        Some((place, Step { key: operations[place].key, action }))
+        Some((index, Step { key: operations[index].key, action }))
     };
     let transaction = |places: Vec<usize>| {
         let is_kept = places.iter().any(|&it| kept[it]);
@@ -101,9 +101,9 @@ impl Transaction {
         Item {
             operations: steps.iter().map(|it| it.0).collect(),
             steps: steps.iter().map(|it| it.1).collect(),
-            is_free: self.answer.is_none(),
+            is_optional: self.answer.is_none(),
             rank: self.answer.unwrap_or(u32::MAX),
-            then: Vec::new(),
+            successors: Vec::new(),
         }
     }
 
@@ -152,17 +152,17 @@ pub(super) fn items(
                 } else {
                     start.steps.extend(locks(Action::Swap(Value::NOTHING, locked)));
                     commit.steps.extend(locks(Action::Write(Value::NOTHING)));
-                    items.extend([Item { then: vec![first + 1], ..start }, commit]);
+                    items.extend([Item { successors: vec![first + 1], ..start }, commit]);
                 }
             }
             Level::ReadCommitted => {
                 let [reads, rest] = transaction.split(level);
                 let commit = first + 1 + reads.len() as u32;
                 if !reads.is_empty() {
-                    items.push(Item { then: (first + 1..commit).collect(), ..Item::default() });
+                    items.push(Item { successors: (first + 1..commit).collect(), ..Item::default() });
                 }
                 items.extend(
-                    reads.iter().map(|&read| Item { then: vec![commit], ..transaction.item(&[read]) }),
+                    reads.iter().map(|&read| Item { successors: vec![commit], ..transaction.item(&[read]) }),
                 );
                 items.push(transaction.item(&rest));
             }
@@ -178,12 +178,12 @@ pub(super) fn items(
     }
     extents.order_by_key(|(extent, _)| extent.call);
     match order {
-        Precedence::RealTime => keep_real_time(&mut items, extents.into_iter().map(|(extent, _)| extent)),
+        Precedence::RealTime => add_real_time_edges(&mut items, extents.into_iter().map(|(extent, _)| extent)),
         Precedence::Session => {
             let mut latest: BTreeMap<u16, u32> = BTreeMap::new();
             for (extent, &Transaction { client, .. }) in extents {
                 if let Some(&before) = latest.get(&client) {
-                    items[before as usize].then.push(extent.first);
+                    items[before as usize].successors.push(extent.first);
                 }
                 if extent.answer.is_some() {
                     latest.insert(client, extent.last);
@@ -198,7 +198,7 @@ pub(super) fn items(
                     .into_iter()
                     .for_each(|key| of_key.entry(key).or_default().push(extent));
             }
-            of_key.into_values().for_each(|writers| keep_real_time(&mut items, writers.into_iter()));
+            of_key.into_values().for_each(|writers| add_real_time_edges(&mut items, writers.into_iter()));
         }
         Precedence::None => {}
     }

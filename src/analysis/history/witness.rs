@@ -43,7 +43,7 @@ impl Solver<'_> {
         if Level::ISOLATION.contains(&level) {
             let excerpt = Excerpt::of(self, some, budget);
             let solver = excerpt.solver(self);
-            return Some(solver.judge(level, &solver.mask(&excerpt.own(some)), steps, budget).is_broken());
+            return Some(solver.judge(level, &solver.mask(&excerpt.in_excerpt(some)), steps, budget).is_broken());
         }
         Some(self.judge(level, &self.mask(some), steps, budget).is_broken())
     }
@@ -69,7 +69,7 @@ impl Solver<'_> {
         }
         let operations = if is_isolation {
             let excerpt = Excerpt::of(self, &all, budget);
-            excerpt.in_history(&excerpt.solver(self).minimal(level, excerpt.own(&all), budget))
+            excerpt.in_history(&excerpt.solver(self).minimal(level, excerpt.in_excerpt(&all), budget))
         } else {
             self.minimal(level, all, budget)
         };
@@ -85,7 +85,7 @@ impl Solver<'_> {
         let writes = ddmin_while(&writes, |some| self.refutes(level, &[&reads, some].concat(), budget));
         let mut operations = [reads, writes].concat();
         if Level::ISOLATION.contains(&level) {
-            let atomic = self.atomic_beside(&operations, level, budget);
+            let atomic = self.required_atomic_writes(&operations, level, budget);
             operations.extend(atomic);
             // A transaction's reads show no violation without its writes.
             let own: BTreeSet<u32> =
@@ -120,13 +120,13 @@ impl Solver<'_> {
     }
 
     /// Returns one write from each transaction outside `witness` whose atomicity the violation depends on.
-    fn atomic_beside(&self, witness: &[usize], level: Level, budget: &mut Budget<'_>) -> Vec<usize> {
+    fn required_atomic_writes(&self, witness: &[usize], level: Level, budget: &mut Budget<'_>) -> Vec<usize> {
         let own: BTreeSet<u32> = witness.iter().filter_map(|&it| self.operations[it].transaction).collect();
         let keys: BTreeSet<u32> = witness.iter().map(|&it| self.operations[it].key).collect();
         let mut others: BTreeMap<u32, Vec<usize>> = BTreeMap::new();
-        for (place, operation) in self.operations.iter().enumerate().filter(|(_, it)| it.action.writes()) {
+        for (index, operation) in self.operations.iter().enumerate().filter(|(_, it)| it.action.writes()) {
             if let Some(of) = operation.transaction.filter(|of| !own.contains(of)) {
-                others.entry(of).or_default().push(place);
+                others.entry(of).or_default().push(index);
             }
         }
         others.retain(|_, writes| {

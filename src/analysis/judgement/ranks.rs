@@ -26,11 +26,11 @@ pub(super) struct Ranks {
 impl Ranks {
     /// Ranks `n` events with a clock's comparison function. Returns `None` if any compared pair is
     /// concurrent.
-    pub(super) fn of(n: usize, said: impl Fn(u32, u32) -> CausalOrder) -> Option<Self> {
-        let line = sorted(n as u32, |one, other| said(one, other).into())?;
+    pub(super) fn of(n: usize, reported: impl Fn(u32, u32) -> CausalOrder) -> Option<Self> {
+        let line = sorted(n as u32, |one, other| reported(one, other).into())?;
         let (mut rank, mut sizes) = (vec![0; n], Vec::new());
-        for (place, &event) in line.iter().enumerate() {
-            match place.checked_sub(1).map(|before| said(line[before], event)) {
+        for (index, &event) in line.iter().enumerate() {
+            match index.checked_sub(1).map(|before| reported(line[before], event)) {
                 Some(CausalOrder::Same) => {}
                 _ => sizes.push(0),
             }

@@ -44,9 +44,9 @@ impl<'a> PatternSearch<'a> {
     }
 
     /// Collects the matches by trying every event as the pattern's first.
-    pub(super) fn run(mut self, steps_most: u64) -> Matches {
+    pub(super) fn run(mut self, max_steps: u64) -> Matches {
         let mut matches = Matches::default();
-        self.steps = steps_most;
+        self.steps = max_steps;
         for event in self.trace.events() {
             let candidates = self.by_message(event, &self.pattern.roles[0]);
             if candidates.into_iter().any(|candidate| self.take(0, candidate)) {
@@ -69,20 +69,20 @@ impl<'a> PatternSearch<'a> {
 
     /// Tries `candidate` for the role at the given position in the matching order, and then matches the
     /// remaining roles. Keeps the assignments on success, and undoes them otherwise.
-    fn take(&mut self, place: usize, candidate: Candidate) -> bool {
+    fn take(&mut self, index: usize, candidate: Candidate) -> bool {
         self.steps = self.steps.saturating_sub(1);
         let pattern = self.pattern;
-        let role = pattern.order[place];
+        let role = pattern.order[index];
         let Role { lane, what, .. } = &pattern.roles[role];
         let (event, message) = candidate;
         let before = (self.nodes.clone(), self.messages.clone());
         let fits = self.steps > 0
-            && self.give_lane(*lane, self.trace.node(event))
-            && self.give_message(*what, message)
-            && self.is_like(role, event);
+            && self.bind_lane(*lane, self.trace.node(event))
+            && self.bind_message(*what, message)
+            && self.matches_role(role, event);
         if fits {
             self.events[role] = Some(event);
-            if self.go_on(place + 1) {
+            if self.advance(index + 1) {
                 return true;
             }
             self.events[role] = None;
@@ -91,15 +91,15 @@ impl<'a> PatternSearch<'a> {
         false
     }
 
-    fn go_on(&mut self, place: usize) -> bool {
-        match self.pattern.order.get(place) {
+    fn advance(&mut self, index: usize) -> bool {
+        match self.pattern.order.get(index) {
             None => true,
-            Some(&role) => self.candidates(role).into_iter().any(|candidate| self.take(place, candidate)),
+            Some(&role) => self.candidates(role).into_iter().any(|candidate| self.take(index, candidate)),
         }
     }
 
     /// Binds a pattern lane to `node`. Returns `false` if either is already bound to something else.
-    fn give_lane(&mut self, lane: usize, node: NodeId) -> bool {
+    fn bind_lane(&mut self, lane: usize, node: NodeId) -> bool {
         match self.nodes[lane] {
             Some(known) => known == node,
             None if self.nodes.contains(&Some(node)) => false,
@@ -112,7 +112,7 @@ impl<'a> PatternSearch<'a> {
 
     /// Binds a pattern message to a trace message, and its lanes to that message's nodes. Returns `false` on
     /// a conflict.
-    fn give_message(&mut self, what: EventMatcher, message: Option<MessageId>) -> bool {
+    fn bind_message(&mut self, what: EventMatcher, message: Option<MessageId>) -> bool {
         let (EventMatcher::Send(own) | EventMatcher::Receive(own), Some(message)) = (what, message) else {
             return !matches!(what, EventMatcher::Send(_) | EventMatcher::Receive(_));
         };
@@ -123,8 +123,8 @@ impl<'a> PatternSearch<'a> {
         let is_free = !self.messages.contains(&Some(message));
         let fits = is_free
             && (!is_lost || self.trace.state(message) == MessageState::Lost)
-            && self.give_lane(from, self.trace.sender(message))
-            && self.give_lane(to, self.trace.receiver(message));
+            && self.bind_lane(from, self.trace.sender(message))
+            && self.bind_lane(to, self.trace.receiver(message));
         if fits {
             self.messages[own] = Some(message);
         }
@@ -133,7 +133,7 @@ impl<'a> PatternSearch<'a> {
 
     /// Returns whether `event` has the role's kind and text, and the right causal relation to all events
     /// matched so far.
-    fn is_like(&self, role: usize, event: EventId) -> bool {
+    fn matches_role(&self, role: usize, event: EventId) -> bool {
         let Role { what, text, .. } = &self.pattern.roles[role];
         let is_kind = match what {
             EventMatcher::Kind(kind) => self.trace.kind(event) == *kind,

@@ -153,8 +153,8 @@ impl Problem {
                 .iter()
                 .all(|&event| messages.iter().any(|message| message.to == event && !is_marker(message))),
             (Task::Arrows, Answer::Arrows(arrows)) => {
-                arrows.iter().enumerate().all(|(place, &(from, to))| {
-                    from < to && to < events.len() && arrows[..place].iter().all(|(_, other)| *other != to)
+                arrows.iter().enumerate().all(|(index, &(from, to))| {
+                    from < to && to < events.len() && arrows[..index].iter().all(|(_, other)| *other != to)
                 })
             }
             (Task::Cut(_), Answer::Cut { counts, .. }) => {
@@ -171,11 +171,11 @@ impl Problem {
             (Task::Construct(_), Answer::Run(run)) => {
                 run.events.len() <= MAX_EVENTS && run.events.iter().all(|event| event.at <= MAX_COLUMN)
             }
-            (Task::Holdback, Answer::Waits(waits)) => waits.iter().enumerate().all(|(place, &(from, to))| {
+            (Task::Holdback, Answer::Waits(waits)) => waits.iter().enumerate().all(|(index, &(from, to))| {
                 [from, to].iter().all(|&end| messages.iter().any(|message| message.to == end))
                     && from < to
                     && events[from].lane == events[to].lane
-                    && waits[..place].iter().all(|(other, _)| *other != from)
+                    && waits[..index].iter().all(|(other, _)| *other != from)
             }),
             (Task::History(all), Answer::History { holds, chosen })
                 if has_times(all) || holds[0] == Some(false) =>
@@ -183,7 +183,7 @@ impl Problem {
                 chosen
                     .iter()
                     .enumerate()
-                    .all(|(place, nth)| *nth < all.len() && !chosen[..place].contains(nth))
+                    .all(|(index, nth)| *nth < all.len() && !chosen[..index].contains(nth))
             }
             (Task::RaftLogs(logs), Answer::Logs { can_win, safe }) => {
                 can_win.len() == logs.len()

@@ -35,7 +35,7 @@ pub(super) fn mark(figure: &Figure, drawn: &[(usize, usize)]) -> GradeResult {
                 .send_of(at)
                 .is_some_and(|real| figure.lane(real) != figure.lane(send) && figure.before(send, real))
         };
-        let (slip, says) = match send {
+        let (kind, says) = match send {
             None => (MistakeKind::Other, say!("practice.arrows.missing", event, lane)),
             Some(send) if is_hearsay(send) => {
                 (MistakeKind::Hearsay, say!("practice.arrows.hearsay", event, lane, send = figure.name(send)))
@@ -48,7 +48,7 @@ pub(super) fn mark(figure: &Figure, drawn: &[(usize, usize)]) -> GradeResult {
         let mut working = update.rows(figure, at, send);
         working.push(Row::new(translated!("practice.working.arrows"), &got));
         let events = [at].into_iter().chain(send).collect();
-        return Err(Box::new(Mistake { slip, says, events, evidence: Vec::new(), working, entries }));
+        return Err(Box::new(Mistake { kind, says, events, evidence: Vec::new(), working, entries }));
     }
     Ok(())
 }

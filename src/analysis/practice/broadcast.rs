@@ -9,7 +9,7 @@ use crate::lettered::Run;
 
 /// Returns the first `(send, lane)` for which the lane does not receive the message exactly once. The
 /// sender's own lane must instead receive it `own_copies` times.
-pub(super) fn stray(figure: &Figure, own_copies: usize) -> Option<(usize, usize)> {
+pub(super) fn first_irregular_send(figure: &Figure, own_copies: usize) -> Option<(usize, usize)> {
     let messages = &figure.run.messages;
     let is_stray = |&(send, lane): &(usize, usize)| {
         let copies = messages.iter().filter(|it| it.from == send && figure.lane(it.to) == lane).count();
@@ -19,7 +19,7 @@ pub(super) fn stray(figure: &Figure, own_copies: usize) -> Option<(usize, usize)
 }
 
 pub(super) fn task(figure: &Figure) -> Result<Task, String> {
-    match stray(figure, 1) {
+    match first_irregular_send(figure, 1) {
         Some((send, lane)) => Err(say!(
             "practice.figure.no-broadcast",
             sender = figure.lane_name(send),
@@ -35,12 +35,12 @@ pub(super) fn mark(figure: &Figure, holds: [Option<bool>; 3], pair: &[usize]) ->
     messages.retain(|message| figure.lane(message.from) != figure.lane(message.to));
     let without_own = Run { messages, ..figure.run.clone() };
     let mut verdicts = Order::ALL.into_iter().zip(holds);
-    if mistake.slip != MistakeKind::Unfinished
+    if mistake.kind != MistakeKind::Unfinished
         && let Some((order, Some(true))) =
             verdicts.find(|(order, holds)| Some(order.violations(figure).is_empty()) != *holds)
         && order.violations(&Figure::of(&without_own)).is_empty()
     {
-        mistake.slip = MistakeKind::OwnCopy;
+        mistake.kind = MistakeKind::OwnCopy;
         mistake.says = [&mistake.says, translated!("practice.broadcast.own-copy")].join(" ");
     }
     Err(mistake)

@@ -86,14 +86,14 @@ impl Builder {
         let mut run = self.run;
         let mut order: Vec<usize> = (0..run.events.len()).collect();
         order.order_by_key(|&event| (run.events[event].lane, event));
-        for (place, &event) in order.iter().enumerate() {
+        for (index, &event) in order.iter().enumerate() {
             // Skip l and o, which look like digits.
-            run.events[event].name = name("abcdefghijkmnpqrstuvwxyz", place);
+            run.events[event].name = name("abcdefghijkmnpqrstuvwxyz", index);
         }
         order.order_by_key(|&event| (run.events[event].at, event));
         let mut places = vec![0; order.len()];
-        for (place, &event) in order.iter().enumerate() {
-            places[event] = place;
+        for (index, &event) in order.iter().enumerate() {
+            places[event] = index;
         }
         run.events = order.iter().map(|&event| run.events[event].clone()).collect();
         for message in &mut run.messages {
@@ -105,7 +105,7 @@ impl Builder {
 }
 
 /// Returns the letter with the given index, adding a numeric suffix once `letters` is exhausted.
-fn name(letters: &str, place: usize) -> String {
-    let (round, letter) = (place / letters.len(), &letters[place % letters.len()..][..1]);
+fn name(letters: &str, index: usize) -> String {
+    let (round, letter) = (index / letters.len(), &letters[index % letters.len()..][..1]);
     if round == 0 { letter.to_owned() } else { format!("{letter}{}", round + 1) }
 }

@@ -149,7 +149,7 @@ impl Property {
                 .find(|&pair| is_relayed(figure, pair))
                 .map(|(first, second)| figure.chain(first, second)),
             Self::LowerStamp => {
-                pairs.find(|&pair| is_lower_yet_apart(figure, pair)).map(|it| vec![it.0, it.1])
+                pairs.find(|&pair| is_concurrent_with_different_stamps(figure, pair)).map(|it| vec![it.0, it.1])
             }
             Self::Vector => {
                 figure.events().find(|&event| figure.causality.vector(id(event)) == VECTOR).map(|it| vec![it])
@@ -178,7 +178,7 @@ impl Property {
                 require(holds, translated!("practice.construct.relay.missed"))
             }
             Self::LowerStamp => {
-                let holds = pairs.any(|pair| is_lower_yet_apart(figure, pair));
+                let holds = pairs.any(|pair| is_concurrent_with_different_stamps(figure, pair));
                 require(holds, translated!("practice.construct.lower-stamp.missed"))
             }
             Self::NotFifo => Order::Fifo.mark(figure, false),
@@ -221,12 +221,12 @@ fn is_relayed(figure: &Figure, (first, second): (usize, usize)) -> bool {
     figure.before(first, second) && is_misleading(&figure.trace, &figure.causality, id(first), id(second))
 }
 
-fn is_lower_yet_apart(figure: &Figure, (first, second): (usize, usize)) -> bool {
+fn is_concurrent_with_different_stamps(figure: &Figure, (first, second): (usize, usize)) -> bool {
     let lamport = |event| figure.causality.lamport(id(event));
     !figure.before(first, second) && lamport(first) != lamport(second)
 }
 
-fn is_apart(figure: &Figure, one: usize, other: usize) -> bool {
+fn is_concurrent(figure: &Figure, one: usize, other: usize) -> bool {
     one != other && !figure.before(one, other) && !figure.before(other, one)
 }
 
@@ -234,7 +234,7 @@ fn is_apart(figure: &Figure, one: usize, other: usize) -> bool {
 fn bystander(figure: &Figure) -> Option<[usize; 3]> {
     figure.run.messages.iter().find_map(|message| {
         let (from, to) = (message.from, message.to);
-        let event = figure.events().find(|&it| is_apart(figure, it, from) && is_apart(figure, it, to))?;
+        let event = figure.events().find(|&it| is_concurrent(figure, it, from) && is_concurrent(figure, it, to))?;
         Some([event, from, to])
     })
 }
@@ -249,7 +249,7 @@ fn mark_concurrent(figure: &Figure) -> GradeResult {
     let Some(third) = figure.events().rfind(|&event| event != from && event != to) else {
         return require(false, translated!("practice.construct.concurrent.alone"));
     };
-    let end = if is_apart(figure, third, from) { to } else { from };
+    let end = if is_concurrent(figure, third, from) { to } else { from };
     let chain = figure.chain(third, end);
     let says = say!(
         "practice.construct.concurrent.missed",

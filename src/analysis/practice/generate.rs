@@ -112,12 +112,12 @@ impl Problem {
                 Kind::Broadcast => random_run(Shape { broadcast: Some(verdicts), ..shape }, true, &mut dice),
                 Kind::Holdback => random_run(shape, true, &mut dice),
                 Kind::History => {
-                    let all = until(|| history::generate(size, variety, &mut dice));
+                    let all = retry_until_some(|| history::generate(size, variety, &mut dice));
                     let processes = all.iter().map(|it| it.process + 1).max().unwrap_or(0);
                     return Self::on_lanes((0..processes).map(history::process_name), Task::History(all));
                 }
                 Kind::RaftLogs => {
-                    let logs = until(|| raft_logs::generate(size, variety > 0, &mut dice));
+                    let logs = retry_until_some(|| raft_logs::generate(size, variety > 0, &mut dice));
                     return Self::on_lanes((0..logs.len()).map(raft_logs::server_name), Task::RaftLogs(logs));
                 }
                 _ => random_run(shape, false, &mut dice),
@@ -155,7 +155,7 @@ impl Problem {
     }
 }
 
-fn until<T>(mut attempt: impl FnMut() -> Option<T>) -> T {
+fn retry_until_some<T>(mut attempt: impl FnMut() -> Option<T>) -> T {
     loop {
         if let Some(found) = attempt() {
             return found;

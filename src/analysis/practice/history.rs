@@ -151,7 +151,7 @@ fn chain(all: &[Operation], from: usize, to: usize) -> Option<Vec<usize>> {
 /// For causal consistency, they form a chain from a write, through a later write, to a read of the old value.
 /// All textbook definitions agree on that case. For other levels, they are two pairs that order two values in
 /// opposite ways, or one pair that ends in a read of the initial 0.
-fn clash(all: &[Operation], level: Level) -> Option<Vec<usize>> {
+fn simple_violation(all: &[Operation], level: Level) -> Option<Vec<usize>> {
     let every = || (0..all.len()).flat_map(|one| (0..all.len()).map(move |other| [one, other]));
     let differ = || {
         every().filter(|&[one, other]| {
@@ -181,7 +181,7 @@ fn clash(all: &[Operation], level: Level) -> Option<Vec<usize>> {
 
 /// Explains why a history violates `level`, given that it satisfies the next weaker one.
 fn why_broken(all: &[Operation], level: Level) -> Box<Mistake> {
-    let clash = clash(all, level).unwrap_or_default();
+    let clash = simple_violation(all, level).unwrap_or_default();
     let (name, process) = (|nth: usize| all[nth].name(), |nth: usize| all[nth].process_name());
     let (slip, says) = match (level, &clash[..]) {
         (Level::Linearizable, &[new, read]) => {
@@ -204,13 +204,13 @@ fn why_broken(all: &[Operation], level: Level) -> Box<Mistake> {
             let write = clash.iter().rfind(|&&nth| replaces(&all[nth])).map_or(read, |nth| *nth);
             (MistakeKind::MissedChain, say!("practice.history.overwritten", write = name(write), read = name(read)))
         }
-        _ => return unexplained(all, level),
+        _ => return fallback_explanation(all, level),
     };
     Mistake::new(slip, says, &Vec::from_iter(clash.last().copied()), &clash)
 }
 
 /// Builds the fallback explanation: a minimal set of reads that together violate `level`.
-fn unexplained(all: &[Operation], level: Level) -> Box<Mistake> {
+fn fallback_explanation(all: &[Operation], level: Level) -> Box<Mistake> {
     let mut needed = Vec::from_iter((0..all.len()).filter(|&nth| !all[nth].is_write));
     for read in needed.clone() {
         if judge(all, level, &|other| other != read && needed.contains(&other)).is_broken() {
@@ -276,16 +276,16 @@ fn has_trap(all: &[Operation], size: Size, broken: usize) -> bool {
             order.order_by_key(|&nth| (key(&all[nth]), nth));
             mark_order(all, LEVELS[0], &order).is_err()
         };
-        return clash(all, LEVELS[0]).is_none()
+        return simple_violation(all, LEVELS[0]).is_none()
             && fails(|it| it.start)
             && fails(|it| it.end)
             && solve(all).0 == 0;
     };
     // The cheap `clash` tests avoid most calls to the checker.
-    let Some(reason) = clash(all, level) else { return false };
+    let Some(reason) = simple_violation(all, level) else { return false };
     let is_plain = level == Level::Causal && reason.len() < if size == Size::Small { 3 } else { 4 };
     if is_plain
-        || LEVELS[broken..].iter().any(|&weaker| clash(all, weaker).is_some())
+        || LEVELS[broken..].iter().any(|&weaker| simple_violation(all, weaker).is_some())
         || solve(all).0 != broken
     {
         return false;
@@ -343,7 +343,7 @@ pub(super) fn mark(all: &[Operation], holds: [Option<bool>; 3], chosen: &[usize]
         (1, _) if denied > 1 => {
             wrong(MistakeKind::Unconstrained, translated!("practice.history.is-sequential"), &order)
         }
-        (2, _) if denied > 2 && clash(all, LEVELS[1]).is_none() => {
+        (2, _) if denied > 2 && simple_violation(all, LEVELS[1]).is_none() => {
             wrong(MistakeKind::Other, translated!("practice.history.own-orders"), &[])
         }
         (2, _) if denied > 2 => wrong(
@@ -367,14 +367,14 @@ pub fn is_sequential_order(all: &[Operation], order: &[usize]) -> bool {
 }
 
 fn mark_order(all: &[Operation], level: Level, order: &[usize]) -> GradeResult {
-    for (place, &nth) in order.iter().enumerate() {
+    for (index, &nth) in order.iter().enumerate() {
         let own = &all[nth];
-        let latest = order[..place]
+        let latest = order[..index]
             .iter()
             .copied()
             .rfind(|&it| all[it].is_write && all[it].register() == own.register());
         let skipped = |level: Level| {
-            (0..all.len()).find(|it| all[*it].precedes(own, level) && !order[..place].contains(it))
+            (0..all.len()).find(|it| all[*it].precedes(own, level) && !order[..index].contains(it))
         };
         let held = latest.map_or(0, |write| all[write].value);
         let (slip, says, evidence) = if let Some(it) = skipped(Level::Sequential) {

@@ -24,10 +24,10 @@ impl Replay {
             let (lane, mut vector) = (figure.lane(event), replay.before(figure, event));
             vector[lane] += u32::from(is_send(figure, event));
             held.extend(figure.send_of(event).map(|send| (event, send)));
-            while let Some(place) = held.iter().position(|&(arrival, send)| {
+            while let Some(index) = held.iter().position(|&(arrival, send)| {
                 figure.lane(arrival) == lane && replay.missing(figure, send, &vector).is_none()
             }) {
-                let (arrival, send) = held.remove(place);
+                let (arrival, send) = held.remove(index);
                 vector[figure.lane(send)] += 1;
                 replay.waits.extend((arrival != event).then_some((arrival, event)));
             }
@@ -65,7 +65,7 @@ fn overtakers(figure: &Figure) -> impl Iterator<Item = usize> {
 }
 
 pub(super) fn task(figure: &Figure) -> Result<Task, String> {
-    if let Some((send, lane)) = broadcast::stray(figure, 0) {
+    if let Some((send, lane)) = broadcast::first_irregular_send(figure, 0) {
         let (sender, lane) = (figure.lane_name(send), &figure.run.lanes[lane]);
         Err(say!("practice.figure.no-multicast", sender, lane))
     } else if Replay::of(figure).waits.is_empty() {

@@ -86,7 +86,7 @@ impl MistakeKind {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mistake {
     /// The category of the mistake.
-    pub slip: MistakeKind,
+    pub kind: MistakeKind,
     /// The explanation shown to the learner.
     pub says: String,
     /// The events at which the mistake occurs. A message is included if both its ends are.
@@ -115,9 +115,9 @@ impl Row {
 }
 
 impl Mistake {
-    pub(super) fn new(slip: MistakeKind, says: String, events: &[usize], evidence: &[usize]) -> Box<Self> {
+    pub(super) fn new(kind: MistakeKind, says: String, events: &[usize], evidence: &[usize]) -> Box<Self> {
         let (events, evidence) = (events.to_vec(), evidence.to_vec());
-        Box::new(Self { slip, says, events, evidence, working: Vec::new(), entries: Vec::new() })
+        Box::new(Self { kind, says, events, evidence, working: Vec::new(), entries: Vec::new() })
     }
 
     pub(super) fn unfinished(says: &str) -> GradeResult {

@@ -32,8 +32,8 @@ impl Clock {
         Update {
             own: entry(event),
             sender: send.map(entry),
-            had: stamp(figure.previous(event)),
-            brought: stamp(send),
+            previous: stamp(figure.previous(event)),
+            received: stamp(send),
         }
     }
 }
@@ -42,16 +42,16 @@ impl Clock {
 pub(super) struct Update {
     own: usize,
     sender: Option<usize>,
-    had: Vec<u32>,
+    previous: Vec<u32>,
     /// The timestamp of the received message, or all zeros if there is none.
-    brought: Vec<u32>,
+    received: Vec<u32>,
 }
 
 impl Update {
     /// Returns the timestamp obtained by merging each entry with `merge(index, local, received)` and then
     /// incrementing the process's own entry.
     fn ticked(&self, merge: &dyn Fn(usize, u32, u32) -> u32) -> Vec<u32> {
-        let entries = self.had.iter().zip(&self.brought).enumerate();
+        let entries = self.previous.iter().zip(&self.received).enumerate();
         entries
             .map(|(entry, (&had, &brought))| merge(entry, had, brought) + u32::from(entry == self.own))
             .collect()
@@ -63,12 +63,12 @@ impl Update {
 
     /// Returns the number of entries that the received message increases.
     pub fn raised(&self) -> usize {
-        self.had.iter().zip(&self.brought).filter(|(had, brought)| brought > had).count()
+        self.previous.iter().zip(&self.received).filter(|(had, brought)| brought > had).count()
     }
 
-    fn slip(&self, typed: &[u32]) -> Option<MistakeKind> {
+    fn mistake_kind(&self, typed: &[u32]) -> Option<MistakeKind> {
         let gives = |merge: &dyn Fn(usize, u32, u32) -> u32| self.ticked(merge) == typed;
-        let unticked = self.had.iter().zip(&self.brought).map(|(had, brought)| had.max(brought));
+        let unticked = self.previous.iter().zip(&self.received).map(|(had, brought)| had.max(brought));
         Some(if self.result() == typed {
             return None;
         } else if unticked.eq(typed) {
@@ -100,29 +100,29 @@ impl Update {
             None => say!("practice.working.starts", lane),
         };
         let brings =
-            |send| Row::new(say!("practice.working.brings", event = figure.name(send)), &self.brought);
-        [Row::new(had, &self.had)].into_iter().chain(send.map(brings)).collect()
+            |send| Row::new(say!("practice.working.brings", event = figure.name(send)), &self.received);
+        [Row::new(had, &self.previous)].into_iter().chain(send.map(brings)).collect()
     }
 }
 
 /// Classifies the mistake in the Lamport timestamp `given` for an event of any trace. Returns `None` if it is
 /// correct.
-pub fn lamport_slip(trace: &Trace, causality: &Causality, event: EventId, given: u64) -> Option<MistakeKind> {
+pub fn lamport_mistake(trace: &Trace, causality: &Causality, event: EventId, given: u64) -> Option<MistakeKind> {
     let stamp = |event: Option<EventId>| vec![event.map_or(0, |event| causality.lamport(event) as u32)];
     let send = trace.cause_elsewhere(event);
     let update =
-        Update { own: 0, sender: send.map(|_| 0), had: stamp(trace.previous(event)), brought: stamp(send) };
+        Update { own: 0, sender: send.map(|_| 0), previous: stamp(trace.previous(event)), received: stamp(send) };
     // An event of an imported log may have more than these two direct causes.
-    (given != causality.lamport(event)).then(|| update.slip(&[given as u32]).unwrap_or(MistakeKind::Other))
+    (given != causality.lamport(event)).then(|| update.mistake_kind(&[given as u32]).unwrap_or(MistakeKind::Other))
 }
 
 /// Explains a common mistake that applies to both Lamport and vector clocks, or returns `None` for other
 /// mistakes. `place` is the phrase that opens the sentence.
-pub fn explain_stamp(slip: MistakeKind, place: &str, lane: &str) -> Option<String> {
-    match slip {
-        MistakeKind::NoTick => Some(say!("practice.stamps.no-tick", place)),
-        MistakeKind::NoMaximum => Some(say!("practice.stamps.no-maximum", place, lane)),
-        MistakeKind::Sum => Some(say!("practice.stamps.sum", place)),
+pub fn explain_stamp(kind: MistakeKind, event_name: &str, lane: &str) -> Option<String> {
+    match kind {
+        MistakeKind::NoTick => Some(say!("practice.stamps.no-tick", place = event_name)),
+        MistakeKind::NoMaximum => Some(say!("practice.stamps.no-maximum", place = event_name, lane)),
+        MistakeKind::Sum => Some(say!("practice.stamps.sum", place = event_name)),
         _ => None,
     }
 }
@@ -140,12 +140,12 @@ pub(super) fn has_trap(figure: &Figure, clock: Clock, size: Size) -> bool {
         figure.run.messages.iter().any(|message| test(clock.update(figure, message.to, Some(message.from))))
     };
     let knows_more = |update: Update| {
-        figure.lanes().any(|entry| entry != update.own && update.had[entry] > update.brought[entry])
+        figure.lanes().any(|entry| entry != update.own && update.previous[entry] > update.received[entry])
     };
     let has_trap = match clock {
         // If the clocks differ by one, a forgotten maximum is indistinguishable from a forgotten increment.
         Clock::Lamport => {
-            any(&|update| update.brought[0] > update.had[0] + 1) && any(&|update| update.had > update.brought)
+            any(&|update| update.received[0] > update.previous[0] + 1) && any(&|update| update.previous > update.received)
         }
         Clock::Vector => any(&|update| update.raised() > 1) && (size == Size::Small || any(&knows_more)),
     };
@@ -170,11 +170,11 @@ fn mark_event(figure: &Figure, clock: Clock, at: usize, cells: &[Option<u32>]) -
     let update = clock.update(figure, at, send);
     // An empty box is not wrong.
     let typed: Vec<u32> = cells.iter().zip(&right).map(|(cell, right)| cell.unwrap_or(*right)).collect();
-    let Some(slip) = update.slip(&typed) else { return Ok(()) };
+    let Some(kind) = update.mistake_kind(&typed) else { return Ok(()) };
     let entries: Vec<usize> = (0..right.len()).filter(|&entry| typed[entry] != right[entry]).collect();
     let (event, lane) = (figure.name(at), figure.lane_name(at));
-    let usual = explain_stamp(slip, &say!("practice.stamps.at", event), lane);
-    let says = usual.unwrap_or_else(|| match (slip, send) {
+    let usual = explain_stamp(kind, &say!("practice.stamps.at", event), lane);
+    let says = usual.unwrap_or_else(|| match (kind, send) {
         (MistakeKind::SenderOnly, Some(send)) => {
             say!(
                 "practice.stamps.sender-only",
@@ -196,5 +196,5 @@ fn mark_event(figure: &Figure, clock: Clock, at: usize, cells: &[Option<u32>]) -
     let mut working = update.rows(figure, at, send);
     working.push(Row { label, cells });
     let evidence = figure.previous(at).into_iter().chain(send).collect();
-    Err(Box::new(Mistake { slip, says, events: vec![at], evidence, working, entries }))
+    Err(Box::new(Mistake { kind, says, events: vec![at], evidence, working, entries }))
 }

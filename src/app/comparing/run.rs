@@ -10,7 +10,7 @@ use lightcone_analysis::{Causality, Comparison, ComparisonTask, Stamps};
 use lightcone_engine::base::{EventId, TrueTime};
 use lightcone_engine::sim::{Action, Engine, Position, Recording, Trace};
 
-use super::runs::AT_ONCE;
+use super::runs::MAX_IMMEDIATE_EVENTS;
 use super::spec::ComparedRunSpec;
 use crate::session::after_turn;
 
@@ -35,7 +35,7 @@ impl ComparedRun {
     pub(super) fn new(spec: Arc<ComparedRunSpec>, run: Recording) -> Self {
         let trace = run.engine().trace();
         let nothing = Trace::of_log(trace.names().to_vec());
-        let read = if trace.len() < AT_ONCE { trace } else { &nothing };
+        let read = if trace.len() < MAX_IMMEDIATE_EVENTS { trace } else { &nothing };
         let (causality, stamps) = (Causality::of(read), Stamps::of(read));
         let comparison = OnceCell::new();
         Self { spec, run, causality, stamps, comparison, task: None, chosen: None, is_behind: false }
@@ -84,14 +84,14 @@ impl ComparedRun {
 
     /// Moves this run towards the current run's time and turn, by at most `turns_most` turns. `held` is the
     /// action that the current run is about to apply; if this run has it too, it stays unapplied.
-    pub(super) fn keep_up(&mut self, (now, turn): (TrueTime, u64), held: Option<&Action>, turns_most: u32) {
+    pub(super) fn keep_up(&mut self, (now, turn): (TrueTime, u64), held: Option<&Action>, max_turns: u32) {
         self.comparison.take();
         self.task = None;
         if self.is_beyond(now, turn, held) {
             rewind(&mut self.run, now, turn);
         }
         self.is_behind = false;
-        for left in (0..turns_most).rev() {
+        for left in (0..max_turns).rev() {
             let actions = self.run.engine().tape().actions();
             let next = actions.get(self.run.position().actions);
             let is_due = |at: TrueTime| at < now || (at == now && self.run.position().turn < turn);
@@ -111,17 +111,17 @@ impl ComparedRun {
 
     /// Advances the analysis of this run, and then its comparison with the trace `here`, by about
     /// `events_most` events. Returns whether the comparison is complete.
-    pub(super) fn go_on_comparing(&mut self, here: &Trace, events_most: usize) -> bool {
+    pub(super) fn advance_comparison(&mut self, here: &Trace, max_events: usize) -> bool {
         let Self { comparison, task, run, causality, stamps, .. } = self;
         if comparison.get().is_some() {
             return true;
         }
         let there = run.engine().trace();
-        if !causality.read_on(there, events_most) || !stamps.read_on(there, events_most) {
+        if !causality.read_on(there, max_events) || !stamps.read_on(there, max_events) {
             return false;
         }
         let done =
-            task.get_or_insert_with(|| ComparisonTask::new(here, there)).step(here, there, events_most);
+            task.get_or_insert_with(|| ComparisonTask::new(here, there)).step(here, there, max_events);
         let Some(done) = done else { return false };
         *task = None;
         comparison.set(done).is_ok()

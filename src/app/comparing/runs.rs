@@ -15,7 +15,7 @@ const MAX_TURNS: u32 = 2_048;
 
 /// If the runs have fewer events than this in total, they are compared immediately, which takes a few
 /// milliseconds.
-pub(super) const AT_ONCE: usize = 20_000;
+pub(super) const MAX_IMMEDIATE_EVENTS: usize = 20_000;
 
 /// The number of events of long runs compared per tick, which takes about two milliseconds.
 const SLICE: usize = 1 << 12;
@@ -33,8 +33,8 @@ impl ComparedRuns {
 
     /// Returns the comparison of the current trace `here` with the run at the given index, or `None` while an
     /// incremental comparison is unfinished.
-    pub(crate) fn comparison(&self, place: usize, here: &Trace) -> Option<&Comparison> {
-        let run = self.runs.get(place)?;
+    pub(crate) fn comparison(&self, index: usize, here: &Trace) -> Option<&Comparison> {
+        let run = self.runs.get(index)?;
         if run.comparison.get().is_none() && !self.are_short(here) {
             return None;
         }
@@ -43,7 +43,7 @@ impl ComparedRuns {
 
     /// Returns whether the runs are short enough to be compared immediately.
     pub(crate) fn are_short(&self, here: &Trace) -> bool {
-        here.len() + self.runs.iter().map(|run| run.trace().len()).sum::<usize>() < AT_ONCE
+        here.len() + self.runs.iter().map(|run| run.trace().len()).sum::<usize>() < MAX_IMMEDIATE_EVENTS
     }
 
     /// Returns whether an incremental comparison of long runs is still unfinished.
@@ -55,7 +55,7 @@ impl ComparedRuns {
     /// complete.
     pub(crate) fn compare_slice(&mut self, here: &Trace) -> bool {
         let pending = self.runs.iter_mut().find(|run| run.comparison.get().is_none());
-        pending.is_none_or(|run| run.go_on_comparing(here, SLICE))
+        pending.is_none_or(|run| run.advance_comparison(here, SLICE))
     }
 
     /// Replaces the compared runs with those in `specs`, reusing any that already exist. A spec that cannot
@@ -72,8 +72,8 @@ impl ComparedRuns {
         }
         let mut wanted = Vec::new();
         for spec in std::mem::take(specs) {
-            let place = self.runs.iter().position(|run| run.spec == spec);
-            wanted.push((place.map(|place| self.runs.remove(place)), spec));
+            let index = self.runs.iter().position(|run| run.spec == spec);
+            wanted.push((index.map(|index| self.runs.remove(index)), spec));
         }
         self.clear(log.as_deref_mut());
         for (run, spec) in wanted {
@@ -93,15 +93,15 @@ impl ComparedRuns {
         let Some(log) = log else { return };
         for run in runs {
             if let ComparedRunSource::Execution(place) = run.spec.of {
-                log.take_back(place, run.into_trace());
+                log.restore_trace(place, run.into_trace());
             }
         }
     }
 
     /// Selects an event that occurs only in the run with the given index.
-    pub(crate) fn select(&mut self, place: usize, event: EventId) {
+    pub(crate) fn select(&mut self, index: usize, event: EventId) {
         for (nth, run) in self.runs.iter_mut().enumerate() {
-            run.chosen = (nth == place).then_some(event);
+            run.chosen = (nth == index).then_some(event);
         }
     }
 

@@ -115,7 +115,7 @@ impl Model {
                     ComparedRunSource::of_spec(&spec),
                 )])
             }
-            CompareTarget::Written(text) => self.written(text).map(|source| vec![source]),
+            CompareTarget::Written(text) => self.parse_source(text).map(|source| vec![source]),
             CompareTarget::Seeds => {
                 let own = self.session.spec().seed.0;
                 let seeds = (1..=MAX_BESIDE as u64).map(|on| own.wrapping_add(on));
@@ -125,7 +125,7 @@ impl Model {
         }
     }
 
-    fn written(&self, text: &str) -> Result<(String, ComparedRunSource), String> {
+    fn parse_source(&self, text: &str) -> Result<(String, ComparedRunSource), String> {
         if let Ok(seed) = text.trim().parse::<u64>() {
             return Ok(of_seed(self.session.spec().settings(), seed));
         }
@@ -160,7 +160,7 @@ impl Model {
 impl Beside {
     /// Renames compared branches after loading a link, because their numbers refer to the session that
     /// created the link.
-    pub(crate) fn of_elsewhere(&mut self) {
+    pub(crate) fn rename_linked_branches(&mut self) {
         for spec in &mut self.rivals {
             if spec.name.starts_with(&in_english(|| say!("rival.branch", id = ""))) {
                 Arc::make_mut(spec).name = in_english(|| say!("rival.of-link", name = spec.name));
@@ -170,14 +170,14 @@ impl Beside {
 
     /// Adds a run, making its name unique if necessary. Returns `false` if the list is full or already
     /// contains the run.
-    pub(super) fn add(&mut self, name: String, of: ComparedRunSource) -> bool {
-        if self.rivals.len() >= MAX_BESIDE || self.rivals.iter().any(|spec| spec.of == of) {
+    pub(super) fn add(&mut self, name: String, source: ComparedRunSource) -> bool {
+        if self.rivals.len() >= MAX_BESIDE || self.rivals.iter().any(|spec| spec.of == source) {
             return false;
         }
         let is_taken = |name: &str| self.rivals.iter().any(|spec| spec.name == name);
         let free = (2..).map(|nth| format!("{name} ({nth})")).find(|name| !is_taken(name));
         let name = if is_taken(&name) { free.unwrap_or(name) } else { name };
-        self.rivals.push(Arc::new(ComparedRunSpec { name, of }));
+        self.rivals.push(Arc::new(ComparedRunSpec { name, of: source }));
         true
     }
 }

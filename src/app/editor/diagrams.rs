@@ -20,13 +20,13 @@ impl Editor {
 
     /// Returns the displayed sequence diagram and its index, if the source has any.
     pub fn chosen_diagram(&self) -> Option<(usize, &Diagram)> {
-        let place = self.chosen.min(self.diagrams.len().checked_sub(1)?);
-        Some((place, &self.diagrams[place]))
+        let index = self.chosen.min(self.diagrams.len().checked_sub(1)?);
+        Some((index, &self.diagrams[index]))
     }
 
     /// Displays the sequence diagram with the given index.
-    pub fn choose_diagram(&mut self, place: usize) {
-        self.chosen = place;
+    pub fn choose_diagram(&mut self, index: usize) {
+        self.chosen = index;
         self.load(&self.source.clone());
     }
 

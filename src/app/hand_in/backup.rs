@@ -51,11 +51,11 @@ impl Backup {
             let Some(value) = store.get(&key).filter(|value| !value.trim().is_empty()) else { continue };
             items.extend(match keys::item(&key) {
                 _ if key == EARLIER_FIGURE => {
-                    Some((free_key(store, &(key + "-0")), Draft { at: 0, place: DRAW, text: &value }.write()))
+                    Some((free_key(store, &(key + "-0")), Draft { at: 0, editor: DRAW, text: &value }.write()))
                 }
                 Some(MergePolicy::Draft) => Draft::read(&value).map(|draft| {
-                    let place = draft.place.strip_prefix(&attempt).unwrap_or(draft.place);
-                    (key, Draft { place, ..draft }.write())
+                    let editor = draft.editor.strip_prefix(&attempt).unwrap_or(draft.editor);
+                    (key, Draft { editor, ..draft }.write())
                 }),
                 Some(_) => Some((key, value)),
                 None => None,
@@ -83,7 +83,7 @@ impl Backup {
                 rest.split('/').next().is_some_and(|first| Kind::named(first).is_some() || is_kept(first))
             }
             _ => draft(key, value)
-                .filter(|it| marks::title_at(it.place).is_none())
+                .filter(|it| marks::title_at(it.editor).is_none())
                 .and_then(Draft::lesson)
                 .is_none_or(is_kept),
         });
@@ -108,7 +108,7 @@ impl HandIn {
         let all = std::mem::take(&mut self.backup.items);
         let mut room = MAX_BYTES.saturating_sub(self.write().len() + text::FRAME);
         let of_challenge = |it: &super::Draft| {
-            Draft { at: it.at, place: &[&it.lesson, "/", &it.step].concat(), text: &it.text }.content()
+            Draft { at: it.at, editor: &[&it.lesson, "/", &it.step].concat(), text: &it.text }.content()
         };
         let mut contents: BTreeSet<String> = self.drafts.iter().map(of_challenge).collect();
         let by_age = |(key, value): (&String, &String)| {

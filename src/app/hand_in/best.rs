@@ -71,9 +71,9 @@ mod tests {
     fn scores_rank_by_par_then_by_messages_times_latency() {
         let ranked =
             [evidence("a", 60, 70), evidence("b", 85, 100), evidence("c", 0, 101), evidence("d", 86, 20)];
-        for (place, one) in ranked.iter().enumerate() {
+        for (index, one) in ranked.iter().enumerate() {
             for (other_place, other) in ranked.iter().enumerate() {
-                assert_eq!(Best::beats(one, other), place < other_place, "{place} against {other_place}");
+                assert_eq!(Best::beats(one, other), index < other_place, "{index} against {other_place}");
             }
         }
     }

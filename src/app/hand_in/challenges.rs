@@ -131,7 +131,7 @@ impl Gradebook {
 
     /// Adds each hand-in's result for the challenge at `step` to its marks.
     pub(super) fn mark_challenge(&mut self, lesson: &'static str, step: &str) {
-        for row in self.rows.iter_mut().filter(|row| row.is_set(lesson)) {
+        for row in self.rows.iter_mut().filter(|row| row.is_assigned(lesson)) {
             let outcome = row.submission(lesson, step).map(|it| it.outcome);
             row.marks.extend(outcome.map(|outcome| Mark {
                 lesson,
@@ -174,7 +174,7 @@ impl Row {
 
     /// Describes the marks selected by `is_wanted`, followed by each challenge with its score.
     #[doc(hidden)]
-    pub fn results_in_words(&self, is_wanted: &dyn Fn(&Mark) -> bool) -> Vec<String> {
+    pub fn describe_results(&self, is_wanted: &dyn Fn(&Mark) -> bool) -> Vec<String> {
         let is_told = |mark: &&Mark| is_wanted(mark) && self.submission(mark.lesson, &mark.id).is_none();
         let challenge = |it: &Submission| {
             let (lesson, id, outcome) = (it.lesson, it.step.clone(), it.outcome);

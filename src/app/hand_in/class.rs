@@ -44,7 +44,7 @@ impl Tally {
 
     /// Formats the counts of first answers, as in "3 wrong, 5 right".
     pub fn says(&self) -> String {
-        counts_in_words(&|first| self.count(first))
+        describe_counts(&|first| self.count(first))
     }
 }
 
@@ -57,8 +57,8 @@ impl Row {
 
     /// Formats the counts of this learner's first answers. The result is empty if no question was answered.
     #[doc(hidden)]
-    pub fn firsts_in_words(&self) -> String {
-        counts_in_words(&|first| self.count_first(first))
+    pub fn describe_first_answers(&self) -> String {
+        describe_counts(&|first| self.count_first(first))
     }
 
     /// Returns the category of the learner's first answer, if `mark` belongs to a question.
@@ -76,7 +76,7 @@ impl Row {
             return [mark.lesson, "/", &mark.id, ": ", say!("grade.foreign")].concat();
         }
         let note = match self.first(mark).filter(|_| mark.outcome == Outcome::Passed) {
-            None | Some(First::Right) => return self.failed_cure(mark).unwrap_or_else(|| mark.says()),
+            None | Some(First::Right) => return self.failed_fix(mark).unwrap_or_else(|| mark.says()),
             Some(First::Wrong) => say!("grade.after-wrong"),
             Some(First::Shown) => say!("grade.after-shown"),
             Some(First::Unknown) => say!("grade.after-unknown"),
@@ -104,7 +104,7 @@ impl Gradebook {
     /// Counts the first answers to a lesson's questions. `works` contains the progress of each hand-in, in
     /// row order.
     pub(super) fn tally(&mut self, lesson: &StagedLesson, works: &[Progress]) {
-        for (place, (step, id)) in lesson.lesson.steps.iter().zip(lesson.ids.all()).enumerate() {
+        for (index, (step, id)) in lesson.lesson.steps.iter().zip(lesson.ids.all()).enumerate() {
             let choices = step.choices.iter().map(|it| (plain(&it.text), it.is_right, 0)).collect();
             let heading = plain(&step.heading);
             let mut tally = Tally { lesson: lesson.id, id: id.clone(), heading, choices, counts: [0; 4] };
@@ -117,7 +117,7 @@ impl Gradebook {
                         if *is_right { First::Right } else { First::Wrong }
                     }
                     (_, SHOWN, _) | (_, "", SHOWN) => First::Shown,
-                    (_, "", "") if !work.way(lesson.id).done.contains(&place) => continue,
+                    (_, "", "") if !work.way(lesson.id).done.contains(&index) => continue,
                     _ => First::Unknown,
                 };
                 tally.counts[first as usize] += 1;
@@ -131,7 +131,7 @@ impl Gradebook {
 }
 
 /// Formats counts of first answers, as in "3 wrong, 5 right". Zero counts are omitted.
-fn counts_in_words(count: &dyn Fn(First) -> usize) -> String {
+fn describe_counts(count: &dyn Fn(First) -> usize) -> String {
     let mut parts = Vec::new();
     for first in [First::Wrong, First::Right, First::Shown, First::Unknown] {
         let n = count(first);

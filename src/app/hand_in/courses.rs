@@ -87,7 +87,7 @@ impl Row {
         self.course.as_ref().map(|course| printable(&course.title).into_owned()).unwrap_or_default()
     }
 
-    pub(super) fn is_set(&self, lesson: &str) -> bool {
+    pub(super) fn is_assigned(&self, lesson: &str) -> bool {
         self.course.as_ref().is_none_or(|course| course.lessons.contains(&lesson))
     }
 }

@@ -11,7 +11,7 @@ use super::evidence::{self, RUN};
 use super::remarks::bare;
 use super::{Gradebook, Mark, Outcome, Row};
 
-const CURE: &str = "cure=";
+const FIX: &str = "cure=";
 
 /// The number of unchanged lines that a diff shows on each side of a change.
 const CONTEXT: usize = 2;
@@ -35,8 +35,8 @@ pub(super) struct Written {
 }
 
 /// Returns the evidence string for choosing the offered fix with index `cure`.
-pub(crate) fn of_slots(cure: usize) -> String {
-    format!("{RUN} {CURE}{}", cure + 1)
+pub(crate) fn of_slots(fix: usize) -> String {
+    format!("{RUN} {FIX}{}", fix + 1)
 }
 
 /// Returns the evidence string for a fix written as source code.
@@ -46,16 +46,16 @@ pub fn of_text(text: &str) -> String {
 
 /// Returns the index of the fix recorded in `evidence`, if it can be assembled from the puzzle's choices.
 pub(crate) fn assembled(spec: &PuzzleSpec, evidence: &str) -> Option<usize> {
-    let cure =
-        evidence.strip_prefix(RUN)?.trim_start().strip_prefix(CURE)?.parse::<usize>().ok()?.checked_sub(1)?;
-    (!spec.cures.get(cure)?.choice.is_empty()).then_some(cure)
+    let fix =
+        evidence.strip_prefix(RUN)?.trim_start().strip_prefix(FIX)?.parse::<usize>().ok()?.checked_sub(1)?;
+    (!spec.fixes.get(fix)?.choice.is_empty()).then_some(fix)
 }
 
 /// Returns the source of the fix recorded in `evidence`, if the evidence has the kind that the step requires.
 pub(crate) fn program(spec: &PuzzleSpec, evidence: &str) -> Option<String> {
     match spec.round? {
         StepRound::Break | StepRound::Patch => None,
-        StepRound::Fix => Some(spec.cures[assembled(spec, evidence)?].version.text.clone()),
+        StepRound::Fix => Some(spec.fixes[assembled(spec, evidence)?].version.text.clone()),
         StepRound::Write => evidence::program(evidence),
     }
 }
@@ -65,7 +65,7 @@ impl GradedCure {
         let text = program(spec, evidence)?;
         let written = (spec.round == Some(StepRound::Write)).then(|| {
             let own = bare(own_part(&text));
-            let is_offered = spec.cures.iter().any(|cure| bare(&cure.version.text) == own);
+            let is_offered = spec.fixes.iter().any(|fix| bare(&fix.version.text) == own);
             Written { bare: own, is_offered, diff: diff(&spec.given.text, own_part(&text)) }
         });
         Some(Self { task, written })
@@ -75,12 +75,12 @@ impl GradedCure {
 impl Gradebook {
     /// Returns the distinct sources of the fixes that must be verified for the step with the given index.
     #[doc(hidden)]
-    pub fn cures(&self, lesson: &StagedLesson, place: usize) -> Vec<String> {
+    pub fn fixes(&self, lesson: &StagedLesson, index: usize) -> Vec<String> {
         let mut all = Vec::new();
-        for row in self.rows.iter().filter(|row| row.is_set(lesson.id)) {
-            let spec = lesson.staging[place].puzzle.as_ref().filter(|spec| spec.asks_for_cure());
+        for row in self.rows.iter().filter(|row| row.is_assigned(lesson.id)) {
+            let spec = lesson.staging[index].puzzle.as_ref().filter(|spec| spec.asks_for_fix());
             let text = spec.and_then(|spec| {
-                program(spec, row.progress_in(lesson).evidence(lesson.id, &lesson.ids.all()[place]))
+                program(spec, row.progress_in(lesson).evidence(lesson.id, &lesson.ids.all()[index]))
             });
             all.extend(text.filter(|text| !all.contains(text)));
         }
@@ -91,24 +91,24 @@ impl Gradebook {
 impl Row {
     /// Returns a heading for each fix that the learner wrote, with its diff against the puzzle's program.
     #[doc(hidden)]
-    pub fn written_cures(&self) -> impl Iterator<Item = (String, &[String])> {
-        self.cures.iter().filter_map(|cure| {
+    pub fn written_fixes(&self) -> impl Iterator<Item = (String, &[String])> {
+        self.fixes.iter().filter_map(|fix| {
             Some((
-                self.titled(say!("grade.written-cure", task = cure.task)),
-                &cure.written.as_ref()?.diff[..],
+                self.titled(say!("grade.written-cure", task = fix.task)),
+                &fix.written.as_ref()?.diff[..],
             ))
         })
     }
 
     /// Describes why a checked fix earned no point, if `mark` belongs to one.
-    pub(super) fn failed_cure(&self, mark: &Mark) -> Option<String> {
+    pub(super) fn failed_fix(&self, mark: &Mark) -> Option<String> {
         let task = [mark.lesson, "/", &mark.id].concat();
         let why = match mark.outcome {
             Outcome::Failed => say!("grade.cure-fails"),
             Outcome::Unverified => say!("grade.cure-undecided"),
             _ => return None,
         };
-        self.cures.iter().any(|cure| cure.task == task).then(|| [&task, ": ", why].concat())
+        self.fixes.iter().any(|fix| fix.task == task).then(|| [&task, ": ", why].concat())
     }
 }
 

@@ -18,7 +18,7 @@ pub struct EarlierWork {
     /// Whether this entry only adds the marks for a [replaced goal](successor) to those of an older edition.
     is_for_successor: bool,
     /// For each row of `book`, its index in the main gradebook.
-    places: Vec<usize>,
+    indices: Vec<usize>,
 }
 
 impl EarlierWork {
@@ -37,7 +37,7 @@ impl Gradebook {
     pub fn earlier_work(&mut self, lesson: &StagedLesson) -> Vec<EarlierWork> {
         let (tasks, mut all) =
             (Tasks::new(lesson.id, &lesson.lesson, &lesson.ids), Vec::<EarlierWork>::new());
-        for (place, row) in self.rows.iter_mut().enumerate().filter(|(_, row)| row.is_set(lesson.id)) {
+        for (index, row) in self.rows.iter_mut().enumerate().filter(|(_, row)| row.is_assigned(lesson.id)) {
             row.marks.retain(|mark| mark.lesson != lesson.id || !is_retired_without_task(mark));
             let Some(edition) = row.choose_edition(&tasks) else { continue };
             let mut add = |edition, is_for_successor, is_task: &dyn Fn(&str) -> bool| {
@@ -48,11 +48,11 @@ impl Gradebook {
                         book: Self::default(),
                         edition,
                         is_for_successor,
-                        places: Vec::new(),
+                        indices: Vec::new(),
                     });
                     all.len() - 1
                 });
-                all[nth].places.push(place);
+                all[nth].indices.push(index);
                 all[nth].book.rows.push(Row::new(String::new(), Ok(row.retired_work(lesson, is_task))));
             };
             let later = successor(lesson.id, edition);
@@ -71,7 +71,7 @@ impl Gradebook {
     /// of the current lesson's.
     #[doc(hidden)]
     pub fn count_earlier(&mut self, lesson: &StagedLesson, work: EarlierWork) {
-        let EarlierWork { book, edition, is_for_successor, places } = work;
+        let EarlierWork { book, edition, is_for_successor, indices } = work;
         let present = Tasks::new(lesson.id, &lesson.lesson, &lesson.ids).max_points();
         let is_kept = |id: &str| {
             lesson
@@ -79,8 +79,8 @@ impl Gradebook {
                 .place(id)
                 .is_some_and(|own| edition.tasks().any(|task| lesson.ids.place(task.0) == Some(own)))
         };
-        for (place, earlier) in places.into_iter().zip(book.rows) {
-            let row = &mut self.rows[place];
+        for (index, earlier) in indices.into_iter().zip(book.rows) {
+            let row = &mut self.rows[index];
             row.titles.extend(earlier.titles);
             if is_for_successor {
                 let is_graded = |id: &str| earlier.marks.iter().any(|own| own.id == id);

@@ -18,7 +18,7 @@ const RIGHT: &str = "answer 3";
 
 /// Returns the index of the affected step, if the learner gave one of the wrong answers that old releases
 /// offered.
-pub(super) fn place(progress: &Progress) -> Option<usize> {
+pub(super) fn step_index(progress: &Progress) -> Option<usize> {
     progress.records(LESSON).iter().position(|step| {
         [STEP, NUMBER].contains(&step.id.as_str())
             && step.is_missed
@@ -30,7 +30,7 @@ pub(super) fn place(progress: &Progress) -> Option<usize> {
 /// Marks the forced wrong answer as correct in work from an old release. Returns whether the evidence
 /// changed. The recorded first answer is left as it is.
 pub fn credit(progress: &mut Progress) -> bool {
-    let Some(place) = place(progress) else { return false };
+    let Some(place) = step_index(progress) else { return false };
     progress.done(LESSON, place, Some(true));
     let has_evidence = !progress.evidence(LESSON, STEP).is_empty();
     if has_evidence {

@@ -80,7 +80,7 @@ pub struct Row {
     #[doc(hidden)]
     pub submissions: Vec<Submission>,
     /// The learner's puzzle fixes that the grader has checked.
-    pub(super) cures: Vec<GradedCure>,
+    pub(super) fixes: Vec<GradedCure>,
     /// The category of the first answer to each answered question, as `(lesson ID, step ID, category)`.
     pub(super) firsts: Vec<(&'static str, String, First)>,
     /// The address (`LESSON/STEP`) and title of each step that has a result.
@@ -133,13 +133,13 @@ impl Gradebook {
         self.submit_challenges(lesson);
         let search = |step: &Step| step.moment.as_ref().and_then(Moment::own_mend).map(MendSearch::new);
         let searches: Vec<_> = lesson.lesson.steps.iter().map(search).collect();
-        self.grade_lesson_with(lesson, &|place, text| match lesson
+        self.grade_lesson_with(lesson, &|index, text| match lesson
             .staging
-            .get(place)
+            .get(index)
             .and_then(|staging| staging.puzzle.as_ref())
         {
             Some(spec) => FixVerifier::new(spec, text).run().holds(),
-            None => Some(searches[place].as_ref()?.refute(text).is_none()),
+            None => Some(searches[index].as_ref()?.refute(text).is_none()),
         });
     }
 
@@ -150,27 +150,27 @@ impl Gradebook {
         self.lessons.push(lesson.id);
         self.exercises.extend(lesson.lesson.steps.iter().filter_map(|step| step.exercise.clone()));
         let work =
-            |row: &Row| if row.is_set(lesson.id) { row.progress_in(lesson) } else { Progress::default() };
+            |row: &Row| if row.is_assigned(lesson.id) { row.progress_in(lesson) } else { Progress::default() };
         let works: Vec<Progress> = self.rows.iter().map(work).collect();
         self.tally(lesson, &works);
-        for (place, (step, id)) in lesson.lesson.steps.iter().zip(lesson.ids.all()).enumerate() {
+        for (index, (step, id)) in lesson.lesson.steps.iter().zip(lesson.ids.all()).enumerate() {
             let Some(task) = Task::of(step) else { continue };
             self.tasks += 1;
-            self.rows.iter_mut().filter(|row| row.is_set(lesson.id)).for_each(|row| row.tasks += 1);
+            self.rows.iter_mut().filter(|row| row.is_assigned(lesson.id)).for_each(|row| row.tasks += 1);
             if step.moment.as_ref().is_some_and(|moment| moment.challenge().is_some()) {
                 self.mark_challenge(lesson.id, id);
                 continue;
             }
             // Cache the results, since most of a class submits the same run.
             let mut checked: Vec<(&str, Outcome)> = Vec::new();
-            let problem = lesson.staging.get(place).and_then(|staging| staging.problem.as_ref());
-            let puzzle = lesson.staging.get(place).and_then(|staging| staging.puzzle.as_deref());
-            for (Row { marks, hand_in, cures, .. }, progress) in self.rows.iter_mut().zip(&works) {
+            let problem = lesson.staging.get(index).and_then(|staging| staging.problem.as_ref());
+            let puzzle = lesson.staging.get(index).and_then(|staging| staging.puzzle.as_deref());
+            for (Row { marks, hand_in, fixes, .. }, progress) in self.rows.iter_mut().zip(&works) {
                 let (evidence, way) = (progress.evidence(lesson.id, id), progress.way(lesson.id));
                 let outcome = match checked.iter().find(|(known, _)| *known == evidence) {
                     Some((_, outcome)) => *outcome,
-                    None if evidence.is_empty() && way.missed.contains(&place) => Outcome::Failed,
-                    None if evidence.is_empty() && way.done.contains(&place) => Outcome::Unverified,
+                    None if evidence.is_empty() && way.missed.contains(&index) => Outcome::Failed,
+                    None if evidence.is_empty() && way.done.contains(&index) => Outcome::Unverified,
                     None if evidence.is_empty() => continue,
                     // A personalised problem's evidence may be correct for only one learner, so it is not
                     // cached.
@@ -180,13 +180,13 @@ impl Gradebook {
                     None => {
                         let outcome = retired::replaced_by(lesson.id, id)
                             .and_then(|goal| evidence::replay_retired(goal, evidence))
-                            .or_else(|| Some(puzzles::check(puzzle?, evidence, &|text| passes(place, text))))
-                            .unwrap_or_else(|| check(step, task, evidence, &|text| passes(place, text)));
+                            .or_else(|| Some(puzzles::check(puzzle?, evidence, &|text| passes(index, text))))
+                            .unwrap_or_else(|| check(step, task, evidence, &|text| passes(index, text)));
                         checked.push((evidence, outcome));
                         outcome
                     }
                 };
-                cures.extend(
+                fixes.extend(
                     puzzle.and_then(|spec| GradedCure::of(spec, [lesson.id, "/", id].concat(), evidence)),
                 );
                 marks.push(Mark { lesson: lesson.id, id: id.clone(), task, outcome });
@@ -221,8 +221,8 @@ impl Gradebook {
     pub fn mends(&self, lesson: &StagedLesson) -> Vec<(usize, String)> {
         let mut all = Vec::new();
         for progress in self.rows.iter().map(|row| row.progress_in(lesson)) {
-            for (place, step) in lesson.ids.all().iter().enumerate() {
-                let mend = evidence::program(progress.evidence(lesson.id, step)).map(|text| (place, text));
+            for (index, step) in lesson.ids.all().iter().enumerate() {
+                let mend = evidence::program(progress.evidence(lesson.id, step)).map(|text| (index, text));
                 all.extend(mend.filter(|mend| !all.contains(mend)));
             }
         }
@@ -277,7 +277,7 @@ impl Row {
             hand_in,
             marks: Vec::new(),
             submissions: Vec::new(),
-            cures: Vec::new(),
+            fixes: Vec::new(),
             firsts: Vec::new(),
             titles: Vec::new(),
             course: None,
@@ -291,7 +291,7 @@ impl Row {
     /// for an unreadable file.
     pub(super) fn progress_in(&self, lesson: &StagedLesson) -> Progress {
         let mut progress = self.hand_in.as_ref().map(|it| it.progress.clone()).unwrap_or_default();
-        progress.follow(lesson.id, &lesson.ids);
+        progress.migrate(lesson.id, &lesson.ids);
         progress
     }
 }

@@ -8,7 +8,7 @@ use lightcone_words::controls::printable;
 use super::{HandIn, MAX_NAME};
 
 /// Comma-separated groups, each with a Latin letter followed by its accented forms.
-const MARKED: &str = "aàáâãäåāăąæạảấầẩẫậắằẳẵặ,cçćĉċč,dďđð,eèéêëēĕėęěẹẻẽếềểễệ,gĝğġģ,hĥħ,iìíîïĩīĭįıỉị,jĵ,kķ,lĺļľł,nñńņň,\
+const ACCENTED_LETTERS: &str = "aàáâãäåāăąæạảấầẩẫậắằẳẵặ,cçćĉċč,dďđð,eèéêëēĕėęěẹẻẽếềểễệ,gĝğġģ,hĥħ,iìíîïĩīĭįıỉị,jĵ,kķ,lĺļľł,nñńņň,\
     oòóôõöøōŏőœơọỏốồổỗộớờởỡợ,rŕŗř,sśŝşšș,tţťț,uùúûüũūŭůűųưụủứừửữự,wŵ,yýÿŷỳỵỷỹ,zźżž";
 
 /// A learner's name and student number, as typed. Either may be empty.
@@ -73,7 +73,7 @@ fn is_alike([main, optional]: &[String; 2], other: &[String; 2]) -> bool {
 /// Normalises a name into its full words and its initials, each sorted and without accents.
 fn words(name: &str) -> [String; 2] {
     let bare = |letter: char| {
-        let forms = MARKED.split(',').find(|forms| forms.contains(letter));
+        let forms = ACCENTED_LETTERS.split(',').find(|forms| forms.contains(letter));
         forms.and_then(|forms| forms.chars().next()).unwrap_or(letter)
     };
     let is_combining = |sign: &char| ('\u{300}'..='\u{36f}').contains(sign);

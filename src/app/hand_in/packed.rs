@@ -104,8 +104,8 @@ impl HandIn {
     /// more can be removed.
     fn shorten(&mut self) -> Option<()> {
         // Remove the oldest draft first.
-        if let Some(place) = (0..self.drafts.len()).min_by_key(|place| self.drafts[*place].at) {
-            self.drafts.remove(place);
+        if let Some(index) = (0..self.drafts.len()).min_by_key(|index| self.drafts[*index].at) {
+            self.drafts.remove(index);
             return Some(());
         }
         let mut texts = self.programs.iter_mut().flat_map(|it| [&mut it.draft, &mut it.passed]);
@@ -113,12 +113,12 @@ impl HandIn {
             text.clear();
             return Some(());
         }
-        let (mut longest, mut most) = (None, 0);
+        let (mut longest, mut max) = (None, 0);
         for lesson in self.progress.lessons() {
             for step in self.progress.stored_steps(lesson) {
                 let evidence = self.progress.evidence(lesson, &step);
-                if kind(evidence) == RUN && evidence.len() > most {
-                    (most, longest) = (evidence.len(), Some((lesson.to_owned(), step)));
+                if kind(evidence) == RUN && evidence.len() > max {
+                    (max, longest) = (evidence.len(), Some((lesson.to_owned(), step)));
                 }
             }
         }

@@ -36,7 +36,7 @@ pub struct EarlierScore {
     /// The points that the learner earned.
     pub points: usize,
     /// The maximum points in that edition.
-    pub of: usize,
+    pub total: usize,
 }
 
 /// A task for which the learner has not earned the point.
@@ -54,8 +54,8 @@ impl Tasks {
     /// Collects the graded tasks of `lesson`, whose steps have the given `ids`.
     pub fn new(id: &'static str, lesson: &Lesson, ids: &StepIds) -> Self {
         let mut tasks = Vec::new();
-        for (place, step) in lesson.steps.iter().enumerate().filter(|(_, step)| Task::of(step).is_some()) {
-            tasks.push((place, plain(&step.heading), step.choices.iter().position(|it| it.is_right)));
+        for (index, step) in lesson.steps.iter().enumerate().filter(|(_, step)| Task::of(step).is_some()) {
+            tasks.push((index, plain(&step.heading), step.choices.iter().position(|it| it.is_right)));
         }
         let mut fingerprint = editions::fingerprint(&editions::step_words(lesson, ids));
         let is_built_in = Self::built_in(id).is_some_and(|(_, known)| known == fingerprint);
@@ -92,11 +92,11 @@ impl Tasks {
         let count = |edition: Edition| EarlierScore {
             edition,
             points: edition.tasks().filter(has_point).count(),
-            of: edition.tasks().count(),
+            total: edition.tasks().count(),
         };
         let all = progress.editions(self.lesson).filter(|edition| self.supersedes(*edition)).map(count);
         let best =
-            all.reduce(|newer, older| if older.beats(newer.points, newer.of) { older } else { newer })?;
+            all.reduce(|newer, older| if older.beats(newer.points, newer.total) { older } else { newer })?;
         let points = self.max_points() - self.missing(&mut progress.clone(), counts_solved).len();
         (progress.has_steps_of(self.lesson, best.edition) || best.beats(points, self.max_points()))
             .then_some(best)
@@ -116,7 +116,7 @@ impl Tasks {
     /// Returns the tasks that have not earned a point. If `counts_solved` is true, as for a learning
     /// platform's score, goals whose runs were too large to store count as earned.
     pub fn missing(&self, progress: &mut Progress, counts_solved: bool) -> Vec<Missing> {
-        progress.follow(self.lesson, &self.ids);
+        progress.migrate(self.lesson, &self.ids);
         let (way, mut missing) = (progress.way(self.lesson), Vec::new());
         for (place, heading, right) in &self.tasks {
             let Some(id) = self.ids.all().get(*place) else { continue };
@@ -139,9 +139,9 @@ impl Tasks {
 impl EarlierScore {
     /// Returns whether this score has more points or a higher percentage than `points` out of `of`. A perfect
     /// score can be beaten only by another perfect score.
-    fn beats(self, points: usize, of: usize) -> bool {
-        (points < of || self.points == self.of)
-            && (self.points > points || self.points * of > points * self.of)
+    fn beats(self, points: usize, total: usize) -> bool {
+        (points < total || self.points == self.total)
+            && (self.points > points || self.points * total > points * self.total)
     }
 }
 

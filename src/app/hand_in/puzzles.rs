@@ -24,11 +24,11 @@ pub(crate) fn moves(evidence: &str) -> Option<Vec<Move>> {
 pub(crate) fn replay(spec: &PuzzleSpec, moves: &[Move]) -> Outcome {
     let start = spec.board(spec.attacked());
     // The program has an error, or the interpreter is not loaded.
-    if start.harm().is_some() {
+    if start.failed_assertion().is_some() {
         return Outcome::Unverified;
     }
     let Ok(game) = start.after(moves) else { return Outcome::Rejected };
-    evidence::outcome(Some(game.harm().is_some() || spec.attacked().is_some() && fails_later(&start, &game)))
+    evidence::outcome(Some(game.failed_assertion().is_some() || spec.attacked().is_some() && fails_later(&start, &game)))
 }
 
 /// Returns whether continuing `game` without faults leads to a failure that moves alone cannot reach. The
@@ -43,7 +43,7 @@ fn fails_later(start: &Board, game: &Board) -> bool {
 /// Grades a hand-in's evidence for a puzzle. `holds` supplies the verdict on a fix.
 pub(super) fn check(spec: &PuzzleSpec, evidence: &str, holds: evidence::Passes<'_>) -> Outcome {
     match evidence::kind(evidence) {
-        RUN if spec.asks_for_cure() => {
+        RUN if spec.asks_for_fix() => {
             cures::program(spec, evidence).map_or(Outcome::Rejected, |text| evidence::outcome(holds(&text)))
         }
         RUN => moves(evidence).map_or(Outcome::Rejected, |moves| replay(spec, &moves)),

@@ -31,25 +31,25 @@ impl Gradebook {
     pub(super) fn remarks_naming(&self, releases: &[&str]) -> Vec<Vec<String>> {
         let mut all: Vec<Vec<String>> = self.rows.iter().map(|row| row.own_remarks(releases)).collect();
         let mut holders = BTreeMap::<(String, String), Vec<usize>>::new();
-        for (place, row) in self.rows.iter().enumerate() {
+        for (index, row) in self.rows.iter().enumerate() {
             for content in row.contents() {
-                holders.entry(content).or_default().push(place);
+                holders.entry(content).or_default().push(index);
             }
         }
         for ((task, _), places) in &holders {
-            for &place in places {
+            for &index in places {
                 let rows = places.iter().map(|other| &self.rows[*other]);
-                let mut others = rows.filter(|other| !other.is_of_same_learner(&self.rows[place]));
+                let mut others = rows.filter(|other| !other.is_of_same_learner(&self.rows[index]));
                 let named: Vec<String> = others.by_ref().take(MAX_NAMED).map(Row::name).collect();
                 let names = match others.count() {
                     _ if named.is_empty() => continue,
                     0 => named.join(", "),
                     n => say!("grade.and-more", names = named.join(", "), n),
                 };
-                all[place].push(match task.as_str() {
+                all[index].push(match task.as_str() {
                     "" => say!("grade.same-work", names),
                     PROBLEMS => say!("grade.same-problems", names),
-                    _ => self.rows[place].titled(say!("grade.same-program", task, names)),
+                    _ => self.rows[index].titled(say!("grade.same-program", task, names)),
                 });
             }
         }
@@ -60,9 +60,9 @@ impl Gradebook {
 impl Row {
     fn own_remarks(&self, releases: &[&str]) -> Vec<String> {
         let mut remarks = Vec::new();
-        for (place, release) in releases.iter().copied().enumerate() {
+        for (index, release) in releases.iter().copied().enumerate() {
             let ids: Vec<&str> =
-                self.earlier.iter().filter(|(_, of)| *of == place).map(|(id, _)| *id).collect();
+                self.earlier.iter().filter(|(_, of)| *of == index).map(|(id, _)| *id).collect();
             remarks.extend(
                 (!ids.is_empty()).then(|| say!("grade.earlier-edition", release, ids = ids.join(" "))),
             );
@@ -73,8 +73,8 @@ impl Row {
         remarks.extend(others.map(|other| say!("grade.dealt-to", name = other.says())));
         let names = self.hand_in.iter().flat_map(HandIn::restored_from_others);
         remarks.extend(names.map(|name| say!("grade.restored-from", name = printable(name))));
-        let offered = self.cures.iter().filter(|cure| cure.written.as_ref().is_some_and(|it| it.is_offered));
-        remarks.extend(offered.map(|cure| self.titled(say!("grade.offered-cure", task = cure.task))));
+        let offered = self.fixes.iter().filter(|fix| fix.written.as_ref().is_some_and(|it| it.is_offered));
+        remarks.extend(offered.map(|fix| self.titled(say!("grade.offered-cure", task = fix.task))));
         remarks
     }
 
@@ -112,9 +112,9 @@ impl Row {
             all.extend(content.filter(|content| !all.contains(content)));
         }
         all.extend(
-            self.cures
+            self.fixes
                 .iter()
-                .filter_map(|cure| Some((cure.task.clone(), cure.written.as_ref()?.bare.clone()))),
+                .filter_map(|fix| Some((fix.task.clone(), fix.written.as_ref()?.bare.clone()))),
         );
         if self.marks.len() >= MIN_MARKS {
             let HandIn { progress, programs, drafts, .. } = work.clone();

@@ -68,7 +68,7 @@ impl Gradebook {
         };
         let uncounted = row.named_course().map(|_| added::uncounted(progress)).unwrap_or_default();
         let is_left = |id: &&str| {
-            let is_graded = self.lessons.contains(id) && row.is_set(id);
+            let is_graded = self.lessons.contains(id) && row.is_assigned(id);
             !is_graded
                 && row.submissions.iter().all(|it| it.lesson != *id)
                 && !uncounted.contains(id)

@@ -73,38 +73,38 @@ impl ImportedLog {
         self.serial
     }
 
-    pub(crate) fn execution_name(&self, place: usize) -> Option<&str> {
-        self.executions.get(place).map(|execution| execution.name.as_str())
+    pub(crate) fn execution_name(&self, index: usize) -> Option<&str> {
+        self.executions.get(index).map(|execution| execution.name.as_str())
     }
 
     /// Returns whether the index refers to an existing execution other than the displayed one.
-    pub(crate) fn can_choose(&self, place: usize) -> bool {
-        place < self.executions.len() && place != self.chosen
+    pub(crate) fn can_choose(&self, index: usize) -> bool {
+        index < self.executions.len() && index != self.chosen
     }
 
     /// Switches to another execution. `swap` receives its trace and must return the previously displayed one.
     /// Returns `false` if the trace is unavailable.
-    pub(crate) fn choose(&mut self, place: usize, swap: impl FnOnce(Trace) -> Trace) -> bool {
-        let Some(trace) = self.executions.get_mut(place).and_then(|it| it.trace.take()) else { return false };
+    pub(crate) fn choose(&mut self, index: usize, swap: impl FnOnce(Trace) -> Trace) -> bool {
+        let Some(trace) = self.executions.get_mut(index).and_then(|it| it.trace.take()) else { return false };
         self.early = early(&trace);
         self.executions[self.chosen].trace = Some(swap(trace));
-        self.chosen = place;
+        self.chosen = index;
         self.serial += 1;
         true
     }
 
     /// Takes an execution's trace out for use in a comparison. For the displayed execution, returns a clone
     /// of `shown`.
-    pub(crate) fn lend(&mut self, place: usize, shown: &Trace) -> Option<Trace> {
-        if place == self.chosen {
+    pub(crate) fn lend(&mut self, index: usize, shown: &Trace) -> Option<Trace> {
+        if index == self.chosen {
             return Some(shown.clone());
         }
-        self.executions.get_mut(place)?.trace.take()
+        self.executions.get_mut(index)?.trace.take()
     }
 
     /// Puts back a trace that `lend` took out.
-    pub(crate) fn take_back(&mut self, place: usize, trace: Trace) {
-        if let Some(execution) = self.executions.get_mut(place).filter(|_| place != self.chosen) {
+    pub(crate) fn restore_trace(&mut self, index: usize, trace: Trace) {
+        if let Some(execution) = self.executions.get_mut(index).filter(|_| index != self.chosen) {
             execution.trace = Some(trace);
         }
     }

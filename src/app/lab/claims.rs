@@ -28,7 +28,7 @@ pub(crate) fn findings(model: &Model) -> &[Finding] {
 /// Returns a caption for the first failure in the run so far. If the run has ended without one, the caption
 /// says that all claims held.
 pub(crate) fn outcome(model: &Model) -> Option<Caption> {
-    let (scene, findings) = (model.scene(), told_findings(model));
+    let (scene, findings) = (model.scene(), visible_findings(model));
     let broken = || {
         let is_broken = |finding: &&Finding| matches!(finding.verdict, Verdict::Broken(_));
         let finding =
@@ -50,7 +50,7 @@ pub(crate) fn outcome(model: &Model) -> Option<Caption> {
 /// selected.
 pub(crate) fn tapped(model: &Model) -> Option<Caption> {
     let id = model.page.shown_claim()?;
-    let finding = told_findings(model).iter().find(|finding| finding.claim.id == id)?;
+    let finding = visible_findings(model).iter().find(|finding| finding.claim.id == id)?;
     let Verdict::Broken(event) = finding.verdict else { return None };
     harm(model, finding)
         .filter(|_| model.view.selection == event.map_or(Selection::Nothing, Selection::Event))
@@ -58,7 +58,7 @@ pub(crate) fn tapped(model: &Model) -> Option<Caption> {
 
 /// Returns the claim verdicts that captions may mention. There are none in a lesson, which has its own
 /// captions, or in a node's view, since a node cannot know them.
-fn told_findings(model: &Model) -> &[Finding] {
+fn visible_findings(model: &Model) -> &[Finding] {
     let is_told = !model.is_guided() && model.view.view_as == ViewAs::Outside && Subject::of(model).can_run();
     if is_told { findings(model) } else { &[] }
 }

@@ -174,7 +174,7 @@ pub(crate) fn harms(model: &Model) -> Option<Vec<Broken>> {
 }
 
 /// Returns a highlight with labels for the messages and notable events of the order inherited from the shop.
-pub(crate) fn light(model: &Model) -> Option<Spotlight> {
+pub(crate) fn spotlight(model: &Model) -> Option<Spotlight> {
     let (order, _) = order(model)?;
     let marked = Vec::from_iter(order.marks.iter().map(|mark| mark.event));
     let is_lit = |event: &EventId| model.trace().kind(*event) != EventKind::Timer || marked.contains(event);

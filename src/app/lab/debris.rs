@@ -17,14 +17,14 @@ use std::sync::Arc;
 use lightcone_course::scenes::RunSpec;
 use lightcone_course::scenes::debris::harness::{self, Breaches, Clock};
 use lightcone_course::scenes::debris::plan::{AddedMessage, Partition, Plan};
-use lightcone_course::scenes::debris::run::{Run, fallacies, is_of_harness};
+use lightcone_course::scenes::debris::run::{Run, fallacies, is_harness_run};
 use lightcone_course::scenes::debris::{ID, SCENE};
 use lightcone_engine::base::EventId;
 use lightcone_engine::sim::Settings;
 
 pub use self::caption::{Caption, CaptionTarget, caption};
 pub use self::card::{Card, card};
-pub use self::gesture::{Input, Key, cursor_words, input};
+pub use self::gesture::{Input, Key, cursor_descriptions, input};
 pub use self::inquiry::Inquiry;
 pub use self::picture::{picture, poster};
 use super::undo::{self, UndoEntry};
@@ -103,18 +103,18 @@ pub fn is_shown(model: &Model) -> bool {
     study(model).is_some()
 }
 
-fn last_deed(model: &Model) -> Option<LastAction> {
-    let (deed, of) = model.debris.last.as_ref()?;
-    Arc::ptr_eq(of, &study(model)?).then_some(*deed)
+fn last_action(model: &Model) -> Option<LastAction> {
+    let (action, of) = model.debris.last.as_ref()?;
+    Arc::ptr_eq(of, &study(model)?).then_some(*action)
 }
 
-fn note(model: &mut Model, deed: LastAction) {
-    model.debris.last = study(model).map(|study| (deed, study));
+fn note(model: &mut Model, action: LastAction) {
+    model.debris.last = study(model).map(|study| (action, study));
 }
 
 /// Returns whether the complete run and its outcome are shown, rather than an intermediate step.
 fn is_whole(model: &Model, run: &Run) -> bool {
-    let is_stepping = last_deed(model) == Some(LastAction::Stepped) && !undo::is_at_end(model);
+    let is_stepping = last_action(model) == Some(LastAction::Stepped) && !undo::is_at_end(model);
     model.trace().len() >= run.events.len() && !is_stepping
 }
 
@@ -129,7 +129,7 @@ pub fn update(model: &mut Model, msg: Msg) {
     match (study(model), msg) {
         (Some(study), Msg::Assume(fault, is_held)) => flip(model, &study, &fault, is_held),
         (_, msg @ (Msg::Step | Msg::StepBack)) if let Some(inquiry) = Inquiry::of(model) => {
-            go_on(model, inquiry.onward(if msg == Msg::Step { 1 } else { -1 }));
+            follow_caption_button(model, inquiry.onward(if msg == Msg::Step { 1 } else { -1 }));
         }
         (Some(study), msg @ (Msg::Step | Msg::StepBack | Msg::Run)) => {
             if msg != Msg::StepBack && is_whole(model, &study.run) {
@@ -167,7 +167,7 @@ fn load(model: &mut Model, spec: &RunSpec) {
     if !model.session.is_run_of(spec) {
         model.change_session(|session| session.load(spec));
     }
-    undo::keep(model, earlier);
+    undo::record(model, earlier);
     show_whole(model);
 }
 
@@ -182,7 +182,7 @@ fn set(model: &mut Model, settings: Settings) {
 /// these are the saved ones.
 fn own_settings(model: &Model) -> Settings {
     let spec = model.session.spec();
-    if is_of_harness(spec) { &model.debris.own } else { spec.settings() }.clone()
+    if is_harness_run(spec) { &model.debris.own } else { spec.settings() }.clone()
 }
 
 fn set_plan(model: &mut Model, plan: &Plan) {
@@ -250,7 +250,7 @@ fn selected(model: &Model) -> Option<EventId> {
 /// changing the causal cone or the A and B labels.
 fn guess(model: &Model, run: &Run) -> Option<EventId> {
     let is_found =
-        last_deed(model) == Some(LastAction::FoundForgery) && selected(model) == run.first_wrong_vector();
+        last_action(model) == Some(LastAction::FoundForgery) && selected(model) == run.first_wrong_vector();
     selected(model).filter(|_| is_found || asks_for_forgery(model, run))
 }
 
@@ -270,7 +270,7 @@ fn asks_for_forgery(model: &Model, run: &Run) -> bool {
     run.faults() == [SECURE]
         && run.is_saved()
         && run.first_wrong_vector().is_some()
-        && last_deed(model) != Some(LastAction::FoundForgery)
+        && last_action(model) != Some(LastAction::FoundForgery)
 }
 
 /// Returns the clock whose timestamps are shown, if any.
@@ -307,7 +307,7 @@ fn next_fault(model: &Model) -> Option<&'static str> {
 
 /// Handles a click on the caption's button. Except for `OwnRun`, every target loads a run with at most one
 /// fault and no added messages or partition.
-pub fn go_on(model: &mut Model, to: CaptionTarget) {
+pub fn follow_caption_button(model: &mut Model, to: CaptionTarget) {
     let (fault, clock) = match to {
         CaptionTarget::OwnRun => return set(model, own_settings(model)),
         CaptionTarget::Inquiry(inquiry) => (Some("reliable"), Some(inquiry.clock)),

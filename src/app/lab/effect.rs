@@ -23,7 +23,7 @@ pub(crate) struct Effect {
 }
 
 /// Records the current status message as the description of the last change.
-pub(crate) fn note_status(model: &mut Model) {
+pub(crate) fn record_status(model: &mut Model) {
     let effect = || Effect {
         run: model.spec(),
         says: model.status.clone(),
@@ -35,7 +35,7 @@ pub(crate) fn note_status(model: &mut Model) {
 }
 
 /// Records the effect of a rerun that has just finished. `before` holds the claims of the replaced run.
-pub(crate) fn note_rerun(model: &mut Model, outcome: &session::Outcome, before: &[ClaimRow]) {
+pub(crate) fn record_rerun(model: &mut Model, outcome: &session::Outcome, before: &[ClaimRow]) {
     let fault =
         outcome.change.fault.filter(|id| model.engine().fault(id).is_some_and(|(is_held, _)| !is_held));
     let is_broken = |row: &ClaimRow| matches!(row.verdict, Verdict::Broken(_));

@@ -12,6 +12,6 @@ pub fn is_shown(model: &Model) -> bool {
 }
 
 /// Returns the session that was saved when the user switched away from `scene`.
-pub fn left<'a>(model: &'a Model, scene: &str) -> Option<&'a str> {
-    model.left.get(scene).map(String::as_str)
+pub fn saved_session<'a>(model: &'a Model, scene: &str) -> Option<&'a str> {
+    model.saved_sessions.get(scene).map(String::as_str)
 }

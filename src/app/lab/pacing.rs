@@ -10,12 +10,12 @@ use lightcone_words::say;
 use crate::{Model, Msg, Pace, Speed};
 
 /// Initial minimum playback time between two consecutive event times.
-const SHORTEST: Duration = Duration::millis(600);
+const MIN_INTERVAL: Duration = Duration::millis(600);
 /// Number of turns after which the minimum time between events has halved, so that a dense run does not take
 /// minutes to play.
 const HALVED_AFTER: u64 = 24;
 /// Maximum playback time between two consecutive event times.
-const LONGEST: Duration = Duration::millis(900);
+const MAX_INTERVAL: Duration = Duration::millis(900);
 /// Maximum number of initial turns to skip because they have no events on visible lanes.
 const MAX_SKIPPED: u64 = 500;
 
@@ -34,18 +34,18 @@ pub fn is_by_events(model: &Model) -> bool {
 
 /// Enables event-by-event playback until the user chooses a speed.
 pub fn by_events(model: &mut Model) {
-    model.speed = usual_speed(model);
+    model.speed = default_speed(model);
     model.page.pacing = Some(Pacing::default());
 }
 
 /// Enables event-by-event playback, unless the session has a non-default speed.
 pub fn prefer_events(model: &mut Model) {
-    if model.speed == usual_speed(model) {
+    if model.speed == default_speed(model) {
         by_events(model);
     }
 }
 
-fn usual_speed(model: &Model) -> Speed {
+fn default_speed(model: &Model) -> Speed {
     Speed::fitting(model.engine().setup().horizon.since_epoch())
 }
 
@@ -72,15 +72,15 @@ pub(crate) fn tick(
 ) -> Result<(), Ended> {
     let Pacing { mut turns, waited } = model.page.pacing.unwrap_or_default();
     // Cap the backlog, so that a slow machine does not try to catch up later.
-    let mut waited = waited.min(LONGEST).0.saturating_add(passed.0);
+    let mut waited = waited.min(MAX_INTERVAL).0.saturating_add(passed.0);
     for _ in 0..max_turns {
         let (engine, now) = (model.engine(), model.engine().now());
         let next = engine.next_at().map(|next| next.min(engine.setup().horizon));
         if let Some(next) = next.filter(|next| now < *next && !model.session.has_action_here()) {
             let gap = u128::from(next.since(now).0);
             let even = gap * u128::from(Duration::secs(1).0) / u128::from(model.speed.0.0.max(1));
-            let shortest = SHORTEST.0 * HALVED_AFTER / (HALVED_AFTER + turns);
-            let takes = even.clamp(shortest.into(), LONGEST.0.into()) as u64;
+            let shortest = MIN_INTERVAL.0 * HALVED_AFTER / (HALVED_AFTER + turns);
+            let takes = even.clamp(shortest.into(), MAX_INTERVAL.0.into()) as u64;
             if waited < takes {
                 let way = Duration((gap * u128::from(waited) / u128::from(takes)) as u64);
                 model.pace = Pace::Playing(shown.max(now + way));

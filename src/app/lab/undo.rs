@@ -5,7 +5,7 @@ use lightcone_engine::base::{Duration, TrueTime};
 use lightcone_engine::sim::Position;
 use lightcone_words::say;
 
-use crate::rerun::AT_ONCE;
+use crate::rerun::MAX_SYNC_TURNS;
 use crate::session::StableSelection;
 use crate::{Model, Msg, Pace, Until};
 
@@ -41,7 +41,7 @@ impl UndoEntry {
 }
 
 /// Pushes `earlier` onto the undo stack if it differs from the current run.
-pub(crate) fn keep(model: &mut Model, earlier: Option<UndoEntry>) {
+pub(crate) fn record(model: &mut Model, earlier: Option<UndoEntry>) {
     model.undo.extend(earlier.filter(|it| !model.session.is_run_of(&it.run)));
     if model.undo.len() > MAX_CHANGES {
         model.undo.remove(0);
@@ -82,9 +82,9 @@ pub fn undo(model: &mut Model) {
     if model.pace == Pace::Still {
         model.step_kind().run_changed(model);
     }
-    model.set_beside();
+    model.sync_compared_runs();
     model.status = say!("lab.undone").to_owned();
-    super::effect::note_status(model);
+    super::effect::record_status(model);
 }
 
 /// Returns whether the run has ended or halted.
@@ -95,5 +95,5 @@ pub fn is_at_end(model: &Model) -> bool {
 /// Seeks to the end of the run. A long run is completed over the following ticks.
 pub(super) fn run_to_end(model: &mut Model) {
     model.run_until(Until::End);
-    model.tick(Duration::ZERO, AT_ONCE);
+    model.tick(Duration::ZERO, MAX_SYNC_TURNS);
 }

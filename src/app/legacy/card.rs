@@ -17,7 +17,7 @@ use crate::view::Axis;
 /// Width and height of the thumbnail, in pixels. It is scaled down for display, so its marks look thin.
 const SIZE: (f64, f64) = (224.0, 128.0);
 /// Total height cropped above and below the lanes, in pixels, where the axis and legend would be.
-const AROUND: f64 = 60.0;
+const CROPPED_HEIGHT: f64 = 60.0;
 /// Maximum number of events in the thumbnail. The most recent ones are shown.
 const EVENTS: usize = 14;
 
@@ -47,7 +47,7 @@ pub fn card(scene: &Scene, lesson: &Lesson, is_answered: bool) -> Option<String>
         }
         None => lanes(scene, moment, &reached),
     };
-    Some(svg::part(&without_words(drawing), Theme::Page, corner, SIZE))
+    Some(svg::part(&without_text(drawing), Theme::Page, corner, SIZE))
 }
 
 /// Draws the most recent events as a space-time diagram. Also returns the top-left corner of the area that
@@ -79,7 +79,7 @@ fn lanes(scene: &Scene, moment: &Moment, reached: &Reached) -> (Drawing, Point) 
         only_conversation: moment.look.only_conversation,
         gap_most: SIZE.1 / 2.0,
         speaks: false,
-        ..diagram::View::new(SIZE.0, SIZE.1 + AROUND)
+        ..diagram::View::new(SIZE.0, SIZE.1 + CROPPED_HEIGHT)
     };
     let faults = &reached.engine.setup().faults;
     let mut picture =
@@ -92,7 +92,7 @@ fn lanes(scene: &Scene, moment: &Moment, reached: &Reached) -> (Drawing, Point) 
 }
 
 /// Removes all text from a drawing, since it is unreadable at thumbnail size.
-fn without_words(mut drawing: Drawing) -> Drawing {
+fn without_text(mut drawing: Drawing) -> Drawing {
     for figure in drawing.layers.iter_mut().flatten() {
         // The line samples in a chart's legend are meaningless without their names.
         if figure.class == "label" {

@@ -17,7 +17,7 @@ impl Model {
     /// # Panics
     /// Panics if the built-in step is invalid for the scene, which is a bug.
     #[deprecated]
-    pub fn of_front_page(is_calm: bool) -> Self {
+    pub fn of_front_page(reduces_motion: bool) -> Self {
         // The answers serve only as labels for the rings.
         let (alice, bob) = (say!("front.ring-alice"), say!("front.ring-bob"));
         let text = format!("# -\n\n## ?\n\n- **{alice}**\n- {bob}\n\n```run\n{RUN}\n```\n");
@@ -26,7 +26,7 @@ impl Model {
         let mut model = Self::new(scenes::OPENING);
         model.lesson.stop_grading();
         model.update(Msg::Guide(LessonMsg::Show(true)));
-        model.update(Msg::Guide(LessonMsg::Calm(is_calm)));
+        model.update(Msg::Guide(LessonMsg::Calm(reduces_motion)));
         model.begin_lesson(lesson, None);
         model
     }

@@ -35,7 +35,7 @@ pub enum BeatMsg {
 /// The learner's position in the current step's sequence of beats.
 #[derive(Default)]
 pub(super) struct BeatState {
-    pub place: Option<usize>,
+    pub index: Option<usize>,
     /// Whether the learner reached the task by continuing from the last beat.
     is_finished: bool,
     /// The simulation time at which the current beat ends.
@@ -47,7 +47,7 @@ pub(super) struct BeatState {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct BeatView {
     /// The zero-based index of the beat within its step.
-    pub place: usize,
+    pub index: usize,
     /// The number of beats in the step.
     pub count: usize,
     /// The beat's caption.
@@ -58,7 +58,7 @@ pub struct BeatView {
 pub fn view(model: &Model) -> Option<BeatView> {
     let guide = model.guide();
     Some(BeatView {
-        place: guide.beat.place?,
+        index: guide.beat.index?,
         count: guide.beats().len(),
         sentence: guide.beat.sentence.clone(),
     })
@@ -69,19 +69,19 @@ pub fn previous(model: &Model) -> Option<usize> {
     let guide = model.guide();
     let has_task = guide.asks() || guide.kind().is_goal();
     let is_behind = guide.beat.is_finished && guide.is_shown && (guide.phase == Phase::Asked || !has_task);
-    guide.beat.place.or_else(|| is_behind.then(|| guide.beats().len()))?.checked_sub(1)
+    guide.beat.index.or_else(|| is_behind.then(|| guide.beats().len()))?.checked_sub(1)
 }
 
 pub(super) fn update(model: &mut Model, msg: BeatMsg) {
     let (step, count) = (model.guide().step, model.guide().beats().len());
-    match (msg, model.guide().beat.place) {
+    match (msg, model.guide().beat.index) {
         (BeatMsg::Enable, _) => model.lesson.enable_beats(),
-        (BeatMsg::Go(place), _) if place < count && model.guide().is_shown => show(model, step, place),
-        (BeatMsg::Next, Some(place)) if place + 1 < count => show(model, step, place + 1),
+        (BeatMsg::Go(index), _) if index < count && model.guide().is_shown => show(model, step, index),
+        (BeatMsg::Next, Some(index)) if index + 1 < count => show(model, step, index + 1),
         (BeatMsg::Next, Some(_)) => finish(model),
         (BeatMsg::Skip, Some(_)) => model.enter(step),
         (BeatMsg::Back, _) => match previous(model) {
-            Some(place) => show(model, step, place),
+            Some(index) => show(model, step, index),
             None => model.visit(step.saturating_sub(1)),
         },
         (BeatMsg::Go(_) | BeatMsg::Next | BeatMsg::Skip, _) => {}
@@ -98,10 +98,10 @@ pub(super) fn open_step(model: &mut Model, step: usize) {
     }
 }
 
-fn show(model: &mut Model, step: usize, place: usize) {
+fn show(model: &mut Model, step: usize, index: usize) {
     model.switch_scene(model.scene_of_step(step));
     model.lesson.enter(model.lesson_id(), step);
-    model.lesson.beat_mut().place = Some(place);
+    model.lesson.beat_mut().index = Some(index);
     model.lesson.reset_kind();
     Beats.enter(model, Entry::new(None, false));
 }
@@ -120,7 +120,7 @@ fn finish(model: &mut Model) {
 }
 
 /// Returns the simulation times at which a beat starts and ends.
-fn stretch(moment: &Moment) -> Option<(TrueTime, TrueTime)> {
+fn interval(moment: &Moment) -> Option<(TrueTime, TrueTime)> {
     let instant = |until: &Until| match until {
         Until::Time(at) => Some(*at),
         _ => Some(until.reach(&moment.run)?.engine.now()),
@@ -130,11 +130,11 @@ fn stretch(moment: &Moment) -> Option<(TrueTime, TrueTime)> {
 
 /// Sets one time window for a whole sequence of continuing beats, so that the axis does not move between
 /// them.
-fn hold_frame(model: &mut Model, moment: &Moment) {
-    let (beats, place) = (model.guide().beats(), model.guide().beat.place.unwrap_or(0));
+fn set_shared_frame(model: &mut Model, moment: &Moment) {
+    let (beats, place) = (model.guide().beats(), model.guide().beat.index.unwrap_or(0));
     let first = beats[..=place].iter().rposition(|beat| !beat.is_continued).unwrap_or(0);
     let sequence = beats[first..].chunk_by(|_, next| next.is_continued).next().unwrap_or_default();
-    let stretches = sequence.iter().filter_map(Beat::moment).filter_map(stretch);
+    let stretches = sequence.iter().filter_map(Beat::moment).filter_map(interval);
     let (from, to) = stretches.reduce(|all, own| (all.0.min(own.0), all.1.max(own.1))).unwrap_or_default();
     let room = if from < to { Duration(to.since(from).0 / 14) } else { Duration::secs(1) };
     model.lesson.set_frame(moment.look.window.or(Some((TrueTime(from.0.saturating_sub(room.0)), to + room))));
@@ -147,22 +147,22 @@ pub(super) struct Beats;
 impl Kind for Beats {
     fn enter(&self, model: &mut Model, _: Entry) {
         let Some(moment) = model.stage_own_moment() else { return };
-        hold_frame(model, &moment);
+        set_shared_frame(model, &moment);
         let ((from, end), target) =
-            (stretch(&moment).unwrap_or_default(), model.lesson.target().unwrap_or_default());
-        model.stand_at(target);
-        model.tell();
+            (interval(&moment).unwrap_or_default(), model.lesson.target().unwrap_or_default());
+        model.seek_to_stop(target);
+        model.describe_result();
         let sentence = Sentence::of(model, &model.guide().told.result);
         let state = model.lesson.beat_mut();
         (state.end, state.sentence) = (end, sentence);
         frame::play_whole(model, from, Stop { now: end, ..target }, LENGTH);
-        model.say_heading();
+        model.announce_heading();
     }
 
     fn played(&self, model: &mut Model) {
         let (target, moment) = (model.lesson.target().unwrap_or_default(), model.present_moment().cloned());
         model.pace = Pace::Still;
-        model.stand_at(target);
+        model.seek_to_stop(target);
         model.session.rest_at(model.guide().beat.end);
         model.lesson.set_decides(target.event);
         moment.iter().for_each(|moment| model.select(moment));
@@ -185,7 +185,7 @@ impl Kind for Beats {
                     _ => msg.needs_run(),
                 };
                 if is_for_step {
-                    super::flow::ask_at_once(model);
+                    super::flow::reopen_without_animation(model);
                 }
                 return Some(msg);
             }

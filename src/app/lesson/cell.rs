@@ -39,7 +39,7 @@ impl Model {
         run.seed = seed.unwrap_or(run.seed);
         let claims = || board.asks(column).iter().filter_map(|ask| ask.claim(board));
         self.lesson.set_level(claims().find_map(|claim| Level::named(claim.id)));
-        if let Some(end) = self.show_broken(&run, claims()) {
+        if let Some(end) = self.show_until_violation(&run, claims()) {
             // The violation may come after the step's time window, or very early in it.
             let is_beside =
                 |(from, to): (TrueTime, TrueTime)| end > to || end.since(from).0 < to.since(from).0 / 3;
@@ -53,7 +53,7 @@ impl Model {
 
     /// Shows `run` up to the event that violates one of `claims`, or else to its end. Returns the time at
     /// which it stops.
-    pub(super) fn show_broken(
+    pub(super) fn show_until_violation(
         &mut self,
         run: &RunSpec,
         claims: impl Iterator<Item = &'static Claim>,
@@ -65,7 +65,7 @@ impl Model {
         self.view.view_as = ViewAs::Outside;
         let stop = reached.as_ref().map(Stop::of)?;
         self.lesson.set_decides(stop.event);
-        self.stand_at(stop);
+        self.seek_to_stop(stop);
         self.view.selection = stop.event.map_or(Selection::Nothing, Selection::Event);
         Some(stop.now)
     }

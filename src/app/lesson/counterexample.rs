@@ -66,11 +66,11 @@ impl Model {
         }
         let moment = self.present_moment().filter(|_| is_guided).cloned();
         self.lesson.interrupt(self.searched_run(), self.position(), self.view.clone(), run.clone());
-        let Some(end) = self.show_broken(run, [claim].into_iter()) else { return };
+        let Some(end) = self.show_until_violation(run, [claim].into_iter()) else { return };
         self.session.set_ghost(None);
         self.view.cut = None;
         self.debugger = Debugger::default();
-        self.session.take_as_found();
+        self.session.mark_as_search_result();
         let found = self.counterexample().cloned();
         if let Some(found) = &found {
             found.fit(&mut self.view, self.session.trace());
@@ -87,19 +87,19 @@ impl Model {
             let look =
                 Look { clock: moment.look.clock, hides_proof: moment.look.hides_proof, ..Look::default() };
             let until = Until::Claim { claim: claim.id, holds: false };
-            self.lesson.try_moment(Moment { run: run.clone(), until, look, ..moment });
-            self.tell_counterexample(claim, narrated.is_some());
+            self.lesson.override_moment(Moment { run: run.clone(), until, look, ..moment });
+            self.describe_counterexample(claim, narrated.is_some());
         }
         match found.and_then(|it| it.story.len().checked_sub(1)) {
             Some(failure) => self.go_to_story(failure),
             None => self.go_to_sentence(0),
         }
-        self.set_beside();
+        self.sync_compared_runs();
     }
 
     /// Replaces the step's text with a description of the counterexample, or with the step's answer if the
     /// counterexample solves its search task.
-    fn tell_counterexample(&mut self, claim: &Claim, is_narrated: bool) {
+    fn describe_counterexample(&mut self, claim: &Claim, is_narrated: bool) {
         if self.step_kind().accept_counterexample(self) {
             return;
         }
@@ -114,7 +114,7 @@ impl Model {
             _ => say!("orders.shown-says"),
         };
         let (result, answer) = (say!("orders.shown").to_owned(), format!("<p>{what} {axis}</p>"));
-        self.lesson.tell_instead(Told { result, answer, ..Told::default() });
+        self.lesson.replace_texts(Told { result, answer, ..Told::default() });
     }
 
     /// Shows the failing interleaving found by an exhaustive search.
@@ -133,20 +133,20 @@ impl Model {
         let main = found.story.iter().enumerate().filter(|(_, it)| it.1.is_main).nth(nth);
         match (main, found.sentences.get(nth).cloned()) {
             (Some((place, _)), _) => self.go_to_story(place),
-            (None, Some((at, text))) => self.stand_at_sentence(at, text, Selection::Nothing),
+            (None, Some((at, text))) => self.seek_to_sentence(at, text, Selection::Nothing),
             (None, None) => {}
         }
     }
 
     /// Seeks to the sentence with this index in a program's full narration, and selects its event.
-    pub(crate) fn go_to_story(&mut self, place: usize) {
-        if let Some((at, sentence)) = self.counterexample().and_then(|it| it.story.get(place)).cloned() {
-            self.stand_at_sentence(at, sentence.text, Selection::Event(sentence.event));
-            self.session.choose_sentence(place);
+    pub(crate) fn go_to_story(&mut self, index: usize) {
+        if let Some((at, sentence)) = self.counterexample().and_then(|it| it.story.get(index)).cloned() {
+            self.seek_to_sentence(at, sentence.text, Selection::Event(sentence.event));
+            self.session.choose_sentence(index);
         }
     }
 
-    fn stand_at_sentence(&mut self, at: Position, text: String, selection: Selection) {
+    fn seek_to_sentence(&mut self, at: Position, text: String, selection: Selection) {
         self.pace = Pace::Still;
         self.session.rest_at(TrueTime::ZERO);
         self.seek(at);
@@ -189,7 +189,7 @@ impl Model {
         if let Some(before) = self.lesson.resume().filter(|_| is_shown) {
             self.pace = Pace::Still;
             self.stage(&before.run);
-            self.stand_at(Stop { at: before.at, ..Stop::default() });
+            self.seek_to_stop(Stop { at: before.at, ..Stop::default() });
             self.view = before.view;
         }
     }

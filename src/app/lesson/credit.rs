@@ -26,12 +26,12 @@ impl Model {
         let (open, ids) = (self.has_lesson().then(|| self.lesson_id()), self.guide().ids().clone());
         let own = self.lesson.progress_mut();
         for lesson in lessons {
-            own.follow(lesson.id, &lesson.ids);
-            other.follow(lesson.id, &lesson.ids);
+            own.migrate(lesson.id, &lesson.ids);
+            other.migrate(lesson.id, &lesson.ids);
         }
         own.merge(&other);
         if let Some(open) = open {
-            own.follow(open, &ids);
+            own.migrate(open, &ids);
         }
     }
 

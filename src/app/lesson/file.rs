@@ -37,19 +37,19 @@ pub fn lint(name: &str, text: &str) -> Report {
 /// Lints a lesson file with a custom figure parser. Also returns the lesson if it can be shown.
 pub fn lint_with(name: &str, text: &str, figures: ReadFigure<'_>) -> (Report, Option<StagedLesson>) {
     let (mut report, staged, is_whole) =
-        lesson::lint_readable(name, text, figures, &is_drawn, &counterexample);
-    for place in (0..staged.staging.len()).filter(|place| staged.is_playable(*place)) {
-        beat_refusal(&staged, place).into_iter().for_each(|problem| report.add(problem));
-        let line = staged.line_of(place, "picture");
+        lesson::lint_readable(name, text, figures, &is_solution_visible, &counterexample);
+    for index in (0..staged.staging.len()).filter(|index| staged.is_playable(*index)) {
+        beat_error(&staged, index).into_iter().for_each(|problem| report.add(problem));
+        let line = staged.line_of(index, "picture");
         if report.problems.iter().all(|it| it.line != line || !it.is_error)
-            && let Some(why) = instrument_refusal(&staged, place)
+            && let Some(why) = instrument_error(&staged, index)
         {
             report.add(Problem::error(line, why));
         }
     }
-    for (place, staging) in staged.staging.iter().enumerate() {
+    for (index, staging) in staged.staging.iter().enumerate() {
         let Some(spec) = &staging.problem else { continue };
-        let line = |below| staged.line_of(place, if below == 0 { "problem" } else { "figure" }) + below;
+        let line = |below| staged.line_of(index, if below == 0 { "problem" } else { "figure" }) + below;
         if let Err((below, why)) = problems::pose(spec, ("", ""), Learner::default()) {
             report.add(Problem::error(line(below), why));
         }
@@ -93,19 +93,19 @@ pub fn trace_of(read: Result<Figure, Vec<Mistake>>) -> Result<Trace, (usize, Str
     read.map(|figure| figure.trace).map_err(|all| joined(all).unwrap_or_default())
 }
 
-fn at_step(staged: &StagedLesson, place: usize, moment: &Moment) -> Model {
+fn at_step(staged: &StagedLesson, index: usize, moment: &Moment) -> Model {
     let mut model = Model::new(moment.run.scene);
     model.update(Msg::Guide(LessonMsg::Show(true)));
     model.update(Msg::Guide(LessonMsg::Calm(true)));
-    model.begin_lesson(staged.clone(), Some(place));
+    model.begin_lesson(staged.clone(), Some(index));
     model
 }
 
 /// Returns an error message if a step's instrument cannot be drawn, either before or after the step is
 /// answered.
-fn instrument_refusal(staged: &StagedLesson, place: usize) -> Option<String> {
-    staged.staging[place].instrument.as_ref()?;
-    let mut model = at_step(staged, place, staged.lesson.steps[place].moment.as_ref()?);
+fn instrument_error(staged: &StagedLesson, index: usize) -> Option<String> {
+    staged.staging[index].instrument.as_ref()?;
+    let mut model = at_step(staged, index, staged.lesson.steps[index].moment.as_ref()?);
     let refusal = |model: &Model| PictureCache::default().instrument(model, PICTURE)?.err();
     refusal(&model).or_else(|| {
         model.play_to_answer();
@@ -114,9 +114,9 @@ fn instrument_refusal(staged: &StagedLesson, place: usize) -> Option<String> {
 }
 
 /// Returns a lint error for the step's first beat whose instrument cannot be drawn.
-fn beat_refusal(staged: &StagedLesson, place: usize) -> Option<Problem> {
-    let beats = &staged.staging[place].beats;
-    let mut model = at_step(staged, place, beats.first()?.moment()?);
+fn beat_error(staged: &StagedLesson, index: usize) -> Option<Problem> {
+    let beats = &staged.staging[index].beats;
+    let mut model = at_step(staged, index, beats.first()?.moment()?);
     beats.iter().enumerate().find_map(|(nth, beat)| {
         beat.staged.staging.instrument.as_ref()?;
         model.update(Msg::Guide(LessonMsg::Beat(super::beats::BeatMsg::Go(nth))));
@@ -126,10 +126,10 @@ fn beat_refusal(staged: &StagedLesson, place: usize) -> Option<Problem> {
 
 /// Solves a goal as a learner would, and returns whether every message to drop or delay was visible when it
 /// was needed.
-fn is_drawn(staged: &StagedLesson, place: usize) -> bool {
-    let Some(moment) = &staged.lesson.steps[place].moment else { return true };
+fn is_solution_visible(staged: &StagedLesson, index: usize) -> bool {
+    let Some(moment) = &staged.lesson.steps[index].moment else { return true };
     let Some(solution) = &moment.solution else { return true };
-    let mut model = at_step(staged, place, moment);
+    let mut model = at_step(staged, index, moment);
     let (own, wanted) = (moment.run.all_settings(), solution.all_settings());
     for (dial, value) in wanted.dials.into_iter().filter(|(dial, value)| own.dials.get(dial) != Some(value)) {
         model.update(Msg::Dial(dial, value));

@@ -21,7 +21,7 @@ const MAX_MESSAGES: usize = 400;
 const MIN_DELAY: u64 = 1_000_000;
 
 /// Labels for faults that do not drop messages, as (fault ID, unit of the fault's effect, label).
-const WORDS: [(&str, FateUnit, &str); 5] = [
+const FAULT_LABELS: [(&str, FateUnit, &str); 5] = [
     ("latency", FateUnit::Nanos, english!("flip.latency")),
     ("bandwidth", FateUnit::Nanos, english!("flip.bandwidth")),
     ("secure", FateUnit::Node, english!("flip.secure")),
@@ -48,7 +48,7 @@ impl Model {
 
     /// Returns whether the effects of `fault` should be labelled. A step labels the faults whose switches it
     /// shows, and the Lab those that the scene does not enable by default.
-    fn is_flipped(&self, fault: &str) -> bool {
+    fn should_label_fault(&self, fault: &str) -> bool {
         match self.is_guided() {
             true => {
                 self.present_moment().is_some_and(|moment| moment.flips.iter().any(|(id, _)| *id == fault))
@@ -63,11 +63,11 @@ impl Model {
 
     /// Returns a label for each enabled fault with a visible switch, placed at the arrival of the message
     /// that the fault affected most.
-    pub(crate) fn let_in(&self) -> Vec<Broken> {
+    pub(crate) fn fault_labels(&self) -> Vec<Broken> {
         let trace = self.trace();
         let mut named: Vec<Broken> = Vec::new();
-        for (fault, unit, says) in WORDS {
-            if !self.is_flipped(fault) || self.engine().fault(fault).is_none_or(|(is_held, _)| is_held) {
+        for (fault, unit, says) in FAULT_LABELS {
+            if !self.should_label_fault(fault) || self.engine().fault(fault).is_none_or(|(is_held, _)| is_held) {
                 continue;
             }
             let affected = |message: MessageId| {
@@ -87,8 +87,8 @@ impl Model {
                     .is_none_or(|(from, to)| (from..=to).contains(&trace.at(event)));
                 (is_drawn && is_framed && is_free).then_some((Reverse(size), event))
             };
-            let most = trace.message_ids().filter_map(affected).min();
-            named.extend(most.map(|(_, event)| Broken {
+            let max = trace.message_ids().filter_map(affected).min();
+            named.extend(max.map(|(_, event)| Broken {
                 event,
                 against: None,
                 says: match trace.message(event) {

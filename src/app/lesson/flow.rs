@@ -12,7 +12,7 @@ use lightcone_engine::base::{EventId, NodeId, TrueTime};
 
 pub(super) use self::visits::Visits;
 use super::beats::{self, BeatMsg};
-use super::frame::{self, REVEAL};
+use super::frame::{self, REVEAL_DURATION};
 use super::kinds::Entry;
 use super::{CellRun, Guide, Phase, Progress, Stop, tidying};
 use crate::lab::continued;
@@ -97,7 +97,7 @@ impl Model {
             LessonMsg::Show(is_shown) => {
                 self.page.end_embedding();
                 if is_shown {
-                    tidying::uncover(self);
+                    tidying::close_covering_panels(self);
                 }
                 let is_left = !is_shown && self.guide().is_shown;
                 if is_left {
@@ -210,7 +210,7 @@ impl Model {
         self.lesson.enter(self.lesson_id(), step);
         self.lesson.visits_mut().is_resumed = false;
         if self.guide().is_shown {
-            tidying::uncover(self);
+            tidying::close_covering_panels(self);
         }
         Arc::clone(self.lesson.kind()).enter(self, Entry::new(played, is_next));
     }
@@ -220,7 +220,7 @@ impl Model {
     fn advance_lecture(&mut self) {
         if self.guide().is_refuted() && self.guide().is_right_run_due() {
             // Page Down does not count as an answer, so show the correct answer's run without recording it.
-            ask_at_once(self);
+            reopen_without_animation(self);
         }
         let (phase, next) = (self.guide().phase, self.guide().step + 1);
         if phase == Phase::Playing {
@@ -257,10 +257,10 @@ impl Model {
         }
         let reached = moment.reach();
         let target = reached.as_ref().map(|reached| Stop::exact(&moment.until, reached));
-        let most = reached.map_or(0, |reached| self.rises_to(moment, reached.engine.trace()));
-        self.lesson.aim(target, most);
+        let max = reached.map_or(0, |reached| self.chart_maximum(moment, reached.engine.trace()));
+        self.lesson.set_target(target, max);
         self.lesson.set_frame(self.framing(moment));
-        self.look_at(moment, asks);
+        self.apply_look(moment, asks);
         self.lesson.set_camera(self.camera(moment));
     }
 
@@ -275,7 +275,7 @@ impl Model {
 
     /// Applies the view settings of `moment`. Its restriction to one node's view applies only while the
     /// question is open (`asks`).
-    fn look_at(&mut self, moment: &Moment, asks: bool) {
+    fn apply_look(&mut self, moment: &Moment, asks: bool) {
         let look = &moment.look;
         let node = |name: &String| self.trace().names().iter().position(|known| known == name);
         let node = |name: &String| node(name).map(|place| NodeId(place as u16));
@@ -317,7 +317,7 @@ impl Model {
 
     /// Seeks to `stop`. At the end of the run, also attempts one more turn, so that claims that wait for the
     /// end are decided.
-    pub(super) fn stand_at(&mut self, stop: Stop) {
+    pub(super) fn seek_to_stop(&mut self, stop: Stop) {
         self.wind(|run| {
             let _ = run.seek(stop.at);
             if stop.is_over {
@@ -331,7 +331,7 @@ impl Model {
         self.lesson.play();
         // A table of search results hides the run, so there is nothing to watch.
         match self.lesson.target().filter(|_| crate::screen::search_board(self).is_empty()) {
-            Some(target) => frame::play_whole(self, from, target, REVEAL),
+            Some(target) => frame::play_whole(self, from, target, REVEAL_DURATION),
             // Built-in lessons always reach their stopping point, but a third-party lesson may not.
             None => self.arrive_at_answer(),
         }
@@ -341,7 +341,7 @@ impl Model {
     pub(super) fn arrive_at_answer(&mut self) {
         let Some(step) = self.guide().present().cloned() else { return };
         if let Some(target) = self.lesson.target() {
-            self.stand_at(target);
+            self.seek_to_stop(target);
             self.session.rest_at(target.now);
         }
         self.lesson.set_decides(self.lesson.target().and_then(|target| target.event));
@@ -356,7 +356,7 @@ impl Model {
             // The answer replaces the positions that the learner has tried.
             self.page.instrument.positions.clear();
         }
-        self.step_kind().tell(self);
+        self.step_kind().fill_texts(self);
         self.answered();
     }
 
@@ -364,13 +364,13 @@ impl Model {
         self.record_answer();
         self.lesson.visits_mut().answered_at = Some(self.position());
         self.lesson.answer(self.lesson_id());
-        self.say_heading();
+        self.announce_heading();
     }
 }
 
 /// Resets the current step to its unanswered state, skipping the opening animation.
-pub(super) fn ask_at_once(model: &mut Model) {
-    let was_calm = model.lesson.is_calm();
+pub(super) fn reopen_without_animation(model: &mut Model) {
+    let was_calm = model.lesson.reduces_motion();
     model.lesson.set_calm(true);
     model.enter(model.guide().step);
     model.lesson.set_calm(was_calm);
@@ -379,7 +379,7 @@ pub(super) fn ask_at_once(model: &mut Model) {
 /// Selects an answer, first reopening the question if it was answered wrongly.
 fn choose(model: &mut Model, nth: usize) {
     if model.guide().is_refuted() {
-        ask_at_once(model);
+        reopen_without_animation(model);
     }
     model.lesson.choose(nth);
 }
@@ -399,7 +399,7 @@ fn skip_wrong(model: &mut Model) {
 fn correct(model: &mut Model) {
     let Some(wrong) = model.guide().chosen.filter(|_| model.guide().is_refuted()) else { return };
     if model.guide().is_right_run_due() {
-        ask_at_once(model);
+        reopen_without_animation(model);
         model.lesson.correct(wrong);
         model.step_kind().commit(model);
     } else {

@@ -8,7 +8,7 @@ use lightcone_diagram::{is_left_out, is_of_conversation};
 use lightcone_engine::base::{Duration, EventId, TrueTime};
 use lightcone_engine::sim::{Act, Ended, Position, Recording, Trace};
 
-pub(crate) use self::camera::{Camera, has_time_axis, seats};
+pub(crate) use self::camera::{Camera, has_time_axis, reserved_lanes};
 use super::kinds::ByHand;
 use super::plan::Plan;
 use super::{Phase, Stop, replay};
@@ -16,27 +16,27 @@ use crate::session::after_turn;
 use crate::{Model, Pace, Panel};
 
 /// Minimum and maximum duration of the playback that leads to an answer.
-pub(super) const REVEAL: (Duration, Duration) = (Duration::ZERO, Duration::secs(8));
+pub(super) const REVEAL_DURATION: (Duration, Duration) = (Duration::ZERO, Duration::secs(8));
 
 /// Playback time budget for a game move or a step without an explicit window. The frame covers as many events
 /// as can be played one by one in this time.
-pub(super) const ANSWER: Duration = Duration::secs(12);
+pub(super) const PLAYBACK_BUDGET: Duration = Duration::secs(12);
 
 /// Playback duration of a run that is shown as a chart. Such a run plays at constant speed.
-const CHARTED: Duration = Duration::secs(5);
+const CHART_PLAYBACK: Duration = Duration::secs(5);
 
 /// Number of recent events shown on the lanes below a chart.
 const LATEST: usize = 16;
 
 impl Model {
     /// Returns the visible time window, which may be shorter on a narrow screen.
-    pub(crate) fn frame_in_sight(&self, is_narrow: bool) -> Option<(TrueTime, TrueTime)> {
+    pub(crate) fn visible_frame(&self, is_narrow: bool) -> Option<(TrueTime, TrueTime)> {
         let narrow = self.active_kind().hand().filter(|_| is_narrow).and_then(ByHand::narrow_frame);
         narrow.or(self.guide().frame)
     }
 
     /// Returns the labels of the events that are hidden from the picture.
-    pub(crate) fn left_out(&self) -> &[String] {
+    pub(crate) fn hidden_labels(&self) -> &[String] {
         let shows_all = self.guide().is_cluster() && self.page.is_open(Panel::Heartbeats);
         self.pictured_moment().filter(|_| !shows_all).map_or(&[], |moment| &moment.look.without)
     }
@@ -68,23 +68,23 @@ impl Model {
         let end = self.lesson.target().map(|target| target.now).into_iter().chain(solved).max()?;
         let asked = Stop::of_question(moment).map_or(TrueTime::ZERO, |asked| asked.now);
         let end = end.max(asked);
-        let from = self.plan(moment, TrueTime::ZERO, end, ANSWER).start();
+        let from = self.plan(moment, TrueTime::ZERO, end, PLAYBACK_BUDGET).start();
         let room = Duration(end.since(from).0 / 14);
         Some((TrueTime(from.0.saturating_sub(room.0)), end + room))
     }
 
     /// Plans the playback between `from` and `to`, paced by the events on the visible lanes.
-    pub(super) fn plan(&self, moment: &Moment, from: TrueTime, to: TrueTime, most: Duration) -> Plan {
+    pub(super) fn plan(&self, moment: &Moment, from: TrueTime, to: TrueTime, max: Duration) -> Plan {
         Plan::new(
             instants(self, moment, &moment.run, moment.look.window.unwrap_or((from, to)), to),
             from,
             to,
-            most,
+            max,
         )
     }
 
     /// Returns the maximum value of the step's chart in `trace`, or 0 if it has no chart.
-    pub(super) fn rises_to(&self, moment: &Moment, trace: &Trace) -> u64 {
+    pub(super) fn chart_maximum(&self, moment: &Moment, trace: &Trace) -> u64 {
         let Some(id) = &moment.look.chart else { return 0 };
         let plots = plots::of(self.scene().id, trace);
         let lines = plots.iter().filter(|plot| plot.id == id).flat_map(|plot| &plot.lines);
@@ -115,13 +115,13 @@ impl Model {
 
     /// Plays as much of the run leading up to `to` as fits in the given duration, starting no earlier than
     /// `from`.
-    pub(super) fn play(&mut self, from: TrueTime, to: Stop, most: Duration) {
+    pub(super) fn play(&mut self, from: TrueTime, to: Stop, max: Duration) {
         let plan = match self.present_moment().cloned() {
-            Some(moment) if !self.lesson.is_calm() && moment.look.chart.is_some() => {
-                Plan::even(from, to.now, most.min(CHARTED))
+            Some(moment) if !self.lesson.reduces_motion() && moment.look.chart.is_some() => {
+                Plan::even(from, to.now, max.min(CHART_PLAYBACK))
             }
-            Some(moment) if !self.lesson.is_calm() => self.plan(&moment, from, to.now, most),
-            _ => Plan::new([], to.now, to.now, most),
+            Some(moment) if !self.lesson.reduces_motion() => self.plan(&moment, from, to.now, max),
+            _ => Plan::new([], to.now, to.now, max),
         };
         start(self, plan, to.at);
     }
@@ -181,7 +181,7 @@ impl Model {
             return;
         }
         let plan = if self.present_moment().is_some_and(|moment| moment.look.chart.is_some()) {
-            Plan::even(from, end.now, CHARTED)
+            Plan::even(from, end.now, CHART_PLAYBACK)
         } else {
             Plan::new(events, from, end.now, Duration::secs(60 * 60))
         };
@@ -191,11 +191,11 @@ impl Model {
 
 /// Plays the current run from `from` to `to` without skipping any visible event.
 pub(super) fn play_whole(model: &mut Model, from: TrueTime, to: Stop, length: (Duration, Duration)) {
-    let Some(moment) = model.present_moment().filter(|_| !model.lesson.is_calm()) else {
+    let Some(moment) = model.present_moment().filter(|_| !model.lesson.reduces_motion()) else {
         return arrive(model, to.at);
     };
     let plan = if moment.look.chart.is_some() {
-        Plan::even(from, to.now, length.1.min(CHARTED))
+        Plan::even(from, to.now, length.1.min(CHART_PLAYBACK))
     } else {
         // Spend no playback time outside the visible window.
         let has_lanes = model.instrument().is_none() && !model.page.is_open(Panel::World);

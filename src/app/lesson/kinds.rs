@@ -28,7 +28,7 @@ use lightcone_engine::sim::Position;
 
 pub(crate) use self::by_hand::ByHand;
 pub use self::by_hand::HandMsg;
-pub(super) use self::game::is_played_out;
+pub(super) use self::game::is_game_over;
 use crate::{Model, Msg, Phase};
 
 /// The context in which a step is entered.
@@ -51,7 +51,7 @@ impl Entry {
 pub(crate) trait Kind: Send + Sync {
     /// Returns a step kind that temporarily handles this one's hooks, for example in the Lab, which lacks the
     /// step's controls. [`Kind::enter`] is not delegated.
-    fn stand_in(&self, _model: &Model) -> Option<&Arc<dyn Kind>> {
+    fn delegate(&self, _model: &Model) -> Option<&Arc<dyn Kind>> {
         None
     }
 
@@ -117,8 +117,8 @@ pub(crate) trait Kind: Send + Sync {
     fn updated(&self, _model: &mut Model) {}
 
     /// Fills in the step's result texts once its run has reached the stopping point.
-    fn tell(&self, model: &mut Model) {
-        model.tell();
+    fn fill_texts(&self, model: &mut Model) {
+        model.describe_result();
     }
 
     /// Returns whether the counterexample on screen solves the step, and if so fills in the step's result
@@ -200,6 +200,6 @@ impl Model {
 
     pub(super) fn active_kind(&self) -> &Arc<dyn Kind> {
         let kind = self.lesson.kind();
-        kind.stand_in(self).unwrap_or(kind)
+        kind.delegate(self).unwrap_or(kind)
     }
 }

@@ -89,7 +89,7 @@ pub fn open_debris(model: &mut Model) {
     model.update(Msg::Guide(LessonMsg::Show(false)));
     model.page.opening = None;
     model.page.set(Panel::Tools, false);
-    super::tidying::uncover(model);
+    super::tidying::close_covering_panels(model);
     open(model, scene);
     if model.lesson_id() != scene.lesson_id() {
         // Another lesson runs this scene, or is about to load.
@@ -101,7 +101,7 @@ fn open(model: &mut Model, scene: &'static Scene) {
     model.close_log();
     if model.scene().id != scene.id {
         model.resume(scene);
-        super::tidying::uncover(model);
+        super::tidying::close_covering_panels(model);
         super::tidying::reset_stage(model);
     }
     if model.position().turn == 0 {
@@ -161,10 +161,10 @@ fn start(model: &mut Model) {
         if model.position().turn == 0 {
             crate::lab::debris::show_whole(model);
         }
-    } else if !model.lesson.is_calm() && !model.is_guided() {
+    } else if !model.lesson.reduces_motion() && !model.is_guided() {
         model.update(Msg::Run);
     } else if model.position().turn == 0 {
         model.run_until(Until::End);
-        model.tick(Duration::ZERO, crate::rerun::AT_ONCE);
+        model.tick(Duration::ZERO, crate::rerun::MAX_SYNC_TURNS);
     }
 }

@@ -43,7 +43,7 @@ const WORLD: f64 = 460.0;
 const CHART: f64 = 280.0;
 
 /// The opening and closing HTML tags of a `summary` block, which contains the lesson's answers.
-const CARD: (&str, &str) = ("<dl class=\"summary\">", "</dl>");
+const SUMMARY_TAGS: (&str, &str) = ("<dl class=\"summary\">", "</dl>");
 
 /// The kind of printout to make of a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -129,19 +129,19 @@ pub struct PrintedStep {
 }
 
 /// Prepares the step with the given index for printing. Returns `None` if the index is out of range.
-pub fn step(lesson: &StagedLesson, place: usize, print: Print) -> Option<PrintedStep> {
-    if let Some(printed) = variants::problem(lesson, place, print, 0) {
+pub fn step(lesson: &StagedLesson, index: usize, print: Print) -> Option<PrintedStep> {
+    if let Some(printed) = variants::problem(lesson, index, print, 0) {
         return Some(printed);
     }
-    worded_for_paper(lesson, place, print, None)
+    worded_for_paper(lesson, index, print, None)
 }
 
 /// Prepares an answered step for a lesson's notes. Its single picture is vertical, roughly `size` pixels, and
 /// in the web page's colours.
 #[doc(hidden)]
-pub fn note(lesson: &StagedLesson, place: usize, size: (f64, f64)) -> Option<PrintedStep> {
-    variants::posed(lesson, place, Print::Key, 0, (size.0, Theme::Page))
-        .or_else(|| worded_for_paper(lesson, place, Print::Key, Some(size)))
+pub fn note(lesson: &StagedLesson, index: usize, size: (f64, f64)) -> Option<PrintedStep> {
+    variants::posed(lesson, index, Print::Key, 0, (size.0, Theme::Page))
+        .or_else(|| worded_for_paper(lesson, index, Print::Key, Some(size)))
 }
 
 /// The size in pixels of the vertical picture in a lesson's notes, or `None` for a printed sheet.
@@ -149,11 +149,11 @@ type NotesPictureSize = Option<(f64, f64)>;
 
 fn worded_for_paper(
     lesson: &StagedLesson,
-    place: usize,
+    index: usize,
     print: Print,
-    upright: NotesPictureSize,
+    vertical: NotesPictureSize,
 ) -> Option<PrintedStep> {
-    let mut printed = as_on_screen(lesson, place, print, upright)?;
+    let mut printed = as_on_screen(lesson, index, print, vertical)?;
     let replies = printed.choices.iter_mut().map(|choice| &mut choice.reply);
     let (told, caption) = (&mut printed.told, &mut printed.caption);
     for text in replies.chain([&mut printed.text, &mut told.result, &mut told.answer]) {
@@ -167,22 +167,22 @@ fn worded_for_paper(
         // A summary's own heading would give away its conclusion.
         say!("paper.summary-heading").clone_into(&mut printed.heading);
     }
-    printed.starts_page = print == Print::Worksheet && place > 0 && !is_blank;
+    printed.starts_page = print == Print::Worksheet && index > 0 && !is_blank;
     Some(printed)
 }
 
 /// Prepares a step for printing with its on-screen wording unchanged.
-fn as_on_screen(lesson: &StagedLesson, place: usize, print: Print, upright: NotesPictureSize) -> Option<PrintedStep> {
-    let step = lesson.lesson.steps.get(place)?;
+fn as_on_screen(lesson: &StagedLesson, index: usize, print: Print, vertical: NotesPictureSize) -> Option<PrintedStep> {
+    let step = lesson.lesson.steps.get(index)?;
     let mut printed = PrintedStep {
         heading: step.heading.clone(),
         text: step.text.clone(),
         needs_screen: step.exercise.is_some(),
         ..PrintedStep::default()
     };
-    if let Some(spec) = lesson.staging.get(place).and_then(|staging| staging.puzzle.as_ref()) {
-        return Some(match upright {
-            Some(size) => puzzle::noted(printed, spec, size),
+    if let Some(spec) = lesson.staging.get(index).and_then(|staging| staging.puzzle.as_ref()) {
+        return Some(match vertical {
+            Some(size) => puzzle::complete_for_notes(printed, spec, size),
             None => puzzle::complete(printed, spec, print),
         });
     }
@@ -198,42 +198,42 @@ fn as_on_screen(lesson: &StagedLesson, place: usize, print: Print, upright: Note
         }
     }
     if print == Print::Worksheet {
-        while let Some((before, card)) = printed.text.split_once(CARD.0) {
-            printed.text = [before, card.split_once(CARD.1).map_or("", |(_, after)| after)].concat();
+        while let Some((before, card)) = printed.text.split_once(SUMMARY_TAGS.0) {
+            printed.text = [before, card.split_once(SUMMARY_TAGS.1).map_or("", |(_, after)| after)].concat();
             printed.task = Some(Task::Summary);
         }
     }
-    if let Some(Some(figure)) = lesson.figures.get(place) {
-        return Some(of_figure(printed, step, figure, print, upright));
+    if let Some(Some(figure)) = lesson.figures.get(index) {
+        return Some(of_figure(printed, step, figure, print, vertical));
     }
     let Some(moment) = &step.moment else { return Some(printed) };
     let mut model = Model::new(lesson.scene);
     model.update(Msg::Guide(LessonMsg::Show(true)));
     model.update(Msg::Guide(LessonMsg::Calm(true)));
-    model.begin_lesson(lesson.clone(), Some(place));
+    model.begin_lesson(lesson.clone(), Some(index));
     for beat in 0..model.guide().beats().len() {
         let written = &model.guide().beats()[beat].staged.step.heading;
         // Notes omit the pictures of beats, so a beat is played only to fill in its placeholders.
-        if upright.is_some() && !written.contains('{') {
+        if vertical.is_some() && !written.contains('{') {
             printed.beats.push((written.clone(), String::new()));
             continue;
         }
         model.update(Msg::Guide(LessonMsg::Beat(BeatMsg::Go(beat))));
-        let own = if upright.is_some() { String::new() } else { picture(&model, MAX_HEIGHT) };
+        let own = if vertical.is_some() { String::new() } else { picture(&model, MAX_HEIGHT) };
         printed.beats.push((model.guide().told.result.clone(), own));
     }
     model.update(Msg::Guide(LessonMsg::Beat(BeatMsg::Skip)));
-    (printed.program, printed.excerpt) = listing::of_step(lesson, place);
-    let offers = lesson.staging.get(place).map_or(&[][..], |staging| &staging.offers);
+    (printed.program, printed.excerpt) = listing::of_step(lesson, index);
+    let offers = lesson.staging.get(index).map_or(&[][..], |staging| &staging.offers);
     match print {
-        Print::Worksheet if lesson.kind(place).is_goal() => {
+        Print::Worksheet if lesson.kind(index).is_goal() => {
             printed.task = Some(Task::Goal);
             printed.instruction = if offers.is_empty() {
-                goal::instruction(lesson.kind(place), moment)
+                goal::instruction(lesson.kind(index), moment)
             } else {
                 say!("paper.task.choose-line")
             };
-            printed.changes = goal::controls(moment, &lesson.staging[place].by_hand);
+            printed.changes = goal::controls(moment, &lesson.staging[index].by_hand);
         }
         Print::Worksheet if step.choices.is_empty() && model.is_asking() => {
             printed.task = Some(Task::Prediction);
@@ -251,12 +251,12 @@ fn as_on_screen(lesson: &StagedLesson, place: usize, print: Print, upright: Note
             }
         }
     }
-    if let Some(task) = goal::challenge(moment).filter(|_| lesson.kind(place).is_goal()) {
+    if let Some(task) = goal::challenge(moment).filter(|_| lesson.kind(index).is_goal()) {
         printed.text += &task;
         (printed.is_challenge, printed.needs_screen) = (true, true);
         if print == Print::Key && moment.solution.is_none() {
             // Without a solution, the hints outline one.
-            printed.changes = lesson.staging[place].hints.iter().map(|hint| super::plain(hint)).collect();
+            printed.changes = lesson.staging[index].hints.iter().map(|hint| super::plain(hint)).collect();
         }
         // A challenge's run has no faults, so a picture would not show the problem.
         return Some(printed);
@@ -268,13 +268,13 @@ fn as_on_screen(lesson: &StagedLesson, place: usize, print: Print, upright: Note
         reply: String::new(),
     }));
     printed.board = moment.board;
-    printed.matrix = lesson.staging.get(place).and_then(|staging| staging.matrix.clone());
-    printed.needs_screen |= !moment.quiz.is_empty() || lesson.kind(place).is_game();
+    printed.matrix = lesson.staging.get(index).and_then(|staging| staging.matrix.clone());
+    printed.needs_screen |= !moment.quiz.is_empty() || lesson.kind(index).is_game();
     printed.needs_screen |= model.guide().staging().is_some_and(|it| it.has_search || it.searches.is_some());
     printed.caption = screen::caption(&model).text;
-    let instrument = lesson.staging.get(place).and_then(|staging| staging.instrument.as_ref());
+    let instrument = lesson.staging.get(index).and_then(|staging| staging.instrument.as_ref());
     let is_low = !printed.program.is_empty() && instrument.is_some_and(|it| it.option("seats").is_some());
-    printed.picture = match upright {
+    printed.picture = match vertical {
         Some(size) => svg::write(&drawing(&model, size, true), Theme::Page),
         None => picture(&model, if is_low { BELOW_PROGRAM } else { MAX_HEIGHT }),
     };
@@ -288,10 +288,10 @@ fn of_figure(
     step: &Step,
     figure: &Figure,
     print: Print,
-    upright: NotesPictureSize,
+    vertical: NotesPictureSize,
 ) -> PrintedStep {
-    let size = upright.unwrap_or_else(|| (WIDTH, height(figure.trace.nodes())));
-    printed.picture = log_figure::of_step(figure, size, upright.is_some(), print == Print::Key);
+    let size = vertical.unwrap_or_else(|| (WIDTH, height(figure.trace.nodes())));
+    printed.picture = log_figure::of_step(figure, size, vertical.is_some(), print == Print::Key);
     printed.choices = choices(step, print, &|_, reply| figure.html(reply));
     if print == Print::Key {
         (printed.told.result, printed.told.answer) = (figure.html(&step.result), figure.html(&step.answer));

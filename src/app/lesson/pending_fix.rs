@@ -37,9 +37,9 @@ impl PendingFix {
     /// Applies the search result. `refuting` is a run in which the fix fails, or `None` if the fix passed.
     pub fn conclude(&self, model: &mut Model, refuting: Option<RunSpec>) {
         let progress = model.lesson.progress_mut();
-        let place = progress.steps(self.lesson).iter().position(|step| *step == self.step);
-        if let Some(place) = place.filter(|_| refuting.is_none()) {
-            progress.done(self.lesson, place, None);
+        let index = progress.steps(self.lesson).iter().position(|step| *step == self.step);
+        if let Some(index) = index.filter(|_| refuting.is_none()) {
+            progress.done(self.lesson, index, None);
             if replaces(&self.evidence, progress.evidence(self.lesson, &self.step)) {
                 progress.set_evidence(self.lesson, &self.step, &self.evidence);
             }

@@ -12,7 +12,7 @@ const IDLE: Duration = Duration::millis(250);
 /// length.
 const TO_SCALE: Duration = Duration::millis(1_500);
 /// Minimum playback time of the interval that leads up to the last event.
-const DECISIVE: Duration = Duration::millis(1_100);
+const MIN_FINAL_INTERVAL: Duration = Duration::millis(1_100);
 
 /// A mapping from elapsed playback time to simulation time.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,7 +28,7 @@ impl Plan {
         events: impl IntoIterator<Item = TrueTime>,
         from: TrueTime,
         to: TrueTime,
-        most: Duration,
+        max: Duration,
     ) -> Self {
         let mut beats = vec![from];
         let mut begins_at_event = false;
@@ -38,7 +38,7 @@ impl Plan {
                 beats.push(at);
             }
         }
-        let fitting = (most.0 / (EVENT.0 + IDLE.0)) as usize;
+        let fitting = (max.0 / (EVENT.0 + IDLE.0)) as usize;
         let mut beats = beats.split_off(beats.len().saturating_sub(fitting));
         // The time after the last event is played like a gap between events.
         if beats.last().is_some_and(|last| *last < to) {
@@ -47,8 +47,8 @@ impl Plan {
         let longest = beats.windows(2).map(|pair| pair[1].since(pair[0]).0).max().unwrap_or(0).max(1);
         let mut knots = Vec::with_capacity(beats.len());
         let mut at = Duration::ZERO;
-        for (place, beat) in beats.iter().enumerate() {
-            if let Some(before) = place.checked_sub(1) {
+        for (index, beat) in beats.iter().enumerate() {
+            if let Some(before) = index.checked_sub(1) {
                 let idle = u128::from(beat.since(beats[before]).0) * u128::from(IDLE.0) / u128::from(longest);
                 // Before the first event there is no event to linger on.
                 let is_first = before == 0 && beats[0] == from && !begins_at_event;
@@ -66,7 +66,7 @@ impl Plan {
         events: &[TrueTime],
         from: TrueTime,
         to: TrueTime,
-        (least, most): (Duration, Duration),
+        (min, max): (Duration, Duration),
     ) -> Self {
         if to <= from {
             return Self::even(to, to, Duration::ZERO);
@@ -86,11 +86,11 @@ impl Plan {
             // Before the first event there is little to see.
             lengths[0] = EVENT.0;
         }
-        let slowest = lengths.iter().copied().fold(DECISIVE.0, u64::max);
+        let slowest = lengths.iter().copied().fold(MIN_FINAL_INTERVAL.0, u64::max);
         let others = lengths.iter().sum::<u64>() - lengths[decisive];
-        let room = others.min(most.0.saturating_sub(slowest));
+        let room = others.min(max.0.saturating_sub(slowest));
         lengths.iter_mut().for_each(|length| *length = share(room, *length, others));
-        lengths[decisive] = slowest.max(least.0.saturating_sub(room));
+        lengths[decisive] = slowest.max(min.0.saturating_sub(room));
         let (mut knots, mut passed) = (vec![(Duration::ZERO, from)], Duration::ZERO);
         for (length, end) in lengths.into_iter().zip(ends) {
             passed = passed + Duration(length);

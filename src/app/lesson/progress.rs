@@ -193,20 +193,20 @@ mod tests {
         // The released steps were: silence retry keys key-window write-order absolute summary.
         progress.read("thruster", "3/7 0! 1 2");
         assert_eq!(progress.store("thruster"), None);
-        progress.follow("thruster", &thruster("tap silence keys evict summary"));
+        progress.migrate("thruster", &thruster("tap silence keys evict summary"));
         let line = progress.store("thruster").expect("it is begun");
         assert_eq!(line, "tap silence! keys+ >evict summary | retry+");
         let mut again = Progress::default();
         again.restore("thruster", &line);
         assert_eq!(again, progress);
-        again.follow("thruster", &thruster("evict keys retry"));
+        again.migrate("thruster", &thruster("evict keys retry"));
         assert_eq!(again.store("thruster").as_deref(), Some(">evict keys+ retry+ | silence!"));
     }
 
     #[test]
     fn new_learner_starts_at_the_first_step_regardless_of_released_order() {
         let mut progress = Progress::default();
-        progress.follow("thruster", &thruster("tap silence"));
+        progress.migrate("thruster", &thruster("tap silence"));
         assert_eq!(progress.store("thruster").as_deref(), Some(">tap silence"));
     }
 

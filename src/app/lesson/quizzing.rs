@@ -7,7 +7,7 @@ use lightcone_words::say;
 use crate::{Model, screen};
 
 /// The kinds of question asked when the lesson specifies none.
-const USUAL: [Kind; 5] = [Kind::Relation, Kind::Number, Kind::Cut, Kind::Relation, Kind::Relation];
+const DEFAULT_KINDS: [Kind; 5] = [Kind::Relation, Kind::Number, Kind::Cut, Kind::Relation, Kind::Relation];
 
 /// A message that starts, answers or ends a quiz.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -25,7 +25,7 @@ impl Model {
     /// the Lab.
     pub fn quiz_kinds(&self) -> Vec<Kind> {
         let of_step = self.present_moment().map(|moment| moment.quiz.clone()).unwrap_or_default();
-        if of_step.is_empty() && !self.guide().is_shown { USUAL.to_vec() } else { of_step }
+        if of_step.is_empty() && !self.guide().is_shown { DEFAULT_KINDS.to_vec() } else { of_step }
     }
 
     /// Returns the current quiz question and the index of the learner's answer, if any.

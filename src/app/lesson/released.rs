@@ -14,7 +14,7 @@ impl Model {
 
     /// Returns whether the current step is a game that has ended or been lost.
     pub fn is_played_out(&self) -> bool {
-        kinds::is_played_out(self)
+        kinds::is_game_over(self)
     }
 
     /// Returns the names of the current step's manual controls. Most steps have none.

@@ -31,7 +31,7 @@ pub(super) enum Replay {
 pub(super) struct Verdict {
     end: Stop,
     phase: Phase,
-    told: Told,
+    feedback: Told,
     selection: Selection,
     status: String,
 }
@@ -52,7 +52,7 @@ pub(super) fn is_on(model: &Model) -> bool {
     let guide = model.guide();
     let is_free =
         guide.kind() == StepKind::Goal || guide.kind() == StepKind::Question && guide.phase != Phase::Asked;
-    is_free && guide.is_shown && !model.lesson.is_calm() && guide.drag == Drag::None
+    is_free && guide.is_shown && !model.lesson.reduces_motion() && guide.drag == Drag::None
 }
 
 /// Prepares for handling `msg`. Finishes any replay in progress, since `msg` applies to its result, and saves
@@ -102,8 +102,8 @@ pub(crate) fn begin(model: &mut Model) {
         event: guide.decides,
         is_over: model.session.is_over(),
     };
-    let (phase, told, selection) = (guide.phase, guide.told.clone(), model.view.selection);
-    let verdict = Verdict { end, phase, told, selection, status: model.status.clone() };
+    let (phase, feedback, selection) = (guide.phase, guide.told.clone(), model.view.selection);
+    let verdict = Verdict { end, phase, feedback, selection, status: model.status.clone() };
     *model.lesson.replay_mut() = Replay::Playing(Box::new(verdict));
     if model.guide().kind().is_goal() {
         model.lesson.ask(String::new());
@@ -116,12 +116,12 @@ pub(crate) fn begin(model: &mut Model) {
 /// Skips to the result of the replay in progress. Returns `false` if there is none.
 pub(crate) fn finish(model: &mut Model) -> bool {
     let Replay::Playing(verdict) = std::mem::take(model.lesson.replay_mut()) else { return false };
-    let Verdict { end, phase, told, selection, status } = *verdict;
+    let Verdict { end, phase, feedback, selection, status } = *verdict;
     model.pace = Pace::Still;
-    model.stand_at(end);
+    model.seek_to_stop(end);
     model.session.rest_at(end.now);
     model.lesson.set_decides(end.event);
-    model.lesson.tell_instead(told);
+    model.lesson.replace_texts(feedback);
     if phase == Phase::Answered {
         model.lesson.answer(model.lesson_id());
     }

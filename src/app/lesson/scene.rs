@@ -25,12 +25,12 @@ impl Model {
         }
         self.close_log();
         self.update(Msg::Pause);
-        self.lesson.ask_for(id);
+        self.lesson.request(id);
     }
 
     /// Requests the lesson's source again after its file has changed.
     pub fn reload_lesson(&mut self) {
-        self.lesson.ask_for(self.lesson_id());
+        self.lesson.request(self.lesson_id());
     }
 
     /// Returns the current course, which determines the lessons on the map and where *Next* leads.

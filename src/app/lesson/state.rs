@@ -130,20 +130,20 @@ pub struct Guide {
     /// The learner's progress in all lessons.
     pub progress: Progress,
     /// The maximum value that the step's chart reaches by its stopping point.
-    pub(crate) most: u64,
+    pub(crate) max: u64,
     /// Overrides the step's `Moment`, for example when the chosen answer has its own run.
-    tried: Option<Moment>,
+    moment_override: Option<Moment>,
     /// The step's saved state while a counterexample is shown in its place.
     interrupted: Option<Box<Interrupted>>,
     /// The run and position from a link, from which the next step that is entered resumes.
-    played: Option<(RunSpec, Position)>,
+    resume_from: Option<(RunSpec, Position)>,
     pub(super) visits: Visits,
     pub(super) beat: BeatState,
     pub(super) replay: Replay,
     pub(super) drag: Drag,
     /// Whether steps open with their beats (introductory animations).
     has_beats: bool,
-    is_calm: bool,
+    reduces_motion: bool,
     /// Whether picking an event only selects it, instead of answering the question.
     is_ungraded: bool,
     target: Option<Stop>,
@@ -196,7 +196,7 @@ impl LessonState {
     }
 
     /// Leaves the current lesson and waits for the lesson `id` to load.
-    pub(crate) fn ask_for(&mut self, id: &'static str) {
+    pub(crate) fn request(&mut self, id: &'static str) {
         if self.guide.id == Some(id) {
             self.guide.visits.forget(id);
         }
@@ -226,8 +226,8 @@ impl LessonState {
         let guide = if is_same_scene {
             Guide { replay: Replay::None, ..self.guide }
         } else {
-            let Guide { is_shown, is_calm, progress, played, course, visits, has_beats, .. } = self.guide;
-            Guide { course, is_shown, progress, played, visits, has_beats, is_calm, ..Guide::default() }
+            let Guide { is_shown, reduces_motion, progress, resume_from, course, visits, has_beats, .. } = self.guide;
+            Guide { course, is_shown, progress, resume_from, visits, has_beats, reduces_motion, ..Guide::default() }
         };
         Self::of(guide)
     }
@@ -238,16 +238,16 @@ impl LessonState {
     }
 
     /// Returns whether reduced motion is enabled, which skips animations.
-    pub(crate) fn is_calm(&self) -> bool {
-        self.guide.is_calm
+    pub(crate) fn reduces_motion(&self) -> bool {
+        self.guide.reduces_motion
     }
 
-    pub(crate) fn set_calm(&mut self, is_calm: bool) {
-        self.guide.is_calm = is_calm;
+    pub(crate) fn set_calm(&mut self, reduces_motion: bool) {
+        self.guide.reduces_motion = reduces_motion;
     }
 
     pub(crate) fn present_moment(&self) -> Option<&Moment> {
-        self.guide.tried.as_ref().or_else(|| self.guide.present()?.moment.as_ref())
+        self.guide.moment_override.as_ref().or_else(|| self.guide.present()?.moment.as_ref())
     }
 
     /// Returns the `Moment` of the current step, or else of the closest earlier step that has one.
@@ -304,11 +304,11 @@ impl LessonState {
         guide.is_cluster = id == super::CLUSTER && ids.all() == ["play"];
         (guide.id, guide.ids) = (Some(id), ids);
         if !guide.is_cluster() {
-            guide.progress.follow(id, &guide.ids);
+            guide.progress.migrate(id, &guide.ids);
         }
         guide.step = step.unwrap_or(guide.progress.way(id).at).min(lesson.steps.len().saturating_sub(1));
         guide.lesson = Some((scene, Arc::new(lesson)));
-        guide.tried = None;
+        guide.moment_override = None;
         guide.interrupted = None;
         guide.phase = Phase::Asked;
         guide.target = None;
@@ -326,23 +326,23 @@ impl LessonState {
 
     /// Makes the next step that is entered resume from position `at` of `run`.
     pub(crate) fn play_from(&mut self, run: RunSpec, at: Position) {
-        self.guide.played = Some((run, at));
+        self.guide.resume_from = Some((run, at));
     }
 
     pub(crate) fn has_played(&self) -> bool {
-        self.guide.played.is_some()
+        self.guide.resume_from.is_some()
     }
 
     /// Takes the run and position to resume from. A run of a different scene is discarded.
     pub(crate) fn take_played(&mut self, scene: &str) -> Option<(RunSpec, Position)> {
-        self.guide.played.take().filter(|(run, _)| run.scene.id == scene)
+        self.guide.resume_from.take().filter(|(run, _)| run.scene.id == scene)
     }
 
     /// Switches to `step` and resets it to unanswered.
     pub(crate) fn enter(&mut self, id: &str, step: usize) {
         self.guide.step = step;
         (self.guide.chosen, self.guide.corrected, self.guide.is_credited) = (None, None, false);
-        self.guide.tried = None;
+        self.guide.moment_override = None;
         self.guide.interrupted = None;
         self.guide.level = None;
         (self.guide.beat, self.guide.replay, self.guide.drag) = Default::default();
@@ -364,21 +364,21 @@ impl LessonState {
 
     /// Sets the step's stopping point and its chart's maximum up to that point, and clears the deciding
     /// event.
-    pub(crate) fn aim(&mut self, target: Option<Stop>, most: u64) {
+    pub(crate) fn set_target(&mut self, target: Option<Stop>, max: u64) {
         self.guide.target = target;
-        self.guide.most = most;
+        self.guide.max = max;
         self.guide.decides = None;
     }
 
     /// Simulates the run of `moment` to find and store its stopping point.
-    pub(crate) fn aim_at(&mut self, moment: &Moment) {
+    pub(crate) fn find_target(&mut self, moment: &Moment) {
         self.guide.target = moment.reach().map(|reached| Stop::exact(&moment.until, &reached));
     }
 
     /// Overrides the step's `Moment`, for example with that of the chosen answer.
-    pub(crate) fn try_moment(&mut self, moment: Moment) {
-        self.aim_at(&moment);
-        self.guide.tried = Some(moment);
+    pub(crate) fn override_moment(&mut self, moment: Moment) {
+        self.find_target(&moment);
+        self.guide.moment_override = Some(moment);
     }
 
     /// Selects answer `nth`. Ignored unless the step is waiting for an answer.
@@ -413,7 +413,7 @@ impl LessonState {
     }
 
     /// Fills in the step's result and feedback texts with values from a run.
-    pub(crate) fn tell(&mut self, evidence: &Evidence<'_>) {
+    pub(crate) fn fill_texts(&mut self, evidence: &Evidence<'_>) {
         let guide = &self.guide;
         let Some(step) = guide.present() else { return };
         let reply = |nth: Option<usize>| {
@@ -429,8 +429,8 @@ impl LessonState {
     }
 
     /// Replaces the step's result texts, for example to describe a run other than its own.
-    pub(crate) fn tell_instead(&mut self, told: Told) {
-        self.guide.told = told;
+    pub(crate) fn replace_texts(&mut self, feedback: Told) {
+        self.guide.told = feedback;
     }
 
     pub(crate) fn set_frame(&mut self, frame: Option<(TrueTime, TrueTime)>) {

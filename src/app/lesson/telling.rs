@@ -9,13 +9,13 @@ use crate::Model;
 
 impl Model {
     /// Fills in the step's result texts with values from the current run.
-    pub(super) fn tell(&mut self) {
+    pub(super) fn describe_result(&mut self) {
         let evidence = Evidence::new(self.session.engine(), self.session.spec(), self.session.is_over());
-        self.lesson.tell(&evidence);
+        self.lesson.fill_texts(&evidence);
     }
 
     /// Copies the step's heading or result to the status, which screen readers announce.
-    pub(super) fn say_heading(&mut self) {
+    pub(super) fn announce_heading(&mut self) {
         let guide = self.guide();
         let Some(step) = guide.present() else { return };
         let said = guide.prediction().filter(|_| guide.phase == Phase::Answered);

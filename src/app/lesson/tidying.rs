@@ -4,7 +4,7 @@ use crate::model::view_of;
 use crate::{Model, Panel};
 
 /// Closes the panels that replace the picture.
-pub(super) fn uncover(model: &mut Model) {
+pub(super) fn close_covering_panels(model: &mut Model) {
     for panel in [Panel::Table, Panel::Measures] {
         model.page.set(panel, false);
     }
@@ -12,10 +12,10 @@ pub(super) fn uncover(model: &mut Model) {
 
 /// Resets the view to the scene's defaults.
 pub(crate) fn reset_view(model: &mut Model) {
-    uncover(model);
+    close_covering_panels(model);
     reset_stage(model);
     model.view = view_of(model.scene());
-    (model.looks, model.finder) = Default::default();
+    (model.view_history, model.finder) = Default::default();
     (model.is_adversary, model.is_from_now_on) = (false, false);
     model.session.set_ghost(None);
 }

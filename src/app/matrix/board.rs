@@ -18,7 +18,7 @@ use super::thousands;
 const MAX_LOSSES: usize = 3;
 
 /// Minimum elapsed time before the remaining time is estimated.
-const TELLING: Duration = Duration::secs(1);
+const MIN_TIME_FOR_ESTIMATE: Duration = Duration::secs(1);
 
 /// The work queue and partial results of a fault matrix that is being computed.
 #[derive(Clone, Debug)]
@@ -98,8 +98,8 @@ impl Board {
 
     /// Removes and returns the chunk assigned to `worker`.
     fn release(&mut self, worker: u32) -> Option<Chunk> {
-        let place = self.taken.iter().position(|(own, _)| *own == worker)?;
-        Some(self.taken.swap_remove(place).1)
+        let index = self.taken.iter().position(|(own, _)| *own == worker)?;
+        Some(self.taken.swap_remove(index).1)
     }
 
     /// Adds `time` to the total time spent computing.
@@ -145,7 +145,7 @@ impl Board {
             says.clear();
         } else if workers == 0 {
             says += say!("board.stopped-and-what-was");
-        } else if self.spent >= TELLING && done > 0 {
+        } else if self.spent >= MIN_TIME_FOR_ESTIMATE && done > 0 {
             let left = u128::from(self.spent.0) * u128::from(all.saturating_sub(done)) / u128::from(done);
             says +=
                 &say!("board.about-left", left = seconds(Duration(u64::try_from(left).unwrap_or(u64::MAX))));

@@ -28,8 +28,8 @@ pub struct Measured {
 pub fn measured(board: &Board, count: &Count, row: usize, column: usize) -> Measured {
     let mut cell = Measured::default();
     let counted = |column: usize, claim: &str| {
-        let place = count.matrix().row_of(row, column, claim)?;
-        Some(count.figures().tally(place)).filter(|tally| tally.runs() > 0)
+        let index = count.matrix().row_of(row, column, claim)?;
+        Some(count.figures().tally(index)).filter(|tally| tally.runs() > 0)
     };
     // The index of the most recent claim's verdict, if that verdict is a tick.
     let mut tick: Option<usize> = None;
@@ -38,13 +38,13 @@ pub fn measured(board: &Board, count: &Count, row: usize, column: usize) -> Meas
         tick = tick.filter(|_| ask.claim(board).is_none());
         match (ask, tally) {
             (Ask::RuledOut(of, words, why), _) if *of == row => {
-                let Some(place) = tick else { continue };
-                cell.figures[place] = (format!("✗ {}", translate(words)), translate(why).to_owned());
+                let Some(index) = tick else { continue };
+                cell.figures[index] = (format!("✗ {}", translate(words)), translate(why).to_owned());
                 cell.level = cell.level.max(Level::Most);
             }
             (Ask::Provided(of, condition), _) if *of == row => {
-                let Some(place) = tick else { continue };
-                translate(condition).clone_into(&mut cell.figures[place].1);
+                let Some(index) = tick else { continue };
+                translate(condition).clone_into(&mut cell.figures[index].1);
             }
             (Ask::Reads(read), _) if count.figures().runs() > 0 || count.is_done() => {
                 cell.figures.push((read_once(board, row, column, *read), String::new()));

@@ -26,7 +26,7 @@ pub struct PathPart {
     /// The lesson ID and step ID of the incident that the part features, if any.
     pub incident: Option<(&'static str, &'static str)>,
     /// The part's activities, in order.
-    pub things: Vec<PathItem>,
+    pub items: Vec<PathItem>,
 }
 
 /// A learning outcome: a skill that the module teaches and tests.
@@ -62,9 +62,9 @@ pub fn parts() -> Vec<PathPart> {
     for line in PATH.lines() {
         if let Some(rest) = line.strip_prefix("part ") {
             let (id, incident) = rest.split_once(' ').unwrap_or((rest, ""));
-            parts.push(PathPart { id, incident: incident.split_once('/'), things: Vec::new() });
+            parts.push(PathPart { id, incident: incident.split_once('/'), items: Vec::new() });
         } else if let Some(part) = parts.last_mut() {
-            part.things.extend(PathItem::parse(line));
+            part.items.extend(PathItem::parse(line));
         }
     }
     parts
@@ -82,7 +82,7 @@ pub fn ready_courses() -> Vec<(String, String)> {
         let mut text = ["title: ", title, "\n"].concat();
         for part in parts {
             text.extend(["[", part.title(), "]\n"]);
-            text.extend(part.things.iter().filter_map(|thing| Some(listed_id(*thing)? + "\n")));
+            text.extend(part.items.iter().filter_map(|thing| Some(listed_id(*thing)? + "\n")));
         }
         (title.to_owned(), text)
     };
@@ -93,8 +93,8 @@ pub fn ready_courses() -> Vec<(String, String)> {
 
 /// Returns the lesson ID that represents an activity in a teacher's course. Dares and the Lab earn no points
 /// and have none.
-fn listed_id(thing: PathItem) -> Option<String> {
-    match thing {
+fn listed_id(item: PathItem) -> Option<String> {
+    match item {
         PathItem::Lesson(id) => Some(id.to_owned()),
         PathItem::Puzzle(id) => Some(single(id)?.id().to_owned()),
         PathItem::Problem(kind) => Some(["practice-", kind.id()].concat()),
@@ -109,8 +109,8 @@ fn single(id: &str) -> Option<SinglePuzzle> {
 }
 
 /// Returns the estimated duration of an activity, in minutes.
-pub fn minutes(thing: PathItem) -> usize {
-    match thing {
+pub fn minutes(item: PathItem) -> usize {
+    match item {
         PathItem::Lesson(id) => syllabus::minutes(syllabus::find(id)),
         PathItem::Puzzle(id) => single(id).map_or(0, |single| syllabus::minutes([&single.topic("")])),
         PathItem::Problem(_) => PROBLEM_MINUTES,
@@ -151,6 +151,6 @@ impl PathPart {
 
     /// Returns the estimated duration of this part, in minutes.
     pub fn minutes(&self) -> usize {
-        self.things.iter().copied().map(minutes).sum()
+        self.items.iter().copied().map(minutes).sum()
     }
 }

@@ -82,7 +82,7 @@ pub(crate) fn harm(model: &Model) -> Option<&str> {
 /// Returns the message of the failed assertion, without its line number.
 pub(crate) fn failure(engine: &Engine) -> Option<String> {
     let (_, halt) = engine.halt()?;
-    let says = sandbox::own_words(&halt.label);
+    let says = sandbox::strip_assert_boilerplate(&halt.label);
     Some(says.split_once(&format!(" {}: ", halt.line)).map_or(says.as_str(), |(_, what)| what).to_owned())
 }
 
@@ -93,7 +93,7 @@ pub(super) fn rows(cards: &[Card], trace: &Trace) -> Vec<(String, Vec<String>)> 
 }
 
 /// Adds the puzzle's icons to the node cards, and marks the nodes affected by the failure.
-pub(super) fn dress(staging: &mut Staging<'_>, cards: &[Card], engine: &Engine) {
+pub(super) fn decorate(staging: &mut Staging<'_>, cards: &[Card], engine: &Engine) {
     for (view, card) in staging.cards.iter_mut().zip(cards) {
         card.icon.into_iter().for_each(|icon| view.set_emblem(icon));
     }
@@ -126,7 +126,7 @@ pub(crate) fn named_in(sentence: &str, trace: &Trace) -> Vec<NodeId> {
 
 /// Highlights and labels every message of a failed puzzle run, as the puzzle screen does, along with the
 /// local events that show the cause.
-pub(super) fn light(engine: &Engine) -> Option<Spotlight> {
+pub(super) fn failure_spotlight(engine: &Engine) -> Option<Spotlight> {
     let (trace, (failure, _)) = (engine.trace(), engine.halt()?);
     let events = || trace.events().filter(|event| *event != failure);
     let notes = Vec::from_iter(events().filter(|event| trace.kind(*event) == EventKind::Local));

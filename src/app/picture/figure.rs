@@ -53,7 +53,7 @@ pub fn broken(scene: &Scene, findings: &[Finding], engine: &Engine) -> Vec<Broke
             says: engine
                 .halt()
                 .filter(|(at, _)| *at == event)
-                .map_or_else(|| says.to_owned(), |(_, halt)| sandbox::own_words(&halt.label)),
+                .map_or_else(|| says.to_owned(), |(_, halt)| sandbox::strip_assert_boilerplate(&halt.label)),
             tone: Tone::Lost,
             fault: None,
         })

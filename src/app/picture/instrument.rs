@@ -43,7 +43,7 @@ impl PictureCache {
                 engine: Subject::of(model).engine(),
                 cards: &model.declared_cards(),
                 absent: continued::absent(model),
-                seats: &crate::lesson::seats(model),
+                seats: &crate::lesson::reserved_lanes(model),
                 is_in_seconds: model.guide().is_in_seconds(),
                 dial: &|name| model.dial_state(name),
                 positions: &state.positions,

@@ -36,7 +36,7 @@ pub fn trace(run: &Run) -> Trace {
     // For each step, the messages sent and their receivers.
     let mut sent: Vec<Vec<(usize, MessageId)>> = vec![Vec::new(); run.steps.len()];
     let mut nth = vec![0; run.nodes.len() * run.nodes.len()];
-    for (place, step) in run.steps.iter().enumerate() {
+    for (index, step) in run.steps.iter().enumerate() {
         let node = NodeId(step.node as u16);
         let (kind, text, received) = match &step.kind {
             Kind::Does(words) => (EventKind::Local, words.as_str(), None),
@@ -51,7 +51,7 @@ pub fn trace(run: &Run) -> Trace {
                         is_sent: true,
                         payload: &[],
                     };
-                    sent[place].push((*to, trace.add_message(&message)));
+                    sent[index].push((*to, trace.add_message(&message)));
                 }
                 (EventKind::Send, words.as_str(), None)
             }
@@ -64,20 +64,20 @@ pub fn trace(run: &Run) -> Trace {
             }
         };
         let copies =
-            run.steps[..place].iter().filter(|it| it.node == step.node && it.kind == step.kind).count();
+            run.steps[..index].iter().filter(|it| it.node == step.node && it.kind == step.kind).count();
         let event = ForeignEvent {
             kind,
             node,
-            at: TrueTime(place as u64 * STEP),
+            at: TrueTime(index as u64 * STEP),
             wall: None,
-            line: place as u32 + 1,
+            line: index as u32 + 1,
             text,
             is_suspect: false,
             copy: if received.is_some() { copies as u16 } else { 0 },
         };
-        trace.add_event(&event, received.as_slice(), sent[place].first().map(|(_, message)| *message));
+        trace.add_event(&event, received.as_slice(), sent[index].first().map(|(_, message)| *message));
         if let Some(partition) = &run.partition {
-            add_partition(&mut trace, partition, (place, step.node), &sent[place]);
+            add_partition(&mut trace, partition, (index, step.node), &sent[index]);
         }
     }
     trace
@@ -134,11 +134,11 @@ pub fn run_svg(run: &Run, title: &str, steps: usize, (width, theme): (f64, Theme
     let run = &Run { steps: run.steps[..steps.min(whole)].to_vec(), ..run.clone() };
     let trace = trace(run);
     // Highlight the offending events at the end of the run, and the latest event before that.
-    let is_shown = |place: &usize| {
-        if steps < whole { place + 1 == run.steps.len() } else { run.steps[*place].is_marked }
+    let is_shown = |index: &usize| {
+        if steps < whole { index + 1 == run.steps.len() } else { run.steps[*index].is_marked }
     };
     let marked: Vec<EventId> =
-        (0..run.steps.len()).filter(is_shown).map(|place| EventId(place as u32)).collect();
+        (0..run.steps.len()).filter(is_shown).map(|index| EventId(index as u32)).collect();
     let is_narrow = width < NARROW;
     let height = if is_narrow {
         LANES_TOP + STEP_HEIGHT * whole as f64

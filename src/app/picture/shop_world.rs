@@ -57,12 +57,12 @@ pub(crate) struct Focus<'a> {
 /// Draws the shop at `now`, a time between the last turn and the next. `mood` sets the customer's face: -1
 /// (sad), 0 or 1 (happy).
 pub fn shop_world(engine: &Engine, ledger: &Ledger, now: TrueTime, size: (f64, f64), mood: i8) -> ShopWorld {
-    played(engine, ledger, now, size, mood, None, false)
+    shop_world_with_focus(engine, ledger, now, size, mood, None, false)
 }
 
 /// Draws the shop with an optional focused order. With `can_lose`, messages get a scissors badge to show that
 /// a tap drops them.
-pub(crate) fn played(
+pub(crate) fn shop_world_with_focus(
     engine: &Engine,
     ledger: &Ledger,
     now: TrueTime,
@@ -71,7 +71,7 @@ pub(crate) fn played(
     focus: Option<Focus<'_>>,
     can_lose: bool,
 ) -> ShopWorld {
-    let mut world = dressed(engine, ledger, now, &view(size), mood, focus);
+    let mut world = decorated_world(engine, ledger, now, &view(size), mood, focus);
     if can_lose {
         world.offer_taps(Badge::Lose.sign());
     }
@@ -124,10 +124,10 @@ pub(crate) fn in_session(engine: &Engine, now: TrueTime, view: &WorldView) -> Wo
         Some(Outcome::Late) => 0,
         Some(_) => -1,
     };
-    dressed(engine, &ledger, now, view, mood, None)
+    decorated_world(engine, &ledger, now, view, mood, None)
 }
 
-fn dressed(
+fn decorated_world(
     engine: &Engine,
     ledger: &Ledger,
     now: TrueTime,
@@ -136,13 +136,13 @@ fn dressed(
     focus: Option<Focus<'_>>,
 ) -> World {
     let worn = BADGES.into_iter().filter(|(defence, ..)| ledger.switches().has(*defence));
-    let dressing = Decorations {
+    let decorations = Decorations {
         now,
-        crossing: THINK,
+        extra_flight_time: THINK,
         icons: &[Icon::Woman, Icon::Shop, Icon::Bank],
         mood,
-        cargo: &|message| ledger.parcel(message).map(cargo),
-        narrow_at: ANN,
+        style: &|message| ledger.parcel(message).map(message_style),
+        bottleneck_node: ANN,
         mover: mover(engine, ledger, now),
         foreigner: Some(BANK),
         badges: worn.map(|(_, node, glyph)| (node, glyph)).collect(),
@@ -150,10 +150,10 @@ fn dressed(
         bill: ledger.orders().iter().map(|order| order.cents).sum(),
         fuses: fuses(engine, ledger, now),
     };
-    large::dressed(engine, view, &dressing)
+    large::decorated(engine, view, &decorations)
 }
 
-fn cargo(parcel: &Parcel) -> MessageStyle {
+fn message_style(parcel: &Parcel) -> MessageStyle {
     let packing = match parcel.kind {
         Kind::Goods if parcel.is_compressed => MessageShape::SmallParcel,
         Kind::Goods => MessageShape::Parcel,
@@ -187,8 +187,8 @@ fn mover(engine: &Engine, ledger: &Ledger, now: TrueTime) -> Option<Mover> {
     // The first move is not animated, so that flipping the switch has a visible effect in a paused run.
     let done =
         if address.moves == 1 { 1.0 } else { (now.since(address.moved).0 as f64 / MOVE.0 as f64).min(1.0) };
-    let place = new * (2.0 * done - 1.0);
-    Some(Mover { node: BANK, place, believed: if address.is_known { place } else { -new } })
+    let position = new * (2.0 * done - 1.0);
+    Some(Mover { node: BANK, position, believed: if address.is_known { position } else { -new } })
 }
 
 /// Returns a popup that counts down until the shop's stale address for the bank expires.

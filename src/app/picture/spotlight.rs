@@ -24,7 +24,7 @@ pub(crate) use self::timers::TimerCache;
 use self::walk::{Visible, Walk};
 use super::view::is_unanswered;
 use crate::lab::continued;
-use crate::sandbox::counterexample::{is_choice, is_shrunk};
+use crate::sandbox::counterexample::{is_choice, specifies_faults};
 use crate::subject::Subject;
 use crate::{Model, debugger, screen};
 
@@ -55,9 +55,9 @@ pub(super) fn of(
         && selected(model.trace(), view).is_none()
         && view.view_as == ViewAs::Outside
     {
-        return super::cast::light(model.engine());
+        return super::cast::failure_spotlight(model.engine());
     }
-    if let Some(light) = continued::light(model) {
+    if let Some(light) = continued::spotlight(model) {
         return Some(light);
     }
     let told = screen::story(model);
@@ -110,7 +110,7 @@ pub(super) fn of(
 /// Returns the highlights for a run without a model, if the run fails and a search chose its interleaving or
 /// faults.
 pub(crate) fn of_counterexample(engine: &Engine, view: &View, broken: &[Broken]) -> Option<Spotlight> {
-    let is_chosen = |action: &Action| is_choice(&action.act) || is_shrunk(&action.act);
+    let is_chosen = |action: &Action| is_choice(&action.act) || specifies_faults(&action.act);
     if !engine.tape().actions().iter().any(is_chosen) || !broken.iter().any(Broken::is_failure) {
         return None;
     }
@@ -179,17 +179,17 @@ fn light_step(walk: &mut Walk<'_>, model: &Model, moment: &Moment, broken: &[Bro
     }
     walk.follow();
     if !model.shows_search_result() {
-        name_picks(walk, model, moment);
+        label_picks(walk, model, moment);
         // Skip the Lab's own captions, which quote the last turn regardless of the step.
         if model.guide().is_shown || continued::keeps_caption(model) {
-            name_quoted(walk, model, &[&screen::caption(model).text]);
+            label_quoted(walk, model, &[&screen::caption(model).text]);
         }
-        name_quoted(walk, model, &texts(model, is_tap_goal(model, moment)));
+        label_quoted(walk, model, &texts(model, is_tap_goal(model, moment)));
     }
     let has_subject = has_subject || !walk.light.asked_events.is_empty();
     let has_names = !walk.light.named_messages.is_empty();
-    let least = if has_subject || has_names { MIN_LIT } else { MIN_LIT_PRESENT };
-    walk.follow_present(!has_subject || model.is_moving(), least);
+    let min = if has_subject || has_names { MIN_LIT } else { MIN_LIT_PRESENT };
+    walk.follow_present(!has_subject || model.is_moving(), min);
     if walk.visible.messages.len() <= MAX_ALL_LIT {
         walk.visible.messages.iter().for_each(|&message| walk.light(message));
     }
@@ -272,7 +272,7 @@ fn counted(trace: &Trace, visible: &Visible, fact: &Fact) -> Vec<EventId> {
 
 /// Gives label priority to the step's `spotlight`, `pick` and `drag` events, and to the messages that must be
 /// tapped or dragged to solve its goal.
-fn name_picks(walk: &mut Walk<'_>, model: &Model, moment: &Moment) {
+fn label_picks(walk: &mut Walk<'_>, model: &Model, moment: &Moment) {
     let trace = model.trace();
     let own = model.guide().staging().map_or(&[][..], |staging| &staging.spotlight);
     let picks = own.iter().chain(&moment.picks).chain(moment.drag.iter().map(|(pick, _)| pick));
@@ -304,7 +304,7 @@ fn quotations(html: &str) -> Vec<String> {
 
 /// Highlights and labels the messages and local events that `texts` quote. If many match, those already
 /// highlighted are preferred.
-fn name_quoted(walk: &mut Walk<'_>, model: &Model, texts: &[&String]) {
+fn label_quoted(walk: &mut Walk<'_>, model: &Model, texts: &[&String]) {
     let quotes: Vec<String> = texts.iter().flat_map(|html| quotations(html)).collect();
     if quotes.is_empty() {
         return;
@@ -337,8 +337,8 @@ fn name_quoted(walk: &mut Walk<'_>, model: &Model, texts: &[&String]) {
         if found.len() > MAX_QUOTED && found.iter().any(|event| walk.light.events.contains(event)) {
             found.retain(|event| walk.light.events.contains(event));
         }
-        let most = if found.len() > MAX_QUOTED { 1 } else { MAX_QUOTED };
-        found.into_iter().rev().take(most).for_each(|event| walk.name(event));
+        let max = if found.len() > MAX_QUOTED { 1 } else { MAX_QUOTED };
+        found.into_iter().rev().take(max).for_each(|event| walk.name(event));
     }
     walk.light.events.extend(&quoted);
     quoted.into_iter().filter_map(|event| trace.message(event)).for_each(|message| walk.light(message));

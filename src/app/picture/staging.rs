@@ -47,11 +47,11 @@ pub(crate) fn picking<'a>(model: &Model, engine: &'a Engine, at: TrueTime) -> St
     let cards = cast::of(model);
     let own = cast::rows(&cards, engine.trace());
     let mut staging = Staging::picking(engine, at, if cards.is_empty() { model.picked_rows() } else { &own });
-    cast::dress(&mut staging, &if cards.is_empty() { cast::of_step(model) } else { cards }, engine);
+    cast::decorate(&mut staging, &if cards.is_empty() { cast::of_step(model) } else { cards }, engine);
     staging.leave_out(continued::absent(model));
     camera::simplify(model, &mut staging);
     staging.orders_stamps = !model.is_guided();
-    staging.seats = crate::lesson::seats(model);
+    staging.seats = crate::lesson::reserved_lanes(model);
     staging.is_in_seconds = model.guide().is_in_seconds();
     staging
 }
@@ -197,7 +197,7 @@ impl StagingCache {
             let old = self.scale.as_ref().and_then(|(_, old)| *old).filter(|_| !is_stale);
             let scale =
                 scale.flatten().map(|new| old.filter(|old| !squeezes(old, &new, trace)).unwrap_or(new));
-            self.beginning = (scale.is_none() && frame.is_none()).then(|| beginning(trace, view)).flatten();
+            self.beginning = (scale.is_none() && frame.is_none()).then(|| stretchable_prefix(trace, view)).flatten();
             self.scale = Some((key, scale));
         }
         self.scale.as_ref().and_then(|(_, scale)| *scale)
@@ -233,8 +233,8 @@ impl StagingCache {
             let kept =
                 known.iter().zip(&card.rows).take_while(|((label, ..), row)| *label == row.label).count();
             known.truncate(kept);
-            for (place, row) in card.rows.iter_mut().enumerate() {
-                let Some((_, widget, changed)) = known.get_mut(place) else {
+            for (index, row) in card.rows.iter_mut().enumerate() {
+                let Some((_, widget, changed)) = known.get_mut(index) else {
                     known.push((row.label.clone(), row.widget.clone(), None));
                     continue;
                 };
@@ -261,7 +261,7 @@ fn squeezes(scale: &Folds, better: &Folds, trace: &Trace) -> bool {
 
 /// Finds a prefix of the trace that can be stretched, trying half of the events, then a quarter and so on.
 /// Returns its end time and scale.
-fn beginning(trace: &Trace, view: &View) -> Option<(f64, Folds)> {
+fn stretchable_prefix(trace: &Trace, view: &View) -> Option<(f64, Folds)> {
     (1..=MAX_HALVINGS).find_map(|halvings| {
         let end = trace.at(trace.events().nth(trace.len() >> halvings)?).0 as f64;
         Some((end, stretched(&[trace], view, Window::new(0.0, end))?))

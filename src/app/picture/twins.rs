@@ -74,7 +74,7 @@ impl PictureCache {
         // During a beat, a tap advances the lesson instead of switching runs.
         if !self.is_still && !model.guide().is_in_beats() {
             let chosen = model.page().instrument.positions.get(twins::OPEN);
-            panel = panel.taking_turns(usize::from(chosen.map_or(!twins.is_own_first, |nth| *nth > 0)));
+            panel = panel.collapse_if_needed(usize::from(chosen.map_or(!twins.is_own_first, |nth| *nth > 0)));
         }
         let mut view = View { speaks: !model.is_moving(), ..model.lesson_view(panel.picture_size(), false) };
         let is_final = self.rest.is_at_rest(model);
@@ -85,7 +85,7 @@ impl PictureCache {
             _ if is_over => model.engine().setup().horizon,
             _ => model.shown_now(),
         };
-        let known = self.twin.take().filter(|twin| twin.is_of(model, aids));
+        let known = self.text_table.take().filter(|twin| twin.is_of(model, aids));
         let mut twin = known.unwrap_or_else(|| TwinRun::new(model, aids, twins));
         twin.go_to(instant, &view);
         let engine = twin.run.engine();
@@ -123,7 +123,7 @@ impl PictureCache {
             let (own, other) = (half(0, own), half(1, other));
             Ok(panel.compose(if twins.is_own_first { [own, other] } else { [other, own] }))
         });
-        self.twin = Some(twin);
+        self.text_table = Some(twin);
         Some(both)
     }
 }
@@ -169,7 +169,7 @@ impl Side<'_> {
             engine: Some(engine),
             cards: &engine.cards(view.present(engine.now())),
             absent: model.guide().absent(),
-            seats: &crate::lesson::seats(model),
+            seats: &crate::lesson::reserved_lanes(model),
             is_in_seconds: model.guide().is_in_seconds(),
             dial: &|name| self.dial(name),
             positions: &state.positions,

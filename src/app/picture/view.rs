@@ -21,11 +21,11 @@ impl Model {
         // A narrated event gets a ring instead of causal cones, which would cover the narrated chain of
         // events.
         let story = screen::story(self);
-        let chosen = screen::chosen_sentence(self).map(|place| story[place].1.event);
+        let chosen = screen::chosen_sentence(self).map(|index| story[index].1.event);
         let chosen = chosen.or_else(|| crate::debugger::ringed(self));
         let tagged = story.iter().filter(|(_, it)| it.is_main && it.event.index() < self.trace().len());
         let mut view = diagram::View {
-            window: frame.map(|it| self.filmed(it)).map(|(from, to)| Window::new(from.0 as f64, to.0 as f64)),
+            window: frame.map(|it| self.fitted_window(it)).map(|(from, to)| Window::new(from.0 as f64, to.0 as f64)),
             lanes: self.view.drawn_lanes(),
             look: self.view.drawn_look(),
             cut: self.view.cut.clone(),
@@ -76,9 +76,9 @@ impl Model {
             (Axis::Wall | Axis::Causal | Axis::Lamport, _) => None,
         };
         view.window = self
-            .frame_in_sight(is_vertical)
+            .visible_frame(is_vertical)
             .or_else(|| self.frame())
-            .map(|frame| self.filmed(frame))
+            .map(|frame| self.fitted_window(frame))
             .and_then(|(from, to)| Some(Window::new(on_axis(from)?, on_axis(to)?)));
         view
     }
@@ -107,7 +107,7 @@ impl Model {
                 }
             }
         }
-        all.extend(self.let_in());
+        all.extend(self.fault_labels());
         for ringed in self.ringed() {
             all.retain(|other| other.event != ringed.event);
             all.push(ringed);
@@ -123,7 +123,7 @@ impl Model {
             return Vec::new();
         };
         let (told, shown) = (moment.solution.as_ref().unwrap_or(&moment.run), self.spec());
-        if (told.seed, told.all_settings(), acts(told)) != (shown.seed, shown.all_settings(), acts(&shown)) {
+        if (told.seed, told.all_settings(), normalised_acts(told)) != (shown.seed, shown.all_settings(), normalised_acts(&shown)) {
             return Vec::new();
         }
         let ring = |(pick, says): &(Pick, String)| {
@@ -187,7 +187,7 @@ fn narrow_to_step(model: &Model, view: &mut diagram::View) {
     if let Some(moment) = model.pictured_moment() {
         view.only_conversation = moment.look.only_conversation;
         view.colours_faults = !moment.flips.is_empty();
-        view.without = model.left_out().to_vec();
+        view.without = model.hidden_labels().to_vec();
         view.named.splice(..0, moment.named(model.trace()));
         // The step's deciding event is never merged with others.
         view.named.extend(model.guide().decides.filter(|event| event.index() < model.trace().len()));
@@ -231,7 +231,7 @@ pub(super) fn harms(model: &Model, trace: &lightcone_engine::sim::Trace) -> Vec<
 
 /// Returns a run's acts for comparison, ignoring their timing and the length of delays, which a drag never
 /// matches exactly.
-fn acts(run: &RunSpec) -> Vec<Act> {
+fn normalised_acts(run: &RunSpec) -> Vec<Act> {
     let plain = |action: &Action| match &action.act {
         Act::Delay(name, _) => Act::Delay(*name, Duration::ZERO),
         other => other.clone(),

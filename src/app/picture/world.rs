@@ -44,7 +44,7 @@ impl Model {
         view.named = NodeId::first(self.trace().nodes()).filter(is_named).collect();
         view.is_named_only =
             !view.named.is_empty() && width < NARROW && self.trace().nodes() > MAX_NARROW_CARDS;
-        view.without = self.left_out().to_vec();
+        view.without = self.hidden_labels().to_vec();
         let is_absent = |node: &NodeId| continued::absent(self).iter().any(|id| id == self.name(*node));
         view.absent = NodeId::first(self.trace().nodes()).filter(is_absent).collect();
         if self.is_by_hand() {
@@ -56,7 +56,7 @@ impl Model {
     /// Lays out the World view at the displayed time.
     pub fn world(&self, view: &WorldView) -> World {
         // With reduced motion, messages are not moved between turns until playback stops.
-        let glides = !self.lesson.is_calm() || self.pace == Pace::Still;
+        let glides = !self.lesson.reduces_motion() || self.pace == Pace::Still;
         let tells_all = view.network.view_as == ViewAs::Outside && view.network.asked_of.is_none();
         if tells_all && Subject::of(self).scene().is_some_and(|scene| scene.id == shop::SCENE.id) {
             let now = self.engine().now();
@@ -92,9 +92,9 @@ impl Model {
         }) {
             let (node, is_of_all) =
                 (self.trace().node(broken.event), self.trace().is_of_all_nodes(broken.event));
-            for place in 0..staging.cards.len() {
-                let own = staging.cards[place].node;
-                staging.cards[place].is_broken |=
+            for index in 0..staging.cards.len() {
+                let own = staging.cards[index].node;
+                staging.cards[index].is_broken |=
                     if is_of_all { staging.is_victim(own) } else { own == node };
             }
         }

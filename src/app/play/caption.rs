@@ -13,7 +13,7 @@ use lightcone_engine::sim::MessageState;
 use lightcone_words::say;
 
 use super::replay::Effect;
-use super::tally::{compare, comparisons, current, decided, is_harmed};
+use super::tally::{compare, comparisons, orders_since_last_flip, decided, is_harmed};
 use super::{Round, find_order, labels, lanes, saved};
 
 /// Number of consecutive successful orders after which the caption reports success.
@@ -22,7 +22,7 @@ const STREAK: usize = 5;
 const READING_TIME: Duration = Duration::secs(5);
 
 /// Maximum caption length, in characters, that fits on a phone.
-const MAX_LETTERS: usize = 105;
+const MAX_CHARS: usize = 105;
 /// Simulation time after which a lost message is seen to fall, measured from its send.
 pub(super) const FALL: Duration = Duration::millis(400);
 
@@ -76,7 +76,7 @@ impl Topic {
     /// Chooses the earliest recent order with the worst outcome, or the summary if no order is notable.
     pub(super) fn latest(round: &Round) -> Self {
         let ledger = round.ledger();
-        let orders = current(ledger);
+        let orders = orders_since_last_flip(ledger);
         let since =
             orders.iter().filter(|order| order.is_settled).nth_back(STREAK - 1).map(|order| order.begun);
         let recent =
@@ -137,7 +137,7 @@ impl Topic {
             // This order predates the last switch change and completed a dare, so `latest` will never choose
             // it.
             (Self::Order(number), Some(_), Some(_))
-                if current(round.ledger()).iter().all(|it| it.number != number) =>
+                if orders_since_last_flip(round.ledger()).iter().all(|it| it.number != number) =>
             {
                 age < READING_TIME + READING_TIME
             }
@@ -212,7 +212,7 @@ fn explain(round: &Round, order: &Order) -> Explanation {
 }
 
 /// Returns the name of the defence that the last switch change enabled, if any.
-fn on_trial(ledger: &Ledger) -> Option<&'static str> {
+fn newly_enabled_defence(ledger: &Ledger) -> Option<&'static str> {
     match ledger.flips().last()? {
         &(_, Flip::Defence(defence, true)) => Some(labels::defence(defence).0),
         _ => None,
@@ -222,7 +222,7 @@ fn on_trial(ledger: &Ledger) -> Option<&'static str> {
 /// Adds the effect of the newly enabled defence to the explanation of a failed or costly order.
 fn with_verdict(round: &Round, order: &Order, why: &Explanation) -> String {
     let verdict = || {
-        let name = on_trial(round.ledger()).filter(|_| mood(round, order) > Mood::Neutral)?;
+        let name = newly_enabled_defence(round.ledger()).filter(|_| mood(round, order) > Mood::Neutral)?;
         let (sentence, has_remedy) = (&why.sentence, why.remedy.is_some());
         let has_helped = || comparisons(round).any(|other| other.effect == Effect::Better);
         Some(match compare(round, order)?.effect {
@@ -237,12 +237,12 @@ fn with_verdict(round: &Round, order: &Order, why: &Explanation) -> String {
             Effect::Better | Effect::Same | Effect::Unclear => return None,
         })
     };
-    verdict().filter(|text| text.chars().count() <= MAX_LETTERS).unwrap_or_else(|| why.sentence.clone())
+    verdict().filter(|text| text.chars().count() <= MAX_CHARS).unwrap_or_else(|| why.sentence.clone())
 }
 
 /// Describes whether a series of on-time orders is due to the newly enabled defence.
 fn verdict_on_all(round: &Round, sentence: &str) -> Option<String> {
-    let name = on_trial(round.ledger())?;
+    let name = newly_enabled_defence(round.ledger())?;
     let compared: Vec<_> = comparisons(round).collect();
     if compared.iter().any(|order| order.effect == Effect::Better) {
         return Some(say!("playground.helped", name, sentence));
@@ -272,7 +272,7 @@ fn mood(round: &Round, order: &Order) -> Mood {
 
 /// Describes a fault that is enabled but has affected none of `orders`, whose success therefore proves
 /// nothing.
-fn lull(ledger: &Ledger, orders: &[Order]) -> Option<&'static str> {
+fn dormant_fault(ledger: &Ledger, orders: &[Order]) -> Option<&'static str> {
     let has_missed = |fault: &str, is_hit: fn(&Parcel) -> bool| {
         ledger.switches().is_broken(fault)
             && !orders.iter().flat_map(|order| ledger.parcels(order)).any(|(_, parcel)| is_hit(parcel))
@@ -293,10 +293,10 @@ fn lull(ledger: &Ledger, orders: &[Order]) -> Option<&'static str> {
 }
 
 fn summary(ledger: &Ledger, is_playing: bool) -> (String, Mood) {
-    let orders = current(ledger);
+    let orders = orders_since_last_flip(ledger);
     let count = orders.iter().filter(|order| order.is_settled).count();
     let streak = orders.rsplit(is_harmed).next().unwrap_or_default();
-    if let Some(reason) = lull(ledger, streak).filter(|_| decided(streak).count() >= 2) {
+    if let Some(reason) = dormant_fault(ledger, streak).filter(|_| decided(streak).count() >= 2) {
         return (say!("playground.lull", reason), Mood::Neutral);
     }
     if orders.iter().any(is_harmed) {

@@ -3,7 +3,7 @@
 use lightcone_course::scenes::shop::{Dare, Defence, FALLACIES, Ledger, MarkKind, Order, Outcome};
 use lightcone_words::say;
 
-use super::tally::{current, is_harmed};
+use super::tally::{orders_since_last_flip, is_harmed};
 use super::{day, labels, saved};
 
 /// The index and ID of the last dare, the scored day, which follows the scene's own dares.
@@ -110,7 +110,7 @@ impl Dares {
     ///
     /// It may once two combinations of defences have failed, or when no dare is left to spoil. It never does
     /// if the selected dare asks for or accepts that outcome.
-    pub(super) fn names_cure_for(&self, outcome: Option<Outcome>) -> bool {
+    pub(super) fn names_fix_for(&self, outcome: Option<Outcome>) -> bool {
         let leads_away = match self.pursued() {
             Some(Dare::PayTwice) => true,
             Some(Dare::SurviveLoss | Dare::BeatAttacker | Dare::SurviveAll) => outcome == Some(Outcome::Late),
@@ -187,22 +187,22 @@ impl Dares {
             .then(|| say!("playground.dare-under-way", done, all))
     }
 
-    fn is_met(&self, place: usize) -> bool {
-        self.met.iter().any(|id| id == Dare::ALL.get(place).map_or(DAY.1, |dare| dare.id()))
+    fn is_met(&self, index: usize) -> bool {
+        self.met.iter().any(|id| id == Dare::ALL.get(index).map_or(DAY.1, |dare| dare.id()))
     }
 
     fn next_open(&self) -> Option<usize> {
         (1..=Self::COUNT).map(|ahead| (self.shown + ahead) % Self::COUNT).find(|&place| !self.is_met(place))
     }
 
-    fn show(&mut self, place: usize) {
-        (self.shown, self.is_chosen, self.failures) = (place, false, Vec::new());
+    fn show(&mut self, index: usize) {
+        (self.shown, self.is_chosen, self.failures) = (index, false, Vec::new());
     }
 
     /// Shows the dare that the visitor has selected. Returns whether the previously shown dare was completed.
-    pub(super) fn choose(&mut self, place: usize) -> bool {
+    pub(super) fn choose(&mut self, index: usize) -> bool {
         let was_met = self.is_met(self.shown);
-        self.show(place);
+        self.show(index);
         self.is_chosen = true;
         was_met
     }
@@ -224,7 +224,7 @@ impl Dares {
         let defences = ledger.switches().defences;
         let is_new = self.failures.len() < 2 && !self.failures.contains(&defences);
         if is_new
-            && current(ledger).iter().any(|order| is_harmed(order) || order.is_settled && order.cents > 0)
+            && orders_since_last_flip(ledger).iter().any(|order| is_harmed(order) || order.is_settled && order.cents > 0)
         {
             self.failures.push(defences);
         }

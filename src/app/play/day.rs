@@ -15,7 +15,7 @@ pub const MAX_DEFENCES: usize = 3;
 pub const BEST: i32 = 26;
 
 /// Points for an order that is paid but not delivered, or paid twice.
-const HARM: i32 = -2;
+const PENALTY: i32 = -2;
 /// The day's random seed, with which the best combination of defences harms no customer.
 const SEED: u64 = 7;
 /// The enabled faults, indexed like [`shop::FALLACIES`]: loss, latency and the attacker. Countering all of
@@ -52,7 +52,7 @@ pub fn write(score: Option<i32>) -> String {
 /// Parses `day:SCORE`. Returns `None` if the prefix is missing, and `Some(None)` if the score is missing or
 /// impossible.
 pub fn read(text: &str) -> Option<Option<i32>> {
-    let possible = HARM * ORDERS as i32..=BEST;
+    let possible = PENALTY * ORDERS as i32..=BEST;
     Some(text.strip_prefix(PREFIX)?.parse().ok().filter(|score| possible.contains(score)))
 }
 
@@ -66,7 +66,7 @@ pub(super) fn score(ledger: &Ledger) -> i32 {
         Outcome::OnTime => 2,
         Outcome::Late => 1,
         Outcome::Open | Outcome::Unserved => 0,
-        Outcome::NoGoods | Outcome::PaidTwice => HARM,
+        Outcome::NoGoods | Outcome::PaidTwice => PENALTY,
     };
     ledger.orders().iter().map(points).sum()
 }

@@ -8,13 +8,13 @@ use super::round::PREVIEW;
 use super::{PACE, Playground};
 
 /// Real time after a switch change within which fast-forwarding reaches the order that completes the dare.
-pub(super) const HURRY: Duration = Duration::secs(8);
+pub(super) const FAST_FORWARD_BUDGET: Duration = Duration::secs(8);
 /// Duration of the final part of the awaited order that plays at normal speed. It covers a whole order on
 /// which the customer gives up.
 const WATCHED: Duration = Duration::secs(4);
 
 /// Returns whether, with these switches, a single order will eventually complete `dare`.
-fn is_set(dare: Dare, switches: Switches) -> bool {
+fn will_complete(dare: Dare, switches: Switches) -> bool {
     let breaks = |faults: &[&str]| faults.iter().any(|fault| switches.is_broken(fault));
     let retries = switches.has(Defence::Retry) && !switches.has(Defence::Key);
     let is_ready = match dare {
@@ -32,7 +32,7 @@ impl Playground {
     pub(super) fn to_skip(&self) -> Option<Duration> {
         let is_free = self.is_playing && self.opened.is_none() && self.speed >= 100 && !self.is_day();
         let dare = self.dares.open().filter(|_| is_free && self.hurry > Duration::ZERO)?;
-        if !is_set(dare, self.ledger().switches()) {
+        if !will_complete(dare, self.ledger().switches()) {
             return None;
         }
         let (trace, ledger) = self.round.preview();

@@ -72,13 +72,13 @@ fn has_same_luck(both: [(&Ledger, &Order); 2]) -> bool {
         let parcels = ledger.parcels(order).map(|(_, parcel)| parcel);
         parcels
             .filter(move |parcel| usize::from(parcel.attempt) < tries.min(other_tries) && is_struck(parcel))
-            .map(role)
+            .map(parcel_key)
     });
     luck.eq(other_luck)
 }
 
 /// Returns a key that identifies one of an order's messages across runs.
-fn role(parcel: &Parcel) -> impl PartialEq + use<> {
+fn parcel_key(parcel: &Parcel) -> impl PartialEq + use<> {
     (parcel.order, parcel.attempt, parcel.kind, parcel.attack, parcel.answers_attack)
 }
 
@@ -138,8 +138,8 @@ impl Replay {
         if !self.drops.is_empty() {
             self.ledger.sync(&self.engine);
             for packet in self.engine.in_flight() {
-                if let Some(place) = self.drops.iter().position(|dropped| self.is_due(dropped, &packet)) {
-                    self.drops.remove(place);
+                if let Some(index) = self.drops.iter().position(|dropped| self.is_due(dropped, &packet)) {
+                    self.drops.remove(index);
                     acts.push(Act::Drop(packet.name));
                 }
             }
@@ -158,6 +158,6 @@ impl Replay {
             && trace.sent(packet.message).is_some_and(|sent| trace.at(sent) == dropped.sent)
             && (packet.held_by.is_some() || now + packet.remaining > dropped.at);
         !can_wait
-            && self.ledger.parcel(packet.message).is_some_and(|parcel| role(parcel) == role(&dropped.parcel))
+            && self.ledger.parcel(packet.message).is_some_and(|parcel| parcel_key(parcel) == parcel_key(&dropped.parcel))
     }
 }

@@ -172,11 +172,11 @@ impl Round {
                 spec.tape = Tape::default();
                 (spec.start(), 0)
             }
-            Without::Flip(place) => {
+            Without::Flip(index) => {
                 // The tape also has acts that change no switch.
                 let mut actions = actual.tape().actions().iter().enumerate();
                 let mut found = None;
-                for (_, flip) in ledger.flips().get(..=place)? {
+                for (_, flip) in ledger.flips().get(..=index)? {
                     let acts = flip.acts();
                     found = actions.find(|(_, action)| Some(&action.act) == acts.first());
                 }
@@ -187,7 +187,7 @@ impl Round {
                     engine.step().ok()?;
                 }
                 while engine.follow_tape().ok()? {}
-                (engine, place + 1)
+                (engine, index + 1)
             }
         };
         Some(Replay::new(engine, (actual, ledger), first_flip))
@@ -294,8 +294,8 @@ impl Round {
                 && let Some(sent) = self.shown.trace().sent(message)
             {
                 let at = self.shown.trace().at(sent);
-                let place = interventions.partition_point(|(other, _)| *other < at);
-                interventions.insert(place, (at, Intervention::Loss(*parcel)));
+                let index = interventions.partition_point(|(other, _)| *other < at);
+                interventions.insert(index, (at, Intervention::Loss(*parcel)));
             }
         }
         self.seek(TrueTime(order.begun.0.saturating_sub(1)));

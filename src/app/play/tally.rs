@@ -54,7 +54,7 @@ pub(super) fn is_harmed(order: &Order) -> bool {
 }
 
 /// Returns the orders that began after the last switch change.
-pub(super) fn current(ledger: &Ledger) -> &[Order] {
+pub(super) fn orders_since_last_flip(ledger: &Ledger) -> &[Order] {
     let orders = ledger.orders();
     &orders[orders.partition_point(|order| order.flips_before < ledger.flips().len())..]
 }
@@ -70,7 +70,7 @@ pub(super) fn compare(round: &Round, order: &Order) -> Option<Comparison> {
 }
 
 pub(super) fn comparisons(round: &Round) -> impl Iterator<Item = Comparison> {
-    current(round.ledger()).iter().filter_map(|order| compare(round, order))
+    orders_since_last_flip(round.ledger()).iter().filter_map(|order| compare(round, order))
 }
 
 pub(super) fn decided(orders: &[Order]) -> impl DoubleEndedIterator<Item = &Order> {
@@ -79,7 +79,7 @@ pub(super) fn decided(orders: &[Order]) -> impl DoubleEndedIterator<Item = &Orde
 
 /// Describes how the finished orders in `row` would have ended without the last switch change, if that change
 /// toggled a defence. An identical result is reported only with `tells_same`.
-pub(super) fn replayed(round: &Round, row: &Tiles, tells_same: bool) -> Option<String> {
+pub(super) fn replayed(round: &Round, row: &Tiles, has_same_result: bool) -> Option<String> {
     let flips = round.ledger().flips();
     let &(_, Flip::Defence(defence, is_on)) = flips.last()? else { return None };
     let these = row.tiles.iter().filter(|tile| tile.is_counted && tile.outcome != Outcome::Open);
@@ -106,7 +106,7 @@ pub(super) fn replayed(round: &Round, row: &Tiles, tells_same: bool) -> Option<S
         None if bill != other_bill => {
             say!("playground.replayed.bill", all, cents = (other_bill + all as u64 / 2) / all as u64)
         }
-        None if tells_same => say!("playground.replayed.same", all),
+        None if has_same_result => say!("playground.replayed.same", all),
         None => return None,
     };
     let name = labels::defence(defence).0;

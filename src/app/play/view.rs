@@ -7,7 +7,7 @@ use lightcone_words::say;
 
 use super::caption::Topic;
 use super::{Caption, Mood, Playground, Tiles, day, find_order, labels, lanes, saved, tally};
-use crate::shop_world::{Focus, ShopWorld, played};
+use crate::shop_world::{Focus, ShopWorld, shop_world_with_focus};
 
 /// How long a finished order stays focused, unless the caption describes another.
 const LINGER: Duration = Duration::millis(400);
@@ -26,7 +26,7 @@ impl Playground {
         match self.topic_order() {
             Some(number) => find_order(ledger, number),
             None if self.ending().is_some() => None,
-            None => tally::current(ledger).iter().find(is_recent).or(ledger.orders().last()),
+            None => tally::orders_since_last_flip(ledger).iter().find(is_recent).or(ledger.orders().last()),
         }
     }
 
@@ -46,7 +46,7 @@ impl Playground {
         let outcome = caption.order.and_then(|number| Some(find_order(self.ledger(), number)?.outcome));
         if self.is_day() {
             (caption.remedy, caption.sent) = (None, None);
-        } else if !self.dares.names_cure_for(outcome) {
+        } else if !self.dares.names_fix_for(outcome) {
             caption.hides_remedy = caption.remedy.take().is_some();
         }
         caption
@@ -98,7 +98,7 @@ impl Playground {
             is_held: self.topic_order().is_some(),
             is_saved: saved::cause(ledger, order).is_some(),
         });
-        played(engine, ledger, now, size, face, focus, !self.is_day())
+        shop_world_with_focus(engine, ledger, now, size, face, focus, !self.is_day())
     }
 
     /// Returns the space-time diagram of the focused order.

@@ -5,7 +5,7 @@ use lightcone_diagram::lettered::{Gesture, Place, Target};
 use lightcone_words::say;
 
 /// Maximum distance from an event at which a dragged arrow snaps to it, as (lanes, columns).
-const MAX_MISS: (f64, f64) = (0.35, 0.8);
+const SNAP_DISTANCE: (f64, f64) = (0.35, 0.8);
 
 /// The feedback shown in a practice problem's caption.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -110,7 +110,7 @@ impl Attempt {
     pub fn verdict(&self) -> Option<bool> {
         match &self.feedback {
             Feedback::Right => Some(true),
-            Feedback::Mistake(mistake) if mistake.slip != MistakeKind::Unfinished => Some(false),
+            Feedback::Mistake(mistake) if mistake.kind != MistakeKind::Unfinished => Some(false),
             _ => None,
         }
     }
@@ -339,7 +339,7 @@ impl Attempt {
         let events = &self.problem.run.events;
         let miss = |event: usize| (f64::from(events[event].at) - place.position.at).abs();
         let is_near = |&event: &usize| {
-            (events[event].lane as f64 - place.position.lane).abs() < MAX_MISS.0 && miss(event) < MAX_MISS.1
+            (events[event].lane as f64 - place.position.lane).abs() < SNAP_DISTANCE.0 && miss(event) < SNAP_DISTANCE.1
         };
         event_at(place).or_else(|| {
             (0..events.len()).filter(is_near).min_by(|&one, &other| miss(one).total_cmp(&miss(other)))

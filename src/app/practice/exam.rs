@@ -126,13 +126,13 @@ impl Sitting {
     }
 
     /// Returns whether the problem with the given index has an answer, even an incomplete one.
-    pub fn has_answer(&self, place: usize) -> bool {
-        self.answers.get(place).is_some_and(|answer| answer != NO_ANSWER)
+    pub fn has_answer(&self, index: usize) -> bool {
+        self.answers.get(index).is_some_and(|answer| answer != NO_ANSWER)
     }
 
     /// Stores the answer from `attempt`, unless the exam has been graded.
-    pub fn keep(&mut self, place: usize, attempt: &Attempt) {
-        if let Some(answer) = self.answers.get_mut(place).filter(|_| !self.is_marked) {
+    pub fn keep(&mut self, index: usize, attempt: &Attempt) {
+        if let Some(answer) = self.answers.get_mut(index).filter(|_| !self.is_marked) {
             let text = attempt.answer.to_text();
             *answer = if text == attempt.problem.blank().to_text() { NO_ANSWER.to_owned() } else { text };
         }
@@ -152,21 +152,21 @@ impl Sitting {
     }
 
     /// Restores the learner's attempt at the problem with the given index.
-    pub fn attempt(&self, place: usize, problem: &Problem) -> Attempt {
+    pub fn attempt(&self, index: usize, problem: &Problem) -> Attempt {
         let mut attempt = Attempt::new(problem.clone());
-        if let Some(answer) = self.answers.get(place).and_then(|text| problem.read_answer(text)) {
+        if let Some(answer) = self.answers.get(index).and_then(|text| problem.read_answer(text)) {
             attempt.set_answer(answer);
         }
         attempt
     }
 
     /// Grades one problem. Returns the result, and the attempt with its first mistake highlighted.
-    pub fn mark(&self, place: usize, problem: &Problem) -> (Mark, Attempt) {
-        let mut attempt = self.attempt(place, problem);
+    pub fn mark(&self, index: usize, problem: &Problem) -> (Mark, Attempt) {
+        let mut attempt = self.attempt(index, problem);
         attempt.check();
         let mark = match attempt.verdict() {
             Some(true) => Mark::Right,
-            _ if !self.has_answer(place) => Mark::Blank,
+            _ if !self.has_answer(index) => Mark::Blank,
             Some(false) => Mark::Wrong,
             None => Mark::Unfinished,
         };

@@ -27,9 +27,9 @@ fn lines(source: &str) -> impl Iterator<Item = (usize, &str)> {
     (1..).zip(bare).filter(|(_, line)| line.contains(char::is_alphanumeric))
 }
 
-fn within(found: &str, most: usize) -> Result<String, String> {
-    if found.chars().count() > most {
-        Err(say!("practice.given.long", found, most))
+fn check_length(found: &str, max: usize) -> Result<String, String> {
+    if found.chars().count() > max {
+        Err(say!("practice.given.long", found, most = max))
     } else {
         Ok(found.to_owned())
     }
@@ -40,7 +40,7 @@ fn add_name(names: &mut Vec<String>, name: &str) -> Result<(), String> {
     if names.iter().any(|other| plain(other) == plain(name)) {
         return Err(say!("practice.given.name-twice", name));
     }
-    names.push(within(name, MAX_NAME)?);
+    names.push(check_length(name, MAX_NAME)?);
     Ok(())
 }
 
@@ -144,9 +144,9 @@ fn add_process(found: &str, names: &mut Vec<String>, all: &mut Vec<Operation>) -
         let span = if has_times { textbook::take_span(&mut rest) } else { Some((0, 0)) };
         let (start, end) = span.ok_or_else(|| say!("practice.given.no-times", found))?;
         let (register, value) =
-            (within(read.key, MAX_WORD)?, if textbook::is_nothing(read.value) { "NIL" } else { read.value });
+            (check_length(read.key, MAX_WORD)?, if textbook::is_nothing(read.value) { "NIL" } else { read.value });
         let written =
-            Written { process: name.to_owned(), register, value: within(value, MAX_WORD)?, has_times };
+            Written { process: name.to_owned(), register, value: check_length(value, MAX_WORD)?, has_times };
         all.push(Operation {
             process: names.len(),
             is_write: read.is_write,

@@ -108,7 +108,7 @@ impl Attempt {
             }
             (_, Answer::Events(receives)) => {
                 show_markers(&mut figure, run);
-                choose(&mut figure, run, &|_, receive| receives.contains(&receive));
+                highlight_messages(&mut figure, run, &|_, receive| receives.contains(&receive));
                 if matches!(self.feedback, Feedback::Right | Feedback::Key) {
                     figure.cuts.push(cut_line(&recorded_cut(run), Tone::Ink));
                 }
@@ -120,7 +120,7 @@ impl Attempt {
             (Task::Cut(given), Answer::Cut { counts, .. }) => self.show_cut(&mut figure, given, counts),
             (_, Answer::Delivery { pair, .. }) => {
                 colour_by_send(&mut figure, run);
-                choose(&mut figure, run, &|send, _| pair.contains(&send));
+                highlight_messages(&mut figure, run, &|send, _| pair.contains(&send));
             }
             (_, Answer::Waits(waits)) => self.show_waits(&mut figure, waits),
             (Task::Construct(property), _) if property.topic() == Kind::Lamport => {
@@ -137,7 +137,7 @@ impl Attempt {
 
     /// Returns the minimum height at which the whole picture fits and each vector is clearly closest to its
     /// own event.
-    pub fn least_height(&self, width: f64) -> f64 {
+    pub fn min_height(&self, width: f64) -> f64 {
         let layout = self.figure().lay_out(&Viewport::new(width, 0.0));
         let dots = &layout.figure.events;
         let gaps = dots.windows(2).filter(|pair| pair[0].at < pair[1].at).count() as f64;
@@ -230,7 +230,7 @@ impl Attempt {
         // their own colour.
         let column = |event: &usize| figure.events.get(*event).map(|dot| dot.at);
         let is_future = matches!(self.problem.task, Task::Relation(..))
-            && mistake.slip != MistakeKind::MissedChain
+            && mistake.kind != MistakeKind::MissedChain
             && mistake.evidence.iter().any(|event| column(event) > mistake.events.first().and_then(column));
         let evidence = if is_future { Tone::Future } else { EVIDENCE };
         for (events, tone) in [(&both, evidence), (&mistake.events, WRONG)] {
@@ -286,7 +286,7 @@ fn colour_by_send(figure: &mut EventDiagram, run: &Run) {
 }
 
 /// Highlights the messages for which `is_chosen(send, receive)` is true.
-fn choose(figure: &mut EventDiagram, run: &Run, is_chosen: &dyn Fn(usize, usize) -> bool) {
+fn highlight_messages(figure: &mut EventDiagram, run: &Run, is_chosen: &dyn Fn(usize, usize) -> bool) {
     for (arrow, message) in
         figure.arrows.iter_mut().zip(&run.messages).filter(|(_, message)| is_chosen(message.from, message.to))
     {

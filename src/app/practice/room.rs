@@ -78,11 +78,11 @@ impl RoomExam {
         let incomplete = || say!("room.incomplete").to_owned();
         let body = text.trim_end().strip_suffix(END).ok_or_else(incomplete)?;
         let (mut exam, mut seen) = (Self::default(), Vec::new());
-        for (place, found) in body.lines().enumerate().filter(|(_, it)| !it.trim().is_empty()) {
+        for (index, found) in body.lines().enumerate().filter(|(_, it)| !it.trim().is_empty()) {
             let (key, value) = found.split_once(':').unwrap_or((found, ""));
             let key = key.trim();
             if key != "seed" && seen.contains(&key) || exam.take(key, value.trim()).is_none() {
-                return Err(say!("room.bad-line", line = place + 1, found));
+                return Err(say!("room.bad-line", line = index + 1, found));
             }
             seen.push(key);
         }
@@ -132,11 +132,11 @@ impl RoomExam {
 
 /// Returns a question from the final lesson, with its answers shuffled by `seed`. Printed sheets depend on
 /// this order.
-pub fn question(ending: &StagedLesson, place: usize, print: Print, seed: u64) -> Option<PrintedStep> {
-    let mut step = paper::step(ending, place, print).filter(|step| !step.choices.is_empty())?;
+pub fn question(ending: &StagedLesson, index: usize, print: Print, seed: u64) -> Option<PrintedStep> {
+    let mut step = paper::step(ending, index, print).filter(|step| !step.choices.is_empty())?;
     // Answers in a table cannot be shuffled, because its headings fix their positions.
     if step.matrix.is_none() {
-        let mut digits = seed.rotate_right(12 * place as u32);
+        let mut digits = seed.rotate_right(12 * index as u32);
         for last in (1..step.choices.len()).rev() {
             let base = last as u64 + 1;
             step.choices.swap(last, (digits % base) as usize);

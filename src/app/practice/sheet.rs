@@ -24,13 +24,13 @@ impl Attempt {
         };
         match (&self.problem.task, &answer) {
             (Task::History(all), Answer::History { holds, chosen }) => {
-                let order = match mistake.map(|it| (it.slip, &it.evidence)) {
+                let order = match mistake.map(|it| (it.kind, &it.evidence)) {
                     // The evidence is a valid ordering or a causal chain.
                     Some((MistakeKind::Unconstrained | MistakeKind::MissedChain, evidence)) => &evidence[..],
                     _ if holds[1] == Some(false) => &[],
                     _ => chosen,
                 };
-                let number = |part: usize| order.iter().position(|it| *it == part).map(|place| place + 1);
+                let number = |part: usize| order.iter().position(|it| *it == part).map(|index| index + 1);
                 Some(given_history(lanes, all, size, &|part| PartLook { number: number(part), ..look(part) }))
             }
             (Task::RaftLogs(logs), _) => Some(given_logs(lanes, logs, size, &look)),

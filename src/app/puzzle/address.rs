@@ -13,7 +13,7 @@ use super::played::Played;
 use super::{Game, Phase, Round};
 use crate::judged::{packed, unpacked};
 
-const CURE: &str = "cure-";
+const OFFERED_FIX: &str = "cure-";
 const FIX: &str = "fix";
 const OWN: &str = "own";
 
@@ -29,24 +29,24 @@ pub struct Address {
 impl Game {
     /// Serialises the player's moves and chosen fix as URL path segments.
     pub fn write(&self) -> String {
-        let is_played = self.phase_of_order() == Phase::Playing;
+        let is_played = self.phase_before_continuation() == Phase::Playing;
         let moves = if is_played { Move::write(&self.own_moves()) } else { String::new() };
-        let parts = match (&self.cure, &self.defence) {
-            (Some((cure, won)), _) => vec![Move::write(&won.moves()), format!("{CURE}{}", cure + 1), moves],
+        let parts = match (&self.fix, &self.defence) {
+            (Some((fix, won)), _) => vec![Move::write(&won.moves()), format!("{OFFERED_FIX}{}", fix + 1), moves],
             (None, Some(defence)) => {
                 let patch =
                     self.spec.as_ref().and_then(|spec| spec.patch()).zip(self.duel.patch_win.as_ref());
                 let patch =
-                    patch.map(|(cure, won)| format!("{CURE}{}/{}", cure + 1, Move::write(&won.moves())));
-                let cure = match (defence.is_writing, defence.verdict.is_some()) {
+                    patch.map(|(fix, won)| format!("{OFFERED_FIX}{}/{}", fix + 1, Move::write(&won.moves())));
+                let fix = match (defence.is_writing, defence.verdict.is_some()) {
                     (true, true) if let Some(text) = self.own() => {
                         format!("{OWN}.{}", URL_SAFE_NO_PAD.encode(packed(text)))
                     }
                     (true, _) => OWN.to_owned(),
-                    (false, true) if let Some(cure) = self.assembled() => format!("{FIX}-{}", cure + 1),
+                    (false, true) if let Some(fix) = self.assembled() => format!("{FIX}-{}", fix + 1),
                     (false, _) => FIX.to_owned(),
                 };
-                [Move::write(&defence.won.moves())].into_iter().chain(patch).chain([cure]).collect()
+                [Move::write(&defence.won.moves())].into_iter().chain(patch).chain([fix]).collect()
             }
             (None, None) => vec![moves],
         };
@@ -60,20 +60,20 @@ impl Game {
     pub fn resume(&mut self, text: &str) -> Result<(), String> {
         self.duel.is_resumed = true;
         match text.rsplit_once('/').filter(|(_, last)| last.starts_with(FIX) || last.starts_with(OWN)) {
-            Some((wins, cure)) => {
+            Some((wins, fix)) => {
                 self.resume_moves(wins)?;
-                self.resume_defence(cure).ok_or_else(|| say!("puzzle.bad-cure").to_owned())
+                self.resume_defence(fix).ok_or_else(|| say!("puzzle.bad-cure").to_owned())
             }
             None => self.resume_moves(text),
         }
     }
 
-    fn resume_defence(&mut self, cure: &str) -> Option<()> {
-        let is_own = cure.starts_with(OWN);
+    fn resume_defence(&mut self, fix: &str) -> Option<()> {
+        let is_own = fix.starts_with(OWN);
         self.won().and(self.spec.as_ref()).filter(|spec| !is_own || spec.has_guards())?;
         self.draft(is_own);
-        match cure.split_once(['.', '-']) {
-            None => return [FIX, OWN].contains(&cure).then_some(()),
+        match fix.split_once(['.', '-']) {
+            None => return [FIX, OWN].contains(&fix).then_some(()),
             Some((OWN, text)) => self.set_own(&unpacked(&URL_SAFE_NO_PAD.decode(text).ok()?)?),
             Some((FIX, number)) => self.fill_with(number.parse::<usize>().ok()?.checked_sub(1)?)?,
             Some(_) => return None,
@@ -83,9 +83,9 @@ impl Game {
     }
 
     /// Selects the options from which the given fix is assembled. Returns `None` if no options produce it.
-    pub(super) fn fill_with(&mut self, cure: usize) -> Option<()> {
-        let cure = self.spec.as_ref()?.cures.get(cure).filter(|cure| !cure.choice.is_empty())?;
-        self.duel.choice = cure.choice.iter().copied().map(Some).collect();
+    pub(super) fn fill_with(&mut self, fix: usize) -> Option<()> {
+        let fix = self.spec.as_ref()?.fixes.get(fix).filter(|fix| !fix.choice.is_empty())?;
+        self.duel.choice = fix.choice.iter().copied().map(Some).collect();
         Some(())
     }
 
@@ -93,13 +93,13 @@ impl Game {
         let mut parts = text.splitn(3, '/');
         self.take(parts.next().unwrap_or_default())?;
         let Some(name) = parts.next().filter(|name| !name.is_empty()) else { return Ok(()) };
-        let number = name.strip_prefix(CURE).and_then(|number| number.parse::<usize>().ok()?.checked_sub(1));
-        number.into_iter().for_each(|cure| self.try_cure(cure));
-        if self.cure.is_none() {
+        let number = name.strip_prefix(OFFERED_FIX).and_then(|number| number.parse::<usize>().ok()?.checked_sub(1));
+        number.into_iter().for_each(|fix| self.try_fix(fix));
+        if self.fix.is_none() {
             return Err(say!("puzzle.bad-cure").to_owned());
         }
-        if let Some(cure) = number.filter(|_| self.round() == Round::Fix) {
-            self.fill_with(cure);
+        if let Some(fix) = number.filter(|_| self.round() == Round::Fix) {
+            self.fill_with(fix);
         }
         self.finish();
         parts.next().map_or(Ok(()), |moves| self.take(moves))
@@ -112,8 +112,8 @@ impl Game {
         self.played = played;
         self.enter(Phase::Playing, Vec::new());
         self.note_harm();
-        self.continue_cure();
-        self.note_marks();
-        refused.map_or(Ok(()), |place| Err(say!("puzzle.bad-move", number = place + 1)))
+        self.continue_fix();
+        self.record_round_wins();
+        refused.map_or(Ok(()), |index| Err(say!("puzzle.bad-move", number = index + 1)))
     }
 }

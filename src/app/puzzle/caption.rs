@@ -58,17 +58,17 @@ impl Game {
                 _ if is_event => say!("puzzle.cones"),
                 _ => "",
             };
-            return plain(self.told(column), text);
+            return plain(self.describe_move(column), text);
         }
         if let Some(defence) = &self.defence {
             return self.of_defence(defence);
         }
-        if let Some(harm) = self.board().harm() {
+        if let Some(harm) = self.board().failed_assertion() {
             let mood = if self.phase == Phase::Playing { Mood::Won } else { Mood::Harm };
             if let Some(lead) = self.board().close().sentence() {
                 return Caption { mood, ..plain(lead, harm.what) };
             }
-            let lead = match (self.phase, self.cure(), &self.spec) {
+            let lead = match (self.phase, self.fix(), &self.spec) {
                 (Phase::Continuation, ..) => say!("puzzle.fails-later"),
                 (Phase::Replay, ..) if !self.order_fits => say!("puzzle.nearest-breaks"),
                 (Phase::Replay, ..) => say!("puzzle.same-order"),
@@ -86,26 +86,26 @@ impl Game {
             }
             Phase::Replay => self.of_replay(),
             Phase::Playing => self.of_play(),
-            Phase::Continuation => plain(say!("puzzle.goes-on"), self.last_told()),
+            Phase::Continuation => plain(say!("puzzle.goes-on"), self.describe_last_move()),
         }
     }
 
-    pub(super) fn last_told(&self) -> String {
-        self.board().columns().last().map(|column| self.told(column)).unwrap_or_default()
+    pub(super) fn describe_last_move(&self) -> String {
+        self.board().columns().last().map(|column| self.describe_move(column)).unwrap_or_default()
     }
 
     fn of_replay(&self) -> Caption {
         let unharmed = if self.order_fits { say!("puzzle.survives") } else { say!("puzzle.nearest") };
-        match self.cure().and_then(|cure| self.cure_status(cure)) {
+        match self.fix().and_then(|fix| self.fix_status(fix)) {
             _ if self.is_running() && self.round() == Round::Patch => {
                 let patch =
-                    self.spec.as_ref().zip(self.cure()).map(|(spec, cure)| spec.cures[cure].patch.clone());
+                    self.spec.as_ref().zip(self.fix()).map(|(spec, fix)| spec.fixes[fix].patch.clone());
                 Caption { html: patch.unwrap_or_default(), ..plain(say!("duel.patch-replay"), "") }
             }
             Some(FixStatus::Open | FixStatus::OtherOrder) if self.round() == Round::Patch => {
                 plain(say!("duel.patch-stops"), say!("duel.another-breaks"))
             }
-            _ if self.is_running() => plain(say!("puzzle.replay"), self.last_told()),
+            _ if self.is_running() => plain(say!("puzzle.replay"), self.describe_last_move()),
             None => plain(unharmed, say!("puzzle.searching-all")),
             Some(FixStatus::Unproven(why)) => plain(unharmed, why),
             Some(FixStatus::Holds(proof)) => proof.caption(),
@@ -118,9 +118,9 @@ impl Game {
 
     fn of_play(&self) -> Caption {
         let board = self.board();
-        if let Some(made) = self.hint().filter(|made| self.tool == MoveKind::Deliver || self.tool == made.verb())
+        if let Some(made) = self.hint().filter(|made| self.tool == MoveKind::Deliver || self.tool == made.kind())
         {
-            return plain(say!("puzzle.hint"), say!("puzzle.hint-move", order = self.order(made)));
+            return plain(say!("puzzle.hint"), say!("puzzle.hint-move", order = self.move_label(made)));
         }
         match self.tool {
             MoveKind::Lose => return plain(say!("puzzle.pick-loss"), ""),
@@ -132,7 +132,7 @@ impl Game {
             return Caption { html: idea.to_owned(), ..plain(say!("puzzle.hint"), "") };
         }
         if let Some(moves) = self.way_back() {
-            let told = self.told(&board.columns()[moves]);
+            let told = self.describe_move(&board.columns()[moves]);
             return plain(say!("puzzle.no-win"), say!("duel.last-chance", number = moves + 1, told));
         } else if self.is_dead_end() {
             return plain(say!("puzzle.no-win"), say!("puzzle.way-out"));
@@ -147,7 +147,7 @@ impl Game {
             return plain(say!("duel.find-other"), say!("duel.from-fork"));
         }
         let Some(last) = board.columns().last() else {
-            let is_open = self.cure().and_then(|cure| self.cure_status(cure)) == Some(&FixStatus::Open);
+            let is_open = self.fix().and_then(|fix| self.fix_status(fix)) == Some(&FixStatus::Open);
             return self.of_position().unwrap_or_else(|| match is_open {
                 true if self.round() == Round::Patch => {
                     plain(say!("duel.find-other"), say!("puzzle.nothing-arrives"))
@@ -156,9 +156,9 @@ impl Game {
                 false => plain(say!("puzzle.network"), say!("puzzle.nothing-arrives")),
             });
         };
-        self.of_position().unwrap_or_else(|| match board.offers().is_empty() {
-            true => plain(self.told(last), say!("puzzle.no-moves")),
-            false => plain(self.told(last), last.notes.join("; ")),
+        self.of_position().unwrap_or_else(|| match board.legal_moves().is_empty() {
+            true => plain(self.describe_move(last), say!("puzzle.no-moves")),
+            false => plain(self.describe_move(last), last.notes.join("; ")),
         })
     }
 
@@ -176,7 +176,7 @@ impl Game {
                 let proof = Proof::of(found.is_limited, &found.sentence, say!("puzzle.holds-from-here"));
                 Some(plain(proof.lead, proof.bounds))
             }
-            _ if is_puzzle && self.cure.is_none() && found.is_game_safe => {
+            _ if is_puzzle && self.fix.is_none() && found.is_game_safe => {
                 Some(plain(say!("puzzle.no-win"), way_out))
             }
             _ => Some(plain(say!("puzzle.no-hint"), &found.sentence)),
@@ -188,7 +188,7 @@ impl Game {
     }
 
     /// Describes a move that has been played, in one sentence.
-    pub(super) fn told(&self, column: &Column) -> String {
+    pub(super) fn describe_move(&self, column: &Column) -> String {
         let (text, node) = (self.in_words(&column.label), column.node.map_or("", |node| self.name(node)));
         let from = column.made.message().map_or("", |name| self.name(name.from));
         match column.made {
@@ -202,7 +202,7 @@ impl Game {
     }
 
     /// Returns the button label for an available move.
-    pub(super) fn order(&self, made: Move) -> String {
+    pub(super) fn move_label(&self, made: Move) -> String {
         let message = self.board().waiting().into_iter().find(|it| Some(it.name) == made.message());
         let (text, from) =
             message.map_or_else(Default::default, |it| (self.in_words(&it.text), self.name(it.name.from)));

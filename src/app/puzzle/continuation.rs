@@ -17,7 +17,7 @@ pub(super) struct Continued {
 
 impl Game {
     /// Returns the game's phase, ignoring any automatic continuation.
-    pub(super) fn phase_of_order(&self) -> Phase {
+    pub(super) fn phase_before_continuation(&self) -> Phase {
         self.continued.as_ref().map_or(self.phase, |it| it.phase)
     }
 
@@ -30,7 +30,7 @@ impl Game {
     /// original program, hints lead only to actual wins.
     pub(super) fn hinted_continuation(&self) -> Option<&Continuation> {
         let Verdict::BreakableLater(run) = &self.searches.position_verdict()?.verdict else { return None };
-        ((self.spec.is_none() || self.cure.is_some()) && self.fits(run)).then_some(run)
+        ((self.spec.is_none() || self.fix.is_some()) && self.fits(run)).then_some(run)
     }
 
     /// Starts the hinted continuation once it needs no more moves from the player.
@@ -42,14 +42,14 @@ impl Game {
 
     /// Plays a fixed program on to its failure, if one lies ahead and the replay has ended or nothing is left
     /// to deliver.
-    pub(super) fn continue_cure(&mut self) {
+    pub(super) fn continue_fix(&mut self) {
         let is_over = match self.phase {
             Phase::Replay => !self.is_running(),
-            Phase::Playing => self.board().offers().iter().all(|offer| offer.verb() != MoveKind::Deliver),
+            Phase::Playing => self.board().legal_moves().iter().all(|offer| offer.kind() != MoveKind::Deliver),
             Phase::Healthy | Phase::Continuation => false,
         };
         let solver =
-            self.solver().filter(|_| is_over && self.cure.is_some() && self.board().harm().is_none());
+            self.solver().filter(|_| is_over && self.fix.is_some() && self.board().failed_assertion().is_none());
         let run = solver.and_then(|solver| solver.continuation(self.board()));
         // Leave the failure to the player if it can still be reached with legal moves.
         let is_own = |run: &Continuation| {
@@ -69,7 +69,7 @@ impl Game {
         }
     }
 
-    pub(super) fn take_back_continuation(&mut self) {
+    pub(super) fn undo_continuation(&mut self) {
         if let Some(before) = self.continued.take().and_then(|it| self.board().after(&it.moves).ok()) {
             self.played = Played::of(&before);
         }

@@ -43,19 +43,19 @@ impl Proof {
         Self { lead: lead.to_owned(), bounds: bounds.trim_start().to_owned() }
     }
 
-    pub(super) fn of_cure(referee: &FixVerifier, verdict: &str) -> Self {
-        Self::of(referee.own_limit().is_some(), verdict, say!("puzzle.holds"))
+    pub(super) fn of_fix(verifier: &FixVerifier, verdict: &str) -> Self {
+        Self::of(verifier.own_limit().is_some(), verdict, say!("puzzle.holds"))
     }
 }
 
 impl FixStatus {
-    pub(super) fn of(referee: &FixVerifier, verdict: FixVerdict) -> Self {
+    pub(super) fn of(verifier: &FixVerifier, verdict: FixVerdict) -> Self {
         match verdict {
-            FixVerdict::Holds(bounds) => Self::Holds(Proof::of_cure(referee, &bounds)),
+            FixVerdict::Holds(bounds) => Self::Holds(Proof::of_fix(verifier, &bounds)),
             // Searches after the first use other checks or inputs than the board, so the player cannot
             // reproduce this.
-            FixVerdict::Broken(attack) if referee.passed() > 0 => {
-                let harm = attack.end.harm().map(|harm| harm.what).unwrap_or_default();
+            FixVerdict::Broken(attack) if verifier.passed() > 0 => {
+                let harm = attack.end.failed_assertion().map(|harm| harm.what).unwrap_or_default();
                 Self::Refuted([attack.setting, harm].join(" ").trim().to_owned())
             }
             FixVerdict::Broken(attack) if attack.run.length() > MAX_MOVES => {

@@ -23,7 +23,7 @@ pub(super) struct Defence {
     pub(super) version: Version,
     pub(super) is_writing: bool,
     /// The searches that verify the fix, or `None` while it is still a draft.
-    referee: Option<FixVerifier>,
+    verifier: Option<FixVerifier>,
     /// The source code of the fix, in the form that is searched.
     text: String,
     pub(super) verdict: Option<FixVerdict>,
@@ -65,16 +65,16 @@ impl Game {
             // Keep the last failing run visible next to the editor.
             Some(old) if is_writing && old.is_writing => (old.version, old.down),
             _ => {
-                let cure = self.assembled().filter(|_| !is_writing);
-                self.played = Played::of(&if cure.is_some() { spec.board(cure) } else { won.clone() });
-                (spec.version(cure).clone(), Vec::new())
+                let fix = self.assembled().filter(|_| !is_writing);
+                self.played = Played::of(&if fix.is_some() { spec.board(fix) } else { won.clone() });
+                (spec.version(fix).clone(), Vec::new())
             }
         };
-        let (referee, text, verdict, guilty) = Default::default();
+        let (verifier, text, verdict, guilty) = Default::default();
         let part = Part::Plain;
-        self.defence = Some(Defence { won, version, is_writing, referee, text, verdict, part, guilty, down });
-        self.cure = None;
-        self.searches.stop_cure();
+        self.defence = Some(Defence { won, version, is_writing, verifier, text, verdict, part, guilty, down });
+        self.fix = None;
+        self.searches.stop_fix();
         self.enter(Phase::Replay, Vec::new());
     }
 
@@ -116,53 +116,53 @@ impl Game {
     /// Returns the index of the fix that matches the chosen options, once all slots are filled.
     pub(super) fn assembled(&self) -> Option<usize> {
         let choice: Vec<usize> = self.duel.choice.iter().copied().collect::<Option<_>>()?;
-        self.spec.as_ref()?.cures.iter().position(|cure| !choice.is_empty() && cure.choice == choice)
+        self.spec.as_ref()?.fixes.iter().position(|fix| !choice.is_empty() && fix.choice == choice)
     }
 
     /// Returns the predefined fix that the player has assembled, unless they are writing their own.
     fn authored(&self) -> Option<&OfferedFix> {
-        self.spec.as_ref()?.cures.get(self.assembled().filter(|_| !self.is_writing())?)
+        self.spec.as_ref()?.fixes.get(self.assembled().filter(|_| !self.is_writing())?)
     }
 
     pub(super) fn try_defence(&mut self) {
         self.draft(self.is_writing());
         let Some(spec) = &self.spec else { return };
         let own = self.is_writing().then(|| self.own().unwrap_or(&spec.given.text));
-        let text = own.or(self.authored().map(|cure| cure.version.text.as_str()));
-        let referee = text.map(|text| FixVerifier::new(spec, text));
-        if let Some((defence, referee)) = self.defence.as_mut().zip(referee) {
-            referee.program().unwrap_or_default().clone_into(&mut defence.text);
-            defence.referee = Some(referee);
+        let text = own.or(self.authored().map(|fix| fix.version.text.as_str()));
+        let verifier = text.map(|text| FixVerifier::new(spec, text));
+        if let Some((defence, verifier)) = self.defence.as_mut().zip(verifier) {
+            verifier.program().unwrap_or_default().clone_into(&mut defence.text);
+            defence.verifier = Some(verifier);
         }
     }
 
     /// Returns whether the round 3 fix is currently being verified.
     pub fn is_refereeing(&self) -> bool {
-        self.defence.as_ref().is_some_and(|defence| defence.referee.is_some() && defence.verdict.is_none())
+        self.defence.as_ref().is_some_and(|defence| defence.verifier.is_some() && defence.verdict.is_none())
     }
 
     /// Returns the source code that the next [`Self::search`] will run, if the page may still need to approve
     /// it for execution.
     pub fn program_to_search(&self) -> Option<&str> {
         let of_defence =
-            self.defence.as_ref().filter(|_| self.is_refereeing()).and_then(|it| it.referee.as_ref());
-        of_defence.or(self.searches.cure_referee())?.program()
+            self.defence.as_ref().filter(|_| self.is_refereeing()).and_then(|it| it.verifier.as_ref());
+        of_defence.or(self.searches.fix_verifier())?.program()
     }
 
     /// Ends the search as undecided if it is waiting for `program`, which cannot be run for the reason `why`.
     pub fn give_up(&mut self, program: &str, why: String) {
-        match self.cure() {
+        match self.fix() {
             _ if self.program_to_search() != Some(program) => {}
-            Some(_) => self.searches.give_up_cure(why),
+            Some(_) => self.searches.give_up_fix(why),
             None => self.show_verdict(FixVerdict::Undecided(why)),
         }
     }
 
     /// Advances the verification of the fix. Returns whether the checklist or verdict has changed.
     pub(super) fn advance_defence(&mut self, states: usize) -> bool {
-        let Some(referee) = self.defence.as_mut().and_then(|it| it.referee.as_mut()) else { return true };
-        let passed = referee.passed();
-        let Some(verdict) = referee.advance(states) else { return referee.passed() != passed };
+        let Some(verifier) = self.defence.as_mut().and_then(|it| it.verifier.as_mut()) else { return true };
+        let passed = verifier.passed();
+        let Some(verdict) = verifier.advance(states) else { return verifier.passed() != passed };
         self.show_verdict(verdict);
         true
     }
@@ -172,14 +172,14 @@ impl Game {
         defence.verdict = Some(verdict.clone());
         let has_failed = matches!(verdict, FixVerdict::Broken(_) | FixVerdict::Missed(_));
         defence.down =
-            defence.referee.iter().filter(|_| has_failed).flat_map(FixVerifier::down).copied().collect();
+            defence.verifier.iter().filter(|_| has_failed).flat_map(FixVerifier::down).copied().collect();
         match verdict {
             FixVerdict::Holds(_) => self.show_replay(),
             FixVerdict::Broken(attack) => self.show_attack(&attack),
             FixVerdict::Missed(_) => {
                 // Use the program with which the goal was checked, in which a node may be down.
                 defence
-                    .referee
+                    .verifier
                     .iter()
                     .filter_map(FixVerifier::program)
                     .for_each(|it| it.clone_into(&mut defence.text));
@@ -188,7 +188,7 @@ impl Game {
             FixVerdict::Undecided(_) | FixVerdict::Refused(_) => {
                 // Clear the board, since a run of an earlier version would be mistaken for this one's.
                 let (won, given) = (defence.won.clone(), self.spec.as_ref().map(|spec| spec.given.clone()));
-                self.lay(Part::Plain, &won, given.unwrap_or_default());
+                self.set_board(Part::Plain, &won, given.unwrap_or_default());
             }
         }
     }
@@ -198,19 +198,19 @@ impl Game {
         self.won().into_iter().chain(&self.duel.patch_win).collect()
     }
 
-    fn start_of_cure(&self) -> Option<Board> {
+    fn start_of_fix(&self) -> Option<Board> {
         Some(self.spec.as_ref()?.board_of(&self.defence.as_ref()?.text))
     }
 
     /// Plays the moves returned by `moves` on the fixed program.
     fn show(&mut self, part: Part, moves: &dyn Fn(&Board) -> Vec<Move>) {
-        let Some(start) = self.start_of_cure() else { return };
+        let Some(start) = self.start_of_fix() else { return };
         let moves = moves(&start);
-        self.lay(part, &start, self.version_on(&start.after(&moves).unwrap_or_else(|_| start.clone())));
+        self.set_board(part, &start, self.version_on(&start.after(&moves).unwrap_or_else(|_| start.clone())));
         self.enter(Phase::Replay, moves);
     }
 
-    fn lay(&mut self, part: Part, start: &Board, version: Version) {
+    fn set_board(&mut self, part: Part, start: &Board, version: Version) {
         self.played = Played::of(start);
         if let Some(defence) = &mut self.defence {
             (defence.part, defence.version) = (part, version);
@@ -218,7 +218,7 @@ impl Game {
     }
 
     fn show_replay(&mut self) {
-        let Some(replay) = self.won().zip(self.start_of_cure()).map(|(won, start)| Replay::of(won, &start))
+        let Some(replay) = self.won().zip(self.start_of_fix()).map(|(won, start)| Replay::of(won, &start))
         else {
             return;
         };
@@ -229,16 +229,16 @@ impl Game {
     fn show_attack(&mut self, attack: &Attack) {
         let version = self.version_on(&attack.end);
         let guilty = self.authored().and_then(|_| guilty_move(&version, &attack.end));
-        let pause = guilty.filter(|_| self.authored().is_some_and(|cure| !cure.unknown.is_empty()));
+        let pause = guilty.filter(|_| self.authored().is_some_and(|fix| !fix.unknown.is_empty()));
         // A replay counts as harmless only if it has ended.
-        let survives = |end: Board| end.harm().is_none() && end.is_quiet();
+        let survives = |end: Board| end.failed_assertion().is_none() && end.is_quiet();
         // The win of round 2 may be from an earlier visit.
-        let is_patch = self.authored().is_some_and(|cure| !cure.patch.is_empty());
+        let is_patch = self.authored().is_some_and(|fix| !fix.patch.is_empty());
         let is_surprise = !is_patch
             && self
-                .start_of_cure()
+                .start_of_fix()
                 .is_some_and(|start| self.wins().iter().all(|win| survives(replayed(win, &start).0)));
-        self.lay(Part::Attack { is_surprise }, &attack.start, version);
+        self.set_board(Part::Attack { is_surprise }, &attack.start, version);
         self.defence.iter_mut().for_each(|defence| defence.guilty = guilty);
         self.played.lift_limits();
         let mut moves = attack.end.moves();
@@ -251,8 +251,8 @@ impl Game {
     fn version_on(&self, board: &Board) -> Version {
         let text = board.run().program().unwrap_or_default().to_owned();
         let mut version = match (self.authored(), &self.spec) {
-            (Some(cure), _) if cure.version.text == text => return cure.version.clone(),
-            (Some(cure), _) => cure.version.clone(),
+            (Some(fix), _) if fix.version.text == text => return fix.version.clone(),
+            (Some(fix), _) => fix.version.clone(),
             (None, Some(spec)) => {
                 let mut own = spec.given.rewritten(&text);
                 let (given, all) = (self.won().map(row_labels).unwrap_or_default(), row_labels(board));
@@ -265,7 +265,7 @@ impl Game {
             }
             (None, None) => Version::default(),
         };
-        let harm = |board: &Board| board.harm().map(|harm| harm.what);
+        let harm = |board: &Board| board.failed_assertion().map(|harm| harm.what);
         let is_known = self.won().and_then(harm) == harm(board);
         let is_given =
             |harm: &(String, String)| self.spec.as_ref().is_some_and(|spec| spec.given.harms.contains(harm));
@@ -291,7 +291,7 @@ impl Game {
         }
     }
 
-    pub(super) fn go_on(&mut self) {
+    pub(super) fn advance(&mut self) {
         match self.next() {
             Some(Next::Harm) => {
                 let rest = self.attack().map(|it| it.end.moves().split_off(self.board().columns().len()));
@@ -299,7 +299,7 @@ impl Game {
                 self.enter(Phase::Replay, rest.unwrap_or_default());
             }
             Some(Next::Price) => {
-                let moves = self.authored().map(|cure| cure.price_run.clone()).unwrap_or_default();
+                let moves = self.authored().map(|fix| fix.price_run.clone()).unwrap_or_default();
                 self.show(Part::Price, &|_| moves.clone());
             }
             _ => {}
@@ -316,7 +316,7 @@ impl Game {
             (Some(FixVerdict::Broken(attack)), _) if self.board().columns().len() < attack.run.length() => {
                 Next::Harm
             }
-            (_, Part::Replay) if self.authored().is_some_and(|cure| !cure.price_run.is_empty()) => {
+            (_, Part::Replay) if self.authored().is_some_and(|fix| !fix.price_run.is_empty()) => {
                 Next::Price
             }
             (Some(FixVerdict::Holds(_)), _) => Next::Onward,
@@ -330,7 +330,7 @@ impl Game {
     }
 
     /// Returns whether the board shows a run of the current version of the fix.
-    pub fn is_cure_on_board(&self) -> bool {
+    pub fn is_fix_on_board(&self) -> bool {
         let verdict = self.defence.as_ref().and_then(|defence| defence.verdict.as_ref());
         matches!(verdict, Some(FixVerdict::Holds(_) | FixVerdict::Broken(_) | FixVerdict::Missed(_)))
     }

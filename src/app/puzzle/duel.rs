@@ -83,7 +83,7 @@ pub(super) struct Duel {
     /// Whether the fix on the board was restored from a URL, in which case its verdict earns no credit.
     pub(super) is_resumed: bool,
     pub(super) has_broken_patch: bool,
-    pub(super) is_cured: bool,
+    pub(super) is_fixed: bool,
 }
 
 impl Game {
@@ -100,9 +100,9 @@ impl Game {
 
     /// Returns the current round.
     pub fn round(&self) -> Round {
-        match self.cure() {
+        match self.fix() {
             None if self.defence.is_none() => Round::Break,
-            cure @ Some(_) if cure == self.spec.as_ref().and_then(|spec| spec.patch()) => Round::Patch,
+            fix @ Some(_) if fix == self.spec.as_ref().and_then(|spec| spec.patch()) => Round::Patch,
             _ => Round::Fix,
         }
     }
@@ -113,42 +113,42 @@ impl Game {
     }
 
     /// Returns whether the player has found a fix that holds. A fix restored from a URL does not count.
-    pub fn is_cured(&self) -> bool {
-        self.duel.is_cured
+    pub fn is_fixed(&self) -> bool {
+        self.duel.is_fixed
     }
 
     pub(super) fn open_round(&mut self, round: Round) {
         let Some((spec, won)) = self.spec.clone().zip(self.won().cloned()) else { return };
         match round {
             Round::Break => {
-                (self.cure, self.defence, self.played) = (None, None, Played::of(&won));
-                self.searches.stop_cure();
+                (self.fix, self.defence, self.played) = (None, None, Played::of(&won));
+                self.searches.stop_fix();
                 self.enter(Phase::Playing, Vec::new());
             }
-            Round::Patch => spec.patch().into_iter().for_each(|patch| self.try_cure(patch)),
+            Round::Patch => spec.patch().into_iter().for_each(|patch| self.try_fix(patch)),
             Round::Fix if self.rounds().is_empty() => self.open_round(Round::Break),
             Round::Fix => self.draft(false),
         }
     }
 
     /// Records whether the player has broken the patch or found a fix that holds.
-    pub(super) fn note_marks(&mut self) {
+    pub(super) fn record_round_wins(&mut self) {
         let is_own = !self.duel.is_resumed;
-        if self.round() == Round::Patch && self.board().harm().is_some() {
+        if self.round() == Round::Patch && self.board().failed_assertion().is_some() {
             self.duel.has_broken_patch |= is_own;
             if self.phase == Phase::Playing {
                 self.duel.patch_win = Some(self.board().clone());
             }
         }
-        let holds = matches!(self.cure().and_then(|cure| self.cure_status(cure)), Some(FixStatus::Holds(_)));
-        self.duel.is_cured |= is_own && (holds || self.is_defended());
+        let holds = matches!(self.fix().and_then(|fix| self.fix_status(fix)), Some(FixStatus::Holds(_)));
+        self.duel.is_fixed |= is_own && (holds || self.is_defended());
     }
 
     /// Returns whether the bug can be named without spoiling the puzzle.
     pub fn is_bug_known(&self) -> bool {
-        let cures = self.spec.as_ref().map_or(0, |spec| spec.cures.len());
+        let fixes = self.spec.as_ref().map_or(0, |spec| spec.fixes.len());
         let is_judged =
-            || self.rounds().is_empty() && (0..cures).any(|cure| self.cure_status(cure).is_some());
+            || self.rounds().is_empty() && (0..fixes).any(|fix| self.fix_status(fix).is_some());
         let has_next_round = self.spec.as_ref().is_some_and(|spec| spec.has_next_round);
         self.next() == Some(Next::Onward) && !has_next_round || is_judged()
     }
@@ -161,10 +161,10 @@ impl Game {
             return Some(self.next_in(defence));
         }
         let ends =
-            |cure| matches!(self.cure_status(cure), Some(FixStatus::Holds(_) | FixStatus::Unproven(_)));
-        let is_cured = spec.cures.iter().all(|cure| cure.is_hidden) || (0..spec.cures.len()).any(ends);
-        let (rounds, is_over) = (self.rounds(), self.board().harm().is_some());
-        Some(match (self.phase, self.cure().map(|cure| self.cure_status(cure))) {
+            |fix| matches!(self.fix_status(fix), Some(FixStatus::Holds(_) | FixStatus::Unproven(_)));
+        let is_cured = spec.fixes.iter().all(|fix| fix.is_hidden) || (0..spec.fixes.len()).any(ends);
+        let (rounds, is_over) = (self.rounds(), self.board().failed_assertion().is_some());
+        Some(match (self.phase, self.fix().map(|fix| self.fix_status(fix))) {
             (Phase::Healthy, _) if self.is_running() => Next::Skip,
             (Phase::Healthy, _) => Next::Begin,
             (Phase::Replay | Phase::Continuation, Some(None)) => Next::Wait,

@@ -21,7 +21,7 @@ impl Game {
     /// Returns the red labels on the moves that caused the failure, as (column index, text).
     pub(super) fn marks(&self) -> Vec<(usize, String)> {
         let board = self.board();
-        let (is_harm, last) = (board.harm().is_some(), board.columns().len().checked_sub(1));
+        let (is_harm, last) = (board.failed_assertion().is_some(), board.columns().len().checked_sub(1));
         let blamed = self.version().and_then(|version| Some((self.blamed()?, blame(version))));
         // Omit the causes from round 1 if the fix has a blamed move of its own.
         let has_blame = self.is_defending() || self.version().is_some_and(|it| !it.blame.words.is_empty());
@@ -35,9 +35,9 @@ impl Game {
             let mark = self.listed().map_or(say!("free.breach"), |listed| translate(listed.reached));
             marks.extend(self.breaches().into_iter().map(|(column, _)| (column, mark.to_owned())));
         }
-        marks.extend(board.lap_start().map(|first| (first, say!("puzzle.lap").to_owned())));
+        marks.extend(board.cycle_start().map(|first| (first, say!("puzzle.lap").to_owned())));
         marks.dedup();
-        if marks.is_empty() && is_harm && (self.cure.is_some() || self.is_defending()) {
+        if marks.is_empty() && is_harm && (self.fix.is_some() || self.is_defending()) {
             marks.extend(last.map(|last| (last, say!("puzzle.harm-here").to_owned())));
         }
         marks
@@ -49,7 +49,7 @@ impl Game {
         if let Some(defence) = &self.defence {
             return defence.guilty.filter(|guilty| *guilty < board.columns().len());
         }
-        self.cure().and(board.harm())?;
+        self.fix().and(board.failed_assertion())?;
         // An omission in a fix has no move of its own, so blame the last one.
         let last = board.columns().len().checked_sub(1).filter(|_| !version.blame.words.is_empty());
         guilty_move(version, board).or(last)
@@ -57,16 +57,16 @@ impl Game {
 
     /// Returns whether the board has finished replaying the player's attack on a fix that holds.
     pub(super) fn is_victory(&self) -> bool {
-        let holds = matches!(self.cure().and_then(|cure| self.cure_status(cure)), Some(FixStatus::Holds(_)));
+        let holds = matches!(self.fix().and_then(|fix| self.fix_status(fix)), Some(FixStatus::Holds(_)));
         let is_replay = self.defence.as_ref().map_or(holds, |it| self.is_defended() && it.shows_replay());
-        is_replay && self.phase == Phase::Replay && !self.is_running() && self.board().harm().is_none()
+        is_replay && self.phase == Phase::Replay && !self.is_running() && self.board().failed_assertion().is_none()
     }
 
     /// Adds the failure or the good outcome to `view`.
     pub(super) fn add_outcome(&self, view: &mut BoardView) {
         let board = self.board();
-        if let Some(harm) = board.harm() {
-            let large = self.version().and_then(|it| it.large(&harm.what));
+        if let Some(harm) = board.failed_assertion() {
+            let large = self.version().and_then(|it| it.failure_headline(&harm.what));
             view.harm = Some(large.unwrap_or(say!("puzzle.broken")).to_owned());
             view.harmed = victims(board);
             if let Some(version) = self.version().filter(|it| !it.effect.words.is_empty())
@@ -104,7 +104,7 @@ impl Game {
             let value = value_of(self.played.now().cards.iter().find(|card| card.name == node)?, row)?;
             Some(if value.is_empty() { say!("puzzle.nothing").to_owned() } else { value })
         };
-        version.good_with(&value).filter(|good| !good.is_empty())
+        version.success_headline(&value).filter(|good| !good.is_empty())
     }
 
     fn has_own_picture(&self) -> bool {
@@ -120,18 +120,18 @@ impl Game {
     /// which have no picture.
     fn is_first_harm(&self) -> bool {
         let first = self.spec().and_then(|spec| spec.given.harms.first()).map(|(_, large)| large.as_str());
-        self.board().harm().is_some_and(|harm| first == self.version().and_then(|it| it.large(&harm.what)))
+        self.board().failed_assertion().is_some_and(|harm| first == self.version().and_then(|it| it.failure_headline(&harm.what)))
     }
 
     /// Returns whether the puzzle's main failure has occurred and its message mentions `node`.
     pub(super) fn shows_harm(&self, node: NodeId) -> bool {
-        let (harm, trace) = (self.board().harm(), self.board().engine().trace());
+        let (harm, trace) = (self.board().failed_assertion(), self.board().engine().trace());
         self.is_first_harm() && harm.is_some_and(|harm| cast::named_in(&harm.what, trace).contains(&node))
     }
 
     /// Describes the messages that are still undelivered after a failure.
     pub fn undelivered(&self) -> Option<String> {
-        let waiting = self.board().harm().map(|_| self.board().waiting()).filter(|it| !it.is_empty())?;
+        let waiting = self.board().failed_assertion().map(|_| self.board().waiting()).filter(|it| !it.is_empty())?;
         let mut labels = Vec::<String>::new();
         for label in waiting.iter().map(|it| say!("puzzle.quoted", text = self.in_words(&it.text))) {
             labels.extend((!labels.contains(&label)).then_some(label));
@@ -151,7 +151,7 @@ impl Game {
         (view.harm, view.harmed, view.picture, view.is_over) = (end.harm, end.harmed, end.picture, true);
         (view.waiting, view.bands) = (Vec::new(), Vec::new());
         view.cards.iter_mut().for_each(|card| card.rows.clear());
-        Some(view.poster(goal, &won.harm()?.what, &say!("puzzle.poster", moves = won.columns().len())))
+        Some(view.poster(goal, &won.failed_assertion()?.what, &say!("puzzle.poster", moves = won.columns().len())))
     }
 }
 
@@ -163,7 +163,7 @@ fn blame(version: &Version) -> String {
 /// Returns the lanes of the nodes mentioned in the failure message in order, or else the lane of the last
 /// move.
 fn victims(board: &Board) -> Vec<usize> {
-    let sentence = board.harm().map(|harm| harm.what).unwrap_or_default();
+    let sentence = board.failed_assertion().map(|harm| harm.what).unwrap_or_default();
     let mut named = cast::named_in(&sentence, board.engine().trace());
     if named.is_empty() {
         named.extend(board.columns().last().and_then(|column| column.node));

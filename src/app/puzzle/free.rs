@@ -22,7 +22,7 @@ pub const ID: &str = "free";
 const MAX_NODES: usize = 5;
 
 /// The default move budget, used when the URL specifies none.
-const BUDGET: Budget =
+const DEFAULT_BUDGET: Budget =
     Budget { deliveries: None, rings: None, losses: 20, copies: 20, restarts: 20, restartable: 0 };
 
 /// Returns an error message if a run with `nodes` nodes is too large for free play.
@@ -52,7 +52,7 @@ pub fn address(run: &RunSpec) -> Address {
 /// they cannot be reproduced, or if the run ended without a failure.
 pub fn address_after(run: &RunSpec, trace: &Trace) -> Address {
     let mut start = address(run);
-    let board = repeated(run, trace).filter(|board| !board.is_quiet() || board.harm().is_some());
+    let board = repeated(run, trace).filter(|board| !board.is_quiet() || board.failed_assertion().is_some());
     if let Some(moves) = board.map(|board| board.moves()).filter(|moves| !moves.is_empty()) {
         start.game = [start.game, Move::write(&moves)].join("/");
     }
@@ -62,7 +62,7 @@ pub fn address_after(run: &RunSpec, trace: &Trace) -> Address {
 /// Reproduces a trace's deliveries, timers, restarts and losses as moves, advancing the scene's script
 /// wherever a move depends on it.
 fn repeated(run: &RunSpec, trace: &Trace) -> Option<Board> {
-    let mut board = Board::new(run, BUDGET);
+    let mut board = Board::new(run, DEFAULT_BUDGET);
     let is_lost = |message: &MessageId| trace.fate(*message).iter().any(|it| it.outcome == Outcome::Lost);
     let lost = trace.message_ids().filter(|message| trace.arrivals(*message).is_empty()).filter(is_lost);
     let mut losses = Vec::from_iter(lost.take(MAX_MOVES).map(|it| Move::Lose(trace.message_ref(it, 0))));
@@ -129,7 +129,7 @@ impl FreePlay {
                 let budget = Budget::read(&first.replace('-', " "), &[]).ok();
                 (budget.filter(|it| it.deliveries.is_none()).ok_or(say!("free.bad-budget"))?, rest)
             }
-            _ => (BUDGET, moves),
+            _ => (DEFAULT_BUDGET, moves),
         };
         let run = match scenes::find(name) {
             Some(scene) => RunSpec::of(scene),
@@ -167,7 +167,7 @@ impl FreePlay {
     fn address_of(&self, budget: Budget, moves: &str) -> Address {
         let Budget { losses, copies, restarts, rings, .. } = budget;
         let mut run = self.name.clone();
-        if budget != BUDGET {
+        if budget != DEFAULT_BUDGET {
             let rings = rings.map(|rings| format!(",ring-{rings}")).unwrap_or_default();
             run = format!("{run}/lose-{losses},copy-{copies},restart-{restarts}{rings}");
         }
@@ -221,11 +221,11 @@ impl Game {
         let (text, mood) = match breaches.into_iter().find(|(column, _)| *column == nth) {
             Some(_) if let Some(listed) = self.listed() => (translate(listed.ending).to_owned(), Mood::Plain),
             Some((_, claim)) => (say!("free.breaks", claim), Mood::Harm),
-            None if self.selected.is_none() && nth + 1 == MAX_MOVES && self.board().harm().is_none() => {
+            None if self.selected.is_none() && nth + 1 == MAX_MOVES && self.board().failed_assertion().is_none() => {
                 (say!("free.full", most = MAX_MOVES), Mood::Plain)
             }
             None => return None,
         };
-        Some(Caption { lead: self.told(&columns[nth]), text, mood, ..Caption::default() })
+        Some(Caption { lead: self.describe_move(&columns[nth]), text, mood, ..Caption::default() })
     }
 }

@@ -8,7 +8,7 @@ use super::{FixStatus, Game, Phase, Round};
 
 /// Number of moves by which the announcement of a dead end is delayed. Announcing it immediately would amount
 /// to a hint on every move.
-const PATIENCE: usize = 2;
+const DEAD_END_DELAY: usize = 2;
 
 /// The hints that the player has asked for.
 #[derive(Default)]
@@ -27,13 +27,13 @@ pub(super) struct Hints {
 
 impl Game {
     pub(super) fn give_hint(&mut self) {
-        self.hints.is_helped |= self.cure.is_none();
+        self.hints.is_helped |= self.fix.is_none();
         let has_idea = self.version().is_some_and(|it| !it.idea.is_empty());
         self.hints.is_idea_shown =
-            has_idea && !self.hints.ideas_given.contains(&self.cure()) && !self.is_dead_end();
+            has_idea && !self.hints.ideas_given.contains(&self.fix()) && !self.is_dead_end();
         self.hints.is_move_asked = !self.hints.is_idea_shown;
         if self.hints.is_idea_shown {
-            self.hints.ideas_given.push(self.cure());
+            self.hints.ideas_given.push(self.fix());
             (self.selected, self.tool) = (None, MoveKind::Deliver);
         } else {
             self.search_position(true);
@@ -42,22 +42,22 @@ impl Game {
 
     /// Returns the first hint as HTML, if it has been requested and the program is not yet broken.
     pub fn idea(&self) -> Option<&str> {
-        let is_given = self.hints.ideas_given.contains(&self.cure()) && self.can_hint();
+        let is_given = self.hints.ideas_given.contains(&self.fix()) && self.can_hint();
         self.version().filter(|_| is_given).map(|version| version.idea.as_str())
     }
 
     pub(super) fn search_position(&mut self, is_asked: bool) {
         self.selected = None;
-        self.searches.start_position(self.played.board(), self.cure(), is_asked);
+        self.searches.start_position(self.played.board(), self.fix(), is_asked);
     }
 
     /// Advances the search for a hint by up to `states` states. Returns whether it has finished.
     pub(super) fn advance_hint(&mut self, states: usize) -> bool {
-        if !self.searches.advance_position(self.cure(), states) {
+        if !self.searches.advance_position(self.fix(), states) {
             return false;
         }
         self.continue_hint();
-        if let Some(verb) = self.hint().map(Move::verb) {
+        if let Some(verb) = self.hint().map(Move::kind) {
             self.tool = if matches!(verb, MoveKind::Ring | MoveKind::Script) { MoveKind::Deliver } else { verb };
         }
         true
@@ -78,16 +78,16 @@ impl Game {
 
     /// Returns whether the player can ask for a hint now.
     pub fn can_hint(&self) -> bool {
-        self.phase == Phase::Playing && self.has_hints() && self.board().harm().is_none()
+        self.phase == Phase::Playing && self.has_hints() && self.board().failed_assertion().is_none()
     }
 
     /// Returns whether enough moves have been made since the last winnable position to announce a dead end.
     fn may_announce(&self) -> bool {
         let can_be_won =
-            self.spec.as_ref().is_some_and(|spec| self.cure().is_none_or(|it| !spec.cures[it].is_sound));
+            self.spec.as_ref().is_some_and(|spec| self.fix().is_none_or(|it| !spec.fixes[it].is_sound));
         let patience =
-            if self.searches.position_verdict().is_some() && self.hint().is_none() { 0 } else { PATIENCE };
-        can_be_won && self.can_hint() && self.searches.open_moves() + patience < self.board().columns().len()
+            if self.searches.position_verdict().is_some() && self.hint().is_none() { 0 } else { DEAD_END_DELAY };
+        can_be_won && self.can_hint() && self.searches.winnable_moves() + patience < self.board().columns().len()
     }
 
     pub(super) fn seeks_dead_end(&self) -> bool {
@@ -97,18 +97,18 @@ impl Game {
     /// Returns whether the search for round 2's starting position still has replayed moves to check.
     fn seeks_fork(&self) -> bool {
         let is_open = matches!(
-            self.cure().and_then(|cure| self.cure_status(cure)),
+            self.fix().and_then(|fix| self.fix_status(fix)),
             Some(FixStatus::Open | FixStatus::OtherOrder)
         );
         let is_replay =
-            self.phase == Phase::Replay && self.round() == Round::Patch && self.board().harm().is_none();
-        is_open && is_replay && self.searches.open_moves() < self.duel.shared.len()
+            self.phase == Phase::Replay && self.round() == Round::Patch && self.board().failed_assertion().is_none();
+        is_open && is_replay && self.searches.winnable_moves() < self.duel.shared.len()
     }
 
     /// Returns how many of the player's winning moves can be replayed on the patch while it remains
     /// breakable, or `None` while searching.
     pub(super) fn fork(&self) -> Option<usize> {
-        (!self.seeks_dead_end()).then_some(self.searches.open_moves())
+        (!self.seeks_dead_end()).then_some(self.searches.winnable_moves())
     }
 
     /// Returns whether to tell the player that the game can no longer be won.
@@ -119,6 +119,6 @@ impl Game {
     /// Returns the number of moves after which the game was last winnable, once the player has asked for a
     /// hint in a dead end.
     pub fn way_back(&self) -> Option<usize> {
-        (self.is_dead_end() && self.hints.is_move_asked).then_some(self.searches.open_moves())
+        (self.is_dead_end() && self.hints.is_move_asked).then_some(self.searches.winnable_moves())
     }
 }

@@ -91,8 +91,8 @@ impl Ladder {
         for (nth, ids) in SITTINGS.into_iter().enumerate() {
             let take = |id: &&str| {
                 side_groups.iter_mut().find_map(|group| {
-                    let place = group.puzzles.iter().position(|puzzle| puzzle.id == *id)?;
-                    Some(group.puzzles.remove(place))
+                    let index = group.puzzles.iter().position(|puzzle| puzzle.id == *id)?;
+                    Some(group.puzzles.remove(index))
                 })
             };
             let title = say!("puzzle-ladder.sitting", number = nth + 1);

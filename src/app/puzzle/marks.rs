@@ -29,7 +29,7 @@ impl Marks {
         let best = stored(&round_key(id, Round::Break))
             .and_then(|win| Some((win.ends_with(HELPED), win.trim_end_matches(HELPED).parse().ok()?)));
         let mut rounds = vec![(Round::Break, best.is_some())];
-        for (round, exists) in [(Round::Patch, spec.patch().is_some()), (Round::Fix, !spec.cures.is_empty())]
+        for (round, exists) in [(Round::Patch, spec.patch().is_some()), (Round::Fix, !spec.fixes.is_empty())]
         {
             rounds.extend(exists.then(|| (round, stored(&round_key(id, round)).is_some())));
         }
@@ -63,14 +63,14 @@ pub fn moves_key(id: &str) -> String {
 }
 
 /// Returns the key under which drafts of the player's own fix for puzzle `id` are stored.
-pub fn place_of_cure(id: &str) -> String {
+pub fn fix_storage_key(id: &str) -> String {
     format!("step/{id}")
 }
 
 /// Returns the title of the puzzle that a draft key belongs to, if any. In a SCORM package, the key is
 /// prefixed with the attempt.
-pub fn title_at(place: &str) -> Option<&'static str> {
-    let mut parts = place.rsplit('/');
+pub fn title_at(editor_id: &str) -> Option<&'static str> {
+    let mut parts = editor_id.rsplit('/');
     let id = parts.next().filter(|_| parts.next() == Some("step"))?;
     Some(PUZZLES.iter().find(|drill| drill.id == id)?.says())
 }

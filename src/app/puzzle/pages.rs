@@ -23,13 +23,13 @@ pub(super) struct PageButton {
 impl Game {
     /// Returns the visible inbox items, and a paging button for each overflowing inbox. Both are empty once
     /// the game ends, to leave space for the run.
-    pub(super) fn seats_in_sight(&self) -> (Vec<Seat>, Vec<PageButton>) {
+    pub(super) fn visible_seats(&self) -> (Vec<Seat>, Vec<PageButton>) {
         let (mut seats, mut more) = (Vec::new(), Vec::new());
-        if self.board().harm().is_some() || self.reached_goal().is_some() {
+        if self.board().failed_assertion().is_some() || self.reached_goal().is_some() {
             return (seats, more);
         }
         for inbox in self.played.now().seats.chunk_by(|one, other| one.lane == other.lane) {
-            if self.spec.is_some() || inbox.iter().all(|seat| seat.place < SEATS) {
+            if self.spec.is_some() || inbox.iter().all(|seat| seat.index < SEATS) {
                 seats.extend(inbox);
                 continue;
             }
@@ -41,12 +41,12 @@ impl Game {
                 let hinted = messages.iter().position(|seat| Some(seat.taken_by) == hinted);
                 let pages = all.div_ceil(room);
                 let chosen = self.pages.get(&lane).map_or(0, |page| (pages - 1).min(*page));
-                let page = hinted.map_or(chosen, |place| place / room);
+                let page = hinted.map_or(chosen, |index| index / room);
                 messages = messages.into_iter().skip(page * room).take(room).collect();
                 more.push(PageButton { lane, hidden: all - messages.len(), page, pages });
             }
             shown.append(&mut messages);
-            seats.extend(shown.into_iter().enumerate().map(|(place, seat)| Seat { place, ..seat }));
+            seats.extend(shown.into_iter().enumerate().map(|(index, seat)| Seat { index, ..seat }));
         }
         (seats, more)
     }
@@ -65,7 +65,7 @@ impl PageButton {
         });
         shown.view.waiting.push(Waiting {
             lane,
-            seat: SEATS - 1,
+            slot: SEATS - 1,
             sent: None,
             is_timer: false,
             text: say!("free.more", hidden),

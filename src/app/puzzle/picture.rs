@@ -72,8 +72,8 @@ pub enum Spot {
 impl Game {
     /// Builds the game's view-model.
     pub fn shown(&self) -> GameView {
-        let (board, (seats, more)) = (self.board(), self.seats_in_sight());
-        let (messages, offers, marks) = (board.waiting(), board.offers(), self.marks());
+        let (board, (seats, more)) = (self.board(), self.visible_seats());
+        let (messages, offers, marks) = (board.waiting(), board.legal_moves(), self.marks());
         let in_program = || board.run().program().map_or_else(Vec::new, cast::read);
         let cards = self.version().map_or_else(in_program, |version| version.cards.clone());
         let mut view = BoardView {
@@ -93,13 +93,13 @@ impl Game {
                 .collect(),
             waiting: seats.iter().map(|seat| self.waiting(seat, &messages, &offers)).collect(),
             withheld: self.withheld(),
-            is_over: board.harm().is_some()
+            is_over: board.failed_assertion().is_some()
                 || self.reached_goal().is_some()
                 || !(matches!(self.phase, Phase::Playing | Phase::Healthy) || self.is_running()),
             bands: self.bands(),
             stamps: self.stamps,
             selected: self.selected,
-            is_fresh: self.is_fresh && !self.is_calm,
+            is_fresh: self.is_fresh && !self.reduces_motion,
             ..BoardView::default()
         };
         self.add_outcome(&mut view);
@@ -107,19 +107,19 @@ impl Game {
             self.target(Spot::Waiting(nth), seat.taken_by, self.with_tool(seat.taken_by), &offers)
         };
         let restarts =
-            offers.iter().filter(|offer| self.tool == MoveKind::Restart && offer.verb() == MoveKind::Restart);
+            offers.iter().filter(|offer| self.tool == MoveKind::Restart && offer.kind() == MoveKind::Restart);
         let of_card = |made: &Move| {
             self.target(Spot::Card(made.node().map_or(0, NodeId::index)), *made, *made, &offers)
         };
         let told = |(own, drawn): (&board::Column, &Column)| {
             let tags = [&drawn.note, &drawn.cause].into_iter().filter(|tag| !tag.is_empty());
-            tags.fold(self.told(own), |told, tag| say!("puzzle.noted", told, tag))
+            tags.fold(self.describe_move(own), |told, tag| say!("puzzle.noted", told, tag))
         };
         let spoken = |card: &Card| {
             let rows = Vec::from_iter(card.rows.iter().map(|row| [row.label.clone(), row.says()].join(" ")));
             if rows.is_empty() { card.name.clone() } else { [card.name.clone(), rows.join("; ")].join(": ") }
         };
-        let (rules, light, lines) = self.lit();
+        let (rules, light, lines) = self.highlights();
         let mut shown = GameView {
             targets: seats.iter().enumerate().map(of_seat).chain(restarts.map(of_card)).collect(),
             columns: board.columns().iter().zip(&view.columns).map(told).collect(),
@@ -177,9 +177,9 @@ impl Game {
         let (mut spec, engine) = (self.board().run(), self.board().engine());
         let (view, mut hash) = (crate::model::view_of(spec.scene), engine.trace().hash().short());
         if let Some(version) = self.version() {
-            let harm = self.board().harm();
+            let harm = self.board().failed_assertion();
             let noted = version.noted.as_ref().filter(|_| harm.is_some());
-            let large = harm.and_then(|harm| version.large(&harm.what));
+            let large = harm.and_then(|harm| version.failure_headline(&harm.what));
             let text = cast::write(noted.unwrap_or(&version.text), &version.cards, large, engine.trace());
             if let Ok(dressed) = spec.clone().with_program(&text) {
                 (spec, hash) = (dressed, NO_HASH.to_owned());
@@ -199,7 +199,7 @@ impl Game {
     }
 
     fn is_ready(&self, made: Move, offers: &[Move]) -> bool {
-        offers.contains(&made) && (self.tool == MoveKind::Deliver || self.tool == made.verb())
+        offers.contains(&made) && (self.tool == MoveKind::Deliver || self.tool == made.kind())
     }
 
     fn target(&self, spot: Spot, key: Move, made: Move, offers: &[Move]) -> Target {
@@ -211,7 +211,7 @@ impl Game {
         Target {
             spot,
             key: Move::write(&[key]),
-            name: self.order(made),
+            name: self.move_label(made),
             msg,
             is_hinted: self.hint() == Some(made),
         }
@@ -233,9 +233,9 @@ impl Game {
         };
         Waiting {
             lane: seat.lane,
-            seat: seat.place,
+            slot: seat.index,
             sent: message.map(|it| self.sent(it)),
-            is_timer: seat.taken_by.verb() == MoveKind::Ring,
+            is_timer: seat.taken_by.kind() == MoveKind::Ring,
             text: self.in_words(&text),
             remark,
             is_new: seat.is_new,
@@ -282,7 +282,7 @@ impl Game {
             emblem: own.and_then(|own| own.icon).unwrap_or_default(),
             shows_harm: self.shows_harm(card.node),
             is_crowned: rows.iter().any(leads),
-            is_out: card.status != NodeStatus::Up
+            is_inactive: card.status != NodeStatus::Up
                 || self.defence.as_ref().is_some_and(|it| it.down.contains(&card.node.index())),
             rows: rows.iter().map(row).collect(),
         }
@@ -290,7 +290,7 @@ impl Game {
 
     fn column(&self, own: &board::Column, nth: usize, marks: &[(usize, String)]) -> Column {
         let text = &self.in_words(&own.label);
-        let (deed, label) = match (own.made, own.message.as_ref().map(|it| self.sent(it))) {
+        let (effect, label) = match (own.made, own.message.as_ref().map(|it| self.sent(it))) {
             (Move::Lose(_), Some(sent)) => (MoveEffect::Loss(sent), say!("puzzle.label-lost", text)),
             (Move::Copy(_), Some(sent)) => (MoveEffect::Copy(sent), say!("puzzle.label-copied", text)),
             (_, Some(sent)) => (MoveEffect::Delivery(sent), text.clone()),
@@ -302,7 +302,7 @@ impl Game {
             Vec::from_iter(marks.iter().filter(|(column, _)| *column == nth).map(|(_, mark)| mark.as_str()));
         Column {
             lane: own.node.map_or(0, NodeId::index),
-            deed,
+            effect,
             label,
             note: Vec::from_iter(own.notes.iter().map(String::as_str).filter(|it| !cause.contains(it)))
                 .join("; "),

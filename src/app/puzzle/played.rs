@@ -23,7 +23,7 @@ pub(super) struct Seat {
     /// The move that delivers or triggers this item.
     pub(super) taken_by: Move,
     pub(super) lane: usize,
-    pub(super) place: usize,
+    pub(super) index: usize,
     pub(super) is_new: bool,
 }
 
@@ -34,7 +34,7 @@ impl Position {
         let engine = board.engine();
         let timers = NodeId::first(engine.setup().nodes.len()).filter(|node| board.timer(*node).is_some());
         let messages = board.waiting().into_iter().map(|message| Move::Deliver(message.name));
-        let script = board.offers().into_iter().filter(|offer| offer.verb() == MoveKind::Script);
+        let script = board.legal_moves().into_iter().filter(|offer| offer.kind() == MoveKind::Script);
         let last = board.columns().last().map(|column| column.made);
         let mut seats: Vec<Seat> = Vec::new();
         for taken_by in timers.map(Move::Ring).chain(messages).chain(script) {
@@ -45,17 +45,17 @@ impl Position {
                     && (last != Some(taken_by) || taken_by == Move::Script)
             };
             let is_free = |place: &usize| {
-                self.seats.iter().chain(&seats).all(|it| (it.lane, it.place) != (lane, *place))
+                self.seats.iter().chain(&seats).all(|it| (it.lane, it.index) != (lane, *place))
             };
             let seat = match self.seats.iter().find(is_kept) {
                 Some(seat) => Seat { is_new: false, ..*seat },
                 None => {
-                    Seat { taken_by, lane, place: (0..).find(is_free).unwrap_or(0), is_new: last.is_some() }
+                    Seat { taken_by, lane, index: (0..).find(is_free).unwrap_or(0), is_new: last.is_some() }
                 }
             };
             seats.push(seat);
         }
-        seats.sort_by_key(|seat| (seat.lane, seat.place));
+        seats.sort_by_key(|seat| (seat.lane, seat.index));
         Self { cards: engine.cards(engine.now()), seats }
     }
 }

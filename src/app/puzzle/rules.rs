@@ -21,10 +21,10 @@ impl Game {
     ///
     /// These are normally what the selected or last move ran. After a failure the blamed rule is highlighted
     /// instead, and after a successful replay the rules that the fix changed.
-    pub(super) fn lit(&self) -> (Vec<usize>, HighlightReason, Vec<u32>) {
+    pub(super) fn highlights(&self) -> (Vec<usize>, HighlightReason, Vec<u32>) {
         let (board, is_at_rest) = (self.board(), self.selected.is_none() && !self.is_running());
         let light = match is_at_rest {
-            true if board.harm().is_some() || self.next() == Some(Next::Harm) => HighlightReason::Guilty,
+            true if board.failed_assertion().is_some() || self.next() == Some(Next::Harm) => HighlightReason::Guilty,
             true if self.is_defended() || self.is_victory() => HighlightReason::Cure,
             _ => HighlightReason::Ran,
         };

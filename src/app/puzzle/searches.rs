@@ -19,8 +19,8 @@ pub(super) struct Searches {
     position_search: Option<(Solving, bool)>,
     position_verdict: Option<PositionVerdict>,
     /// The index of the offered fix being verified, and its verifier.
-    cure_search: Option<(usize, FixVerifier)>,
-    cure_statuses: Vec<Option<FixStatus>>,
+    fix_search: Option<(usize, FixVerifier)>,
+    fix_statuses: Vec<Option<FixStatus>>,
     dead_end: DeadEndSearch,
 }
 
@@ -48,38 +48,38 @@ struct DeadEndSearch {
 
 impl Searches {
     /// Creates the search state for the original program on `board` and the given number of fixes.
-    pub(super) fn new(board: &Board, cures: usize) -> Self {
+    pub(super) fn new(board: &Board, fixes: usize) -> Self {
         let mut solvers = vec![Solver::new(board).ok()];
-        solvers.resize(cures + 1, None);
+        solvers.resize(fixes + 1, None);
         Self {
             solvers,
             position_search: None,
             position_verdict: None,
-            cure_search: None,
-            cure_statuses: vec![None; cures],
+            fix_search: None,
+            fix_statuses: vec![None; fixes],
             dead_end: DeadEndSearch::default(),
         }
     }
 
     /// Returns the solver for the original program or a fix, if that program can be searched.
-    pub(super) fn solver(&self, cure: Option<usize>) -> Option<&Solver> {
-        self.solvers[cure.map_or(0, |cure| cure + 1)].as_ref()
+    pub(super) fn solver(&self, fix: Option<usize>) -> Option<&Solver> {
+        self.solvers[fix.map_or(0, |fix| fix + 1)].as_ref()
     }
 }
 
 /// The search for a win from the current position.
 impl Searches {
-    pub(super) fn start_position(&mut self, board: &Board, cure: Option<usize>, is_asked: bool) {
-        self.position_search = self.solver(cure).map(|solver| (solver.search(board), is_asked));
+    pub(super) fn start_position(&mut self, board: &Board, fix: Option<usize>, is_asked: bool) {
+        self.position_search = self.solver(fix).map(|solver| (solver.search(board), is_asked));
     }
 
     /// Advances the search and returns whether it has finished. If the player did not request it, its verdict
     /// is kept only when no win is left.
-    pub(super) fn advance_position(&mut self, cure: Option<usize>, states: usize) -> bool {
+    pub(super) fn advance_position(&mut self, fix: Option<usize>, states: usize) -> bool {
         let Some((solving, is_asked)) = &mut self.position_search else { return true };
         let Some(verdict) = solving.advance(states) else { return false };
         let (sentence, is_game_safe) = (solving.sentence(&verdict), solving.is_game_safe());
-        if *is_asked || verdict == Verdict::Safe || is_game_safe && cure.is_none() {
+        if *is_asked || verdict == Verdict::Safe || is_game_safe && fix.is_none() {
             self.position_verdict =
                 Some(PositionVerdict { verdict, sentence, is_game_safe, is_limited: solving.is_limited() });
         }
@@ -113,48 +113,48 @@ impl Searches {
 /// The verification of an offered fix.
 impl Searches {
     /// Creates the solver for a fix if needed, and starts verifying the fix if `referee` is given.
-    pub(super) fn open_cure(&mut self, cure: usize, start: &Board, referee: Option<FixVerifier>) {
-        let solver = &mut self.solvers[cure + 1];
+    pub(super) fn open_fix(&mut self, fix: usize, start: &Board, verifier: Option<FixVerifier>) {
+        let solver = &mut self.solvers[fix + 1];
         *solver = solver.take().or_else(|| Solver::new(start).ok());
-        self.cure_search = referee.map(|referee| (cure, referee));
+        self.fix_search = verifier.map(|verifier| (fix, verifier));
     }
 
     /// Advances the verification of the fix. Returns whether it has finished.
-    pub(super) fn advance_cure(&mut self, states: usize) -> bool {
-        let Some((cure, referee)) = &mut self.cure_search else { return true };
-        let Some(verdict) = referee.advance(states) else { return false };
-        self.cure_statuses[*cure].get_or_insert(FixStatus::of(referee, verdict));
-        self.cure_search = None;
+    pub(super) fn advance_fix(&mut self, states: usize) -> bool {
+        let Some((fix, verifier)) = &mut self.fix_search else { return true };
+        let Some(verdict) = verifier.advance(states) else { return false };
+        self.fix_statuses[*fix].get_or_insert(FixStatus::of(verifier, verdict));
+        self.fix_search = None;
         true
     }
 
     /// Cancels the verification of the fix without recording a status.
-    pub(super) fn stop_cure(&mut self) {
-        self.cure_search = None;
+    pub(super) fn stop_fix(&mut self) {
+        self.fix_search = None;
     }
 
     /// Cancels the verification and marks the fix as unproven for the reason `why`.
-    pub(super) fn give_up_cure(&mut self, why: String) {
-        if let Some((cure, _)) = self.cure_search.take() {
-            self.cure_statuses[cure] = Some(FixStatus::Unproven(why));
+    pub(super) fn give_up_fix(&mut self, why: String) {
+        if let Some((fix, _)) = self.fix_search.take() {
+            self.fix_statuses[fix] = Some(FixStatus::Unproven(why));
         }
     }
 
     /// Records that a game has broken a fix, either with the original winning moves (`is_same_order`) or with
     /// others.
-    pub(super) fn note_broken(&mut self, cure: usize, is_same_order: bool) {
-        let status = &mut self.cure_statuses[cure];
+    pub(super) fn note_broken(&mut self, fix: usize, is_same_order: bool) {
+        let status = &mut self.fix_statuses[fix];
         let is_same_order = is_same_order || *status == Some(FixStatus::SameOrder);
         *status = Some(if is_same_order { FixStatus::SameOrder } else { FixStatus::OtherOrder });
     }
 
     /// Returns the verifier of the fix that is currently being checked, if any.
-    pub(super) fn cure_referee(&self) -> Option<&FixVerifier> {
-        self.cure_search.as_ref().map(|(_, referee)| referee)
+    pub(super) fn fix_verifier(&self) -> Option<&FixVerifier> {
+        self.fix_search.as_ref().map(|(_, verifier)| verifier)
     }
 
-    pub(super) fn cure_status(&self, cure: usize) -> Option<&FixStatus> {
-        self.cure_statuses.get(cure)?.as_ref()
+    pub(super) fn fix_status(&self, fix: usize) -> Option<&FixStatus> {
+        self.fix_statuses.get(fix)?.as_ref()
     }
 }
 
@@ -162,20 +162,20 @@ impl Searches {
 impl Searches {
     /// Advances the search on the earliest position that has not been checked for a win. Returns whether that
     /// position is now decided.
-    pub(super) fn advance_dead_end(&mut self, board: &Board, cure: Option<usize>, states: usize) -> bool {
+    pub(super) fn advance_dead_end(&mut self, board: &Board, fix: Option<usize>, states: usize) -> bool {
         let mut moves = board.moves();
         moves.truncate(self.dead_end.open + 1);
         if self.dead_end.solving.is_none() && !self.dead_end.win.starts_with(&moves) {
             let position = board.after(&moves).ok();
             self.dead_end.solving =
-                self.solver(cure).zip(position).map(|(solver, board)| solver.search(&board));
+                self.solver(fix).zip(position).map(|(solver, board)| solver.search(&board));
         }
         let dead_end = &mut self.dead_end;
         if let Some(solving) = &mut dead_end.solving {
             match solving.advance(states) {
                 // A failure beyond the move budget breaks a fix, but is not a win against the original
                 // program.
-                _ if solving.is_game_safe() && cure.is_none() => dead_end.is_found = true,
+                _ if solving.is_game_safe() && fix.is_none() => dead_end.is_found = true,
                 None => return false,
                 Some(Verdict::Safe) => dead_end.is_found = true,
                 Some(Verdict::Breakable(way)) => dead_end.win = [moves, way].concat(),
@@ -193,7 +193,7 @@ impl Searches {
     }
 
     /// Returns the number of initial moves after which a win has not been ruled out.
-    pub(super) fn open_moves(&self) -> usize {
+    pub(super) fn winnable_moves(&self) -> usize {
         self.dead_end.open
     }
 

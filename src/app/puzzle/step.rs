@@ -7,7 +7,7 @@ use lightcone_course::lesson::puzzle::{PuzzleSpec, StepRound};
 
 use super::{Game, GameMsg, Round};
 use crate::hand_in::{cures, puzzles};
-use crate::lesson::puzzle_step::{solution, sound_cure};
+use crate::lesson::puzzle_step::{solution, sound_fix};
 
 impl Round {
     /// Returns the round that earns the point in a puzzle step.
@@ -22,9 +22,9 @@ impl Round {
 
 impl Game {
     /// Creates a game at the start of a step's round, by replaying the `wins` of the earlier rounds.
-    pub fn of_step(spec: &Arc<PuzzleSpec>, wins: &[Vec<Move>], is_calm: bool) -> Self {
+    pub fn of_step(spec: &Arc<PuzzleSpec>, wins: &[Vec<Move>], reduces_motion: bool) -> Self {
         let mut game = Self::new(spec);
-        game.set_calm(is_calm);
+        game.set_calm(reduces_motion);
         for (round, moves) in [Round::Break, Round::Patch].into_iter().zip(wins) {
             game.open_round(round);
             game.play_from_start(moves);
@@ -40,7 +40,7 @@ impl Game {
     pub fn evidence(&self) -> Option<String> {
         match self.spec.as_ref()?.round {
             None | Some(StepRound::Break) => Some(puzzles::evidence_of(&self.won()?.moves())),
-            Some(StepRound::Patch) => (self.round() == Round::Patch && self.board().harm().is_some())
+            Some(StepRound::Patch) => (self.round() == Round::Patch && self.board().failed_assertion().is_some())
                 .then(|| puzzles::evidence_of(&self.own_moves())),
             Some(StepRound::Fix) => {
                 self.assembled().filter(|_| self.is_defended() && !self.is_writing()).map(cures::of_slots)
@@ -56,7 +56,7 @@ impl Game {
         let Some(spec) = self.spec.clone() else { return };
         if let Some(text) = cures::program(&spec, evidence) {
             match cures::assembled(&spec, evidence) {
-                Some(cure) => _ = self.fill_with(cure),
+                Some(fix) => _ = self.fill_with(fix),
                 None => self.set_own(&text),
             }
             self.update(GameMsg::Try);
@@ -68,8 +68,8 @@ impl Game {
     /// Shows a solution of the step's round.
     pub fn solve(&mut self) {
         let evidence = self.spec.as_ref().and_then(|spec| match spec.round {
-            Some(StepRound::Fix) => sound_cure(spec).map(cures::of_slots),
-            Some(StepRound::Write) => Some(cures::of_text(&spec.cures[sound_cure(spec)?].version.text)),
+            Some(StepRound::Fix) => sound_fix(spec).map(cures::of_slots),
+            Some(StepRound::Write) => Some(cures::of_text(&spec.fixes[sound_fix(spec)?].version.text)),
             _ => Some(puzzles::evidence_of(&solution(spec)?)),
         });
         self.restore(&evidence.unwrap_or_default());

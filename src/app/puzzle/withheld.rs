@@ -9,7 +9,7 @@ const MAX_REPLAYED: usize = 600;
 /// Returns the undelivered messages that contributed to the game's failure, oldest first.
 pub(super) fn of(game: &Board) -> Vec<Message> {
     // An endless run fails even though every message is delivered.
-    if game.harm().is_none() || game.close() != FailureEnding::Halt || game.is_quiet() {
+    if game.failed_assertion().is_none() || game.close() != FailureEnding::Halt || game.is_quiet() {
         return Vec::new();
     }
     let direct = causes(game, false);
@@ -57,7 +57,7 @@ fn avoids_harm(mut board: Board, early: &Message, with_reply: bool, rest: &[Colu
         // The early delivery may have made a move impossible, for example by cancelling a timer.
         let _ = counterpart(&board, column).map(|made| board.play(made));
     }
-    board.harm().is_none()
+    board.failed_assertion().is_none()
 }
 
 /// Returns the move that corresponds to `column` in a changed run, where its message may have a different
@@ -67,5 +67,5 @@ fn counterpart(board: &Board, column: &Column) -> Option<Move> {
     let on_link =
         board.waiting().into_iter().filter(|it| (it.name.from, it.name.to) == (own.name.from, own.name.to));
     let likest = on_link.min_by_key(|it| (it.kind != own.kind, it.text != own.text, it.name != own.name))?;
-    Some(column.made.on(likest.name))
+    Some(column.made.with_message(likest.name))
 }

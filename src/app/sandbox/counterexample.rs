@@ -58,7 +58,7 @@ impl Counterexample {
         let last = run.tape.actions().last().filter(|last| last.after_turn <= MAX_TURNS)?;
         // The sandbox's search restricts the faults instead of choosing an interleaving, and its run halts at
         // the failure.
-        if run.program().is_some() && is_shrunk(&last.act) {
+        if run.program().is_some() && specifies_faults(&last.act) {
             return Self::up_to(run, u64::MAX);
         }
         let is_chosen = run.tape.actions().iter().any(|it| is_choice(&it.act));
@@ -151,7 +151,7 @@ pub(crate) fn is_choice(act: &Act) -> bool {
 }
 
 /// Returns whether `act` is one that a search uses to specify a run's faults.
-pub(crate) fn is_shrunk(act: &Act) -> bool {
+pub(crate) fn specifies_faults(act: &Act) -> bool {
     matches!(act, Act::Only { .. } | Act::Plan(_))
 }
 

@@ -174,7 +174,7 @@ pub fn run_edited(model: &mut Model, text: &str, is_fresh: bool) {
     model.run_program(text, is_fresh);
     if let Some((run, Focus::Turn(turn))) = before
         && is_available(model)
-        && run.has_course_of(&recorded(model))
+        && run.has_same_turns(&recorded(model))
     {
         go_to(model, turn);
     }

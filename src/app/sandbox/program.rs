@@ -86,11 +86,11 @@ impl Model {
             self.lesson.interrupt(self.spec(), self.position(), self.view.clone(), found.clone());
             self.load(&found);
             self.show_whole_run();
-            self.session.take_as_found();
+            self.session.mark_as_search_result();
         }
         self.step_kind().run_changed(self);
         self.step_kind().updated(self);
-        self.set_beside();
+        self.sync_compared_runs();
     }
 
     /// Seeks to the end of the run and fits all of it into the picture.
@@ -108,7 +108,7 @@ impl Model {
                 self.view = view_of(run.scene);
             }
             (self.view.selection, self.view.second, self.view.cut) = (Selection::Nothing, None, None);
-            self.looks = crate::looks::ViewHistory::default();
+            self.view_history = crate::looks::ViewHistory::default();
         }
         self.change_session(|session| session.load(run));
     }

@@ -50,7 +50,7 @@ fn is_first(run: &RunSpec) -> bool {
 
 /// Returns the passing result of the current program, if it has one.
 fn pass(model: &Model) -> Option<&(RunSpec, Pass)> {
-    model.submission.passed.as_ref().filter(|(first, _)| model.is_of_text(first))
+    model.submission.passed.as_ref().filter(|(first, _)| model.is_for_current_program(first))
 }
 
 /// Tests a program that has passed with as many runs again. As in grading, it keeps its point whatever they
@@ -140,7 +140,7 @@ impl Model {
         self.session.set_ghost(None);
         self.show_challenge();
         self.step_kind().updated(self);
-        self.set_beside();
+        self.sync_compared_runs();
     }
 
     /// Seeks to the end of the current run, and places each client's lane next to its server's.
@@ -161,9 +161,9 @@ impl Model {
     fn note_failure(&mut self, number: Option<u64>) {
         let Some(breach) = challenge::judge(self.engine()) else { return };
         let all = challenge::calls(self.engine());
-        let name = |&place: &usize| {
-            let client = all[place].client;
-            (client, all[..place].iter().filter(|it| it.client == client).count())
+        let name = |&index: &usize| {
+            let client = all[index].client;
+            (client, all[..index].iter().filter(|it| it.client == client).count())
         };
         let run = self.refuted().map_or_else(|| self.spec(), |it| it.run.clone());
         self.submission.refuted =
@@ -198,11 +198,11 @@ impl Model {
     /// [`Model::judge_submission`].
     #[doc(hidden)]
     pub fn submitted(&self) -> Option<&RunSpec> {
-        self.submission.running.as_ref().filter(|run| self.is_of_text(run))
+        self.submission.running.as_ref().filter(|run| self.is_for_current_program(run))
     }
 
     /// Returns whether the test run `first` belongs to the current program and step.
-    fn is_of_text(&self, first: &RunSpec) -> bool {
+    fn is_for_current_program(&self, first: &RunSpec) -> bool {
         let seed = |workload: &Workload| self.step_kind().run_to_mend().map_or(workload.seed, |run| run.seed);
         first.program() == self.program() && self.workload().map(seed) == Some(first.seed)
     }

@@ -28,7 +28,7 @@ pub fn show(model: &mut Model, searched: &RunSpec, tried: u64) {
     model.load(&run);
     model.session.set_ghost(None);
     model.show_whole_run();
-    model.set_beside();
+    model.sync_compared_runs();
     model.status = screen::caption(model).text;
 }
 

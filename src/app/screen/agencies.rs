@@ -30,16 +30,16 @@ pub fn agencies(model: &Model) -> Vec<AgencyRow> {
     let yours = dials.first().map_or(0, |dial| dial - 1);
     let reach = lightcone_faults::find("administrator")
         .and_then(|fault| fault.dials.iter().position(|dial| dial.id == "reach"));
-    let reaches_all = reach.is_some_and(|place| dials[place] != 0);
+    let reaches_all = reach.is_some_and(|index| dials[index] != 0);
     let agencies = engine.topology().agencies();
-    let row = |place: usize| {
-        let nodes: Vec<NodeId> = agencies.nodes(place).collect();
+    let row = |index: usize| {
+        let nodes: Vec<NodeId> = agencies.nodes(index).collect();
         let first = nodes.first().copied();
         AgencyRow {
-            name: translate(agencies.name(place)),
+            name: translate(agencies.name(index)),
             version: first.map_or(1, |node| engine.version(node)),
             ahead: first.map_or(0, |node| engine.time_source(node)),
-            is_yours: reaches_all || place as i64 == yours,
+            is_yours: reaches_all || index as i64 == yours,
             nodes,
         }
     };

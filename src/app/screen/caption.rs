@@ -61,7 +61,7 @@ pub fn caption(model: &Model) -> Caption {
         return with_switches(model, caption);
     }
     if let Some(breach) = breach.filter(|it| !has_stepped_past(model, it.event)) {
-        return Caption { text: meaning(model, breach), is_failure: true };
+        return Caption { text: describe_mark(model, breach), is_failure: true };
     }
     if (model.is_advancing() || !matches!(model.view.selection, Selection::Event(_)))
         && (camera::frame(model).is_none() || model.session.is_over())
@@ -77,17 +77,17 @@ pub fn caption(model: &Model) -> Caption {
     };
     let text = match model.view.selection {
         Selection::Event(event) if crate::debugger::ringed(model).is_some() && !model.is_advancing() => {
-            sentence(&brief::alone(model, event))
+            sentence(&brief::single_event(model, event))
         }
         Selection::Event(event)
             if is_there(event) && !model.is_advancing() && !model.page().is_open(Panel::World) =>
         {
-            say!("caption.cones", what = brief::alone(model, event))
+            say!("caption.cones", what = brief::single_event(model, event))
         }
         _ => ring_of_step(model, &marks)
             .or_else(|| is_silent(model).then(String::new))
-            .or_else(|| told_of_cluster(model))
-            .or_else(|| happened(model, &is_shown))
+            .or_else(|| cluster_caption(model))
+            .or_else(|| describe_latest(model, &is_shown))
             .unwrap_or_else(|| say!("said.nothing-has-happened-yet").to_owned()),
     };
     Caption { text, is_failure: false }
@@ -127,7 +127,7 @@ fn of_step(model: &Model, has_breach: bool) -> Option<(&StepCaption, Caption)> {
     let spec = model.spec();
     let run = Evidence::new(model.engine(), &spec, model.session.is_over());
     let withheld = (!super::miss(model).is_empty()).then(|| success(model, captions)).flatten();
-    captions.iter().enumerate().filter(|(place, _)| Some(*place) != withheld).find_map(|(_, caption)| {
+    captions.iter().enumerate().filter(|(index, _)| Some(*index) != withheld).find_map(|(_, caption)| {
         let names = |holds| {
             let is_it =
                 |fact: &Fact| matches!(fact, Fact::Claim(id, it) if *it == holds && is_harm(spec.scene, id));
@@ -179,7 +179,7 @@ fn has_stepped_past(model: &Model, event: EventId) -> bool {
 
 /// Formats the label of a marked event as a sentence that names its node, such as
 /// `Vega: one command, two burns.`
-fn meaning(model: &Model, mark: &Broken) -> String {
+fn describe_mark(model: &Model, mark: &Broken) -> String {
     let (trace, says) = (model.trace(), translate(&mark.says));
     let name = trace.shown_name(trace.node(mark.event));
     let is_halt = mark.is_failure() && model.engine().halt().is_some_and(|(at, _)| at == mark.event);
@@ -224,7 +224,7 @@ fn is_silent(model: &Model) -> bool {
 
 /// Returns the free-play cluster's latest significant event, which stays long enough to be read. Returns
 /// `None` while single-stepping, when each turn is described.
-fn told_of_cluster(model: &Model) -> Option<String> {
+fn cluster_caption(model: &Model) -> Option<String> {
     let is_stepped = model.guide().stepped_to == Some(model.position()) && !model.is_moving();
     let spec = (crate::instrument::shows_free_cluster(model) && !is_stepped).then(|| model.spec())?;
     Some(lightcone_course::scenes::narration::of(&Evidence::new(model.engine(), &spec, false)).pop()?.text)
@@ -237,7 +237,7 @@ fn ring_of_step(model: &Model, marks: &[Broken]) -> Option<String> {
         return None;
     }
     let rings = marks.iter().filter(|it| it.tone == Tone::Accent && it.fault.is_none());
-    rings.max_by_key(|ring| ring.event).map(|ring| meaning(model, ring))
+    rings.max_by_key(|ring| ring.event).map(|ring| describe_mark(model, ring))
 }
 
 /// Returns the current sentence of a counterexample's narration, until the run passes its end or another
@@ -252,13 +252,13 @@ fn narrated(model: &Model) -> Option<Caption> {
     let halt =
         model.engine().halt().filter(|(_, halt)| halt.line > 0 && crate::picture::hides_line_numbers(model));
     let mark = halt.and_then(|(event, _)| model.broken().into_iter().find(|mark| mark.event == event));
-    let text = mark.map_or_else(|| text.clone(), |mark| meaning(model, &mark));
+    let text = mark.map_or_else(|| text.clone(), |mark| describe_mark(model, &mark));
     (!matches!(model.view.selection, Selection::Event(_))).then_some(Caption { text, is_failure })
 }
 
 /// Returns the labels of the events that the step hides.
 fn left_out(model: &Model) -> &[String] {
-    if continued::pictures_step(model) { model.left_out() } else { &[] }
+    if continued::pictures_step(model) { model.hidden_labels() } else { &[] }
 }
 
 /// Returns whether the step hides `event`, either by its label or because its message involves a node without
@@ -275,7 +275,7 @@ fn is_hidden(model: &Model, event: EventId) -> bool {
 }
 
 /// Describes the latest visible turn, or a message loss if that is more recent.
-fn happened(model: &Model, is_shown: &dyn Fn(EventId) -> bool) -> Option<String> {
+fn describe_latest(model: &Model, is_shown: &dyn Fn(EventId) -> bool) -> Option<String> {
     let trace = model.trace();
     let event = trace.events().rev().take(MAX_LOOKED_AT).find(|&event| is_shown(event))?;
     let mut losses = trace.fates().rev().take(MAX_LOOKED_AT).filter(|entry| entry.outcome == Outcome::Lost);

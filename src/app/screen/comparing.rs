@@ -94,8 +94,8 @@ impl SideBySide<'_> {
     }
 
     /// Returns how an event of the compared run with the given index differs from the current run.
-    pub fn there(&self, place: usize, event: EventId) -> Option<Differs> {
-        self.0.get(place)?.differs(Side::There, event, self.0.len() == 1)
+    pub fn there(&self, index: usize, event: EventId) -> Option<Differs> {
+        self.0.get(index)?.differs(Side::There, event, self.0.len() == 1)
     }
 
     /// Returns the first event of the current run that differs from any compared run.
@@ -104,14 +104,14 @@ impl SideBySide<'_> {
     }
 
     /// Returns the first event at which the compared run with the given index differs from the current run.
-    pub fn apart_there(&self, place: usize) -> Option<EventId> {
-        self.0.get(place)?.first(Side::There)
+    pub fn apart_there(&self, index: usize) -> Option<EventId> {
+        self.0.get(index)?.first(Side::There)
     }
 }
 
 /// Returns whether the current view shows `event` of the compared run with the given index.
-pub fn is_visible_there(model: &Model, place: usize, event: EventId) -> bool {
-    ObservedComparison::of(model, place).is_some_and(|seen| seen.there.1.sees(seen.there.0, event))
+pub fn is_visible_there(model: &Model, index: usize, event: EventId) -> bool {
+    ObservedComparison::of(model, index).is_some_and(|seen| seen.there.1.sees(seen.there.0, event))
 }
 
 /// Summarises in a sentence or two how the compared runs differ from the current one.
@@ -136,8 +136,8 @@ pub fn compared(model: &Model) -> String {
 }
 
 /// Compares the current run with the compared run at the given index. Returns `None` if there is no such run.
-pub fn comparison(model: &Model, place: usize) -> Option<ComparisonView> {
-    let (other, seen) = (model.others().get(place)?, ObservedComparison::of(model, place)?);
+pub fn comparison(model: &Model, index: usize) -> Option<ComparisonView> {
+    let (other, seen) = (model.others().get(index)?, ObservedComparison::of(model, index)?);
     let (rows, counts) = seen.rows();
     let first = [seen.first(Side::Here), seen.first(Side::There)];
     let more = counts.iter().sum::<usize>() - rows.len();
@@ -166,8 +166,8 @@ fn says(
     first: [Option<EventId>; 2],
     [here, there, otherwise]: [usize; 3],
 ) -> String {
-    if let Some(node) = seen.is_untold() {
-        let (name, events) = (model.shown_name(node), seen.told());
+    if let Some(node) = seen.indistinguishable_to() {
+        let (name, events) = (model.shown_name(node), seen.common_events());
         return say!("comparing.cannot-tell-this-run", name, other = seen.name, events);
     }
     let [left, right] = first;
@@ -185,11 +185,11 @@ fn says(
         )
     };
     let upto = match seen.own() {
-        Some(node) if seen.told() == 0 => {
+        Some(node) if seen.common_events() == 0 => {
             say!("comparing.saw-nothing-alike-at", node = model.shown_name(node))
         }
         Some(node) => {
-            say!("comparing.saw-the-same-events", node = model.shown_name(node), told = seen.told())
+            say!("comparing.saw-the-same-events", node = model.shown_name(node), told = seen.common_events())
         }
         None if !Subject::of(model).can_run() => say!("comparing.equal-at-first").to_owned(),
         None if turn == 0 => say!("comparing.apart-from-the-start").to_owned(),
@@ -212,7 +212,7 @@ fn says(
 }
 
 fn brief(model: &Model, seen: &ObservedComparison<'_>, [here, there, otherwise]: [usize; 3]) -> String {
-    match seen.is_untold() {
+    match seen.indistinguishable_to() {
         Some(node) => say!("comparing.cannot-tell-it-from", node = model.shown_name(node)),
         None if [here, there, otherwise] == [0; 3] => say!("comparing.the-same-so-far").to_owned(),
         None => say!("comparing.missing-more-changed", here, there, otherwise),

@@ -46,15 +46,15 @@ pub struct Table {
 }
 
 /// Returns up to the given number of rows of the event table, starting at index `first`.
-pub fn events(model: &Model, first: usize, most: usize) -> Table {
+pub fn events(model: &Model, first: usize, max: usize) -> Table {
     let eyes = Eyes::of(model);
     let all = listed_count(model);
     let hidden = eyes.count(model) - all;
     let first = first.min(all);
     let shown: Vec<EventId> = if eyes.are_outside() && hidden == 0 {
-        model.trace().events_from(first).take(most).collect()
+        model.trace().events_from(first).take(max).collect()
     } else {
-        listed_events(model).skip(first).take(most).collect()
+        listed_events(model).skip(first).take(max).collect()
     };
     let selected = match model.view.selection {
         Selection::Event(event) if eyes.see(model, event) => Some(event),

@@ -121,10 +121,10 @@ fn journey(model: &Model, eyes: &Eyes, message: MessageId) -> Vec<Journey> {
         steps.push((
             entry.at,
             Journey {
-                place: place(model, &entry),
+                place: describe_location(model, &entry),
                 time: reading(model, entry.at.0 as i64),
-                who: signer(entry.fault),
-                what: deed(trace, &entry),
+                who: agent_name(entry.fault),
+                what: describe_action(trace, &entry),
                 outcome: entry.outcome,
             },
         ));
@@ -153,7 +153,7 @@ fn time_spent(trace: &Trace, message: MessageId, arrival: Option<EventId>) -> Ve
         entry.copy == copy && entry.unit == FateUnit::Nanos && entry.at < trace.at(arrival)
     };
     for entry in fate.iter().filter(own) {
-        let name = format!("{} ({})", translate(lightcone_engine::label(entry.effect)), signer(entry.fault));
+        let name = format!("{} ({})", translate(lightcone_engine::label(entry.effect)), agent_name(entry.fault));
         match spent.iter_mut().find(|(known, _)| *known == name) {
             Some((_, sum)) => *sum = sum.saturating_add(entry.size),
             None => spent.push((name, entry.size)),
@@ -168,7 +168,7 @@ fn time_spent(trace: &Trace, message: MessageId, arrival: Option<EventId>) -> Ve
     spent.into_iter().map(|(name, nanos)| (name, Duration(nanos))).collect()
 }
 
-fn place(model: &Model, entry: &FateEntry) -> String {
+fn describe_location(model: &Model, entry: &FateEntry) -> String {
     match holder(model.trace(), entry) {
         Holder::Node(node) => model.shown_name(node).to_owned(),
         Holder::Link(link) => match model.engine().topology().links.get(link.index()) {
@@ -179,7 +179,7 @@ fn place(model: &Model, entry: &FateEntry) -> String {
 }
 
 /// Returns the display name of the fault or other agent that affected a message.
-pub(super) fn signer(fault: &str) -> String {
+pub(super) fn agent_name(fault: &str) -> String {
     match fault {
         "hand" => say!("message.your-hand").to_owned(),
         "script" => say!("message.the-scene").to_owned(),
@@ -192,7 +192,7 @@ pub(super) fn signer(fault: &str) -> String {
     }
 }
 
-fn deed(trace: &Trace, entry: &FateEntry) -> String {
+fn describe_action(trace: &Trace, entry: &FateEntry) -> String {
     let size = match entry.unit {
         FateUnit::None => String::new(),
         FateUnit::Nanos => say!("message.delayed-by", time = Duration(entry.size)),

@@ -69,18 +69,18 @@ impl Eyes {
     /// for.
     pub(super) fn sees(&self, trace: &Trace, event: EventId) -> bool {
         event.index() < trace.len()
-            && (self.are_outside() || self.reach(trace, event) && trace.kind(event).is_noticed())
+            && (self.are_outside() || self.is_in_known_prefix(trace, event) && trace.kind(event).is_noticed())
     }
 
     /// Returns whether `event` lies within the prefix of its lane that the observing node knows.
-    fn reach(&self, trace: &Trace, event: EventId) -> bool {
+    fn is_in_known_prefix(&self, trace: &Trace, event: EventId) -> bool {
         trace.own_count(event) <= self.limits[trace.node(event).index()]
     }
 
     /// Returns the events within the known lane prefixes that no program can notice, such as pauses.
     fn unnoticed<'a>(&'a self, trace: &'a Trace) -> impl Iterator<Item = EventId> + 'a {
         let events = trace.events().take(if self.are_outside() { 0 } else { trace.len() });
-        events.filter(|&event| !trace.kind(event).is_noticed() && self.reach(trace, event))
+        events.filter(|&event| !trace.kind(event).is_noticed() && self.is_in_known_prefix(trace, event))
     }
 
     /// Returns whether the observer knows of `message`, having seen its send or an arrival.

@@ -257,10 +257,10 @@ pub fn done(model: &Model, act: &Act) -> String {
                     say!("said.plan.cut", one = node(one), other = node(other), from, until)
                 }
                 PlannedFaultKind::Ambush { .. } => say!("said.plan.ambush", from, until),
-                PlannedFaultKind::Slow { kind, least, most } => {
-                    say!("said.plan.slow", kind, least, most, from, until)
+                PlannedFaultKind::Slow { kind, least: min, most: max } => {
+                    say!("said.plan.slow", kind, least = min, most = max, from, until)
                 }
-                PlannedFaultKind::Stragglers { most } => say!("said.plan.stragglers", most, from, until),
+                PlannedFaultKind::Stragglers { most: max } => say!("said.plan.stragglers", most = max, from, until),
                 PlannedFaultKind::Late { message: m, by } => {
                     say!("said.is-held-back-for", message = message(m), by)
                 }
@@ -271,13 +271,13 @@ pub fn done(model: &Model, act: &Act) -> String {
                 PlannedFaultKind::Crash { node: n, .. } => say!("said.plan.torn", node = node(n), from),
                 PlannedFaultKind::Traitor { node: n, .. } => say!("said.plan.traitor", node = node(n)),
                 PlannedFaultKind::Faces { node: n, first, second } => {
-                    let faces = lightcone_course::scenes::sandbox::faces_in_words([*first, *second]);
+                    let faces = lightcone_course::scenes::sandbox::describe_faces([*first, *second]);
                     say!("said.plan.faces", node = node(n), faces, from)
                 }
             }
         }
-        Act::Only { fault, packets, deeds } => {
-            let count = packets.len() + deeds.len();
+        Act::Only { fault, packets, deeds: actions } => {
+            let count = packets.len() + actions.len();
             let times = if count == 1 { say!("word.once") } else { say!("word.times") };
             let count = if count == 1 { String::new() } else { format!("{count} ") };
             say!("said.of-what-would-do", fault, count, times)

@@ -109,7 +109,7 @@ impl Session {
     /// Ends a series of dial adjustments, so that the next one counts as a new change with its own branch and
     /// ghost.
     pub(crate) fn release_dial(&mut self) {
-        self.turned = None;
+        self.last_dial = None;
     }
 
     /// Replaces the current run with the pending rerun, however far that has progressed.
@@ -122,8 +122,8 @@ impl Session {
             Goal::Start | Goal::End => TrueTime::ZERO,
         };
         let is_same = is_same(run.engine().trace(), self.trace());
-        let is_same_dial = change.dial.is_some() && self.turned == change.dial;
-        self.turned.clone_from(&change.dial);
+        let is_same_dial = change.dial.is_some() && self.last_dial == change.dial;
+        self.last_dial.clone_from(&change.dial);
         self.spec = spec;
         self.spec.tape = run.engine().tape().clone();
         self.history.made_again(self.spec.settings().clone(), self.spec.tape.clone(), is_same_dial);
@@ -187,7 +187,7 @@ fn is_same(one: &Trace, other: &Trace) -> bool {
 impl Rerun {
     /// Repeats any manual acts that are due, then executes one turn. Returns whether there is more to do.
     fn advance(&mut self) -> bool {
-        self.do_again();
+        self.repeat_due_acts();
         let next = self.run.engine().next_at();
         let is_there = match (self.until, next) {
             // Keep going: a run is marked as ended only when a further turn fails, and the next change checks
@@ -200,7 +200,7 @@ impl Rerun {
     }
 
     /// Repeats the manual acts that are due, including those whose message is about to arrive.
-    fn do_again(&mut self) {
+    fn repeat_due_acts(&mut self) {
         if self.again.is_empty() {
             return;
         }

@@ -40,8 +40,8 @@ impl StableSelection {
             let before = trace.arrivals(message).iter().take_while(|arrival| **arrival != event).count();
             return Self::Arrival(name, before);
         }
-        let what = what(trace, event);
-        let before = trace.events().take(event.index()).filter(|other| self::what(trace, *other) == what);
+        let what = event_key(trace, event);
+        let before = trace.events().take(event.index()).filter(|other| event_key(trace, *other) == what);
         Self::Own((what.0, what.1, what.2.to_owned()), before.count())
     }
 
@@ -59,7 +59,7 @@ impl StableSelection {
                 message(name).and_then(|message| trace.arrivals(message).get(before).copied())
             }
             Self::Own((node, kind, word), before) => {
-                trace.events().filter(|event| what(trace, *event) == (node, kind, word.as_str())).nth(before)
+                trace.events().filter(|event| event_key(trace, *event) == (node, kind, word.as_str())).nth(before)
             }
         };
         event.map_or(Selection::Nothing, Selection::Event)
@@ -67,6 +67,6 @@ impl StableSelection {
 }
 
 /// Returns an event's node, kind and label.
-fn what(trace: &Trace, event: EventId) -> (NodeId, EventKind, &str) {
+fn event_key(trace: &Trace, event: EventId) -> (NodeId, EventKind, &str) {
     (trace.node(event), trace.kind(event), trace.label_word(event))
 }

@@ -73,14 +73,14 @@ impl<'a> Reasons<'a> {
     }
 
     /// Returns the line or event numbers of an operation's call and response.
-    pub(super) fn numbers(&self, place: usize) -> (Option<u32>, Option<u32>) {
-        let operation = &self.history.operations()[place];
+    pub(super) fn numbers(&self, index: usize) -> (Option<u32>, Option<u32>) {
+        let operation = &self.history.operations()[index];
         (self.number_at(operation.call), operation.answer.and_then(|it| self.number_at(it)))
     }
 
     /// Formats an operation's location, such as `line 3 to 5`.
-    pub(super) fn stretch(&self, place: usize) -> String {
-        self.between(self.numbers(place))
+    pub(super) fn line_range(&self, index: usize) -> String {
+        self.between(self.numbers(index))
     }
 
     fn between(&self, (call, answer): (Option<u32>, Option<u32>)) -> String {
@@ -98,9 +98,9 @@ impl<'a> Reasons<'a> {
     }
 
     /// Formats an operation with its client, such as `client 1 read 3`.
-    pub(super) fn operation(&self, place: usize) -> String {
-        let client = self.name(self.history.operations()[place].client);
-        abridged(&format!("{client} {}", self.history.says(place)), MAX_OPERATION)
+    pub(super) fn operation(&self, index: usize) -> String {
+        let client = self.name(self.history.operations()[index].client);
+        abridged(&format!("{client} {}", self.history.says(index)), MAX_OPERATION)
     }
 
     pub(super) fn doubt(&self, doubt: Doubt, is_asked: bool) -> String {
@@ -124,8 +124,8 @@ impl<'a> Reasons<'a> {
                 "The order that was found reverses two transactions of {}: the one at {} comes before the \
                  one at {}. The level allows this; its session form does not.",
                 self.name(self.history.operations()[earlier].client),
-                self.stretch(later),
-                self.stretch(earlier)
+                self.line_range(later),
+                self.line_range(earlier)
             )
         })
     }
@@ -153,8 +153,8 @@ impl<'a> Reasons<'a> {
 
     /// Explains an operation that read a value which was never written, or a failed compare-and-set that
     /// counts as a read. The returned flag is true if the value came from a failed write.
-    fn premise(&self, place: usize) -> Option<(String, bool)> {
-        let operation = self.history.operations()[place];
+    fn premise(&self, index: usize) -> Option<(String, bool)> {
+        let operation = self.history.operations()[index];
         let who = self.name(operation.client);
         if let Action::Refused(value) = operation.action {
             let value = Some(self.history.shown(value)).filter(|text| !text.is_empty()).unwrap_or("nothing");
@@ -239,9 +239,9 @@ impl<'a> Reasons<'a> {
 
     /// Describes the first conflict among the time intervals (bands) in which an operation's key must have
     /// held each value.
-    fn by_bands(&self, place: usize) -> Option<String> {
+    fn by_bands(&self, index: usize) -> Option<String> {
         let all = self.history.operations();
-        let key = all[place].key;
+        let key = all[index].key;
         let is_short = all.iter().filter(|it| it.key == key).count() <= MAX_BANDED;
         let bands = is_short.then(|| self.history.bands(key))??;
         let when = |instant| {

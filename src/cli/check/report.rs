@@ -232,7 +232,7 @@ impl<'a> Report<'a> {
             writeln!(out, "  {} earlier ones, which --json lists, and", earlier.len())?;
         }
         for &place in listed {
-            writeln!(out, "  {}: {}", self.reasons.operation(place), self.reasons.stretch(place))?;
+            writeln!(out, "  {}: {}", self.reasons.operation(place), self.reasons.line_range(place))?;
         }
         if why.is_empty() { Ok(()) } else { writeln!(out, "{}", abridged(why, MAX_REASON)) }
     }

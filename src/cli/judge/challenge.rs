@@ -110,7 +110,7 @@ pub(super) fn judge(
     base.seed = seed.map_or(workload.seed, Seed);
     program::reviewed(Some(file), &base, err, |err| match submit(&base, runs, err) {
         None => Ok(Status::Cancelled),
-        Some(Outcome::Failed(failure)) => tell_failure(order, workload, &base, &failure, out),
+        Some(Outcome::Failed(failure)) => report_failure(order, workload, &base, &failure, out),
         Some(Outcome::Passed(pass)) => {
             if let Some(svg) = &order.svg {
                 say(err, &format!("there is no failing run to draw, so {svg:?} was not written"));
@@ -143,11 +143,11 @@ pub(super) fn judge(
 /// Returns the number of runs to test. It is never below a full submission's, so that this command cannot
 /// pass a program that the browser and the grader would fail.
 fn runs(order: &JudgeCommand, workload: &Workload) -> Result<u64, CliError> {
-    let (least, name) = (workload.runs(), workload.name);
-    let Some(text) = &order.runs else { return Ok(least) };
-    let asked = text.parse::<u64>().ok().filter(|runs| (least.min(RELEASED_RUNS)..=MAX_RUNS).contains(runs));
-    asked.map(|runs| runs.max(least)).ok_or_else(|| {
-        let way = format!("choose a whole number from {least} (one full submission) to {MAX_RUNS}");
+    let (min, name) = (workload.runs(), workload.name);
+    let Some(text) = &order.runs else { return Ok(min) };
+    let asked = text.parse::<u64>().ok().filter(|runs| (min.min(RELEASED_RUNS)..=MAX_RUNS).contains(runs));
+    asked.map(|runs| runs.max(min)).ok_or_else(|| {
+        let way = format!("choose a whole number from {min} (one full submission) to {MAX_RUNS}");
         CliError::Refused(format!("--runs: {text:?} is not valid for the workload {name}; {way}"))
     })
 }
@@ -170,7 +170,7 @@ fn submit(base: &RunSpec, runs: u64, err: &mut dyn Write) -> Option<Outcome> {
     while outcome.is_none() && !cancel::was_asked() {
         outcome = submission.advance();
         let (done, all) = submission.runs();
-        waiting.tell(|_| format!("{done} of {all} runs"));
+        waiting.report_progress(|_| format!("{done} of {all} runs"));
     }
     waiting.end();
     if outcome.is_none() {
@@ -179,7 +179,7 @@ fn submit(base: &RunSpec, runs: u64, err: &mut dyn Write) -> Option<Outcome> {
     outcome
 }
 
-fn tell_failure(
+fn report_failure(
     order: &JudgeCommand,
     workload: &'static Workload,
     base: &RunSpec,
@@ -209,7 +209,7 @@ fn tell_failure(
     let calls: Vec<Call> = failure.calls.iter().enumerate().map(call).collect();
     let broken = match breach.kind {
         BreachKind::Rule => workload.rule(),
-        BreachKind::Owed => workload.owed(),
+        BreachKind::Owed => workload.liveness_description(),
         BreachKind::Program => claim.says,
     };
     if order.json {

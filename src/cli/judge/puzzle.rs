@@ -57,14 +57,14 @@ struct Row<'a> {
 pub(super) fn judge(order: &JudgeCommand, id: &str, text: &str, out: &mut dyn Write) -> Result<Status, CliError> {
     // Normalise line endings, because the interpreter treats a bare carriage return as a space.
     let (text, spec) = (&decode(text.as_bytes()), find(id, order.lesson.as_deref())?.spec);
-    let mut referee = FixVerifier::new(&spec, text);
-    let (verdict, why, attack) = match referee.run() {
-        FixVerdict::Holds(proof) if referee.own_limit().is_some() => ("holds", proof, None),
+    let mut verifier = FixVerifier::new(&spec, text);
+    let (verdict, why, attack) = match verifier.run() {
+        FixVerdict::Holds(proof) if verifier.own_limit().is_some() => ("holds", proof, None),
         FixVerdict::Holds(proof) => ("holds", format!("No run breaks it. {proof}"), None),
         FixVerdict::Missed(why) => ("missed", why, None),
         FixVerdict::Undecided(why) => ("undecided", why, None),
         FixVerdict::Broken(attack) => {
-            let harm = attack.end.harm().map(|harm| match has_handler_failed(&attack.end) {
+            let harm = attack.end.failed_assertion().map(|harm| match has_handler_failed(&attack.end) {
                 true => format!("Broken at line {}: {}", harm.line, harm.what),
                 false => format!("Broken: {}", harm.what),
             });
@@ -91,7 +91,7 @@ pub(super) fn judge(order: &JudgeCommand, id: &str, text: &str, out: &mut dyn Wr
     } else {
         // The searches end at the first failure, so the later items are unchecked.
         let mut open = if verdict == "undecided" { '?' } else { ' ' };
-        for (item, has_passed) in referee.checklist() {
+        for (item, has_passed) in verifier.checklist() {
             let sign = if has_passed { 'x' } else { std::mem::replace(&mut open, '?') };
             writeln!(out, "[{sign}] {}", printable(&item))?;
         }

@@ -16,26 +16,26 @@ pub(super) fn write(lesson: &StagedLesson, out: &mut dyn Write) -> io::Result<()
         let Some(spec) = staging.puzzle.as_ref().filter(|spec| !spec.is_later_round()) else { continue };
         let Ok(given) = SearchedProgram::of(spec.board(None)) else { continue };
         let Some(won) = given.shortest() else { continue };
-        let (par, blind) = (won.columns().len(), given.solver.blind_wins(BLIND_GAMES));
+        let (par, blind) = (won.columns().len(), given.solver.random_wins(BLIND_GAMES));
         writeln!(
             out,
             "{id}: par {par} ({} states); blind tapping wins {blind} of {BLIND_GAMES}",
             given.states
         )?;
         write_ending(&spec.given, &won, out)?;
-        for (nth, cure) in spec.cures.iter().enumerate() {
+        for (nth, fix) in spec.fixes.iter().enumerate() {
             let Ok((cured, verdict)) = SearchedProgram::with_sentence(spec.board(Some(nth))) else { continue };
             let (replayed, _) = puzzle::replayed(&won, &cured.start);
-            let same = if replayed.harm().is_some() { " The same order breaks it:" } else { "" };
+            let same = if replayed.failed_assertion().is_some() { " The same order breaks it:" } else { "" };
             writeln!(out, "  fix {}: {verdict}{same}", nth + 1)?;
-            let game = cured.failing_run().filter(|_| replayed.harm().is_none()).unwrap_or(replayed);
-            write_ending(&cure.version, &game, out)?;
-            if !cure.is_sound && game.harm().is_none() {
-                match FixVerifier::new(spec, &cure.version.text).run() {
+            let game = cured.failing_run().filter(|_| replayed.failed_assertion().is_none()).unwrap_or(replayed);
+            write_ending(&fix.version, &game, out)?;
+            if !fix.is_sound && game.failed_assertion().is_none() {
+                match FixVerifier::new(spec, &fix.version.text).run() {
                     FixVerdict::Missed(why) => writeln!(out, "    {}", printable(&why))?,
                     FixVerdict::Broken(attack) => {
                         writeln!(out, "    {}", printable(&attack.setting))?;
-                        write_ending(&cure.version, &attack.end, out)?;
+                        write_ending(&fix.version, &attack.end, out)?;
                     }
                     _ => {}
                 }
@@ -48,8 +48,8 @@ pub(super) fn write(lesson: &StagedLesson, out: &mut dyn Write) -> io::Result<()
 /// Prints one line per move, with the rules that the move triggered and its annotations.
 pub(crate) fn write_game(version: &Version, game: &Board, out: &mut dyn Write) -> io::Result<()> {
     let (trace, causes) = (game.engine().trace(), puzzle::causes(version, game));
-    for (place, column) in game.columns().iter().enumerate() {
-        let verb = match column.made.verb() {
+    for (index, column) in game.columns().iter().enumerate() {
+        let verb = match column.made.kind() {
             MoveKind::Deliver => "gets",
             MoveKind::Ring => "times out:",
             MoveKind::Lose => "never gets",
@@ -60,11 +60,11 @@ pub(crate) fn write_game(version: &Version, game: &Board, out: &mut dyn Write) -
         let mut parts = vec![format!("{node} {verb} {}", column.label).trim_end().to_owned()];
         parts.extend(column.made.message().map(|name| format!("from {}", trace.name(name.from))));
         parts.extend(
-            version.rules_that_ran(&game.lines(place)).iter().map(|rule| format!("[rule {}]", rule + 1)),
+            version.rules_that_ran(&game.lines(index)).iter().map(|rule| format!("[rule {}]", rule + 1)),
         );
         parts.extend(column.notes.iter().map(|note| format!("[{note}]")));
         parts
-            .extend(causes.iter().filter(|(at, _)| *at == place).map(|(_, text)| format!("[cause: {text}]")));
+            .extend(causes.iter().filter(|(at, _)| *at == index).map(|(_, text)| format!("[cause: {text}]")));
         writeln!(out, "    {:<9} {}", Move::write(&[column.made]), printable(&parts.join(" ")))?;
     }
     Ok(())
@@ -72,5 +72,5 @@ pub(crate) fn write_game(version: &Version, game: &Board, out: &mut dyn Write) -
 
 fn write_ending(version: &Version, game: &Board, out: &mut dyn Write) -> io::Result<()> {
     write_game(version, game, out)?;
-    game.harm().map_or(Ok(()), |harm| writeln!(out, "    {}", printable(&harm.what)))
+    game.failed_assertion().map_or(Ok(()), |harm| writeln!(out, "    {}", printable(&harm.what)))
 }

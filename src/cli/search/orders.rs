@@ -41,7 +41,7 @@ impl AllOrders {
     /// Adds move numbers to the steps of `found`, and the length of its repeating cycle if it has one.
     pub(super) fn number_moves(&self, found: &mut Found) {
         let Some((_, Some(game))) = &self.result else { return };
-        found.lap = game.lap_start().map(|first| game.columns().len() - first);
+        found.lap = game.cycle_start().map(|first| game.columns().len() - first);
         for step in &mut found.story {
             step.nth_move = Some(game.columns().partition_point(|it| it.events.start <= step.event as usize));
         }
@@ -53,12 +53,12 @@ impl AllOrders {
 fn lap(game: &Board) -> Option<String> {
     let told = |column: &Column| {
         let node = column.node.map_or("", |node| game.engine().trace().name(node));
-        match column.made.verb() {
+        match column.made.kind() {
             MoveKind::Ring => format!("{node}'s timer “{}” fires", column.label),
             _ => format!("{node} gets {}", column.label),
         }
     };
-    let moves = Vec::from_iter(game.columns()[game.lap_start()?..].iter().map(told));
+    let moves = Vec::from_iter(game.columns()[game.cycle_start()?..].iter().map(told));
     Some(format!(" The lap: {}.", printable(&moves.join("; "))))
 }
 
@@ -78,7 +78,7 @@ impl Searcher for AllOrders {
     }
 
     fn bounds(&self) -> String {
-        self.solving.budget().in_words(self.start.engine().trace().names())
+        self.solving.budget().describe(self.start.engine().trace().names())
     }
 
     fn advance(&mut self, states: usize) -> Option<Searched> {
@@ -86,7 +86,7 @@ impl Searcher for AllOrders {
         let mut sentence = self.solving.sentence(&verdict);
         let (game, drawn) = match verdict {
             Verdict::Breakable(way) => {
-                (self.start.after(&way), self.solving.is_shortest().then(|| self.solver.blind_wins(DRAWN)))
+                (self.start.after(&way), self.solving.is_shortest().then(|| self.solver.random_wins(DRAWN)))
             }
             Verdict::BreakableLater(run) => (self.start.continued(&run), None),
             Verdict::Safe | Verdict::Unproven(_) => {

@@ -68,7 +68,7 @@ pub(super) fn patterns(lesson: &StagedLesson) -> Vec<String> {
     all.extend(kinds.map(|kind| format!("ways.problems practice.{}.title", kind.id)));
     let puzzles = PUZZLES.iter().filter(|puzzle| puzzle.follows(&[lesson.id]));
     all.extend(puzzles.map(|puzzle| format!("ways.puzzles drill.puzzle.{}", puzzle.id)));
-    all.extend(next_thing(lesson.id));
+    all.extend(next_item(lesson.id));
     let runs = || lesson.lesson.steps.iter().filter_map(|step| Some(&step.moment.as_ref()?.run));
     let has_traitors = runs().filter_map(|run| run.program()).any(|text| text.contains("traitors:"));
     let has_workload = runs().any(|run| run.workload().is_some());
@@ -81,7 +81,7 @@ pub(super) fn patterns(lesson: &StagedLesson) -> Vec<String> {
     ] {
         all.extend(is_left_out.then(|| patterns.to_owned()));
     }
-    for (place, (step, staging)) in lesson.lesson.steps.iter().zip(&lesson.staging).enumerate() {
+    for (index, (step, staging)) in lesson.lesson.steps.iter().zip(&lesson.staging).enumerate() {
         let mut add = |is_needed: bool, patterns: &str| all.extend(is_needed.then(|| patterns.to_owned()));
         add(!step.choices.is_empty(), QUESTION);
         add(step.exercise.is_some() && staging.puzzle.is_none(), "figure.open");
@@ -104,7 +104,7 @@ pub(super) fn patterns(lesson: &StagedLesson) -> Vec<String> {
             );
         }
         let Some(moment) = &step.moment else { continue };
-        let kind = lesson.kind(place);
+        let kind = lesson.kind(index);
         let has_program = moment.run.program().is_some();
         add(kind.is_goal(), GOAL);
         add(!staging.beats.is_empty(), BEATS);
@@ -127,7 +127,7 @@ pub(super) fn patterns(lesson: &StagedLesson) -> Vec<String> {
 }
 
 /// Returns the key patterns for the recap, puzzle or problem that follows `lesson` in the course, if any.
-fn next_thing(lesson: &'static str) -> Option<String> {
+fn next_item(lesson: &'static str) -> Option<String> {
     let (learner, own) = (Learner { stored: &|_| None, listed: &[], own: &|_| None }, PathItem::Lesson(lesson));
     match learner.path().contains(&own).then(|| learner.next(Some(own)))? {
         PathItem::Recap(recap) => Some(format!("recap.of recap.ending part.{}", recap.id())),

@@ -52,7 +52,7 @@ pub(super) fn shown<'e>(english: &'e English, files: &[File]) -> Vec<BTreeSet<&'
     let work = || {
         install_translation(&plain, &marked);
         let places = std::iter::repeat_with(|| next.fetch_add(1, Ordering::Relaxed));
-        places.map_while(|place| Some((place, play(files.get(place)?)))).collect::<Vec<_>>()
+        places.map_while(|index| Some((index, play(files.get(index)?)))).collect::<Vec<_>>()
     };
     let mut all = vec![BTreeSet::new(); files.len()];
     std::thread::scope(|scope| {
@@ -60,8 +60,8 @@ pub(super) fn shown<'e>(english: &'e English, files: &[File]) -> Vec<BTreeSet<&'
         let spawn =
             |_| std::thread::Builder::new().stack_size(STACK).spawn_scoped(scope, work).expect("a thread");
         for thread in (0..count).map(spawn).collect::<Vec<_>>() {
-            for (place, marks) in thread.join().expect("a lesson can be played") {
-                all[place] = marks.into_iter().filter_map(|mark| names.get(mark).copied()).collect();
+            for (index, marks) in thread.join().expect("a lesson can be played") {
+                all[index] = marks.into_iter().filter_map(|mark| names.get(mark).copied()).collect();
             }
         }
     });
@@ -104,47 +104,47 @@ impl Player {
     }
 
     /// Restarts a lesson step, applies `messages`, and records the strings that are displayed.
-    fn attempt(&mut self, place: usize, messages: Vec<Msg>) {
-        self.send(Msg::Guide(LessonMsg::Step(place)));
+    fn attempt(&mut self, index: usize, messages: Vec<Msg>) {
+        self.send(Msg::Guide(LessonMsg::Step(index)));
         messages.into_iter().for_each(|message| self.send(message));
         self.look();
         self.rewind();
     }
 
-    fn step(&mut self, lesson: &StagedLesson, place: usize) {
-        let step = &lesson.lesson.steps[place];
+    fn step(&mut self, lesson: &StagedLesson, index: usize) {
+        let step = &lesson.lesson.steps[index];
         self.visited.clear();
-        self.attempt(place, Vec::new());
-        for beat in 0..lesson.staging[place].beats.len() {
+        self.attempt(index, Vec::new());
+        for beat in 0..lesson.staging[index].beats.len() {
             self.send(Msg::Guide(LessonMsg::Beat(BeatMsg::Go(beat))));
             self.look();
         }
         let answer = |nth| vec![Msg::Guide(LessonMsg::Choose(nth)), Msg::Guide(LessonMsg::Commit)];
-        (0..step.choices.len()).for_each(|nth| self.attempt(place, answer(nth)));
+        (0..step.choices.len()).for_each(|nth| self.attempt(index, answer(nth)));
         let Some(moment) = &step.moment else { return };
-        self.send(Msg::Guide(LessonMsg::Step(place)));
+        self.send(Msg::Guide(LessonMsg::Step(index)));
         if self.model.guide().phase == Phase::Asked {
-            self.attempt(place, vec![Msg::Guide(LessonMsg::Advance)]);
+            self.attempt(index, vec![Msg::Guide(LessonMsg::Advance)]);
         }
         let answered = if step.choices.is_empty() { Vec::new() } else { answer(0) };
         let mut changes = self.controls(moment);
-        self.send(Msg::Guide(LessonMsg::Step(place)));
+        self.send(Msg::Guide(LessonMsg::Step(index)));
         answered.iter().for_each(|message| self.send(message.clone()));
         changes.extend(self.losses());
         for change in changes {
-            self.attempt(place, [answered.clone(), vec![change]].concat());
+            self.attempt(index, [answered.clone(), vec![change]].concat());
         }
-        self.search(place, moment, &lesson.staging[place]);
+        self.search(index, moment, &lesson.staging[index]);
     }
 
     /// Records the strings of the space-time diagram, if the step offers it as an alternative to a
     /// specialised view.
-    fn lanes(&mut self, lesson: &StagedLesson, place: usize) {
-        self.send(Msg::Guide(LessonMsg::Step(place)));
+    fn lanes(&mut self, lesson: &StagedLesson, index: usize) {
+        self.send(Msg::Guide(LessonMsg::Step(index)));
         if self.model.offered_instruments().is_empty() {
             return;
         }
-        if !lesson.lesson.steps[place].choices.is_empty() {
+        if !lesson.lesson.steps[index].choices.is_empty() {
             self.send(Msg::Guide(LessonMsg::Choose(0)));
             self.send(Msg::Guide(LessonMsg::Commit));
         }
@@ -194,7 +194,7 @@ impl Player {
 
     /// Records the claim texts of a search or comparison table, and steps through the counterexample if the
     /// task asks for one.
-    fn search(&mut self, place: usize, moment: &Moment, staging: &Staging) {
+    fn search(&mut self, index: usize, moment: &Moment, staging: &Staging) {
         let scene = moment.run.scene;
         if staging.has_search || staging.searches.is_some() || moment.board.is_some() {
             scene.claims.iter().for_each(|claim| self.read(titles::claim(scene.id, claim)));
@@ -205,7 +205,7 @@ impl Player {
         }
         let found = searcher::start(&run).ok().flatten().and_then(|mut search| search.advance(usize::MAX));
         if let Some(Searched::Counterexample { run, claim, .. }) = found {
-            self.send(Msg::Guide(LessonMsg::Step(place)));
+            self.send(Msg::Guide(LessonMsg::Step(index)));
             self.model.show_counterexample(&run, claim);
             for nth in 0..screen::sentences(&self.model).len().max(1) {
                 self.send(Msg::Guide(LessonMsg::Sentence(nth)));
@@ -246,7 +246,7 @@ impl Player {
             texts.extend(
                 instrument
                     .iter()
-                    .flat_map(|it| [&it.twin.head].into_iter().chain(&it.twin.rows))
+                    .flat_map(|it| [&it.text_table.head].into_iter().chain(&it.text_table.rows))
                     .flatten()
                     .cloned(),
             );

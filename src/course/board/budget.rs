@@ -45,10 +45,10 @@ impl Budget {
                 ("restart", Some(count), _) => {
                     budget.restarts = count;
                     for name in &words[2..] {
-                        let place = nodes.iter().position(|node| node == name).ok_or_else(|| {
+                        let index = nodes.iter().position(|node| node == name).ok_or_else(|| {
                             format!("there is no node {name:?}; choose one of {}", nodes.join(", "))
                         })?;
-                        budget.restartable |= 1 << place;
+                        budget.restartable |= 1 << index;
                     }
                 }
                 _ => {
@@ -63,8 +63,8 @@ impl Budget {
     }
 
     /// Returns the number of moves allowed of the given kind, or `None` for no limit.
-    pub fn count(self, verb: MoveKind) -> Option<u8> {
-        match verb {
+    pub fn count(self, kind: MoveKind) -> Option<u8> {
+        match kind {
             MoveKind::Deliver => self.deliveries,
             MoveKind::Ring => self.rings,
             MoveKind::Lose => Some(self.losses),
@@ -76,7 +76,7 @@ impl Budget {
 
     /// Describes the budget's limits as a phrase that ends a sentence about a search. `nodes` holds the
     /// nodes' names.
-    pub fn in_words(self, nodes: &[String]) -> String {
+    pub fn describe(self, nodes: &[String]) -> String {
         match self.limits(nodes) {
             limits if limits.is_empty() => translated!("board.no-faults").to_owned(),
             limits => say!("board.bounds", limits),
@@ -108,8 +108,8 @@ impl Budget {
         limits.into_iter().flatten().collect::<Vec<_>>().join(", ")
     }
 
-    pub(crate) fn allows(self, verb: MoveKind) -> bool {
-        self.count(verb) != Some(0)
+    pub(crate) fn allows(self, kind: MoveKind) -> bool {
+        self.count(kind) != Some(0)
     }
 
     pub(crate) fn may_restart(self, node: NodeId) -> bool {
@@ -117,8 +117,8 @@ impl Budget {
     }
 
     /// Returns the budget that remains after one move of the given kind, which must be allowed.
-    pub(crate) fn after(mut self, verb: MoveKind) -> Self {
-        match verb {
+    pub(crate) fn after(mut self, kind: MoveKind) -> Self {
+        match kind {
             MoveKind::Deliver => self.deliveries = self.deliveries.map(|count| count - 1),
             MoveKind::Ring => self.rings = self.rings.map(|count| count - 1),
             MoveKind::Lose => self.losses -= 1,

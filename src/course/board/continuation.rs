@@ -4,7 +4,7 @@
 use lightcone_engine::sim::Act;
 use lightcone_words::{say, translated};
 
-use super::{Board, Move, let_happen};
+use super::{Board, Move, choose_and_step};
 
 /// A failing run that starts at a board position and may go beyond the game's move limits.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -78,7 +78,7 @@ impl Board {
     /// Ends the run by calling the program's `at_end` check. Does nothing for `Close::Halt`, where the last
     /// move has already failed.
     pub fn end(&mut self, close: FailureEnding) {
-        if close != FailureEnding::Halt && let_happen(&Act::End, &mut self.engine).is_ok() {
+        if close != FailureEnding::Halt && choose_and_step(&Act::End, &mut self.engine).is_ok() {
             self.close = close;
         }
     }
@@ -90,7 +90,7 @@ impl Board {
 
     /// Returns the index of the first move of the run's endless cycle, or `None` if the run does not end in
     /// one.
-    pub fn lap_start(&self) -> Option<usize> {
+    pub fn cycle_start(&self) -> Option<usize> {
         if let FailureEnding::Lap(moves) = self.close { self.columns.len().checked_sub(moves) } else { None }
     }
 }

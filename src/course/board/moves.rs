@@ -41,7 +41,7 @@ pub enum MoveKind {
 /// does not track.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct MoveKey {
-    pub(crate) verb: MoveKind,
+    pub(crate) kind: MoveKind,
     pub(crate) node: Option<NodeId>,
     /// The message's sender and payload, and the number of identical messages queued before it. `None` if the
     /// move has no message.
@@ -52,7 +52,7 @@ pub(crate) struct MoveKey {
 
 impl Move {
     /// Returns the kind of this move.
-    pub fn verb(self) -> MoveKind {
+    pub fn kind(self) -> MoveKind {
         match self {
             Self::Deliver(_) => MoveKind::Deliver,
             Self::Ring(_) => MoveKind::Ring,
@@ -83,7 +83,7 @@ impl Move {
 
     /// Returns this move with its message replaced by `name`. A move without a message is unchanged.
     #[must_use]
-    pub fn on(self, name: MessageRef) -> Self {
+    pub fn with_message(self, name: MessageRef) -> Self {
         match self {
             Self::Deliver(_) => Self::Deliver(name),
             Self::Lose(_) => Self::Lose(name),

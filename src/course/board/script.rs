@@ -15,12 +15,12 @@ pub struct Cue {
 }
 
 /// Executes script steps until one records an event or sets a timer, or the script ends.
-pub(super) fn go_on(engine: &mut Engine) -> Result<Cue, String> {
+pub(super) fn advance(engine: &mut Engine) -> Result<Cue, String> {
     let nodes = engine.setup().nodes.len();
     let memories = Vec::from_iter(NodeId::first(nodes).map(|node| engine.memory(node)));
     loop {
         let (first, before) = (engine.trace().len(), timers(engine));
-        super::let_happen(&Act::ChooseScript, engine)?;
+        super::choose_and_step(&Act::ChooseScript, engine)?;
         let trace = engine.trace();
         if let Some(event) = trace.events_from(first).next() {
             return Ok(Cue { node: Some(trace.node(event)), label: trace.spoken_label(event) });

@@ -19,7 +19,7 @@ pub(super) const MAX: usize = 200_000;
 pub const DRAWN: usize = 200;
 
 /// The maximum number of steps in a randomly sampled interleaving.
-const DRAWN_STEPS: usize = 500;
+const MAX_SAMPLE_STEPS: usize = 500;
 
 /// A predicate that returns whether a search state violates the claim.
 type ViolationCheck = Box<dyn Fn(&AnnotatedState) -> bool>;
@@ -122,18 +122,18 @@ impl Searching {
             }
             Outcome::Stopped => Found::Unproven(""),
             Outcome::Bad(way) => {
-                Found::Broken { steps: way.len(), run: self.run_of(&way), drawn: self.drawn() }
+                Found::Broken { steps: way.len(), run: self.run_of(&way), drawn: self.count_sampled_violations() }
             }
         })
     }
 
     /// Samples random interleavings, and returns how many of them violate the claim.
-    fn drawn(&self) -> usize {
+    fn count_sampled_violations(&self) -> usize {
         let cause = Cause { from: NodeId(0), to: NodeId(0), nth: 0, copy: 0, hop: 0 };
         let mut draw = Chance::new(Seed(1), "orders").draw("step", cause);
         let mut is_broken = || {
             let (mut state, mut choices) = (self.bounded.start(), Vec::new());
-            (0..DRAWN_STEPS).any(|_| {
+            (0..MAX_SAMPLE_STEPS).any(|_| {
                 choices.clear();
                 self.bounded.choices(&state, &mut choices);
                 let Some(choice) = choices.get(draw.below(choices.len().max(1) as u64) as usize) else {

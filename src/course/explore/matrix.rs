@@ -76,8 +76,8 @@ impl Column {
     /// Returns one column for each pair of faults.
     pub fn pairs() -> Vec<Self> {
         let ids: Vec<&'static str> = faults::ALL.iter().map(|entry| entry.id).collect();
-        let with = |place: usize| ids[place + 1..].iter().map(move |other| (place, *other));
-        let pair = |(place, other): (usize, &'static str)| Self { faults: vec![ids[place], other] };
+        let with = |index: usize| ids[index + 1..].iter().map(move |other| (index, *other));
+        let pair = |(index, other): (usize, &'static str)| Self { faults: vec![ids[index], other] };
         (0..ids.len()).flat_map(with).map(pair).collect()
     }
 
@@ -111,7 +111,7 @@ impl Column {
             })
         };
         let faults = text.split('+').map(find).collect::<Result<Vec<_>, _>>()?;
-        match faults.iter().enumerate().find(|(place, id)| faults[..*place].contains(id)) {
+        match faults.iter().enumerate().find(|(index, id)| faults[..*index].contains(id)) {
             None => Ok(Self { faults }),
             Some((_, id)) => {
                 Err(BadSetting(say!("refused.named-twice", text = format_args!("{text:?}"), id)))
@@ -290,8 +290,8 @@ mod tests {
             let mut sweep = Sweep::new(spec);
             (0..60).for_each(|seed| drop(sweep.run(Seed(seed))));
             let tally = figures.tally(cell);
-            let place = row.scene.claims.iter().position(|claim| claim.id == row.claim.id);
-            assert_eq!(tally, &sweep.tallies()[place.expect("a claim of the scene")], "{} {cell:?}", row.id);
+            let index = row.scene.claims.iter().position(|claim| claim.id == row.claim.id);
+            assert_eq!(tally, &sweep.tallies()[index.expect("a claim of the scene")], "{} {cell:?}", row.id);
             has_both |= tally.held > 0 && tally.broken > 0;
         }
         assert!(has_both, "chance decides somewhere");

@@ -22,7 +22,7 @@ use crate::scenes::{Claim, Evidence, RunSpec, Verdict};
 /// The number of random continuations sampled from each examined turn of a run.
 pub const FUTURES: u32 = 64;
 /// The number of evenly spaced turns examined before bisecting.
-const FIRST: u64 = 10;
+const INITIAL_POINTS: u64 = 10;
 /// The smallest change in the number of failing continuations that is not attributed to sampling noise.
 const MIN_JUMP: u32 = FUTURES / 8;
 /// The maximum length of a random continuation, in engine turns.
@@ -62,7 +62,7 @@ impl Odds {
         let mut run = spec.start();
         while run.turns() < turns && run.step().is_ok() {}
         let turns = run.turns();
-        let steps = turns.clamp(1, FIRST - 1);
+        let steps = turns.clamp(1, INITIAL_POINTS - 1);
         let mut open: Vec<u64> = (0..=steps).map(|nth| turns * nth / steps).collect();
         open.dedup();
         Self { spec, claim, run, points: BTreeMap::new(), open }
@@ -70,7 +70,7 @@ impl Odds {
 
     /// Samples random continuations from one more turn. Returns `false` if the estimate is already complete.
     pub fn advance(&mut self) -> bool {
-        let Some(turn) = self.open.pop().or_else(|| self.between()) else { return false };
+        let Some(turn) = self.open.pop().or_else(|| self.bisection_turn()) else { return false };
         let mut engine = self.spec.start();
         while engine.turns() < turn && engine.step().is_ok() {}
         let chance = Chance::new(self.spec.seed, "odds");
@@ -93,7 +93,7 @@ impl Odds {
     /// Returns the turn that decisively changed the probability of a violation, or `None` if there is none or
     /// it has not been found yet.
     pub fn jump(&self) -> Option<Jump> {
-        let (before, after) = self.deciding().filter(|_| self.open.is_empty())?;
+        let (before, after) = self.decisive_interval().filter(|_| self.open.is_empty())?;
         let event = self.run.trace().turn_first(after);
         let broken = (self.points[&before].broken, self.points[&after].broken);
         (after == before + 1 && event.index() < self.run.trace().len()).then_some(Jump { event, broken })
@@ -101,7 +101,7 @@ impl Odds {
 
     /// Returns the adjacent sampled turns between which the outcome becomes certain, or else those whose
     /// results differ most. Small differences are ignored.
-    fn deciding(&self) -> Option<(u64, u64)> {
+    fn decisive_interval(&self) -> Option<(u64, u64)> {
         let differ =
             |(before, after): &(u64, u64)| self.points[before].broken.abs_diff(self.points[after].broken);
         let pairs = || self.points.keys().copied().zip(self.points.keys().copied().skip(1));
@@ -113,8 +113,8 @@ impl Odds {
     }
 
     /// Returns the next turn to sample when bisecting for the decisive turn, or `None` when done.
-    fn between(&self) -> Option<u64> {
-        let (before, after) = self.deciding()?;
+    fn bisection_turn(&self) -> Option<u64> {
+        let (before, after) = self.decisive_interval()?;
         (after - before > 1).then(|| before.midpoint(after))
     }
 

@@ -49,7 +49,7 @@ pub struct Orders {
     /// The node-to-node reachability matrix in row-major order, for each number of executed script steps.
     reaches: Vec<Vec<bool>>,
     /// The commands that a search may give to nodes in addition to the scripted ones.
-    by_hand: Vec<Order>,
+    extra_commands: Vec<Order>,
     tables: RefCell<Tables>,
 }
 
@@ -95,20 +95,20 @@ enum Input {
 #[derive(Default)]
 struct Tables {
     nodes: Vec<Arc<IsolatedNode>>,
-    node_places: BTreeMap<(NodeId, Vec<u8>), u32>,
+    node_indices: BTreeMap<(NodeId, Vec<u8>), u32>,
     messages: Vec<Sent>,
-    message_places: BTreeMap<Sent, u32>,
+    message_indices: BTreeMap<Sent, u32>,
     /// The cached transitions from each node state, as pairs of an input and an index into `ends`.
     turns: Vec<Vec<(Input, u32)>>,
     /// For each node state, the messages checked so far, each with whether it is obsolete in that state.
     past: Vec<Vec<(u32, bool)>>,
     /// The result of each cached transition: the indices of the new node state and of the messages sent.
-    ends: Vec<(u32, Box<[u32]>)>,
+    turn_results: Vec<(u32, Box<[u32]>)>,
     /// The timers that each cached transition set, in order, each as an index into `timer_names` and a
     /// duration.
     new_timers: Vec<Box<[(u32, Duration)]>>,
     timer_names: Vec<TimerId>,
-    timer_places: BTreeMap<TimerId, u32>,
+    timer_indices: BTreeMap<TimerId, u32>,
     has_read_clock: bool,
     has_drawn: bool,
     has_many_timers: bool,
@@ -132,7 +132,7 @@ impl Orders {
             powers,
             script,
             reaches,
-            by_hand: Vec::new(),
+            extra_commands: Vec::new(),
             tables: RefCell::default(),
         }
     }
@@ -217,15 +217,15 @@ impl Orders {
     /// Returns the intervention that makes `step` happen next in `engine`.
     fn act(&self, engine: &Engine, moment: &Moment, step: &Step) -> Result<Act, String> {
         let tables = self.tables.borrow();
-        let find = |place: u32| {
-            in_flight(engine, &tables.messages[place as usize], &[])
+        let find = |index: u32| {
+            in_flight(engine, &tables.messages[index as usize], &[])
                 .ok_or(translated!("refused.not-under-way"))
         };
         Ok(match *step {
             Step::Deliver(message) => Act::Choose(find(message)?),
             Step::Lose(message) => Act::Drop(find(message)?),
-            Step::Timer(node, place) => {
-                let timer = tables.nodes[moment.0[1 + node.index()] as usize].timers().nth(place.into());
+            Step::Timer(node, index) => {
+                let timer = tables.nodes[moment.0[1 + node.index()] as usize].timers().nth(index.into());
                 let first = engine.timers(node).min_by_key(|(_, _, left)| *left);
                 match (timer, first) {
                     (Some(timer), Some((name, nth, _))) if timer.name == name && timer.nth == nth => {
@@ -251,11 +251,11 @@ impl System for Orders {
         let mut state = vec![u32::from(losses) * LOSS + u32::from(crashes) * CRASH];
         let mut sent = Vec::new();
         for id in NodeId::first(self.setup.nodes.len()) {
-            let end = tables.end(IsolatedNode::new(&self.setup, id).start());
-            state.push(tables.ends[end as usize].0);
-            sent.extend(tables.ends[end as usize].1.iter().copied());
+            let end = tables.intern_result(IsolatedNode::new(&self.setup, id).start());
+            state.push(tables.turn_results[end as usize].0);
+            sent.extend(tables.turn_results[end as usize].1.iter().copied());
         }
-        self.post(&mut state, &sent, &mut tables);
+        self.add_in_flight(&mut state, &sent, &mut tables);
         Moment(state.into())
     }
 
@@ -292,17 +292,17 @@ impl System for Orders {
                 (head, Some(message), Some((tables.messages[message as usize].to, Input::Message(message))))
             }
             Step::Lose(message) => (head - LOSS, Some(message), None),
-            Step::Timer(node, place) => (head, None, Some((node, Input::Timer(place)))),
+            Step::Timer(node, index) => (head, None, Some((node, Input::Timer(index)))),
             Step::Script => {
-                let place = (head & SCRIPT) as u16;
-                let node = match &self.script[usize::from(place)] {
+                let index = (head & SCRIPT) as u16;
+                let node = match &self.script[usize::from(index)] {
                     ScriptStep::Order(node, _) => Some(*node),
                     ScriptStep::Act(Act::Crash(node) | Act::CrashAfter(node, _) | Act::Restart(node)) => {
                         Some(*node)
                     }
                     ScriptStep::Act(_) => None,
                 };
-                (head + 1, None, node.map(|node| (node, Input::Script(place))))
+                (head + 1, None, node.map(|node| (node, Input::Script(index))))
             }
             Step::Crash(node) => (head - CRASH, None, Some((node, Input::Crash))),
             Step::Restart(node) => (head, None, Some((node, Input::Restart))),
@@ -315,11 +315,11 @@ impl System for Orders {
             remove(&mut next, nodes.len(), taken);
             return Moment(next.into());
         };
-        let place = 1 + node.index();
-        let end = tables.turn(next[place], input, self) as usize;
-        next[place] = tables.ends[end].0;
+        let index = 1 + node.index();
+        let end = tables.turn(next[index], input, self) as usize;
+        next[index] = tables.turn_results[end].0;
         // Also remove the messages that the node's new state has made obsolete.
-        let is_changed = next[place] != state.0[place];
+        let is_changed = next[index] != state.0[index];
         next.extend_from_slice(messages);
         remove(&mut next, nodes.len(), taken);
         if is_changed {
@@ -327,16 +327,16 @@ impl System for Orders {
             for at in first..next.len() {
                 let message = next[at];
                 let is_its = tables.messages[message as usize].to == node;
-                if !is_its || !tables.is_past(next[place], message) {
+                if !is_its || !tables.is_past(next[index], message) {
                     next[kept] = message;
                     kept += 1;
                 }
             }
             next.truncate(kept);
         }
-        let sent = std::mem::take(&mut tables.ends[end].1);
-        self.post(&mut next, &sent, tables);
-        tables.ends[end].1 = sent;
+        let sent = std::mem::take(&mut tables.turn_results[end].1);
+        self.add_in_flight(&mut next, &sent, tables);
+        tables.turn_results[end].1 = sent;
         Moment(next.into())
     }
 
@@ -363,9 +363,9 @@ fn in_flight(engine: &Engine, sent: &Sent, except: &[MessageRef]) -> Option<Mess
 
 /// Removes one copy of the message `taken`, if given, from an encoded state.
 fn remove(state: &mut Vec<u32>, nodes: usize, taken: Option<u32>) {
-    let place = taken.and_then(|taken| state[1 + nodes..].iter().position(|&message| message == taken));
-    if let Some(place) = place {
-        state.remove(1 + nodes + place);
+    let index = taken.and_then(|taken| state[1 + nodes..].iter().position(|&message| message == taken));
+    if let Some(index) = index {
+        state.remove(1 + nodes + index);
     }
 }
 
@@ -377,7 +377,7 @@ impl Orders {
 
     /// Adds the messages in `sent` to an encoded state, except those that are unroutable or already obsolete
     /// for their receiver.
-    fn post(&self, state: &mut Vec<u32>, sent: &[u32], tables: &mut Tables) {
+    fn add_in_flight(&self, state: &mut Vec<u32>, sent: &[u32], tables: &mut Tables) {
         let reaches = &self.reaches[(state[0] & SCRIPT) as usize];
         let nodes = self.setup.nodes.len();
         for &message in sent {
@@ -404,7 +404,7 @@ impl Tables {
         let turn = match input {
             Input::Message(message) => before.message(&self.messages[message as usize]),
             Input::Timer(place) => before.timer(place.into()),
-            Input::ByHand(place) => before.order(&orders.by_hand[usize::from(place)]),
+            Input::ByHand(place) => before.order(&orders.extra_commands[usize::from(place)]),
             Input::Crash => Turn::still(before.crash()),
             Input::Restart => before.restart(&orders.setup),
             Input::Script(place) => match &orders.script[usize::from(place)] {
@@ -415,25 +415,25 @@ impl Tables {
                 ScriptStep::Act(_) => Turn::still((*before).clone()),
             },
         };
-        let end = self.end(turn);
+        let end = self.intern_result(turn);
         self.turns[node as usize].push((input, end));
         end
     }
 
     /// Interns the result of a node's transition, and returns its index in `ends`.
-    fn end(&mut self, turn: Turn) -> u32 {
+    fn intern_result(&mut self, turn: Turn) -> u32 {
         self.has_read_clock |= turn.has_read_clock;
         self.has_drawn |= turn.has_drawn;
         self.has_many_timers |= turn.node.timers().len() > 1;
         let named = |(id, length): (&TimerId, Duration)| {
-            let place = self.timer_places.entry(id.clone()).or_insert_with(|| {
+            let place = self.timer_indices.entry(id.clone()).or_insert_with(|| {
                 self.timer_names.push(id.clone());
                 self.timer_names.len() as u32 - 1
             });
             (*place, length)
         };
         self.new_timers.push(turn.node.new_timers().into_iter().map(named).collect());
-        let (next, places) = (self.nodes.len() as u32, &mut self.node_places);
+        let (next, places) = (self.nodes.len() as u32, &mut self.node_indices);
         let node = *places.entry((turn.node.id(), turn.node.state())).or_insert(next);
         if node == next {
             self.nodes.push(Arc::new(turn.node));
@@ -442,15 +442,15 @@ impl Tables {
         }
         let place = |message: Sent| {
             let next = self.messages.len() as u32;
-            let place = *self.message_places.entry(message.clone()).or_insert(next);
+            let place = *self.message_indices.entry(message.clone()).or_insert(next);
             if place == next {
                 self.messages.push(message);
             }
             place
         };
         let sent = turn.sent.into_iter().map(place).collect();
-        self.ends.push((node, sent));
-        self.ends.len() as u32 - 1
+        self.turn_results.push((node, sent));
+        self.turn_results.len() as u32 - 1
     }
 
     fn is_past(&mut self, node: u32, message: u32) -> bool {

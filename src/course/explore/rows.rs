@@ -54,11 +54,11 @@ impl Row {
     pub fn read(text: &str) -> Result<Vec<Self>, BadRow> {
         let mut rows: Vec<Self> = Vec::new();
         let lines = text.lines().map(str::trim).enumerate();
-        for (place, line) in lines.filter(|(_, line)| !line.is_empty() && !line.starts_with('#')) {
-            let row = Self::of(line).map_err(|why| BadRow(format!("line {}: {why}", place + 1)))?;
+        for (index, line) in lines.filter(|(_, line)| !line.is_empty() && !line.starts_with('#')) {
+            let row = Self::of(line).map_err(|why| BadRow(format!("line {}: {why}", index + 1)))?;
             if rows.iter().any(|other| other.id == row.id) {
                 let why =
-                    format!("line {}: the row {:?} already exists; choose another name", place + 1, row.id);
+                    format!("line {}: the row {:?} already exists; choose another name", index + 1, row.id);
                 return Err(BadRow(why));
             }
             rows.push(row);

@@ -78,12 +78,12 @@ pub struct Search<S: System, B> {
     system: S,
     is_bad: B,
     /// The maximum number of states to visit.
-    most: usize,
+    max: usize,
     seen: Digests,
     /// For each visited state, the index of its parent and the index of the transition taken from there.
-    ways: Vec<(u32, u32)>,
+    parents: Vec<(u32, u32)>,
     /// The frontier of states that have not been expanded yet. They correspond to the last entries of `ways`.
-    open: VecDeque<S::State>,
+    frontier: VecDeque<S::State>,
     choices: Vec<S::Choice>,
     /// Whether a new state was found after the state limit had been reached.
     is_full: bool,
@@ -93,26 +93,26 @@ pub struct Search<S: System, B> {
 
 impl<S: System, B: Fn(&S::State) -> bool> Search<S, B> {
     /// Starts a search for a state that satisfies `is_bad`, visiting at most the given number of states.
-    pub fn new(system: S, is_bad: B, most: usize) -> Self {
+    pub fn new(system: S, is_bad: B, max: usize) -> Self {
         let start = system.start();
         let mut search = Self {
             system,
             is_bad,
-            most: most.clamp(1, u32::MAX as usize),
+            max: max.clamp(1, u32::MAX as usize),
             seen: HashSet::default(),
-            ways: Vec::new(),
-            open: VecDeque::new(),
+            parents: Vec::new(),
+            frontier: VecDeque::new(),
             choices: Vec::new(),
             is_full: false,
             bad: None,
         };
-        search.see(start, (0, 0));
+        search.visit(start, (0, 0));
         search
     }
 
     /// Returns the number of distinct states visited so far.
     pub fn states(&self) -> usize {
-        self.ways.len()
+        self.parents.len()
     }
 
     /// Runs the search to completion.
@@ -128,48 +128,48 @@ impl<S: System, B: Fn(&S::State) -> bool> Search<S, B> {
     pub fn advance(&mut self, states: usize) -> Option<Outcome<S::Choice>> {
         for _ in 0..states {
             if let Some(bad) = self.bad {
-                return Some(Outcome::Bad(self.way_to(bad)));
+                return Some(Outcome::Bad(self.path_to(bad)));
             }
             if self.is_full {
                 return Some(Outcome::Stopped);
             }
-            let before = self.ways.len() - self.open.len();
-            let Some(state) = self.open.pop_front() else { return Some(Outcome::Complete) };
+            let before = self.parents.len() - self.frontier.len();
+            let Some(state) = self.frontier.pop_front() else { return Some(Outcome::Complete) };
             let mut choices = std::mem::take(&mut self.choices);
             self.system.choices(&state, &mut choices);
             for (nth, choice) in choices.drain(..).enumerate() {
                 let next = self.system.next(&state, &choice);
-                self.see(next, (before as u32, nth as u32));
+                self.visit(next, (before as u32, nth as u32));
             }
             self.choices = choices;
         }
         None
     }
 
-    fn see(&mut self, state: S::State, way: (u32, u32)) {
+    fn visit(&mut self, state: S::State, way: (u32, u32)) {
         let digest = self.system.digest(&state);
         if self.bad.is_some() || self.is_full || self.seen.contains(&digest) {
             return;
         }
-        if self.ways.len() == self.most {
+        if self.parents.len() == self.max {
             self.is_full = true;
             return;
         }
         self.seen.insert(digest);
         if (self.is_bad)(&state) {
-            self.bad = Some(self.ways.len());
+            self.bad = Some(self.parents.len());
         }
-        self.ways.push(way);
-        self.open.push_back(state);
+        self.parents.push(way);
+        self.frontier.push_back(state);
     }
 
     /// Reconstructs the transitions that lead to a visited state, by replaying them from the initial state.
-    fn way_to(&self, mut place: usize) -> Vec<S::Choice> {
+    fn path_to(&self, mut index: usize) -> Vec<S::Choice> {
         let mut taken = Vec::new();
-        while place > 0 {
-            let (before, nth) = self.ways[place];
+        while index > 0 {
+            let (before, nth) = self.parents[index];
             taken.push(nth as usize);
-            place = before as usize;
+            index = before as usize;
         }
         let mut state = self.system.start();
         let mut way = Vec::with_capacity(taken.len());

@@ -27,10 +27,10 @@ use crate::scenes::{Claim, Evidence, RunSpec, Verdict};
 const MAX_EVENTS: u64 = 2_000_000;
 
 /// The maximum number of parts in a passing candidate that is cached to avoid running it again.
-const MAX_NOTED: usize = 100;
+const MAX_CACHED_PARTS: usize = 100;
 
 /// The cost of starting a run, expressed in events.
-const BEGINNING: u64 = 100;
+const RUN_START_COST: u64 = 100;
 
 /// The result of shrinking a failing run.
 #[derive(Clone, Debug)]
@@ -98,7 +98,7 @@ pub(super) fn shrink_within(
     until: Option<Duration>,
     kept: &'static [&'static str],
 ) -> Option<Shrunk> {
-    let trial = Trial { claim, until, kept, kind: None, tries: 0, budget, is_out: false };
+    let trial = Trial { claim, until, kept, kind: None, tries: 0, budget, is_exhausted: false };
     Shrinking::new(spec, trial)?.finish()
 }
 
@@ -115,7 +115,7 @@ struct Trial {
     /// The remaining shrinking budget, in events.
     budget: u64,
     /// Whether a candidate was skipped because the budget was exhausted.
-    is_out: bool,
+    is_exhausted: bool,
 }
 
 impl Trial {
@@ -138,7 +138,7 @@ impl Trial {
                 break ended;
             }
         };
-        self.budget = self.budget.saturating_sub(BEGINNING + engine.trace().len() as u64);
+        self.budget = self.budget.saturating_sub(RUN_START_COST + engine.trace().len() as u64);
         if !ended.is_over() {
             return None;
         }
@@ -156,7 +156,7 @@ impl Trial {
     /// the budget is exhausted.
     fn fails(&mut self, spec: &RunSpec) -> bool {
         if self.budget == 0 {
-            self.is_out = true;
+            self.is_exhausted = true;
             return false;
         }
         self.failing(spec).is_some()
@@ -177,7 +177,7 @@ struct Shrinking {
     parts: Vec<Part>,
     /// The IDs of the faults that have been split into individual effects. They are restricted to the effects
     /// in `parts`.
-    apart: Vec<&'static str>,
+    split: Vec<&'static str>,
     /// The number of fault effects and interventions before shrinking.
     of: usize,
     trial: Trial,
@@ -195,14 +195,14 @@ impl Shrinking {
             spec: bare,
             actions: actions.to_vec(),
             parts: (0..actions.len()).map(Part::Action).collect(),
-            apart: Vec::new(),
+            split: Vec::new(),
             of: 0,
             trial,
         };
         if before.is_empty() {
             shrinking.hold_assumptions();
         }
-        shrinking.take_apart(before);
+        shrinking.split_faults(before);
         shrinking.of = shrinking.parts.len();
         Some(shrinking)
     }
@@ -223,23 +223,23 @@ impl Shrinking {
 
     /// Splits each fault into its individual effects, provided that the run still fails with exactly those
     /// effects. This ignores the budget, because an unsplit fault's effects cannot be counted or removed.
-    fn take_apart(&mut self, held_back: &[Action]) {
+    fn split_faults(&mut self, held_back: &[Action]) {
         // A run that has been shrunk before already lists each fault's remaining effects.
         for action in held_back {
-            let Act::Only { fault, packets, deeds } = &action.act else { continue };
+            let Act::Only { fault, packets, deeds: actions } = &action.act else { continue };
             let Some(id) = faults::find(fault).map(|entry| entry.id) else { continue };
             self.parts.retain(|part| !matches!(part, Part::Touch(by, _) | Part::Deed(by, _) if *by == id));
             self.parts.extend(packets.iter().map(|packet| Part::Touch(id, *packet)));
-            self.parts.extend(deeds.iter().map(|nth| Part::Deed(id, *nth)));
-            if !self.apart.contains(&id) {
-                self.apart.push(id);
+            self.parts.extend(actions.iter().map(|nth| Part::Deed(id, *nth)));
+            if !self.split.contains(&id) {
+                self.split.push(id);
             }
         }
         // Run again, because disabling some faults may have changed the effects of the others.
         let Some((engine, _)) = self.trial.failing(&self.run(&self.parts)) else { return };
         let trace = engine.trace();
         for entry in faults::ALL {
-            if self.apart.contains(&entry.id) {
+            if self.split.contains(&entry.id) {
                 continue;
             }
             // A duplication is recorded on the duplicate, but the packet that the fault acted on is the
@@ -247,37 +247,37 @@ impl Shrinking {
             let touches: BTreeSet<MessageRef> = (trace.fates().filter(|fate| fate.fault == entry.id))
                 .flat_map(|fate| [0, fate.copy].map(|copy| trace.message_ref(fate.message, copy)))
                 .collect();
-            let deeds = engine.deeds(entry.id);
+            let actions = engine.deeds(entry.id);
             let is_in = !self.spec.all_settings().assume[entry.id];
-            if touches.is_empty() && deeds == 0 && !is_in || self.trial.kept.contains(&entry.id) {
+            if touches.is_empty() && actions == 0 && !is_in || self.trial.kept.contains(&entry.id) {
                 continue;
             }
             let count = self.parts.len();
-            self.apart.push(entry.id);
+            self.split.push(entry.id);
             self.parts.extend(touches.into_iter().map(|packet| Part::Touch(entry.id, packet)));
-            self.parts.extend((0..deeds).map(|nth| Part::Deed(entry.id, nth)));
+            self.parts.extend((0..actions).map(|nth| Part::Deed(entry.id, nth)));
             let run = self.run(&self.parts);
             if self.trial.failing(&run).is_none() {
-                self.apart.pop();
+                self.split.pop();
                 self.parts.truncate(count);
             }
         }
     }
 
     fn finish(mut self) -> Option<Shrunk> {
-        self.keep_the_past();
+        self.keep_causal_past();
         // The sets of parts known not to fail, valid until the settings change.
         let mut holding = BTreeSet::new();
         loop {
             let (before, held) = (self.parts.len(), self.spec.settings().clone());
             let parts = std::mem::take(&mut self.parts);
-            let Self { spec, actions, apart, trial, .. } = &mut self;
+            let Self { spec, actions, split, trial, .. } = &mut self;
             let fails = |some: &[Part]| {
                 if holding.contains(some) {
                     return false;
                 }
-                let fails = trial.fails(&run_of(spec, actions, apart, some));
-                if !fails && some.len() <= MAX_NOTED {
+                let fails = trial.fails(&run_of(spec, actions, split, some));
+                if !fails && some.len() <= MAX_CACHED_PARTS {
                     holding.insert(some.to_vec());
                 }
                 fails
@@ -287,14 +287,14 @@ impl Shrinking {
             if *self.spec.settings() != held {
                 holding.clear();
             } else if self.parts.len() == before {
-                return self.told();
+                return self.into_result();
             }
         }
     }
 
     /// Removes the effects on messages outside the violation's causal past, if the run still fails without
     /// them.
-    fn keep_the_past(&mut self) {
+    fn keep_causal_past(&mut self) {
         let run = self.run(&self.parts);
         let Some((engine, Some(violation))) = self.trial.failing(&run) else { return };
         let trace = engine.trace();
@@ -316,7 +316,7 @@ impl Shrinking {
     }
 
     /// Replays the shrunk run to locate the violation, and builds the result.
-    fn told(self) -> Option<Shrunk> {
+    fn into_result(self) -> Option<Shrunk> {
         let Self { parts, of, trial, .. } = &self;
         let spec = self.run(parts);
         let mut engine = trial.start(&spec);
@@ -334,7 +334,7 @@ impl Shrinking {
             is_broken.then(|| Position { turn: engine.turns(), actions: engine.actions_done() })
         });
         let (left, tries) = (parts.len(), trial.tries);
-        let (position, is_least, budget) = (position.unwrap_or(end), !trial.is_out, trial.budget);
+        let (position, is_least, budget) = (position.unwrap_or(end), !trial.is_exhausted, trial.budget);
         Some(Shrunk { spec, position, violation, left, of: *of, tries, is_least, budget })
     }
 
@@ -344,7 +344,7 @@ impl Shrinking {
     }
 
     fn run(&self, parts: &[Part]) -> RunSpec {
-        run_of(&self.spec, &self.actions, &self.apart, parts)
+        run_of(&self.spec, &self.actions, &self.split, parts)
     }
 }
 
@@ -379,10 +379,10 @@ fn run_of(spec: &RunSpec, actions: &[Action], apart: &[&'static str], parts: &[P
 }
 
 /// The maximum number of failing seeds to shrink when looking for the smallest run.
-const TRIED: usize = 3;
+const MAX_SEEDS_SHRUNK: usize = 3;
 
 /// The number of seeds after the first failing one that are checked for further failures.
-const NEAR: usize = 50;
+const EXTRA_SEEDS: usize = 50;
 
 /// Shrinks the first few failing runs among `seeds`, and returns the smallest result. Returns `None` if no
 /// run fails.
@@ -396,9 +396,9 @@ pub fn smallest(
     let mut fails = |seed: &Seed| sweep.run(*seed).iter().any(|finding| finding.verdict != Verdict::Holds);
     let mut seeds = seeds.into_iter();
     let first = seeds.find(&mut fails)?;
-    let near = seeds.take(NEAR).filter(fails);
+    let near = seeds.take(EXTRA_SEEDS).filter(fails);
     let mut budget = MAX_EVENTS;
-    let shrunk = std::iter::once(first).chain(near).take(TRIED).filter_map(|seed| {
+    let shrunk = std::iter::once(first).chain(near).take(MAX_SEEDS_SHRUNK).filter_map(|seed| {
         if budget == 0 {
             return None;
         }
@@ -446,7 +446,7 @@ mod tests {
                     kind: None,
                     tries: 0,
                     budget: 0,
-                    is_out: false,
+                    is_exhausted: false,
                 };
                 assert!(again.failing(&shrunk.spec).is_some(), "{what}");
             }

@@ -29,7 +29,7 @@ pub const MAX_STATES: usize = 200_000;
 /// run.
 const MAX_PLAYED: usize = 6_000;
 /// The number of moves above which a failed replay is attributed to the engine's event limit.
-const SURELY_PLAYED: usize = 1_000;
+const ALWAYS_REPLAYABLE: usize = 1_000;
 
 /// The solver's result. [`Solving::sentence`] describes it for the learner.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -122,7 +122,7 @@ impl Solver {
         let position = self.position(board).filter(|_| self.0.has_at_end())?;
         let Ending::Fails { rest, close } = self.0.ending(&position) else { return None };
         let is_sure = close == FailureEnding::Halt || UndecidedReason::of_inputs(&self.0).is_none();
-        played(&self.0, (board, &position), &[], &rest, close).filter(|_| is_sure)
+        replay_on_engine(&self.0, (board, &position), &[], &rest, close).filter(|_| is_sure)
     }
 
     /// Returns whether the solver considers the board's position failed and, if not, its legal moves. Tests
@@ -133,12 +133,12 @@ impl Solver {
             return Some((true, Vec::new()));
         }
         let choices = choices(&self.0, &position, Timing::Exact);
-        let moves = choices.into_iter().map(|it| offer(&self.0, &position, it, board));
+        let moves = choices.into_iter().map(|it| board_move(&self.0, &position, it, board));
         Some((false, moves.collect::<Option<_>>()?))
     }
 
     /// Plays `games` games of uniformly random legal moves, and returns how many make the program fail.
-    pub fn blind_wins(&self, games: usize) -> usize {
+    pub fn random_wins(&self, games: usize) -> usize {
         let cause = Cause { from: NodeId(0), to: NodeId(0), nth: 0, copy: 0, hop: 0 };
         let mut draw = Chance::new(Seed(1), "puzzle").draw("move", cause);
         let start = self.0.start();
@@ -198,7 +198,7 @@ impl Solving {
     fn own_limit(&self) -> Limit {
         let (moves, Limit { rings, deliveries }) = (self.board.moves(), self.pass.limit);
         let with_made = |limit: Option<u8>, verb: MoveKind| {
-            Some(limit?.saturating_add(moves.iter().filter(|it| it.verb() == verb).count() as u8))
+            Some(limit?.saturating_add(moves.iter().filter(|it| it.kind() == verb).count() as u8))
         };
         Limit { rings: with_made(rings, MoveKind::Ring), deliveries: with_made(deliveries, MoveKind::Deliver) }
     }
@@ -280,7 +280,7 @@ impl Solving {
             return Some(self.undecided(UndecidedReason::TooLong(length)));
         }
         self.is_shortest = rest.is_empty() && !self.pass.is_series();
-        match played(&self.games, (&self.board, start), &way, &rest, close) {
+        match replay_on_engine(&self.games, (&self.board, start), &way, &rest, close) {
             Some(found) if close == FailureEnding::Halt => {
                 // Moves beyond the search's own limit may still be within the game's budget.
                 let (moves, mut game) = ([&found.moves[..], &found.rest].concat(), self.board.clone());
@@ -293,7 +293,7 @@ impl Solving {
                 self.has_unplayable = true;
                 self.begin(Pass { timing: Timing::Exact, ..self.pass })
             }
-            None if length > SURELY_PLAYED => Some(self.undecided(UndecidedReason::TooLong(length))),
+            None if length > ALWAYS_REPLAYABLE => Some(self.undecided(UndecidedReason::TooLong(length))),
             _ => Some(self.undecided(UndecidedReason::Differs)),
         }
     }
@@ -373,7 +373,7 @@ impl Solving {
 
 /// Replays the moves in `way` and `rest` on the engine, and returns them as board moves if the failure is
 /// reproduced.
-fn played(
+fn replay_on_engine(
     games: &Games,
     (board, start): (&Board, &Position),
     way: &[Choice],
@@ -385,11 +385,11 @@ fn played(
     (position.left.deliveries, position.left.rings) = (None, None);
     ahead.lift_limits();
     for choice in way.iter().chain(rest) {
-        ahead.play(offer(games, &position, *choice, &ahead)?).ok()?;
+        ahead.play(board_move(games, &position, *choice, &ahead)?).ok()?;
         position = games.next(&position, *choice);
     }
     ahead.end(close);
-    ahead.harm()?;
+    ahead.failed_assertion()?;
     let mut moves = ahead.moves().split_off(board.columns().len());
     let rest = moves.split_off(way.len().min(MAX_MOVES.saturating_sub(board.columns().len())));
     Some(Continuation { moves, rest, close })
@@ -402,7 +402,7 @@ fn choices(games: &Games, position: &Position, timing: Timing) -> Vec<Choice> {
 }
 
 /// Returns the board move that corresponds to a solver move, if it is legal.
-fn offer(games: &Games, position: &Position, choice: Choice, board: &Board) -> Option<Move> {
+fn board_move(games: &Games, position: &Position, choice: Choice, board: &Board) -> Option<Move> {
     let key = games.key(position, choice);
-    board.offers().into_iter().find(|offer| offer.verb() == key.verb && board.key(*offer) == key)
+    board.legal_moves().into_iter().find(|offer| offer.kind() == key.kind && board.key(*offer) == key)
 }

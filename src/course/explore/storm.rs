@@ -53,17 +53,17 @@ pub(crate) struct Storm<'a> {
     pub(crate) kinds: &'a [String],
     /// The interval in which faults occur. By its end, partitions are healed and nodes restarted, except
     /// after [`Hazard::CrashStop`].
-    pub(crate) stretch: Range<TrueTime>,
+    pub(crate) interval: Range<TrueTime>,
     /// The normal one-way latency of a message.
     pub(crate) delay: Duration,
     /// The time unit by which fault durations are scaled.
     pub(crate) unit: Duration,
     /// The maximum delay that one fault adds to a message.
-    pub(crate) most_lag: Duration,
+    pub(crate) max_lag: Duration,
 }
 
 /// Selects the kinds of fault that are active for `seed`. Each allowed kind is chosen with probability 1/3.
-pub(crate) fn acting(allowed: &[StormFaultKind], seed: Seed) -> Vec<StormFaultKind> {
+pub(crate) fn active_kinds(allowed: &[StormFaultKind], seed: Seed) -> Vec<StormFaultKind> {
     allowed.iter().copied().filter(|hazard| stream(seed, "acts", *hazard as u64).below(3) == 0).collect()
 }
 
@@ -116,22 +116,22 @@ impl Storm<'_> {
         let mut draw = stream(run.seed, "rates", 0);
         let rates = [StormFaultKind::Loss, StormFaultKind::Copies, StormFaultKind::Delay]
             .map(|hazard| pick(&mut draw, &[10, 30]) * PERCENT * i64::from(acting.contains(&hazard)));
-        let lag = self.units(pick(&mut draw, &[3, 10, 30])).min(self.most_lag);
+        let lag = self.units(pick(&mut draw, &[3, 10, 30])).min(self.max_lag);
         let mut settings = run.settings().clone();
         break_reliable(&mut settings, rates, lag);
         run.set(settings).expect("the shares are below one, and a lag is from a millisecond to minutes");
     }
 
     fn plans(&self, hazard: StormFaultKind, draw: &mut Draw) -> Vec<PlannedFault> {
-        let throughout = |fault| PlannedFault { from: self.stretch.start, until: self.stretch.end, fault };
+        let throughout = |fault| PlannedFault { from: self.interval.start, until: self.interval.end, fault };
         match hazard {
             StormFaultKind::Loss | StormFaultKind::Copies | StormFaultKind::Delay => Vec::new(),
             StormFaultKind::SlowKinds => {
-                let most = self.units(20).min(self.most_lag);
+                let max = self.units(20).min(self.max_lag);
                 let slow = |kind: &String| PlannedFaultKind::Slow {
                     kind: kind.clone(),
-                    least: Duration(most.0 / 2),
-                    most,
+                    least: Duration(max.0 / 2),
+                    most: max,
                 };
                 self.kinds
                     .iter()
@@ -142,16 +142,16 @@ impl Storm<'_> {
                     .collect()
             }
             StormFaultKind::Stragglers => {
-                let most = Duration(self.delay.0 * pick(draw, &[6, 12, 12])).min(self.most_lag);
-                vec![throughout(PlannedFaultKind::Stragglers { most })]
+                let max = Duration(self.delay.0 * pick(draw, &[6, 12, 12])).min(self.max_lag);
+                vec![throughout(PlannedFaultKind::Stragglers { most: max })]
             }
             StormFaultKind::Partitions => {
                 let longest = pick(draw, &[15, 45]);
-                self.in_stretches(draw, (1, longest), |draw| self.partition(draw))
+                self.in_intervals(draw, (1, longest), |draw| self.partition(draw))
             }
             // Isolate the node at its broadcast, just after the broadcast arrives, or just after the replies
             // do.
-            StormFaultKind::Ambush => self.in_stretches(draw, (10, 35), |draw| {
+            StormFaultKind::Ambush => self.in_intervals(draw, (10, 35), |draw| {
                 Some(PlannedFaultKind::Ambush { after: Duration(self.delay.0 * pick(draw, &[0, 0, 5, 9]) / 4) })
             }),
             StormFaultKind::Crashes => self.crashes(draw),
@@ -162,8 +162,8 @@ impl Storm<'_> {
                     let node = living.swap_remove(draw.below(living.len() as u64) as usize);
                     // Include time zero: a handler that sends at start-up can be interrupted only by a crash
                     // armed from the start.
-                    let length = self.stretch.end.since(self.stretch.start).0 * pick(draw, &[0, 1, 4, 4]) / 4;
-                    self.crash(node, self.stretch.start + Duration(draw.below(length)), None, draw)
+                    let length = self.interval.end.since(self.interval.start).0 * pick(draw, &[0, 1, 4, 4]) / 4;
+                    self.crash(node, self.interval.start + Duration(draw.below(length)), None, draw)
                 };
                 (0..victims).map(stop).collect()
             }
@@ -172,16 +172,16 @@ impl Storm<'_> {
 
     /// Divides the fault period into consecutive intervals of random length, and plans at most one fault for
     /// each. The bounds on the length are in multiples of `self.unit`.
-    pub(crate) fn in_stretches(
+    pub(crate) fn in_intervals(
         &self,
         draw: &mut Draw,
-        (least, most): (u64, u64),
+        (min, max): (u64, u64),
         fault: impl Fn(&mut Draw) -> Option<PlannedFaultKind>,
     ) -> Vec<PlannedFault> {
-        let (mut plans, mut from) = (Vec::new(), self.stretch.start);
-        while from < self.stretch.end && plans.len() < MAX_PLANS {
-            let until = (from + Duration(draw.between(self.units(least).0, self.units(most).0)))
-                .min(self.stretch.end);
+        let (mut plans, mut from) = (Vec::new(), self.interval.start);
+        while from < self.interval.end && plans.len() < MAX_PLANS {
+            let until = (from + Duration(draw.between(self.units(min).0, self.units(max).0)))
+                .min(self.interval.end);
             plans.extend(fault(draw).map(|fault| PlannedFault { from, until, fault }));
             from = until;
         }
@@ -203,16 +203,16 @@ impl Storm<'_> {
 
     fn crashes(&self, draw: &mut Draw) -> Vec<PlannedFault> {
         let (every, longest) = (self.units(pick(draw, &[15, 50])), self.units(pick(draw, &[1, 15])));
-        let (mut plans, mut from) = (Vec::new(), self.stretch.start);
+        let (mut plans, mut from) = (Vec::new(), self.interval.start);
         loop {
             from = from + Duration(draw.exponential(every.0));
-            if from >= self.stretch.end || plans.len() >= MAX_PLANS {
+            if from >= self.interval.end || plans.len() >= MAX_PLANS {
                 return plans;
             }
             let down = Some(Duration(draw.between(1, longest.0)));
             if draw.below(6) == 0 {
                 let crash = |node| PlannedFaultKind::Crash { node, sends: None, down };
-                let until = self.stretch.end;
+                let until = self.interval.end;
                 plans.extend(NodeId::first(self.nodes).map(|node| PlannedFault {
                     from,
                     until,
@@ -228,7 +228,7 @@ impl Storm<'_> {
     /// two sends.
     fn crash(&self, node: NodeId, from: TrueTime, down: Option<Duration>, draw: &mut Draw) -> PlannedFault {
         let sends = (draw.below(2) == 0).then(|| draw.below(self.nodes as u64 - 1) as u16);
-        PlannedFault { from, until: self.stretch.end, fault: PlannedFaultKind::Crash { node, sends, down } }
+        PlannedFault { from, until: self.interval.end, fault: PlannedFaultKind::Crash { node, sends, down } }
     }
 
     pub(crate) fn node(&self, draw: &mut Draw) -> NodeId {

@@ -44,7 +44,7 @@ pub struct Sweep {
     /// The engine of the most recent run, which the next run reuses.
     engine: Option<Engine>,
     /// The cached verdicts of a run that used no randomness, and so apply to every seed.
-    of_every_seed: Option<Vec<Finding>>,
+    seed_independent_findings: Option<Vec<Finding>>,
     tallies: Vec<Tally>,
 }
 
@@ -53,22 +53,22 @@ impl Sweep {
     pub fn new(spec: RunSpec) -> Self {
         let claims: Vec<&'static Claim> = spec.scene.claims.iter().collect();
         let tallies = vec![Tally::default(); claims.len()];
-        Self { spec, claims, until: None, engine: None, of_every_seed: None, tallies }
+        Self { spec, claims, until: None, engine: None, seed_independent_findings: None, tallies }
     }
 
     /// Creates a sweep that checks only `claim`. If `until` is given, runs stop at that time at the latest.
     pub fn of_claim(spec: RunSpec, claim: &'static Claim, until: Option<Duration>) -> Self {
         let tallies = vec![Tally::default()];
-        Self { spec, claims: vec![claim], until, engine: None, of_every_seed: None, tallies }
+        Self { spec, claims: vec![claim], until, engine: None, seed_independent_findings: None, tallies }
     }
 
     /// Runs `seed` to its end, and counts and returns the verdict of each claim.
     pub fn run(&mut self, seed: Seed) -> Vec<Finding> {
         self.spec.seed = seed;
         let asked = times_asked();
-        let findings = self.of_every_seed.take().unwrap_or_else(|| self.find());
+        let findings = self.seed_independent_findings.take().unwrap_or_else(|| self.execute_current_seed());
         if times_asked() == asked {
-            self.of_every_seed = Some(findings.clone());
+            self.seed_independent_findings = Some(findings.clone());
         }
         for (tally, finding) in self.tallies.iter_mut().zip(&findings) {
             tally.add(seed, finding.verdict);
@@ -77,7 +77,7 @@ impl Sweep {
     }
 
     /// Executes the run for the current seed, and returns the verdict of each claim.
-    fn find(&mut self) -> Vec<Finding> {
+    fn execute_current_seed(&mut self) -> Vec<Finding> {
         let mut engine = match self.engine.take() {
             Some(last) => last.start_anew(self.spec.seed),
             None => self.start(),
@@ -124,7 +124,7 @@ impl Sweep {
 
     /// Returns whether the run is known to use no randomness, so that its result is reused for every seed.
     pub fn is_made_once(&self) -> bool {
-        self.of_every_seed.is_some()
+        self.seed_independent_findings.is_some()
     }
 
     /// Returns the engine at the end of the last executed run. If one run stands for all seeds, it keeps its
@@ -141,7 +141,7 @@ mod tests {
     use lightcone_engine::sim::{Act, Action, Settings, Tape};
 
     /// Returns a run of `scene` with all faults enabled, so that the seed matters, and with one manual crash.
-    fn wild(scene: &'static scenes::Scene) -> RunSpec {
+    fn with_all_faults(scene: &'static scenes::Scene) -> RunSpec {
         let mut settings = Settings::default();
         settings.assume.extend(lightcone_faults::ALL.iter().map(|entry| (entry.id.to_owned(), false)));
         let crash = Action { after_turn: 3, act: Act::Crash(lightcone_engine::base::NodeId(1)) };
@@ -152,11 +152,11 @@ mod tests {
     #[test]
     fn sweep_runs_match_fresh_runs_with_the_same_seed() {
         for scene in scenes::ALL {
-            let mut sweep = Sweep::new(wild(scene));
+            let mut sweep = Sweep::new(with_all_faults(scene));
             let mut hashes = Vec::new();
             for seed in [5, 6, 5] {
                 let found = sweep.run(Seed(seed));
-                let mut spec = wild(scene);
+                let mut spec = with_all_faults(scene);
                 spec.seed = Seed(seed);
                 let mut fresh = spec.start();
                 let ended = loop {

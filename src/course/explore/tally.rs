@@ -86,8 +86,8 @@ impl Tally {
             }
             Scope::ThisRun | Scope::EveryRun => Judgement::Holds,
             Scope::Rate(_) if self.runs() < 2 => Judgement::NotJudged,
-            Scope::Rate(least) => {
-                let asked = u128::from(least.millionths()) * u128::from(self.runs());
+            Scope::Rate(min) => {
+                let asked = u128::from(min.millionths()) * u128::from(self.runs());
                 match u128::from(self.held) * 1_000_000 >= asked {
                     true => Judgement::Holds,
                     false => Judgement::Broken,

@@ -5,7 +5,7 @@ use lightcone_engine::base::{Duration, NodeId, TrueTime, WallReading};
 use lightcone_engine::sim::{Act, Action, Engine, NodeStatus};
 
 use super::block::{BlockError, NO_LINE};
-use super::quantity::{length_of, time};
+use super::quantity::{parse_duration, time};
 use super::reader::Reader;
 use super::{Moment, Until, treason};
 use crate::scenes::by_hand::{self, LinkChange};
@@ -26,19 +26,19 @@ enum Move {
 
 /// A timed intervention, with the line of the lesson block that specifies it.
 struct Timed {
-    place: usize,
+    index: usize,
     at: TrueTime,
     what: Move,
 }
 
 /// Returns whether the value of a `set` line is an intervention rather than a parameter assignment.
 pub(super) fn is_act(set: &str) -> bool {
-    ["at ", "drop ", "delay "].iter().any(|word| set.starts_with(word)) || treason::is_plan(set)
+    ["at ", "drop ", "delay "].iter().any(|word| set.starts_with(word)) || treason::is_traitor_setting(set)
 }
 
 /// Parses interventions and adds them to `run`. Each is given as its line offset and its text.
 pub(super) fn add(run: &mut RunSpec, acts: &[(usize, &str)]) -> Result<(), BlockError> {
-    add_behind(run, Vec::new(), Vec::new(), acts)
+    add_after_inherited(run, Vec::new(), Vec::new(), acts)
 }
 
 /// Copies the interventions of `own` to `run` where possible, keeping their times and target messages, and
@@ -51,17 +51,17 @@ pub(super) fn repeat(own: &RunSpec, run: &mut RunSpec, acts: &[(usize, &str)]) -
             Act::Drop(_) | Act::Delay(..) | Act::Duplicate(_) => on_messages.push((NO_LINE, act.clone())),
             _ => {
                 while engine.turns() < *after_turn && engine.step().is_ok() {}
-                timed.push(Timed { place: NO_LINE, at: engine.now(), what: Move::Act(act.clone()) });
+                timed.push(Timed { index: NO_LINE, at: engine.now(), what: Move::Act(act.clone()) });
             }
         }
     }
     run.tape = own.tape.treason();
-    add_behind(run, timed, on_messages, acts)
+    add_after_inherited(run, timed, on_messages, acts)
 }
 
 /// Adds `acts` to `run` after the inherited interventions in `timed` and `on_messages`. Inherited ones have
 /// no source line, and may fail silently.
-fn add_behind(
+fn add_after_inherited(
     run: &mut RunSpec,
     mut timed: Vec<Timed>,
     mut on_messages: Vec<(usize, Act)>,
@@ -72,17 +72,17 @@ fn add_behind(
     }
     let reader = Reader::new(run);
     let acts = treason::add(run, &reader, acts)?;
-    for &(place, text) in acts.iter().filter(|(_, text)| text.starts_with("at ")) {
-        let (at, what) = read(&reader, text).map_err(|why| (place, why))?;
-        timed.insert(timed.partition_point(|other| other.at <= at), Timed { place, at, what });
+    for &(index, text) in acts.iter().filter(|(_, text)| text.starts_with("at ")) {
+        let (at, what) = read(&reader, text).map_err(|why| (index, why))?;
+        timed.insert(timed.partition_point(|other| other.at <= at), Timed { index, at, what });
     }
     let bare = run.clone();
     // Each message is looked up in the run with the preceding acts applied. A timed act may be impossible
     // until all acts are known, so its error is deferred.
     let mut refused = record(run, &bare, &timed, &on_messages);
-    for &(place, text) in acts.iter().filter(|(_, text)| !text.starts_with("at ")) {
-        let act = on_message(run, &reader, text).map_err(|why| refused.take().unwrap_or((place, why)))?;
-        on_messages.push((place, act));
+    for &(index, text) in acts.iter().filter(|(_, text)| !text.starts_with("at ")) {
+        let act = on_message(run, &reader, text).map_err(|why| refused.take().unwrap_or((index, why)))?;
+        on_messages.push((index, act));
         refused = record(run, &bare, &timed, &on_messages);
     }
     refused.map_or(Ok(()), Err)
@@ -93,7 +93,7 @@ fn on_message(run: &RunSpec, reader: &Reader, text: &str) -> Result<Act, String>
     let (verb, rest) = text.split_once(' ').unwrap_or_default();
     let delay: Option<(&str, Duration)> = rest
         .rsplit_once(" by ")
-        .and_then(|(send, by)| Some((send, length_of(by)?)))
+        .and_then(|(send, by)| Some((send, parse_duration(by)?)))
         .filter(|_| verb == "delay");
     if verb == "delay" && delay.is_none() {
         return Err(format!("{rest:?} has no duration; end it with `by 300 ms`"));
@@ -125,7 +125,7 @@ fn read(reader: &Reader, text: &str) -> Result<(TrueTime, Move), String> {
     let words: Vec<&str> = words.iter().skip(1).map(String::as_str).collect();
     let no_act = || format!("{text:?} is not an act; {FORMS}");
     let (at, words) = match &words[..] {
-        [length, rest @ ..] if length_of(length).is_some() => (time(length)?, rest),
+        [length, rest @ ..] if parse_duration(length).is_some() => (time(length)?, rest),
         [number, unit, rest @ ..] => (time(&format!("{number} {unit}"))?, rest),
         _ => return Err(no_act()),
     };
@@ -167,10 +167,10 @@ fn record(run: &mut RunSpec, bare: &RunSpec, timed: &[Timed], on_messages: &[(us
     recorder.act_on_messages();
     let mut refused = None;
     for timed in timed {
-        if let Err(why) = recorder.carry_out(timed)
-            && timed.place != NO_LINE
+        if let Err(why) = recorder.execute(timed)
+            && timed.index != NO_LINE
         {
-            refused = refused.or(Some((timed.place, format!("at {}: {why}", timed.at.since_epoch()))));
+            refused = refused.or(Some((timed.index, format!("at {}: {why}", timed.at.since_epoch()))));
         }
     }
     while !recorder.waiting.is_empty() && recorder.step() {}
@@ -226,7 +226,7 @@ impl Recorder {
         Ok(())
     }
 
-    fn carry_out(&mut self, timed: &Timed) -> Result<(), String> {
+    fn execute(&mut self, timed: &Timed) -> Result<(), String> {
         self.run_to(timed.at)?;
         let acts = match &timed.what {
             Move::Act(act) => vec![act.clone()],

@@ -22,7 +22,7 @@ const TASK_KEYS: &str = "scene asked before until caption board search finds sea
                          controls range by tap flip matrix answer solved hint miss shows otherwise";
 
 /// The highlighting keys, which apply to one beat and are not inherited by the next.
-const POINTERS: [&str; 4] = ["ring", "spotlight", "select", "about"];
+const HIGHLIGHT_KEYS: [&str; 4] = ["ring", "spotlight", "select", "about"];
 
 /// The keys specific to beats. In a `run` block they are invalid or have a different meaning.
 const OWN_KEYS: [&str; 4] = ["to", "from", "appears", "shows"];
@@ -62,7 +62,7 @@ impl Beat {
 
 /// An unparsed beat: its sentence, its line offset in the block, and its `key: value` lines.
 struct RawBeat<'t> {
-    place: usize,
+    index: usize,
     sentence: &'t str,
     lines: Vec<Line<'t>>,
 }
@@ -83,7 +83,7 @@ pub(super) fn read(
     for written in split(block, bad) {
         let is_changed = replace_lines(&mut lines, &written, of_step, bad);
         if is_changed || picture.is_none() {
-            let (all, known) = ([&lines[..], &[(written.place, "until", "the end")]].concat(), bad.len());
+            let (all, known) = ([&lines[..], &[(written.index, "until", "the end")]].concat(), bad.len());
             let read =
                 moment::moment(own.clone(), &all, false, &[], bad).map_err(|mistake| bad.push(mistake));
             // Stop here, because later beats would inherit the line and repeat the error.
@@ -114,15 +114,15 @@ fn is_of_task(key: &str) -> bool {
 
 fn split<'t>(block: &'t str, bad: &mut Vec<BlockError>) -> Vec<RawBeat<'t>> {
     let mut all: Vec<RawBeat<'t>> = Vec::new();
-    for (place, line) in block.lines().enumerate().filter(|(_, line)| !line.trim().is_empty()) {
+    for (index, line) in block.lines().enumerate().filter(|(_, line)| !line.trim().is_empty()) {
         let pair = split_key(line).map(|(key, value)| (key.trim(), value.trim()));
-        let mut refuse = |why: &str| bad.push((place, why.to_owned()));
+        let mut refuse = |why: &str| bad.push((index, why.to_owned()));
         match (line.starts_with(char::is_whitespace), pair, all.last_mut()) {
             (false, Some((key, _)), _) if OWN_KEYS.contains(&key) || key == "set" => {
                 refuse("this line would be shown as a sentence; indent it below its beat's sentence");
             }
-            (false, ..) => all.push(RawBeat { place, sentence: line.trim(), lines: Vec::new() }),
-            (true, Some((key, value)), Some(beat)) => beat.lines.push((place, key, value)),
+            (false, ..) => all.push(RawBeat { index, sentence: line.trim(), lines: Vec::new() }),
+            (true, Some((key, value)), Some(beat)) => beat.lines.push((index, key, value)),
             (true, ..) => {
                 refuse("write a beat's sentence on one unindented line, and indent `key: value` below it");
             }
@@ -130,7 +130,7 @@ fn split<'t>(block: &'t str, bad: &mut Vec<BlockError>) -> Vec<RawBeat<'t>> {
     }
     if let Some(extra) = all.get(MAX_BEATS) {
         bad.push((
-            extra.place,
+            extra.index,
             format!("a step can have at most {MAX_BEATS} beats; split it into two steps"),
         ));
     }
@@ -148,9 +148,9 @@ fn replace_lines<'t>(
 ) -> bool {
     let before = lines.len();
     lines.retain(|(_, key, _)| {
-        !POINTERS.contains(key) && beat.lines.iter().all(|own| family(own.1) != family(key))
+        !HIGHLIGHT_KEYS.contains(key) && beat.lines.iter().all(|own| family(own.1) != family(key))
     });
-    lines.iter_mut().for_each(|line| line.0 = beat.place);
+    lines.iter_mut().for_each(|line| line.0 = beat.index);
     let kept = lines.len();
     for &(place, key, value) in beat.lines.iter().filter(|line| !OWN_KEYS.contains(&line.1)) {
         match value {
@@ -209,12 +209,12 @@ impl RawBeat<'_> {
             choices: Vec::new(),
             moment: Some(Moment { asked_at: Some(from), until, shows, ..moment.clone() }),
             exercise: None,
-            result: reader.sentence(self.sentence).map_err(|why| (self.place, why))?,
+            result: reader.sentence(self.sentence).map_err(|why| (self.index, why))?,
             answer: Said::default(),
         };
         Ok(Beat {
             staged: StagedStep { kind: StepKind::Question, step, staging: staging.clone(), figure: None },
-            line: first_line + self.place,
+            line: first_line + self.index,
             keys: self.lines.iter().map(|line| (line.1.to_owned(), line.2.to_owned())).collect(),
             is_continued: before.is_some_and(|last| last.look.window == moment.look.window),
             facts,

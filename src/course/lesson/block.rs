@@ -29,11 +29,11 @@ pub(super) fn lines(block: &str) -> Result<Vec<Line<'_>>, BlockError> {
 /// Returns the `key: value` lines of a block, and an error for each malformed line.
 pub(super) fn lines_and_mistakes(block: &str) -> (Vec<Line<'_>>, Vec<BlockError>) {
     let (mut lines, mut bad) = (Vec::new(), Vec::new());
-    for (place, line) in block.lines().map(str::trim).enumerate().filter(|(_, line)| !line.is_empty()) {
+    for (index, line) in block.lines().map(str::trim).enumerate().filter(|(_, line)| !line.is_empty()) {
         match split_key(line) {
-            Some((key, value)) => lines.push((place, key.trim(), value.trim())),
+            Some((key, value)) => lines.push((index, key.trim(), value.trim())),
             None => bad.push((
-                place,
+                index,
                 format!("{line:?} is not a setting of the run; write `key: value` with one of {KEYS}"),
             )),
         }

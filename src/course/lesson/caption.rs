@@ -40,7 +40,7 @@ impl StepCaption {
                 .split(';')
                 .map(|it| condition(reader, it.trim()))
                 .collect::<Result<_, _>>()?,
-            text: reader.said(text)?,
+            text: reader.template(text)?,
         })
     }
 

@@ -1,7 +1,7 @@
 //! A programming challenge used as a lesson goal, with its starter code, seed and target score (par).
 //! `crate::challenge` judges the submitted programs.
 
-use super::quantity::{length_of, scaled};
+use super::quantity::{parse_duration, parse_scaled};
 use super::{Fact, Moment};
 use crate::challenge::{Score, Workload};
 use crate::scenes::{RunSpec, sandbox};
@@ -21,18 +21,18 @@ impl Challenge {
     /// Returns the run for submitting the program `text`, or `None` if its header differs from the starter
     /// code's.
     pub fn run_of(&self, text: &str) -> Option<RunSpec> {
-        self.given.clone().with_program(text).ok().filter(|_| keeps_header(self.first_text(), text))
+        self.given.clone().with_program(text).ok().filter(|_| keeps_header(self.starter_code(), text))
     }
 
     /// Returns the starter code.
-    pub fn first_text(&self) -> &str {
+    pub fn starter_code(&self) -> &str {
         self.given.program().unwrap_or_default()
     }
 
     /// Returns whether the starter code's header selects specific faults, instead of all those of the
     /// workload.
     pub fn names_faults(&self) -> bool {
-        sandbox::header(self.first_text()).is_some_and(|lines| lines.iter().any(|(key, _)| key == "faults"))
+        sandbox::header(self.starter_code()).is_some_and(|lines| lines.iter().any(|(key, _)| key == "faults"))
     }
 }
 
@@ -75,8 +75,8 @@ pub(super) fn par(workload: &Workload, text: &str) -> Option<Score> {
         None => (time, None),
     };
     let (number, unit) = messages.trim().split_once(char::is_whitespace)?;
-    let tenths = u32::try_from(scaled(number, 10)?).ok().filter(|_| unit.trim().starts_with("message"))?;
-    let nanos = length_of(time.trim())?.0;
+    let tenths = u32::try_from(parse_scaled(number, 10)?).ok().filter(|_| unit.trim().starts_with("message"))?;
+    let nanos = parse_duration(time.trim())?.0;
     let ms = u32::try_from(nanos / 1_000_000).ok().filter(|_| nanos % 1_000_000 == 0)?;
     Some(Score { tenths, ms, bytes, is_per_change: workload.is_per_change() })
 }

@@ -63,8 +63,8 @@ impl Figure {
     }
 
     /// Renders a text template as HTML, filling its placeholders from the figure.
-    pub fn html(&self, said: &Said) -> String {
-        self.with_evidence(|evidence| said.html(evidence))
+    pub fn html(&self, template: &Said) -> String {
+        self.with_evidence(|evidence| template.html(evidence))
     }
 
     /// Calls `read` with the figure wrapped as `Evidence`, so that assertions and measures can be evaluated

@@ -78,7 +78,7 @@ impl Glossary {
     fn longest(&self, text: &str) -> Option<(usize, &Entry)> {
         let forms = self.entries.iter().flat_map(|entry| entry.forms.iter().map(move |form| (form, entry)));
         forms
-            .filter_map(|(form, entry)| Some((length_of(form, text)?, entry)))
+            .filter_map(|(form, entry)| Some((match_length(form, text)?, entry)))
             .max_by_key(|(length, _)| *length)
     }
 }
@@ -89,13 +89,13 @@ fn is_word(letter: char) -> bool {
 
 /// Returns the length in bytes of the match if `text` starts with the whole word `form`. An initial capital
 /// and a plural "s" are allowed.
-fn length_of(form: &str, text: &str) -> Option<usize> {
+fn match_length(form: &str, text: &str) -> Option<usize> {
     let mut rest = text;
-    for (place, wanted) in form.chars().enumerate() {
+    for (index, wanted) in form.chars().enumerate() {
         rest = match wanted {
             ' ' => rest.strip_prefix([' ', '\n']),
             '>' => rest.strip_prefix("&gt;"),
-            _ if place == 0 => rest.strip_prefix([wanted, wanted.to_ascii_uppercase()]),
+            _ if index == 0 => rest.strip_prefix([wanted, wanted.to_ascii_uppercase()]),
             _ => rest.strip_prefix(wanted),
         }?;
     }
@@ -110,7 +110,7 @@ mod tests {
     const TEXT: &str = "# Glossary\n\n- **clock**: Tells \"time\" <b>.\n- **vector clock**: Counts.\n- **retry**, retries: Again.\n";
 
     fn terms(html: &str) -> Vec<&str> {
-        Glossary::parse(TEXT).find(html).into_iter().map(|(place, _)| &html[place]).collect()
+        Glossary::parse(TEXT).find(html).into_iter().map(|(index, _)| &html[index]).collect()
     }
 
     #[test]

@@ -25,7 +25,7 @@ pub struct StepIds {
     /// The lesson's retired goals, whose IDs now refer to the steps that replaced them.
     retired: Vec<&'static Retired>,
     /// The IDs of the lesson's retired and moved steps, each with the address to which it redirects.
-    gone: Vec<(&'static str, Address)>,
+    redirects: Vec<(&'static str, Address)>,
     lesson: String,
 }
 
@@ -40,9 +40,9 @@ impl StepIds {
         }
         // Do not redirect a step that still exists, as it may in a teacher's copy of a released lesson.
         let is_gone = |(of, id): Address| of == lesson && own.iter().all(|own| own != id);
-        let gone = retired::steps().chain(retired::moves()).filter(|(from, _)| is_gone(*from));
-        let gone = gone.map(|((_, id), to)| (id, to)).collect();
-        Self { own, released, retired: retired::of_lesson(lesson).collect(), gone, lesson: lesson.to_owned() }
+        let redirects = retired::steps().chain(retired::moves()).filter(|(from, _)| is_gone(*from));
+        let redirects = redirects.map(|((_, id), to)| (id, to)).collect();
+        Self { own, released, retired: retired::of_lesson(lesson).collect(), redirects, lesson: lesson.to_owned() }
     }
 
     /// Creates the IDs `1`, `2` and so on for `steps` steps that have no explicit IDs.
@@ -57,10 +57,10 @@ impl StepIds {
 
     /// Returns the stable number of the step at the given index. Steps keep their originally released
     /// numbers, and newer steps are numbered after those.
-    pub fn number(&self, place: usize) -> usize {
+    pub fn number(&self, index: usize) -> usize {
         let released = |id: &String| self.released.iter().position(|known| known == id);
-        let added = || self.own.iter().take(place).filter(|id| released(id).is_none()).count();
-        1 + self.own.get(place).and_then(released).unwrap_or_else(|| self.released.len() + added())
+        let added = || self.own.iter().take(index).filter(|id| released(id).is_none()).count();
+        1 + self.own.get(index).and_then(released).unwrap_or_else(|| self.released.len() + added())
     }
 
     /// Returns the index of the step with the given ID or [number](Self::number). A retired goal's ID
@@ -92,7 +92,7 @@ impl StepIds {
     }
 
     fn leads_to(&self, name: &str) -> Option<Address> {
-        self.gone.iter().find(|(id, _)| *id == self.id_of(name)).map(|(_, to)| *to)
+        self.redirects.iter().find(|(id, _)| *id == self.id_of(name)).map(|(_, to)| *to)
     }
 
     /// Returns a step's index like [`place`](Self::place), but resolves a deleted step to the nearest
@@ -125,7 +125,7 @@ fn released_ids(lesson: &str) -> impl Iterator<Item = &'static str> {
 
 /// Returns the 1-based number that a step had when it was originally released, if any.
 pub(super) fn released_number((lesson, step): Address) -> Option<usize> {
-    released_ids(lesson).position(|id| id == step).map(|place| place + 1)
+    released_ids(lesson).position(|id| id == step).map(|index| index + 1)
 }
 
 /// Splits `Heading {#id}` into the heading and the ID, which must not be in `taken`. Without an ID, the
@@ -152,7 +152,7 @@ mod tests {
     use super::*;
 
     fn thruster(ids: &str) -> StepIds {
-        StepIds { gone: Vec::new(), ..StepIds::new("thruster", ids.split(' ').map(str::to_owned).collect()) }
+        StepIds { redirects: Vec::new(), ..StepIds::new("thruster", ids.split(' ').map(str::to_owned).collect()) }
     }
 
     // The released order is: silence, retry, keys, key-window, write-order, absolute, summary.

@@ -109,10 +109,10 @@ impl StagedLesson {
     /// Returns the kind of the step at the given index. It is computed on each call, because callers may
     /// modify the lesson's public fields.
     #[doc(hidden)]
-    pub fn kind(&self, place: usize) -> StepKind {
-        let Some(step) = self.lesson.steps.get(place) else { return StepKind::Text };
-        let has_figure = matches!(self.figures.get(place), Some(Some(_)));
-        StepKind::of(step, self.staging.get(place).unwrap_or(&Staging::default()), has_figure)
+    pub fn kind(&self, index: usize) -> StepKind {
+        let Some(step) = self.lesson.steps.get(index) else { return StepKind::Text };
+        let has_figure = matches!(self.figures.get(index), Some(Some(_)));
+        StepKind::of(step, self.staging.get(index).unwrap_or(&Staging::default()), has_figure)
     }
 
     /// Returns all steps in order, each with its kind, display settings and figure.

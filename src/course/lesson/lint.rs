@@ -29,7 +29,7 @@ use crate::scenes::{Evidence, RunSpec};
 const MAX_WORDS: usize = 60;
 
 /// The maximum number of alternatives suggested for an event that does not occur in a run.
-const MAX_OFFERED: usize = 12;
+const MAX_SUGGESTIONS: usize = 12;
 
 /// The English words for the numbers 0 to 10, indexed by value. Alternatives are separated by spaces.
 const NUMBERS: [&str; 11] =
@@ -67,40 +67,40 @@ pub fn lint_readable(
         report.add(problem);
     }
     let mut of_programs = Vec::new();
-    for (place, (step, source)) in staged.lesson.steps.iter().zip(&staged.sources).enumerate() {
+    for (index, (step, source)) in staged.lesson.steps.iter().zip(&staged.sources).enumerate() {
         let mut check = Check {
             step,
             source,
-            staging: &staged.staging[place],
+            staging: &staged.staging[index],
             unknown_labels: &unknown_labels,
             report: &mut report,
         };
         let has_task = source.legible == ParsedExtent::Task;
         if has_task {
-            check.form(&staged, place);
+            check.check_structure(&staged, index);
         }
-        check.ending(&staged, place);
-        check.beats(&staged.staging[place].beats);
-        if let Some((moment, spec)) = step.moment.as_ref().zip(staged.staging[place].instrument.as_ref()) {
+        check.ending(&staged, index);
+        check.beats(&staged.staging[index].beats);
+        if let Some((moment, spec)) = step.moment.as_ref().zip(staged.staging[index].instrument.as_ref()) {
             let unknown = Names::of(&moment.run).unknown_nodes(&moment.run, spec);
             unknown.into_iter().for_each(|why| check.error(source.line("picture"), why));
         }
         step.moment.iter().for_each(|moment| check.program(moment, &mut of_programs));
         if let Some(moment) = step.moment.as_ref().filter(|_| has_task) {
-            check.aids(moment, &staged.staging[place].aids);
-            check.captions(moment, &staged.staging[place].captions);
-            check.marks(moment, &staged.staging[place]);
+            check.aids(moment, &staged.staging[index].aids);
+            check.captions(moment, &staged.staging[index].captions);
+            check.marks(moment, &staged.staging[index]);
         }
-        match (&step.moment, &staged.figures[place]) {
+        match (&step.moment, &staged.figures[index]) {
             _ if source.legible == ParsedExtent::Labels => {}
-            (Some(moment), _) if staged.staging[place].finds.is_some() => {
-                check.search_task(moment, &staged.staging[place], search);
+            (Some(moment), _) if staged.staging[index].finds.is_some() => {
+                check.search_task(moment, &staged.staging[index], search);
             }
             (Some(moment), _) if moment.challenge().is_some() => {
-                check.challenge(moment, &staged.staging[place]);
+                check.challenge(moment, &staged.staging[index]);
             }
             (Some(moment), _) => {
-                if check.moment(moment) && !is_drawn(&staged, place) {
+                if check.moment(moment) && !is_drawn(&staged, index) {
                     let way_out = "change `window`, `lanes`, `only` or `without`";
                     check.error(
                         source.line("solved by"),
@@ -136,18 +136,18 @@ impl Check<'_> {
     }
 
     /// Performs the structural checks, which do not execute the step's run.
-    fn form(&mut self, staged: &StagedLesson, place: usize) {
+    fn check_structure(&mut self, staged: &StagedLesson, index: usize) {
         let (step, source) = (self.step, self.source);
-        if staged.ids.all()[place].starts_with(|it: char| it.is_ascii_digit()) {
+        if staged.ids.all()[index].starts_with(|it: char| it.is_ascii_digit()) {
             self.warn(source.heading, "the step has no id, so links and progress break when it moves; end its heading with one, such as `{#first-try}`");
         }
         let moment = step.moment.as_ref();
         if moment.filter(|it| it.challenge().is_none()).is_some_and(|it| {
-            it.solution.is_some() && (staged.staging[place].hints.is_empty() || it.miss.is_empty())
+            it.solution.is_some() && (staged.staging[index].hints.is_empty() || it.miss.is_empty())
         }) {
             self.warn(source.line("solved by"), "a goal should have a `hint:` and a `miss:` line");
         }
-        let offered = &staged.staging[place].by_hand;
+        let offered = &staged.staging[index].by_hand;
         if let Some(why) =
             moment.filter(|it| it.beat.is_none()).and_then(|it| acts::why_not_by_hand(it, offered))
         {
@@ -193,7 +193,7 @@ impl Check<'_> {
         let source = self.source;
         let asked = moment.reach_question();
         if let (None, Some(until)) = (&asked, &moment.asked_at) {
-            let why = never(until, moment.before.as_ref().unwrap_or(&moment.run));
+            let why = why_unreached(until, moment.before.as_ref().unwrap_or(&moment.run));
             self.error(source.line("asked at"), format!("the run {why}"));
         }
         for (pick, line) in moment.picks.iter().zip(source.lines("pick")) {
@@ -207,7 +207,7 @@ impl Check<'_> {
         }
         let run = moment.solution.as_ref().unwrap_or(&moment.run);
         let Some(reached) = moment.until.reach(run) else {
-            let why = never(&moment.until, run);
+            let why = why_unreached(&moment.until, run);
             match moment.solution {
                 Some(_) => self.error(
                     source.line("solved by"),
@@ -227,7 +227,7 @@ impl Check<'_> {
             let line = source.line(&format!("answer {}", nth + 1));
             if *nth >= self.step.choices.len() {
                 self.error(line, format!("the step has no answer {}", nth + 1));
-            } else if self.staging.moment_of_answer(moment, *nth).is_some_and(|own| !is_so(&own, tried)) {
+            } else if self.staging.moment_of_answer(moment, *nth).is_some_and(|own| !satisfies_step(&own, tried)) {
                 self.error(
                     line,
                     "with these settings the run never reaches `until`, or fails a `shows` fact".to_owned(),
@@ -240,7 +240,7 @@ impl Check<'_> {
     fn goal(&mut self, moment: &Moment, solution: &RunSpec, solved: &Evidence<'_>) -> bool {
         let line = self.source.line("solved by");
         let has_task = self.source.legible == ParsedExtent::Task;
-        if has_task && is_so(moment, &moment.run) {
+        if has_task && satisfies_step(moment, &moment.run) {
             self.error(
                 self.source.line("until"),
                 "the goal is reached before the learner has done anything".to_owned(),
@@ -248,14 +248,14 @@ impl Check<'_> {
         }
         let facts = self.source.facts.iter().filter(|it| it.choice.is_none() && self.is_founded(it));
         for missed in facts.filter(|it| !it.fact.is_shown(solved)).collect::<Vec<_>>() {
-            self.error(line, format!("this does not solve the goal: {}", not_shown(missed, solved)));
+            self.error(line, format!("this does not solve the goal: {}", describe_false_fact(missed, solved)));
         }
         if !has_task {
             return false;
         }
         let text = solution.program().filter(|text| moment.run.program() != Some(text));
         if let Some(text) = text {
-            if moment.run.rewritten(&super::program::idle(text)).is_ok_and(|idle| is_so(moment, &idle)) {
+            if moment.run.rewritten(&super::program::with_empty_handlers(text)).is_ok_and(|idle| satisfies_step(moment, &idle)) {
                 let why =
                     "handlers that do nothing solve this goal; add a `shows` fact that demands progress";
                 self.error(line, why.to_owned());
@@ -281,7 +281,7 @@ impl Check<'_> {
             let Ok((owner, dial)) = solution.find_dial(&range.dial) else { continue };
             if [&own, &wanted]
                 .iter()
-                .any(|settings| !(range.least..=range.most).contains(&settings.dial(owner, dial)))
+                .any(|settings| !(range.min..=range.max).contains(&settings.dial(owner, dial)))
             {
                 self.error(
                     line,
@@ -307,7 +307,7 @@ impl Check<'_> {
                 && pick.find(trace).is_none()
                 && event.reach(run).is_none()
             {
-                self.warn(line, &format!("the run {}", never(&event, run)));
+                self.warn(line, &format!("the run {}", why_unreached(&event, run)));
             }
         }
     }
@@ -338,7 +338,7 @@ impl Check<'_> {
                 let what = if marked.is_some() { "the marked answer" } else { "this" };
                 self.error(
                     stated.line,
-                    format!("{what} is not what the run shows: {}", not_shown(stated, evidence)),
+                    format!("{what} is not what the run shows: {}", describe_false_fact(stated, evidence)),
                 );
             }
         }
@@ -389,7 +389,7 @@ impl Check<'_> {
             return;
         }
         let all_choices: usize = step.choices.iter().map(|choice| words(&choice.text)).sum();
-        let mut most = words(&step.heading) + words(&step.text) + all_choices;
+        let mut max = words(&step.heading) + words(&step.text) + all_choices;
         if let Some(evidence) = evidence {
             let chosen = |choice: &Choice| words(&choice.text) + words(&choice.reply.html(evidence));
             let wrong = step.choices.iter().filter(|choice| !choice.is_right).map(chosen).max().unwrap_or(0);
@@ -398,13 +398,13 @@ impl Check<'_> {
                 .map_or(0, |it| words("You said. The answer is.") + words(&step.choices[it].text));
             let heading =
                 if step.result.is_empty() { step.heading.clone() } else { step.result.html(evidence) };
-            most = most.max(words(&heading) + wrong + right + words(&step.answer.html(evidence)));
+            max = max.max(words(&heading) + wrong + right + words(&step.answer.html(evidence)));
         }
-        if most > MAX_WORDS {
+        if max > MAX_WORDS {
             self.warn(
                 self.source.heading,
                 &format!(
-                    "the step shows {most} words at once, but a phone has room for {MAX_WORDS}; split it \
+                    "the step shows {max} words at once, but a phone has room for {MAX_WORDS}; split it \
              into two steps"
                 ),
             );
@@ -413,7 +413,7 @@ impl Check<'_> {
 }
 
 /// Returns whether `run` reaches the step's stopping point and satisfies all its assertions there.
-fn is_so(moment: &Moment, run: &RunSpec) -> bool {
+fn satisfies_step(moment: &Moment, run: &RunSpec) -> bool {
     moment.until.reach(run).is_some_and(|reached| {
         let evidence = Evidence::new(&reached.engine, run, reached.is_over);
         moment.shows.iter().all(|fact| fact.is_shown(&evidence))
@@ -421,7 +421,7 @@ fn is_so(moment: &Moment, run: &RunSpec) -> bool {
 }
 
 /// Describes a false assertion, including the measured values.
-fn not_shown(stated: &StatedFact, evidence: &Evidence<'_>) -> String {
+fn describe_false_fact(stated: &StatedFact, evidence: &Evidence<'_>) -> String {
     let mut text = format!("`{}` is false", stated.text);
     if let Fact::Compare(one, _, other) = &stated.fact {
         for measure in
@@ -437,17 +437,17 @@ fn not_shown(stated: &StatedFact, evidence: &Evidence<'_>) -> String {
 }
 
 /// Explains why `run` never reaches `until`, as a phrase that follows "the run".
-fn never(until: &Until, run: &RunSpec) -> String {
+fn why_unreached(until: &Until, run: &RunSpec) -> String {
     match (until, Until::End.reach(run)) {
         (Until::Claim { claim, holds }, _) => {
             format!("never reaches a point where {claim} {}", if *holds { "holds" } else { "breaks" })
         }
-        (Until::Event(pick), Some(whole)) => lacks(pick, &whole.engine, &Names::of(run)),
+        (Until::Event(pick), Some(whole)) => describe_missing_event(pick, &whole.engine, &Names::of(run)),
         _ => "never reaches that point".to_owned(),
     }
 }
 
-fn lacks(pick: &Pick, engine: &Engine, names: &Names) -> String {
+fn describe_missing_event(pick: &Pick, engine: &Engine, names: &Names) -> String {
     let trace = engine.trace();
     let count = trace.events().filter(|event| pick.is_like(trace, *event)).count();
     if count > 0 {
@@ -465,7 +465,7 @@ fn lacks(pick: &Pick, engine: &Engine, names: &Names) -> String {
     }
     // Strip the number from a label such as `burned 7`.
     let word = pick.label.trim_end_matches(|it: char| it.is_ascii_digit()).trim_end();
-    let offered: Vec<&str> = known.iter().step_by(2).take(MAX_OFFERED).map(|it| it.0.as_str()).collect();
+    let offered: Vec<&str> = known.iter().step_by(2).take(MAX_SUGGESTIONS).map(|it| it.0.as_str()).collect();
     let is_label = trace.events().any(|event| trace.label_word(event) == word);
     let advice = (!is_label).then(|| names.advice_for_chip(engine, &pick.label)).flatten();
     let advice = advice.or_else(|| nearest::guess(word, &known));

@@ -14,8 +14,8 @@ pub(super) fn take_fenced<'t>(
     name: &str,
     section: &[Piece<'t>],
 ) -> (Option<(usize, String)>, Vec<Piece<'t>>) {
-    let place = section.iter().position(|piece| is_fenced(name, piece)).unwrap_or(section.len());
-    let (before, mut after) = section.split_at(place);
+    let index = section.iter().position(|piece| is_fenced(name, piece)).unwrap_or(section.len());
+    let (before, mut after) = section.split_at(index);
     let block = after.first().map(|(_, at)| *at).map(|at| (at, text_of(take_block(&mut after))));
     (block, [before, after].concat())
 }
@@ -29,14 +29,14 @@ pub(super) fn take_block<'s, 't>(rest: &mut &'s [Piece<'t>]) -> &'s [Piece<'t>] 
 
 pub(super) fn block_length(pieces: &[Piece<'_>]) -> usize {
     let mut depth = 0_usize;
-    for (place, (event, _)) in pieces.iter().enumerate() {
+    for (index, (event, _)) in pieces.iter().enumerate() {
         match event {
             Event::Start(_) => depth += 1,
             Event::End(_) => depth = depth.saturating_sub(1),
             _ => {}
         }
         if depth == 0 {
-            return place + 1;
+            return index + 1;
         }
     }
     pieces.len()

@@ -183,12 +183,12 @@ pub(super) fn moment(
     }
     moment.until = until.unwrap_or(Until::End);
     staging.aids = Aids::read(&reader, (&moment, &staging), lines, bad);
-    staging.has_strip |= lines.iter().all(|line| line.1 != "strip") && is_done_on_lanes(&moment);
+    staging.has_strip |= lines.iter().all(|line| line.1 != "strip") && needs_lane_interaction(&moment);
     Ok((moment, staging))
 }
 
 /// Returns whether the learner has to tap or drag an event or a message.
-fn is_done_on_lanes(moment: &Moment) -> bool {
+fn needs_lane_interaction(moment: &Moment) -> bool {
     let is_on_message =
         moment.solving_actions().iter().any(|action| matches!(action.act, Act::Drop(_) | Act::Delay(..)));
     is_on_message || !moment.picks.is_empty() || moment.drag.is_some() || moment.beat.is_some()

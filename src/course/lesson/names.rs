@@ -23,7 +23,7 @@ use crate::scenes::{self, RunSpec};
 const WORDS: &str = include_str!("names/by_scene.txt");
 
 /// The placeholders in a label: for a node, for a node's 1-based number, and for a plain number.
-const HOLES: [&str; 3] = ["{}", "{nth}", "{n}"];
+const PLACEHOLDERS: [&str; 3] = ["{}", "{nth}", "{n}"];
 
 /// Old display names of nodes that lesson files may still use, each with the current name.
 const FORMER_NAMES: [(&str, &str); 1] = [("Record", "Storage")];
@@ -69,7 +69,7 @@ impl Names {
         Self { nodes: trace.names().iter().map(|id| (id.clone(), id.clone())).collect(), words: Vec::new() }
     }
 
-    fn place(&self, name: &str) -> Option<usize> {
+    fn index_of(&self, name: &str) -> Option<usize> {
         let by_id = self.nodes.iter().position(|it| it.1 == name);
         let shown = |name: &str| self.nodes.iter().position(|it| it.0 == name);
         by_id.or_else(|| shown(name)).or_else(|| shown(FORMER_NAMES.iter().find(|it| it.0 == name)?.1))
@@ -81,7 +81,7 @@ impl Names {
     /// Fails if there is no such node. The message suggests similar names.
     pub fn node(&self, name: &str) -> Result<NodeId, String> {
         let bare = name.trim_matches(['"', '“', '”']);
-        let place = self.place(name).or_else(|| self.place(bare));
+        let place = self.index_of(name).or_else(|| self.index_of(bare));
         place.map(|place| NodeId(place as u16)).ok_or_else(|| {
             format!("there is no node {bare:?} in this run; {}", nearest::advice(bare, &self.nodes))
         })
@@ -94,7 +94,7 @@ impl Names {
 
     /// Returns how many leading `words` form one node name, such as 2 for `Host 1`. The result is at least 1.
     pub(super) fn length_of_node(&self, words: &[&str]) -> usize {
-        let is_name = |count: &usize| self.place(words[..*count].join(" ").trim_matches('"')).is_some();
+        let is_name = |count: &usize| self.index_of(words[..*count].join(" ").trim_matches('"')).is_some();
         // Treat an unknown `Host 4` as one name, so that it causes only one error.
         let is_numbered = words.get(1).is_some_and(|it| it.parse::<u32>().is_ok())
             && self.nodes.iter().any(|it| it.0.split_once(' ').is_some_and(|it| it.0 == words[0]));
@@ -103,9 +103,9 @@ impl Names {
 
     /// Returns the name that a lesson should use for a node: its display name, or its ID if the display name
     /// resolves to another node.
-    fn written_node(&self, place: usize) -> &str {
-        let (shown, id) = &self.nodes[place];
-        if self.place(shown) == Some(place) { shown } else { id }
+    fn written_node(&self, index: usize) -> &str {
+        let (shown, id) = &self.nodes[index];
+        if self.index_of(shown) == Some(index) { shown } else { id }
     }
 
     /// Resolves an event's displayed label to the label that the program uses. Any other text is returned
@@ -150,7 +150,7 @@ impl Names {
 
     fn is_id(&self, text: &str, has_states: bool) -> bool {
         self.words(has_states).any(|word| {
-            let is_filled = match filling(word.id, text) {
+            let is_filled = match match_placeholder(word.id, text) {
                 Some(("{}", node)) => self.nodes.iter().any(|it| it.1 == node),
                 Some((_, number)) => number.parse::<u32>().is_ok(),
                 None => false,
@@ -164,12 +164,12 @@ impl Names {
             return text.to_owned();
         }
         let label = |word: &Word| {
-            if word.shown == text || bare(&word.shown) == text {
+            if word.shown == text || without_placeholder(&word.shown) == text {
                 return Some(word.id.to_owned());
             }
-            let number = match filling(&word.shown, text)? {
-                ("{}", node) => return Some(word.id.replace("{}", &self.nodes[self.place(node)?].1)),
-                ("{nth}", node) if let Some(place) = self.place(node) => place + 1,
+            let number = match match_placeholder(&word.shown, text)? {
+                ("{}", node) => return Some(word.id.replace("{}", &self.nodes[self.index_of(node)?].1)),
+                ("{nth}", node) if let Some(index) = self.index_of(node) => index + 1,
                 (_, number) => number.parse().ok()?,
             };
             Some(match word.id.contains("{n}") {
@@ -180,8 +180,8 @@ impl Names {
         // Also accept the label's ID with a node's display name filled in, which is how it was shown before
         // the scene reworded it.
         let former = |word: &Word| {
-            let (_, node) = filling(word.id, text).filter(|it| it.0 == "{}")?;
-            Some(word.id.replace("{}", &self.nodes[self.place(node)?].1))
+            let (_, node) = match_placeholder(word.id, text).filter(|it| it.0 == "{}")?;
+            Some(word.id.replace("{}", &self.nodes[self.index_of(node)?].1))
         };
         let found = self.words(has_states).find_map(label);
         found.or_else(|| self.words(has_states).find_map(former)).unwrap_or_else(|| text.to_owned())
@@ -194,7 +194,7 @@ impl Names {
     }
 
     fn written_among(&self, id: &str, has_states: bool) -> String {
-        let shown = self.words(has_states).find(|word| word.id == id).map(|word| bare(&word.shown));
+        let shown = self.words(has_states).find(|word| word.id == id).map(|word| without_placeholder(&word.shown));
         shown.filter(|shown| self.resolve(shown, has_states) == id).unwrap_or_else(|| id.to_owned())
     }
 
@@ -206,8 +206,8 @@ impl Names {
 
 /// Matches `text` against a label pattern, and returns the placeholder with the text that fills it. A pattern
 /// without a placeholder is treated as ending in ` {n}`.
-fn filling<'t>(pattern: &str, text: &'t str) -> Option<(&'static str, &'t str)> {
-    match HOLES.into_iter().find_map(|hole| Some((hole, pattern.split_once(hole)?))) {
+fn match_placeholder<'t>(pattern: &str, text: &'t str) -> Option<(&'static str, &'t str)> {
+    match PLACEHOLDERS.into_iter().find_map(|hole| Some((hole, pattern.split_once(hole)?))) {
         Some((hole, (before, after))) => Some((hole, text.strip_prefix(before)?.strip_suffix(after)?)),
         None => Some(("{n}", text.strip_prefix(pattern)?.strip_prefix(' ')?)),
     }
@@ -215,8 +215,8 @@ fn filling<'t>(pattern: &str, text: &'t str) -> Option<(&'static str, &'t str)> 
 
 /// Removes the placeholder from a label pattern. The result, such as `call failed`, matches events with any
 /// number.
-fn bare(pattern: &str) -> String {
-    match HOLES.into_iter().find_map(|hole| pattern.split_once(hole)) {
+fn without_placeholder(pattern: &str) -> String {
+    match PLACEHOLDERS.into_iter().find_map(|hole| pattern.split_once(hole)) {
         Some((before, "")) => before.trim_end_matches([' ', ':']).to_owned(),
         Some((before, after)) => [before.trim_end(), after].concat().trim_start().to_owned(),
         None => pattern.to_owned(),

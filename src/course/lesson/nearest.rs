@@ -17,12 +17,12 @@ pub(super) fn plain(names: &[&str]) -> Vec<Candidate> {
 
 /// Returns the known names most similar to an unknown one, closest first. Names that only share a word are
 /// returned only if none looks like a typo.
-pub(super) fn near<'k>(wrong: &str, known: &'k [Candidate]) -> Vec<&'k str> {
+pub(super) fn near<'k>(misspelt: &str, known: &'k [Candidate]) -> Vec<&'k str> {
     let mut found: Vec<(usize, &str)> = Vec::new();
     for (name, other) in known {
-        let least = [name, other].into_iter().filter_map(|text| distance(wrong, text)).min();
-        if let Some(least) = least.filter(|_| found.iter().all(|it| it.1 != name)) {
-            found.insert(found.partition_point(|it| it.0 <= least), (least, name));
+        let min = [name, other].into_iter().filter_map(|text| distance(misspelt, text)).min();
+        if let Some(min) = min.filter(|_| found.iter().all(|it| it.1 != name)) {
+            found.insert(found.partition_point(|it| it.0 <= min), (min, name));
         }
     }
     let limit = found.first().map_or(0, |it| if it.0 < MAX_LENGTH { it.0 } else { usize::MAX });
@@ -30,20 +30,20 @@ pub(super) fn near<'k>(wrong: &str, known: &'k [Candidate]) -> Vec<&'k str> {
 }
 
 /// Returns the first known name that differs from the given one only by typos.
-pub(super) fn misspelt<'k>(wrong: &str, known: &'k [Candidate]) -> Option<&'k str> {
-    let is_typo = |text: &str| distance(wrong, text).is_some_and(|it| it < MAX_LENGTH);
+pub(super) fn misspelt<'k>(misspelt: &str, known: &'k [Candidate]) -> Option<&'k str> {
+    let is_typo = |text: &str| distance(misspelt, text).is_some_and(|it| it < MAX_LENGTH);
     known.iter().find(|(name, other)| is_typo(name) || is_typo(other)).map(|it| it.0.as_str())
 }
 
 /// Returns a hint of the form `perhaps write A or B`, if any known name is similar.
-pub(super) fn guess(wrong: &str, known: &[Candidate]) -> Option<String> {
-    let near = near(wrong, known);
+pub(super) fn guess(misspelt: &str, known: &[Candidate]) -> Option<String> {
+    let near = near(misspelt, known);
     (!near.is_empty()).then(|| format!("perhaps write {}", near.join(" or ")))
 }
 
 /// Returns a hint for an unknown name: the similar names from [`guess`], or else a list of all names.
-pub(super) fn advice(wrong: &str, known: &[Candidate]) -> String {
-    guess(wrong, known).unwrap_or_else(|| match known {
+pub(super) fn advice(misspelt: &str, known: &[Candidate]) -> String {
+    guess(misspelt, known).unwrap_or_else(|| match known {
         [] => "there are none here, so leave the line out".to_owned(),
         _ => format!("choose one of {}", Vec::from_iter(known.iter().map(|it| it.0.as_str())).join(", ")),
     })
@@ -51,20 +51,20 @@ pub(super) fn advice(wrong: &str, known: &[Candidate]) -> String {
 
 /// Returns the edit distance between two similar strings, or `None` if they are unrelated. `MAX_LENGTH` is
 /// added if they merely share a word.
-fn distance(wrong: &str, known: &str) -> Option<usize> {
-    let (wrong, known) = (wrong.to_lowercase(), known.trim_matches('"').to_lowercase());
-    if wrong.len() > MAX_LENGTH || known.is_empty() {
+fn distance(misspelt: &str, known: &str) -> Option<usize> {
+    let (misspelt, known) = (misspelt.to_lowercase(), known.trim_matches('"').to_lowercase());
+    if misspelt.len() > MAX_LENGTH || known.is_empty() {
         return None;
     }
-    let edits = strsim::osa_distance(&wrong, &known);
-    let shorter = wrong.len().min(known.len());
+    let edits = strsim::osa_distance(&misspelt, &known);
+    let shorter = misspelt.len().min(known.len());
     if edits < shorter && edits <= (shorter + 1) / 3 {
         return Some(edits);
     }
     let has_word_of = |text: &str, other: &str| {
         other.split(|it: char| !it.is_alphanumeric()).any(|word| word.len() > 2 && text.contains(word))
     };
-    (has_word_of(&known, &wrong) || known.len() > 2 && wrong.contains(&known)).then_some(MAX_LENGTH + edits)
+    (has_word_of(&known, &misspelt) || known.len() > 2 && misspelt.contains(&known)).then_some(MAX_LENGTH + edits)
 }
 
 #[cfg(test)]

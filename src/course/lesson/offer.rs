@@ -35,22 +35,22 @@ pub(super) fn read(block: &str, first_line: usize, given: &str, diff: &str) -> R
     };
     let indent = &new[..new.len() - new[1..].trim_start().len()];
     let mut offers: Vec<Offer> = Vec::new();
-    for (place, line) in block.lines().map(str::trim).enumerate().filter(|(_, line)| !line.is_empty()) {
+    for (index, line) in block.lines().map(str::trim).enumerate().filter(|(_, line)| !line.is_empty()) {
         let marked = |(mark, is_right)| Some((line.strip_prefix(mark)?.trim(), is_right));
         let Some((code, is_right)) = [("[x] ", true), ("[ ] ", false)].into_iter().find_map(marked) else {
             return Err((
-                place,
+                index,
                 "begin a line that passes with `[x] `, and any other with `[ ] `".to_owned(),
             ));
         };
         if offers.iter().any(|known| known.code == code) {
-            return Err((place, "this line is offered twice; remove one".to_owned()));
+            return Err((index, "this line is offered twice; remove one".to_owned()));
         }
         let own = format!("{indent}{code}");
         let diff: Vec<&str> = diff.lines().map(|line| if line == new { &own } else { line }).collect();
-        let (program, _) = program::changed(given, &diff.join("\n"))
-            .map_err(|_| (place, "the program already has this line; offer another".to_owned()))?;
-        offers.push(Offer { code: code.to_owned(), program, is_right, line: first_line + place });
+        let (program, _) = program::apply_diff(given, &diff.join("\n"))
+            .map_err(|_| (index, "the program already has this line; offer another".to_owned()))?;
+        offers.push(Offer { code: code.to_owned(), program, is_right, line: first_line + index });
     }
     if !(2..=MAX_LINES).contains(&offers.len()) || offers.iter().all(|offer| !offer.is_right) {
         return Err((0, format!("offer 2 to {MAX_LINES} lines, and mark at least one with `[x]`")));

@@ -72,18 +72,18 @@ impl Outline {
         let scene = text.lines().find_map(|line| line.strip_prefix("scene:"));
         scene.unwrap_or_default().trim().clone_into(&mut outline.scene);
         let mut is_problem = false;
-        for (place, piece) in pieces.iter().enumerate() {
-            let text = || text_of(take_block(&mut &pieces[place..]));
+        for (index, piece) in pieces.iter().enumerate() {
+            let text = || text_of(take_block(&mut &pieces[index..]));
             match piece.0 {
-                Event::Start(Tag::Heading { level: HeadingLevel::H1, .. }) if place == 0 => {
+                Event::Start(Tag::Heading { level: HeadingLevel::H1, .. }) if index == 0 => {
                     outline.title = text();
                 }
                 Event::Start(Tag::Heading { level: HeadingLevel::H2, .. }) => {
                     outline.steps += 1;
-                    is_problem = take_section(&mut &pieces[place + 1..])
+                    is_problem = take_section(&mut &pieces[index + 1..])
                         .iter()
                         .any(|piece| is_fenced("problem", piece));
-                    outline.challenges.extend(OutlinedChallenge::of(outline.steps, &pieces[place..]));
+                    outline.challenges.extend(OutlinedChallenge::of(outline.steps, &pieces[index..]));
                 }
                 // The lines of these blocks are Markdown too.
                 _ if ["summary", "run", "beats"].iter().any(|name| is_fenced(name, piece)) => {
@@ -94,7 +94,7 @@ impl Outline {
                 _ if is_fenced("program", piece) => outline.programs.push(text() + "\n"),
                 _ if is_fenced("change", piece) || is_fenced("mend", piece) => {
                     if let Some(last) = outline.programs.last_mut()
-                        && let Ok((changed, _)) = super::program::changed(last, &text())
+                        && let Ok((changed, _)) = super::program::apply_diff(last, &text())
                     {
                         *last = changed;
                     }
@@ -108,6 +108,6 @@ impl Outline {
 }
 
 fn italics(pieces: &[Piece<'_>]) -> Vec<String> {
-    let places = (0..pieces.len()).filter(|place| matches!(pieces[*place].0, Event::Start(Tag::Emphasis)));
-    places.map(|place| text_of(take_block(&mut &pieces[place..]))).collect()
+    let places = (0..pieces.len()).filter(|index| matches!(pieces[*index].0, Event::Start(Tag::Emphasis)));
+    places.map(|index| text_of(take_block(&mut &pieces[index..]))).collect()
 }

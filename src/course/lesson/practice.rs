@@ -9,7 +9,7 @@ use super::{Step, nearest};
 
 /// The prefix of a step's `exercise` that marks it as a practice problem. [`Step`] cannot gain a field for
 /// this, because users construct it directly.
-const MARK: &str = "problem ";
+const EXERCISE_PREFIX: &str = "problem ";
 
 const KEYS: [&str; 4] = ["kind", "size", "seed", "ask"];
 
@@ -47,12 +47,12 @@ impl ProblemSpec {
     pub(super) fn read(block: &str, figure: Option<String>) -> Result<Self, BlockError> {
         let (mut kind, mut size, mut seed, mut ask) = (None, Size::default(), None, String::new());
         let (kinds, mut seen) = (Kind::KNOWN.map(Kind::id), Vec::new());
-        for (place, line) in block.lines().enumerate().filter(|(_, line)| !line.trim().is_empty()) {
+        for (index, line) in block.lines().enumerate().filter(|(_, line)| !line.trim().is_empty()) {
             let (key, value) = line.split_once(':').unwrap_or((line, ""));
             let (key, value) = (key.trim().to_lowercase(), value.trim());
             let unknown = |word: &str, what: &str, known: &[&str]| {
                 (
-                    place,
+                    index,
                     format!(
                         "{word:?} is not a known {what}; {}",
                         nearest::advice(word, &nearest::plain(known))
@@ -61,7 +61,7 @@ impl ProblemSpec {
             };
             match (key.as_str(), figure.is_some()) {
                 _ if seen.contains(&key) => {
-                    return Err((place, format!("`{key}` appears twice; leave one out")));
+                    return Err((index, format!("`{key}` appears twice; leave one out")));
                 }
                 ("kind", _) => {
                     let named = Kind::named(&value.to_lowercase());
@@ -72,23 +72,23 @@ impl ProblemSpec {
                     size = named.ok_or_else(|| unknown(value, "size", &Size::ALL.map(Size::id)))?;
                 }
                 ("seed", false) => {
-                    let why = || (place, format!("{value:?} is not a seed; write a whole number"));
+                    let why = || (index, format!("{value:?} is not a seed; write a whole number"));
                     seed = Some(value.parse().map_err(|_| why())?);
                 }
                 ("ask", true) => value.clone_into(&mut ask),
                 ("size" | "seed", true) => {
                     return Err((
-                        place,
+                        index,
                         format!("a problem on your own figure takes no {key}; leave the line out"),
                     ));
                 }
                 ("ask", false) => {
-                    return Err((place, "`ask` needs a figure of your own; add a `figure` block".to_owned()));
+                    return Err((index, "`ask` needs a figure of your own; add a `figure` block".to_owned()));
                 }
                 (_, false) if kind.is_some_and(|it: Kind| !it.has_figure()) => {
                     let (_, why) = unknown(&key, "key of a problem", &KEYS);
                     return Err((
-                        place,
+                        index,
                         format!("your own logs or history go into a `figure` block, and {why}"),
                     ));
                 }
@@ -121,11 +121,11 @@ impl ProblemSpec {
                 [ask.as_str()].into_iter().chain(source.split_whitespace()).collect()
             }
         };
-        format!("{MARK}{} {origin}", self.kind.id())
+        format!("{EXERCISE_PREFIX}{} {origin}", self.kind.id())
     }
 }
 
 /// Returns whether `step` is a practice problem. If so, its `Staging` holds the [`ProblemSpec`].
 pub fn is_problem(step: &Step) -> bool {
-    step.exercise.as_ref().is_some_and(|exercise| exercise.starts_with(MARK))
+    step.exercise.as_ref().is_some_and(|exercise| exercise.starts_with(EXERCISE_PREFIX))
 }

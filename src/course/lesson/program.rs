@@ -11,7 +11,7 @@ use crate::scenes::sandbox::code::{CHECKS, Code};
 pub(super) type Lines = (u32, u32);
 
 /// Applies `diff` to `text`, and returns the result with the positions of the added lines.
-pub(super) fn changed(text: &str, diff: &str) -> Result<(String, Vec<Lines>), BlockError> {
+pub(super) fn apply_diff(text: &str, diff: &str) -> Result<(String, Vec<Lines>), BlockError> {
     let (mut lines, mut marked): (Vec<(&str, bool)>, _) =
         (text.lines().map(|line| (line, false)).collect(), Vec::new());
     let diff: Vec<(usize, &str)> = diff.lines().enumerate().collect();
@@ -25,7 +25,7 @@ pub(super) fn changed(text: &str, diff: &str) -> Result<(String, Vec<Lines>), Bl
         let is_here = |at: &usize| {
             lines[*at..].iter().take(old.len()).map(|(line, _)| line.trim()).eq(old.iter().copied())
         };
-        let mut at = only((0..lines.len()).filter(is_here), old[0]).map_err(|why| (hunk[0].0, why))?;
+        let mut at = unique_match((0..lines.len()).filter(is_here), old[0]).map_err(|why| (hunk[0].0, why))?;
         for (_, line) in hunk {
             if let Some(new) = line.strip_prefix('+') {
                 lines.insert(at, (new.strip_prefix(' ').unwrap_or(new), true));
@@ -47,8 +47,8 @@ pub(super) fn changed(text: &str, diff: &str) -> Result<(String, Vec<Lines>), Bl
     Ok((new, marked))
 }
 
-fn only(mut places: impl Iterator<Item = usize>, words: &str) -> Result<usize, String> {
-    match (places.next(), places.next()) {
+fn unique_match(mut indices: impl Iterator<Item = usize>, words: &str) -> Result<usize, String> {
+    match (indices.next(), indices.next()) {
         (Some(place), None) => Ok(place),
         (None, _) => Err(format!("the program does not contain `{words}`; copy the lines from it")),
         (Some(one), Some(other)) => Err(format!(
@@ -61,11 +61,11 @@ fn only(mut places: impl Iterator<Item = usize>, words: &str) -> Result<usize, S
 
 /// Finds the range of lines quoted by `named`, which is either part of one line or has the form
 /// `FIRST ... LAST`.
-pub(super) fn marked(text: &str, named: &str) -> Result<Lines, String> {
+pub(super) fn quoted_lines(text: &str, named: &str) -> Result<Lines, String> {
     let (first, last) = named.split_once(" ... ").unwrap_or((named, ""));
     let with = |words| text.lines().enumerate().filter(move |(_, line)| line.contains(words)).map(|it| it.0);
-    let from = only(with(first), first)?;
-    let to = only(with(last).filter(|to| *to >= from).take(1), last)?;
+    let from = unique_match(with(first), first)?;
+    let to = unique_match(with(last).filter(|to| *to >= from).take(1), last)?;
     Ok((from as u32 + 1, to as u32 + 1))
 }
 
@@ -84,12 +84,12 @@ pub fn keeps_checks(lesson: &str, text: &str) -> bool {
     // A check inside `impl Node` cannot be locked without also locking the handlers.
     let mut heads = functions.iter().flat_map(|name| given.find(&format!("fn {name}(")));
     heads.all(|head| locked.iter().any(|item| item.contains(&head.start)))
-        && locked.iter().all(|item| own.kept(&given, item).is_some())
+        && locked.iter().all(|item| own.find_unchanged(&given, item).is_some())
         && super::keeps_header(lesson, text)
 }
 
 /// Returns the program with its handlers changed to return immediately.
-pub(super) fn idle(text: &str) -> String {
+pub(super) fn with_empty_handlers(text: &str) -> String {
     let mut text = text.to_owned();
     for handler in ["fn start(", "fn timer(", "fn message("] {
         if let Some(body) = text.find(handler).and_then(|at| Some(at + text[at..].find('{')?)) {

@@ -20,7 +20,7 @@ use crate::scenes::{RunSpec, sandbox};
 
 /// The prefix of a step's `exercise` that marks it as a puzzle. [`Step`] cannot gain a field for this,
 /// because users construct it directly.
-const MARK: &str = "puzzle ";
+const EXERCISE_PREFIX: &str = "puzzle ";
 
 /// The names of the icons available for a puzzle's nodes.
 pub const ICONS: [&str; 17] = [
@@ -63,7 +63,7 @@ pub struct PuzzleSpec {
     /// The original, buggy program.
     pub given: Version,
     /// The candidate fixes that the player can choose from.
-    pub cures: Vec<OfferedFix>,
+    pub fixes: Vec<OfferedFix>,
     /// The bug's usual name, shown once the player has found it.
     pub result: String,
     /// The explanation shown once the player has found the bug.
@@ -180,18 +180,18 @@ pub struct OfferedFix {
 
 impl PuzzleSpec {
     /// Starts a game on the fix with the given index, or on the original program for `None`.
-    pub fn board(&self, cure: Option<usize>) -> Board {
-        self.board_of(&self.version(cure).text)
+    pub fn board(&self, fix: Option<usize>) -> Board {
+        self.board_of(&self.version(fix).text)
     }
 
     /// Returns the program of the fix with the given index, or the original program for `None`.
-    pub fn version(&self, cure: Option<usize>) -> &Version {
-        cure.and_then(|cure| self.cures.get(cure)).map_or(&self.given, |cure| &cure.version)
+    pub fn version(&self, fix: Option<usize>) -> &Version {
+        fix.and_then(|fix| self.fixes.get(fix)).map_or(&self.given, |fix| &fix.version)
     }
 
     /// Returns the index of the incomplete fix that the player attacks in round 2, if there is one.
     pub fn patch(&self) -> Option<usize> {
-        self.cures.iter().position(|cure| !cure.patch.is_empty())
+        self.fixes.iter().position(|fix| !fix.patch.is_empty())
     }
 
     /// Returns whether the player assembles fixes by filling in the blanks of a sentence.
@@ -214,7 +214,7 @@ impl PuzzleSpec {
     pub(super) fn exercise(&self) -> String {
         let Budget { deliveries, rings, losses, copies, restarts, restartable } = self.budget;
         let program: String = self.given.text.split_whitespace().collect();
-        format!("{MARK}{deliveries:?} {rings:?} {losses} {copies} {restarts} {restartable} {program}")
+        format!("{EXERCISE_PREFIX}{deliveries:?} {rings:?} {losses} {copies} {restarts} {restartable} {program}")
     }
 }
 
@@ -256,7 +256,7 @@ impl Version {
     }
 
     /// Returns the 1-based numbers of the lines in `text` that implement the rule responsible for the bug.
-    pub fn guilty_lines(&self, text: &str) -> Vec<u32> {
+    pub fn faulty_rule_lines(&self, text: &str) -> Vec<u32> {
         let quotes = self.guilty.map_or(&[][..], |rule| &self.rules[rule].quotes);
         let lines =
             (1..).zip(text.lines()).filter(|(_, line)| quotes.iter().any(|it| line.contains(it.as_str())));
@@ -271,7 +271,7 @@ impl Version {
 
     /// Returns the headline to display for a failed assertion's `message`, using the longest matching
     /// fragment.
-    pub fn large(&self, message: &str) -> Option<&str> {
+    pub fn failure_headline(&self, message: &str) -> Option<&str> {
         let fitting = self.harms.iter().filter(|(words, _)| message.contains(words.as_str()));
         fitting.max_by_key(|(words, _)| words.len()).map(|(_, large)| large.as_str())
     }
@@ -285,5 +285,5 @@ pub(crate) fn run_of(text: &str) -> RunSpec {
 
 /// Returns whether `step` is a puzzle. If so, its `Staging` holds the [`PuzzleSpec`].
 pub fn is_puzzle(step: &Step) -> bool {
-    step.exercise.as_ref().is_some_and(|exercise| exercise.starts_with(MARK))
+    step.exercise.as_ref().is_some_and(|exercise| exercise.starts_with(EXERCISE_PREFIX))
 }

@@ -6,14 +6,14 @@ use lightcone_engine::sim::{Dial, Unit};
 use crate::scenes;
 
 /// Parses a value for `dial`, such as `4 ms`, `7 %`, `1.5` or the name of a choice.
-pub(super) fn value_of(dial: &Dial, owner: &str, text: &str) -> Result<i64, String> {
+pub(super) fn parse_dial_value(dial: &Dial, owner: &str, text: &str) -> Result<i64, String> {
     let scaled = match dial.unit {
         Unit::Nanos => {
             let (sign, length) = text.strip_prefix(['-', '−']).map_or((1, text), |length| (-1, length));
-            length_of(length).and_then(|length| i64::try_from(length.0).ok()).map(|length| sign * length)
+            parse_duration(length).and_then(|length| i64::try_from(length.0).ok()).map(|length| sign * length)
         }
-        Unit::Share => text.strip_suffix('%').and_then(|number| scaled(number.trim(), 10_000)),
-        Unit::Thousandths => scaled(text, 1_000),
+        Unit::Share => text.strip_suffix('%').and_then(|number| parse_scaled(number.trim(), 10_000)),
+        Unit::Thousandths => parse_scaled(text, 1_000),
         _ => None,
     };
     let text = scaled.map_or_else(|| text.to_owned(), |value| value.to_string());
@@ -21,7 +21,7 @@ pub(super) fn value_of(dial: &Dial, owner: &str, text: &str) -> Result<i64, Stri
 }
 
 /// Parses a decimal number and multiplies it by `unit`. Returns `None` unless the result is an integer.
-pub(super) fn scaled(text: &str, unit: u64) -> Option<i64> {
+pub(super) fn parse_scaled(text: &str, unit: u64) -> Option<i64> {
     let (whole, part) = text.split_once('.').unwrap_or((text, ""));
     if whole.is_empty()
         || part.len() > 9
@@ -36,7 +36,7 @@ pub(super) fn scaled(text: &str, unit: u64) -> Option<i64> {
 }
 
 /// Parses a duration such as `1.5 s`.
-pub(super) fn length_of(text: &str) -> Option<Duration> {
+pub(super) fn parse_duration(text: &str) -> Option<Duration> {
     let (number, unit) = text.split_at(text.find(|it: char| !it.is_ascii_digit() && it != '.')?);
     let unit = match unit.trim_start() {
         "ns" => 1,
@@ -45,11 +45,11 @@ pub(super) fn length_of(text: &str) -> Option<Duration> {
         "s" => 1_000_000_000,
         _ => return None,
     };
-    scaled(number, unit).and_then(|length| u64::try_from(length).ok()).map(Duration)
+    parse_scaled(number, unit).and_then(|length| u64::try_from(length).ok()).map(Duration)
 }
 
 pub(super) fn time(text: &str) -> Result<TrueTime, String> {
-    let length = length_of(text.trim());
+    let length = parse_duration(text.trim());
     length
         .map(|length| TrueTime::ZERO + length)
         .ok_or_else(|| format!("{text:?} is not a time; write `1.5 s` or `20 ms`"))

@@ -139,7 +139,7 @@ fn to_event(mut engine: Engine, pick: &Pick) -> Option<Reached> {
 fn to_verdict(mut engine: Engine, run: &RunSpec, claim: &str, holds: bool) -> Option<Reached> {
     const STRIDE: usize = 64;
     // Checkpoint rarely, because cloning a long run costs as much as several strides.
-    const COPIED_EVERY: usize = 16;
+    const STRIDES_PER_CHECKPOINT: usize = 16;
     let claim = run.scene.claim(claim)?;
     let decided = |engine: &Engine, is_over: bool| match (claim.check)(&Evidence::new(engine, run, is_over)) {
         Verdict::Holds if holds => Some(None),
@@ -154,7 +154,7 @@ fn to_verdict(mut engine: Engine, run: &RunSpec, claim: &str, holds: bool) -> Op
         return Some(Reached { engine, event, is_over: true });
     }
     let mut ahead = engine.clone();
-    for stride in (1..=COPIED_EVERY).cycle() {
+    for stride in (1..=STRIDES_PER_CHECKPOINT).cycle() {
         let undecided = ahead.turns();
         let is_over = (0..STRIDE).any(|_| ahead.step().is_err());
         if let Some(event) = decided(&ahead, is_over) {
@@ -168,7 +168,7 @@ fn to_verdict(mut engine: Engine, run: &RunSpec, claim: &str, holds: bool) -> Op
         if is_over {
             return None;
         }
-        if stride == COPIED_EVERY {
+        if stride == STRIDES_PER_CHECKPOINT {
             engine = ahead.clone();
         }
     }

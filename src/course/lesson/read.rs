@@ -42,7 +42,7 @@ pub(super) fn lesson(
         || scenes::find(staged.id).or((staged.id == id_of(sandbox::SCENE.id)).then_some(&sandbox::SCENE));
     let mut source = LessonParser { text, scene: scene.or_else(own), figures, mistakes: RefCell::default() };
     let read = source.lesson(&mut staged);
-    source.or_note(read);
+    source.ok_or_record(read);
     (staged, source.mistakes.into_inner())
 }
 
@@ -64,19 +64,19 @@ struct InheritedState {
 }
 
 impl LessonParser<'_> {
-    fn bad(&self, at: usize, what: &str) -> Problem {
+    fn error_at(&self, at: usize, what: &str) -> Problem {
         Problem::error(self.line(at), what.to_owned())
     }
 
     /// Records an error from which parsing can recover.
-    fn note(&self, mistake: Problem) {
+    fn record_error(&self, mistake: Problem) {
         let mut all = self.mistakes.borrow_mut();
-        let place = all.partition_point(|it| it.line <= mistake.line);
-        all.insert(place, mistake);
+        let index = all.partition_point(|it| it.line <= mistake.line);
+        all.insert(index, mistake);
     }
 
-    fn or_note<T>(&self, read: Result<T, Problem>) -> Option<T> {
-        read.map_err(|mistake| self.note(mistake)).ok()
+    fn ok_or_record<T>(&self, read: Result<T, Problem>) -> Option<T> {
+        read.map_err(|mistake| self.record_error(mistake)).ok()
     }
 
     fn line(&self, at: usize) -> usize {
@@ -98,7 +98,7 @@ impl LessonParser<'_> {
             let way_out =
                 "delete it, begin with a title such as `# Silence`, and write `scene: ID` below that";
             return Err(self
-                .bad(0, &format!("a lesson cannot have front matter (here up to line {last}); {way_out}")));
+                .error_at(0, &format!("a lesson cannot have front matter (here up to line {last}); {way_out}")));
         }
         let pieces = marked(self.text);
         let mut rest = &pieces[..];
@@ -107,22 +107,22 @@ impl LessonParser<'_> {
                 text_of(take_block(&mut rest))
             }
             Some((first, at)) => {
-                let mistake = self.bad(*at, "put a title such as `# Silence` first");
+                let mistake = self.error_at(*at, "put a title such as `# Silence` first");
                 let is_step = matches!(first, Event::Start(Tag::Heading { level: HeadingLevel::H2, .. }));
                 if !is_step && !self.text[*at..].starts_with("scene:") {
                     return Err(mistake);
                 }
-                self.note(mistake);
+                self.record_error(mistake);
                 String::new()
             }
-            None => return Err(self.bad(0, "the lesson is empty; put a title such as `# Silence` first")),
+            None => return Err(self.error_at(0, "the lesson is empty; put a title such as `# Silence` first")),
         };
         self.find_scene(&mut rest)?;
         staged.scene = self.scene.unwrap_or(scenes::OPENING);
         self.steps(rest, staged);
         let is_whole = self.mistakes.borrow().is_empty();
         if staged.lesson.steps.is_empty() && is_whole {
-            return Err(self.bad(0, "the lesson has no steps; add a heading such as `## Did it arrive?`"));
+            return Err(self.error_at(0, "the lesson has no steps; add a heading such as `## Did it arrive?`"));
         }
         if self.scene.is_none() && is_whole && staged.staging.iter().all(|staging| staging.problem.is_none())
         {
@@ -147,10 +147,10 @@ impl LessonParser<'_> {
         if let Some(&(Event::Start(Tag::Paragraph), at)) = rest.first()
             && let Some(scene) = named(&text_of(take_block(&mut after)))
         {
-            (self.scene, *rest) = (Some(scene.map_err(|why| self.bad(at, &why))?), after);
+            (self.scene, *rest) = (Some(scene.map_err(|why| self.error_at(at, &why))?), after);
         }
         self.scene = self.scene.or(rest.iter().any(program::is_whole_text).then_some(&sandbox::SCENE));
-        let mut runs = (0..rest.len()).filter(|place| is_fenced("run", &rest[*place]));
+        let mut runs = (0..rest.len()).filter(|index| is_fenced("run", &rest[*index]));
         self.scene =
             self.scene.or_else(|| runs.find_map(|it| named(&text_of(take_block(&mut &rest[it..])))?.ok()));
         Ok(())
@@ -158,7 +158,7 @@ impl LessonParser<'_> {
 
     fn no_scene(&self, at: usize) -> Problem {
         let ids = settings::scene_ids();
-        self.bad(
+        self.error_at(
             at,
             &format!("the lesson names no scene; write `scene: ID` below its title, with one of {ids}"),
         )
@@ -173,19 +173,19 @@ impl LessonParser<'_> {
         while let Some(&(ref event, at)) = rest.first() {
             let (heading, section) = (take_block(&mut rest), take_section(&mut rest));
             if !matches!(event, Event::Start(Tag::Heading { level: HeadingLevel::H2, .. })) {
-                self.note(
-                    self.bad(at, "a step must begin with its own heading, such as `## Did it arrive?`"),
+                self.record_error(
+                    self.error_at(at, "a step must begin with its own heading, such as `## Did it arrive?`"),
                 );
                 continue;
             }
             let heading = inline(&heading[1..heading.len() - 1]);
             let mut source = StepSource { heading: self.line(at), ..StepSource::default() };
-            let split = self.or_note(ids::split(&heading, &own_ids).map_err(|why| self.bad(at, &why)));
+            let split = self.ok_or_record(ids::split(&heading, &own_ids).map_err(|why| self.error_at(at, &why)));
             // A plain number as the fallback would also trigger the linter's warning about a missing ID.
             let (heading, id) = split.unwrap_or_else(|| (&heading, format!("step-{}", own_ids.len() + 1)));
             if section.iter().any(|piece| is_fenced("problem", piece)) {
                 if let Some((step, spec)) =
-                    self.or_note(self.problem_step(heading.to_owned(), section, &mut source))
+                    self.ok_or_record(self.problem_step(heading.to_owned(), section, &mut source))
                 {
                     own_ids.push(id);
                     staged.push(step, Staging { problem: Some(spec), ..Staging::default() }, None, source);
@@ -193,7 +193,7 @@ impl LessonParser<'_> {
                 continue;
             }
             if section.iter().any(|piece| is_fenced("puzzle", piece)) {
-                if let Some((step, spec)) = self.or_note(self.puzzle_step(
+                if let Some((step, spec)) = self.ok_or_record(self.puzzle_step(
                     heading.to_owned(),
                     section,
                     staged,
@@ -206,7 +206,7 @@ impl LessonParser<'_> {
                 continue;
             }
             let Some(mut step) =
-                self.or_note(self.step(heading.to_owned(), section, &mut shown, &mut source))
+                self.ok_or_record(self.step(heading.to_owned(), section, &mut shown, &mut source))
             else {
                 continue;
             };
@@ -229,11 +229,11 @@ impl LessonParser<'_> {
             }
             let ends_on =
                 source.ends_on.as_ref().filter(|_| step.moment.is_none() && step.choices.is_empty());
-            let place = ends_on.and_then(|(_, id)| own_ids.iter().position(|own| own == id));
+            let index = ends_on.and_then(|(_, id)| own_ids.iter().position(|own| own == id));
             // Ignore an unknown ID, so that the lesson still opens. The linter reports it.
-            if let Some(place) = place.filter(|place| staged.has_picture(*place)) {
-                (shown.staging, shown.figure) = (staged.ending_on(place), staged.figures[place].clone());
-                let named = staged.lesson.steps[place].moment.as_ref().zip(source.board.as_ref());
+            if let Some(index) = index.filter(|index| staged.has_picture(*index)) {
+                (shown.staging, shown.figure) = (staged.ending_on(index), staged.figures[index].clone());
+                let named = staged.lesson.steps[index].moment.as_ref().zip(source.board.as_ref());
                 shown.staging.board = named
                     .and_then(|(moment, (_, id))| scenes::board::find(moment.run.scene.id, id))
                     .map(|board| board.id);

@@ -13,7 +13,7 @@ use super::file::straightened;
 use super::measure::{Fact, Measure, Part, Pick, Said};
 use super::names::Names;
 use super::nearest;
-use super::quantity::{length_of, scaled, time};
+use super::quantity::{parse_duration, parse_scaled, time};
 use super::sanitize::{inline, marked};
 use super::settings::{assumption, find_dial, run};
 use crate::scenes::{RunSpec, Scene, figures};
@@ -68,7 +68,7 @@ impl Reader {
         if text == "the end" {
             return Ok(Until::End);
         }
-        if let Some(length) = length_of(text) {
+        if let Some(length) = parse_duration(text) {
             return Ok(Until::Time(TrueTime::ZERO + length));
         }
         match self.verdict(text)? {
@@ -138,7 +138,7 @@ impl Reader {
 
     /// Parses a line of Markdown with `{measure}` placeholders into a template.
     pub(super) fn sentence(&self, text: &str) -> Result<Said, String> {
-        self.said(&inline(&marked(text)))
+        self.template(&inline(&marked(text)))
     }
 
     /// Parses a named counter of the form `NAME = MEASURE`.
@@ -174,11 +174,11 @@ impl Reader {
 
     pub(super) fn measure(&self, text: &str) -> Result<Measure, String> {
         let text = &straightened(text);
-        if let Some(length) = length_of(text) {
+        if let Some(length) = parse_duration(text) {
             return Ok(Measure::Length(length));
         }
         let (sign, digits) = text.strip_prefix('-').map_or((1, text.as_str()), |digits| (-1, digits));
-        if let Some(thousandths) = scaled(digits, 1_000) {
+        if let Some(thousandths) = parse_scaled(digits, 1_000) {
             return Ok(Measure::Number((sign * thousandths) as f64 / 1_000.0));
         }
         let all = tokens(text)?;
@@ -257,7 +257,7 @@ impl Reader {
         if let Some((one, other)) = text.split_once(" happened before ") {
             return Ok(Fact::Before(self.pick(one)?, self.pick(other)?));
         }
-        let found = WAYS
+        let found = OPERATORS
             .iter()
             .find_map(|(sign, ways)| text.split_once(sign).map(|(one, other)| (one, *ways, other)));
         let (one, ways, other) = found.ok_or_else(|| {
@@ -271,14 +271,14 @@ impl Reader {
     }
 
     /// Parses HTML with `{measure}` placeholders into a template, failing at the first invalid placeholder.
-    pub(super) fn said(&self, html: &str) -> Result<Said, String> {
-        let (said, mistakes) = self.said_with_mistakes(html);
+    pub(super) fn template(&self, html: &str) -> Result<Said, String> {
+        let (said, mistakes) = self.template_with_errors(html);
         mistakes.into_iter().next().map_or(Ok(said), Err)
     }
 
     /// Parses HTML with `{measure}` placeholders. Returns the template without the invalid placeholders, and
     /// an error for each of those.
-    pub(super) fn said_with_mistakes(&self, html: &str) -> (Said, Vec<String>) {
+    pub(super) fn template_with_errors(&self, html: &str) -> (Said, Vec<String>) {
         let (mut parts, mut mistakes) = (Vec::new(), Vec::new());
         let mut rest = html;
         while let Some((before, after)) = rest.split_once('{') {
@@ -301,7 +301,7 @@ impl Reader {
 }
 
 /// The comparison operators, longest first, each with the orderings that satisfy it.
-const WAYS: [(&str, &[Ordering]); 6] = [
+const OPERATORS: [(&str, &[Ordering]); 6] = [
     (" >= ", &[Ordering::Greater, Ordering::Equal]),
     (" <= ", &[Ordering::Less, Ordering::Equal]),
     (" != ", &[Ordering::Less, Ordering::Greater]),

@@ -27,7 +27,7 @@ impl Problem {
         Self { line, text, is_error: false }
     }
 
-    pub(super) fn refusal(&self, name: &str) -> BadLesson {
+    pub(super) fn to_error(&self, name: &str) -> BadLesson {
         BadLesson(match self.line {
             0 => format!("{name}: {}", self.text),
             line => format!("{name}, line {line}: {}", self.text),

@@ -17,12 +17,12 @@ pub fn marked(text: &str) -> Vec<Piece<'_>> {
 /// extensions.
 #[doc(hidden)]
 pub fn marked_with(text: &str, options: Options) -> Vec<Piece<'_>> {
-    harmless(Parser::new_ext(text, options).into_offset_iter().map(|(event, range)| (event, range.start)))
+    sanitised(Parser::new_ext(text, options).into_offset_iter().map(|(event, range)| (event, range.start)))
 }
 
 /// Replaces raw HTML with text, images with their descriptions, and links with their text unless they start
 /// with `http://`, `https://` or `#`. `render` checks the `#` links further.
-fn harmless<'t>(pieces: impl Iterator<Item = Piece<'t>>) -> Vec<Piece<'t>> {
+fn sanitised<'t>(pieces: impl Iterator<Item = Piece<'t>>) -> Vec<Piece<'t>> {
     let mut links = Vec::new();
     pieces
         .filter_map(|(event, at)| {

@@ -7,7 +7,7 @@ use lightcone_faults as faults;
 use super::acts;
 use super::block::BlockError;
 use super::nearest::{self, Candidate};
-use super::quantity::value_of;
+use super::quantity::parse_dial_value;
 use crate::scenes::board::Board;
 use crate::scenes::{self, RunSpec, Scene};
 
@@ -100,7 +100,7 @@ pub(super) fn run(own: &RunSpec, sets: &[(usize, &str)]) -> Result<RunSpec, Bloc
 pub fn read_setting(run: &RunSpec, name: &str, value: &str, settings: &mut Settings) -> Result<(), String> {
     if name.contains('.') {
         let (owner, dial) = run.find_dial(name).map_err(|bad| bad.0)?;
-        settings.dials.insert(name.to_owned(), value_of(dial, owner, value)?);
+        settings.dials.insert(name.to_owned(), parse_dial_value(dial, owner, value)?);
         return Ok(());
     }
     let is_held = match value {

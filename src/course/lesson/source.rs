@@ -65,9 +65,9 @@ pub(super) struct StatedFact {
 
 impl StepSource {
     /// Removes an invalid line of the `run` block, and reduces how much of the step counts as parsed.
-    pub(super) fn forget(&mut self, line: usize) {
-        let place = self.keys.iter().position(|it| it.0 == line);
-        let key = place.map(|place| self.keys.remove(place).1);
+    pub(super) fn discard_line(&mut self, line: usize) {
+        let index = self.keys.iter().position(|it| it.0 == line);
+        let key = index.map(|index| self.keys.remove(index).1);
         self.legible = self.legible.min(key.map_or(ParsedExtent::Labels, |key| ParsedExtent::without(&key)));
     }
 

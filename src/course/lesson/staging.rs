@@ -137,15 +137,15 @@ impl StagedLesson {
     /// Returns the 1-based line number of `key` in a step's `run` block, or that of the step's heading if the
     /// key is absent.
     #[doc(hidden)]
-    pub fn line_of(&self, place: usize, key: &str) -> usize {
-        self.sources.get(place).map_or(0, |source| source.line(key))
+    pub fn line_of(&self, index: usize, key: &str) -> usize {
+        self.sources.get(index).map_or(0, |source| source.line(key))
     }
 
     /// Returns whether the step at the given index was parsed completely enough to be played, even if the
     /// lesson has errors.
     #[doc(hidden)]
-    pub fn is_playable(&self, place: usize) -> bool {
-        self.sources.get(place).is_none_or(|source| source.legible == ParsedExtent::Task)
+    pub fn is_playable(&self, index: usize) -> bool {
+        self.sources.get(index).is_none_or(|source| source.legible == ParsedExtent::Task)
     }
 
     pub(super) fn push(
@@ -162,25 +162,25 @@ impl StagedLesson {
     }
 
     /// Returns whether the step at the given index has its own run, or shows a figure.
-    pub(super) fn has_picture(&self, place: usize) -> bool {
-        self.lesson.steps[place].moment.is_some() || self.figures[place].is_some()
+    pub(super) fn has_picture(&self, index: usize) -> bool {
+        self.lesson.steps[index].moment.is_some() || self.figures[index].is_some()
     }
 
     /// Returns the display settings for a closing summary that reuses the given step's picture, without its
     /// interactive controls.
-    pub(super) fn ending_on(&self, place: usize) -> Staging {
+    pub(super) fn ending_on(&self, index: usize) -> Staging {
         let Staging { cards, is_world, instrument, spotlight, captions, is_true_scale, .. } =
-            self.staging[place].clone();
-        let ends_on = Some(place);
+            self.staging[index].clone();
+        let ends_on = Some(index);
         Staging {
-            aids: self.staging[place].aids.clone(),
-            absent: self.staging[place].absent.clone(),
-            has_strip: self.staging[place].has_strip,
+            aids: self.staging[index].aids.clone(),
+            absent: self.staging[index].absent.clone(),
+            has_strip: self.staging[index].has_strip,
             cards,
             is_world,
             instrument,
             spotlight,
-            harms: self.staging[place].harms.clone(),
+            harms: self.staging[index].harms.clone(),
             captions,
             is_true_scale,
             ends_on,
@@ -212,9 +212,9 @@ pub(super) fn card(run: &RunSpec, names: &Names, text: &str) -> Result<(String, 
     let name = name.join(" ");
     // A node that a fault adds, such as an attacker, has a card but is unknown to `Names`.
     let ids = engine.trace().names();
-    let place =
+    let index =
         ids.iter().position(|id| *id == name).map_or_else(|| names.node(&name).map(NodeId::index), Ok)?;
-    let card = &engine.cards(TrueTime::ZERO)[place];
+    let card = &engine.cards(TrueTime::ZERO)[index];
     let labels: Vec<&str> = card.rows.iter().map(|row| row.label.as_str()).collect();
     let label = |row: &str| {
         names::row(&labels, row).map(str::to_owned).ok_or_else(|| {
@@ -228,7 +228,7 @@ pub(super) fn card(run: &RunSpec, names: &Names, text: &str) -> Result<(String, 
     if rows.len() > MAX_ROWS {
         return Err(format!("a card shows {MAX_ROWS} rows at most; pick fewer for {name}"));
     }
-    Ok((ids[place].clone(), rows))
+    Ok((ids[index].clone(), rows))
 }
 
 /// Parses the specification of an instrument (a specialised view). If it has no settings, those that the

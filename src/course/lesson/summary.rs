@@ -46,19 +46,19 @@ impl Summary {
 pub(super) fn read(block: &str) -> Result<Summary, BlockError> {
     let mut values: [String; ROWS.len()] = Default::default();
     let (mut ends_on, mut board) = (None, None);
-    for (place, line) in block.lines().enumerate().filter(|(_, line)| !line.trim().is_empty()) {
+    for (index, line) in block.lines().enumerate().filter(|(_, line)| !line.trim().is_empty()) {
         if let Some((_, id)) = line.split_once(':').filter(|(key, _)| key.trim() == ENDS_ON) {
-            if ends_on.replace((place, id.trim().to_owned())).is_some() {
+            if ends_on.replace((index, id.trim().to_owned())).is_some() {
                 return Err((
-                    place,
+                    index,
                     "a lesson can end on only one picture; leave one `ends on` out".to_owned(),
                 ));
             }
             continue;
         }
         if let Some((_, id)) = line.split_once(':').filter(|(key, _)| key.trim() == "board") {
-            if board.replace((place, id.trim().to_owned())).is_some() {
-                return Err((place, "a summary can have only one table; leave one `board` out".to_owned()));
+            if board.replace((index, id.trim().to_owned())).is_some() {
+                return Err((index, "a summary can have only one table; leave one `board` out".to_owned()));
             }
             continue;
         }
@@ -68,7 +68,7 @@ pub(super) fn read(block: &str) -> Result<Summary, BlockError> {
         let (row, value) = known.ok_or_else(|| {
             let keys = ROWS.map(|(key, _)| key).join(", ");
             (
-                place,
+                index,
                 format!(
                     "{:?} is not a line of a summary; write `key: text` with one of {keys}, {ENDS_ON}, \
                      board",

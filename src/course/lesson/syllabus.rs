@@ -187,13 +187,13 @@ pub fn path_lessons() -> impl Iterator<Item = &'static Topic> {
 /// Returns the built-in lessons outside the course's parts: challenges, problem sets, puzzle sets and the
 /// core module's closing lesson.
 #[doc(hidden)]
-pub fn beside_course() -> impl Iterator<Item = &'static Topic> {
+pub fn standalone_lessons() -> impl Iterator<Item = &'static Topic> {
     challenges().chain(problem_sets::all()).chain(&puzzle_sets::ALL).chain([&ENDING])
 }
 
 /// Looks up a built-in lesson, challenge, problem set or puzzle set by ID.
 pub fn find(id: &str) -> Option<&'static Topic> {
-    topics().chain(beside_course()).find(|topic| topic.id == id)
+    topics().chain(standalone_lessons()).find(|topic| topic.id == id)
 }
 
 /// Estimates how many minutes the lessons take. An ordinary step counts as 1.5 minutes; challenges, problems

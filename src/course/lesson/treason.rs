@@ -20,7 +20,7 @@ const FACES: [(&str, [bool; 2]); 4] = [
 ];
 
 /// Returns whether the setting `set` configures traitors (Byzantine nodes).
-pub(super) fn is_plan(set: &str) -> bool {
+pub(super) fn is_traitor_setting(set: &str) -> bool {
     !set.contains(['"', '=']) && TALKS.iter().chain(&TRAITORS).any(|words| set.contains(words))
 }
 
@@ -32,7 +32,7 @@ pub(super) fn add<'a>(
 ) -> Result<Vec<(usize, &'a str)>, BlockError> {
     let (mut plans, mut others) = (Vec::new(), Vec::new());
     for &(place, text) in acts {
-        match is_plan(text) {
+        match is_traitor_setting(text) {
             true => plans.extend(read(run, reader, text).map_err(|why| (place, why))?),
             false => others.push((place, text)),
         }

@@ -54,7 +54,7 @@ impl<'s> Guarded<'s> {
     }
 
     /// Returns an error for the first locked part of the original program that `text` has changed.
-    pub(super) fn changed_lock(&self, text: &str) -> Option<SourceError> {
+    pub(super) fn locked_code_error(&self, text: &str) -> Option<SourceError> {
         let (given, own, guards) = (&self.given, Code::of(text), &self.spec.guards);
         let mistake = |line: u32, what: String, help: String| Some(SourceError { line, column: 1, what, help });
         if !keeps_header(&self.spec.given.text, text) {
@@ -79,7 +79,7 @@ impl<'s> Guarded<'s> {
         for item in given.items() {
             let name = name_in(given, &item);
             if (self.checks.contains(&item) || name.as_deref().is_some_and(is_named))
-                && own.kept(given, &item).is_none()
+                && own.find_unchanged(given, &item).is_none()
             {
                 let changed = own.items().into_iter().find(|it| name.is_some() && name_in(&own, it) == name);
                 let help = say!("referee.restore", code = given.source(&item));
@@ -122,7 +122,7 @@ impl<'s> Guarded<'s> {
         let own = Code::of(text);
         let inputs =
             self.replaced(true).filter_map(|(old, new)| Some((own.find(old).first()?.clone(), new.clone())));
-        let checks = self.checks.iter().filter_map(|check| own.kept(&self.given, check));
+        let checks = self.checks.iter().filter_map(|check| own.find_unchanged(&self.given, check));
         let checks = checks.map(|check| (check.clone(), self.varied_check(own.source(&check))));
         own.edited(&Vec::from_iter(inputs.chain(checks)))
     }
@@ -131,7 +131,7 @@ impl<'s> Guarded<'s> {
 /// Describes in one sentence the inputs that a puzzle's variation replaces, quoting their code in backticks.
 /// Returns `None` if it replaces no inputs.
 #[doc(hidden)]
-pub fn variation_in_words(spec: &PuzzleSpec) -> Option<String> {
+pub fn describe_variation(spec: &PuzzleSpec) -> Option<String> {
     let inputs = Guarded::of(spec).varied_inputs();
     let inputs = Vec::from_iter(inputs.iter().map(|(old, new)| say!("referee.replaced", old, new)));
     (!inputs.is_empty()).then(|| say!("referee.replaces", inputs = inputs.join(", ")))

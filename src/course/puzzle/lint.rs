@@ -77,10 +77,10 @@ impl SearchedProgram {
 /// Lints a lesson's puzzles and adds the problems to `report`. If `searches` is false, skips the checks that
 /// need a search.
 pub fn lint_puzzles(staged: &StagedLesson, searches: bool, report: &mut Report) {
-    for (place, staging) in staged.staging.iter().enumerate() {
+    for (index, staging) in staged.staging.iter().enumerate() {
         let Some(spec) = staging.puzzle.as_ref().filter(|spec| !spec.is_later_round()) else { continue };
-        let mut check = Check { spec, line: &|key| staged.line_of(place, key), report };
-        if check.form() && check.guards() && searches {
+        let mut check = Check { spec, line: &|key| staged.line_of(index, key), report };
+        if check.check_definition() && check.guards() && searches {
             check.games();
         }
     }
@@ -103,7 +103,7 @@ impl Check<'_> {
     }
 
     /// Checks that the puzzle's definition is complete. Returns whether all its programs can be searched.
-    fn form(&mut self) -> bool {
+    fn check_definition(&mut self) -> bool {
         let spec = self.spec;
         let missing = [
             (
@@ -125,7 +125,7 @@ impl Check<'_> {
                  failure",
             ),
             (
-                spec.cures.iter().all(|cure| !cure.is_sound),
+                spec.fixes.iter().all(|fix| !fix.is_sound),
                 "the puzzle has no fix that holds; add a `cure` block",
             ),
         ];
@@ -139,24 +139,24 @@ impl Check<'_> {
         for finding in Review::of(&run_of(&spec.given.text)).warnings {
             self.warn("program", &format!("line {} of the program: {}", finding.line, finding.what));
         }
-        let sound = || spec.cures.iter().filter(|cure| cure.is_sound).flat_map(|cure| &cure.version.rules);
-        for cure in spec.cures.iter().filter(|cure| !cure.is_sound) {
-            let guilty = cure.version.guilty.map(|rule| &cure.version.rules[rule].sentence);
+        let sound = || spec.fixes.iter().filter(|fix| fix.is_sound).flat_map(|fix| &fix.version.rules);
+        for fix in spec.fixes.iter().filter(|fix| !fix.is_sound) {
+            let guilty = fix.version.guilty.map(|rule| &fix.version.rules[rule].sentence);
             if sound().any(|rule| Some(&rule.sentence) == guilty) {
                 let why = "the guilty rule is also a rule of a fix that holds; name a rule specific to this fix \
                      in `guilty:`";
-                self.report.add(Problem::warning(cure.line, why.to_owned()));
+                self.report.add(Problem::warning(fix.line, why.to_owned()));
             }
         }
         let noted =
             spec.given.noted.as_deref().and_then(compile_error).map(|why| ((self.line)("cause"), why));
         let given = refusal(spec, None).map(|why| ((self.line)("puzzle"), why));
-        let cures = spec
-            .cures
+        let fixes = spec
+            .fixes
             .iter()
             .enumerate()
-            .filter_map(|(nth, cure)| Some((cure.line, refusal(spec, Some(nth))?)));
-        let refusals: Vec<_> = given.into_iter().chain(noted).chain(cures).collect();
+            .filter_map(|(nth, fix)| Some((fix.line, refusal(spec, Some(nth))?)));
+        let refusals: Vec<_> = given.into_iter().chain(noted).chain(fixes).collect();
         refusals.iter().for_each(|(line, why)| self.report.add(Problem::error(*line, why.clone())));
         refusals.is_empty()
     }
@@ -191,14 +191,14 @@ impl Check<'_> {
             }
             None => self.warn("puzzle", &format!("the puzzle has no par; write `par: {par}`")),
         }
-        self.ending(&self.spec.given, &won, (self.line)("puzzle"));
+        self.check_failure(&self.spec.given, &won, (self.line)("puzzle"));
         if self.spec.given.noted.is_some() && causes(&self.spec.given, &won).is_empty() {
             let why = "this marks no move of the shortest win; print at the move that causes the failure, and change no message or timer";
             self.error("cause", why);
         }
         let in_order = healthy(&given.start);
         if !self.spec.healthy.is_empty()
-            && (in_order.harm().is_some() || in_order.columns().len() == MAX_MOVES)
+            && (in_order.failed_assertion().is_some() || in_order.columns().len() == MAX_MOVES)
         {
             self.error(
                 "healthy",
@@ -206,40 +206,40 @@ impl Check<'_> {
             );
         }
         let spec = self.spec;
-        for (nth, cure) in spec.cures.iter().enumerate() {
-            let is_defence = !cure.choice.is_empty() || spec.has_guards();
-            if is_defence { self.defence(nth) } else { self.cure(nth, &won) }
+        for (nth, fix) in spec.fixes.iter().enumerate() {
+            let is_defence = !fix.choice.is_empty() || spec.has_guards();
+            if is_defence { self.defence(nth) } else { self.fix(nth, &won) }
         }
         self.duel(&given, &won);
     }
 
     /// Checks that a game's failure comes from a check rather than a handler, and matches one of the `harm:`
     /// lines.
-    fn ending(&mut self, version: &Version, game: &Board, line: usize) {
-        let Some(harm) = game.harm() else { return };
+    fn check_failure(&mut self, version: &Version, game: &Board, line: usize) {
+        let Some(harm) = game.failed_assertion() else { return };
         if has_handler_failed(game) {
             let why = format!(
                 "a handler fails at line {} ({}); assert the invariant in `always` or `at_end`",
                 harm.line, harm.what
             );
             self.report.add(Problem::error(line, why));
-        } else if version.large(&harm.what).is_none() && !version.harms.is_empty() {
+        } else if version.failure_headline(&harm.what).is_none() && !version.harms.is_empty() {
             self.report
                 .add(Problem::warning(line, format!("no `harm:` line matches the failure {:?}", harm.what)));
         }
     }
 
-    fn cure(&mut self, nth: usize, won: &Board) {
-        let cure = &self.spec.cures[nth];
+    fn fix(&mut self, nth: usize, won: &Board) {
+        let fix = &self.spec.fixes[nth];
         let Ok(DescribedSearch { examined: cured, sentence, is_game_safe }) = DescribedSearch::of(self.spec.board(Some(nth)))
         else {
             return;
         };
-        let why = match (&cured.verdict, cure.is_sound) {
+        let why = match (&cured.verdict, fix.is_sound) {
             (Verdict::Safe, true) => return,
             (Verdict::Breakable(_) | Verdict::BreakableLater(_), false) => {
                 let games = cured.failing_run().into_iter().chain([replayed(won, &cured.start).0]);
-                return games.for_each(|game| self.ending(&cure.version, &game, cure.line));
+                return games.for_each(|game| self.check_failure(&fix.version, &game, fix.line));
             }
             (Verdict::Breakable(_) | Verdict::BreakableLater(_), true) => {
                 let moves = cured.failing_run().map(|run| Move::write(&run.moves())).unwrap_or_default();
@@ -250,8 +250,8 @@ impl Check<'_> {
         };
         // Release 0.6 did not search beyond a game's last move, and the lessons that it accepted must still
         // open.
-        let problem = if cure.is_sound && is_game_safe { Problem::warning } else { Problem::error };
-        self.report.add(problem(cure.line, why));
+        let problem = if fix.is_sound && is_game_safe { Problem::warning } else { Problem::error };
+        self.report.add(problem(fix.line, why));
     }
 }
 
@@ -262,12 +262,12 @@ fn compile_error(text: &str) -> Option<String> {
 }
 
 /// Returns the reason why the puzzle's program, or the given fix, cannot be searched or displayed.
-fn refusal(spec: &PuzzleSpec, cure: Option<usize>) -> Option<String> {
-    let version = spec.version(cure);
+fn refusal(spec: &PuzzleSpec, fix: Option<usize>) -> Option<String> {
+    let version = spec.version(fix);
     if let Some(why) = compile_error(&version.text) {
         return Some(why);
     }
-    let board = spec.board(cure);
+    let board = spec.board(fix);
     if let Err(why) = Solver::new(&board) {
         return Some(why.to_owned());
     }
@@ -280,7 +280,7 @@ fn refusal(spec: &PuzzleSpec, cure: Option<usize>) -> Option<String> {
     let has_row = |node: &str, row: &str| {
         (cards.iter().any(|it| it.name == node) && labels.contains(&row)).then(String::new)
     };
-    if version.good_with(&has_row).is_none() {
+    if version.success_headline(&has_row).is_none() {
         return Some("`good:` names no row of a node; write it in braces, as in `{Bank.paid}`".to_owned());
     }
     let shown = version.cards.iter().flat_map(|card| card.rows.iter().flatten());

@@ -31,7 +31,7 @@ pub struct FixVerifier {
 #[derive(Clone)]
 struct Search {
     /// The source of the fix, with the inputs replaced if this search uses the puzzle's variation.
-    cure: String,
+    fix: String,
     /// The source of the program to search.
     text: String,
     budget: Budget,
@@ -91,19 +91,19 @@ impl FixVerifier {
             guards.checks.join(" ")
         };
         for varied in [None].into_iter().chain(guards.variation.iter().map(Some)) {
-            let cure = if varied.is_some() { guarded.varied(text) } else { text.to_owned() };
+            let fix = if varied.is_some() { guarded.varied(text) } else { text.to_owned() };
             let words = varied.map(|it| it.sentence.trim_end_matches('.'));
             let variation = words.map_or_else(String::new, |words| with_inputs(words, &guarded));
             let item = |own: &String| {
                 words.map_or_else(|| own.clone(), |variation| say!("referee.varied-item", variation))
             };
-            let (text, budget, at_end) = (cure.clone(), spec.budget, AtEnd::Ends);
-            let first = Search { cure, text, budget, at_end, goal: None, variation, item: item(&checks) };
+            let (text, budget, at_end) = (fix.clone(), spec.budget, AtEnd::Ends);
+            let first = Search { fix, text, budget, at_end, goal: None, variation, item: item(&checks) };
             searches.push(first.clone());
             for goal in &guards.goals {
                 let goal = if varied.is_some() { guarded.varied_goal(goal) } else { goal.clone() };
                 searches.push(Search {
-                    text: with_goal(&first.cure, &goal),
+                    text: with_goal(&first.fix, &goal),
                     budget: goal.budget,
                     at_end: if goal.after.is_some() { AtEnd::AfterMarker } else { AtEnd::Ends },
                     item: item(&goal.sentence),
@@ -113,8 +113,8 @@ impl FixVerifier {
             }
         }
         // A fix offered by the puzzle itself may change the header, for example to make links FIFO.
-        let is_offered = spec.cures.iter().any(|cure| cure.version.text == text);
-        let changed_lock = guarded.changed_lock(text).filter(|_| !is_offered);
+        let is_offered = spec.fixes.iter().any(|fix| fix.version.text == text);
+        let changed_lock = guarded.locked_code_error(text).filter(|_| !is_offered);
         Self { searches, passed: 0, solving: None, changed_lock, proof: Proof::default(), line: None }
     }
 
@@ -185,7 +185,7 @@ impl FixVerifier {
             // timers pending as final. The assertions must hold in those states too, or expiry alone would
             // count as a fix.
             let goal = Search { at_end: AtEnd::Rests, ..search.clone() };
-            let assertions = Search { text: goal.cure.clone(), goal: None, ..goal.clone() };
+            let assertions = Search { text: goal.fix.clone(), goal: None, ..goal.clone() };
             self.searches[self.passed] = goal;
             self.searches.insert(self.passed + 1, assertions);
             self.solving = None;
@@ -231,7 +231,7 @@ impl Search {
         let wanted = self.goal.as_ref().filter(|goal| goal.demand.needs_one_run());
         let varied = (!self.variation.is_empty()).then(|| say!("referee.varied", variation = self.variation));
         let run = match verdict {
-            Verdict::Unproven(why) => return Some(FixVerdict::Undecided(way_out(start, why, line))),
+            Verdict::Unproven(why) => return Some(FixVerdict::Undecided(undecided_advice(start, why, line))),
             Verdict::Safe if varied.is_some() => {
                 return wanted
                     .map(|_| FixVerdict::Missed(say!("referee.varied-missed", variation = self.variation)));
@@ -246,12 +246,12 @@ impl Search {
         };
         if wanted.is_some()
             && !has_handler_failed(&end)
-            && end.harm().map(|it| it.line as usize) == Some(self.text.lines().count())
+            && end.failed_assertion().map(|it| it.line as usize) == Some(self.text.lines().count())
         {
             return None;
         }
         if self.at_end == AtEnd::Rests && !has_handler_failed(&end) {
-            *line = timer_line(&self.cure, &end);
+            *line = timer_line(&self.fix, &end);
             return Some(FixVerdict::Missed(say!("referee.expiry", line = line.unwrap_or_default())));
         }
         let (names, without) =
@@ -278,15 +278,15 @@ fn with_inputs(variation: &str, guarded: &Guarded<'_>) -> String {
 
 /// Returns the source line that sets a timer pending on `board`, falling back to the first line that sets any
 /// timer.
-fn timer_line(cure: &str, board: &Board) -> Option<u32> {
-    let (code, nodes) = (Code::of(cure), NodeId::first(board.engine().setup().nodes.len()));
+fn timer_line(fix: &str, board: &Board) -> Option<u32> {
+    let (code, nodes) = (Code::of(fix), NodeId::first(board.engine().setup().nodes.len()));
     let calls = nodes.filter_map(|node| board.timer(node)).map(|name| format!(".timer({name:?}"));
     calls.chain([".timer(".to_owned()]).find_map(|call| Some(code.line(code.find(&call).first()?.start)))
 }
 
 /// Returns advice for an inconclusive search, and sets `at_fault` to the offending line. The solver's own
 /// advice is replaced where it names budgets that the author of a fix cannot change.
-fn way_out(start: &Board, why: String, at_fault: &mut Option<u32>) -> String {
+fn undecided_advice(start: &Board, why: String, at_fault: &mut Option<u32>) -> String {
     let (clock, chance) = sandbox::source(start.run().dials()).input_lines();
     *at_fault = clock.or(chance);
     match (clock, chance) {

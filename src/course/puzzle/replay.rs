@@ -41,19 +41,19 @@ impl Replay {
             let wanted = column.message.as_ref().map(|message| identity(game, message));
             let same = board.waiting().into_iter().find(|it| Some(identity(board, it)) == wanted);
             wanted.is_some() == same.is_some()
-                && board.play(same.map_or(column.made, |it| column.made.on(it.name))).is_ok()
+                && board.play(same.map_or(column.made, |it| column.made.with_message(it.name))).is_ok()
         };
         let reach = |board: &Board, column: &Column| {
             let mut ahead = board.clone();
             while !play(&mut ahead, column) {
-                let next = ahead.offers().into_iter().find(|offer| is_new(&ahead, *offer))?;
+                let next = ahead.legal_moves().into_iter().find(|offer| is_new(&ahead, *offer))?;
                 ahead.play(next).ok()?;
             }
             Some(ahead)
         };
         let (mut board, mut skipped, mut fits) = (start.clone(), Vec::new(), true);
         for column in game.columns() {
-            fits &= skipped.is_empty() || board.harm().is_some();
+            fits &= skipped.is_empty() || board.failed_assertion().is_some();
             skipped.push(column);
             while let Some((nth, ahead)) =
                 skipped.iter().enumerate().find_map(|(nth, column)| Some((nth, reach(&board, column)?)))
@@ -62,7 +62,7 @@ impl Replay {
                 board = ahead;
             }
         }
-        fits &= skipped.is_empty() || board.harm().is_some();
+        fits &= skipped.is_empty() || board.failed_assertion().is_some();
         let order_end = board.columns().len().checked_sub(1).filter(|_| fits);
         let withheld = Vec::from_iter(game.waiting().iter().map(|it| identity(game, it)));
         let mut late = board.clone();
@@ -73,7 +73,7 @@ impl Replay {
         let is_finite = |end: &Board| end.columns().len() < MAX_MOVES;
         let plain = Some(healthy(&board)).filter(is_finite).unwrap_or(board);
         let late =
-            plain.harm().is_none().then(|| healthy(&late)).filter(|it| is_finite(it) && it.harm().is_none());
+            plain.failed_assertion().is_none().then(|| healthy(&late)).filter(|it| is_finite(it) && it.failed_assertion().is_none());
         Self { end: late.unwrap_or(plain), fits, order_end }
     }
 }

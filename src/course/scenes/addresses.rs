@@ -84,11 +84,11 @@ const R1: NodeId = NodeId(5);
 const R2: NodeId = NodeId(6);
 const R3: NodeId = NodeId(7);
 
-const WAY: Duration = Duration::millis(30);
+const LATENCY: Duration = Duration::millis(30);
 const RHYTHM: Rhythm = Rhythm { every: Duration::millis(500), patience: Duration::millis(300) };
-const REGISTERS: Duration = Duration::secs(1);
+const REGISTRATION_INTERVAL: Duration = Duration::secs(1);
 /// The lifetime of a directory registration. A host is forgotten after missing two renewals.
-const LAPSES: Duration = Duration::millis(2_500);
+const REGISTRATION_TTL: Duration = Duration::millis(2_500);
 /// The times at which the service moves to another host.
 const MOVES: [Duration; 2] = [Duration::secs(7), Duration::secs(15)];
 const END: Duration = Duration::secs(22);
@@ -100,10 +100,10 @@ fn stage(dials: Dials<'_>) -> Stage {
     let relays = [0.2, 0.5, 0.8].map(|y| at(0.88, y));
     let mut topology = Topology::unlinked([&callers[..], &[at(0.5, 0.02)], &relays].concat());
     for other in [A, B, C, E, R1, R2, R3] {
-        topology.join(other, D, WAY);
+        topology.join(other, D, LATENCY);
     }
     for caller in [A, B, C, E] {
-        [R1, R2, R3].into_iter().for_each(|relay| topology.join(caller, relay, WAY));
+        [R1, R2, R3].into_iter().for_each(|relay| topology.join(caller, relay, LATENCY));
     }
     let spawn = move |node: NodeId| -> Box<dyn Program> {
         let source = match node {
@@ -111,8 +111,8 @@ fn stage(dials: Dials<'_>) -> Stage {
             B => Source::Once,
             C => Source::Ttl(ttl),
             E => Source::Rediscovery(ttl),
-            D => return Box::new(Directory::new(LAPSES)),
-            relay => return Box::new(Instance::new(D, REGISTERS, relay == R1)),
+            D => return Box::new(Directory::new(REGISTRATION_TTL)),
+            relay => return Box::new(Instance::new(D, REGISTRATION_INTERVAL, relay == R1)),
         };
         Box::new(Seeker::new(D, source, RHYTHM))
     };
@@ -176,7 +176,7 @@ static CLAIMS: [Claim; 5] = [
 ];
 
 /// Returns the events in `from..until` at which a call by `caller` ended with the outcome `word`.
-fn ends(trace: &Trace, caller: NodeId, word: &str, from: Duration, until: Duration) -> Vec<EventId> {
+fn call_outcomes(trace: &Trace, caller: NodeId, word: &str, from: Duration, until: Duration) -> Vec<EventId> {
     let is_it = |&event: &EventId| {
         trace.node(event) == caller
             && trace.kind(event) == EventKind::Decide
@@ -192,18 +192,18 @@ fn answered_after(run: &super::Evidence<'_>, caller: NodeId, from: Duration, unt
     let trace = run.trace();
     let from = from + RHYTHM.patience;
     let is_past = run.is_over || trace.now().since_epoch() > until;
-    match (ends(trace, caller, ANSWERED, from, until).first(), is_past) {
+    match (call_outcomes(trace, caller, ANSWERED, from, until).first(), is_past) {
         (Some(_), _) => Verdict::Holds,
         (None, false) => Verdict::Undecided,
-        (None, true) => Verdict::Broken(ends(trace, caller, FAILED, from, until).first().copied()),
+        (None, true) => Verdict::Broken(call_outcomes(trace, caller, FAILED, from, until).first().copied()),
     }
 }
 
 /// Checks that no more than `most` of the caller's calls fail after each move of the service.
-fn at_most(run: &super::Evidence<'_>, caller: NodeId, most: usize) -> Verdict {
+fn at_most(run: &super::Evidence<'_>, caller: NodeId, max: usize) -> Verdict {
     let periods = [(MOVES[0], MOVES[1]), (MOVES[1], END)];
-    let failed = periods.map(|(from, until)| ends(run.trace(), caller, FAILED, from, until));
-    match failed.iter().find_map(|failed| failed.get(most)) {
+    let failed = periods.map(|(from, until)| call_outcomes(run.trace(), caller, FAILED, from, until));
+    match failed.iter().find_map(|failed| failed.get(max)) {
         Some(&event) => Verdict::Broken(Some(event)),
         None if run.is_over => Verdict::Holds,
         None => Verdict::Undecided,

@@ -87,7 +87,7 @@ const G1: NodeId = NodeId(0);
 const G2: NodeId = NodeId(1);
 const S17: NodeId = NodeId(2);
 
-const TOLD: Duration = Duration::millis(500);
+const TARGET_SET_AT: Duration = Duration::millis(500);
 
 fn stage(dials: Dials<'_>) -> Stage {
     let rule = dials.get(READS);
@@ -99,10 +99,10 @@ fn stage(dials: Dials<'_>) -> Stage {
     topology.is_direct = true;
     let mut script = Script::default();
     if dials.get(IS_CUT) {
-        script.act(TOLD - Duration::millis(100), Act::Cut { from: G1, to: S17, one_way: false });
-        script.act(TOLD + Duration::millis(2_900), Act::Heal { from: G1, to: S17 });
+        script.act(TARGET_SET_AT - Duration::millis(100), Act::Cut { from: G1, to: S17, one_way: false });
+        script.act(TARGET_SET_AT + Duration::millis(2_900), Act::Heal { from: G1, to: S17 });
     }
-    script.order(TOLD, G1, TARGET, 2);
+    script.order(TARGET_SET_AT, G1, TARGET, 2);
     let part = |node| if node == G2 { Part::Commands } else { Part::Tells };
     Stage {
         nodes: vec![

@@ -54,7 +54,7 @@ pub static SCENE: Scene = Scene {
     seed: Seed(7),
     breaks: &["latency"],
     turns: STEADY,
-    dials: &[WHO.dial, SPREAD.dial, SATELLITES.dial, LOST.dial, ASKS_FIRST.dial, VOTES.dial],
+    dials: &[NEEDS_VOTES.dial, SPREAD.dial, SATELLITES.dial, LOST.dial, ASKS_FIRST.dial, VOTES.dial],
     stage,
     claims: &CLAIMS,
     clock: "lamport",
@@ -92,7 +92,7 @@ pub(super) static ENTRY: Entry = Entry {
     ..Entry::of(&SCENE)
 };
 
-const WHO: DialOf<bool> = choices!(
+const NEEDS_VOTES: DialOf<bool> = choices!(
     "leader",
     say!("dial.antarctica.leader"),
     say!("dial.antarctica.leader.effect"),
@@ -171,10 +171,10 @@ const VOTES: DialOf<bool> = choices!(
 const S1: NodeId = NodeId(0);
 
 /// The one-way latency between two satellites.
-const WAY: Duration = Duration::millis(20);
+const LATENCY: Duration = Duration::millis(20);
 
-const BEAT: Duration = Duration::millis(200);
-const PATIENCE: Duration = Duration::millis(500);
+const HEARTBEAT_INTERVAL: Duration = Duration::millis(200);
+const TIMEOUT: Duration = Duration::millis(500);
 /// The number of heartbeats per command, chosen so that the leader issues one command a second.
 const BEATS_PER_ORDER: u32 = 5;
 
@@ -182,20 +182,20 @@ const BEATS_PER_ORDER: u32 = 5;
 /// otherwise at `JOINED`. `CLOSES` is the deadline for electing a new leader.
 const CUT: Duration = Duration::secs(2);
 const BACK: Duration = Duration::secs(7);
-const CLOSES: Duration = Duration::secs(12);
+const ELECTION_DEADLINE: Duration = Duration::secs(12);
 const JOINED: Duration = Duration::secs(14);
 
 fn stage(dials: Dials<'_>) -> Stage {
     let count = dials.get(SATELLITES) as usize;
     let all: Vec<NodeId> = NodeId::first(count).collect();
-    let (leads, holds) = match dials.get(WHO) {
+    let (leads, holds) = match dials.get(NEEDS_VOTES) {
         true => (Leads::Elected { votes: majority(count) }, majority(count)),
         false => (Leads::WhoHearsNone, 1),
     };
     let (keeps_votes, asks_first) = (dials.get(VOTES), dials.get(ASKS_FIRST));
     let rules = Rules { leads, holds, reads: Reads::Leader, keeps_votes, asks_first, in_order: false };
     let spread = dials.get(SPREAD);
-    let pace = Pace { beat: BEAT, shortest: PATIENCE, patience: PATIENCE, spread, orders: BEATS_PER_ORDER };
+    let pace = Pace { beat: HEARTBEAT_INTERVAL, shortest: TIMEOUT, patience: TIMEOUT, spread, orders: BEATS_PER_ORDER };
     let (group, until) = match dials.get(LOST) {
         Lost::One => (all[..1].to_vec(), JOINED),
         Lost::Two => (all[..2].to_vec(), JOINED),
@@ -209,7 +209,7 @@ fn stage(dials: Dials<'_>) -> Stage {
     let members = all.clone();
     Stage {
         nodes: all.iter().map(|node| NodeSpec::new(format!("S{}", node.0 + 1), Role::Satellite)).collect(),
-        topology: Topology::mesh(count, WAY),
+        topology: Topology::mesh(count, LATENCY),
         spawn: Arc::new(move |node| Box::new(Member::new(node, &members, rules, pace))),
         script,
         horizon: TrueTime::ZERO + Duration::secs(16),
@@ -277,8 +277,8 @@ static CLAIMS: [Claim; 6] = [
         says: say!("claim.antarctica.somebody-leads"),
         scope: Scope::ThisRun,
         check: |run| {
-            let is_closed = run.is_over || run.trace().now().since_epoch() >= CLOSES;
-            match run.dial(WHO) && leads_in_time(run.trace()) {
+            let is_closed = run.is_over || run.trace().now().since_epoch() >= ELECTION_DEADLINE;
+            match run.dial(NEEDS_VOTES) && leads_in_time(run.trace()) {
                 true => Verdict::Holds,
                 false if is_closed => Verdict::Broken(None),
                 false => Verdict::Undecided,
@@ -332,7 +332,7 @@ static CLAIMS: [Claim; 6] = [
         id: "one-leader-a-term",
         says: say!("claim.antarctica.one-leader-a-term"),
         scope: Scope::EveryRun,
-        check: |run| match run.dial(WHO) && run.dial(VOTES) {
+        check: |run| match run.dial(NEEDS_VOTES) && run.dial(VOTES) {
             true => Verdict::unless(second_leader(run)),
             false => Verdict::Holds,
         },
@@ -346,7 +346,7 @@ fn labelled<'t>(trace: &'t Trace, word: &'static str) -> impl Iterator<Item = Ev
 
 /// Returns whether a satellite became leader between the start of the partition and the deadline `CLOSES`.
 fn leads_in_time(trace: &Trace) -> bool {
-    labelled(trace, LEADS).any(|event| (CUT..CLOSES).contains(&trace.at(event).since_epoch()))
+    labelled(trace, LEADS).any(|event| (CUT..ELECTION_DEADLINE).contains(&trace.at(event).since_epoch()))
 }
 
 /// Returns the first event at which a term gained a second leader, unless a forged message was received by

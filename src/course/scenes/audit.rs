@@ -29,7 +29,7 @@ use lightcone_words::say;
 
 use super::dials::choices;
 use super::extras::{Entry, breach};
-use super::said::said_by;
+use super::said::received_message;
 use super::{Claim, DialOf, Dials, Evidence, Question, Scene, Scope, Stage, Verdict};
 
 /// The scene about distributed snapshots.
@@ -132,7 +132,7 @@ static CLAIMS: [Claim; 3] = [
         scope: Scope::EveryRun,
         check: |run| {
             let trace = run.trace();
-            let Some(sum) = sum(trace).filter(|_| run.dial(BY_MARKERS) && is_orderly(run)) else {
+            let Some(sum) = sum(trace).filter(|_| run.dial(BY_MARKERS) && is_reliable_fifo(run)) else {
                 return Verdict::Holds;
             };
             let is_right = is_whole(trace, sum) && cut(run).is_consistent(run.causality());
@@ -144,7 +144,7 @@ static CLAIMS: [Claim; 3] = [
         says: say!("claim.audit.state-was"),
         scope: Scope::ThisRun,
         check: |run| match sum(run.trace()) {
-            Some(_) => Verdict::unless(written_and_never_there(run.trace())),
+            Some(_) => Verdict::unless(snapshot_never_occurred(run.trace())),
             None => Verdict::Undecided,
         },
     },
@@ -167,7 +167,7 @@ fn cut(run: &Evidence<'_>) -> Frontier {
 
 /// Returns whether the snapshot algorithm's assumptions hold: no message was lost, duplicated, forged or
 /// reordered on its link, and no node crashed.
-fn is_orderly(run: &Evidence<'_>) -> bool {
+fn is_reliable_fifo(run: &Evidence<'_>) -> bool {
     let trace = run.trace();
     let has_crashed = trace.events().any(|event| trace.kind(event) == EventKind::Crash);
     let is_lost = trace.fates().any(|entry| entry.outcome == Outcome::Lost);
@@ -185,7 +185,7 @@ fn is_orderly(run: &Evidence<'_>) -> bool {
 
 /// Returns the last event that recorded a station's stock, if the stations never held all the recorded
 /// amounts simultaneously.
-fn written_and_never_there(trace: &Trace) -> Option<EventId> {
+fn snapshot_never_occurred(trace: &Trace) -> Option<EventId> {
     let written: Vec<EventId> =
         trace.events().filter(|&event| trace.label_word(event) == WRITES_DOWN).collect();
     let mut wanted = [0; NODES];
@@ -201,7 +201,7 @@ fn written_and_never_there(trace: &Trace) -> Option<EventId> {
                     *own = own.saturating_sub(trace.label_number(event).unwrap_or(0));
                 }
                 EventKind::Receive => {
-                    if let Some(Talk::Pay(amount)) = said_by(trace, event) {
+                    if let Some(Talk::Pay(amount)) = received_message(trace, event) {
                         *own = own.saturating_add(amount);
                     }
                 }

@@ -32,7 +32,7 @@ use lightcone_words::say;
 use super::dials::choices;
 use super::extras::Entry;
 use super::harms::harm;
-use super::said::said_by;
+use super::said::received_message;
 use super::{Claim, DialOf, Dials, Evidence, Question, Scene, Scope, Stage, Verdict};
 
 /// The scene about batching requests over a slow link.
@@ -176,7 +176,7 @@ static CLAIMS: [Claim; 4] = [
             let trace = run.trace();
             let is_wrong = |event: &EventId| {
                 let said = Some(*event).filter(|&event| trace.node(event) == G);
-                let said = said.and_then(|event| said_by::<Survey>(trace, event));
+                let said = said.and_then(|event| received_message::<Survey>(trace, event));
                 matches!(said, Some(Survey::Shown { readings })
                     if readings.iter().any(|reading| *reading != Sensed::of(reading.sensor)))
             };

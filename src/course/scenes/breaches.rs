@@ -21,7 +21,7 @@ pub fn broken(scene: &Scene, findings: &[Finding], trace: &Trace) -> Vec<Broken>
         if let Some(breach) = breaches.iter().find(is_it)
             && all.iter().all(|(other, _, _)| *other != event)
         {
-            all.push((event, before(trace, event).filter(|_| breach.is_again), breach.says));
+            all.push((event, previous_identical(trace, event).filter(|_| breach.is_again), breach.says));
         }
     }
     all
@@ -35,7 +35,7 @@ pub fn is_harm(scene: &Scene, claim: &str) -> bool {
 }
 
 /// Returns the latest event before `event` with the same node, kind and label.
-fn before(trace: &Trace, event: EventId) -> Option<EventId> {
+fn previous_identical(trace: &Trace, event: EventId) -> Option<EventId> {
     let same =
         |event| (trace.node(event), trace.kind(event), trace.label_word(event), trace.label_number(event));
     let earlier = std::iter::successors(trace.previous(event), |&event| trace.previous(event));

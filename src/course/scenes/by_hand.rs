@@ -75,7 +75,7 @@ impl LinkChange {
     pub fn acts(&self, engine: &Engine) -> Vec<Act> {
         let was_cut = cut_links(engine);
         let mut wanted =
-            raised(engine, &|from, to| if self.covers(from, to) { self.cuts } else { was_cut(from, to) });
+            barrier_acts(engine, &|from, to| if self.covers(from, to) { self.cuts } else { was_cut(from, to) });
         let (mut acts, mut standing) = (Vec::new(), Vec::new());
         for Span { kind, nodes, one_way, from: since, .. } in barriers(engine) {
             let (raise, lower) = match (kind, nodes.as_slice()) {
@@ -101,11 +101,11 @@ impl LinkChange {
 }
 
 /// Returns the partition and cut acts that block exactly the link directions for which `is_cut` is true.
-fn raised(engine: &Engine, is_cut: &dyn Fn(NodeId, NodeId) -> bool) -> Vec<Act> {
+fn barrier_acts(engine: &Engine, is_cut: &dyn Fn(NodeId, NodeId) -> bool) -> Vec<Act> {
     let nodes: Vec<NodeId> = NodeId::first(engine.setup().nodes.len()).collect();
     let mut links = Vec::new();
-    for (place, &one) in nodes.iter().enumerate() {
-        let others = nodes[place + 1..].iter().filter(|other| are_linked(engine, one, **other));
+    for (index, &one) in nodes.iter().enumerate() {
+        let others = nodes[index + 1..].iter().filter(|other| are_linked(engine, one, **other));
         links.extend(others.map(|&other| (one, other, is_cut(one, other), is_cut(other, one))));
     }
     // Find the connected components, each identified by one of its nodes.

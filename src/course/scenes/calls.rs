@@ -36,7 +36,7 @@ use lightcone_words::say;
 
 use super::dials::choices;
 use super::extras::{Entry, breach};
-use super::said::said_by;
+use super::said::received_message;
 use super::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stage, Verdict};
 
 /// The scene that compares clients with and without timeouts.
@@ -118,14 +118,14 @@ const R: NodeId = NodeId(2);
 const O: NodeId = NodeId(3);
 
 /// The one-way latency between each client and the relay.
-const WAY: Duration = Duration::millis(100);
+const LATENCY: Duration = Duration::millis(100);
 
 /// The time at which the two clients make their first call. They call again at `AGAIN`.
 const CALL: Duration = Duration::secs(1);
 const AGAIN: Duration = Duration::secs(45);
 
 /// The time at which a temporary failure, such as a crash or pause, ends.
-const WELL: Duration = Duration::secs(31);
+const RECOVERS_AT: Duration = Duration::secs(31);
 
 /// Builds the scene's initial configuration. If `shows_lines` is true, node cards and message labels refer to
 /// lines of the clients' code.
@@ -133,7 +133,7 @@ pub(super) fn stage(dials: Dials<'_>, shows_lines: bool) -> Stage {
     let spec = |name: &str, role| NodeSpec::new(name, role);
     let at = Place::at;
     let mut topology = Topology::unlinked(vec![at(0.15, 0.2), at(0.15, 0.8), at(0.5, 0.5), at(0.85, 0.5)]);
-    [N, C, O].into_iter().for_each(|client| topology.join(client, R, WAY));
+    [N, C, O].into_iter().for_each(|client| topology.join(client, R, LATENCY));
     let spawn = move |node: NodeId| -> Box<dyn Program> {
         match node {
             N => Box::new(NaiveClient::new(R).showing_lines(shows_lines)),
@@ -177,20 +177,20 @@ fn script(trouble: Trouble) -> Script {
         Trouble::Forgotten => forget(&mut script, 1_350),
         Trouble::Crash => {
             script.act(Duration::millis(1_350), Act::Crash(R));
-            script.act(WELL, Act::Restart(R));
+            script.act(RECOVERS_AT, Act::Restart(R));
         }
         Trouble::Pause => {
             script.act(Duration::millis(1_350), Act::Pause(R));
-            script.act(WELL, Act::Resume(R));
+            script.act(RECOVERS_AT, Act::Resume(R));
         }
         Trouble::ForgottenAnswering => forget(&mut script, 1_550),
         Trouble::ForgottenAsking => [N, C].into_iter().for_each(|client| {
             script.act(Duration::millis(1_150), Act::Cut { from: client, to: R, one_way: true });
-            script.act(WELL, Act::Heal { from: client, to: R });
+            script.act(RECOVERS_AT, Act::Heal { from: client, to: R });
         }),
         Trouble::Refuses => {
             script.order(Duration::millis(500), R, FULL, 1);
-            script.order(WELL, R, FULL, 0);
+            script.order(RECOVERS_AT, R, FULL, 0);
         }
         Trouble::Stranger => {
             script.order(Duration::millis(500), R, SAYS, 65_535);
@@ -331,7 +331,7 @@ fn misnamed(trace: &Trace, node: NodeId) -> Option<EventId> {
         let Some(begin) = calls(trace, node).filter(is_own).last() else { return true };
         let heard = |said: Call| {
             of(trace, node, EventKind::Receive)
-                .any(|(.., event)| begin < event && event < end && said_by(trace, event) == Some(said))
+                .any(|(.., event)| begin < event && event < end && received_message(trace, event) == Some(said))
         };
         let is_accepted = heard(Call::Accepted { call: number });
         match trace.label_word(end) {

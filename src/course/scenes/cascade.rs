@@ -39,7 +39,7 @@ use super::extras::measured::RUNS;
 use super::extras::{Entry, Plots};
 use super::harms::harm;
 use super::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stage, Verdict};
-use goodput::{asked, attempts, slowest_of_a_hundred};
+use goodput::{asked, attempts, p99_latency};
 pub use goodput::{served, until_settled};
 
 /// The scene about cascading failure.
@@ -77,9 +77,9 @@ pub(super) static ENTRY: Entry = Entry {
                     useful = served; band = slow; figure = waiting",
     ],
     figures: &[
-        ("places-w1", |run| places(run, 0)),
-        ("places-w2", |run| places(run, 1)),
-        ("places-w3", |run| places(run, 2)),
+        ("places-w1", |run| in_flight_to(run, 0)),
+        ("places-w2", |run| in_flight_to(run, 1)),
+        ("places-w3", |run| in_flight_to(run, 2)),
         ("longest-queue", |run| highest(&plots::front_queue(run.trace()), 1)),
         ("slowest-ms", |run| highest(&plots::response_times(run.trace()), 1_000_000)),
     ],
@@ -132,8 +132,8 @@ const SHARE: DialOf<u64> = DialOf::count(Dial::number(
     say!("dial.cascade.share"),
     say!("dial.cascade.share.effect"),
     Unit::Count,
-    (1, PLACES as i64),
-    PLACES as i64,
+    (1, POOL_SIZE as i64),
+    POOL_SIZE as i64,
 ));
 
 const CROWDS: [NodeId; 3] = [NodeId(0), NodeId(1), NodeId(2)];
@@ -142,21 +142,21 @@ const BACKENDS: [NodeId; 3] = [NodeId(4), NodeId(5), NodeId(6)];
 /// The backend that slows down.
 const SLOW_ONE: NodeId = BACKENDS[1];
 
-const WAY: Duration = Duration::millis(5);
+const LATENCY: Duration = Duration::millis(5);
 /// The mean service time of a healthy backend.
 const MEAN: Duration = Duration::millis(200);
-const PATIENCE: Duration = Duration::secs(2);
-const PLACES: usize = 9;
+const TIMEOUT: Duration = Duration::secs(2);
+const POOL_SIZE: usize = 9;
 
 /// The time at which one backend slows down. It recovers at `WELL`, new requests stop at `LAST`, and the run
 /// ends at `END`.
-const ILL: Duration = Duration::secs(4);
-const WELL: Duration = Duration::secs(12);
+const SLOWS_AT: Duration = Duration::secs(4);
+const RECOVERS_AT: Duration = Duration::secs(12);
 const LAST: Duration = Duration::secs(18);
 const END: Duration = Duration::secs(21);
 
 /// Returns the number of requests that the front end has in flight to `backend`.
-fn places(run: &Evidence<'_>, backend: usize) -> Option<u32> {
+fn in_flight_to(run: &Evidence<'_>, backend: usize) -> Option<u32> {
     u32::try_from(run.state::<Front>(FRONT)?.under_way_with(backend)).ok()
 }
 
@@ -172,15 +172,15 @@ fn stage(dials: Dials<'_>) -> Stage {
     let column = |x: f64| [0.15, 0.5, 0.85].map(|y| at(x, y));
     let places = [&column(0.1)[..], &[at(0.5, 0.5)], &column(0.9)].concat();
     let mut topology = Topology::unlinked(places);
-    CROWDS.into_iter().chain(BACKENDS).for_each(|node| topology.join(node, FRONT, WAY));
+    CROWDS.into_iter().chain(BACKENDS).for_each(|node| topology.join(node, FRONT, LATENCY));
     let habits = Habits {
         every: Duration(Duration::secs(CROWDS.len() as u64).0 / load),
-        patience: PATIENCE,
+        patience: TIMEOUT,
         attempts: 3,
         critical: 4,
     };
     let plan =
-        Plan { crowds: CROWDS.to_vec(), backends: BACKENDS.to_vec(), places: PLACES, patience: PATIENCE };
+        Plan { crowds: CROWDS.to_vec(), backends: BACKENDS.to_vec(), places: POOL_SIZE, patience: TIMEOUT };
     let spawn = move |node: NodeId| -> Box<dyn Program> {
         match node {
             FRONT => Box::new(Front::new(plan.clone(), remedy).with_share(share)),
@@ -193,7 +193,7 @@ fn stage(dials: Dials<'_>) -> Stage {
         NodeSpec::new(name, role)
     };
     let mut script = Script::default();
-    script.order(ILL, SLOW_ONE, SLOW, slowness).order(WELL, SLOW_ONE, SLOW, 1);
+    script.order(SLOWS_AT, SLOW_ONE, SLOW, slowness).order(RECOVERS_AT, SLOW_ONE, SLOW, 1);
     for crowd in CROWDS {
         script.order(LAST, crowd, CLOSE, 0);
     }
@@ -210,7 +210,7 @@ fn stage(dials: Dials<'_>) -> Stage {
 
 /// The time by which the slowdown's direct effects have passed, so that any remaining overload is
 /// self-sustaining.
-const WELL_FOR_LONG: Duration = Duration::secs(15);
+const SETTLED_AT: Duration = Duration::secs(15);
 
 /// A light load, in requests per second. `HIGH` is close to the system's capacity.
 const LOW: &str = "3";
@@ -226,8 +226,8 @@ static CLAIMS: [Claim; 5] = [
         scope: Scope::ThisRun,
         check: |run| {
             let trace = run.trace();
-            let (asked, attempts) = (asked(trace, ILL, WELL), attempts(trace, ILL, WELL));
-            let is_over = run.is_over || trace.now().since_epoch() >= WELL;
+            let (asked, attempts) = (asked(trace, SLOWS_AT, RECOVERS_AT), attempts(trace, SLOWS_AT, RECOVERS_AT));
+            let is_over = run.is_over || trace.now().since_epoch() >= RECOVERS_AT;
             match attempts > 20 && (attempts - asked) * 5 > attempts {
                 true => Verdict::Holds,
                 false if is_over => Verdict::Broken(None),
@@ -241,7 +241,7 @@ static CLAIMS: [Claim; 5] = [
         scope: Scope::ThisRun,
         check: |run| {
             let trace = run.trace();
-            let [asked, served] = [asked, served].map(|count| count(trace, WELL_FOR_LONG, LAST));
+            let [asked, served] = [asked, served].map(|count| count(trace, SETTLED_AT, LAST));
             match (run.is_over, served * 3 >= asked * 2) {
                 (false, _) => Verdict::Undecided,
                 (true, true) => Verdict::Holds,
@@ -257,8 +257,8 @@ static CLAIMS: [Claim; 5] = [
             let has_none = run.dial(REMEDY) == Remedy::None;
             let other = if has_none { "bulkhead" } else { NONE };
             at_the_end(run, |run| {
-                let own = served(run.trace(), WELL, LAST);
-                let other = run.twin(&[("cascade.remedy", other)], |trace| served(trace, WELL, LAST));
+                let own = served(run.trace(), RECOVERS_AT, LAST);
+                let other = run.twin(&[("cascade.remedy", other)], |trace| served(trace, RECOVERS_AT, LAST));
                 if has_none { own < other } else { own > other }
             })
         },
@@ -270,7 +270,7 @@ static CLAIMS: [Claim; 5] = [
         check: |run| {
             at_the_end(run, |run| {
                 let slowest = |remedy| {
-                    run.twin(&[("cascade.load", LOW), ("cascade.remedy", remedy)], slowest_of_a_hundred)
+                    run.twin(&[("cascade.load", LOW), ("cascade.remedy", remedy)], p99_latency)
                 };
                 slowest(HEDGE) < slowest(NONE)
             })

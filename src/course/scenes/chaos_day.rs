@@ -50,7 +50,7 @@ pub static SCENE: Scene = Scene {
     seed: Seed(1),
     breaks: &["latency"],
     turns: STEADY,
-    dials: &[FRONT_DOES.dial, BACKENDS.dial, ROLLS_OUT.dial, CRASHES.dial],
+    dials: &[FRONT_MITIGATION.dial, BACKENDS.dial, ROLLS_OUT.dial, CRASHES.dial],
     stage,
     claims: &CLAIMS,
     clock: "lamport",
@@ -100,7 +100,7 @@ static BOARD: Board = Board {
     ],
 };
 
-const FRONT_DOES: DialOf<Remedy> = choices!(
+const FRONT_MITIGATION: DialOf<Remedy> = choices!(
     "front",
     say!("dial.chaos-day.front"),
     say!("dial.chaos-day.front.effect"),
@@ -166,16 +166,16 @@ const BUDGET: usize = 2;
 /// The target percentage of requests served at the first attempt.
 const TARGET: usize = 85;
 
-const WAY: Duration = Duration::millis(5);
+const LATENCY: Duration = Duration::millis(5);
 const MEAN: Duration = Duration::millis(150);
-const PATIENCE: Duration = Duration::millis(1_500);
+const TIMEOUT: Duration = Duration::millis(1_500);
 /// The time at which the new version is deployed. Requests stop at `EVENING`, and the run ends at `END`.
 const ROLLOUT: Duration = Duration::secs(28);
 const EVENING: Duration = Duration::secs(44);
 const END: Duration = Duration::secs(48);
 
 fn stage(dials: Dials<'_>) -> Stage {
-    let (remedy, rollout) = (dials.get(FRONT_DOES), dials.get(ROLLS_OUT));
+    let (remedy, rollout) = (dials.get(FRONT_MITIGATION), dials.get(ROLLS_OUT));
     let backends: Vec<NodeId> = (0..dials.get(BACKENDS)).map(|nth| NodeId(W1.0 + nth)).collect();
     let policy = Policy {
         is_gradual: rollout == Rollout::OneByOne,
@@ -188,17 +188,17 @@ fn stage(dials: Dials<'_>) -> Stage {
     let step = 0.8 / (backends.len() - 1) as f64;
     places.extend((0..backends.len()).map(|nth| at(0.88, 0.1 + step * nth as f64)));
     let mut topology = Topology::unlinked(places);
-    CROWDS.into_iter().for_each(|crowd| topology.join(crowd, FRONT, WAY));
+    CROWDS.into_iter().for_each(|crowd| topology.join(crowd, FRONT, LATENCY));
     for &backend in &backends {
-        topology.join(backend, FRONT, WAY);
-        topology.join(backend, O, WAY);
+        topology.join(backend, FRONT, LATENCY);
+        topology.join(backend, O, LATENCY);
     }
-    let habits = Habits { every: Duration::millis(500), patience: PATIENCE, attempts: 3, critical: 4 };
+    let habits = Habits { every: Duration::millis(500), patience: TIMEOUT, attempts: 3, critical: 4 };
     let plan = Plan {
         crowds: CROWDS.to_vec(),
         places: 3 * backends.len(),
         backends: backends.clone(),
-        patience: PATIENCE,
+        patience: TIMEOUT,
     };
     let names = ["C1", "C2", "F", "O", "W1", "W2", "W3", "W4"].into_iter().take(4 + backends.len());
     let named = |name: &str| {
@@ -251,7 +251,7 @@ static CLAIMS: [Claim; 5] = [
         scope: Scope::ThisRun,
         check: |run| {
             let spent = [
-                run.dial(FRONT_DOES) != Remedy::None,
+                run.dial(FRONT_MITIGATION) != Remedy::None,
                 run.dial(BACKENDS) > 3,
                 run.dial(ROLLS_OUT) != Rollout::Everywhere,
             ];
@@ -268,13 +268,13 @@ static CLAIMS: [Claim; 5] = [
         id: "served-before-rollout",
         says: say!("claim.chaos-day.served-before-rollout"),
         scope: Scope::ThisRun,
-        check: |run| share(run, Duration::ZERO, ROLLOUT, PATIENCE, TARGET),
+        check: |run| check_served_percentage(run, Duration::ZERO, ROLLOUT, TIMEOUT, TARGET),
     },
     Claim {
         id: "served-after-rollout",
         says: say!("claim.chaos-day.served-after-rollout"),
         scope: Scope::ThisRun,
-        check: |run| share(run, ROLLOUT, EVENING, END, 80),
+        check: |run| check_served_percentage(run, ROLLOUT, EVENING, END, 80),
     },
     Claim {
         id: "never-dark",
@@ -320,17 +320,17 @@ fn events(trace: &Trace, kind: EventKind, word: &'static str) -> impl Iterator<I
 /// Returns the percentage of requests before the rollout that were served at the first attempt.
 fn served_at_once(run: &Evidence<'_>) -> Option<u32> {
     // Exclude recent requests, which may still be served in time.
-    let past = run.trace().now().since_epoch().0.saturating_sub(PATIENCE.0);
-    let (served, asked) = served_of(run.trace(), Duration::ZERO, ROLLOUT.min(Duration(past)), PATIENCE);
+    let past = run.trace().now().since_epoch().0.saturating_sub(TIMEOUT.0);
+    let (served, asked) = served_of(run.trace(), Duration::ZERO, ROLLOUT.min(Duration(past)), TIMEOUT);
     u32::try_from((served * 100).checked_div(asked)?).ok()
 }
 
 /// Returns the cumulative percentage of requests served at the first attempt, with one point per second until
 /// the rollout. Each point is placed at the start of its second and counts requests up to the end of it.
 fn served_at_once_so_far(trace: &Trace) -> Vec<(u64, u64)> {
-    let is_settled = |end: Duration| end <= ROLLOUT && end + PATIENCE <= trace.now().since_epoch();
+    let is_settled = |end: Duration| end <= ROLLOUT && end + TIMEOUT <= trace.now().since_epoch();
     let point = |second| {
-        let (served, asked) = served_of(trace, Duration::ZERO, Duration::secs(second + 1), PATIENCE);
+        let (served, asked) = served_of(trace, Duration::ZERO, Duration::secs(second + 1), TIMEOUT);
         Some((Duration::secs(second).0, (served * 100).checked_div(asked)? as u64))
     };
     (0..).take_while(|second| is_settled(Duration::secs(second + 1))).filter_map(point).collect()
@@ -338,11 +338,11 @@ fn served_at_once_so_far(trace: &Trace) -> Vec<(u64, u64)> {
 
 /// Checks that at least `least` per cent of the requests first sent in `from..until` were served within the
 /// time limit `within`.
-fn share(run: &Evidence<'_>, from: Duration, until: Duration, within: Duration, least: usize) -> Verdict {
+fn check_served_percentage(run: &Evidence<'_>, from: Duration, until: Duration, within: Duration, min: usize) -> Verdict {
     let (served, asked) = served_of(run.trace(), from, until, within);
     // After five more seconds, even the last request has been served or abandoned.
     let is_past = run.is_over || run.trace().now().since_epoch() > until + Duration::secs(5);
-    match (is_past, served * 100 >= asked * least) {
+    match (is_past, served * 100 >= asked * min) {
         (false, _) => Verdict::Undecided,
         (true, true) => Verdict::Holds,
         (true, false) => Verdict::Broken(None),

@@ -126,10 +126,10 @@ const OTHERS: [NodeId; 2] = [NodeId(1), NodeId(2)];
 const M: NodeId = NodeId(3);
 const Z: NodeId = NodeId(4);
 
-const WAY: Duration = Duration::millis(10);
+const LATENCY: Duration = Duration::millis(10);
 const SLOT: Duration = Duration::millis(20);
 /// The interval between sender A's frames, which uses a third of the link's capacity.
-const EVERY: Duration = Duration::millis(60);
+const FRAME_INTERVAL: Duration = Duration::millis(60);
 const END: Duration = Duration::secs(7);
 /// The cut-off for counting a frame as lost. Frames created later may still be in flight when the run ends.
 const LAST: Duration = Duration::secs(5);
@@ -142,7 +142,7 @@ fn stage(dials: Dials<'_>) -> Stage {
     let at = Place::at;
     let places = vec![at(0.1, 0.15), at(0.1, 0.5), at(0.1, 0.85), at(0.5, 0.5), at(0.9, 0.5)];
     let mut topology = Topology::unlinked(places);
-    [A, OTHERS[0], OTHERS[1], Z].into_iter().for_each(|node| topology.join(node, M, WAY));
+    [A, OTHERS[0], OTHERS[1], Z].into_iter().for_each(|node| topology.join(node, M, LATENCY));
     let line = Line {
         callers: vec![A, OTHERS[0], OTHERS[1]],
         to: Z,
@@ -154,8 +154,8 @@ fn stage(dials: Dials<'_>) -> Stage {
         match node {
             M => Box::new(Multiplexer::new(line.clone())),
             Z => Box::new(Sink::new(A, is_stream)),
-            A if is_stream => Box::new(Stream::new(M, Pace::Even(EVERY))),
-            A => Box::new(Datagrams::new(M, Pace::Even(EVERY))),
+            A if is_stream => Box::new(Stream::new(M, Pace::Even(FRAME_INTERVAL))),
+            A => Box::new(Datagrams::new(M, Pace::Even(FRAME_INTERVAL))),
             _ => Box::new(Datagrams::new(M, Pace::Random(gap))),
         }
     };

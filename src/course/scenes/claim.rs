@@ -39,7 +39,7 @@ impl Scope {
     pub const fn least_ppm(self) -> Option<u32> {
         match self {
             Self::ThisRun | Self::EveryRun => None,
-            Self::Rate(least) => Some(least.millionths()),
+            Self::Rate(min) => Some(min.millionths()),
         }
     }
 }

@@ -66,7 +66,7 @@ pub(crate) static ENTRY: Entry = Entry {
         Member::new("S4", "Draco"),
     ],
     breaches: &[breach!("clock-sync.wall-order"), breach!("clock-sync.lamport-order")],
-    figures: &[("before-a-cause", before_a_cause)],
+    figures: &[("before-a-cause", count_wall_clock_inversions)],
     ..Entry::of(&SCENE)
 };
 
@@ -117,19 +117,19 @@ static CLAIMS: [Claim; 5] = [
         id: "lamport-order",
         says: say!("claim.clock-sync.lamport-order"),
         scope: Scope::ThisRun,
-        check: |run| Verdict::unless(first_wrong(run, lamport_is_right)),
+        check: |run| Verdict::unless(first_violation(run, lamport_is_right)),
     },
     Claim {
         id: "vectors-exact",
         says: say!("claim.clock-sync.vectors-exact"),
         scope: Scope::ThisRun,
-        check: |run| Verdict::unless(first_wrong(run, vector_is_right)),
+        check: |run| Verdict::unless(first_violation(run, vector_is_right)),
     },
     Claim {
         id: "wall-order",
         says: say!("claim.clock-sync.wall-order"),
         scope: Scope::ThisRun,
-        check: |run| Verdict::unless(first_wrong(run, wall_is_right)),
+        check: |run| Verdict::unless(first_violation(run, wall_is_right)),
     },
     Claim {
         id: "all-have-all",
@@ -151,7 +151,7 @@ static CLAIMS: [Claim; 5] = [
             }
             let are_right = |pair: &Pair<'_>| lamport_is_right(pair) && vector_is_right(pair);
             let torn = first_torn(run).into_iter().chain(run.first_forged()).min();
-            Verdict::unless(first_wrong(run, are_right).filter(|&wrong| torn.is_none_or(|torn| wrong < torn)))
+            Verdict::unless(first_violation(run, are_right).filter(|&wrong| torn.is_none_or(|torn| wrong < torn)))
         },
     },
 ];
@@ -183,7 +183,7 @@ fn wall_is_right(pair: &Pair<'_>) -> bool {
 }
 
 /// Counts the observations whose wall-clock timestamp is earlier than that of one of their causes.
-fn before_a_cause(run: &Evidence<'_>) -> Option<u32> {
+fn count_wall_clock_inversions(run: &Evidence<'_>) -> Option<u32> {
     let all = observations(run);
     let is_wrong = |second: &&Observation| {
         all.iter().any(|first| first.event != second.event && !wall_is_right(&Pair { first, second, run }))
@@ -192,7 +192,7 @@ fn before_a_cause(run: &Evidence<'_>) -> Option<u32> {
 }
 
 /// Returns the earliest observation that, paired with an earlier one in either order, fails `is_right`.
-fn first_wrong(run: &Evidence<'_>, is_right: fn(&Pair<'_>) -> bool) -> Option<EventId> {
+fn first_violation(run: &Evidence<'_>, is_right: fn(&Pair<'_>) -> bool) -> Option<EventId> {
     let all = observations(run);
     let pairs = all.iter().flat_map(|second| all.iter().map(move |first| (first, second)));
     let wrong = pairs

@@ -67,13 +67,13 @@ const ALICE: NodeId = NodeId(0);
 const BOB: NodeId = NodeId(1);
 
 /// The one-way latency between Alice and Bob, equivalent to about 8,000 km of optical fibre.
-const WAY: Duration = Duration::millis(40);
+const LATENCY: Duration = Duration::millis(40);
 
 fn stage(dials: Dials<'_>) -> Stage {
     let later = dials.get(LATER);
     let place = |x: f64| Place::Fixed { x, y: 0.5 };
     let mut topology = Topology::unlinked(vec![place(0.2), place(0.8)]);
-    topology.join(ALICE, BOB, WAY);
+    topology.join(ALICE, BOB, LATENCY);
     let mut script = Script::default();
     let first = Duration::millis(10);
     script.order(first, ALICE, WRITE, BOB.0.into());
@@ -157,7 +157,7 @@ static CLAIMS: [Claim; 8] = [
         id: "cause-is-smaller",
         says: say!("claim.crossed-letters.cause-is-smaller"),
         scope: Scope::EveryRun,
-        check: |run| Verdict::unless(first_numbered(run, |cause, effect| cause.0 >= effect.0)),
+        check: |run| Verdict::unless(first_effect_matching(run, |cause, effect| cause.0 >= effect.0)),
     },
     Claim {
         id: "smaller-is-no-cause",
@@ -180,13 +180,13 @@ static CLAIMS: [Claim; 8] = [
         id: "sorted-by-number",
         says: say!("claim.crossed-letters.sorted-by-number"),
         scope: Scope::EveryRun,
-        check: |run| Verdict::unless(first_numbered(run, |cause, effect| cause >= effect)),
+        check: |run| Verdict::unless(first_effect_matching(run, |cause, effect| cause >= effect)),
     },
 ];
 
 /// Returns the first event that has a cause for which `is_so(cause, effect)` is true. Each argument is a
 /// `(Lamport timestamp, node)` pair.
-fn first_numbered(
+fn first_effect_matching(
     run: &Evidence<'_>,
     is_so: impl Fn((u64, NodeId), (u64, NodeId)) -> bool,
 ) -> Option<EventId> {

@@ -106,7 +106,7 @@ const FAR: Duration = Duration::millis(20);
 
 const LEASE: Duration = Duration::millis(1_900);
 /// The shortest election timeout of any member. It is longer than a lease.
-const PATIENCE: Duration = Duration::secs(2);
+const TIMEOUT: Duration = Duration::secs(2);
 
 /// The largest slowdown of the leader's clock for which its lease is still safe, in parts per million.
 const MAX_SLOW: i64 = 50_000;
@@ -133,11 +133,11 @@ fn staged(reads: Reads, slow: i64) -> Stage {
     let spawn = move |node: NodeId| -> Box<dyn Program> {
         // M2 times out first, so that M2 and M3 do not split the vote.
         let patience = match node {
-            M2 => PATIENCE,
-            _ => PATIENCE + Duration::millis(300),
+            M2 => TIMEOUT,
+            _ => TIMEOUT + Duration::millis(300),
         };
         let beat = Duration::millis(500);
-        let pace = Pace { beat, shortest: PATIENCE, patience, spread: Duration::ZERO, orders: 0 };
+        let pace = Pace { beat, shortest: TIMEOUT, patience, spread: Duration::ZERO, orders: 0 };
         match node {
             A => Box::new(Customer::new(vec![M1], Duration::secs(1))),
             B => Box::new(Customer::new(vec![M3], Duration::secs(1))),
@@ -216,7 +216,7 @@ static CLAIMS: [Claim; 4] = [
         id: "majority-holds",
         says: say!("claim.deposed.majority-holds"),
         scope: Scope::EveryRun,
-        check: |run| unforged(run, lonely_write(run.trace())),
+        check: |run| unforged(run, unreplicated_write(run.trace())),
     },
 ];
 
@@ -244,7 +244,7 @@ fn stale_read(trace: &Trace) -> Option<EventId> {
 }
 
 /// Returns the first confirmation of a write that fewer than two members had stored on disk.
-fn lonely_write(trace: &Trace) -> Option<EventId> {
+fn unreplicated_write(trace: &Trace) -> Option<EventId> {
     let is_lonely = |&event: &EventId| {
         let kept = |member: &NodeId| {
             trace.events().take(event.index()).any(|other| {

@@ -39,7 +39,7 @@ pub static SCENE: Scene = Scene {
     seed: Seed(1),
     breaks: &["latency"],
     turns: STEADY,
-    dials: &[TROUBLE.dial, TIMEOUT.dial, SHOOTS.dial, TAKES_OVER.dial, WAY.dial, WATCH.dial, OBEYS.dial],
+    dials: &[TROUBLE.dial, TIMEOUT.dial, SHOOTS.dial, TAKES_OVER.dial, LATENCY.dial, WATCH.dial, OBEYS.dial],
     stage,
     claims: &CLAIMS,
     clock: "wall",
@@ -143,7 +143,7 @@ const TIMEOUT: DialOf<Duration> = DialOf::time(Dial::nanos(
     5_000_000_000,
 ));
 
-const WAY: DialOf<Duration> = DialOf::time(Dial::nanos(
+const LATENCY: DialOf<Duration> = DialOf::time(Dial::nanos(
     "way",
     say!("dial.failover.way"),
     say!("dial.failover.way.effect"),
@@ -163,9 +163,9 @@ fn stage(dials: Dials<'_>) -> Stage {
     let setup = Setup { first: A, standby: B, file: F, switch: W, timeout, shoots, waits, is_mutual };
     let (at, ms) = (Place::at, Duration::millis);
     let mut topology = Topology::unlinked(vec![at(0.5, 0.12), at(0.12, 0.5), at(0.88, 0.5), at(0.5, 0.88)]);
-    let first_way = if is_mutual { dials.get(WAY) } else { ms(10) };
+    let first_way = if is_mutual { dials.get(LATENCY) } else { ms(10) };
     for (one, other, way) in
-        [(A, F, ms(10)), (B, F, ms(10)), (A, B, ms(500)), (W, A, first_way), (B, W, dials.get(WAY))]
+        [(A, F, ms(10)), (B, F, ms(10)), (A, B, ms(500)), (W, A, first_way), (B, W, dials.get(LATENCY))]
     {
         topology.join(one, other, way);
     }

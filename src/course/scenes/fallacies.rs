@@ -141,10 +141,10 @@ pub(super) const SHOP: NodeId = NodeId(1);
 pub(super) const BANK: NodeId = NodeId(2);
 
 /// The one-way latency of each link when the latency fault is enabled.
-const WAY: Duration = Duration::millis(60);
+const LATENCY: Duration = Duration::millis(60);
 /// The processing delay of the shop and the bank. It is long enough to tell a purchase's steps apart on a
 /// phone screen.
-const THINKS: Duration = Duration::millis(200);
+const PROCESSING_DELAY: Duration = Duration::millis(200);
 /// The longest that a purchase may take and still count as immediate.
 const SOON: Duration = Duration::millis(600);
 
@@ -156,11 +156,11 @@ pub(super) fn stage(dials: Dials<'_>) -> Stage {
             SHOP => Part::Shop(BANK),
             _ => Part::Bank { is_careful },
         };
-        Box::new(Trader::new(part, THINKS).with_slots(orders as u32))
+        Box::new(Trader::new(part, PROCESSING_DELAY).with_slots(orders as u32))
     };
     let mut topology = Topology::unlinked([0.1, 0.5, 0.9].map(|x| Place::at(x, 0.5)).to_vec());
-    topology.join(ANN, SHOP, WAY);
-    topology.join(SHOP, BANK, WAY);
+    topology.join(ANN, SHOP, LATENCY);
+    topology.join(SHOP, BANK, LATENCY);
     topology.agencies =
         Agencies::new(&[say!("fallacies.shop-agency"), say!("fallacies.bank-agency")], 3, |node| {
             usize::from(node == BANK)
@@ -197,7 +197,7 @@ static CLAIMS: [Claim; 4] = [
                     .any(|it| trace.label_word(it) == CHARGED && trace.label_number(it) == Some(nth))
             };
             // Prefer to mark a missing purchase that was paid for, since that is the worse failure.
-            let missing = purchases(run).filter(|&(nth, _)| had(run, nth).is_none());
+            let missing = purchases(run).filter(|&(nth, _)| delivery_event(run, nth).is_none());
             let missing = missing.min_by_key(|&(nth, _)| !is_charged(nth));
             match (missing, run.is_over) {
                 (Some((_, buy)), true) => Verdict::Broken(Some(buy)),
@@ -218,7 +218,7 @@ static CLAIMS: [Claim; 4] = [
         scope: Scope::ThisRun,
         check: |run| {
             let late = purchases(run).filter_map(|(nth, buy)| {
-                let has = had(run, nth)?;
+                let has = delivery_event(run, nth)?;
                 (run.trace().at(has) > run.trace().at(buy) + SOON).then_some(has)
             });
             Verdict::in_the_end(run.is_over, late.min())
@@ -258,7 +258,7 @@ fn purchases(run: &Evidence<'_>) -> impl Iterator<Item = (u32, EventId)> {
 }
 
 /// Returns the event at which Ann received the goods of purchase `nth`.
-fn had(run: &Evidence<'_>, nth: u32) -> Option<EventId> {
+fn delivery_event(run: &Evidence<'_>, nth: u32) -> Option<EventId> {
     let trace = run.trace();
     let is_it = |&event: &EventId| {
         trace.node(event) == ANN && trace.label_word(event) == HAS && trace.label_number(event) == Some(nth)
@@ -276,7 +276,7 @@ fn copies_ahead(run: &Evidence<'_>) -> Option<u32> {
             |effect| trace.fate(message).iter().any(|it| it.fault == "bandwidth" && it.effect == effect);
         match trace.state(message) {
             MessageState::Lost => {}
-            MessageState::InFlight if had(run, nth).is_none() && met("queue") => return Some(copies),
+            MessageState::InFlight if delivery_event(run, nth).is_none() && met("queue") => return Some(copies),
             _ => copies += u32::from(!delivered.insert(nth) && met("transmission")),
         }
     }

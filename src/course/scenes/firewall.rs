@@ -100,14 +100,14 @@ const F: NodeId = NodeId(1);
 const R: NodeId = NodeId(2);
 
 /// The one-way latency between each endpoint and the firewall.
-const WAY: Duration = Duration::millis(150);
+const LATENCY: Duration = Duration::millis(150);
 /// How long a restart takes.
 const DOWN: Duration = Duration::millis(200);
 
 fn stage(dials: Dials<'_>) -> Stage {
     let (at, has_keepalive) = (dials.get(AT), dials.get(KEEPALIVE));
     let mut topology = Topology::unlinked([0.15, 0.5, 0.85].map(|x| Place::at(x, 0.5)).to_vec());
-    [N, R].into_iter().for_each(|end| topology.join(end, F, WAY));
+    [N, R].into_iter().for_each(|end| topology.join(end, F, LATENCY));
     let spawn = move |node: NodeId| -> Box<dyn Program> {
         match node {
             F => Box::new(Firewall::new([N, R])),

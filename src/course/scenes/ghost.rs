@@ -34,7 +34,7 @@ use super::dials::choices;
 use super::extras::board::{Ask, Board, Line};
 use super::extras::every_order::EveryOrder;
 use super::extras::{Entry, breach};
-use super::said::said_by;
+use super::said::received_message;
 use super::{Claim, DialOf, Dials, Question, Scene, Scope, Stage, Verdict};
 
 /// The scene about expired leases and fencing tokens.
@@ -197,7 +197,7 @@ const G2: NodeId = NodeId(2);
 const A: NodeId = NodeId(3);
 
 /// The one-way latency of each link, via a relay in high orbit.
-const WAY: Duration = Duration::millis(200);
+const LATENCY: Duration = Duration::millis(200);
 
 /// The value of the first correction. Corrections are powers of two, so the stored sum shows which ones it
 /// includes.
@@ -210,8 +210,8 @@ fn stage(dials: Dials<'_>) -> Stage {
     let at = Place::at;
     let mut topology = Topology::unlinked(vec![at(0.5, 0.12), at(0.12, 0.5), at(0.88, 0.5), at(0.5, 0.88)]);
     for station in [G1, G2] {
-        topology.join(L, station, WAY);
-        topology.join(station, A, WAY);
+        topology.join(L, station, LATENCY);
+        topology.join(station, A, LATENCY);
     }
     let tokens = match remedy {
         Remedy::Tokens(_) if dials.get(FENCE) => Tokens::All,
@@ -400,7 +400,7 @@ struct Write {
 /// Returns the writes that the storage node accepted, in order, decoded from the messages that it received.
 fn writes(trace: &Trace) -> impl Iterator<Item = Write> {
     let taken = trace.events().filter(|&event| trace.node(event) == A && trace.label_word(event) == RECORD);
-    taken.filter_map(|at| match said_by(trace, trace.previous(at)?)? {
+    taken.filter_map(|at| match received_message(trace, trace.previous(at)?)? {
         Word::Write { token, value, .. } => Some(Write { at, token, value }),
         _ => None,
     })

@@ -34,7 +34,7 @@ use lightcone_words::say;
 use super::dials::choices;
 use super::extras::Entry;
 use super::harms::harm;
-use super::said::said_by;
+use super::said::received_message;
 use super::{Claim, DialOf, Dials, Evidence, Question, Scene, Scope, Stage, Verdict};
 
 /// The scene about health checks that miss a stuck worker.
@@ -92,12 +92,12 @@ const W: NodeId = NodeId(1);
 const C: NodeId = NodeId(2);
 
 /// The one-way latency of each link.
-const WAY: Duration = Duration::millis(60);
+const LATENCY: Duration = Duration::millis(60);
 /// The interval between heartbeats, and between the monitor's probes. `REQUESTS` is the client's interval.
 const PERIOD: Duration = Duration::secs(1);
 const REQUESTS: Duration = Duration::millis(1_500);
 /// The timeout of the monitor and the client.
-const PATIENCE: Duration = Duration::millis(2_500);
+const TIMEOUT: Duration = Duration::millis(2_500);
 /// The time at which the worker gets stuck. It recovers at `FREED`.
 const STUCK: Duration = Duration::secs(6);
 const FREED: Duration = Duration::secs(20);
@@ -107,7 +107,7 @@ fn stage(dials: Dials<'_>) -> Stage {
     let watch = |by, period| Watch { by, period, first: period, again: 0, learns_late: true };
     let by = dials.get(PROBE);
     let spawn = move |node: NodeId| -> Box<dyn Program> {
-        let of = || vec![(W, Detector::Fixed(Fixed::new(PATIENCE)))];
+        let of = || vec![(W, Detector::Fixed(Fixed::new(TIMEOUT)))];
         match node {
             M => Box::new(Watcher::new(watch(by, PERIOD), of())),
             // W sends heartbeats whether or not M uses them.
@@ -117,7 +117,7 @@ fn stage(dials: Dials<'_>) -> Stage {
     };
     let at = Place::at;
     let mut topology = Topology::unlinked(vec![at(0.15, 0.2), at(0.5, 0.6), at(0.85, 0.2)]);
-    [M, C].into_iter().for_each(|node| topology.join(node, W, WAY));
+    [M, C].into_iter().for_each(|node| topology.join(node, W, LATENCY));
     let mut script = Script::default();
     script.order(STUCK, W, WEDGE, 0).order(FREED, W, MEND, 0);
     Stage {
@@ -148,7 +148,7 @@ static CLAIMS: [Claim; 5] = [
         scope: Scope::ThisRun,
         check: |run| {
             let beats = sent_while_stuck(run, W, BEAT).count() as u64;
-            at_the_end_of_it(run, (FREED - STUCK).0 / PERIOD.0 <= beats + 1)
+            verdict_once_freed(run, (FREED - STUCK).0 / PERIOD.0 <= beats + 1)
         },
     },
     Claim {
@@ -159,7 +159,7 @@ static CLAIMS: [Claim; 5] = [
             let asks = sent_while_stuck(run, C, WORK).next().is_some();
             match sent_while_stuck(run, W, DONE).next() {
                 Some(done) => Verdict::Broken(Some(done)),
-                None => at_the_end_of_it(run, asks),
+                None => verdict_once_freed(run, asks),
             }
         },
     },
@@ -176,7 +176,7 @@ static CLAIMS: [Claim; 5] = [
             if is_suspected && run.trace().now() >= TrueTime::ZERO + STUCK {
                 return Verdict::Holds;
             }
-            at_the_end_of_it(run, false)
+            verdict_once_freed(run, false)
         },
     },
     Claim {
@@ -205,10 +205,10 @@ static CLAIMS: [Claim; 5] = [
                 let is_beat = |event: &EventId| {
                     trace.node(*event) == M
                         && trace.kind(*event) == EventKind::Receive
-                        && matches!(said_by(trace, *event), Some(Word::Beat { .. }))
+                        && matches!(received_message(trace, *event), Some(Word::Beat { .. }))
                 };
                 let last = trace.events().take(alarm.event.index()).filter(is_beat).last();
-                last.is_some_and(|last| trace.monotonic(alarm.event).since(trace.monotonic(last)) < PATIENCE)
+                last.is_some_and(|last| trace.monotonic(alarm.event).since(trace.monotonic(last)) < TIMEOUT)
             };
             let alarms = alarms(trace, WATCHMAN);
             let hasty = alarms.iter().find(came_lately).map(|alarm| alarm.event);
@@ -218,7 +218,7 @@ static CLAIMS: [Claim; 5] = [
 ];
 
 /// Returns whether the worker was stuck at the time of `event`.
-fn is_meanwhile(run: &Evidence<'_>, event: EventId) -> bool {
+fn is_while_stuck(run: &Evidence<'_>, event: EventId) -> bool {
     let at = run.trace().at(event);
     TrueTime::ZERO + STUCK <= at && at < TrueTime::ZERO + FREED
 }
@@ -235,11 +235,11 @@ fn sent_while_stuck<'a>(
             && trace.kind(*event) == EventKind::Send
             && trace.label_word(*event) == word
     };
-    trace.events().filter(is_it).filter(|event| is_meanwhile(run, *event))
+    trace.events().filter(is_it).filter(|event| is_while_stuck(run, *event))
 }
 
 /// Converts `is_so` to a verdict once the worker has been freed. Until then, returns `Undecided`.
-fn at_the_end_of_it(run: &Evidence<'_>, is_so: bool) -> Verdict {
+fn verdict_once_freed(run: &Evidence<'_>, is_so: bool) -> Verdict {
     match (run.trace().now() >= TrueTime::ZERO + FREED, is_so) {
         (false, _) => Verdict::Undecided,
         (true, true) => Verdict::Holds,

@@ -102,11 +102,11 @@ const JITTER: DialOf<u64> = DialOf::count(Dial::number(
 const STATIONS: u16 = 12;
 const S: NodeId = NodeId(STATIONS);
 
-const WAY: Duration = Duration::millis(40);
+const LATENCY: Duration = Duration::millis(40);
 /// The satellite's processing time per command.
 const WORK: Duration = Duration::millis(60);
 /// How long a station waits for an answer.
-const PATIENCE: Duration = Duration::millis(500);
+const TIMEOUT: Duration = Duration::millis(500);
 const BEGINS: Duration = Duration::secs(1);
 const BACK: Duration = Duration::secs(4);
 /// The width of the time buckets used to count bursts of commands.
@@ -115,7 +115,7 @@ const WAVE: Duration = Duration::millis(100);
 fn stage(dials: Dials<'_>) -> Stage {
     let (base, has_jitter) = dials.get(PAUSES);
     let jitter = dials.get(JITTER);
-    let retry = Retry { patience: PATIENCE, base, cap: Duration::secs(4), attempts: 30, has_jitter };
+    let retry = Retry { patience: TIMEOUT, base, cap: Duration::secs(4), attempts: 30, has_jitter };
     let spawn = move |node: NodeId| -> Box<dyn Program> {
         match node {
             S => Box::new(Thruster::new(Remedy::KeysInOneStep, 64)),
@@ -131,7 +131,7 @@ fn stage(dials: Dials<'_>) -> Stage {
     let mut topology = Topology::unlinked(places);
     let mut script = Script::default();
     for n in 0..STATIONS {
-        topology.join(NodeId(n), S, WAY);
+        topology.join(NodeId(n), S, LATENCY);
         script.order(BEGINS, NodeId(n), BURN, u64::from(n) + 1);
     }
     script.act(Duration::millis(500), Act::Crash(S));

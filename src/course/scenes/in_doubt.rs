@@ -162,7 +162,7 @@ const PARTICIPANTS: [NodeId; 3] = [NodeId(1), NodeId(2), NodeId(3)];
 
 /// The one-way latency from the coordinator to each participant. `BETWEEN` is the latency between
 /// participants.
-const WAYS: [Duration; 3] = [Duration::millis(60), Duration::millis(70), Duration::millis(80)];
+const COORDINATOR_LATENCIES: [Duration; 3] = [Duration::millis(60), Duration::millis(70), Duration::millis(80)];
 const BETWEEN: Duration = Duration::millis(50);
 
 /// The time of P3's proposal. By then, P2 has accepted the value that P1 proposed at [`BEGINS`].
@@ -170,7 +170,7 @@ const FOLLOWS: Duration = Duration::millis(330);
 
 /// The time at which the coordinator sends *prepare*.
 const BEGINS: Duration = Duration::millis(200);
-const PATIENCE: Duration = Duration::millis(600);
+const TIMEOUT: Duration = Duration::millis(600);
 const MAX_DOUBT: Duration = Duration::secs(2);
 
 fn stage(dials: Dials<'_>) -> Stage {
@@ -178,17 +178,17 @@ fn stage(dials: Dials<'_>) -> Stage {
     let overdue = dials.get(OVERDUE);
     let spawn = move |node: NodeId| -> Box<dyn Program> {
         if node == C {
-            return Box::new(Coordinator::new(PARTICIPANTS.to_vec(), doubt).with_patience(overdue));
+            return Box::new(Coordinator::new(PARTICIPANTS.to_vec(), doubt).with_timeout(overdue));
         }
         let others = PARTICIPANTS.into_iter().filter(|other| *other != node).collect();
         if let Some(matter) = matter {
-            return Box::new(Participant::member(others, node == PARTICIPANTS[0], PATIENCE, matter));
+            return Box::new(Participant::member(others, node == PARTICIPANTS[0], TIMEOUT, matter));
         }
-        Box::new(Participant::new(C, others, node != PARTICIPANTS[2] || third, doubt, PATIENCE))
+        Box::new(Participant::new(C, others, node != PARTICIPANTS[2] || third, doubt, TIMEOUT))
     };
     let places = [(0.5, 0.12), (0.12, 0.8), (0.5, 0.88), (0.88, 0.8)].map(|(x, y)| Place::Fixed { x, y });
     let mut topology = Topology::unlinked(places.to_vec());
-    for (place, (to, way)) in PARTICIPANTS.into_iter().zip(WAYS).enumerate() {
+    for (place, (to, way)) in PARTICIPANTS.into_iter().zip(COORDINATOR_LATENCIES).enumerate() {
         topology.join(C, to, way);
         PARTICIPANTS[place + 1..].iter().for_each(|other| topology.join(to, *other, BETWEEN));
     }
@@ -210,8 +210,8 @@ fn script(crash: Crash, returns: bool, doubt: Doubt) -> Script {
     let mut script = Script::default();
     // The last vote arrives one round trip after *prepare*. If a majority must store the decision, that adds
     // a round trip to the second-nearest participant.
-    let last_vote = BEGINS + Duration(2 * WAYS[2].0);
-    let decision = if doubt == Doubt::Settle { last_vote + Duration(2 * WAYS[1].0) } else { last_vote };
+    let last_vote = BEGINS + Duration(2 * COORDINATOR_LATENCIES[2].0);
+    let decision = if doubt == Doubt::Settle { last_vote + Duration(2 * COORDINATOR_LATENCIES[1].0) } else { last_vote };
     let right_before = |at: Duration| Duration(at.0 - Duration::millis(5).0);
     let crashes = match crash {
         Crash::Never => None,
@@ -258,7 +258,7 @@ static CLAIMS: [Claim; 3] = [
         id: "together",
         says: say!("claim.in-doubt.together"),
         scope: Scope::ThisRun,
-        check: |run| Verdict::in_the_end(run.is_over, parted(run.trace())),
+        check: |run| Verdict::in_the_end(run.is_over, first_disagreement(run.trace())),
     },
     Claim {
         id: "no-doubt",
@@ -287,7 +287,7 @@ static CLAIMS: [Claim; 3] = [
             Doubt::Settle => {
                 let forged = run.first_forged();
                 Verdict::unless(
-                    parted(run.trace()).filter(|event| forged.is_none_or(|forged| *event < forged)),
+                    first_disagreement(run.trace()).filter(|event| forged.is_none_or(|forged| *event < forged)),
                 )
             }
             Doubt::Wait | Doubt::AskOthers | Doubt::GiveUp => Verdict::Holds,
@@ -296,7 +296,7 @@ static CLAIMS: [Claim; 3] = [
 ];
 
 /// Returns the first decision that differs from an earlier one.
-fn parted(trace: &Trace) -> Option<EventId> {
+fn first_disagreement(trace: &Trace) -> Option<EventId> {
     let mut decisions = trace.events().filter(|event| trace.kind(*event) == EventKind::Decide);
     let first = decisions.next()?;
     decisions.find(|event| trace.label_word(*event) != trace.label_word(first))

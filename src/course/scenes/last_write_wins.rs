@@ -141,7 +141,7 @@ const REPLICAS: [NodeId; 3] = [R1, R2, R3];
 
 /// The one-way latency of each link, equivalent to about 60 km of fibre. An update crosses three links from
 /// station to station.
-const LINE: Duration = Duration::micros(300);
+const LINK_LATENCY: Duration = Duration::micros(300);
 
 fn stage(dials: Dials<'_>) -> Stage {
     let versions = dials.get(VERSIONS);
@@ -180,7 +180,7 @@ fn topology() -> Topology {
     let places = vec![at(0.08, 0.5), at(0.32, 0.5), at(0.5, 0.15), at(0.68, 0.5), at(0.92, 0.5)];
     let mut topology = Topology::unlinked(places);
     for (a, b) in [(G1, R1), (R1, R2), (R2, R3), (R1, R3), (R3, G2)] {
-        topology.join(a, b, LINE);
+        topology.join(a, b, LINK_LATENCY);
     }
     topology
 }

@@ -100,34 +100,34 @@ pub const REMOTE: NodeId = NodeId(4);
 pub const CALLS: u64 = 4;
 
 /// The one-way latency between each remote caller and the server.
-const WAY: Duration = Duration::millis(200);
+const LATENCY: Duration = Duration::millis(200);
 /// The interval between a caller's successive calls.
-const APART: Duration = Duration::secs(3);
+const CALL_INTERVAL: Duration = Duration::secs(3);
 /// The offset between different callers' calls, which keeps them apart in the diagram.
 const STAGGER: Duration = Duration::millis(100);
 /// The time at which the power failure is triggered, just before the third round of calls.
 const FAILS: Duration = Duration::millis(6_500);
 const BACK: Duration = Duration::millis(8_500);
-const PATIENCE: Duration = Duration::millis(1_500);
+const TIMEOUT: Duration = Duration::millis(1_500);
 
 fn stage(_: Dials<'_>) -> Stage {
     let place = |x: f64, y: f64| Place::Fixed { x, y };
     let places = vec![place(0.1, 0.1), place(0.2, 0.35), place(0.2, 0.6), place(0.2, 0.85), place(0.85, 0.6)];
     let mut topology = Topology::unlinked(places);
-    CALLERS.into_iter().for_each(|caller| topology.join(caller, REMOTE, WAY));
+    CALLERS.into_iter().for_each(|caller| topology.join(caller, REMOTE, LATENCY));
     let spawn = |node: NodeId| -> Box<dyn Program> {
         let manner = match node {
             REMOTE => return Box::new(Callee::default().showing(&CALLERS)),
             LOCAL => Manner::Local,
             NodeId(1) => Manner::Waits(REMOTE),
-            NodeId(2) => Manner::Asks(REMOTE, 1, PATIENCE),
-            _ => Manner::Asks(REMOTE, 2, PATIENCE),
+            NodeId(2) => Manner::Asks(REMOTE, 1, TIMEOUT),
+            _ => Manner::Asks(REMOTE, 2, TIMEOUT),
         };
         Box::new(Caller::new(manner))
     };
     let mut script = Script::default();
     for round in 0..CALLS {
-        let at = Duration::secs(1) + Duration(APART.0 * round);
+        let at = Duration::secs(1) + Duration(CALL_INTERVAL.0 * round);
         for (place, node) in (0..).zip([LOCAL].into_iter().chain(CALLERS)) {
             // Each caller gets its own range of ten numbers, so that call numbers are unique.
             script.order(at + Duration(STAGGER.0 * place), node, CALL, u64::from(node.0) * 10 + round + 1);
@@ -160,25 +160,25 @@ static CLAIMS: [Claim; 6] = [
         id: "ran-once",
         says: say!("claim.local-and-remote.ran-once"),
         scope: Scope::ThisRun,
-        check: |run| some(run, Outcome::Returned),
+        check: |run| any_call_has(run, Outcome::Returned),
     },
     Claim {
         id: "ran-twice",
         says: say!("claim.local-and-remote.ran-twice"),
         scope: Scope::ThisRun,
-        check: |run| some(run, Outcome::Doubled),
+        check: |run| any_call_has(run, Outcome::Doubled),
     },
     Claim {
         id: "gave-up-unknowing",
         says: say!("claim.local-and-remote.gave-up-unknowing"),
         scope: Scope::ThisRun,
-        check: |run| some(run, Outcome::Unknown),
+        check: |run| any_call_has(run, Outcome::Unknown),
     },
     Claim {
         id: "hangs",
         says: say!("claim.local-and-remote.hangs"),
         scope: Scope::ThisRun,
-        check: |run| if run.is_over { some(run, Outcome::Hung) } else { Verdict::Undecided },
+        check: |run| if run.is_over { any_call_has(run, Outcome::Hung) } else { Verdict::Undecided },
     },
     Claim {
         id: "local-returns",
@@ -220,7 +220,7 @@ static CLAIMS: [Claim; 6] = [
 ];
 
 /// Checks that at least one remote call ends with `outcome`.
-fn some(run: &Evidence<'_>, outcome: Outcome) -> Verdict {
+fn any_call_has(run: &Evidence<'_>, outcome: Outcome) -> Verdict {
     let is_so = outcomes(run.trace()).iter().any(|call| call.outcome == outcome);
     match (is_so, run.is_over) {
         (false, true) => Verdict::Broken(None),

@@ -161,11 +161,11 @@ const BALLOTS: DialOf<bool> = choices!(
 const S1: NodeId = NodeId(0);
 
 /// The one-way latency between two satellites, without jitter.
-const WAY: Duration = Duration::millis(40);
+const LATENCY: Duration = Duration::millis(40);
 const BEGINS: Duration = Duration::millis(50);
 const ROUND: Duration = Duration::millis(80);
 /// How long a Paxos node waits before it requests votes.
-const PATIENCE: Duration = Duration::millis(300);
+const TIMEOUT: Duration = Duration::millis(300);
 const CALM: Duration = Duration::secs(5);
 
 fn stage(dials: Dials<'_>) -> Stage {
@@ -178,7 +178,7 @@ fn stage(dials: Dials<'_>) -> Stage {
         match protocol {
             Protocol::Deadlines => Box::new(Flood::new(others, value, ROUND)),
             Protocol::Terms => Box::new(
-                Participant::member(others, value == 1, PATIENCE, Matter::Go).with_unique_ballots(is_unique),
+                Participant::member(others, value == 1, TIMEOUT, Matter::Go).with_unique_ballots(is_unique),
             ),
             Protocol::Coin => Box::new(Vote::new(others, value, true)),
             Protocol::Oral => Box::new(Oral::new(node, pact, true, None)),
@@ -189,13 +189,13 @@ fn stage(dials: Dials<'_>) -> Stage {
     let mut script = Script::default();
     for a in 0..count {
         nodes.push(NodeSpec::new(format!("S{}", a + 1), Role::Satellite));
-        (a + 1..count).for_each(|b| topology.join(NodeId(a), NodeId(b), WAY));
+        (a + 1..count).for_each(|b| topology.join(NodeId(a), NodeId(b), LATENCY));
         script.order(BEGINS, NodeId(a), if protocol == Protocol::Oral { SPEAK } else { flood::BEGIN }, 0);
     }
     // Crash at the worst moment: after informing one node when flooding, or just enough nodes for a majority
     // with oral messages.
     let told = if protocol == Protocol::Oral { 2 } else { 1 };
-    trouble(&mut script, dials.get(TIME), dials.get(NODES), told);
+    inject_faults(&mut script, dials.get(TIME), dials.get(NODES), told);
     Stage {
         nodes,
         topology,
@@ -209,7 +209,7 @@ fn stage(dials: Dials<'_>) -> Stage {
 
 /// Adds the faults that the timing and failure models allow to `script`. A crashing node first sends to
 /// `told` other nodes.
-fn trouble(script: &mut Script, time: Time, nodes: Nodes, told: u16) {
+fn inject_faults(script: &mut Script, time: Time, nodes: Nodes, send_count: u16) {
     let turn = |dial: &str, value| Act::Turn { fault: "latency".to_owned(), dial: dial.to_owned(), value };
     match time {
         Time::Bounded => {}
@@ -232,7 +232,7 @@ fn trouble(script: &mut Script, time: Time, nodes: Nodes, told: u16) {
     match nodes {
         Nodes::Well => {}
         Nodes::Stops | Nodes::ComesBack => {
-            script.act(right_before, Act::CrashAfter(S1, told));
+            script.act(right_before, Act::CrashAfter(S1, send_count));
         }
         Nodes::Lies => {
             script.act(Duration::ZERO, Act::Assume { fault: "liars".to_owned(), held: false });
@@ -248,7 +248,7 @@ static CLAIMS: [Claim; 4] = [
         id: "agree",
         says: say!("claim.models.agree"),
         scope: Scope::ThisRun,
-        check: |run| Verdict::in_the_end(run.is_over, parted(run)),
+        check: |run| Verdict::in_the_end(run.is_over, first_disagreement(run)),
     },
     Claim {
         id: "decide",
@@ -288,7 +288,7 @@ static CLAIMS: [Claim; 4] = [
         scope: Scope::EveryRun,
         check: |run| {
             let forged = run.first_forged();
-            let other = parted(run).filter(|event| forged.is_none_or(|forged| *event < forged));
+            let other = first_disagreement(run).filter(|event| forged.is_none_or(|forged| *event < forged));
             Verdict::unless(other.filter(|_| run.dial(PROTOCOL) == Protocol::Terms))
         },
     },
@@ -313,7 +313,7 @@ fn decisions(run: &Evidence<'_>) -> Vec<(EventId, bool)> {
 }
 
 /// Returns the first decision by an honest node that differs from an earlier one.
-fn parted(run: &Evidence<'_>) -> Option<EventId> {
+fn first_disagreement(run: &Evidence<'_>) -> Option<EventId> {
     let decisions = decisions(run);
     decisions.iter().find(|(_, value)| *value != decisions[0].1).map(|(event, _)| *event)
 }

@@ -32,7 +32,7 @@ pub(crate) fn start(run: &RunSpec, has_restarts: bool) -> RunSpec {
     }
     // Select a scoring run: the others have a siege phase, in which the workload issues commands
     // automatically.
-    if let Some(workload) = run.workload().filter(|workload| workload.owed == Liveness::Majority) {
+    if let Some(workload) = run.workload().filter(|workload| workload.liveness == Liveness::Majority) {
         settings.dials.insert(timetable::RUN.to_owned(), workload.basic_runs as i64);
     }
     start.set(settings).expect("every run has these faults and dials");

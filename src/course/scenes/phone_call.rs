@@ -56,7 +56,7 @@ pub static SCENE: Scene = Scene {
         ("clocks.drift", 0),
         ("clocks.sync", 0),
     ],
-    dials: &[STAMPS.dial, AHEAD.dial, ADMITS.dial, READS_OUT.dial],
+    dials: &[STAMPS.dial, AHEAD.dial, UNCERTAINTY.dial, READS_OUT.dial],
     stage,
     claims: &CLAIMS,
     clock: "hybrid",
@@ -110,7 +110,7 @@ const AHEAD: DialOf<i64> = DialOf {
     read: |nanos| nanos,
 };
 
-const ADMITS: DialOf<Duration> = DialOf::time(Dial::nanos(
+const UNCERTAINTY: DialOf<Duration> = DialOf::time(Dial::nanos(
     "admits",
     say!("dial.phone-call.admits"),
     say!("dial.phone-call.admits.effect"),
@@ -135,10 +135,10 @@ const S17: NodeId = NodeId(2);
 const G2: NodeId = NodeId(3);
 const D2: NodeId = NodeId(4);
 
-const WAY: Duration = Duration::millis(1);
+const LATENCY: Duration = Duration::millis(1);
 
 fn stage(dials: Dials<'_>) -> Stage {
-    let admits = dials.get(ADMITS);
+    let admits = dials.get(UNCERTAINTY);
     let stamps = match dials.get(STAMPS) {
         StampMethod::Wall => Stamps::Wall,
         StampMethod::Hybrid => Stamps::Hybrid,
@@ -158,7 +158,7 @@ fn stage(dials: Dials<'_>) -> Stage {
     let places = vec![at(0.1, 0.85), at(0.25, 0.45), at(0.5, 0.12), at(0.75, 0.45), at(0.9, 0.85)];
     let mut topology = Topology::unlinked(places);
     for (a, b) in [(D1, G1), (G1, S17), (S17, G2), (G2, D2), (D1, D2)] {
-        topology.join(a, b, WAY);
+        topology.join(a, b, LATENCY);
     }
     let spawn = move |node: NodeId| -> Box<dyn Program> {
         match node {
@@ -217,7 +217,7 @@ static CLAIMS: [Claim; 4] = [
         scope: Scope::EveryRun,
         check: |run| match run.dial(STAMPS) {
             StampMethod::LatestAndWait => {
-                let least = 2 * run.dial(ADMITS).0 as i64;
+                let least = 2 * run.dial(UNCERTAINTY).0 as i64;
                 let trace = run.trace();
                 let is_early =
                     |order: &Stamped| trace.wall(order.done).0 - trace.wall(order.ordered).0 <= least;
@@ -254,7 +254,7 @@ fn stamped(run: &Evidence<'_>) -> Vec<Stamped> {
         let station = trace.node(event);
         let Some(message) = trace.message(event) else { continue };
         match trace.kind(event) {
-            EventKind::Receive if matches!(super::said::said_by(trace, event), Some(Talk::Order(..))) => {
+            EventKind::Receive if matches!(super::said::received_message(trace, event), Some(Talk::Order(..))) => {
                 ordered.insert(station, event);
             }
             EventKind::Send if trace.label_word(event) == DONE => {
@@ -272,7 +272,7 @@ fn stamped(run: &Evidence<'_>) -> Vec<Stamped> {
 /// Returns the first command that causally follows another's acknowledgement but is not timestamped later.
 /// Only pairs whose clocks were both within their declared uncertainty count.
 fn first_out_of_order(run: &Evidence<'_>) -> Option<EventId> {
-    let (trace, admits) = (run.trace(), run.dial(ADMITS).0);
+    let (trace, admits) = (run.trace(), run.dial(UNCERTAINTY).0);
     let is_good = |event: EventId| trace.wall(event).0.abs_diff(trace.at(event).0 as i64) <= admits;
     let all = stamped(run);
     let is_wrong = |later: &&Stamped| {

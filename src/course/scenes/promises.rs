@@ -61,7 +61,7 @@ pub static SCENE: Scene = Scene {
         LEADS.dial,
         WRITES.dial,
         READS.dial,
-        TOLD.dial,
+        WRITE_BACK_COUNT.dial,
         QUERY.dial,
     ],
     stage,
@@ -94,9 +94,9 @@ pub(super) static ENTRY: Entry = Entry {
 
 /// Returns the rules of a store without elections. `holds`, `of` and `told` are the quorum sizes for writes,
 /// reads and read repair.
-const fn store(leads: Leads, holds: usize, of: usize, told: usize) -> Rules {
+const fn store(leads: Leads, holds: usize, read_quorum: usize, write_backs: usize) -> Rules {
     let in_order = matches!(leads, Leads::First);
-    Rules { leads, holds, reads: Reads::Newest { of, told }, keeps_votes: true, asks_first: false, in_order }
+    Rules { leads, holds, reads: Reads::Newest { of: read_quorum, told: write_backs }, keeps_votes: true, asks_first: false, in_order }
 }
 
 pub(super) const STORE: DialOf<Rules> = choices!(
@@ -153,7 +153,7 @@ pub(super) const WRITES: DialOf<usize> =
     members!("writes", say!("dial.promises.writes"), say!("dial.promises.writes.effect"), "two");
 pub(super) const READS: DialOf<usize> =
     members!("reads", say!("dial.promises.reads"), say!("dial.promises.reads.effect"), "two");
-pub(super) const TOLD: DialOf<usize> =
+pub(super) const WRITE_BACK_COUNT: DialOf<usize> =
     members!("told", say!("dial.promises.told"), say!("dial.promises.told.effect"), "one");
 
 /// The network fault that affects the first write of the single-record workload.
@@ -234,7 +234,7 @@ const MEMBERS: [NodeId; 3] = [M1, M2, M3];
 pub(super) fn stage(dials: Dials<'_>) -> Stage {
     let (mut rules, changes, work) = (dials.get(STORE), dials.get(CLIENTS), dials.get(WORK));
     if rules.holds == MIXED {
-        rules = store(dials.get(LEADS), dials.get(WRITES), dials.get(READS), dials.get(TOLD));
+        rules = store(dials.get(LEADS), dials.get(WRITES), dials.get(READS), dials.get(WRITE_BACK_COUNT));
     }
     // Ordered replication matters only with two records. With one, the newer version wins regardless of
     // arrival order.
@@ -396,7 +396,7 @@ const READ_Y: &str = "read y";
 /// Defines a claim that a run satisfies a consistency level.
 macro_rules! level {
     ($id:literal, $says:expr, $level:expr) => {
-        Claim { id: $id, says: $says, scope: Scope::ThisRun, check: |run| keeps(run, $level) }
+        Claim { id: $id, says: $says, scope: Scope::ThisRun, check: |run| check_level(run, $level) }
     };
 }
 
@@ -445,7 +445,7 @@ static CLAIMS: [Claim; 10] = [
         scope: Scope::EveryRun,
         check: |run| {
             let is_told = run.dial(STORE).reads == Reads::Newest { of: 2, told: 2 } && run.dial(QUERY);
-            match is_told.then(|| keeps(run, Level::Linearizable)) {
+            match is_told.then(|| check_level(run, Level::Linearizable)) {
                 Some(Verdict::Broken(Some(event)))
                     if run.first_forged().is_none_or(|forged| forged > event) =>
                 {
@@ -459,7 +459,7 @@ static CLAIMS: [Claim; 10] = [
 
 /// Checks whether the run's history so far satisfies the consistency `level`. A violation is reported at the
 /// last reply of a minimal violating set of operations.
-pub(super) fn keeps(run: &Evidence<'_>, level: Level) -> Verdict {
+pub(super) fn check_level(run: &Evidence<'_>, level: Level) -> Verdict {
     verdict(&History::of(run.trace()), level, run.is_over)
 }
 

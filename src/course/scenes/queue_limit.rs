@@ -94,7 +94,7 @@ const ATTEMPTS: DialOf<u64> = DialOf::count(Dial::number(
 const CLIENTS: NodeId = NodeId(0);
 const SERVER: NodeId = NodeId(1);
 
-const WAY: Duration = Duration::millis(100);
+const LATENCY: Duration = Duration::millis(100);
 const EVERY: Duration = Duration::millis(250);
 /// The server's normal capacity, in requests per second.
 const RATE: u64 = 6;
@@ -110,7 +110,7 @@ fn stage(dials: Dials<'_>) -> Stage {
     let limit = dials.get(LIMIT) as usize;
     let (timeout, attempts) = (dials.get(TIMEOUT), dials.get(ATTEMPTS) as u32);
     let mut topology = Topology::unlinked(vec![Place::at(0.15, 0.5), Place::at(0.85, 0.5)]);
-    topology.join(CLIENTS, SERVER, WAY);
+    topology.join(CLIENTS, SERVER, LATENCY);
     let spawn = move |node: NodeId| -> Box<dyn Program> {
         match node {
             CLIENTS => Box::new(Clients::new(SERVER, EVERY, timeout).with_attempts(attempts)),

@@ -89,7 +89,7 @@ pub(super) static ENTRY: Entry = Entry {
         breach!("raft.linearizable"),
     ],
     conversations: Some(&search::PLAN),
-    narration: narration::tell,
+    narration: narration::describe,
     instruments: &[
         "logs log; fields = term, prev_index as prevLogIndex, prev_term as prevLogTerm, entries, \
          commit_index as leaderCommit, last_index as lastLogIndex, last_term as lastLogTerm, \
@@ -255,8 +255,8 @@ fn servers(dials: Dials<'_>) -> Vec<Server> {
     // Infer the latest term's leader from its entries. Each server whose earlier log was not ahead of the
     // leader's is shown as having voted for it.
     let leader = logs.iter().position(|(log, _)| terms(log).any(|own| own == term));
-    let end_before = |place: usize| {
-        let earlier = || terms(logs[place].0).filter(|own| *own < term);
+    let end_before = |index: usize| {
+        let earlier = || terms(logs[index].0).filter(|own| *own < term);
         (earlier().max(), earlier().count())
     };
     let server = |me: NodeId| {

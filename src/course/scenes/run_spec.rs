@@ -133,7 +133,7 @@ impl RunSpec {
         if self.scene.id == super::sandbox::SCENE.id && name == node_count::NAME {
             return Ok((owner, &node_count::DIAL));
         }
-        if self.scene.id == debris::ID && debris::plan::ends(name).is_some() {
+        if self.scene.id == debris::ID && debris::plan::parse_endpoints(name).is_some() {
             return Ok((owner, &debris::plan::SEND));
         }
         if name == on_board::NAME {

@@ -8,7 +8,7 @@ use serde::de::DeserializeOwned;
 
 /// Decodes the message received at `event`. Returns `None` if the receiving program could not have decoded
 /// it.
-pub(super) fn said_by<M: DeserializeOwned>(trace: &Trace, event: EventId) -> Option<M> {
+pub(super) fn received_message<M: DeserializeOwned>(trace: &Trace, event: EventId) -> Option<M> {
     let message = trace.message(event)?;
     if trace.fate(message).iter().any(|entry| entry.effect == "garbled") {
         return None;

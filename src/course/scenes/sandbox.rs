@@ -53,9 +53,9 @@ pub use origin::{Origin, origin};
 pub use review::Review;
 pub(crate) use source::{CRASH_STOP, PARTITIONS, Source};
 #[doc(hidden)]
-pub use story::{Ending, Sentence, Story, own_words, story};
+pub use story::{Ending, Sentence, Story, strip_assert_boilerplate, story};
 #[doc(hidden)]
-pub use traitors::faces_in_words;
+pub use traitors::describe_faces;
 pub(crate) use traitors::{ByzantineConfig, treason_for, with_treason};
 
 use super::extras::{Entry, breach};
@@ -63,7 +63,7 @@ use super::{Claim, Dials, Evidence, Question, RunSpec, STEADY, Scene, Scope, Sta
 use guest::{SandboxNode, MS};
 pub(crate) use monitor::HANDLERS;
 use monitor::{ALWAYS, AT_END};
-use workload::referee::{OWED, RULE};
+use workload::referee::{LIVENESS_CLAIM, RULE};
 use workload::timetable;
 
 /// The source of the sandbox's default program.
@@ -124,11 +124,11 @@ pub(super) static WITH_WORKLOAD: Scene = Scene {
             check: |run| Verdict::unless(halted_by(run, RULE)),
         },
         Claim {
-            id: OWED,
+            id: LIVENESS_CLAIM,
             says: say!("claim.sandbox.owed"),
             scope: Scope::ThisRun,
             check: |run| {
-                Verdict::in_the_end(run.is_over && run.engine.halt().is_none(), halted_by(run, OWED))
+                Verdict::in_the_end(run.is_over && run.engine.halt().is_none(), halted_by(run, LIVENESS_CLAIM))
             },
         },
     ],
@@ -268,7 +268,7 @@ pub(crate) fn header(text: &str) -> Option<Vec<(String, String)>> {
 pub fn failure(run: &Engine) -> Option<(EventId, SourceError)> {
     let (event, halt) = run.halt()?;
     let what = halt.label.split_once(": ").filter(|_| halt.line > 0).map_or(&*halt.label, |(_, what)| what);
-    let what = if [RULE, OWED].contains(&halt.claim) { &halt.sentence } else { what };
+    let what = if [RULE, LIVENESS_CLAIM].contains(&halt.claim) { &halt.sentence } else { what };
     Some((event, SourceError { line: halt.line, column: 1, what: what.to_owned(), help: String::new() }))
 }
 

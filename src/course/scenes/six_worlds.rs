@@ -123,7 +123,7 @@ const WORLDS: u16 = 7;
 /// The name prefix and role of each world's three nodes: the client, the server and the witness.
 const ROLES: [(&str, Role); 3] = [("A", Role::Client), ("T", Role::Server), ("P", Role::Client)];
 
-const WAY: Duration = Duration::millis(50);
+const LATENCY: Duration = Duration::millis(50);
 const OBSERVER: Patience =
     Patience { first: Duration::secs(1), waits: Duration::secs(2), rests: Duration::secs(1), times: 3 };
 /// The timing of the second client (the witness), which calls between the first client's request and its
@@ -153,8 +153,8 @@ fn stage(dials: Dials<'_>) -> Stage {
     let places = all().map(|(world, (node, _))| place(world, node.0 % 3)).collect();
     let mut topology = Topology::unlinked(places);
     for [observer, target, witness] in (0..WORLDS).map(nodes) {
-        topology.join(observer, target, WAY);
-        topology.join(target, witness, WAY);
+        topology.join(observer, target, LATENCY);
+        topology.join(target, witness, LATENCY);
     }
     let spawn = move |node: NodeId| -> Box<dyn Program> {
         let [observer, target, _] = nodes(node.0 / 3);
@@ -200,7 +200,7 @@ fn script() -> Script {
 
 /// Returns how often the server executed the client's request in the world with this 0-based index.
 fn times_done(run: &Evidence<'_>, world: u16) -> Option<u32> {
-    truth::carried_out(run.trace(), nodes(world)).count().try_into().ok()
+    truth::executions(run.trace(), nodes(world)).count().try_into().ok()
 }
 
 /// Counts the worlds in which the request was executed exactly `times` times.
@@ -257,7 +257,7 @@ static CLAIMS: [Claim; 5] = [
         check: |run| {
             let trace = run.trace();
             let is_answered = |world: u16| {
-                own(trace, nodes(world)[0], EventKind::Decide)
+                events_at(trace, nodes(world)[0], EventKind::Decide)
                     .any(|event| trace.label_word(event) == ANSWERED)
             };
             Verdict::once((0..WORLDS).all(is_answered))
@@ -268,7 +268,7 @@ static CLAIMS: [Claim; 5] = [
         says: say!("claim.six-worlds.twice-in-three-worlds"),
         scope: Scope::ThisRun,
         check: |run| {
-            let second = |world: u16| truth::carried_out(run.trace(), nodes(world)).nth(1);
+            let second = |world: u16| truth::executions(run.trace(), nodes(world)).nth(1);
             let twice: Vec<u16> = (0..WORLDS).filter(|&world| second(world).is_some()).collect();
             match twice.iter().find(|world| ![1, 3, 6].contains(*world)) {
                 Some(&other) => Verdict::Broken(second(other)),
@@ -289,7 +289,7 @@ fn with_timeouts(run: &Evidence<'_>, judge: impl Fn(&Trace, &[EventId]) -> Verdi
 /// Returns the first timeout event of each world's client, or `None` until all have timed out.
 fn timeouts(trace: &Trace) -> Option<Vec<EventId>> {
     let timeout = |world: u16| {
-        own(trace, nodes(world)[0], EventKind::Local).find(|&event| trace.label_word(event) == GAVE_UP)
+        events_at(trace, nodes(world)[0], EventKind::Local).find(|&event| trace.label_word(event) == GAVE_UP)
     };
     (0..WORLDS).map(timeout).collect()
 }
@@ -302,6 +302,6 @@ fn history(trace: &Trace, world: u16, end: EventId) -> Vec<u8> {
 }
 
 /// Returns the events of `kind` at `node`.
-fn own(trace: &Trace, node: NodeId, kind: EventKind) -> impl Iterator<Item = EventId> + '_ {
+fn events_at(trace: &Trace, node: NodeId, kind: EventKind) -> impl Iterator<Item = EventId> + '_ {
     trace.events().filter(move |&event| trace.node(event) == node && trace.kind(event) == kind)
 }

@@ -308,7 +308,7 @@ static CLAIMS: [Claim; 6] = [
             Midnight::Nothing | Midnight::Forward => Verdict::Broken(None),
             Midnight::Leap if run.dial(JUMP) >= 0 => Verdict::Broken(None),
             Midnight::Leap | Midnight::Slowed => {
-                let is_off = |noted: &Measurement| off(run, noted).is_none_or(|(off, _)| off >= 1_000_000);
+                let is_off = |noted: &Measurement| measurement_error(run, noted).is_none_or(|(off, _)| off >= 1_000_000);
                 Verdict::unless(noted(run).find(is_off).map(|noted| noted.at))
             }
         },
@@ -333,7 +333,7 @@ fn noted<'a>(run: &'a Evidence<'_>) -> impl Iterator<Item = Measurement> + 'a {
 
 /// Returns whether a measured duration matches the true one, within the clock's drift and resolution.
 fn is_right(run: &Evidence<'_>, noted: &Measurement) -> bool {
-    let Some((off, truly)) = off(run, noted) else { return false };
+    let Some((off, truly)) = measurement_error(run, noted) else { return false };
     let clocks = || run.trace().clocks(G1);
     let drift = clocks().map(|clock| clock.drift_ppb().unsigned_abs()).max().unwrap_or(0);
     let step = clocks().map(Oscillator::resolution_ns).max().unwrap_or(1);
@@ -341,7 +341,7 @@ fn is_right(run: &Evidence<'_>, noted: &Measurement) -> bool {
 }
 
 /// Returns the absolute error of a measured duration, and its true length, both in nanoseconds.
-fn off(run: &Evidence<'_>, noted: &Measurement) -> Option<(u64, u64)> {
+fn measurement_error(run: &Evidence<'_>, noted: &Measurement) -> Option<(u64, u64)> {
     let trace = run.trace();
     let is_ping = |&event: &EventId| event < noted.at && trace.label_number(event) == Some(noted.ping);
     let ping = of_g1(trace, EventKind::Send, PING).filter(is_ping).last()?;

@@ -38,7 +38,7 @@ use super::dials::choices;
 use super::extras::{Entry, breach};
 use super::harms::harm;
 use super::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stage, Verdict};
-use pulls::{Pull, is_carried_out, late_answer, pulls};
+use pulls::{Pull, execution_event, late_answer, pulls};
 
 /// The scene about a satellite that stops replying.
 pub static SCENE: Scene = Scene {
@@ -147,7 +147,7 @@ const STATIONS: [(f64, f64); 12] = [
 ];
 
 const PERIOD: Duration = Duration::secs(6);
-const PATIENCE: Duration = Duration::secs(2);
+const TIMEOUT: Duration = Duration::secs(2);
 
 /// The time at which the fault starts, between the last answered pull and the first unanswered one.
 const FALLS_SILENT: Duration = Duration::secs(30);
@@ -217,7 +217,7 @@ fn plan(station: usize) -> Plan {
         first: Duration::millis(50 * station as u64),
         apart: Duration::millis(600),
         period: PERIOD,
-        patience: PATIENCE,
+        patience: TIMEOUT,
     }
 }
 
@@ -284,7 +284,7 @@ static CLAIMS: [Claim; 7] = [
         check: |run| {
             let given_up =
                 pulls(run.trace(), GROUND, SILENT).into_iter().filter(|pull| pull.given_up.is_some());
-            Verdict::unless(given_up.filter_map(|pull| is_carried_out(run.trace(), &pull)).next())
+            Verdict::unless(given_up.filter_map(|pull| execution_event(run.trace(), &pull)).next())
         },
     },
     Claim {

@@ -33,7 +33,7 @@ use lightcone_words::say;
 
 use super::dials::choices;
 use super::extras::{Entry, breach};
-use super::said::said_by;
+use super::said::received_message;
 use super::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stage, Verdict};
 
 /// The scene about retries and idempotence.
@@ -170,7 +170,7 @@ const G: NodeId = NodeId(0);
 const S: NodeId = NodeId(1);
 
 /// The one-way latency between the station and the satellite, via relays in low orbit.
-const WAY: Duration = Duration::millis(100);
+const LATENCY: Duration = Duration::millis(100);
 
 const RETRY: Retry = Retry {
     patience: Duration::secs(2),
@@ -191,7 +191,7 @@ fn stage(dials: Dials<'_>) -> Stage {
     let on_repeat = dials.get(REPEAT);
     let at = Place::at;
     let mut topology = Topology::unlinked(vec![at(0.2, 0.8), at(0.8, 0.2)]);
-    topology.join(G, S, WAY);
+    topology.join(G, S, LATENCY);
     let spawn = move |node: NodeId| -> Box<dyn Program> {
         match node {
             G => Box::new(Commander::new(S, form, retry).showing_expected(remedy == Remedy::LevelIf)),
@@ -326,7 +326,7 @@ fn effects(trace: &Trace) -> impl Iterator<Item = Effect> {
         if !is_burn && trace.label_word(at) != SET {
             return None;
         }
-        let said = trace.previous(at).and_then(|received| said_by::<Command>(trace, received));
+        let said = trace.previous(at).and_then(|received| received_message::<Command>(trace, received));
         match (trace.kind(at), said) {
             (EventKind::Write, Some(Command::Burn { key, form })) => {
                 Some(Effect { key, is_burn, has_condition: form == Form::AddIf, at })

@@ -126,7 +126,7 @@ pub const G: NodeId = NodeId(0);
 pub const SATELLITES: [NodeId; 3] = [NodeId(1), NodeId(2), NodeId(3)];
 
 /// The initial one-way latency from the ground station to each satellite.
-const WAYS: [Duration; 3] = [Duration::millis(30), Duration::millis(80), Duration::millis(160)];
+const LATENCIES: [Duration; 3] = [Duration::millis(30), Duration::millis(80), Duration::millis(160)];
 
 /// The time at which latency increases.
 pub const SHIFT: Duration = Duration::secs(6);
@@ -165,7 +165,7 @@ fn stage(dials: Dials<'_>) -> Stage {
     };
     let at = Place::at;
     let mut topology = Topology::unlinked(vec![at(0.15, 0.5), at(0.4, 0.15), at(0.65, 0.5), at(0.9, 0.85)]);
-    SATELLITES.into_iter().zip(WAYS).for_each(|(satellite, way)| topology.join(G, satellite, way));
+    SATELLITES.into_iter().zip(LATENCIES).for_each(|(satellite, way)| topology.join(G, satellite, way));
     let satellite = |name: &str| NodeSpec::new(name, Role::Satellite);
     Stage {
         nodes: vec![NodeSpec::new("G", Role::Station), satellite("near"), satellite("mid"), satellite("far")],

@@ -34,7 +34,7 @@ use lightcone_words::say;
 use super::dials::choices;
 use super::extras::{Entry, breach};
 use super::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stage, Verdict};
-use cases::{Case, wrong};
+use cases::{Case, failing_cases};
 
 /// The scene about the Byzantine generals problem.
 pub static SCENE: Scene = Scene {
@@ -162,7 +162,7 @@ const L1: NodeId = NodeId(1);
 const L2: NodeId = NodeId(2);
 
 /// The one-way latency between any two satellites.
-const WAY: Duration = Duration::millis(40);
+const LATENCY: Duration = Duration::millis(40);
 /// The time at which the commander sends its order. The lieutenants decide at `UNTIL`.
 const BEGINS: Duration = Duration::millis(20);
 const UNTIL: Duration = Duration::millis(130);
@@ -211,7 +211,7 @@ fn stage(dials: Dials<'_>) -> Stage {
     for world in &worlds {
         let node = |nth: u16| NodeId(world.first.0 + nth);
         for a in 0..count {
-            (a + 1..count).for_each(|b| topology.join(node(a), node(b), WAY));
+            (a + 1..count).for_each(|b| topology.join(node(a), node(b), LATENCY));
         }
         script.order(BEGINS, world.first, SPEAK, 0);
     }
@@ -291,7 +291,7 @@ static CLAIMS: [Claim; 6] = [
         says: say!("claim.traitor.three-do-not"),
         scope: Scope::EveryRun,
         check: |_| {
-            let wrong = wrong(3, false).1;
+            let wrong = failing_cases(3, false).1;
             let is_it = !wrong.is_empty() && wrong.iter().all(|case| case.liar != C);
             if is_it { Verdict::Holds } else { Verdict::Broken(None) }
         },
@@ -305,7 +305,7 @@ static CLAIMS: [Claim; 6] = [
 ];
 
 fn harmless(count: u16, is_signed: bool) -> Verdict {
-    let wrong: Vec<Case> = wrong(count, is_signed).1;
+    let wrong: Vec<Case> = failing_cases(count, is_signed).1;
     if wrong.is_empty() { Verdict::Holds } else { Verdict::Broken(None) }
 }
 

@@ -31,7 +31,7 @@ use lightcone_words::say;
 use super::dials::choices;
 use super::extras::{Entry, breach};
 use super::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stage, Verdict};
-use patterns::parting;
+use patterns::disagreeing_patterns;
 
 /// The scene about the two generals problem.
 pub static SCENE: Scene = Scene {
@@ -88,19 +88,19 @@ const FIRST: NodeId = NodeId(0);
 const SECOND: NodeId = NodeId(1);
 
 /// The one-way travel time of a messenger.
-const WAY: Duration = Duration::secs(2);
+const LATENCY: Duration = Duration::secs(2);
 /// The time at which the generals decide, after the last messenger can have arrived.
 const NIGHT: Duration = Duration::secs(16);
 
 fn stage(dials: Dials<'_>) -> Stage {
-    war(dials.get(ACKNOWLEDGEMENTS) as u32, dials.get(RULE))
+    stage_with(dials.get(ACKNOWLEDGEMENTS) as u32, dials.get(RULE))
 }
 
 /// Builds the scene's initial configuration for the given number of acknowledgements and decision rule.
-fn war(acknowledgements: u32, rule: Rule) -> Stage {
+fn stage_with(acknowledgements: u32, rule: Rule) -> Stage {
     let place = |x: f64| Place::Fixed { x, y: 0.4 };
     let mut topology = Topology::unlinked(vec![place(0.15), place(0.85)]);
-    topology.join(FIRST, SECOND, WAY);
+    topology.join(FIRST, SECOND, LATENCY);
     let spawn = move |node: NodeId| -> Box<dyn lightcone_engine::sim::Program> {
         let is_first = node == FIRST;
         let other = if is_first { SECOND } else { FIRST };
@@ -153,7 +153,7 @@ static CLAIMS: [Claim; 4] = [
         scope: Scope::EveryRun,
         check: |run| {
             let (acknowledgements, rule) = (run.dial(ACKNOWLEDGEMENTS) as u32, run.dial(RULE));
-            if parting(acknowledgements, rule).is_empty() { Verdict::Broken(None) } else { Verdict::Holds }
+            if disagreeing_patterns(acknowledgements, rule).is_empty() { Verdict::Broken(None) } else { Verdict::Holds }
         },
     },
     Claim {
@@ -163,7 +163,7 @@ static CLAIMS: [Claim; 4] = [
         check: |run| {
             let last = run.dial(ACKNOWLEDGEMENTS) as u32 + 1;
             let sender = if last % 2 == 1 || run.dial(RULE) == Rule::Repeat { FIRST } else { SECOND };
-            let came = came(run, last);
+            let came = arrival(run, last);
             let decision = decisions(run)[sender.index()];
             let knows = came.zip(decision).filter(|&(came, (decision, _))| run.is_before(came, decision));
             Verdict::unless(knows.map(|(_, (decision, _))| decision))
@@ -183,7 +183,7 @@ fn decisions(run: &Evidence<'_>) -> [Option<(EventId, bool)>; 2] {
 }
 
 /// Returns the event at which a general received messenger number `nth`.
-fn came(run: &Evidence<'_>, nth: u32) -> Option<EventId> {
+fn arrival(run: &Evidence<'_>, nth: u32) -> Option<EventId> {
     let trace = run.trace();
     let is_it = |&event: &EventId| {
         trace.kind(event) == EventKind::Receive

@@ -35,7 +35,7 @@ use lightcone_words::{say, translated};
 use super::dials::choices;
 use super::extras::board::{Ask, Board, Counted, Line};
 use super::extras::{Entry, breach};
-use super::promises::{LEADS, MIXED, QUERY, READS, TOLD, WRITES, keeps};
+use super::promises::{LEADS, MIXED, QUERY, READS, WRITE_BACK_COUNT, WRITES, check_level};
 use super::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stage, Verdict};
 
 /// The scene about CAP and PACELC.
@@ -56,7 +56,7 @@ pub static SCENE: Scene = Scene {
         LEADS.dial,
         WRITES.dial,
         READS.dial,
-        TOLD.dial,
+        WRITE_BACK_COUNT.dial,
         LAST.dial,
         WORK.dial,
         QUERY.dial,
@@ -160,15 +160,15 @@ const JOINED: TrueTime = TrueTime(8_000_000_000);
 fn stage(dials: Dials<'_>) -> Stage {
     let mut rules = dials.get(STORE);
     if rules.holds == MIXED {
-        let reads = Reads::Newest { of: dials.get(READS), told: dials.get(TOLD) };
+        let reads = Reads::Newest { of: dials.get(READS), told: dials.get(WRITE_BACK_COUNT) };
         rules = store(dials.get(LEADS), dials.get(WRITES), reads);
     }
     let (is_short, queries) = (dials.get(WORK), dials.get(QUERY));
     // In the short run a client gives up after a failover and before a replica's first retry.
-    let (least, step, timeout, end) =
+    let (min, step, timeout, end) =
         if is_short { (400, 100, 480, 2_740) } else { (1_000, 200, 2_500, 10_000) };
     let spawn = move |node: NodeId| -> Box<dyn Program> {
-        let patience = Duration::millis(least + step * u64::from(node.0));
+        let patience = Duration::millis(min + step * u64::from(node.0));
         let beat = Duration::millis(500);
         let pace = Pace { beat, shortest: patience, patience, spread: Duration::ZERO, orders: 0 };
         match node {
@@ -368,19 +368,19 @@ static CLAIMS: [Claim; 6] = [
         id: "linearizable",
         says: say!("claim.two-questions.linearizable"),
         scope: Scope::ThisRun,
-        check: |run| keeps(run, Level::Linearizable),
+        check: |run| check_level(run, Level::Linearizable),
     },
     Claim {
         id: "sequential",
         says: say!("claim.two-questions.sequential"),
         scope: Scope::ThisRun,
-        check: |run| keeps(run, Level::Sequential),
+        check: |run| check_level(run, Level::Sequential),
     },
     Claim {
         id: "causal",
         says: say!("claim.two-questions.causal"),
         scope: Scope::ThisRun,
-        check: |run| keeps(run, Level::Causal),
+        check: |run| check_level(run, Level::Causal),
     },
     Claim {
         id: "writes-kept",
@@ -396,7 +396,7 @@ static CLAIMS: [Claim; 6] = [
         says: say!("claim.two-questions.sides-apart"),
         scope: Scope::EveryRun,
         check: |run| match run.dial(LINE) {
-            true => Verdict::unless(crossed(run)),
+            true => Verdict::unless(read_across_partition(run)),
             false => Verdict::Holds,
         },
     },
@@ -404,7 +404,7 @@ static CLAIMS: [Claim; 6] = [
 
 /// Returns the first read during the partition that saw a value written on the other side during it, unless a
 /// forged message was received by then.
-fn crossed(run: &Evidence<'_>) -> Option<EventId> {
+fn read_across_partition(run: &Evidence<'_>) -> Option<EventId> {
     let is_within = |at: TrueTime| (CUT..JOINED).contains(&at);
     let notes = || run.trace().notes();
     let is_crossed = |read: &Note<'_>| {

@@ -116,7 +116,7 @@ const S3: NodeId = NodeId(2);
 
 /// The one-way latency between each pair of satellites. The values differ, and all messages arrive within
 /// half a round.
-const WAYS: [(NodeId, NodeId, Duration); 3] =
+const LATENCIES: [(NodeId, NodeId, Duration); 3] =
     [(S1, S2, Duration::millis(9)), (S1, S3, Duration::millis(10)), (S2, S3, Duration::millis(11))];
 
 /// The delay that the adversary adds to a message, enough for the other messages to overtake it.
@@ -130,7 +130,7 @@ fn stage(dials: Dials<'_>) -> Stage {
     // S1 above the two others.
     let places = [(0.5, 0.15), (0.15, 0.8), (0.85, 0.8)].map(|(x, y)| Place::Fixed { x, y });
     let mut topology = Topology::unlinked(places.to_vec());
-    for (a, b, way) in WAYS {
+    for (a, b, way) in LATENCIES {
         topology.join(a, b, way);
     }
     let spawn = move |node: NodeId| -> Box<dyn lightcone_engine::sim::Program> {
@@ -429,7 +429,7 @@ mod tests {
         // Until S3 has heard S1, it could hear S2 first and back 1.
         let (spec, engine) = run(35, &[]);
         let found = critical_ms(&Evidence::new(&engine, &spec, true));
-        assert_eq!(found.map(|ms| Duration::millis(ms.into())), Some(WAYS[1].2));
+        assert_eq!(found.map(|ms| Duration::millis(ms.into())), Some(LATENCIES[1].2));
         assert_eq!(critical_ms(&Evidence::new(&spec.start(), &spec, false)), None);
     }
 

@@ -99,7 +99,7 @@ const PAIRED: DialOf<bool> = choices!(
 );
 
 const NODES: usize = 4;
-const WAY: Duration = Duration::millis(120);
+const LATENCY: Duration = Duration::millis(120);
 const EVERY: Duration = Duration::secs(2);
 const END: Duration = Duration::secs(20);
 /// Reports sent after this time are not required to have been recorded.
@@ -110,7 +110,7 @@ fn stage(dials: Dials<'_>) -> Stage {
     let at = Place::at;
     let mut topology = Topology::unlinked(vec![at(0.2, 0.2), at(0.2, 0.8), at(0.8, 0.2), at(0.8, 0.8)]);
     for a in NodeId::first(NODES) {
-        NodeId::first(NODES).filter(|b| a < *b).for_each(|b| topology.join(a, b, WAY));
+        NodeId::first(NODES).filter(|b| a < *b).for_each(|b| topology.join(a, b, LATENCY));
     }
     topology.agencies = Agencies::new(&["Perigee", "Meridian"], NODES, |node| usize::from(node.0 >= 2));
     let spawn = move |node: NodeId| -> Box<dyn Program> {

@@ -4,11 +4,11 @@
 use lightcone_engine::base::{NodeId, TrueTime};
 use lightcone_words::say;
 
-use super::along;
+use super::time_coordinate;
 use crate::draw::burst;
 use crate::layout::{Row, PictureBuilder};
 use crate::shape::{Anchor, DialState, Direction, Effect, Figure, Font, Handle, Point, Rect, Style};
-use crate::stage::chip::{centred, written};
+use crate::stage::chip::{centred, text_shape};
 use crate::theme::{Colour, Tone};
 use crate::words::rough;
 use crate::{ViewAs, decimal_step};
@@ -28,7 +28,7 @@ pub struct Fuse {
     /// The time at which the timeout expires.
     pub due: TrueTime,
     /// The time at which the timeout was cancelled, if it was.
-    pub put_out: Option<TrueTime>,
+    pub cancelled_at: Option<TrueTime>,
 }
 
 /// The timeout indicators for one kind of timer.
@@ -44,14 +44,14 @@ pub(super) fn lay(sheet: &mut PictureBuilder<'_>, set: &FuseSet) {
     let (frame, now) = (sheet.frame, sheet.view.present(sheet.source.trace.now()));
     let fuses = &set.fuses[set.fuses.len().saturating_sub(MAX_DRAWN)..];
     let (mut labelled, mut sentences) = (Vec::new(), Vec::new());
-    for (place, fuse) in fuses.iter().enumerate() {
+    for (index, fuse) in fuses.iter().enumerate() {
         let is_seen = !matches!(sheet.view.view_as, ViewAs::Node(own, _) if own != fuse.node);
         let Some(row) = sheet.row(fuse.node).filter(|_| is_seen) else { continue };
         // Truncate a restarted timeout, whose remainder would lie under the next bar.
         let is_renewed =
-            fuses[place + 1..].iter().any(|next| next.node == fuse.node && Some(next.from) == fuse.put_out);
-        let burnt = fuse.put_out.unwrap_or(now).min(fuse.due);
-        let x = |at| along(sheet, fuse.node, at).map(|x| x.clamp(frame.left, frame.right));
+            fuses[index + 1..].iter().any(|next| next.node == fuse.node && Some(next.from) == fuse.cancelled_at);
+        let burnt = fuse.cancelled_at.unwrap_or(now).min(fuse.due);
+        let x = |at| time_coordinate(sheet, fuse.node, at).map(|x| x.clamp(frame.left, frame.right));
         let [Some(from), Some(spark), Some(tip)] =
             [fuse.from, burnt, if is_renewed { burnt } else { fuse.due }].map(x)
         else {
@@ -71,14 +71,14 @@ pub(super) fn lay(sheet: &mut PictureBuilder<'_>, set: &FuseSet) {
                 half.min((to - from) / 2.0),
             )
         };
-        let (fill, edge) = match fuse.put_out {
+        let (fill, edge) = match fuse.cancelled_at {
             Some(_) => (Colour::GreenFill, Tone::Stage(Colour::Green)),
             None => (Colour::Gold, AMBER),
         };
         let mut figure = Figure::new("fuse", state, edge)
             .with(bar(tip), Style::fill(Tone::Panel).edged(edge, 1.2).dashed(&[4.0, 3.0]))
             .with(bar(spark), Style::fill(Tone::Stage(fill)).edged(edge, 1.2));
-        if fuse.put_out.is_none() && spark < frame.right {
+        if fuse.cancelled_at.is_none() && spark < frame.right {
             let spark = burst(frame.turned(Point::new(spark, row.y)), 1.8 * half);
             figure = figure.with(spark, Style::fill(Tone::Stage(Colour::Orange)));
         }
@@ -97,7 +97,7 @@ pub(super) fn lay(sheet: &mut PictureBuilder<'_>, set: &FuseSet) {
 /// Returns a timeout's state as a figure kind (such as `burning`) and as a sentence.
 fn describe(node: &str, fuse: &Fuse, now: TrueTime) -> (&'static str, String) {
     let length = rough(fuse.due.since(fuse.from));
-    match fuse.put_out {
+    match fuse.cancelled_at {
         Some(at) => ("put-out", say!("fuse.put-out", node, length, waited = rough(at.since(fuse.from)))),
         None if fuse.due <= now => ("burnt", say!("fuse.burnt", node, length)),
         None => ("burning", say!("fuse.burning", node, length)),
@@ -140,7 +140,7 @@ fn label(
     }
     let shapes = vec![
         (centred(middle, size.0, size.1, 7.0), Style::fill(ground)),
-        written(&text, font, ink, middle, Anchor::Middle),
+        text_shape(&text, font, ink, middle, Anchor::Middle),
     ];
     sheet.details.aids.signs.push(Figure { shapes, ..Figure::new("fuse-label", "", ink) });
     let Some((effect, dial)) = dial else { return };

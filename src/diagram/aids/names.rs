@@ -4,7 +4,7 @@
 use lightcone_words::say;
 
 use crate::shape::{Anchor, Drawing, Figure, Font, Point, Rect, Shape, Style};
-use crate::stage::chip::written;
+use crate::stage::chip::text_shape;
 use crate::theme::Tone;
 
 /// A text shape in a drawing, with its bounding box and colour.
@@ -18,7 +18,7 @@ fn texts(drawing: &Drawing) -> impl Iterator<Item = Text<'_>> {
     drawing.shapes().filter_map(|(shape, style)| {
         let Shape::Text { at, text, anchor, font } = shape else { return None };
         let (width, height) = (font.width(text), font.size());
-        let area = Rect::new(anchor.start(at.x, width), at.y - font.drop() - height / 2.0, width, height);
+        let area = Rect::new(anchor.start(at.x, width), at.y - font.baseline_offset() - height / 2.0, width, height);
         Some(Text { words: text, area, tone: style.fill })
     })
 }
@@ -33,18 +33,18 @@ fn find<'a>(drawing: &'a Drawing, name: &str) -> Option<Text<'a>> {
 
 /// Returns the colour in which `name` is drawn, if its node has a distinctive colour.
 pub fn tone(drawing: &Drawing, name: &str) -> Option<Tone> {
-    find(drawing, name)?.tone.filter(|tone| is_of_thing(*tone))
+    find(drawing, name)?.tone.filter(|tone| is_distinctive(*tone))
 }
 
 /// Returns the outline colour of the box that contains `label`, if there is one.
 pub fn tone_of_chip(drawing: &Drawing, label: &str) -> Option<Tone> {
     let is_label = |(shape, _): &(Shape, Style)| matches!(shape, Shape::Text { text, .. } if text == label);
     let chips = drawing.layers.iter().flatten().filter(|figure| figure.shapes.iter().any(is_label));
-    chips.flat_map(|chip| &chip.shapes).filter_map(|(_, style)| style.stroke).find(|tone| is_of_thing(*tone))
+    chips.flat_map(|chip| &chip.shapes).filter_map(|(_, style)| style.stroke).find(|tone| is_distinctive(*tone))
 }
 
 /// Returns whether `tone` is a distinctive colour that identifies a node or message.
-fn is_of_thing(tone: Tone) -> bool {
+fn is_distinctive(tone: Tone) -> bool {
     matches!(tone, Tone::Stage(_)) && tone.filling() != Tone::Ink.filling()
 }
 
@@ -59,7 +59,7 @@ pub fn mark_asked(drawing: &mut Drawing, name: &str) {
         ring.middle().moved(x * across, y * down).inside(size, (drawing.width, drawing.height))
     });
     let covered = |at: &Point| {
-        texts(drawing).map(|text| text.area.shared(Rect::around(*at, size))).sum::<f64>().ceil() as u64
+        texts(drawing).map(|text| text.area.overlap_area(Rect::around(*at, size))).sum::<f64>().ceil() as u64
     };
     let at = places.into_iter().min_by_key(covered).unwrap_or_default();
     let Rect { x, y, width, height } = ring;
@@ -80,7 +80,7 @@ pub(crate) fn question_mark(at: Point, width: f64) -> Figure {
     let (radius, font) = mark_size(width);
     let shapes = vec![
         (Shape::Circle { at, radius }, Style::fill(Tone::Panel).edged(Tone::Accent, 2.5)),
-        written("?", font, Tone::Accent, at, Anchor::Middle),
+        text_shape("?", font, Tone::Accent, at, Anchor::Middle),
     ];
     Figure { shapes, ..Figure::new("asked", "open", Tone::Accent) }
 }

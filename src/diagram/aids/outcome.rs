@@ -2,7 +2,7 @@
 
 use super::pictogram::{self, State};
 use crate::shape::{Anchor, Drawing, Figure, Font, Point, Rect};
-use crate::stage::chip::written;
+use crate::stage::chip::text_shape;
 use crate::theme::{Colour, Tone};
 
 /// Maximum number of icons in a row. More cannot be counted at a glance, so a single icon is drawn instead.
@@ -123,11 +123,11 @@ impl Outcome {
             let mut x = if offset.x > 0.0 { area.x + offset.x } else { middle.x - line_width(line) / 2.0 };
             let baseline = top + 0.8 * line_height(line);
             for (words, font) in line.iter().filter(|(words, _)| !words.is_empty()) {
-                text.shapes.push(written(
+                text.shapes.push(text_shape(
                     words,
                     *font,
                     tone,
-                    Point::new(x, baseline - font.drop()),
+                    Point::new(x, baseline - font.baseline_offset()),
                     Anchor::Start,
                 ));
                 x += font.width(words) + font.width(" ");

@@ -65,12 +65,12 @@ pub(super) fn lay(sheet: &mut PictureBuilder<'_>, ribbons: &[Ribbon]) {
     let now = sheet.view.present(trace.now()).min(end);
     let mut replies = 0;
     for ribbon in ribbons {
-        let place = sheet.picture.arrows.iter().position(|arrow| arrow.message == ribbon.message);
-        let Some((place, slant)) = place.and_then(|it| Some((it, widen(sheet, it, ribbon, now)?))) else {
+        let index = sheet.picture.arrows.iter().position(|arrow| arrow.message == ribbon.message);
+        let Some((index, slant)) = index.and_then(|it| Some((it, widen(sheet, it, ribbon, now)?))) else {
             continue;
         };
         if slant < MIN_SLANT {
-            sheet.chipped.insert(place);
+            sheet.chipped.insert(index);
             if trace.is_reply(ribbon.message) {
                 replies += 1;
                 // If there are several round trips, number them.
@@ -81,13 +81,13 @@ pub(super) fn lay(sheet: &mut PictureBuilder<'_>, ribbons: &[Ribbon]) {
         }
     }
     if sheet.staging.spotlight.as_ref().is_none_or(|light| light.asked_nodes.is_empty()) {
-        add_up(sheet, ribbons, now);
+        draw_total_bar(sheet, ribbons, now);
     }
 }
 
 /// Draws a ribbon with its arrow as the leading edge. Returns the full arrow's extent along the time axis, in
 /// pixels.
-fn widen(sheet: &mut PictureBuilder<'_>, place: usize, ribbon: &Ribbon, now: TrueTime) -> Option<f64> {
+fn widen(sheet: &mut PictureBuilder<'_>, index: usize, ribbon: &Ribbon, now: TrueTime) -> Option<f64> {
     let (trace, frame) = (sheet.source.trace, sheet.frame);
     let (from, to) = sheet.y(trace.sender(ribbon.message)).zip(sheet.y(trace.receiver(ribbon.message)))?;
     let x = |at: TrueTime| frame.x(at.0 as f64);
@@ -102,7 +102,7 @@ fn widen(sheet: &mut PictureBuilder<'_>, place: usize, ribbon: &Ribbon, now: Tru
     let corners = [leading[0], leading[1], Point::new(trailing[1].x, leading[1].y), trailing[1], trailing[0]];
     let shape = Shape::Path { points: corners.map(|at| frame.turned(at)).into(), closed: true };
     sheet.details.aids.bars.push(Figure::new("ribbon", "", BYTES).with(shape, Style::fill(BYTES_FILL)));
-    let arrow = &mut sheet.picture.arrows[place];
+    let arrow = &mut sheet.picture.arrows[index];
     (arrow.from, arrow.to, arrow.tone) = (leading[0], leading[1].toward(leading[0], 0.03), TRAVEL);
     arrow.has_tip = first < present;
     let ends = [arrow.sent, arrow.received];
@@ -117,14 +117,14 @@ fn label(sheet: &mut PictureBuilder<'_>, ribbon: &Ribbon, text: &str, now: TrueT
     let row = sheet.row(sheet.source.trace.sender(ribbon.message));
     let Some(row) = row.filter(|_| ribbon.leaves <= now) else { return };
     let text = Text(text, Font::Bold, Tone::Ink);
-    let size = sheet.reach_of(text);
+    let size = sheet.label_size(text);
     let x = sheet.frame.x(ribbon.leaves.0 as f64).max(sheet.frame.left + size.x / 2.0);
     sheet.put(text, [10.0, 14.0].map(|off| Point::new(x, row.y + row.outward * (size.y / 2.0 + off))));
 }
 
 /// Draws a bar that splits the time to the last arrival into latency and transmission, summed over the chain
 /// of messages that led to it.
-fn add_up(sheet: &mut PictureBuilder<'_>, ribbons: &[Ribbon], now: TrueTime) {
+fn draw_total_bar(sheet: &mut PictureBuilder<'_>, ribbons: &[Ribbon], now: TrueTime) {
     let (trace, frame) = (sheet.source.trace, sheet.frame);
     let cause =
         |next: &&Ribbon| ribbons.iter().find(|it| it.received == next.sent && it.message < next.message);
@@ -152,7 +152,7 @@ fn add_up(sheet: &mut PictureBuilder<'_>, ribbons: &[Ribbon], now: TrueTime) {
         sheet.details.aids.bars.push(Figure::new("spent", "", ink).with(bar, Style::line(fill, thick)));
         sheet.details.aids.description += &format!(" {text}.");
         let text = Text(&text, font, ink);
-        let size = sheet.reach_of(text);
+        let size = sheet.label_size(text);
         let middle = at(from.midpoint(to).max(free + size.x / 2.0), thick + 2.0 + size.y / 2.0);
         sheet.set(text, frame.turned(middle));
         (start, free) = (start + length, middle.x + size.x / 2.0 + 8.0);

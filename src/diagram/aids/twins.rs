@@ -10,7 +10,7 @@ use super::outcome::{self, Outcome, wrapped};
 use crate::draw::move_by;
 use crate::instruments::{Effect, Instrument, TextTable};
 use crate::shape::{Action, Anchor, Drawing, Figure, Font, Point, Rect, Style, Target};
-use crate::stage::chip::{centred, written};
+use crate::stage::chip::{centred, text_shape};
 use crate::stage::icons;
 use crate::theme::Tone;
 use crate::{LabelMemory, Source, Stage, Staging, View, words};
@@ -78,7 +78,7 @@ impl Panel {
     }
 
     /// Collapses the panel other than `open` if there is not enough space for both.
-    pub fn taking_turns(mut self, open: usize) -> Self {
+    pub fn collapse_if_needed(mut self, open: usize) -> Self {
         if self.size.0 < NARROW && self.size.1 < LOW {
             self.open = Some(open.min(1));
             self.whole.height = (self.size.1 - self.folded_height() - 2.0 * MARGIN).max(self.title.height);
@@ -127,7 +127,7 @@ impl Panel {
             picture.drawing.layers.insert(0, vec![self.ground(title, is_folded)]);
             picture.drawing.layers.extend(outcome::layers(&outcomes, self.outcomes));
             shift(&mut picture, 0.0, down);
-            let Instrument { drawing, handles, targets, twin, .. } = picture;
+            let Instrument { drawing, handles, targets, text_table, .. } = picture;
             let outcomes = if outcomes.is_empty() {
                 String::new()
             } else {
@@ -138,12 +138,12 @@ impl Panel {
             both.handles.extend(handles);
             both.targets.extend(targets);
             let behind = |first: &str, cells: Vec<String>| [vec![first.to_owned()], cells].concat();
-            if both.twin.head.len() <= twin.head.len() {
-                both.twin.head = behind(say!("twins.run"), twin.head);
+            if both.text_table.head.len() <= text_table.head.len() {
+                both.text_table.head = behind(say!("twins.run"), text_table.head);
             }
-            both.twin.rows.extend(twin.rows.into_iter().map(|row| behind(title, row)));
+            both.text_table.rows.extend(text_table.rows.into_iter().map(|row| behind(title, row)));
         }
-        both.twin.rows.iter_mut().for_each(|row| row.resize(both.twin.head.len(), String::new()));
+        both.text_table.rows.iter_mut().for_each(|row| row.resize(both.text_table.head.len(), String::new()));
         both
     }
 
@@ -169,7 +169,7 @@ impl Panel {
             .with(card, edge);
         if is_folded {
             let at = Point::new(whole.middle().x, whole.bottom() - CUE / 2.0);
-            figure.shapes.push(written(
+            figure.shapes.push(text_shape(
                 say!("twins.tap-to-show"),
                 Font::Small,
                 Tone::Accent,
@@ -186,7 +186,7 @@ impl Panel {
             let at = room
                 .middle()
                 .moved(0.0, 1.15 * font.size() * (nth as f64 - (lines.len() as f64 - 1.0) / 2.0));
-            figure.shapes.push(written(&font.cut(line, room.width), font, Tone::Ink, at, Anchor::Middle));
+            figure.shapes.push(text_shape(&font.truncate(line, room.width), font, Tone::Ink, at, Anchor::Middle));
         }
         figure
     }
@@ -205,7 +205,7 @@ pub fn lanes(
     let mut tall = View { height: view.height + RULER, below: -FOOT, ..view.clone() };
     tall.overlays.retain(|id| !matches!(*id, "now" | "legend"));
     // When narrow, omit loss labels: the title gives the reason, and the cross shows the loss.
-    staging.has_bare_losses = view.width < NARROW;
+    staging.hides_loss_reasons = view.width < NARROW;
     let mut stage = memory.stage(source, &tall, &staging, is_moving);
     stage.picture.ticks.clear();
     stage.details.minor_ticks.clear();
@@ -222,7 +222,7 @@ pub fn lanes(
         drawing,
         handles: super::handles(&stage).to_vec(),
         targets: if can_lose { targets(source, &stage) } else { Vec::new() },
-        twin: table(source, &stage),
+        text_table: table(source, &stage),
         strip: 0.0,
     };
     shift(&mut half, 0.0, -RULER);

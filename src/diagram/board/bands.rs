@@ -67,8 +67,8 @@ impl<'v> BandLayout<'v> {
 
     /// Returns the earliest position on the band at which a label of the given size overlaps nothing in
     /// `taken`.
-    pub(super) fn inner_place(&self, (width, height): (f64, f64), taken: &[Rect]) -> Option<Rect> {
-        let half = if self.lanes.is_upright { height } else { width } / 2.0;
+    pub(super) fn inner_position(&self, (width, height): (f64, f64), taken: &[Rect]) -> Option<Rect> {
+        let half = if self.lanes.is_vertical { height } else { width } / 2.0;
         let size = self.lanes.at(self.to, self.lanes.breadth);
         let steps = (0..).map(|nth| self.from + half + 3.0 * f64::from(nth));
         let places = steps.take_while(|along| along + half <= self.to).map(|along| {

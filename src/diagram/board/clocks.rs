@@ -24,12 +24,12 @@ impl Clocks {
         let mut all = vec![now.clone()];
         for column in &view.columns {
             let own = &mut now[column.lane];
-            if let MoveEffect::Delivery(Sent { origin, .. }) = column.deed {
+            if let MoveEffect::Delivery(Sent { origin, .. }) = column.effect {
                 let sent = &all[origin.moves][origin.lane];
                 own.lamport = own.lamport.max(sent.lamport);
                 own.vector.iter_mut().zip(&sent.vector).for_each(|(own, sent)| *own = (*own).max(*sent));
             }
-            if column.deed.is_event() {
+            if column.effect.is_event() {
                 own.lamport += 1;
                 own.vector[column.lane] += 1;
             }
@@ -48,7 +48,7 @@ impl Clocks {
     }
 
     /// Returns whether event `from` equals or happens before event `to`.
-    pub(super) fn leads(&self, from: Origin, to: Origin) -> bool {
+    pub(super) fn precedes_or_equals(&self, from: Origin, to: Origin) -> bool {
         self.reading(from).vector[from.lane] <= self.reading(to).vector[from.lane]
     }
 

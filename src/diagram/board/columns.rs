@@ -8,24 +8,24 @@ use crate::shape::Point;
 const MIN_APART: f64 = 26.0;
 /// Distance in pixels from the receiver's lane at which a lost or withheld message ends. Duplication is drawn
 /// at the same distance from the sender's lane.
-const SHORT: f64 = 24.0;
+const LANE_OFFSET: f64 = 24.0;
 /// Distance in pixels between the arrow tails of two messages sent by one event, if neither can overtake the
 /// other.
 const FAN: f64 = 9.0;
 
 /// Limits on the distance between adjacent columns, in pixels.
 struct Pitches {
-    most: u32,
+    max: u32,
     /// The minimum column distance at which every label has its own space.
-    easy: u32,
+    comfortable: u32,
     /// The minimum column distance while the game is in progress.
     tight: u32,
     /// The minimum column distance once the game is over.
-    least: u32,
+    min: u32,
 }
 
-const LYING: Pitches = Pitches { most: 110, easy: 44, tight: 24, least: 8 };
-const UPRIGHT: Pitches = Pitches { most: 50, easy: 26, tight: 26, least: 20 };
+const HORIZONTAL: Pitches = Pitches { max: 110, comfortable: 44, tight: 24, min: 8 };
+const VERTICAL: Pitches = Pitches { max: 50, comfortable: 26, tight: 26, min: 20 };
 
 /// The positions of the run's start and of its moves on the time axis.
 pub(super) struct Columns<'v> {
@@ -34,7 +34,7 @@ pub(super) struct Columns<'v> {
     /// The distinct messages in the picture, each with its receiver's lane.
     messages: Vec<(Sent, usize)>,
     /// The space that labels need along the time axis, for the start and for each move or withheld message.
-    needs: Vec<f64>,
+    label_lengths: Vec<f64>,
     /// For the start and each later position, the number of messages sent there beyond the first on each
     /// link. Such messages can overtake each other.
     races: Vec<f64>,
@@ -48,11 +48,11 @@ pub(super) struct Columns<'v> {
 impl<'v> Columns<'v> {
     /// Lays out the columns as close together as possible while every label has its own space.
     pub(super) fn new(view: &'v BoardView, lanes: Lanes, labels: &[Label]) -> Self {
-        let mut needs = vec![0.0_f64; view.stops().count() + 1];
-        let (mut races, mut messages) = (needs.clone(), Vec::<(Sent, usize)>::new());
+        let mut label_lengths = vec![0.0_f64; view.stops().count() + 1];
+        let (mut races, mut messages) = (label_lengths.clone(), Vec::<(Sent, usize)>::new());
         for label in labels {
-            let (need, (width, height)) = (&mut needs[label.at.moves], label.size());
-            *need = match lanes.is_upright {
+            let (need, (width, height)) = (&mut label_lengths[label.at.moves], label.size());
+            *need = match lanes.is_vertical {
                 true if label.at.moves == 0 => 2.0 * height,
                 true => *need + height + 4.0,
                 false => need.max(width + 4.0),
@@ -66,24 +66,24 @@ impl<'v> Columns<'v> {
             }
         }
         let mut columns =
-            Self { view, lanes, messages, needs, races, pitch: 0.0, times: Vec::new(), end: 0.0 };
-        columns.space(columns.pitches().easy);
+            Self { view, lanes, messages, label_lengths, races, pitch: 0.0, times: Vec::new(), end: 0.0 };
+        columns.space(columns.pitches().comfortable);
         columns
     }
 
     fn pitches(&self) -> Pitches {
-        if self.lanes.is_upright { UPRIGHT } else { LYING }
+        if self.lanes.is_vertical { VERTICAL } else { HORIZONTAL }
     }
 
     /// Adjusts the column spacing to fill `room` pixels. The columns overflow if they cannot fit.
     pub(super) fn fit(&mut self, room: f64) {
-        let Pitches { most, easy, tight, least } = self.pitches();
-        let least = match self.view.stamps {
-            Stamps::Hidden if self.view.is_over => least,
+        let Pitches { max, comfortable, tight, min } = self.pitches();
+        let min = match self.view.stamps {
+            Stamps::Hidden if self.view.is_over => min,
             Stamps::Hidden => tight,
-            Stamps::Lamport | Stamps::Vector => easy,
+            Stamps::Lamport | Stamps::Vector => comfortable,
         };
-        for pitch in (least..=most).rev().step_by(2).chain([easy]) {
+        for pitch in (min..=max).rev().step_by(2).chain([comfortable]) {
             self.space(pitch);
             if self.end <= room {
                 return;
@@ -97,34 +97,34 @@ impl<'v> Columns<'v> {
     }
 
     fn space(&mut self, pitch: u32) {
-        let (is_upright, pitch) = (self.lanes.is_upright, f64::from(pitch));
-        let share = ((pitch - 16.0) / (f64::from(self.pitches().easy) - 16.0)).clamp(0.0, 1.0);
-        let mut time = match is_upright {
-            true => self.needs[0] + if self.view.is_over { 42.0 } else { 20.0 },
-            false => self.needs[0] / 2.0 + 22.0,
+        let (is_vertical, pitch) = (self.lanes.is_vertical, f64::from(pitch));
+        let share = ((pitch - 16.0) / (f64::from(self.pitches().comfortable) - 16.0)).clamp(0.0, 1.0);
+        let mut time = match is_vertical {
+            true => self.label_lengths[0] + if self.view.is_over { 42.0 } else { 20.0 },
+            false => self.label_lengths[0] / 2.0 + 22.0,
         };
         // For each lane, the position of its last marker and the end of that marker's labels.
-        let mut ends = vec![(time, time + self.needs[0] / 2.0); self.lanes.count];
+        let mut ends = vec![(time, time + self.label_lengths[0] / 2.0); self.lanes.count];
         (self.pitch, self.times, self.end) = (pitch, vec![time], time + pitch / 2.0);
         for (before, (lane, _)) in self.view.stops().enumerate() {
             let lane = self.copied_from(before).unwrap_or(lane);
-            let (need, (mark, label)) = (share * self.needs[before + 1], ends[lane]);
+            let (need, (mark, label)) = (share * self.label_lengths[before + 1], ends[lane]);
             let step = if before > self.view.columns.len() { pitch.min(16.0) } else { pitch };
             // An outer lane has no space beside it, so its labels go between its markers.
-            let is_outer = is_upright && self.lanes.count > 3 && (lane == 0 || lane + 1 == self.lanes.count);
+            let is_outer = is_vertical && self.lanes.count > 3 && (lane == 0 || lane + 1 == self.lanes.count);
             let apart = MIN_APART * (1.0 + share * f64::from(is_outer));
-            let soonest = (time + step + self.race(before)).max(mark + apart);
-            time = soonest.max(if is_upright { self.end + 10.0 } else { label + need / 2.0 });
-            ends[lane] = (time, time + if is_upright { need - 10.0 } else { need / 2.0 });
+            let soonest = (time + step + self.overtaking_space(before)).max(mark + apart);
+            time = soonest.max(if is_vertical { self.end + 10.0 } else { label + need / 2.0 });
+            ends[lane] = (time, time + if is_vertical { need - 10.0 } else { need / 2.0 });
             self.end = self.end.max(ends[lane].1);
             self.times.push(time);
         }
-        let widest = self.needs.iter().copied().fold(0.0, f64::max);
-        self.end = self.end.max(widest + 4.0).max(time + 18.0 + self.race(self.times.len() - 1));
+        let widest = self.label_lengths.iter().copied().fold(0.0, f64::max);
+        self.end = self.end.max(widest + 4.0).max(time + 18.0 + self.overtaking_space(self.times.len() - 1));
     }
 
     /// Returns the extra space after a column that lets the arrows of overtaking messages cross visibly.
-    fn race(&self, moves: usize) -> f64 {
+    fn overtaking_space(&self, moves: usize) -> f64 {
         self.races[moves].min(2.0) * self.pitch
     }
 
@@ -134,14 +134,14 @@ impl<'v> Columns<'v> {
 
     /// Returns the sender's lane if column `nth` duplicates a message.
     fn copied_from(&self, nth: usize) -> Option<usize> {
-        let MoveEffect::Copy(sent) = self.view.columns.get(nth)?.deed else { return None };
+        let MoveEffect::Copy(sent) = self.view.columns.get(nth)?.effect else { return None };
         Some(sent.origin.lane)
     }
 
     fn mark(&self, nth: usize, (lane, sent): (usize, Option<Sent>)) -> Point {
-        let is_event = self.view.columns.get(nth).is_some_and(|column| column.deed.is_event());
+        let is_event = self.view.columns.get(nth).is_some_and(|column| column.effect.is_event());
         let short =
-            sent.filter(|_| !is_event).map_or(0.0, |it| if it.origin.lane < lane { -SHORT } else { SHORT });
+            sent.filter(|_| !is_event).map_or(0.0, |it| if it.origin.lane < lane { -LANE_OFFSET } else { LANE_OFFSET });
         let across = match self.copied_from(nth) {
             Some(sender) => self.lanes.across(sender) - short,
             None => self.lanes.across(lane) + short,
@@ -158,7 +158,7 @@ impl<'v> Columns<'v> {
     /// all before the next column. A duplicate starts at the marker of the move that created it.
     pub(super) fn departure(&self, sent: Sent) -> Point {
         if let Some((nth, column)) = sent.copied_in.and_then(|nth| Some((nth, self.view.columns.get(nth)?))) {
-            return self.mark(nth, (column.lane, column.deed.sent()));
+            return self.mark(nth, (column.lane, column.effect.sent()));
         }
         // If pending messages left at separate points, their lines would cross on the way to the inbox slots.
         if self.view.stops().all(|(_, other)| other.is_none_or(|it| it.origin != sent.origin)) {
@@ -168,7 +168,7 @@ impl<'v> Columns<'v> {
         let all = || self.messages.iter().filter(|(other, _)| other.origin == sent.origin);
         let room = self.times.get(moves + 1).unwrap_or(&self.end) - self.times[moves];
         let further = all().count().max(2) as f64 - 1.0;
-        let spread = (FAN * further).min(0.4 * room).max(self.race(moves));
+        let spread = (FAN * further).min(0.4 * room).max(self.overtaking_space(moves));
         let earlier = all().filter(|(other, _)| other.number < sent.number).count();
         self.lanes.on(lane, self.times[moves] + spread * earlier as f64 / further)
     }

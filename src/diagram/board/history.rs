@@ -5,7 +5,7 @@ use lightcone_words::say;
 use super::bands::BandLayout;
 use super::clocks::Clocks;
 use super::columns::Columns;
-use super::inboxes::thread;
+use super::inboxes::pending_line_style;
 use super::labels::{Obstacles, Label};
 use super::outcome::Outcome;
 use super::routes::route;
@@ -15,14 +15,14 @@ use crate::draw::{burst, head};
 use crate::lanes::{before_end, cross};
 use crate::lettered::lane_tone;
 use crate::shape::{Anchor, Drawing, Figure, Font, Point, Rect, Shape, Style};
-use crate::stage::chip::{centred, written};
+use crate::stage::chip::{centred, text_shape};
 use crate::theme::{Colour, Tone};
 
 /// Radius of an event's dot, in pixels. `HEAD` is the length of an arrowhead.
 const RADIUS: f64 = 7.0;
 const HEAD: f64 = 12.0;
 /// Height reserved for the node names above vertical lanes, in pixels.
-const NAMES: f64 = 28.0;
+const NAMES_HEIGHT: f64 = 28.0;
 /// Maximum number of columns that a curved arrow may span. Longer arrows stay straight, because searching for
 /// their curve would block the page.
 const MAX_ROUTED: usize = 60;
@@ -54,26 +54,26 @@ impl<'v> History<'v> {
         columns.fit(room - behind);
         let (length, marks) = (room.max(columns.end + behind), columns.marks());
         let apex = view.selected.and_then(|nth| {
-            let column = view.columns.get(nth).filter(|column| column.deed.is_event())?;
+            let column = view.columns.get(nth).filter(|column| column.effect.is_event())?;
             Some(Origin { lane: column.lane, moves: nth + 1 })
         });
         Self { view, lanes, clocks, columns, labels, outcome, length, marks, apex }
     }
 
     /// Returns the length of the history, in pixels, at which every label has its own space.
-    pub(super) fn easy_length(view: &'v BoardView, lanes: Lanes) -> f64 {
+    pub(super) fn preferred_length(view: &'v BoardView, lanes: Lanes) -> f64 {
         Self::new(view, lanes, 0.0).length
     }
 
     pub(super) fn flight(&self) -> Option<[Point; 2]> {
         let last = self.view.columns.len().checked_sub(1).filter(|_| self.view.is_fresh)?;
-        let MoveEffect::Delivery(sent) = self.view.columns[last].deed else { return None };
+        let MoveEffect::Delivery(sent) = self.view.columns[last].effect else { return None };
         Some([self.columns.departure(sent), self.marks[last]])
     }
 
     fn events(&self) -> impl Iterator<Item = Origin> {
         let starts = (0..self.view.cards.len()).filter(|lane| self.clocks.has_start(*lane));
-        let moves = (1..).zip(&self.view.columns).filter(|(_, column)| column.deed.is_event());
+        let moves = (1..).zip(&self.view.columns).filter(|(_, column)| column.effect.is_event());
         starts
             .map(|lane| Origin { lane, moves: 0 })
             .chain(moves.map(|(moves, it)| Origin { lane: it.lane, moves }))
@@ -82,7 +82,7 @@ impl<'v> History<'v> {
     /// Returns the colour of the segment between two events, according to its causal relation to the selected
     /// event. Returns `None` if no event is selected.
     fn cone_tone(&self, from: Origin, to: Origin) -> Option<Tone> {
-        self.apex.map(|apex| match (self.clocks.leads(to, apex), self.clocks.leads(apex, from)) {
+        self.apex.map(|apex| match (self.clocks.precedes_or_equals(to, apex), self.clocks.precedes_or_equals(apex, from)) {
             (true, true) => Tone::Accent,
             (true, false) => Tone::Past,
             (false, true) => Tone::Future,
@@ -94,12 +94,12 @@ impl<'v> History<'v> {
     /// run.
     pub(super) fn draw(&self, waiting: &[Rect]) -> Drawing {
         let (view, lanes, length) = (self.view, self.lanes, self.length);
-        let has_names = lanes.is_upright && view.is_over;
-        let lane = |lane: usize| lanes.line(lane, (if has_names { NAMES } else { 8.0 }, length));
+        let has_names = lanes.is_vertical && view.is_over;
+        let lane = |lane: usize| lanes.line(lane, (if has_names { NAMES_HEIGHT } else { 8.0 }, length));
         let threads = view.waiting.iter().zip(waiting).filter_map(|(it, place)| {
             let (sent, end) = (it.sent?, lanes.at(length, lanes.turn(place.middle()).y));
             let line = Shape::Line(self.columns.departure(sent), end);
-            Some(Figure::new("thread", self.fresh(it.is_new), Tone::Ink).with(line, thread(sent.origin.lane)))
+            Some(Figure::new("thread", self.fresh(it.is_new), Tone::Ink).with(line, pending_line_style(sent.origin.lane)))
         });
         let starts = self.events().filter(|at| at.moves == 0).map(|at| (at, self.columns.point(at)));
         let mut dots = Vec::from_iter(starts.chain(self.columns.later_departures()));
@@ -115,15 +115,15 @@ impl<'v> History<'v> {
             stops().filter_map(|(to, sent)| Some(self.arrow(sent?, to, &dots, &mut ground))).collect();
         let mut texts = Vec::new();
         if has_names {
-            ground.taken.push(Rect::new(0.0, 0.0, lanes.breadth, NAMES));
+            ground.taken.push(Rect::new(0.0, 0.0, lanes.breadth, NAMES_HEIGHT));
             texts.extend((0..view.cards.len()).map(|lane| self.name(lane)));
         }
         if !view.is_over && view.columns.len() <= MAX_WITH_AXIS {
-            let text = if lanes.is_upright { say!("puzzle.time-down") } else { say!("timetable.time") };
-            let (shape, style) = written(text, Font::Small, Tone::Dim, Point::new(12.0, 10.0), Anchor::Start);
+            let text = if lanes.is_vertical { say!("puzzle.time-down") } else { say!("timetable.time") };
+            let (shape, style) = text_shape(text, Font::Small, Tone::Dim, Point::new(12.0, 10.0), Anchor::Start);
             ground.taken.push(Rect::new(0.0, 0.0, Font::Small.width(text) + 14.0, 20.0));
             // With many vertical lanes, the first lane runs through the hint and must be masked.
-            let is_on_lane = lanes.is_upright && lanes.first < Font::Small.width(text) + 14.0;
+            let is_on_lane = lanes.is_vertical && lanes.first < Font::Small.width(text) + 14.0;
             let plate = centred(Point::new(lanes.first, 10.0), 4.0, 16.0, 0.0);
             let shapes = is_on_lane.then_some((plate, Style::fill(Tone::Panel))).into_iter();
             let shapes = shapes.chain([(shape, style)]).collect();
@@ -143,7 +143,7 @@ impl<'v> History<'v> {
         let cones = [Tone::Past, Tone::Future].into_iter().filter_map(|tone| self.cone(tone)).collect();
         let (lane_lines, bands) =
             ((0..lanes.count).map(lane).collect(), strips.iter().map(BandLayout::figure).collect());
-        let lines = threads.chain(ground.ties).collect();
+        let lines = threads.chain(ground.leader_lines).collect();
         Drawing {
             layers: vec![lane_lines, bands, cones, lines, arrows, events, texts],
             ..lanes.drawing(length, &view.title)
@@ -171,7 +171,7 @@ impl<'v> History<'v> {
             self.lanes.gap - 4.0,
             &[(Font::Value, 1), (Font::Tiny, 1)],
         );
-        let shapes = lines.shapes(self.lanes.on(lane, NAMES - 10.0), lane_tone(lane));
+        let shapes = lines.shapes(self.lanes.on(lane, NAMES_HEIGHT - 10.0), lane_tone(lane));
         Figure { shapes, ..Figure::new("lane-name", "", Tone::Ink) }
     }
 
@@ -184,7 +184,7 @@ impl<'v> History<'v> {
         for strip in strips {
             let label = Label::of_band(strip.band);
             let (width, height) = label.size();
-            match strip.inner_place((width - 6.0, height - 4.0), &ground.taken) {
+            match strip.inner_position((width - 6.0, height - 4.0), &ground.taken) {
                 Some(place) => {
                     ground.taken.push(place);
                     figures.push(label.figure(place));
@@ -245,10 +245,10 @@ impl<'v> History<'v> {
                 Style::line(Tone::Lost, 2.5).dashed(&[9.0, 6.0]),
                 Style::fill(Tone::Panel).edged(Tone::Lost, 2.0),
             ),
-            Some(column) if column.deed.is_event() => {
+            Some(column) if column.effect.is_event() => {
                 let tone = self.cone_tone(from, to).unwrap_or(own);
                 let strength = if tone == Tone::Concurrent { 0.4 } else { 1.0 };
-                let reach = RADIUS + if self.is_guilty(to.moves - 1) { 5.0 } else { 1.0 };
+                let reach = RADIUS + if self.is_failure_cause(to.moves - 1) { 5.0 } else { 1.0 };
                 (reach, Style::line(tone, 2.5).faint(strength), Style::fill(tone).faint(strength))
             }
             Some(_) => {
@@ -266,7 +266,7 @@ impl<'v> History<'v> {
 
     /// Returns whether move `nth` is a cause of the failure. If no move has a recorded cause, the last move
     /// counts, provided it is on an affected node.
-    fn is_guilty(&self, nth: usize) -> bool {
+    fn is_failure_cause(&self, nth: usize) -> bool {
         let BoardView { columns, harm, harmed, .. } = self.view;
         let is_last = harm.is_some() && nth + 1 == columns.len() && harmed.contains(&columns[nth].lane);
         !columns[nth].cause.is_empty() || is_last && columns.iter().all(|it| it.cause.is_empty())
@@ -275,10 +275,10 @@ impl<'v> History<'v> {
     fn event(&self, nth: usize) -> Figure {
         let (column, at) = (&self.view.columns[nth], self.marks[nth]);
         let own = Origin { lane: column.lane, moves: nth + 1 };
-        let plain = if self.is_guilty(nth) { Tone::Lost } else { Tone::Dim };
+        let plain = if self.is_failure_cause(nth) { Tone::Lost } else { Tone::Dim };
         let tone = self.cone_tone(own, own).unwrap_or(plain);
         let mut figure = Figure::new("event", "", Tone::Ink);
-        match column.deed {
+        match column.effect {
             MoveEffect::Loss(_) => figure.shapes.extend(cross(at, 7.0, Style::line(Tone::Lost, 4.0))),
             MoveEffect::Copy(Sent { origin, .. }) => {
                 let (tone, corner) = (lane_tone(origin.lane), |by: f64| at.moved(by - 7.0, by - 5.0));
@@ -295,7 +295,7 @@ impl<'v> History<'v> {
                 figure.shapes.push((Shape::Circle { at, radius: RADIUS }, Style::fill(tone)));
             }
         }
-        if self.is_guilty(nth) || self.view.selected == Some(nth) {
+        if self.is_failure_cause(nth) || self.view.selected == Some(nth) {
             let ring = if self.view.selected == Some(nth) { Tone::Accent } else { Tone::Lost };
             figure.shapes.push((Shape::Circle { at, radius: RADIUS + 4.5 }, Style::line(ring, 2.0)));
         }

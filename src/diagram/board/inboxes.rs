@@ -19,11 +19,11 @@ pub(super) struct Inboxes {
     lanes: Lanes,
     /// The extent of the inboxes along the time axis, in pixels.
     pub(super) length: f64,
-    pub(super) places: Vec<Rect>,
+    pub(super) positions: Vec<Rect>,
 }
 
 /// Returns the style of the dashed line from the sender on `lane` to a pending message.
-pub(super) fn thread(lane: usize) -> Style {
+pub(super) fn pending_line_style(lane: usize) -> Style {
     Style::line(lane_tone(lane), 1.5).dashed(&[3.0, 5.0]).faint(0.7)
 }
 
@@ -35,19 +35,19 @@ fn abreast(fitting: f64) -> usize {
 
 /// Returns an item's inbox slot in the vertical layout, where messages sent at start-up appear from top to
 /// bottom in send order.
-fn upright_seat(view: &BoardView, it: &Waiting) -> usize {
+fn vertical_slot(view: &BoardView, it: &Waiting) -> usize {
     let first = view.messages().filter(|(sent, lane)| sent.origin.moves == 0 && *lane == it.lane);
     let count = BTreeSet::from_iter(first.map(|(sent, _)| sent.number)).len();
-    count.checked_sub(it.seat + 1).unwrap_or(it.seat)
+    count.checked_sub(it.slot + 1).unwrap_or(it.slot)
 }
 
 impl Inboxes {
     pub(super) fn new(view: &BoardView, lanes: Lanes) -> Self {
-        let (size, step, abreast) = match lanes.is_upright {
+        let (size, step, abreast) = match lanes.is_vertical {
             true => ((lanes.gap.min(WIDTH) - SPACE, HEIGHT - 3.0), HEIGHT, 1),
             false => ((WIDTH - 2.0 * SPACE, HEIGHT - 3.0), WIDTH, abreast(lanes.gap / HEIGHT)),
         };
-        let seat = |it: &Waiting| if lanes.is_upright { upright_seat(view, it) } else { it.seat };
+        let seat = |it: &Waiting| if lanes.is_vertical { vertical_slot(view, it) } else { it.slot };
         let depth = view.waiting.iter().map(|it| seat(it) / abreast + 1).max();
         let length = depth.unwrap_or(usize::from(!view.is_over)) as f64 * step + SPACE;
         let place = |it: &Waiting| {
@@ -58,19 +58,19 @@ impl Inboxes {
             let along = length - ((seat(it) / abreast) as f64 + 0.5) * step;
             Rect::around(lanes.at(along, lanes.across(it.lane) + across), size)
         };
-        Self { lanes, length, places: view.waiting.iter().map(place).collect() }
+        Self { lanes, length, positions: view.waiting.iter().map(place).collect() }
     }
 
     pub(super) fn layers(&self, view: &BoardView) -> Vec<Vec<Figure>> {
         let lanes = self.lanes;
         let from_edge = |along: f64, across: f64| Shape::Line(lanes.at(0.0, across), lanes.at(along, across));
         let lane = |lane| lanes.line(lane, (0.0, self.length + 8.0));
-        let all = || view.waiting.iter().zip(&self.places);
+        let all = || view.waiting.iter().zip(&self.positions);
         let threads = all().filter_map(|(it, place)| {
             let end = lanes.turn(place.middle());
             Some(
                 Figure::new("thread", if view.is_fresh && it.is_new { "is-new" } else { "" }, Tone::Ink)
-                    .with(from_edge(end.x, end.y), thread(it.sent?.origin.lane)),
+                    .with(from_edge(end.x, end.y), pending_line_style(it.sent?.origin.lane)),
             )
         });
         let lasting = view.bands.iter().filter(|band| band.to.is_none());
@@ -85,7 +85,7 @@ impl Inboxes {
     }
 }
 
-fn figure(it: &Waiting, place: Rect, is_new: bool) -> Figure {
+fn figure(it: &Waiting, rect: Rect, is_new: bool) -> Figure {
     let tone = it.sent.map_or(Tone::Ink, |sent| lane_tone(sent.origin.lane));
     let (ground, ink) = match (it.is_ready, it.sent) {
         (true, Some(_)) => (Style::fill(tone.filling()).edged(tone, 2.0), Tone::Stage(Colour::OnFill)),
@@ -93,10 +93,10 @@ fn figure(it: &Waiting, place: Rect, is_new: bool) -> Figure {
         (false, _) => (Style::fill(Tone::Panel).edged(tone, 1.0).dashed(&[4.0, 3.0]), Tone::Dim),
     };
     let kind = if is_new { "is-new" } else { "" };
-    let mut figure = Figure::new("waiting", kind, Tone::Ink).with(boxed(place, 10.0), ground);
-    let (mut middle, mut room) = (place.middle(), place.width - 6.0);
+    let mut figure = Figure::new("waiting", kind, Tone::Ink).with(boxed(rect, 10.0), ground);
+    let (mut middle, mut room) = (rect.middle(), rect.width - 6.0);
     if it.is_timer && room > 100.0 {
-        figure.shapes.extend(icons::clock(middle.moved(20.0 - place.width / 2.0, 0.0), 10.0, ink));
+        figure.shapes.extend(icons::clock(middle.moved(20.0 - rect.width / 2.0, 0.0), 10.0, ink));
         (middle, room) = (middle.moved(14.0, 0.0), room - 30.0);
     }
     let forms = [(Font::Title, 1), (Font::Bold, 1), (Font::Tiny, 2)];

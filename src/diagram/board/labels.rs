@@ -12,11 +12,11 @@ use crate::theme::{Colour, Tone};
 /// Distance from a marker's centre to the nearest label position, in pixels.
 const REACH: f64 = 14.0;
 /// Maximum distance in pixels between a marker and its label before a leader line joins them.
-const MAX_UNTIED: f64 = 21.0;
+const MAX_WITHOUT_LEADER: f64 = 21.0;
 /// Cell size, in pixels, of the grid that records where lines run.
 const CELL: f64 = 6.0;
 /// Placement penalty for each line that a label covers beyond the first, which may be the label's own arrow.
-const ON_OTHER: f64 = 40.0;
+const COVERED_LINE_COST: f64 = 40.0;
 const PADDING: (f64, f64) = (12.0, 6.0);
 
 enum Content {
@@ -35,14 +35,14 @@ impl Label {
         let stamp = |at| clocks.stamp(at, view.stamps).map(|text| Self { at, content: Content::Stamp(text) });
         let starts = (0..view.cards.len()).filter(|lane| clocks.has_start(*lane));
         let mut all = Vec::from_iter(starts.filter_map(|lane| stamp(Origin { lane, moves: 0 })));
-        let width = if lanes.is_upright { lanes.breadth - 2.0 * PADDING.0 } else { 300.0 };
+        let width = if lanes.is_vertical { lanes.breadth - 2.0 * PADDING.0 } else { 300.0 };
         let wrapped = |text: &str| {
             let narrow = (Font::Bold.width(text) / 2.0 + 34.0).clamp(120.0, 300.0);
-            Lines::new(text, Font::Bold, if lanes.is_upright { width } else { narrow }, 3)
+            Lines::new(text, Font::Bold, if lanes.is_vertical { width } else { narrow }, 3)
         };
         for (moves, column) in (1..).zip(&view.columns) {
             let at = Origin { lane: column.lane, moves };
-            let (ground, ink) = match column.deed {
+            let (ground, ink) = match column.effect {
                 MoveEffect::Delivery(sent) => {
                     (chip::filled(lane_tone(sent.origin.lane)), Tone::Stage(Colour::OnFill))
                 }
@@ -52,7 +52,7 @@ impl Label {
             };
             let lines = Lines::new(&column.label, Font::Bold, width, 1);
             all.push(Self { at, content: Content::Boxed("chip", lines, ground, ink) });
-            all.extend(stamp(at).filter(|_| column.deed.is_event()));
+            all.extend(stamp(at).filter(|_| column.effect.is_event()));
             // A note about a rejected request may describe the failure itself, so notes are green only if the
             // outcome is good.
             let note = if view.good.is_some() { Tone::Stage(Colour::Green) } else { Tone::Dim };
@@ -124,7 +124,7 @@ pub(super) struct Obstacles {
     cells: Vec<Vec<u32>>,
     lines: u32,
     /// The leader lines from markers to distant labels.
-    pub(super) ties: Vec<Figure>,
+    pub(super) leader_lines: Vec<Figure>,
 }
 
 impl Obstacles {
@@ -140,7 +140,7 @@ impl Obstacles {
             placed: Vec::new(),
             cells,
             lines: 0,
-            ties: Vec::new(),
+            leader_lines: Vec::new(),
         }
     }
 
@@ -160,7 +160,7 @@ impl Obstacles {
         let cells = rows.filter_map(|row| row.get(cell(rect.x)..=cell(rect.right()))).flatten();
         let (count, lines) =
             cells.fold((0, 0), |(count, all), own| (count + u32::from(*own != 0), all | own));
-        2.0 * f64::from(count) + ON_OTHER * f64::from(u32::count_ones(lines).saturating_sub(1))
+        2.0 * f64::from(count) + COVERED_LINE_COST * f64::from(u32::count_ones(lines).saturating_sub(1))
     }
 
     /// Finds and reserves a rectangle for `label` near `mark`. Returns `None` if no nearby position is free.
@@ -171,31 +171,31 @@ impl Obstacles {
         let own = Vec::from_iter(self.placed.iter().filter(|it| it.0 == label.at).map(|it| it.1));
         let beside = [-6.0, REACH, 26.0, 50.0, 90.0, 140.0].map(|by| width / 2.0 + by);
         let above = (0..17).map(|nth| height / 2.0 + REACH + 12.0 * f64::from(nth));
-        let drift = if self.lanes.is_upright { 0.4 } else { 0.15 };
-        let (mut best, mut least) = (None, f64::MAX);
+        let drift = if self.lanes.is_vertical { 0.4 } else { 0.15 };
+        let (mut best, mut min) = (None, f64::MAX);
         for y in [0.0, 6.0, height / 2.0 + 3.0].into_iter().chain(above).flat_map(|by| [-by, by]).skip(1) {
             for x in [0.0, width / 4.0].into_iter().chain(beside).flat_map(|by| [by, -by]).skip(1) {
                 let middle = mark.moved(x, y).inside((width + 8.0, height + 8.0), self.size);
                 let [rect, padded, wide] =
                     [0.0, 4.0, 12.0].map(|by| Rect::around(middle, (width + by, height + by)));
                 let gap = mark.distance(rect.nearest(mark));
-                let is_stacked = own.iter().any(|it| it.shared(wide) > 90.0);
+                let is_stacked = own.iter().any(|it| it.overlap_area(wide) > 90.0);
                 let off = self.lanes.turn(middle.moved(-mark.x, -mark.y));
                 let mut cost = drift * off.x.abs() + if is_stacked { (gap + REACH) / 2.0 } else { gap };
-                if cost >= least || taken.iter().any(|it| it.overlaps(padded)) {
+                if cost >= min || taken.iter().any(|it| it.overlaps(padded)) {
                     continue;
                 }
                 let is_ambiguous =
                     self.marks.iter().any(|it| *it != mark && it.distance(rect.nearest(*it)) < gap + 3.0);
-                let is_tied = !is_stacked && (gap > MAX_UNTIED || is_ambiguous);
+                let is_tied = !is_stacked && (gap > MAX_WITHOUT_LEADER || is_ambiguous);
                 let is_on_lane = off.y.abs() < self.lanes.turn(Point::new(width, height)).y / 2.0;
                 cost += self.covered(rect) + 12.0 * (f64::from(is_ambiguous) + f64::from(is_on_lane));
-                if is_tied && cost < least {
+                if is_tied && cost < min {
                     let is_hidden = |at: &Point| taken.iter().any(|it| it.nearest(*at) == *at);
                     cost += 6.0 * steps(mark, rect.nearest(mark)).skip(3).filter(is_hidden).count() as f64;
                 }
-                if cost < least {
-                    (best, least) = (Some((rect, is_tied)), cost);
+                if cost < min {
+                    (best, min) = (Some((rect, is_tied)), cost);
                 }
             }
         }
@@ -203,7 +203,7 @@ impl Obstacles {
         if is_tied {
             let end = rect.nearest(mark).toward(rect.middle(), 0.1);
             self.add_line(&[mark, end]);
-            self.ties.push(
+            self.leader_lines.push(
                 Figure::new("tie", "", Tone::Ink).with(Shape::Line(mark, end), Style::line(Tone::Dim, 1.0)),
             );
         }

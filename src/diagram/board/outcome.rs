@@ -36,10 +36,10 @@ impl Outcome {
     /// Lays out the outcome banner, if the run has an outcome. In the horizontal layout, the banner is
     /// smaller if the columns leave little `spare` space.
     pub(super) fn of(view: &BoardView, lanes: Lanes, spare: f64) -> Option<Self> {
-        let is_large = !lanes.is_upright && spare >= 200.0;
+        let is_large = !lanes.is_vertical && spare >= 200.0;
         let side =
             view.picture.map_or(0.0, |_| (0.4 * lanes.breadth).min(if is_large { 150.0 } else { 96.0 }));
-        let (width, forms): (f64, &[(Font, usize)]) = match (lanes.is_upright, is_large) {
+        let (width, forms): (f64, &[(Font, usize)]) = match (lanes.is_vertical, is_large) {
             (true, _) => {
                 (lanes.breadth - side - 44.0, &[(Font::Huge, 1), (Font::Larger, 1), (Font::Medium, 4)])
             }
@@ -54,7 +54,7 @@ impl Outcome {
     /// Returns the on-screen size of the box around the headline.
     fn size(&self) -> Point {
         let (width, height) = self.lines.size();
-        Point::new(width + 26.0, height + if self.lanes.is_upright { 12.0 } else { 24.0 })
+        Point::new(width + 26.0, height + if self.lanes.is_vertical { 12.0 } else { 24.0 })
     }
 
     /// Returns the space that the outcome banner takes along the time axis, in pixels.

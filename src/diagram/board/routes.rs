@@ -33,17 +33,17 @@ pub(super) fn route(lanes: Lanes, tail: Point, end: Point, marks: &[Point]) -> V
     };
     let marks = Vec::from_iter(marks.iter().copied().filter(|mark| is_beside(*mark, tail, end)));
     let mut best = if bulge > 0.0 { curve(0.0, 0.0, 0.33) } else { vec![tail, end] };
-    let mut least = nearness(&best, &marks, f64::MAX);
+    let mut min = proximity_cost(&best, &marks, f64::MAX);
     for steep in [0.33, 0.7] {
         for (early, late) in SHIFTS.into_iter().flat_map(|early| SHIFTS.map(|late| (early, late))) {
             let strain =
                 |shift: f64| 20.0 * shift * shift + if (-0.4..0.7).contains(&shift) { 0.0 } else { 40.0 };
             let bend = 12.0 * steep + strain(early) + strain(late);
-            if bend < least {
+            if bend < min {
                 let way = curve(early, late, steep);
-                let cost = bend + nearness(&way, &marks, least - bend);
-                if cost < least {
-                    (best, least) = (way, cost);
+                let cost = bend + proximity_cost(&way, &marks, min - bend);
+                if cost < min {
+                    (best, min) = (way, cost);
                 }
             }
         }
@@ -60,7 +60,7 @@ fn is_beside(mark: Point, from: Point, to: Point) -> bool {
 
 /// Returns the penalty for a path that passes close to `marks`, stopping early once it reaches `enough`.
 /// Touching one marker costs more than many near misses.
-fn nearness(way: &[Point], marks: &[Point], enough: f64) -> f64 {
+fn proximity_cost(way: &[Point], marks: &[Point], enough: f64) -> f64 {
     let mut sum = 0.0;
     for mark in marks {
         let near = way.windows(2).filter(|ends| is_beside(*mark, ends[0], ends[1]));

@@ -1,7 +1,7 @@
 //! Multi-line text and the boxes around it.
 
 use crate::shape::{Anchor, Font, Point, Rect, Shape, Style};
-use crate::stage::chip::{centred, written};
+use crate::stage::chip::{centred, text_shape};
 use crate::theme::Tone;
 
 /// Centred lines of text in one font.
@@ -15,10 +15,10 @@ pub(super) struct Lines {
 impl Lines {
     /// Wraps `text` at spaces into a limited number of lines, and truncates any line that is still wider than
     /// `width`.
-    pub(super) fn new(text: &str, font: Font, width: f64, most: usize) -> Self {
+    pub(super) fn new(text: &str, font: Font, width: f64, max: usize) -> Self {
         let mut lines: Vec<String> = Vec::new();
         for word in text.split_whitespace() {
-            let is_last = lines.len() >= most;
+            let is_last = lines.len() >= max;
             match lines.last_mut() {
                 Some(line) if is_last || font.width(line) + font.width(" ") + font.width(word) <= width => {
                     line.push(' ');
@@ -28,13 +28,13 @@ impl Lines {
             }
         }
         let is_whole = lines.iter().all(|line| font.width(line) <= width);
-        Self { lines: lines.iter().map(|line| font.cut(line, width)).collect(), font, is_whole }
+        Self { lines: lines.iter().map(|line| font.truncate(line, width)).collect(), font, is_whole }
     }
 
     /// Wraps `text` with the first `(font, maximum lines)` pair in `forms` that fits all of it, or with the
     /// last pair if none does.
     pub(super) fn fitted(text: &str, width: f64, forms: &[(Font, usize)]) -> Self {
-        let mut all = forms.iter().map(|(font, most)| Self::new(text, *font, width, *most));
+        let mut all = forms.iter().map(|(font, max)| Self::new(text, *font, width, *max));
         let last = all.next_back().unwrap_or_else(|| Self::new(text, Font::Tiny, width, 1));
         all.find(|lines| lines.is_whole).unwrap_or(last)
     }
@@ -51,7 +51,7 @@ impl Lines {
     pub(super) fn shapes(&self, middle: Point, tone: Tone) -> Vec<(Shape, Style)> {
         let top = middle.y - (self.size().1 - self.leading()) / 2.0;
         let line = |(nth, line): (usize, &String)| {
-            written(
+            text_shape(
                 line,
                 self.font,
                 tone,

@@ -54,8 +54,8 @@ impl BoardView {
 impl BoardPicture {
     /// Joins the move history and the inboxes and cards that follow it into one drawing.
     pub fn whole(self) -> Drawing {
-        let Self { is_upright, history: mut whole, mut front, .. } = self;
-        let (x, y) = if is_upright { (0.0, whole.height) } else { (whole.width, 0.0) };
+        let Self { is_vertical, history: mut whole, mut front, .. } = self;
+        let (x, y) = if is_vertical { (0.0, whole.height) } else { (whole.width, 0.0) };
         for (shape, _) in front.layers.iter_mut().flatten().flat_map(|figure| &mut figure.shapes) {
             move_by(shape, x, y);
         }

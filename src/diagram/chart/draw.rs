@@ -17,20 +17,20 @@ const TONES: [Tone; 3] = [Tone::Ink, Tone::Message, Tone::Concurrent];
 pub(super) const ROW: f64 = 15.0;
 
 /// Returns the number of rows in a plot's legend.
-pub(super) fn rows_of_names(plot: &Plot, has_before: bool, width: f64) -> usize {
+pub(super) fn legend_rows(plot: &Plot, has_before: bool, width: f64) -> usize {
     if plot.form == Form::Bars {
         return 1;
     }
     let names =
         plot.lines.iter().map(|line| line.name.as_str()).chain(has_before.then_some(say!("chart.before")));
-    places_of_names(plot.y.title, names, width).last().map_or(1, |(_, row)| row + 1)
+    legend_positions(plot.y.title, names, width).last().map_or(1, |(_, row)| row + 1)
 }
 
 /// Left margin of the legend, in pixels.
 const LEFT: f64 = 10.0;
 
 /// Returns the x position and row of each legend entry. The entries follow the y-axis title, `counts`.
-fn places_of_names<'n>(counts: &str, names: impl Iterator<Item = &'n str>, width: f64) -> Vec<(f64, usize)> {
+fn legend_positions<'n>(counts: &str, names: impl Iterator<Item = &'n str>, width: f64) -> Vec<(f64, usize)> {
     let (mut x, mut row) = (LEFT + Font::Words.width(counts) + 16.0, 0);
     let place = |name: &str| {
         let wide = 22.0 + Font::Words.width(name);
@@ -45,12 +45,12 @@ fn places_of_names<'n>(counts: &str, names: impl Iterator<Item = &'n str>, width
 }
 
 /// Returns the line style of the series with the given index.
-fn style(place: usize) -> Style {
-    Style::line(tone(place), 1.6).dashed(DASHES[place % DASHES.len()])
+fn style(index: usize) -> Style {
+    Style::line(tone(index), 1.6).dashed(DASHES[index % DASHES.len()])
 }
 
-fn tone(place: usize) -> Tone {
-    TONES[place % TONES.len()]
+fn tone(index: usize) -> Tone {
+    TONES[index % TONES.len()]
 }
 
 impl Chart {
@@ -69,26 +69,26 @@ impl Chart {
             .map(|mark| text(Point::new(upper.x - 6.0, mark.at + 4.0), Anchor::End, &mark.text, Tone::Dim));
         let ticks = self.across.iter().map(|mark| {
             let tick = Shape::Line(Point::new(mark.at, lower.y), Point::new(mark.at, lower.y + 4.0));
-            let (x, anchor) = self.beside(mark);
+            let (x, anchor) = self.tick_label_position(mark);
             text(Point::new(x, lower.y + 16.0), anchor, &mark.text, Tone::Dim)
                 .with(tick, Style::line(Tone::Lane, 1.0))
         });
         let bars = self.bars.iter().map(bar).collect();
-        let lines = self.lines.iter().enumerate().map(|(place, line)| figure(place, line)).collect();
+        let lines = self.lines.iter().enumerate().map(|(index, line)| figure(index, line)).collect();
         Drawing {
             width: self.width,
             height: self.height,
             title: self.title.clone(),
             description: self.description.clone(),
             layers: vec![
-                self.stretches.iter().map(|stretch| self.stretch(stretch)).collect(),
+                self.stretches.iter().map(|stretch| self.draw_interval(stretch)).collect(),
                 grid.chain([base]).collect(),
                 numbers.chain(ticks).collect(),
                 bars,
-                self.before.iter().enumerate().map(|(place, way)| before(place, way)).collect(),
+                self.before.iter().enumerate().map(|(index, way)| before(index, way)).collect(),
                 lines,
                 self.names(),
-                self.now.iter().map(|now| self.present(*now)).collect(),
+                self.now.iter().map(|now| self.now_line(*now)).collect(),
                 self.marker.iter().map(|marker| self.handle(marker)).collect(),
             ],
         }
@@ -112,7 +112,7 @@ impl Chart {
     }
 
     /// Returns the x position and alignment of a tick label, keeping it inside the chart's right edge.
-    fn beside(&self, mark: &Mark) -> (f64, Anchor) {
+    fn tick_label_position(&self, mark: &Mark) -> (f64, Anchor) {
         let half = Font::Words.width(&mark.text) / 2.0;
         match mark.at + half > self.width - 2.0 {
             true => (self.width - 2.0, Anchor::End),
@@ -125,33 +125,33 @@ impl Chart {
         let mut figures = vec![text(Point::new(LEFT, 12.0), Anchor::Start, &self.counts, Tone::Dim)];
         let names = self.lines.iter().map(|line| line.name.as_str());
         let names = names.chain((!self.before.is_empty()).then_some(say!("chart.before")));
-        let places = places_of_names(&self.counts, names, self.width);
+        let places = legend_positions(&self.counts, names, self.width);
         if let Some(&(x, row)) = places.get(self.lines.len()) {
             let y = row as f64 * ROW + 8.0;
             figures.push(before(0, &[Point::new(x, y), Point::new(x + 18.0, y)]));
             figures.push(text(Point::new(x + 22.0, y + 4.0), Anchor::Start, say!("chart.before"), Tone::Dim));
         }
-        for ((place, line), (x, row)) in self.lines.iter().enumerate().zip(places) {
+        for ((index, line), (x, row)) in self.lines.iter().enumerate().zip(places) {
             let y = row as f64 * ROW;
             let piece = Shape::Line(Point::new(x, y + 8.0), Point::new(x + 18.0, y + 8.0));
             let at = Point::new(x + 22.0, y + 12.0);
-            let name = text(at, Anchor::Start, &line.name, Tone::Ink).with(piece, style(place));
-            figures.push(if line.has_marks { dot(name, place, Point::new(x + 9.0, y + 8.0)) } else { name });
+            let name = text(at, Anchor::Start, &line.name, Tone::Ink).with(piece, style(index));
+            figures.push(if line.has_marks { dot(name, index, Point::new(x + 9.0, y + 8.0)) } else { name });
         }
         figures
     }
 
     /// Draws a labelled interval as a shaded area from its label down to the x-axis.
-    fn stretch(&self, stretch: &Placed) -> Figure {
+    fn draw_interval(&self, interval: &Placed) -> Figure {
         let (upper, lower) = self.field;
         let rows = self.stretches.iter().map(|other| other.row + 1).max().unwrap_or(0);
-        let top = upper.y - ROW * (rows - stretch.row) as f64;
-        let (at, width) = (Point::new(stretch.from, top), (stretch.to - stretch.from).max(1.0));
+        let top = upper.y - ROW * (rows - interval.row) as f64;
+        let (at, width) = (Point::new(interval.from, top), (interval.to - interval.from).max(1.0));
         let shade = Shape::Rect { at, width, height: lower.y - top, round: 0.0 };
-        let edge = Shape::Line(at, Point::new(stretch.from, lower.y));
+        let edge = Shape::Line(at, Point::new(interval.from, lower.y));
         let words = Shape::Text {
-            at: Point::new(stretch.words_at, top + 11.0),
-            text: stretch.says.clone(),
+            at: Point::new(interval.words_at, top + 11.0),
+            text: interval.says.clone(),
             anchor: Anchor::Start,
             font: Font::Words,
         };
@@ -161,7 +161,7 @@ impl Chart {
             .with(words, Style::fill(Tone::Lost))
     }
 
-    fn present(&self, now: f64) -> Figure {
+    fn now_line(&self, now: f64) -> Figure {
         let (upper, lower) = self.field;
         let line = Shape::Line(Point::new(now, upper.y), Point::new(now, lower.y));
         Figure::new("now", "", Tone::Ink).with(line, Style::line(Tone::Ink, 1.0).dashed(&[2.0, 3.0]))
@@ -209,31 +209,31 @@ fn bar(bar: &Bar) -> Figure {
     figure
 }
 
-fn figure(place: usize, line: &ChartLine) -> Figure {
+fn figure(index: usize, line: &ChartLine) -> Figure {
     let way = Shape::Path { points: line.points.clone(), closed: false };
     let figure =
-        Figure::new("series", "", tone(place)).with(way, style(place)).named(line.name.clone(), None);
+        Figure::new("series", "", tone(index)).with(way, style(index)).named(line.name.clone(), None);
     match line.has_marks {
-        true => line.points.iter().fold(figure, |figure, at| dot(figure, place, *at)),
+        true => line.points.iter().fold(figure, |figure, at| dot(figure, index, *at)),
         false => figure,
     }
 }
 
 /// Draws a faint line that shows a series as it was before a change.
-fn before(place: usize, way: &[Point]) -> Figure {
+fn before(index: usize, way: &[Point]) -> Figure {
     let line = Shape::Path { points: way.to_vec(), closed: false };
-    Figure::new("before", "", tone(place)).with(line, style(place).faint(0.35))
+    Figure::new("before", "", tone(index)).with(line, style(index).faint(0.35))
 }
 
 /// Adds a data point's marker to `figure`. The series index selects a disc, square or triangle, filled or
 /// hollow.
-fn dot(figure: Figure, place: usize, at: Point) -> Figure {
-    let style = match place / 3 % 2 {
-        0 => Style::fill(tone(place)),
-        _ => Style::fill(Tone::Panel).edged(tone(place), 1.4),
+fn dot(figure: Figure, index: usize, at: Point) -> Figure {
+    let style = match index / 3 % 2 {
+        0 => Style::fill(tone(index)),
+        _ => Style::fill(Tone::Panel).edged(tone(index), 1.4),
     };
     let corner = |x: f64, y: f64| Point::new(at.x + x, at.y + y);
-    let shape = match place % 3 {
+    let shape = match index % 3 {
         0 => Shape::Circle { at, radius: 3.0 },
         1 => Shape::Rect { at: corner(-2.8, -2.8), width: 5.6, height: 5.6, round: 0.0 },
         _ => {

@@ -18,7 +18,7 @@ impl Scale {
     }
 
     /// Returns the pixel position of `value`, clamped to the ends of the axis.
-    pub(super) fn place(&self, value: u64) -> f64 {
+    pub(super) fn position(&self, value: u64) -> f64 {
         let value = value.clamp(self.first, self.last);
         let share = if self.is_logarithmic {
             let log = |value: u64| libm::log(value as f64);
@@ -73,10 +73,10 @@ fn thin(values: Vec<u64>, room: f64) -> Vec<u64> {
 }
 
 /// Rounds a step up to 1, 2 or 5 times a power of ten.
-fn round_step(least: u64) -> u64 {
+fn round_step(min: u64) -> u64 {
     let powers = (0..20).map(|power| 10_u64.saturating_pow(power));
     let steps = powers.flat_map(|power| [1, 2, 5].map(|factor| power.saturating_mul(factor)));
-    steps.into_iter().find(|step| *step >= least.max(1)).unwrap_or(u64::MAX)
+    steps.into_iter().find(|step| *step >= min.max(1)).unwrap_or(u64::MAX)
 }
 
 #[cfg(test)]

@@ -12,7 +12,7 @@ use crate::look::is_note_left_out;
 use crate::shape::Font;
 
 /// Maximum number of intervals drawn on a chart. If there are more, the longest are kept.
-const MAX: usize = 5;
+const MAX_INTERVALS: usize = 5;
 
 /// A labelled time interval during which some condition held.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -77,10 +77,10 @@ pub fn stretches(trace: &Trace, without: &[String]) -> Vec<Stretch> {
         from: at,
         to: Some(at),
     }));
-    if all.len() > MAX {
+    if all.len() > MAX_INTERVALS {
         let length = |stretch: &Stretch| stretch.to.unwrap_or(trace.now().0).saturating_sub(stretch.from);
         all.order_by_key(|stretch| std::cmp::Reverse(length(stretch)));
-        all.truncate(MAX);
+        all.truncate(MAX_INTERVALS);
     }
     all.order_by_key(|stretch| stretch.from);
     all
@@ -107,7 +107,7 @@ pub(super) fn placed(all: &[Stretch], across: &Scale, now: u64) -> Vec<Placed> {
     let begun = all.iter().filter(|stretch| stretch.from <= now);
     begun
         .map(|stretch| {
-            let (from, to) = (across.place(stretch.from), across.place(stretch.to.unwrap_or(now).min(now)));
+            let (from, to) = (across.position(stretch.from), across.position(stretch.to.unwrap_or(now).min(now)));
             let width = Font::Words.width(&stretch.says);
             let words_at = (from + 5.0).min(across.end() - width);
             let row = taken.iter().position(|end| *end <= words_at).unwrap_or(taken.len());

@@ -63,7 +63,7 @@ pub(crate) fn band(band: &Band, tone: Tone, is_hatched: bool) -> Figure {
     let (class, kind, style, round) = match band.kind {
         BandKind::Belief => return belief(band),
         BandKind::Unanswered => return fading(band),
-        BandKind::Partition => return wall(band, is_hatched),
+        BandKind::Partition => return partition_bar(band, is_hatched),
         BandKind::Cut => return super::wire::broken(band),
         BandKind::Outage => ("span", "outage", hollow(Tone::Lane), 4.0),
         BandKind::Past => ("cone-past", "lane", Style::fill(Tone::Past), 0.0),
@@ -86,7 +86,7 @@ fn rect(band: &Band, round: f64) -> Shape {
 }
 
 /// Draws a partition or firewall as a red, optionally hatched bar between lanes.
-fn wall(band: &Band, is_hatched: bool) -> Figure {
+fn partition_bar(band: &Band, is_hatched: bool) -> Figure {
     let Band { at, width, height, .. } = *band;
     let mut figure = Figure::new("span", "partition", Tone::Lost)
         .with(rect(band, 5.0), Style::fill(Tone::Lost).faint(0.1));

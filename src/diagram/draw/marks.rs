@@ -7,7 +7,7 @@ use crate::hit::Hit;
 use crate::picture::{Block, BlockForm, Breach, Cluster, Dot, Label, Mark, Picture};
 use crate::shape::{Anchor, Figure, Font, Point, Shape, Style};
 use crate::stage::Details;
-use crate::stage::chip::{centred, hollow, written};
+use crate::stage::chip::{centred, hollow, text_shape};
 use crate::theme::{Colour, Tone};
 
 const DASH: &[f64] = &[2.0, 2.5];
@@ -16,7 +16,7 @@ const MAX_ROUND: usize = 250;
 
 /// Draws the aggregate markers, such as blocks of events and clusters of lost messages, in the coordinates of
 /// a horizontal layout.
-pub(super) fn counted(picture: &Picture) -> Vec<Figure> {
+pub(super) fn aggregates(picture: &Picture) -> Vec<Figure> {
     let round = if picture.blocks.len() > MAX_ROUND { 0.0 } else { 2.0 };
     let bar = |block: &Block| {
         let shape = Shape::Rect { at: block.at, width: block.width, height: block.height, round };
@@ -77,13 +77,13 @@ pub(super) fn events(picture: &Picture, details: &Details) -> [Vec<Figure>; 3] {
             picture.frame.turned(Point::new(block.at.x + block.width / 2.0, block.at.y + block.height / 2.0));
         let mut shapes = vec![
             (centred(at, block.width, block.height, block.height / 2.0), hollow(block.tone)),
-            written(&block.events.to_string(), Font::Small, Tone::Ink, at, Anchor::Middle),
+            text_shape(&block.events.to_string(), Font::Small, Tone::Ink, at, Anchor::Middle),
         ];
         // Omit the count if a callout covers it, because a partly hidden number would mislead.
         let covers = |label: &&Label| {
             let (middle, (width, height)) = (picture.frame.turned(label.at), label.font.extent(&label.text));
             (middle.x - at.x).abs() < width / 2.0 + 4.0
-                && (middle.y - label.font.drop() - at.y).abs() < height / 2.0 + 4.0
+                && (middle.y - label.font.baseline_offset() - at.y).abs() < height / 2.0 + 4.0
         };
         if details.is_sparse {
             let disc = Shape::Circle { at, radius: 6.5 * picture.frame.mark_scale() };
@@ -108,7 +108,7 @@ pub(super) fn events(picture: &Picture, details: &Details) -> [Vec<Figure>; 3] {
             (0, Figure::new("dimmed-event", "", Tone::Lane).with(disc, Style::fill(Tone::Lane)))
         } else {
             let is_hollow = has_cones && dot.tone == Tone::Concurrent;
-            (1 + usize::from(has_sign(dot.mark)), self::dot(dot, at, picture.frame.mark_scale(), is_hollow))
+            (1 + usize::from(has_symbol(dot.mark)), self::dot(dot, at, picture.frame.mark_scale(), is_hollow))
         };
         layers[layer].push(figure.named(dot.name.clone(), Some(Hit::Event(dot.event))));
     }
@@ -116,7 +116,7 @@ pub(super) fn events(picture: &Picture, details: &Details) -> [Vec<Figure>; 3] {
 }
 
 /// Returns whether the marker has a symbol inside: a crash, restart, pause, resume or clock step.
-const fn has_sign(mark: Mark) -> bool {
+const fn has_symbol(mark: Mark) -> bool {
     matches!(mark, Mark::Cross | Mark::Triangle | Mark::Bars | Mark::HollowTriangle | Mark::Face)
 }
 
@@ -138,7 +138,7 @@ fn dot(dot: &Dot, at: Point, scale: f64, is_hollow: bool) -> Figure {
     let tone = if dot.is_selected { Tone::Accent } else { dot.tone };
     let mut figure = Figure::new("event", kind, dot.tone);
     figure.shapes.extend(dot.is_selected.then(|| (circle(12.0), Style::fill(tone.filling()).faint(0.4))));
-    let radius = scale * if has_sign(dot.mark) { 10.0 } else { 6.5 };
+    let radius = scale * if has_symbol(dot.mark) { 10.0 } else { 6.5 };
     figure = match is_hollow {
         true => figure.with(circle(radius - scale), Style::fill(Tone::Panel).edged(tone, 2.4 * scale)),
         false => figure.with(circle(radius), Style::fill(tone).edged(Tone::Panel, 2.0 * scale)),

@@ -4,7 +4,7 @@ use crate::shape::{Figure, Point, Shape};
 
 /// Converts a layer from horizontal layout coordinates to screen coordinates, swapping x and y if
 /// `is_vertical`.
-pub(crate) fn turn_layer(is_vertical: bool, mut layer: Vec<Figure>) -> Vec<Figure> {
+pub(crate) fn orient_layer(is_vertical: bool, mut layer: Vec<Figure>) -> Vec<Figure> {
     for (shape, _) in layer.iter_mut().filter(|_| is_vertical).flat_map(|figure| &mut figure.shapes) {
         each_point(shape, |at| *at = Point::new(at.y, at.x));
         if let Shape::Rect { width, height, .. } = shape {

@@ -26,10 +26,10 @@ fn arm(wire: &Band, is_upper: bool, short: f64) -> Vec<Point> {
 
 /// Draws the intact wires. If there are many, they are faded so that cut wires stand out.
 pub(super) fn all(wires: &[Band]) -> impl Iterator<Item = Figure> {
-    wires.iter().map(|wire| whole(wire, if wires.len() > 3 { 0.35 } else { 1.0 }))
+    wires.iter().map(|wire| intact(wire, if wires.len() > 3 { 0.35 } else { 1.0 }))
 }
 
-fn whole(wire: &Band, opacity: f64) -> Figure {
+fn intact(wire: &Band, opacity: f64) -> Figure {
     let style = Style::line(Tone::Lane, if wire.width > 0.0 { 1.5 } else { 3.0 }).faint(opacity);
     let arm = |is_upper| (Shape::Path { points: arm(wire, is_upper, 0.0), closed: false }, style);
     Figure { shapes: [true, false].map(arm).into(), ..Figure::new("wire", "", Tone::Lane) }

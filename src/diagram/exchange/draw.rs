@@ -2,11 +2,11 @@
 
 use lightcone_engine::base::EventId;
 
-use super::layout::{END, Layout, TICK_FONT};
+use super::layout::{END_MARGIN, Layout, TICK_FONT};
 use super::{Diagram, Event, Message, Note};
 use crate::lanes;
 use crate::shape::{Anchor, Drawing, Figure, Point, Shape, Style};
-use crate::stage::chip::{self, written};
+use crate::stage::chip::{self, text_shape};
 use crate::theme::{Colour, Tone};
 
 pub(super) fn diagram(layout: &Layout<'_>) -> Diagram {
@@ -42,14 +42,14 @@ pub(super) fn diagram(layout: &Layout<'_>) -> Diagram {
         cones.iter().filter_map(|(tone, events)| cone(layout, *tone, events)).collect(),
         grid(layout),
         (0..exchange.lanes.len())
-            .map(|lane| layout.lanes.axis(lane, (layout.start, layout.length - END)))
+            .map(|lane| layout.lanes.axis(lane, (layout.start, layout.length - END_MARGIN)))
             .collect(),
         exchange.notes.iter().filter_map(|note| timeout(layout, note)).collect(),
         layout
             .breaks
             .iter()
             .filter(|&&at| at <= layout.along(exchange.now))
-            .map(|&at| cut(layout, at))
+            .map(|&at| axis_break(layout, at))
             .collect(),
         sent().filter_map(|message| arrow(layout, message)).collect(),
         targets.iter().map(dot).chain(lost.map(|message| lanes::loss(layout.tip(message)))).collect(),
@@ -72,7 +72,7 @@ fn grid(layout: &Layout<'_>) -> Vec<Figure> {
             _ => Style::line(tone, 1.5).dashed(&[5.0, 4.0]),
         };
         let mut shapes = vec![(line, style)];
-        shapes.extend(at.map(|at| written(text, TICK_FONT, tone, at, Anchor::Middle)));
+        shapes.extend(at.map(|at| text_shape(text, TICK_FONT, tone, at, Anchor::Middle)));
         Figure { shapes, ..Figure::new("tick", "", tone) }
     };
     layout.ticks.iter().map(tick).collect()
@@ -90,7 +90,7 @@ fn timeout(layout: &Layout<'_>, note: &Note) -> Option<Figure> {
 }
 
 /// Draws an axis break, two slanted strokes through each lane, to mark a shortened wait.
-fn cut(layout: &Layout<'_>, along: f64) -> Figure {
+fn axis_break(layout: &Layout<'_>, along: f64) -> Figure {
     let mut figure = Figure::new("break", "", Tone::Dim);
     for across in (0..layout.lanes.count).map(|lane| layout.lanes.across(lane)) {
         let stroke = |off: f64| {
@@ -129,7 +129,7 @@ fn cone(layout: &Layout<'_>, tone: Tone, events: &[&Event]) -> Option<Figure> {
     let events = Vec::from_iter(events.iter().map(|event| (layout.lane(event.node), layout.along(event.at))));
     layout.lanes.cone(
         tone,
-        (layout.start, layout.length - END),
+        (layout.start, layout.length - END_MARGIN),
         layout.dot(layout.exchange.selected?),
         &events,
     )

@@ -5,12 +5,12 @@ use lightcone_engine::base::{Duration, EventId, NodeId, TrueTime};
 use super::{End, Exchange, Message, SIMULTANEOUS, Viewport};
 use crate::hit::Hit;
 use crate::lanes::{Lanes, before_end};
-use crate::place::{FLAW, LabelPlacer, Obstacle, LabelRequest, beside_arrow};
+use crate::place::{MISLEADING_COST, LabelPlacer, Obstacle, LabelRequest, beside_arrow};
 use crate::shape::{Font, Point, Rect};
 use crate::theme::{Colour, Tone};
 
 /// Minimum distance in pixels between two instants, so that each can be tapped.
-const FINGER: f64 = 24.5;
+const MIN_TAP_DISTANCE: f64 = 24.5;
 /// The factor by which the event spacing grows while some labels do not fit, and the maximum number of
 /// attempts.
 const GROWTH: (f64, usize) = (1.15, 16);
@@ -22,7 +22,7 @@ const STEP: f64 = 64.0;
 /// drawn length in steps.
 const WAIT: (u64, f64) = (3, 1.6);
 /// Margin between the end of the lanes and the edge of the picture, in pixels.
-pub(super) const END: f64 = 22.0;
+pub(super) const END_MARGIN: f64 = 22.0;
 pub(super) const TICK_FONT: Font = Font::Small;
 /// The fraction of the distance to the receiver's lane at which a lost message's arrow ends.
 const LOST_AT: f64 = 0.68;
@@ -68,22 +68,22 @@ pub(super) struct Layout<'a> {
 
 impl<'a> Layout<'a> {
     pub(super) fn fitting(exchange: &'a Exchange, viewport: Viewport) -> Self {
-        let mut least = if viewport.can_scroll { FINGER } else { 0.0 };
-        let mut layout = Self::new(exchange, viewport, Spacing::Scaled(least));
+        let mut min = if viewport.can_scroll { MIN_TAP_DISTANCE } else { 0.0 };
+        let mut layout = Self::new(exchange, viewport, Spacing::Scaled(min));
         let is_condensed = match viewport.can_scroll {
             true => viewport.is_vertical && !layout.is_within_span(),
             false => !layout.is_readable(),
         };
         let spacing = if is_condensed { Spacing::Condensed } else { Spacing::Scaled };
         if is_condensed {
-            layout = Self::new(exchange, viewport, spacing(least));
+            layout = Self::new(exchange, viewport, spacing(min));
         }
         for _ in 0..GROWTH.1 {
             if layout.is_complete || !viewport.can_scroll {
                 break;
             }
-            least *= GROWTH.0;
-            layout = Self::new(exchange, viewport, spacing(least));
+            min *= GROWTH.0;
+            layout = Self::new(exchange, viewport, spacing(min));
         }
         // A condensed axis is not to scale, so only the deadline's tick is meaningful.
         layout.place_ticks(|tone| !is_condensed || tone != Tone::Dim);
@@ -108,7 +108,7 @@ impl<'a> Layout<'a> {
         let (start, before, after) = if is_vertical { (28.0, 16.0, 60.0) } else { (80.0, 36.0, 70.0) };
         let (axis, instants) = (&exchange.axis, Vec::from_iter(exchange.instants()));
         let (origin, usable) = (start + before, room - start - before - after);
-        let least_slope = if can_scroll { FINGER / axis.unit.0 as f64 } else { 0.0 };
+        let least_slope = if can_scroll { MIN_TAP_DISTANCE / axis.unit.0 as f64 } else { 0.0 };
         let slope = (usable / axis.span.0 as f64).max(least_slope);
         let steps = |time: Duration| match time {
             _ if time < SIMULTANEOUS => 0.0,
@@ -122,13 +122,13 @@ impl<'a> Layout<'a> {
             let along = match (knots.last(), spacing) {
                 (None, _) => origin,
                 (Some(&(from, along)), _) if at.since(from) < SIMULTANEOUS => along,
-                (Some(&(_, along)), Spacing::Scaled(least)) => {
-                    (origin + slope * at.since(instants[0]).0 as f64).max(along + least)
+                (Some(&(_, along)), Spacing::Scaled(min)) => {
+                    (origin + slope * at.since(instants[0]).0 as f64).max(along + min)
                 }
-                (Some(&(from, along)), Spacing::Condensed(least)) => {
+                (Some(&(from, along)), Spacing::Condensed(min)) => {
                     let steps = steps(at.since(from));
                     // A wait also needs space for the labels of a loss and its timeout.
-                    let step = step.max(if steps > 1.0 { 2.0 * least } else { least });
+                    let step = step.max(if steps > 1.0 { 2.0 * min } else { min });
                     breaks.extend((steps > 1.0).then_some(along + steps * step / 2.0));
                     along + steps * step
                 }
@@ -140,7 +140,7 @@ impl<'a> Layout<'a> {
         let gap = (breadth - 2.0 * margin) / (count.max(2) - 1) as f64;
         let mut layout = Self {
             exchange,
-            lanes: Lanes { is_upright: is_vertical, count, first: margin, gap, breadth },
+            lanes: Lanes { is_vertical, count, first: margin, gap, breadth },
             length: knots
                 .last()
                 .filter(|_| can_scroll)
@@ -229,7 +229,7 @@ impl<'a> Layout<'a> {
             };
             let event = exchange.event(note.event);
             let label = Label { text: &note.text, font, tone: note.tone, since: event.at };
-            let is_above = match self.lanes.is_upright {
+            let is_above = match self.lanes.is_vertical {
                 true => note.waited_since.is_some(),
                 false => self.across(event.node) < self.lanes.breadth / 2.0,
             };
@@ -237,7 +237,7 @@ impl<'a> Layout<'a> {
                 &label,
                 self.dot(event.id),
                 if is_above { -1.0 } else { 1.0 },
-                if self.lanes.is_upright { 13.0 } else { 8.0 },
+                if self.lanes.is_vertical { 13.0 } else { 8.0 },
             );
             self.place(label, &places, &[]);
         }
@@ -267,7 +267,7 @@ impl<'a> Layout<'a> {
         // A short arrow gets its chip beside it.
         let (width, height) = label.font.extent(label.text);
         let on_arrow = places.len();
-        if self.lanes.is_upright {
+        if self.lanes.is_vertical {
             places.extend(beside_arrow(from, to, (width, height)));
             places.extend(self.around(
                 &label,
@@ -282,7 +282,7 @@ impl<'a> Layout<'a> {
             // A chip on another arrow would appear to label that arrow.
             let wish = LabelRequest { size: (width, height), ..LabelRequest::default() };
             let off = width / 2.0 + if message.received().is_some() { 7.0 } else { 12.0 };
-            let is_clear = |at: &Point| self.field.covered(Rect::around(*at, wish.size), &wish) < FLAW;
+            let is_clear = |at: &Point| self.field.overlap_cost(Rect::around(*at, wish.size), &wish) < MISLEADING_COST;
             places.extend([-off, off].map(|x| middle.moved(x, 0.0)).into_iter().filter(is_clear));
             // As a last resort, use the margin beyond an arrow end that is on an outer lane.
             for (lane, side) in [(0, -1.0), (self.lanes.count - 1, 1.0)] {
@@ -298,7 +298,7 @@ impl<'a> Layout<'a> {
             places.extend(off_arrow.into_iter().filter(|at| sends.iter().all(|x| (x - at.x).abs() >= DOT)));
             // If the chip would otherwise hide its arrow, avoid only the send events on the adjacent lanes.
             let own = [Hit::Event(message.sent)];
-            if self.field.best(&LabelRequest { arrows: &own, ..wish }, &places).is_none_or(|(_, cost)| cost >= FLAW) {
+            if self.field.best(&LabelRequest { arrows: &own, ..wish }, &places).is_none_or(|(_, cost)| cost >= MISLEADING_COST) {
                 let dots = Vec::from_iter(self.exchange.messages.iter().map(|other| self.dot(other.sent)));
                 let is_near = |dot: &Point, at: &Point| {
                     *dot != from && (dot.x - at.x).abs() < DOT && (dot.y - at.y).abs() < self.lanes.gap
@@ -332,19 +332,19 @@ impl<'a> Layout<'a> {
         let first = self.knots.first().map_or(TrueTime::ZERO, |knot| knot.0);
         for (time, text, tone) in exchange.axis.ticks.iter().filter(|tick| is_wanted(tick.2)) {
             let along = self.along(first + *time);
-            if along < self.length - END {
+            if along < self.length - END_MARGIN {
                 let extent = TICK_FONT.extent(text);
                 let half = self.lanes.at(extent.0 / 2.0 + 3.0, extent.1 / 2.0 + 3.0);
                 let edges =
                     [half.y, self.lanes.breadth - half.y].map(|across| self.lanes.at(along + half.x, across));
-                let at = self.take(extent, &edges, &[]);
+                let at = self.reserve_best(extent, &edges, &[]);
                 self.ticks.push((along, *tone, text, at));
             }
         }
     }
 
-    fn place(&mut self, label: Label<'a>, places: &[Point], arrows: &[Hit]) {
-        match self.take(label.font.extent(label.text), places, arrows) {
+    fn place(&mut self, label: Label<'a>, positions: &[Point], arrows: &[Hit]) {
+        match self.reserve_best(label.font.extent(label.text), positions, arrows) {
             Some(at) => self.labels.push((label, at)),
             None => self.is_complete = false,
         }
@@ -352,12 +352,12 @@ impl<'a> Layout<'a> {
 
     /// Reserves and returns the best free candidate position for a label. `arrows` identifies the label's own
     /// messages by their send events.
-    fn take(&mut self, size: (f64, f64), places: &[Point], arrows: &[Hit]) -> Option<Point> {
+    fn reserve_best(&mut self, size: (f64, f64), positions: &[Point], arrows: &[Hit]) -> Option<Point> {
         let wish = LabelRequest { size, arrows, ..LabelRequest::default() };
         let (at, _) = self
             .field
-            .best(&wish, places)
-            .or_else(|| self.field.best(&LabelRequest { arrows: &[], ..wish }, places))?;
+            .best(&wish, positions)
+            .or_else(|| self.field.best(&LabelRequest { arrows: &[], ..wish }, positions))?;
         self.field.fill(Rect::around(at, size));
         Some(at)
     }

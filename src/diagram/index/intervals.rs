@@ -23,7 +23,7 @@ impl Block {
     const EMPTY: Self =
         Self { first_start: i64::MAX, last_start: i64::MIN, first_end: i64::MAX, last_end: i64::MIN };
 
-    fn and(self, other: Self) -> Self {
+    fn union(self, other: Self) -> Self {
         Self {
             first_start: self.first_start.min(other.first_start),
             last_start: self.last_start.max(other.last_start),
@@ -56,8 +56,8 @@ impl Intervals {
         self.list.len()
     }
 
-    pub(super) fn get(&self, place: usize) -> (i64, i64) {
-        self.list[place]
+    pub(super) fn get(&self, index: usize) -> (i64, i64) {
+        self.list[index]
     }
 
     /// Appends an open-ended interval.
@@ -66,9 +66,9 @@ impl Intervals {
     }
 
     /// Changes an interval. Call [`Intervals::build`] before the next query.
-    pub(super) fn set(&mut self, place: usize, start: i64, end: i64) {
-        self.list[place] = (start.min(end), start.max(end));
-        self.changed = self.changed.min(place);
+    pub(super) fn set(&mut self, index: usize, start: i64, end: i64) {
+        self.list[index] = (start.min(end), start.max(end));
+        self.changed = self.changed.min(index);
     }
 
     /// Rebuilds the tree from the first changed interval onwards. This is cheap, because a run changes only
@@ -84,18 +84,18 @@ impl Intervals {
             let (below, above) = self.levels.split_at_mut(level);
             let blocks = &mut above[0];
             blocks.resize(length, Block::EMPTY);
-            for (place, block) in blocks.iter_mut().enumerate().skip(first) {
-                let part = place * FAN..;
+            for (index, block) in blocks.iter_mut().enumerate().skip(first) {
+                let part = index * FAN..;
                 *block = match below.last() {
                     None => self.list[part].iter().take(FAN).fold(Block::EMPTY, |block, &(start, end)| {
-                        block.and(Block {
+                        block.union(Block {
                             first_start: start,
                             last_start: start,
                             first_end: end,
                             last_end: end,
                         })
                     }),
-                    Some(blocks) => blocks[part].iter().take(FAN).copied().fold(Block::EMPTY, Block::and),
+                    Some(blocks) => blocks[part].iter().take(FAN).copied().fold(Block::EMPTY, Block::union),
                 };
             }
             if length == 1 {
@@ -122,8 +122,8 @@ impl Intervals {
         let mut found = Vec::new();
         self.walk(from, to, &mut |part, _| {
             let groups = part.start / stride..part.end.div_ceil(stride);
-            found.extend(groups.map(|group| picked(group, stride)).filter(|place| {
-                part.contains(place) && self.list[*place].0 <= to && self.list[*place].1 >= from
+            found.extend(groups.map(|group| picked(group, stride)).filter(|index| {
+                part.contains(index) && self.list[*index].0 <= to && self.list[*index].1 >= from
             }));
         });
         found
@@ -140,24 +140,24 @@ impl Intervals {
     fn walk_block(
         &self,
         level: usize,
-        place: usize,
+        index: usize,
         from: i64,
         to: i64,
         visit: &mut impl FnMut(std::ops::Range<usize>, bool),
     ) {
-        let block = &self.levels[level][place];
+        let block = &self.levels[level][index];
         if block.is_outside(from, to) {
             return;
         }
         let is_inside = block.is_inside(from, to);
         if is_inside || level == 0 {
             let width = FAN.pow(level as u32 + 1);
-            let end = ((place + 1) * width).min(self.list.len());
-            visit(place * width..end, is_inside);
+            let end = ((index + 1) * width).min(self.list.len());
+            visit(index * width..end, is_inside);
             return;
         }
         let below = self.levels[level - 1].len();
-        for child in place * FAN..((place + 1) * FAN).min(below) {
+        for child in index * FAN..((index + 1) * FAN).min(below) {
             self.walk_block(level - 1, child, from, to, visit);
         }
     }
@@ -191,10 +191,10 @@ mod tests {
                     plain.push((start, OPEN));
                     tree.push(start);
                 }
-                for (place, interval) in plain.iter_mut().enumerate() {
+                for (index, interval) in plain.iter_mut().enumerate() {
                     if next(3) == 0 {
                         interval.1 = interval.0 + next(200);
-                        tree.set(place, interval.0, interval.1);
+                        tree.set(index, interval.0, interval.1);
                     }
                 }
                 tree.build();
@@ -203,15 +203,15 @@ mod tests {
                     let to = from + next(500);
                     let stride = 1 << next(4);
                     let hits: Vec<usize> = (0..plain.len())
-                        .filter(|&place| plain[place].0 <= to && plain[place].1 >= from)
+                        .filter(|&index| plain[index].0 <= to && plain[index].1 >= from)
                         .collect();
                     let stride = stride as usize;
-                    let is_picked = |place: &usize| *place == picked(*place / stride, stride);
+                    let is_picked = |index: &usize| *index == picked(*index / stride, stride);
                     let expected: Vec<usize> = hits.iter().copied().filter(is_picked).collect();
                     assert_eq!(tree.overlapping(from, to, stride), expected, "round {round}");
                     assert_eq!(tree.count(from, to, plain.len()), hits.len(), "round {round}");
                     let up_to = next(plain.len() as u64 + 1) as usize;
-                    let first = hits.partition_point(|&place| place < up_to);
+                    let first = hits.partition_point(|&index| index < up_to);
                     assert_eq!(tree.count(from, to, up_to), first, "round {round}");
                 }
             }

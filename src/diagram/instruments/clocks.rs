@@ -21,11 +21,11 @@ use super::{Input, Instrument};
 
 /// A clock's error counts as visible if it exceeds the run's length divided by this value. The default view
 /// shows the whole run.
-const VISIBLE_PART: u64 = 50;
+const VISIBLE_ERROR_DIVISOR: u64 = 50;
 
 pub(super) fn fits(trace: &Trace, cards: &[NodeCard]) -> bool {
     let now = trace.now();
-    let is_off = |node| trace.wall_at(node, now).0.abs_diff(now.0 as i64) > now.0 / VISIBLE_PART;
+    let is_off = |node| trace.wall_at(node, now).0.abs_diff(now.0 as i64) > now.0 / VISIBLE_ERROR_DIVISOR;
     now.0 > 0 && (2..=MAX_RULERS).contains(&cards.len()) && NodeId::first(trace.nodes()).any(is_off)
 }
 

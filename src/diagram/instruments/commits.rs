@@ -15,7 +15,7 @@ const APPLIES: &str = "applies index";
 const OVERWRITES: &str = "overwrites index";
 
 /// Returns the log index up to which `event` commits, or `None` if it is not a commit.
-pub(super) fn index_of(input: &Input<'_>, event: EventId) -> Option<usize> {
+pub(super) fn commit_index(input: &Input<'_>, event: EventId) -> Option<usize> {
     let (trace, word) = (input.trace(), input.trace().label_word(event));
     let is_commit =
         input.spec.option("commits").map_or([COMMITS, APPLIES].contains(&word), |own| own == word);
@@ -24,19 +24,19 @@ pub(super) fn index_of(input: &Input<'_>, event: EventId) -> Option<usize> {
 
 /// Returns whether any server, including hidden ones, has ever known `entry` to be committed. `label` names
 /// the card row that holds the log.
-pub(super) fn was_committed(input: &Input<'_>, label: &str, place: usize, entry: &LogEntry) -> bool {
+pub(super) fn was_committed(input: &Input<'_>, label: &str, position: usize, entry: &LogEntry) -> bool {
     let trace = input.trace();
     let state_at = |card: &NodeCard| {
         let Widget::Log(log) = &card.rows.iter().find(|row| row.label.as_str() == label)?.widget else {
             return None;
         };
-        LogEntry::placed(log)
-            .find(|(at, own)| (*at, own.term, &own.command) == (place, entry.term, &entry.command))
+        LogEntry::with_indices(log)
+            .find(|(at, own)| (*at, own.term, &own.command) == (position, entry.term, &entry.command))
             .map(|(_, own)| own.state)
     };
     let overwrites = |event: &EventId| {
         trace.label_word(*event) == OVERWRITES
-            && trace.label_number(*event).is_some_and(|index| index as usize <= place + 1)
+            && trace.label_number(*event).is_some_and(|index| index as usize <= position + 1)
     };
     let has_committed = |card: &NodeCard| {
         let Some(state) = state_at(card) else { return false };
@@ -47,7 +47,7 @@ pub(super) fn was_committed(input: &Input<'_>, label: &str, place: usize, entry:
         }
         let mut while_held = earlier.take_while(|event| !overwrites(event));
         state == EntryState::Committed
-            || while_held.any(|event| index_of(input, event).is_some_and(|index| place < index))
+            || while_held.any(|event| commit_index(input, event).is_some_and(|index| position < index))
     };
     // A scene may start with committed entries, for which the trace has no event.
     let at_start = |engine: &Engine| {

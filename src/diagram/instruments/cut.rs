@@ -41,7 +41,7 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
         drawing: pen.finish(say!("instrument.cut"), description),
         handles,
         targets: Vec::new(),
-        twin: twin(input, &cut, amounts.as_ref()),
+        text_table: text_table(input, &cut, amounts.as_ref()),
         strip: 0.0,
     })
 }
@@ -69,7 +69,7 @@ fn verdict(cut: &Cut) -> &'static str {
 
 /// Builds the text alternative, with a row for each node, for each message that crosses the cut, and for the
 /// sum.
-fn twin(input: &Input<'_>, cut: &Cut, amounts: Option<&Amounts>) -> TextTable {
+fn text_table(input: &Input<'_>, cut: &Cut, amounts: Option<&Amounts>) -> TextTable {
     let name = |lane: usize| input.trace().shown_name(cut.lanes[lane].node).to_owned();
     let of_lane = |lane| {
         vec![name(lane), paint::position(cut, lane), amounts.map(|it| it.at(lane)).unwrap_or_default()]

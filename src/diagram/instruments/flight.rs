@@ -25,7 +25,7 @@ pub(super) struct Flight {
     title: String,
     fields: Vec<(String, String)>,
     /// The zero-based index of the first log entry that the message carries, if any.
-    pub place: Option<usize>,
+    pub index: Option<usize>,
 }
 
 impl Flight {
@@ -61,7 +61,7 @@ impl Flight {
             tone,
             title,
             fields: names.into_iter().filter_map(row).collect(),
-            place: field("prev_index")
+            index: field("prev_index")
                 .filter(|_| has_entries)
                 .and_then(|it| usize::try_from(it.as_u64()?).ok()),
             text,
@@ -104,18 +104,18 @@ impl Flight {
         let at = |x: f64, line: usize| Point::new(x, y + 7.0 + LINE * (line as f64 + 0.5));
         let way = format!("{} → {}", trace.shown_name(name.from), trace.shown_name(name.to));
         let (left, room) = (x + 12.0, width - 24.0);
-        pen.text(at(left, 0), &Font::Title.cut(&self.title, room), Font::Title, Tone::Ink, Anchor::Start);
-        pen.text(at(left, 1), &Font::Body.cut(&way, room), Font::Body, Tone::Dim, Anchor::Start);
+        pen.text(at(left, 0), &Font::Title.truncate(&self.title, room), Font::Title, Tone::Ink, Anchor::Start);
+        pen.text(at(left, 1), &Font::Body.truncate(&way, room), Font::Body, Tone::Dim, Anchor::Start);
         for (line, (name, value)) in (2..).zip(&self.fields) {
-            let name = Font::Body.cut(name, 0.6 * room);
-            let value = Font::Value.cut(value, room - Font::Body.width(&name) - 8.0);
+            let name = Font::Body.truncate(name, 0.6 * room);
+            let value = Font::Value.truncate(value, room - Font::Body.width(&name) - 8.0);
             pen.text(at(left, line), &name, Font::Body, Tone::Dim, Anchor::Start);
             pen.text(at(left + room, line), &value, Font::Value, Tone::Ink, Anchor::End);
         }
         input.is_network.then(|| {
             let (area, text) = (Rect::new(left, card.bottom() - 44.0, room, 34.0), say!("logs.lose"));
             pen.rect(area, 8.0, Style::line(Tone::Accent, 1.5));
-            pen.text(area.middle(), &Font::Bold.cut(text, room), Font::Bold, Tone::Accent, Anchor::Middle);
+            pen.text(area.middle(), &Font::Bold.truncate(text, room), Font::Bold, Tone::Accent, Anchor::Middle);
             Target { action: Action::Lose(name), name: text.to_owned(), area }
         })
     }

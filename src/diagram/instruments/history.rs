@@ -40,7 +40,7 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
         drawing: pen.finish(say!("instrument.history"), description(input, &excerpt, &replay)),
         handles,
         targets: Vec::new(),
-        twin: twin(trace, &excerpt, &replay),
+        text_table: text_table(trace, &excerpt, &replay),
         strip: if trace.is_of_log() && trace.messages() == 0 { 0.0 } else { STRIP },
     })
 }
@@ -55,7 +55,7 @@ fn description(input: &Input<'_>, excerpt: &Excerpt<'_>, replay: &Replay) -> Str
 }
 
 /// Builds the text alternative, which lists the operations in the order of their linearization points.
-fn twin(trace: &Trace, excerpt: &Excerpt<'_>, replay: &Replay) -> TextTable {
+fn text_table(trace: &Trace, excerpt: &Excerpt<'_>, replay: &Replay) -> TextTable {
     let head = [
         say!("register.client"),
         say!("register.operation"),
@@ -70,14 +70,14 @@ fn twin(trace: &Trace, excerpt: &Excerpt<'_>, replay: &Replay) -> TextTable {
             _ => "",
         };
         let name = History::client_name(trace, bar.client);
-        vec![name, label(excerpt, bar, true), shown(replay.found[nth].as_deref()), result.to_owned()]
+        vec![name, label(excerpt, bar, true), format_value(replay.found[nth].as_deref()), result.to_owned()]
     };
     TextTable { head: head.map(str::to_owned).to_vec(), rows: replay.order.iter().map(row).collect() }
 }
 
 /// Formats a register's value. `None` means an unknown value left by operations outside the displayed
 /// excerpt.
-fn shown(value: Option<&str>) -> String {
+fn format_value(value: Option<&str>) -> String {
     match value.map(|text| text.trim_end_matches(',')) {
         None => "…",
         Some("") => say!("register.nothing"),
@@ -91,14 +91,14 @@ fn shown(value: Option<&str>) -> String {
 fn label(excerpt: &Excerpt<'_>, bar: &Bar, is_full: bool) -> String {
     let history = excerpt.history;
     let key = if excerpt.keys.len() > 1 { format!("{} = ", excerpt.keys[bar.key]) } else { String::new() };
-    let text = |value| format!("{key}{}", shown(Some(history.text(value))));
+    let text = |value| format!("{key}{}", format_value(Some(history.text(value))));
     let does = match bar.action {
         None => say!("register.reads", value = format!("{key}?")),
         Some(Action::Read(value)) => say!("register.reads", value = text(value)),
         Some(Action::Write(value)) => say!("register.writes", value = text(value)),
         Some(Action::Append(value)) => say!("register.appends", value = text(value)),
         Some(Action::Swap(old, new)) => {
-            say!("register.swaps", old = text(old), new = shown(Some(history.text(new))))
+            say!("register.swaps", old = text(old), new = format_value(Some(history.text(new))))
         }
         Some(Action::Refused(old)) => say!("register.refused", old = text(old)),
     };

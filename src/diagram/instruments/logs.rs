@@ -54,7 +54,7 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
         drawing: pen.finish(say!("instrument.logs"), description),
         handles: Vec::new(),
         targets,
-        twin: twin(&cluster, input),
+        text_table: text_table(&cluster, input),
         strip: if input.is_narrow() { 0.0 } else { 0.17 },
     })
 }
@@ -73,7 +73,7 @@ fn log(server: &Server<'_>, first: usize) -> String {
     widgets::says(&Widget::Queue(entries.map(item).collect()))
 }
 
-fn twin(cluster: &Cluster<'_>, input: &Input<'_>) -> TextTable {
+fn text_table(cluster: &Cluster<'_>, input: &Input<'_>) -> TextTable {
     let head = [
         say!("logs.server"),
         say!("logs.state"),

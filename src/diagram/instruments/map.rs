@@ -22,7 +22,7 @@ const GOOD: Tone = Tone::Stage(Colour::Green);
 const NORTH: f64 = 84.0;
 const SOUTH: f64 = -88.0;
 /// Minimum and maximum aspect ratio of the map (width divided by height).
-const SHAPE: (f64, f64) = (1.5, 2.9);
+const ASPECT_RANGE: (f64, f64) = (1.5, 2.9);
 /// Maximum number of highlighted nodes when the options `by` and `of` are not set.
 const MAX_MARKED: usize = 7;
 
@@ -52,8 +52,8 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     let topology = input.source.topology.ok_or_else(|| say!("map.no-places").to_owned())?;
     let (record, view) = (RequestHistory::read(input)?, input.view);
     let below = if record.is_some() { record::HEIGHT } else { 0.0 };
-    let height = (view.height - below).min(view.width / SHAPE.0).max(1.0);
-    let width = view.width.min(height * SHAPE.1);
+    let height = (view.height - below).min(view.width / ASPECT_RANGE.0).max(1.0);
+    let width = view.width.min(height * ASPECT_RANGE.1);
     let area = Rect::new((view.width - width) / 2.0, (view.height - below - height) / 2.0, width, height);
     let mut map = Map {
         input,
@@ -67,7 +67,7 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
         rows: Vec::new(),
     };
     let over = degrees("over")?;
-    map.points = (0..topology.places.len()).map(|place| map.place(place, over)).collect();
+    map.points = (0..topology.places.len()).map(|place| map.node_position(place, over)).collect();
     let mut marked = record.as_ref().map_or_else(|| input.nodes(), |record| vec![record.by, record.of]);
     marked.retain(|node| node.index() < map.points.len());
     marked.truncate(MAX_MARKED);
@@ -104,7 +104,7 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     let head = vec![say!("votes.node").to_owned(), say!("logs.state").to_owned()];
     Ok(Instrument {
         drawing: map.pen.finish(say!("instrument.map"), say!("map.description", nodes = names.join(", "))),
-        twin: TextTable { head, rows: map.rows },
+        text_table: TextTable { head, rows: map.rows },
         ..Instrument::default()
     })
 }
@@ -124,15 +124,15 @@ impl Map<'_> {
 
     /// Returns a node's screen position. Nodes without a geographic location form an arc whose ends are at
     /// latitude `over`.
-    fn place(&self, place: usize, over: f64) -> Point {
-        match (self.topology.places[place], self.topology.constellation) {
+    fn node_position(&self, index: usize, over: f64) -> Point {
+        match (self.topology.places[index], self.topology.constellation) {
             (Place::Ground { latitude, longitude }, _) => self.spot((latitude, longitude)),
             (Place::Orbit { plane, slot }, Some(orbits)) => {
                 self.spot(orbit::below(orbits.satellite(plane, slot, self.input.now())))
             }
             _ => {
                 let half = (self.topology.places.len() as f64 - 1.0) / 2.0;
-                let (off, pitch) = (place as f64 - half, (4.0 * self.radius).max(66.0));
+                let (off, pitch) = (index as f64 - half, (4.0 * self.radius).max(66.0));
                 let rise = 1.0 - off * off / (half * half).max(1.0);
                 self.project(0.0, over).moved(off * pitch, -rise * self.radius)
             }
@@ -199,7 +199,7 @@ impl Map<'_> {
 
     /// Draws the route of the last answered request. The line is dashed while requests are going unanswered.
     fn route(&mut self, record: &RequestHistory) {
-        let Some(message) = record.routed() else { return };
+        let Some(message) = record.last_answered() else { return };
         let fate = self.input.trace().fate(message);
         let mut hops: Vec<(Point, Point)> = fate.iter().filter_map(|entry| self.ends(entry.link?)).collect();
         hops.dedup();
@@ -224,7 +224,7 @@ impl Map<'_> {
     }
 
     /// Finds and reserves a free position for a box of the given size, `clear` pixels away from `at`.
-    fn room(&mut self, at: Point, clear: f64, size: (f64, f64)) -> Option<Point> {
+    fn reserve_near(&mut self, at: Point, clear: f64, size: (f64, f64)) -> Option<Point> {
         let (across, down) = (clear + size.0 / 2.0 + 4.0, clear + size.1 / 2.0 + 2.0);
         let ways = [(0.0, -1.0), (0.0, 1.0), (-1.0, 0.0), (1.0, 0.0), (1.0, 1.0), (-1.0, -1.0)];
         let mut places = ways.into_iter().map(|(x, y)| at.moved(x * across, y * down));
@@ -283,7 +283,7 @@ impl Map<'_> {
         let height = lines.iter().map(|(_, font, _)| font.size() + 3.0).sum::<f64>() + 4.0;
         let texts: Vec<&str> = lines.iter().map(|line| line.0).collect();
         self.rows.push(vec![texts[0].to_owned(), texts[1..].join(", ")]);
-        let Some(at) = self.room(self.points[node.index()], self.radius, (width, height)) else { return };
+        let Some(at) = self.reserve_near(self.points[node.index()], self.radius, (width, height)) else { return };
         self.pen.class("map-name");
         self.pen.rect(Rect::around(at, (width, height)), 6.0, Style::fill(Tone::Panel));
         let mut top = at.y - height / 2.0 + 2.0;
@@ -318,7 +318,7 @@ impl Map<'_> {
             let name = self.input.trace().shown_name(node);
             if matches!(self.topology.places[node.index()], Place::Ground { .. })
                 && let Some(at) =
-                    self.room(self.points[node.index()], 0.35 * self.radius, Font::Bold.extent(name))
+                    self.reserve_near(self.points[node.index()], 0.35 * self.radius, Font::Bold.extent(name))
             {
                 self.pen.text(at, name, Font::Bold, Tone::Ink, Anchor::Middle);
             }

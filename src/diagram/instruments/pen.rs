@@ -37,7 +37,7 @@ impl Pen {
     }
 
     /// Runs `draw`, attributing the arrows and chips that it draws to the message `owner`.
-    pub(super) fn owned<T>(&mut self, owner: Option<Hit>, draw: impl FnOnce(&mut Self) -> T) -> T {
+    pub(super) fn with_owner<T>(&mut self, owner: Option<Hit>, draw: impl FnOnce(&mut Self) -> T) -> T {
         self.owner = owner;
         let drawn = draw(self);
         self.owner = None;
@@ -66,7 +66,7 @@ impl Pen {
     }
 
     /// Returns the bounding boxes of all text drawn so far.
-    pub(super) fn written(&self) -> impl Iterator<Item = Rect> {
+    pub(super) fn text_boxes(&self) -> impl Iterator<Item = Rect> {
         self.drawing.shapes().filter_map(|(shape, _)| Rect::of_text(shape))
     }
 
@@ -127,19 +127,19 @@ impl Pen {
     }
 
     /// Returns whether `area` overlaps any text drawn so far.
-    pub(super) fn covers(&self, area: Rect) -> bool {
-        self.written().any(|text| text.overlaps(area))
+    pub(super) fn overlaps_text(&self, area: Rect) -> bool {
+        self.text_boxes().any(|text| text.overlaps(area))
     }
 
     /// Moves `area` to the nearest position inside the drawing that covers no text. Returns it unchanged if
     /// there is none nearby.
     pub(super) fn nudged(&self, area: Rect) -> Rect {
-        if !self.covers(area) {
+        if !self.overlaps_text(area) {
             return area;
         }
         let reach = 4.0 * f64::from(NUDGES);
         let around = Rect::around(area.middle(), (area.width + reach, area.height + reach));
-        let near: Vec<Rect> = self.written().filter(|text| text.overlaps(around)).collect();
+        let near: Vec<Rect> = self.text_boxes().filter(|text| text.overlaps(around)).collect();
         let is_free = |own: &Rect| {
             let is_inside = own.right() <= self.drawing.width && own.bottom() <= self.drawing.height;
             is_inside && own.x.min(own.y) >= 0.0 && !near.iter().any(|text| text.overlaps(*own))
@@ -222,7 +222,7 @@ impl Pen {
 
     /// Draws text that is vertically centred on `at`.
     pub(super) fn text(&mut self, at: Point, text: &str, font: Font, tone: Tone, anchor: Anchor) {
-        let (shape, style) = chip::written(text, font, tone, at, anchor);
+        let (shape, style) = chip::text_shape(text, font, tone, at, anchor);
         self.shape(shape, style);
     }
 

@@ -89,7 +89,7 @@ impl Headline {
         let (large, font) =
             if input.is_narrow() { (Font::Huge, Font::Value) } else { (Font::Giant, Font::Large) };
         let number = self.number.to_string();
-        let words = font.cut(&self.words, input.view.width - large.width(&number) - 24.0);
+        let words = font.truncate(&self.words, input.view.width - large.width(&number) - 24.0);
         let width = large.width(&number) + 12.0 + font.width(&words);
         let x = (input.view.width - width) / 2.0 + large.width(&number);
         pen.class("queue-figure");

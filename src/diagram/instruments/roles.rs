@@ -46,7 +46,7 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     let mut taken = marks::draw(&mut pen, &rows);
     let labels = messages::draw_arrows(&mut pen, &rows, &walls, &mut taken);
     let crosses: Vec<_> = labels.iter().filter_map(messages::Label::cross).collect();
-    taken.extend(walls.into_iter().filter_map(|wall| marks::name_wall(&mut pen, &rows, wall, &crosses)));
+    taken.extend(walls.into_iter().filter_map(|wall| marks::label_partition(&mut pen, &rows, wall, &crosses)));
     instrument.handles.extend(fuse::draw(&mut pen, &rows)?);
     rows.draw_queue(&mut pen);
     rows.draw_grips(&mut pen, &mut instrument);
@@ -57,7 +57,7 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
         label.draw(&mut pen, &rows, &mut taken, &mut instrument);
     }
     let drawing = pen.finish(say!("instrument.roles"), description(input, &roles));
-    Ok(Instrument { drawing, twin: twin(input, &roles), ..instrument })
+    Ok(Instrument { drawing, text_table: text_table(input, &roles), ..instrument })
 }
 
 fn description(input: &Input<'_>, roles: &Roles<'_>) -> String {
@@ -69,7 +69,7 @@ fn description(input: &Input<'_>, roles: &Roles<'_>) -> String {
     }
 }
 
-fn twin(input: &Input<'_>, roles: &Roles<'_>) -> TextTable {
+fn text_table(input: &Input<'_>, roles: &Roles<'_>) -> TextTable {
     let row = |name: &str, from: TrueTime, to: TrueTime| {
         vec![
             name.to_owned(),

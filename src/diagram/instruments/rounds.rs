@@ -76,11 +76,11 @@ impl Grid {
     /// Lays out the last `count` columns, or as many as the layout allows.
     fn new(input: &Input<'_>, count: u32) -> Self {
         let (trace, nodes, view) = (input.trace(), input.nodes(), input.view);
-        let (left, font, most) = match input.is_narrow() {
+        let (left, font, max) = match input.is_narrow() {
             true => (46.0, Font::Bold, MAX_COLUMNS.0),
             false => (110.0, Font::Large, MAX_COLUMNS.1),
         };
-        let count = count.min(most);
+        let count = count.min(max);
         let end = trace.message_ids().map(|message| trace.nth(message) + 1).max().unwrap_or(0).max(count);
         let head = 3.6 * font.size();
         let down =
@@ -115,13 +115,13 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     let mut all: Vec<RoundMessage> = messages.filter_map(|message| RoundMessage::read(input, engine, message)).collect();
     all.retain(|told| grid.nodes.contains(&told.name.from) && grid.nodes.contains(&told.name.to));
     all.order_by_key(|told| told.due);
-    let mut twin = TextTable { head: vec![say!("votes.node").to_owned()], rows: Vec::new() };
+    let mut text_table = TextTable { head: vec![say!("votes.node").to_owned()], rows: Vec::new() };
     let mut targets = Vec::new();
     for &node in &grid.nodes {
         let (name, at) = (trace.shown_name(node), grid.at(node, grid.columns.start));
         let right = at.x - 1.15 * grid.radius;
-        pen.text(Point::new(right, at.y), &grid.font.cut(name, right), grid.font, Tone::Ink, Anchor::End);
-        twin.rows.push(vec![name.to_owned()]);
+        pen.text(Point::new(right, at.y), &grid.font.truncate(name, right), grid.font, Tone::Ink, Anchor::End);
+        text_table.rows.push(vec![name.to_owned()]);
     }
     // If the lesson step annotates some tokens, draw only the arrows into those.
     let is_noted = |told: &RoundMessage| told.note(input).is_some();
@@ -130,14 +130,14 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
         |node| trace.events().any(|it| (trace.node(it), trace.kind(it)) == (node, EventKind::Decide));
     for column in grid.columns.clone().skip(1) {
         for &node in &grid.nodes {
-            let told = told_by(&all, node, column);
+            let told = sent_by(&all, node, column);
             if told.map_or_else(|| !has_notes && !has_decided(node), |it| !has_notes || is_noted(it)) {
                 arrows(
                     &mut pen,
                     &grid,
                     input,
                     &heard_by(&all, node, column),
-                    told_by(&all, node, column - 1),
+                    sent_by(&all, node, column - 1),
                 );
             }
         }
@@ -149,9 +149,9 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
             let at = grid.at(grid.nodes[0], column).moved(0.0, -grid.radius - 2.6 * grid.font.size());
             pen.text(at, &round, grid.font, Tone::Ink, Anchor::Middle);
         }
-        for (&node, row) in grid.nodes.iter().zip(&mut twin.rows) {
+        for (&node, row) in grid.nodes.iter().zip(&mut text_table.rows) {
             let heard = heard_by(&all, node, column);
-            let Some(told) = told_by(&all, node, column) else {
+            let Some(told) = sent_by(&all, node, column) else {
                 if heard.iter().any(|told| told.sent < input.now()) && !has_decided(node) {
                     pen.text(grid.at(node, column), "?", Font::bold(grid.radius), Tone::Dim, Anchor::Middle);
                 }
@@ -176,13 +176,13 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
             }
             row.push(words);
         }
-        twin.head.push(round);
+        text_table.head.push(round);
     }
     let drawing = pen.finish(say!("instrument.rounds"), say!("rounds.description").to_owned());
-    Ok(Instrument { drawing, targets, twin, ..Instrument::default() })
+    Ok(Instrument { drawing, targets, text_table, ..Instrument::default() })
 }
 
-fn told_by(all: &[RoundMessage], node: NodeId, column: u32) -> Option<&RoundMessage> {
+fn sent_by(all: &[RoundMessage], node: NodeId, column: u32) -> Option<&RoundMessage> {
     all.iter().find(|told| (told.name.from, told.name.nth) == (node, column))
 }
 
@@ -242,36 +242,36 @@ fn arrows(pen: &mut Pen, grid: &Grid, input: &Input<'_>, heard: &[&RoundMessage]
 
 /// Draws the value that a node broadcasts, as a disc if it opens a round and otherwise as a square. Returns
 /// its text description.
-fn token(pen: &mut Pen, grid: &Grid, input: &Input<'_>, told: &RoundMessage, opens_round: bool) -> String {
-    let (trace, node, radius) = (input.trace(), told.name.from, grid.radius);
-    let (at, ink) = (grid.at(node, told.name.nth), Tone::Stage(Colour::OnFill));
-    let (area, style) = (Rect::around(at, (2.0 * radius, 2.0 * radius)), Style::fill(told.tone().filling()));
+fn token(pen: &mut Pen, grid: &Grid, input: &Input<'_>, message: &RoundMessage, opens_round: bool) -> String {
+    let (trace, node, radius) = (input.trace(), message.name.from, grid.radius);
+    let (at, ink) = (grid.at(node, message.name.nth), Tone::Stage(Colour::OnFill));
+    let (area, style) = (Rect::around(at, (2.0 * radius, 2.0 * radius)), Style::fill(message.tone().filling()));
     pen.class("round-token");
     let round = if opens_round { radius } else { 0.25 * radius };
-    pen.rect(area, round, style.edged(told.tone(), 2.0));
+    pen.rect(area, round, style.edged(message.tone(), 2.0));
     let large = if radius > 44.0 { Font::Giant } else { Font::bold(radius) };
-    let (word, value) = told.item.text.split_once(' ').unwrap_or(("", &told.item.text));
+    let (word, value) = message.item.text.split_once(' ').unwrap_or(("", &message.item.text));
     let decides = trace.events().any(|event| {
-        (trace.node(event), trace.kind(event), trace.at(event)) == (node, EventKind::Decide, told.sent)
+        (trace.node(event), trace.kind(event), trace.at(event)) == (node, EventKind::Decide, message.sent)
     });
     let word = if decides { "✓" } else { word };
     let small = Font::bold(0.36 * radius);
-    pen.text(at.moved(0.0, -0.48 * radius), &small.cut(word, 2.2 * radius), small, ink, Anchor::Middle);
-    let font = if told.value.is_some() { large } else { Font::bold(0.55 * radius) };
-    pen.text(at.moved(0.0, 0.27 * radius), &font.cut(value, 2.2 * radius), font, ink, Anchor::Middle);
+    pen.text(at.moved(0.0, -0.48 * radius), &small.truncate(word, 2.2 * radius), small, ink, Anchor::Middle);
+    let font = if message.value.is_some() { large } else { Font::bold(0.55 * radius) };
+    pen.text(at.moved(0.0, 0.27 * radius), &font.truncate(value, 2.2 * radius), font, ink, Anchor::Middle);
     let tosses = trace
         .notes()
-        .any(|note| note.node == node && note.from == told.sent && note.words.starts_with("coin"));
-    let (remark, tone) = match (decides, tosses, told.note(input)) {
+        .any(|note| note.node == node && note.from == message.sent && note.words.starts_with("coin"));
+    let (remark, tone) = match (decides, tosses, message.note(input)) {
         (false, _, Some(note)) => (note, Colour::Azure),
         (true, ..) => (say!("rounds.decided"), Colour::Green),
         (_, true, _) => (say!("rounds.coin"), Colour::Yellow),
-        _ => return told.item.text.clone(),
+        _ => return message.item.text.clone(),
     };
     pen.rect(area, round, Style::line(Tone::Stage(tone), 0.14 * radius));
     let font = if radius < 44.0 { Font::Badge } else { Font::Alarm };
     // All arrows reach the top row from below.
     let side = if node == grid.nodes[0] { -1.0 } else { 1.0 };
     pen.chip(at.moved(0.0, side * (radius + 0.8 * font.size())), remark, font, Tone::Stage(tone));
-    format!("{}, {remark}", told.item.text)
+    format!("{}, {remark}", message.item.text)
 }

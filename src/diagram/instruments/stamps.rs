@@ -115,8 +115,8 @@ impl Table<'_> {
     fn compare(&mut self, nodes: [NodeId; 2]) {
         let trace = self.input.trace();
         let events = nodes.map(|node| self.events(node).last());
-        for (place, node) in nodes.into_iter().enumerate() {
-            let what = match events[place].map(|event| (trace.kind(event), event)) {
+        for (index, node) in nodes.into_iter().enumerate() {
+            let what = match events[index].map(|event| (trace.kind(event), event)) {
                 None => say!("stacked.start"),
                 Some((EventKind::Send, _)) => say!("stacked.send"),
                 Some((EventKind::Receive, _)) => say!("stacked.receive"),
@@ -124,8 +124,8 @@ impl Table<'_> {
             };
             self.push(
                 say!("stacked.event", node = trace.shown_name(node), what),
-                events[place],
-                events[1 - place],
+                events[index],
+                events[1 - index],
             );
         }
         if let ([Some(one), Some(other)], false) = (events, self.input.is_asking) {
@@ -153,20 +153,20 @@ impl Table<'_> {
         );
         let at = |column: f64, row: f64| corner.moved(column * pitch, row * pitch);
         let digits = if pitch > 80.0 { Font::Giant } else { Font::bold(0.6 * pitch) };
-        let (mut pen, mut twin) =
+        let (mut pen, mut text_table) =
             (Pen::new(view), TextTable { head: vec![say!("stacked.stamp").to_owned()], rows: Vec::new() });
         for (column, &node) in self.columns.iter().enumerate() {
             let name = self.input.trace().shown_name(node);
             let (middle, font) =
                 (at(column as f64 + 0.5, 0.0).moved(0.0, -head / 2.0), Font::bold(pitch / 4.0));
-            pen.text(middle, &font.cut(name, pitch), font, lane_tone(node.index()), Anchor::Middle);
-            twin.head.push(name.to_owned());
+            pen.text(middle, &font.truncate(name, pitch), font, lane_tone(node.index()), Anchor::Middle);
+            text_table.head.push(name.to_owned());
         }
-        for (place, Row { label, cells }) in self.rows.iter().enumerate() {
-            let row = place as f64 + 0.5;
+        for (index, Row { label, cells }) in self.rows.iter().enumerate() {
+            let row = index as f64 + 0.5;
             pen.text(
                 at(0.0, row).moved(-8.0, 0.0),
-                &font.cut(label, corner.x - 8.0),
+                &font.truncate(label, corner.x - 8.0),
                 font,
                 Tone::Ink,
                 Anchor::End,
@@ -182,18 +182,18 @@ impl Table<'_> {
                 pen.text(cell.middle(), &number.to_string(), digits, ink, Anchor::Middle);
             }
             let numbers = cells.iter().map(|(number, _)| number.to_string());
-            twin.rows.push([label.clone()].into_iter().chain(numbers).collect());
+            text_table.rows.push([label.clone()].into_iter().chain(numbers).collect());
         }
         if self.rows.len() > 2 {
             pen.line(at(0.0, 2.0).moved(-labels, 0.0), at(count, 2.0), Style::line(Tone::Ink, 2.0));
         }
-        let mut sentences: Vec<String> = twin.rows.iter().map(|row| row.join(" ")).collect();
+        let mut sentences: Vec<String> = text_table.rows.iter().map(|row| row.join(" ")).collect();
         if !self.verdict.is_empty() {
             let middle = Point::new(view.width / 2.0, at(0.0, 2.6).y);
-            pen.text(middle, &large.cut(&self.verdict, view.width), large, Tone::Ink, Anchor::Middle);
+            pen.text(middle, &large.truncate(&self.verdict, view.width), large, Tone::Ink, Anchor::Middle);
             sentences.push(self.verdict);
         }
         let drawing = pen.finish(say!("instrument.stamps"), sentences.join(". ") + ".");
-        Instrument { drawing, twin, strip: 0.5, ..Instrument::default() }
+        Instrument { drawing, text_table, strip: 0.5, ..Instrument::default() }
     }
 }

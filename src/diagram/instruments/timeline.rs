@@ -39,8 +39,8 @@ impl Timeline {
     pub(super) fn new(input: &Input<'_>, (left, right): (f64, f64), lanes: Vec<(NodeId, f64)>) -> Self {
         let (now, window) = (input.now(), input.view.window.filter(|_| input.view.is_brief));
         let from = window.map_or(TrueTime::ZERO, |it| TrueTime(it.from as u64)).min(now);
-        let least = window.map_or(Duration::secs(1), |window| Duration(window.length() as u64 + 1));
-        Self { from, to: now.max(from + least), now, left, right, lanes, is_in_seconds: input.is_in_seconds }
+        let min = window.map_or(Duration::secs(1), |window| Duration(window.length() as u64 + 1));
+        Self { from, to: now.max(from + min), now, left, right, lanes, is_in_seconds: input.is_in_seconds }
     }
 
     /// Restricts the timeline to exactly the lesson step's window, cutting off anything later.
@@ -104,7 +104,7 @@ impl Timeline {
             x = to;
         }
         pen.line(Point::new(x, y), Point::new(self.x(self.now), y), style);
-        let name = Font::Bold.cut(name, self.left - 8.0);
+        let name = Font::Bold.truncate(name, self.left - 8.0);
         pen.text(Point::new(self.left - 7.0, y), &name, Font::Bold, Tone::Ink, Anchor::End);
     }
 
@@ -176,8 +176,8 @@ pub(super) fn nodes(input: &Input<'_>, option: &str) -> Result<Vec<NodeId>, Stri
 
 fn node(input: &Input<'_>, name: &str) -> Result<NodeId, String> {
     let names = input.trace().names();
-    let place = names.iter().position(|own| own == name);
-    place.map(|it| NodeId(it as u16)).ok_or_else(|| say!("timeline.no-node", name, names = names.join(", ")))
+    let index = names.iter().position(|own| own == name);
+    index.map(|it| NodeId(it as u16)).ok_or_else(|| say!("timeline.no-node", name, names = names.join(", ")))
 }
 
 /// Returns the node and value of each option of the form `OPTION NODE = value`.

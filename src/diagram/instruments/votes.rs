@@ -24,12 +24,12 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
         drawing: pen.finish(say!("instrument.votes"), description),
         handles: Vec::new(),
         targets,
-        twin: twin(&poll, input),
+        text_table: text_table(&poll, input),
         strip: 0.0,
     })
 }
 
-fn twin(poll: &Poll<'_>, input: &Input<'_>) -> TextTable {
+fn text_table(poll: &Poll<'_>, input: &Input<'_>) -> TextTable {
     let row = |voter: &Voter<'_>| {
         let cell = |column: &Column| {
             let own = column.to(voter.card.node);

@@ -23,7 +23,7 @@ use crate::words::rough;
 const MAX_LANES: usize = 4;
 
 pub(super) fn fits(trace: &Trace, _: &[NodeCard]) -> bool {
-    trace.notes().any(|note| note.words == read::DECLARED)
+    trace.notes().any(|note| note.words == read::TIMEOUT_NOTE)
 }
 
 pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
@@ -50,7 +50,7 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     };
     let chart = Chart::new(input, &settings, &waits, &time, (top.min(bottom - 20.0), bottom));
     let mut pen = Pen::new(input.view);
-    if has_figures(input) {
+    if shows_metrics(input) {
         figures::zones(&mut pen, &chart);
         figures::head(&mut pen, &chart);
     }
@@ -59,10 +59,10 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     draw_lanes(&mut pen, input, &time, &waits);
     let handles = chart.draw(&mut pen).into_iter().collect();
     let drawing = pen.finish(say!("instrument.waits"), description(input, &waits));
-    Ok(Instrument { drawing, handles, twin: twin(input, &waits), ..Instrument::default() })
+    Ok(Instrument { drawing, handles, text_table: text_table(input, &waits), ..Instrument::default() })
 }
 
-fn has_figures(input: &Input<'_>) -> bool {
+fn shows_metrics(input: &Input<'_>) -> bool {
     !input.is_asking && input.spec.option("figures") != Some("hidden")
 }
 
@@ -104,7 +104,7 @@ fn draw_lanes(pen: &mut Pen, input: &Input<'_>, time: &Timeline, waits: &Waits) 
 
 fn description(input: &Input<'_>, waits: &Waits) -> String {
     let mut says = say!("waits.says", count = waits.all.len());
-    if has_figures(input) {
+    if shows_metrics(input) {
         says += " ";
         says += &say!("waits.says-alarms", count = waits.false_alarms());
         if let Some(after) = waits.crash.and_then(read::Crash::noticed_after) {
@@ -115,7 +115,7 @@ fn description(input: &Input<'_>, waits: &Waits) -> String {
     says
 }
 
-fn twin(input: &Input<'_>, waits: &Waits) -> TextTable {
+fn text_table(input: &Input<'_>, waits: &Waits) -> TextTable {
     let trace = input.trace();
     let row = |wait: &Wait| {
         let outcome = match wait.state {
@@ -125,7 +125,7 @@ fn twin(input: &Input<'_>, waits: &Waits) -> TextTable {
             State::Endless => say!("waits.endless"),
         };
         vec![
-            format!("{} → {}", trace.shown_name(wait.by), trace.shown_name(wait.of)),
+            format!("{} → {}", trace.shown_name(wait.by), trace.shown_name(wait.target)),
             wait.from.since_epoch().to_string(),
             wait.length.to_string(),
             wait.timeout.as_ref().map_or_else(|| "–".to_owned(), Duration::to_string),

@@ -23,14 +23,14 @@ impl PictureBuilder<'_> {
 
     /// Positions the tap badges of the arrows that have no chip.
     pub(crate) fn lay_bare_badges(&mut self) {
-        for place in 0..self.picture.arrows.len() {
-            let arrow = &self.picture.arrows[place];
+        for index in 0..self.picture.arrows.len() {
+            let arrow = &self.picture.arrows[index];
             let owner = Hit::Message(arrow.message, arrow.copy);
             let has_none = |_: &&str| self.details.badges.iter().all(|badge| badge.0 != owner);
             let Some(sign) = self.sign_of(arrow).filter(has_none) else { continue };
-            let (size, feet) = ((BADGE, BADGE), self.feet_on(place));
-            let tie = LabelAttachment { owner: Some(owner), arrows: &[owner], feet: &feet, need: LabelPriority::Named };
-            let seat = self.seat(Text(sign, Font::Small, Tone::Ink), size, &along(self, place, size), tie);
+            let (size, feet) = ((BADGE, BADGE), self.leader_targets_on(index));
+            let tie = LabelAttachment { owner: Some(owner), arrows: &[owner], leader_targets: &feet, need: LabelPriority::Named };
+            let seat = self.choose_label_position(Text(sign, Font::Small, Tone::Ink), size, &along(self, index, size), tie);
             // A strip without a ruler has no free label positions, so fall back to the arrow itself.
             self.set_badge(owner, sign, seat.unwrap_or(self.frame.turned(feet[0])));
         }

@@ -9,11 +9,11 @@ use crate::stage::card::Size;
 use crate::view::{Axis, ViewAs};
 
 /// Distance between a flame icon and its event marker, in pixels.
-pub(crate) const FLAME: f64 = 27.0;
+pub(crate) const FLAME_OFFSET: f64 = 27.0;
 
 impl PictureBuilder<'_> {
     /// Returns the x coordinate of the current time, if it is the same for all visible lanes.
-    pub(crate) fn present(&self) -> Option<f64> {
+    pub(crate) fn now_x(&self) -> Option<f64> {
         let trace = self.source.trace;
         let now = self.view.present(trace.now());
         match (self.frame.axis, self.view.view_as) {
@@ -33,7 +33,7 @@ impl PictureBuilder<'_> {
             return self.frame.right + room + BEFORE_CARDS;
         }
         let present =
-            self.present().filter(|_| !self.source.trace.is_of_log() && !self.staging.aids.parks_cards);
+            self.now_x().filter(|_| !self.source.trace.is_of_log() && !self.staging.aids.parks_cards);
         present.map_or(self.frame.right, |x| x.clamp(self.frame.left, self.frame.right)) + BEFORE_CARDS
     }
 
@@ -43,11 +43,11 @@ impl PictureBuilder<'_> {
     }
 
     pub(super) fn lay_cards(&mut self, size: Size) {
-        for (place, row) in self.rows.iter().enumerate() {
+        for (index, row) in self.rows.iter().enumerate() {
             let size = size.with_rows(self.staging.cards[row.node.index()].rows.len());
             let extent = self.frame.turned(Point::new(size.width, size.height));
             let seats = &self.staging.seats;
-            let seat = seats.iter().position(|node| *node == row.node).unwrap_or(place);
+            let seat = seats.iter().position(|node| *node == row.node).unwrap_or(index);
             let middle = self.frame.width * (seat as f64 + 0.5) / self.rows.len().max(seats.len()) as f64;
             let corner = match self.dock {
                 Some((_, top)) => Point::new(middle - size.width / 2.0, top),
@@ -73,26 +73,26 @@ impl PictureBuilder<'_> {
 
     pub(super) fn lay_flames(&mut self) {
         let trace = self.source.trace;
-        for place in 0..self.spots.len() {
-            let spot = &self.spots[place];
+        for index in 0..self.spots.len() {
+            let spot = &self.spots[index];
             let has_flame = spot
                 .events
                 .iter()
                 .any(|&event| self.staging.flames.contains(&(spot.row.node, trace.at(event))));
-            let is_taken = self.spots[..place].iter().any(|other| {
-                other.clear > FLAME && (other.row.node, other.at.x) == (spot.row.node, spot.at.x)
+            let is_taken = self.spots[..index].iter().any(|other| {
+                other.clear > FLAME_OFFSET && (other.row.node, other.at.x) == (spot.row.node, spot.at.x)
             });
             let side = |way: f64| {
-                self.frame.turned(Point::new(spot.at.x, spot.row.y + way * spot.row.outward * FLAME))
+                self.frame.turned(Point::new(spot.at.x, spot.row.y + way * spot.row.outward * FLAME_OFFSET))
             };
             let free = [1.0, -1.0]
                 .map(side)
                 .into_iter()
                 .find(|&at| self.field.has_room(Rect::around(at, (14.0, 26.0))));
-            if let Some(at) = free.filter(|_| has_flame && !is_taken && self.frame.gap > 3.0 * FLAME) {
+            if let Some(at) = free.filter(|_| has_flame && !is_taken && self.frame.gap > 3.0 * FLAME_OFFSET) {
                 self.field.fill(Rect::around(at, (18.0, 28.0)));
                 self.details.flames.push(at);
-                self.spots[place].clear = FLAME + 16.0;
+                self.spots[index].clear = FLAME_OFFSET + 16.0;
             }
         }
     }

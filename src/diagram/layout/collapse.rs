@@ -16,11 +16,11 @@ const BESIDE: f64 = 5.0;
 impl PictureBuilder<'_> {
     /// Collapses sequences of local events in a range of a lane into blocks, if the view asks for it. Returns
     /// the indices of the events that remain to be drawn individually.
-    pub(super) fn lay_collapsed(&mut self, stretch: &Stretch) -> Vec<usize> {
+    pub(super) fn lay_collapsed(&mut self, interval: &Stretch) -> Vec<usize> {
         if !self.view.look.collapses_local {
-            return (stretch.first..stretch.last).collect();
+            return (interval.first..interval.last).collect();
         }
-        let (trace, index, node) = (self.source.trace, self.source.index, stretch.row.node);
+        let (trace, index, node) = (self.source.trace, self.source.index, interval.row.node);
         let lane = index.lane(trace, node);
         let chosen: Vec<usize> = self.chosen(node).collect();
         let is_quiet = |place: &usize| {
@@ -31,9 +31,9 @@ impl PictureBuilder<'_> {
             is_quiet && !chosen.contains(place)
         };
         let mut alone = Vec::new();
-        let mut first = stretch.first;
-        while first < stretch.last {
-            let last = (first..stretch.last).find(|place| !is_quiet(place)).unwrap_or(stretch.last);
+        let mut first = interval.first;
+        while first < interval.last {
+            let last = (first..interval.last).find(|place| !is_quiet(place)).unwrap_or(interval.last);
             if last - first < 2 {
                 let end = last.max(first + 1);
                 alone.extend(first..end);
@@ -42,9 +42,9 @@ impl PictureBuilder<'_> {
             }
             let x = |place: usize| self.x(EventId(lane[place]));
             let ends = (self.frame.value(x(first) - BESIDE), self.frame.value(x(last - 1) + BESIDE));
-            self.lay_block(stretch.row, (first, last), 0, ends);
+            self.lay_block(interval.row, (first, last), 0, ends);
             let count = last - first;
-            let name = self.speak(|| say!("block.local-events", name = trace.shown_name(node), count));
+            let name = self.accessible_name(|| say!("block.local-events", name = trace.shown_name(node), count));
             if let Some(block) = self.picture.blocks.last_mut() {
                 block.name = name;
             }

@@ -57,10 +57,10 @@ impl PictureBuilder<'_> {
     /// all visible lanes and a minimum width in pixels.
     ///
     /// The length is a power of two, so that the buckets stay the same during panning.
-    fn bucket(&self, most: usize, least: f64) -> f64 {
+    fn bucket(&self, max: usize, min: f64) -> f64 {
         let (width, length) =
             (self.frame.right - self.frame.left, self.frame.folds.length(self.frame.window));
-        let pixels = least.max(width * self.rows.len() as f64 / most as f64);
+        let pixels = min.max(width * self.rows.len() as f64 / max as f64);
         let wanted = length * pixels / width.max(1.0);
         let mut bucket = 1.0;
         while bucket < wanted {
@@ -71,13 +71,13 @@ impl PictureBuilder<'_> {
 
     /// Groups `(node, axis value)` pairs into buckets on each visible lane. Returns the lane, centre x
     /// coordinate and count of each non-empty bucket.
-    pub(crate) fn pieces(&self, marks: &[(NodeId, f64)]) -> Vec<(Row, f64, u32)> {
+    pub(crate) fn bucket_counts(&self, marks: &[(NodeId, f64)]) -> Vec<(Row, f64, u32)> {
         let (bucket, window, folds) = (self.bucket(MAX_CLUSTERS, 24.0), self.frame.window, self.frame.folds);
         let first = libm::floor(folds.folded(window.from) / bucket);
         let across = (folds.length(window) / bucket) as usize + 2;
         let mut row_of: Vec<Option<usize>> = vec![None; self.source.trace.nodes()];
-        for (place, row) in self.rows.iter().enumerate() {
-            row_of[row.node.index()] = Some(place);
+        for (index, row) in self.rows.iter().enumerate() {
+            row_of[row.node.index()] = Some(index);
         }
         let mut counts = vec![0_u32; self.rows.len() * across];
         for (node, value) in marks {
@@ -86,35 +86,35 @@ impl PictureBuilder<'_> {
             counts[row * across + piece as usize] += 1;
         }
         let found = counts.into_iter().enumerate().filter(|(_, count)| *count > 0);
-        let place = |(place, count): (usize, u32)| {
-            let middle = folds.unfolded((first + (place % across) as f64 + 0.5) * bucket);
+        let index = |(index, count): (usize, u32)| {
+            let middle = folds.unfolded((first + (index % across) as f64 + 0.5) * bucket);
             let x = self.frame.x(middle).clamp(self.frame.left, self.frame.right);
-            (self.rows[place / across], x, count)
+            (self.rows[index / across], x, count)
         };
-        found.map(place).collect()
+        found.map(index).collect()
     }
 
     /// Aggregates the events of a crowded lane into blocks. Returns the indices of the events that remain to
     /// be drawn individually.
-    fn lay_blocks(&mut self, stretch: &Stretch, bucket: f64) -> Vec<usize> {
+    fn lay_blocks(&mut self, interval: &Stretch, bucket: f64) -> Vec<usize> {
         let (trace, index) = (self.source.trace, self.source.index);
-        let events = index.lane(trace, stretch.row.node);
+        let events = index.lane(trace, interval.row.node);
         let mut singles: Vec<usize> = index
-            .rare(stretch.row.node, stretch.first, stretch.last)
+            .rare(interval.row.node, interval.first, interval.last)
             .iter()
             .map(|&place| place as usize)
-            .chain(self.chosen(stretch.row.node))
-            .filter(|place| (stretch.first..stretch.last).contains(place))
+            .chain(self.chosen(interval.row.node))
+            .filter(|place| (interval.first..interval.last).contains(place))
             .collect();
         singles.order();
         singles.dedup();
         let mut single = Vec::new();
-        let mut first = stretch.first;
-        while first < stretch.last {
+        let mut first = interval.first;
+        while first < interval.last {
             let value = index.place(trace, EventId(events[first]));
             let end = (libm::floor(value / bucket) + 1.0) * bucket;
             let in_piece = |&event: &u32| index.place(trace, EventId(event)) < end;
-            let last = first + run_length(&events[first..stretch.last], in_piece).max(1);
+            let last = first + run_length(&events[first..interval.last], in_piece).max(1);
             let from = singles.partition_point(|&place| place < first);
             let to = singles.partition_point(|&place| place < last);
             let alone = &singles[from..to];
@@ -122,7 +122,7 @@ impl PictureBuilder<'_> {
                 single.push(first);
             } else {
                 single.extend_from_slice(alone);
-                self.lay_block(stretch.row, (first, last), alone.len(), (end - bucket, end));
+                self.lay_block(interval.row, (first, last), alone.len(), (end - bucket, end));
             }
             first = last;
         }
@@ -163,7 +163,7 @@ impl PictureBuilder<'_> {
         let steps = f64::from(usize::BITS - events.leading_zeros());
         let half = (3.0 + steps * 1.2).min(self.frame.half_band() * 0.9);
         let at = Point::new(left, row.y - half);
-        let name = self.speak(|| {
+        let name = self.accessible_name(|| {
             let count = super::plural(events, say!("word.event"), say!("word.events"));
             let name = trace.shown_name(row.node);
             if self.frame.axis.is_time() {

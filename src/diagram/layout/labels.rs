@@ -5,7 +5,7 @@
 use super::{MAX_TEXTS, Row, LabelPosition, PictureBuilder};
 use crate::hit::Hit;
 use crate::picture::{Label, Leader};
-use crate::place::{DOUBT, FLAW, Obstacle, LabelRequest};
+use crate::place::{AMBIGUOUS_COST, MISLEADING_COST, Obstacle, LabelRequest};
 use crate::shape::{Anchor, Font, Point, Rect};
 use crate::theme::Tone;
 
@@ -50,7 +50,7 @@ pub(crate) struct LabelAttachment<'t> {
     /// The arrows that the label describes.
     pub arrows: &'t [Hit],
     /// The points at which a leader line may end. If empty, the label gets no leader line.
-    pub feet: &'t [Point],
+    pub leader_targets: &'t [Point],
     pub need: LabelPriority,
 }
 
@@ -67,7 +67,7 @@ impl PictureBuilder<'_> {
 
     /// Adds a label like [`Self::put`], attached to the message, event or points described by `tie`.
     pub(crate) fn put_tied(&mut self, text: Text<'_>, middles: &[Point], tie: LabelAttachment<'_>) -> Option<&mut Label> {
-        let middle = self.seat(text, text.1.extent(text.0), middles, tie)?;
+        let middle = self.choose_label_position(text, text.1.extent(text.0), middles, tie)?;
         if let Some(&arrow) = tie.arrows.first() {
             self.details.owners.insert(self.picture.labels.len(), arrow);
         }
@@ -76,7 +76,7 @@ impl PictureBuilder<'_> {
 
     /// Chooses the screen position of a label's centre, and adds a leader line if necessary. Returns `None`
     /// if the label must be omitted.
-    pub(crate) fn seat(
+    pub(crate) fn choose_label_position(
         &mut self,
         text: Text<'_>,
         size: (f64, f64),
@@ -85,22 +85,22 @@ impl PictureBuilder<'_> {
     ) -> Option<Point> {
         let frame = self.frame;
         let origin = frame
-            .turned(*middles.first().or(tie.feet.first()).filter(|_| self.picture.labels.len() < MAX_TEXTS)?);
+            .turned(*middles.first().or(tie.leader_targets.first()).filter(|_| self.picture.labels.len() < MAX_TEXTS)?);
         let wish = LabelRequest { size, owner: tie.owner, arrows: tie.arrows, is_passing: tie.need == LabelPriority::Passing };
         let (middle, foot, cost) =
-            self.kept(text.0, &wish, origin).or_else(|| self.chosen_place(&wish, middles, tie))?;
+            self.previous_position(text.0, &wish, origin).or_else(|| self.chosen_position(&wish, middles, tie))?;
         let area = Rect::around(middle, size);
-        self.details.misplaced += usize::from(cost >= FLAW);
+        self.details.misplaced += usize::from(cost >= MISLEADING_COST);
         let is_far = |foot: &Point| !tie.arrows.is_empty() || area.nearest(*foot).distance(*foot) > RIM + 5.0;
         if let Some(foot) = foot.filter(is_far) {
             // The leader ends on an arrow, or at the rim of a marker.
             let (edge, rim) = (area.nearest(foot), if tie.arrows.is_empty() { RIM } else { 0.0 });
             let foot = foot.toward(edge, rim / foot.distance(edge).max(1.0));
-            self.field.add(Obstacle::Line(edge, foot, FLAW));
+            self.field.add(Obstacle::Line(edge, foot, MISLEADING_COST));
             let [from, to] = [area.grown(-4.0, -4.0).nearest(foot), foot].map(|at| frame.turned(at));
             self.picture.leaders.push(Leader { from, to, tone: text.2 });
         }
-        if let Some(owner) = tie.owner.filter(|_| !wish.is_passing && self.minds_arrows()) {
+        if let Some(owner) = tie.owner.filter(|_| !wish.is_passing && self.labels_avoid_arrows()) {
             self.details.seats.push(LabelPosition { owner, text: text.0.to_owned(), area, origin, foot });
         }
         Some(middle)
@@ -108,14 +108,14 @@ impl PictureBuilder<'_> {
 
     /// Returns a label's position from the previous picture, with its leader's end point and its cost, if
     /// that position is still usable.
-    fn kept(&self, text: &str, wish: &LabelRequest<'_>, origin: Point) -> Option<(Point, Option<Point>, f64)> {
-        let seat = self.held.iter().find(|seat| Some(seat.owner) == wish.owner && seat.text == text)?;
+    fn previous_position(&self, text: &str, request: &LabelRequest<'_>, origin: Point) -> Option<(Point, Option<Point>, f64)> {
+        let seat = self.previous_labels.iter().find(|seat| Some(seat.owner) == request.owner && seat.text == text)?;
         let moved = |at: Point| at.moved(origin.x - seat.origin.x, origin.y - seat.origin.y);
-        let (area, foot) = (Rect::around(moved(seat.area.middle()), wish.size), seat.foot.map(moved));
+        let (area, foot) = (Rect::around(moved(seat.area.middle()), request.size), seat.foot.map(moved));
         let pointer = foot.map_or(area, |foot| Rect::around(foot, (0.0, 0.0)));
-        let cost = self.field.covered(area, wish) + self.field.stray(pointer, wish);
-        let limit = if self.is_moving { f64::INFINITY } else { FLAW };
-        (!wish.is_passing && cost < limit && self.field.has_room(area)).then_some((area.middle(), foot, cost))
+        let cost = self.field.overlap_cost(area, request) + self.field.distance_cost(pointer, request);
+        let limit = if self.is_moving { f64::INFINITY } else { MISLEADING_COST };
+        (!request.is_passing && cost < limit && self.field.has_room(area)).then_some((area.middle(), foot, cost))
     }
 
     /// Returns whether labels may get leader lines. They may in lessons and stories, which have few labels.
@@ -126,46 +126,46 @@ impl PictureBuilder<'_> {
     /// Returns whether a message label that fits nowhere gets a leader line. This applies to small imported
     /// logs and figures, in which every label matters.
     pub(crate) fn rescues_chips(&self) -> bool {
-        self.source.trace.is_of_log() && self.minds_arrows()
+        self.source.trace.is_of_log() && self.labels_avoid_arrows()
     }
 
     /// Chooses a new position for a label. Returns its centre, the end point of its leader line if it needs
     /// one, and its cost.
-    fn chosen_place(
+    fn chosen_position(
         &self,
-        wish: &LabelRequest<'_>,
+        request: &LabelRequest<'_>,
         middles: &[Point],
         tie: LabelAttachment<'_>,
     ) -> Option<(Point, Option<Point>, f64)> {
-        let mut places = Vec::from_iter(middles.iter().flat_map(|&middle| self.inside(middle, wish.size)));
+        let mut places = Vec::from_iter(middles.iter().flat_map(|&middle| self.inside(middle, request.size)));
         places.dedup();
-        let near = self.field.best(wish, &places).map(|(middle, cost)| (middle, None, cost));
+        let near = self.field.best(request, &places).map(|(middle, cost)| (middle, None, cost));
         let cost = near.map_or(f64::INFINITY, |near| near.2);
         let is_rescued = near.is_none() && !tie.arrows.is_empty() && self.rescues_chips();
-        if cost < DOUBT || wish.is_passing || !(self.draws_leaders() || is_rescued) {
+        if cost < AMBIGUOUS_COST || request.is_passing || !(self.draws_leaders() || is_rescued) {
             return near;
         }
-        let feet = Vec::from_iter(tie.feet.iter().map(|&foot| self.frame.turned(foot)));
+        let feet = Vec::from_iter(tie.leader_targets.iter().map(|&foot| self.frame.turned(foot)));
         let mut boxes = self.label_boxes();
         boxes.extend(
             self.cards.iter().map(|card| Rect::new(card.at.x, card.at.y, card.extent().0, card.extent().1)),
         );
-        let led = self.field.led(
-            wish,
+        let led = self.field.best_with_leader(
+            request,
             &feet,
             &boxes,
             if tie.need == LabelPriority::Named || is_rescued { cost } else { MAX_LEADER },
         );
         led.map(|(middle, foot, cost)| (middle, Some(foot), cost))
-            .or(near.filter(|_| cost < FLAW || tie.need == LabelPriority::Named))
+            .or(near.filter(|_| cost < MISLEADING_COST || tie.need == LabelPriority::Named))
     }
 
     /// Adds a multi-line label like [`Self::put_tied`], but never omits it. If no position is free, the label
     /// goes at `otherwise`, or as close as possible without covering another label.
-    pub(crate) fn insist(&mut self, lines: &[Text<'_>], middles: &[Point], tie: LabelAttachment<'_>, otherwise: Point) {
+    pub(crate) fn put_required(&mut self, lines: &[Text<'_>], middles: &[Point], tie: LabelAttachment<'_>, otherwise: Point) {
         let Some(&first) = lines.first() else { return };
         let size = Text::size_of(lines);
-        let middle = self.seat(first, size, middles, LabelAttachment { need: LabelPriority::Named, ..tie }).unwrap_or_else(|| {
+        let middle = self.choose_label_position(first, size, middles, LabelAttachment { need: LabelPriority::Named, ..tie }).unwrap_or_else(|| {
             let step = self.frame.turned(Point::new(size.0, size.1)).x / 2.0;
             let place = |by: f64| self.inside(otherwise.moved(by * step, 0.0), size)[1];
             let places = [0.0, 1.0, -1.0, 2.0, -2.0, 3.0, -3.0, 4.0, 5.0].map(place);
@@ -202,7 +202,7 @@ impl PictureBuilder<'_> {
     /// Adds a label for the element at `foot`, like [`Self::put`]. If the label does not fit, it is counted
     /// as omitted, because the reader may look for it.
     pub(crate) fn say(&mut self, text: Text<'_>, middles: impl IntoIterator<Item = Point>, foot: Point) {
-        if self.put_tied(text, &Vec::from_iter(middles), LabelAttachment { feet: &[foot], ..LabelAttachment::default() }).is_none() {
+        if self.put_tied(text, &Vec::from_iter(middles), LabelAttachment { leader_targets: &[foot], ..LabelAttachment::default() }).is_none() {
             self.picture.counts.unsaid += 1;
         }
     }
@@ -210,8 +210,8 @@ impl PictureBuilder<'_> {
     /// Adds a label centred on a screen point, without checking for overlaps.
     pub(crate) fn set(&mut self, Text(text, font, tone): Text<'_>, middle: Point) -> &mut Label {
         self.field.fill(Rect::around(middle, font.extent(text)));
-        let at = self.frame.turned(Point::new(middle.x, middle.y + font.drop()));
-        let place = self.picture.labels.len();
+        let at = self.frame.turned(Point::new(middle.x, middle.y + font.baseline_offset()));
+        let index = self.picture.labels.len();
         self.picture.labels.push(Label {
             hit: None::<Hit>,
             at,
@@ -220,7 +220,7 @@ impl PictureBuilder<'_> {
             font,
             tone,
         });
-        &mut self.picture.labels[place]
+        &mut self.picture.labels[index]
     }
 
     /// Returns two screen positions for a label's centre: `middle` clamped to the picture, and `middle`
@@ -237,7 +237,7 @@ impl PictureBuilder<'_> {
     }
 
     /// Returns a label's size along the time axis (`x`) and across it (`y`).
-    pub(crate) fn reach_of(&self, Text(text, font, _): Text<'_>) -> Point {
+    pub(crate) fn label_size(&self, Text(text, font, _): Text<'_>) -> Point {
         let (width, height) = font.extent(text);
         self.frame.turned(Point::new(width, height))
     }
@@ -282,7 +282,7 @@ impl PictureBuilder<'_> {
         let corners = [across, -across]
             .into_iter()
             .flat_map(|side| [-1.0, 1.0].map(|x| place(x * (shift + 14.0), side)));
-        let near = near.chain(corners.filter(|_| self.minds_arrows()));
+        let near = near.chain(corners.filter(|_| self.labels_avoid_arrows()));
         // If the lanes are close, a second row of labels would appear to belong to the next lane.
         let far = across + size.y + 2.0;
         let has_room = far + size.y / 2.0 < self.frame.gap / 2.0;
@@ -303,7 +303,7 @@ impl PictureBuilder<'_> {
     }
 
     /// Returns the points on an arrow at which a leader line may end.
-    pub(crate) fn feet_on(&self, arrow: usize) -> Vec<Point> {
+    pub(crate) fn leader_targets_on(&self, arrow: usize) -> Vec<Point> {
         let (mut feet, arrow) = (self.on_arrow(arrow), &self.picture.arrows[arrow]);
         feet.extend(
             [0.15, 0.85]
@@ -323,7 +323,7 @@ impl PictureBuilder<'_> {
         y: f64,
     ) -> impl Iterator<Item = Point> + use<> {
         const STEP: f64 = 14.0;
-        let length = self.reach_of(text).x;
+        let length = self.label_size(text).x;
         let steps = ((to - from - length - 16.0) / STEP).floor().min(40.0);
         (0..(steps + 1.0).max(0.0) as u32)
             .map(move |nth| Point::new(from + 11.0 + length / 2.0 + STEP * f64::from(nth), y))

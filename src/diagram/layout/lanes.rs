@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use lightcone_engine::base::{Duration, EventId, NodeId, Sort};
 use lightcone_words::say;
 
-use super::measure::CLOSE;
+use super::measure::GROUPED_LANE_GAP;
 use super::{Row, PictureBuilder, KnownEvents, Text};
 use crate::fold::Folds;
 use crate::overlays::spans::wires;
@@ -17,7 +17,7 @@ use crate::view::{Axis, Selection, Sight, ViewAs};
 use crate::{look, scale, words};
 
 /// Maximum number of characters in a lane's name before it is shortened.
-const LETTERS: usize = 14;
+const MAX_NAME_CHARS: usize = 14;
 
 /// Finds the axis ranges in which no visible event occurs, so that they can be collapsed.
 pub(super) fn folds(source: &Source<'_>, y: &[Option<f64>], sight: &KnownEvents) -> Folds {
@@ -40,18 +40,18 @@ pub(super) fn folds(source: &Source<'_>, y: &[Option<f64>], sight: &KnownEvents)
 
 /// Shortens a long lane name. Normally the end is cut off, but the middle is cut if the prefix would not
 /// distinguish the name from `others`.
-pub(super) fn short(name: &str, others: &[String]) -> String {
+pub(super) fn shorten_name(name: &str, others: &[String]) -> String {
     let letters: Vec<char> = name.chars().collect();
-    if letters.len() <= LETTERS {
+    if letters.len() <= MAX_NAME_CHARS {
         return name.to_owned();
     }
     let head = |count: usize| letters[..count].iter().collect::<String>();
-    let beginning = head(LETTERS - 1);
+    let beginning = head(MAX_NAME_CHARS - 1);
     if others.iter().filter(|other| other.starts_with(&beginning)).count() <= 1 {
         return beginning + "…";
     }
-    let end: String = letters[letters.len() - LETTERS / 2..].iter().collect();
-    let start = head(LETTERS / 2 - 1);
+    let end: String = letters[letters.len() - MAX_NAME_CHARS / 2..].iter().collect();
+    let start = head(MAX_NAME_CHARS / 2 - 1);
     let alike = || others.iter().filter(|other| *other != name && other.starts_with(&start));
     if !alike().any(|other| other.ends_with(&end)) {
         return format!("{start}…{end}");
@@ -61,8 +61,8 @@ pub(super) fn short(name: &str, others: &[String]) -> String {
     let differs =
         |&(at, word): &(usize, &str)| alike().any(|other| other.split(is_sign).nth(at) != Some(word));
     let own: Vec<&str> =
-        name.split(is_sign).enumerate().take(LETTERS).filter(differs).map(|it| it.1).collect();
-    format!("{start}…{}…", own.join("…").chars().take(2 * LETTERS).collect::<String>())
+        name.split(is_sign).enumerate().take(MAX_NAME_CHARS).filter(differs).map(|it| it.1).collect();
+    format!("{start}…{}…", own.join("…").chars().take(2 * MAX_NAME_CHARS).collect::<String>())
 }
 
 impl PictureBuilder<'_> {
@@ -98,12 +98,12 @@ impl PictureBuilder<'_> {
         for Row { node, y, .. } in self.rows.clone() {
             let is_own = self.view.selection == Selection::Node(node)
                 || matches!(self.view.view_as, ViewAs::Node(own, _) if own == node);
-            let name = self.speak(|| {
+            let name = self.accessible_name(|| {
                 let count = self.limit(node);
                 let events = super::plural(count, say!("word.event"), say!("word.events"));
                 format!("{}, {count} {events}", trace.shown_name(node))
             });
-            let text = short(names.get(&node).map_or(trace.shown_name(node), String::as_str), trace.names());
+            let text = shorten_name(names.get(&node).map_or(trace.shown_name(node), String::as_str), trace.names());
             let (from, to) =
                 (frame.left, if self.card_size.is_some() { self.cards_begin } else { frame.right });
             if !frame.is_vertical {
@@ -131,12 +131,12 @@ impl PictureBuilder<'_> {
             let title = look::band_name(trace, band);
             names.extend(shown.iter().map(|&node| (node, String::new())));
             names.insert(shown[shown.len() / 2], title.clone());
-            let name = self.speak(|| say!("caption.band", title, count = band.len()));
+            let name = self.accessible_name(|| say!("caption.band", title, count = band.len()));
             self.picture.bands.push(Band {
                 kind: BandKind::Group,
-                at: Point::new(frame.left - 4.0, top - CLOSE),
+                at: Point::new(frame.left - 4.0, top - GROUPED_LANE_GAP),
                 width: frame.right - frame.left + 8.0,
-                height: bottom - top + 2.0 * CLOSE,
+                height: bottom - top + 2.0 * GROUPED_LANE_GAP,
                 name,
             });
         }
@@ -157,7 +157,7 @@ impl PictureBuilder<'_> {
                 .map(|y| (Point::new(middle, y), Anchor::Middle));
             let text = say!("caption.folded", length);
             self.write(&text, Font::Small, Tone::Dim, &places);
-            let name = self.speak(|| say!("caption.folded-name", length));
+            let name = self.accessible_name(|| say!("caption.folded-name", length));
             let (from, to) = (from.max(frame.left), to.min(frame.right));
             self.picture.folds.push(FoldMark { from, to, text, name });
         }
@@ -171,7 +171,7 @@ impl PictureBuilder<'_> {
 
     /// Adds the footer, which names the axis unless it is true time, and notes if only a sample of the
     /// messages is drawn.
-    pub(super) fn lay_foot(&mut self) {
+    pub(super) fn lay_footer(&mut self) {
         if !self.frame.has_ruler() {
             return;
         }
@@ -229,7 +229,7 @@ impl PictureBuilder<'_> {
             minor = all.take_while(|x| *x <= frame.right).filter(|x| *x >= frame.left).collect();
         }
         let ends_at_present = self.card_size.is_some() || self.dock.is_some() || self.staging.is_strip;
-        if let Some(now) = self.present().filter(|_| ends_at_present && !self.source.trace.is_of_log()) {
+        if let Some(now) = self.now_x().filter(|_| ends_at_present && !self.source.trace.is_of_log()) {
             ticks.retain(|tick| tick.x <= now + 0.5);
             minor.retain(|x| *x <= now + 0.5);
         }
@@ -249,14 +249,14 @@ impl PictureBuilder<'_> {
             let top = (run[0].y - reach).max(frame.ruler() + 2.0);
             let bottom = (run[run.len() - 1].y + reach).min(frame.height - 2.0);
             let at = Point::new(frame.left - 6.0, top);
-            let (width, name) = (frame.right - at.x + 6.0, self.speak(|| says.clone()));
+            let (width, name) = (frame.right - at.x + 6.0, self.accessible_name(|| says.clone()));
             self.picture.bands.push(Band { kind: BandKind::Unseen, at, width, height: bottom - top, name });
             let middle =
                 Point::new(frame.left.midpoint(self.cards_begin.min(frame.right)), top.midpoint(bottom));
             let font = if frame.is_vertical { Font::Tag } else { Font::Aside };
             if !says.is_empty() {
                 let off = if frame.is_vertical { 0.0 } else { 18.0 };
-                let x = middle.x.max(frame.left + self.reach_of(Text(&says, font, Tone::Dim)).x / 2.0 + 8.0);
+                let x = middle.x.max(frame.left + self.label_size(Text(&says, font, Tone::Dim)).x / 2.0 + 8.0);
                 // Prefer a position before the cards, and otherwise go beyond them.
                 let along =
                     (0..12).map(|nth| frame.left + (frame.right - frame.left) * f64::from(nth) / 12.0);
@@ -280,9 +280,9 @@ mod tests {
         let names =
             ["asks every second", "asks every second but one", "a short one", "reads once and for all"];
         let names = names.map(str::to_owned);
-        let shown: Vec<String> = names.iter().map(|name| short(name, &names)).collect();
+        let shown: Vec<String> = names.iter().map(|name| shorten_name(name, &names)).collect();
         assert_eq!(shown, ["asks e… second", "asks e…but one", "a short one", "reads once an…"]);
         let names = ["kafka-broker-0.cluster.local", "kafka-broker-1.cluster.local"].map(str::to_owned);
-        assert_eq!(names.each_ref().map(|name| short(name, &names)), ["kafka-…0…", "kafka-…1…"]);
+        assert_eq!(names.each_ref().map(|name| shorten_name(name, &names)), ["kafka-…0…", "kafka-…1…"]);
     }
 }

@@ -42,7 +42,7 @@ struct MarkGroup {
     x: f64,
     end: f64,
     /// Whether the group may be merged into a marker with a count.
-    is_plain: bool,
+    is_mergeable: bool,
     /// Whether the group's marker shows a count.
     is_pile: bool,
 }
@@ -87,7 +87,7 @@ impl PictureBuilder<'_> {
             self.details.dimmed.insert(event);
             self.lay_event(event, row.y, Tone::Concurrent);
         }
-        let units = if has_each { self.stacked(row, &events) } else { self.turns(row, &events) };
+        let units = if has_each { self.stacked(row, &events) } else { self.grouped_by_instant(row, &events) };
         for (lift, unit) in units {
             if lift != 0.0 {
                 self.lifts.extend(unit.events.iter().map(|&event| (event, lift)));
@@ -99,7 +99,7 @@ impl PictureBuilder<'_> {
             } else {
                 unit.events.iter().for_each(|&event| self.lay_event(event, at.y, tone));
             }
-            let is_large = unit.is_pile || !unit.is_plain;
+            let is_large = unit.is_pile || !unit.is_mergeable;
             self.spots.push(PlacedMark {
                 row,
                 at,
@@ -149,12 +149,12 @@ impl PictureBuilder<'_> {
                 && !chosen.contains(&(trace.own_count(event) as usize - 1))
         };
         let x = self.x(events[0]);
-        MarkGroup { events: events.to_vec(), x, end: x, is_plain: events.iter().all(is_plain), is_pile: false }
+        MarkGroup { events: events.to_vec(), x, end: x, is_mergeable: events.iter().all(is_plain), is_pile: false }
     }
 
     /// Groups simultaneous events under one marker, and returns each group with its offset from the lane.
     /// Outside lessons, markers too close to distinguish are merged and show a count.
-    fn turns(&self, row: Row, events: &[EventId]) -> Vec<(f64, MarkGroup)> {
+    fn grouped_by_instant(&self, row: Row, events: &[EventId]) -> Vec<(f64, MarkGroup)> {
         let scale = self.frame.mark_scale();
         let mut units: Vec<(f64, MarkGroup)> = Vec::new();
         let (rare, events): (Vec<EventId>, Vec<EventId>) =
@@ -167,7 +167,7 @@ impl PictureBuilder<'_> {
             let unit = self.unit(row, instant);
             let joins = |last: &MarkGroup| {
                 let is_near = if last.is_pile { x - last.x < 1.3 * PILE } else { x - last.x < NEAR * scale };
-                last.is_plain && unit.is_plain && is_near && !self.is_sparse()
+                last.is_mergeable && unit.is_mergeable && is_near && !self.is_sparse()
             };
             match units.last_mut() {
                 Some((_, last)) if joins(last) => {
@@ -206,7 +206,7 @@ impl PictureBuilder<'_> {
         let mut placed: Vec<(usize, MarkGroup)> = Vec::new();
         for unit in self.singles(row, events, levels) {
             let is_clear = |other: &MarkGroup| unit.x - other.x >= width(&unit).midpoint(width(other));
-            let takes = |level: usize, other: &MarkGroup| level + 1 >= levels && unit.is_plain && other.is_plain;
+            let takes = |level: usize, other: &MarkGroup| level + 1 >= levels && unit.is_mergeable && other.is_mergeable;
             let fits =
                 |&(level, &at): &(usize, &usize)| is_clear(&placed[at].1) || takes(level, &placed[at].1);
             match last.iter().enumerate().find(fits).map(|(level, &at)| (level, at)) {
@@ -236,14 +236,14 @@ impl PictureBuilder<'_> {
         let trace = self.source.trace;
         let mut units: Vec<MarkGroup> = events.chunks(1).map(|event| self.unit(row, event)).collect();
         let is_alike = |a: &MarkGroup, b: &MarkGroup| {
-            (a.x, a.is_plain, trace.kind(a.events[0])) == (b.x, b.is_plain, trace.kind(b.events[0]))
+            (a.x, a.is_mergeable, trace.kind(a.events[0])) == (b.x, b.is_mergeable, trace.kind(b.events[0]))
         };
         let mut all = Vec::new();
         for alike in units.chunk_by_mut(is_alike) {
             // Put events whose arrows point to the stacking side on top, so that no arrow runs through
             // another marker.
             alike.order_by_key(|unit| self.leads_outward(row, unit.events[0]));
-            let is_pile = alike[0].is_plain && alike.len() > levels;
+            let is_pile = alike[0].is_mergeable && alike.len() > levels;
             for some in alike.chunks(if is_pile { alike.len() } else { 1 }) {
                 all.push(MarkGroup {
                     events: some.iter().map(|unit| unit.events[0]).collect(),
@@ -275,13 +275,13 @@ impl PictureBuilder<'_> {
             return if is_one { reach::tone(relation) } else { Tone::Concurrent };
         }
         let message = events.iter().find_map(|&event| self.source.trace.message(event));
-        message.map_or(Tone::Concurrent, |message| self.conversation(message))
+        message.map_or(Tone::Concurrent, |message| self.conversation_tone(message))
     }
 
     fn lay_pile(&mut self, node: NodeId, events: &[EventId], at: Point, tone: Tone) {
         let (trace, count) = (self.source.trace, events.len());
         let (width, height) = (PILE.max(Font::Small.width(&count.to_string()) + 7.0), PILE);
-        let name = self.speak(|| {
+        let name = self.accessible_name(|| {
             let names =
                 events.iter().map(|&event| words::event(self.source, self.view, event, self.relation(event)));
             say!(
@@ -313,7 +313,7 @@ impl PictureBuilder<'_> {
         let is_failure = matches!(kind, EventKind::Crash | EventKind::Pause)
             && relation.is_none_or(|it| it == Relation::Concurrent);
         let at = Point::new(self.x(event), y);
-        let name = self.speak(|| words::event(self.source, self.view, event, relation));
+        let name = self.accessible_name(|| words::event(self.source, self.view, event, relation));
         self.picture.counts.events += 1;
         if !self.details.dimmed.contains(&event) {
             self.block(at, self.frame.mark_scale() * if is_rare(kind) { 9.0 } else { 5.5 });

@@ -2,8 +2,8 @@
 
 use lightcone_engine::base::NodeId;
 
-use super::lanes::short;
-use crate::draw::{NAME, turns_of_names};
+use super::lanes::shorten_name;
+use crate::draw::{NAME_ROW_HEIGHT, name_row_count};
 use crate::frame::Frame;
 use crate::look;
 use crate::overlays::{bands, question, spans::wires};
@@ -26,12 +26,12 @@ const MIN_STRIP_GAP: f64 = 11.0;
 const MIN_RULED_GAP: f64 = 28.0;
 const MIN_STRIP_OUTSIDE: f64 = 8.0;
 /// Distance between the lanes of one group, in pixels.
-pub(super) const CLOSE: f64 = 8.0;
+pub(super) const GROUPED_LANE_GAP: f64 = 8.0;
 /// Height of the footer that holds the legend and the axis name, in pixels.
 const FOOT: f64 = 18.0;
 /// Space between the current time and the node cards, in pixels. `BEHIND_CARDS` is the space after them.
 pub(super) const BEFORE_CARDS: f64 = 16.0;
-const BEHIND_CARDS: f64 = 10.0;
+const AFTER_CARDS: f64 = 10.0;
 /// Picture width in pixels below which full cards do not fit beside the lanes, and may be docked below them.
 const MAX_DOCKED_WIDTH: f64 = 500.0;
 /// Maximum number of lanes with full-size cards. Above this, cards without a log shrink to one line.
@@ -91,17 +91,17 @@ pub(super) fn measure(source: &Source<'_>, view: &View, staging: &Staging<'_>) -
         true => space_strip(&mut frame, &bands, view.below),
         false => space_lanes(&mut frame, &bands, (above, below), view.gap_most.max(MIN_GAP)),
     };
-    let name = |band: &Vec<NodeId>| Font::Bold.width(&short(&look::band_name(trace, band), trace.names()));
+    let name = |band: &Vec<NodeId>| Font::Bold.width(&shorten_name(&look::band_name(trace, band), trace.names()));
     let names: Vec<(f64, f64)> =
         (0..).zip(&bands).map(|(nth, band)| (frame.gap * f64::from(nth), name(band))).collect();
     frame.left = match is_vertical {
-        true => 20.0 + NAME * turns_of_names(&names) as f64,
+        true => 20.0 + NAME_ROW_HEIGHT * name_row_count(&names) as f64,
         false => (24.0 + names.iter().map(|name| name.1).fold(16.0, f64::max)).max(view.margin),
     };
     let card = card_size(&frame, &bands, staging).filter(|_| dock.is_none());
     let beside = match card {
         Some(card) if is_vertical => card.height + BEFORE_CARDS + 7.0,
-        Some(card) => card.width + BEFORE_CARDS + BEHIND_CARDS,
+        Some(card) => card.width + BEFORE_CARDS + AFTER_CARDS,
         // The glow of a starburst at the end of the axis needs this space.
         None if dock.is_some() => 28.0,
         None => 18.0,
@@ -110,12 +110,12 @@ pub(super) fn measure(source: &Source<'_>, view: &View, staging: &Staging<'_>) -
     frame.right = (width - behind - beside - wires - question_room(staging)).max(frame.left + 1.0);
     let (mut y, mut down) = (vec![None; trace.nodes()], first - view.scroll);
     for band in &bands {
-        for (place, node) in band.iter().enumerate() {
+        for (index, node) in band.iter().enumerate() {
             let is_vacant =
                 staging.seats.contains(node) && !view.lanes.is_empty() && !view.lanes.contains(node);
-            y[node.index()] = (!is_vacant).then_some(down + CLOSE * place as f64);
+            y[node.index()] = (!is_vacant).then_some(down + GROUPED_LANE_GAP * index as f64);
         }
-        down += frame.gap + CLOSE * (band.len() - 1) as f64;
+        down += frame.gap + GROUPED_LANE_GAP * (band.len() - 1) as f64;
     }
     Measures { frame, y, card, dock }
 }
@@ -129,11 +129,11 @@ pub(super) fn question_room(staging: &Staging<'_>) -> f64 {
 /// Spaces the lane groups evenly between the top and bottom margins. Returns the y coordinate of the first
 /// lane.
 fn space_lanes(frame: &mut Frame, bands: &[Vec<NodeId>], (above, below): (f64, f64), max_gap: f64) -> f64 {
-    let inside: f64 = bands.iter().map(|band| (band.len() - 1) as f64 * CLOSE).sum();
+    let inside: f64 = bands.iter().map(|band| (band.len() - 1) as f64 * GROUPED_LANE_GAP).sum();
     let (room, gaps) = (frame.height - above - below - inside, bands.len().saturating_sub(1) as f64);
     let share = (room / (gaps + 1.0)).min((room - 2.0 * MIN_OUTSIDE) / gaps.max(0.01));
-    let least = if frame.is_vertical && share >= MIN_VERTICAL_GAP { MIN_VERTICAL_GAP } else { MIN_GAP };
-    frame.gap = share.clamp(least, max_gap);
+    let min = if frame.is_vertical && share >= MIN_VERTICAL_GAP { MIN_VERTICAL_GAP } else { MIN_GAP };
+    frame.gap = share.clamp(min, max_gap);
     let outside = (frame.gap / 2.0).max(MIN_OUTSIDE);
     (frame.top, frame.bottom) = (above + outside, frame.height - below - outside);
     let lanes = frame.gap * gaps + inside;
@@ -144,7 +144,7 @@ fn space_lanes(frame: &mut Frame, bands: &[Vec<NodeId>], (above, below): (f64, f
 /// Fits the lanes of a compact strip into its height, below a ruler if there is space for one. Returns the y
 /// coordinate of the first lane.
 fn space_strip(frame: &mut Frame, bands: &[Vec<NodeId>], below: f64) -> f64 {
-    let inside: f64 = bands.iter().map(|band| (band.len() - 1) as f64 * CLOSE).sum();
+    let inside: f64 = bands.iter().map(|band| (band.len() - 1) as f64 * GROUPED_LANE_GAP).sum();
     let (count, room) = (bands.len().max(1) as f64, frame.height - below - inside);
     let has_ruler = room - frame.ruler_room() >= MIN_RULED_GAP * count;
     let above = if has_ruler { frame.ruler_room() } else { 0.0 };

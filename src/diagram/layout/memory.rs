@@ -1,6 +1,6 @@
 //! Remembers label positions between frames, so that labels do not jump while a run plays.
 
-use super::laid;
+use super::stage_keeping_labels;
 use crate::hit::Hit;
 use crate::shape::{Point, Rect};
 use crate::source::Source;
@@ -41,10 +41,10 @@ impl LabelMemory {
     ) -> Stage {
         let key = [view.width, view.height, view.present(source.trace.now()).0 as f64];
         let mut keeps = is_moving || self.was_moving || self.kept == Some(key);
-        let mut stage = laid(source, view, staging, if keeps { &self.seats } else { &[] }, is_moving);
-        if keeps && !is_moving && blemishes(&stage) > 0 {
-            let fresh = laid(source, view, staging, &[], false);
-            if blemishes(&fresh) < blemishes(&stage) {
+        let mut stage = stage_keeping_labels(source, view, staging, if keeps { &self.seats } else { &[] }, is_moving);
+        if keeps && !is_moving && label_penalty(&stage) > 0 {
+            let fresh = stage_keeping_labels(source, view, staging, &[], false);
+            if label_penalty(&fresh) < label_penalty(&stage) {
                 (stage, keeps) = (fresh, false);
             }
         }
@@ -54,6 +54,6 @@ impl LabelMemory {
     }
 }
 
-fn blemishes(Stage { picture, details, .. }: &Stage) -> usize {
+fn label_penalty(Stage { picture, details, .. }: &Stage) -> usize {
     8 * details.misplaced + 3 * (picture.counts.unsaid + picture.counts.unstamped) + picture.leaders.len()
 }

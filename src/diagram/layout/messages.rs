@@ -26,7 +26,7 @@ const MAX_STUBS: usize = 60;
 /// Maximum number of in-flight messages that are drawn even though sampling skipped them.
 const MAX_FLIGHTS: usize = 100;
 /// Distance between an arrow's tip and the centre of its receive marker, in pixels.
-const KEEP: f64 = 8.0;
+const TIP_GAP: f64 = 8.0;
 /// Maximum length of the stub arrow for a message whose other end is hidden, in pixels.
 const STUB: f64 = 64.0;
 /// Extent of an arrow to or from outside the system, in pixels along (`x`) and across (`y`) the lanes.
@@ -204,7 +204,7 @@ impl PictureBuilder<'_> {
                 self.lay_course(course(ArrowKind::Outside, self.outside(received, to, -1.0), to));
             }
             (None, Some(to)) => {
-                let away = self.away(trace.sender(message), to, -STUB);
+                let away = self.stub_end(trace.sender(message), to, -STUB);
                 let kind = if is_forged { kind } else { ArrowKind::Stub };
                 self.lay_course(course(kind, away, to));
             }
@@ -222,14 +222,14 @@ impl PictureBuilder<'_> {
         let Some(from) = self.point(sent) else { return };
         let (to, kind) = match self.source.trace.is_with_outside(sent) {
             true => (self.outside(sent, from, 1.0), ArrowKind::Outside),
-            false => (self.away(self.source.trace.receiver(message), from, STUB), ArrowKind::Stub),
+            false => (self.stub_end(self.source.trace.receiver(message), from, STUB), ArrowKind::Stub),
         };
         self.lay_course(Course { message, copy: 0, kind, sent: Some(sent), received: None, from, to });
     }
 
     /// Returns the free end of a stub arrow, on the side of the lane where the lane of `other` is or would
     /// be.
-    fn away(&self, other: lightcone_engine::base::NodeId, from: Point, by: f64) -> Point {
+    fn stub_end(&self, other: lightcone_engine::base::NodeId, from: Point, by: f64) -> Point {
         let is_above = match self.y(other) {
             Some(y) => y < from.y,
             None => (other.index() as f64) < self.rows.iter().filter(|row| row.y < from.y).count() as f64,
@@ -272,11 +272,11 @@ impl PictureBuilder<'_> {
             }
         };
         // Use a minimum length, so that the chip is clear of the send event from the start.
-        let least = (26.0 / (y - from.y).abs()).min(0.3);
+        let min = (26.0 / (y - from.y).abs()).min(0.3);
         let (kind, share) = match (lost, packet.held_by) {
-            (Some(_), _) => (ArrowKind::Lost, 1.0 - least),
-            (_, Some(_)) => (ArrowKind::InFlight, least),
-            _ => (ArrowKind::InFlight, (gone * ahead).clamp(least, 0.94)),
+            (Some(_), _) => (ArrowKind::Lost, 1.0 - min),
+            (_, Some(_)) => (ArrowKind::InFlight, min),
+            _ => (ArrowKind::InFlight, (gone * ahead).clamp(min, 0.94)),
         };
         let to = Point::new(x.max(from.x), from.y + (y - from.y) * share);
         let (message, copy) = (packet.message, packet.name.copy);
@@ -312,9 +312,9 @@ impl PictureBuilder<'_> {
         let length = from.distance(to);
         if via.is_none() && length > 0.0 {
             let (start, end) = match course.kind {
-                ArrowKind::Arrived | ArrowKind::Corrupted | ArrowKind::Injected => (0.0, KEEP),
-                ArrowKind::Through => (0.0, KEEP),
-                ArrowKind::Stub | ArrowKind::Outside if course.received.is_some() => (0.0, KEEP),
+                ArrowKind::Arrived | ArrowKind::Corrupted | ArrowKind::Injected => (0.0, TIP_GAP),
+                ArrowKind::Through => (0.0, TIP_GAP),
+                ArrowKind::Stub | ArrowKind::Outside if course.received.is_some() => (0.0, TIP_GAP),
                 ArrowKind::Stub
                 | ArrowKind::Outside
                 | ArrowKind::InFlight
@@ -326,8 +326,8 @@ impl PictureBuilder<'_> {
         }
         // An arrow to or from outside may extend past the lanes' ends, provided that its event is visible.
         let event = if course.received.is_some() { course.to } else { course.from };
-        let is_whole = course.kind == ArrowKind::Outside && self.cut(event, event).is_some();
-        let cut = if is_whole { Some((from, to, true)) } else { self.cut(from, to) };
+        let is_whole = course.kind == ArrowKind::Outside && self.clip(event, event).is_some();
+        let cut = if is_whole { Some((from, to, true)) } else { self.clip(from, to) };
         let Some((from, to, has_tip)) = cut else { return };
         let trace = self.source.trace;
         let is_selected = self.view.selection == Selection::Message(course.message);
@@ -348,7 +348,7 @@ impl PictureBuilder<'_> {
         self.details
             .overheard
             .extend(course.received.filter(|&event| trace.node(event) != trace.receiver(course.message)));
-        let name = self.message_name(course.message, &self.became(&course));
+        let name = self.message_name(course.message, &self.describe_outcome(&course));
         debug_assert!(course.message.index() < trace.messages());
         self.picture.arrows.push(Arrow {
             message: course.message,
@@ -377,18 +377,18 @@ impl PictureBuilder<'_> {
             (_, Some(Relation::Before | Relation::Same)) => Tone::Past,
             (Some(Relation::After | Relation::Same), _) => Tone::Future,
             _ if self.reach().is_some() => Tone::Concurrent,
-            _ => self.conversation(course.message),
+            _ => self.conversation_tone(course.message),
         }
     }
 
     /// Returns a message's colour, chosen by its content, its label's number, or else the requesting node.
-    pub(crate) fn conversation(&self, message: MessageId) -> Tone {
-        let is_attack = self.staging.engine.is_some_and(|engine| words::is_of_attacker(engine, message));
+    pub(crate) fn conversation_tone(&self, message: MessageId) -> Tone {
+        let is_attack = self.staging.engine.is_some_and(|engine| words::is_from_attacker(engine, message));
         chip::tone(self.source.trace, message, self.items.get(&message), is_attack)
     }
 
     /// Describes the outcome of a message copy, such as received or lost.
-    fn became(&self, course: &Course) -> String {
+    fn describe_outcome(&self, course: &Course) -> String {
         let trace = self.source.trace;
         let copy = if course.copy > 0 {
             format!("{} ", say!("arrow.of-copy", copy = course.copy))
@@ -427,7 +427,7 @@ impl PictureBuilder<'_> {
 
     /// Clips a line segment to the picture (Liang and Barsky 1984). Returns the visible segment and whether
     /// it includes the original end point.
-    fn cut(&self, from: Point, to: Point) -> Option<(Point, Point, bool)> {
+    fn clip(&self, from: Point, to: Point) -> Option<(Point, Point, bool)> {
         let frame = &self.frame;
         let (low, high) = (
             Point::new(frame.left - 10.0, (frame.ruler() - 12.0).max(5.0)),

@@ -4,7 +4,7 @@
 use super::PictureBuilder;
 use crate::hit::Hit;
 use crate::picture::ArrowKind;
-use crate::place::{FLAW, Obstacle};
+use crate::place::{MISLEADING_COST, Obstacle};
 use crate::shape::{Point, Rect, Shape};
 
 /// Maximum number of arrows that labels try to avoid, as `(default, in a lesson)`. Lessons have few labels
@@ -22,13 +22,13 @@ const FUSE: f64 = 25.0;
 
 impl PictureBuilder<'_> {
     /// Returns whether there are few enough arrows for labels to avoid them.
-    pub(crate) fn minds_arrows(&self) -> bool {
+    pub(crate) fn labels_avoid_arrows(&self) -> bool {
         self.picture.arrows.len() <= if self.is_sparse() { MAX_ARROWS.1 } else { MAX_ARROWS.0 }
     }
 
     /// Registers the obstacles that labels should avoid. Must be called after the arrows are laid out.
     pub(super) fn add_obstacles(&mut self) {
-        let (frame, minds_arrows) = (self.frame, self.minds_arrows());
+        let (frame, minds_arrows) = (self.frame, self.labels_avoid_arrows());
         for arrow in &self.picture.arrows {
             let (hit, is_hairline) =
                 (Hit::Message(arrow.message, arrow.copy), self.details.hairlines.contains(&arrow.message));
@@ -73,8 +73,8 @@ impl PictureBuilder<'_> {
                 _ => {}
             }
         }
-        for seat in self.held {
-            self.field.add(Obstacle::Area(seat.area, FLAW, Some(seat.owner)));
+        for seat in self.previous_labels {
+            self.field.add(Obstacle::Area(seat.area, MISLEADING_COST, Some(seat.owner)));
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Draws the causal past and future of the selected event as shaded areas that avoid the concurrent events.
 
-use super::draw::END;
+use super::draw::END_MARGIN;
 use super::{Layout, EventDiagram};
 use crate::shape::{Figure, Point};
 use crate::theme::Tone;
@@ -22,7 +22,7 @@ impl EventDiagram {
 impl Layout {
     pub(super) fn cones(&self) -> Vec<Figure> {
         let Some(cones) = &self.figure.cones else { return Vec::new() };
-        let (dots, ends) = (&self.figure.events, (self.start, self.length - END));
+        let (dots, ends) = (&self.figure.events, (self.start, self.length - END_MARGIN));
         let place = |event: usize| (dots[event].lane, self.axis.pixel(dots[event].at));
         let cone = |tone: Tone, edge: f64, events: &[usize]| {
             let mut limits = vec![f64::MAX; self.lanes.count];

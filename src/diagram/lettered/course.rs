@@ -39,14 +39,14 @@ impl Layout {
     /// improves the clearance.
     fn detour(&self, plain @ [tail, _, head]: [Point; 3], passed: &[usize]) -> Option<Point> {
         let gap = |course: [Point; 3], event: usize| {
-            distance_to_path(self.dot(event), &course) - self.reach(End::Event(event))
+            distance_to_path(self.dot(event), &course) - self.end_radius(End::Event(event))
         };
         let least_gap = |course| passed.iter().map(|&event| gap(course, event)).fold(2.0 * MIN_GAP, f64::min);
         let (way, [first, last]) = (tail.direction(head), [tail, head].map(|end| self.lanes.turn(end).x));
         let mut best = (None, least_gap(plain));
         for &event in passed.iter().filter(|&&event| gap(plain, event) < MIN_GAP) {
             for detour in DETOURS {
-                let away = detour + self.reach(End::Event(event)).copysign(detour);
+                let away = detour + self.end_radius(End::Event(event)).copysign(detour);
                 let bend = self.lanes.turn(self.dot(event).moved(-way.y * away, way.x * away));
                 // No part of an arrow may point backwards in time.
                 let bend = self.lanes.at(bend.x.max(first).min(last), bend.y);

@@ -6,11 +6,11 @@ use super::layout::CLEARANCE;
 use super::{Arrow, CutLine, End, Layout, Span, Target, lane_tone};
 use crate::lanes;
 use crate::shape::{Anchor, Drawing, Figure, Font, Point, Rect, Shape, Style};
-use crate::stage::chip::{self, centred, written};
+use crate::stage::chip::{self, centred, text_shape};
 use crate::theme::{Colour, Tone};
 
 /// Margin between the end of the lanes and the edge of the diagram, in pixels.
-pub(super) const END: f64 = 12.0;
+pub(super) const END_MARGIN: f64 = 12.0;
 /// The length of an arrow's head, in pixels.
 pub(super) const HEAD: f64 = 15.0;
 
@@ -26,7 +26,7 @@ impl Layout {
             lanes().map(|lane| self.lane(lane)).collect(),
             figure.cuts.iter().map(|cut| self.cut(cut)).collect(),
             self.drawn_arrows().map(|(arrow, course)| self.arrow(arrow, course)).collect(),
-            self.ties(),
+            self.leader_lines(),
             self.drawn_events().filter_map(|event| self.stamp(event)).collect(),
             labels
                 .map(|label| chip::figure(&label.text, label.font, label.tone, label.rect.middle()))
@@ -53,7 +53,7 @@ impl Layout {
     /// Draws a lane. The line is dotted while the node is down, so that outages are also visible in black and
     /// white.
     fn lane(&self, lane: usize) -> Figure {
-        let (mut from, end) = (self.start, self.length - END);
+        let (mut from, end) = (self.start, self.length - END_MARGIN);
         let mut figure = self.lanes.axis(lane, (from, end));
         let outages = Vec::from_iter(self.figure.outages(lane).map(|span| self.extent(span)));
         if !outages.is_empty() {
@@ -74,17 +74,17 @@ impl Layout {
 
     fn lane_name(&self, lane: usize) -> Figure {
         let (rect, font, tone) = (self.head(lane), self.head_font(lane), lane_tone(lane));
-        let name = font.cut(&self.figure.lanes[lane], rect.width - 6.0);
+        let name = font.truncate(&self.figure.lanes[lane], rect.width - 6.0);
         let shapes = vec![
             (centred(rect.middle(), rect.width, rect.height, rect.height / 2.0), chip::filled(tone)),
-            written(&name, font, Tone::Stage(Colour::OnFill), rect.middle(), Anchor::Middle),
+            text_shape(&name, font, Tone::Stage(Colour::OnFill), rect.middle(), Anchor::Middle),
         ];
         Figure { shapes, ..Figure::new("lane-name", "", tone) }
     }
 
     /// Returns the start and end of a span along the time axis, in pixels.
     fn extent(&self, span: &Span) -> (f64, f64) {
-        let end = if span.is_open { self.length - END } else { self.axis.pixel(span.columns.1) };
+        let end = if span.is_open { self.length - END_MARGIN } else { self.axis.pixel(span.columns.1) };
         (self.axis.pixel(span.columns.0), end)
     }
 
@@ -95,7 +95,7 @@ impl Layout {
     }
 
     fn event(&self, event: usize) -> Figure {
-        let (dot, at, radius) = (&self.figure.events[event], self.dot(event), self.reach(End::Event(event)));
+        let (dot, at, radius) = (&self.figure.events[event], self.dot(event), self.end_radius(End::Event(event)));
         let (style, ink) = match dot.tone {
             tone if self.figure.is_concurrent(event) => {
                 let style =
@@ -111,12 +111,12 @@ impl Layout {
         figure.shapes.extend(dot.ring.map(ring));
         figure
             .shapes
-            .extend(self.name_font(event).map(|font| written(&dot.name, font, ink, at, Anchor::Middle)));
+            .extend(self.name_font(event).map(|font| text_shape(&dot.name, font, ink, at, Anchor::Middle)));
         figure.named(self.figure.describe(Target::Event(event)), None)
     }
 
     /// Draws the leader lines that connect timestamps and displaced labels to what they describe.
-    fn ties(&self) -> Vec<Figure> {
+    fn leader_lines(&self) -> Vec<Figure> {
         let tie = |at: Point, rect: Rect, style: Style| {
             Figure::new("tie", "", Tone::Dim).with(Shape::Line(at, rect.nearest(at)), style)
         };
@@ -146,7 +146,7 @@ impl Layout {
             let shape = centred(rect.middle(), rect.width, rect.height, 4.0);
             frames.extend(cell.tone.map(|tone| (shape.clone(), Style::line(tone, 3.0))));
             figure.shapes.push((shape, Style::fill(fill).edged(Tone::Lane, 1.0).faint(opacity)));
-            figure.shapes.push(written(&cell.text, font, ink, rect.middle(), Anchor::Middle));
+            figure.shapes.push(text_shape(&cell.text, font, ink, rect.middle(), Anchor::Middle));
         }
         figure.shapes.extend(frames);
         Some(figure)
@@ -163,7 +163,7 @@ impl Layout {
             figure.shapes.push((path(lanes::before_end(course, 10.0)), line));
             figure.shapes.extend(lanes::cross(end, 9.0, Style::line(arrow.tone, 4.5)));
         } else {
-            figure.shapes.extend(lanes::arrow(course, self.reach(arrow.to) + 1.0, HEAD, line));
+            figure.shapes.extend(lanes::arrow(course, self.end_radius(arrow.to) + 1.0, HEAD, line));
         }
         figure
     }

@@ -57,7 +57,7 @@ impl Layout {
         obstacles.lines.extend_from_within(..);
         let lane = |lane: usize| (self.lanes.on(lane, 0.0), self.lanes.on(lane, self.length));
         obstacles.lines.extend((0..self.lanes.count).map(lane));
-        self.labels = self.words(&events, &mut obstacles);
+        self.labels = self.text_labels(&events, &mut obstacles);
         (self.cut_handles, self.arrow_handles) = (cut_handles, self.arrow_handles(&obstacles));
         self.length = if self.is_vertical { obstacles.size.1 } else { obstacles.size.0 };
     }
@@ -67,7 +67,7 @@ impl Layout {
         if arrow.lost_to.is_some() {
             return Rect::around(end, (22.0, 22.0));
         }
-        let (tip, back) = (before_end(course, self.reach(arrow.to) + 1.0), end.direction(middle));
+        let (tip, back) = (before_end(course, self.end_radius(arrow.to) + 1.0), end.direction(middle));
         // Computes the box's start and size in one dimension.
         let stretch = |tip: f64, back: f64, wing: f64| {
             let (base, wing) = (tip + HEAD * back, 0.45 * HEAD * wing.abs());
@@ -103,10 +103,10 @@ impl Layout {
         let mut handles = Vec::new();
         for arrow in self.figure.arrows.iter().filter(|arrow| arrow.is_selected && self.figure.has_grid) {
             let [tail, middle, head] = self.course(arrow);
-            for (end, most) in [(tail, 0.8), (head, 1.0)] {
+            for (end, max) in [(tail, 0.8), (head, 1.0)] {
                 let shares = (0..20).map(|step| f64::from(30 + 6 * step) / end.distance(middle).max(1.0));
                 let mut places =
-                    shares.take_while(|share| *share <= most).map(|share| end.toward(middle, share));
+                    shares.take_while(|share| *share <= max).map(|share| end.toward(middle, share));
                 let free = places.find(|at| obstacles.is_free(Rect::around(*at, (16.0, 16.0))));
                 handles.extend(free.map(|at| (at, arrow.tone)));
             }
@@ -180,14 +180,14 @@ impl Layout {
         self.stamps = stamps;
     }
 
-    fn words(&self, events: &[usize], obstacles: &mut Obstacles) -> Vec<Label> {
+    fn text_labels(&self, events: &[usize], obstacles: &mut Obstacles) -> Vec<Label> {
         let mut labels = Vec::new();
         let mut place =
             |text: &str, font: Font, tone: Tone, anchor: Point, usual: &dyn Fn((f64, f64)) -> Vec<Rect>| {
                 if text.is_empty() {
                     return;
                 }
-                let text = font.cut(text, self.size().0 - 24.0);
+                let text = font.truncate(text, self.size().0 - 24.0);
                 let size = font.extent(&text);
                 let usual =
                     obstacles.best(usual(size).into_iter().map(|rect| obstacles.inside(rect)).collect());

@@ -11,7 +11,7 @@ use crate::shape::{Font, Point, Rect};
 use crate::theme::Tone;
 
 /// Minimum viewport width for the horizontal layout, in pixels. In a narrower viewport, time runs downwards.
-const MIN_ACROSS: f64 = 560.0;
+const MIN_HORIZONTAL_WIDTH: f64 = 560.0;
 /// Number of empty columns after the last event on an editing grid.
 const FREE_COLUMNS: f64 = 4.0;
 /// Number of grid columns that fill a wide viewport.
@@ -41,7 +41,7 @@ pub struct Viewport {
 impl Viewport {
     /// Creates a viewport of the given size. Time runs downwards if the viewport is narrow.
     pub fn new(width: f64, height: f64) -> Self {
-        Self { size: (width, height), is_vertical: width < MIN_ACROSS, scroll: None, axis: None }
+        Self { size: (width, height), is_vertical: width < MIN_HORIZONTAL_WIDTH, scroll: None, axis: None }
     }
 }
 
@@ -83,7 +83,7 @@ impl EventDiagram {
     /// Lays out the diagram for a viewport.
     pub fn lay_out(self, viewport: &Viewport) -> Layout {
         let (is_vertical, (width, height)) = (viewport.is_vertical, viewport.size);
-        let lanes = Lanes { is_upright: is_vertical, count: self.lanes.len(), ..Lanes::default() };
+        let lanes = Lanes { is_vertical, count: self.lanes.len(), ..Lanes::default() };
         let mut layout =
             Layout { figure: self, is_vertical, lanes, room: viewport.size, ..Layout::default() };
         let spacing = if is_vertical { layout.place_lanes_down(width) } else { layout.place_lanes(height) };
@@ -120,8 +120,8 @@ impl Layout {
         self.radius = if is_roomy { 17.0 } else { 14.0 };
         let side = if is_roomy && cells <= 3.0 { 32.0 } else { 25.0 };
         self.cell = (self.cell_width(side), side + 2.0);
-        let least = if cells > 0.0 { 2.0 * (self.radius + self.cell.1 + 2.0 * CLEARANCE) } else { 76.0 };
-        self.lanes.gap = (height / lanes).clamp(least, 230.0);
+        let min = if cells > 0.0 { 2.0 * (self.radius + self.cell.1 + 2.0 * CLEARANCE) } else { 76.0 };
+        self.lanes.gap = (height / lanes).clamp(min, 230.0);
         self.lanes.breadth = height.max(lanes * self.lanes.gap);
         self.lanes.first = (self.lanes.breadth - (lanes - 1.0) * self.lanes.gap) / 2.0;
         self.start =
@@ -164,8 +164,8 @@ impl Layout {
     /// Returns a cut's minimum distances from the preceding and following events. A cut with handles also
     /// leaves space for a timestamp and an arrowhead.
     fn clearances(&self, cut: &CutLine) -> (f64, f64) {
-        let least = self.radius + 10.0;
-        if cut.has_handles { (least + self.stamp_on_lane(), least + HEAD + 2.0) } else { (least, least) }
+        let min = self.radius + 10.0;
+        if cut.has_handles { (min + self.stamp_on_lane(), min + HEAD + 2.0) } else { (min, min) }
     }
 
     /// Returns the last column reached by any event, arrow or span.
@@ -239,7 +239,7 @@ impl Layout {
     }
 
     /// Returns the radius of the dot at an arrow's endpoint, or 0 if the endpoint is not an event.
-    pub(super) fn reach(&self, end: End) -> f64 {
+    pub(super) fn end_radius(&self, end: End) -> f64 {
         match end {
             End::Event(event) if self.name_font(event).is_some() => self.radius,
             End::Event(_) => 0.6 * self.radius,

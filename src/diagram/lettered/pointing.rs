@@ -2,7 +2,7 @@
 
 use lightcone_words::say;
 
-use super::draw::END;
+use super::draw::END_MARGIN;
 use super::{Arrow, CutLine, End, Layout, EventDiagram, Position};
 use crate::shape::{Point, Rect};
 
@@ -110,7 +110,7 @@ impl Layout {
     /// Returns the drawn columns that have a grid tick. There are none without an editing grid.
     pub(super) fn grid(&self) -> impl Iterator<Item = f64> + use<> {
         let first = self.axis.column(self.drawn.0).ceil() as u32;
-        let end = self.axis.column(self.drawn.1.min(self.length - END - self.radius)) as u32 + 1;
+        let end = self.axis.column(self.drawn.1.min(self.length - END_MARGIN - self.radius)) as u32 + 1;
         (first..if self.figure.has_grid { end } else { 0 }).map(f64::from)
     }
 

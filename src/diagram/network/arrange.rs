@@ -17,7 +17,7 @@ const MAX_SHIFT: f64 = 0.2;
 /// One candidate set of sizes for cards, icons and gaps.
 #[derive(Clone, Copy)]
 struct Scale {
-    is_upright: bool,
+    is_vertical: bool,
     /// The width and height available to a card, in pixels.
     card: (f64, f64),
     /// The side length of an icon, in pixels.
@@ -28,14 +28,14 @@ struct Scale {
 
 /// The candidate sizes, from largest to smallest.
 const SCALES: [Scale; 8] = [
-    Scale { is_upright: false, card: (260.0, 140.0), icon: 48.0, gap: 90.0 },
-    Scale { is_upright: false, card: (240.0, 140.0), icon: 44.0, gap: 60.0 },
-    Scale { is_upright: false, card: (200.0, 125.0), icon: 40.0, gap: 56.0 },
-    Scale { is_upright: true, card: (150.0, 145.0), icon: 36.0, gap: 44.0 },
-    Scale { is_upright: true, card: (112.0, 160.0), icon: 32.0, gap: 32.0 },
-    Scale { is_upright: true, card: (84.0, 123.0), icon: 28.0, gap: 22.0 },
-    Scale { is_upright: false, card: (120.0, 30.0), icon: 24.0, gap: 16.0 },
-    Scale { is_upright: true, card: (34.0, 34.0), icon: 20.0, gap: 4.0 },
+    Scale { is_vertical: false, card: (260.0, 140.0), icon: 48.0, gap: 90.0 },
+    Scale { is_vertical: false, card: (240.0, 140.0), icon: 44.0, gap: 60.0 },
+    Scale { is_vertical: false, card: (200.0, 125.0), icon: 40.0, gap: 56.0 },
+    Scale { is_vertical: true, card: (150.0, 145.0), icon: 36.0, gap: 44.0 },
+    Scale { is_vertical: true, card: (112.0, 160.0), icon: 32.0, gap: 32.0 },
+    Scale { is_vertical: true, card: (84.0, 123.0), icon: 28.0, gap: 22.0 },
+    Scale { is_vertical: false, card: (120.0, 30.0), icon: 24.0, gap: 16.0 },
+    Scale { is_vertical: true, card: (34.0, 34.0), icon: 20.0, gap: 4.0 },
 ];
 
 /// The positions and sizes of all nodes.
@@ -64,12 +64,12 @@ pub(super) fn arrange(
     let mut arranged = Arrangement::default();
     let leaves_a_map = |scale: &&Scale| !is_map || scale.card.0 <= (0.3 * room.0).max(112.0);
     for scale in SCALES.iter().filter(leaves_a_map) {
-        let size = |rows: &Option<usize>| rows.map(|rows| card::size(rows, scale.is_upright, scale.card));
+        let size = |rows: &Option<usize>| rows.map(|rows| card::size(rows, scale.is_vertical, scale.card));
         arranged.cards = rows.iter().map(size).collect();
         arranged.icon = if is_map { (room.0 / 32.0).clamp(16.0, 32.0) } else { scale.icon };
         let extents = (0..rows.len()).map(|node| arranged.extent(node));
         let (width, height) =
-            extents.fold((0.0_f64, 0.0_f64), |most, it| (most.0.max(it.0), most.1.max(it.1)));
+            extents.fold((0.0_f64, 0.0_f64), |max, it| (max.0.max(it.0), max.1.max(it.1)));
         arranged.margin = (width / 2.0 + EDGE, height / 2.0 + EDGE);
         let own = place(arranged.margin);
         arranged.points.clone_from(&own);

@@ -84,13 +84,13 @@ fn loss(at: Point) -> Figure {
 fn label(label: &Label) -> Figure {
     let width = label.font.extent(&label.text).0;
     let middle =
-        Point::new(label.anchor.start(label.at.x, width) + width / 2.0, label.at.y - label.font.drop());
+        Point::new(label.anchor.start(label.at.x, width) + width / 2.0, label.at.y - label.font.baseline_offset());
     chip::figure(&label.text, label.font, label.tone, middle)
 }
 
 /// Returns the dash pattern for the agency with the given index.
-fn dashes(place: u8) -> &'static [f64] {
-    DASH_AGENCIES[usize::from(place) % DASH_AGENCIES.len()]
+fn dashes(index: u8) -> &'static [f64] {
+    DASH_AGENCIES[usize::from(index) % DASH_AGENCIES.len()]
 }
 
 fn agency(mark: &AgencyMark) -> Figure {

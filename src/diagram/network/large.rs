@@ -27,7 +27,7 @@ use lightcone_engine::base::{Duration, MessageId, NodeId, TrueTime};
 use lightcone_engine::sim::{Engine, Icon, NodeCard};
 
 pub use self::glyphs::Glyph;
-pub(crate) use self::glyphs::{coins, inked, snail};
+pub(crate) use self::glyphs::{coins, outlined_fill, snail};
 pub(crate) use self::pipe::Pipe;
 use super::{NetworkState, NetworkBuilder, World, WorldView};
 use crate::shape::{Figure, Font};
@@ -39,15 +39,15 @@ pub struct Decorations<'a> {
     /// The time to draw, which lies between the engine's last turn and its next.
     pub now: TrueTime,
     /// Extra time added to each message's animation, so that a message with no latency is still visible.
-    pub crossing: Duration,
+    pub extra_flight_time: Duration,
     /// The icon of each of the scene's nodes.
     pub icons: &'a [Icon],
     /// The facial expression of icons that depict people: negative is sad, positive is happy.
     pub mood: i8,
     /// A callback that returns a message's appearance.
-    pub cargo: &'a dyn Fn(MessageId) -> Option<MessageStyle>,
+    pub style: &'a dyn Fn(MessageId) -> Option<MessageStyle>,
     /// The node whose link is the bottleneck while bandwidth is finite.
-    pub narrow_at: NodeId,
+    pub bottleneck_node: NodeId,
     /// The node that changes its address.
     pub mover: Option<Mover>,
     /// The node that uses a different data format, if any.
@@ -100,7 +100,7 @@ pub struct Mover {
     /// The node that moves.
     pub node: NodeId,
     /// The node's actual position, from -1 (upper) to 1 (lower).
-    pub place: f64,
+    pub position: f64,
     /// The position at which the node's neighbours believe it to be, from -1 (upper) to 1 (lower).
     pub believed: f64,
 }
@@ -142,18 +142,18 @@ pub(super) struct Layers {
 }
 
 /// Lays out the World view of a run with scene-specific decorations. The nodes show no state rows.
-pub fn dressed(engine: &Engine, view: &WorldView, dressing: &Decorations<'_>) -> World {
+pub fn decorated(engine: &Engine, view: &WorldView, decorations: &Decorations<'_>) -> World {
     let card = |node: NodeId| {
         let mut card = NodeCard::named(node, engine.trace().shown_name(node));
-        card.icon = dressing.icons.get(node.index()).copied().unwrap_or(Icon::Attacker);
+        card.icon = decorations.icons.get(node.index()).copied().unwrap_or(Icon::Attacker);
         card.status = engine.status(node);
         let mut view = CardView::of(card, &[]);
-        view.mood = dressing.mood;
+        view.mood = decorations.mood;
         view
     };
     let cards = NodeId::first(engine.trace().nodes()).map(card).collect();
     let staging = Staging { cards, engine: Some(engine), ..Staging::default() };
-    super::lay_out(&NetworkState::of(engine).source(engine), view, &staging, Some(dressing))
+    super::lay_out(&NetworkState::of(engine).source(engine), view, &staging, Some(decorations))
 }
 
 impl NetworkBuilder<'_> {
@@ -166,7 +166,7 @@ impl NetworkBuilder<'_> {
         if self.is_outside() {
             self.lay_traffic();
         }
-        if self.dressing.is_some() {
+        if self.decorations.is_some() {
             self.lay_popups();
             self.keep_legible();
         }

@@ -9,7 +9,7 @@ use lightcone_engine::base::{Duration, LinkId};
 use lightcone_engine::sim::{FateUnit, Gauge};
 use lightcone_words::{say, translate};
 
-use super::parts::around;
+use super::parts::padded_hull;
 use super::{Agency, AgencyMark, GaugeMark, LinkLine, LinkState, NetworkBuilder};
 use crate::shape::{Anchor, Font, Point};
 use crate::theme::Tone;
@@ -20,7 +20,7 @@ const ALONG: f64 = 0.1;
 /// Distance between a gauge and its link, in pixels.
 const ASIDE: f64 = 26.0;
 /// Padding between an agency's nodes and its outline, in pixels.
-const REACH: f64 = 9.0;
+const OUTLINE_PADDING: f64 = 9.0;
 /// Maximum fill level of a gauge.
 const MAX_LEVEL: u8 = 4;
 
@@ -44,7 +44,7 @@ impl NetworkBuilder<'_> {
         let Some(link) = self.source.topology.links.get(id.index()).copied() else { return };
         let (a, b) = (self.plan.point(link.from), self.plan.point(link.to));
         let on_line = self.plan.along(link.from, link.to, if self.plan.is_large() { 0.35 } else { ALONG });
-        let aside = ASIDE + self.details.pipes.first().map_or(0.0, |pipe| pipe.half);
+        let aside = ASIDE + self.details.pipes.first().map_or(0.0, |pipe| pipe.half_width);
         let length = a.distance(b).max(1.0);
         let at =
             Point::new(on_line.x - (b.y - a.y) / length * aside, on_line.y + (b.x - a.x) / length * aside);
@@ -62,7 +62,7 @@ impl NetworkBuilder<'_> {
         if let Some(line) = self.picture.links.iter_mut().find(is_it) {
             line.name += &format!(", {says}");
         }
-        self.put(at, gauge, &amount, says);
+        self.add_gauge(at, gauge, &amount, says);
     }
 
     /// Lays out the gauge for a backlog at a node.
@@ -80,10 +80,10 @@ impl NetworkBuilder<'_> {
         mark.name += &say!("topology.queue-there", amount);
         let at = Point::new(mark.at.x, mark.at.y + self.plan.extent(gauge.node).1 / 2.0 + 16.0);
         let says = say!("topology.queue-at", amount, node = self.source.trace.shown_name(gauge.node));
-        self.put(at, gauge, &amount, says);
+        self.add_gauge(at, gauge, &amount, says);
     }
 
-    fn put(&mut self, at: Point, gauge: &Gauge, amount: &str, name: String) {
+    fn add_gauge(&mut self, at: Point, gauge: &Gauge, amount: &str, name: String) {
         // A hidden map has zero size, so the lower bound may exceed the upper and `clamp` would panic.
         let inside = |at: f64, from: f64, size: f64| at.min(size - from).max(from);
         let at = Point::new(inside(at.x, 10.0, self.view.width), inside(at.y, 12.0, self.view.height));
@@ -130,28 +130,28 @@ impl NetworkBuilder<'_> {
     /// Lays out the outlines or rings that show which agency owns each node.
     pub(super) fn lay_agencies(&mut self) {
         let agencies = self.source.agencies;
-        for (place, agency) in agencies.iter().enumerate() {
+        for (index, agency) in agencies.iter().enumerate() {
             for &node in &agency.nodes {
                 if let Some(mark) = self.picture.nodes.get_mut(node.index()) {
-                    mark.agency = self.plan.is_map().then_some(place as u8);
+                    mark.agency = self.plan.is_map().then_some(index as u8);
                     mark.name += &say!("topology.of-agency", agency = agency.name);
                     if agency.is_yours {
                         mark.name += say!("topology.is-yours");
                     }
                 }
             }
-            self.lay_agency(place as u8, agency);
+            self.lay_agency(index as u8, agency);
         }
     }
 
-    fn lay_agency(&mut self, place: u8, agency: &Agency) {
+    fn lay_agency(&mut self, index: u8, agency: &Agency) {
         let yours = if agency.is_yours { &format!(" {}", say!("topology.yours-tag")) } else { "" };
         let label = format!("{}{yours}", agency.name);
         let is_map = self.plan.is_map();
         let points: Vec<Point> = agency.nodes.iter().flat_map(|&node| self.plan.corners(node)).collect();
-        let row = self.view.height - 8.0 - f64::from(place) * 15.0;
+        let row = self.view.height - 8.0 - f64::from(index) * 15.0;
         let outline =
-            if is_map { around(&[Point::new(14.0, row - 4.0)], 6.0) } else { around(&points, REACH) };
+            if is_map { padded_hull(&[Point::new(14.0, row - 4.0)], 6.0) } else { padded_hull(&points, OUTLINE_PADDING) };
         let tone = if agency.is_yours { Tone::Accent } else { Tone::Dim };
         if is_map {
             // On a map, the name goes in a legend in the corner.
@@ -180,37 +180,37 @@ impl NetworkBuilder<'_> {
             yours = if agency.is_yours { say!("topology.is-yours") } else { "" },
             count
         );
-        self.picture.agencies.push(AgencyMark { place, outline, is_yours: agency.is_yours, name });
+        self.picture.agencies.push(AgencyMark { place: index, outline, is_yours: agency.is_yours, name });
     }
 
     /// Adds the first of `texts` (ordered longest first) that fits at one of `places` without covering a
     /// link, falling back to a small font. Covering a link is allowed only as a last resort in a picture with
     /// many links.
-    pub(super) fn write_clear(&mut self, texts: &[&str], font: Font, tone: Tone, places: &[(Point, Anchor)]) {
+    pub(super) fn write_clear(&mut self, texts: &[&str], font: Font, tone: Tone, positions: &[(Point, Anchor)]) {
         const FEW_LINKS: usize = 15;
         let fonts =
             [font, Font::Small].into_iter().flat_map(|font| texts.iter().map(move |text| (*text, font)));
         let mut tries: Vec<_> =
-            fonts.map(|(text, font)| (text, font, self.clear_places(text, font, places))).collect();
+            fonts.map(|(text, font)| (text, font, self.clear_positions(text, font, positions))).collect();
         if self.picture.links.len() > FEW_LINKS {
-            tries.extend(texts.iter().map(|text| (*text, font, places.to_vec())));
+            tries.extend(texts.iter().map(|text| (*text, font, positions.to_vec())));
         }
-        let _ = tries.iter().any(|(text, font, places)| self.write(text, *font, tone, places));
+        let _ = tries.iter().any(|(text, font, positions)| self.write(text, *font, tone, positions));
     }
 
     /// Returns those of `places` at which `text` covers no link. On a map, links are everywhere, so all
     /// positions are returned.
-    pub(super) fn clear_places(
+    pub(super) fn clear_positions(
         &self,
         text: &str,
         font: Font,
-        places: &[(Point, Anchor)],
+        positions: &[(Point, Anchor)],
     ) -> Vec<(Point, Anchor)> {
         let lines = || self.picture.links.iter().flat_map(|link| &link.pieces).copied();
         let is_clear = |place: &(Point, Anchor)| {
             self.plan.is_map() || lines().all(|line| !crosses(line, text, font, *place))
         };
-        places.iter().copied().filter(is_clear).collect()
+        positions.iter().copied().filter(is_clear).collect()
     }
 }
 

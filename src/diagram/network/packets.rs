@@ -22,11 +22,11 @@ pub(super) const MAX_PACKETS: usize = 400;
 /// Maximum number of in-flight packets that get labels. With more, all are drawn as dots.
 pub(super) const MAX_CHIPS: usize = 30;
 /// Maximum width of a message's label, in pixels.
-const MAX_CHIP: f64 = 140.0;
+const MAX_CHIP_WIDTH: f64 = 140.0;
 /// Number of engine turns for which a lost message stays marked.
 const LOSS_TURNS: u64 = 8;
 /// Maximum number of lost messages that get a text label.
-pub(super) const MAX_LOSSES_TOLD: usize = 3;
+pub(super) const MAX_LOSS_LABELS: usize = 3;
 /// Distance between a partition wall and the marks of the messages that it blocked, in pixels.
 const BEFORE_WALL: f64 = 20.0;
 
@@ -134,11 +134,11 @@ impl<'a> NetworkBuilder<'a> {
         let (trace, engine) = (self.source.trace, self.staging.engine);
         let sent = trace.sent(message);
         let item = engine.and_then(|engine| engine.chip(message, trace.payload(message)));
-        let is_attack = engine.is_some_and(|engine| words::is_of_attacker(engine, message));
+        let is_attack = engine.is_some_and(|engine| words::is_from_attacker(engine, message));
         let tone = chip::tone(trace, message, item.as_ref(), is_attack);
         let text = item.map(|item| item.text).or_else(|| sent.map(|sent| trace.spoken_label(sent)));
         let font = if trace.is_reply(message) { Font::Reply } else { Font::Chip };
-        Chip { text: font.cut(&text.unwrap_or_default(), MAX_CHIP), font, tone }
+        Chip { text: font.truncate(&text.unwrap_or_default(), MAX_CHIP_WIDTH), font, tone }
     }
 
     /// Marks the messages that have just arrived, and the latest loss on each link with its reason.
@@ -147,8 +147,8 @@ impl<'a> NetworkBuilder<'a> {
             return;
         }
         self.lay_arrivals();
-        for (place, (entry, way)) in self.last_losses().into_iter().enumerate() {
-            self.lay_loss(&entry, way, place < MAX_LOSSES_TOLD);
+        for (index, (entry, way)) in self.last_losses().into_iter().enumerate() {
+            self.lay_loss(&entry, way, index < MAX_LOSS_LABELS);
         }
     }
 
@@ -185,7 +185,7 @@ impl<'a> NetworkBuilder<'a> {
         losses
     }
 
-    fn lay_loss(&mut self, entry: &FateEntry<'_>, (from, to): (NodeId, NodeId), is_told: bool) {
+    fn lay_loss(&mut self, entry: &FateEntry<'_>, (from, to): (NodeId, NodeId), has_label: bool) {
         let (a, b) = (self.plan.point(from), self.plan.point(to));
         let at = match self.walls.iter().find_map(|wall| wall.crossing(a, b)) {
             Some(share) => a.toward(b, share - BEFORE_WALL / a.distance(b)),
@@ -194,7 +194,7 @@ impl<'a> NetworkBuilder<'a> {
         };
         let (why, chip) = (words::loss(self.source.faults, entry), self.chip(entry.message));
         self.field.block(at, 10.0);
-        if is_told {
+        if has_label {
             let places = [
                 (15.0, 4.5, Anchor::Start),
                 (-15.0, 4.5, Anchor::End),
@@ -205,7 +205,7 @@ impl<'a> NetworkBuilder<'a> {
             let short = say!("topology.chip-lost", chip = chip.text);
             // If every label would cover a link, the cross alone is enough.
             for text in [format!("“{}” {why}", chip.text), short, say!("arrow.lost").to_owned()] {
-                if self.write(&text, Font::Tag, Tone::Lost, &self.clear_places(&text, Font::Tag, &places)) {
+                if self.write(&text, Font::Tag, Tone::Lost, &self.clear_positions(&text, Font::Tag, &places)) {
                     break;
                 }
             }

@@ -18,24 +18,24 @@ use crate::words;
 /// Minimum wall-clock error that is shown, in nanoseconds.
 const MIN_CLOCK_OFF: i64 = 100_000_000;
 /// Maximum number of inaccurate clocks for which a map shows the errors as text.
-const MAX_CLOCKS_TOLD: usize = 6;
+const MAX_CLOCK_LABELS: usize = 6;
 
 impl NetworkBuilder<'_> {
     /// Returns whether the picture may reveal the status of `node`.
-    fn tells_of(&self, node: NodeId) -> bool {
+    fn reveals_status(&self, node: NodeId) -> bool {
         self.is_outside()
             && self.view.asked_of.as_ref().is_none_or(|lanes| lanes.is_empty() || lanes.contains(&node))
     }
 
     pub(super) fn lay_nodes(&mut self) {
         let source = self.source;
-        for node in NodeId::first(self.present) {
+        for node in NodeId::first(self.drawn_nodes) {
             let is_known = match self.view.view_as {
-                ViewAs::Outside => self.tells_of(node),
+                ViewAs::Outside => self.reveals_status(node),
                 ViewAs::Node(own, _) => own == node,
             };
             // A node cannot observe that it is paused or down.
-            let status = if self.tells_of(node) { source.status[node.index()] } else { NodeStatus::Up };
+            let status = if self.reveals_status(node) { source.status[node.index()] } else { NodeStatus::Up };
             let off = source.trace.wall_at(node, self.at).0.saturating_sub(self.at.0 as i64);
             let clock_off = Some(off)
                 .filter(|_| self.view.asked_of.is_none())
@@ -55,7 +55,7 @@ impl NetworkBuilder<'_> {
                 is_ringed: false,
                 agency: None,
                 is_unseen: !is_known,
-                name: name.unwrap_or_else(|| format!("{}, {}", source.trace.shown_name(node), called(role))),
+                name: name.unwrap_or_else(|| format!("{}, {}", source.trace.shown_name(node), role_name(role))),
             });
         }
     }
@@ -101,19 +101,19 @@ impl NetworkBuilder<'_> {
             (x / 2.0, -y, Anchor::Start),
             (-x / 2.0, -y, Anchor::End),
         ];
-        places.map(|(x, y, anchor)| (Point::new(at.x + x, at.y + y + font.drop()), anchor))
+        places.map(|(x, y, anchor)| (Point::new(at.x + x, at.y + y + font.baseline_offset()), anchor))
     }
 
     /// Lays out the links, and the cuts, partitions, pauses and outages that are still in effect.
     pub(super) fn lay_barriers(&mut self) {
         let is_told = |span: &Span| match span.kind {
-            SpanKind::Partition => span.nodes.iter().any(|node| self.tells_of(*node)),
-            _ => span.nodes.iter().all(|node| self.tells_of(*node)),
+            SpanKind::Partition => span.nodes.iter().any(|node| self.reveals_status(*node)),
+            _ => span.nodes.iter().all(|node| self.reveals_status(*node)),
         };
         let lasting: Vec<Span> =
             self.source.trace.spans().filter(|span| span.to.is_none() && is_told(span)).collect();
-        for (place, (id, from, to, is_both)) in self.pairs().into_iter().enumerate() {
-            self.picture.contacts = place + 1;
+        for (index, (id, from, to, is_both)) in self.pairs().into_iter().enumerate() {
+            self.picture.contacts = index + 1;
             let is_cut = lasting.iter().any(|span| stops(span, from, to));
             if !is_cut && !self.view.has_links {
                 continue;
@@ -141,7 +141,7 @@ impl NetworkBuilder<'_> {
         for span in &lasting {
             match span.kind {
                 SpanKind::Partition => self.lay_partition(span),
-                SpanKind::Pause | SpanKind::Outage => self.say_state(span),
+                SpanKind::Pause | SpanKind::Outage => self.label_status(span),
                 SpanKind::Cut => self.lay_cut(span),
             }
         }
@@ -162,9 +162,9 @@ impl NetworkBuilder<'_> {
     }
 
     /// Labels a node as paused or down, with the time elapsed.
-    fn say_state(&mut self, span: &Span) {
+    fn label_status(&mut self, span: &Span) {
         let trace = self.source.trace;
-        let Some(&node) = span.nodes.first().filter(|node| node.index() < self.present) else { return };
+        let Some(&node) = span.nodes.first().filter(|node| node.index() < self.drawn_nodes) else { return };
         let what = if span.kind == SpanKind::Pause { say!("span.paused") } else { say!("span.down") };
         let says = match self.at > span.from {
             true => format!("{what} {}", words::rough(self.at.since(span.from))),
@@ -193,7 +193,7 @@ impl NetworkBuilder<'_> {
             .partition(|mark| mark.is_selected || mark.is_chosen || mark.clock_off.is_some());
         // If many clocks are inaccurate, labels for all of them would hide the map.
         let clocks_off = first.iter().filter(|mark| mark.clock_off.is_some()).count();
-        let tells_clocks = has_all || clocks_off <= MAX_CLOCKS_TOLD;
+        let tells_clocks = has_all || clocks_off <= MAX_CLOCK_LABELS;
         for mark in first.into_iter().chain(rest) {
             // `say_state` has already labelled paused and crashed nodes.
             let is_named = mark.status != NodeStatus::Up;
@@ -228,8 +228,8 @@ impl NetworkBuilder<'_> {
 
     /// Extends each node's accessible name with details such as its clock error and incoming messages.
     fn complete_names(&mut self) {
-        for place in 0..self.picture.nodes.len() {
-            let mark = &mut self.picture.nodes[place];
+        for index in 0..self.picture.nodes.len() {
+            let mark = &mut self.picture.nodes[index];
             if let Some(off) = mark.clock_off {
                 mark.name += &say!("topology.clock-off", off = words::rough_difference(off));
             }
@@ -247,7 +247,7 @@ impl NetworkBuilder<'_> {
                     waiting,
                     messages = plural(waiting, say!("word.message"), say!("word.messages"))
                 );
-                self.picture.nodes[place].name += &text;
+                self.picture.nodes[index].name += &text;
             }
         }
     }
@@ -263,7 +263,7 @@ fn stops(span: &Span, from: NodeId, to: NodeId) -> bool {
 }
 
 /// Returns the display name of a role.
-pub(super) fn called(role: Role) -> &'static str {
+pub(super) fn role_name(role: Role) -> &'static str {
     match role {
         Role::Satellite => say!("role.satellite"),
         Role::Station => say!("role.station"),
@@ -275,7 +275,7 @@ pub(super) fn called(role: Role) -> &'static str {
 
 /// Returns an outline around `points` with padding `by`. It is the convex hull (Andrew 1979) of a small
 /// octagon around each point.
-pub(super) fn around(points: &[Point], by: f64) -> Vec<Point> {
+pub(super) fn padded_hull(points: &[Point], by: f64) -> Vec<Point> {
     let (far, near) = (by, by * 0.414_214);
     let octagon = [
         (far, near),
@@ -315,7 +315,7 @@ mod tests {
     #[test]
     fn outline_encloses_its_points_with_padding() {
         let points = [Point::new(0.0, 0.0), Point::new(100.0, 0.0), Point::new(50.0, 80.0)];
-        let outline = around(&points, 20.0);
+        let outline = padded_hull(&points, 20.0);
         let is_left_of =
             |a: Point, b: Point, p: Point| (b.x - a.x) * (p.y - a.y) - (b.y - a.y) * (p.x - a.x) >= 0.0;
         for point in points.iter().copied().chain([Point::new(110.0, 0.0), Point::new(50.0, 40.0)]) {

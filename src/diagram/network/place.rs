@@ -25,7 +25,7 @@ const NAMES: (f64, f64) = (14.0, 16.0);
 /// Spacing of the map's grid lines, in degrees.
 const GRID: f64 = 30.0;
 /// Number of line segments in an orbit's ground track.
-const TRACK: u32 = 120;
+const TRACK_SEGMENTS: u32 = 120;
 
 /// The positions and sizes of all nodes for a given picture size.
 pub(super) struct Plan {
@@ -37,7 +37,7 @@ pub(super) struct Plan {
     /// The minimum and maximum coordinates of the scene's fixed node positions.
     bounds: (Point, Point),
     /// Whether the x and y axes are swapped, so that a row of nodes runs vertically in a portrait picture.
-    is_turned: bool,
+    is_transposed: bool,
     arranged: Arrangement,
 }
 
@@ -58,22 +58,22 @@ impl Plan {
             topology.constellation.is_some() || topology.places.iter().any(|it| fixed(*it).is_none());
         let is_large =
             !is_map && topology.places.len() <= super::MAX_CARDS && rows.iter().any(Option::is_some);
-        let places = || topology.places.iter().chain(topology.guests.iter().filter(|_| !is_large)).copied();
+        let positions = || topology.places.iter().chain(topology.guests.iter().filter(|_| !is_large)).copied();
         let widen = |(low, high): (Point, Point), at: Point| {
             (Point::new(low.x.min(at.x), low.y.min(at.y)), Point::new(high.x.max(at.x), high.y.max(at.y)))
         };
         let bounds = match is_map {
             true => (Point::new(0.0, 0.0), Point::new(1.0, 1.0)),
-            false => places().filter_map(fixed).fold((Point::new(1.0, 1.0), Point::new(0.0, 0.0)), widen),
+            false => positions().filter_map(fixed).fold((Point::new(1.0, 1.0), Point::new(0.0, 0.0)), widen),
         };
-        let is_turned =
+        let is_transposed =
             !is_map && height > width && bounds.1.x - bounds.0.x > 1.8 * (bounds.1.y - bounds.0.y);
         let mut plan =
-            Self { width, height, is_map, is_large, bounds, is_turned, arranged: Arrangement::default() };
-        let own = |margin| places().map(|place| plan.place(topology, place, at, margin)).collect();
+            Self { width, height, is_map, is_large, bounds, is_transposed, arranged: Arrangement::default() };
+        let own = |margin| positions().map(|place| plan.position_of(topology, place, at, margin)).collect();
         plan.arranged = if is_large {
-            let places = places().filter_map(fixed).map(|at| plan.centred(at.x, at.y)).collect();
-            SeatingInput { topology, places, rows, room: (width, height) }.seat()
+            let positions = positions().filter_map(fixed).map(|at| plan.centred(at.x, at.y)).collect();
+            SeatingInput { topology, positions, rows, room: (width, height) }.seat()
         } else {
             arrange((width, height), rows, is_map, own)
         };
@@ -96,7 +96,7 @@ impl Plan {
     /// Shifts a moving node vertically to its current position.
     pub(super) fn shift(&mut self, mover: Mover) {
         self.arranged.points[mover.node.index()] =
-            self.middle(mover.node).moved(0.0, mover.place * self.radius());
+            self.middle(mover.node).moved(0.0, mover.position * self.radius());
     }
 
     /// Returns the point at which links attach to `node`.
@@ -136,7 +136,7 @@ impl Plan {
         (self.project(MAX_LATITUDE, -180.0), self.project(-MAX_LATITUDE, 180.0))
     }
 
-    fn place(&self, topology: &Topology, place: Place, at: TrueTime, margin: (f64, f64)) -> Point {
+    fn position_of(&self, topology: &Topology, place: Place, at: TrueTime, margin: (f64, f64)) -> Point {
         match (place, topology.constellation) {
             (Place::Fixed { x, y }, _) => self.fixed(x, y, margin),
             (Place::Ground { latitude, longitude }, _) => self.project(latitude, longitude),
@@ -155,7 +155,7 @@ impl Plan {
             if high - low < 0.01 { 0.0 } else { (at - low) / (high - low) - 0.5 }
         };
         let (x, y) = (off(x, low.x, high.x), off(y, low.y, high.y));
-        if self.is_turned { Point::new(y, x) } else { Point::new(x, y) }
+        if self.is_transposed { Point::new(y, x) } else { Point::new(x, y) }
     }
 
     /// Converts scene coordinates to pixels, scaled so that the nodes fill the picture apart from `margin`.
@@ -241,8 +241,8 @@ impl Plan {
     fn track(&self, constellation: Constellation, plane: u16, at: TrueTime) -> Vec<Vec<Point>> {
         let period = constellation.period().0;
         let mut pieces: Vec<Vec<Point>> = vec![Vec::new()];
-        for n in 0..=TRACK {
-            let later = TrueTime(at.0 + period / u64::from(TRACK) * u64::from(n));
+        for n in 0..=TRACK_SEGMENTS {
+            let later = TrueTime(at.0 + period / u64::from(TRACK_SEGMENTS) * u64::from(n));
             let (latitude, longitude) = orbit::below(constellation.satellite(plane, 0, later));
             let point = self.project(latitude, longitude);
             let before = pieces.last().and_then(|piece| piece.last()).copied();

@@ -6,7 +6,7 @@ use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::Span;
 use lightcone_words::say;
 
-use super::parts::around;
+use super::parts::padded_hull;
 use super::{Region, NetworkBuilder};
 use crate::shape::{Anchor, Font, Point};
 use crate::theme::Tone;
@@ -97,7 +97,7 @@ impl NetworkBuilder<'_> {
                 NodeId::first(self.picture.nodes.len()).filter(|node| span.nodes.contains(node) == is_inside);
             let outline = |node| match has_plates {
                 true => self.plan.corners(node).to_vec(),
-                false => around(&[self.plan.point(node)], self.plan.radius()),
+                false => padded_hull(&[self.plan.point(node)], self.plan.radius()),
             };
             nodes.flat_map(outline).collect()
         };
@@ -107,7 +107,7 @@ impl NetworkBuilder<'_> {
         let wall = between(true)
             .or_else(|| between(false).filter(|_| self.plan.is_large()))
             .filter(|_| !self.plan.is_map());
-        let is_closure = self.is_closure(span);
+        let is_closure = self.is_closed_border(span);
         for mark in self.picture.nodes.iter_mut().filter(|mark| span.nodes.contains(&mark.node)) {
             (mark.is_parted, mark.is_ringed) = (true, wall.is_none() && !is_closure);
         }
@@ -151,7 +151,7 @@ impl NetworkBuilder<'_> {
     }
 
     fn name_wall(&mut self, text: &str, middles: &[Point]) {
-        let place = |at: &Point| (Point::new(at.x, at.y + Font::Reply.drop()), Anchor::Middle);
+        let place = |at: &Point| (Point::new(at.x, at.y + Font::Reply.baseline_offset()), Anchor::Middle);
         self.write_clear(&[text], Font::Reply, Tone::Lost, &middles.iter().map(place).collect::<Vec<_>>());
     }
 }

@@ -73,7 +73,7 @@ pub(super) struct Details {
     /// The symbol shown in a badge on each message in flight. Empty means no badges.
     pub badge: &'static str,
     /// Whether the scene has added its own decorations.
-    pub is_dressed: bool,
+    pub is_decorated: bool,
     pub scenery: Scenery,
     /// The width and height of each drawn packet, keyed by message ID and copy number.
     pub extents: BTreeMap<(MessageId, u16), (f64, f64)>,
@@ -114,7 +114,7 @@ impl World {
         let packets = self.picture.packets.iter().filter(|_| !self.details.badge.is_empty());
         let mut areas = Vec::from_iter(packets.map(|it| (it.hit, Rect::around(it.at, self.extent(it.hit)))));
         let sign = self.details.badge;
-        if self.details.is_dressed && !areas.is_empty() {
+        if self.details.is_decorated && !areas.is_empty() {
             add_clear_badges(&mut drawing, sign, &areas);
         } else {
             add_badges(&mut drawing, areas.iter_mut().map(|(hit, area)| (*hit, sign, area)).collect());
@@ -206,7 +206,7 @@ impl World {
             .or_else(|| nearest(&mut self.picture.nodes.iter().map(|mark| (Hit::Node(mark.node), mark.at))))
             .or_else(|| self.picture.hit(at))
             .or_else(|| {
-                let covers = |pipe: &&Pipe| crate::hit::to_segment(at, pipe.hubs.0, pipe.hubs.1) <= pipe.half;
+                let covers = |pipe: &&Pipe| crate::hit::distance_to_segment(at, pipe.hubs.0, pipe.hubs.1) <= pipe.half_width;
                 self.details.pipes.iter().rfind(covers).map(|pipe| Hit::Link(pipe.link))
             })
     }

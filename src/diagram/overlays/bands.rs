@@ -41,7 +41,7 @@ pub(super) const OVERLAY: Overlay = Overlay {
 };
 
 /// Height of a value band, in pixels. `BELOW` is the vertical offset from the first band to the second.
-const HIGH: f64 = 10.0;
+const BAND_HEIGHT: f64 = 10.0;
 const BELOW: f64 = 18.0;
 /// The y coordinate of the first value band, in pixels. It lies below the axis labels.
 const TOP: f64 = 44.0;
@@ -56,7 +56,7 @@ const LINE: f64 = 18.0;
 /// Returns the height in pixels needed to explain the consistency result. The space is above the lanes, or
 /// below them in a vertical diagram.
 pub(crate) fn room(source: &Source<'_>, view: &View) -> f64 {
-    let Some(said) = said(source, view) else { return 0.0 };
+    let Some(said) = band_text(source, view) else { return 0.0 };
     said.below + 4.0 + LINE * said.lines.len() as f64
 }
 
@@ -67,7 +67,7 @@ struct WrappedExplanation {
     below: f64,
 }
 
-fn said(source: &Source<'_>, view: &View) -> Option<WrappedExplanation> {
+fn band_text(source: &Source<'_>, view: &View) -> Option<WrappedExplanation> {
     let length = view.width - 14.0;
     if !view.shows(OVERLAY.id) || view.view_as != ViewAs::Outside {
         return None;
@@ -82,9 +82,9 @@ fn said(source: &Source<'_>, view: &View) -> Option<WrappedExplanation> {
     let has_times = view.drawn_axis() == Axis::TrueTime || source.trace.is_timeless();
     let sentence = match has_times {
         true => shown.sentence(source.trace, clash, is_brief)?,
-        false => shown.forbidden(source.trace, clash),
+        false => shown.describe_clash(source.trace, clash),
     };
-    let below = if view.look.is_vertical || shown.both(clash).is_none() { 0.0 } else { 2.0 * BELOW };
+    let below = if view.look.is_vertical || shown.conflicting_bands(clash).is_none() { 0.0 } else { 2.0 * BELOW };
     Some(WrappedExplanation { lines: lines(&sentence, length), below })
 }
 
@@ -119,10 +119,10 @@ fn draw_order(sheet: &mut PictureBuilder<'_>) {
     let shown = sheet.source.index.operations(sheet.source.trace);
     // A linearizable history may still violate the selected level. For a weaker level, the operations' labels
     // already show their positions.
-    if shown.clash(sheet.source, sheet.view).is_some() || shown.is_order(sheet.view) {
+    if shown.clash(sheet.source, sheet.view).is_some() || shown.has_valid_order(sheet.view) {
         return;
     }
-    for (operation, place) in shown.places.iter().enumerate() {
+    for (operation, place) in shown.positions.iter().enumerate() {
         let Some((nth, moment)) = *place else { continue };
         let row = sheet.rows.iter().find(|row| row.node == shown.history.node(operation)).copied();
         let (Some(row), Some(at)) = (row, x(sheet, moment)) else { continue };
@@ -133,7 +133,7 @@ fn draw_order(sheet: &mut PictureBuilder<'_>) {
             continue;
         }
         let half = HALF.min(sheet.frame.gap * 0.3);
-        let name = sheet.speak(|| format!("{nth}: {}", shown.history.says(operation)));
+        let name = sheet.accessible_name(|| format!("{nth}: {}", shown.history.says(operation)));
         sheet.picture.bands.push(Band {
             kind: BandKind::Moment,
             at: Point::new(at - 1.5, row.y - half),
@@ -165,7 +165,7 @@ fn extent(sheet: &PictureBuilder<'_>, band: &Held) -> Option<(f64, f64)> {
 fn draw_contradiction(sheet: &mut PictureBuilder<'_>) {
     let shown = sheet.source.index.operations(sheet.source.trace);
     let Some(clash) = shown.clash(sheet.source, sheet.view) else { return };
-    let Some(both) = shown.both(clash) else { return };
+    let Some(both) = shown.conflicting_bands(clash) else { return };
     let frame = sheet.frame;
     for (nth, band) in both.into_iter().enumerate() {
         let Some((from, to)) = extent(sheet, band) else { continue };
@@ -178,10 +178,10 @@ fn draw_contradiction(sheet: &mut PictureBuilder<'_>) {
         let says = format!("{text} {when}");
         let (y, high) = match frame.is_vertical {
             true => (frame.height - BESIDE * (2 - nth) as f64 - 1.0, NARROW),
-            false => (TOP + BELOW * nth as f64, HIGH),
+            false => (TOP + BELOW * nth as f64, BAND_HEIGHT),
         };
         let kind = if band.is_whole { BandKind::Whole } else { BandKind::Part };
-        let name = sheet.speak(|| say!("operation.one-record", says));
+        let name = sheet.accessible_name(|| say!("operation.one-record", says));
         sheet.picture.bands.push(Band {
             kind,
             at: Point::new(from, y),
@@ -210,9 +210,9 @@ fn draw_contradiction(sheet: &mut PictureBuilder<'_>) {
 }
 
 /// Reserves the area of the two value bands in a vertical diagram, so that the last lane's labels avoid them.
-fn keep_free(sheet: &mut PictureBuilder<'_>) {
+fn reserve_bands(sheet: &mut PictureBuilder<'_>) {
     let shown = sheet.source.index.operations(sheet.source.trace);
-    let both = shown.clash(sheet.source, sheet.view).and_then(|clash| shown.both(clash));
+    let both = shown.clash(sheet.source, sheet.view).and_then(|clash| shown.conflicting_bands(clash));
     for (from, to) in both.into_iter().flatten().filter_map(|band| extent(sheet, band)).collect::<Vec<_>>() {
         let steps = ((to - from) / (2.0 * BESIDE)).ceil() as usize;
         for step in 0..=steps {
@@ -224,7 +224,7 @@ fn keep_free(sheet: &mut PictureBuilder<'_>) {
 
 /// Lays out the explanation of the consistency result. It must be placed before other labels, because a
 /// sentence with a missing line could mean the opposite.
-pub(crate) fn say_why(sheet: &mut PictureBuilder<'_>) {
+pub(crate) fn lay_explanation(sheet: &mut PictureBuilder<'_>) {
     let frame = sheet.frame;
     let foot = if sheet.view.drawn_axis() == Axis::TrueTime && !sheet.source.trace.is_timeless() {
         0.0
@@ -235,12 +235,12 @@ pub(crate) fn say_why(sheet: &mut PictureBuilder<'_>) {
         14.0,
         if frame.is_vertical { frame.width + 14.0 - foot - sheet.view.below } else { TOP + 10.0 },
     );
-    let Some(WrappedExplanation { lines, below }) = said(sheet.source, sheet.view).filter(|_| !sheet.staging.is_strip)
+    let Some(WrappedExplanation { lines, below }) = band_text(sheet.source, sheet.view).filter(|_| !sheet.staging.is_strip)
     else {
         return;
     };
     if frame.is_vertical {
-        keep_free(sheet);
+        reserve_bands(sheet);
     }
     // In a vertical diagram, the explanation goes below the cards.
     let first = if frame.is_vertical { start.y - LINE * lines.len() as f64 - 4.0 } else { start.y + below };

@@ -52,7 +52,7 @@ const ON_EDGE: f64 = 0.01;
 fn draw(sheet: &mut PictureBuilder<'_>) {
     let Some(reach) = sheet.reach().cloned() else { return };
     let (trace, frame) = (sheet.source.trace, sheet.frame);
-    let present = sheet.present().filter(|_| !trace.is_of_log());
+    let present = sheet.now_x().filter(|_| !trace.is_of_log());
     let end = present.unwrap_or(frame.right).clamp(frame.left, frame.right);
     for (kind, edge, way) in [(BandKind::Past, frame.left, 1.0), (BandKind::Future, end, -1.0)] {
         // Here x is the cone's depth: how far it extends from its edge of the picture.
@@ -119,16 +119,16 @@ fn depth_at(line: &[Point], y: f64) -> f64 {
 fn outline(hull: &[Point], depths: &[Point]) -> Vec<Point> {
     let (top, bottom) = (hull[0], hull[hull.len() - 1]);
     let mut corners = vec![top];
-    for (place, lane) in depths.iter().enumerate() {
-        let neighbours = [place.wrapping_sub(1), place + 1].map(|other| depths.get(other));
+    for (index, lane) in depths.iter().enumerate() {
+        let neighbours = [index.wrapping_sub(1), index + 1].map(|other| depths.get(other));
         // A lane that the cone merely crosses must not appear to be inside it.
         let is_passed = lane.x <= 0.0 && (top.y..bottom.y).contains(&lane.y);
         let (share, widest) = if is_passed { (0.35, 3.0 * CHANNEL) } else { (0.14, CHANNEL) };
         let half = neighbours.iter().flatten().map(|it| share * (it.y - lane.y).abs()).fold(widest, f64::min);
-        let most = if lane.x > 0.0 { lane.x + POINTED * half } else { 0.0 };
+        let max = if lane.x > 0.0 { lane.x + POINTED * half } else { 0.0 };
         let side = |y: f64| {
             let (y, depth) = (y.clamp(top.y, bottom.y), depth_at(hull, y));
-            [Point::new(depth, y), Point::new(depth.min(most), y)]
+            [Point::new(depth, y), Point::new(depth.min(max), y)]
         };
         let ([a, b], [e, d]) = (side(lane.y - half), side(lane.y + half));
         corners.extend([a, b, Point::new(lane.x, lane.y.clamp(top.y, bottom.y)), d, e]);
@@ -146,7 +146,7 @@ pub(crate) fn name(sheet: &mut PictureBuilder<'_>) {
         let says =
             if kind == BandKind::Past { say!("overlay.cones-past") } else { say!("overlay.cones-future") };
         let (text, edge) = (Text(says, Font::Aside, Tone::Ink), corners[0].x);
-        let size = sheet.reach_of(text);
+        let size = sheet.label_size(text);
         let is_inside = |at: &Point| {
             let far = if (corners[0].y..corners[corners.len() - 1].y).contains(&at.y) {
                 depth_at(&corners, at.y)

@@ -41,7 +41,7 @@ pub(super) const OVERLAY: Overlay = Overlay {
 };
 
 /// Maximum distance from the last event inside a cut to the cut line, in pixels.
-const BEHIND: f64 = 14.0;
+const AFTER_LAST_EVENT: f64 = 14.0;
 /// Distance from the cut line to the next event, in pixels, for a cut that is defined as lying just before
 /// certain events.
 const BEFORE: f64 = 5.0;
@@ -61,7 +61,7 @@ fn draw(sheet: &mut PictureBuilder<'_>) {
     let handles: Vec<Handle> = sheet.rows.iter().map(|row| handle(sheet, &cut, row)).collect();
     let drawn = breaches.iter().take(MAX_BREACHES).filter_map(|breach| {
         let ends = (sheet.point(breach.sent)?, sheet.point(breach.received)?);
-        let name = sheet.speak(|| {
+        let name = sheet.accessible_name(|| {
             let message = words::message(trace, breach.message);
             say!("cut.breach-name", message)
         });
@@ -70,7 +70,7 @@ fn draw(sheet: &mut PictureBuilder<'_>) {
     let breaking: Vec<Breaking> = drawn.collect();
     for breaking in &breaking {
         let places = [0.3, 0.7, 0.2, 0.8].map(|share| breaking.from.toward(breaking.to, share));
-        let tie = LabelAttachment { arrows: &[Hit::Message(breaking.message, 0)], feet: &places, ..LabelAttachment::default() };
+        let tie = LabelAttachment { arrows: &[Hit::Message(breaking.message, 0)], leader_targets: &places, ..LabelAttachment::default() };
         let is_said =
             sheet.put_tied(Text(say!("cut.breach"), Font::Badge, Tone::Lost), &places, tie).is_some();
         sheet.picture.counts.unsaid += usize::from(!is_said);
@@ -82,17 +82,17 @@ fn draw(sheet: &mut PictureBuilder<'_>) {
         sheet.say(text, sheet.beside(text, sheet.rows[0], first.at, 20.0), first.at);
     }
     sheet.picture.cut =
-        Some(CutLine { handles, breaking, breaches: breaches.len(), name: sheet.speak(|| says) });
+        Some(CutLine { handles, breaking, breaches: breaches.len(), name: sheet.accessible_name(|| says) });
 }
 
 fn handle(sheet: &PictureBuilder<'_>, cut: &Frontier, row: &Row) -> Handle {
-    let at = Point::new(place(sheet, cut, row.node), row.y);
+    let at = Point::new(crossing_x(sheet, cut, row.node), row.y);
     Handle { node: row.node, at, inside: cut.count(row.node) }
 }
 
 /// Returns the x coordinate at which the cut crosses a node's lane. It lies between the last included event
 /// and the next, normally close to the former.
-fn place(sheet: &PictureBuilder<'_>, cut: &Frontier, node: NodeId) -> f64 {
+fn crossing_x(sheet: &PictureBuilder<'_>, cut: &Frontier, node: NodeId) -> f64 {
     let lane = sheet.source.index.lane(sheet.source.trace, node);
     let inside = cut.count(node) as usize;
     let x = |place: usize| lane.get(place).map(|&event| sheet.x(EventId(event)));
@@ -102,11 +102,11 @@ fn place(sheet: &PictureBuilder<'_>, cut: &Frontier, node: NodeId) -> f64 {
             last.map_or(next - BEFORE, |last| (next - BEFORE).max((last + next) / 2.0))
         }
         // If the last included event is off screen, draw the line just before the next one.
-        (Some(last), Some(next)) if last < left && next > left => next - ((next - last) / 2.0).min(BEHIND),
+        (Some(last), Some(next)) if last < left && next > left => next - ((next - last) / 2.0).min(AFTER_LAST_EVENT),
         // `next` can be less than `last` if a clock was set back.
-        (Some(last), Some(next)) if next >= last => last + ((next - last) / 2.0).min(BEHIND),
-        (Some(last), _) => last + BEHIND,
-        (None, Some(next)) => next - BEHIND,
+        (Some(last), Some(next)) if next >= last => last + ((next - last) / 2.0).min(AFTER_LAST_EVENT),
+        (Some(last), _) => last + AFTER_LAST_EVENT,
+        (None, Some(next)) => next - AFTER_LAST_EVENT,
         (None, None) => left,
     };
     x.clamp(left - 4.0, right + 4.0)

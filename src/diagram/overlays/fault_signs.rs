@@ -10,7 +10,7 @@ use lightcone_words::{say, translate};
 use crate::layout::{PictureBuilder, Text, LabelAttachment};
 use crate::picture::{Arrow, ArrowKind};
 use crate::shape::{Anchor, Figure, Font, Point, Shape, Style};
-use crate::stage::chip::{centred, written};
+use crate::stage::chip::{centred, text_shape};
 use crate::stage::{RowView, Staging};
 use crate::theme::{Colour, Tone};
 use crate::words::rough;
@@ -66,11 +66,11 @@ fn add(sheet: &mut PictureBuilder<'_>, kind: &'static str, name: String, shapes:
 /// Adds a label beside the fault symbol at `at`.
 fn explain(sheet: &mut PictureBuilder<'_>, says: &str, at: Point) {
     let text = Text(says, Font::Badge, Tone::Lost);
-    let size = sheet.reach_of(text);
+    let size = sheet.label_size(text);
     let (along, across) = (size.x / 2.0 + 1.5 * SIGN + 4.0, size.y / 2.0 + 1.5 * SIGN + 4.0);
     let places = [(0.0, across), (0.0, -across), (along, 0.0), (-along, 0.0)];
     let places = places.map(|(x, y)| Point::new(at.x + x, at.y + y));
-    sheet.insist(&[text], &places, LabelAttachment { feet: &[at], ..LabelAttachment::default() }, places[0]);
+    sheet.put_required(&[text], &places, LabelAttachment { leader_targets: &[at], ..LabelAttachment::default() }, places[0]);
 }
 
 /// Draws a dashed border between adjacent lanes that belong to different agencies, labelled with the
@@ -97,7 +97,7 @@ fn borders(sheet: &mut PictureBuilder<'_>) {
         );
         for (name, way) in names.into_iter().zip([-1.0, 1.0]) {
             let text = Text(name, Font::Small, Tone::Dim);
-            let size = sheet.reach_of(text);
+            let size = sheet.label_size(text);
             sheet.put(text, [Point::new(size.x / 2.0 + 6.0, y + way * (size.y / 2.0 + 5.0))]);
         }
     }
@@ -177,7 +177,7 @@ fn misread(sheet: &mut PictureBuilder<'_>, arrows: &[Arrow]) {
             sheet,
             "misread",
             says.to_owned(),
-            vec![disc, written("?", Font::Larger, Tone::Lost, at, Anchor::Middle)],
+            vec![disc, text_shape("?", Font::Larger, Tone::Lost, at, Anchor::Middle)],
         );
         sheet.block(arrow.to, SIGN);
         sheet.block(place, SIGN);
@@ -198,16 +198,16 @@ fn coins(sheet: &mut PictureBuilder<'_>, arrows: &[Arrow]) {
     };
     let charged: Vec<(&Arrow, u64)> =
         arrows.iter().map(|arrow| (arrow, charge(arrow))).filter(|(_, charge)| *charge > 0).collect();
-    let most = charged.iter().map(|(_, charge)| *charge).max().unwrap_or(1) as f64;
+    let max = charged.iter().map(|(_, charge)| *charge).max().unwrap_or(1) as f64;
     for (arrow, charge) in charged {
         let (radius, middle) =
-            (COIN * (1.0 + (charge as f64 / most).sqrt()), arrow.from.toward(arrow.to, 0.22));
+            (COIN * (1.0 + (charge as f64 / max).sqrt()), arrow.from.toward(arrow.to, 0.22));
         let (at, font) =
             (sheet.frame.turned(middle), if radius > 1.5 * COIN { Font::Large } else { Font::Bold });
         let gold = Style::fill(Tone::Stage(Colour::Gold)).edged(Tone::Stage(Colour::Brown), 1.5);
         let shapes = vec![
             (Shape::Circle { at, radius }, gold),
-            written("€", font, Tone::Stage(Colour::OnFill), at, Anchor::Middle),
+            text_shape("€", font, Tone::Stage(Colour::OnFill), at, Anchor::Middle),
         ];
         add(sheet, "coin", euros(charge), shapes);
         sheet.block(middle, radius);

@@ -42,9 +42,9 @@ pub(super) const OVERLAY: Overlay = Overlay {
 
 /// Maximum number of messages from hidden lanes that get labels. With more, none is labelled, because they
 /// would distract from the visible lanes.
-const MAX_HEARD: usize = 12;
+const MAX_LABELLED_STUBS: usize = 12;
 /// Maximum width of a message label, in pixels.
-const MAX_CHIP: f64 = 170.0;
+const MAX_CHIP_WIDTH: f64 = 170.0;
 /// Maximum width of a message label in a lesson, in pixels. Wider content is replaced by the message's name
 /// instead of being truncated.
 const MAX_WHOLE_CHIP: f64 = 220.0;
@@ -53,7 +53,7 @@ const MIN_SERIES: usize = 5;
 /// Minimum lane spacing at which a message label fits between two lanes, in pixels.
 const MIN_GAP: f64 = 30.0;
 /// Distance by which a badge extends beyond its message label, in pixels.
-const BESIDE: f64 = 14.0;
+const BADGE_OVERHANG: f64 = 14.0;
 
 /// Maximum fraction of the lane area that full message labels may cover when every highlighted message must
 /// be labelled. Above it, short labels are used.
@@ -62,7 +62,7 @@ const MAX_COVERED: f64 = 0.2;
 /// A message arrow that is eligible for a label.
 struct Candidate {
     /// The arrow's index in the picture.
-    place: usize,
+    index: usize,
     text: String,
     /// The turn and the node that sent the message. All messages of one broadcast have the same origin.
     origin: Option<(u64, NodeId)>,
@@ -74,7 +74,7 @@ struct Candidate {
 pub(crate) fn draw_first(sheet: &mut PictureBuilder<'_>) {
     match sheet.is_sparse() {
         true => write(sheet, &|_, it| it.is_named),
-        false => write(sheet, &|sheet, it| sheet.picture.arrows[it.place].kind == ArrowKind::InFlight),
+        false => write(sheet, &|sheet, it| sheet.picture.arrows[it.index].kind == ArrowKind::InFlight),
     }
 }
 
@@ -83,7 +83,7 @@ pub(crate) fn draw_lit(sheet: &mut PictureBuilder<'_>) {
     if sheet.labels_all() && has_chips(sheet) {
         write_all_lit(sheet);
     } else if sheet.is_sparse() {
-        write(sheet, &|sheet, chip| sheet.ranks.contains_key(&sheet.picture.arrows[chip.place].message));
+        write(sheet, &|sheet, chip| sheet.ranks.contains_key(&sheet.picture.arrows[chip.index].message));
     }
 }
 
@@ -97,19 +97,19 @@ pub(crate) fn draw_pointed(sheet: &mut PictureBuilder<'_>) {
     };
     let has_chip =
         sheet.picture.labels.iter().any(|it| matches!(it.hit, Some(Hit::Message(own, _)) if own == message));
-    if let Some(place) =
+    if let Some(index) =
         sheet.picture.arrows.iter().position(|it| it.message == message).filter(|_| !has_chip)
     {
-        let arrow = &sheet.picture.arrows[place];
-        let text = Text(&says(sheet, arrow), font(sheet, arrow), arrow.tone);
-        sheet.put_pointed(text, &places(sheet, place, text.1.extent(text.0)));
+        let arrow = &sheet.picture.arrows[index];
+        let text = Text(&chip_text(sheet, arrow), font(sheet, arrow), arrow.tone);
+        sheet.put_pointed(text, &positions(sheet, index, text.1.extent(text.0)));
     }
 }
 
 fn draw(sheet: &mut PictureBuilder<'_>) {
     write(sheet, &|_, _| true);
     let is_unsaid = |it: &&Candidate| {
-        !sheet.chipped.contains(&it.place) && sheet.picture.arrows[it.place].kind != ArrowKind::Stub
+        !sheet.chipped.contains(&it.index) && sheet.picture.arrows[it.index].kind != ArrowKind::Stub
     };
     let all = candidates(sheet);
     let mut unsaid = BTreeSet::new();
@@ -122,12 +122,12 @@ fn candidates(sheet: &PictureBuilder<'_>) -> Vec<Candidate> {
     let (trace, arrows) = (sheet.source.trace, &sheet.picture.arrows);
     let is_heard = |arrow: &&Arrow| arrow.kind == ArrowKind::Stub && arrow.received.is_some();
     let are_all_stubs = arrows.iter().all(|arrow| arrow.kind == ArrowKind::Stub);
-    let names_heard = arrows.iter().filter(is_heard).count() <= MAX_HEARD && !sheet.view.shows("stamps");
+    let names_heard = arrows.iter().filter(is_heard).count() <= MAX_LABELLED_STUBS && !sheet.view.shows("stamps");
     let named = sheet.staging.spotlight.as_ref().map_or(&[][..], |light| &light.named_messages);
-    let rank = |(place, arrow): (usize, &Arrow)| {
+    let rank = |(index, arrow): (usize, &Arrow)| {
         let name = named.iter().position(|message| *message == arrow.message);
         let kind = match arrow.kind {
-            _ if sheet.chipped.contains(&place) || sheet.details.hairlines.contains(&arrow.message) => {
+            _ if sheet.chipped.contains(&index) || sheet.details.hairlines.contains(&arrow.message) => {
                 return None;
             }
             ArrowKind::InFlight if arrow.has_tip => 0,
@@ -144,14 +144,14 @@ fn candidates(sheet: &PictureBuilder<'_>) -> Vec<Candidate> {
             _ => return None,
         };
         let lit = sheet.ranks.get(&arrow.message).copied().unwrap_or(usize::MAX);
-        Some([name.unwrap_or(usize::MAX), usize::from(kind == 2 || arrow.via.is_some()), lit, kind, place])
+        Some([name.unwrap_or(usize::MAX), usize::from(kind == 2 || arrow.via.is_some()), lit, kind, index])
     };
     let mut ranked: Vec<[usize; 5]> = arrows.iter().enumerate().filter_map(rank).collect();
     ranked.order();
-    let candidate = |[name, .., place]: [usize; 5]| {
-        let arrow = &arrows[place];
+    let candidate = |[name, .., index]: [usize; 5]| {
+        let arrow = &arrows[index];
         let origin = arrow.sent.or(arrow.received).map(|end| (trace.turn_of(end), trace.node(end)));
-        Candidate { place, text: says(sheet, arrow), origin, is_named: name != usize::MAX }
+        Candidate { index, text: chip_text(sheet, arrow), origin, is_named: name != usize::MAX }
     };
     ranked.into_iter().map(candidate).filter(|it| !it.text.is_empty()).collect()
 }
@@ -166,20 +166,20 @@ fn has_chips(sheet: &PictureBuilder<'_>) -> bool {
 /// the second allows leader lines.
 fn write_all_lit(sheet: &mut PictureBuilder<'_>) {
     let mut all = candidates(sheet);
-    all.retain(|chip| sheet.ranks.contains_key(&sheet.picture.arrows[chip.place].message));
+    all.retain(|chip| sheet.ranks.contains_key(&sheet.picture.arrows[chip.index].message));
     let covered: f64 =
         all.iter().map(|chip| Font::Chip.extent(&chip.text)).map(|(width, height)| width * height).sum();
     let is_roomy = covered <= MAX_COVERED * (sheet.frame.right - sheet.frame.left) * sheet.frame.height;
     for has_leader in [false, true] {
         for chip in &all {
-            if sheet.chipped.contains(&chip.place) {
+            if sheet.chipped.contains(&chip.index) {
                 continue;
             }
-            let arrow = &sheet.picture.arrows[chip.place];
-            let short = font(sheet, arrow).cut(&label(sheet, arrow.message), MAX_CHIP);
+            let arrow = &sheet.picture.arrows[chip.index];
+            let short = font(sheet, arrow).truncate(&label(sheet, arrow.message), MAX_CHIP_WIDTH);
             let mut texts = is_roomy.then_some(&chip.text).into_iter().chain([&short]);
             let need = has_leader.then_some(LabelPriority::Named);
-            _ = texts.any(|text| put_chip(sheet, &[chip.place], text, need));
+            _ = texts.any(|text| put_chip(sheet, &[chip.index], text, need));
         }
     }
 }
@@ -189,27 +189,27 @@ fn write_all_lit(sheet: &mut PictureBuilder<'_>) {
 ///
 /// The label belongs to the first arrow. If `need` is `None`, no leader line is used.
 fn put_chip(sheet: &mut PictureBuilder<'_>, group: &[usize], words: &str, need: Option<LabelPriority>) -> bool {
-    let (arrows, place) = (&sheet.picture.arrows, group[0]);
-    let (arrow, sign) = (&arrows[place], sheet.sign_of(&arrows[place]));
+    let (arrows, index) = (&sheet.picture.arrows, group[0]);
+    let (arrow, sign) = (&arrows[index], sheet.sign_of(&arrows[index]));
     let text = Text(words, font(sheet, arrow), arrow.tone);
     // A badge must show unambiguously which message a tap will drop.
     let group = if sign.is_some() { &group[..1] } else { group };
     let hits = Vec::from_iter(group.iter().map(|&it| Hit::Message(arrows[it].message, arrows[it].copy)));
-    let ((width, height), beside) = (text.1.extent(words), sign.map_or(0.0, |_| BESIDE));
+    let ((width, height), beside) = (text.1.extent(words), sign.map_or(0.0, |_| BADGE_OVERHANG));
     let (size, feet) = (
         (width + beside, height),
         need.filter(|_| sheet.draws_leaders() || sheet.rescues_chips())
-            .map(|_| sheet.feet_on(place))
+            .map(|_| sheet.leader_targets_on(index))
             .unwrap_or_default(),
     );
     let need = if arrow.kind == ArrowKind::InFlight && sheet.is_moving { Some(LabelPriority::Passing) } else { need };
-    let tie = LabelAttachment { owner: Some(hits[0]), arrows: &hits, feet: &feet, need: need.unwrap_or_default() };
-    let Some(middle) = sheet.seat(text, size, &places(sheet, place, size), tie) else { return false };
+    let tie = LabelAttachment { owner: Some(hits[0]), arrows: &hits, leader_targets: &feet, need: need.unwrap_or_default() };
+    let Some(middle) = sheet.choose_label_position(text, size, &positions(sheet, index, size), tie) else { return false };
     sheet.set(text, middle.moved(beside / 2.0, 0.0)).hit = Some(hits[0]);
     if let Some(sign) = sign {
         sheet.set_badge(hits[0], sign, middle.moved((BADGE - size.0) / 2.0, 0.0));
     }
-    sheet.chipped.insert(place);
+    sheet.chipped.insert(index);
     true
 }
 
@@ -220,53 +220,53 @@ fn write(sheet: &mut PictureBuilder<'_>, is_wanted: &dyn Fn(&PictureBuilder<'_>,
     }
     let (trace, all) = (sheet.source.trace, candidates(sheet));
     for it in &all {
-        if sheet.chipped.contains(&it.place) || !is_wanted(sheet, it) {
+        if sheet.chipped.contains(&it.index) || !is_wanted(sheet, it) {
             continue;
         }
-        let arrow = &sheet.picture.arrows[it.place];
-        let link = |place: usize| {
-            let message = sheet.picture.arrows[place].message;
+        let arrow = &sheet.picture.arrows[it.index];
+        let link = |index: usize| {
+            let message = sheet.picture.arrows[index].message;
             (trace.sender(message), trace.receiver(message))
         };
         let is_equal = |other: &&Candidate| {
             other.text == it.text
-                && link(other.place) == link(it.place)
-                && !sheet.chipped.contains(&other.place)
+                && link(other.index) == link(it.index)
+                && !sheet.chipped.contains(&other.index)
         };
         let series = sheet.is_sparse().then(|| all.iter().filter(is_equal).collect::<Vec<_>>());
         let equal = series.filter(|series| series.len() >= MIN_SERIES).unwrap_or_else(|| vec![it]);
         // Chips are not shared in a log or a story, nor by in-flight messages outside lessons.
         let is_flying = arrow.kind == ArrowKind::InFlight;
         let is_single = trace.is_of_log() || sheet.labels_all() || is_flying && !sheet.is_sparse();
-        let is_alike = |other: &&Candidate| !is_single && other.text == it.text && other.place != it.place;
+        let is_alike = |other: &&Candidate| !is_single && other.text == it.text && other.index != it.index;
         let broadcast = all.iter().filter(|other| other.origin == it.origin).filter(is_alike);
-        let group = Vec::from_iter([it].into_iter().chain(broadcast).map(|own| own.place));
+        let group = Vec::from_iter([it].into_iter().chain(broadcast).map(|own| own.index));
         let need = Some(if it.is_named { LabelPriority::Named } else { LabelPriority::Wanted });
         let short = it.text.strip_suffix(say!("arrow.again-label")).and_then(|it| it.strip_suffix(", "));
         if [it.text.as_str()].into_iter().chain(short).any(|text| put_chip(sheet, &group, text, need)) {
             let is_covered = |other: &&Candidate| equal.iter().any(|own| own.origin == other.origin);
-            sheet.chipped.extend(all.iter().filter(is_covered).filter(is_alike).map(|other| other.place));
+            sheet.chipped.extend(all.iter().filter(is_covered).filter(is_alike).map(|other| other.index));
         }
     }
 }
 
 /// Returns candidate positions for a label of the given size on the arrow with index `place`, best first.
-fn places(sheet: &PictureBuilder<'_>, place: usize, size: (f64, f64)) -> Vec<Point> {
-    let Arrow { kind, from, to, received, .. } = sheet.picture.arrows[place];
+fn positions(sheet: &PictureBuilder<'_>, index: usize, size: (f64, f64)) -> Vec<Point> {
+    let Arrow { kind, from, to, received, .. } = sheet.picture.arrows[index];
     let mut places = match kind {
         ArrowKind::InFlight => vec![to, to.moved(0.0, 20.0_f64.copysign(to.y - from.y))],
         ArrowKind::Stub => vec![if received.is_some() { from } else { to }],
         _ => Vec::new(),
     };
-    places.extend(along(sheet, place, size));
+    places.extend(along(sheet, index, size));
     places
 }
 
 /// Returns candidate label positions along an arrow, followed by positions beside it.
-pub(crate) fn along(sheet: &PictureBuilder<'_>, place: usize, size: (f64, f64)) -> Vec<Point> {
-    let (Arrow { from, via, to, .. }, frame) = (&sheet.picture.arrows[place], &sheet.frame);
-    let mut places = sheet.on_arrow(place);
-    if via.is_none() && sheet.minds_arrows() {
+pub(crate) fn along(sheet: &PictureBuilder<'_>, index: usize, size: (f64, f64)) -> Vec<Point> {
+    let (Arrow { from, via, to, .. }, frame) = (&sheet.picture.arrows[index], &sheet.frame);
+    let mut places = sheet.on_arrow(index);
+    if via.is_none() && sheet.labels_avoid_arrows() {
         let beside = beside_arrow(frame.turned(*from), frame.turned(*to), size);
         places.extend(beside.into_iter().map(|at| frame.turned(at)));
     }
@@ -278,7 +278,7 @@ fn font(sheet: &PictureBuilder<'_>, arrow: &Arrow) -> Font {
 }
 
 /// Returns the text of an arrow's label.
-fn says(sheet: &PictureBuilder<'_>, arrow: &Arrow) -> String {
+fn chip_text(sheet: &PictureBuilder<'_>, arrow: &Arrow) -> String {
     let (trace, engine, message) = (sheet.source.trace, sheet.staging.engine, arrow.message);
     let changed = arrow
         .received
@@ -292,10 +292,10 @@ fn says(sheet: &PictureBuilder<'_>, arrow: &Arrow) -> String {
         .map_or_else(|| label(sheet, message), |item| item.text.clone());
     let what = match sheet.is_sparse() {
         true if Font::Chip.width(&what) > MAX_WHOLE_CHIP => {
-            Font::Chip.cut(&label(sheet, message), sheet.view.width - 100.0)
+            Font::Chip.truncate(&label(sheet, message), sheet.view.width - 100.0)
         }
         true => what,
-        false => Font::Chip.cut(&what, MAX_CHIP),
+        false => Font::Chip.truncate(&what, MAX_CHIP_WIDTH),
     };
     let remark = match arrow.kind {
         // A Byzantine node changed the content deliberately; no bit was flipped.
@@ -310,7 +310,7 @@ fn says(sheet: &PictureBuilder<'_>, arrow: &Arrow) -> String {
         _ if arrow.received.is_some_and(|event| sheet.details.overheard.contains(&event)) => {
             say!("arrow.overheard-label")
         }
-        _ if engine.is_some_and(|engine| words::is_of_attacker(engine, message)) => {
+        _ if engine.is_some_and(|engine| words::is_from_attacker(engine, message)) => {
             if words::is_replayed(trace, message) {
                 say!("arrow.replayed-label")
             } else {

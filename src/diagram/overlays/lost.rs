@@ -44,7 +44,7 @@ pub(super) const OVERLAY: Overlay = Overlay {
 };
 
 /// Minimum length of a lost message's line, in pixels, so that its cross does not touch the send event.
-const MIN: f64 = 17.0;
+const MIN_LENGTH: f64 = 17.0;
 /// Maximum horizontal extent of a lost message's line when its latency cannot be estimated, in pixels.
 const SLANT: f64 = 14.0;
 /// Horizontal extent allowed for a lost message that was sent at the current instant, in pixels, so that its
@@ -72,7 +72,7 @@ pub(crate) fn lay_arrows(sheet: &mut PictureBuilder<'_>) {
     }
     let ends = |loss: &&Loss| {
         let sent = trace.sent(loss.message)?;
-        Some((trace.fate_entry(loss.place as usize), sent, sheet.point(sent)?))
+        Some((trace.fate_entry(loss.index as usize), sent, sheet.point(sent)?))
     };
     let losses: Vec<(FateEntry<'_>, EventId, Point)> = found.iter().filter_map(ends).collect();
     let before = sheet.picture.arrows.len();
@@ -116,7 +116,7 @@ fn draw_loss(sheet: &mut PictureBuilder<'_>, entry: &FateEntry, sent: EventId, f
 /// Labels each reason for a loss once, beside the first cross that has space. Skips reasons that a drawn cut,
 /// outage or partition already explains.
 fn draw(sheet: &mut PictureBuilder<'_>) {
-    if sheet.staging.has_bare_losses {
+    if sheet.staging.hides_loss_reasons {
         return;
     }
     let mut said: Vec<String> = Vec::new();
@@ -133,20 +133,20 @@ fn draw(sheet: &mut PictureBuilder<'_>) {
     {
         said.extend([say!("loss.partition"), say!("loss.firewall")].map(str::to_owned));
     }
-    for (place, reason, tone) in sheet.lost.clone() {
-        let Arrow { to, has_tip, .. } = sheet.picture.arrows[place];
-        let is_dimmed = sheet.details.hairlines.contains(&sheet.picture.arrows[place].message);
+    for (index, reason, tone) in sheet.lost.clone() {
+        let Arrow { to, has_tip, .. } = sheet.picture.arrows[index];
+        let is_dimmed = sheet.details.hairlines.contains(&sheet.picture.arrows[index].message);
         if !has_tip || is_dimmed || said.contains(&reason) {
             continue;
         }
         let short = reason.split_once(": ").map_or(reason.as_str(), |(_, why)| why);
-        let Arrow { message, copy, from, .. } = sheet.picture.arrows[place];
+        let Arrow { message, copy, from, .. } = sheet.picture.arrows[index];
         let tie = LabelAttachment { owner: Some(Hit::Message(message, copy)), ..LabelAttachment::default() };
-        let led = LabelAttachment { feet: &[to], ..tie };
+        let led = LabelAttachment { leader_targets: &[to], ..tie };
         let tries = [(reason.as_str(), tie), (short, tie), (short, led), (say!("arrow.lost"), led)];
         let is_said = tries.into_iter().any(|(text, tie)| {
             let text = Text(text, Font::Tag, tone);
-            let size = sheet.reach_of(text);
+            let size = sheet.label_size(text);
             let (along, across) = (size.x / 2.0 + 13.0, (size.y / 2.0 + 12.0).copysign(to.y - from.y));
             let aside =
                 (1..6).flat_map(|nth| [1.0, -1.0].map(|way| (way * (along + 5.0 * f64::from(nth)), 0.0)));
@@ -172,9 +172,9 @@ fn end(sheet: &PictureBuilder<'_>, entry: &FateEntry, from: Point, lane: Option<
     let is_placeless = (entry.fault == "cut" || entry.effect == "dropped") && whole.abs() > sheet.frame.gap
         || entry.effect == "dropped" && sheet.is_sparse() && lane.is_some();
     let way =
-        if is_placeless { 1.0 - 0.5 * sheet.frame.gap / whole.abs() } else { sheet.source.way_made(entry) };
+        if is_placeless { 1.0 - 0.5 * sheet.frame.gap / whole.abs() } else { sheet.source.fraction_travelled(entry) };
     let down = if way >= 1.0 { whole - (0.3 * whole.abs()).min(26.0) * whole.signum() } else { whole * way };
-    let down = if down.abs() < MIN { MIN * whole.signum() } else { down };
+    let down = if down.abs() < MIN_LENGTH { MIN_LENGTH * whole.signum() } else { down };
     let walls = walls(sheet, entry)
         .into_iter()
         .map(|y| y - from.y)
@@ -218,15 +218,15 @@ fn off_lanes(sheet: &PictureBuilder<'_>, from: f64, down: f64) -> f64 {
     let clear = (sheet.frame.gap * 0.3).min(CLEAR);
     let is_near = |down: f64| sheet.rows.iter().any(|row| (row.y - from - down).abs() < clear);
     let nearer = down - 1.6 * clear * down.signum();
-    if is_near(down) && nearer.abs() >= MIN { nearer } else { down }
+    if is_near(down) && nearer.abs() >= MIN_LENGTH { nearer } else { down }
 }
 
 /// Draws the number of losses per lane and axis interval, for when there are too many to draw individually.
 fn draw_clusters(sheet: &mut PictureBuilder<'_>, found: &[&Loss]) {
     let marks: Vec<_> = found.iter().map(|loss| (loss.sender, loss.value())).collect();
-    for (Row { node, y, .. }, x, losses) in sheet.pieces(&marks) {
+    for (Row { node, y, .. }, x, losses) in sheet.bucket_counts(&marks) {
         let at = Point::new(x, y - sheet.frame.half_band() * 0.9);
-        let name = sheet.speak(|| {
+        let name = sheet.accessible_name(|| {
             let name = sheet.source.trace.shown_name(node);
             say!(
                 "block.losses",

@@ -40,7 +40,7 @@ pub(super) const OVERLAY: Overlay = Overlay {
 };
 
 /// Maximum number of operations drawn.
-const MAX: usize = 400;
+const MAX_OPERATIONS: usize = 400;
 /// Half the height of an operation's bar, in pixels.
 pub(super) const HALF: f64 = 8.0;
 
@@ -55,8 +55,8 @@ fn draw(sheet: &mut PictureBuilder<'_>) {
         ViewAs::Node(own, _) => own == note.node,
     };
     let mut of_note = BTreeMap::new();
-    for (place, operation) in shown.history.operations().iter().enumerate() {
-        of_note.insert(operation.note, place);
+    for (index, operation) in shown.history.operations().iter().enumerate() {
+        of_note.insert(operation.note, index);
     }
     let notes: Vec<(usize, Note<'_>)> =
         trace.notes().enumerate().filter(|(_, note)| note.kind.is_operation() && knows(note)).collect();
@@ -66,17 +66,17 @@ fn draw(sheet: &mut PictureBuilder<'_>) {
         false => BTreeMap::new(),
     };
     let mut drawn = 0;
-    for (place, note) in notes {
+    for (index, note) in notes {
         let Some(row) = sheet.rows.iter().find(|row| row.node == note.node).copied() else { continue };
         let Some((from, to)) = extent(sheet, &note) else { continue };
         drawn += 1;
-        if drawn > MAX {
+        if drawn > MAX_OPERATIONS {
             return;
         }
-        let operation = of_note.get(&place).copied();
-        let mut words = operation.map_or_else(|| failed(&note), |operation| shown.history.says(operation));
-        if let Some(place) = operation.and_then(|operation| order.get(&operation)) {
-            words = format!("{place}: {words}");
+        let operation = of_note.get(&index).copied();
+        let mut words = operation.map_or_else(|| failed_label(&note), |operation| shown.history.says(operation));
+        if let Some(index) = operation.and_then(|operation| order.get(&operation)) {
+            words = format!("{index}: {words}");
         }
         let is_aside = clash.is_some_and(|clash| {
             !clash.blamed.is_empty() && !operation.is_some_and(|operation| clash.blamed.contains(&operation))
@@ -91,7 +91,7 @@ fn draw(sheet: &mut PictureBuilder<'_>) {
 }
 
 /// Returns the label for an operation that had no result: an unanswered read, or a rejected operation.
-fn failed(note: &Note<'_>) -> String {
+fn failed_label(note: &Note<'_>) -> String {
     let does = match note.kind {
         NoteKind::Write => say!("operation.write"),
         NoteKind::Append => say!("operation.append"),
@@ -118,7 +118,7 @@ fn draw_one(
         None if note.from < sheet.view.present(trace.now()) => say!("operation.pending"),
         _ => "",
     };
-    let name = sheet.speak(|| format!("{}: {words}{open}", sheet.source.trace.shown_name(note.node)));
+    let name = sheet.accessible_name(|| format!("{}: {words}{open}", sheet.source.trace.shown_name(note.node)));
     let at = Point::new(from, row.y - half);
     sheet.picture.bands.push(Band { kind, at, width: (to - from).max(3.0), height: 2.0 * half, name });
     let colour = note.number.filter(|_| kind == BandKind::Operation && sheet.reach().is_none());

@@ -8,7 +8,7 @@ use crate::hit::Hit;
 use crate::layout::PictureBuilder;
 use crate::picture::{Arrow, ArrowKind};
 use crate::shape::{Anchor, Figure, Font, Point, Shape, Style};
-use crate::stage::chip::written;
+use crate::stage::chip::text_shape;
 use crate::theme::Tone;
 use crate::view::Axis;
 use crate::words;
@@ -25,7 +25,7 @@ pub(crate) fn lay(sheet: &mut PictureBuilder<'_>) {
             arrow.sent == Some(event) && arrow.received.is_none() && is_open
         };
         let pending = sheet.picture.arrows.iter().position(is_pending);
-        if pending.and_then(|place| run_on(sheet, place)).is_none() {
+        if pending.and_then(|place| extend_to_question_mark(sheet, place)).is_none() {
             ring(sheet, event);
         }
     }
@@ -39,7 +39,7 @@ pub(crate) fn lay(sheet: &mut PictureBuilder<'_>) {
 /// Returns an x coordinate just after the current time.
 fn ahead(sheet: &PictureBuilder<'_>) -> f64 {
     let frame = sheet.frame;
-    sheet.present().map_or(frame.right, |x| x.clamp(frame.left, frame.right)) + ROOM - 6.0
+    sheet.now_x().map_or(frame.right, |x| x.clamp(frame.left, frame.right)) + ROOM - 6.0
 }
 
 fn radius(sheet: &PictureBuilder<'_>) -> f64 {
@@ -48,8 +48,8 @@ fn radius(sheet: &PictureBuilder<'_>) -> f64 {
 
 /// Extends the arrow with index `place` to a question mark on its receiver's lane. Returns `None` if that
 /// lane is hidden or is the sender's own.
-fn run_on(sheet: &mut PictureBuilder<'_>, place: usize) -> Option<()> {
-    let Arrow { message, copy, from, to, tone, .. } = sheet.picture.arrows[place];
+fn extend_to_question_mark(sheet: &mut PictureBuilder<'_>, index: usize) -> Option<()> {
+    let Arrow { message, copy, from, to, tone, .. } = sheet.picture.arrows[index];
     let (trace, frame) = (sheet.source.trace, sheet.frame);
     let receiver = trace.receiver(message);
     let y = sheet.y(receiver).filter(|_| receiver != trace.sender(message))?;
@@ -59,7 +59,7 @@ fn run_on(sheet: &mut PictureBuilder<'_>, place: usize) -> Option<()> {
     let due = packet.map_or(0.0, |packet| frame.x((trace.now() + packet.remaining).0 as f64));
     let end = Point::new(due.min(frame.right).max(ahead(sheet)), y);
     let tip = from.toward(end, ((to.y - from.y).abs() / (y - from.y).abs().max(1.0)).clamp(0.3, 0.65));
-    sheet.picture.arrows[place].to = tip;
+    sheet.picture.arrows[index].to = tip;
     let line = Shape::Line(frame.turned(tip), frame.turned(end));
     let style = Style::line(tone, 3.0).dashed(&[0.5, 7.0]).round();
     let figure = Figure { hit: Some(Hit::Message(message, copy)), ..Figure::new("pending", "", tone) };
@@ -74,7 +74,7 @@ fn question_mark(sheet: &mut PictureBuilder<'_>, node: NodeId, at: Point) {
     let (at, font) = (sheet.frame.turned(at), if radius < RADIUS { Font::Value } else { Font::Larger });
     let shapes = vec![
         (Shape::Circle { at, radius }, Style::fill(Tone::Panel).edged(Tone::Accent, 3.0)),
-        written("?", font, Tone::Accent, at, Anchor::Middle),
+        text_shape("?", font, Tone::Accent, at, Anchor::Middle),
     ];
     let says = say!("summary.asked-node", name = sheet.source.trace.shown_name(node));
     add(sheet, Figure { shapes, ..Figure::new("asked", "open", Tone::Accent) }, says);

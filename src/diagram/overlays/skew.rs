@@ -63,7 +63,7 @@ fn draw(sheet: &mut PictureBuilder<'_>) {
                 Text(&text, Font::Tag, Tone::Future),
                 Point::new(sheet.cards_begin.min(sheet.frame.right), row.y),
             );
-            let at = Point::new(at.x - sheet.reach_of(text).x / 2.0 - 4.0, at.y);
+            let at = Point::new(at.x - sheet.label_size(text).x / 2.0 - 4.0, at.y);
             sheet.put(text, sheet.beside(text, row, at, 8.0));
         }
     }

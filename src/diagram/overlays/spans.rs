@@ -53,7 +53,7 @@ fn draw(sheet: &mut PictureBuilder<'_>) {
         return;
     }
     let trace = sheet.source.trace;
-    let mut spans: Vec<Span> = trace.spans().filter(|span| is_in_sight(sheet, span)).collect();
+    let mut spans: Vec<Span> = trace.spans().filter(|span| is_visible(sheet, span)).collect();
     if spans.len() > MAX_SPANS {
         spans.order_by_key(|span| std::cmp::Reverse(length(sheet, span)));
         spans.truncate(MAX_SPANS);
@@ -64,7 +64,7 @@ fn draw(sheet: &mut PictureBuilder<'_>) {
     }
 }
 
-fn is_in_sight(sheet: &PictureBuilder<'_>, span: &Span) -> bool {
+fn is_visible(sheet: &PictureBuilder<'_>, span: &Span) -> bool {
     let is_on_axis = match sheet.frame.axis {
         Axis::TrueTime => {
             let to = span.to.map_or(f64::INFINITY, |to| to.0 as f64);
@@ -106,12 +106,12 @@ fn draw_span(sheet: &mut PictureBuilder<'_>, span: &Span) {
         return draw_walls(sheet, span, (from, to));
     }
     let Some(row) = span.nodes.iter().find_map(|&node| sheet.row(node)) else { return };
-    let (words, half) = (says(sheet, span), states::half(sheet));
+    let (words, half) = (says(sheet, span), states::half_height(sheet));
     if !states::name_inside(sheet, row, Text(&words, Font::Bold, Tone::Lost), (from, to)) {
         states::name_beside(sheet, row, Text(&words, Font::Tag, Tone::Lost), (from, to));
     }
     let kind = if span.kind == SpanKind::Pause { BandKind::Pause } else { BandKind::Outage };
-    let (at, name) = (Point::new(from, row.y - half), sheet.speak(|| words));
+    let (at, name) = (Point::new(from, row.y - half), sheet.accessible_name(|| words));
     sheet.picture.bands.push(Band { kind, at, width: to - from, height: 2.0 * half, name });
 }
 
@@ -133,7 +133,7 @@ fn draw_walls(sheet: &mut PictureBuilder<'_>, span: &Span, (from, to): (f64, f64
     if let Some(&first) = middles.first() {
         name_wall(sheet, span, (from, to), first);
     }
-    let mut name = sheet.speak(|| says(sheet, span));
+    let mut name = sheet.accessible_name(|| says(sheet, span));
     for y in middles {
         let (at, name) = (Point::new(from, y - half), std::mem::take(&mut name));
         sheet.picture.bands.push(Band { kind, at, width, height: 2.0 * half, name });
@@ -141,19 +141,19 @@ fn draw_walls(sheet: &mut PictureBuilder<'_>, span: &Span, (from, to): (f64, f64
 }
 
 fn name_wall(sheet: &mut PictureBuilder<'_>, span: &Span, (from, to): (f64, f64), y: f64) {
-    let at_firewall = |(place, reason, _): &(usize, String, Tone)| {
+    let at_firewall = |(index, reason, _): &(usize, String, Tone)| {
         reason == say!("loss.firewall")
-            && (from - 1.0..=to + 20.0).contains(&sheet.picture.arrows[*place].to.x)
+            && (from - 1.0..=to + 20.0).contains(&sheet.picture.arrows[*index].to.x)
     };
     let short = match span.one_way {
         _ if sheet.lost.iter().any(at_firewall) => say!("span.firewall"),
         true => say!("span.one-way-partition"),
         false => say!("span.partition"),
     };
-    let long = lasting(sheet, span, short.to_owned(), ", ");
+    let long = with_duration(sheet, span, short.to_owned(), ", ");
     let texts = [long.as_str(), short].map(|text| Text(text, Font::Reply, Tone::Lost));
     let is_said = texts.into_iter().skip(usize::from(sheet.frame.is_vertical)).any(|text| {
-        let half = sheet.reach_of(text).x / 2.0 + 4.0;
+        let half = sheet.label_size(text).x / 2.0 + 4.0;
         let ends = [from - half, to + half].map(|x| Point::new(x, y));
         sheet.put(text, sheet.along_band(text, (from, to), y).chain(ends)).is_some()
     });
@@ -175,7 +175,7 @@ fn extent(sheet: &PictureBuilder<'_>, span: &Span, nodes: &[NodeId]) -> Option<(
             (from, if span.to.is_none() && span.from == trace.now() { to.max(from + JUST_BEGUN) } else { to })
         }
         Axis::Causal | Axis::Lamport | Axis::Wall => {
-            let held = nodes.iter().filter_map(|&node| held(sheet, node, span));
+            let held = nodes.iter().filter_map(|&node| event_range(sheet, node, span));
             let (first, last) = held.reduce(|a, b| (a.0.min(b.0), a.1.max(b.1)))?;
             (first - 8.0, last + 8.0)
         }
@@ -184,7 +184,7 @@ fn extent(sheet: &PictureBuilder<'_>, span: &Span, nodes: &[NodeId]) -> Option<(
     (from < to).then_some((from, to))
 }
 
-fn held(sheet: &PictureBuilder<'_>, node: NodeId, span: &Span) -> Option<(f64, f64)> {
+fn event_range(sheet: &PictureBuilder<'_>, node: NodeId, span: &Span) -> Option<(f64, f64)> {
     let trace = sheet.source.trace;
     let lane = sheet.source.index.lane(trace, node);
     let at = |event: &u32| trace.at(EventId(*event));
@@ -210,11 +210,11 @@ fn says(sheet: &PictureBuilder<'_>, span: &Span) -> String {
             (say!("span.link-cut", link = names.join(if span.one_way { " → " } else { " – " })), ", ")
         }
     };
-    lasting(sheet, span, what, between)
+    with_duration(sheet, span, what, between)
 }
 
 /// Appends the span's duration, if it has one, to the description `what`, separated by `between`.
-fn lasting(sheet: &PictureBuilder<'_>, span: &Span, what: String, between: &str) -> String {
+fn with_duration(sheet: &PictureBuilder<'_>, span: &Span, what: String, between: &str) -> String {
     // There are no durations in a trace without timestamps, or in a counterexample, whose steps take no time.
     if sheet.source.trace.is_timeless() || length(sheet, span) == Duration::ZERO {
         return what;

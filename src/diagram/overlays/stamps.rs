@@ -48,7 +48,7 @@ const MAX_NEEDED: usize = 16;
 pub(crate) fn draw_named(sheet: &mut PictureBuilder<'_>) {
     if sheet.view.shows(OVERLAY.id) {
         let dots = &sheet.picture.dots;
-        let named = (0..dots.len()).filter(|&place| sheet.view.named.contains(&dots[place].event)).collect();
+        let named = (0..dots.len()).filter(|&index| sheet.view.named.contains(&dots[index].event)).collect();
         write(sheet, named);
     }
 }
@@ -57,7 +57,7 @@ fn draw(sheet: &mut PictureBuilder<'_>) {
     let named = &sheet.view.named;
     let chosen = |dot: &Dot| dot.is_selected || dot.is_second || dot.is_focused || named.contains(&dot.event);
     let (first, rest): (Vec<usize>, Vec<usize>) =
-        (0..sheet.picture.dots.len()).partition(|&place| chosen(&sheet.picture.dots[place]));
+        (0..sheet.picture.dots.len()).partition(|&index| chosen(&sheet.picture.dots[index]));
     let is_close = sheet.frame.gap < MIN_GAP && !sheet.view.stamps_first;
     write(sheet, if is_close { first } else { [first, rest].concat() });
 }
@@ -91,17 +91,17 @@ fn write(sheet: &mut PictureBuilder<'_>, dots: Vec<usize>) {
             _ => 11.0,
         };
         let aside =
-            [1.0, -1.0].map(|side| Point::new(at.x + side * (clear + sheet.reach_of(stamp).x / 2.0), at.y));
-        let (least, most) = span_in_order(sheet, event);
+            [1.0, -1.0].map(|side| Point::new(at.x + side * (clear + sheet.label_size(stamp).x / 2.0), at.y));
+        let (min, max) = ordered_x_range(sheet, event);
         let places = sheet
             .beside(stamp, row, at, clear)
             .into_iter()
             .chain(aside.into_iter().filter(|_| at.y != row.y))
-            .filter(|place| (least..=most).contains(&place.x));
+            .filter(|place| (min..=max).contains(&place.x));
         let need = if wanted.len() <= MAX_NEEDED { LabelPriority::Named } else { LabelPriority::Wanted };
         // A leader line could move the timestamp out of order.
-        let feet: &[Point] = if sheet.staging.orders_stamps { &[] } else { &[at] };
-        let tie = LabelAttachment { owner: Some(Hit::Event(event)), feet, need, ..LabelAttachment::default() };
+        let leader_targets: &[Point] = if sheet.staging.orders_stamps { &[] } else { &[at] };
+        let tie = LabelAttachment { owner: Some(Hit::Event(event)), leader_targets, need, ..LabelAttachment::default() };
         if let Some(label) = sheet.put_tied(stamp, &Vec::from_iter(places), tie) {
             label.hit = Some(Hit::Event(event));
             sheet.stamped.push((event, text.clone()));
@@ -114,10 +114,10 @@ fn write(sheet: &mut PictureBuilder<'_>, dots: Vec<usize>) {
 
 /// Returns the x range for the centre of an event's timestamp that keeps simultaneous timestamps on its node
 /// in left-to-right order.
-fn span_in_order(sheet: &PictureBuilder<'_>, event: EventId) -> (f64, f64) {
-    let (mut least, mut most) = (f64::MIN, f64::MAX);
+fn ordered_x_range(sheet: &PictureBuilder<'_>, event: EventId) -> (f64, f64) {
+    let (mut min, mut max) = (f64::MIN, f64::MAX);
     if !sheet.staging.orders_stamps || sheet.frame.is_vertical {
-        return (least, most);
+        return (min, max);
     }
     let spot = |event| (sheet.source.trace.node(event), sheet.source.trace.at(event));
     for label in sheet.picture.labels.iter().filter(|label| label.font == Font::Cells) {
@@ -125,10 +125,10 @@ fn span_in_order(sheet: &PictureBuilder<'_>, event: EventId) -> (f64, f64) {
         let middle = label.anchor.start(label.at.x, width) + width / 2.0;
         match label.hit {
             Some(Hit::Event(other)) if spot(other) != spot(event) => {}
-            Some(Hit::Event(other)) if other < event => least = least.max(middle - 1.0),
-            Some(Hit::Event(_)) => most = most.min(middle + 1.0),
+            Some(Hit::Event(other)) if other < event => min = min.max(middle - 1.0),
+            Some(Hit::Event(_)) => max = max.min(middle + 1.0),
             _ => {}
         }
     }
-    (least, most)
+    (min, max)
 }

@@ -43,8 +43,8 @@ const MAX_NOTES: usize = 300;
 /// Half the height of a state band, in pixels.
 const HALF: f64 = 10.0;
 /// Distance from a lane to its first row of beliefs, in pixels. `FURTHER` is the spacing of subsequent rows.
-const FIRST: f64 = 24.0;
-const FURTHER: f64 = 21.0;
+const FIRST_ROW_OFFSET: f64 = 24.0;
+const ROW_SPACING: f64 = 21.0;
 /// Minimum gap between two beliefs in the same row, in pixels.
 const APART: f64 = 8.0;
 
@@ -77,7 +77,7 @@ fn draw(sheet: &mut PictureBuilder<'_>) {
                 return;
             }
             match note.kind {
-                NoteKind::Stretch => draw_stretch(sheet, row, &note, (from, to)),
+                NoteKind::Stretch => draw_interval(sheet, row, &note, (from, to)),
                 NoteKind::Belief => draw_belief(sheet, row, &note, (from, to), &mut lines),
                 NoteKind::Write | NoteKind::Read | NoteKind::Cas | NoteKind::Append => {}
             }
@@ -85,11 +85,11 @@ fn draw(sheet: &mut PictureBuilder<'_>) {
     }
 }
 
-fn draw_stretch(sheet: &mut PictureBuilder<'_>, row: Row, note: &Note, (from, to): (f64, f64)) {
+fn draw_interval(sheet: &mut PictureBuilder<'_>, row: Row, note: &Note, (from, to): (f64, f64)) {
     let trace = sheet.source.trace;
-    let (half, says) = (half(sheet), note.spoken(trace));
+    let (half, says) = (half_height(sheet), note.spoken(trace));
     if !name_inside(sheet, row, Text(&says, Font::Small, Tone::Stage(Colour::OnFill)), (from, to))
-        && !is_said(sheet, note, &says)
+        && !is_redundant(sheet, note, &says)
     {
         name_beside(sheet, row, Text(&says, Font::Tag, Tone::Ink), (from, to));
     }
@@ -109,12 +109,12 @@ fn draw_stretch(sheet: &mut PictureBuilder<'_>, row: Row, note: &Note, (from, to
         .band_tones
         .insert(sheet.picture.bands.len(), if sheet.reach().is_some() { Tone::Concurrent } else { tone });
     let at = Point::new(from, row.y - half);
-    let name = sheet.speak(|| format!("{}: {says}", trace.shown_name(row.node)));
+    let name = sheet.accessible_name(|| format!("{}: {says}", trace.shown_name(row.node)));
     sheet.picture.bands.push(Band { kind: BandKind::State, at, width: to - from, height: 2.0 * half, name });
 }
 
 /// Returns half the height of a band on a lane, in pixels.
-pub(super) fn half(sheet: &PictureBuilder<'_>) -> f64 {
+pub(super) fn half_height(sheet: &PictureBuilder<'_>) -> f64 {
     let share = if sheet.staging.is_strip { 0.47 } else { 0.3 };
     if sheet.frame.is_vertical { 6.0 } else { HALF }.min(sheet.frame.gap * share)
 }
@@ -132,31 +132,31 @@ pub(super) fn name_inside(sheet: &mut PictureBuilder<'_>, row: Row, text: Text<'
         }
         return fitting.is_some();
     }
-    half(sheet) >= 7.0 && sheet.put(text, sheet.along_band(text, extent, row.y)).is_some()
+    half_height(sheet) >= 7.0 && sheet.put(text, sheet.along_band(text, extent, row.y)).is_some()
 }
 
 /// Places a label beside a band on a lane, preferably on the side facing the other lanes. In a vertical
 /// diagram the label crosses the band.
 pub(super) fn name_beside(sheet: &mut PictureBuilder<'_>, row: Row, text: Text<'_>, (from, to): (f64, f64)) {
-    let off = if sheet.frame.is_vertical { 0.0 } else { -row.outward * (half(sheet) + 12.0) };
+    let off = if sheet.frame.is_vertical { 0.0 } else { -row.outward * (half_height(sheet) + 12.0) };
     let middle = Point::new(from.midpoint(to), row.y);
     let across = [from.midpoint(to), to + 14.0, from - 14.0].map(|x| Point::new(x, row.y));
     let others = if sheet.frame.is_vertical {
         across.into()
     } else {
-        sheet.beside(text, row, middle, half(sheet) + 2.0)
+        sheet.beside(text, row, middle, half_height(sheet) + 2.0)
     };
     let places = sheet.along_band(text, (from, to), row.y + off).chain(others);
     sheet.say(text, places, middle);
 }
 
 fn draw_belief(sheet: &mut PictureBuilder<'_>, row: Row, note: &Note, (from, to): (f64, f64), lines: &mut Vec<f64>) {
-    let is_tight = sheet.staging.is_strip && sheet.frame.gap < 2.0 * FIRST;
-    let most = ((sheet.frame.gap * 0.5 - FIRST) / FURTHER).max(0.0) as usize + usize::from(!is_tight);
+    let is_tight = sheet.staging.is_strip && sheet.frame.gap < 2.0 * FIRST_ROW_OFFSET;
+    let max = ((sheet.frame.gap * 0.5 - FIRST_ROW_OFFSET) / ROW_SPACING).max(0.0) as usize + usize::from(!is_tight);
     let says = note.spoken(sheet.source.trace);
     let length = if sheet.frame.is_vertical { 20.0 } else { Font::Tag.extent(&says).0 };
     let end = to.max(from + length) + APART;
-    let Some(line) = (0..most).find(|&line| lines.get(line).is_none_or(|taken| *taken <= from)) else {
+    let Some(line) = (0..max).find(|&line| lines.get(line).is_none_or(|taken| *taken <= from)) else {
         sheet.picture.counts.unsaid += 1;
         return;
     };
@@ -167,18 +167,18 @@ fn draw_belief(sheet: &mut PictureBuilder<'_>, row: Row, note: &Note, (from, to)
     // In a vertical diagram, the axis is to the left of the first lane.
     let is_at_axis = sheet.frame.is_vertical && sheet.rows[0].node == row.node;
     let side = if is_at_axis { 1.0 } else { -row.outward };
-    let y = row.y + side * (FIRST + FURTHER * line as f64);
+    let y = row.y + side * (FIRST_ROW_OFFSET + ROW_SPACING * line as f64);
     // A strip has no space for many rows of beliefs.
-    if sheet.staging.is_strip && !(FIRST / 2.0..sheet.frame.height - FIRST / 2.0).contains(&y) {
+    if sheet.staging.is_strip && !(FIRST_ROW_OFFSET / 2.0..sheet.frame.height - FIRST_ROW_OFFSET / 2.0).contains(&y) {
         return;
     }
-    if !is_said(sheet, note, &says) {
+    if !is_redundant(sheet, note, &says) {
         let text = Text(&says, Font::Tag, Tone::Accent);
         let places = sheet.along_band(text, (from, to), y).chain([Point::new(from + length / 2.0, y)]);
         sheet.say(text, places, Point::new(from.midpoint(to), y));
     }
     let name =
-        sheet.speak(|| say!("overlay.states-belief", node = sheet.source.trace.shown_name(row.node), says));
+        sheet.accessible_name(|| say!("overlay.states-belief", node = sheet.source.trace.shown_name(row.node), says));
     let at = Point::new(from, y - 3.0);
     sheet.picture.bands.push(Band {
         kind: BandKind::Belief,
@@ -190,7 +190,7 @@ fn draw_belief(sheet: &mut PictureBuilder<'_>, row: Row, note: &Note, (from, to)
 }
 
 /// Returns whether the event that started `note` is visible and already has the label `says`.
-fn is_said(sheet: &PictureBuilder<'_>, note: &Note, says: &str) -> bool {
+fn is_redundant(sheet: &PictureBuilder<'_>, note: &Note, says: &str) -> bool {
     let trace = sheet.source.trace;
     let has_words =
         |event| matches!(trace.kind(event), EventKind::Local | EventKind::Decide | EventKind::Write);

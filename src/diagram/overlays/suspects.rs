@@ -53,8 +53,8 @@ fn draw(sheet: &mut PictureBuilder<'_>) {
         }
     }
     let mut alone = BTreeSet::new();
-    for place in 0..sheet.picture.dots.len() {
-        let dot = &mut sheet.picture.dots[place];
+    for index in 0..sheet.picture.dots.len() {
+        let dot = &mut sheet.picture.dots[index];
         if !trace.is_suspect(dot.event) {
             continue;
         }
@@ -82,9 +82,9 @@ fn count(sheet: &mut PictureBuilder<'_>, alone: &BTreeSet<EventId>) {
     };
     let found = trace.suspects().iter().filter(hidden);
     let marks: Vec<_> = found.map(|event| (trace.node(*event), index.place(trace, *event))).collect();
-    for (Row { node, y, .. }, x, suspects) in sheet.pieces(&marks) {
+    for (Row { node, y, .. }, x, suspects) in sheet.bucket_counts(&marks) {
         let at = Point::new(x, y - sheet.frame.half_band() * 0.6);
-        let name = sheet.speak(|| {
+        let name = sheet.accessible_name(|| {
             let events = plural(suspects as usize, say!("word.event"), say!("word.events"));
             say!("block.suspects", name = trace.shown_name(node), suspects, events)
         });

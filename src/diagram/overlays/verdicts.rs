@@ -55,7 +55,7 @@ fn draw(sheet: &mut PictureBuilder<'_>) {
         let victim = sheet.staging.victims.last().copied().filter(|_| is_of_all);
         let Some(row) = sheet.row(victim.unwrap_or_else(|| trace.node(broken.event))) else { continue };
         let at = if victim.is_some() { Point::new(at.x, row.y) } else { at };
-        let (at, earlier) = match landing(sheet, broken) {
+        let (at, earlier) = match failure_x(sheet, broken) {
             Some(x) => (Point::new(x.min(frame.right).max(at.x), at.y), Some(at)),
             None => (at, broken.against.filter(is_shown).and_then(point)),
         };
@@ -65,7 +65,7 @@ fn draw(sheet: &mut PictureBuilder<'_>) {
         let spot = sheet.spots.iter().find(|spot| spot.events.contains(&broken.event));
         labels.push((broken, row, spot.map_or(0.0, |spot| spot.clear).max(radius + 3.0)));
         sheet.block(at, radius);
-        let name = sheet.speak(|| translate(&broken.says).to_owned());
+        let name = sheet.accessible_name(|| translate(&broken.says).to_owned());
         let breach = Breach { event: broken.event, at, bracket, tone, name };
         if is_of_all {
             let others = sheet
@@ -101,7 +101,7 @@ fn draw(sheet: &mut PictureBuilder<'_>) {
 ///
 /// This is where the sender times out, or else where the lost message would have arrived, or else the current
 /// time.
-fn landing(sheet: &PictureBuilder<'_>, broken: &Broken) -> Option<f64> {
+fn failure_x(sheet: &PictureBuilder<'_>, broken: &Broken) -> Option<f64> {
     let (trace, request) = (sheet.source.trace, broken.event);
     let is_request = trace.kind(request) == EventKind::Send && !trace.is_reply(trace.message(request)?);
     if !(is_request && broken.is_failure() && broken.against.is_none() && sheet.is_sparse()) {
@@ -130,7 +130,7 @@ fn landing(sheet: &PictureBuilder<'_>, broken: &Broken) -> Option<f64> {
     lost.map(|arrow| 2.0 * arrow.to.x - arrow.from.x)
         .reduce(f64::max)
         .into_iter()
-        .chain(sheet.present())
+        .chain(sheet.now_x())
         .reduce(f64::min)
 }
 
@@ -146,7 +146,7 @@ fn wrapped(text: &str, font: Font, width: f64) -> Vec<String> {
             _ => lines.push(word.to_owned()),
         }
     }
-    lines.iter().map(|line| font.cut(line, width)).collect()
+    lines.iter().map(|line| font.truncate(line, width)).collect()
 }
 
 /// Places a callout `clear` pixels from its event marker.
@@ -160,7 +160,7 @@ fn write_callout(
     let (frame, size) = (sheet.frame, Text::size_of(lines));
     let mut places =
         [clear, clear + size.1 + 2.0].map(|clear| sheet.beside_lines(lines, row, at, clear)).concat();
-    let tie = LabelAttachment { owner: Some(Hit::Event(event)), feet: &[at], ..LabelAttachment::default() };
+    let tie = LabelAttachment { owner: Some(Hit::Event(event)), leader_targets: &[at], ..LabelAttachment::default() };
     if sheet.staging.is_strip {
         if let &[line] = lines {
             sheet.put_tied(line, &places, tie);
@@ -183,5 +183,5 @@ fn write_callout(
         places.extend(nearby);
         places.retain(|place| !is_behind || place.x >= at.x);
     }
-    sheet.insist(lines, &places, tie, otherwise);
+    sheet.put_required(lines, &places, tie, otherwise);
 }

@@ -59,8 +59,8 @@ fn draw(sheet: &mut PictureBuilder<'_>) {
         count(sheet, &missing);
     }
     sheet.picture.counts.backward = found.len();
-    for place in 0..sheet.picture.arrows.len() {
-        point_out(sheet, place);
+    for index in 0..sheet.picture.arrows.len() {
+        mark_if_backward(sheet, index);
     }
 }
 
@@ -70,9 +70,9 @@ fn count(sheet: &mut PictureBuilder<'_>, events: &[EventId]) {
     let trace = sheet.source.trace;
     let mark = |event: &EventId| (trace.node(*event), sheet.source.index.place(trace, *event));
     let marks: Vec<_> = events.iter().map(mark).collect();
-    for (Row { node, y, .. }, x, losses) in sheet.pieces(&marks) {
+    for (Row { node, y, .. }, x, losses) in sheet.bucket_counts(&marks) {
         let at = Point::new(x, y + sheet.frame.half_band() * 0.9);
-        let name = sheet.speak(|| {
+        let name = sheet.accessible_name(|| {
             let messages = plural(losses as usize, say!("word.message"), say!("word.messages"));
             say!("block.backward", name = trace.shown_name(node), losses, messages)
         });
@@ -84,9 +84,9 @@ fn count(sheet: &mut PictureBuilder<'_>, events: &[EventId]) {
 
 /// Labels the arrow with index `place` with its negative latency, if the wall clocks say that it arrived
 /// before it was sent.
-fn point_out(sheet: &mut PictureBuilder<'_>, place: usize) {
+fn mark_if_backward(sheet: &mut PictureBuilder<'_>, index: usize) {
     let trace = sheet.source.trace;
-    let arrow = &sheet.picture.arrows[place];
+    let arrow = &sheet.picture.arrows[index];
     let (Some(sent), Some(received)) = (arrow.sent, arrow.received) else { return };
     let difference = trace.wall(received).0.saturating_sub(trace.wall(sent).0);
     if difference >= 0 || arrow.kind == ArrowKind::Through {
@@ -94,7 +94,7 @@ fn point_out(sheet: &mut PictureBuilder<'_>, place: usize) {
     }
     let middle = arrow.from.toward(arrow.to, 0.5);
     let says = say!("arrow.by-the-clocks", time = words::rough_difference(difference));
-    let arrow = &mut sheet.picture.arrows[place];
+    let arrow = &mut sheet.picture.arrows[index];
     arrow.is_backward = true;
     if !arrow.name.is_empty() {
         arrow.name += &say!("arrow.took", says);

@@ -48,7 +48,7 @@ const MAX_DELAYS: usize = 6;
 /// Minimum number of similar, overlapping event labels that are merged into one.
 const MIN_SERIES: usize = 3;
 /// Maximum width of an event label, in pixels.
-const MAX_TAG: f64 = 220.0;
+const MAX_TAG_WIDTH: f64 = 220.0;
 
 /// The priority of an event label. Earlier variants claim space first.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -72,39 +72,39 @@ fn draw(sheet: &mut PictureBuilder<'_>) {
     draw_tags(sheet, Rank::Decision);
     draw_tags(sheet, Rank::Deed);
     let (late, delayed) = (overtaken(sheet), draw_delays(sheet));
-    for place in late {
-        let arrow = &mut sheet.picture.arrows[place];
+    for index in late {
+        let arrow = &mut sheet.picture.arrows[index];
         if !arrow.name.is_empty() {
             arrow.name += say!("arrow.late");
         }
         // A delay label already implies that the message is late.
-        if !delayed.contains(&place) && !sheet.details.hairlines.contains(&arrow.message) {
-            remark(sheet, place, Text(say!("arrow.late-label"), Font::Tag, Tone::Dim));
+        if !delayed.contains(&index) && !sheet.details.hairlines.contains(&arrow.message) {
+            remark(sheet, index, Text(say!("arrow.late-label"), Font::Tag, Tone::Dim));
         }
     }
     draw_counts(sheet);
 }
 
 /// Places a note on or beside the arrow with index `place`.
-fn remark(sheet: &mut PictureBuilder<'_>, place: usize, text: Text<'_>) {
-    let hit = Hit::Message(sheet.picture.arrows[place].message, sheet.picture.arrows[place].copy);
-    let (mut places, feet) = (letters::along(sheet, place, text.1.extent(text.0)), sheet.on_arrow(place));
+fn remark(sheet: &mut PictureBuilder<'_>, index: usize, text: Text<'_>) {
+    let hit = Hit::Message(sheet.picture.arrows[index].message, sheet.picture.arrows[index].copy);
+    let (mut places, feet) = (letters::along(sheet, index, text.1.extent(text.0)), sheet.on_arrow(index));
     // Leave the middle of the arrow for its chip.
     places.drain(..3.min(feet.len() - 1));
-    sheet.put_tied(text, &places, LabelAttachment { owner: Some(hit), arrows: &[hit], feet: &feet, need: LabelPriority::Wanted });
+    sheet.put_tied(text, &places, LabelAttachment { owner: Some(hit), arrows: &[hit], leader_targets: &feet, need: LabelPriority::Wanted });
 }
 
 /// Places a label beside an event marker. Returns whether there was space.
 fn put_tag(sheet: &mut PictureBuilder<'_>, text: Text<'_>, spot: &PlacedMark, is_named: bool) -> bool {
     let need = if is_named { LabelPriority::Named } else { LabelPriority::Wanted };
-    let tie = LabelAttachment { owner: Some(Hit::Event(spot.events[0])), feet: &[spot.at], need, ..LabelAttachment::default() };
+    let tie = LabelAttachment { owner: Some(Hit::Event(spot.events[0])), leader_targets: &[spot.at], need, ..LabelAttachment::default() };
     sheet.put_tied(text, &sheet.beside(text, spot.row, spot.at, spot.clear), tie).is_some()
 }
 
 /// Labels the events that are selected or mentioned in the text, before other labels take the space.
 pub(crate) fn draw_named(sheet: &mut PictureBuilder<'_>) {
     if sheet.view.shows(OVERLAY.id) {
-        draw_given(sheet);
+        draw_spotlight_tags(sheet);
         draw_tags(sheet, Rank::Named);
     }
 }
@@ -115,7 +115,7 @@ fn given_tag<'a>(sheet: &PictureBuilder<'a>, event: EventId) -> Option<&'a Strin
 
 /// Places the event labels that the spotlight supplies. Simultaneous events share a marker, which may
 /// therefore get several labels.
-fn draw_given(sheet: &mut PictureBuilder<'_>) {
+fn draw_spotlight_tags(sheet: &mut PictureBuilder<'_>) {
     let is_tagged = |spot: &&PlacedMark| spot.events.iter().any(|event| given_tag(sheet, *event).is_some());
     for spot in sheet.spots.iter().filter(is_tagged).cloned().collect::<Vec<_>>() {
         for &event in &spot.events {
@@ -140,13 +140,13 @@ pub(crate) fn draw_pointed(sheet: &mut PictureBuilder<'_>) {
 /// Truncates an event label to `MAX_TAG` pixels. In a lesson, labels are never truncated, and one wider than
 /// the picture is not shown.
 fn fitted(sheet: &PictureBuilder<'_>, text: &str) -> String {
-    if sheet.is_sparse() { text.to_owned() } else { Font::Tag.cut(text, MAX_TAG) }
+    if sheet.is_sparse() { text.to_owned() } else { Font::Tag.truncate(text, MAX_TAG_WIDTH) }
 }
 
 /// Returns the label and its priority for the marker with index `place`. Among the marker's events, it
 /// prefers decisions and actions, then disk writes, then timers.
-fn tag(sheet: &PictureBuilder<'_>, place: usize) -> Option<(Rank, Tag)> {
-    let (trace, view, events) = (sheet.source.trace, sheet.view, &sheet.spots[place].events);
+fn tag(sheet: &PictureBuilder<'_>, index: usize) -> Option<(Rank, Tag)> {
+    let (trace, view, events) = (sheet.source.trace, sheet.view, &sheet.spots[index].events);
     if events.iter().any(|event| given_tag(sheet, *event).is_some()) {
         return None;
     }
@@ -167,7 +167,7 @@ fn tag(sheet: &PictureBuilder<'_>, place: usize) -> Option<(Rank, Tag)> {
         EventKind::Write => Some(2),
         EventKind::Timer | EventKind::ClockStep if !trace.is_of_log() => Some(1),
         // In an imported log every event has its own text, including sends and receives.
-        _ => (trace.is_of_log() && !is_word_of_message(sheet, event)).then_some(3),
+        _ => (trace.is_of_log() && !repeats_message_label(sheet, event)).then_some(3),
     };
     let heaviest = events.iter().filter_map(|&event| weight(event)).max()?;
     let named: Vec<EventId> =
@@ -191,7 +191,7 @@ fn tag(sheet: &PictureBuilder<'_>, place: usize) -> Option<(Rank, Tag)> {
         _ if named.iter().any(|&event| trace.kind(event) == EventKind::Decide) => Rank::Decision,
         _ => Rank::Deed,
     };
-    Some((rank, Tag { spot: place, text: fitted(sheet, &text), event: named[0] }))
+    Some((rank, Tag { spot: index, text: fitted(sheet, &text), event: named[0] }))
 }
 
 /// Places all event labels of the given priority.
@@ -202,7 +202,7 @@ pub(super) fn draw_tags(sheet: &mut PictureBuilder<'_>, rank: Rank) {
     let tone = if rank == Rank::Timer { Tone::Dim } else { Tone::Ink };
     let touches = |one: &Tag, next: &Tag| {
         let (a, b) = (&sheet.spots[one.spot], &sheet.spots[next.spot]);
-        let is_near = b.at.x - a.at.x < sheet.reach_of(Text(&one.text, Font::Tag, tone)).x;
+        let is_near = b.at.x - a.at.x < sheet.label_size(Text(&one.text, Font::Tag, tone)).x;
         let word = trace.label_word(one.event);
         rank != Rank::Named
             && a.row.node == b.row.node
@@ -249,7 +249,7 @@ pub(super) fn draw_tags(sheet: &mut PictureBuilder<'_>, rank: Rank) {
 /// latency. Returns the indices of their arrows.
 fn draw_delays(sheet: &mut PictureBuilder<'_>) -> Vec<usize> {
     let trace = sheet.source.trace;
-    let delay = |(place, arrow): (usize, &Arrow)| {
+    let delay = |(index, arrow): (usize, &Arrow)| {
         let is_plain = matches!(arrow.kind, ArrowKind::Arrived | ArrowKind::InFlight)
             && !sheet.details.hairlines.contains(&arrow.message);
         let fate = (is_plain && sheet.is_outside()).then(|| trace.fate(arrow.message))?;
@@ -258,27 +258,27 @@ fn draw_delays(sheet: &mut PictureBuilder<'_>) -> Vec<usize> {
             Duration(own.map(|entry| entry.size).sum())
         });
         if held > Duration::ZERO {
-            return Some((place, say!("arrow.delayed-label", time = held)));
+            return Some((index, say!("arrow.delayed-label", time = held)));
         }
         let whole = trace.at(arrow.received?).since(trace.at(arrow.sent?));
         // A delay too short to be seen explains nothing in this picture.
         let is_seen = sheet.x(arrow.received?) - sheet.x(arrow.sent?) >= 3.0;
         (is_seen && worked.0 > whole.0 / 2)
-            .then(|| (place, say!("arrow.processor-label", time = rough(worked))))
+            .then(|| (index, say!("arrow.processor-label", time = rough(worked))))
     };
     let arrows = sheet.picture.arrows.iter().enumerate();
     let delays: Vec<(usize, String)> = arrows.filter_map(delay).take(MAX_DELAYS + 1).collect();
     if delays.len() > MAX_DELAYS {
         return Vec::new();
     }
-    for (nth, (place, text)) in delays.iter().enumerate() {
+    for (nth, (index, text)) in delays.iter().enumerate() {
         // A lesson shows each distinct label only once.
         if sheet.is_sparse() && delays[..nth].iter().any(|(_, earlier)| earlier == text) {
             continue;
         }
-        remark(sheet, *place, Text(text, Font::Tag, Tone::Ink));
+        remark(sheet, *index, Text(text, Font::Tag, Tone::Ink));
     }
-    delays.into_iter().map(|(place, _)| place).collect()
+    delays.into_iter().map(|(index, _)| index).collect()
 }
 
 /// Returns the indices of the arrows whose message was overtaken by a later one with the same sender and
@@ -310,8 +310,8 @@ fn overtaken(sheet: &PictureBuilder<'_>) -> BTreeSet<usize> {
 /// Labels each block of merged events with its count. The `×` prefix distinguishes the count from a
 /// timestamp.
 fn draw_counts(sheet: &mut PictureBuilder<'_>) {
-    for place in 0..sheet.picture.blocks.len() {
-        let block = &sheet.picture.blocks[place];
+    for index in 0..sheet.picture.blocks.len() {
+        let block = &sheet.picture.blocks[index];
         let text = format!("×{}", block.events);
         if block.form == BlockForm::Bar
             && block.width > Font::Small.width(&text) + 6.0
@@ -324,7 +324,7 @@ fn draw_counts(sheet: &mut PictureBuilder<'_>) {
 }
 
 /// Returns whether an event's label merely repeats that of the message it sends or receives.
-fn is_word_of_message(sheet: &PictureBuilder<'_>, event: EventId) -> bool {
+fn repeats_message_label(sheet: &PictureBuilder<'_>, event: EventId) -> bool {
     let trace = sheet.source.trace;
     let message =
         trace.message(event).filter(|_| matches!(trace.kind(event), EventKind::Send | EventKind::Receive));

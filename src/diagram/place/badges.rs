@@ -1,9 +1,9 @@
 //! Message badges: small discs whose symbol shows what a tap on the message does.
 
-use super::{FLAW, LabelPlacer, Obstacle, LabelRequest};
+use super::{MISLEADING_COST, LabelPlacer, Obstacle, LabelRequest};
 use crate::hit::Hit;
 use crate::shape::{Anchor, Drawing, Figure, Font, Point, Rect, Shape, Style};
-use crate::stage::chip::written;
+use crate::stage::chip::text_shape;
 use crate::theme::Tone;
 
 /// Diameter of a badge, in pixels.
@@ -12,7 +12,7 @@ pub(crate) const BADGE: f64 = 18.0;
 /// Draws a badge with the symbol `sign`, centred on `at`.
 pub(crate) fn badge(sign: &str, at: Point, owner: Option<Hit>) -> Figure {
     let disc = (Shape::Circle { at, radius: BADGE / 2.0 }, Style::fill(Tone::Ink).edged(Tone::Panel, 1.0));
-    let shapes = vec![disc, written(sign, Font::Small, Tone::Panel, at, Anchor::Middle)];
+    let shapes = vec![disc, text_shape(sign, Font::Small, Tone::Panel, at, Anchor::Middle)];
     Figure { shapes, hit: owner, ..Figure::new("badge", "", Tone::Ink) }
 }
 
@@ -24,7 +24,7 @@ pub fn add_badges(drawing: &mut Drawing, all: Vec<(Hit, &str, &mut Rect)>) {
     }
     let mut field = LabelPlacer::of(drawing);
     for (owner, _, area) in &all {
-        field.add(Obstacle::Area(**area, FLAW / 2.0, Some(*owner)));
+        field.add(Obstacle::Area(**area, MISLEADING_COST / 2.0, Some(*owner)));
     }
     for (owner, sign, area) in all {
         let own = |class: &str| {
@@ -47,8 +47,8 @@ pub fn add_badges(drawing: &mut Drawing, all: Vec<(Hit, &str, &mut Rect)>) {
         let wish = LabelRequest { size: (14.0, 14.0), owner: Some(owner), arrows: &[owner], ..LabelRequest::default() };
         let cost = |at: &Point| {
             let own = Rect::around(*at, wish.size);
-            let stray = if has_chip { 0.0 } else { field.stray(own, &wish).min(FLAW) };
-            (field.covered(own, &wish) + stray) as u32
+            let stray = if has_chip { 0.0 } else { field.distance_cost(own, &wish).min(MISLEADING_COST) };
+            (field.overlap_cost(own, &wish) + stray) as u32
                 + if field.has_room(own) { 0 } else { u32::from(u16::MAX) }
         };
         let at = places.into_iter().min_by_key(cost).unwrap_or_default();
@@ -71,7 +71,7 @@ pub(crate) fn add_clear_badges(drawing: &mut Drawing, sign: &str, all: &[(Hit, R
         let rim = [(6.0 - x, -y), (x - 6.0, -y), (6.0 - x, y)];
         let places = rim.map(|(x, y)| area.middle().moved(x, y).inside((BADGE + 4.0, BADGE), room));
         let wish = LabelRequest { size: (BADGE - 2.0, BADGE), owner: Some(owner), ..LabelRequest::default() };
-        if let Some((at, _)) = field.best(&wish, &places).filter(|(_, cost)| *cost < FLAW) {
+        if let Some((at, _)) = field.best(&wish, &places).filter(|(_, cost)| *cost < MISLEADING_COST) {
             field.block(at, BADGE / 2.0);
             drawing.layers.push(vec![badge(sign, at, Some(owner))]);
         }

@@ -146,12 +146,12 @@ impl Font {
     }
 
     /// Returns the distance from a text's vertical centre down to its baseline.
-    pub(crate) const fn drop(self) -> f64 {
+    pub(crate) const fn baseline_offset(self) -> f64 {
         0.35 * self.size()
     }
 
     /// Truncates `text` with an ellipsis if it is wider than `width` pixels.
-    pub(crate) fn cut(self, text: &str, width: f64) -> String {
+    pub(crate) fn truncate(self, text: &str, width: f64) -> String {
         if self.width(text) <= width {
             return text.to_owned();
         }

@@ -90,7 +90,7 @@ impl Rect {
     }
 
     /// Returns the area of the intersection with `other`, in square pixels.
-    pub(crate) fn shared(self, other: Self) -> f64 {
+    pub(crate) fn overlap_area(self, other: Self) -> f64 {
         let width = self.right().min(other.right()) - self.x.max(other.x);
         let height = self.bottom().min(other.bottom()) - self.y.max(other.y);
         width.max(0.0) * height.max(0.0)
@@ -99,7 +99,7 @@ impl Rect {
     /// Returns the bounding box of a label whose baseline is anchored at `at`.
     pub(crate) fn of_label(text: &str, font: Font, at: Point, anchor: Anchor) -> Self {
         let (width, height) = font.extent(text);
-        Self::new(anchor.start(at.x, width), at.y - font.drop() - height / 2.0, width, height)
+        Self::new(anchor.start(at.x, width), at.y - font.baseline_offset() - height / 2.0, width, height)
     }
 
     /// Returns the bounding box of a text shape, or `None` for an empty text or any other shape.

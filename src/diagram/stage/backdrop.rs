@@ -5,7 +5,7 @@ use std::f64::consts::TAU;
 use lightcone_engine::sim::Icon;
 
 use super::Stage;
-use crate::draw::turn_layer;
+use crate::draw::orient_layer;
 use crate::shape::{Drawing, Figure, Point, Shape, Style};
 use crate::theme::{Colour, Tone};
 
@@ -58,7 +58,7 @@ pub(super) fn behind_lanes(stage: &Stage) -> Option<Drawing> {
         None => frame.height - if frame.is_vertical { -20.0 } else { 20.0 },
     };
     let size = if frame.is_vertical { (frame.height, frame.width) } else { (frame.width, frame.height) };
-    let earth = turn_layer(
+    let earth = orient_layer(
         frame.is_vertical,
         Vec::from_iter(are_apart.then(|| limb(horizon, (frame.width, frame.height)))),
     );

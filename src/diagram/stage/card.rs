@@ -16,7 +16,7 @@ use super::{faces, log, widgets};
 use crate::shape::Point;
 
 /// Number of rows that a card shows by default, unless a lesson selects them.
-const USUAL_ROWS: usize = 3;
+const DEFAULT_ROWS: usize = 3;
 /// Number of rows that a Byzantine node's card shows for each of its two program instances.
 const TRAITOR_ROWS: usize = 2;
 /// Maximum number of notes in a trace that is searched for the nodes' current states. Larger traces are not
@@ -83,7 +83,7 @@ impl CardView {
     /// empty.
     pub(crate) fn of(card: NodeCard, picked: &[String]) -> Self {
         let rows: Vec<_> = match picked {
-            [] => card.rows.iter().take(USUAL_ROWS).collect(),
+            [] => card.rows.iter().take(DEFAULT_ROWS).collect(),
             labels => {
                 labels.iter().filter_map(|label| card.rows.iter().find(|row| row.label == **label)).collect()
             }
@@ -148,8 +148,8 @@ impl CardView {
 
     /// Returns the index and entries of the first row that shows a replicated log.
     pub(crate) fn log(&self) -> Option<(usize, &[LogEntry])> {
-        self.rows.iter().enumerate().find_map(|(place, row)| match &row.widget {
-            Widget::Log(entries) => Some((place, entries.as_slice())),
+        self.rows.iter().enumerate().find_map(|(index, row)| match &row.widget {
+            Widget::Log(entries) => Some((index, entries.as_slice())),
             _ => None,
         })
     }
@@ -231,9 +231,9 @@ impl Size {
 
 /// Chooses the layout and size of a card with `rows` rows for the available width and height. Rows shrink
 /// before any is dropped.
-pub(crate) fn size(rows: usize, is_upright: bool, (width, height): (f64, f64)) -> Size {
+pub(crate) fn size(rows: usize, is_vertical: bool, (width, height): (f64, f64)) -> Size {
     let fitting = |head: f64, row: f64| rows.min(((height - head) / row).max(0.0) as usize);
-    if is_upright {
+    if is_vertical {
         let (head, row) = if width >= MIN_SIDE_BY_SIDE { (46.0, 24.0) } else { (46.0, 37.0) };
         let rows = fitting(head, row);
         return match width {

@@ -25,7 +25,7 @@ pub(crate) fn figure(text: &str, font: Font, tone: Tone, middle: Point) -> Figur
         _ => ("label", None, tone),
     };
     let fill = fill.map(|(style, round)| (centred(middle, width, height, round), style));
-    let shapes = fill.into_iter().chain([written(text, font, ink, middle, Anchor::Middle)]).collect();
+    let shapes = fill.into_iter().chain([text_shape(text, font, ink, middle, Anchor::Middle)]).collect();
     Figure { shapes, ..Figure::new(class, if font == Font::Reply { "reply" } else { "" }, tone) }
 }
 
@@ -34,14 +34,14 @@ pub(crate) fn stamp(text: &str, tone: Tone, middle: Point, own: Option<usize>) -
     let (width, height) = Font::Cells.extent(text);
     let (cells, mut left) = (cells(text), middle.x - width / 2.0);
     let mut figure = Figure::new("stamp", "", tone).named(text.to_owned(), None);
-    for (place, cell) in cells.iter().enumerate() {
-        let (width, is_own) = (cell_width(cell), cells.len() == 1 || own == Some(place));
+    for (index, cell) in cells.iter().enumerate() {
+        let (width, is_own) = (cell_width(cell), cells.len() == 1 || own == Some(index));
         let at = Point::new(left + width / 2.0, middle.y);
         let (style, ink) =
             if is_own { (filled(tone), Tone::Stage(Colour::OnFill)) } else { (hollow(tone), Tone::Ink) };
         figure.shapes.extend([
             (centred(at, width, height, 2.0), style),
-            written(cell, Font::Cells, ink, at, Anchor::Middle),
+            text_shape(cell, Font::Cells, ink, at, Anchor::Middle),
         ]);
         left += width;
     }
@@ -64,8 +64,8 @@ pub(crate) fn centred(middle: Point, width: f64, height: f64, round: f64) -> Sha
 }
 
 /// Returns a text shape that is vertically centred on `at`.
-pub(crate) fn written(text: &str, font: Font, tone: Tone, at: Point, anchor: Anchor) -> (Shape, Style) {
-    let at = Point::new(at.x, at.y + font.drop());
+pub(crate) fn text_shape(text: &str, font: Font, tone: Tone, at: Point, anchor: Anchor) -> (Shape, Style) {
+    let at = Point::new(at.x, at.y + font.baseline_offset());
     (Shape::Text { at, text: text.to_owned(), anchor, font }, Style::fill(tone))
 }
 
@@ -88,7 +88,7 @@ impl Tone {
     #[doc(hidden)]
     pub fn of_message(engine: &Engine, message: MessageId) -> Self {
         let item = engine.chip(message, engine.trace().payload(message));
-        tone(engine.trace(), message, item.as_ref(), crate::words::is_of_attacker(engine, message))
+        tone(engine.trace(), message, item.as_ref(), crate::words::is_from_attacker(engine, message))
     }
 }
 

@@ -9,7 +9,7 @@ use crate::shape::{Figure, Point};
 use crate::theme::Colour;
 
 /// The names of the icons that scenes also use.
-const OF_SCENES: [(&str, Icon); 8] = [
+const SCENE_ICONS: [(&str, Icon); 8] = [
     ("server", Icon::Server),
     ("woman", Icon::Woman),
     ("man", Icon::Man),
@@ -22,7 +22,7 @@ const OF_SCENES: [(&str, Icon); 8] = [
 
 /// Returns all icon names that a lesson can use.
 pub(crate) fn names() -> impl Iterator<Item = &'static str> {
-    OF_SCENES
+    SCENE_ICONS
         .into_iter()
         .map(|(name, _)| name)
         .chain(["store", "cache", "lock", "tent", "cart", "oven", "door", "van", "photo"])
@@ -39,11 +39,11 @@ pub fn named_emblem(name: &str, widget: &Widget, (width, height): (f64, f64)) ->
 
 /// Returns the scene icon called `name`, if there is one.
 pub(crate) fn icon(name: &str) -> Option<Icon> {
-    OF_SCENES.into_iter().find(|(own, _)| *own == name).map(|(_, icon)| icon)
+    SCENE_ICONS.into_iter().find(|(own, _)| *own == name).map(|(_, icon)| icon)
 }
 
 /// Returns the name of the variant of an icon that depicts a failure, if it has one.
-fn harmed(name: &str) -> Option<&'static str> {
+fn failure_variant(name: &str) -> Option<&'static str> {
     match name {
         "oven" => Some("smoking-oven"),
         "door" => Some("open-door"),
@@ -64,7 +64,7 @@ pub(crate) fn form<'w>(
         return "new-photo";
     }
     let is_open = name == "door" && has("open");
-    harmed(name).filter(|_| is_harmed || is_open).unwrap_or(name)
+    failure_variant(name).filter(|_| is_harmed || is_open).unwrap_or(name)
 }
 
 /// Draws the icon called `name` in a square of `side` pixels. Falls back to `usual` if the name is unknown.

@@ -8,7 +8,7 @@ use crate::layout::MIN_OUTSIDE;
 const MIN_WIDTH: f64 = 560.0;
 
 /// Gap between two cards in pixels, including one pixel for rounding.
-const BETWEEN: f64 = 6.0;
+const CARD_GAP: f64 = 6.0;
 
 /// Minimum scale at which text is readable. Cards drop rows rather than shrink further.
 const MIN_SCALE: f64 = 0.7;
@@ -26,7 +26,7 @@ impl Stage {
             return 1.0;
         }
         let margins = (frame.height - (frame.bottom - frame.top) - frame.gap.max(2.0 * MIN_OUTSIDE)).round();
-        let needed = margins + self.cards.len() as f64 * (HEAD + MIN_ROW * rows as f64 + BETWEEN);
+        let needed = margins + self.cards.len() as f64 * (HEAD + MIN_ROW * rows as f64 + CARD_GAP);
         (width / MIN_WIDTH).min(height / needed).clamp(MIN_SCALE, 1.0)
     }
 }

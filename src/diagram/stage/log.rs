@@ -3,7 +3,7 @@
 
 use lightcone_engine::sim::{EntryState, LogEntry};
 
-use super::chip::{centred, filled, hollow, written};
+use super::chip::{centred, filled, hollow, text_shape};
 use crate::shape::{Anchor, Font, Point, Shape, Style};
 use crate::theme::{Colour, Tone};
 
@@ -26,7 +26,7 @@ pub(crate) struct Extent {
 impl Extent {
     /// Returns these dimensions enlarged to fit `log`.
     pub(crate) fn with(mut self, log: &[LogEntry]) -> Self {
-        self.entries = self.entries.max(LogEntry::placed(log).last().map_or(0, |(place, _)| place + 1));
+        self.entries = self.entries.max(LogEntry::with_indices(log).last().map_or(0, |(index, _)| index + 1));
         for entry in log {
             self.term = self.term.max(Font::Cells.width(&entry.term.to_string()) + 5.0);
             self.command = self.command.max(Font::Small.width(&entry.command) + 8.0);
@@ -73,10 +73,10 @@ pub(crate) fn draw(
         } else {
             format!("{}+", skipped.min(Extent::default().with(log).entries))
         };
-        shapes.push(written(&text, Font::Small, Tone::Dim, left, Anchor::Start));
+        shapes.push(text_shape(&text, Font::Small, Tone::Dim, left, Anchor::Start));
     }
     let (mut entries, mut replaced) =
-        (LogEntry::placed(log).skip_while(|it| it.0 < skipped).peekable(), Vec::new());
+        (LogEntry::with_indices(log).skip_while(|it| it.0 < skipped).peekable(), Vec::new());
     while let Some((place, entry)) = entries.next() {
         let (at, is_gone) = (middle(first + place - skipped), entry.state == EntryState::Overwritten);
         if entries.peek().is_some_and(|next| next.0 == place) {
@@ -92,11 +92,11 @@ pub(crate) fn draw(
         let line = |from, to| (Shape::Line(from, to), Style::line(ink, 1.2));
         shapes.push((centred(at, cell - 2.0, 2.0 * half, 4.0), style));
         let term = Point::new(if has_commands { start + all.term / 2.0 } else { at.x }, at.y);
-        shapes.push(written(&entry.term.to_string(), Font::Cells, ink, term, Anchor::Middle));
+        shapes.push(text_shape(&entry.term.to_string(), Font::Cells, ink, term, Anchor::Middle));
         if has_commands {
             let x = start + all.term;
             shapes.push(line(Point::new(x, at.y - half), Point::new(x, at.y + half)));
-            shapes.push(written(&entry.command, Font::Small, ink, Point::new(x + 3.0, at.y), Anchor::Start));
+            shapes.push(text_shape(&entry.command, Font::Small, ink, Point::new(x + 3.0, at.y), Anchor::Start));
         }
         if is_gone {
             shapes.push(line(Point::new(start, at.y + half), Point::new(start + cell - 2.0, at.y - half)));
@@ -113,7 +113,7 @@ fn struck(term: u32, at: Point) -> [(Shape, Style); 3] {
     let stroke = Shape::Line(Point::new(at.x - half, at.y + 6.0), Point::new(at.x + half, at.y - 6.0));
     [
         (centred(at, 2.0 * half, 13.0, 3.0), hollow(Tone::Dim)),
-        written(&text, Font::Cells, Tone::Dim, at, Anchor::Middle),
+        text_shape(&text, Font::Cells, Tone::Dim, at, Anchor::Middle),
         (stroke, Style::line(Tone::Dim, 1.2)),
     ]
 }

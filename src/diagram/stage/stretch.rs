@@ -18,7 +18,7 @@ use crate::view::{View, Window};
 /// Space requested between consecutive events on a lane, where a message between adjacent lanes requests 1.
 const NEIGHBOURS: f64 = 0.35;
 /// Fraction of the axis length that stays proportional to true time.
-const TRUE: f64 = 0.25;
+const LINEAR_FRACTION: f64 = 0.25;
 /// Minimum interval that is stretched, in nanoseconds. Faster messages count as having zero latency, so their
 /// arrows stay vertical.
 const MIN_FLIGHT: f64 = 20_000.0;
@@ -31,7 +31,7 @@ type SpaceRequest = (f64, f64, f64);
 ///
 /// Each trace should extend to the end of the window, so that the scale does not change during playback.
 pub fn stretched(traces: &[&Trace], view: &View, window: Window) -> Option<Folds> {
-    scale(traces.iter().flat_map(|trace| asks(trace, view)).collect(), window)
+    scale(traces.iter().flat_map(|trace| space_requests(trace, view)).collect(), window)
 }
 
 impl Spotlight {
@@ -56,19 +56,19 @@ fn scale(mut asks: Vec<SpaceRequest>, window: Window) -> Option<Folds> {
     let mut shares = vec![0.0_f64; instants.len()];
     for (from, to, room) in asks {
         let first = instants.partition_point(|&at| at <= from).max(1);
-        for place in (first..instants.len()).take_while(|&place| instants[place] <= to) {
-            shares[place] = shares[place].max(room * (instants[place] - instants[place - 1]) / (to - from));
+        for index in (first..instants.len()).take_while(|&index| instants[index] <= to) {
+            shares[index] = shares[index].max(room * (instants[index] - instants[index - 1]) / (to - from));
         }
     }
     let (whole, mut sum) = (shares.iter().sum::<f64>(), 0.0);
     let knot = |(at, share): (f64, f64)| {
         sum += share;
-        (at, window.from + (1.0 - TRUE) * window.length() * sum / whole + TRUE * (at - window.from))
+        (at, window.from + (1.0 - LINEAR_FRACTION) * window.length() * sum / whole + LINEAR_FRACTION * (at - window.from))
     };
     Some(Folds::stretched(instants.into_iter().zip(shares).map(knot)))
 }
 
-fn asks(trace: &Trace, view: &View) -> Vec<SpaceRequest> {
+fn space_requests(trace: &Trace, view: &View) -> Vec<SpaceRequest> {
     let lanes: Vec<NodeId> =
         if view.lanes.is_empty() { NodeId::first(trace.nodes()).collect() } else { view.lanes.clone() };
     let lane = |node: NodeId| lanes.iter().position(|lane| *lane == node);
@@ -79,7 +79,7 @@ fn asks(trace: &Trace, view: &View) -> Vec<SpaceRequest> {
     let at = |event: EventId| trace.at(event).0 as f64;
     let (mut asks, mut last) = (Vec::new(), vec![None; lanes.len()]);
     for event in trace.events().filter(is_shown) {
-        let before = lane(trace.node(event)).and_then(|place| last[place].replace(at(event)));
+        let before = lane(trace.node(event)).and_then(|index| last[index].replace(at(event)));
         asks.extend(before.map(|before| (before, at(event), NEIGHBOURS)));
     }
     let flight = |message: MessageId| {

@@ -6,7 +6,7 @@ use lightcone_engine::base::{Duration, WallReading};
 use lightcone_engine::sim::{EntryState, Item, LogEntry, Widget};
 use lightcone_words::say;
 
-use super::chip::{centred, filled, hollow, written};
+use super::chip::{centred, filled, hollow, text_shape};
 use super::{icons, log};
 use crate::draw::move_by;
 use crate::shape::{Anchor, Font, Point, Shape, Style};
@@ -44,13 +44,13 @@ impl Drawn {
 
     fn text(&mut self, text: &str, font: Font, tone: Tone) {
         let at = self.next(font.width(text));
-        self.shapes.push(written(text, font, tone, at, Anchor::Middle));
+        self.shapes.push(text_shape(text, font, tone, at, Anchor::Middle));
     }
 
     fn cell(&mut self, text: &str, width: f64, style: Style, ink: Tone) {
         let at = self.next(width);
         self.shapes.push((centred(at, width - 2.0, CELL, 5.0), style));
-        self.shapes.extend((!text.is_empty()).then(|| written(text, Font::Bold, ink, at, Anchor::Middle)));
+        self.shapes.extend((!text.is_empty()).then(|| text_shape(text, Font::Bold, ink, at, Anchor::Middle)));
     }
 }
 
@@ -91,7 +91,7 @@ fn value(drawn: &mut Drawn, text: &str, tone: Tone, room: f64) {
     let text = if text.is_empty() { NONE } else { text };
     let font =
         [Font::Value, Font::Bold].into_iter().find(|font| font.width(text) <= room).unwrap_or(Font::Small);
-    drawn.text(&font.cut(text, room), font, tone);
+    drawn.text(&font.truncate(text, room), font, tone);
 }
 
 fn flames(drawn: &mut Drawn, count: u64, room: f64) {
@@ -120,7 +120,7 @@ fn clock(drawn: &mut Drawn, reading: WallReading, room: f64) {
         drawn.shapes.push((Shape::Path { points: hands, closed: false }, Style::line(VIOLET, 1.8).round()));
         drawn.width += 3.0;
     }
-    drawn.text(&Font::Bold.cut(&text, room), Font::Bold, Tone::Ink);
+    drawn.text(&Font::Bold.truncate(&text, room), Font::Bold, Tone::Ink);
 }
 
 /// Formats a clock reading in seconds with three decimals, such as `1.250 s`.
@@ -131,19 +131,19 @@ fn seconds(reading: WallReading) -> String {
 
 fn vector(drawn: &mut Drawn, counts: &[u64], own: Option<usize>, room: f64) {
     let texts: Vec<String> = counts.iter().map(u64::to_string).collect();
-    let least = |text: &String| Font::Bold.width(text) + 4.0;
-    let spare = (room - texts.iter().map(least).sum::<f64>()) / texts.len().max(1) as f64;
+    let min = |text: &String| Font::Bold.width(text) + 4.0;
+    let spare = (room - texts.iter().map(min).sum::<f64>()) / texts.len().max(1) as f64;
     if spare < 0.0 {
         return value(drawn, &texts.join(" "), Tone::Ink, room);
     }
-    for (place, text) in texts.iter().enumerate() {
-        let width = least(text) + spare.min(12.0);
+    for (index, text) in texts.iter().enumerate() {
+        let width = min(text) + spare.min(12.0);
         let at = drawn.next(width);
         let (style, ink) =
-            if own == Some(place) { (filled(VIOLET), ON_FILL) } else { (hollow(VIOLET), Tone::Ink) };
+            if own == Some(index) { (filled(VIOLET), ON_FILL) } else { (hollow(VIOLET), Tone::Ink) };
         drawn.shapes.extend([
             (centred(at, width, CELL, 2.0), style),
-            written(text, Font::Bold, ink, at, Anchor::Middle),
+            text_shape(text, Font::Bold, ink, at, Anchor::Middle),
         ]);
     }
 }
@@ -157,7 +157,7 @@ pub(crate) fn tone(item: &Item) -> Tone {
 /// are dropped first, and then the last items are replaced by a count.
 fn cells(drawn: &mut Drawn, slots: &[Option<&Item>], room: f64) {
     let text =
-        |slot: &Option<&Item>| slot.map_or(String::new(), |item| Font::Bold.cut(&item.text, room - 8.0));
+        |slot: &Option<&Item>| slot.map_or(String::new(), |item| Font::Bold.truncate(&item.text, room - 8.0));
     let used = slots.iter().rposition(Option::is_some).map_or(0, |last| last + 1);
     let tight = |slot: &Option<&Item>| (Font::Bold.width(&text(slot)) + 7.0).max(14.0);
     let spare = room - slots[..used].iter().map(tight).sum::<f64>();
@@ -167,13 +167,13 @@ fn cells(drawn: &mut Drawn, slots: &[Option<&Item>], room: f64) {
         false => (spare / slots.len().min(used.max(4)) as f64).clamp(0.0, 8.0),
     };
     let width = |slot: &Option<&Item>| tight(slot) + more;
-    for (place, slot) in slots.iter().enumerate() {
-        let rest = slots[place..].iter().flatten();
+    for (index, slot) in slots.iter().enumerate() {
+        let rest = slots[index..].iter().flatten();
         let is_counted = spare < 0.0 && drawn.width + width(slot) + 24.0 > room;
         if is_counted || drawn.width + width(slot) > room + 0.1 {
             let tone = if rest.clone().any(|item| item.is_wrong) { Tone::Lost } else { Tone::Ink };
-            let sign = if place == 0 { "×" } else { "+" };
-            if place < used {
+            let sign = if index == 0 { "×" } else { "+" };
+            if index < used {
                 drawn.text(&format!("{sign}{}", rest.count()), Font::Bold, tone);
             }
             return;
@@ -196,7 +196,7 @@ fn timer(drawn: &mut Drawn, left: Duration, length: Duration, room: f64) {
     }
     drawn.width += TEXT;
     let end = Point::new(drawn.width, 0.0);
-    drawn.shapes.push(written(&time_left(left, length), Font::Bold, Tone::Ink, end, Anchor::End));
+    drawn.shapes.push(text_shape(&time_left(left, length), Font::Bold, Tone::Ink, end, Anchor::End));
 }
 
 /// Formats a timer's remaining time, in a unit that suits its total length. The value is rounded up, so a
@@ -217,10 +217,10 @@ fn tally(drawn: &mut Drawn, votes: &[String], (total, quorum): (usize, usize), r
         return value(drawn, &format!("{}/{total}", votes.len()), Tone::Ink, room);
     }
     let tone = if votes.len() >= quorum { Tone::Stage(Colour::Green) } else { VIOLET };
-    for place in 0..total {
+    for index in 0..total {
         let at = drawn.next(width);
-        let initial = votes.get(place).and_then(|name| name.chars().next()).filter(|_| width >= 15.0);
-        let style = match (initial, place < votes.len()) {
+        let initial = votes.get(index).and_then(|name| name.chars().next()).filter(|_| width >= 15.0);
+        let style = match (initial, index < votes.len()) {
             (Some(_), _) => filled(tone),
             (None, true) => Style::fill(tone),
             (None, false) => Style::line(tone, 1.4),
@@ -231,7 +231,7 @@ fn tally(drawn: &mut Drawn, votes: &[String], (total, quorum): (usize, usize), r
         ));
         drawn
             .shapes
-            .extend(initial.map(|it| written(&it.to_string(), Font::Cells, ON_FILL, at, Anchor::Middle)));
+            .extend(initial.map(|it| text_shape(&it.to_string(), Font::Cells, ON_FILL, at, Anchor::Middle)));
     }
     let x = width * quorum.min(total) as f64;
     drawn.shapes.push((Shape::Line(Point::new(x, -10.0), Point::new(x, 10.0)), Style::line(Tone::Ink, 1.5)));

@@ -3,14 +3,14 @@
 use lightcone_engine::sim::Icon;
 use lightcone_words::say;
 
-use super::layout::WALL;
+use super::layout::WALL_THICKNESS;
 use super::{Arrow, Layout, KeyedFigures, Sign, Stretch, labels};
 use crate::draw::{burst, head};
 use crate::lanes;
 use crate::lettered::lane_tone;
-use crate::network::large::inked;
+use crate::network::large::outlined_fill;
 use crate::shape::{Anchor, Figure, Font, Point, Rect, Shape, Style, cells};
-use crate::stage::chip::{self, centred, written};
+use crate::stage::chip::{self, centred, text_shape};
 use crate::stage::icons;
 use crate::theme::{Colour, Tone};
 
@@ -101,7 +101,7 @@ impl Layout {
 
     fn ruler(&self) -> Figure {
         let (mut figure, y) = (Figure::new("ruler", "", Tone::Dim), self.size.1 - RULER / 2.0 - 1.0);
-        figure.shapes.push(written(
+        figure.shapes.push(text_shape(
             say!("timetable.time"),
             Font::Small,
             Tone::Dim,
@@ -114,7 +114,7 @@ impl Layout {
                 Shape::Line(Point::new(x, self.lanes.first - 14.0), Point::new(x, self.size.1 - RULER));
             figure.shapes.push((line, Style::line(Tone::Dim, 1.0).faint(0.14)));
             let text = say!("timetable.second", second);
-            figure.shapes.push(written(&text, Font::Small, Tone::Dim, Point::new(x, y), Anchor::Middle));
+            figure.shapes.push(text_shape(&text, Font::Small, Tone::Dim, Point::new(x, y), Anchor::Middle));
         }
         figure
     }
@@ -130,7 +130,7 @@ impl Layout {
             figure.shapes.push((pill, Style::fill(lane_tone(lane).filling())));
             ink = Tone::Stage(Colour::OnFill);
         }
-        figure.shapes.push(written(name, font, ink, at, Anchor::Middle));
+        figure.shapes.push(text_shape(name, font, ink, at, Anchor::Middle));
         figure
     }
 
@@ -138,14 +138,14 @@ impl Layout {
     fn barrier(&self, wall: &Stretch) -> Figure {
         let (rect, is_firewall) = (self.wall(wall), wall.label.sign == Some(Sign::Flame));
         let (kind, style) = if is_firewall {
-            ("firewall", inked(Colour::Orange))
+            ("firewall", outlined_fill(Colour::Orange))
         } else {
             ("partition", chip::filled(Tone::Lost))
         };
         let mut figure =
-            Figure::new("wall", kind, Tone::Lost).with(centred(rect.middle(), rect.width, WALL, 1.0), style);
+            Figure::new("wall", kind, Tone::Lost).with(centred(rect.middle(), rect.width, WALL_THICKNESS, 1.0), style);
         let line = |from: (f64, f64), to: (f64, f64)| {
-            let [from, to] = [from, to].map(|(x, y)| Point::new(rect.x + x, rect.y + y * WALL));
+            let [from, to] = [from, to].map(|(x, y)| Point::new(rect.x + x, rect.y + y * WALL_THICKNESS));
             (Shape::Line(from, to), Style { fill: None, ..style })
         };
         figure.shapes.extend(is_firewall.then(|| line((0.0, 0.5), (rect.width, 0.5))));
@@ -168,7 +168,7 @@ impl Layout {
     /// Draws a message's arrow. Until the message arrives, the arrow is dashed and a marker shows its
     /// position.
     fn arrow(&self, arrow: &Arrow, parts: &mut KeyedFigures) {
-        let (mut course, now, is_draft) = (self.course(arrow), self.timetable.now, arrow.sent.1.is_none());
+        let (mut course, now, is_draft) = (self.arrow_points(arrow), self.timetable.now, arrow.sent.1.is_none());
         let (end, mut line) = (course[5], Style::line(arrow.tone, arrow.width));
         let is_over = is_draft
             || arrow
@@ -176,7 +176,7 @@ impl Layout {
                 .map_or(arrow.leaves <= now + 0.05, |(at, event)| self.is_shown(event) && at <= now);
         let tip = match arrow.received {
             _ if !is_over => {
-                let at = under_way(course, self.x(now));
+                let at = position_on_path(course, self.x(now));
                 let style = Style::fill(arrow.tone.filling()).edged(arrow.tone, 2.0);
                 Figure::new("packet", "", arrow.tone).with(centred(at, 13.0, 10.0, 2.0), style)
             }
@@ -214,7 +214,7 @@ impl Layout {
             dot.ring.map(|tone| (Shape::Circle { at, radius: radius + 4.0 }, Style::line(tone, 2.5))),
         );
         if !dot.letter.is_empty() {
-            figure.shapes.push(written(dot.letter, Font::Bold, ink, at, Anchor::Middle));
+            figure.shapes.push(text_shape(dot.letter, Font::Bold, ink, at, Anchor::Middle));
         }
         figure.named(dot.name.clone(), None)
     }
@@ -272,7 +272,7 @@ impl Layout {
 
 /// Returns a message's position on the path `course` at the time corresponding to `x`. A nearly instantaneous
 /// message is shown halfway.
-fn under_way(course: [Point; 6], x: f64) -> Point {
+fn position_on_path(course: [Point; 6], x: f64) -> Point {
     if course[5].x - course[0].x < 20.0 {
         return course[0].toward(course[5], 0.5);
     }

@@ -3,9 +3,9 @@
 use super::draw::RULER;
 use super::{Arrow, Label, Layout, KeyedFigures};
 use crate::lettered::obstacles::ring;
-use crate::place::{FLAW, LabelPlacer, Obstacle, LabelRequest};
+use crate::place::{MISLEADING_COST, LabelPlacer, Obstacle, LabelRequest};
 use crate::shape::{Anchor, Figure, Font, Point, Rect, Shape, Style};
-use crate::stage::chip::{centred, written};
+use crate::stage::chip::{centred, text_shape};
 use crate::theme::Tone;
 
 /// Height of a label's text box, in pixels.
@@ -73,7 +73,7 @@ pub(super) fn obstacles(layout: &Layout) -> LabelPlacer {
         field.add(Obstacle::Arrow(Point::new(0.0, y), Point::new(width, y), None));
     }
     for arrow in &timetable.arrows {
-        let course = layout.course(arrow);
+        let course = layout.arrow_points(arrow);
         for piece in course.windows(2).filter(|it| it[0] != it[1]) {
             field.add(Obstacle::Arrow(piece[0], piece[1], None));
         }
@@ -87,7 +87,7 @@ pub(super) fn obstacles(layout: &Layout) -> LabelPlacer {
 /// Returns anchor points for an arrow's label: the cross if the message is lost, or else points on its
 /// longest straight segment, from the middle outwards.
 fn anchors(layout: &Layout, arrow: &Arrow) -> Vec<Point> {
-    let [tail, leaves, middle, comes, waits, end] = layout.course(arrow);
+    let [tail, leaves, middle, comes, waits, end] = layout.arrow_points(arrow);
     let is_straight = leaves.distance(middle) + middle.distance(comes) < leaves.distance(comes) + 0.5;
     let pieces = [(tail, leaves), (if is_straight { leaves } else { middle }, comes), (comes, waits)];
     let longest = pieces.into_iter().max_by(|a, b| a.0.distance(a.1).total_cmp(&b.0.distance(b.1)));
@@ -122,7 +122,7 @@ impl Placer<'_> {
     }
 
     /// Returns the first unobstructed box of the given size near one of `anchors`, together with that anchor.
-    fn clear(&self, anchors: &[Point], size: (f64, f64), distances: &[f64]) -> Option<(Rect, Point)> {
+    fn find_clear_box(&self, anchors: &[Point], size: (f64, f64), distances: &[f64]) -> Option<(Rect, Point)> {
         let is_clear = |rect: &Rect| {
             // On the far side of a lane, the label would seem to belong to another arrow.
             let is_beyond = |lane| {
@@ -131,7 +131,7 @@ impl Placer<'_> {
             };
             self.field.has_room(*rect)
                 && !(0..self.layout.lanes.count).any(is_beyond)
-                && self.field.covered(rect.grown(2.5, 1.5), &LabelRequest::default()) < FLAW
+                && self.field.overlap_cost(rect.grown(2.5, 1.5), &LabelRequest::default()) < MISLEADING_COST
         };
         let is_in_sight =
             |rect: &Rect, at: Point| self.boxes.iter().all(|it| it.crossing(at, rect.nearest(at)).is_none());
@@ -150,14 +150,14 @@ impl Placer<'_> {
         let words = Font::Bold.width(&label.text) + 10.0;
         let distances: &[f64] = if is_plain(label) { &[5.0, 12.0] } else { &[5.0, 12.0, 20.0, 30.0] };
         let size = (side + words, HEIGHT.max(side));
-        let whole = self.clear(anchors, size, distances).or_else(|| {
+        let whole = self.find_clear_box(anchors, size, distances).or_else(|| {
             let limit = if is_plain(label) || key.is_empty() { 0.0 } else { MAX_LEADER };
             let (at, foot, _) =
-                self.field.led(&LabelRequest { size, ..LabelRequest::default() }, anchors, &self.boxes, limit)?;
+                self.field.best_with_leader(&LabelRequest { size, ..LabelRequest::default() }, anchors, &self.boxes, limit)?;
             Some((Rect::around(at, size), foot))
         });
         let Some((rect, anchor)) =
-            whole.or_else(|| label.sign.and_then(|_| self.clear(anchors, (side, side), distances)))
+            whole.or_else(|| label.sign.and_then(|_| self.find_clear_box(anchors, (side, side), distances)))
         else {
             return;
         };
@@ -173,7 +173,7 @@ impl Placer<'_> {
         if whole.is_some() {
             let at = rect.middle().moved(side / 2.0, 0.0);
             figure.shapes.push((centred(at, words, HEIGHT, 6.0), Style::fill(Tone::Panel).faint(0.85)));
-            figure.shapes.push(written(&label.text, Font::Bold, label.tone, at, Anchor::Middle));
+            figure.shapes.push(text_shape(&label.text, Font::Bold, label.tone, at, Anchor::Middle));
         }
         if is_shown {
             self.parts.add(&format!("{key} {}", label.text), figure);

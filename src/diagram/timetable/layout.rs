@@ -9,9 +9,9 @@ const COMPACT: (f64, f64) = (520.0, 320.0);
 /// Offset of a waiting message from its sender's lane, as a fraction of the lane spacing.
 const BESIDE: f64 = 0.22;
 /// Minimum waiting time that is drawn, in seconds.
-const SHORT: f64 = 0.15;
+const MIN_WAIT: f64 = 0.15;
 /// Thickness of a partition or firewall, in pixels.
-pub(super) const WALL: f64 = 14.0;
+pub(super) const WALL_THICKNESS: f64 = 14.0;
 /// Hit radius of an event or a drag handle, in pixels.
 const REACH: f64 = 14.0;
 
@@ -67,7 +67,7 @@ impl DebrisDiagram {
             if is_compact { (46.0, 10.0, 36.0, 66.0) } else { (84.0, 24.0, 52.0, 98.0) };
         let count = self.lanes.len();
         let gap = (size.1 - top - bottom) / (count.max(2) - 1) as f64;
-        let lanes = Lanes { is_upright: false, count, first: top, gap, breadth: size.1 };
+        let lanes = Lanes { is_vertical: false, count, first: top, gap, breadth: size.1 };
         let mut layout = Layout {
             timetable: self,
             size,
@@ -144,7 +144,7 @@ impl Layout {
     /// Returns the x coordinate at which an arrow departs, after any wait at its sender.
     fn departure(&self, arrow: &Arrow) -> f64 {
         let x =
-            if arrow.leaves - arrow.sent.0 > SHORT { self.x(arrow.leaves) } else { self.column(arrow.sent) };
+            if arrow.leaves - arrow.sent.0 > MIN_WAIT { self.x(arrow.leaves) } else { self.column(arrow.sent) };
         x.min(arrow.received.map_or(x, |it| self.column(it)))
     }
 
@@ -160,7 +160,7 @@ impl Layout {
                 _ => left = left.max(x + 3.0),
             }
         }
-        Rect::new(left, self.lanes.across(wall.lane) + (self.lanes.gap - WALL) / 2.0, right - left, WALL)
+        Rect::new(left, self.lanes.across(wall.lane) + (self.lanes.gap - WALL_THICKNESS) / 2.0, right - left, WALL_THICKNESS)
     }
 
     /// Returns the centres of the movable wall's two drag handles, if there is such a wall.
@@ -171,21 +171,21 @@ impl Layout {
 
     /// Returns the six points of an arrow's path: its tail, the end of its wait at the sender, its middle,
     /// the start and end of its wait at the receiver, and its tip.
-    pub fn course(&self, arrow: &Arrow) -> [Point; 6] {
+    pub fn arrow_points(&self, arrow: &Arrow) -> [Point; 6] {
         let [from, to] = [arrow.lanes.0, arrow.lanes.1].map(|lane| self.lanes.across(lane));
         let at = |x: f64, share: f64| Point::new(x, from + share * (to - from));
         let tail = at(self.column(arrow.sent), 0.0);
         let leaves =
-            at(self.departure(arrow), if arrow.leaves - arrow.sent.0 > SHORT { BESIDE } else { 0.0 });
+            at(self.departure(arrow), if arrow.leaves - arrow.sent.0 > MIN_WAIT { BESIDE } else { 0.0 });
         let walls = || self.timetable.walls.iter().filter(|it| it.lane == arrow.lanes.0.min(arrow.lanes.1));
-        let half = (WALL / 2.0 + 1.0) / self.lanes.gap;
+        let half = (WALL_THICKNESS / 2.0 + 1.0) / self.lanes.gap;
         let mut course = match arrow.received {
             Some(received) => {
                 let end = at(self.column(received), 1.0);
-                let (door, is_waiting) = (self.x(arrow.comes).min(end.x), received.0 - arrow.comes > SHORT);
+                let (door, is_waiting) = (self.x(arrow.arrives).min(end.x), received.0 - arrow.arrives > MIN_WAIT);
                 let mut bands = self.timetable.bands.iter();
                 let (comes, waits) =
-                    match bands.any(|it| it.lane == arrow.lanes.1 && it.times.0 == arrow.comes) {
+                    match bands.any(|it| it.lane == arrow.lanes.1 && it.times.0 == arrow.arrives) {
                         // A message that keeps its receiver busy is drawn inside the receiver's busy band.
                         true if is_waiting => (at(door, 0.92), at(door, 0.92)),
                         false if is_waiting => (at(door, 0.51 + half), at(end.x, 0.51 + half)),
@@ -201,7 +201,7 @@ impl Layout {
                 [tail, leaves, middle, comes, waits, end]
             }
             None => {
-                let way = self.x(arrow.comes) - self.x(arrow.leaves);
+                let way = self.x(arrow.arrives) - self.x(arrow.leaves);
                 let end = at(leaves.x + way, if walls().next().is_some() { 0.5 - half } else { 0.55 });
                 [tail, leaves, end, end, end, end]
             }

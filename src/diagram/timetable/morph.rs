@@ -30,7 +30,7 @@ impl KeyedFigures {
     /// Returns a frame of the transition from `old` (`share` is 0) to this picture (`share` is 1). Shared
     /// figures move, removed ones fade out in the first half, and new ones fade in during the second.
     #[must_use]
-    pub fn since(&self, old: &Self, share: f64) -> Self {
+    pub fn interpolated_from(&self, old: &Self, share: f64) -> Self {
         let eased = share * share * (3.0 - 2.0 * share);
         let mut figures = Vec::new();
         for (key, figure) in &self.figures {

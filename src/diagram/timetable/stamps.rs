@@ -3,9 +3,9 @@
 
 use super::{Layout, KeyedFigures, labels};
 use crate::lettered::lane_tone;
-use crate::place::{FLAW, LabelRequest};
+use crate::place::{MISLEADING_COST, LabelRequest};
 use crate::shape::{Anchor, Figure, Font, Point, Rect, Shape, Style, cells};
-use crate::stage::chip::{centred, hollow, written};
+use crate::stage::chip::{centred, hollow, text_shape};
 use crate::theme::{Colour, Tone};
 
 impl Layout {
@@ -34,7 +34,7 @@ impl Layout {
             let wish = LabelRequest { size, ..LabelRequest::default() };
             let (near, cost) = field.best(&wish, &places).unwrap_or((places[0], f64::INFINITY));
             let others = Vec::from_iter(boxes.iter().flatten().copied());
-            let led = if cost < FLAW { None } else { field.led(&wish, &[at], &others, cost) };
+            let led = if cost < MISLEADING_COST { None } else { field.best_with_leader(&wish, &[at], &others, cost) };
             let rect = Rect::around(led.map_or(near, |(middle, ..)| middle), size);
             field.fill(rect.grown(0.5, 2.0));
             boxes[event] = Some(rect);
@@ -57,7 +57,7 @@ impl Layout {
                 let ink = if is_vector { Tone::Stage(Colour::OnFill) } else { Tone::Ink };
                 let ground = Style::fill(lane_tone(nth).filling());
                 figure.shapes.extend(is_vector.then(|| (centred(at, width, rect.height - 3.0, 1.0), ground)));
-                figure.shapes.push(written(cell, self.stamp_font(), ink, at, Anchor::Middle));
+                figure.shapes.push(text_shape(cell, self.stamp_font(), ink, at, Anchor::Middle));
                 left += width;
             }
             parts.add(&dot.key, figure);

@@ -34,8 +34,8 @@ pub struct TokenBucket {
 impl TokenBucket {
     /// Creates a full bucket with a capacity of `burst` tokens.
     pub const fn full(burst: u32) -> Self {
-        let most = burst as u64 * TOKEN;
-        Self { level: most, most, at: 0 }
+        let max = burst as u64 * TOKEN;
+        Self { level: max, most: max, at: 0 }
     }
 
     /// Tries to take a token, and returns whether one was available.

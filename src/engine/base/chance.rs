@@ -130,10 +130,10 @@ impl Draw {
     ///
     /// For a shape of 1 or less the mean is infinite. The result is capped at `most` to avoid absurdly long
     /// packet delays.
-    pub fn pareto(&mut self, least: u64, alpha_thousandths: u32, most: u64) -> u64 {
+    pub fn pareto(&mut self, min: u64, alpha_thousandths: u32, max: u64) -> u64 {
         let alpha = f64::from(alpha_thousandths.max(1)) / 1_000.0;
-        let drawn = least as f64 * libm::pow(self.unit(), -1.0 / alpha);
-        if drawn >= most as f64 { most } else { drawn as u64 }
+        let drawn = min as f64 * libm::pow(self.unit(), -1.0 / alpha);
+        if drawn >= max as f64 { max } else { drawn as u64 }
     }
 }
 

@@ -169,8 +169,8 @@ impl<T> Siblings<T> {
 
     fn put(&mut self, dot: Dot, value: T) {
         match self.values.binary_search_by_key(&dot, |(own, _)| *own) {
-            Ok(place) => self.values[place].1 = value,
-            Err(place) => self.values.insert(place, (dot, value)),
+            Ok(index) => self.values[index].1 = value,
+            Err(index) => self.values.insert(index, (dot, value)),
         }
     }
 }

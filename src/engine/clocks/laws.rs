@@ -61,7 +61,7 @@ impl Run {
         for event in &self.events {
             let rules = ALL.iter().filter_map(|entry| Some((entry.id, entry.rule?)));
             let stamp = |(nth, (id, rule)): (usize, (&'static str, Rule))| {
-                let of = |place: usize| all[place][nth].1;
+                let of = |index: usize| all[index][nth].1;
                 let received = &mut event.sent.map(of).into_iter();
                 let before = event.previous.map(of).unwrap_or_default();
                 (id, rule(Heard { node: NodeId(event.node as u16), wall: event.wall, before, received }))
@@ -176,12 +176,12 @@ fn hybrid_law<C: LogicalClock<Stamp = HybridStamp>>(run: &Run) -> Result<(), Tes
     causes_come_first::<C>(run)?;
     let stamps = run.stamps::<C>();
     let mut chains: Vec<u32> = Vec::new();
-    for (place, event) in run.events.iter().enumerate() {
-        let stamp = stamps[place];
-        let heard_of = run.pasts[place].iter().map(|cause| run.events[*cause].wall);
+    for (index, event) in run.events.iter().enumerate() {
+        let stamp = stamps[index];
+        let heard_of = run.pasts[index].iter().map(|cause| run.events[*cause].wall);
         prop_assert_eq!(stamp.wall, heard_of.max().max(Some(event.wall)).expect("its own reading"));
         let shares = |cause: &usize| stamps[*cause].wall == stamp.wall;
-        let chain = run.causes(place).filter(shares).map(|cause| chains[cause] + 1).max().unwrap_or(0);
+        let chain = run.causes(index).filter(shares).map(|cause| chains[cause] + 1).max().unwrap_or(0);
         prop_assert_eq!(stamp.logical, chain);
         chains.push(chain);
         prop_assert!(stamp.wall >= event.wall && stamp.wall.0 - event.at <= MAX_SKEW);

@@ -44,7 +44,7 @@ pub const STEP_THRESHOLD_NS: u64 = 128_000_000;
 /// The maximum magnitude of times and corrections, in nanoseconds (about 18 years).
 ///
 /// It keeps all sums in this module within 64 bits. Larger values are clamped, so a clock stops at this time.
-const FAR: i64 = 1 << 59;
+const MAX_TIME_NS: i64 = 1 << 59;
 
 /// The parameters of a node's clocks at the epoch. The default is a perfect clock.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -106,13 +106,13 @@ pub struct Oscillator(Piece);
 impl Oscillator {
     /// Creates a clock that follows `spec` from the epoch on. Out-of-range values are clamped.
     pub fn new(spec: ClockSpec) -> Self {
-        let count = spec.uptime_ns.min(FAR as u64) as i64;
+        let count = spec.uptime_ns.min(MAX_TIME_NS as u64) as i64;
         Self(Piece {
             anchor: 0,
             count,
             fraction: 0,
             drift: spec.drift_ppb.clamp(-MAX_DRIFT_PPB, MAX_DRIFT_PPB) as i32,
-            offset: spec.offset_ns.clamp(-FAR, FAR) - count,
+            offset: spec.offset_ns.clamp(-MAX_TIME_NS, MAX_TIME_NS) - count,
             slew_from: count,
             slew_by: 0,
             slew_ppb: 0,
@@ -135,7 +135,7 @@ impl Oscillator {
     /// Returns how far the wall clock is ahead of true time, in nanoseconds (negative if behind). Simulated
     /// programs have no access to this.
     pub fn ahead_ns(&self, at: TrueTime) -> i64 {
-        self.wall(at).0 - at.0.min(FAR as u64) as i64
+        self.wall(at).0 - at.0.min(MAX_TIME_NS as u64) as i64
     }
 
     /// Returns the oscillator's drift in parts per billion. Positive means fast.
@@ -152,7 +152,7 @@ impl Oscillator {
     #[inline]
     fn count(&self, at: TrueTime) -> i64 {
         let piece = &self.0;
-        let elapsed = at.0.min(FAR as u64).saturating_sub(piece.anchor) as i64;
+        let elapsed = at.0.min(MAX_TIME_NS as u64).saturating_sub(piece.anchor) as i64;
         let drift = i64::from(piece.drift);
         if drift == 0 {
             // Fast path: most clocks have no drift, and the divisions below dominate the cost.
@@ -227,11 +227,11 @@ impl TryFrom<Piece> for Oscillator {
     fn try_from(piece: Piece) -> Result<Self, String> {
         let far = |limit: i64, value: i64| !(-limit..=limit).contains(&value);
         let wrong = [
-            ("anchor", piece.anchor > FAR as u64),
-            ("count", far(3 * FAR, piece.count) || piece.count < 0),
-            ("offset", far(8 * FAR, piece.offset)),
-            ("slew_from", far(3 * FAR, piece.slew_from) || piece.slew_from < 0),
-            ("slew_by", far(FAR, piece.slew_by)),
+            ("anchor", piece.anchor > MAX_TIME_NS as u64),
+            ("count", far(3 * MAX_TIME_NS, piece.count) || piece.count < 0),
+            ("offset", far(8 * MAX_TIME_NS, piece.offset)),
+            ("slew_from", far(3 * MAX_TIME_NS, piece.slew_from) || piece.slew_from < 0),
+            ("slew_by", far(MAX_TIME_NS, piece.slew_by)),
             ("fraction", i64::from(piece.fraction) >= BILLION),
             ("drift", far(MAX_DRIFT_PPB, i64::from(piece.drift))),
             ("slew_ppb", piece.slew_ppb > MAX_SLEW_PPM * 1_000),

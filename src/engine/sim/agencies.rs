@@ -51,8 +51,8 @@ impl Agencies {
     }
 
     /// Returns the name of the agency with the given index, or an empty string if there is none.
-    pub fn name(&self, place: usize) -> &'static str {
-        self.names.get(place).copied().unwrap_or_default()
+    pub fn name(&self, index: usize) -> &'static str {
+        self.names.get(index).copied().unwrap_or_default()
     }
 
     /// Returns the index of the agency that owns `node`, or `None` if the node is not part of the scene.
@@ -61,8 +61,8 @@ impl Agencies {
     }
 
     /// Returns the nodes owned by the agency with the given index.
-    pub fn nodes(&self, place: usize) -> impl Iterator<Item = NodeId> + '_ {
-        NodeId::first(self.owners.len()).filter(move |node| usize::from(self.owners[node.index()]) == place)
+    pub fn nodes(&self, index: usize) -> impl Iterator<Item = NodeId> + '_ {
+        NodeId::first(self.owners.len()).filter(move |node| usize::from(self.owners[node.index()]) == index)
     }
 }
 

@@ -104,7 +104,7 @@ impl LogEntry {
     /// Returns the entries with their zero-based log indices. An overwritten entry has the same index as its
     /// replacement.
     #[doc(hidden)]
-    pub fn placed(log: &[Self]) -> impl Iterator<Item = (usize, &Self)> {
+    pub fn with_indices(log: &[Self]) -> impl Iterator<Item = (usize, &Self)> {
         let is_kept = |entry: &Self| entry.state != EntryState::Overwritten;
         let (tail, mut next) = (log.iter().rposition(is_kept).map_or(0, |last| last + 1), 0);
         log.iter().enumerate().map(move |(nth, entry)| {

@@ -36,7 +36,7 @@ pub enum Icon {
 impl Icon {
     /// Returns the variant of this icon for the character with the English name `name`. Each character needs
     /// a distinct face: Alice must not look like Ann, nor Bob like Cy.
-    pub(crate) fn worn_by(self, name: &str) -> Self {
+    pub(crate) fn for_character(self, name: &str) -> Self {
         match (self, name) {
             (Self::Woman, "Alice") => Self::Redhead,
             (Self::Astronaut, "Bob") => Self::ManInOrbit,

@@ -402,7 +402,7 @@ impl Outbox {
     /// Returns how many entries of `commands` are executed if the node crashes after `count` commands.
     ///
     /// Notes do not count towards `count`, so that annotating a program does not move its crash point.
-    pub(crate) fn up_to(&self, count: u16) -> usize {
+    pub(crate) fn commands_before_crash(&self, count: u16) -> usize {
         let counted = self.commands.iter().enumerate().filter(|(_, it)| !matches!(it, Command::Remark(_)));
         counted.map(|(place, _)| place).nth(count.into()).unwrap_or(self.commands.len())
     }

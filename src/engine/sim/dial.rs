@@ -133,14 +133,14 @@ impl Dial {
         choices: &'static [DialChoice],
         default: &str,
     ) -> Self {
-        let most = choices.len() as i64 - 1;
-        let default = place(choices, default);
-        Self { id, title, effect, unit: Unit::Choice, least: 0, most, default, choices, is_even: false }
+        let max = choices.len() as i64 - 1;
+        let default = choice_index(choices, default);
+        Self { id, title, effect, unit: Unit::Choice, least: 0, most: max, default, choices, is_even: false }
     }
 
     /// Returns the value (index) of the choice with the given ID. Panics if there is none.
     pub const fn value_of(&self, choice: &str) -> i64 {
-        place(self.choices, choice)
+        choice_index(self.choices, choice)
     }
 
     /// Formats `value` for commands, links and files, as the ID of a choice or a plain number.
@@ -198,18 +198,18 @@ impl Dial {
 
 /// Returns the index of the choice with the given ID. Panics if there is none, which is a compile error for
 /// constant dials.
-const fn place(choices: &[DialChoice], id: &str) -> i64 {
-    let mut place = 0;
-    while place < choices.len() {
-        let (known, id) = (choices[place].id.as_bytes(), id.as_bytes());
+const fn choice_index(choices: &[DialChoice], id: &str) -> i64 {
+    let mut index = 0;
+    while index < choices.len() {
+        let (known, id) = (choices[index].id.as_bytes(), id.as_bytes());
         let mut equal = 0;
         while equal < known.len() && equal < id.len() && known[equal] == id[equal] {
             equal += 1;
         }
         if equal == known.len() && equal == id.len() {
-            return place as i64;
+            return index as i64;
         }
-        place += 1;
+        index += 1;
     }
     panic!("there is no such choice")
 }
@@ -217,13 +217,13 @@ const fn place(choices: &[DialChoice], id: &str) -> i64 {
 /// Formats `value` without rounding, in the largest unit that fits: `9.6 kbit/s`. Each of `units` is 1,000
 /// times the previous one.
 fn scaled(value: i64, units: &[&str]) -> String {
-    let (mut unit, mut place) = (1, 0);
-    while value / unit >= 1_000 && place + 1 < units.len() {
-        (unit, place) = (unit * 1_000, place + 1);
+    let (mut unit, mut index) = (1, 0);
+    while value / unit >= 1_000 && index + 1 < units.len() {
+        (unit, index) = (unit * 1_000, index + 1);
     }
-    let digits = format!("{:0width$}", value % unit, width = 3 * place);
+    let digits = format!("{:0width$}", value % unit, width = 3 * index);
     let digits = digits.trim_end_matches('0');
-    format!("{}{}{digits} {}", value / unit, if digits.is_empty() { "" } else { "." }, units[place])
+    format!("{}{}{digits} {}", value / unit, if digits.is_empty() { "" } else { "." }, units[index])
 }
 
 /// An invalid setting. The message names the setting, the rejected value and how to correct it.

@@ -12,7 +12,7 @@ pub struct Effects {
     pub(crate) flips: Vec<(u64, bool)>,
     pub(crate) payload: Option<Vec<u8>>,
     pub(crate) overheard: Vec<u64>,
-    pub(crate) signed: Vec<(&'static str, u64, FateUnit, Outcome)>,
+    pub(crate) fate_entries: Vec<(&'static str, u64, FateUnit, Outcome)>,
     pub(crate) is_held: bool,
     pub(crate) wakes: Vec<(TrueTime, u32)>,
     pub(crate) split: Option<usize>,
@@ -23,7 +23,7 @@ impl Effects {
     pub fn delay(&mut self, effect: &'static str, by: Duration) {
         if by > Duration::ZERO {
             self.delay = self.delay.saturating_add(by.0);
-            self.signed.push((effect, by.0, FateUnit::Nanos, Outcome::Onward));
+            self.fate_entries.push((effect, by.0, FateUnit::Nanos, Outcome::Onward));
         }
     }
 
@@ -31,7 +31,7 @@ impl Effects {
     pub fn lose(&mut self, effect: &'static str) {
         if !self.is_lost {
             self.is_lost = true;
-            self.signed.push((effect, 0, FateUnit::None, Outcome::Lost));
+            self.fate_entries.push((effect, 0, FateUnit::None, Outcome::Lost));
         }
     }
 
@@ -68,12 +68,12 @@ impl Effects {
     /// packet. Otherwise the program receives it.
     pub fn flip(&mut self, effect: &'static str, bit: u64, checked: bool) {
         self.flips.push((bit, checked));
-        self.signed.push((effect, bit, FateUnit::Bit, Outcome::Onward));
+        self.fate_entries.push((effect, bit, FateUnit::Bit, Outcome::Onward));
     }
 
     /// Replaces the frame's entire payload, and updates the checksum to match.
     pub fn replace(&mut self, effect: &'static str, payload: Vec<u8>) {
-        self.signed.push((effect, payload.len() as u64, FateUnit::Bytes, Outcome::Onward));
+        self.fate_entries.push((effect, payload.len() as u64, FateUnit::Bytes, Outcome::Onward));
         self.payload = Some(payload);
     }
 
@@ -86,7 +86,7 @@ impl Effects {
 
     /// Records a measurement, such as a queue's depth in bytes, without affecting the packet.
     pub fn note(&mut self, effect: &'static str, size: u64, unit: FateUnit) {
-        self.signed.push((effect, size, unit, Outcome::Onward));
+        self.fate_entries.push((effect, size, unit, Outcome::Onward));
     }
 
     /// Returns the number of effects so far. An increase shows that the last fault did something.
@@ -94,7 +94,7 @@ impl Effects {
     pub(crate) fn count(&self) -> usize {
         // Every other effect adds an entry to `signed`.
         let is_other = self.is_held || self.split.is_some();
-        self.signed.len() + self.copies.len() + self.wakes.len() + usize::from(is_other)
+        self.fate_entries.len() + self.copies.len() + self.wakes.len() + usize::from(is_other)
     }
 
     /// Returns whether the effects must be applied before the next fault runs, because the packet was
@@ -113,7 +113,7 @@ impl Effects {
         self.flips.clear();
         self.payload = None;
         self.overheard.clear();
-        self.signed.clear();
+        self.fate_entries.clear();
         self.is_held = false;
         self.wakes.clear();
         self.split = None;

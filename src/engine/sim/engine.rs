@@ -55,7 +55,7 @@ pub struct Engine {
     is_record: bool,
     /// Whether agents get a decoded description of the messages that they overhear. Their behaviour does not
     /// depend on it.
-    tells_meanings: bool,
+    describes_payloads: bool,
     /// The source of the programs' random streams.
     chance: Chance,
     scratch: Scratch,
@@ -91,7 +91,7 @@ impl Engine {
             tape,
             is_lenient,
             is_record: false,
-            tells_meanings: true,
+            describes_payloads: true,
             scratch: Scratch::default(),
         };
         engine.begin();
@@ -103,7 +103,7 @@ impl Engine {
     #[must_use]
     pub fn start_anew(self, seed: Seed) -> Self {
         let Self {
-            mut setup, state, mut network, mut trace, tape, is_lenient, tells_meanings, scratch, ..
+            mut setup, state, mut network, mut trace, tape, is_lenient, describes_payloads, scratch, ..
         } = self;
         let mut queue = state.queue;
         Arc::make_mut(&mut setup).seed = seed;
@@ -121,7 +121,7 @@ impl Engine {
             tape,
             is_lenient,
             is_record,
-            tells_meanings,
+            describes_payloads,
             chance,
             scratch,
         };
@@ -133,22 +133,22 @@ impl Engine {
         // Apply any fault filters and planned faults at the start of the tape. A rejected one stays pending,
         // and ends the run when the tape is replayed.
         while let Some(Action { after_turn: 0, act }) = self.tape.actions().get(self.state.actions).cloned()
-            && act.can_lead()
-            && self.carry_out(&act, "script").is_ok()
+            && act.can_apply_before_start()
+            && self.execute(&act, "script").is_ok()
         {
             self.state.actions += 1;
         }
         let steps: Vec<TrueTime> = self.setup.script.steps.iter().map(|(at, _)| *at).collect();
-        for (place, at) in steps.into_iter().enumerate() {
-            self.state.queue.push(at, Pending::Script(place as u32));
+        for (index, at) in steps.into_iter().enumerate() {
+            self.state.queue.push(at, Pending::Script(index as u32));
         }
         for slot in 0..self.setup.faults.len() {
             if !self.setup.faults[slot].is_held {
-                self.let_in(slot);
+                self.enable_fault(slot);
             }
         }
         for node in NodeId::first(self.setup.nodes.len()) {
-            self.give(node, &TurnInput::Start);
+            self.run_program(node, &TurnInput::Start);
         }
     }
 
@@ -175,7 +175,7 @@ impl Engine {
             return Ok(false);
         };
         let place = self.state.actions + 1;
-        match self.carry_out(&act, "hand") {
+        match self.execute(&act, "hand") {
             // The action stays pending, so that the next call fails in the same way and a new act replaces
             // it.
             Err(why) if !self.is_lenient => {
@@ -211,7 +211,7 @@ impl Engine {
         }
         self.state.actions += 1;
         self.state.ended = None;
-        self.carry_out(act, "hand")
+        self.execute(act, "hand")
     }
 
     /// Replaces the tape with one that starts with the actions already applied. If the tapes differ, discards
@@ -230,7 +230,7 @@ impl Engine {
     }
 
     /// Takes a snapshot of the run's current state.
-    pub(super) fn keep(&self) -> Snapshot {
+    pub(super) fn snapshot(&self) -> Snapshot {
         Snapshot { state: self.state.clone(), network: self.network.clone(), place: self.trace.place() }
     }
 
@@ -238,7 +238,7 @@ impl Engine {
     pub(super) fn restore(&mut self, kept: &Snapshot) {
         self.state = kept.state.clone();
         self.network = kept.network.clone();
-        self.trace.wind(&kept.place);
+        self.trace.seek(&kept.place);
     }
 
     /// Returns whether an action on the tape is due before the next turn.

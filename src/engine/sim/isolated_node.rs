@@ -103,9 +103,9 @@ impl IsolatedNode {
     }
 
     /// Fires the timer with the given index in [`Self::timers`], and returns the result.
-    pub fn timer(&self, place: usize) -> Turn {
+    pub fn timer(&self, index: usize) -> Turn {
         let mut node = self.clone();
-        let timer = node.node.timers.remove(place);
+        let timer = node.node.timers.remove(index);
         node.take(&TurnInput::Timer(&timer.id))
     }
 
@@ -176,10 +176,10 @@ impl IsolatedNode {
         let (mut next, mut outbox, mut sent) = (self.clone(), Outbox::default(), Vec::new());
         // Random numbers must depend only on the state and the input, and not on the path to that state.
         next.node.draws = 0;
-        next.node.take(self.id, given, TrueTime::ZERO, self.chance, &mut outbox);
+        next.node.run_handler(self.id, given, TrueTime::ZERO, self.chance, &mut outbox);
         let has_drawn = std::mem::take(&mut next.node.draws) > outbox.nonces;
         let crash_after = next.node.crash_after.take();
-        let count = crash_after.map_or(outbox.commands.len(), |after| outbox.up_to(after));
+        let count = crash_after.map_or(outbox.commands.len(), |after| outbox.commands_before_crash(after));
         // There is no queue here, so `seq` numbers the commands of this turn.
         next.node.timers.iter_mut().for_each(|timer| timer.seq = 0);
         for (seq, command) in (1..).zip(&outbox.commands[..count]) {

@@ -24,7 +24,7 @@ use super::topology::{Link, Routes, Topology};
 use crate::base::{Duration, MessageId, NodeId, Sort, TrueTime};
 
 /// How long a receiver waits for missing fragments. The value matches Linux's `ipfrag_time`.
-const PATIENCE: Duration = Duration::secs(30);
+const TIMEOUT: Duration = Duration::secs(30);
 
 /// The maximum number of fragments per packet. A longer packet is dropped, like an IP datagram over 65,535
 /// bytes.
@@ -37,7 +37,7 @@ pub(crate) trait NetworkContext {
     /// Returns a message's original payload.
     fn sent(&self, message: MessageId) -> &[u8];
     /// Appends an entry to a message's hop-by-hop history.
-    fn sign(&mut self, entry: FateEntry<'static>);
+    fn record_fate(&mut self, entry: FateEntry<'static>);
     /// Returns the copy number for the next duplicate or fragment of a message.
     fn next_copy(&self, message: MessageId) -> u16;
     /// Returns whether any enabled or planned fault may affect packets.
@@ -58,9 +58,9 @@ pub(crate) trait NetworkContext {
     /// Returns the sequence number that the next entry in the event queue will get.
     fn next_seq(&self) -> u64;
     /// Schedules the packet with the given index to reach its next node at the time `at`.
-    fn schedule_arrival(&mut self, at: TrueTime, place: u32);
+    fn schedule_arrival(&mut self, at: TrueTime, index: u32);
     /// Schedules the reassembly timeout of a fragmented `(message, copy)`: see [`Network::give_up`].
-    fn schedule_patience(&mut self, at: TrueTime, parts: (MessageId, u16));
+    fn schedule_reassembly_timeout(&mut self, at: TrueTime, parts: (MessageId, u16));
 }
 
 /// The state of the network: links, routes, barriers and packets in flight.
@@ -74,7 +74,7 @@ pub(crate) struct Network {
     free: Vec<u32>,
     pub(crate) barriers: Vec<Barrier>,
     /// The fragments awaiting reassembly, keyed by message and copy number.
-    pub(crate) piles: BTreeMap<(MessageId, u16), ReassemblyBuffer>,
+    pub(crate) reassembly: BTreeMap<(MessageId, u16), ReassemblyBuffer>,
     /// The number of messages sent between each pair of nodes, indexed by `from * nodes + to`.
     sent: Vec<u32>,
     nodes: usize,
@@ -92,7 +92,7 @@ pub(crate) struct Network {
 pub(crate) struct PendingHop {
     pub(crate) packet: Packet,
     /// The position of the packet's next fault in the processing order.
-    pub(crate) place: usize,
+    pub(crate) index: usize,
     /// The hop's delay accumulated so far, in nanoseconds.
     pub(crate) delay: u64,
 }
@@ -138,7 +138,7 @@ impl Network {
                 packet.at = now + Duration::MICROSECOND;
                 return self.launch(packet, run);
             }
-            return run.sign(packet.fate_entry(now, "network", "no route", Outcome::Lost));
+            return run.record_fate(packet.fate_entry(now, "network", "no route", Outcome::Lost));
         };
         packet.link = Some(id);
         packet.next = self.topology.links[id.index()].to;
@@ -147,13 +147,13 @@ impl Network {
             packet.hops += 1;
             return self.launch(packet, run);
         }
-        self.go_on(packet, 0, run);
+        self.continue_hop(packet, 0, run);
     }
 
     /// Sends a packet along its link, checking barriers and then applying the faults from the given position
     /// in their order. Any resulting duplicates and fragments are sent after it.
     #[inline(always)]
-    pub(crate) fn go_on(&mut self, mut packet: Packet, place: usize, run: &mut impl NetworkContext) {
+    pub(crate) fn continue_hop(&mut self, mut packet: Packet, index: usize, run: &mut impl NetworkContext) {
         let delay = packet.held.take().map_or(Duration::MICROSECOND.0, |held| held.delay);
         let Some(id) = packet.link else { return self.launch(packet, run) };
         let link = self.topology.links[id.index()];
@@ -162,14 +162,14 @@ impl Network {
                 "hand" | "script" => (barrier.name(), "stopped"),
                 fault => (fault, barrier.name()),
             };
-            return run.sign(packet.fate_entry(run.now(), fault, effect, Outcome::Lost));
+            return run.record_fate(packet.fate_entry(run.now(), fault, effect, Outcome::Lost));
         }
         if self.is_exempt(link.from.max(link.to)) {
             (packet.at, packet.hops) = (run.now() + link.delay, packet.hops + 1);
             return self.launch(packet, run);
         }
-        let late = if place == 0 && packet.hops == 0 { run.lateness(&packet) } else { 0 };
-        let mut hopping = PendingHop { packet, place, delay: delay.saturating_add(late) };
+        let late = if index == 0 && packet.hops == 0 { run.lateness(&packet) } else { 0 };
+        let mut hopping = PendingHop { packet, index, delay: delay.saturating_add(late) };
         loop {
             match self.pass_faults(&mut hopping, &link, run) {
                 HopDecision::Goes => {
@@ -201,7 +201,7 @@ impl Network {
         let ahead = self.packets().filter(|other| other.link == packet.link && other.held.is_none());
         if let Some(last) = ahead.map(|other| other.at).max().filter(|last| *last > packet.at) {
             let entry = packet.fate_entry(run.now(), "network", "kept in order", Outcome::Onward);
-            run.sign(FateEntry { size: last.since(packet.at).0, unit: FateUnit::Nanos, ..entry });
+            run.record_fate(FateEntry { size: last.since(packet.at).0, unit: FateUnit::Nanos, ..entry });
             packet.at = last;
         }
     }
@@ -223,7 +223,7 @@ impl Network {
     #[inline(never)]
     fn apply(&mut self, hopping: &mut PendingHop, slot: u16, run: &mut impl NetworkContext) -> HopDecision {
         let mut effects = std::mem::take(run.effects());
-        self.suffer(hopping, slot, &effects, run);
+        self.apply_packet_effects(hopping, slot, &effects, run);
         let is_refused = effects.split.is_some_and(|mtu| !self.split(hopping, run.fault(slot), mtu, run));
         let (is_lost, is_held) = (effects.is_lost || is_refused, effects.is_held);
         effects.clear();
@@ -236,7 +236,7 @@ impl Network {
     }
 
     /// Applies the effects that intercept, modify or duplicate a packet.
-    fn suffer(&mut self, hopping: &mut PendingHop, slot: u16, effects: &Effects, run: &mut impl NetworkContext) {
+    fn apply_packet_effects(&mut self, hopping: &mut PendingHop, slot: u16, effects: &Effects, run: &mut impl NetworkContext) {
         let (by, now, message) = (run.fault(slot), run.now(), hopping.packet.message);
         for &number in &effects.overheard {
             if let Some(link) = hopping.packet.link {
@@ -255,7 +255,7 @@ impl Network {
             let mut copy = hopping.clone();
             copy.packet.copy = run.next_copy(message);
             let entry = copy.packet.fate_entry(now, by, "copy", Outcome::Copied);
-            run.sign(FateEntry { size: copy.packet.copy.into(), unit: FateUnit::Copy, ..entry });
+            run.record_fate(FateEntry { size: copy.packet.copy.into(), unit: FateUnit::Copy, ..entry });
             copy.delay = hopping.delay.saturating_add(later.0);
             self.copies.push(copy);
         }
@@ -279,13 +279,13 @@ impl Network {
         let room = mtu.saturating_sub(FRAME_BYTES).max(1);
         let count = range.len().div_ceil(room);
         if count > MAX_PARTS {
-            run.sign(packet.fate_entry(now, by, "too long", Outcome::Lost));
+            run.record_fate(packet.fate_entry(now, by, "too long", Outcome::Lost));
             return false;
         }
         let entry = packet.fate_entry(now, by, "split", Outcome::Onward);
-        run.sign(FateEntry { size: mtu as u64, unit: FateUnit::Bytes, ..entry });
+        run.record_fate(FateEntry { size: mtu as u64, unit: FateUnit::Bytes, ..entry });
         // Pass the fragments to the same fault again, now that they fit.
-        hopping.place -= 1;
+        hopping.index -= 1;
         let whole = packet.part.as_ref().map_or(packet.copy, |part| part.whole);
         let total = packet.part.as_ref().map_or(length as u32, |part| part.total);
         let part = |nth: usize| {
@@ -302,7 +302,7 @@ impl Network {
             next.packet.copy = first_copy.saturating_add(nth as u16 - 1);
             next.packet.part = part(nth);
             let entry = next.packet.fate_entry(now, by, "fragment", Outcome::Copied);
-            run.sign(FateEntry { size: next.packet.copy.into(), unit: FateUnit::Copy, ..entry });
+            run.record_fate(FateEntry { size: next.packet.copy.into(), unit: FateUnit::Copy, ..entry });
             self.copies.push(next);
         }
         self.copies[first_of_copies..].reverse();
@@ -338,33 +338,33 @@ impl Network {
             && flipped.checked
             && checksum(&flipped.payload) != flipped.checksum
         {
-            run.sign(packet.fate_entry(run.now(), flipped.by, "checksum", Outcome::Lost));
+            run.record_fate(packet.fate_entry(run.now(), flipped.by, "checksum", Outcome::Lost));
             return None;
         }
         if packet.part.is_some() {
-            return self.gather(packet, is_down, run);
+            return self.reassemble(packet, is_down, run);
         }
         let Packet { message, from, to, copy, flipped, .. } = packet;
         Some(Delivery { message, from, to, copy, flipped })
     }
 
     /// Adds a fragment to its reassembly buffer, and returns the message once it is complete.
-    fn gather(&mut self, packet: Packet, is_down: bool, run: &mut impl NetworkContext) -> Option<Delivery> {
+    fn reassemble(&mut self, packet: Packet, is_down: bool, run: &mut impl NetworkContext) -> Option<Delivery> {
         if is_down {
-            run.sign(packet.fate_at_node(run.now(), "crash", "node down", Outcome::Lost));
+            run.record_fate(packet.fate_at_node(run.now(), "crash", "node down", Outcome::Lost));
             return None;
         }
         let part = packet.part.as_deref().copied()?;
-        let (key, due) = ((packet.message, part.whole), run.now() + PATIENCE);
-        let pile = self.piles.entry(key).or_insert_with(|| {
-            run.schedule_patience(due, key);
+        let (key, due) = ((packet.message, part.whole), run.now() + TIMEOUT);
+        let pile = self.reassembly.entry(key).or_insert_with(|| {
+            run.schedule_reassembly_timeout(due, key);
             ReassemblyBuffer { due, parts: Vec::new() }
         });
         pile.parts.push(packet);
         if !pile.is_complete(part.total as usize) {
             return None;
         }
-        let pile = self.piles.remove(&key)?;
+        let pile = self.reassembly.remove(&key)?;
         let sent = run.sent(key.0);
         let mut payload = vec![0; part.total as usize];
         let mut by = "network";
@@ -378,7 +378,7 @@ impl Network {
             .then(|| Box::new(AlteredFrame { checksum: checksum(&payload), payload, checked: false, by }));
         // The first fragment counts as the delivered packet, and the others as merged into it.
         for packet in &pile.parts[1..] {
-            run.sign(packet.fate_at_node(run.now(), packet.split_by(), "joined", Outcome::Joined));
+            run.record_fate(packet.fate_at_node(run.now(), packet.split_by(), "joined", Outcome::Joined));
         }
         let Packet { from, to, .. } = pile.parts[0];
         Some(Delivery { message: key.0, from, to, copy: key.1, flipped })
@@ -386,17 +386,17 @@ impl Network {
 
     /// Discards the fragments of a `(message, copy)` whose reassembly has timed out.
     pub(crate) fn give_up(&mut self, key: (MessageId, u16), run: &mut impl NetworkContext) {
-        for packet in self.piles.remove(&key).into_iter().flat_map(|pile| pile.parts) {
-            run.sign(packet.fate_at_node(run.now(), packet.split_by(), "incomplete", Outcome::Lost));
+        for packet in self.reassembly.remove(&key).into_iter().flat_map(|pile| pile.parts) {
+            run.record_fate(packet.fate_at_node(run.now(), packet.split_by(), "incomplete", Outcome::Lost));
         }
     }
 
     /// Discards the fragments that a crashed node was reassembling.
     pub(crate) fn forget_parts(&mut self, node: NodeId, run: &mut impl NetworkContext) {
         let is_its = |pile: &ReassemblyBuffer| pile.parts.first().is_some_and(|packet| packet.to == node);
-        let keys: Vec<_> = self.piles.iter().filter(|(_, pile)| is_its(pile)).map(|(key, _)| *key).collect();
-        for packet in keys.iter().filter_map(|key| self.piles.remove(key)).flat_map(|pile| pile.parts) {
-            run.sign(packet.fate_at_node(run.now(), "crash", "node down", Outcome::Lost));
+        let keys: Vec<_> = self.reassembly.iter().filter(|(_, pile)| is_its(pile)).map(|(key, _)| *key).collect();
+        for packet in keys.iter().filter_map(|key| self.reassembly.remove(key)).flat_map(|pile| pile.parts) {
+            run.record_fate(packet.fate_at_node(run.now(), "crash", "node down", Outcome::Lost));
         }
     }
 }

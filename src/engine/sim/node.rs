@@ -149,7 +149,7 @@ pub(crate) struct Node {
     /// The number of client operations that the node's program has started.
     pub(crate) calls: u32,
     /// How far the node's time source is ahead of true time, in nanoseconds.
-    pub(crate) source: i64,
+    pub(crate) time_source_offset: i64,
     /// The node's software version.
     pub(crate) version: u16,
     /// The span and start time of the current pause or outage, if any.
@@ -176,7 +176,7 @@ impl Node {
             crash_after: None,
             draws: 0,
             calls: 0,
-            source: 0,
+            time_source_offset: 0,
             version: 1,
             span: None,
             treason: Vec::new(),
@@ -186,7 +186,7 @@ impl Node {
     /// Runs the program's handler for one input, and collects its commands in `outbox` without executing
     /// them.
     #[inline(always)]
-    pub(crate) fn take(
+    pub(crate) fn run_handler(
         &mut self,
         me: NodeId,
         given: &TurnInput<'_>,
@@ -250,7 +250,7 @@ impl Node {
 
     /// Returns the index of the timer that expires first. Ties go to the one set first.
     pub(crate) fn earliest_timer(&self) -> Option<usize> {
-        let key = |&place: &usize| (self.timers[place].due, self.timers[place].seq);
+        let key = |&index: &usize| (self.timers[index].due, self.timers[index].seq);
         (0..self.timers.len()).min_by_key(key)
     }
 }

@@ -86,9 +86,9 @@ impl<T> Queue<T> {
             self.heap.push(Reverse(entry));
             return seq;
         }
-        match self.soon.iter().rposition(|other| *other < entry).map_or(0, |place| place + 1) {
+        match self.soon.iter().rposition(|other| *other < entry).map_or(0, |index| index + 1) {
             last if last == self.soon.len() => self.soon.push_back(entry),
-            place => self.soon.insert(place, entry),
+            index => self.soon.insert(index, entry),
         }
         if self.soon.len() > MAX_SOON {
             self.heap.extend(self.soon.pop_back().map(Reverse));

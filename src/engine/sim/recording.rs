@@ -22,7 +22,7 @@ pub struct Position {
 const SPACING: u64 = 1_024;
 
 /// The maximum number of checkpoints. Beyond it, every second one is dropped and the spacing doubles.
-const MAX_KEPT: usize = 256;
+const MAX_CHECKPOINTS: usize = 256;
 
 struct Checkpoint {
     at: Position,
@@ -32,7 +32,7 @@ struct Checkpoint {
 /// A run with periodic checkpoints, which allow seeking backward and forward.
 pub struct Recording {
     engine: Engine,
-    kept: Vec<Checkpoint>,
+    checkpoints: Vec<Checkpoint>,
     spacing: u64,
 }
 
@@ -51,12 +51,12 @@ impl Recording {
     pub fn of_record(trace: Trace) -> Self {
         let engine = Engine::of_record(trace);
         let at = Position { turn: engine.turns(), actions: 0 };
-        Self { kept: vec![Checkpoint { at, snapshot: engine.keep() }], engine, spacing: SPACING }
+        Self { checkpoints: vec![Checkpoint { at, snapshot: engine.snapshot() }], engine, spacing: SPACING }
     }
 
     fn of(engine: Engine) -> Self {
         Self {
-            kept: vec![Checkpoint { at: Position::default(), snapshot: engine.keep() }],
+            checkpoints: vec![Checkpoint { at: Position::default(), snapshot: engine.snapshot() }],
             engine,
             spacing: SPACING,
         }
@@ -83,7 +83,7 @@ impl Recording {
     /// Returns the reason if no turn can be taken.
     pub fn step(&mut self) -> Result<Turn, Ended> {
         let turn = self.engine.step()?;
-        self.keep();
+        self.checkpoint_if_due();
         Ok(turn)
     }
 
@@ -110,7 +110,7 @@ impl Recording {
         if *self.engine.tape() != tape {
             // Later checkpoints belong to the discarded branch.
             let here = Position { turn: self.engine.turns(), actions: self.engine.actions_done() - 1 };
-            self.kept.retain(|kept| kept.at <= here);
+            self.checkpoints.retain(|kept| kept.at <= here);
         }
         Ok(())
     }
@@ -119,7 +119,7 @@ impl Recording {
     pub fn follow(&mut self, tape: Tape) {
         if *self.engine.tape() != tape {
             let here = self.position();
-            self.kept.retain(|kept| kept.at <= here);
+            self.checkpoints.retain(|kept| kept.at <= here);
         }
         self.engine.follow(tape);
     }
@@ -129,7 +129,7 @@ impl Recording {
     pub fn take_up(&mut self, tape: Tape) {
         let (ours, others) = (self.engine.tape().actions(), tape.actions());
         let common = ours.iter().zip(others).take_while(|(one, other)| one == other).count();
-        if common < self.kept[0].snapshot.actions() || begins_before_start(&others[common..]) {
+        if common < self.checkpoints[0].snapshot.actions() || begins_before_start(&others[common..]) {
             // The tapes diverge before the programs start, so the run must be recreated.
             *self = Self::with_tape(Arc::clone(self.engine.setup()), tape);
             return;
@@ -150,8 +150,8 @@ impl Recording {
     /// # Errors
     /// If the run ends before that position, stops at the end and returns the reason.
     pub fn seek(&mut self, to: Position) -> Result<(), Ended> {
-        let nearest = self.kept.partition_point(|kept| kept.at <= to).max(1) - 1;
-        let nearest = &self.kept[nearest];
+        let nearest = self.checkpoints.partition_point(|kept| kept.at <= to).max(1) - 1;
+        let nearest = &self.checkpoints[nearest];
         if to < self.position() || nearest.at > self.position() {
             self.engine.restore(&nearest.snapshot);
         }
@@ -163,16 +163,16 @@ impl Recording {
     }
 
     /// Takes a checkpoint if at least `spacing` turns have passed since the last one.
-    fn keep(&mut self) {
+    fn checkpoint_if_due(&mut self) {
         let at = self.position();
-        let Some(last) = self.kept.last() else { return };
+        let Some(last) = self.checkpoints.last() else { return };
         if at.turn < last.at.turn + self.spacing {
             return;
         }
-        self.kept.push(Checkpoint { at, snapshot: self.engine.keep() });
-        if self.kept.len() > MAX_KEPT {
+        self.checkpoints.push(Checkpoint { at, snapshot: self.engine.snapshot() });
+        if self.checkpoints.len() > MAX_CHECKPOINTS {
             let mut place = 0;
-            self.kept.retain(|_| {
+            self.checkpoints.retain(|_| {
                 place += 1;
                 place % 2 == 1
             });
@@ -184,5 +184,5 @@ impl Recording {
 /// Returns whether the first of `actions` is a fault filter or planned fault at turn 0, which may take effect
 /// before the programs start.
 fn begins_before_start(actions: &[Action]) -> bool {
-    actions.first().is_some_and(|first| first.after_turn == 0 && first.act.can_lead())
+    actions.first().is_some_and(|first| first.after_turn == 0 && first.act.can_apply_before_start())
 }

@@ -152,7 +152,7 @@ pub enum Act {
 impl Act {
     /// Returns whether this kind of act takes effect before the programs start, provided that it is at turn 0
     /// and only such acts precede it.
-    pub(crate) const fn can_lead(&self) -> bool {
+    pub(crate) const fn can_apply_before_start(&self) -> bool {
         matches!(self, Self::Only { .. } | Self::Plan(_))
     }
 
@@ -187,11 +187,11 @@ impl Tape {
     pub fn new(actions: Vec<Action>) -> Result<Self, String> {
         match actions.windows(2).position(|pair| pair[0].after_turn > pair[1].after_turn) {
             None => Ok(Self { actions }),
-            Some(place) => Err(say!(
+            Some(index) => Err(say!(
                 "refused.tape-order",
-                nth = place + 2,
-                turn = actions[place + 1].after_turn,
-                before = actions[place].after_turn
+                nth = index + 2,
+                turn = actions[index + 1].after_turn,
+                before = actions[index].after_turn
             )),
         }
     }

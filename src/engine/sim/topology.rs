@@ -76,8 +76,8 @@ pub struct Topology {
 
 impl Topology {
     /// Creates a topology with nodes at the given positions and no links.
-    pub fn unlinked(places: Vec<Place>) -> Self {
-        Self { places, ..Self::default() }
+    pub fn unlinked(positions: Vec<Place>) -> Self {
+        Self { places: positions, ..Self::default() }
     }
 
     /// Creates a topology with `n` nodes on a circle and no links.
@@ -301,13 +301,13 @@ mod tests {
             link.delay = Duration::micros(1_000 + (i as u64 * 7_919) % 997);
         }
         let n = topology.places.len();
-        let mut least = vec![vec![u64::MAX / 4; n]; n];
-        (0..n).for_each(|i| least[i][i] = 0);
-        topology.links.iter().for_each(|l| least[l.from.index()][l.to.index()] = l.delay.0);
+        let mut min = vec![vec![u64::MAX / 4; n]; n];
+        (0..n).for_each(|i| min[i][i] = 0);
+        topology.links.iter().for_each(|l| min[l.from.index()][l.to.index()] = l.delay.0);
         for k in 0..n {
             for i in 0..n {
                 for j in 0..n {
-                    least[i][j] = least[i][j].min(least[i][k] + least[k][j]);
+                    min[i][j] = min[i][j].min(min[i][k] + min[k][j]);
                 }
             }
         }
@@ -317,7 +317,7 @@ mod tests {
                 let id = topology.link_between(NodeId(pair[0]), NodeId(pair[1])).map(LinkId::index);
                 id.map_or(0, |id| topology.links[id].delay.0)
             };
-            assert_eq!(way.windows(2).map(delay).sum::<u64>(), least[from as usize][to as usize]);
+            assert_eq!(way.windows(2).map(delay).sum::<u64>(), min[from as usize][to as usize]);
         }
     }
 

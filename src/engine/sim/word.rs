@@ -49,7 +49,7 @@ impl Word {
 
     /// Returns the string if it is static, and therefore has a stable address.
     #[inline]
-    pub(super) fn in_source(&self) -> Option<&'static str> {
+    pub(super) fn as_static(&self) -> Option<&'static str> {
         match self.0 {
             Text::Static(word) => Some(word),
             Text::Made(_) => None,

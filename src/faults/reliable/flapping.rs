@@ -73,10 +73,10 @@ impl Flapping {
     }
 
     /// Schedules a link's next failure or recovery.
-    fn stay(&self, place: usize, world: &World<'_>, acts: &mut WorldActs) {
-        let Line { ends: (a, b), changes, is_cut } = self.lines[place];
+    fn stay(&self, index: usize, world: &World<'_>, acts: &mut WorldActs) {
+        let Line { ends: (a, b), changes, is_cut } = self.lines[index];
         let mean = if is_cut { self.down } else { self.up };
         let stay = Distribution::Exponential.draw(&mut world.draw_link("flap", a, b, changes), mean);
-        acts.wake_at(world.now + stay, place as u32);
+        acts.wake_at(world.now + stay, index as u32);
     }
 }

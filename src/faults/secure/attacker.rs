@@ -69,15 +69,15 @@ impl Attacker {
         let (from, to, bytes) = (overheard.from, overheard.to, overheard.bytes.len() as u64);
         self.overheard += 1;
         self.bytes += bytes;
-        let place = match self.talks.iter().position(|talk| (talk.from, talk.to) == (from, to)) {
-            Some(place) => place,
+        let index = match self.talks.iter().position(|talk| (talk.from, talk.to) == (from, to)) {
+            Some(index) => index,
             None => {
                 self.talks.push(Talk { from, to, messages: 0, bytes: 0 });
                 self.talks.len() - 1
             }
         };
-        self.talks[place].messages += 1;
-        self.talks[place].bytes += bytes;
+        self.talks[index].messages += 1;
+        self.talks[index].bytes += bytes;
         if let Some(meaning) = &overheard.meaning {
             push(&mut self.learned, meaning.clone(), SHOWN);
         }
@@ -138,8 +138,8 @@ impl Program for Attacker {
     }
 
     fn timer(&mut self, timer: TimerId, cx: &mut Context<'_>) {
-        if let Some(place) = self.again.iter().position(|(nth, _)| *nth == timer.nth) {
-            let (_, kept) = self.again.remove(place);
+        if let Some(index) = self.again.iter().position(|(nth, _)| *nth == timer.nth) {
+            let (_, kept) = self.again.remove(index);
             if kept.is_altered {
                 self.forged += 1;
                 cx.log("made a message up, out of one that it has heard");
@@ -168,8 +168,8 @@ impl Program for Attacker {
     }
 }
 
-fn push<T>(queue: &mut VecDeque<T>, item: T, most: usize) {
-    if queue.len() == most {
+fn push<T>(queue: &mut VecDeque<T>, item: T, max: usize) {
+    if queue.len() == max {
         queue.pop_front();
     }
     queue.push_back(item);

@@ -14,7 +14,7 @@ use lightcone_engine::sim::{
     Trace,
 };
 
-use super::line::{Verb, spelt};
+use super::line::{Verb, quote_if_needed};
 use super::{LaneAction, Figure, Message, Mistake, Script, LaneActionKind};
 
 /// The time from one source line to the next, in nanoseconds. 12 ms divides evenly into thirds and twelfths.
@@ -46,7 +46,7 @@ pub(super) enum PendingEvent {
     /// The action with this index in the script.
     Deed(usize),
     /// The arrival of one copy of a message, with the index of the action that sent it.
-    Arrival { message: MessageId, lane: usize, copy: u16, deed: usize },
+    Arrival { message: MessageId, lane: usize, copy: u16, action: usize },
 }
 
 /// The delay that moves an event off an arrow that crosses its lane, in nanoseconds.
@@ -68,62 +68,62 @@ pub(super) fn lay(script: &Script) -> Result<Laid, Mistake> {
 /// Runs one scheduling pass, slightly delaying the actions whose lane and instant are in `aside`. Also
 /// returns the actions that overlap an arrow.
 fn play(script: &Script, aside: &BTreeSet<(usize, u32)>) -> Result<(Laid, BTreeSet<(usize, u32)>), Mistake> {
-    let Script { title, lanes, deeds, .. } = script;
+    let Script { title, lanes, actions, .. } = script;
     let mut stage = Scheduler {
-        crowds: crowds(deeds),
+        crowds: crowds(actions),
         nth: vec![0; lanes.len() * lanes.len()],
         down: vec![None; lanes.len()],
         last: vec![None; lanes.len()],
         trace: Trace::of_log(lanes.clone()),
         sent: BTreeMap::new(),
         ways: Vec::new(),
-        deeds: Vec::new(),
-        to_come: BTreeMap::new(),
+        actions: Vec::new(),
+        queue: BTreeMap::new(),
         count: 0,
         waiting: Vec::new(),
-        stretches: Vec::new(),
+        intervals: Vec::new(),
         losses: BTreeMap::new(),
     };
     stage.trace.name_fields(&script.fields());
     let mut origins = Vec::new();
-    for (place, deed) in deeds.iter().enumerate() {
-        let late = if aside.contains(&(deed.lane, deed.instant)) { ASIDE } else { 0 };
-        stage.plan(u64::from(deed.instant) * INSTANT + late, PendingEvent::Deed(place));
+    for (index, action) in actions.iter().enumerate() {
+        let late = if aside.contains(&(action.lane, action.instant)) { ASIDE } else { 0 };
+        stage.plan(u64::from(action.instant) * INSTANT + late, PendingEvent::Deed(index));
     }
-    while let Some(((at, order), next)) = stage.to_come.pop_first() {
+    while let Some(((at, order), next)) = stage.queue.pop_first() {
         let lane = match next {
-            PendingEvent::Deed(place) => deeds[place].lane,
+            PendingEvent::Deed(index) => actions[index].lane,
             PendingEvent::Arrival { lane, .. } => lane,
         };
         let earliest = stage.last[lane].map_or(0, |last| last + APART);
         if at < earliest {
-            stage.to_come.insert((earliest, order), next);
+            stage.queue.insert((earliest, order), next);
             continue;
         }
-        stage.happen(at, next, deeds)?;
+        stage.happen(at, next, actions)?;
         if origins.len() < stage.trace.len() {
             script.add_fields(&mut stage.trace, next);
             origins.push(next);
         }
     }
-    if let Some(lost) = stage.waiting.iter().find(|waiting| !waiting.is_here) {
-        let (name, deed) = (&lost.name, &deeds[lost.deed]);
+    if let Some(lost) = stage.waiting.iter().find(|waiting| !waiting.has_arrived) {
+        let (name, action) = (&lost.name, &actions[lost.action]);
         let lane = stage.trace.name(NodeId(lost.lane as u16));
         let says = format!(
             "no line says when {name:?} arrives; write `{} receives {}`, or lose it with `-x`",
-            spelt(lane),
-            spelt(name)
+            quote_if_needed(lane),
+            quote_if_needed(name)
         );
-        return Err(Mistake { line: deed.line, column: deed.column, says });
+        return Err(Mistake { line: action.line, column: action.column, says });
     }
     stage.lose_until(u64::MAX);
     stage.end_spans();
-    for Stretch { lane, name, from, to } in &stage.stretches {
+    for Stretch { lane, name, from, to } in &stage.intervals {
         let (kind, node) = (NoteKind::Stretch, NodeId(*lane as u16));
         let note = Note { words: name, ..Note::new(kind, node, *from, *to) };
         stage.trace.add_note(&note);
     }
-    let aside = if script.is_pinned { BTreeSet::new() } else { stage.in_the_way(deeds) };
+    let aside = if script.is_pinned { BTreeSet::new() } else { stage.in_the_way(actions) };
     Ok(((Figure { title: title.clone(), trace: stage.trace }, origins), aside))
 }
 
@@ -131,14 +131,14 @@ fn play(script: &Script, aside: &BTreeSet<(usize, u32)>) -> Result<(Laid, BTreeS
 /// sending action.
 type Crowds = BTreeMap<(usize, u32), Vec<(u32, usize)>>;
 
-fn crowds(deeds: &[LaneAction]) -> Crowds {
+fn crowds(actions: &[LaneAction]) -> Crowds {
     let mut crowds = Crowds::new();
-    for (place, deed) in deeds.iter().enumerate() {
-        let LaneActionKind::Message(message) = &deed.what else { continue };
+    for (index, action) in actions.iter().enumerate() {
+        let LaneActionKind::Message(message) = &action.what else { continue };
         for (lane, copies) in &message.to {
             for instants in copies {
-                let line = deed.instant.saturating_add(*instants);
-                crowds.entry((*lane, line)).or_default().push((*instants, place));
+                let line = action.instant.saturating_add(*instants);
+                crowds.entry((*lane, line)).or_default().push((*instants, index));
             }
         }
     }
@@ -156,8 +156,8 @@ struct Scheduler {
     sent: BTreeMap<MessageId, Spot>,
     ways: Vec<(Spot, Spot)>,
     /// The position and index of each action scheduled so far.
-    deeds: Vec<(Spot, usize)>,
-    to_come: BTreeMap<QueueKey, PendingEvent>,
+    actions: Vec<(Spot, usize)>,
+    queue: BTreeMap<QueueKey, PendingEvent>,
     count: u64,
     /// The number of messages so far for each ordered pair of lanes.
     nth: Vec<u32>,
@@ -167,7 +167,7 @@ struct Scheduler {
     last: Vec<Option<u64>>,
     /// The named messages sent so far, which later lines receive.
     waiting: Vec<NamedMessage>,
-    stretches: Vec<Stretch>,
+    intervals: Vec<Stretch>,
     /// The losses that have yet to be recorded, as a map from time and message to the cause.
     losses: BTreeMap<(u64, MessageId), String>,
 }
@@ -186,9 +186,9 @@ struct NamedMessage {
     lane: usize,
     message: MessageId,
     /// The index of the action that sent the message.
-    deed: usize,
+    action: usize,
     /// Whether the message has arrived.
-    is_here: bool,
+    has_arrived: bool,
 }
 
 /// The content of an event that is about to be added to the trace.
@@ -211,7 +211,7 @@ impl EventContent {
 
 impl Scheduler {
     /// Returns the lane and instant of each action that overlaps an arrow crossing its lane.
-    fn in_the_way(&self, deeds: &[LaneAction]) -> BTreeSet<(usize, u32)> {
+    fn in_the_way(&self, actions: &[LaneAction]) -> BTreeSet<(usize, u32)> {
         let is_passed = |(at, lane): Spot| {
             self.ways.iter().any(|&((sent, from), (received, to))| {
                 let is_between = from.min(to) < lane && lane < from.max(to);
@@ -220,11 +220,11 @@ impl Scheduler {
                 is_between && passes().abs_diff(at) < NEAR
             })
         };
-        let known = if self.ways.len() * self.deeds.len() > MAX_PAIRS { &[] } else { &*self.deeds };
+        let known = if self.ways.len() * self.actions.len() > MAX_PAIRS { &[] } else { &*self.actions };
         known
             .iter()
             .filter(|(spot, _)| is_passed(*spot))
-            .map(|&(_, deed)| (deeds[deed].lane, deeds[deed].instant))
+            .map(|&(_, action)| (actions[action].lane, actions[action].instant))
             .collect()
     }
 
@@ -235,41 +235,41 @@ impl Scheduler {
     /// Queues an event at time `at`. Ties are broken by the shorter delay `instants`, and then by insertion
     /// order.
     fn plan_behind(&mut self, at: u64, instants: u32, next: PendingEvent) {
-        self.to_come.insert((at, u64::from(instants) << 32 | self.count), next);
+        self.queue.insert((at, u64::from(instants) << 32 | self.count), next);
         self.count += 1;
     }
 
-    fn happen(&mut self, at: u64, next: PendingEvent, deeds: &[LaneAction]) -> Result<(), Mistake> {
-        let (place, lane) = match next {
-            PendingEvent::Deed(place) => (place, deeds[place].lane),
-            PendingEvent::Arrival { deed, lane, .. } => (deed, lane),
+    fn happen(&mut self, at: u64, next: PendingEvent, actions: &[LaneAction]) -> Result<(), Mistake> {
+        let (index, lane) = match next {
+            PendingEvent::Deed(index) => (index, actions[index].lane),
+            PendingEvent::Arrival { action, lane, .. } => (action, lane),
         };
-        let deed = &deeds[place];
-        let wrong = |says: String| Mistake { line: deed.line, column: deed.column, says };
+        let action = &actions[index];
+        let wrong = |says: String| Mistake { line: action.line, column: action.column, says };
         let act = match next {
-            PendingEvent::Arrival { message, copy, .. } => EventContent::receive(message, copy, &deed.text),
-            PendingEvent::Deed(_) => match &deed.what {
-                LaneActionKind::Event(kind) => EventContent { kind: *kind, ..EventContent::of(&deed.text) },
-                LaneActionKind::Message(_) => EventContent { kind: EventKind::Send, ..EventContent::of(&deed.text) },
-                LaneActionKind::FromOutside => EventContent::receive(self.message_from_outside(lane), 0, &deed.text),
-                LaneActionKind::ToOutside => EventContent { kind: EventKind::Send, ..EventContent::of(&deed.text) },
-                LaneActionKind::Named(Verb::Receives, name) => self.named(deed, lane, name, deeds).map_err(wrong)?,
+            PendingEvent::Arrival { message, copy, .. } => EventContent::receive(message, copy, &action.text),
+            PendingEvent::Deed(_) => match &action.what {
+                LaneActionKind::Event(kind) => EventContent { kind: *kind, ..EventContent::of(&action.text) },
+                LaneActionKind::Message(_) => EventContent { kind: EventKind::Send, ..EventContent::of(&action.text) },
+                LaneActionKind::FromOutside => EventContent::receive(self.message_from_outside(lane), 0, &action.text),
+                LaneActionKind::ToOutside => EventContent { kind: EventKind::Send, ..EventContent::of(&action.text) },
+                LaneActionKind::Named(Verb::Receives, name) => self.receive_named(action, lane, name, actions).map_err(wrong)?,
                 LaneActionKind::Named(Verb::Delivers, name) => {
-                    self.delivered(deed, lane, name, deeds).map_err(wrong)?
+                    self.delivered(action, lane, name, actions).map_err(wrong)?
                 }
                 LaneActionKind::Named(verb, name) => {
-                    return self.stretch(lane, TrueTime(at), *verb, name).map_err(wrong);
+                    return self.interval(lane, TrueTime(at), *verb, name).map_err(wrong);
                 }
             },
         };
-        self.change(lane, TrueTime(at), act.kind).map_err(wrong)?;
-        let message = match (next, &deed.what) {
+        self.update_lane_status(lane, TrueTime(at), act.kind).map_err(wrong)?;
+        let message = match (next, &action.what) {
             (PendingEvent::Deed(_), LaneActionKind::Message(message)) => Some(message),
             _ => None,
         };
         let mut sent: Vec<MessageId> = message
             .map_or(Vec::new(), |message| message.to.iter().map(|(to, _)| self.send(lane, *to)).collect());
-        if matches!((next, &deed.what), (PendingEvent::Deed(_), LaneActionKind::ToOutside)) {
+        if matches!((next, &action.what), (PendingEvent::Deed(_), LaneActionKind::ToOutside)) {
             sent.push(self.send(lane, lane));
         }
         let event = ForeignEvent {
@@ -277,7 +277,7 @@ impl Scheduler {
             node: NodeId(lane as u16),
             at: TrueTime(at),
             wall: None,
-            line: deed.line,
+            line: action.line,
             text: &act.text,
             is_suspect: false,
             copy: act.copy,
@@ -287,11 +287,11 @@ impl Scheduler {
         self.sent.extend(sent.iter().map(|&message| (message, (at, lane))));
         self.ways.extend(act.received.and_then(|message| Some((*self.sent.get(&message)?, (at, lane)))));
         if let PendingEvent::Deed(_) = next {
-            self.deeds.push(((at, lane), place));
+            self.actions.push(((at, lane), index));
         }
         let Some(message) = message else { return Ok(()) };
         for (nth, (&id, (lane, copies))) in sent.iter().zip(&message.to).enumerate() {
-            self.plan_arrivals(at, id, *lane, copies, (place, deed.instant));
+            self.plan_arrivals(at, id, *lane, copies, (index, action.instant));
             match &message.name {
                 _ if nth >= message.reached => self.plan_loss(at, id, message),
                 Some(name) if copies.is_empty() => {
@@ -299,8 +299,8 @@ impl Scheduler {
                         name: name.clone(),
                         lane: *lane,
                         message: id,
-                        deed: place,
-                        is_here: false,
+                        action: index,
+                        has_arrived: false,
                     });
                 }
                 _ => {}
@@ -310,50 +310,50 @@ impl Scheduler {
     }
 
     /// Handles a `receives` statement by marking the named message as arrived.
-    fn named(&mut self, deed: &LaneAction, lane: usize, name: &str, deeds: &[LaneAction]) -> Result<EventContent, String> {
+    fn receive_named(&mut self, action: &LaneAction, lane: usize, name: &str, actions: &[LaneAction]) -> Result<EventContent, String> {
         let own = self.trace.name(NodeId(lane as u16));
-        let is_it = |it: &&mut NamedMessage| it.lane == lane && it.name == name && !it.is_here;
+        let is_it = |it: &&mut NamedMessage| it.lane == lane && it.name == name && !it.has_arrived;
         let Some(waiting) = self.waiting.iter_mut().find(is_it) else {
             return Err(format!(
                 "no message {name:?} is on its way to {own:?}; send it on an earlier line with `-> {} as {}`",
-                spelt(own),
-                spelt(name)
+                quote_if_needed(own),
+                quote_if_needed(name)
             ));
         };
-        waiting.is_here = true;
-        let text = if deed.text.is_empty() { &deeds[waiting.deed].text } else { &deed.text };
+        waiting.has_arrived = true;
+        let text = if action.text.is_empty() { &actions[waiting.action].text } else { &action.text };
         Ok(EventContent::receive(waiting.message, 0, text))
     }
 
     /// Handles a `delivers` statement, which passes on a named message that has already arrived.
-    fn delivered(&mut self, deed: &LaneAction, lane: usize, name: &str, deeds: &[LaneAction]) -> Result<EventContent, String> {
-        let is_it = |it: &&NamedMessage| it.lane == lane && it.name == name && it.is_here;
+    fn delivered(&mut self, action: &LaneAction, lane: usize, name: &str, actions: &[LaneAction]) -> Result<EventContent, String> {
+        let is_it = |it: &&NamedMessage| it.lane == lane && it.name == name && it.has_arrived;
         let Some(waiting) = self.waiting.iter().find(is_it) else {
             let own = self.trace.name(NodeId(lane as u16));
             return Err(format!(
                 "{own:?} has not received {name:?} yet; write `{} receives {}` on an earlier line",
-                spelt(own),
-                spelt(name)
+                quote_if_needed(own),
+                quote_if_needed(name)
             ));
         };
-        let text = if deed.text.is_empty() { &deeds[waiting.deed].text } else { &deed.text };
+        let text = if action.text.is_empty() { &actions[waiting.action].text } else { &action.text };
         Ok(EventContent::of(format!("delivers {}", if text.is_empty() { name } else { text }).trim()))
     }
 
     /// Begins or ends a named time interval on a lane. This creates no event.
-    fn stretch(&mut self, lane: usize, at: TrueTime, verb: Verb, name: &str) -> Result<(), String> {
+    fn interval(&mut self, lane: usize, at: TrueTime, kind: Verb, name: &str) -> Result<(), String> {
         let own = self.trace.name(NodeId(lane as u16));
         let is_it = |it: &&mut Stretch| it.lane == lane && it.name == name && it.to.is_none();
-        match (verb, self.stretches.iter_mut().find(is_it)) {
+        match (kind, self.intervals.iter_mut().find(is_it)) {
             (Verb::Begins, None) => {
-                self.stretches.push(Stretch { lane, name: name.to_owned(), from: at, to: None });
+                self.intervals.push(Stretch { lane, name: name.to_owned(), from: at, to: None });
             }
             (Verb::Begins, Some(_)) => {
                 return Err(format!("{name:?} has already begun at {own:?}; end it first"));
             }
             (_, Some(stretch)) => stretch.to = Some(at),
             (_, None) => {
-                let line = format!("{} begins {}", spelt(own), spelt(name));
+                let line = format!("{} begins {}", quote_if_needed(own), quote_if_needed(name));
                 return Err(format!("{name:?} has not begun at {own:?}; write `{line}` on an earlier line"));
             }
         }
@@ -382,19 +382,19 @@ impl Scheduler {
         message: MessageId,
         lane: usize,
         copies: &[u32],
-        (deed, line): (usize, u32),
+        (action, line): (usize, u32),
     ) {
         for (copy, instants) in (0..).zip(copies) {
             let next = line.saturating_add(*instants);
             // A lane that sends many messages at once sends the last ones late, so cap the arrival time.
             let latest = u64::from(next) * INSTANT - APART;
             let alone = (at + u64::from(*instants) * INSTANT - BEFORE).min(latest.max(at + APART));
-            let in_crowd = self.in_crowd(lane, next, (*instants, deed));
+            let in_crowd = self.in_crowd(lane, next, (*instants, action));
             let arrives = in_crowd.map_or(alone, |arrives| arrives.max(at + APART));
-            self.plan_behind(arrives, *instants, PendingEvent::Arrival { message, lane, copy, deed });
+            self.plan_behind(arrives, *instants, PendingEvent::Arrival { message, lane, copy, action });
         }
         for copy in 1..copies.len() as u16 {
-            self.sign(at, message, copy, ("", "copy", Outcome::Copied));
+            self.record_fate(at, message, copy, ("", "copy", Outcome::Copied));
         }
     }
 
@@ -403,8 +403,8 @@ impl Scheduler {
         let crowd = self.crowds.get(&(lane, line))?;
         let behind = crowd.len().checked_sub(1 + crowd.iter().position(|it| *it == message)?)? as u64;
         let between = crowd.len() as u64 - 1;
-        let (first, last, most) = CROWD;
-        let apart = (INSTANT - first - last).checked_div(between)?.min(most);
+        let (first, last, max) = CROWD;
+        let apart = (INSTANT - first - last).checked_div(between)?.min(max);
         Some(u64::from(line) * INSTANT - last - behind * apart)
     }
 
@@ -416,7 +416,7 @@ impl Scheduler {
     }
 
     fn lose(&mut self, at: u64, message: MessageId, by: &str) {
-        self.sign(at, message, 0, (by, "", Outcome::Lost));
+        self.record_fate(at, message, 0, (by, "", Outcome::Lost));
     }
 
     /// Records the pending losses up to the time `until`. Losses are queued because a trace must have them in
@@ -428,7 +428,7 @@ impl Scheduler {
         }
     }
 
-    fn sign(&mut self, at: u64, message: MessageId, copy: u16, what: (&str, &str, Outcome)) {
+    fn record_fate(&mut self, at: u64, message: MessageId, copy: u16, what: (&str, &str, Outcome)) {
         let (fault, effect, outcome) = what;
         let (unit, at) = (FateUnit::None, TrueTime(at));
         // Give the entry a link, so that a lost message is drawn halfway to its receiver.
@@ -450,7 +450,7 @@ impl Scheduler {
 
     /// Updates whether `lane` is down or paused after an event of `kind`. Returns an error if the event is
     /// impossible in the lane's state, such as a restart without a crash.
-    fn change(&mut self, lane: usize, at: TrueTime, kind: EventKind) -> Result<(), String> {
+    fn update_lane_status(&mut self, lane: usize, at: TrueTime, kind: EventKind) -> Result<(), String> {
         let name = format!("{:?}", self.trace.name(NodeId(lane as u16)));
         let until = |kind| match kind {
             SpanKind::Pause => "paused; let it resume first",

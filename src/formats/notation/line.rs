@@ -70,18 +70,18 @@ pub(super) fn read(text: &str, is_head: bool) -> Result<(Line, usize), LineError
 }
 
 /// Formats `name` for use in a source line, with quotes unless it parses correctly without them.
-pub(super) fn spelt(name: &str) -> String {
+pub(super) fn quote_if_needed(name: &str) -> String {
     let mut reader = Reader::new(name.chars());
     if reader.name().is_ok_and(|word| word.text == name) { name.to_owned() } else { format!("\"{name}\"") }
 }
 
 /// Parses the statement at the start of `text`, if there is one.
 pub(super) fn statement(text: &str) -> Option<ParsedAction> {
-    Reader::new(text.chars()).deed().ok()
+    Reader::new(text.chars()).action().ok()
 }
 
 struct Reader {
-    letters: Vec<char>,
+    chars: Vec<char>,
     at: usize,
     /// Whether the last parsed statement had a colon.
     has_text: bool,
@@ -91,7 +91,7 @@ struct Reader {
 
 impl Reader {
     fn new(letters: impl Iterator<Item = char>) -> Self {
-        Self { letters: letters.collect(), at: 0, has_text: false, label: None }
+        Self { chars: letters.collect(), at: 0, has_text: false, label: None }
     }
 
     fn line(&mut self, is_head: bool) -> Result<Line, LineError> {
@@ -108,11 +108,11 @@ impl Reader {
         } else if self.take_last_word("pinned") {
             return Ok(Line::Pinned);
         } else {
-            let mut deeds = vec![self.deed()?];
+            let mut actions = vec![self.action()?];
             while self.take("&") {
-                deeds.push(self.deed()?);
+                actions.push(self.action()?);
             }
-            let advice = match deeds.last() {
+            let advice = match actions.last() {
                 // Only a quoted label can end before its line does.
                 Some(_) if self.has_text => INSIDE_QUOTES,
                 Some(ParsedAction { what: ParsedActionKind::Named(Verb::Begins | Verb::Ends, _), .. }) => {
@@ -124,17 +124,17 @@ impl Reader {
                 }
                 _ => "put text after a `:`",
             };
-            (Line::Deeds(deeds), advice)
+            (Line::Deeds(actions), advice)
         };
         self.end(advice).map(|()| line)
     }
 
-    fn deed(&mut self) -> Result<ParsedAction, LineError> {
+    fn action(&mut self) -> Result<ParsedAction, LineError> {
         self.peek();
         let start = self.at;
         if self.take_arrow() {
             let (lane, name) = (self.name()?, self.event_name()?);
-            let text = self.text_behind_colon()?.unwrap_or_default();
+            let text = self.text_after_colon()?.unwrap_or_default();
             return Ok(ParsedAction {
                 lane,
                 name,
@@ -148,7 +148,7 @@ impl Reader {
         let (lane, name) = (self.name()?, self.event_name()?);
         let reading = if self.take("@") { self.reading()? } else { String::new() };
         let is_bare =
-            self.peek() == Some(':') && self.letters[start] != '"' && name.is_none() && reading.is_empty();
+            self.peek() == Some(':') && self.chars[start] != '"' && name.is_none() && reading.is_empty();
         let what = if self.take_arrow() {
             self.skip_activation();
             match self.peek() {
@@ -169,7 +169,7 @@ impl Reader {
             ParsedActionKind::Message(Message { name: Some(name), .. }) => name.text.clone(),
             _ => String::new(),
         };
-        let text = self.text_behind_colon()?.unwrap_or(label);
+        let text = self.text_after_colon()?.unwrap_or(label);
         let spelling = Spelling { is_bare, label: self.label };
         Ok(ParsedAction { lane, name, span: start..self.at, reading, what, text, spelling })
     }
@@ -177,10 +177,10 @@ impl Reader {
     fn verb(&mut self) -> Result<ParsedActionKind, LineError> {
         let column = self.column();
         let from = self.at;
-        while self.letters.get(self.at).is_some_and(|it| it.is_alphabetic()) {
+        while self.chars.get(self.at).is_some_and(|it| it.is_alphabetic()) {
             self.at += 1;
         }
-        let word = self.letters[from..self.at].iter().collect::<String>().to_lowercase();
+        let word = self.chars[from..self.at].iter().collect::<String>().to_lowercase();
         if let Some((_, verb)) = NAMED.iter().find(|(verb, _)| *verb == word) {
             if self.is_at_end() || matches!(self.peek(), Some(':' | '&')) {
                 let (what, example) = match verb {

@@ -8,7 +8,7 @@ mod style;
 use std::collections::{BTreeMap, BTreeSet};
 
 use self::style::Style;
-use super::line::{self, spelt};
+use super::line::{self, quote_if_needed};
 use super::{LaneAction, Mistake, Script, LaneActionKind, LineError};
 
 const CUT: &str = "a cut needs a name, as in `cut C: P 2, Q 1`";
@@ -23,16 +23,16 @@ const REMARKS: &str = "note notes comment caption legend figure exercise key ans
 /// Returns an error for the first line that parses but was probably meant differently.
 pub(super) fn first(script: &Script) -> Option<Mistake> {
     let lanes = Lanes::of(script);
-    script.deeds.iter().find_map(|deed| {
+    script.actions.iter().find_map(|action| {
         let stray = || {
-            let (lane, advice) = lanes.stray(deed).filter(|_| !script.is_closed)?;
+            let (lane, advice) = lanes.stray(action).filter(|_| !script.is_closed)?;
             let name = &script.lanes[lane];
             let says =
                 format!("{name:?} would become a lane; {advice}. If it is a lane, list all lanes in `lanes`");
-            Some((deed.column as usize, says))
+            Some((action.column as usize, says))
         };
-        let (column, says) = stray().or_else(|| lanes.second_statement(deed))?;
-        Some(Mistake { line: deed.line, column: column as u32, says })
+        let (column, says) = stray().or_else(|| lanes.second_statement(action))?;
+        Some(Mistake { line: action.line, column: column as u32, says })
     })
 }
 
@@ -58,8 +58,8 @@ fn words(text: &str) -> impl Iterator<Item = &str> {
     text.split(|it: char| !it.is_alphanumeric() && !"_'".contains(it)).filter(|word| !word.is_empty())
 }
 
-fn receivers(deed: &LaneAction) -> impl Iterator<Item = usize> {
-    let to = if let LaneActionKind::Message(message) = &deed.what { message.to.as_slice() } else { &[] };
+fn receivers(action: &LaneAction) -> impl Iterator<Item = usize> {
+    let to = if let LaneActionKind::Message(message) = &action.what { message.to.as_slice() } else { &[] };
     to.iter().map(|(lane, _)| *lane)
 }
 
@@ -86,26 +86,26 @@ fn plain(name: &str) -> String {
 impl<'s> Lanes<'s> {
     fn of(script: &'s Script) -> Self {
         let mut bare = vec![Some(0_usize); script.lanes.len()];
-        for deed in &script.deeds {
-            bare[deed.lane] = bare[deed.lane].filter(|_| deed.spelling.is_bare).map(|count| count + 1);
-            receivers(deed).for_each(|lane| bare[lane] = None);
+        for action in &script.actions {
+            bare[action.lane] = bare[action.lane].filter(|_| action.spelling.is_bare).map(|count| count + 1);
+            receivers(action).for_each(|lane| bare[lane] = None);
         }
         let mut listed = BTreeMap::new();
         let is_list =
-            |deed: &&LaneAction| bare[deed.lane].is_some_and(|count| count == 1 || words(&deed.text).count() == 1);
-        for deed in script.deeds.iter().filter(is_list) {
-            for word in words(&deed.text) {
-                listed.entry(word).or_insert(deed.lane);
+            |action: &&LaneAction| bare[action.lane].is_some_and(|count| count == 1 || words(&action.text).count() == 1);
+        for action in script.actions.iter().filter(is_list) {
+            for word in words(&action.text) {
+                listed.entry(word).or_insert(action.lane);
             }
         }
         let plain = Vec::from_iter(script.lanes.iter().map(|name| plain(name)));
         let alike =
             (0..plain.len()).map(|lane| plain[..lane].iter().position(|it| *it == plain[lane])).collect();
-        let names = |deed: &'s LaneAction| {
-            let receives = if let LaneActionKind::Message(message) = &deed.what { &message.receives[..] } else { &[] };
-            receives.iter().flatten().chain([&deed.name]).map(String::as_str)
+        let names = |action: &'s LaneAction| {
+            let receives = if let LaneActionKind::Message(message) = &action.what { &message.receives[..] } else { &[] };
+            receives.iter().flatten().chain([&action.name]).map(String::as_str)
         };
-        let events = script.deeds.iter().flat_map(names).collect();
+        let events = script.actions.iter().flat_map(names).collect();
         Self { names: &script.lanes, is_closed: script.is_closed, bare, listed, alike, events }
     }
 
@@ -148,33 +148,33 @@ impl<'s> Lanes<'s> {
     }
 
     /// Returns a lane in this statement that was probably not meant as one, with advice for the author.
-    fn stray(&self, deed: &LaneAction) -> Option<(usize, String)> {
-        let name = self.names[deed.lane].as_str();
-        let alike = |lane: usize| Some((lane, format!("spell it {}", spelt(&self.names[self.alike[lane]?]))));
+    fn stray(&self, action: &LaneAction) -> Option<(usize, String)> {
+        let name = self.names[action.lane].as_str();
+        let alike = |lane: usize| Some((lane, format!("spell it {}", quote_if_needed(&self.names[self.alike[lane]?]))));
         let advice = if name.starts_with('\'') && !name.ends_with('\'') {
             Some("a comment begins with `#`")
-        } else if deed.spelling.is_bare && is_timed_message(name, &deed.text) {
+        } else if action.spelling.is_bare && is_timed_message(name, &action.text) {
             Some("a time goes after its lane, as in `a @10:05 -> b`")
-        } else if receivers(deed).any(|to| self.listing([name, self.names[to].as_str()]).is_some()) {
+        } else if receivers(action).any(|to| self.listing([name, self.names[to].as_str()]).is_some()) {
             Some(LIST)
         } else {
-            self.heading(deed)
+            self.heading(action)
         };
-        let own = advice.map(|advice| (deed.lane, advice.to_owned()));
-        own.or_else(|| std::iter::once(deed.lane).chain(receivers(deed)).find_map(alike))
+        let own = advice.map(|advice| (action.lane, advice.to_owned()));
+        own.or_else(|| std::iter::once(action.lane).chain(receivers(action)).find_map(alike))
     }
 
     /// Returns advice if the statement's lane name is really a keyword or a heading.
-    fn heading(&self, deed: &LaneAction) -> Option<&'static str> {
-        let count = self.bare[deed.lane].filter(|_| self.names.len() > 1)?;
-        let (name, text) = (self.names[deed.lane].to_lowercase(), deed.text.as_str());
+    fn heading(&self, action: &LaneAction) -> Option<&'static str> {
+        let count = self.bare[action.lane].filter(|_| self.names.len() > 1)?;
+        let (name, text) = (self.names[action.lane].to_lowercase(), action.text.as_str());
         let begins_with_lane = words(text).next().is_some_and(|word| self.has(word));
         let statement = line::statement(text);
         let message = statement.as_ref().and_then(ends);
         let has_label = statement.as_ref().is_some_and(|it| !it.text.is_empty());
         let is_numbered = count == 1 && name.ends_with(char::is_numeric) && message.is_some();
         let joins_lists = |lanes: [usize; 2]| {
-            !lanes.contains(&deed.lane)
+            !lanes.contains(&action.lane)
                 && self.listed.values().filter(|&lane| lanes.contains(lane)).count() > 2
         };
         Some(match name.trim_end_matches(char::is_numeric).trim_end_matches(['_', '-']) {
@@ -194,9 +194,9 @@ impl<'s> Lanes<'s> {
             "m" | "msg" | "message" if is_numbered => "a label goes last, as in `a -> b: m1`",
             "" | "t" | "step" if is_numbered && has_label => "leave it out, since each line is an instant",
             _ if count == 1 && message.and_then(|ends| self.listing(ends)).is_some_and(joins_lists) => LIST,
-            _ if count == 1 && self.is_counts(&self.names[deed.lane], text) => CUT,
+            _ if count == 1 && self.is_counts(&self.names[action.lane], text) => CUT,
             _ if self.is_about_events(text) => REMARK,
-            _ if count == 1 && self.stands_out(&self.names[deed.lane]) => REMARK,
+            _ if count == 1 && self.stands_out(&self.names[action.lane]) => REMARK,
             _ => return None,
         })
     }
@@ -220,19 +220,19 @@ impl<'s> Lanes<'s> {
             }
     }
 
-    fn second_statement(&self, deed: &LaneAction) -> Option<LineError> {
-        let column = deed.spelling.label?;
+    fn second_statement(&self, action: &LaneAction) -> Option<LineError> {
+        let column = action.spelling.label?;
         let is_meant = |before: usize, sign: char, second: &line::ParsedAction| {
             let has_label = second.spelling.label.is_some() || !second.text.is_empty();
             match ends(second) {
                 Some(ends) if sign.is_whitespace() => ends.iter().all(|end| self.has(end)),
                 Some(ends) if ends.iter().any(|end| self.has(end)) => sign != ',' || has_label,
-                Some(_) => sign != ',' && has_label && matches!(deed.what, LaneActionKind::Message(_)),
-                None => self.is_second_event(deed, before, sign, second),
+                Some(_) => sign != ',' && has_label && matches!(action.what, LaneActionKind::Message(_)),
+                None => self.is_second_event(action, before, sign, second),
             }
         };
         let (before, sign, _) =
-            line::statements_in(&deed.text).find(|(at, sign, it)| is_meant(*at, *sign, it))?;
+            line::statements_in(&action.text).find(|(at, sign, it)| is_meant(*at, *sign, it))?;
         let sign = if sign.is_whitespace() { "blank".to_owned() } else { format!("`{sign}`") };
         let says = format!(
             "a second statement seems to follow this {sign}; give it a line of its own, or join the two \

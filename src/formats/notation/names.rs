@@ -47,7 +47,7 @@ impl Script {
             _ => {}
         }
         for Word { text, column } in names {
-            if self.names.events.insert(text.clone(), self.deeds.len()).is_some() {
+            if self.names.events.insert(text.clone(), self.actions.len()).is_some() {
                 return Err((*column, format!("two events are named {text:?}; give one another name")));
             }
         }
@@ -59,7 +59,7 @@ impl Script {
     fn refer(&mut self, lane: usize, send: &Word) -> Option<()> {
         let index =
             *self.names.events.get(&send.text).filter(|_| !self.names.messages.contains(&send.text))?;
-        let statement = self.deeds.get_mut(index).filter(|statement| statement.name == send.text)?;
+        let statement = self.actions.get_mut(index).filter(|statement| statement.name == send.text)?;
         let LaneActionKind::Message(message) = &mut statement.what else { return None };
         let receiver = message.to.iter().position(|(to, copies)| *to == lane && *copies == [1])?;
         let is_free =
@@ -106,7 +106,7 @@ impl Script {
     }
 
     fn events_on(&self, lane: usize) -> usize {
-        let events = self.deeds.iter().map(|statement| match &statement.what {
+        let events = self.actions.iter().map(|statement| match &statement.what {
             LaneActionKind::Named(Verb::Begins | Verb::Ends, _) => 0,
             LaneActionKind::Message(message) => {
                 let copies =
@@ -128,8 +128,8 @@ impl Script {
     /// Returns the clock reading and the name of the event that `origin` produces.
     pub(super) fn reading_and_name(&self, origin: PendingEvent) -> [&str; 2] {
         match origin {
-            PendingEvent::Deed(index) => [&self.deeds[index].reading, &self.deeds[index].name],
-            PendingEvent::Arrival { deed, lane, copy, .. } => match &self.deeds[deed].what {
+            PendingEvent::Deed(index) => [&self.actions[index].reading, &self.actions[index].name],
+            PendingEvent::Arrival { action, lane, copy, .. } => match &self.actions[action].what {
                 LaneActionKind::Message(message) => [message.reading(lane), message.receive(lane, copy)]
                     .map(|text| text.map_or("", String::as_str)),
                 _ => ["", ""],

@@ -75,7 +75,7 @@ impl Diagram {
     /// Returns the errors, with line numbers that refer to the original text.
     pub fn figure(&self) -> Result<Figure, Vec<Mistake>> {
         let mut script = self.read_with(super::parse)?;
-        script.deeds.iter_mut().for_each(|deed| deed.line = self.line_in_text(deed.line));
+        script.actions.iter_mut().for_each(|action| action.line = self.line_in_text(action.line));
         Ok(lay::lay(&script).map_err(|mistake| vec![mistake])?.0)
     }
 

@@ -271,7 +271,7 @@ impl Serialize for Spans<'_> {
             kind: span.kind.name(),
             from_ns: span.from.0,
             to_ns: span.to.map(|to| to.0),
-            what: what(self.0, &span),
+            what: describe_span(self.0, &span),
             one_way: span.one_way,
             nodes: span.nodes,
         };
@@ -356,7 +356,7 @@ impl Serialize for Beliefs<'_> {
 }
 
 /// Returns a phrase that names the nodes affected by a span.
-fn what(trace: &Trace, span: &Span) -> String {
+fn describe_span(trace: &Trace, span: &Span) -> String {
     let names: Vec<&str> = span.nodes.iter().map(|node| trace.name(*node)).collect();
     match (span.kind, span.one_way) {
         (SpanKind::Pause | SpanKind::Outage, _) => names.join(", "),

@@ -137,10 +137,10 @@ impl<'a> From<&'a PlannedFaultKind> for FaultRow<'a> {
             PlannedFaultKind::Isolate { node, one_way } => Self::Isolate { node, one_way },
             PlannedFaultKind::Cut { from, to } => Self::Cut { from, to },
             PlannedFaultKind::Ambush { after } => Self::Ambush { after_ns: after.0 },
-            PlannedFaultKind::Slow { ref kind, least, most } => {
-                Self::Slow { kind, least_ns: least.0, most_ns: most.0 }
+            PlannedFaultKind::Slow { ref kind, least: min, most: max } => {
+                Self::Slow { kind, least_ns: min.0, most_ns: max.0 }
             }
-            PlannedFaultKind::Stragglers { most } => Self::Stragglers { most_ns: most.0 },
+            PlannedFaultKind::Stragglers { most: max } => Self::Stragglers { most_ns: max.0 },
             PlannedFaultKind::Late { message, by } => Self::Late { message, by_ns: by.0 },
             PlannedFaultKind::Crash { node, sends, down } => {
                 Self::Crash { node, sends, down_ns: down.map(|it| it.0) }
@@ -190,7 +190,7 @@ impl<'a> From<&'a Act> for ActRow<'a> {
             Act::Idle(at) => Self::Idle { at_ns: at.0 },
             Act::Order { node, what, number } => Self::Order { node: *node, what, number: *number },
             Act::Timeout(node) => Self::Timeout { node: *node },
-            Act::Only { fault, packets, deeds } => Self::Only { fault, messages: packets, deeds },
+            Act::Only { fault, packets, deeds: actions } => Self::Only { fault, messages: packets, deeds: actions },
             Act::Plan(PlannedFault { from, until, fault }) => {
                 Self::Plan { from_ns: from.0, until_ns: until.0, fault: fault.into() }
             }

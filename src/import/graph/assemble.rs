@@ -15,7 +15,7 @@ use super::rebuild::Rebuilt;
 use crate::log::{Entry, Log};
 
 /// The maximum time that every consumer of a trace can represent: 2^53 nanoseconds.
-const LAST: u64 = 1 << 53;
+const MAX_TIME: u64 = 1 << 53;
 
 /// Nanoseconds in a second.
 const BILLION: i64 = 1_000_000_000;
@@ -94,7 +94,7 @@ struct LoggedClocks {
 impl LoggedClocks {
     fn of(log: &Log, graph: &Rebuilt) -> Option<Self> {
         let errors = &graph.errors;
-        let differs = errors.gaps.count > 0 || !errors.told.is_empty();
+        let differs = errors.gaps.count > 0 || !errors.reported.is_empty();
         (differs || log.events.iter().any(|event| event.lamport > 0)).then(|| {
             let mut nodes = vec![None; log.hosts.len()];
             for (node, &host) in (0..).zip(&graph.hosts) {
@@ -144,7 +144,7 @@ impl Scale {
     /// Converts a logged timestamp to nanoseconds since the log's earliest timestamp.
     fn nanos(self, stated: i64) -> u64 {
         // A larger unit is chosen only for readings within eleven days, so this never wraps.
-        stated.abs_diff(self.epoch).wrapping_mul(self.unit.unsigned_abs()).min(LAST)
+        stated.abs_diff(self.epoch).wrapping_mul(self.unit.unsigned_abs()).min(MAX_TIME)
     }
 }
 

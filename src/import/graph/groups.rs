@@ -48,11 +48,11 @@ pub(crate) fn sorted<T: Copy + Ord>(
     all: impl Iterator<Item = T> + Clone,
     lead: impl Fn(&T) -> i64,
 ) -> Vec<T> {
-    let widen = |(least, most, count): (i64, i64, u64), it: i64| (least.min(it), most.max(it), count + 1);
-    let (least, most, count) = all.clone().map(|it| lead(&it)).fold((i64::MAX, i64::MIN, 0), widen);
+    let widen = |(min, max, count): (i64, i64, u64), it: i64| (min.min(it), max.max(it), count + 1);
+    let (min, max, count) = all.clone().map(|it| lead(&it)).fold((i64::MAX, i64::MIN, 0), widen);
     let bits = (count / 2).max(2).ilog2();
-    let shift = (u64::BITS - most.abs_diff(least).leading_zeros()).saturating_sub(bits);
-    let numbered = all.map(|it| ((lead(&it).abs_diff(least) >> shift) as u32, it));
+    let shift = (u64::BITS - max.abs_diff(min).leading_zeros()).saturating_sub(bits);
+    let numbered = all.map(|it| ((lead(&it).abs_diff(min) >> shift) as u32, it));
     let Groups { bounds, mut values } = Groups::of(1 << bits, numbered);
     bounds.windows(2).for_each(|group| values[group[0] as usize..group[1] as usize].sort_unstable());
     values

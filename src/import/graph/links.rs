@@ -51,7 +51,7 @@ pub(crate) enum Role {
 pub(crate) struct Links {
     /// Display text of the IDs that may have to be reported as missing, one per line.
     names: String,
-    said: Vec<NameMention>,
+    mentions: Vec<NameMention>,
     /// (cause, effect) pairs of event indices that are known without matching IDs.
     direct: Vec<(u32, u32)>,
     /// Indices of the events that end failed calls, in ascending order.
@@ -123,12 +123,12 @@ impl Links {
             self.names.push_str(last.rsplit('\n').next().unwrap_or_default());
             self.names.push('\n');
         }
-        self.said.push(NameMention { hash, more_hash, role, event: event as u32, name: from });
+        self.mentions.push(NameMention { hash, more_hash, role, event: event as u32, name: from });
     }
 
     /// Reserves capacity for `names` more IDs.
     pub(crate) fn reserve(&mut self, names: usize) {
-        self.said.reserve(names);
+        self.mentions.reserve(names);
         self.names.reserve(8 * names);
         self.direct.reserve(names / 3);
     }
@@ -140,13 +140,13 @@ impl Links {
 
     /// Returns whether no event refers to another event or to a message.
     pub(crate) fn is_empty(&self) -> bool {
-        self.direct.is_empty() && self.said.iter().all(|said| matches!(said.role, Role::Is | Role::Serves))
+        self.direct.is_empty() && self.mentions.iter().all(|said| matches!(said.role, Role::Is | Role::Serves))
     }
 
     /// Groups the indices of ID mentions by the low bits of their hash. Buckets are numbered in file order,
     /// so iterating over them accesses events with good cache locality.
     fn buckets(&self) -> Groups<u32> {
-        let mask = self.said.len().next_power_of_two() - 1;
+        let mask = self.mentions.len().next_power_of_two() - 1;
         let (mut numbers, mut count) = (vec![0_u32; mask + 1], 0);
         let number = |said: &NameMention| {
             let number = &mut numbers[said.hash as usize & mask];
@@ -156,12 +156,12 @@ impl Links {
             }
             *number - 1
         };
-        let numbers: Vec<u32> = self.said.iter().map(number).collect();
+        let numbers: Vec<u32> = self.mentions.iter().map(number).collect();
         Groups::of(count as usize, numbers.iter().copied().zip(0..))
     }
 
-    fn name(&self, said: &NameMention) -> &str {
-        self.names[said.name as usize..].lines().next().unwrap_or_default()
+    fn name(&self, mention: &NameMention) -> &str {
+        self.names[mention.name as usize..].lines().next().unwrap_or_default()
     }
 
     /// Appends the links of another log, adding the offset `events` to its event indices.
@@ -171,7 +171,7 @@ impl Links {
         self.is_unordered |= other.is_unordered;
         self.failed.extend(other.failed.iter().map(|end| end + events));
         self.direct.extend(other.direct.iter().map(|(cause, effect)| (cause + events, effect + events)));
-        self.said.extend(other.said.iter().map(|said| NameMention {
+        self.mentions.extend(other.mentions.iter().map(|said| NameMention {
             name: said.name + from,
             event: said.event + events,
             ..*said
@@ -223,7 +223,7 @@ fn keys(log: &Log, errors: &mut Errors) -> Vec<Key> {
     // File order is meaningless for spans, so use whichever timestamps exist.
     let has_times = untimed.is_none() || log.links.is_unordered;
     if let Some(untimed) = untimed.filter(|_| earliest.is_some() && !by_lamport)
-        && (has_times || times_fall(log))
+        && (has_times || has_decreasing_times(log))
     {
         errors.no_time(log, untimed as u32);
     }
@@ -245,7 +245,7 @@ fn keys(log: &Log, errors: &mut Errors) -> Vec<Key> {
 }
 
 /// Returns whether any host's timestamps decrease in file order.
-fn times_fall(log: &Log) -> bool {
+fn has_decreasing_times(log: &Log) -> bool {
     let mut last = vec![None; log.hosts.len()];
     let mut timed = log.events.iter().filter_map(|event| Some((usize::from(event.host), event.stated?)));
     timed.any(|(host, stated)| last[host].replace(stated) > Some(stated))
@@ -297,7 +297,7 @@ impl Arrows<'_> {
     #[inline(never)]
     fn add_bucket(&mut self, bucket: &[u32], room: &mut Vec<NameMention>) {
         room.clear();
-        room.extend(bucket.iter().map(|&place| self.log.links.said[place as usize]));
+        room.extend(bucket.iter().map(|&index| self.log.links.mentions[index as usize]));
         room.sort_unstable();
         room.chunk_by(|one, other| (one.hash, one.more_hash) == (other.hash, other.more_hash))
             .for_each(|group| self.add(group));
@@ -407,7 +407,7 @@ fn order(
         arrows.retain(|&(cause, effect)| {
             let is_backward = at[cause as usize] > at[effect as usize];
             if is_backward {
-                errors.circle_of_names(log, effect, cause);
+                errors.cycle_of_ids(log, effect, cause);
             }
             !is_backward
         });

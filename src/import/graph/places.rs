@@ -27,16 +27,16 @@ const HOSTS_COMPARED: usize = 200;
 struct Fit {
     /// Number of the host's events at which the counter does not increase, plus one if another host has a
     /// higher value or had the value earlier.
-    against: u32,
+    violations: u32,
     /// Distance between the clock position and the host's rank in name order.
-    apart: u32,
-    place: u16,
+    rank_distance: u32,
+    index: u16,
 }
 
 /// Assigns each anonymous vector clock position to the host that it belongs to.
-pub(crate) fn settle(log: &mut Log) {
+pub(crate) fn assign_clock_positions(log: &mut Log) {
     let places: Vec<u16> = match log.hosts.all_numbered() {
-        [] => strangers(log),
+        [] => unmatched_clock_keys(log),
         numbered => numbered.to_vec(),
     };
     if places.is_empty() {
@@ -46,8 +46,8 @@ pub(crate) fn settle(log: &mut Log) {
     let mut owners: BTreeMap<u16, u16> = BTreeMap::new();
     while !fits.is_empty() {
         let few = |all: &[Fit]| {
-            let best = all.first().map_or(u32::MAX, |fit| fit.against);
-            (all.len() > 1, best, all.iter().take_while(|fit| fit.against == best).count())
+            let best = all.first().map_or(u32::MAX, |fit| fit.violations);
+            (all.len() > 1, best, all.iter().take_while(|fit| fit.violations == best).count())
         };
         let next = match fits.len() <= HOSTS_COMPARED {
             true => (0..fits.len()).min_by_key(|&at| few(&fits[at].1)).unwrap_or_default(),
@@ -55,8 +55,8 @@ pub(crate) fn settle(log: &mut Log) {
         };
         let (host, places) = fits.swap_remove(next);
         let Some(chosen) = places.first() else { continue };
-        owners.insert(chosen.place, host);
-        fits.iter_mut().for_each(|(_, places)| places.retain(|fit| fit.place != chosen.place));
+        owners.insert(chosen.index, host);
+        fits.iter_mut().for_each(|(_, places)| places.retain(|fit| fit.index != chosen.index));
     }
     log.rename(&by_names(log, &places, &owners).unwrap_or(owners));
 }
@@ -64,21 +64,21 @@ pub(crate) fn settle(log: &mut Log) {
 /// Returns a position-to-host map based on host names (starting at `P0`, at `P1`, or in name order), if it
 /// explains the log better than `found`. In a short log, one wrong number or missing line can mislead the
 /// inference.
-fn by_names(log: &Log, places: &[u16], found: &BTreeMap<u16, u16>) -> Option<BTreeMap<u16, u16>> {
+fn by_names(log: &Log, indices: &[u16], found: &BTreeMap<u16, u16>) -> Option<BTreeMap<u16, u16>> {
     if log.events.len() > EVENTS_COMPARED || log.hosts.all_numbered().is_empty() {
         return None;
     }
     let hosts: BTreeMap<_, u16> =
         log.events.iter().map(|it| (natural(log.hosts.name(it.host)), it.host)).collect();
     let from = |first: u64| {
-        let place = |number: u64| places.get(usize::try_from(number.checked_sub(first)?).ok()?).copied();
+        let place = |number: u64| indices.get(usize::try_from(number.checked_sub(first)?).ok()?).copied();
         hosts.iter().filter_map(|(name, &host)| Some((place(name.1)?, host))).collect::<BTreeMap<_, _>>()
     };
-    let ways = [from(0), from(1), places.iter().copied().zip(hosts.values().copied()).collect()];
+    let ways = [from(0), from(1), indices.iter().copied().zip(hosts.values().copied()).collect()];
     let faults = |owners: &BTreeMap<u16, u16>| {
         let mut log = log.clone();
         log.rename(owners);
-        rebuild_and_blame(&mut log).ok().map(|graph| (graph.errors.told.len(), graph.errors.gaps.count))
+        rebuild_and_blame(&mut log).ok().map(|graph| (graph.errors.reported.len(), graph.errors.gaps.count))
     };
     let others = ways.into_iter().filter(|way| way.len() == hosts.len()).take_while(|way| way != found);
     let (named, way) = others.filter_map(|way| Some((faults(&way)?, way))).min_by_key(|it| it.0)?;
@@ -90,7 +90,7 @@ fn by_names(log: &Log, places: &[u16], found: &BTreeMap<u16, u16>) -> Option<BTr
 
 /// Returns the keys used in vector clocks if none of them names a host with events, and otherwise an empty
 /// vector.
-fn strangers(log: &Log) -> Vec<u16> {
+fn unmatched_clock_keys(log: &Log) -> Vec<u16> {
     let mut is_host = vec![false; log.hosts.len()];
     log.events.iter().for_each(|event| is_host[usize::from(event.host)] = true);
     let mut counted = (0..log.events.len()).flat_map(|event| log.clock(event));
@@ -101,7 +101,7 @@ fn strangers(log: &Log) -> Vec<u16> {
 }
 
 /// Returns each host's candidate vector clock positions, best first.
-fn fits(log: &Log, places: &[u16]) -> Vec<(u16, Vec<Fit>)> {
+fn fits(log: &Log, indices: &[u16]) -> Vec<(u16, Vec<Fit>)> {
     let mut events: BTreeMap<u16, Vec<usize>> = BTreeMap::new();
     for (event, logged) in log.events.iter().enumerate() {
         events.entry(logged.host).or_default().push(event);
@@ -131,12 +131,12 @@ fn fits(log: &Log, places: &[u16]) -> Vec<(u16, Vec<Fit>)> {
         }
         let rank = names.iter().position(|&other| other == host).unwrap_or_default();
         let last = Reverse(own.last().map_or(0, known));
-        let fit = |(at, &place): (usize, &u16)| {
-            let &(count, times) = rises.get(&place)?;
-            let against = own.len() as u32 - times + u32::from(highest[usize::from(place)] > (count, last));
-            Some(Fit { against, apart: rank.abs_diff(at) as u32, place })
+        let fit = |(at, &index): (usize, &u16)| {
+            let &(count, times) = rises.get(&index)?;
+            let violations = own.len() as u32 - times + u32::from(highest[usize::from(index)] > (count, last));
+            Some(Fit { violations, rank_distance: rank.abs_diff(at) as u32, index })
         };
-        let mut fits: Vec<Fit> = places.iter().enumerate().filter_map(fit).collect();
+        let mut fits: Vec<Fit> = indices.iter().enumerate().filter_map(fit).collect();
         fits.sort_unstable();
         (host, fits)
     };

@@ -88,7 +88,7 @@ pub(crate) fn rebuild(log: &mut Log) -> Result<Rebuilt, BadLog> {
     arrows.sort_unstable_by_key(|&(cause, effect)| (effect, cause));
     let previous = lanes.previous(log.events.len());
     circles::cut(&previous, &mut arrows, |cause, effect| {
-        errors.circle(log, effect as usize, lanes.mention(log, cause));
+        errors.cycle(log, effect as usize, lanes.mention(log, cause));
     });
     let is_suspect = errors.finish(log);
     let hosts = lanes.hosts.into_iter().chain(errors.absent().take(MAX_ABSENT)).collect();
@@ -110,7 +110,7 @@ struct Lanes {
     /// For each host, its known number of events: the highest value that it logs for its own clock entry.
     highest: Vec<u32>,
     /// Whether the log is partial, in which case clocks may legitimately count events that it lacks.
-    is_part: bool,
+    is_partial: bool,
 }
 
 impl Lanes {
@@ -123,7 +123,7 @@ impl Lanes {
             own: Vec::with_capacity(log.events.len()),
             sum: Vec::with_capacity(log.events.len()),
             highest: vec![0; log.hosts.len()],
-            is_part: log.lacks_events,
+            is_partial: log.lacks_events,
         };
         for (event, logged) in log.events.iter().enumerate() {
             let host = usize::from(logged.host);
@@ -135,7 +135,7 @@ impl Lanes {
             let lane = lanes.of_host[host] as usize;
             let clock = log.clock(event);
             let before = lanes.events[lane].last().map_or(0, |&last: &u32| lanes.own[last as usize]);
-            let own = stated(clock, logged.host);
+            let own = count_for_host(clock, logged.host);
             let own = if own > 0 { own } else { before };
             lanes.own.push(own);
             lanes.highest[host] = own.max(lanes.highest[host]);
@@ -150,22 +150,22 @@ impl Lanes {
             let counts = events.iter().map(|&event| own[event as usize]);
             let mut before = 0;
             for count in counts {
-                lanes.is_part |= count > before + 1;
+                lanes.is_partial |= count > before + 1;
                 before = count;
             }
         }
         let counted = (0..log.events.len()).flat_map(|event| log.clock(event));
         let highest = |entry: &Entry| lanes.highest[usize::from(entry.host)];
         let is_beyond = |entry: &&Entry| {
-            entry.count > highest(entry) && (highest(entry) > 0 || lanes.meant(log, entry.host).is_none())
+            entry.count > highest(entry) && (highest(entry) > 0 || lanes.intended_host(log, entry.host).is_none())
         };
         let mut beyond = counted.filter(is_beyond);
-        lanes.is_part |= beyond.next().is_some_and(|first| {
+        lanes.is_partial |= beyond.next().is_some_and(|first| {
             let missing = (first.count - highest(first)) as usize;
             // A host's later clocks repeat any entry that it has received.
-            let most =
+            let max =
                 if beyond.clone().next().is_some() { log.events.len() - 1 } else { highest(first) as usize };
-            highest(first) == 0 || missing <= most || beyond.any(|other| other != first)
+            highest(first) == 0 || missing <= max || beyond.any(|other| other != first)
         });
         lanes
     }
@@ -195,7 +195,7 @@ impl Lanes {
     }
 
     /// Returns the host with events whose name the name of `host` appears to misspell, if any.
-    fn meant(&self, log: &Log, host: u16) -> Option<u16> {
+    fn intended_host(&self, log: &Log, host: u16) -> Option<u16> {
         let name = log.hosts.name(host);
         self.hosts.iter().copied().find(|&other| spelling::is_misspelt(name, log.hosts.name(other)))
     }
@@ -207,8 +207,8 @@ impl Lanes {
 }
 
 /// Returns the clock's entry for `host`, or 0 if it has none.
-fn stated(clock: &[Entry], host: u16) -> u32 {
-    clock.binary_search_by_key(&host, |entry| entry.host).map_or(0, |place| clock[place].count)
+fn count_for_host(clock: &[Entry], host: u16) -> u32 {
+    clock.binary_search_by_key(&host, |entry| entry.host).map_or(0, |index| clock[index].count)
 }
 
 /// State of the pass that finds edges and clock errors, one lane at a time.
@@ -254,9 +254,9 @@ impl GraphBuilder<'_> {
             self.find_rises(event);
             self.find_direct();
             if let Some(previous) = previous {
-                self.check_falls(event, previous);
+                self.check_decreases(event, previous);
             }
-            self.check_beyond(event, previous);
+            self.check_excess_counts(event, previous);
             self.check_direct(event);
             previous = Some(event);
             if self.steps > MAX_STEPS {
@@ -277,12 +277,12 @@ impl GraphBuilder<'_> {
         let own = lanes.own[event as usize];
         let before = previous.map(|previous| lanes.mention(log, previous));
         let expected = before.as_ref().map_or(0, |before| before.count).saturating_add(1);
-        if stated(log.clock(event as usize), host) == 0 {
+        if count_for_host(log.clock(event as usize), host) == 0 {
             self.errors.own_left_out(log, event, expected);
         } else if own > expected {
             self.errors.gap(log, event, own, before);
         } else if let Some(before) = before.filter(|before| before.count == own) {
-            self.errors.twice(log, event, before);
+            self.errors.repeated_count(log, event, before);
         }
     }
 
@@ -339,24 +339,24 @@ impl GraphBuilder<'_> {
     }
 
     /// Checks that no clock entry has decreased since the host's previous event.
-    fn check_falls(&mut self, event: u32, previous: u32) {
+    fn check_decreases(&mut self, event: u32, previous: u32) {
         let (log, lanes) = (self.log, self.lanes);
         let fallen = lower(log, lanes, event, log.clock(previous as usize));
         self.errors.falls(log, event, lanes.mention(log, previous).line, fallen);
     }
 
     /// Reports clock entries that count more events than exist, unless they were inherited from a cause.
-    fn check_beyond(&mut self, event: u32, previous: Option<u32>) {
+    fn check_excess_counts(&mut self, event: u32, previous: Option<u32>) {
         let Scratch { beyond, direct, .. } = &mut self.scratch;
         for entry in beyond.drain(..) {
-            let has_it = |&other: &u32| stated(self.log.clock(other as usize), entry.host) >= entry.count;
+            let has_it = |&other: &u32| count_for_host(self.log.clock(other as usize), entry.host) >= entry.count;
             if !direct.iter().chain(&previous).any(has_it) {
                 let (log, lanes) = (self.log, self.lanes);
                 let highest = lanes.highest[usize::from(entry.host)];
-                match lanes.meant(log, entry.host).filter(|_| highest == 0) {
+                match lanes.intended_host(log, entry.host).filter(|_| highest == 0) {
                     Some(meant) => self.errors.misspelt(log, event, entry, meant),
-                    None if lanes.is_part => self.errors.not_there(log, event, entry, highest),
-                    None => self.errors.beyond(log, event, entry, highest),
+                    None if lanes.is_partial => self.errors.missing_events(log, event, entry, highest),
+                    None => self.errors.excess_count(log, event, entry, highest),
                 }
             }
         }
@@ -371,9 +371,9 @@ impl GraphBuilder<'_> {
         let direct = std::mem::take(&mut self.scratch.direct);
         let mut is_in_circle = false;
         for &cause in &direct {
-            if stated(log.clock(cause as usize), host) >= own {
+            if count_for_host(log.clock(cause as usize), host) >= own {
                 is_in_circle = true;
-                self.errors.circle(log, event as usize, lanes.mention(log, cause));
+                self.errors.cycle(log, event as usize, lanes.mention(log, cause));
             } else {
                 self.arrows.push((cause, event));
             }

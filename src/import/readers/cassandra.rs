@@ -38,7 +38,7 @@ const LINES_TRIED: usize = 1_000;
 
 /// The layout of a trace table: its separator, column count and the indices of the relevant columns.
 struct Columns {
-    between: char,
+    separator: char,
     count: usize,
     activity: usize,
     source: usize,
@@ -78,11 +78,11 @@ fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
     }
     let mut counts: BTreeMap<_, [u32; 2]> = BTreeMap::new();
     for message in steps.iter().filter_map(|step| step.message.as_ref()) {
-        counts.entry(message.way()).or_default()[usize::from(message.role == Role::Sends)] += 1;
+        counts.entry(message.channel_key()).or_default()[usize::from(message.role == Role::Sends)] += 1;
     }
     let mut before: BTreeMap<_, u32> = BTreeMap::new();
     for step in &steps {
-        let [received, sent] = step.message.as_ref().map_or([0; 2], |message| counts[&message.way()]);
+        let [received, sent] = step.message.as_ref().map_or([0; 2], |message| counts[&message.channel_key()]);
         if received > 0 && sent > 0 && received != sent {
             log.unread.add_by(step.line, || {
                 format!("{sent} such messages were sent and {received} received, so it is unknown which of them arrived")
@@ -92,9 +92,9 @@ fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
         let event = log.events.len();
         log.add(step.line, step.host, &step.activity, step.stated, |_, _| Ok(()))?;
         if let Some(message) = step.message.as_ref().filter(|_| log.events.len() > event) {
-            let nth = before.entry((message.role, message.way())).or_default();
+            let nth = before.entry((message.role, message.channel_key())).or_default();
             *nth += 1;
-            log.links.add(event, message.role, &["message", &message.way(), &nth.to_string()]);
+            log.links.add(event, message.role, &["message", &message.channel_key(), &nth.to_string()]);
         }
     }
     log.has_no_clocks = log.links.is_empty();
@@ -109,39 +109,39 @@ fn cells(line: &str, between: char) -> impl Iterator<Item = &str> {
 
 impl Columns {
     fn of(head: &str) -> Option<Self> {
-        let between = if head.contains('|') { '|' } else { ',' };
-        let place = |name: &str| {
-            cells(head, between)
+        let separator = if head.contains('|') { '|' } else { ',' };
+        let index = |name: &str| {
+            cells(head, separator)
                 .position(|cell| cell == name)
-                .filter(|_| head.len() < vector_clock_lines::LINE_LONGEST)
+                .filter(|_| head.len() < vector_clock_lines::MAX_LINE_LENGTH)
         };
         // Unrelated CSV files can also have `activity` and `source` columns.
-        if between == ',' {
-            place("source_elapsed")?;
+        if separator == ',' {
+            index("source_elapsed")?;
         }
         Some(Self {
-            between,
-            count: cells(head, between).count(),
-            activity: place("activity")?,
-            source: place("source")?,
-            time: place("timestamp"),
+            separator,
+            count: cells(head, separator).count(),
+            activity: index("activity")?,
+            source: index("source")?,
+            time: index("timestamp"),
         })
     }
 
     fn step<'a>(&self, number: u32, line: &'a str) -> Option<Step<'a>> {
-        let row: Vec<&str> = cells(line, self.between).collect();
+        let row: Vec<&str> = cells(line, self.separator).collect();
         // The query text may itself contain the separator.
         let more = row.len().checked_sub(self.count)?;
         let cell = |at: usize| row[if at > self.activity { at + more } else { at }];
         let activity =
-            row[self.activity..=self.activity + more].join(if self.between == '|' { " | " } else { ", " });
+            row[self.activity..=self.activity + more].join(if self.separator == '|' { " | " } else { ", " });
         let host = cell(self.source);
         let message = Message::of(&activity, host);
         // Strip the thread name, as in `… [ReadStage-2]`.
         let said =
             activity.rsplit_once(" [").filter(|(_, thread)| thread.ends_with(']')).map(|(said, _)| said);
         let activity = said.map(str::to_owned).unwrap_or(activity);
-        let stated = self.time.and_then(|at| times::reading(cell(at)));
+        let stated = self.time.and_then(|at| times::parse_timestamp(cell(at)));
         Some(Step { line: number, host, activity, stated, message })
     }
 }
@@ -169,7 +169,7 @@ impl Message {
         Some(Self { role, kind, from: from.to_owned(), to: to.to_owned() })
     }
 
-    fn way(&self) -> String {
+    fn channel_key(&self) -> String {
         format!("{} from {} to {}", self.kind, self.from, self.to)
     }
 }

@@ -94,7 +94,7 @@ fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
     let mut trace = events(&steps)?;
     let calls = pairing::pair(&steps, &mut bad, &mut caveats);
     operations::extract_keys(&mut steps, &calls, &mut caveats);
-    versions::settle(&mut steps, &calls);
+    versions::assign_versions(&mut steps, &calls);
     operations::add_notes(&mut trace, &steps, &calls, &mut caveats);
     let has_key = |step: &Step| !step.key.is_nil() || step.is(step::Function::Transaction);
     fields.report(steps.iter().any(has_key), &mut caveats);
@@ -168,7 +168,7 @@ impl Size {
             self.elements += elements;
             self.bytes += bytes;
         }
-        self.bytes += step.process.len() + step.does.len();
+        self.bytes += step.process.len() + step.function_name.len();
         self.count(step.line)
     }
 
@@ -193,8 +193,8 @@ fn events(steps: &[Step]) -> Result<Trace, BadLog> {
     }
     let has_times = steps.iter().all(|step| step.time.is_some());
     let (mut trace, mut now) = (Trace::of_log(names), 0);
-    for (place, step) in steps.iter().enumerate() {
-        now = step.time.filter(|_| has_times).unwrap_or(place as u64 * LOG_STEP).max(now);
+    for (index, step) in steps.iter().enumerate() {
+        now = step.time.filter(|_| has_times).unwrap_or(index as u64 * LOG_STEP).max(now);
         let event = ForeignEvent {
             kind: EventKind::Local,
             node: lanes[step.process.as_str()],

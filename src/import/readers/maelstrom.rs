@@ -48,13 +48,13 @@ struct MessageEvent {
 }
 
 fn recognise(text: &Text<'_>) -> bool {
-    is_drawn(text) || Part::whole(text).lines().take(LINES_TRIED).any(|(_, line)| MessageEvent::of(line).is_some())
+    is_svg(text) || Part::whole(text).lines().take(LINES_TRIED).any(|(_, line)| MessageEvent::of(line).is_some())
 }
 
 fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
     let mut log = Log::default();
-    if is_drawn(text) {
-        drawn(text.whole()).iter().try_for_each(|(_, line, end)| end.add_to(&mut log, *line))?;
+    if is_svg(text) {
+        parse_svg(text.whole()).iter().try_for_each(|(_, line, end)| end.add_to(&mut log, *line))?;
         return Ok(vec![Source::Log(Box::new(log))]);
     }
     for (number, line) in Part::whole(text).lines() {
@@ -73,7 +73,7 @@ impl MessageEvent {
         let event = log.events.len();
         log.add(line, host, what, *stated, |_, _| Ok(()))?;
         if log.events.len() > event {
-            log.events[event].peer = Some(log.hosts.place(peer));
+            log.events[event].peer = Some(log.hosts.intern(peer));
             log.links.add(event, *role, &["message", from, to, id]);
         }
         Ok(())
@@ -108,7 +108,7 @@ impl MessageEvent {
         };
         let what = body["type"].as_str().unwrap_or("message").to_owned();
         let id = format!("{} {} {what}", body["msg_id"], body["in_reply_to"]);
-        body.is_object().then_some(Self { role, from, to, what, id, stated: times::reading(time) })
+        body.is_object().then_some(Self { role, from, to, what, id, stated: times::parse_timestamp(time) })
     }
 
     /// Parses a network log line such as
@@ -127,9 +127,9 @@ impl MessageEvent {
         // Use the time in `{:type :send, :time 12, :message …}`, or else the line's leading timestamp.
         let time =
             before.split_once(":time ").map(|(_, rest)| rest.split([',', ' ']).next().unwrap_or_default());
-        let stated = time.and_then(times::reading);
+        let stated = time.and_then(times::parse_timestamp);
         let logged =
-            || before.split(['[', ']', '{']).filter(|part| part.contains(':')).find_map(times::reading);
+            || before.split(['[', ']', '{']).filter(|part| part.contains(':')).find_map(times::parse_timestamp);
         Some(Self {
             role,
             from: text("src")?,
@@ -158,24 +158,24 @@ fn kind(body: &Item) -> String {
 }
 
 /// Returns whether the text is Maelstrom's SVG diagram, recognised by the ID of its arrowhead marker.
-fn is_drawn(text: &Text<'_>) -> bool {
+fn is_svg(text: &Text<'_>) -> bool {
     text.head().contains("<svg") && text.head().contains("id=\"ahead\"")
 }
 
 /// Extracts the sends and receives from Maelstrom's SVG as (step, line number, event), sorted by step. Each
 /// arrow is drawn horizontally and rotated about its start, so its end is computed from its position, length
 /// and angle.
-fn drawn(svg: &str) -> Vec<(i64, u32, MessageEvent)> {
+fn parse_svg(svg: &str) -> Vec<(i64, u32, MessageEvent)> {
     /// The vertical distance between steps in SVG units. `FIRST` is the offset of the first step, in steps.
     const STEP: f64 = 20.0;
     const FIRST: f64 = 1.5;
     /// The amount by which a drawn arrow is shorter than the distance between its endpoints.
     const HEAD: f64 = 4.0;
     let (mut ends, mut line, mut at) = (Vec::new(), 1, 0);
-    for (nth, (place, _)) in svg.match_indices("\"translate(").enumerate() {
-        line += lines_in(&svg[at..place]);
-        at = place;
-        let rest = &svg[place..];
+    for (nth, (index, _)) in svg.match_indices("\"translate(").enumerate() {
+        line += lines_in(&svg[at..index]);
+        at = index;
+        let rest = &svg[index..];
         let behind = |sign: &str, end: &str| rest.split_once(sign)?.1.split_once(end).map(|(found, _)| found);
         let number = |text: Option<&str>| text?.split(' ').next_back()?.parse::<f64>().ok();
         let arrow =

@@ -37,8 +37,8 @@ pub fn is_log(figure: &Figure) -> bool {
     let trace = &figure.trace;
     let told = |event| {
         let label = trace.label(event);
-        let told = phrase::told(&phrase::words(&label).collect::<Vec<_>>(), |_| false)?;
-        told.is_whole().then_some(told.role)
+        let told = phrase::parse_phrase(&phrase::words(&label).collect::<Vec<_>>(), |_| false)?;
+        told.identifies_message().then_some(told.role)
     };
     let tells = |role| trace.events().any(|event| told(event) == Some(role));
     let is_counted = trace.len() > 1

@@ -161,7 +161,7 @@ fn each_row<'a>(
         place = place.checked_add(1).ok_or("there are too many rows")?;
         Ok(())
     });
-    done.map_err(|broken| BadLog(broken.behind(first - 1).to_string()))
+    done.map_err(|broken| BadLog(broken.offset_lines(first - 1).to_string()))
 }
 
 fn names(whole: &str, table: &str) -> Result<Vec<String>, BadLog> {
@@ -234,19 +234,19 @@ impl<'a> Reader<'a> {
         })
     }
 
-    fn read_event(&mut self, place: u32, event: &Event<'_>) -> Result<(), String> {
+    fn read_event(&mut self, index: u32, event: &Event<'_>) -> Result<(), String> {
         let (node, nodes) = (usize::from(event.node), self.trace.nodes());
         let kind =
             EventKind::named(&event.kind).ok_or_else(|| format!("there is no kind {:?}", event.kind))?;
-        if event.id != place || node >= nodes {
+        if event.id != index || node >= nodes {
             return Err(format!(
                 "the id is {}, at node {node}; the id is out of sequence, or the node does not exist",
                 event.id
             ));
         }
-        self.send_messages(place, event.node, kind)?;
+        self.send_messages(index, event.node, kind)?;
         let made = &self.messages[..self.made];
-        let is_here = |id: u32| made.get(id as usize).is_some_and(|head| head.sent == Some(place));
+        let is_here = |id: u32| made.get(id as usize).is_some_and(|head| head.sent == Some(index));
         if kind == EventKind::Send && !event.message.is_some_and(is_here) {
             return Err("it sends a message that is not sent here".to_owned());
         }
@@ -255,7 +255,7 @@ impl<'a> Reader<'a> {
             return Err(format!("message {id} is not in the table of messages, or is not sent yet"));
         }
         let heads = || received.iter().map(|&message| self.messages[message as usize]);
-        if heads().any(|head| head.sent == Some(place)) {
+        if heads().any(|head| head.sent == Some(index)) {
             return Err("it receives a message that is not sent yet".to_owned());
         }
         let causes: Vec<u32> =
@@ -263,7 +263,7 @@ impl<'a> Reader<'a> {
         if event.causes != causes {
             return Err(format!("its node and message imply the causes {causes:?}, not {:?}", event.causes));
         }
-        self.last[node] = Some(place);
+        self.last[node] = Some(index);
         let row = ForeignEvent {
             kind,
             node: NodeId(event.node),
@@ -325,15 +325,15 @@ impl<'a> Reader<'a> {
     fn read_fields(&mut self, fields: &str) -> Result<(), String> {
         let done = each_member(fields, |name, value| {
             let Some(text) = string(value) else { return Err(format!("the field {name:?} is not a string")) };
-            let place = self.fields.iter().position(|known| *known == name);
-            let place = place.unwrap_or(self.fields.len());
-            if place == self.fields.len() {
-                if place >= MAX_FIELDS {
+            let index = self.fields.iter().position(|known| *known == name);
+            let index = index.unwrap_or(self.fields.len());
+            if index == self.fields.len() {
+                if index >= MAX_FIELDS {
                     return Ok(());
                 }
                 self.fields.push(name.into_owned());
             }
-            self.trace.add_field(place as u16, &text);
+            self.trace.add_field(index as u16, &text);
             Ok(())
         });
         done.map_err(|broken| broken.to_string())
@@ -370,7 +370,7 @@ impl<'a> Reader<'a> {
             if let Some(node) = span.nodes.iter().find(|&&node| usize::from(node) >= nodes) {
                 return Err(format!("there is no node {node}"));
             }
-            match (span.span(), span.stretch()) {
+            match (span.span(), span.interval()) {
                 (Some(span), _) => self.trace.add_span(span),
                 (None, Some(stretch)) => self.trace.add_note(&stretch),
                 // Ignore span kinds added by later versions.

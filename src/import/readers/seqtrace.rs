@@ -31,7 +31,7 @@ const LINES_TRIED: usize = 100;
 
 /// The `seq_trace` event types: the tag in a tuple, the word printed by the manual's tracer, and the message
 /// direction.
-const DEEDS: [(&str, &str, Option<Role>); 3] = [
+const ACTIONS: [(&str, &str, Option<Role>); 3] = [
     ("send", "Sent", Some(Role::Sends)),
     ("receive", "Received", Some(Role::Receives)),
     ("print", "Info", None),
@@ -72,7 +72,7 @@ fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
         let event = log.events.len();
         log.add(number, host, text, step.stated, |_, _| Ok(()))?;
         if let Some(role) = step.role.filter(|_| log.events.len() > event) {
-            log.events[event].peer = Some(log.hosts.place(peer));
+            log.events[event].peer = Some(log.hosts.intern(peer));
             log.links.add(event, role, &["message", step.label, step.serial]);
         }
     }
@@ -91,8 +91,8 @@ impl<'a> Step<'a> {
     /// optional trailing timestamp.
     fn of_tuple(text: &'a str) -> Option<Self> {
         let (label, rest) = text.split_once(",{")?;
-        let (deed, rest) = rest.split_once(",{")?;
-        let (_, _, role) = DEEDS.into_iter().find(|(name, ..)| *name == deed.trim_matches('\''))?;
+        let (action, rest) = rest.split_once(",{")?;
+        let (_, _, role) = ACTIONS.into_iter().find(|(name, ..)| *name == action.trim_matches('\''))?;
         let (serial, rest) = rest.split_once("},")?;
         let (from, rest) = rest.split_once(',')?;
         let (to, rest) = rest.split_once(',')?;
@@ -109,8 +109,8 @@ impl<'a> Step<'a> {
     fn of_words(line: &'a str) -> Option<Self> {
         let mut words = line.split_whitespace();
         let (label, host) = words.next()?.split_once(':')?;
-        let deed = words.next()?;
-        let (_, _, role) = DEEDS.into_iter().find(|(_, name, _)| *name == deed)?;
+        let action = words.next()?;
+        let (_, _, role) = ACTIONS.into_iter().find(|(_, name, _)| *name == action)?;
         let serial = words.next()?.strip_prefix('{')?.strip_suffix('}')?;
         let peer = words.next().filter(|word| ["TO", "FROM"].contains(word)).and_then(|_| words.next());
         let (is_last, peer) = (line.trim_end().ends_with("WITH"), peer.unwrap_or_default());

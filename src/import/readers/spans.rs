@@ -26,7 +26,7 @@ use serde::{Deserialize, Deserializer};
 use serde_json::value::RawValue;
 
 use crate::graph::links::{Name, Role};
-use crate::log::{INSTANCE, Log};
+use crate::log::{INSTANCE_SEPARATOR, Log};
 use crate::text::Text;
 use crate::text::members::{each_member, string};
 use crate::text::times;
@@ -124,7 +124,7 @@ impl Span<'_> {
     pub(crate) fn add_to(&self, log: &mut Log) -> Result<(), BadLog> {
         let service = if self.host.is_empty() { NO_SERVICE } else { self.host };
         let host =
-            self.instance.map_or(Cow::Borrowed(service), |it| format!("{service}{INSTANCE}{it}").into());
+            self.instance.map_or(Cow::Borrowed(service), |it| format!("{service}{INSTANCE_SEPARATOR}{it}").into());
         let own = name(self.trace, self.id, self.has_free_ids);
         if self.is_repeated(own, &host, log) {
             return Ok(());
@@ -137,7 +137,7 @@ impl Span<'_> {
         log.links.is_unordered = true;
         log.links.add_name(first, if self.part == SpanRole::Server { Role::Serves } else { Role::Is }, own);
         if self.end.is_some() && self.end < begin {
-            log.doubts
+            log.warnings
                 .add_by(self.line, || "the span ends before it begins, so its end is left out".to_owned());
         }
         // A link to a child needs a separate end event, even if the span has no duration.
@@ -148,7 +148,7 @@ impl Span<'_> {
         }
         let (last, links) = (log.events.len() - 1, &mut log.links);
         let mut parent = None;
-        for Reference { relation, trace, id } in self.references.iter().filter(|it| !is_nobody(it.id)) {
+        for Reference { relation, trace, id } in self.references.iter().filter(|it| !is_null_id(it.id)) {
             let other = name(trace, id, self.has_free_ids);
             links.add_name(if *relation == Relation::Link { last } else { first }, Role::After, other);
             parent = parent.or((*relation == Relation::ChildOf).then_some(other));
@@ -222,7 +222,7 @@ pub(crate) fn is_compact(text: &Text<'_>) -> bool {
 }
 
 /// Reserves log capacity for the given number of spans, to avoid repeated reallocation.
-pub(crate) fn make_room(log: &mut Log, spans: usize) {
+pub(crate) fn reserve_spans(log: &mut Log, spans: usize) {
     // Cap the reservation, since the file may be a long list of things that are not spans.
     let spans = spans.min(1 << 19);
     log.reserve(2 * spans);
@@ -230,7 +230,7 @@ pub(crate) fn make_room(log: &mut Log, spans: usize) {
 }
 
 /// Returns whether an ID means "no parent": it is empty, all zeros, or a word such as `null`.
-pub(crate) fn is_nobody(id: &str) -> bool {
+pub(crate) fn is_null_id(id: &str) -> bool {
     id.bytes().all(|byte| byte == b'0') || ["None", "null", "nil", "undefined"].contains(&id)
 }
 
@@ -255,7 +255,7 @@ pub(crate) fn nanos(value: Option<&RawValue>, unit: i64) -> Option<i64> {
     let whole = text.parse::<i64>().ok().filter(|&number| number > 0);
     whole
         .and_then(|number| number.checked_mul(unit))
-        .or_else(|| times::reading(text).filter(|_| whole.is_none()))
+        .or_else(|| times::parse_timestamp(text).filter(|_| whole.is_none()))
 }
 
 /// Parses up to 19 decimal digits, which cannot overflow a `u64`. This avoids the per-digit overflow checks

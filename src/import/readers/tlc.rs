@@ -80,7 +80,7 @@ fn behaviours(
 }
 
 fn by_clock(log: &mut Log, state: &State<'_>, before: Option<&State<'_>>) -> Result<(), BadLog> {
-    let Some(place) = find(state, &CLOCKS) else {
+    let Some(index) = find(state, &CLOCKS) else {
         if state.number > 1 {
             let why = "the state has no variable `Clock` with a vector clock, which TLC's module ShiViz adds, \
              and no variable such as `Host` that names the process; name that variable with \
@@ -90,10 +90,10 @@ fn by_clock(log: &mut Log, state: &State<'_>, before: Option<&State<'_>>) -> Res
         }
         return Ok(());
     };
-    let (line, name, text) = &state.variables[place];
-    if let Some(clocks) = of_all(text) {
+    let (line, name, text) = &state.variables[index];
+    if let Some(clocks) = clocks_by_host(text) {
         let old = before
-            .and_then(|before| of_all(&before.variables.iter().find(|it| it.1 == *name)?.2))
+            .and_then(|before| clocks_by_host(&before.variables.iter().find(|it| it.1 == *name)?.2))
             .unwrap_or_default();
         for (host, clock) in clocks.iter().filter(|it| state.number > 1 && !old.contains(it)) {
             add(log, state, *line, host, clock)?;
@@ -102,7 +102,7 @@ fn by_clock(log: &mut Log, state: &State<'_>, before: Option<&State<'_>>) -> Res
     }
     // Only an alias or a string is clearly intended as the vector clock of the acting process.
     let is_meant = name.starts_with(char::is_uppercase) || text.starts_with('"');
-    match host(state).or_else(|| in_brackets(state).filter(|_| is_meant)) {
+    match host(state).or_else(|| action_argument(state).filter(|_| is_meant)) {
         // An initial state with an all-zero clock is not an event.
         Some(_) if state.number == 1 && counts_nothing(text) => Ok(()),
         Some(host) => add(log, state, *line, &host, text),
@@ -165,7 +165,7 @@ fn changed(state: &State<'_>, before: &State<'_>) -> Option<String> {
 }
 
 /// Returns the first argument of the state's action, such as `r1` in `Send(r1)`.
-fn in_brackets(state: &State<'_>) -> Option<String> {
+fn action_argument(state: &State<'_>) -> Option<String> {
     name(state.action.split_once('(')?.1.split([',', ')']).next()?)
 }
 
@@ -185,8 +185,8 @@ fn find(state: &State<'_>, names: &[&str]) -> Option<usize> {
             .map(|rank| (!name.starts_with(char::is_uppercase), rank))
     };
     let ranked =
-        state.variables.iter().enumerate().filter_map(|(place, (_, name, _))| Some((rank(name)?, place)));
-    ranked.min().map(|(_, place)| place)
+        state.variables.iter().enumerate().filter_map(|(index, (_, name, _))| Some((rank(name)?, index)));
+    ranked.min().map(|(_, index)| index)
 }
 
 fn add(log: &mut Log, state: &State<'_>, line: u32, host: &str, clock: &str) -> Result<(), BadLog> {
@@ -204,7 +204,7 @@ fn add(log: &mut Log, state: &State<'_>, line: u32, host: &str, clock: &str) -> 
 
 /// Splits a value that holds every host's vector clock into (host, clock text) pairs. Returns `None` for
 /// other values.
-fn of_all(text: &str) -> Option<Vec<(String, String)>> {
+fn clocks_by_host(text: &str) -> Option<Vec<(String, String)>> {
     let is_number = |count: &Item| matches!(count, Item::Word(count, _) if count.parse::<u32>().is_ok());
     let one = |(place, item): (u32, Item)| match item {
         Item::Pair(host, clock) => matches!(*clock, Item::Group(_)).then(|| (host, clock.to_string())),

@@ -66,7 +66,7 @@ fn read_plain(text: &str, hosts: &mut Hosts, out: &mut Vec<Entry>) -> bool {
         if !(1..=MAX_DIGITS).contains(&(at - digits)) {
             return false;
         }
-        let host = hosts.place(name);
+        let host = hosts.intern(name);
         if count > 0 {
             out.push(Entry { host, count });
         }
@@ -85,8 +85,8 @@ fn read_list(text: &str, hosts: &mut Hosts, out: &mut Vec<Entry>) -> bool {
     if !counts().all(|count| is_number(count) && count.len() <= MAX_DIGITS) {
         return false;
     }
-    for (place, count) in counts().enumerate() {
-        let (host, count) = (hosts.numbered(place), count.parse().unwrap_or_default());
+    for (index, count) in counts().enumerate() {
+        let (host, count) = (hosts.numbered(index), count.parse().unwrap_or_default());
         out.extend((count > 0).then_some(Entry { host, count }));
     }
     true
@@ -117,9 +117,9 @@ fn read_any(text: &str, hosts: &mut Hosts, out: &mut Vec<Entry>) -> Result<(), S
     }
     let counts = counts(&items, 0).unwrap_or_else(|| Err(no_clock(text)))?;
     for (name, count) in counts {
-        let count = whole(count)?;
+        let count = parse_count(count)?;
         let host = match name {
-            Name::Of(name) => hosts.place(name),
+            Name::Of(name) => hosts.intern(name),
             Name::Place(place) => hosts.numbered(place),
         };
         if count > 0 {
@@ -265,7 +265,7 @@ fn without_point(text: &str) -> &str {
     whole.filter(|it| is_number(it)).unwrap_or(text)
 }
 
-fn whole(text: &str) -> Result<u32, String> {
+fn parse_count(text: &str) -> Result<u32, String> {
     // Go's `%#v` prints unsigned numbers in hexadecimal.
     let hex = text.strip_prefix("0x").and_then(|digits| u32::from_str_radix(digits, 16).ok());
     if let Some(count) = hex.filter(|&count| count < u32::MAX) {

@@ -166,13 +166,13 @@ impl<'a> Translation<'a> {
     }
 
     /// Translates `{` as either a counted repetition or a literal brace.
-    fn brace(&mut self, place: usize) {
+    fn brace(&mut self, index: usize) {
         let inside: String =
-            self.written.chars().skip(place + 1).take_while(|&letter| letter != '}').collect();
-        let (least, most) = inside.split_once(',').unwrap_or((&inside, ""));
+            self.written.chars().skip(index + 1).take_while(|&letter| letter != '}').collect();
+        let (min, max) = inside.split_once(',').unwrap_or((&inside, ""));
         let is_number = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
-        let is_closed = self.written.chars().nth(place + 1 + inside.chars().count()) == Some('}');
-        let is_repetition = !least.is_empty() && is_number(least) && is_number(most) && is_closed;
+        let is_closed = self.written.chars().nth(index + 1 + inside.chars().count()) == Some('}');
+        let is_repetition = !min.is_empty() && is_number(min) && is_number(max) && is_closed;
         if !is_repetition || self.before.is_none() {
             return self.letter('{');
         }
@@ -182,12 +182,12 @@ impl<'a> Translation<'a> {
         self.repeat(&format!("{{{inside}}}"), true);
     }
 
-    fn group(&mut self, place: usize) -> Result<(), String> {
-        let ahead: String = self.written.chars().skip(place + 1).take(3).collect();
+    fn group(&mut self, index: usize) -> Result<(), String> {
+        let ahead: String = self.written.chars().skip(index + 1).take(3).collect();
         let refused = |name: &str, way: &str| {
             Err(format!(
                 "column {}: {name} is not supported, because matching could take too long; {way}",
-                place + 1
+                index + 1
             ))
         };
         let open = match ahead.as_str() {
@@ -209,7 +209,7 @@ impl<'a> Translation<'a> {
                 if !is_name {
                     return Err(format!(
                         "column {}: the group `{name}` needs a name of letters and digits",
-                        place + 1
+                        index + 1
                     ));
                 }
                 format!("{name}>")
@@ -223,7 +223,7 @@ impl<'a> Translation<'a> {
             text => {
                 return Err(format!(
                     "column {}: the group `({text}` is not supported; write `(?:` or `(?<name>`",
-                    place + 1
+                    index + 1
                 ));
             }
         };
@@ -233,10 +233,10 @@ impl<'a> Translation<'a> {
         Ok(())
     }
 
-    fn close(&mut self, place: usize) -> Result<(), String> {
+    fn close(&mut self, index: usize) -> Result<(), String> {
         let held = self.groups.pop().unwrap_or_default();
         let Some(group) = self.groups.last_mut() else {
-            return Err(format!("column {}: a `)` has no `(`; write `\\)` to match it literally", place + 1));
+            return Err(format!("column {}: a `)` has no `(`; write `\\)` to match it literally", index + 1));
         };
         *group += held;
         self.out.push(')');
@@ -244,7 +244,7 @@ impl<'a> Translation<'a> {
         Ok(())
     }
 
-    fn escape(&mut self, place: usize) -> Result<(), String> {
+    fn escape(&mut self, index: usize) -> Result<(), String> {
         match self.rest.peek().map(|(_, letter)| *letter) {
             Some('b') => {
                 self.skip(1);
@@ -253,15 +253,15 @@ impl<'a> Translation<'a> {
                 Ok(())
             }
             Some('B') => {
-                Err(format!("column {}: `\\B` is not supported; match the characters around it", place + 1))
+                Err(format!("column {}: `\\B` is not supported; match the characters around it", index + 1))
             }
             Some('1'..='9' | 'k') => Err(format!(
                 "column {}: referring back to a group is not supported, because matching could take too \
                  long; repeat the group's pattern instead",
-                place + 1
+                index + 1
             )),
             _ => {
-                match self.escaped(place)? {
+                match self.escaped(index)? {
                     Escape::Class(letters, is_negated, line_feeds) => {
                         let not = if is_negated { "^" } else { "" };
                         self.atom(&format!("[{not}{letters}]"), usize::from(line_feeds));
@@ -274,7 +274,7 @@ impl<'a> Translation<'a> {
     }
 
     /// Parses the escape after a backslash, inside or outside a character class.
-    fn escaped(&mut self, place: usize) -> Result<Escape, String> {
+    fn escaped(&mut self, index: usize) -> Result<Escape, String> {
         let Some((_, letter)) = self.rest.next() else {
             return Err("it ends with a backslash; write two to match one literally".to_owned());
         };
@@ -291,12 +291,12 @@ impl<'a> Translation<'a> {
             'f' => Escape::Letter('\u{c}'),
             'v' => Escape::Letter('\u{b}'),
             '0' => Escape::Letter('\0'),
-            'x' => self.code(2, letter, place)?,
-            'u' => self.code(4, letter, place)?,
+            'x' => self.code(2, letter, index)?,
+            'u' => self.code(4, letter, index)?,
             'c' | 'p' | 'P' => {
                 return Err(format!(
                     "column {}: `\\{letter}` is not supported; write the characters themselves",
-                    place + 1
+                    index + 1
                 ));
             }
             _ => Escape::Letter(letter),
@@ -305,8 +305,8 @@ impl<'a> Translation<'a> {
 
     /// Parses a `\x` or `\u` escape. Without enough hex digits, it means the literal letter, as in
     /// JavaScript.
-    fn code(&mut self, digits: usize, letter: char, place: usize) -> Result<Escape, String> {
-        let text: String = self.written.chars().skip(place + 2).take(digits).collect();
+    fn code(&mut self, digits: usize, letter: char, index: usize) -> Result<Escape, String> {
+        let text: String = self.written.chars().skip(index + 2).take(digits).collect();
         if text.chars().count() < digits || !text.bytes().all(|byte| byte.is_ascii_hexdigit()) {
             return Ok(Escape::Letter(letter));
         }
@@ -315,12 +315,12 @@ impl<'a> Translation<'a> {
         found.map(Escape::Letter).ok_or_else(|| {
             format!(
                 "column {}: `\\{letter}{text}` is half of a surrogate pair; write the character itself",
-                place + 1
+                index + 1
             )
         })
     }
 
-    fn class(&mut self, place: usize) -> Result<(), String> {
+    fn class(&mut self, index: usize) -> Result<(), String> {
         let is_negated = self.rest.next_if(|(_, letter)| *letter == '^').is_some();
         let (mut text, mut takes_line_feed) = (String::new(), false);
         // The previous single character, which may start a range.
@@ -328,7 +328,7 @@ impl<'a> Translation<'a> {
         let mut is_range = false;
         loop {
             let Some((at, letter)) = self.rest.next() else {
-                return Err(format!("column {}: a `[` has no `]`; close it, or write `\\[`", place + 1));
+                return Err(format!("column {}: a `[` has no `]`; close it, or write `\\[`", index + 1));
             };
             let item = match letter {
                 ']' => break,

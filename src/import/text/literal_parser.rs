@@ -21,7 +21,7 @@ pub(crate) enum Item {
 const MAX_DEPTH: usize = 50;
 
 /// The separators between a key and its value, longest first.
-const BETWEEN: [&str; 7] = ["|->", "=>", "->", ":>", ":=", "=", ":"];
+const KEY_VALUE_SEPARATORS: [&str; 7] = ["|->", "=>", "->", ":>", ":=", "=", ":"];
 
 impl Item {
     /// Returns the text of a `Word`, or `None` for other items.
@@ -39,8 +39,8 @@ impl fmt::Display for Item {
             Self::Pair(name, value) => write!(f, "{name:?}: {value}"),
             Self::Group(items) => {
                 f.write_str("{")?;
-                for (place, item) in items.iter().enumerate() {
-                    write!(f, "{}{item}", if place > 0 { ", " } else { "" })?;
+                for (index, item) in items.iter().enumerate() {
+                    write!(f, "{}{item}", if index > 0 { ", " } else { "" })?;
                 }
                 f.write_str("}")
             }
@@ -74,7 +74,7 @@ fn inside(mut reader: Reader<'_>) -> Result<Vec<Item>, String> {
 }
 
 /// Returns the length of the Erlang process ID, such as `<0.85.0>`, at the start of `text`.
-fn process(text: &str) -> Option<usize> {
+fn pid_length(text: &str) -> Option<usize> {
     let inside = text.strip_prefix('<')?;
     let end = inside.find('>')?;
     let is_it = inside[..end].split('.').count() == 3
@@ -138,7 +138,7 @@ impl<'a> Reader<'a> {
                 continue;
             }
             if is_open
-                && BETWEEN.into_iter().any(|between| self.take(between))
+                && KEY_VALUE_SEPARATORS.into_iter().any(|between| self.take(between))
                 && let Some(name) = found.pop()
             {
                 let name = match name {
@@ -206,7 +206,7 @@ impl<'a> Reader<'a> {
         if self.rest().starts_with("#PID<") {
             self.take("#PID");
         }
-        if let Some(length) = process(self.rest()) {
+        if let Some(length) = pid_length(self.rest()) {
             let name = &self.rest()[1..length - 1];
             self.at += length;
             return Ok(Item::Word(name.to_owned(), true));

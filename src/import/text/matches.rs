@@ -119,10 +119,10 @@ fn line_starts(text: &str) -> impl Iterator<Item = usize> + '_ {
 mod tests {
     use super::*;
 
-    fn all(most: u64, written: &str, text: &str) -> Result<Vec<(usize, usize)>, BadLog> {
+    fn all(max: u64, written: &str, text: &str) -> Result<Vec<(usize, usize)>, BadLog> {
         let expression = Expression::new("it", written)?;
         let mut found = Vec::new();
-        within(most, "it", &expression, text, |groups| {
+        within(max, "it", &expression, text, |groups| {
             found.extend(groups.get(0));
             Ok(())
         })?;

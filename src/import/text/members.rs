@@ -20,7 +20,7 @@ pub(crate) fn each_member<'a>(
 ) -> Result<(), JsonError> {
     let mut reader = serde_json::Deserializer::from_str(text);
     let mut said = None;
-    let done = reader.deserialize_map(Members { see, said: &mut said });
+    let done = reader.deserialize_map(Members { see, message: &mut said });
     broken(done.and_then(|()| reader.end()), said)
 }
 
@@ -34,7 +34,7 @@ pub(crate) fn each_element<'a>(
 ) -> Result<(), JsonError> {
     let mut reader = serde_json::Deserializer::from_str(text);
     let mut said = None;
-    let done = reader.deserialize_seq(Elements { see, said: &mut said });
+    let done = reader.deserialize_seq(Elements { see, message: &mut said });
     broken(done.and_then(|()| reader.end()), said)
 }
 
@@ -139,7 +139,7 @@ impl JsonError {
     }
 
     /// Adds `lines` to the error's line number, for JSON that starts later in a file.
-    pub(crate) fn behind(self, lines: u32) -> Self {
+    pub(crate) fn offset_lines(self, lines: u32) -> Self {
         match self {
             Self::Json(line, column, why) => Self::Json(line + lines as usize, column, why),
             Self::Said(why) => Self::Said(why),
@@ -152,8 +152,8 @@ pub(crate) fn bad_json(error: &serde_json::Error) -> BadLog {
     BadLog(JsonError::of(error).to_string())
 }
 
-fn broken(done: serde_json::Result<()>, said: Option<String>) -> Result<(), JsonError> {
-    match (done, said) {
+fn broken(done: serde_json::Result<()>, message: Option<String>) -> Result<(), JsonError> {
+    match (done, message) {
         (_, Some(why)) => Err(JsonError::Said(why)),
         (Ok(()), None) => Ok(()),
         (Err(error), None) => Err(JsonError::of(&error)),
@@ -192,7 +192,7 @@ pub(crate) fn borrowed<'de, D: Deserializer<'de>>(from: D) -> Result<Option<Cow<
 
 struct Members<'s, F> {
     see: F,
-    said: &'s mut Option<String>,
+    message: &'s mut Option<String>,
 }
 
 impl<'de, F: FnMut(Cow<'de, str>, &'de str) -> Result<(), String>> Visitor<'de> for Members<'_, F> {
@@ -206,7 +206,7 @@ impl<'de, F: FnMut(Cow<'de, str>, &'de str) -> Result<(), String>> Visitor<'de> 
         while let Some(Name(name)) = map.next_key()? {
             let value: &RawValue = map.next_value()?;
             if let Err(why) = (self.see)(name, value.get()) {
-                *self.said = Some(why);
+                *self.message = Some(why);
                 return Err(serde::de::Error::custom("stopped"));
             }
         }
@@ -216,7 +216,7 @@ impl<'de, F: FnMut(Cow<'de, str>, &'de str) -> Result<(), String>> Visitor<'de> 
 
 struct Elements<'s, F> {
     see: F,
-    said: &'s mut Option<String>,
+    message: &'s mut Option<String>,
 }
 
 impl<'de, F: FnMut(&'de str) -> Result<(), String>> Visitor<'de> for Elements<'_, F> {
@@ -229,7 +229,7 @@ impl<'de, F: FnMut(&'de str) -> Result<(), String>> Visitor<'de> for Elements<'_
     fn visit_seq<A: SeqAccess<'de>>(mut self, mut seq: A) -> Result<(), A::Error> {
         while let Some(value) = seq.next_element::<&RawValue>()? {
             if let Err(why) = (self.see)(value.get()) {
-                *self.said = Some(why);
+                *self.message = Some(why);
                 return Err(serde::de::Error::custom("stopped"));
             }
         }

@@ -26,7 +26,7 @@ impl<'a> MessagePhrase<'a> {
     }
 
     /// Returns whether the phrase identifies its message, by name or by the other endpoint.
-    pub(crate) fn is_whole(&self) -> bool {
+    pub(crate) fn identifies_message(&self) -> bool {
         !self.name.is_empty() || self.peer().is_some()
     }
 
@@ -44,7 +44,7 @@ const TO: [&str; 5] = ["to", "->", "=>", "para", "à"];
 const ENDS: [&str; 8] = ["at", "via", "for", "on", "in", "and", "-", "after"];
 
 /// Auxiliary verbs that may separate a message's name from the verb, as in `m1 was sent`.
-const BETWEEN: [&str; 6] = ["was", "is", "were", "been", "has", "being"];
+const AUXILIARIES: [&str; 6] = ["was", "is", "were", "been", "has", "being"];
 
 /// Articles and generic nouns that may precede a message's name.
 const KINDS: [&str; 7] = ["a", "an", "the", "message", "msg", "packet", "id"];
@@ -147,7 +147,7 @@ pub(crate) fn is_end(word: &str) -> bool {
 
 /// Parses words as a send or receive, or returns `None` if they have no such verb. `is_host` identifies host
 /// names, which are not used as message names.
-pub(crate) fn told<'a>(words: &[&'a str], is_host: impl Fn(&str) -> bool) -> Option<MessagePhrase<'a>> {
+pub(crate) fn parse_phrase<'a>(words: &[&'a str], is_host: impl Fn(&str) -> bool) -> Option<MessagePhrase<'a>> {
     let (at, role) =
         (0..).zip(words).find_map(|(at, word): (usize, _)| Some((at, verb(&word.to_lowercase())?)))?;
     let is_of = |all: &[&str], word: &str| all.iter().any(|it| it.eq_ignore_ascii_case(word));
@@ -168,12 +168,12 @@ pub(crate) fn told<'a>(words: &[&'a str], is_host: impl Fn(&str) -> bool) -> Opt
         if is_from || is_by || is_of(&TO, word) {
             // Skip generic words, but fall back on the last word, as in `to the server` or `to a`.
             let behind_kinds = behind.iter().position(|word| !is_kind(word));
-            let place = behind_kinds.or(behind.len().checked_sub(1));
-            let place = place.filter(|&place| !is_of(&FROM, behind[place]) && !is_of(&TO, behind[place]));
+            let index = behind_kinds.or(behind.len().checked_sub(1));
+            let index = index.filter(|&index| !is_of(&FROM, behind[index]) && !is_of(&TO, behind[index]));
             let end = if is_from { &mut told.from } else { &mut told.to };
-            if let (None, Some(place)) = (&end, place) {
-                *end = Some(behind[place]);
-                rest = &behind[place + 1..];
+            if let (None, Some(index)) = (&end, index) {
+                *end = Some(behind[index]);
+                rest = &behind[index + 1..];
             }
             is_over |= !told.name.is_empty();
         } else if is_of(&ENDS, word) {
@@ -194,7 +194,7 @@ pub(crate) fn told<'a>(words: &[&'a str], is_host: impl Fn(&str) -> bool) -> Opt
     }
     if told.name.is_empty() {
         // `m1 received from P1`.
-        let mut before = words[..at].iter().rev().skip_while(|word| is_of(&BETWEEN, word));
+        let mut before = words[..at].iter().rev().skip_while(|word| is_of(&AUXILIARIES, word));
         let is_name = |word: &&&str| word.contains(|it: char| it.is_ascii_digit()) && !is_host(word);
         told.name.extend(before.next().filter(is_name));
     }
@@ -224,7 +224,7 @@ mod tests {
         ] {
             let words: Vec<&str> = words(text).collect();
             let is_host = |word: &str| word.strip_prefix('P').is_some_and(|it| it.parse::<u8>().is_ok());
-            let found = told(&words, is_host);
+            let found = parse_phrase(&words, is_host);
             let found = found.as_ref().map(|it| (it.role, it.name.join(" "), it.peer()));
             let expected = expected.map(|(role, name, peer): (_, &str, _)| (role, name.to_owned(), peer));
             assert_eq!(found, expected, "{text}");

@@ -45,7 +45,7 @@ impl Style {
         }
         match Date::of(text) {
             Some(date) => date.reading(self.is_day_first),
-            None => times::reading(text),
+            None => times::parse_timestamp(text),
         }
     }
 
@@ -173,7 +173,7 @@ impl<'a> Date<'a> {
             1 => ":00",
             _ => "",
         };
-        times::reading(&format!("{year}-{month}-{day} {clock}{filled}{}", rest.trim_end_matches(" UTC")))
+        times::parse_timestamp(&format!("{year}-{month}-{day} {clock}{filled}{}", rest.trim_end_matches(" UTC")))
     }
 }
 
@@ -248,7 +248,7 @@ impl Survey {
     }
 
     /// Returns warnings about unparsable or ambiguous timestamps, each with the first affected line.
-    pub(crate) fn doubts(&self) -> impl Iterator<Item = (u32, String)> {
+    pub(crate) fn warnings(&self) -> impl Iterator<Item = (u32, String)> {
         let doubts = [
             (
                 &self.unreadable,
@@ -288,7 +288,7 @@ mod tests {
         let mut survey = Survey::default();
         (1..).zip(texts).for_each(|(line, text)| survey.see(line, text));
         let millis = texts.iter().map(|text| Some(survey.style().reading(text)? / 1_000_000));
-        (millis.collect(), survey.doubts().map(|(line, _)| line).collect())
+        (millis.collect(), survey.warnings().map(|(line, _)| line).collect())
     }
 
     #[test]

@@ -8,7 +8,7 @@ const YEAR_LAST: i64 = 2_200;
 
 /// Parses a timestamp. An integer is returned unchanged, in its unknown unit; other formats become
 /// nanoseconds since 1970.
-pub(crate) fn reading(text: &str) -> Option<i64> {
+pub(crate) fn parse_timestamp(text: &str) -> Option<i64> {
     let text = text.trim();
     if let Ok(number) = text.parse() {
         return Some(number);
@@ -43,7 +43,7 @@ pub(crate) fn leading(line: &str) -> Option<(i64, &str)> {
     let found = ends.into_iter().rev().find_map(|end| {
         let text = begin[..end].trim_end_matches(is_around);
         let may_be = text.len() >= SHORTEST && text.contains([':', '.']);
-        Some((reading(text).filter(|_| may_be)?, &begin[end..]))
+        Some((parse_timestamp(text).filter(|_| may_be)?, &begin[end..]))
     });
     let (reading, rest) = found?;
     let rest = rest.trim_start_matches(|it: char| it.is_whitespace() || "]),:;|".contains(it));
@@ -200,24 +200,24 @@ mod tests {
 
     #[test]
     fn timestamps_are_parsed_in_all_supported_formats() {
-        assert_eq!(reading("256824314877178"), Some(256_824_314_877_178));
-        assert_eq!(reading(" 1700000000.25 "), Some(1_700_000_000_250_000_000));
-        assert_eq!(reading("1970-01-01T00:00:00Z"), Some(0));
-        assert_eq!(reading("01/02/1970 00:00:01"), Some(86_401_000_000_000));
-        assert_eq!(reading("13/01/1970 00:00:00"), Some(12 * 86_400_000_000_000));
-        assert_eq!(reading("01:00:00,5"), Some(3_600_500_000_000));
-        assert_eq!(reading("1970-01-02 00:00:01,5"), Some(86_401_500_000_000));
-        assert_eq!(reading("Jan  2 00:00:01"), Some(86_401_000_000_000));
-        assert_eq!(reading("02/Jan/1970:01:00:01 +0100"), Some(86_401_000_000_000));
-        assert_eq!(reading("Fri, 02 Jan 1970 00:00:01 GMT"), Some(86_401_000_000_000));
+        assert_eq!(parse_timestamp("256824314877178"), Some(256_824_314_877_178));
+        assert_eq!(parse_timestamp(" 1700000000.25 "), Some(1_700_000_000_250_000_000));
+        assert_eq!(parse_timestamp("1970-01-01T00:00:00Z"), Some(0));
+        assert_eq!(parse_timestamp("01/02/1970 00:00:01"), Some(86_401_000_000_000));
+        assert_eq!(parse_timestamp("13/01/1970 00:00:00"), Some(12 * 86_400_000_000_000));
+        assert_eq!(parse_timestamp("01:00:00,5"), Some(3_600_500_000_000));
+        assert_eq!(parse_timestamp("1970-01-02 00:00:01,5"), Some(86_401_500_000_000));
+        assert_eq!(parse_timestamp("Jan  2 00:00:01"), Some(86_401_000_000_000));
+        assert_eq!(parse_timestamp("02/Jan/1970:01:00:01 +0100"), Some(86_401_000_000_000));
+        assert_eq!(parse_timestamp("Fri, 02 Jan 1970 00:00:01 GMT"), Some(86_401_000_000_000));
         assert_eq!(
-            [reading("12:00:01 AM"), reading("01:00:00 pm")],
+            [parse_timestamp("12:00:01 AM"), parse_timestamp("01:00:00 pm")],
             [Some(1_000_000_000), Some(46_800_000_000_000)]
         );
         // The numbers of `date -u -d … +%s`.
-        assert_eq!(reading("2000-02-29T12:00:00Z"), Some(951_825_600_000_000_000));
-        assert_eq!(reading("2026-03-01T12:30:00.000000001+01:00"), Some(1_772_364_600_000_000_001));
-        assert_eq!(reading("2026-03-01T12:30:00-0930"), Some(1_772_402_400_000_000_000));
+        assert_eq!(parse_timestamp("2000-02-29T12:00:00Z"), Some(951_825_600_000_000_000));
+        assert_eq!(parse_timestamp("2026-03-01T12:30:00.000000001+01:00"), Some(1_772_364_600_000_000_001));
+        assert_eq!(parse_timestamp("2026-03-01T12:30:00-0930"), Some(1_772_402_400_000_000_000));
     }
 
     #[test]
@@ -256,7 +256,7 @@ mod tests {
             "9999-01-01T00:00:00Z",
             "2026-03-01T12:30:00Zulu",
         ] {
-            assert_eq!(reading(text), None, "{text}");
+            assert_eq!(parse_timestamp(text), None, "{text}");
         }
     }
 }

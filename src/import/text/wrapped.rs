@@ -18,12 +18,12 @@ const MAX_JOINED: usize = 200;
 
 /// Yields the log with one layer of wrapping removed, once for each strategy that applies.
 pub(crate) fn layers<'a>(text: &Text<'a>) -> impl Iterator<Item = Text<'a>> {
-    let ways: [fn(&str) -> Option<String>; 4] = [object_behind, record, rows::said, behind_level];
+    let ways: [fn(&str) -> Option<String>; 4] = [trailing_object, record, rows::to_plain_line, strip_level];
     let fits = move |way: &fn(&str) -> Option<String>| {
         let lines = Part::whole(text).lines().map(|(_, line)| line).filter(|line| !line.trim().is_empty());
         let lines: Vec<&str> = lines.take(LINES_TRIED).collect();
         let inner =
-            lines.iter().filter(|line| line.len() <= vector_clock_lines::LINE_LONGEST && way(line).is_some());
+            lines.iter().filter(|line| line.len() <= vector_clock_lines::MAX_LINE_LENGTH && way(line).is_some());
         !lines.is_empty() && inner.count() * 2 >= lines.len()
     };
     let of = move |way: fn(&str) -> Option<String>| {
@@ -38,7 +38,7 @@ pub(crate) fn holds_clocks(text: &Text<'_>) -> bool {
     let lines = Part::whole(text).lines().map(|(_, line)| line).filter(|line| !line.trim().is_empty());
     let has_clock = |line: &&str| {
         let record = Some(line)
-            .filter(|line| line.len() <= vector_clock_lines::LINE_LONGEST)
+            .filter(|line| line.len() <= vector_clock_lines::MAX_LINE_LENGTH)
             .and_then(|line| record(line));
         let fields: Option<Map<String, Value>> = record.and_then(|record| serde_json::from_str(&record).ok());
         let is_it = |(name, value): (&String, &Value)| {
@@ -90,7 +90,7 @@ fn joined<'a>(text: &Text<'a>) -> Option<Text<'a>> {
 
 /// Extracts the JSON object at the end of a line, and adds the prefix to it as fields. The prefix may be a
 /// container or pod name, which serves as a fallback host, or a timestamp and text.
-fn object_behind(line: &str) -> Option<String> {
+fn trailing_object(line: &str) -> Option<String> {
     let (before, _) = line.split_once("{\"")?;
     let object = line[before.len()..].trim_end();
     let before = before.trim();
@@ -99,7 +99,7 @@ fn object_behind(line: &str) -> Option<String> {
     }
     let pod = before.strip_prefix("[pod/").and_then(|rest| rest.split('/').next());
     let name = pod.or(before.strip_suffix('|').map(str::trim_end));
-    let date = before.split_whitespace().next().filter(|word| times::reading(word).is_some());
+    let date = before.split_whitespace().next().filter(|word| times::parse_timestamp(word).is_some());
     let text = before
         .rsplit_once('\t')
         .map(|(_, text)| text)
@@ -111,7 +111,7 @@ fn object_behind(line: &str) -> Option<String> {
 }
 
 /// Strips the level from a line in the default format of Python's `logging`, such as `INFO:ann:sent m1`.
-fn behind_level(line: &str) -> Option<String> {
+fn strip_level(line: &str) -> Option<String> {
     let (level, rest) = line.split_once(':')?;
     let (logger, text) = rest.split_once(':').filter(|_| vector_clock_lines::LEVELS.contains(&level))?;
     // `root` is the default logger, not a host.

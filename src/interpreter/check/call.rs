@@ -4,10 +4,10 @@ use syn::Expr;
 
 use super::path::Target;
 use super::place::Owner;
-use super::{Checker, Typed, bare, start, words};
-use crate::declarations::fill;
+use super::{Checker, Typed, strip_parens, start, describe_place};
+use crate::declarations::substitute;
 use crate::diagnostic::{Diagnostic, SourcePos};
-use crate::flow::{ReturnBorrows, is_lazy};
+use crate::flow::{ReturnBorrows, borrows_from_source};
 use crate::impls::FROM;
 use crate::ir::{Ir, CallSite, Slot};
 use crate::items::lifetimes;
@@ -47,7 +47,7 @@ impl Checker<'_> {
     pub(super) fn call(&mut self, call: &syn::ExprCall, want: Option<&Ty>) -> Result<Typed, Diagnostic> {
         let at = start(&call.func);
         let args: Vec<&Expr> = call.args.iter().collect();
-        let Expr::Path(path) = bare(&call.func) else {
+        let Expr::Path(path) = strip_parens(&call.func) else {
             // `(self.f)(x)`
             return self.call_value(&call.func, &args, at);
         };
@@ -58,14 +58,14 @@ impl Checker<'_> {
         }
         if let Some(name) = path.path.get_ident().map(ToString::to_string)
             && self.names_of(&path.path).len() == 1
-            && self.free(&name).is_none()
+            && self.resolve_unqualified(&name).is_none()
             && !self.declared.is_of_std(&path.path, &self.scope)
         {
             return Err(self.no_function(&name, &args, at));
         }
         if let ([arg], true) = (&args[..], is_vec_from(&path.path))
-            && self.is_lent(arg)
-            && !self.declared.world.impls.iter().any(|block| block.of == FROM && block.types[0].is("Vec"))
+            && self.is_reference_expr(arg)
+            && !self.declared.world.impls.iter().any(|block| block.trait_name == FROM && block.types[0].is("Vec"))
         {
             return self.method_call(&to_vec(arg, &path.path), want);
         }
@@ -75,7 +75,7 @@ impl Checker<'_> {
                 self.call_function(&signature, on.as_ref(), &turbofish, None, &args, want, at)
             }
             Target::Make(ty, of, variant) => {
-                self.told_types(&ty, &path.path)?;
+                self.apply_variant_turbofish(&ty, &path.path)?;
                 self.make_tuple(ty, &of, variant, &args, want, at)
             }
             Target::Default(of) => {
@@ -84,15 +84,15 @@ impl Checker<'_> {
                 self.default_of(&ty, at)
             }
             Target::Constant(_) | Target::Value(..) => {
-                Err(Diagnostic::reading(at, format!("expected function, found `{}`", words(&call.func))))
+                Err(Diagnostic::compile_error(at, format!("expected function, found `{}`", describe_place(&call.func))))
             }
         }
     }
 
     /// Returns whether an expression is evidently a reference (`&x` or a variable of reference type), without
     /// type-checking it.
-    pub(super) fn is_lent(&mut self, arg: &Expr) -> bool {
-        let Expr::Path(path) = bare(arg) else { return matches!(bare(arg), Expr::Reference(_)) };
+    pub(super) fn is_reference_expr(&mut self, arg: &Expr) -> bool {
+        let Expr::Path(path) = strip_parens(arg) else { return matches!(strip_parens(arg), Expr::Reference(_)) };
         let slot = path.path.get_ident().and_then(|name| self.variable(&name.to_string()));
         slot.is_some_and(|slot| {
             let ty = self.slots[usize::from(slot)].ty.clone();
@@ -102,7 +102,7 @@ impl Checker<'_> {
 
     /// Lowers `Default::default()` for the type `ty`.
     pub(super) fn default_of(&mut self, ty: &Ty, at: SourcePos) -> Result<Typed, Diagnostic> {
-        self.ask(ty, "Default", at);
+        self.require_trait(ty, "Default", at);
         let id = self.type_id(ty);
         Ok(Typed { ir: Ir::Default(id, at), ty: ty.clone() })
     }
@@ -110,15 +110,15 @@ impl Checker<'_> {
     pub(super) fn turbofish(&mut self, args: Option<&syn::PathArguments>) -> Result<Vec<Ty>, Diagnostic> {
         let Some(syn::PathArguments::AngleBracketed(args)) = args else { return Ok(Vec::new()) };
         let types = args.args.iter().filter_map(|arg| match arg {
-            syn::GenericArgument::Type(ty) => Some(self.written(ty)),
+            syn::GenericArgument::Type(ty) => Some(self.resolve_annotation(ty)),
             _ => None,
         });
         types.collect()
     }
 
     /// Applies the explicit type arguments on a variant, as in `None::<u64>`.
-    pub(super) fn told_types(&mut self, of: &Ty, path: &syn::Path) -> Result<(), Diagnostic> {
-        if let (Ty::Named(_, args), 1) = (of, path.segments.len()) {
+    pub(super) fn apply_variant_turbofish(&mut self, ty: &Ty, path: &syn::Path) -> Result<(), Diagnostic> {
+        if let (Ty::Named(_, args), 1) = (ty, path.segments.len()) {
             let written = self.turbofish(path.segments.last().map(|it| &it.arguments))?;
             for (arg, written) in args.iter().zip(&written) {
                 self.infer.unify(arg, written);
@@ -128,25 +128,25 @@ impl Checker<'_> {
     }
 
     /// Checks a call of a closure stored in a variable or field.
-    fn call_value(&mut self, of: &Expr, args: &[&Expr], at: SourcePos) -> Result<Typed, Diagnostic> {
-        let placed = self.place(of)?;
+    fn call_value(&mut self, callee: &Expr, args: &[&Expr], at: SourcePos) -> Result<Typed, Diagnostic> {
+        let placed = self.place(callee)?;
         let mut ty = self.known(&placed.ty, at)?;
         while let Ty::Ref(_, to) = &ty {
             ty = self.look(to);
         }
         if let Owner::Variable(slot) = placed.owner
-            && let Slot { changes: true, is_mutable: false, name, at: from, .. } =
+            && let Slot { mutates_captures: true, is_mutable: false, name, at: from, .. } =
                 &self.slots[usize::from(slot)]
         {
             let what = format!("cannot borrow `{name}` as mutable, as it is not declared as mutable");
             return Err(
-                Diagnostic::reading(at, what).help(format!("write `mut {name}` in line {}", from.line))
+                Diagnostic::compile_error(at, what).help(format!("write `mut {name}` in line {}", from.line))
             );
         }
         let Ty::Fn(params, gives) = ty else {
             let fault =
-                Diagnostic::reading(at, format!("expected function, found `{}`", self.show(&placed.ty)));
-            if let Ty::Fn(..) = self.infer.full(&ty).pointee() {
+                Diagnostic::compile_error(at, format!("expected function, found `{}`", self.show(&placed.ty)));
+            if let Ty::Fn(..) = self.infer.resolve_deep(&ty).pointee() {
                 return Err(Diagnostic::unsupported(
                     at,
                     "a closure in a `Box`",
@@ -155,12 +155,12 @@ impl Checker<'_> {
             }
             return Err(fault);
         };
-        self.count(args.len(), params.len(), "function", at)?;
+        self.check_arity(args.len(), params.len(), "function", at)?;
         let args = args.iter().zip(&params).map(|(arg, ty)| self.value(arg, ty)).collect::<Result<_, _>>()?;
         Ok(Typed { ir: Ir::CallValue(placed.at, args, at), ty: *gives })
     }
 
-    pub(super) fn count(&self, given: usize, wanted: usize, what: &str, at: SourcePos) -> Result<(), Diagnostic> {
+    pub(super) fn check_arity(&self, given: usize, wanted: usize, what: &str, at: SourcePos) -> Result<(), Diagnostic> {
         if given == wanted {
             return Ok(());
         }
@@ -169,23 +169,23 @@ impl Checker<'_> {
         let were = if given == 1 { "was" } else { "were" };
         let what =
             format!("this {what} takes {} but {} {were} supplied", arguments(wanted), arguments(given));
-        Err(Diagnostic::reading(at, what))
+        Err(Diagnostic::compile_error(at, what))
     }
 
     pub(super) fn instantiate(
         &mut self,
-        of: &Signature,
+        signature: &Signature,
         on: Option<&Ty>,
         turbofish: &[Ty],
         at: SourcePos,
     ) -> Result<Instance, Diagnostic> {
-        let mut names: Vec<Name> = of.generics.clone();
+        let mut names: Vec<Name> = signature.generics.clone();
         let mut types: Vec<Ty> = names.iter().map(|_| self.infer.fresh()).collect();
         // The turbofish gives the function's own type parameters, which come last. Closure types are not
         // among them here.
-        let own = names.iter().filter(|name| !name.starts_with("impl ")).count() - of.own;
-        let is_own = |nth: usize| match of.code {
-            Code::Own(id) if turbofish.len() > of.own => self.declared.bodies[id as usize]
+        let own = names.iter().filter(|name| !name.starts_with("impl ")).count() - signature.own_generics;
+        let is_own = |nth: usize| match signature.code {
+            Code::Own(id) if turbofish.len() > signature.own_generics => self.declared.bodies[id as usize]
                 .sig
                 .generics
                 .type_params()
@@ -200,27 +200,27 @@ impl Checker<'_> {
         }
         names.push("Self".into());
         types.push(on.cloned().unwrap_or_else(|| self.infer.fresh()));
-        let this = of.on.as_ref().map_or_else(Ty::unit, |ty| fill(ty, &names, &types));
+        let this = signature.on.as_ref().map_or_else(Ty::unit, |ty| substitute(ty, &names, &types));
         if let Some(on) = on {
             self.infer.unify(&this, on);
             // In the library's `impl` block for arrays, `T` is the element type.
-            let is_of_arrays = matches!(of.code, Code::Native(_, name) if name.starts_with("Array::"));
-            if let (Ty::Array(items, _), Some(place), true) =
+            let is_of_arrays = matches!(signature.code, Code::Native(_, name) if name.starts_with("Array::"));
+            if let (Ty::Array(items, _), Some(index), true) =
                 (self.look(on), names.iter().position(|it| &**it == "T"), is_of_arrays)
             {
-                self.infer.unify(&types[place], &items);
+                self.infer.unify(&types[index], &items);
             }
         }
         let mut key = None;
-        for (ty, trait_) in &of.bounds {
-            let (ty, trait_) = (fill(ty, &names, &types), fill(trait_, &names, &types));
+        for (ty, trait_) in &signature.bounds {
+            let (ty, trait_) = (substitute(ty, &names, &types), substitute(trait_, &names, &types));
             if ["Ord", "PartialOrd", "PartialEq", "Into"].iter().any(|name| trait_.is(name)) {
                 key = Some(ty.clone());
             }
             self.require(&ty, &trait_, at);
         }
-        let mut instantiated = |ty: &Ty| self.normalised(&fill(ty, &names, &types), at);
-        let (params, gives) = (of.params.iter().map(&mut instantiated).collect(), instantiated(&of.gives));
+        let mut instantiated = |ty: &Ty| self.normalised(&substitute(ty, &names, &types), at);
+        let (params, gives) = (signature.params.iter().map(&mut instantiated).collect(), instantiated(&signature.return_type));
         Ok(Instance { params, gives, on: this, types, key })
     }
 
@@ -229,7 +229,7 @@ impl Checker<'_> {
     #[expect(clippy::too_many_arguments, reason = "each is a different part of one call")]
     pub(super) fn call_function(
         &mut self,
-        of: &Signature,
+        signature: &Signature,
         on: Option<&Ty>,
         turbofish: &[Ty],
         receiver: Option<Typed>,
@@ -237,16 +237,16 @@ impl Checker<'_> {
         want: Option<&Ty>,
         at: SourcePos,
     ) -> Result<Typed, Diagnostic> {
-        let instance = self.instantiate(of, on, turbofish, at)?;
+        let instance = self.instantiate(signature, on, turbofish, at)?;
         let Instance { params, gives, .. } = &instance;
         let what = if receiver.is_some() { "method" } else { "function" };
         let mut ready: Vec<Option<Ir>> = Vec::new();
         let mut rest = params.as_slice();
         if let Some(receiver) = receiver {
-            ready.push(Some(self.fit(receiver, &params[0], at)?));
+            ready.push(Some(self.coerce(receiver, &params[0], at)?));
             rest = &params[1..];
         }
-        self.count(args.len(), rest.len(), what, at)?;
+        self.check_arity(args.len(), rest.len(), what, at)?;
         // Use the expected type to infer an unconstrained result, such as that of `collect()`.
         if let (Some(want), Ty::Var(_)) = (want, self.look(gives))
             && !matches!(self.look(want), Ty::Never | Ty::Var(_) | Ty::Slice(_) | Ty::Str)
@@ -261,29 +261,29 @@ impl Checker<'_> {
         ready.resize_with(first + args.len(), || None);
         // Check closures last, once the other arguments have determined their parameter types.
         for is_closure in [false, true] {
-            for (place, (arg, ty)) in args.iter().zip(rest).enumerate() {
-                let is_late = matches!(bare(arg), Expr::Closure(_)) || matches!(self.look(ty), Ty::Fn(..));
-                if is_late == is_closure && ready[first + place].is_none() {
-                    ready[first + place] = Some(match ty {
-                        Ty::Ref(false, key) if of.has_self && is_keyed(of) => self.key(arg, key)?,
+            for (index, (arg, ty)) in args.iter().zip(rest).enumerate() {
+                let is_late = matches!(strip_parens(arg), Expr::Closure(_)) || matches!(self.look(ty), Ty::Fn(..));
+                if is_late == is_closure && ready[first + index].is_none() {
+                    ready[first + index] = Some(match ty {
+                        Ty::Ref(false, key) if signature.has_self && is_keyed(signature) => self.key(arg, key)?,
                         ty => self.value(arg, ty)?,
                     });
                 }
             }
         }
-        if let (Code::Own(id), Some(_)) = (of.code, self.constants.last())
+        if let (Code::Own(id), Some(_)) = (signature.code, self.constants.last())
             && self.declared.bodies[id as usize].sig.constness.is_none()
         {
-            let what = format!("cannot call non-const function `{}` in constants", of.name);
-            return Err(Diagnostic::reading(at, what).help(format!("write `const fn {}`", of.name)));
+            let what = format!("cannot call non-const function `{}` in constants", signature.name);
+            return Err(Diagnostic::compile_error(at, what).help(format!("write `const fn {}`", signature.name)));
         }
-        self.settle()?;
+        self.resolve_pending()?;
         let gives = self.project(gives, at)?;
         let args = ready.into_iter().flatten().collect();
-        let ir = self.invoke(of, args, &instance, &gives, at)?;
-        if of.gives == Ty::Never {
+        let ir = self.invoke(signature, args, &instance, &gives, at)?;
+        if signature.return_type == Ty::Never {
             // Tell the borrow checker that the call never returns.
-            let stop = Ir::Stop(Box::new(Diagnostic::running(at, "entered unreachable code")));
+            let stop = Ir::Stop(Box::new(Diagnostic::runtime_error(at, "entered unreachable code")));
             return Ok(Typed { ir: Ir::Block(vec![ir, stop], Vec::new()), ty: gives });
         }
         Ok(Typed { ir, ty: gives })
@@ -295,7 +295,7 @@ impl Checker<'_> {
         let (Ty::Named(name, parts), Ty::Named(other, wanted)) = (gives, self.look(want)) else { return };
         for (part, wanted) in parts.iter().zip(&wanted).filter(|_| *name == other) {
             if matches!(self.look(wanted), Ty::Ref(..))
-                && params.iter().zip(args).any(|(param, arg)| param == part && self.is_lent(arg))
+                && params.iter().zip(args).any(|(param, arg)| param == part && self.is_reference_expr(arg))
             {
                 self.infer.unify(part, wanted);
             }
@@ -330,17 +330,17 @@ impl Checker<'_> {
     /// Builds the IR for a call whose arguments are already lowered.
     pub(super) fn invoke(
         &mut self,
-        of: &Signature,
+        signature: &Signature,
         args: Vec<Ir>,
         instance: &Instance,
         gives: &Ty,
         at: SourcePos,
     ) -> Result<Ir, Diagnostic> {
-        let holds = self.holds(of, gives);
-        Ok(match of.code {
+        let holds = self.return_borrows(signature, gives);
+        Ok(match signature.code {
             Code::Own(id) => {
                 self.made.uses.calls.push(id);
-                let types = of.generics.iter().zip(&instance.types);
+                let types = signature.generics.iter().zip(&instance.types);
                 Ir::Call(
                     id,
                     args,
@@ -350,23 +350,23 @@ impl Checker<'_> {
                 )
             }
             Code::Trait => {
-                let (name, params) = of.bounds[0].1.as_bound().expect("the first bound is the trait");
-                let (of_trait, own) = instance.types[..of.generics.len()].split_at(params.len());
-                self.made.uses.calls.extend(self.declared.world.implementations(name, &of.name));
+                let (name, params) = signature.bounds[0].1.as_bound().expect("the first bound is the trait");
+                let (of_trait, own) = instance.types[..signature.generics.len()].split_at(params.len());
+                self.made.uses.calls.extend(self.declared.world.implementations(name, &signature.name));
                 let key = Some(self.type_id(&Ty::Tuple(own.to_vec())));
-                let site = self.site(at, &instance.on.member(name, of_trait, &of.name), gives, "");
+                let site = self.site(at, &instance.on.member(name, of_trait, &signature.name), gives, "");
                 Ir::Native(dispatch, args, Box::new(CallSite { holds, key, ..site }))
             }
             Code::Native(native, name) => {
-                if matches!(&*of.name, "into" | "from") {
+                if matches!(&*signature.name, "into" | "from") {
                     self.made.uses.calls.extend(self.declared.world.implementations(FROM, "from"));
                 }
                 let key = instance.key.as_ref().map(|ty| self.type_id(ty));
                 let is_mapping = name.rsplit(':').next().is_some_and(|name| MAPPINGS.contains(&name));
                 let has_references =
-                    |ty: &Ty| self.infer.full(ty).any(&mut |part| matches!(part, Ty::Ref(..)));
+                    |ty: &Ty| self.infer.resolve_deep(ty).any(&mut |part| matches!(part, Ty::Ref(..)));
                 let takes_out =
-                    matches!(of.params.first(), Some(Ty::Ref(true, _))) && !name.starts_with("Iter");
+                    matches!(signature.params.first(), Some(Ty::Ref(true, _))) && !name.starts_with("Iter");
                 let may_hold_less = is_mapping && has_references(gives)
                     || takes_out && instance.types.iter().any(has_references);
                 let site = CallSite { holds, may_hold_less, key, ..self.site(at, &instance.on, gives, name) };
@@ -376,24 +376,24 @@ impl Checker<'_> {
     }
 
     /// Determines which arguments a call's result may borrow from, using `rustc`'s lifetime elision rules.
-    fn holds(&self, of: &Signature, gives: &Ty) -> ReturnBorrows {
-        let is_lazy = |ty: &Ty| matches!(ty, Ty::Fn(..)) || matches!(ty, Ty::Named(name, _) if is_lazy(name));
+    fn return_borrows(&self, signature: &Signature, gives: &Ty) -> ReturnBorrows {
+        let is_lazy = |ty: &Ty| matches!(ty, Ty::Fn(..)) || matches!(ty, Ty::Named(name, _) if borrows_from_source(name));
         // Outside the string methods, a `&str` may be `'static`.
-        let is_of_text = matches!(of.code, Code::Native(_, name) if name.starts_with("str::") || name.starts_with("String::"));
+        let is_of_text = matches!(signature.code, Code::Native(_, name) if name.starts_with("str::") || name.starts_with("String::"));
         let lends = |ty: &Ty| matches!(ty, Ty::Ref(_, to) if is_of_text || **to != Ty::Str) || is_lazy(ty);
-        let gives = self.infer.full(gives);
+        let gives = self.infer.resolve_deep(gives);
         if !gives.any(&mut |ty| lends(ty)) {
             return ReturnBorrows::Nothing;
         }
-        if let Code::Own(id) = of.code
-            && lifetimes::may_lend_less(self.declared.bodies[id as usize].sig, of.lenders)
+        if let Code::Own(id) = signature.code
+            && lifetimes::may_lend_less(self.declared.bodies[id as usize].sig, signature.lenders)
         {
-            return ReturnBorrows::AtMost(of.lenders);
+            return ReturnBorrows::AtMost(signature.lenders);
         }
-        match of.params.first() {
-            _ if matches!(of.code, Code::Own(_) | Code::Trait) => ReturnBorrows::Of(of.lenders),
-            Some(Ty::Ref(..)) if of.has_self => {
-                if of.gives.any(&mut |ty| lends(ty)) {
+        match signature.params.first() {
+            _ if matches!(signature.code, Code::Own(_) | Code::Trait) => ReturnBorrows::Of(signature.lenders),
+            Some(Ty::Ref(..)) if signature.has_self => {
+                if signature.return_type.any(&mut |ty| lends(ty)) {
                     ReturnBorrows::First
                 } else {
                     ReturnBorrows::Inner
@@ -406,8 +406,8 @@ impl Checker<'_> {
 }
 
 /// Returns whether this is a map or set method, whose reference parameters may be lookup keys.
-fn is_keyed(of: &Signature) -> bool {
-    matches!(of.code, Code::Native(_, name) if name.starts_with("BTree") || name.starts_with("Hash"))
+fn is_keyed(signature: &Signature) -> bool {
+    matches!(signature.code, Code::Native(_, name) if name.starts_with("BTree") || name.starts_with("Hash"))
 }
 
 fn is_vec_from(path: &syn::Path) -> bool {

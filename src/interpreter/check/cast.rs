@@ -2,15 +2,15 @@
 
 use syn::Expr;
 
-use super::{Checker, Typed, bare, start, words};
+use super::{Checker, Typed, strip_parens, start, describe_place};
 use crate::builtin::CHAR;
 use crate::diagnostic::Diagnostic;
 use crate::ir::Ir;
 use crate::types::{Int, Ty};
 
 /// Returns whether an expression is a literal, whose type is inferred from the target of a cast.
-fn is_literal(of: &Expr) -> bool {
-    match bare(of) {
+fn is_literal(callee: &Expr) -> bool {
+    match strip_parens(callee) {
         Expr::Lit(_) => true,
         Expr::Unary(unary) => is_literal(&unary.expr),
         Expr::Block(block) => {
@@ -22,7 +22,7 @@ fn is_literal(of: &Expr) -> bool {
 
 impl Checker<'_> {
     pub(super) fn cast(&mut self, cast: &syn::ExprCast) -> Result<Typed, Diagnostic> {
-        let to = self.written(&cast.ty)?;
+        let to = self.resolve_annotation(&cast.ty)?;
         if matches!(to, Ty::Ref(..) | Ty::Fn(..) | Ty::Tuple(_) | Ty::Array(..))
             || matches!(&to, Ty::Named(_, args) if !args.is_empty())
         {
@@ -30,7 +30,7 @@ impl Checker<'_> {
         }
         let value = self.expr(
             &cast.expr,
-            Some(&to).filter(|to| to.is_float() && matches!(bare(&cast.expr), Expr::Lit(_))),
+            Some(&to).filter(|to| to.is_float() && matches!(strip_parens(&cast.expr), Expr::Lit(_))),
         )?;
         // A small literal stays an `i32`, which gives the same value.
         if let (Ty::Int(int), Some((_, literal, _))) = (&to, self.literals.last())
@@ -60,7 +60,7 @@ impl Checker<'_> {
             to if to.is_float() => self.infer.is_number(&from) || from.is_float(),
             to if to.is(CHAR) => from == to || self.infer.unify(&from, &Ty::Int(Int::U8)),
             Ty::Var(_) => {
-                self.ask(&to, "Numeric", start(&cast.expr));
+                self.require_trait(&to, "Numeric", start(&cast.expr));
                 self.infer.is_number(&from) || from == Ty::Bool || from.is_float() || is_plain_enum(&from)
             }
             Ty::Bool => from == Ty::Bool,
@@ -68,8 +68,8 @@ impl Checker<'_> {
         };
         if !is_right {
             let what = format!("casting `{}` as `{}` is invalid", self.show(&from), self.show(&to));
-            return Err(Diagnostic::reading(start(&cast.expr), what).help(match from {
-                Ty::Ref(..) => format!("write `*{}`", words(&cast.expr)),
+            return Err(Diagnostic::compile_error(start(&cast.expr), what).help(match from {
+                Ty::Ref(..) => format!("write `*{}`", describe_place(&cast.expr)),
                 _ if to == Ty::Bool => "compare it: `… != 0`".to_owned(),
                 _ => String::new(),
             }));
@@ -79,7 +79,7 @@ impl Checker<'_> {
         let mut ir = value.ir;
         if own.is_some_and(|own| (0..).zip(&own.variants).any(|(place, it)| it.number != place)) {
             let site = self.site(start(&cast.expr), &from, &to, "as");
-            ir = Ir::Native(crate::natives::VARIANT_NUMBER, vec![ir], Box::new(site));
+            ir = Ir::Native(crate::natives::DISCRIMINANT, vec![ir], Box::new(site));
         }
         Ok(Typed { ir: Ir::Cast(id, Box::new(ir)), ty: to })
     }

@@ -10,56 +10,56 @@ use crate::items::unknown;
 use crate::types::Ty;
 
 impl Checker<'_> {
-    pub(super) fn closure(&mut self, of: &syn::ExprClosure, want: Option<&Ty>) -> Result<Typed, Diagnostic> {
-        let at = SourcePos::from(of.or1_token.span);
-        if of.asyncness.is_some() {
+    pub(super) fn closure(&mut self, expr: &syn::ExprClosure, want: Option<&Ty>) -> Result<Typed, Diagnostic> {
+        let at = SourcePos::from(expr.or1_token.span);
+        if expr.asyncness.is_some() {
             return Err(unknown(at, "async"));
         }
         let (wanted, gives) = match want.map(|want| self.look(want)) {
             Some(Ty::Fn(params, gives)) => (params, *gives),
-            _ => (of.inputs.iter().map(|_| self.infer.fresh()).collect(), self.infer.fresh()),
+            _ => (expr.inputs.iter().map(|_| self.infer.fresh()).collect(), self.infer.fresh()),
         };
-        if wanted.len() != of.inputs.len() {
+        if wanted.len() != expr.inputs.len() {
             let arguments = |count: usize| {
                 if count == 1 { "1 argument".to_owned() } else { format!("{count} arguments") }
             };
             let what = format!(
                 "closure is expected to take {}, but it takes {}",
                 arguments(wanted.len()),
-                arguments(of.inputs.len())
+                arguments(expr.inputs.len())
             );
-            return Err(Diagnostic::reading(at, what).help(if wanted.len() == 1 && of.inputs.len() > 1 {
+            return Err(Diagnostic::compile_error(at, what).help(if wanted.len() == 1 && expr.inputs.len() > 1 {
                 "write the parts in brackets: `|(a, b)|`"
             } else {
                 ""
             }));
         }
-        let gives = match &of.output {
+        let gives = match &expr.output {
             syn::ReturnType::Default => gives,
             syn::ReturnType::Type(_, ty) => {
-                let written = self.written(ty)?;
+                let written = self.resolve_annotation(ty)?;
                 if !self.infer.unify(&gives, &written) {
                     return Err(self.mismatch(&gives, &written, at));
                 }
                 written
             }
         };
-        if self.postpones(of, &wanted)? {
+        if self.postpones(expr, &wanted)? {
             return Ok(Typed { ir: Ir::List(Vec::new()), ty: Ty::Fn(wanted, Box::new(gives)) });
         }
         let names = self.names.len();
         let first = self.slots.len() as u16;
         self.closures.push(ClosureScope {
             names,
-            is_move: of.capture.is_some(),
+            is_move: expr.capture.is_some(),
             taken: Vec::new(),
             first,
             changes: Cell::new(false),
             gives: gives.clone(),
         });
-        let around = std::mem::take(&mut self.around);
-        let read = self.closure_body(of, &wanted, &gives);
-        self.around = around;
+        let around = std::mem::take(&mut self.break_scopes);
+        let read = self.closure_body(expr, &wanted, &gives);
+        self.break_scopes = around;
         self.names.truncate(names);
         let inside = self.closures.pop().expect("it was just added");
         self.changes = inside.changes.get();
@@ -69,14 +69,14 @@ impl Checker<'_> {
             false => Vec::new(),
         };
         let taken = inside.taken.iter().map(|&(outer, inner)| {
-            let ty = self.infer.full(&self.slots[usize::from(outer)].ty);
+            let ty = self.infer.resolve_deep(&self.slots[usize::from(outer)].ty);
             let how = match self.has(&ty, "Copy") {
                 _ if !inside.is_move => CaptureMode::Lend,
                 true => CaptureMode::Copy,
                 false => CaptureMode::Move,
             };
             let ways = named.iter().filter(|(slot, _)| *slot == usize::from(inner));
-            let fields = ways.map(|(_, way)| self.taken_field(&ty, way)).collect::<Option<_>>();
+            let fields = ways.map(|(_, way)| self.field_capture(&ty, way)).collect::<Option<_>>();
             Capture { outer, inner, how, fields: fields.unwrap_or_default() }
         });
         let taken = taken.collect();
@@ -88,7 +88,7 @@ impl Checker<'_> {
 
     /// Returns how a `move` closure captures the field at the path `way`. Returns `None` unless the path is
     /// non-empty and passes only through structs and tuples.
-    fn taken_field(&self, whole: &Ty, way: &[u16]) -> Option<(Vec<u16>, CaptureMode)> {
+    fn field_capture(&self, whole: &Ty, way: &[u16]) -> Option<(Vec<u16>, CaptureMode)> {
         let mut ty = whole.clone();
         for part in way.iter().map(|part| usize::from(*part)) {
             ty = match &ty {
@@ -105,17 +105,17 @@ impl Checker<'_> {
 
     fn closure_body(
         &mut self,
-        of: &syn::ExprClosure,
+        expr: &syn::ExprClosure,
         wanted: &[Ty],
         gives: &Ty,
     ) -> Result<(Vec<(u16, Pat)>, Ir), Diagnostic> {
         let mut params = Vec::new();
-        for (input, ty) in of.inputs.iter().zip(wanted) {
+        for (input, ty) in expr.inputs.iter().zip(wanted) {
             let slot = self.temp(ty);
             params.push((slot, self.parameter(input, slot, ty)?));
         }
-        let value = self.expr(&of.body, Some(gives))?;
-        let body = self.fit(value, gives, start(&of.body))?;
-        Ok((params, self.mark_expr(body, &of.body)))
+        let value = self.expr(&expr.body, Some(gives))?;
+        let body = self.coerce(value, gives, start(&expr.body))?;
+        Ok((params, self.mark_expr(body, &expr.body)))
     }
 }

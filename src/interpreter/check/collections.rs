@@ -3,7 +3,7 @@
 
 use syn::Expr;
 
-use super::{Checker, Obligation, Typed, bare, start};
+use super::{Checker, Obligation, Typed, strip_parens, start};
 use crate::builtin::STRING;
 use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::flow::ReturnBorrows;
@@ -14,41 +14,41 @@ use crate::value::Value;
 impl Checker<'_> {
     /// Checks the lookup argument of a map or set method: a reference to the key type, or a `&str` if the
     /// keys are strings.
-    pub(super) fn key(&mut self, of: &Expr, key: &Ty) -> Result<Ir, Diagnostic> {
-        let wanted = key.clone().to(false);
-        let value = self.expr(of, Some(&wanted))?;
-        if self.infer.full(&value.ty) == Ty::Str.to(false) {
-            self.pending.push(Obligation { ty: key.clone(), of: Ty::named("Text", []), at: start(of) });
+    pub(super) fn key(&mut self, callee: &Expr, key: &Ty) -> Result<Ir, Diagnostic> {
+        let wanted = key.clone().into_ref(false);
+        let value = self.expr(callee, Some(&wanted))?;
+        if self.infer.resolve_deep(&value.ty) == Ty::Str.into_ref(false) {
+            self.pending.push(Obligation { ty: key.clone(), bound: Ty::named("Text", []), at: start(callee) });
             return Ok(value.ir);
         }
-        if self.look(key).is("Vec") && matches!(self.infer.full(&value.ty).pointee(), Ty::Slice(_)) {
-            return Err(Diagnostic::unsupported(start(of), "a slice as a key", "write `&….to_vec()`"));
+        if self.look(key).is("Vec") && matches!(self.infer.resolve_deep(&value.ty).pointee(), Ty::Slice(_)) {
+            return Err(Diagnostic::unsupported(start(callee), "a slice as a key", "write `&….to_vec()`"));
         }
-        self.fit(value, &wanted, start(of))
+        self.coerce(value, &wanted, start(callee))
     }
 
     /// Lowers the argument of a collection's `range` method to a [`BOUNDS`](crate::builtin::BOUNDS) value.
-    pub(super) fn key_bounds(&mut self, of: &Expr, key: &Ty) -> Result<Ir, Diagnostic> {
-        let (at, mut steps, mut bounds) = (start(of), Vec::new(), [None, None]);
-        let is_closed = if let Expr::Range(range) = bare(of) {
+    pub(super) fn key_bounds(&mut self, callee: &Expr, key: &Ty) -> Result<Ir, Diagnostic> {
+        let (at, mut steps, mut bounds) = (start(callee), Vec::new(), [None, None]);
+        let is_closed = if let Expr::Range(range) = strip_parens(callee) {
             for (bound, written) in bounds.iter_mut().zip([&range.start, &range.end]) {
                 let Some(written) = written else { continue };
                 let value = self.expr(written, Some(key))?;
                 let is_lent =
                     matches!(self.look(&value.ty), Ty::Ref(..)) && !matches!(self.look(key), Ty::Ref(..));
-                let wanted = if is_lent { key.clone().to(false) } else { key.clone() };
-                *bound = Some(self.fit(value, &wanted, start(written))?);
+                let wanted = if is_lent { key.clone().into_ref(false) } else { key.clone() };
+                *bound = Some(self.coerce(value, &wanted, start(written))?);
             }
             matches!(range.limits, syn::RangeLimits::Closed(_))
         } else {
-            let value = self.expr(of, None)?;
+            let value = self.expr(callee, None)?;
             let kinds = ["Range", "RangeInclusive", "RangeFrom"];
             let Some(kind) = kinds.into_iter().find(|kind| self.look(&value.ty).is(kind)) else {
-                let fault = Diagnostic::reading(at, "bounds other than a range aren't supported here");
+                let fault = Diagnostic::compile_error(at, "bounds other than a range aren't supported here");
                 return Err(fault.help("write `a..b`, `a..=b`, `a..` or `..b`"));
             };
             let ty = Ty::named(kind, [key.clone()]);
-            let (range, slot) = (self.fit(value, &ty, at)?, self.temp(&ty));
+            let (range, slot) = (self.coerce(value, &ty, at)?, self.temp(&ty));
             steps.push(Ir::Set(PlaceExpr::Slot(slot), Box::new(range), at));
             let bound = |part| Some(Ir::Move(PlaceExpr::Part(Box::new(PlaceExpr::Slot(slot)), part), at));
             bounds = [bound(0), bound(1).filter(|_| kind != "RangeFrom")];
@@ -84,14 +84,14 @@ impl Checker<'_> {
         at: SourcePos,
     ) -> Result<Typed, Diagnostic> {
         let Ty::Ref(_, set) = self.look(&left.ty) else {
-            let more = self.value(right, &Ty::Str.to(false))?;
+            let more = self.value(right, &Ty::Str.into_ref(false))?;
             return Ok(self.native("String::add", vec![left.ir, more], left.ty, at));
         };
         let (set, other) = (self.look(&set), self.value(right, &left.ty)?);
         let (Some(name), Ty::Named(_, items)) = (set_operation(math, &set), &set) else {
             unreachable!("`combines` has said so")
         };
-        self.ask(&items[0], "Clone", at);
+        self.require_trait(&items[0], "Clone", at);
         let key = set.is("BTreeSet").then(|| self.type_id(&items[0]));
         let site = CallSite { holds: ReturnBorrows::Nothing, key, ..self.site(at, &set, &set, name) };
         Ok(Typed {

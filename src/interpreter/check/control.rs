@@ -3,7 +3,7 @@
 use syn::{Expr, Item, Stmt};
 
 use super::place::TypedPlace;
-use super::{Checker, Typed, bare, start};
+use super::{Checker, Typed, strip_parens, start};
 use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::ir::{Arm, PlaceExpr, Binding, ScopeEnd, Ir, Pat};
 use crate::types::Ty;
@@ -22,7 +22,7 @@ impl Checker<'_> {
                 Expr::Assign(_) | Expr::Binary(_) | Expr::Macro(_) | Expr::While(_) | Expr::ForLoop(_)
             );
             let what = format!("mismatched types: expected `{}`, found `()`", self.show(gives));
-            let fault = Diagnostic::reading(semicolon.span, what);
+            let fault = Diagnostic::compile_error(semicolon.span, what);
             return Err(fault.help(if is_value {
                 "remove the `;`: a function returns its last expression only if no `;` follows it"
             } else {
@@ -31,10 +31,10 @@ impl Checker<'_> {
         }
         if self.look(&body.ty) == Ty::unit() && *gives != Ty::unit() {
             let what = format!("mismatched types: expected `{}`, found `()`", self.show(gives));
-            return Err(Diagnostic::reading(at, what)
+            return Err(Diagnostic::compile_error(at, what)
                 .help("write the return value as the function's last line, without `;`"));
         }
-        self.fit(body, gives, at)
+        self.coerce(body, gives, at)
     }
 
     pub(super) fn block(&mut self, block: &syn::Block, want: Option<&Ty>) -> Result<Typed, Diagnostic> {
@@ -43,14 +43,14 @@ impl Checker<'_> {
         let mut ends = Vec::new();
         let mut ty = Ty::unit();
         let (mut never_ends, mut extended) = (false, None);
-        for (place, statement) in block.stmts.iter().enumerate() {
-            let is_last = place + 1 == block.stmts.len();
+        for (index, statement) in block.stmts.iter().enumerate() {
+            let is_last = index + 1 == block.stmts.len();
             let before = self.slots.len();
             self.diverges = false;
             match statement {
                 _ if is_empty(statement) => {}
                 Stmt::Item(item)
-                    if crate::items::is_known_within(item)
+                    if crate::items::is_allowed_in_body(item)
                         && self.body.is_some_and(|body| std::ptr::eq(body, block)) => {}
                 Stmt::Local(local) => {
                     let (ir, is_never) =
@@ -60,7 +60,7 @@ impl Checker<'_> {
                         // In a loop, each iteration declares a new variable.
                         ends.push(ScopeEnd { after: steps.len(), slots: before as u16..self.slots.len() as u16 });
                     }
-                    if is_used_up(local) {
+                    if drops_temporaries(local) {
                         // The last slot is the variable itself.
                         ends.push(ScopeEnd {
                             after: steps.len(),
@@ -74,10 +74,10 @@ impl Checker<'_> {
                     let value = match want {
                         Some(want) if !matches!(self.look(want), Ty::Var(_)) && value.ty != Ty::Never => {
                             // Coerce the value here, so that an error points at this branch.
-                            let ir = self.fit(value, want, start(of)).map_err(|fault| match of {
+                            let ir = self.coerce(value, want, start(of)).map_err(|fault| match of {
                                 Expr::Assign(_) => fault
                                     .help("an assignment has no value: end it with `;`, and write the value below it"),
-                                Expr::Binary(it) if super::operators::is_change(&it.op) => fault
+                                Expr::Binary(it) if super::operators::is_compound_assign(&it.op) => fault
                                     .help("an assignment has no value: end it with `;`, and write the value below it"),
                                 _ => fault,
                             });
@@ -86,7 +86,7 @@ impl Checker<'_> {
                         _ => value,
                     };
                     // `let r = if a { &make() } else { … }` extends the temporary's lifetime to that of `r`.
-                    if matches!(bare(of), Expr::Reference(_) | Expr::If(_) | Expr::Block(_))
+                    if matches!(strip_parens(of), Expr::Reference(_) | Expr::If(_) | Expr::Block(_))
                         && matches!(self.look(&value.ty), Ty::Ref(..))
                     {
                         extended = Some(before);
@@ -99,7 +99,7 @@ impl Checker<'_> {
                     let value = self.expr(of, Some(&unit).filter(|_| semicolon.is_none()))?;
                     never_ends |= self.diverges || self.look(&value.ty) == Ty::Never;
                     let ir =
-                        if semicolon.is_none() { self.fit(value, &Ty::unit(), start(of))? } else { value.ir };
+                        if semicolon.is_none() { self.coerce(value, &Ty::unit(), start(of))? } else { value.ir };
                     ends.push(ScopeEnd { after: steps.len(), slots: before as u16..self.slots.len() as u16 });
                     steps.push(ir);
                 }
@@ -122,7 +122,7 @@ impl Checker<'_> {
                         Item::Use(it) => it.use_token.span,
                         _ => block.brace_token.span.open(),
                     };
-                    return Err(Diagnostic::reading(
+                    return Err(Diagnostic::compile_error(
                         at,
                         "this declaration isn't supported within a function here",
                     )
@@ -158,7 +158,7 @@ impl Checker<'_> {
     /// Checks a `let` statement. Returns its IR and whether the initialiser diverges.
     fn local(&mut self, local: &syn::Local) -> Result<(Ir, bool), Diagnostic> {
         let (pat, ty) = match &local.pat {
-            syn::Pat::Type(typed) => (&*typed.pat, self.written(&typed.ty)?),
+            syn::Pat::Type(typed) => (&*typed.pat, self.resolve_annotation(&typed.ty)?),
             pat => (pat, self.infer.fresh()),
         };
         let at = super::pat::start(pat);
@@ -171,7 +171,7 @@ impl Checker<'_> {
                 ));
             };
             let slot = self.slot(&name.ident.to_string(), &ty, at, name.mutability.is_some());
-            self.slots[usize::from(slot)].is_late = true;
+            self.slots[usize::from(slot)].has_deferred_init = true;
             self.names.push((name.ident.to_string(), slot));
             return Ok((Ir::List(Vec::new()), false));
         };
@@ -180,7 +180,7 @@ impl Checker<'_> {
             && name.subpat.is_none()
             && name.by_ref.is_none()
             && init.diverge.is_none()
-            && self.alone(&name.ident.to_string()).is_none()
+            && self.resolve_pattern_name(&name.ident.to_string()).is_none()
         {
             let mut value = self.expr(&init.expr, Some(&ty))?;
             // Without a type annotation, a `&mut` is moved rather than reborrowed.
@@ -194,10 +194,10 @@ impl Checker<'_> {
             if is_never && matches!(self.look(&ty), Ty::Var(_)) {
                 self.infer.unify(&ty, &Ty::unit());
             }
-            let ir = self.fit(value, &ty, start(&init.expr))?;
+            let ir = self.coerce(value, &ty, start(&init.expr))?;
             let slot = self.slot(&name.ident.to_string(), &ty, at, name.mutability.is_some());
-            self.slots[usize::from(slot)].changes =
-                self.changes && matches!(bare(&init.expr), Expr::Closure(_));
+            self.slots[usize::from(slot)].mutates_captures =
+                self.changes && matches!(strip_parens(&init.expr), Expr::Closure(_));
             self.names.push((name.ident.to_string(), slot));
             return Ok((Ir::Set(PlaceExpr::Slot(slot), Box::new(ir), at), is_never || self.diverges));
         }
@@ -207,7 +207,7 @@ impl Checker<'_> {
         let is = Ir::Is(placed.at, Box::new(fits), at);
         let Some((keyword, branch)) = &init.diverge else {
             if let Some(missing) = self.uncovered(std::slice::from_ref(pattern_of(&is)), &placed.ty) {
-                let fault = Diagnostic::reading(
+                let fault = Diagnostic::compile_error(
                     at,
                     format!("refutable pattern in local binding: `{missing}` not covered"),
                 );
@@ -219,7 +219,7 @@ impl Checker<'_> {
         let other_at = start(branch);
         let other = self.expr(branch, Some(&Ty::Never))?;
         if self.look(&other.ty) != Ty::Never {
-            let fault = Diagnostic::reading(other_at, "`else` clause of `let...else` does not diverge");
+            let fault = Diagnostic::compile_error(other_at, "`else` clause of `let...else` does not diverge");
             return Err(fault.help("end it with `return`, `break` or `continue`"));
         }
         self.names.extend(bound);
@@ -228,21 +228,21 @@ impl Checker<'_> {
     }
 
     /// Lowers the expression that a pattern is matched against to a place, using a temporary if necessary.
-    pub(super) fn scrutinee(&mut self, of: &Expr, want: Option<&Ty>) -> Result<TypedPlace, Diagnostic> {
-        let placed = match bare(of) {
-            Expr::Path(_) | Expr::Field(_) | Expr::Index(_) | Expr::Unary(_) => self.place(of)?,
+    pub(super) fn scrutinee(&mut self, callee: &Expr, want: Option<&Ty>) -> Result<TypedPlace, Diagnostic> {
+        let placed = match strip_parens(callee) {
+            Expr::Path(_) | Expr::Field(_) | Expr::Index(_) | Expr::Unary(_) => self.place(callee)?,
             _ => {
-                let value = self.expr(of, want)?;
-                self.put(value)
+                let value = self.expr(callee, want)?;
+                self.materialise(value)
             }
         };
         if let Some(want) = want {
             let found = placed.ty.clone();
             if !self.infer.unify(want, &found) {
                 // Try a coercion, as in `let x: &[u64] = &vec`.
-                let value = self.take(placed, of)?;
-                let ir = self.fit(value, want, start(of))?;
-                return Ok(self.put(Typed { ir, ty: want.clone() }));
+                let value = self.take(placed, callee)?;
+                let ir = self.coerce(value, want, start(callee))?;
+                return Ok(self.materialise(Typed { ir, ty: want.clone() }));
             }
         }
         Ok(placed)
@@ -250,22 +250,22 @@ impl Checker<'_> {
 
     /// Checks the condition of an `if` or `while`, including `let` chains. Its bindings stay in scope
     /// afterwards.
-    pub(super) fn test(&mut self, of: &Expr) -> Result<Ir, Diagnostic> {
-        match of {
-            Expr::Let(of) => {
-                let placed = self.scrutinee(&of.expr, None)?;
-                self.inferred(&placed.ty, start(&of.expr))?;
-                let pat = self.pattern(&of.pat, &placed.ty)?;
-                Ok(Ir::Is(placed.at, Box::new(pat), super::pat::start(&of.pat)))
+    pub(super) fn test(&mut self, callee: &Expr) -> Result<Ir, Diagnostic> {
+        match callee {
+            Expr::Let(callee) => {
+                let placed = self.scrutinee(&callee.expr, None)?;
+                self.inferred(&placed.ty, start(&callee.expr))?;
+                let pat = self.pattern(&callee.pat, &placed.ty)?;
+                Ok(Ir::Is(placed.at, Box::new(pat), super::pat::start(&callee.pat)))
             }
             Expr::Binary(syn::ExprBinary { left, op: syn::BinOp::And(_), right, .. }) => {
                 let (first, second) = (self.test(left)?, self.test(right)?);
                 Ok(Ir::And(Box::new(first), Box::new(self.mark_expr(second, right))))
             }
-            Expr::Assign(of) => {
-                Err(self.mismatch(&Ty::Bool, &Ty::unit(), start(&of.left)).help("write `==` to compare"))
+            Expr::Assign(callee) => {
+                Err(self.mismatch(&Ty::Bool, &Ty::unit(), start(&callee.left)).help("write `==` to compare"))
             }
-            of => self.value(of, &Ty::Bool),
+            callee => self.value(callee, &Ty::Bool),
         }
     }
 
@@ -281,7 +281,7 @@ impl Checker<'_> {
                     "`if` may be missing an `else` clause: expected `{}`, found `()`",
                     self.show(&want)
                 );
-                return Err(Diagnostic::reading(test.if_token.span, what)
+                return Err(Diagnostic::compile_error(test.if_token.span, what)
                     .help("add `else { … }`, or write the value for the other case below it"));
             }
             let then = self.block(&test.then_branch, Some(&Ty::unit()))?;
@@ -315,21 +315,21 @@ impl Checker<'_> {
             return Ok((b.ty, a.ir, b.ir));
         }
         if self.widens(&a.ty, &b.ty) {
-            let first = self.fit(a, &b.ty, at)?;
+            let first = self.coerce(a, &b.ty, at)?;
             return Ok((b.ty, first, b.ir));
         }
         let ty = a.ty.clone();
-        let other = self.fit(b, &ty, at)?;
+        let other = self.coerce(b, &ty, at)?;
         Ok((ty, a.ir, other))
     }
 
-    pub(super) fn match_arms(&mut self, of: &syn::ExprMatch, want: Option<&Ty>) -> Result<Typed, Diagnostic> {
-        let at = SourcePos::from(of.match_token.span);
-        let placed = self.scrutinee(&of.expr, None)?;
-        self.inferred(&placed.ty, start(&of.expr))?;
+    pub(super) fn match_arms(&mut self, expr: &syn::ExprMatch, want: Option<&Ty>) -> Result<Typed, Diagnostic> {
+        let at = SourcePos::from(expr.match_token.span);
+        let placed = self.scrutinee(&expr.expr, None)?;
+        self.inferred(&placed.ty, start(&expr.expr))?;
         let mut arms: Vec<Arm> = Vec::new();
         let mut ty = Ty::Never;
-        for arm in &of.arms {
+        for arm in &expr.arms {
             let names = self.names.len();
             let pat = self.pattern(&arm.pat, &placed.ty)?;
             let guard = match &arm.guard {
@@ -341,7 +341,7 @@ impl Checker<'_> {
             if self.widens(&ty, &body.ty) {
                 for earlier in &mut arms {
                     let ir = std::mem::replace(&mut earlier.body, Ir::List(Vec::new()));
-                    earlier.body = self.fit(Typed { ir, ty: ty.clone() }, &body.ty, start(&arm.body))?;
+                    earlier.body = self.coerce(Typed { ir, ty: ty.clone() }, &body.ty, start(&arm.body))?;
                 }
                 ty = body.ty.clone();
             }
@@ -352,7 +352,7 @@ impl Checker<'_> {
                 match want.filter(|want| !matches!(self.look(want), Ty::Var(_))) {
                     Some(want) => {
                         ty = want.clone();
-                        self.fit(body, &ty.clone(), start(&arm.body))?
+                        self.coerce(body, &ty.clone(), start(&arm.body))?
                     }
                     None => {
                         ty = body.ty;
@@ -360,14 +360,14 @@ impl Checker<'_> {
                     }
                 }
             } else {
-                self.fit(body, &ty.clone(), start(&arm.body))?
+                self.coerce(body, &ty.clone(), start(&arm.body))?
             };
             arms.push(Arm { pat, guard, body: body_ir });
         }
         let sure: Vec<Pat> =
             arms.iter().filter(|arm| arm.guard.is_none()).map(|arm| arm.pat.clone()).collect();
         if let Some(missing) = self.uncovered(&sure, &placed.ty) {
-            let fault = Diagnostic::reading(at, format!("non-exhaustive patterns: `{missing}` not covered"));
+            let fault = Diagnostic::compile_error(at, format!("non-exhaustive patterns: `{missing}` not covered"));
             let help = match (sure.len() < arms.len(), missing.as_str()) {
                 (true, _) => {
                     "an arm with `if` may not match: add `_ => …` for the remaining cases".to_owned()
@@ -377,27 +377,27 @@ impl Checker<'_> {
             };
             return Err(fault.help(help));
         }
-        let arms = arms.into_iter().zip(&of.arms).map(|(arm, written)| self.mark_arm(arm, written)).collect();
+        let arms = arms.into_iter().zip(&expr.arms).map(|(arm, written)| self.mark_arm(arm, written)).collect();
         Ok(Typed { ir: Ir::Match(placed.at, arms, at), ty })
     }
 
-    pub(super) fn give_back(&mut self, of: &syn::ExprReturn) -> Result<Typed, Diagnostic> {
+    pub(super) fn return_expr(&mut self, expr: &syn::ExprReturn) -> Result<Typed, Diagnostic> {
         let gives = self.closures.last().map_or(&self.gives, |closure| &closure.gives).clone();
-        let value = match &of.expr {
+        let value = match &expr.expr {
             Some(value) => self.value(value, &gives)?,
             None => {
                 let nothing = Typed { ir: Ir::List(Vec::new()), ty: Ty::unit() };
-                self.fit(nothing, &gives, of.return_token.span.into())?
+                self.coerce(nothing, &gives, expr.return_token.span.into())?
             }
         };
         Ok(Typed { ir: Ir::Return(Box::new(value)), ty: Ty::Never })
     }
 
     /// Checks the `?` operator and lowers it to a `match`.
-    pub(super) fn question(&mut self, of: &syn::ExprTry) -> Result<Typed, Diagnostic> {
-        let at = SourcePos::from(of.question_token.span);
-        let value = self.expr(&of.expr, None)?;
-        let ty = self.known(&value.ty, start(&of.expr))?;
+    pub(super) fn try_expr(&mut self, expr: &syn::ExprTry) -> Result<Typed, Diagnostic> {
+        let at = SourcePos::from(expr.question_token.span);
+        let value = self.expr(&expr.expr, None)?;
+        let ty = self.known(&value.ty, start(&expr.expr))?;
         let gives = self.closures.last().map_or(&self.gives, |closure| &closure.gives).clone();
         let is_open = matches!(self.look(&gives), Ty::Var(_));
         if let (Ty::Named(name, args), true) = (&ty, is_open && (ty.is("Option") || ty.is("Result"))) {
@@ -409,7 +409,7 @@ impl Checker<'_> {
         let is_right = match (&ty, &wanted) {
             (Ty::Named(a, _), Ty::Named(b, _)) if a == b && &**a == "Option" => true,
             (Ty::Named(a, from), Ty::Named(b, to)) if a == b && &**a == "Result" => {
-                self.raise(&from[1], &to[1], is_open, at)
+                self.check_error_conversion(&from[1], &to[1], is_open, at)
             }
             _ => false,
         };
@@ -419,7 +419,7 @@ impl Checker<'_> {
                 self.show(&ty),
                 self.show(&wanted)
             );
-            return Err(Diagnostic::reading(at, what).help("use `match`, or `let … else { … }`"));
+            return Err(Diagnostic::compile_error(at, what).help("use `match`, or `let … else { … }`"));
         };
         let good = u16::from(&**name == "Option");
         let slot = self.temp(&args[0]);
@@ -437,7 +437,7 @@ impl Checker<'_> {
             Arm {
                 pat: Pat::Bind(error, Binding::Move, None),
                 guard: None,
-                body: Ir::Return(Box::new(self.raised(Ir::Move(PlaceExpr::Slot(error), at), &ty, &wanted, at))),
+                body: Ir::Return(Box::new(self.converted_error(Ir::Move(PlaceExpr::Slot(error), at), &ty, &wanted, at))),
             },
         ];
         Ok(Typed { ir: Ir::Match(value, arms, at), ty: args[0].clone() })
@@ -466,15 +466,15 @@ fn pattern_of(is: &Ir) -> &Pat {
 
 /// Returns whether the temporaries of a `let` are certainly dropped at the end of the statement, rather than
 /// having their lifetimes extended.
-fn is_used_up(local: &syn::Local) -> bool {
+fn drops_temporaries(local: &syn::Local) -> bool {
     let syn::Pat::Ident(syn::PatIdent { by_ref: None, subpat: None, .. }) = pattern_alone(&local.pat) else {
         return false;
     };
     let Some(syn::LocalInit { expr, diverge: None, .. }) = &local.init else { return false };
-    match bare(expr) {
+    match strip_parens(expr) {
         Expr::MethodCall(_) | Expr::Try(_) => true,
         // A constructor call such as `Some(&list())` also extends the temporary's lifetime.
-        Expr::Call(call) => match bare(&call.func) {
+        Expr::Call(call) => match strip_parens(&call.func) {
             Expr::Path(path) => path.path.segments.last().is_some_and(|it| {
                 it.ident.to_string().starts_with(|letter: char| letter.is_ascii_lowercase())
             }),

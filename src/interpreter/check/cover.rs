@@ -24,8 +24,8 @@ enum Constructor {
 impl Checker<'_> {
     /// Returns an example of an unmatched value in pattern syntax, or `None` if the patterns are exhaustive.
     pub(super) fn uncovered(&self, pats: &[Pat], ty: &Ty) -> Option<String> {
-        let rows: Vec<Vec<Pat>> = pats.iter().map(|pat| vec![plain(pat)]).collect();
-        let missing = self.missing(&rows, &[self.infer.full(ty)])?;
+        let rows: Vec<Vec<Pat>> = pats.iter().map(|pat| vec![without_bindings(pat)]).collect();
+        let missing = self.missing(&rows, &[self.infer.resolve_deep(ty)])?;
         missing.into_iter().next()
     }
 
@@ -38,18 +38,18 @@ impl Checker<'_> {
         if rows.is_empty() && self.is_uninhabited(ty, 2) {
             return None;
         }
-        let rows = spread(rows);
+        let rows = expand_or_patterns(rows);
         if rows.iter().all(|row| matches!(row[0], Pat::Any)) {
             let others: Vec<Vec<Pat>> = rows.iter().map(|row| row[1..].to_vec()).collect();
             let mut missing = self.missing(&others, rest)?;
             missing.insert(0, "_".to_owned());
             return Some(missing);
         }
-        let ty = self.infer.done(ty);
+        let ty = self.infer.resolve_final(ty);
         for head in self.heads(&ty, &rows) {
             let parts = self.parts_of(&head, &ty);
             let narrowed: Vec<Vec<Pat>> =
-                rows.iter().filter_map(|row| narrow(row, &head, parts.len())).collect();
+                rows.iter().filter_map(|row| specialise(row, &head, parts.len())).collect();
             let columns: Vec<Ty> = parts.iter().chain(rest).cloned().collect();
             if let Some(mut missing) = self.missing(&narrowed, &columns) {
                 let others = missing.split_off(parts.len());
@@ -94,9 +94,9 @@ impl Checker<'_> {
             },
             Ty::Array(_, length) => {
                 // Elements that no pattern names are interchangeable, so one represents them all.
-                let (front, back) = rows.iter().fold((0, 0), |most, row| match &row[0] {
-                    Pat::List(front, _, back) => (front.len().max(most.0), back.len().max(most.1)),
-                    _ => most,
+                let (front, back) = rows.iter().fold((0, 0), |max, row| match &row[0] {
+                    Pat::List(front, _, back) => (front.len().max(max.0), back.len().max(max.1)),
+                    _ => max,
                 });
                 vec![Constructor::List((*length).min(front + back + 1), false)]
             }
@@ -183,15 +183,15 @@ fn spans(rows: &[Vec<Pat>], min: i128, max: i128) -> Vec<Constructor> {
 }
 
 /// Returns the pattern with its bindings removed.
-fn plain(pat: &Pat) -> Pat {
-    let each = |parts: &[(u16, Pat)]| parts.iter().map(|(place, pat)| (*place, plain(pat))).collect();
+fn without_bindings(pat: &Pat) -> Pat {
+    let each = |parts: &[(u16, Pat)]| parts.iter().map(|(place, pat)| (*place, without_bindings(pat))).collect();
     match pat {
         Pat::Any | Pat::Bind(_, _, None) => Pat::Any,
-        Pat::Bind(_, _, Some(inner)) => plain(inner),
+        Pat::Bind(_, _, Some(inner)) => without_bindings(inner),
         Pat::Value(_) | Pat::Range(..) => pat.clone(),
         Pat::Parts(parts) => Pat::Parts(each(parts)),
         Pat::Variant(tag, parts) => Pat::Variant(*tag, each(parts)),
-        Pat::Deref(inner) => Pat::Deref(Box::new(plain(inner))),
+        Pat::Deref(inner) => Pat::Deref(Box::new(without_bindings(inner))),
         Pat::Either(cases) => Pat::Either(cases.iter().map(plain).collect()),
         Pat::List(front, between, back) => Pat::List(
             front.iter().map(plain).collect(),
@@ -202,7 +202,7 @@ fn plain(pat: &Pat) -> Pat {
 }
 
 /// Expands each or-pattern (`a | b`) in the first column into one row per alternative.
-fn spread(rows: &[Vec<Pat>]) -> Vec<Vec<Pat>> {
+fn expand_or_patterns(rows: &[Vec<Pat>]) -> Vec<Vec<Pat>> {
     let mut all = Vec::new();
     for row in rows {
         match &row[0] {
@@ -212,7 +212,7 @@ fn spread(rows: &[Vec<Pat>]) -> Vec<Vec<Pat>> {
                     row[0] = case.clone();
                     row
                 });
-                all.extend(spread(&each.collect::<Vec<_>>()));
+                all.extend(expand_or_patterns(&each.collect::<Vec<_>>()));
             }
             _ => all.push(row.clone()),
         }
@@ -230,7 +230,7 @@ fn bounds(pat: &Pat, min: i128, max: i128) -> (i128, i128) {
 
 /// Specialises a pattern row for the constructor `head`, expanding its fields into columns. Returns `None` if
 /// the row cannot match that constructor.
-fn narrow(row: &[Pat], head: &Constructor, width: usize) -> Option<Vec<Pat>> {
+fn specialise(row: &[Pat], head: &Constructor, width: usize) -> Option<Vec<Pat>> {
     let fill = |parts: &[(u16, Pat)]| {
         let mut columns = vec![Pat::Any; width];
         for (place, pat) in parts {
@@ -253,13 +253,13 @@ fn narrow(row: &[Pat], head: &Constructor, width: usize) -> Option<Vec<Pat>> {
         (Pat::Parts(parts), Constructor::Variant(_)) => fill(parts),
         (Pat::Deref(inner), Constructor::Variant(_)) => vec![(**inner).clone()],
         (Pat::List(front, between, back), Constructor::List(length, _)) => {
-            let least = front.len() + back.len();
-            if *length < least
-                || between.is_none() && (*length > least || matches!(head, Constructor::List(_, true)))
+            let min = front.len() + back.len();
+            if *length < min
+                || between.is_none() && (*length > min || matches!(head, Constructor::List(_, true)))
             {
                 return None;
             }
-            let middle = std::iter::repeat_n(Pat::Any, length - least);
+            let middle = std::iter::repeat_n(Pat::Any, length - min);
             front.iter().cloned().chain(middle).chain(back.iter().cloned()).collect()
         }
         _ => return None,

@@ -3,7 +3,7 @@
 use syn::Expr;
 
 use super::place::{Owner, TypedPlace};
-use super::{Checker, Typed, bare, start, words};
+use super::{Checker, Typed, strip_parens, start, describe_place};
 use crate::builtin::{BOUNDS, CHAR, FLOAT, FLOAT32};
 use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::ir::{PlaceExpr, Ir, BorrowKind};
@@ -13,27 +13,27 @@ use crate::value::Value;
 
 /// Maximum expression nesting depth, including `else if` chains. It keeps the checker from overflowing the
 /// host's stack.
-const DEPTH: usize = 400;
+const MAX_EXPR_DEPTH: usize = 400;
 
 /// Returns the target of an assignment expression as text, for the hint shown when an assignment is used as a
 /// value.
-fn assigned(of: &Expr) -> Option<String> {
+fn assigned(callee: &Expr) -> Option<String> {
     use syn::BinOp::{AddAssign, DivAssign, MulAssign, RemAssign, SubAssign};
-    match bare(of) {
-        Expr::Assign(of) => Some(words(&of.left)),
-        Expr::Binary(of)
-            if matches!(of.op, AddAssign(_) | SubAssign(_) | MulAssign(_) | DivAssign(_) | RemAssign(_)) =>
+    match strip_parens(callee) {
+        Expr::Assign(callee) => Some(describe_place(&callee.left)),
+        Expr::Binary(callee)
+            if matches!(callee.op, AddAssign(_) | SubAssign(_) | MulAssign(_) | DivAssign(_) | RemAssign(_)) =>
         {
-            Some(words(&of.left))
+            Some(describe_place(&callee.left))
         }
         _ => None,
     }
 }
 
 /// Returns whether an expression always evaluates all of its subexpressions.
-fn is_strict(of: &Expr) -> bool {
+fn is_strict(callee: &Expr) -> bool {
     matches!(
-        of,
+        callee,
         Expr::Array(_)
             | Expr::Assign(_)
             | Expr::Call(_)
@@ -47,8 +47,8 @@ fn is_strict(of: &Expr) -> bool {
 
 /// Rejects a destructuring pattern on the left of `=`. Flat tuples are supported, and handled by the caller.
 fn refuse_destructuring(left: &Expr) -> Result<(), Diagnostic> {
-    let is_pattern = match bare(left) {
-        Expr::Call(call) => !words(&call.func).starts_with(|letter: char| letter.is_ascii_lowercase()),
+    let is_pattern = match strip_parens(left) {
+        Expr::Call(call) => !describe_place(&call.func).starts_with(|letter: char| letter.is_ascii_lowercase()),
         left => matches!(left, Expr::Tuple(_) | Expr::Array(_) | Expr::Struct(_) | Expr::Range(_)),
     };
     if is_pattern {
@@ -64,28 +64,28 @@ fn refuse_destructuring(left: &Expr) -> Result<(), Diagnostic> {
 
 impl Checker<'_> {
     /// Checks an expression and coerces it to the type `ty`.
-    pub(super) fn value(&mut self, of: &Expr, ty: &Ty) -> Result<Ir, Diagnostic> {
-        if let (Ty::Named(name, _), Expr::Range(range)) = (ty, bare(of))
+    pub(super) fn value(&mut self, callee: &Expr, ty: &Ty) -> Result<Ir, Diagnostic> {
+        if let (Ty::Named(name, _), Expr::Range(range)) = (ty, strip_parens(callee))
             && &**name == "Stretch"
         {
-            return self.stretch(range);
+            return self.slice_bounds(range);
         }
         if ty.is("Stretch") {
-            let (range, index) = (self.expr(of, None)?, Ty::Int(Int::Usize));
+            let (range, index) = (self.expr(callee, None)?, Ty::Int(Int::Usize));
             let kind = ["RangeInclusive", "RangeFrom"].into_iter().find(|kind| self.look(&range.ty).is(kind));
             let ty = Ty::named(kind.unwrap_or("Range"), [index]);
-            let range = Typed { ir: self.fit(range, &ty, start(of))?, ty };
-            return Ok(self.bounds(range, kind == Some("RangeInclusive"), start(of)));
+            let range = Typed { ir: self.coerce(range, &ty, start(callee))?, ty };
+            return Ok(self.bounds(range, kind == Some("RangeInclusive"), start(callee)));
         }
         if let Ty::Named(name, key) = ty
             && &**name == BOUNDS
         {
-            return self.key_bounds(of, &key[0]);
+            return self.key_bounds(callee, &key[0]);
         }
-        let value = self.expr(of, Some(ty).filter(|ty| !ty.is("Copies")))?;
-        let fitted = self.fit(value, ty, start(of));
-        self.infer.check_size(None, || start(of))?;
-        fitted.map_err(|fault| match assigned(of) {
+        let value = self.expr(callee, Some(ty).filter(|ty| !ty.is("Copies")))?;
+        let fitted = self.coerce(value, ty, start(callee));
+        self.infer.check_size(None, || start(callee))?;
+        fitted.map_err(|fault| match assigned(callee) {
             Some(to) => fault
                 .help(format!("this changes `{to}` and returns nothing: write `{to}` on its own after it")),
             None => fault,
@@ -93,20 +93,20 @@ impl Checker<'_> {
     }
 
     /// Checks an expression and infers its type. `want` is the expected type, if known.
-    pub(super) fn expr(&mut self, of: &Expr, want: Option<&Ty>) -> Result<Typed, Diagnostic> {
-        if self.depth == DEPTH {
-            let what = format!("expressions are nested more than {DEPTH} levels deep");
-            return Err(Diagnostic::reading(start(of), what)
+    pub(super) fn expr(&mut self, callee: &Expr, want: Option<&Ty>) -> Result<Typed, Diagnostic> {
+        if self.depth == MAX_EXPR_DEPTH {
+            let what = format!("expressions are nested more than {MAX_EXPR_DEPTH} levels deep");
+            return Err(Diagnostic::compile_error(start(callee), what)
                 .help("use `match`, or give parts of it names with `let`"));
         }
         self.depth += 1;
         let diverged = self.diverges;
-        let typed = self.expr_of_any_size(of, want);
+        let typed = self.expr_of_any_size(callee, want);
         self.diverges = diverged
-            || self.diverges && is_strict(of)
+            || self.diverges && is_strict(callee)
             || typed.as_ref().is_ok_and(|typed| typed.ty == Ty::Never);
         self.depth -= 1;
-        let typed = self.within_size(typed, |typed| &typed.ty, of);
+        let typed = self.within_size(typed, |typed| &typed.ty, callee);
         self.recover(typed, want)
     }
 
@@ -116,14 +116,14 @@ impl Checker<'_> {
         &mut self,
         done: Result<T, Diagnostic>,
         ty: fn(&T) -> &Ty,
-        of: &Expr,
+        callee: &Expr,
     ) -> Result<T, Diagnostic> {
-        self.infer.check_size(done.as_ref().ok().map(ty), || start(of))?;
+        self.infer.check_size(done.as_ref().ok().map(ty), || start(callee))?;
         done
     }
 
-    fn expr_of_any_size(&mut self, of: &Expr, want: Option<&Ty>) -> Result<Typed, Diagnostic> {
-        match of {
+    fn expr_of_any_size(&mut self, callee: &Expr, want: Option<&Ty>) -> Result<Typed, Diagnostic> {
+        match callee {
             Expr::Lit(lit) => self.literal(&lit.lit, false, want),
             Expr::Paren(inner) => self.expr(&inner.expr, want),
             Expr::Group(inner) => self.expr(&inner.expr, want),
@@ -131,14 +131,14 @@ impl Checker<'_> {
                 let is_variable =
                     path.path.get_ident().is_some_and(|it| self.variable(&it.to_string()).is_some());
                 if is_variable {
-                    let placed = self.place(of)?;
-                    return self.take(placed, of);
+                    let placed = self.place(callee)?;
+                    return self.take(placed, callee);
                 }
                 self.path_value(path, want)
             }
             Expr::Field(_) | Expr::Index(_) | Expr::Unary(syn::ExprUnary { op: syn::UnOp::Deref(_), .. }) => {
-                let placed = self.place(of)?;
-                self.take(placed, of)
+                let placed = self.place(callee)?;
+                self.take(placed, callee)
             }
             Expr::Unary(unary) => self.unary(unary, want),
             Expr::Binary(binary) => self.binary(binary, want),
@@ -166,8 +166,8 @@ impl Checker<'_> {
                 let item = self.wanted_item(want);
                 let value = self.value(&repeat.expr, &item)?;
                 let length = self.declared.length(&repeat.len)?;
-                if length > 1 && !self.has(&item, "Copy") && !matches!(bare(&repeat.expr), Expr::Path(_)) {
-                    let fault = Diagnostic::reading(
+                if length > 1 && !self.has(&item, "Copy") && !matches!(strip_parens(&repeat.expr), Expr::Path(_)) {
+                    let fault = Diagnostic::compile_error(
                         start(&repeat.expr),
                         "only a value that is `Copy` can be repeated in an array",
                     );
@@ -175,7 +175,7 @@ impl Checker<'_> {
                 }
 
                 let count = Ir::Const(Value::Int(length as i128));
-                let ir = Ir::Repeat(Box::new(value), Box::new(count), start(of));
+                let ir = Ir::Repeat(Box::new(value), Box::new(count), start(callee));
                 Ok(Typed { ir, ty: Ty::Array(Box::new(item), length) })
             }
             Expr::Struct(make) => self.make_struct(make, want),
@@ -184,23 +184,23 @@ impl Checker<'_> {
             Expr::If(test) => self.if_else(test, want),
             Expr::Match(test) => self.match_arms(test, want),
             Expr::Block(block) => self.labelled_block(block, want),
-            Expr::Loop(of) => self.endless(of, want),
-            Expr::While(of) => self.while_loop(of),
-            Expr::ForLoop(of) => self.for_loop(of),
+            Expr::Loop(callee) => self.loop_expr(callee, want),
+            Expr::While(callee) => self.while_loop(callee),
+            Expr::ForLoop(callee) => self.for_loop(callee),
             Expr::Closure(closure) => self.closure(closure, want),
-            Expr::Return(of) => self.give_back(of),
-            Expr::Break(of) => self.leave(of),
-            Expr::Continue(of) => self.again(of),
-            Expr::Try(of) => self.question(of),
-            Expr::Macro(of) => self.macro_call(&of.mac, want),
-            Expr::Let(of) => Err(Diagnostic::reading(
-                of.let_token.span,
+            Expr::Return(callee) => self.return_expr(callee),
+            Expr::Break(callee) => self.break_expr(callee),
+            Expr::Continue(callee) => self.continue_expr(callee),
+            Expr::Try(callee) => self.try_expr(callee),
+            Expr::Macro(callee) => self.macro_call(&callee.mac, want),
+            Expr::Let(callee) => Err(Diagnostic::compile_error(
+                callee.let_token.span,
                 "`let` is only supported as a statement and in the condition of `if` and `while`",
             )),
-            Expr::Unsafe(of) => Err(unknown(of.unsafe_token.span, "unsafe")),
-            Expr::Async(of) => Err(unknown(of.async_token.span, "async")),
-            Expr::Await(of) => Err(unknown(of.await_token.span, "await")),
-            other => Err(Diagnostic::reading(start(other), "this expression isn't supported here")),
+            Expr::Unsafe(callee) => Err(unknown(callee.unsafe_token.span, "unsafe")),
+            Expr::Async(callee) => Err(unknown(callee.async_token.span, "async")),
+            Expr::Await(callee) => Err(unknown(callee.await_token.span, "await")),
+            other => Err(Diagnostic::compile_error(start(other), "this expression isn't supported here")),
         }
     }
 
@@ -231,7 +231,7 @@ impl Checker<'_> {
                     &help,
                 ));
             }
-            self.fit(value, ty, start(item))
+            self.coerce(value, ty, start(item))
         };
         let items = items.map(check).collect::<Result<Vec<_>, _>>()?;
         let constant = |item: &Ir| if let Ir::Const(value) = item { Some(value.clone()) } else { None };
@@ -249,7 +249,7 @@ impl Checker<'_> {
             let size = size
                 .ok()
                 .filter(|size| size.is_finite())
-                .ok_or_else(|| Diagnostic::reading(lit.span(), format!("literal out of range for `{ty}`")))?;
+                .ok_or_else(|| Diagnostic::compile_error(lit.span(), format!("literal out of range for `{ty}`")))?;
             Ok(Typed { ir: Ir::Const(Value::Float(if is_negative { -size } else { size })), ty })
         };
         match lit {
@@ -257,7 +257,7 @@ impl Checker<'_> {
             syn::Lit::Float(lit) if matches!(lit.suffix(), "" | "f32" | "f64") => float(lit.base10_digits()),
             syn::Lit::Int(lit) => {
                 let value: i128 =
-                    lit.base10_parse().map_err(|bad| Diagnostic::reading(lit.span(), bad.to_string()))?;
+                    lit.base10_parse().map_err(|bad| Diagnostic::compile_error(lit.span(), bad.to_string()))?;
                 let value = if is_negative { -value } else { value };
                 let ty = match lit.suffix() {
                     "" => self.infer.number(),
@@ -268,7 +268,7 @@ impl Checker<'_> {
             }
             syn::Lit::Bool(lit) => Ok(Typed { ir: Ir::Const(Value::Bool(lit.value)), ty: Ty::Bool }),
             syn::Lit::Str(lit) => {
-                Ok(Typed { ir: Ir::Const(Value::Str(lit.value().into())), ty: Ty::Str.to(false) })
+                Ok(Typed { ir: Ir::Const(Value::Str(lit.value().into())), ty: Ty::Str.into_ref(false) })
             }
             syn::Lit::Float(lit) => Err(unknown(lit.span(), lit.suffix())),
             syn::Lit::Char(lit) => {
@@ -277,12 +277,12 @@ impl Checker<'_> {
             syn::Lit::Byte(lit) => {
                 Ok(Typed { ir: Ir::Const(Value::Int(lit.value().into())), ty: Ty::Int(Int::U8) })
             }
-            other => Err(Diagnostic::reading(other.span(), "this value isn't supported here")),
+            other => Err(Diagnostic::compile_error(other.span(), "this value isn't supported here")),
         }
     }
 
     fn unary(&mut self, unary: &syn::ExprUnary, want: Option<&Ty>) -> Result<Typed, Diagnostic> {
-        if let (syn::UnOp::Neg(_), Expr::Lit(lit)) = (&unary.op, bare(&unary.expr))
+        if let (syn::UnOp::Neg(_), Expr::Lit(lit)) = (&unary.op, strip_parens(&unary.expr))
             && matches!(lit.lit, syn::Lit::Int(_) | syn::Lit::Float(_))
         {
             let value = self.literal(&lit.lit, true, want)?;
@@ -310,26 +310,26 @@ impl Checker<'_> {
             op => {
                 let sign = if matches!(op, syn::UnOp::Not(_)) { "!" } else { "-" };
                 let what = format!("cannot apply unary operator `{sign}` to type `{}`", self.show(&ty));
-                Err(Diagnostic::reading(start(&Expr::Unary(unary.clone())), what))
+                Err(Diagnostic::compile_error(start(&Expr::Unary(unary.clone())), what))
             }
         }
     }
 
     /// Checks an operator's operand, automatically dereferencing a reference to a number or `bool`.
-    pub(super) fn operand(&mut self, of: &Expr, want: Option<&Ty>) -> Result<Typed, Diagnostic> {
-        let value = self.expr(of, want)?;
+    pub(super) fn operand(&mut self, callee: &Expr, want: Option<&Ty>) -> Result<Typed, Diagnostic> {
+        let value = self.expr(callee, want)?;
         if let Ty::Ref(_, to) = self.look(&value.ty)
             && (self.infer.is_number(&to) || self.look(&to) == Ty::Bool || self.look(&to).is_float())
         {
-            let placed = self.put(value);
-            let inner = self.follow(placed).expect("it is a reference");
-            return Ok(Typed { ir: Ir::Copy(inner.at, start(of)), ty: inner.ty });
+            let placed = self.materialise(value);
+            let inner = self.deref_place(placed).expect("it is a reference");
+            return Ok(Typed { ir: Ir::Copy(inner.at, start(callee)), ty: inner.ty });
         }
         Ok(value)
     }
 
     fn assign(&mut self, assign: &syn::ExprAssign) -> Result<Typed, Diagnostic> {
-        if let Expr::Infer(_) = bare(&assign.left) {
+        if let Expr::Infer(_) = strip_parens(&assign.left) {
             let mut value = self.expr(&assign.right, None)?;
             if let Ir::Move(place, at) = value.ir {
                 value.ir = Ir::Borrow(place, BorrowKind::Shared, at);
@@ -339,27 +339,27 @@ impl Checker<'_> {
                 ty: Ty::unit(),
             });
         }
-        if let Expr::Tuple(places) = bare(&assign.left) {
+        if let Expr::Tuple(places) = strip_parens(&assign.left) {
             return self.assign_parts(places, &assign.right);
         }
         refuse_destructuring(&assign.left)?;
         let placed = self.place(&assign.left)?;
         if placed.owner == Owner::Nobody {
-            let fault = Diagnostic::reading(start(&assign.left), "invalid left-hand side of assignment");
+            let fault = Diagnostic::compile_error(start(&assign.left), "invalid left-hand side of assignment");
             return Err(fault.help("put a variable or a field before `=`; `==` compares"));
         }
         let value = self.expr(&assign.right, Some(&placed.ty))?;
         let found = value.ty.clone();
         let value = self
-            .fit(value, &placed.ty, start(&assign.right))
-            .map_err(|fault| self.through_reference(fault, assign, &placed.ty, &found))?;
-        self.may_change(&placed, &assign.left, "assign to")?;
+            .coerce(value, &placed.ty, start(&assign.right))
+            .map_err(|fault| self.suggest_deref_assign(fault, assign, &placed.ty, &found))?;
+        self.check_mutable(&placed, &assign.left, "assign to")?;
         let at = start(&assign.left);
         Ok(Typed { ir: Ir::Set(placed.at, Box::new(value), at), ty: Ty::unit() })
     }
 
     /// Adds a hint to a type error if `a = b` was probably meant as `*a = *b`.
-    fn through_reference(
+    fn suggest_deref_assign(
         &self,
         fault: Diagnostic,
         assign: &syn::ExprAssign,
@@ -367,9 +367,9 @@ impl Checker<'_> {
         found: &Ty,
     ) -> Diagnostic {
         let (Ty::Ref(true, to), found) = (self.look(to), self.look(found)) else { return fault };
-        let (a, b) = (words(&assign.left), words(&assign.right));
+        let (a, b) = (describe_place(&assign.left), describe_place(&assign.right));
         let same = |found: &Ty| {
-            let (to, found) = (self.infer.full(&to), self.infer.full(found));
+            let (to, found) = (self.infer.resolve_deep(&to), self.infer.resolve_deep(found));
             to == found || self.infer.is_number(&to) && self.infer.is_open_number(&found)
         };
         match &found {
@@ -399,7 +399,7 @@ impl Checker<'_> {
         let slot = self.temp(&ty);
         let mut steps = vec![Ir::Set(PlaceExpr::Slot(slot), Box::new(value), SourcePos::default())];
         for (part, (placed, place)) in placed.into_iter().zip(&places.elems).enumerate() {
-            self.may_change(&placed, place, "assign to")?;
+            self.check_mutable(&placed, place, "assign to")?;
             let from = PlaceExpr::Part(Box::new(PlaceExpr::Slot(slot)), part as u16);
             steps.push(Ir::Set(placed.at, Box::new(Ir::Move(from, start(place))), start(place)));
         }
@@ -417,35 +417,35 @@ impl Checker<'_> {
             _ => None,
         };
         let is_value = matches!(
-            bare(&reference.expr),
+            strip_parens(&reference.expr),
             Expr::Closure(_) | Expr::Array(_) | Expr::Macro(_) | Expr::Call(_)
         );
-        let placed = if let (Expr::Range(_), Some(Ty::Named(name, of))) = (bare(&reference.expr), &inner)
+        let placed = if let (Expr::Range(_), Some(Ty::Named(name, of))) = (strip_parens(&reference.expr), &inner)
             && &**name == "Iter"
         {
             // A range is an iterator itself.
             let value = self.expr(&reference.expr, None)?;
-            let ir = self.each(value, &of[0], at)?;
-            self.put(Typed { ir, ty: Ty::named("Iter", [of[0].clone()]) })
+            let ir = self.coerce_to_iterator(value, &of[0], at)?;
+            self.materialise(Typed { ir, ty: Ty::named("Iter", [of[0].clone()]) })
         } else if is_value {
             let value = self.expr(&reference.expr, inner.as_ref())?;
-            self.put(value)
+            self.materialise(value)
         } else {
             self.place(&reference.expr)?
         };
         if is_mutable {
-            self.may_change(&placed, &reference.expr, "borrow")?;
+            self.check_mutable(&placed, &reference.expr, "borrow")?;
             // Each `&mut` borrow of a constant gets a fresh copy.
             if let PlaceExpr::Static(slot) = placed.at {
                 let value = Ir::Const(self.made.statics[usize::from(slot)].clone());
                 let at_temp = PlaceExpr::Temp(self.temp(&placed.ty), Box::new(value));
-                return Ok(Typed { ir: Ir::Borrow(at_temp, BorrowKind::Mutable, at), ty: placed.ty.to(true) });
+                return Ok(Typed { ir: Ir::Borrow(at_temp, BorrowKind::Mutable, at), ty: placed.ty.into_ref(true) });
             }
         }
         let lent =
             if self.look(&placed.ty) == Ty::Str && !is_mutable { BorrowKind::Text } else { BorrowKind::of(is_mutable) };
         let place = if is_mutable { placed.at } else { self.promoted(placed.at) };
-        Ok(Typed { ir: Ir::Borrow(place, lent, at), ty: placed.ty.to(is_mutable) })
+        Ok(Typed { ir: Ir::Borrow(place, lent, at), ty: placed.ty.into_ref(is_mutable) })
     }
 
     fn range(&mut self, range: &syn::ExprRange) -> Result<Typed, Diagnostic> {
@@ -456,7 +456,7 @@ impl Checker<'_> {
             (Some(_), None, _) => "RangeFrom",
             _ => {
                 let fault =
-                    Diagnostic::reading(at, "a range without a start is only supported in `[…]` here");
+                    Diagnostic::compile_error(at, "a range without a start is only supported in `[…]` here");
                 return Err(fault.help("write where it starts"));
             }
         };

@@ -8,7 +8,7 @@ use crate::types::Ty;
 
 impl Checker<'_> {
     /// Coerces a value to the type `to`, or returns a type mismatch error.
-    pub(super) fn fit(&mut self, value: Typed, to: &Ty, at: SourcePos) -> Result<Ir, Diagnostic> {
+    pub(super) fn coerce(&mut self, value: Typed, to: &Ty, at: SourcePos) -> Result<Ir, Diagnostic> {
         let (from, wanted) = (self.look(&value.ty), self.look(to));
         let is_right = match (&from, &wanted) {
             // The never type coerces to any type.
@@ -17,10 +17,10 @@ impl Checker<'_> {
                 if *asked && !lent {
                     false
                 } else {
-                    return self.fit_reference(value, (a, b), (*asked, to), at);
+                    return self.coerce_reference(value, (a, b), (*asked, to), at);
                 }
             }
-            (_, Ty::Named(name, args)) if &**name == "Each" => return self.each(value, &args[0], at),
+            (_, Ty::Named(name, args)) if &**name == "Each" => return self.coerce_to_iterator(value, &args[0], at),
             (_, Ty::Named(name, args)) if &**name == "Copies" => {
                 return match &args[..] {
                     [item] => self.copies(value, item, at),
@@ -32,14 +32,14 @@ impl Checker<'_> {
             {
                 let is_right = self.infer.unify(&args[0], &items[0]);
                 if is_right {
-                    return self.each(value, &items[0], at);
+                    return self.coerce_to_iterator(value, &items[0], at);
                 }
                 false
             }
             (Ty::Ref(_, closure), Ty::Fn(..)) if matches!(self.look(closure), Ty::Fn(..)) => {
-                let placed = self.put(value);
-                let inner = self.follow(placed).expect("it is a reference");
-                return self.fit(Typed { ir: Ir::Copy(inner.at, at), ty: inner.ty }, to, at);
+                let placed = self.materialise(value);
+                let inner = self.deref_place(placed).expect("it is a reference");
+                return self.coerce(Typed { ir: Ir::Copy(inner.at, at), ty: inner.ty }, to, at);
             }
             _ => self.infer.unify(&from, &wanted),
         };
@@ -48,7 +48,7 @@ impl Checker<'_> {
 
     /// Applies reference coercions, such as `&Vec<T>` to `&[T]`, `&mut T` to `&T`, `&&T` to `&T`, and
     /// `&String` to `&str`.
-    pub(super) fn fit_reference(
+    pub(super) fn coerce_reference(
         &mut self,
         value: Typed,
         (a, b): (&Ty, &Ty),
@@ -70,12 +70,12 @@ impl Checker<'_> {
                     ));
                 }
                 (Ty::Ref(..), _) => {
-                    let placed = self.put(value);
-                    let outer = self.follow(placed).expect("it is a reference");
-                    let inner = self.follow(outer).expect("it is a reference");
+                    let placed = self.materialise(value);
+                    let outer = self.deref_place(placed).expect("it is a reference");
+                    let inner = self.deref_place(outer).expect("it is a reference");
                     a = self.look(&inner.ty);
                     let lent = if a == Ty::Str && !is_mutable { BorrowKind::Text } else { BorrowKind::of(is_mutable) };
-                    value = Typed { ir: Ir::Borrow(inner.at, lent, at), ty: inner.ty.to(is_mutable) };
+                    value = Typed { ir: Ir::Borrow(inner.at, lent, at), ty: inner.ty.into_ref(is_mutable) };
                 }
                 (Ty::Named(name, args), _)
                     if &**name == "Box" && !matches!(&b, Ty::Named(it, _) if it == name) =>
@@ -89,7 +89,7 @@ impl Checker<'_> {
                     let place = match value.ir {
                         Ir::Borrow(place, ..) => place,
                         Ir::Copy(place, _) => PlaceExpr::Deref(Box::new(place)),
-                        _ => PlaceExpr::Deref(Box::new(self.put(value).at)),
+                        _ => PlaceExpr::Deref(Box::new(self.materialise(value).at)),
                     };
                     return Ok(Ir::Borrow(place, BorrowKind::Text, at));
                 }
@@ -131,7 +131,7 @@ impl Checker<'_> {
     /// `if known { &name } else { "nobody" }`.
     pub(super) fn widens(&self, so_far: &Ty, next: &Ty) -> bool {
         let (Ty::Ref(is_mutable, owned), Ty::Ref(false, part)) =
-            (self.infer.full(so_far), self.infer.full(next))
+            (self.infer.resolve_deep(so_far), self.infer.resolve_deep(next))
         else {
             return false;
         };
@@ -144,7 +144,7 @@ impl Checker<'_> {
     pub(super) fn mismatch(&self, expected: &Ty, found: &Ty, at: SourcePos) -> Diagnostic {
         let (a, b) = (self.look(expected), self.look(found));
         let (shown_a, shown_b) = (self.show(&a), self.show(&b));
-        let has = |ty: &Ty, float| self.infer.full(ty).any(&mut |part| part.is(float));
+        let has = |ty: &Ty, float| self.infer.resolve_deep(ty).any(&mut |part| part.is(float));
         // `rustc` may infer `f32` for a literal from a later use.
         if has(&a, FLOAT32) && has(&b, FLOAT) || has(&a, FLOAT) && has(&b, FLOAT32) {
             return Diagnostic::unsupported(
@@ -198,7 +198,7 @@ impl Checker<'_> {
             }
             _ => String::new(),
         };
-        Diagnostic::reading(at, format!("mismatched types: expected `{shown_a}`, found `{shown_b}`"))
+        Diagnostic::compile_error(at, format!("mismatched types: expected `{shown_a}`, found `{shown_b}`"))
             .help(help)
     }
 
@@ -214,7 +214,7 @@ impl Checker<'_> {
     /// Returns whether two types are roughly the same as inferred so far. Mainly used to choose hints in
     /// diagnostics.
     pub(super) fn alike(&self, a: &Ty, b: &Ty) -> bool {
-        let (a, b) = (self.infer.full(a), self.infer.full(b));
+        let (a, b) = (self.infer.resolve_deep(a), self.infer.resolve_deep(b));
         a == b || self.infer.is_number(&a) && self.infer.is_number(&b) || {
             matches!((&a, &b), (Ty::Named(a, _), Ty::Named(b, _)) if a == b)
                 || matches!((&a, &b), (Ty::Slice(_), Ty::Named(name, _)) if &**name == "Vec")

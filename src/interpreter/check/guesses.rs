@@ -88,7 +88,7 @@ impl Checker<'_> {
         if self.made.learnt.is_probing {
             for (input, ty) in closure.inputs.iter().zip(params) {
                 if let syn::Pat::Type(typed) = input {
-                    let written = self.written(&typed.ty)?;
+                    let written = self.resolve_annotation(&typed.ty)?;
                     self.infer.unify(ty, &written);
                 }
             }

@@ -20,13 +20,13 @@ pub(crate) fn is_macro(name: &str) -> bool {
 }
 
 impl Checker<'_> {
-    pub(super) fn macro_call(&mut self, of: &syn::Macro, want: Option<&Ty>) -> Result<Typed, Diagnostic> {
-        let name = of.path.segments.last().map_or_else(String::new, |it| it.ident.to_string());
-        let at = of.path.segments.first().map_or_else(SourcePos::default, |it| it.ident.span().into());
-        let parts = |of: &syn::Macro| {
+    pub(super) fn macro_call(&mut self, invocation: &syn::Macro, want: Option<&Ty>) -> Result<Typed, Diagnostic> {
+        let name = invocation.path.segments.last().map_or_else(String::new, |it| it.ident.to_string());
+        let at = invocation.path.segments.first().map_or_else(SourcePos::default, |it| it.ident.span().into());
+        let parts = |invocation: &syn::Macro| {
             let parse = syn::punctuated::Punctuated::<Expr, syn::Token![,]>::parse_terminated;
             let parts =
-                of.parse_body_with(parse).map_err(|bad| Diagnostic::reading(bad.span(), bad.to_string()))?;
+                invocation.parse_body_with(parse).map_err(|bad| Diagnostic::compile_error(bad.span(), bad.to_string()))?;
             Ok::<Vec<Expr>, Diagnostic>(parts.into_iter().collect())
         };
         let stop = |fault: Diagnostic| Ok(Typed { ir: Ir::Stop(Box::new(fault)), ty: Ty::Never });
@@ -34,26 +34,26 @@ impl Checker<'_> {
         match name.as_str() {
             "todo" | "unimplemented" => stop(unwritten(at)),
             "panic" | "unreachable" => {
-                let parts = parts(of)?;
+                let parts = parts(invocation)?;
                 let before = if name == "panic" { "" } else { "internal error: entered unreachable code" };
                 let ir = match (parts.is_empty(), before) {
-                    (true, "") => Ir::Stop(Box::new(Diagnostic::running(at, "explicit panic"))),
-                    (true, before) => Ir::Stop(Box::new(Diagnostic::running(at, before))),
+                    (true, "") => Ir::Stop(Box::new(Diagnostic::runtime_error(at, "explicit panic"))),
+                    (true, before) => Ir::Stop(Box::new(Diagnostic::runtime_error(at, before))),
                     (false, "") => self.stop_with("", &parts, at)?,
                     (false, before) => self.stop_with(&format!("{before}: "), &parts, at)?,
                 };
                 Ok(Typed { ir, ty: Ty::Never })
             }
             "assert" | "debug_assert" => {
-                let parts = parts(of)?;
+                let parts = parts(invocation)?;
                 let Some(test) = parts.first() else {
-                    return Err(Diagnostic::reading(at, "`assert!` needs a condition"));
+                    return Err(Diagnostic::compile_error(at, "`assert!` needs a condition"));
                 };
                 let test = self.value(test, &Ty::Bool)?;
                 let other = if parts.len() > 1 {
                     self.stop_with("", &parts[1..], at)?
                 } else {
-                    Ir::Stop(Box::new(Diagnostic::running(at, "assertion failed")))
+                    Ir::Stop(Box::new(Diagnostic::runtime_error(at, "assertion failed")))
                 };
                 Ok(Typed {
                     ir: Ir::If(Box::new(test), Box::new(Ir::List(Vec::new())), Box::new(other)),
@@ -61,17 +61,17 @@ impl Checker<'_> {
                 })
             }
             "assert_eq" | "assert_ne" | "debug_assert_eq" | "debug_assert_ne" => {
-                let parts = parts(of)?;
+                let parts = parts(invocation)?;
                 let [left, right, rest @ ..] = parts.as_slice() else {
-                    return Err(Diagnostic::reading(at, format!("`{name}!` needs two values")));
+                    return Err(Diagnostic::compile_error(at, format!("`{name}!` needs two values")));
                 };
                 let (relation, sign) =
                     if name.ends_with("eq") { (Relation::Equal, "==") } else { (Relation::Unequal, "!=") };
-                let sides = self.sides(relation, left, right)?;
+                let sides = self.comparison_operands(relation, left, right)?;
                 // Evaluate both sides once into temporaries, which the failure message reuses.
                 let (mut steps, mut ends, mut types) = (Vec::new(), Vec::new(), Vec::new());
                 for ((ir, ty), side) in sides.into_iter().zip([left, right]) {
-                    self.shown(&ty, true, start(side))?;
+                    self.require_formattable(&ty, true, start(side))?;
                     let slot = self.temp(&ty);
                     steps.push(Ir::Set(PlaceExpr::Slot(slot), Box::new(ir), at));
                     ends.push(Ir::Copy(PlaceExpr::Slot(slot), at));
@@ -98,13 +98,13 @@ impl Checker<'_> {
                 values.extend(ends);
                 known.extend(types);
                 let code = if relation == Relation::Equal { stop_unequal } else { words::stop };
-                let told = self.telling(code, text, Typed { ir: Ir::List(values), ty: Ty::Tuple(known) }, at);
+                let told = self.formatted_panic(code, text, Typed { ir: Ir::List(values), ty: Ty::Tuple(known) }, at);
                 steps.push(Ir::If(Box::new(test), Box::new(Ir::List(Vec::new())), Box::new(told)));
                 Ok(Typed { ir: Ir::Block(steps, Vec::new()), ty: Ty::unit() })
             }
-            "vec" => self.vec(of, want, at),
+            "vec" => self.vec(invocation, want, at),
             "matches" => {
-                let (value, pat, guard) = of
+                let (value, pat, guard) = invocation
                     .parse_body_with(|input: syn::parse::ParseStream<'_>| {
                         let value: Expr = input.parse()?;
                         input.parse::<syn::Token![,]>()?;
@@ -114,7 +114,7 @@ impl Checker<'_> {
                         input.parse::<Option<syn::Token![,]>>()?;
                         Ok((value, pat, guard))
                     })
-                    .map_err(|bad| Diagnostic::reading(bad.span(), bad.to_string()))?;
+                    .map_err(|bad| Diagnostic::compile_error(bad.span(), bad.to_string()))?;
                 let names = self.names.len();
                 let placed = self.scrutinee(&value, None)?;
                 self.inferred(&placed.ty, start(&value))?;
@@ -126,36 +126,36 @@ impl Checker<'_> {
                 self.names.truncate(names);
                 Ok(Typed { ir, ty: Ty::Bool })
             }
-            "println" | "eprintln" => self.print(&parts(of)?, "\n", at),
-            "print" | "eprint" => self.print(&parts(of)?, "", at),
-            "format" => self.format(&parts(of)?, "", at),
-            "write" => self.write(&parts(of)?, "", at),
-            "writeln" => self.write(&parts(of)?, "\n", at),
-            "dbg" => self.dbg(of, want, at),
-            _ => Err(Diagnostic::reading(at, format!("`{name}!` isn't supported here"))),
+            "println" | "eprintln" => self.print(&parts(invocation)?, "\n", at),
+            "print" | "eprint" => self.print(&parts(invocation)?, "", at),
+            "format" => self.format(&parts(invocation)?, "", at),
+            "write" => self.write(&parts(invocation)?, "", at),
+            "writeln" => self.write(&parts(invocation)?, "\n", at),
+            "dbg" => self.dbg(invocation, want, at),
+            _ => Err(Diagnostic::compile_error(at, format!("`{name}!` isn't supported here"))),
         }
     }
 
-    pub(super) fn vec(&mut self, of: &syn::Macro, want: Option<&Ty>, at: SourcePos) -> Result<Typed, Diagnostic> {
+    pub(super) fn vec(&mut self, invocation: &syn::Macro, want: Option<&Ty>, at: SourcePos) -> Result<Typed, Diagnostic> {
         let item = match want.map(|want| self.look(want)) {
             Some(Ty::Named(name, args)) if &*name == "Vec" => args[0].clone(),
             _ => self.infer.fresh(),
         };
         let ty = Ty::named("Vec", [item.clone()]);
-        let repeated = of.parse_body_with(|input: syn::parse::ParseStream<'_>| {
+        let repeated = invocation.parse_body_with(|input: syn::parse::ParseStream<'_>| {
             let value: Expr = input.parse()?;
             input.parse::<syn::Token![;]>()?;
             Ok((value, input.parse::<Expr>()?))
         });
         if let Ok((value, count)) = repeated {
-            self.ask(&item, "Clone", start(&value));
+            self.require_trait(&item, "Clone", start(&value));
             let value = self.value(&value, &item)?;
             let count = self.value(&count, &Ty::Int(crate::types::Int::Usize))?;
             return Ok(Typed { ir: Ir::Repeat(Box::new(value), Box::new(count), at), ty });
         }
         let parse = syn::punctuated::Punctuated::<Expr, syn::Token![,]>::parse_terminated;
         let parts =
-            of.parse_body_with(parse).map_err(|bad| Diagnostic::reading(bad.span(), bad.to_string()))?;
+            invocation.parse_body_with(parse).map_err(|bad| Diagnostic::compile_error(bad.span(), bad.to_string()))?;
         let mut ir = self.items(parts.iter(), &item)?;
         // A vector is built each time, even if its elements are constants.
         if let Ir::Const(Value::List(values)) = ir {

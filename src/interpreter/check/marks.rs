@@ -28,8 +28,8 @@ impl Checker<'_> {
         self.mark(ir, || (block.brace_token.span.open().into(), block_end(block)))
     }
 
-    pub(super) fn mark_expr(&mut self, ir: Ir, of: &Expr) -> Ir {
-        self.mark(ir, || (labelled_start(of), end(of)))
+    pub(super) fn mark_expr(&mut self, ir: Ir, callee: &Expr) -> Ir {
+        self.mark(ir, || (labelled_start(callee), end(callee)))
     }
 
     pub(super) fn mark_else(&mut self, ir: Ir, keyword: &syn::Token![else], branch: &Expr) -> Ir {
@@ -45,14 +45,14 @@ impl Checker<'_> {
 
     /// Adds coverage markers to a match arm. The pattern counts as covered when it matches, so it shares the
     /// guard's region, or else the body's.
-    pub(super) fn mark_arm(&mut self, Arm { pat, guard, body }: Arm, of: &syn::Arm) -> Arm {
-        let arrow = || SourcePos::from(of.fat_arrow_token.spans[0]);
-        let pattern = || match &of.pat {
+    pub(super) fn mark_arm(&mut self, Arm { pat, guard, body }: Arm, arm: &syn::Arm) -> Arm {
+        let arrow = || SourcePos::from(arm.fat_arrow_token.spans[0]);
+        let pattern = || match &arm.pat {
             syn::Pat::Range(range) => start(&Expr::Range(range.clone())),
             pat => super::pat::start(pat),
         };
         let guard = guard.map(|guard| self.mark(guard, || (pattern(), arrow())));
-        let body = self.mark(body, || (if guard.is_some() { arrow() } else { pattern() }, end(&of.body)));
+        let body = self.mark(body, || (if guard.is_some() { arrow() } else { pattern() }, end(&arm.body)));
         Arm { pat, guard, body }
     }
 }
@@ -72,14 +72,14 @@ fn statement_bounds(statement: &Stmt) -> Option<(SourcePos, SourcePos)> {
     }
 }
 
-fn labelled_start(of: &Expr) -> SourcePos {
-    match of {
+fn labelled_start(callee: &Expr) -> SourcePos {
+    match callee {
         Expr::Block(syn::ExprBlock { label: Some(label), .. })
         | Expr::ForLoop(syn::ExprForLoop { label: Some(label), .. })
         | Expr::Loop(syn::ExprLoop { label: Some(label), .. })
         | Expr::While(syn::ExprWhile { label: Some(label), .. }) => label.name.apostrophe.into(),
         Expr::Closure(syn::ExprClosure { capture: Some(keyword), .. }) => keyword.span.into(),
-        _ => start(of),
+        _ => start(callee),
     }
 }
 
@@ -100,51 +100,51 @@ fn path_end(path: &syn::Path) -> SourcePos {
 }
 
 /// Returns the source position just after an expression.
-fn end(of: &Expr) -> SourcePos {
+fn end(callee: &Expr) -> SourcePos {
     let jump_end = |keyword: Span, label: Option<&syn::Lifetime>, value: Option<&Expr>| {
         value.map_or_else(|| after(label.map_or(keyword, |label| label.ident.span())), end)
     };
-    match of {
-        Expr::Array(of) => after(of.bracket_token.span.close()),
-        Expr::Assign(of) => end(&of.right),
-        Expr::Binary(of) => end(&of.right),
-        Expr::Block(of) => block_end(&of.block),
-        Expr::Break(of) => jump_end(of.break_token.span, of.label.as_ref(), of.expr.as_deref()),
-        Expr::Call(of) => after(of.paren_token.span.close()),
-        Expr::Cast(of) => match &*of.ty {
+    match callee {
+        Expr::Array(callee) => after(callee.bracket_token.span.close()),
+        Expr::Assign(callee) => end(&callee.right),
+        Expr::Binary(callee) => end(&callee.right),
+        Expr::Block(callee) => block_end(&callee.block),
+        Expr::Break(callee) => jump_end(callee.break_token.span, callee.label.as_ref(), callee.expr.as_deref()),
+        Expr::Call(callee) => after(callee.paren_token.span.close()),
+        Expr::Cast(callee) => match &*callee.ty {
             syn::Type::Path(ty) => path_end(&ty.path),
             syn::Type::Infer(ty) => after(ty.underscore_token.span),
-            _ => after(of.as_token.span),
+            _ => after(callee.as_token.span),
         },
-        Expr::Closure(of) => end(&of.body),
-        Expr::Continue(of) => jump_end(of.continue_token.span, of.label.as_ref(), None),
-        Expr::Field(of) => match &of.member {
+        Expr::Closure(callee) => end(&callee.body),
+        Expr::Continue(callee) => jump_end(callee.continue_token.span, callee.label.as_ref(), None),
+        Expr::Field(callee) => match &callee.member {
             syn::Member::Named(name) => after(name.span()),
             syn::Member::Unnamed(index) => after(index.span),
         },
-        Expr::ForLoop(of) => block_end(&of.body),
-        Expr::Group(of) => end(&of.expr),
-        Expr::If(of) => {
-            of.else_branch.as_ref().map_or_else(|| block_end(&of.then_branch), |(_, other)| end(other))
+        Expr::ForLoop(callee) => block_end(&callee.body),
+        Expr::Group(callee) => end(&callee.expr),
+        Expr::If(callee) => {
+            callee.else_branch.as_ref().map_or_else(|| block_end(&callee.then_branch), |(_, other)| end(other))
         }
-        Expr::Index(of) => after(of.bracket_token.span.close()),
-        Expr::Let(of) => end(&of.expr),
-        Expr::Lit(of) => after(of.lit.span()),
-        Expr::Loop(of) => block_end(&of.body),
-        Expr::Macro(of) => after(of.mac.delimiter.span().close()),
-        Expr::Match(of) => after(of.brace_token.span.close()),
-        Expr::MethodCall(of) => after(of.paren_token.span.close()),
-        Expr::Paren(of) => after(of.paren_token.span.close()),
-        Expr::Path(of) => path_end(&of.path),
-        Expr::Range(of) => of.end.as_deref().or(of.start.as_deref()).map_or_else(SourcePos::default, end),
-        Expr::Reference(of) => end(&of.expr),
-        Expr::Repeat(of) => after(of.bracket_token.span.close()),
-        Expr::Return(of) => jump_end(of.return_token.span, None, of.expr.as_deref()),
-        Expr::Struct(of) => after(of.brace_token.span.close()),
-        Expr::Try(of) => after(of.question_token.span),
-        Expr::Tuple(of) => after(of.paren_token.span.close()),
-        Expr::Unary(of) => end(&of.expr),
-        Expr::While(of) => block_end(&of.body),
+        Expr::Index(callee) => after(callee.bracket_token.span.close()),
+        Expr::Let(callee) => end(&callee.expr),
+        Expr::Lit(callee) => after(callee.lit.span()),
+        Expr::Loop(callee) => block_end(&callee.body),
+        Expr::Macro(callee) => after(callee.mac.delimiter.span().close()),
+        Expr::Match(callee) => after(callee.brace_token.span.close()),
+        Expr::MethodCall(callee) => after(callee.paren_token.span.close()),
+        Expr::Paren(callee) => after(callee.paren_token.span.close()),
+        Expr::Path(callee) => path_end(&callee.path),
+        Expr::Range(callee) => callee.end.as_deref().or(callee.start.as_deref()).map_or_else(SourcePos::default, end),
+        Expr::Reference(callee) => end(&callee.expr),
+        Expr::Repeat(callee) => after(callee.bracket_token.span.close()),
+        Expr::Return(callee) => jump_end(callee.return_token.span, None, callee.expr.as_deref()),
+        Expr::Struct(callee) => after(callee.brace_token.span.close()),
+        Expr::Try(callee) => after(callee.question_token.span),
+        Expr::Tuple(callee) => after(callee.paren_token.span.close()),
+        Expr::Unary(callee) => end(&callee.expr),
+        Expr::While(callee) => block_end(&callee.body),
         _ => SourcePos::default(),
     }
 }

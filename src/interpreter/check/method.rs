@@ -4,7 +4,7 @@ use syn::Expr;
 
 use super::place::{Owner, TypedPlace};
 use super::precedence::Skipped;
-use super::{Checker, LISTS, Typed, nearest, start, words};
+use super::{Checker, LISTS, Typed, nearest, start, describe_place};
 use crate::builtin::{CHAR, FLOAT, FLOAT32, HEAP};
 use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::ir::{PlaceExpr, Ir, BorrowKind};
@@ -13,7 +13,7 @@ use crate::types::{Int, Ty};
 
 /// Method names from other languages and their Rust equivalents, for "did you mean" hints. `rustc` suggests
 /// some of these too.
-const OTHERS: [(&str, &str); 12] = [
+const METHOD_ALIASES: [(&str, &str); 12] = [
     ("length", "len"),
     ("size", "len"),
     ("count", "len"),
@@ -32,7 +32,7 @@ const OTHERS: [(&str, &str); 12] = [
 ///
 /// The kinds are `n` (integer), `l` (list), `i` (iterator), `m` (map or set), `o` (`Option` or `Result`), `t`
 /// (string), `c` (`char`), `f` (float) and `h` (heap).
-const ABSENT: &[(&str, &[&str], &str)] = &[
+const UNSUPPORTED_METHODS: &[(&str, &[&str], &str)] = &[
     (
         "l",
         &["concat"],
@@ -96,7 +96,7 @@ const ABSENT: &[(&str, &[&str], &str)] = &[
 /// Returns the suggested alternative to an unsupported method. `kind` is a receiver kind from [`ABSENT`], or
 /// empty for any receiver.
 pub(crate) fn absent_method(kind: &str, name: &str) -> Option<&'static str> {
-    ABSENT.iter().find(|(of, names, _)| of.contains(kind) && names.contains(&name)).map(|(.., help)| *help)
+    UNSUPPORTED_METHODS.iter().find(|(of, names, _)| of.contains(kind) && names.contains(&name)).map(|(.., help)| *help)
 }
 
 impl Checker<'_> {
@@ -122,7 +122,7 @@ impl Checker<'_> {
         let turbofish: Vec<Ty> = match &call.turbofish {
             Some(types) => {
                 let types = types.args.iter().filter_map(|arg| match arg {
-                    syn::GenericArgument::Type(ty) => Some(self.written(ty)),
+                    syn::GenericArgument::Type(ty) => Some(self.resolve_annotation(ty)),
                     _ => None,
                 });
                 types.collect::<Result<_, _>>()?
@@ -138,20 +138,20 @@ impl Checker<'_> {
         loop {
             let ty = self.look(&placed.ty);
             if name == "into_iter"
-                && let Some((items, _)) = self.declared.world.items(&self.infer.full(&ty))
+                && let Some((items, _)) = self.declared.world.items(&self.infer.resolve_deep(&ty))
             {
                 let value = self.take(placed, &call.receiver)?;
-                let ir = self.each(value, &items, at)?;
+                let ir = self.coerce_to_iterator(value, &items, at)?;
                 return Ok(Typed { ir, ty: Ty::named("Iter", [items]) });
             }
             // The clone of a `&&T` is a `&T`.
             if name == "clone"
                 && want.is_some_and(|want| matches!(self.look(want), Ty::Ref(..)))
-                && matches!(self.infer.full(&whole), Ty::Ref(_, to) if matches!(*to, Ty::Ref(false, _)) && *to == self.infer.full(&ty))
+                && matches!(self.infer.resolve_deep(&whole), Ty::Ref(_, to) if matches!(*to, Ty::Ref(false, _)) && *to == self.infer.resolve_deep(&ty))
             {
                 return self.take(placed, &call.receiver);
             }
-            if name == "clone" && args.is_empty() && self.infer.full(&ty) == Ty::Str.to(false) {
+            if name == "clone" && args.is_empty() && self.infer.resolve_deep(&ty) == Ty::Str.into_ref(false) {
                 return self.take(placed, &call.receiver);
             }
             // `clock.max(seen)` is not the element-wise maximum that a beginner expects.
@@ -171,7 +171,7 @@ impl Checker<'_> {
                 let called =
                     self.call_function(&signature, Some(&on), &turbofish, Some(receiver), &args, want, at);
                 let called = match (called, range.take(), iter) {
-                    (Ok(called), Some(range), Some(iter)) => Ok(self.go_on(called, range, iter, at)),
+                    (Ok(called), Some(range), Some(iter)) => Ok(self.advance_range(called, range, iter, at)),
                     (called, ..) => called,
                 };
                 let is_of_argument =
@@ -181,7 +181,7 @@ impl Checker<'_> {
                     && matches!(name.as_str(), "max" | "min" | "cmp" | "partial_cmp" | "clamp");
                 return called.map_err(|fault| match args.first() {
                     Some(arg) if is_of_argument(&fault) && stars => {
-                        let (a, b) = (words(&call.receiver), words(arg));
+                        let (a, b) = (describe_place(&call.receiver), describe_place(arg));
                         let star = if fault.what.contains("found `&") { "*" } else { "" };
                         fault.help(format!("use the numbers: `(*{a}).{name}({star}{b})`"))
                     }
@@ -229,7 +229,7 @@ impl Checker<'_> {
                         // The method only borrows the range, which must stay usable and keep its progress.
                         Some(is_mutable) if placed.owner != Owner::Nobody => {
                             if is_mutable {
-                                self.may_change(&placed, &call.receiver, "borrow")?;
+                                self.check_mutable(&placed, &call.receiver, "borrow")?;
                                 let of = if of.ends_with("Inclusive") { "RangeInclusive" } else { "Range" };
                                 range = Some((placed.at.clone(), of));
                             }
@@ -237,8 +237,8 @@ impl Checker<'_> {
                         }
                         _ => self.take(placed, &call.receiver)?,
                     };
-                    let ir = self.each(value, &item, at)?;
-                    let iter = self.put(Typed { ir, ty: Ty::named("Iter", [item]) });
+                    let ir = self.coerce_to_iterator(value, &item, at)?;
+                    let iter = self.materialise(Typed { ir, ty: Ty::named("Iter", [item]) });
                     placed = iter;
                     continue;
                 }
@@ -250,10 +250,10 @@ impl Checker<'_> {
                             .is_some_and(|it| !matches!(it.params[0], Ty::Ref(..))) =>
                 {
                     let value = self.take(placed, &call.receiver)?;
-                    let ir = self.each(value, &items[0], at)?;
-                    Some(self.put(Typed { ir, ty: Ty::named("Iter", [items[0].clone()]) }))
+                    let ir = self.coerce_to_iterator(value, &items[0], at)?;
+                    Some(self.materialise(Typed { ir, ty: Ty::named("Iter", [items[0].clone()]) }))
                 }
-                _ => self.follow(placed),
+                _ => self.deref_place(placed),
             };
             match next {
                 Some(next) => placed = next,
@@ -263,13 +263,13 @@ impl Checker<'_> {
     }
 
     /// Returns whether an expression is evidently a range, without type-checking it.
-    fn is_range(&mut self, of: &Expr) -> bool {
+    fn is_range(&mut self, callee: &Expr) -> bool {
         let is_range = |ty: Ty| matches!(ty, Ty::Named(name, _) if name.starts_with("Range"));
-        match super::bare(of) {
+        match super::strip_parens(callee) {
             Expr::Range(_) => true,
             Expr::MethodCall(call) => call.method == "clone" && self.is_range(&call.receiver),
             Expr::Path(_) => self
-                .variable(&words(of))
+                .variable(&describe_place(callee))
                 .is_some_and(|slot| is_range(self.look(&self.slots[usize::from(slot)].ty))),
             _ => false,
         }
@@ -277,14 +277,14 @@ impl Checker<'_> {
 
     /// Wraps an iterator method call on a range, so that the range is updated to the iterator's remaining
     /// items afterwards.
-    fn go_on(&mut self, called: Typed, (range, of): (PlaceExpr, &'static str), iter: u16, at: SourcePos) -> Typed {
+    fn advance_range(&mut self, called: Typed, (range, receiver): (PlaceExpr, &'static str), iter: u16, at: SourcePos) -> Typed {
         let slot = self.temp(&called.ty);
         let lent = |at_: PlaceExpr, how| Ir::Borrow(at_, how, at);
         let args = vec![lent(range, BorrowKind::Mutable), lent(PlaceExpr::Slot(iter), BorrowKind::Shared)];
-        let site = self.site(at, &Ty::unit(), &Ty::unit(), of);
+        let site = self.site(at, &Ty::unit(), &Ty::unit(), receiver);
         let steps = vec![
             Ir::Set(PlaceExpr::Slot(slot), Box::new(called.ir), at),
-            Ir::Native(crate::natives::GO_ON, args, Box::new(site)),
+            Ir::Native(crate::natives::UPDATE_RANGE, args, Box::new(site)),
             Ir::Move(PlaceExpr::Slot(slot), at),
         ];
         Typed { ir: Ir::Block(steps, Vec::new()), ty: called.ty }
@@ -298,7 +298,7 @@ impl Checker<'_> {
         ty: &Ty,
         name: &str,
         skipped: Skipped,
-        of: &Expr,
+        callee: &Expr,
     ) -> Result<Option<(Signature, Typed, Ty)>, Diagnostic> {
         let is_open = |ty: &Ty| matches!(ty, Ty::Var(_)) && !self.infer.is_open_number(ty);
         let world = &self.declared.world;
@@ -313,49 +313,49 @@ impl Checker<'_> {
                 && let Ty::Ref(asked, _) = found.params[0]
                 && (*is_mutable || !asked)
             {
-                let inner = self.follow(placed.clone()).expect("it is a reference");
+                let inner = self.deref_place(placed.clone()).expect("it is a reference");
                 if asked {
-                    self.may_change(&inner, of, "borrow")?;
+                    self.check_mutable(&inner, callee, "borrow")?;
                 }
-                let ir = Ir::Borrow(inner.at, if asked { BorrowKind::Receiver } else { BorrowKind::Shared }, start(of));
-                return Ok(Some((found, Typed { ir, ty: to.clone().to(asked) }, to)));
+                let ir = Ir::Borrow(inner.at, if asked { BorrowKind::Receiver } else { BorrowKind::Shared }, start(callee));
+                return Ok(Some((found, Typed { ir, ty: to.clone().into_ref(asked) }, to)));
             }
         }
         let Some(found) = method(ty)? else { return Ok(None) };
-        self.check_unambiguous(ty, &found, start(of))?;
+        self.check_unambiguous(ty, &found, start(callee))?;
         if !found.has_self {
-            let fault = Diagnostic::reading(
-                start(of),
+            let fault = Diagnostic::compile_error(
+                start(callee),
                 format!("`{name}` is a function of `{}`, not a method", self.show(ty)),
             );
             return Err(fault.help(format!("write `{}::{name}(…)`", self.show(ty))));
         }
         if let Ty::Ref(is_mutable, _) = found.params[0] {
             if is_mutable {
-                self.may_change(placed, of, "borrow")?;
+                self.check_mutable(placed, callee, "borrow")?;
             }
             let ir = Ir::Borrow(
                 if is_mutable { placed.at.clone() } else { self.promoted(placed.at.clone()) },
                 if is_mutable { BorrowKind::Receiver } else { BorrowKind::Shared },
-                start(of),
+                start(callee),
             );
-            return Ok(Some((found, Typed { ir, ty: ty.clone().to(is_mutable) }, ty.clone())));
+            return Ok(Some((found, Typed { ir, ty: ty.clone().into_ref(is_mutable) }, ty.clone())));
         }
         if found.params[0].is("Box") && !ty.is("Box") {
-            return Err(Diagnostic::unsupported(start(of), "`self: Box<Self>`", "write `self`"));
+            return Err(Diagnostic::unsupported(start(callee), "`self: Box<Self>`", "write `self`"));
         }
         // The method takes `self` by value, which fails for a list behind a reference.
-        let value = self.take(placed.clone(), of)?;
+        let value = self.take(placed.clone(), callee)?;
         Ok(Some((found, value, ty.clone())))
     }
 
     /// Resolves the type of a method's receiver, or returns an error if it is not yet known.
-    fn known_receiver(&mut self, ty: &Ty, of: &Expr, name: &str) -> Result<Ty, Diagnostic> {
+    fn known_receiver(&mut self, ty: &Ty, callee: &Expr, name: &str) -> Result<Ty, Diagnostic> {
         let known = self.look(ty);
         if !matches!(known, Ty::Var(_)) {
             return Ok(known);
         }
-        self.settle()?;
+        self.resolve_pending()?;
         let known = self.look(ty);
         if self.infer.is_open_number(&known) {
             // A trait provides the method for every integer type.
@@ -363,22 +363,22 @@ impl Checker<'_> {
                 return Ok(known);
             }
             let what = format!("can't call method `{name}` on ambiguous numeric type `{{integer}}`");
-            let help = match super::bare(of) {
+            let help = match super::strip_parens(callee) {
                 Expr::Lit(syn::ExprLit { lit: syn::Lit::Int(lit), .. }) => format!("write `{lit}_u64`"),
                 Expr::Path(_) => {
-                    format!("write the type where `{}` gets its value: `let {}: u64`", words(of), words(of))
+                    format!("write the type where `{}` gets its value: `let {}: u64`", describe_place(callee), describe_place(callee))
                 }
                 _ => "add a type suffix to its initial value, as in `0_u64`".to_owned(),
             };
-            return Err(Diagnostic::reading(start(of), what).help(help));
+            return Err(Diagnostic::compile_error(start(callee), what).help(help));
         }
-        self.known(&known, start(of))
+        self.known(&known, start(callee))
     }
 
     /// Returns whether a member that was not found is certainly missing in real Rust too. Standard library
     /// types and traits have more members than the interpreter supports.
-    pub(super) fn is_all_known(&self, ty: &Ty, name: &str) -> bool {
-        self.declared.world.is_own(ty)
+    pub(super) fn is_certainly_missing(&self, ty: &Ty, name: &str) -> bool {
+        self.declared.world.is_user_defined(ty)
             && !matches!(
                 name,
                 "hash" | "from" | "try_from" | "borrow" | "borrow_mut" | "clone_into" | "as_ref" | "as_mut"
@@ -394,11 +394,11 @@ impl Checker<'_> {
             && ["Number", "Signed", "Unsigned"].iter().any(|it| library::find(it, name).is_some())
         {
             let what = format!("can't call method `{name}` on ambiguous numeric type `{{integer}}`");
-            return Diagnostic::reading(at, what)
+            return Diagnostic::compile_error(at, what)
                 .help("add a type suffix to its initial value, as in `0_u64`");
         }
         let fault =
-            Diagnostic::reading(at, format!("no method named `{name}` found for `{}`", self.show(whole)));
+            Diagnostic::compile_error(at, format!("no method named `{name}` found for `{}`", self.show(whole)));
         if ty.is_opaque() && !matches!(name, "fmt" | "hash") {
             return fault.help(format!("add a trait bound to `{ty}` that provides this method"));
         }
@@ -420,7 +420,7 @@ impl Checker<'_> {
             _ => "-",
         };
         if matches!((whole, name), (Ty::Array(..), "map")) {
-            let fault = Diagnostic::reading(at, "`map` of an array isn't supported here");
+            let fault = Diagnostic::compile_error(at, "`map` of an array isn't supported here");
             return fault.help("write `.iter().map(…)`");
         }
         if let (Ty::Slice(_), "clone") = (ty, name) {
@@ -428,15 +428,15 @@ impl Checker<'_> {
             return Diagnostic::unsupported(at, &what, "write `.to_vec()`");
         }
         if name == "fmt" {
-            return Diagnostic::reading(at, "`fmt` of this type isn't supported here")
+            return Diagnostic::compile_error(at, "`fmt` of this type isn't supported here")
                 .help("write `write!(f, \"{}\", …)`");
         }
         if let Some(help) = absent_method(kind, name) {
-            return Diagnostic::reading(at, format!("`{name}` isn't supported here")).help(help);
+            return Diagnostic::compile_error(at, format!("`{name}` isn't supported here")).help(help);
         }
         let known = self.known_names(ty);
         // Check whether the name comes from another language.
-        let other = OTHERS.iter().find(|(it, here)| *it == name && known.contains(here));
+        let other = METHOD_ALIASES.iter().find(|(it, here)| *it == name && known.contains(here));
         let near = match other {
             Some((_, here)) => format!("did you mean `{here}`?"),
             None => nearest(name, known),
@@ -451,7 +451,7 @@ impl Checker<'_> {
         let is_on_items =
             matches!(name, "map" | "filter" | "enumerate" | "zip" | "any" | "all" | "sum" | "rev" | "find");
         let is_mistake =
-            other.is_some() || is_on_items && kind == "l" || self.is_all_known(ty, name) && !whole.is("Box");
+            other.is_some() || is_on_items && kind == "l" || self.is_certainly_missing(ty, name) && !whole.is("Box");
         let fault = if is_mistake { fault } else { self.absent_member(whole, name, at) };
         match (ty, name) {
             _ if near.is_empty() && self.names.iter().any(|it| has(&it)) => {

@@ -7,7 +7,7 @@ use crate::types::Ty;
 use crate::{builtin, library};
 
 /// Identifiers from other languages, each with a hint about its Rust equivalent.
-const ELSEWHERE: [(&str, &str); 6] = [
+const FOREIGN_NAMES: [(&str, &str); 6] = [
     ("Math", "numbers have methods: write `a.max(b)`"),
     ("True", "write `true`"),
     ("False", "write `false`"),
@@ -45,11 +45,11 @@ impl Checker<'_> {
             && let Some(own) = self.declared.world.functions.get(&(of.clone(), name.into()))
         {
             let before = if own.has_self { "self." } else { "Self::" };
-            return Diagnostic::reading(at, what).help(format!("did you mean `{before}{name}(…)`?"));
+            return Diagnostic::compile_error(at, what).help(format!("did you mean `{before}{name}(…)`?"));
         }
         if let Some(of) = ["cmp", "mem", "iter"].into_iter().find(|of| library::find(of, name).is_some()) {
             let path = format!("std::{of}::{name}");
-            return Diagnostic::reading(at, what)
+            return Diagnostic::compile_error(at, what)
                 .help(format!("write `{path}(…)`, or `use {path};` above everything"));
         }
         if let Some(arg) = args.first()
@@ -61,8 +61,8 @@ impl Checker<'_> {
             }
             if self.known_names(&ty).contains(&name) {
                 let more = if args.len() > 1 { "…" } else { "" };
-                let owner = super::words(arg);
-                return Diagnostic::reading(at, what)
+                let owner = super::describe_place(arg);
+                return Diagnostic::compile_error(at, what)
                     .help(format!("it is a method: write `{owner}.{name}({more})`"));
             }
         }
@@ -71,12 +71,12 @@ impl Checker<'_> {
 
     /// Builds a "cannot find value" error, suggesting the field or variable that was probably meant.
     pub(super) fn no_value(&self, name: &str, at: SourcePos) -> Diagnostic {
-        let missing = || Diagnostic::reading(at, format!("cannot find value `{name}` in this scope"));
+        let missing = || Diagnostic::compile_error(at, format!("cannot find value `{name}` in this scope"));
         let fault = self.of_unknown_glob(name, at).unwrap_or_else(missing);
         if name == "self" {
             return fault.help("write `&self` or `&mut self` as the function's first parameter");
         }
-        if let Some((_, help)) = ELSEWHERE.iter().find(|(it, _)| *it == name) {
+        if let Some((_, help)) = FOREIGN_NAMES.iter().find(|(it, _)| *it == name) {
             return fault.help(*help);
         }
         if self.declared.world.types.contains_key(name) {

@@ -4,7 +4,7 @@ use syn::{BinOp, Expr};
 
 use super::overloads::trait_of;
 use super::place::Owner;
-use super::{Checker, LISTS, Typed, bare, start, words};
+use super::{Checker, LISTS, Typed, strip_parens, start, describe_place};
 use crate::builtin::{DURATION, FLOAT32, STRING};
 use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::ir::{Ir, BorrowKind, Math, Relation};
@@ -33,7 +33,7 @@ impl Checker<'_> {
             op => {
                 let (math, is_assigned, at) = math(op);
                 return if is_assigned {
-                    self.change(math, left, right, at)
+                    self.compound_assign(math, left, right, at)
                 } else {
                     self.math(math, left, right, want, at)
                 };
@@ -62,18 +62,18 @@ impl Checker<'_> {
         if !a.ty.is(FLOAT32) && self.is_f32_literal(left, &b.ty) {
             a = self.operand(left, Some(&b.ty))?;
         }
-        let ty = match self.measured(math, &a.ty, &b.ty)? {
+        let ty = match self.float_or_duration_result(math, &a.ty, &b.ty)? {
             Some(ty) => ty,
-            None => self.numbers(math, &a.ty, &b.ty, (left, right), at).map(|()| a.ty)?,
+            None => self.check_integer_operands(math, &a.ty, &b.ty, (left, right), at).map(|()| a.ty)?,
         };
         let id = self.type_id(&ty);
         Ok(Typed { ir: Ir::Math(math, id, Box::new(a.ir), Box::new(b.ir), at), ty })
     }
 
     /// Returns whether an expression consists of unsuffixed float literals and its context makes it an `f32`.
-    fn is_f32_literal(&self, of: &Expr, context: &Ty) -> bool {
+    fn is_f32_literal(&self, callee: &Expr, context: &Ty) -> bool {
         self.look(context).is(FLOAT32)
-            && match bare(of) {
+            && match strip_parens(callee) {
                 Expr::Lit(literal) => {
                     matches!(&literal.lit, syn::Lit::Float(float) if float.suffix().is_empty())
                 }
@@ -86,7 +86,7 @@ impl Checker<'_> {
     }
 
     /// Checks a compound assignment such as `place += value`.
-    pub(super) fn change(
+    pub(super) fn compound_assign(
         &mut self,
         math: Math,
         left: &Expr,
@@ -95,7 +95,7 @@ impl Checker<'_> {
     ) -> Result<Typed, Diagnostic> {
         let placed = self.place(left)?;
         if placed.owner == Owner::Nobody {
-            let fault = Diagnostic::reading(start(left), "invalid left-hand side of assignment");
+            let fault = Diagnostic::compile_error(start(left), "invalid left-hand side of assignment");
             return Err(fault.help(format!("put a variable or a field before `{}=`", sign(math))));
         }
         let ty = self.look(&placed.ty);
@@ -105,37 +105,37 @@ impl Checker<'_> {
                 "binary assignment operation `{sign}=` cannot be applied to type `&{}`",
                 self.show(to)
             );
-            return Err(Diagnostic::reading(at, what).help(format!("write `*{} {sign}= …`", words(left))));
+            return Err(Diagnostic::compile_error(at, what).help(format!("write `*{} {sign}= …`", describe_place(left))));
         }
         if ty.is(STRING) && math == Math::Add {
-            self.may_change(&placed, left, "borrow")?;
+            self.check_mutable(&placed, left, "borrow")?;
             let args = vec![
                 Ir::Borrow(placed.at, BorrowKind::Receiver, start(left)),
-                self.value(right, &Ty::Str.to(false))?,
+                self.value(right, &Ty::Str.into_ref(false))?,
             ];
             return Ok(self.native("String::push_str", args, Ty::unit(), at));
         }
         let of = format!("{}Assign", trait_of(math));
         let (b, is_call) = self.right_operand(&of, &placed.ty, right)?;
         if is_call {
-            self.may_change(&placed, left, "borrow")?;
-            let a = Typed { ir: Ir::Borrow(placed.at, BorrowKind::Receiver, start(left)), ty: ty.clone().to(true) };
+            self.check_mutable(&placed, left, "borrow")?;
+            let a = Typed { ir: Ir::Borrow(placed.at, BorrowKind::Receiver, start(left)), ty: ty.clone().into_ref(true) };
             return self.call_operator(&of, &ty, vec![a, b], at);
         }
-        if self.measured(math, &placed.ty, &b.ty)?.is_none_or(|gives| gives != self.look(&placed.ty)) {
-            self.numbers(math, &placed.ty, &b.ty, (left, right), at)?;
+        if self.float_or_duration_result(math, &placed.ty, &b.ty)?.is_none_or(|gives| gives != self.look(&placed.ty)) {
+            self.check_integer_operands(math, &placed.ty, &b.ty, (left, right), at)?;
         }
-        self.may_change(&placed, left, "assign to")?;
+        self.check_mutable(&placed, left, "assign to")?;
         let id = self.type_id(&placed.ty);
         Ok(Typed { ir: Ir::SetMath(math, id, placed.at, Box::new(b.ir), at), ty: Ty::unit() })
     }
 
     /// Returns the result type of an operator if one operand is a float or `Duration` and the other is
     /// compatible.
-    fn measured(&mut self, math: Math, a: &Ty, b: &Ty) -> Result<Option<Ty>, Diagnostic> {
+    fn float_or_duration_result(&mut self, math: Math, a: &Ty, b: &Ty) -> Result<Option<Ty>, Diagnostic> {
         let is_open = |ty: &Ty| matches!(self.look(ty), Ty::Var(_)) && !self.infer.is_number(ty);
         if is_open(a) || is_open(b) {
-            self.settle()?;
+            self.resolve_pending()?;
         }
         let (a, b, factor) = (self.look(a), self.look(b), Ty::Int(Int::U32));
         let Some(measure) = [&a, &b].into_iter().find(|it| it.is_float() || it.is(DURATION)) else {
@@ -153,7 +153,7 @@ impl Checker<'_> {
     }
 
     /// Checks that both operands are valid for an integer operator, or are `bool`s for a bitwise one.
-    pub(super) fn numbers(
+    pub(super) fn check_integer_operands(
         &mut self,
         math: Math,
         a: &Ty,
@@ -168,9 +168,9 @@ impl Checker<'_> {
         }
         for (ty, side) in [(a, left), (b, right)] {
             if matches!(self.look(ty), Ty::Var(_)) && !self.infer.is_number(ty) {
-                self.settle()?;
+                self.resolve_pending()?;
                 if self.is_unknown_sum(ty) {
-                    let fault = Diagnostic::reading(start(side), "type annotations needed");
+                    let fault = Diagnostic::compile_error(start(side), "type annotations needed");
                     return Err(fault.help("give the type of the sum: `sum::<u64>()`"));
                 }
                 let other = if std::ptr::eq(side, left) { b } else { a };
@@ -193,13 +193,13 @@ impl Checker<'_> {
                     Math::Div => format!("cannot divide `{}` by `{}`", self.show(a), self.show(b)),
                     _ => format!("no implementation for `{} {sign} {}`", self.show(a), self.show(b)),
                 };
-                return Err(Diagnostic::reading(at, what).help(match &known {
+                return Err(Diagnostic::compile_error(at, what).help(match &known {
                     Ty::Named(name, _) if &**name == "Option" => {
                         "take the value out with `match` or `unwrap_or`"
                     }
                     Ty::Named(name, _) if &**name == "Vec" => "go through the items one by one",
                     ty if ty.is(FLOAT32) => "both sides need to be `f32`: write `as f32`, or `2.0` for `2`",
-                    ty if self.declared.world.is_own(ty.pointee()) => {
+                    ty if self.declared.world.is_user_defined(ty.pointee()) => {
                         "implement the operator's trait of `std::ops` for it"
                     }
                     ty if ty.is_float() => "both sides need to be `f64`: write `as f64`, or `2.0` for `2`",
@@ -221,12 +221,12 @@ impl Checker<'_> {
         left: &Expr,
         right: &Expr,
     ) -> Result<Typed, Diagnostic> {
-        let [(a, ty), (b, _)] = self.sides(relation, left, right)?;
+        let [(a, ty), (b, _)] = self.comparison_operands(relation, left, right)?;
         Ok(Typed { ir: Ir::Compare(relation, self.type_id(&ty), Box::new(a), Box::new(b)), ty: Ty::Bool })
     }
 
     /// Checks that two operands can be compared, and returns the IR and type of each.
-    pub(super) fn sides(
+    pub(super) fn comparison_operands(
         &mut self,
         relation: Relation,
         left: &Expr,
@@ -234,8 +234,8 @@ impl Checker<'_> {
     ) -> Result<[(Ir, Ty); 2], Diagnostic> {
         let (mut a, mut a_ty) = self.compared(left, None)?;
         // `names == vec!["a"]` compares each `String` with a `&str`.
-        let is_mixed = matches!(bare(right), Expr::Macro(_) | Expr::Array(_) | Expr::Reference(_))
-            && self.infer.full(&a_ty).any(&mut |part| part.is(STRING));
+        let is_mixed = matches!(strip_parens(right), Expr::Macro(_) | Expr::Array(_) | Expr::Reference(_))
+            && self.infer.resolve_deep(&a_ty).any(&mut |part| part.is(STRING));
         let (b, b_ty) = self.compared(right, self.hint(&a_ty).filter(|_| !is_mixed))?;
         if self.is_f32_literal(left, &b_ty) {
             (a, a_ty) = self.compared(left, Some(&b_ty))?;
@@ -253,7 +253,7 @@ impl Checker<'_> {
             }
             if !stars.is_empty() && self.infer.is_number(&one) && self.infer.is_number(&other) {
                 let fault = self.mismatch(&a, &b, start(right));
-                let (a, b) = (words(left), words(right));
+                let (a, b) = (describe_place(left), describe_place(right));
                 return Err(fault.help(format!("compare the numbers: `{stars}{a}` and `{stars}{b}`")));
             }
             if self.infer.is_number(&a) && self.infer.is_number(&b) || refs(&a) == refs(&b) {
@@ -265,21 +265,21 @@ impl Checker<'_> {
             let help = match (inner(&a), inner(&b)) {
                 _ if lists => LISTS.to_owned(),
                 (a, b) if a == b || self.infer.is_number(&a) && self.infer.is_number(&b) => {
-                    format!("write `*{}`", words(side))
+                    format!("write `*{}`", describe_place(side))
                 }
                 _ => String::new(),
             };
-            return Err(Diagnostic::reading(start(side), what).help(help));
+            return Err(Diagnostic::compile_error(start(side), what).help(help));
         }
         let needed = if is_equality { "PartialEq" } else { "PartialOrd" };
         if !self.has(&a_ty, needed) {
             let what = format!("`{}` can't be compared", self.show(&a_ty));
             let mut param = None;
-            self.infer.full(&a_ty).any(&mut |part| {
+            self.infer.resolve_deep(&a_ty).any(&mut |part| {
                 param = param.take().or(if let Ty::Param(name) = part { Some(name.clone()) } else { None });
                 false
             });
-            return Err(Diagnostic::reading(start(left), what).help(match param {
+            return Err(Diagnostic::compile_error(start(left), what).help(match param {
                 Some(name) => format!("write `{name}: {needed}` where `{name}` is declared"),
                 None => format!("add `{needed}` to its `derive`"),
             }));
@@ -289,8 +289,8 @@ impl Checker<'_> {
 
     /// Lowers one operand of a comparison. Places are borrowed, except that small values are copied, which is
     /// equivalent and faster.
-    pub(super) fn compared(&mut self, of: &Expr, want: Option<&Ty>) -> Result<(Ir, Ty), Diagnostic> {
-        let is_place = match bare(of) {
+    pub(super) fn compared(&mut self, callee: &Expr, want: Option<&Ty>) -> Result<(Ir, Ty), Diagnostic> {
+        let is_place = match strip_parens(callee) {
             Expr::Field(_) | Expr::Index(_) | Expr::Unary(syn::ExprUnary { op: syn::UnOp::Deref(_), .. }) => {
                 true
             }
@@ -300,15 +300,15 @@ impl Checker<'_> {
             _ => false,
         };
         if !is_place {
-            let value = self.expr(of, want)?;
+            let value = self.expr(callee, want)?;
             return Ok((value.ir, value.ty));
         }
-        let placed = self.place(of)?;
+        let placed = self.place(callee)?;
         let is_small = matches!(self.look(&placed.ty), Ty::Int(_) | Ty::Bool | Ty::Ref(false, _));
         let ir = if is_small {
-            Ir::Copy(placed.at, start(of))
+            Ir::Copy(placed.at, start(callee))
         } else {
-            Ir::Borrow(placed.at, BorrowKind::Shared, start(of))
+            Ir::Borrow(placed.at, BorrowKind::Shared, start(callee))
         };
         Ok((ir, placed.ty))
     }
@@ -321,7 +321,7 @@ impl Checker<'_> {
             return (is_equality || lent == changed) && self.comparable(a, b, is_equality);
         }
         if is_equality {
-            let is_str = |ty: &Ty| [Ty::Str, Ty::Str.to(false)].contains(&self.infer.full(ty));
+            let is_str = |ty: &Ty| [Ty::Str, Ty::Str.into_ref(false)].contains(&self.infer.resolve_deep(ty));
             if one.is(STRING) && is_str(&other) || other.is(STRING) && is_str(&one) {
                 return true;
             }
@@ -347,7 +347,7 @@ impl Checker<'_> {
 }
 
 /// Returns whether an operator is a compound assignment such as `+=`.
-pub(super) fn is_change(op: &BinOp) -> bool {
+pub(super) fn is_compound_assign(op: &BinOp) -> bool {
     let is_other = matches!(
         op,
         BinOp::And(_)

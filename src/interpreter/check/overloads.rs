@@ -17,9 +17,9 @@ pub(super) fn trait_of(math: Math) -> &'static str {
 
 impl Checker<'_> {
     /// Returns whether `ty` implements the operator trait `of` through an `impl` or a bound.
-    pub(super) fn overloads(&self, of: &str, ty: &Ty) -> bool {
+    pub(super) fn overloads(&self, trait_name: &str, ty: &Ty) -> bool {
         (!matches!(self.look(ty), Ty::Var(_)) || self.infer.is_open_number(ty))
-            && !self.candidates(&format!("std::{of}"), std::slice::from_ref(ty)).is_empty()
+            && !self.candidates(&format!("std::{trait_name}"), std::slice::from_ref(ty)).is_empty()
     }
 
     fn is_primitive(&self, ty: &Ty) -> bool {
@@ -31,12 +31,12 @@ impl Checker<'_> {
     /// rather than built in.
     pub(super) fn right_operand(
         &mut self,
-        of: &str,
+        trait_name: &str,
         left: &Ty,
         right: &Expr,
     ) -> Result<(Typed, bool), Diagnostic> {
-        if !self.overloads(of, left) {
-            let is_shift = of.starts_with("Sh");
+        if !self.overloads(trait_name, left) {
+            let is_shift = trait_name.starts_with("Sh");
             return Ok((self.operand(right, self.hint(left).filter(|_| !is_shift))?, false));
         }
         if !self.is_primitive(left) {
@@ -50,23 +50,23 @@ impl Checker<'_> {
     /// Lowers an overloaded operator to a call of the trait `of` on the type `on`.
     pub(super) fn call_operator(
         &mut self,
-        of: &str,
+        trait_name: &str,
         on: &Ty,
         operands: Vec<Typed>,
         at: SourcePos,
     ) -> Result<Typed, Diagnostic> {
-        let name = of.replace("Assign", "_assign").replace("Mut", "_mut").to_ascii_lowercase();
+        let name = trait_name.replace("Assign", "_assign").replace("Mut", "_mut").to_ascii_lowercase();
         let signature = self
             .declared
-            .trait_method(&format!("std::{of}"), &name)?
+            .trait_method(&format!("std::{trait_name}"), &name)?
             .expect("an operator trait has its method");
         let instance = self.instantiate(&signature, Some(on), &[], at)?;
         let args = operands
             .into_iter()
             .zip(&instance.params)
-            .map(|(operand, ty)| self.fit(operand, ty, at))
+            .map(|(operand, ty)| self.coerce(operand, ty, at))
             .collect::<Result<_, _>>()?;
-        self.settle()?;
+        self.resolve_pending()?;
         Ok(Typed { ir: self.invoke(&signature, args, &instance, &instance.gives, at)?, ty: instance.gives })
     }
 
@@ -76,11 +76,11 @@ impl Checker<'_> {
         let at = SourcePos::from(index.bracket_token.span.open());
         let is_mutable = self.made.learnt.changed_indices.borrow().contains(&at);
         if is_mutable {
-            self.may_change(&base, &index.expr, "borrow")?;
+            self.check_mutable(&base, &index.expr, "borrow")?;
         }
         let receiver = Typed {
             ir: Ir::Borrow(base.at, BorrowKind::of(is_mutable), start(&index.expr)),
-            ty: base.ty.clone().to(is_mutable),
+            ty: base.ty.clone().into_ref(is_mutable),
         };
         let operands = vec![receiver, self.expr(&index.index, None)?];
         let mut item =
@@ -90,8 +90,8 @@ impl Checker<'_> {
         {
             site.name = SHARED_INDEX;
         }
-        let item = self.put(item);
-        Ok(self.follow(item).expect("it is a reference"))
+        let item = self.materialise(item);
+        Ok(self.deref_place(item).expect("it is a reference"))
     }
 
     /// Returns whether a mutated place is reached through `Index`. If so, records that the next pass must use

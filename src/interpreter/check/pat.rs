@@ -4,7 +4,7 @@
 use syn::Pat as Text;
 
 use super::path::Target;
-use super::{Checker, bare};
+use super::{Checker, strip_parens};
 use crate::declarations::{Kind, Variant};
 use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::ir::{Binding, Ir, Pat};
@@ -19,10 +19,10 @@ enum BindingMode {
 }
 
 /// Returns the source position at which a pattern starts.
-pub(super) fn start(of: &Text) -> SourcePos {
+pub(super) fn start(text: &Text) -> SourcePos {
     let path =
         |path: &syn::Path| path.segments.first().map_or_else(SourcePos::default, |it| it.ident.span().into());
-    match of {
+    match text {
         Text::Ident(it) => it.ident.span().into(),
         Text::Lit(it) => it.lit.span().into(),
         Text::Or(it) => it.cases.first().map_or_else(SourcePos::default, start),
@@ -42,22 +42,22 @@ pub(super) fn start(of: &Text) -> SourcePos {
 
 impl Checker<'_> {
     /// Checks a pattern against the type `ty`, and brings its bindings into scope.
-    pub(super) fn pattern(&mut self, of: &Text, ty: &Ty) -> Result<Pat, Diagnostic> {
+    pub(super) fn pattern(&mut self, text: &Text, ty: &Ty) -> Result<Pat, Diagnostic> {
         let first = self.names.len();
-        self.pat(of, ty, BindingMode::Whole, first)
+        self.pat(text, ty, BindingMode::Whole, first)
     }
 
     /// Checks the pattern of a parameter whose argument is stored in `slot`. A plain identifier names that
     /// slot directly.
-    pub(super) fn parameter(&mut self, of: &Text, slot: u16, ty: &Ty) -> Result<Pat, Diagnostic> {
-        if let Text::Type(typed) = of {
-            let written = self.written(&typed.ty)?;
+    pub(super) fn parameter(&mut self, text: &Text, slot: u16, ty: &Ty) -> Result<Pat, Diagnostic> {
+        if let Text::Type(typed) = text {
+            let written = self.resolve_annotation(&typed.ty)?;
             if !self.infer.unify(ty, &written) {
-                return Err(self.mismatch(ty, &written, start(of)));
+                return Err(self.mismatch(ty, &written, start(text)));
             }
             return self.parameter(&typed.pat, slot, ty);
         }
-        match of {
+        match text {
             Text::Ident(name) if name.subpat.is_none() && name.by_ref.is_none() => {
                 let place = &mut self.slots[usize::from(slot)];
                 place.name = name.ident.to_string();
@@ -67,13 +67,13 @@ impl Checker<'_> {
                 Ok(Pat::Any)
             }
             Text::Wild(_) => Ok(Pat::Any),
-            of => {
-                let pat = self.pattern(of, ty)?;
+            text => {
+                let pat = self.pattern(text, ty)?;
                 match self.uncovered(std::slice::from_ref(&pat), ty) {
                     None => Ok(pat),
                     Some(missing) => {
                         let what = format!("refutable pattern in function argument: `{missing}` not covered");
-                        Err(Diagnostic::reading(start(of), what)
+                        Err(Diagnostic::compile_error(start(text), what)
                             .help("bind a name here, and use `match` within the function"))
                     }
                 }
@@ -83,7 +83,7 @@ impl Checker<'_> {
 
     /// Rejects a binding named like a variant of the matched enum. In `match rule { Wait => … }`, `Wait`
     /// would bind every value.
-    fn is_no_variant(&self, name: &syn::PatIdent, ty: &Ty) -> Result<(), Diagnostic> {
+    fn check_not_variant_name(&self, name: &syn::PatIdent, ty: &Ty) -> Result<(), Diagnostic> {
         let mut ty = self.look(ty);
         while let Ty::Ref(_, to) = &ty {
             ty = self.look(to);
@@ -98,39 +98,39 @@ impl Checker<'_> {
             "pattern binding `{0}` is named the same as one of the variants of the type `{of}`",
             name.ident
         );
-        Err(Diagnostic::reading(name.ident.span(), what).help(format!("write `{of}::{}`", name.ident)))
+        Err(Diagnostic::compile_error(name.ident.span(), what).help(format!("write `{of}::{}`", name.ident)))
     }
 
-    fn pat(&mut self, of: &Text, ty: &Ty, mode: BindingMode, first: usize) -> Result<Pat, Diagnostic> {
-        let at = start(of);
-        match of {
+    fn pat(&mut self, text: &Text, ty: &Ty, mode: BindingMode, first: usize) -> Result<Pat, Diagnostic> {
+        let at = start(text);
+        match text {
             Text::Wild(_) => return Ok(Pat::Any),
             Text::Paren(inner) => return self.pat(&inner.pat, ty, mode, first),
             Text::Ident(name) => {
                 if name.subpat.is_none() && name.by_ref.is_none() && name.mutability.is_none() {
-                    match self.alone(&name.ident.to_string()) {
+                    match self.resolve_pattern_name(&name.ident.to_string()) {
                         Some(Target::Function(..)) | None => {}
                         Some(target) => {
                             return self
-                                .through(ty, mode, |checker, ty, _| checker.known_pat(target, ty, at));
+                                .with_auto_deref(ty, mode, |checker, ty, _| checker.known_pat(target, ty, at));
                         }
                     }
                 }
-                self.is_no_variant(name, ty)?;
+                self.check_not_variant_name(name, ty)?;
                 return self.bind(name, ty, mode, first);
             }
-            Text::Or(of) => {
+            Text::Or(text) => {
                 let mut cases = Vec::new();
                 let names = self.names.len();
                 let mut expected: Option<Vec<String>> = None;
-                for case in &of.cases {
+                for case in &text.cases {
                     // Later alternatives bind the same names to the same slots.
                     let before = self.names.len();
                     cases.push(self.pat(case, ty, mode, first)?);
                     let mut bound = names_of(&cases[cases.len() - 1], &self.slots);
                     bound.sort();
                     if expected.get_or_insert_with(|| bound.clone()) != &bound {
-                        let fault = Diagnostic::reading(start(case), "a name is not bound in all patterns");
+                        let fault = Diagnostic::compile_error(start(case), "a name is not bound in all patterns");
                         return Err(fault.help("each side of `|` needs the same names"));
                     }
                     debug_assert!(before >= names);
@@ -140,11 +140,11 @@ impl Checker<'_> {
             Text::Reference(inner) => {
                 let known = self.inferred(ty, at)?;
                 let Ty::Ref(_, to) = known else {
-                    let fault = self.mismatch(&known, &self.look(&known).to(false), at);
+                    let fault = self.mismatch(&known, &self.look(&known).into_ref(false), at);
                     return Err(fault.help("remove the `&`"));
                 };
                 if let BindingMode::Lent(_) = mode {
-                    let fault = Diagnostic::reading(
+                    let fault = Diagnostic::compile_error(
                         at,
                         "a `&` isn't supported within a pattern whose outer `&` is left out",
                     );
@@ -157,11 +157,11 @@ impl Checker<'_> {
             }
             _ => {}
         }
-        self.through(ty, mode, |checker, ty, mode| checker.shape(of, ty, mode, first))
+        self.with_auto_deref(ty, mode, |checker, ty, mode| checker.shape(text, ty, mode, first))
     }
 
     /// Implicitly dereferences `ty`, then calls `read` with the inner type and the adjusted binding mode.
-    fn through(
+    fn with_auto_deref(
         &mut self,
         ty: &Ty,
         mode: BindingMode,
@@ -193,7 +193,7 @@ impl Checker<'_> {
         let (binding, bound) = match mode {
             BindingMode::Whole if self.has(ty, "Copy") => (Binding::Copy, ty.clone()),
             BindingMode::Whole => (Binding::Move, ty.clone()),
-            BindingMode::Lent(is_mutable) => (Binding::Ref(is_mutable), ty.clone().to(is_mutable)),
+            BindingMode::Lent(is_mutable) => (Binding::Ref(is_mutable), ty.clone().into_ref(is_mutable)),
         };
         let inner = match &name.subpat {
             Some((_, inner)) => Some(Box::new(self.pat(inner, ty, outer, first)?)),
@@ -230,7 +230,7 @@ impl Checker<'_> {
                 let value = self.constant(&name, at)?;
                 if self.declared.constants[&name].is_static {
                     return Err(
-                        Diagnostic::reading(at, "a `static` cannot be a pattern").help("make it a `const`")
+                        Diagnostic::compile_error(at, "a `static` cannot be a pattern").help("make it a `const`")
                     );
                 }
                 if self.declared.world.has_own_equality(&value.ty) {
@@ -240,7 +240,7 @@ impl Checker<'_> {
                         "compare with `==`",
                     ));
                 }
-                let ir = self.fit(value, ty, at)?;
+                let ir = self.coerce(value, ty, at)?;
                 self.constant_pat(&ir, at)
             }
             Target::Value(value, of) => {
@@ -250,7 +250,7 @@ impl Checker<'_> {
                 Ok(Pat::Value(value))
             }
             Target::Function(..) | Target::Default(_) => {
-                Err(Diagnostic::reading(at, "a function is not a pattern"))
+                Err(Diagnostic::compile_error(at, "a function is not a pattern"))
             }
         }
     }
@@ -258,14 +258,14 @@ impl Checker<'_> {
     fn constant_pat(&self, ir: &Ir, at: SourcePos) -> Result<Pat, Diagnostic> {
         match ir {
             Ir::Const(value) => Ok(Pat::Value(value.clone())),
-            _ => Err(Diagnostic::reading(at, "this constant isn't supported in a pattern here")
+            _ => Err(Diagnostic::compile_error(at, "this constant isn't supported in a pattern here")
                 .help("compare with `if`")),
         }
     }
 
     /// Resolves the path of a struct or variant pattern, and unifies its type with `ty`. Returns the type,
     /// its name and the variant index.
-    fn made_by(
+    fn resolve_constructor(
         &mut self,
         path: &syn::Path,
         has_braces: bool,
@@ -275,7 +275,7 @@ impl Checker<'_> {
         let path = syn::ExprPath { attrs: Vec::new(), qself: None, path: path.clone() };
         let target = if has_braces { self.struct_target(&path) } else { self.target(&path) };
         let Target::Make(made, name, variant) = target? else {
-            return Err(Diagnostic::reading(at, "expected a variant or a struct"));
+            return Err(Diagnostic::compile_error(at, "expected a variant or a struct"));
         };
         match self.infer.unify(ty, &made) {
             true => Ok((made, name, variant)),
@@ -287,29 +287,29 @@ impl Checker<'_> {
         }
     }
 
-    fn variant_pat(&self, of: &Ty, variant: usize, parts: Vec<(u16, Pat)>) -> Pat {
-        let is_enum = match self.look(of) {
+    fn variant_pat(&self, ty: &Ty, variant: usize, parts: Vec<(u16, Pat)>) -> Pat {
+        let is_enum = match self.look(ty) {
             Ty::Named(name, _) => self.declared.world.types.get(&name).is_some_and(|own| own.is_enum),
             _ => false,
         };
         if is_enum { Pat::Variant(variant as u16, parts) } else { Pat::Parts(parts) }
     }
 
-    fn shape(&mut self, of: &Text, ty: &Ty, mode: BindingMode, first: usize) -> Result<Pat, Diagnostic> {
-        let at = start(of);
-        match of {
+    fn shape(&mut self, text: &Text, ty: &Ty, mode: BindingMode, first: usize) -> Result<Pat, Diagnostic> {
+        let at = start(text);
+        match text {
             Text::Lit(lit) => {
                 let value = self.expr(&syn::Expr::Lit(lit.clone()), Some(ty))?;
-                let ir = self.fit(value, ty, at)?;
+                let ir = self.coerce(value, ty, at)?;
                 self.constant_pat(&ir, at)
             }
             Text::Range(range) => {
                 let bounds = [&range.start, &range.end].map(|bound| {
                     bound.as_ref().map(|bound| {
-                        let ir = self.value(bare(bound), ty)?;
+                        let ir = self.value(strip_parens(bound), ty)?;
                         match ir {
                             Ir::Const(Value::Int(value)) => Ok(value),
-                            _ => Err(Diagnostic::reading(
+                            _ => Err(Diagnostic::compile_error(
                                 super::start(bound),
                                 "only whole numbers and characters are supported as bounds here",
                             )),
@@ -342,18 +342,18 @@ impl Checker<'_> {
                 };
                 Ok(Pat::Parts(self.parts(&tuple.elems, &parts, mode, first, at)?))
             }
-            Text::TupleStruct(of) => {
-                let (made, name, variant) = self.made_by(&of.path, false, ty, at)?;
+            Text::TupleStruct(text) => {
+                let (made, name, variant) = self.resolve_constructor(&text.path, false, ty, at)?;
                 let fields: Vec<Ty> =
                     self.fields(&made, &name, variant).into_iter().map(|(_, ty)| ty).collect();
-                let parts = self.parts(&of.elems, &fields, mode, first, at)?;
+                let parts = self.parts(&text.elems, &fields, mode, first, at)?;
                 Ok(self.variant_pat(&made, variant, parts))
             }
-            Text::Struct(of) => {
-                let (made, name, variant) = self.made_by(&of.path, true, ty, at)?;
+            Text::Struct(text) => {
+                let (made, name, variant) = self.resolve_constructor(&text.path, true, ty, at)?;
                 let fields = self.fields(&made, &name, variant);
                 let mut parts = Vec::new();
-                for part in &of.fields {
+                for part in &text.fields {
                     let word = match &part.member {
                         syn::Member::Named(name) => name.to_string(),
                         syn::Member::Unnamed(index) => index.index.to_string(),
@@ -361,13 +361,13 @@ impl Checker<'_> {
                     let Some(place) = fields.iter().position(|(name, _)| **name == *word) else {
                         let what = format!("`{name}` does not have a field named `{word}`");
                         let near = super::nearest(&word, fields.iter().map(|(name, _)| &**name));
-                        return Err(Diagnostic::reading(start(&part.pat), what).help(near));
+                        return Err(Diagnostic::compile_error(start(&part.pat), what).help(near));
                     };
                     self.made.uses.fields.push((name.clone(), place as u16));
                     parts.push((place as u16, self.pat(&part.pat, &fields[place].1, mode, first)?));
                 }
-                if of.rest.is_none() && parts.len() < fields.len() {
-                    let fault = Diagnostic::reading(
+                if text.rest.is_none() && parts.len() < fields.len() {
+                    let fault = Diagnostic::compile_error(
                         at,
                         format!("this pattern does not mention all fields of `{name}`"),
                     );
@@ -376,7 +376,7 @@ impl Checker<'_> {
                 Ok(self.variant_pat(&made, variant, parts))
             }
             Text::Slice(slice) => self.slice(slice, ty, mode, first, at),
-            _ => Err(Diagnostic::reading(at, "this pattern isn't supported here")),
+            _ => Err(Diagnostic::compile_error(at, "this pattern isn't supported here")),
         }
     }
 
@@ -393,13 +393,13 @@ impl Checker<'_> {
         let given = texts.len() - usize::from(rest.is_some());
         if given > types.len() || rest.is_none() && given < types.len() {
             let what = format!("this pattern has {given} parts, but the value has {}", types.len());
-            return Err(Diagnostic::reading(at, what).help("write `_` for what does not matter"));
+            return Err(Diagnostic::compile_error(at, what).help("write `_` for what does not matter"));
         }
         let left_out = types.len() - given;
         let mut parts = Vec::new();
-        for (place, text) in texts.iter().enumerate().filter(|(place, _)| Some(*place) != rest) {
-            let place = if rest.is_some_and(|rest| place > rest) { place - 1 + left_out } else { place };
-            parts.push((place as u16, self.pat(text, &types[place], mode, first)?));
+        for (index, text) in texts.iter().enumerate().filter(|(index, _)| Some(*index) != rest) {
+            let index = if rest.is_some_and(|rest| index > rest) { index - 1 + left_out } else { index };
+            parts.push((index as u16, self.pat(text, &types[index], mode, first)?));
         }
         Ok(parts)
     }
@@ -416,7 +416,7 @@ impl Checker<'_> {
             Ty::Slice(of) => (*of, None),
             Ty::Array(of, length) => (*of, Some(length)),
             other => {
-                let fault = Diagnostic::reading(
+                let fault = Diagnostic::compile_error(
                     at,
                     format!("expected an array or slice, found `{}`", self.show(&other)),
                 );

@@ -50,12 +50,12 @@ impl Checker<'_> {
     /// Inside a `move` closure, returns the slot of the captured copy. Other closures also copy immutable
     /// variables of reference type, so that they can outlive those variables.
     pub(super) fn variable(&mut self, name: &str) -> Option<u16> {
-        let place = self.names.iter().rposition(|(it, _)| it == name)?;
-        let mut slot = self.names[place].1;
+        let index = self.names.iter().rposition(|(it, _)| it == name)?;
+        let mut slot = self.names[index].1;
         for depth in 0..self.closures.len() {
             let of = &self.slots[usize::from(slot)];
-            let is_lasting = !of.is_mutable && !of.is_late && matches!(self.look(&of.ty), Ty::Ref(..));
-            if place >= self.closures[depth].names || !(self.closures[depth].is_move || is_lasting) {
+            let is_lasting = !of.is_mutable && !of.has_deferred_init && matches!(self.look(&of.ty), Ty::Ref(..));
+            if index >= self.closures[depth].names || !(self.closures[depth].is_move || is_lasting) {
                 continue;
             }
             let known =
@@ -81,14 +81,14 @@ impl Checker<'_> {
             Target::Value(value, ty) => Ok(Typed { ir: Ir::Const(value), ty }),
             Target::Constant(name) => self.constant(&name, at),
             Target::Default(_) => {
-                Err(Diagnostic::reading(at, "a function that is not called isn't supported here")
+                Err(Diagnostic::compile_error(at, "a function that is not called isn't supported here")
                     .help("write `()` after it, or `|| …` before it"))
             }
             Target::Make(ty, of, variant) => {
                 let own = &self.declared.world.types[&of];
                 let (kind, is_enum) = (own.variants[variant].kind, own.is_enum);
                 let name = own.variants[variant].name.clone();
-                self.told_types(&ty, &path.path)?;
+                self.apply_variant_turbofish(&ty, &path.path)?;
                 match kind {
                     Kind::Unit if is_enum => {
                         if let Some(want) = want {
@@ -97,7 +97,7 @@ impl Checker<'_> {
                         Ok(Typed { ir: Ir::Const(Value::Variant(variant as u16, Vec::new())), ty })
                     }
                     Kind::Unit => Ok(Typed { ir: Ir::Const(Value::unit()), ty }),
-                    Kind::Named => Err(Diagnostic::reading(at, format!("`{name}` has named fields"))
+                    Kind::Named => Err(Diagnostic::compile_error(at, format!("`{name}` has named fields"))
                         .help(format!("write `{name} {{ … }}`"))),
                     Kind::Tuple => {
                         let params: Vec<Ty> =
@@ -153,8 +153,8 @@ impl Checker<'_> {
     }
 
     /// Returns whether an expression is a `static`, or a field or element of one.
-    pub(super) fn is_static(&self, of: &syn::Expr) -> bool {
-        match super::bare(of) {
+    pub(super) fn is_static(&self, expr: &syn::Expr) -> bool {
+        match super::strip_parens(expr) {
             syn::Expr::Field(field) => self.is_static(&field.base),
             syn::Expr::Index(index) => self.is_static(&index.expr),
             syn::Expr::Path(path) => self
@@ -170,7 +170,7 @@ impl Checker<'_> {
     pub(super) fn constant(&mut self, name: &str, at: SourcePos) -> Result<Typed, Diagnostic> {
         let constant = self.declared.constants.get(name).ok_or_else(|| self.no_value(name, at))?;
         if self.constants.iter().any(|it| it == name) {
-            return Err(Diagnostic::reading(at, format!("`{name}` is defined in terms of itself")));
+            return Err(Diagnostic::compile_error(at, format!("`{name}` is defined in terms of itself")));
         }
         self.constants.push(name.to_owned());
         // Local variables are not in scope in the constant's definition.
@@ -180,14 +180,14 @@ impl Checker<'_> {
         self.names = names;
         self.scope = scope;
         self.constants.pop();
-        let value = self.folded(value?).map_err(|what| Diagnostic::reading(at, what))?;
+        let value = self.folded(value?).map_err(|what| Diagnostic::compile_error(at, what))?;
         Ok(Typed { ir: value, ty: constant.ty.clone() })
     }
 
     /// Folds constant integer arithmetic, so that the result can be used in a pattern.
     fn folded(&self, ir: Ir) -> Result<Ir, &'static str> {
         let Ir::Math(math, ty, a, b, at) = ir else { return Ok(ir) };
-        match (self.folded(*a)?, self.folded(*b)?, self.infer.done(&self.made.types[ty as usize])) {
+        match (self.folded(*a)?, self.folded(*b)?, self.infer.resolve_final(&self.made.types[ty as usize])) {
             (Ir::Const(Value::Int(a)), Ir::Const(Value::Int(b)), Ty::Int(int)) => {
                 calculate(math, int, a, b).map(|value| Ir::Const(Value::Int(value)))
             }
@@ -197,8 +197,8 @@ impl Checker<'_> {
 
     /// Returns the names and types of a struct's or variant's fields, with the type arguments of `ty`
     /// substituted.
-    pub(super) fn fields(&self, ty: &Ty, of: &Name, variant: usize) -> Vec<(Name, Ty)> {
-        let own = &self.declared.world.types[of];
+    pub(super) fn fields(&self, ty: &Ty, type_name: &Name, variant: usize) -> Vec<(Name, Ty)> {
+        let own = &self.declared.world.types[type_name];
         let args = if let Ty::Named(_, args) = ty { args.as_slice() } else { &[] };
         own.variants[variant]
             .fields
@@ -256,14 +256,14 @@ impl Checker<'_> {
     pub(super) fn target(&mut self, path: &syn::ExprPath) -> Result<Target, Diagnostic> {
         let at = path.path.segments.first().map_or_else(SourcePos::default, |it| it.ident.span().into());
         if path.qself.is_some() {
-            return Err(Diagnostic::reading(at, "`<…>::` isn't supported here")
+            return Err(Diagnostic::compile_error(at, "`<…>::` isn't supported here")
                 .help("write the type's name, as in `u64::max`"));
         }
         if path.path.segments.first().is_some_and(|first| self.declared.is_elsewhere(&first.ident)) {
-            return Err(Diagnostic::reading(at, "this type is declared within another function")
+            return Err(Diagnostic::compile_error(at, "this type is declared within another function")
                 .help("write it outside of the function"));
         }
-        self.declared.check_taken(&path.path, &self.scope)?;
+        self.declared.check_std_import(&path.path, &self.scope)?;
         let names = self.names_of(&path.path);
         let last = path.path.segments.last().map_or_else(SourcePos::default, |it| it.ident.span().into());
         let before_last = path.path.segments.iter().take(path.path.segments.len() - 1);
@@ -281,9 +281,9 @@ impl Checker<'_> {
                 ))
             }
             [name] if self.declared.is_of_std(&path.path, &self.scope) => {
-                self.free(name).ok_or_else(|| unknown(last, name))
+                self.resolve_unqualified(name).ok_or_else(|| unknown(last, name))
             }
-            [name] => self.free(name).ok_or_else(|| self.no_value(name, at)),
+            [name] => self.resolve_unqualified(name).ok_or_else(|| self.no_value(name, at)),
             [of, name] if of.contains('#') => {
                 let path = format!("{of}::{name}");
                 Ok(match self.declared.world.function(&path) {
@@ -297,13 +297,13 @@ impl Checker<'_> {
                 if let Some(syn::PathArguments::AngleBracketed(written)) = before.map(|it| &it.arguments) {
                     for arg in &written.args {
                         if let syn::GenericArgument::Type(ty) = arg {
-                            args.push(self.written(ty)?);
+                            args.push(self.resolve_annotation(ty)?);
                         }
                     }
                 }
                 self.member(of, name, &args, at, last)
             }
-            _ => Err(Diagnostic::reading(at, "this path isn't supported here")),
+            _ => Err(Diagnostic::compile_error(at, "this path isn't supported here")),
         }?;
         if let Target::Make(ty, ..) | Target::Function(_, Some(ty)) | Target::Value(_, ty) = &target {
             self.declared.check_builtin(&path.path, ty, &self.scope)?;
@@ -349,7 +349,7 @@ impl Checker<'_> {
     }
 
     /// Resolves an identifier in a pattern to an existing item, or returns `None` if it names none.
-    pub(super) fn alone(&mut self, name: &str) -> Option<Target> {
+    pub(super) fn resolve_pattern_name(&mut self, name: &str) -> Option<Target> {
         let imports = [&self.scope.imports, &self.declared.world.imports];
         let full = imports.into_iter().find_map(|it| it.names.get(name)).cloned();
         match full.as_deref() {
@@ -360,12 +360,12 @@ impl Checker<'_> {
             Some([.., of, name]) if self.declared.world.types.contains_key(of.as_str()) => {
                 self.member(of, name, &[], SourcePos::default(), SourcePos::default()).ok()
             }
-            _ => self.free(name),
+            _ => self.resolve_unqualified(name),
         }
     }
 
     /// Resolves an unqualified name to a constant, function, variant or struct, ignoring local variables.
-    pub(super) fn free(&mut self, name: &str) -> Option<Target> {
+    pub(super) fn resolve_unqualified(&mut self, name: &str) -> Option<Target> {
         let world = &self.declared.world;
         if self.declared.constants.contains_key(name) {
             return Some(Target::Constant(name.to_owned()));
@@ -407,72 +407,72 @@ impl Checker<'_> {
     /// Resolves the path `of::name`.
     fn member(
         &mut self,
-        of: &str,
+        owner: &str,
         name: &str,
         args: &[Ty],
         at: SourcePos,
         last: SourcePos,
     ) -> Result<Target, Diagnostic> {
         if let Some(function) =
-            library::find(of, name).filter(|_| matches!(of, "mem" | "cmp" | "iter" | "array"))
+            library::find(owner, name).filter(|_| matches!(owner, "mem" | "cmp" | "iter" | "array"))
         {
             return Ok(Target::Function(function.clone(), None));
         }
-        if matches!(of, "mem" | "cmp" | "iter" | "array") {
-            if let Some(found) = self.free(name) {
+        if matches!(owner, "mem" | "cmp" | "iter" | "array") {
+            if let Some(found) = self.resolve_unqualified(name) {
                 return Ok(found);
             }
             let fault = unknown(last, name);
             if !fault.help.is_empty() {
                 return Err(fault);
             }
-            return Err(Diagnostic::reading(last, format!("`{of}::{name}` isn't supported here"))
-                .help(nearest(name, library::all(of))));
+            return Err(Diagnostic::compile_error(last, format!("`{owner}::{name}` isn't supported here"))
+                .help(nearest(name, library::all(owner))));
         }
-        if of == "Default" && name == "default" {
+        if owner == "Default" && name == "default" {
             return Ok(Target::Default(None));
         }
-        if matches!(of, "Ord" | "PartialOrd" | "PartialEq" | "Clone" | "Into" | "ToString")
+        if matches!(owner, "Ord" | "PartialOrd" | "PartialEq" | "Clone" | "Into" | "ToString")
             && let Some(function) = library::find("Any", name)
         {
             return Ok(Target::Function(function.clone(), None));
         }
-        if let Some(value) = float_constant(of, name) {
+        if let Some(value) = float_constant(owner, name) {
             return Ok(Target::Value(
                 Value::float(value),
-                Ty::named(if of == "f32" { FLOAT32 } else { FLOAT }, []),
+                Ty::named(if owner == "f32" { FLOAT32 } else { FLOAT }, []),
             ));
         }
         // A user's `struct Entry`, such as a log entry, does not hide the variants of a map's `Entry`.
-        let is_of_map = of == "Entry"
+        let is_of_map = owner == "Entry"
             && matches!(name, "Occupied" | "Vacant")
             && self
                 .declared
                 .world
                 .types
-                .get(of)
+                .get(owner)
                 .is_none_or(|own| own.variants.iter().all(|it| *it.name != *name));
-        let meant = match self.declared.aliases.get(of) {
+        let meant = match self.declared.aliases.get(owner) {
             _ if is_of_map => self.open_type(ENTRY, args),
             Some(alias) => Some(self.open_alias(alias, args, at)?),
-            None => self.open_type(of, args),
+            None => self.open_type(owner, args),
         };
         let Some(ty) = meant else {
-            let of_trait = match self.declared.trait_name(of) {
-                Some(of) if of == FROM && name == "from" => library::find("Number", name).cloned(),
-                Some(of) => self.declared.trait_method(&of, name)?,
+            let of_trait = match self.declared.trait_name(owner) {
+                Some(owner) if owner == FROM && name == "from" => library::find("Number", name).cloned(),
+                Some(owner) => self.declared.trait_method(&owner, name)?,
                 None => None,
             };
             if let Some(function) = of_trait {
                 return Ok(Target::Function(function, None));
             }
 
-            return Err(match unknown(at, of) {
+            return Err(match unknown(at, owner) {
                 fault if !fault.help.is_empty() => fault,
                 fault => {
                     let known =
                         self.declared.world.types.keys().map(|it| &**it).chain(["Vec", "Option", "BTreeMap"]);
-                    Diagnostic { help: nearest(of, known), ..fault }
+                    Diagnostic { help: nearest(owner, known), ..fault }
                 }
             });
         };
@@ -500,9 +500,9 @@ impl Checker<'_> {
                 return Ok(Target::Constant(path));
             }
             if let Some(own) = world.types.get(of).filter(|own| own.is_enum)
-                && let Some(place) = own.variants.iter().position(|it| &*it.name == name)
+                && let Some(index) = own.variants.iter().position(|it| &*it.name == name)
             {
-                return Ok(Target::Make(ty.clone(), of.clone(), place));
+                return Ok(Target::Make(ty.clone(), of.clone(), index));
             }
         }
         if let Some(function) = self.method_or(&ty, name, world.method(&ty, name))? {
@@ -512,14 +512,14 @@ impl Checker<'_> {
             return if self.has(&ty, "Default") {
                 Ok(Target::Default(Some(ty)))
             } else {
-                let fault = Diagnostic::reading(last, format!("`{}` has no default value", self.show(&ty)));
+                let fault = Diagnostic::compile_error(last, format!("`{}` has no default value", self.show(&ty)));
                 Err(fault.help("write `#[derive(Default)]` above it"))
             };
         }
         if matches!(&ty, Ty::Named(of, _) if &**of == "Vec") && library::find("Slice", name).is_some() {
             // `.map(Vec::len)`
             let fault =
-                Diagnostic::reading(last, format!("`Vec::{name}` without its list isn't supported here"));
+                Diagnostic::compile_error(last, format!("`Vec::{name}` without its list isn't supported here"));
             return Err(fault.help(format!("write a closure: `|it| it.{name}(…)`")));
         }
         if ty.is_opaque() {
@@ -527,17 +527,17 @@ impl Checker<'_> {
                 .absent_member(&ty, name, last)
                 .help("make it a function of a trait that bounds this type"));
         }
-        if !self.is_all_known(&ty, name) {
+        if !self.is_certainly_missing(&ty, name) {
             return Err(self.absent_member(&ty, name, last).help(nearest(name, self.known_names(&ty))));
         }
         let what = format!("no function or associated item named `{name}` found for `{}`", self.show(&ty));
-        Err(Diagnostic::reading(last, what).help(nearest(name, self.known_names(&ty))))
+        Err(Diagnostic::compile_error(last, what).help(nearest(name, self.known_names(&ty))))
     }
 }
 
 /// Returns the value of a standard float constant, such as `f64::MAX` or `consts::E`.
-fn float_constant(of: &str, name: &str) -> Option<f64> {
-    Some(match (of, name) {
+fn float_constant(owner: &str, name: &str) -> Option<f64> {
+    Some(match (owner, name) {
         ("f64", "MAX") => f64::MAX,
         ("f64", "MIN") => f64::MIN,
         ("f64", "MIN_POSITIVE") => f64::MIN_POSITIVE,

@@ -1,6 +1,6 @@
 //! Type checking of place expressions, which can be borrowed, assigned to or moved from.
 
-use super::{Checker, ClosureScope, Typed, bare, start, words};
+use super::{Checker, ClosureScope, Typed, strip_parens, start, describe_place};
 use crate::builtin::STRING;
 use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::flow::ReturnBorrows;
@@ -30,20 +30,20 @@ pub(super) enum Owner {
 
 impl Checker<'_> {
     /// Checks an expression as a place, storing it in a temporary if it is not a place expression.
-    pub(super) fn place(&mut self, of: &syn::Expr) -> Result<TypedPlace, Diagnostic> {
-        let placed = self.place_of_any_size(of);
-        self.within_size(placed, |placed| &placed.ty, of)
+    pub(super) fn place(&mut self, expr: &syn::Expr) -> Result<TypedPlace, Diagnostic> {
+        let placed = self.place_of_any_size(expr);
+        self.within_size(placed, |placed| &placed.ty, expr)
     }
 
-    fn place_of_any_size(&mut self, of: &syn::Expr) -> Result<TypedPlace, Diagnostic> {
-        match bare(of) {
+    fn place_of_any_size(&mut self, syntax: &syn::Expr) -> Result<TypedPlace, Diagnostic> {
+        match strip_parens(syntax) {
             syn::Expr::Path(path) if path.path.get_ident().is_some() => {
                 let name = path.path.get_ident().map(ToString::to_string).unwrap_or_default();
                 if let Some(slot) = self.variable(&name) {
                     let ty = self.slots[usize::from(slot)].ty.clone();
                     return Ok(TypedPlace { at: PlaceExpr::Slot(slot), ty, owner: Owner::Variable(slot) });
                 }
-                self.fresh_place(of)
+                self.fresh_place(syntax)
             }
             syn::Expr::Field(field) => self.field(field),
             syn::Expr::Index(index) => self.index(index),
@@ -59,30 +59,30 @@ impl Checker<'_> {
                 {
                     return Ok(TypedPlace { ty: Ty::Slice(Box::new(items[0].clone())), ..inner });
                 }
-                self.follow(inner).ok_or_else(|| {
-                    let fault = Diagnostic::reading(
+                self.deref_place(inner).ok_or_else(|| {
+                    let fault = Diagnostic::compile_error(
                         sign.spans[0],
                         format!("type `{}` cannot be dereferenced", self.show(&ty)),
                     );
                     fault.help("remove the `*`")
                 })
             }
-            _ => self.fresh_place(of),
+            _ => self.fresh_place(syntax),
         }
     }
 
-    fn fresh_place(&mut self, of: &syn::Expr) -> Result<TypedPlace, Diagnostic> {
-        let value = self.expr(of, None)?;
-        if self.is_static(of) {
+    fn fresh_place(&mut self, expr: &syn::Expr) -> Result<TypedPlace, Diagnostic> {
+        let value = self.expr(expr, None)?;
+        if self.is_static(expr) {
             self.made.statics.push(crate::value::Value::Gone);
             let at = PlaceExpr::Promoted((self.made.statics.len() - 1) as u16, Box::new(value.ir));
             return Ok(TypedPlace { at, ty: value.ty, owner: Owner::Lender(false, None) });
         }
-        Ok(self.put(value))
+        Ok(self.materialise(value))
     }
 
     /// Stores a value in a temporary, or in a static if it is constant, and returns that place.
-    pub(super) fn put(&mut self, value: Typed) -> TypedPlace {
+    pub(super) fn materialise(&mut self, value: Typed) -> TypedPlace {
         let at = match value.ir {
             // A borrowed constant has the `'static` lifetime.
             Ir::Const(value) => {
@@ -105,7 +105,7 @@ impl Checker<'_> {
                 if is_constant(&value)
                     && !self
                         .infer
-                        .full(&self.slots[usize::from(slot)].ty)
+                        .resolve_deep(&self.slots[usize::from(slot)].ty)
                         .any(&mut |part| part.is("Vec")) =>
             {
                 self.made.statics.push(crate::value::Value::Gone);
@@ -116,20 +116,20 @@ impl Checker<'_> {
     }
 
     /// Dereferences a place that holds a reference, `Box` or `String`. Returns `None` for other types.
-    pub(super) fn follow(&self, of: TypedPlace) -> Option<TypedPlace> {
-        match self.look(&of.ty) {
+    pub(super) fn deref_place(&self, base: TypedPlace) -> Option<TypedPlace> {
+        match self.look(&base.ty) {
             Ty::Ref(is_mutable, to) => {
-                let slot = if let PlaceExpr::Slot(slot) = of.at { Some(slot) } else { None };
+                let slot = if let PlaceExpr::Slot(slot) = base.at { Some(slot) } else { None };
                 // Nothing can be mutated through a `&`, even if it points to a `&mut`.
-                let is_mutable = is_mutable && !matches!(of.owner, Owner::Lender(false, _));
+                let is_mutable = is_mutable && !matches!(base.owner, Owner::Lender(false, _));
                 Some(TypedPlace {
-                    at: PlaceExpr::Deref(Box::new(of.at)),
+                    at: PlaceExpr::Deref(Box::new(base.at)),
                     ty: *to,
                     owner: Owner::Lender(is_mutable, slot),
                 })
             }
-            Ty::Named(name, args) if &*name == "Box" => Some(TypedPlace { ty: args.into_iter().next()?, ..of }),
-            string if string.is(STRING) => Some(TypedPlace { ty: Ty::Str, ..of }),
+            Ty::Named(name, args) if &*name == "Box" => Some(TypedPlace { ty: args.into_iter().next()?, ..base }),
+            string if string.is(STRING) => Some(TypedPlace { ty: Ty::Str, ..base }),
             _ => None,
         }
     }
@@ -143,8 +143,8 @@ impl Checker<'_> {
         let whole = self.known(&of.ty, start(&field.base))?;
         loop {
             if let Some((part, ty)) = self.part(&of.ty, &name) {
-                if self.scope.is_trait && self.scope.on == Some(self.infer.full(&of.ty)) {
-                    return Err(Diagnostic::reading(at, format!("no field `{name}` on type `Self`"))
+                if self.scope.is_trait && self.scope.on == Some(self.infer.resolve_deep(&of.ty)) {
+                    return Err(Diagnostic::compile_error(at, format!("no field `{name}` on type `Self`"))
                         .help("a trait has no fields: declare a method that returns the value"));
                 }
                 if let Ty::Named(owner, _) = self.look(&of.ty) {
@@ -153,7 +153,7 @@ impl Checker<'_> {
                 return Ok(TypedPlace { at: PlaceExpr::Part(Box::new(of.at), part), ty, owner: of.owner });
             }
             let ty = self.look(&of.ty);
-            match self.follow(of) {
+            match self.deref_place(of) {
                 Some(inner) => of = inner,
                 None => return Err(self.no_field(&name, &whole, &ty, at.into())),
             }
@@ -161,27 +161,27 @@ impl Checker<'_> {
     }
 
     /// Returns the index and type of the field `name` of the type `of`.
-    fn part(&self, of: &Ty, name: &str) -> Option<(u16, Ty)> {
-        match self.look(of) {
+    fn part(&self, ty: &Ty, name: &str) -> Option<(u16, Ty)> {
+        match self.look(ty) {
             Ty::Tuple(parts) => {
-                let place: usize = name.parse().ok()?;
-                Some((place as u16, parts.get(place)?.clone()))
+                let index: usize = name.parse().ok()?;
+                Some((index as u16, parts.get(index)?.clone()))
             }
-            Ty::Named(of, args) => {
-                if let ("Range", "start" | "end") | ("RangeFrom", "start") = (&*of, name) {
+            Ty::Named(ty, args) => {
+                if let ("Range", "start" | "end") | ("RangeFrom", "start") = (&*ty, name) {
                     return Some((u16::from(name == "end"), args[0].clone()));
                 }
-                let own = self.declared.world.types.get(&*of).filter(|own| !own.is_enum)?;
+                let own = self.declared.world.types.get(&*ty).filter(|own| !own.is_enum)?;
                 let fields = &own.variants[0].fields;
-                let place = fields.iter().position(|(it, _)| **it == *name)?;
-                Some((place as u16, self.reduced(own.with(&fields[place].1, &args))))
+                let index = fields.iter().position(|(it, _)| **it == *name)?;
+                Some((index as u16, self.reduced(own.with(&fields[index].1, &args))))
             }
             _ => None,
         }
     }
 
     fn no_field(&self, name: &str, whole: &Ty, ty: &Ty, at: SourcePos) -> Diagnostic {
-        let fault = Diagnostic::reading(at, format!("no field `{name}` on type `{}`", self.show(whole)));
+        let fault = Diagnostic::compile_error(at, format!("no field `{name}` on type `{}`", self.show(whole)));
         if self.known_names(ty).contains(&name) {
             return fault.help(format!("it is a method: write `{name}()`"));
         }
@@ -211,7 +211,7 @@ impl Checker<'_> {
                 }
                 Ty::Str => {
                     if let syn::Expr::Range(syn::ExprRange { start: None, end: None, .. }) =
-                        bare(&index.index)
+                        strip_parens(&index.index)
                     {
                         return Ok(list);
                     }
@@ -219,27 +219,27 @@ impl Checker<'_> {
                         Ir::Borrow(list.at, BorrowKind::Shared, at),
                         self.value(&index.index, &Ty::named("Stretch", []))?,
                     ];
-                    let mut part = self.native("str::index", args, Ty::Str.to(false), at);
+                    let mut part = self.native("str::index", args, Ty::Str.into_ref(false), at);
                     if let Ir::Native(_, _, site) = &mut part.ir {
                         site.holds = ReturnBorrows::First;
                     }
-                    let part = self.put(part);
-                    return Ok(self.follow(part).expect("it is a reference"));
+                    let part = self.materialise(part);
+                    return Ok(self.deref_place(part).expect("it is a reference"));
                 }
                 _ if self.overloads("Index", &ty) => return self.own_index(index, list),
-                _ => match self.follow(list) {
+                _ => match self.deref_place(list) {
                     Some(inner) => {
                         list = inner;
                         continue;
                     }
                     None => {
                         let what = format!("cannot index into a value of type `{}`", self.show(&whole));
-                        return Err(Diagnostic::reading(at, what));
+                        return Err(Diagnostic::compile_error(at, what));
                     }
                 },
             };
-            if let syn::Expr::Range(range) = bare(&index.index) {
-                let stretch = self.stretch(range)?;
+            if let syn::Expr::Range(range) = strip_parens(&index.index) {
+                let stretch = self.slice_bounds(range)?;
                 let at = PlaceExpr::Stretch(Box::new(list.at), Box::new(stretch), at);
                 return Ok(TypedPlace { at, ty: Ty::Slice(Box::new(of)), owner: list.owner });
             }
@@ -255,7 +255,7 @@ impl Checker<'_> {
             let found = self.show(&place.ty);
             if !self.infer.unify(&place.ty, &Ty::Int(Int::Usize)) {
                 let fault =
-                    Diagnostic::reading(at, format!("a list is indexed by `usize`, but this is a `{found}`"));
+                    Diagnostic::compile_error(at, format!("a list is indexed by `usize`, but this is a `{found}`"));
                 return Err(fault.help(match self.look(&place.ty) {
                     Ty::Int(_) => "write `as usize` after it",
                     Ty::Ref(..) => "write `*` before it",
@@ -276,17 +276,17 @@ impl Checker<'_> {
             CallSite { key: ordered, holds: ReturnBorrows::First, ..self.site(at, &map.ty, &args[1], "BTreeMap::get") };
         let get = crate::natives::find("BTreeMap", "get").expect("it is there");
         let found = Ir::Native(get, vec![Ir::Borrow(map.at, BorrowKind::Shared, at), key], Box::new(site));
-        let option = self.put(Typed { ir: found, ty: Ty::named("Option", [args[1].clone().to(false)]) });
+        let option = self.materialise(Typed { ir: found, ty: Ty::named("Option", [args[1].clone().into_ref(false)]) });
         let site = self.site(at, &option.ty, &args[1], "Option::expect");
         let expect = crate::natives::find("Option", "expect").expect("it is there");
         let words = Ir::Const(crate::value::Value::Str("no entry found for key".into()));
         let found = Ir::Native(expect, vec![Ir::Move(option.at, at), words], Box::new(site));
-        let found = self.put(Typed { ir: found, ty: args[1].clone().to(false) });
-        Ok(self.follow(found).expect("it is a reference"))
+        let found = self.materialise(Typed { ir: found, ty: args[1].clone().into_ref(false) });
+        Ok(self.deref_place(found).expect("it is a reference"))
     }
 
     /// Lowers a slicing range to a list of its start and, if present, its exclusive end.
-    pub(super) fn stretch(&mut self, range: &syn::ExprRange) -> Result<Ir, Diagnostic> {
+    pub(super) fn slice_bounds(&mut self, range: &syn::ExprRange) -> Result<Ir, Diagnostic> {
         let usize = Ty::Int(Int::Usize);
         let first = match &range.start {
             Some(first) => self.value(first, &usize)?,
@@ -332,10 +332,10 @@ impl Checker<'_> {
     }
 
     /// Checks that a place is mutable. `deed` is the verb for the error message: "assign to" or "borrow".
-    pub(super) fn may_change(&self, placed: &TypedPlace, of: &syn::Expr, deed: &str) -> Result<(), Diagnostic> {
-        let at = start(of);
-        let words = words(of);
-        let tail = if deed == "borrow" { " as mutable" } else { "" };
+    pub(super) fn check_mutable(&self, placed: &TypedPlace, expr: &syn::Expr, action: &str) -> Result<(), Diagnostic> {
+        let at = start(expr);
+        let words = describe_place(expr);
+        let tail = if action == "borrow" { " as mutable" } else { "" };
         let mut owner = &placed.owner;
         while let Owner::List(list) = owner {
             owner = list;
@@ -349,33 +349,33 @@ impl Checker<'_> {
             Owner::Variable(slot) => {
                 self.note_change(*slot);
                 let slot = &self.slots[usize::from(*slot)];
-                if slot.is_mutable || slot.is_late && matches!(placed.at, PlaceExpr::Slot(_)) && deed != "borrow" {
+                if slot.is_mutable || slot.has_deferred_init && matches!(placed.at, PlaceExpr::Slot(_)) && action != "borrow" {
                     return Ok(());
                 }
-                let what = if words == slot.name && deed != "borrow" {
+                let what = if words == slot.name && action != "borrow" {
                     format!("cannot assign twice to immutable variable `{words}`")
                 } else {
-                    format!("cannot {deed} `{words}`{tail}, as `{}` is not declared as mutable", slot.name)
+                    format!("cannot {action} `{words}`{tail}, as `{}` is not declared as mutable", slot.name)
                 };
                 let help = if slot.name == "self" {
                     "write `mut self`".to_owned()
                 } else {
                     format!("write `mut {}` in line {}", slot.name, slot.at.line)
                 };
-                Err(Diagnostic::reading(at, what).help(help))
+                Err(Diagnostic::compile_error(at, what).help(help))
             }
             Owner::Lender(false, _) if self.needs_index_mut(&placed.at) => Ok(()),
-            Owner::Lender(false, _) if self.is_static(of) => {
-                let fault = Diagnostic::reading(
+            Owner::Lender(false, _) if self.is_static(expr) => {
+                let fault = Diagnostic::compile_error(
                     at,
-                    format!("cannot {deed} `{words}`{tail}, as a `static` is immutable"),
+                    format!("cannot {action} `{words}`{tail}, as a `static` is immutable"),
                 );
                 Err(fault.help("keep the value in a field of your struct"))
             }
             Owner::Lender(false, slot) => {
-                let what = format!("cannot {deed} `{words}`{tail}, which is behind a `&` reference");
+                let what = format!("cannot {action} `{words}`{tail}, which is behind a `&` reference");
                 let name = slot.map(|slot| self.slots[usize::from(slot)].name.as_str());
-                Err(Diagnostic::reading(at, what).help(match name {
+                Err(Diagnostic::compile_error(at, what).help(match name {
                     Some("self") => "write `&mut self` in the function's signature",
                     _ => "borrow it with `&mut`, or go through it with `iter_mut()`",
                 }))
@@ -384,14 +384,14 @@ impl Checker<'_> {
     }
 
     /// Reads the value at a place, by copy or by move.
-    pub(super) fn take(&mut self, placed: TypedPlace, of: &syn::Expr) -> Result<Typed, Diagnostic> {
-        let at = start(of);
+    pub(super) fn take(&mut self, placed: TypedPlace, expr: &syn::Expr) -> Result<Typed, Diagnostic> {
+        let at = start(expr);
         if let (PlaceExpr::Temp(_, value), Owner::Nobody) = (&placed.at, &placed.owner) {
             return Ok(Typed { ir: (**value).clone(), ty: placed.ty });
         }
         if matches!(self.look(&placed.ty), Ty::Slice(_) | Ty::Str) {
             let what = format!("a `{}` has no size known at compile time", self.show(&placed.ty));
-            return Err(Diagnostic::reading(at, what).help("borrow it with `&`, or copy it with `.to_vec()`"));
+            return Err(Diagnostic::compile_error(at, what).help("borrow it with `&`, or copy it with `.to_vec()`"));
         }
         if let (Owner::Variable(slot), Ty::Ref(true, _)) = (&placed.owner, self.look(&placed.ty)) {
             self.note_change(*slot);
@@ -408,13 +408,13 @@ impl Checker<'_> {
             Owner::Lender(false, _) => "which is behind a shared reference",
             Owner::List(_) => "which is in a list",
         };
-        let words = words(of);
+        let words = describe_place(expr);
         let help = if self.has(&placed.ty, "Clone") {
             format!("write `{}.clone()`, or borrow it with `&`", words.trim_start_matches('*'))
         } else {
             "borrow it with `&`".to_owned()
         };
-        Err(Diagnostic::reading(at, format!("cannot move out of `{words}` {from}")).help(help))
+        Err(Diagnostic::compile_error(at, format!("cannot move out of `{words}` {from}")).help(help))
     }
 }
 

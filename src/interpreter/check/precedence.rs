@@ -6,7 +6,7 @@
 
 use syn::Expr;
 
-use super::{Checker, bare};
+use super::{Checker, strip_parens};
 use crate::library::{self, Signature};
 use crate::types::Ty;
 
@@ -21,7 +21,7 @@ pub(super) enum Skipped {
 impl Checker<'_> {
     pub(super) fn skipped(&mut self, receiver: &Ty, name: &str, args: &[&Expr]) -> Skipped {
         let Some(standard) = library::find("Any", name) else { return Skipped::Neither };
-        let (world, receiver) = (&self.declared.world, self.infer.full(receiver));
+        let (world, receiver) = (&self.declared.world, self.infer.resolve_deep(receiver));
         let owner = receiver.pointee();
         let own = world.method(owner, name).filter(|own| !std::ptr::eq(*own, standard));
         let (Some(own), Ty::Named(of, _), Some((_, Ty::Named(bound, _)))) =
@@ -39,12 +39,12 @@ impl Checker<'_> {
         }
         let is_trait_first = match (&receiver, rank(standard)) {
             (Ty::Ref(..), 0) => false,
-            (_, 0) => rank(own) > 0 && !args.iter().any(|arg| self.is_lent(arg)),
+            (_, 0) => rank(own) > 0 && !args.iter().any(|arg| self.is_reference_expr(arg)),
             (Ty::Ref(_, to), _) if **to != *owner => &**bound != "Clone",
             (Ty::Ref(false, _), _) => rank(own) != 1,
             (Ty::Ref(true, _), _) => {
                 let is_lent_twice =
-                    |arg: &&Expr| matches!(bare(arg), Expr::Reference(to) if self.is_lent(&to.expr));
+                    |arg: &&Expr| matches!(strip_parens(arg), Expr::Reference(to) if self.is_reference_expr(&to.expr));
                 rank(own) != 2 && &**bound != "Clone" && args.iter().all(is_lent_twice)
             }
             (_, standard) => rank(own) > standard,

@@ -16,18 +16,18 @@ pub(super) enum Answer {
 
 impl Checker<'_> {
     /// Registers a deferred obligation that `ty` implements the trait `of`.
-    pub(super) fn ask(&mut self, ty: &Ty, of: &str, at: SourcePos) {
-        self.pending.push(Obligation { ty: ty.clone(), of: Ty::named(of, []), at });
+    pub(super) fn require_trait(&mut self, ty: &Ty, trait_name: &str, at: SourcePos) {
+        self.pending.push(Obligation { ty: ty.clone(), bound: Ty::named(trait_name, []), at });
     }
 
     /// Resolves a type that must be known at this point, or fails with "type annotations needed".
     pub(super) fn known(&mut self, ty: &Ty, at: SourcePos) -> Result<Ty, Diagnostic> {
         if matches!(self.look(ty), Ty::Var(_)) && !self.infer.is_open_number(ty) {
-            self.settle()?;
+            self.resolve_pending()?;
         }
         match self.look(ty) {
             Ty::Var(_) if !self.infer.is_open_number(ty) => {
-                Err(Diagnostic::reading(at, "type annotations needed")
+                Err(Diagnostic::compile_error(at, "type annotations needed")
                     .help("write its type where it gets its value, as in `let x: u64`"))
             }
             known => Ok(known),
@@ -49,20 +49,20 @@ impl Checker<'_> {
     pub(super) fn is_unknown_sum(&self, ty: &Ty) -> bool {
         let ty = self.look(ty);
         self.pending.iter().any(|it| {
-            matches!(&it.of, Ty::Named(of, _) if matches!(&**of, "Sum" | "Product"))
+            matches!(&it.bound, Ty::Named(of, _) if matches!(&**of, "Sum" | "Product"))
                 && self.look(&it.ty) == ty
         })
     }
 
     /// Returns whether `?` can convert the error type `from` to `to`. Defers the check if `to` is a fresh
     /// variable or still depends on inference.
-    pub(super) fn raise(&mut self, from: &Ty, to: &Ty, is_new: bool, at: SourcePos) -> bool {
+    pub(super) fn check_error_conversion(&mut self, from: &Ty, to: &Ty, is_new: bool, at: SourcePos) -> bool {
         let to = self.look(to);
         if is_new
             || self.awaits_source(from, &to)
-            || self.pending.iter().any(|it| it.of.is("From") && self.look(&it.ty) == to)
+            || self.pending.iter().any(|it| it.bound.is("From") && self.look(&it.ty) == to)
         {
-            self.pending.push(Obligation { ty: to, of: Ty::named("From", [from.clone()]), at });
+            self.pending.push(Obligation { ty: to, bound: Ty::named("From", [from.clone()]), at });
             return true;
         }
         self.converts_error(from, &to, at)
@@ -74,36 +74,36 @@ impl Checker<'_> {
         if let Some(answer) = self.own_conversion(from, to, at) {
             return matches!(answer, Answer::Yes);
         }
-        to.is(STRING) && self.infer.full(from) == Ty::Str.to(false) || self.infer.unify(from, to)
+        to.is(STRING) && self.infer.resolve_deep(from) == Ty::Str.into_ref(false) || self.infer.unify(from, to)
     }
 
     /// Resolves the pending trait obligations whose types are now known.
-    pub(super) fn settle(&mut self) -> Result<(), Diagnostic> {
+    pub(super) fn resolve_pending(&mut self) -> Result<(), Diagnostic> {
         for question in std::mem::take(&mut self.pending) {
             match self.answer(&question) {
                 Answer::Yes => {}
                 Answer::NotYet => self.pending.push(question),
-                Answer::No(what, help) => return Err(Diagnostic::reading(question.at, what).help(help)),
+                Answer::No(what, help) => return Err(Diagnostic::compile_error(question.at, what).help(help)),
             }
         }
         Ok(())
     }
 
     /// Resolves all remaining trait obligations at the end of a function.
-    pub(super) fn settle_all(&mut self) -> Result<(), Diagnostic> {
+    pub(super) fn resolve_all_pending(&mut self) -> Result<(), Diagnostic> {
         loop {
             let before = self.pending.len();
-            self.settle()?;
+            self.resolve_pending()?;
             if self.pending.len() == before {
                 break;
             }
         }
         self.default_numbers_in_bounds()?;
         for question in std::mem::take(&mut self.pending) {
-            let is_open = |ty: &Ty| matches!(self.infer.done(ty), Ty::Var(_));
-            let Ty::Named(of, args) = &question.of else { continue };
+            let is_open = |ty: &Ty| matches!(self.infer.resolve_final(ty), Ty::Var(_));
+            let Ty::Named(of, args) = &question.bound else { continue };
             if is_open(&question.ty) || args.iter().any(is_open) {
-                let fault = Diagnostic::reading(question.at, "type annotations needed");
+                let fault = Diagnostic::compile_error(question.at, "type annotations needed");
                 return Err(fault.help(match &**of {
                     "FromIterator" | "Extend" => "give the type of the collection: `collect::<Vec<_>>()`",
                     "FromStr" => "give the type to parse: `parse::<u64>()`",
@@ -113,11 +113,11 @@ impl Checker<'_> {
             }
             // Any remaining integer variables default to `i32`.
             for ty in [&question.ty].into_iter().chain(args) {
-                let done = self.infer.done(ty);
+                let done = self.infer.resolve_final(ty);
                 self.infer.unify(ty, &done);
             }
             if let Answer::No(what, help) = self.answer(&question) {
-                return Err(Diagnostic::reading(question.at, what).help(help));
+                return Err(Diagnostic::compile_error(question.at, what).help(help));
             }
         }
         Ok(())
@@ -127,9 +127,9 @@ impl Checker<'_> {
         if question.is_of_trait() {
             return self.answer_trait(question);
         }
-        let ty = self.infer.full(&question.ty);
-        let Ty::Named(of, args) = &question.of else { return Answer::Yes };
-        match (&**of, args.first().map(|arg| self.infer.full(arg))) {
+        let ty = self.infer.resolve_deep(&question.ty);
+        let Ty::Named(of, args) = &question.bound else { return Answer::Yes };
+        match (&**of, args.first().map(|arg| self.infer.resolve_deep(arg))) {
             ("FromIterator", Some(item)) => self.collects(&ty, &item),
             ("Extend", Some(item)) => match self.collects(&ty, &item) {
                 Answer::No(..) if item.any(&mut |part| matches!(part, Ty::Ref(..))) => Answer::No(
@@ -259,7 +259,7 @@ impl Checker<'_> {
                 if self.declared.world.converts(&ty, &to) {
                     Answer::Yes
                 } else {
-                    if self.declared.world.is_own(&to) {
+                    if self.declared.world.is_user_defined(&to) {
                         let what = format!(
                             "the trait bound `{}: From<{}>` is not satisfied",
                             self.show(&to),
@@ -382,7 +382,7 @@ impl Checker<'_> {
                 if &**name == "Result" && !self.infer.unify(&args[1], &parts[1]) {
                     return no(self);
                 }
-                self.collects(&self.infer.full(&args[0]), &parts[0])
+                self.collects(&self.infer.resolve_deep(&args[0]), &parts[0])
             }
             ("BTreeMap" | "HashMap" | "Option" | "Result" | STRING, Ty::Var(_)) => Answer::NotYet,
             _ => no(self),
@@ -395,7 +395,7 @@ impl Checker<'_> {
         let mut fault = None;
         let ty = ty.map(&mut |it| {
             let Ty::Named(name, args) = it else { return None };
-            let of = self.infer.full(args.first()?);
+            let of = self.infer.resolve_deep(args.first()?);
             match &**name {
                 "Item" => match self.declared.world.items(&of) {
                     Some((item, _)) => Some(item),
@@ -409,7 +409,7 @@ impl Checker<'_> {
                     }
                     None => {
                         let what = format!("`{}` has no items", self.infer.show(&of));
-                        fault = Some(Diagnostic::reading(at, what));
+                        fault = Some(Diagnostic::compile_error(at, what));
                         None
                     }
                 },
@@ -422,7 +422,7 @@ impl Checker<'_> {
                     _ => {
                         let what =
                             format!("the trait bound `{}: Deref` is not satisfied", self.infer.show(&of));
-                        fault = Some(Diagnostic::reading(at, what).help("write `.as_ref()`"));
+                        fault = Some(Diagnostic::compile_error(at, what).help("write `.as_ref()`"));
                         None
                     }
                 },
@@ -433,7 +433,7 @@ impl Checker<'_> {
                             "there is nothing to copy: the items are `{}` already",
                             self.infer.show(&of)
                         );
-                        fault = Some(Diagnostic::reading(at, what).help("remove the call"));
+                        fault = Some(Diagnostic::compile_error(at, what).help("remove the call"));
                         None
                     }
                 },
@@ -444,9 +444,9 @@ impl Checker<'_> {
     }
 
     /// Converts a value to an iterator over `item`, like `IntoIterator::into_iter`.
-    pub(super) fn each(&mut self, value: Typed, item: &Ty, at: SourcePos) -> Result<Ir, Diagnostic> {
+    pub(super) fn coerce_to_iterator(&mut self, value: Typed, item: &Ty, at: SourcePos) -> Result<Ir, Diagnostic> {
         self.inferred(&value.ty, at)?;
-        let ty = self.infer.full(&value.ty);
+        let ty = self.infer.resolve_deep(&value.ty);
         if let Ty::Named(name, args) = &ty
             && matches!(&**name, "Iter" | "Each")
         {
@@ -462,7 +462,7 @@ impl Checker<'_> {
                     "write `while let` or `if let`",
                 ));
             }
-            let fault = Diagnostic::reading(at, format!("`{}` is not an iterator", self.show(&ty)));
+            let fault = Diagnostic::compile_error(at, format!("`{}` is not an iterator", self.show(&ty)));
             return Err(fault.help(match ty {
                 Ty::Int(_) | Ty::Var(_) => "write a range: `0..n`",
                 _ if ty.pointee().is(STRING) || *ty.pointee() == Ty::Str => "write `.chars()`",
@@ -470,7 +470,7 @@ impl Checker<'_> {
             }));
         };
         let site = self.site(at, &ty, &found, how);
-        let ir = Ir::Native(crate::natives::CONVERSION, vec![value.ir], Box::new(site));
+        let ir = Ir::Native(crate::natives::INTO_ITER, vec![value.ir], Box::new(site));
         self.same_items(ir, &found, item, at)
     }
 
@@ -482,7 +482,7 @@ impl Checker<'_> {
     /// a `Copy` type.
     pub(super) fn copies(&mut self, value: Typed, item: &Ty, at: SourcePos) -> Result<Ir, Diagnostic> {
         let found = self.infer.fresh();
-        let ir = self.each(value, &found, at)?;
+        let ir = self.coerce_to_iterator(value, &found, at)?;
         let (found, item) = (self.look(&found), self.look(item));
         let is_open = matches!(item, Ty::Var(_)) && !self.infer.is_open_number(&item);
         if let (Ty::Ref(_, to), false) = (&found, matches!(item, Ty::Ref(..)))
@@ -501,10 +501,10 @@ impl Checker<'_> {
     /// values, as in `mine.extend(&theirs)`.
     pub(super) fn copied_pairs(&mut self, value: Typed, pair: &[Ty], at: SourcePos) -> Result<Ir, Diagnostic> {
         let (found, item) = (self.infer.fresh(), Ty::Tuple(pair.to_vec()));
-        let ir = self.each(value, &found, at)?;
+        let ir = self.coerce_to_iterator(value, &found, at)?;
         let is_lent = |ty: &Ty| matches!(self.look(ty), Ty::Ref(..));
         let is_open = |ty: &Ty| matches!(self.look(ty), Ty::Var(_)) && !self.infer.is_open_number(ty);
-        if let Ty::Tuple(parts) = self.infer.full(&found)
+        if let Ty::Tuple(parts) = self.infer.resolve_deep(&found)
             && let [Ty::Ref(false, key), Ty::Ref(false, value)] = &parts[..]
             && (pair.iter().any(|part| !is_lent(part) && !is_open(part))
                 || pair.iter().all(is_open) && self.made.guesses.copies())

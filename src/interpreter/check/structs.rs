@@ -4,7 +4,7 @@ use syn::Expr;
 
 use super::path::Target;
 use super::place::TypedPlace;
-use super::{Checker, Typed, bare, start};
+use super::{Checker, Typed, strip_parens, start};
 use crate::declarations::Kind;
 use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::ir::{PlaceExpr, Ir};
@@ -13,32 +13,32 @@ use crate::types::{Name, Ty};
 impl Checker<'_> {
     /// Like [`Checker::fields`], but defers associated types, since the type arguments may be inferred from
     /// the field values.
-    fn open_fields(&mut self, ty: &Ty, of: &Name, variant: usize, at: SourcePos) -> Vec<(Name, Ty)> {
-        self.fields(ty, of, variant).into_iter().map(|(name, ty)| (name, self.normalised(&ty, at))).collect()
+    fn open_fields(&mut self, ty: &Ty, type_name: &Name, variant: usize, at: SourcePos) -> Vec<(Name, Ty)> {
+        self.fields(ty, type_name, variant).into_iter().map(|(name, ty)| (name, self.normalised(&ty, at))).collect()
     }
 
     /// Checks a tuple struct or tuple variant constructor, such as `Some(1)` or `Lamport(0)`.
     pub(super) fn make_tuple(
         &mut self,
         ty: Ty,
-        of: &Name,
+        type_name: &Name,
         variant: usize,
         args: &[&Expr],
         want: Option<&Ty>,
         at: SourcePos,
     ) -> Result<Typed, Diagnostic> {
-        let own = &self.declared.world.types[of];
+        let own = &self.declared.world.types[type_name];
         let (kind, is_enum, name) =
             (own.variants[variant].kind, own.is_enum, own.variants[variant].name.clone());
         if kind == Kind::Named {
-            return Err(Diagnostic::reading(at, format!("`{name}` has named fields"))
+            return Err(Diagnostic::compile_error(at, format!("`{name}` has named fields"))
                 .help(format!("write `{name} {{ … }}`")));
         }
-        let fields = self.open_fields(&ty, of, variant, at);
-        self.count(args.len(), fields.len(), if is_enum { "variant" } else { "struct" }, at)?;
+        let fields = self.open_fields(&ty, type_name, variant, at);
+        self.check_arity(args.len(), fields.len(), if is_enum { "variant" } else { "struct" }, at)?;
         // The expected type is only a hint: `Some(&x)` may still be coerced to a different `Option<&T>`.
         if let Some(Ty::Named(wanted, types)) = want.map(|want| self.look(want))
-            && wanted == *of
+            && wanted == *type_name
             && let Ty::Named(_, mine) = &ty
         {
             for (mine, wanted) in mine.iter().zip(&types) {
@@ -62,9 +62,9 @@ impl Checker<'_> {
         let at = start(&Expr::Struct(make.clone()));
         let path = syn::ExprPath { attrs: Vec::new(), qself: None, path: make.path.clone() };
         let Target::Make(ty, of, variant) = self.struct_target(&path)? else {
-            return Err(Diagnostic::reading(at, "expected a struct or a variant"));
+            return Err(Diagnostic::compile_error(at, "expected a struct or a variant"));
         };
-        self.told_types(&ty, &make.path)?;
+        self.apply_variant_turbofish(&ty, &make.path)?;
         if let Some(want) = want.filter(|want| matches!(self.look(want), Ty::Named(name, _) if name == of)) {
             self.infer.unify(&ty, want);
         }
@@ -78,47 +78,47 @@ impl Checker<'_> {
         for given in &make.fields {
             let name = member(&given.member);
             let field_at = start(&given.expr);
-            let Some(place) = fields.iter().position(|(it, _)| **it == *name) else {
+            let Some(index) = fields.iter().position(|(it, _)| **it == *name) else {
                 let near = super::nearest(&name, fields.iter().map(|(name, _)| &**name));
                 return Err(
-                    Diagnostic::reading(field_at, format!("`{of}` has no field named `{name}`")).help(near)
+                    Diagnostic::compile_error(field_at, format!("`{of}` has no field named `{name}`")).help(near)
                 );
             };
-            if parts[place].is_some() {
-                return Err(Diagnostic::reading(
+            if parts[index].is_some() {
+                return Err(Diagnostic::compile_error(
                     field_at,
                     format!("field `{name}` specified more than once"),
                 ));
             }
-            let value = self.value(&given.expr, &fields[place].1)?;
-            parts[place] = Some(if in_order {
+            let value = self.value(&given.expr, &fields[index].1)?;
+            parts[index] = Some(if in_order {
                 value
             } else {
-                let slot = self.temp(&fields[place].1);
+                let slot = self.temp(&fields[index].1);
                 steps.push(Ir::Set(PlaceExpr::Slot(slot), Box::new(value), field_at));
                 Ir::Move(PlaceExpr::Slot(slot), field_at)
             });
         }
         if let Some(rest) = &make.rest
-            && is_named(rest)
+            && is_simple_place(rest)
         {
             // Move only the missing fields out of the base.
             let base = self.place(rest)?;
             if !self.infer.unify(&base.ty, &ty) {
                 return Err(self.mismatch(&ty, &base.ty, start(rest)));
             }
-            for (place, part) in parts.iter_mut().enumerate().filter(|(_, part)| part.is_none()) {
-                let at = PlaceExpr::Part(Box::new(base.at.clone()), place as u16);
-                let taken = TypedPlace { at, ty: fields[place].1.clone(), owner: base.owner.clone() };
+            for (index, part) in parts.iter_mut().enumerate().filter(|(_, part)| part.is_none()) {
+                let at = PlaceExpr::Part(Box::new(base.at.clone()), index as u16);
+                let taken = TypedPlace { at, ty: fields[index].1.clone(), owner: base.owner.clone() };
                 *part = Some(self.take(taken, rest)?.ir);
             }
         } else if let Some(rest) = &make.rest {
             let base = self.expr(rest, Some(&ty))?;
-            let base = Typed { ir: self.fit(base, &ty, start(rest))?, ty: ty.clone() };
+            let base = Typed { ir: self.coerce(base, &ty, start(rest))?, ty: ty.clone() };
             let slot = self.temp(&ty);
             steps.push(Ir::Set(PlaceExpr::Slot(slot), Box::new(base.ir), start(rest)));
-            for (place, part) in parts.iter_mut().enumerate() {
-                let from = PlaceExpr::Part(Box::new(PlaceExpr::Slot(slot)), place as u16);
+            for (index, part) in parts.iter_mut().enumerate() {
+                let from = PlaceExpr::Part(Box::new(PlaceExpr::Slot(slot)), index as u16);
                 part.get_or_insert(Ir::Move(from, start(rest)));
             }
         }
@@ -131,7 +131,7 @@ impl Checker<'_> {
         if !missing.is_empty() {
             let what =
                 format!("missing fields `{}` in initializer of `{}`", missing.join("`, `"), self.show(&ty));
-            return Err(Diagnostic::reading(
+            return Err(Diagnostic::compile_error(
                 at,
                 what.replace("fields", if missing.len() == 1 { "field" } else { "fields" }),
             ));
@@ -147,14 +147,14 @@ impl Checker<'_> {
 
 /// Returns whether an expression is a variable or part of one, and so can be evaluated twice without side
 /// effects.
-fn is_named(of: &Expr) -> bool {
-    match bare(of) {
+fn is_simple_place(callee: &Expr) -> bool {
+    match strip_parens(callee) {
         Expr::Path(path) => path.path.get_ident().is_some(),
-        Expr::Index(index) => is_named(&index.expr) && is_named(&index.index),
-        Expr::Reference(reference) => is_named(&reference.expr),
+        Expr::Index(index) => is_simple_place(&index.expr) && is_simple_place(&index.index),
+        Expr::Reference(reference) => is_simple_place(&reference.expr),
         Expr::Lit(_) => true,
-        Expr::Field(field) => is_named(&field.base),
-        Expr::Unary(syn::ExprUnary { op: syn::UnOp::Deref(_), expr, .. }) => is_named(expr),
+        Expr::Field(field) => is_simple_place(&field.base),
+        Expr::Unary(syn::ExprUnary { op: syn::UnOp::Deref(_), expr, .. }) => is_simple_place(expr),
         _ => false,
     }
 }

@@ -31,7 +31,7 @@ pub(super) fn read(
     is_value: bool,
 ) -> Result<(Vec<Piece>, Vec<Argument>), Diagnostic> {
     let args = values.iter().map(|value| match value {
-        Expr::Assign(named) => Argument::new(super::words(&named.left), (*named.right).clone()),
+        Expr::Assign(named) => Argument::new(super::describe_place(&named.left), (*named.right).clone()),
         value => Argument::new(String::new(), value.clone()),
     });
     let mut reader = Reader { lit, args: args.collect(), next: 0 };
@@ -50,13 +50,13 @@ pub(super) fn read(
         // Keep printed output on one line.
         let how = if how == "#?" && !is_value { "?" } else { how };
         let Some(style) = reader.style(how)?.filter(|_| c == '{') else {
-            let fault = Diagnostic::reading(lit.span(), format!("`{{{inner}}}` isn't supported here"));
+            let fault = Diagnostic::compile_error(lit.span(), format!("`{{{inner}}}` isn't supported here"));
             return Err(fault.help("write `{}` or `{:?}`, with a width and a precision as in `{:>8.2}`"));
         };
-        let place = reader.place(name)?;
-        reader.args[place].is_debugged |= style.is_debug;
-        reader.args[place].is_displayed |= !style.is_debug;
-        pieces.push(Piece::Value(place, style));
+        let index = reader.argument_index(name)?;
+        reader.args[index].is_debugged |= style.is_debug;
+        reader.args[index].is_displayed |= !style.is_debug;
+        pieces.push(Piece::Value(index, style));
     }
     Ok((pieces, reader.args))
 }
@@ -70,18 +70,18 @@ impl Argument {
 impl Reader<'_> {
     /// Returns the index of the argument with this name or number, or of the next positional argument if
     /// `name` is empty.
-    fn place(&mut self, name: &str) -> Result<usize, Diagnostic> {
-        let place = if name.is_empty() {
+    fn argument_index(&mut self, name: &str) -> Result<usize, Diagnostic> {
+        let index = if name.is_empty() {
             self.next += 1;
             self.next - 1
-        } else if let Ok(place) = name.parse::<u16>() {
-            usize::from(place)
-        } else if let Some(place) = self.args.iter().position(|it| it.name == name) {
-            place
+        } else if let Ok(index) = name.parse::<u16>() {
+            usize::from(index)
+        } else if let Some(index) = self.args.iter().position(|it| it.name == name) {
+            index
         } else {
             let parsed = syn::parse_str::<syn::Ident>(name).ok().map(|it| it.unraw().to_string());
             let Some(known) = parsed.or_else(|| (name == "self").then(|| name.to_owned())) else {
-                let fault = Diagnostic::reading(
+                let fault = Diagnostic::compile_error(
                     self.lit.span(),
                     "invalid format string: only a name can appear in `{…}`",
                 );
@@ -92,12 +92,12 @@ impl Reader<'_> {
             self.args.push(Argument::new(name.to_owned(), value));
             self.args.len() - 1
         };
-        if place >= self.args.len() {
+        if index >= self.args.len() {
             let fault =
-                Diagnostic::reading(self.lit.span(), "this string has a `{}` for which there is no value");
+                Diagnostic::compile_error(self.lit.span(), "this string has a `{}` for which there is no value");
             return Err(fault.help("write the value after the format string"));
         }
-        Ok(place)
+        Ok(index)
     }
 
     /// Parses the format specification after the colon. Returns `None` if any part is unsupported.
@@ -124,17 +124,17 @@ impl Reader<'_> {
     fn count(&mut self, how: &mut &str) -> Result<Option<Count>, Diagnostic> {
         let is_name = |name: &str| !name.is_empty() && name.chars().all(|c| c.is_alphanumeric() || c == '_');
         if let Some((name, rest)) = how.split_once('$').filter(|(name, _)| is_name(name)) {
-            let place = self.place(name)?;
-            self.args[place].is_count = true;
+            let index = self.argument_index(name)?;
+            self.args[index].is_count = true;
             *how = rest;
-            return Ok(Some(Count::Argument(place)));
+            return Ok(Some(Count::Argument(index)));
         }
         let (digits, rest) = how.split_at(how.find(|c: char| !c.is_ascii_digit()).unwrap_or(how.len()));
         *how = rest;
         let count = (!digits.is_empty()).then(|| digits.parse().map(Count::Is)).transpose();
         count.map_err(|_| {
             let what = format!("invalid format string: integer `{digits}` does not fit into the type `u16`");
-            Diagnostic::reading(self.lit.span(), what).help("write a smaller number")
+            Diagnostic::compile_error(self.lit.span(), what).help("write a smaller number")
         })
     }
 }

@@ -4,7 +4,7 @@
 use super::settle::Answer;
 use super::{Checker, Obligation};
 use crate::builtin::short;
-use crate::declarations::fill;
+use crate::declarations::substitute;
 use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::impls::{EQUALS, FROM, INTEGER, Impl, OPERATORS};
 use crate::ir::{Ir, CallSite};
@@ -24,33 +24,33 @@ pub(super) struct Selections {
 
 impl Obligation {
     pub(super) fn is_of_trait(&self) -> bool {
-        self.of.is(EQUALS) || self.of.as_bound().is_some()
+        self.bound.is(EQUALS) || self.bound.as_bound().is_some()
     }
 }
 
 impl Checker<'_> {
     /// Resolves a type as far as it is inferred, with [`INTEGER`] in place of unresolved integer variables.
     pub(super) fn outlined(&self, ty: &Ty) -> Ty {
-        self.infer.full(ty).map(&mut |part| self.infer.is_open_number(part).then(|| Ty::named(INTEGER, [])))
+        self.infer.resolve_deep(ty).map(&mut |part| self.infer.is_open_number(part).then(|| Ty::named(INTEGER, [])))
     }
 
     /// Returns the candidates that may implement the trait `of` for `types`: the matching bounds in scope, or
     /// else the matching `impl`s.
-    pub(super) fn candidates(&self, of: &str, types: &[Ty]) -> Vec<Impl> {
+    pub(super) fn candidates(&self, trait_name: &str, types: &[Ty]) -> Vec<Impl> {
         let applies = |block: &Impl| {
             block.arguments(&types.iter().map(|ty| self.outlined(ty)).collect::<Vec<_>>()).is_some()
         };
         let assumed = self.scope.bounds.iter().filter_map(|(subject, bound)| {
             let types = match bound {
-                Ty::Named(_, to) if of == FROM && bound.is("Into") => vec![to[0].clone(), subject.clone()],
-                _ => subject.followed_by(bound.as_bound().filter(|(name, _)| *name == of)?.1),
+                Ty::Named(_, to) if trait_name == FROM && bound.is("Into") => vec![to[0].clone(), subject.clone()],
+                _ => subject.followed_by(bound.as_bound().filter(|(name, _)| *name == trait_name)?.1),
             };
             Some(Impl { types, ..Impl::default() })
         });
         let mut found: Vec<Impl> = assumed.filter(applies).collect();
         if found.is_empty() {
             found.extend(
-                self.declared.world.impls.iter().filter(|block| block.of == of && applies(block)).cloned(),
+                self.declared.world.impls.iter().filter(|block| block.trait_name == trait_name && applies(block)).cloned(),
             );
         }
         found
@@ -58,8 +58,8 @@ impl Checker<'_> {
 
     /// Registers the obligation `ty: of`. A trait bound is tried immediately, since it may determine argument
     /// types.
-    pub(super) fn require(&mut self, ty: &Ty, of: &Ty, at: SourcePos) {
-        let question = Obligation { ty: self.normalised(ty, at), of: self.normalised(of, at), at };
+    pub(super) fn require(&mut self, ty: &Ty, owner: &Ty, at: SourcePos) {
+        let question = Obligation { ty: self.normalised(ty, at), bound: self.normalised(owner, at), at };
         self.try_now(question);
     }
 
@@ -78,7 +78,7 @@ impl Checker<'_> {
             let value = self.infer.fresh();
             self.try_now(Obligation {
                 ty: types[0].member(of, &types[1..], name),
-                of: Ty::named(EQUALS, [value.clone()]),
+                bound: Ty::named(EQUALS, [value.clone()]),
                 at,
             });
             Some(value)
@@ -90,50 +90,50 @@ impl Checker<'_> {
         if !ty.has_member() {
             return ty;
         }
-        self.declared.world.normalised(self.infer.full(&ty)).map(&mut |part| self.scope.equated(part))
+        self.declared.world.normalised(self.infer.resolve_deep(&ty)).map(&mut |part| self.scope.equated(part))
     }
 
-    pub(super) fn answer_trait(&mut self, Obligation { ty, of, at }: &Obligation) -> Answer {
-        let Ty::Named(_, args) = of else { return Answer::Yes };
-        match (of.as_bound(), ty.as_member()) {
-            (Some((of, _)), _) => self.select(of, &ty.followed_by(args), None, *at),
-            (None, Some((of, name, types))) => self.select(of, types, Some((name, &args[0])), *at),
+    pub(super) fn answer_trait(&mut self, Obligation { ty, bound: pending, at }: &Obligation) -> Answer {
+        let Ty::Named(_, args) = pending else { return Answer::Yes };
+        match (pending.as_bound(), ty.as_member()) {
+            (Some((pending, _)), _) => self.select(pending, &ty.followed_by(args), None, *at),
+            (None, Some((pending, name, types))) => self.select(pending, types, Some((name, &args[0])), *at),
             (None, None) => self.same(&args[0], ty),
         }
     }
 
     /// Selects the unique `impl` of the trait `of` for `types`. If given, `member` names an associated type
     /// and the type that it must equal.
-    fn select(&mut self, of: &str, types: &[Ty], member: Option<(&str, &Ty)>, at: SourcePos) -> Answer {
+    fn select(&mut self, trait_name: &str, types: &[Ty], member: Option<(&str, &Ty)>, at: SourcePos) -> Answer {
         let known: Vec<Ty> = types.iter().map(|ty| self.outlined(ty)).collect();
-        if matches!(known[0], Ty::Var(_)) && of != FROM {
+        if matches!(known[0], Ty::Var(_)) && trait_name != FROM {
             return Answer::NotYet;
         }
-        let mut candidates = self.candidates(of, types);
-        candidates.extend(Impl::of_numbers(of).into_iter().filter(|block| block.arguments(&known).is_some()));
+        let mut candidates = self.candidates(trait_name, types);
+        candidates.extend(Impl::of_numbers(trait_name).into_iter().filter(|block| block.arguments(&known).is_some()));
         let block = match &candidates[..] {
-            [] => return self.unsatisfied(of, &known),
+            [] => return self.unsatisfied(trait_name, &known),
             [only] => only,
             _ => return Answer::NotYet,
         };
         if self.selections.total >= MAX_SELECTIONS || self.selections.depth == MAX_DEPTH {
             self.selections.total = MAX_SELECTIONS;
             return Answer::No(
-                format!("overflow evaluating the requirement `{}`", short(of)),
+                format!("overflow evaluating the requirement `{}`", short(trait_name)),
                 "does an `impl` require itself?",
             );
         }
         let arguments: Vec<Ty> = block.generics.iter().map(|_| self.infer.fresh()).collect();
-        let filled = |ty: &Ty| fill(ty, &block.generics, &arguments);
+        let filled = |ty: &Ty| substitute(ty, &block.generics, &arguments);
         if !block.types.iter().zip(types).all(|(own, ty)| self.infer.unify(&filled(own), ty)) {
-            return self.unsatisfied(of, &known);
+            return self.unsatisfied(trait_name, &known);
         }
         self.selections.total += 1;
         self.selections.depth += 1;
         let answer = if let Some((name, wanted)) = member {
             let found = match block.associated_type(name, &arguments) {
                 Some(defined) => self.normalised(&defined, at),
-                None => self.reduced(types[0].member(of, &types[1..], name)),
+                None => self.reduced(types[0].member(trait_name, &types[1..], name)),
             };
             self.same(wanted, &found)
         } else {
@@ -147,10 +147,10 @@ impl Checker<'_> {
         answer
     }
 
-    fn unsatisfied(&self, of: &str, types: &[Ty]) -> Answer {
-        let bound = format!("`{}: {}`", types[0], Ty::named(of, &types[1..]));
-        let is_own = |ty: &Ty| ty.pointee().is_opaque() || self.declared.world.is_own(ty.pointee());
-        if short(of) != of && !types.iter().any(is_own) {
+    fn unsatisfied(&self, trait_name: &str, types: &[Ty]) -> Answer {
+        let bound = format!("`{}: {}`", types[0], Ty::named(trait_name, &types[1..]));
+        let is_own = |ty: &Ty| ty.pointee().is_opaque() || self.declared.world.is_user_defined(ty.pointee());
+        if short(trait_name) != trait_name && !types.iter().any(is_own) {
             return Answer::No(
                 format!("the bound {bound} isn't supported here"),
                 "write the function for this type alone",
@@ -168,11 +168,11 @@ impl Checker<'_> {
     pub(super) fn default_numbers_in_bounds(&mut self) -> Result<(), Diagnostic> {
         let open = self.pending.iter().filter(|question| question.is_of_trait());
         for ty in
-            open.map(|question| Ty::Tuple(vec![question.ty.clone(), question.of.clone()])).collect::<Vec<_>>()
+            open.map(|question| Ty::Tuple(vec![question.ty.clone(), question.bound.clone()])).collect::<Vec<_>>()
         {
-            let done = self.infer.done(&ty);
-            if done != self.infer.full(&ty) && self.infer.unify(&ty, &done) {
-                self.settle()?;
+            let done = self.infer.resolve_final(&ty);
+            if done != self.infer.resolve_deep(&ty) && self.infer.unify(&ty, &done) {
+                self.resolve_pending()?;
             }
         }
         Ok(())
@@ -201,7 +201,7 @@ impl Checker<'_> {
     }
 
     /// Builds the `Err` value that `?` returns, applying a matching `From` conversion if there is one.
-    pub(super) fn raised(&mut self, error: Ir, from: &Ty, to: &Ty, at: SourcePos) -> Ir {
+    pub(super) fn converted_error(&mut self, error: Ir, from: &Ty, to: &Ty, at: SourcePos) -> Ir {
         let (Ty::Named(_, from), Ty::Named(_, to)) = (from, to) else { return error };
         let ([_, from], [_, to]) = (&from[..], &to[..]) else { return error };
         if self.candidates(FROM, &[to.clone(), from.clone()]).is_empty() {
@@ -248,7 +248,7 @@ impl Checker<'_> {
             _ => ty.is("Vec") && matches!(name, "len" | "is_empty"),
         };
         // A trait's default method cannot see the inherent methods of `Self`.
-        let is_self = self.scope.is_trait && self.scope.on == Some(self.infer.full(ty));
+        let is_self = self.scope.is_trait && self.scope.on == Some(self.infer.resolve_deep(ty));
         if is_inherent && !is_self || matches!(ty, Ty::Var(_)) && !self.infer.is_open_number(ty) {
             return Ok(usual.cloned());
         }
@@ -258,7 +258,7 @@ impl Checker<'_> {
         }
         let assumed = self.scope.bounds.iter().filter_map(|(_, bound)| Some(bound.as_bound()?.0));
         let mut traits: Vec<&str> =
-            assumed.chain(self.declared.world.impls.iter().map(|block| &*block.of)).collect();
+            assumed.chain(self.declared.world.impls.iter().map(|block| &*block.trait_name)).collect();
         traits.dedup();
         // If the type's own method was skipped in favour of a standard one, skip its trait too.
         let is_passed_over =

@@ -4,7 +4,7 @@
 use syn::Expr;
 use syn::parse::ParseStream;
 
-use super::{Checker, Typed, bare, start};
+use super::{Checker, Typed, strip_parens, start};
 use crate::builtin::{FORMAT_ERROR, FORMATTER, STRING};
 use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::flow::ReturnBorrows;
@@ -23,7 +23,7 @@ impl Checker<'_> {
         is_value: bool,
         at: SourcePos,
     ) -> Result<(Vec<Piece>, Typed), Diagnostic> {
-        let Some(Expr::Lit(syn::ExprLit { lit: syn::Lit::Str(lit), .. })) = parts.first().map(bare) else {
+        let Some(Expr::Lit(syn::ExprLit { lit: syn::Lit::Str(lit), .. })) = parts.first().map(strip_parens) else {
             if let Some(Expr::Macro(_)) = parts.first() {
                 return Err(Diagnostic::unsupported(
                     at,
@@ -31,7 +31,7 @@ impl Checker<'_> {
                     "write `\"{}\"` before it",
                 ));
             }
-            let fault = Diagnostic::reading(at, "format argument must be a string literal");
+            let fault = Diagnostic::compile_error(at, "format argument must be a string literal");
             return Err(fault.help("write `\"{}\"` before the value"));
         };
         let (pieces, args) = super::template::read(lit, &parts[1..], is_value)?;
@@ -39,19 +39,19 @@ impl Checker<'_> {
         for arg in &args {
             let here = start(&arg.value);
             if !(arg.is_displayed || arg.is_debugged || arg.is_count) {
-                return Err(Diagnostic::reading(here, "argument never used")
+                return Err(Diagnostic::compile_error(here, "argument never used")
                     .help("write `{}` for it in the format string"));
             }
             let (ir, ty) = self.compared(&arg.value, None)?;
             let count = Ty::Int(Int::Usize);
-            if arg.is_count && !self.infer.unify(self.infer.full(&ty).pointee(), &count) {
+            if arg.is_count && !self.infer.unify(self.infer.resolve_deep(&ty).pointee(), &count) {
                 return Err(self.mismatch(&count, &ty, here));
             }
             if arg.is_debugged {
-                self.shown(&ty, true, here)?;
+                self.require_formattable(&ty, true, here)?;
             }
             if arg.is_displayed {
-                self.shown(&ty, false, here)?;
+                self.require_formattable(&ty, false, here)?;
             }
             values.push(ir);
             types.push(ty);
@@ -94,7 +94,7 @@ impl Checker<'_> {
     /// Lowers `write!` or `writeln!` to a `Formatter` or `String`.
     pub(super) fn write(&mut self, parts: &[Expr], end: &str, at: SourcePos) -> Result<Typed, Diagnostic> {
         let Some((to, parts)) = parts.split_first() else {
-            return Err(Diagnostic::reading(at, "`write!` needs a destination"));
+            return Err(Diagnostic::compile_error(at, "`write!` needs a destination"));
         };
         let to = self.sink(to)?;
         let text = self.format(parts, end, at)?;
@@ -108,7 +108,7 @@ impl Checker<'_> {
         finish: &syn::ExprMethodCall,
     ) -> Result<Option<Typed>, Diagnostic> {
         let (mut first, mut fields, at) = (finish, Vec::new(), SourcePos::from(finish.method.span()));
-        while let Expr::MethodCall(call) = bare(&first.receiver) {
+        while let Expr::MethodCall(call) = strip_parens(&first.receiver) {
             first = call;
             if call.method != "field" {
                 break;
@@ -134,7 +134,7 @@ impl Checker<'_> {
         for (nth, field) in fields.into_iter().enumerate() {
             let name = if is_struct { label(field)? + ": " } else { String::new() };
             let value = self.expr(field.args.get(is_struct.into()).ok_or_else(refusal)?, None)?;
-            self.ask(&value.ty, "Debug", field.method.span().into());
+            self.require_trait(&value.ty, "Debug", field.method.span().into());
             pieces.extend([
                 Piece::Text([if nth == 0 { open } else { ", " }, &name].concat()),
                 Piece::Field(nth),
@@ -158,13 +158,13 @@ impl Checker<'_> {
         let mut placed = self.place(to)?;
         let whole = self.known(&placed.ty, start(to))?;
         while !self.look(&placed.ty).is(FORMATTER) && !self.look(&placed.ty).is(STRING) {
-            placed = self.follow(placed).ok_or_else(|| {
+            placed = self.deref_place(placed).ok_or_else(|| {
                 let fault =
-                    Diagnostic::reading(start(to), format!("cannot write into `{}`", self.show(&whole)));
+                    Diagnostic::compile_error(start(to), format!("cannot write into `{}`", self.show(&whole)));
                 fault.help("name the `Formatter` or the `String` first")
             })?;
         }
-        self.may_change(&placed, to, "borrow")?;
+        self.check_mutable(&placed, to, "borrow")?;
         Ok(Ir::Borrow(placed.at, BorrowKind::Receiver, start(to)))
     }
 
@@ -174,19 +174,19 @@ impl Checker<'_> {
     }
 
     /// Requires that `ty` implements `Debug` if `is_debug` is set, and `Display` otherwise.
-    pub(super) fn shown(&mut self, ty: &Ty, is_debug: bool, at: SourcePos) -> Result<(), Diagnostic> {
+    pub(super) fn require_formattable(&mut self, ty: &Ty, is_debug: bool, at: SourcePos) -> Result<(), Diagnostic> {
         if is_debug {
-            self.ask(ty, "Debug", at);
+            self.require_trait(ty, "Debug", at);
             return Ok(());
         }
         let known = self.look(ty);
         if self.has(&known, "Display") {
-            self.ask(ty, "Display", at);
+            self.require_trait(ty, "Display", at);
             return Ok(());
         }
         let what =
-            format!("`{}` doesn't implement `std::fmt::Display`", self.show(self.infer.full(ty).pointee()));
-        Err(Diagnostic::reading(at, what).help("write `{:?}`"))
+            format!("`{}` doesn't implement `std::fmt::Display`", self.show(self.infer.resolve_deep(ty).pointee()));
+        Err(Diagnostic::compile_error(at, what).help("write `{:?}`"))
     }
 
     /// Lowers `print!` and related macros, appending `end` to the output.
@@ -196,19 +196,19 @@ impl Checker<'_> {
     }
 
     /// Lowers `dbg!`, which prints each argument with its source text and returns it.
-    pub(super) fn dbg(&mut self, of: &syn::Macro, want: Option<&Ty>, at: SourcePos) -> Result<Typed, Diagnostic> {
-        let parts = of
+    pub(super) fn dbg(&mut self, invocation: &syn::Macro, want: Option<&Ty>, at: SourcePos) -> Result<Typed, Diagnostic> {
+        let parts = invocation
             .parse_body_with(|input: ParseStream<'_>| input.parse_terminated(with_source, syn::Token![,]))
-            .map_err(|bad| Diagnostic::reading(bad.span(), bad.to_string()))?;
+            .map_err(|bad| Diagnostic::compile_error(bad.span(), bad.to_string()))?;
         let label = format!("[line {}]", at.line);
         if parts.is_empty() {
-            let lit = syn::Lit::Str(syn::LitStr::new(&label, of.bang_token.span));
+            let lit = syn::Lit::Str(syn::LitStr::new(&label, invocation.bang_token.span));
             return self.print(&[Expr::Lit(syn::ExprLit { attrs: Vec::new(), lit })], "\n", at);
         }
         let mut shown = Vec::new();
         for (part, source) in &parts {
             let Typed { ir, ty } = self.expr(part, want.filter(|_| parts.len() == 1))?;
-            self.shown(&ty, true, start(part))?;
+            self.require_formattable(&ty, true, start(part))?;
             let site = self.site(at, &ty, &ty, "dbg");
             let args = vec![Ir::Const(Value::Str(format!("{label} {source} = ").into())), ir];
             shown.push(Typed { ir: Ir::Native(dbg, args, Box::new(site)), ty });
@@ -225,17 +225,17 @@ impl Checker<'_> {
         let (mut pieces, values) = self.template(parts, false, at)?;
         if let [] | [Piece::Text(_)] = &pieces[..] {
             let text = if let Some(Piece::Text(text)) = pieces.first() { text } else { "" };
-            return Ok(Ir::Stop(Box::new(Diagnostic::running(at, format!("{before}{text}")))));
+            return Ok(Ir::Stop(Box::new(Diagnostic::runtime_error(at, format!("{before}{text}")))));
         }
         pieces.insert(0, Piece::Text(before.to_owned()));
-        Ok(self.telling(stop, pieces, values, at))
+        Ok(self.formatted_panic(stop, pieces, values, at))
     }
 
     /// Builds a panic whose message is formatted at run time by the native function `code`.
-    pub(super) fn telling(&mut self, code: Native, pieces: Vec<Piece>, values: Typed, at: SourcePos) -> Ir {
+    pub(super) fn formatted_panic(&mut self, code: Native, pieces: Vec<Piece>, values: Typed, at: SourcePos) -> Ir {
         let told = self.fill(code, pieces, values, Ty::Never, at).ir;
         // The trailing `Stop` tells the borrow checker that execution does not continue.
-        Ir::Block(vec![told, Ir::Stop(Box::new(Diagnostic::running(at, "explicit panic")))], Vec::new())
+        Ir::Block(vec![told, Ir::Stop(Box::new(Diagnostic::runtime_error(at, "explicit panic")))], Vec::new())
     }
 }
 

@@ -16,14 +16,14 @@ const PARAMS: usize = 32;
 /// Returns whether a loan borrows a variable selected by `is_there` directly, rather than through a
 /// reference, and so ends with that variable.
 fn is_of(loan: &Loan, is_there: impl Fn(usize) -> bool) -> bool {
-    is_there(loan.of.root) && !loan.of.way.contains(&Projection::Deref)
+    is_there(loan.path.root) && !loan.path.way.contains(&Projection::Deref)
 }
 
 /// Gives reference parameters placeholder loans, to track where their references flow.
 ///
 /// A parameter whose bit is clear in `lenders` gets a loan that must not be returned. The others get one only
 /// if storing into parameters is restricted.
-pub(super) fn forbid(graph: &mut Graph<'_>, lenders: u32) {
+pub(super) fn add_parameter_loans(graph: &mut Graph<'_>, lenders: u32) {
     let has_takers = graph.takers.iter().any(|bits| *bits < u32::MAX);
     for slot in 0..graph.params.min(PARAMS) {
         let may_be_given = lenders >> slot & 1 == 1;
@@ -31,14 +31,14 @@ pub(super) fn forbid(graph: &mut Graph<'_>, lenders: u32) {
             continue;
         }
         if graph.slots[slot].ty.any(&mut |part| matches!(part, Ty::Ref(..))) {
-            graph.foreign.insert(slot, BTreeSet::from([graph.loans.len()]));
+            graph.parameter_loans.insert(slot, BTreeSet::from([graph.loans.len()]));
             // Use a root index that no real variable has.
             let place = if may_be_given { slot + PARAMS } else { slot };
-            let of = Path { root: usize::MAX - place, way: Vec::new() };
+            let path = Path { root: usize::MAX - place, way: Vec::new() };
             graph.loans.push(Loan {
-                of,
+                path,
                 is_mutable: false,
-                is_later: false,
+                is_two_phase: false,
                 is_kept: false,
                 closure: None,
                 at: graph.slots[slot].at,
@@ -49,32 +49,32 @@ pub(super) fn forbid(graph: &mut Graph<'_>, lenders: u32) {
 
 /// Checks that the return value of a function or closure borrows neither a local nor a parameter that the
 /// signature excludes.
-pub(super) fn returned(flow: &Flow<'_, '_>, state: &State, value: Var) -> Result<(), Diagnostic> {
+pub(super) fn check_return(flow: &Flow<'_, '_>, state: &State, value: Var) -> Result<(), Diagnostic> {
     let slots = &flow.graph.slots;
     let is_own = |slot: usize| {
         let is_inside = |lambda: &Lambda| lambda.own.contains(&(slot as u16)) && lambda.lent(slot).is_none();
         slot < slots.len() && flow.inside.is_none_or(is_inside)
     };
-    let ends = |loan: &&Loan| is_of(loan, is_own) || loan.closure == Some(BorrowsVariable::Yes) && is_own(loan.of.root);
+    let ends = |loan: &&Loan| is_of(loan, is_own) || loan.closure == Some(BorrowsVariable::Yes) && is_own(loan.path.root);
     let held = state.of(value);
     if let Some(slot) =
-        held.iter().map(|loan| usize::MAX - flow.graph.loans[*loan].of.root).find(|slot| *slot < PARAMS)
+        held.iter().map(|loan| usize::MAX - flow.graph.loans[*loan].path.root).find(|slot| *slot < PARAMS)
     {
-        return Err(wrong_parameter(flow, slot));
+        return Err(parameter_error(flow, slot));
     }
     let Some(loan) = held.iter().map(|loan| &flow.graph.loans[*loan]).find(ends) else { return Ok(()) };
-    let slot = &slots[loan.of.root];
+    let slot = &slots[loan.path.root];
     if loan.closure.is_some() {
         let what = format!("closure may outlive the current function, but it borrows `{}`", slot.name);
-        return Err(Diagnostic::reading(loan.at, what).help("write `move` before its `|`"));
+        return Err(Diagnostic::compile_error(loan.at, what).help("write `move` before its `|`"));
     }
     if slot.name.is_empty() {
-        let fault = Diagnostic::reading(loan.at, "cannot return value referencing temporary value");
+        let fault = Diagnostic::compile_error(loan.at, "cannot return value referencing temporary value");
         return Err(fault.help("it is dropped when the function ends: return the value itself, without `&`"));
     }
-    let kind = if loan.of.root < flow.graph.params { "function parameter" } else { "local variable" };
+    let kind = if loan.path.root < flow.graph.params { "function parameter" } else { "local variable" };
     let fault =
-        Diagnostic::reading(loan.at, format!("cannot return value referencing {kind} `{}`", slot.name));
+        Diagnostic::compile_error(loan.at, format!("cannot return value referencing {kind} `{}`", slot.name));
     Err(fault.help(format!(
         "`{}` is dropped when the function ends: return the value itself, without `&`",
         slot.name
@@ -83,25 +83,25 @@ pub(super) fn returned(flow: &Flow<'_, '_>, state: &State, value: Var) -> Result
 
 /// Checks that references stored behind the parameter `into` live long enough, since its referent outlives
 /// the function.
-pub(super) fn put(flow: &Flow<'_, '_>, into: Var, put: &BTreeSet<usize>, at: SourcePos) -> Result<(), Diagnostic> {
+pub(super) fn check_stored_references(flow: &Flow<'_, '_>, into: Var, put: &BTreeSet<usize>, at: SourcePos) -> Result<(), Diagnostic> {
     let (graph, takers) = (&flow.graph, flow.graph.takers.get(into).copied().unwrap_or(u32::MAX));
     if takers == u32::MAX {
         return Ok(());
     }
     for loan in put.iter().map(|loan| &graph.loans[*loan]) {
-        let param = (usize::MAX - loan.of.root) % PARAMS;
-        if usize::MAX - loan.of.root < 2 * PARAMS {
+        let param = (usize::MAX - loan.path.root) % PARAMS;
+        if usize::MAX - loan.path.root < 2 * PARAMS {
             if takers >> param & 1 == 0 {
                 let (list, value) = (&graph.slots[into].name, &graph.slots[param].name);
-                return Err(Diagnostic::reading(at, "lifetime may not live long enough").help(format!(
+                return Err(Diagnostic::compile_error(at, "lifetime may not live long enough").help(format!(
                     "according to the signature, `{list}` may outlive what `{value}` refers to: give both \
                      references the same lifetime, such as `&'a`"
                 )));
             }
         } else if is_of(loan, |slot| slot < graph.slots.len()) {
-            let name = &graph.slots[loan.of.root].name;
+            let name = &graph.slots[loan.path.root].name;
             let name = if name.is_empty() { "this value" } else { name };
-            let fault = Diagnostic::reading(loan.at, format!("`{name}` does not live long enough"));
+            let fault = Diagnostic::compile_error(loan.at, format!("`{name}` does not live long enough"));
             return Err(fault
                 .help("it is dropped when the function ends, but the value that borrows it lives longer"));
         }
@@ -111,14 +111,14 @@ pub(super) fn put(flow: &Flow<'_, '_>, into: Var, put: &BTreeSet<usize>, at: Sou
 
 /// Builds the error for returning a borrow from a parameter whose lifetime does not match the signature's
 /// return type.
-fn wrong_parameter(flow: &Flow<'_, '_>, slot: usize) -> Diagnostic {
+fn parameter_error(flow: &Flow<'_, '_>, slot: usize) -> Diagnostic {
     let steps = flow.graph.blocks.iter().flat_map(|block| &block.steps);
     let mut uses = steps.filter_map(|step| match step {
         Step::Copy(path, _, at) if path.root == slot => Some(*at),
         _ => None,
     });
     let of = &flow.graph.slots[slot];
-    let fault = Diagnostic::reading(uses.next_back().unwrap_or(of.at), "lifetime may not live long enough");
+    let fault = Diagnostic::compile_error(uses.next_back().unwrap_or(of.at), "lifetime may not live long enough");
     fault.help(format!(
         "according to the signature, the value does not borrow from `{}`: give both the same lifetime, such as `&'a`",
         of.name
@@ -131,7 +131,7 @@ pub(super) fn is_ended(loan: &Loan, slots: &Range<u16>) -> bool {
 }
 
 /// Checks that no `live` variable borrows from `slots` when they go out of scope.
-pub(super) fn ended(
+pub(super) fn check_scope_end(
     flow: &Flow<'_, '_>,
     state: &State,
     slots: &Range<u16>,
@@ -141,12 +141,12 @@ pub(super) fn ended(
     let Some(loan) = held.map(|loan| &flow.graph.loans[loan]).find(|loan| is_ended(loan, slots)) else {
         return Ok(());
     };
-    let slot = &flow.graph.slots[loan.of.root];
+    let slot = &flow.graph.slots[loan.path.root];
     if slot.name.is_empty() {
-        let fault = Diagnostic::reading(loan.at, "temporary value dropped while borrowed");
+        let fault = Diagnostic::compile_error(loan.at, "temporary value dropped while borrowed");
         return Err(fault.help("it is dropped at the end of the statement: keep it in a variable first"));
     }
-    let fault = Diagnostic::reading(loan.at, format!("`{}` does not live long enough", slot.name));
+    let fault = Diagnostic::compile_error(loan.at, format!("`{}` does not live long enough", slot.name));
     Err(fault.help(format!(
         "it is dropped at the end of its block, but used later: copy it, or move line {} to an outer \
          block",

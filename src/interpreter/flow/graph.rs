@@ -47,11 +47,11 @@ impl Path {
 /// A borrow of a place.
 #[derive(Clone, Debug)]
 pub(super) struct Loan {
-    pub(super) of: Path,
+    pub(super) path: Path,
     pub(super) is_mutable: bool,
     /// Whether this is a two-phase borrow, which becomes mutable only after the call's other arguments are
     /// evaluated.
-    pub(super) is_later: bool,
+    pub(super) is_two_phase: bool,
     /// Whether the borrow is captured by a closure whose return value cannot hold references.
     pub(super) is_kept: bool,
     /// Set if a closure captured this borrow. Says whether the closure refers to the variable itself rather
@@ -86,7 +86,7 @@ pub(super) enum Step {
         /// The arguments that the result may borrow from.
         holds: Vec<Var>,
         /// The arguments whose borrows may be stored in the receiver, as by `push`.
-        pours: Vec<Var>,
+        stored_args: Vec<Var>,
         into: Var,
         what: ReturnBorrows,
         /// The receiver's two-phase loan, if any, which becomes mutable at this call.
@@ -113,7 +113,7 @@ pub(super) struct Graph<'a> {
     /// Number of parameters, which occupy the first slots.
     pub(super) params: usize,
     /// The initial placeholder loans of reference parameters, which represent the caller's data.
-    pub(super) foreign: BTreeMap<Var, BTreeSet<usize>>,
+    pub(super) parameter_loans: BTreeMap<Var, BTreeSet<usize>>,
     /// For each parameter, a bit mask of the parameters whose references may be stored in it.
     pub(super) takers: Vec<u32>,
     lambdas: &'a [Lambda],
@@ -137,7 +137,7 @@ impl<'a> Graph<'a> {
             world,
             slots,
             params: 0,
-            foreign: BTreeMap::new(),
+            parameter_loans: BTreeMap::new(),
             takers: Vec::new(),
             lambdas,
             blocks: vec![Block::default()],
@@ -165,7 +165,7 @@ impl<'a> Graph<'a> {
         self.blocks.len() - 1
     }
 
-    fn lead(&mut self, to: usize) {
+    fn add_edge(&mut self, to: usize) {
         self.blocks[self.here].next.push(to);
     }
 
@@ -179,9 +179,9 @@ impl<'a> Graph<'a> {
         self.add(Step::Return(value));
     }
 
-    fn lend(&mut self, of: Path, is_mutable: bool, is_later: bool, at: SourcePos) -> Var {
+    fn lend(&mut self, path: Path, is_mutable: bool, is_two_phase: bool, at: SourcePos) -> Var {
         let into = self.var();
-        self.loans.push(Loan { of, is_mutable, is_later, is_kept: false, closure: None, at });
+        self.loans.push(Loan { path, is_mutable, is_two_phase, is_kept: false, closure: None, at });
         self.add(Step::Lend(self.loans.len() - 1, into));
         into
     }
@@ -253,12 +253,12 @@ impl<'a> Graph<'a> {
                 let a = self.value(a);
                 self.add(Step::Use(a));
                 let (more, end) = (self.block(), self.block());
-                self.lead(more);
-                self.lead(end);
+                self.add_edge(more);
+                self.add_edge(end);
                 self.here = more;
                 let b = self.value(b);
                 self.add(Step::Use(b));
-                self.lead(end);
+                self.add_edge(end);
                 self.here = end;
                 self.nothing()
             }
@@ -269,7 +269,7 @@ impl<'a> Graph<'a> {
                     self.here = block;
                     let value = self.value(ir);
                     self.add(Step::Join(vec![value], into));
-                    self.lead(end);
+                    self.add_edge(end);
                 }
                 self.here = end;
                 into
@@ -284,8 +284,8 @@ impl<'a> Graph<'a> {
                 let (end, into) = (self.block(), self.var());
                 for arm in arms {
                     let (next, body) = (self.block(), self.block());
-                    self.lead(next);
-                    self.lead(body);
+                    self.add_edge(next);
+                    self.add_edge(body);
                     self.here = body;
                     if let Some(guard) = &arm.guard {
                         // A guard sees the values in place. They are moved only after it succeeds.
@@ -299,7 +299,7 @@ impl<'a> Graph<'a> {
                     self.pattern(&arm.pat, &path, *spot);
                     let value = self.value(&arm.body);
                     self.add(Step::Join(vec![value], into));
-                    self.lead(end);
+                    self.add_edge(end);
                     self.here = next;
                 }
                 // The match is exhaustive, so there is no edge for falling through.
@@ -308,12 +308,12 @@ impl<'a> Graph<'a> {
             }
             Ir::Loop(label, body, _) => {
                 let (start, end, into) = (self.block(), self.block(), self.var());
-                self.lead(start);
+                self.add_edge(start);
                 self.here = start;
                 self.labels.push((*label, end, start, into));
                 let value = self.value(body);
                 self.add(Step::Use(value));
-                self.lead(start);
+                self.add_edge(start);
                 self.labels.pop();
                 self.here = end;
                 into
@@ -321,7 +321,7 @@ impl<'a> Graph<'a> {
             Ir::For(label, pat, slot, items, body, spot) => {
                 let items = self.value(items);
                 let (start, inside, end, into) = (self.block(), self.block(), self.block(), self.var());
-                self.lead(start);
+                self.add_edge(start);
                 self.here = start;
                 // The iterator is used in every iteration, so its loans stay live.
                 let into_slot = usize::from(*slot);
@@ -329,19 +329,19 @@ impl<'a> Graph<'a> {
                 self.add(Step::Call {
                     args,
                     holds,
-                    pours: Vec::new(),
+                    stored_args: Vec::new(),
                     into: into_slot,
                     what: ReturnBorrows::Values,
                     begins: None,
                 });
-                self.lead(inside);
-                self.lead(end);
+                self.add_edge(inside);
+                self.add_edge(end);
                 self.here = inside;
                 self.labels.push((*label, end, start, into));
                 self.pattern(pat, &Path { root: usize::from(*slot), way: Vec::new() }, *spot);
                 let value = self.value(body);
                 self.add(Step::Use(value));
-                self.lead(start);
+                self.add_edge(start);
                 self.labels.pop();
                 self.here = end;
                 self.nothing()
@@ -351,7 +351,7 @@ impl<'a> Graph<'a> {
                 self.labels.push((*label, end, end, into));
                 let value = self.value(body);
                 self.add(Step::Join(vec![value], into));
-                self.lead(end);
+                self.add_edge(end);
                 self.labels.pop();
                 self.here = end;
                 into
@@ -360,14 +360,14 @@ impl<'a> Graph<'a> {
                 let value = self.value(value);
                 if let Some((_, end, _, into)) = self.labels.iter().rfind(|it| it.0 == *label).copied() {
                     self.add(Step::Join(vec![value], into));
-                    self.lead(end);
+                    self.add_edge(end);
                 }
                 self.end();
                 self.nothing()
             }
             Ir::Continue(label) => {
                 if let Some((_, _, start, _)) = self.labels.iter().rfind(|it| it.0 == *label).copied() {
-                    self.lead(start);
+                    self.add_edge(start);
                 }
                 self.end();
                 self.nothing()
@@ -384,9 +384,9 @@ impl<'a> Graph<'a> {
             }
             Ir::Block(parts, ends) => {
                 let mut last = None;
-                for (place, part) in parts.iter().enumerate() {
+                for (index, part) in parts.iter().enumerate() {
                     last = Some(self.value(part));
-                    let ends = ends.iter().filter(|end| end.after == place);
+                    let ends = ends.iter().filter(|end| end.after == index);
                     ends.for_each(|end| self.add(Step::End(end.slots.clone())));
                 }
                 last.unwrap_or_else(|| self.nothing())
@@ -416,7 +416,7 @@ impl<'a> Graph<'a> {
                 args.push(closure);
                 let into = self.var();
                 let what = ReturnBorrows::Nothing;
-                self.add(Step::Call { args, holds: Vec::new(), pours: Vec::new(), into, what, begins: None });
+                self.add(Step::Call { args, holds: Vec::new(), stored_args: Vec::new(), into, what, begins: None });
                 into
             }
             Ir::Closure(id, spot) => self.closure(*id, *spot),
@@ -437,17 +437,17 @@ impl<'a> Graph<'a> {
             Ir::Is(at, pat, spot) => {
                 let path = self.path(at);
                 let fits = self.block();
-                self.lead(no);
-                self.lead(fits);
+                self.add_edge(no);
+                self.add_edge(fits);
                 self.here = fits;
                 self.pattern(pat, &path, *spot);
-                self.lead(yes);
+                self.add_edge(yes);
             }
             test => {
                 let value = self.value(test);
                 self.add(Step::Use(value));
-                self.lead(yes);
-                self.lead(no);
+                self.add_edge(yes);
+                self.add_edge(no);
             }
         }
     }
@@ -456,33 +456,33 @@ impl<'a> Graph<'a> {
     fn arguments(&mut self, args: &[Ir]) -> (Vec<Var>, Option<usize>) {
         let mut ready = Vec::with_capacity(args.len());
         let (mut begins, mut reserved) = (None, Vec::new());
-        for (place, arg) in args.iter().enumerate() {
+        for (index, arg) in args.iter().enumerate() {
             ready.push(match arg {
                 // The receiver is a two-phase borrow, which allows `list.push(list.len())`.
-                Ir::Borrow(of, BorrowKind::Receiver, spot) if place == 0 => {
+                Ir::Borrow(of, BorrowKind::Receiver, spot) if index == 0 => {
                     let path = self.path(of);
                     let lent = self.lend(path.clone(), true, true, *spot);
                     begins = Some(self.loans.len() - 1);
                     // The next loan index holds the activated version of this loan.
                     let loan = &self.loans[self.loans.len() - 1];
-                    self.loans.push(Loan { is_later: false, ..loan.clone() });
+                    self.loans.push(Loan { is_two_phase: false, ..loan.clone() });
                     lent
                 }
                 // A reborrowed `&mut` argument is also two-phase: `send(net, net.me)`.
                 Ir::Copy(of @ PlaceExpr::Slot(slot), spot)
-                    if place + 1 < args.len()
+                    if index + 1 < args.len()
                         && matches!(self.slots[usize::from(*slot)].ty, Ty::Ref(true, _)) =>
                 {
                     let path = self.path(of).then(Projection::Deref);
-                    reserved.push((place, path.clone(), *spot));
+                    reserved.push((index, path.clone(), *spot));
                     self.lend(path, true, true, *spot)
                 }
                 arg => self.value(arg),
             });
         }
-        for (place, path, spot) in reserved {
-            self.add(Step::Use(ready[place]));
-            ready[place] = self.lend(path, true, false, spot);
+        for (index, path, spot) in reserved {
+            self.add(Step::Use(ready[index]));
+            ready[index] = self.lend(path, true, false, spot);
         }
         (ready, begins)
     }
@@ -504,7 +504,7 @@ impl<'a> Graph<'a> {
             ReturnBorrows::Of(bits) | ReturnBorrows::AtMost(bits) => ready
                 .iter()
                 .enumerate()
-                .filter(|(place, _)| bits >> place.min(&31) & 1 == 1)
+                .filter(|(index, _)| bits >> index.min(&31) & 1 == 1)
                 .map(|it| *it.1)
                 .collect(),
             ReturnBorrows::Values => values.clone(),
@@ -515,11 +515,11 @@ impl<'a> Graph<'a> {
         } else {
             !LOOKUPS.contains(&name)
         };
-        let pours: Vec<Var> = values.into_iter().filter(|var| keeps && Some(var) != ready.first()).collect();
+        let stored_args: Vec<Var> = values.into_iter().filter(|var| keeps && Some(var) != ready.first()).collect();
         if let Some(list) = ready.first().filter(|_| PUTS.contains(&name)) {
-            self.add(Step::Put(*list, pours.clone(), at));
+            self.add(Step::Put(*list, stored_args.clone(), at));
         }
-        self.add(Step::Call { args: ready, holds, pours, into, what, begins });
+        self.add(Step::Call { args: ready, holds, stored_args, into, what, begins });
         into
     }
 }

@@ -51,7 +51,7 @@ impl Flow<'_, '_> {
             }
             Step::Lend(loan, into) => {
                 needed.remove(into);
-                needed.insert(self.graph.loans[*loan].of.root);
+                needed.insert(self.graph.loans[*loan].path.root);
             }
             Step::Set(path, value, _) => {
                 if path.way.is_empty() {

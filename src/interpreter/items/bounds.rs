@@ -69,10 +69,10 @@ impl<'a> Declared<'a> {
     }
 
     /// Returns the declaration of a trait, given a name from [`Declared::trait_name`].
-    pub(super) fn trait_item(&self, of: &str) -> Cow<'a, ItemTrait> {
-        match of.strip_prefix("std::").and_then(standard) {
+    pub(super) fn trait_item(&self, trait_name: &str) -> Cow<'a, ItemTrait> {
+        match trait_name.strip_prefix("std::").and_then(standard) {
             Some(source) => Cow::Owned(syn::parse_str(&source).expect("it is a trait")),
-            None => Cow::Borrowed(self.traits[of]),
+            None => Cow::Borrowed(self.traits[trait_name]),
         }
     }
 
@@ -90,7 +90,7 @@ impl<'a> Declared<'a> {
         let read = |param: &syn::TypeParam| match (given.next(), &param.default) {
             (Some(ty), _) => self.ty(ty, scope),
             (None, Some(default)) => self.ty(default, &Scope { on: Some(on.clone()), ..Scope::default() }),
-            (None, None) => Err(Diagnostic::reading(
+            (None, None) => Err(Diagnostic::compile_error(
                 written.ident.span(),
                 format!("missing generics for trait `{}`", item.ident),
             )
@@ -103,32 +103,32 @@ impl<'a> Declared<'a> {
     pub(super) fn trait_bound(
         &self,
         subject: &Ty,
-        of: &str,
+        trait_name: &str,
         written: &syn::PathSegment,
         scope: &mut Scope,
     ) -> Result<(), Diagnostic> {
         let (args, at) =
-            (self.trait_args(&self.trait_item(of), written, subject, scope)?, written.ident.span());
+            (self.trait_args(&self.trait_item(trait_name), written, subject, scope)?, written.ident.span());
         if scope.bounds.len() > MAX_BOUNDS {
-            return Err(Diagnostic::reading(
+            return Err(Diagnostic::compile_error(
                 at,
                 format!("a function can have at most {MAX_BOUNDS} bounds here"),
             )
             .help("is a trait its own supertrait?"));
         }
-        if Ty::bound(of, &args).size(&mut |_| 1) > MAX_TYPE_PARTS {
+        if Ty::bound(trait_name, &args).size(&mut |_| 1) > MAX_TYPE_PARTS {
             return Err(too_large(at.into()));
         }
-        self.add_implied(subject, of, &args, scope)?;
+        self.add_implied(subject, trait_name, &args, scope)?;
         for arg in arguments(written) {
             let name = match arg {
                 GenericArgument::AssocType(equated) => equated.ident.to_string(),
                 GenericArgument::Constraint(bounded) => bounded.ident.to_string(),
                 _ => continue,
             };
-            let member = self.declares_type(of, &name).then(|| subject.member(of, &args, &name));
+            let member = self.declares_type(trait_name, &name).then(|| subject.member(trait_name, &args, &name));
             let member = member.or_else(|| self.associated_type(subject, &name, scope)).ok_or_else(|| {
-                Diagnostic::reading(at, format!("associated type `{name}` not found for `{}`", written.ident))
+                Diagnostic::compile_error(at, format!("associated type `{name}` not found for `{}`", written.ident))
             })?;
             if let GenericArgument::AssocType(equated) = arg {
                 let ty = self.ty(&equated.ty, scope)?;
@@ -141,8 +141,8 @@ impl<'a> Declared<'a> {
     }
 
     /// Adds a bound to a scope, along with its supertraits and the bounds on its associated types.
-    fn add_implied(&self, subject: &Ty, of: &str, args: &[Ty], scope: &mut Scope) -> Result<(), Diagnostic> {
-        let (item, bound) = (self.trait_item(of), (subject.clone(), Ty::bound(of, args)));
+    fn add_implied(&self, subject: &Ty, trait_name: &str, args: &[Ty], scope: &mut Scope) -> Result<(), Diagnostic> {
+        let (item, bound) = (self.trait_item(trait_name), (subject.clone(), Ty::bound(trait_name, args)));
         if scope.bounds.contains(&bound) {
             return Ok(());
         }
@@ -157,7 +157,7 @@ impl<'a> Declared<'a> {
                 && !is_deep
             {
                 self.bounds(
-                    &subject.member(of, args, &member.ident.to_string()),
+                    &subject.member(trait_name, args, &member.ident.to_string()),
                     &member.bounds,
                     &mut inner,
                 )?;
@@ -167,8 +167,8 @@ impl<'a> Declared<'a> {
         Ok(())
     }
 
-    fn declares_type(&self, of: &str, name: &str) -> bool {
-        self.trait_item(of)
+    fn declares_type(&self, trait_name: &str, name: &str) -> bool {
+        self.trait_item(trait_name)
             .items
             .iter()
             .any(|part| matches!(part, TraitItem::Type(member) if member.ident == name))
@@ -185,7 +185,7 @@ impl<'a> Declared<'a> {
             let member = base.member(of, args, name);
             return Some(scope.equated(&member).unwrap_or(member));
         }
-        let mut own = self.world.impls.iter().filter(|block| self.traits.contains_key(&block.of));
+        let mut own = self.world.impls.iter().filter(|block| self.traits.contains_key(&block.trait_name));
         own.find_map(|block| block.associated_type(name, &block.arguments(std::slice::from_ref(base))?))
     }
 
@@ -210,8 +210,8 @@ impl<'a> Declared<'a> {
 
     /// Returns the signature of a trait method, generic over `Self`. The signature's first bound is the trait
     /// itself.
-    pub(crate) fn trait_method(&self, of: &str, name: &str) -> Result<Option<Signature>, Diagnostic> {
-        let (item, on) = (self.trait_item(of), Ty::Param("Self".into()));
+    pub(crate) fn trait_method(&self, trait_name: &str, name: &str) -> Result<Option<Signature>, Diagnostic> {
+        let (item, on) = (self.trait_item(trait_name), Ty::Param("Self".into()));
         let sig = item.items.iter().find_map(|part| match part {
             TraitItem::Fn(function) if function.sig.ident == name => Some(&function.sig),
             _ => None,
@@ -221,7 +221,7 @@ impl<'a> Declared<'a> {
             item.generics.type_params().map(|param| (param.ident.to_string().into(), None)).collect();
         let mut outer = Scope { on: Some(on.clone()), generics, ..Scope::default() };
         let args: Vec<Ty> = outer.generics.iter().map(|(param, _)| Ty::Param(param.clone())).collect();
-        self.add_implied(&on, of, &args, &mut outer)?;
+        self.add_implied(&on, trait_name, &args, &mut outer)?;
         let mut signature =
             self.signature(sig, &mut self.scope(&sig.generics, Some(&outer))?, Code::Trait)?;
         signature.bounds.drain(1..outer.bounds.len());

@@ -1,7 +1,7 @@
 //! Declares `impl` blocks: their headers, functions and constants.
 
 use super::{Declared, Mode, Scope, written};
-use crate::declarations::fill;
+use crate::declarations::substitute;
 use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::impls::Impl;
 use crate::types::Ty;
@@ -25,11 +25,11 @@ impl<'a> Declared<'a> {
         let Some(written) = item.trait_.as_ref().and_then(|(_, path, _)| path.segments.last()) else {
             return Ok(None);
         };
-        let Some(of) = self.trait_name(&written.ident.to_string()) else { return Ok(None) };
+        let Some(trait_name) = self.trait_name(&written.ident.to_string()) else { return Ok(None) };
         let mut scope = self.scope(&item.generics, None)?;
         let on = self.ty(&item.self_ty, &scope)?;
         scope.on = Some(on.clone());
-        let args = self.trait_args(&self.trait_item(&of), written, &on, &scope)?;
+        let args = self.trait_args(&self.trait_item(&trait_name), written, &on, &scope)?;
         for part in &item.items {
             if let syn::ImplItem::Type(own) = part {
                 scope.associated.push((own.ident.to_string(), self.ty(&own.ty, &scope)?));
@@ -37,14 +37,14 @@ impl<'a> Declared<'a> {
         }
         let is_only = |name: &str| {
             args.is_empty()
-                || self.having.iter().filter(|(other, ty)| *other == of && ty == name).count() == 1
+                || self.trait_impls.iter().filter(|(other, ty)| *other == trait_name && ty == name).count() == 1
         };
         let SourcePos { line, column } = item.impl_token.span.into();
         let owner = match &on {
             // Register these functions with the type's inherent ones, where the host looks for the functions
             // that it calls.
             Ty::Named(name, _)
-                if self.world.is_own(&on) && self.traits.contains_key(&of) && is_only(name) =>
+                if self.world.is_user_defined(&on) && self.traits.contains_key(&trait_name) && is_only(name) =>
             {
                 name.clone()
             }
@@ -53,7 +53,7 @@ impl<'a> Declared<'a> {
         let generics =
             scope.generics.into_iter().filter(|(_, known)| known.is_none()).map(|(name, _)| name).collect();
         Ok(Some(Impl {
-            of,
+            trait_name,
             types: on.followed_by(&args),
             generics,
             bounds: scope.bounds,
@@ -64,9 +64,9 @@ impl<'a> Declared<'a> {
 
     /// Rejects blanket, orphan and overlapping `impl`s, which could make a call ambiguous.
     fn check_coherence(&self, header: &Impl, at: SourcePos) -> Result<(), Diagnostic> {
-        let (on, of) = (&header.types[0], Ty::named(&header.of, &header.types[1..]));
+        let (on, of) = (&header.types[0], Ty::named(&header.trait_name, &header.types[1..]));
         if on.is_opaque()
-            || !self.world.is_own(on)
+            || !self.world.is_user_defined(on)
                 && on.any(&mut |part| matches!(part, Ty::Fn(..)) || part.is("Iter") || part.is("Each"))
         {
             return Err(Diagnostic::unsupported(
@@ -75,19 +75,19 @@ impl<'a> Declared<'a> {
                 "write one for each type, or a generic function",
             ));
         }
-        if !self.traits.contains_key(&header.of)
-            && !header.types.iter().any(|ty| self.world.is_own(ty.pointee()))
+        if !self.traits.contains_key(&header.trait_name)
+            && !header.types.iter().any(|ty| self.world.is_user_defined(ty.pointee()))
         {
-            let fault = Diagnostic::reading(
+            let fault = Diagnostic::compile_error(
                 at,
                 format!("only traits defined in the current crate can be implemented for `{on}`"),
             );
             return Err(fault.help("wrap it in a struct of your own"));
         }
         let unknown = vec![Ty::Var(0); header.generics.len()];
-        let types: Vec<Ty> = header.types.iter().map(|ty| fill(ty, &header.generics, &unknown)).collect();
-        match self.world.find_impl(&header.of, &types).filter(|(first, _)| first.owner != header.owner) {
-            Some((first, _)) if first.types == header.types => Err(Diagnostic::reading(
+        let types: Vec<Ty> = header.types.iter().map(|ty| substitute(ty, &header.generics, &unknown)).collect();
+        match self.world.find_impl(&header.trait_name, &types).filter(|(first, _)| first.owner != header.owner) {
+            Some((first, _)) if first.types == header.types => Err(Diagnostic::compile_error(
                 at,
                 format!("conflicting implementations of trait `{of}` for type `{on}`"),
             )
@@ -116,16 +116,16 @@ impl<'a> Declared<'a> {
             (Some(header), _) => {
                 self.check_coherence(header, at.into()).map(|()| header.owner.to_string())?
             }
-            (None, Ty::Named(name, _)) if self.world.is_own(&on) => name.to_string(),
+            (None, Ty::Named(name, _)) if self.world.is_user_defined(&on) => name.to_string(),
             _ => return Err(Diagnostic::unsupported(at, &format!("`impl` for `{on}`"), "write a function")),
         };
         scope.on = Some(on.clone());
-        if let (syn::Type::Path(path), true) = (&*item.self_ty, self.lent.contains(&name))
+        if let (syn::Type::Path(path), true) = (&*item.self_ty, self.types_with_lifetimes.contains(&name))
             && let Some(last) = path.path.segments.last()
             && last.arguments.is_none()
             && last.ident != "Self"
         {
-            let fault = Diagnostic::reading(last.ident.span(), "implicit elided lifetime not allowed here");
+            let fault = Diagnostic::compile_error(last.ident.span(), "implicit elided lifetime not allowed here");
             return Err(fault.help(format!("write `{name}<'_>`")));
         }
         let of = item.trait_.as_ref().and_then(|(_, path, _)| Some(path.segments.last()?.ident.to_string()));
@@ -140,9 +140,9 @@ impl<'a> Declared<'a> {
                     own.traits.push(format!("impl {of}").into());
                 }
                 _ if let Some(header) = &header => {
-                    let declaration = self.trait_item(&header.of);
+                    let declaration = self.trait_item(&header.trait_name);
                     scope.associated = self.associated(item, &declaration, header, &scope)?;
-                    if header.of == "std::IndexMut" {
+                    if header.trait_name == "std::IndexMut" {
                         let output =
                             self.world.normalised(on.member("std::Index", &header.types[1..], "Output"));
                         scope.associated.push(("Output".to_owned(), output));
@@ -160,7 +160,7 @@ impl<'a> Declared<'a> {
                 }
                 of if written::WRITABLE.iter().any(|it| it.0 == of) => {}
                 of => {
-                    let fault = Diagnostic::reading(at, format!("`{of}` of your own isn't supported here"));
+                    let fault = Diagnostic::compile_error(at, format!("`{of}` of your own isn't supported here"));
                     return Err(fault.help(match of {
                         "Into" => "write `impl From<…>` for the other type".to_owned(),
                         "Hash" => {
@@ -190,11 +190,11 @@ impl<'a> Declared<'a> {
                 syn::ImplItem::Type(own) if scope.associated.iter().any(|(name, _)| own.ident == name) => {}
                 syn::ImplItem::Type(own) => {
                     let fault =
-                        Diagnostic::reading(own.type_token.span, "a type within `impl` isn't supported here");
+                        Diagnostic::compile_error(own.type_token.span, "a type within `impl` isn't supported here");
                     return Err(fault.help("write the type itself in place of its name"));
                 }
                 _ => {
-                    return Err(Diagnostic::reading(
+                    return Err(Diagnostic::compile_error(
                         at,
                         "only functions and constants are supported in `impl` here",
                     ));

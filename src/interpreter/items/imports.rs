@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use syn::UseTree;
 
-use super::{ABSENT, Declared, Scope};
+use super::{UNSUPPORTED_NAMES, Declared, Scope};
 use crate::builtin;
 use crate::check::nearest;
 use crate::declarations::Imports;
@@ -98,7 +98,7 @@ const MODULES: [(&str, &[&str]); 6] = [
 ];
 
 /// Standard library types that are not in the prelude, with the module to import each from.
-const TAKEN: [(&str, &str); 6] = [
+const NEEDS_IMPORT: [(&str, &str); 6] = [
     ("BTreeMap", "collections"),
     ("BTreeSet", "collections"),
     ("HashMap", "collections"),
@@ -109,9 +109,9 @@ const TAKEN: [(&str, &str); 6] = [
 
 impl Declared<'_> {
     /// Rejects a path that starts with a standard type, such as `HashMap`, that has not been imported.
-    pub(crate) fn check_taken(&self, path: &syn::Path, scope: &Scope) -> Result<(), Diagnostic> {
+    pub(crate) fn check_std_import(&self, path: &syn::Path, scope: &Scope) -> Result<(), Diagnostic> {
         let Some(first) = path.segments.first() else { return Ok(()) };
-        let Some((name, module)) = TAKEN.iter().find(|(name, _)| first.ident == name) else { return Ok(()) };
+        let Some((name, module)) = NEEDS_IMPORT.iter().find(|(name, _)| first.ident == name) else { return Ok(()) };
         self.check_imported(first, name, module, scope)
     }
 
@@ -145,7 +145,7 @@ impl Declared<'_> {
         if is_there {
             return Ok(());
         }
-        Err(Diagnostic::reading(first.ident.span(), format!("cannot find type `{name}` in this scope"))
+        Err(Diagnostic::compile_error(first.ident.span(), format!("cannot find type `{name}` in this scope"))
             .help(format!("write `use std::{module}::{name};` at the top")))
     }
 
@@ -195,7 +195,7 @@ impl Declared<'_> {
         let at = SourcePos::from(name.span());
         match known.insert(name.to_string(), at) {
             Some(first) if name != "_" => {
-                let fault = Diagnostic::reading(at, format!("the name `{name}` is defined multiple times"));
+                let fault = Diagnostic::compile_error(at, format!("the name `{name}` is defined multiple times"));
                 Err(fault.help(format!("it is already used in line {}", first.line)))
             }
             _ => Ok(()),
@@ -206,7 +206,7 @@ impl Declared<'_> {
     fn check_word(&self, word: &syn::Ident, before: &[String]) -> Result<(), Diagnostic> {
         let name = word.to_string();
         let fault = |help: String| {
-            Err(Diagnostic::reading(word.span(), format!("unresolved import `{name}`")).help(help))
+            Err(Diagnostic::compile_error(word.span(), format!("unresolved import `{name}`")).help(help))
         };
         let Some(last) = before.last() else {
             let is_here = self.world.types.contains_key(&*name)
@@ -219,7 +219,7 @@ impl Declared<'_> {
             };
         };
         let all = MODULES.iter().find(|(module, _)| module == last).map_or(&[][..], |(_, all)| all);
-        if all.is_empty() || all.contains(&&*name) || ABSENT.iter().any(|(it, _)| *it == name) {
+        if all.is_empty() || all.contains(&&*name) || UNSUPPORTED_NAMES.iter().any(|(it, _)| *it == name) {
             return Ok(());
         }
         if name == "net" {

@@ -9,7 +9,7 @@ use super::{Declared, Scope};
 use crate::diagnostic::{Diagnostic, SourcePos};
 
 /// Returns whether this kind of item is supported at the top level of a function body.
-pub(crate) fn is_known_within(item: &Item) -> bool {
+pub(crate) fn is_allowed_in_body(item: &Item) -> bool {
     matches!(item, Item::Use(_) | Item::Fn(_) | Item::Const(_) | Item::Static(_)) || is_type(item)
 }
 
@@ -20,16 +20,16 @@ fn is_type(item: &Item) -> bool {
 
 impl<'a> Declared<'a> {
     /// Hoists the types and `impl` blocks declared inside functions into `items`.
-    pub(super) fn take_out(&mut self, items: &mut Vec<&'a Item>) {
+    pub(super) fn hoist_local_types(&mut self, items: &mut Vec<&'a Item>) {
         let mut place = 0;
         while let Some(item) = items.get(place).copied() {
             place += 1;
             match item {
-                Item::Fn(function) => self.take_out_of(&function.block, items),
+                Item::Fn(function) => self.hoist_from_block(&function.block, items),
                 Item::Impl(of) => {
                     for part in &of.items {
                         if let syn::ImplItem::Fn(function) = part {
-                            self.take_out_of(&function.block, items);
+                            self.hoist_from_block(&function.block, items);
                         }
                     }
                 }
@@ -38,7 +38,7 @@ impl<'a> Declared<'a> {
         }
     }
 
-    fn take_out_of(&mut self, block: &'a syn::Block, items: &mut Vec<&'a Item>) {
+    fn hoist_from_block(&mut self, block: &'a syn::Block, items: &mut Vec<&'a Item>) {
         let braces = block.brace_token.span;
         for statement in &block.stmts {
             let Stmt::Item(item) = statement else { continue };
@@ -48,7 +48,7 @@ impl<'a> Declared<'a> {
                 Item::Type(item) => Some(&item.ident),
                 // Nested functions are declared together with their enclosing function.
                 Item::Fn(inner) => {
-                    self.take_out_of(&inner.block, items);
+                    self.hoist_from_block(&inner.block, items);
                     continue;
                 }
                 _ => None,
@@ -68,11 +68,11 @@ impl<'a> Declared<'a> {
     }
 
     /// Declares the imports, functions and constants at the top level of a function's body.
-    pub(super) fn within(&mut self, place: usize, block: &'a syn::Block) -> Result<(), Diagnostic> {
+    pub(super) fn declare_local_items(&mut self, index: usize, block: &'a syn::Block) -> Result<(), Diagnostic> {
         let items =
             || block.stmts.iter().filter_map(|it| if let Stmt::Item(it) = it { Some(it) } else { None });
-        let mut imports = self.bodies[place].scope.imports.clone();
-        let home = format!("{}#{place}", self.bodies[place].signature.name);
+        let mut imports = self.bodies[index].scope.imports.clone();
+        let home = format!("{}#{index}", self.bodies[index].signature.name);
         for item in items() {
             match item {
                 Item::Use(item) => imports.read(&item.tree, Vec::new()),
@@ -85,7 +85,7 @@ impl<'a> Declared<'a> {
                 _ => {}
             }
         }
-        self.bodies[place].scope.imports = imports.clone();
+        self.bodies[index].scope.imports = imports.clone();
         for item in items() {
             match item {
                 Item::Fn(item) => {

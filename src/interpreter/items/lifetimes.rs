@@ -53,7 +53,7 @@ impl Lifetimes {
 }
 
 /// Returns the position of the first reference in `ty` with an elided lifetime.
-pub(super) fn without_name(ty: &Type) -> Option<SourcePos> {
+pub(super) fn first_elided(ty: &Type) -> Option<SourcePos> {
     let mut named = Lifetimes::default();
     named.read(ty);
     named.unnamed.first().copied()
@@ -113,7 +113,7 @@ pub(super) fn lenders(
         && !(lent == 0
             && params.iter().any(|ty| ty.any(&mut |part| borrowing.iter().any(|name| part.is(name)))))
     {
-        return Err(Diagnostic::reading(*at, "missing lifetime specifier").help(if lent == 0 {
+        return Err(Diagnostic::compile_error(*at, "missing lifetime specifier").help(if lent == 0 {
             "nothing is borrowed that this could refer to: return the value itself, without `&`"
         } else {
             "say which parameter it refers to: `fn f<'a>(x: &'a T, …) -> &'a T`"
@@ -130,14 +130,14 @@ pub(super) fn lenders(
     } else {
         u32::MAX
     };
-    for (place, input) in sig.inputs.iter().enumerate().take(32) {
+    for (index, input) in sig.inputs.iter().enumerate().take(32) {
         let (input_names, is_self) = (Lifetimes::of(input), matches!(input, FnArg::Receiver(_)));
         // A lifetime declared on the `impl` refers to data inside `self`.
         let is_of_impl = |name: &String| {
             is_self && !sig.generics.lifetimes().any(|it| it.lifetime.ident == name) && name != "static"
         };
         if output.names.iter().any(|name| input_names.names.contains(name) || is_of_impl(name)) {
-            mask |= 1 << place;
+            mask |= 1 << index;
         }
     }
     Ok(mask)

@@ -1,7 +1,7 @@
 //! Validates derived traits, and checks `impl` blocks against their trait's declaration.
 
 use super::{Declared, Scope};
-use crate::declarations::{Type, Variant, fill};
+use crate::declarations::{Type, Variant, substitute};
 use crate::diagnostic::Diagnostic;
 use crate::impls::Impl;
 use crate::types::{Name, Ty};
@@ -11,7 +11,7 @@ impl<'a> Declared<'a> {
     pub(super) fn add_defaults(
         &mut self,
         item: &syn::ItemImpl,
-        of: &str,
+        trait_name: &str,
         name: &str,
         scope: &Scope,
     ) -> Result<(), Diagnostic> {
@@ -22,8 +22,8 @@ impl<'a> Declared<'a> {
                 _ => false,
             })
         };
-        let Some(of) = self.traits.get(of).copied() else { return Ok(()) };
-        for part in &of.items {
+        let Some(trait_name) = self.traits.get(trait_name).copied() else { return Ok(()) };
+        for part in &trait_name.items {
             match part {
                 syn::TraitItem::Fn(syn::TraitItemFn { sig, default: Some(block), .. })
                     if !is_own(&sig.ident) =>
@@ -43,11 +43,11 @@ impl<'a> Declared<'a> {
     }
 
     /// Returns whether the trait `of` has a function with this name.
-    pub(super) fn may_declare(&self, of: &str, name: &syn::Ident) -> bool {
+    pub(super) fn may_declare(&self, trait_name: &str, name: &syn::Ident) -> bool {
         let is_it = |part: &syn::TraitItem| matches!(part, syn::TraitItem::Fn(function) if function.sig.ident == *name);
-        self.traits.get(of).is_some_and(|own| own.items.iter().any(is_it))
-            || of == "Default" && name == "default"
-            || super::written::WRITABLE.iter().any(|(known, method, _)| *known == of && name == method)
+        self.traits.get(trait_name).is_some_and(|own| own.items.iter().any(is_it))
+            || trait_name == "Default" && name == "default"
+            || super::written::WRITABLE.iter().any(|(known, method, _)| *known == trait_name && name == method)
     }
 
     /// Resolves an `impl`'s definitions of the trait's associated types, and checks their bounds.
@@ -67,10 +67,10 @@ impl<'a> Declared<'a> {
             });
             let Some(own) = own else {
                 let what = format!("not all trait items implemented, missing: `{}`", asked.ident);
-                return Err(Diagnostic::reading(item.impl_token.span, what).help("write it in this `impl`"));
+                return Err(Diagnostic::compile_error(item.impl_token.span, what).help("write it in this `impl`"));
             };
             if !asked.generics.params.is_empty() {
-                let fault = Diagnostic::reading(
+                let fault = Diagnostic::compile_error(
                     asked.ident.span(),
                     "an associated type with `<…>` isn't supported here",
                 );
@@ -79,7 +79,7 @@ impl<'a> Declared<'a> {
             let (name, ty) = (own.ident.to_string(), self.ty(&own.ty, scope)?);
             // The required `impl` may come later in the file.
             let is_written =
-                |of: &str| self.having.iter().any(|(written, owner)| written == of && ty.is(owner));
+                |of: &str| self.trait_impls.iter().any(|(written, owner)| written == of && ty.is(owner));
             let mut bounded =
                 Scope { traits: Vec::new(), ..scope.within_trait(declaration, &header.types[1..]) };
             self.bounds(&Ty::Param(name.as_str().into()), &asked.bounds, &mut bounded)?;
@@ -87,7 +87,7 @@ impl<'a> Declared<'a> {
                 **subject == *name && !self.world.has(&ty, of, &scope.traits) && !is_written(of)
             }) {
                 let what = format!("the trait bound `{ty}: {bound}` is not satisfied");
-                return Err(Diagnostic::reading(own.ident.span(), what));
+                return Err(Diagnostic::compile_error(own.ident.span(), what));
             }
             types.push((name, ty));
         }
@@ -116,13 +116,13 @@ impl<'a> Declared<'a> {
         let asked: Vec<&syn::Signature> = asked.collect();
         if let Some(foreign) = own.iter().find(|own| !asked.iter().any(|it| own.ident == it.ident)) {
             let what = format!("method `{}` is not a member of trait `{of}`", foreign.ident);
-            return Err(Diagnostic::reading(foreign.ident.span(), what)
+            return Err(Diagnostic::compile_error(foreign.ident.span(), what)
                 .help(format!("write it in an `impl` without `{of}`")));
         }
         for (asked, own) in asked.iter().flat_map(|asked| own.iter().map(move |own| (asked, own))) {
-            if asked.ident == own.ident && self.bare(asked, of_trait)? != self.bare(own, scope)? {
+            if asked.ident == own.ident && self.signature_types(asked, of_trait)? != self.signature_types(own, scope)? {
                 let what = format!("method `{}` has an incompatible type for trait `{of}`", own.ident);
-                let fault = Diagnostic::reading(own.ident.span(), what);
+                let fault = Diagnostic::compile_error(own.ident.span(), what);
                 if !self.traits.contains_key(&of) {
                     return Err(
                         fault.help(format!("use the parameter and return types that `impl {of}` names"))
@@ -140,23 +140,23 @@ impl<'a> Declared<'a> {
             None => Ok(()),
             Some(missing) => {
                 let what = format!("not all trait items implemented, missing: `{}`", missing.ident);
-                Err(Diagnostic::reading(item.impl_token.span, what).help("write it in this `impl`"))
+                Err(Diagnostic::compile_error(item.impl_token.span, what).help("write it in this `impl`"))
             }
         }
     }
 
     /// Returns a method's parameter and return types, normalised so that the trait's and the `impl`'s
     /// signatures can be compared.
-    fn bare(&self, of: &syn::Signature, outer: &Scope) -> Result<Vec<Ty>, Diagnostic> {
-        let mut scope = self.scope(&of.generics, Some(outer))?;
+    fn signature_types(&self, signature: &syn::Signature, outer: &Scope) -> Result<Vec<Ty>, Diagnostic> {
+        let mut scope = self.scope(&signature.generics, Some(outer))?;
         let mut types = Vec::new();
-        for input in &of.inputs {
+        for input in &signature.inputs {
             types.push(match input {
                 syn::FnArg::Receiver(receiver) => self.ty(&receiver.ty, &scope)?,
                 syn::FnArg::Typed(param) => self.ty_of_param(&param.ty, &mut scope)?,
             });
         }
-        types.push(match &of.output {
+        types.push(match &signature.output {
             syn::ReturnType::Default => Ty::unit(),
             syn::ReturnType::Type(_, ty) => self.ty(ty, &scope)?,
         });
@@ -164,12 +164,12 @@ impl<'a> Declared<'a> {
         let own: Vec<Name> =
             scope.generics[outer.generics.len()..].iter().map(|(name, _)| name.clone()).collect();
         let numbered: Vec<Ty> = (0..own.len()).map(Ty::Var).collect();
-        Ok(types.iter().map(|ty| fill(ty, &own, &numbered)).collect())
+        Ok(types.iter().map(|ty| substitute(ty, &own, &numbered)).collect())
     }
 
     /// Rejects recursive types. Their values could nest arbitrarily deep, and so could the calls that clone,
     /// compare and drop them.
-    pub(super) fn check_depth(&self, ty: &Type) -> Result<(), Diagnostic> {
+    pub(super) fn check_not_recursive(&self, ty: &Type) -> Result<(), Diagnostic> {
         let mut known: Vec<Name> = Vec::new();
         let mut due = vec![ty.name.clone()];
         while let Some(name) = due.pop() {
@@ -185,7 +185,7 @@ impl<'a> Declared<'a> {
                 block
                     .associated
                     .iter()
-                    .filter(|(member, _)| Ty::Never.member(&block.of, &[], member).is(&name))
+                    .filter(|(member, _)| Ty::Never.member(&block.trait_name, &[], member).is(&name))
             });
             for field in fields.map(|(_, ty)| ty).chain(defined.map(|(_, ty)| ty)) {
                 field.any(&mut |part| {
@@ -201,7 +201,7 @@ impl<'a> Declared<'a> {
         }
         if known.contains(&ty.name) {
             let what = format!("a value contains itself, which isn't supported here: `{}`", ty.name);
-            return Err(Diagnostic::reading(ty.at, what)
+            return Err(Diagnostic::compile_error(ty.at, what)
                 .help("keep the values in a `Vec`, and let them refer to one another by index"));
         }
         Ok(())
@@ -227,7 +227,7 @@ impl<'a> Declared<'a> {
             let has = |needed: &str| ty.traits.iter().any(|it| it.trim_start_matches("impl ") == needed);
             if let Some((_, needed)) = NEEDS.iter().find(|(it, needed)| *it == bare && !has(needed)) {
                 let what = format!("`{bare}` needs `{needed}` as well");
-                return Err(Diagnostic::reading(ty.at, what)
+                return Err(Diagnostic::compile_error(ty.at, what)
                     .help(format!("add it to the `derive` above `{}`", ty.name)));
             }
             // Unlike a derive, a manual impl puts no bounds on the fields.
@@ -252,7 +252,7 @@ impl<'a> Declared<'a> {
                      implement it",
                     ty.name
                 );
-                return Err(Diagnostic::reading(ty.at, what).help(format!("remove `{bare}` from `derive`")));
+                return Err(Diagnostic::compile_error(ty.at, what).help(format!("remove `{bare}` from `derive`")));
             }
         }
         Ok(())

@@ -2,10 +2,10 @@
 
 use syn::{GenericParam, ReturnType, TypeParamBound, WherePredicate};
 
-use super::{ABSENT, Declared, Scope, unknown};
+use super::{UNSUPPORTED_NAMES, Declared, Scope, unknown};
 use crate::builtin::{self, FORMAT_ERROR, UNKNOWN};
 use crate::diagnostic::{Diagnostic, SourcePos};
-use crate::machine::PARTS;
+use crate::machine::MAX_LIST_LEN;
 use crate::text::in_crate;
 use crate::types::{Int, MAX_TYPE_PARTS, Name, Ty, too_large};
 
@@ -29,7 +29,7 @@ impl Declared<'_> {
                 }
                 GenericParam::Lifetime(_) => {}
                 GenericParam::Const(param) => {
-                    let fault = Diagnostic::reading(
+                    let fault = Diagnostic::compile_error(
                         param.ident.span(),
                         "a number as a type parameter isn't supported here",
                     );
@@ -114,8 +114,8 @@ impl Declared<'_> {
 
     /// Returns the built-in type that represents a closure or iterator bound, such as `Fn(u64) -> bool` or
     /// `Iterator<Item = u64>`.
-    pub(super) fn trait_type(&self, of: &syn::PathSegment, scope: &Scope) -> Result<Option<Ty>, Diagnostic> {
-        match (&of.arguments, of.ident.to_string().as_str()) {
+    pub(super) fn trait_type(&self, segment: &syn::PathSegment, scope: &Scope) -> Result<Option<Ty>, Diagnostic> {
+        match (&segment.arguments, segment.ident.to_string().as_str()) {
             (syn::PathArguments::Parenthesized(args), "Fn" | "FnMut" | "FnOnce") => {
                 let params = args.inputs.iter().map(|it| self.ty(it, scope)).collect::<Result<_, _>>()?;
                 let gives = match &args.output {
@@ -222,16 +222,16 @@ impl Declared<'_> {
                 return Err(Diagnostic::unsupported(*span, what, help));
             }
             syn::Type::Ptr(to) => {
-                let fault = Diagnostic::reading(to.star_token.span, "a raw pointer isn't supported here");
+                let fault = Diagnostic::compile_error(to.star_token.span, "a raw pointer isn't supported here");
                 return Err(fault.help("write `&`, or store the value directly in the struct"));
             }
-            _ => return Err(Diagnostic::reading(SourcePos::default(), "this type isn't supported here")),
+            _ => return Err(Diagnostic::compile_error(SourcePos::default(), "this type isn't supported here")),
         })
     }
 
     pub(super) fn path(&self, path: &syn::Path, scope: &Scope) -> Result<Ty, Diagnostic> {
         let Some(last) = path.segments.last() else { return Ok(Ty::unit()) };
-        self.check_taken(path, scope)?;
+        self.check_std_import(path, scope)?;
         let at = last.ident.span();
         let mut name = last.ident.to_string();
         let written_module = path.segments.iter().rev().nth(1).map(|it| it.ident.to_string());
@@ -255,7 +255,7 @@ impl Declared<'_> {
                 return scope
                     .on
                     .clone()
-                    .ok_or_else(|| Diagnostic::reading(at, "`Self` is only supported in `impl` here"));
+                    .ok_or_else(|| Diagnostic::compile_error(at, "`Self` is only supported in `impl` here"));
             }
             if let Some((name, closure)) = scope.generics.iter().find(|(it, _)| **it == *name) {
                 return Ok(closure.clone().unwrap_or_else(|| Ty::Param(name.clone())));
@@ -280,7 +280,7 @@ impl Declared<'_> {
             builtin::find(&name).filter(|it| (module.is_some() || !is_own) && it.name != builtin::BOUNDS)
         {
             if args.len() != found.params {
-                return Err(wrong_count(at.into(), &name, found.params, args.len()));
+                return Err(count_error(at.into(), &name, found.params, args.len()));
             }
             let ty = Ty::named(found.name, args);
             return self.check_builtin(path, &ty, scope).map(|()| ty);
@@ -294,7 +294,7 @@ impl Declared<'_> {
             _ => {}
         }
         if self.is_elsewhere(&last.ident) {
-            return Err(Diagnostic::reading(at, format!("cannot find type `{name}` in this scope"))
+            return Err(Diagnostic::compile_error(at, format!("cannot find type `{name}` in this scope"))
                 .help("it is declared within a function: write it outside"));
         }
         if let Some(alias) = self.aliases.get(&name) {
@@ -310,7 +310,7 @@ impl Declared<'_> {
             ("BTreeMap" | "HashMap", _) => 2,
             ("TryFromIntError", _) => 0,
             _ if path.segments.len() > 1 || self.is_of_std(path, scope) => return Err(unknown(at, &name)),
-            _ if ABSENT.iter().any(|(it, _)| *it == name) => return Err(unknown(at, &name)),
+            _ if UNSUPPORTED_NAMES.iter().any(|(it, _)| *it == name) => return Err(unknown(at, &name)),
             _ => {
                 let known = self
                     .world
@@ -320,12 +320,12 @@ impl Declared<'_> {
                     .chain(["Vec", "u64", "usize", "bool", "String", "BTreeMap"]);
                 let near = crate::check::nearest(&name, known);
                 return Err(
-                    Diagnostic::reading(at, format!("cannot find type `{name}` in this scope")).help(near)
+                    Diagnostic::compile_error(at, format!("cannot find type `{name}` in this scope")).help(near)
                 );
             }
         };
         if args.len() != expected {
-            return Err(wrong_count(at.into(), &name, expected, args.len()));
+            return Err(count_error(at.into(), &name, expected, args.len()));
         }
         let boxed = args.first().filter(|_| name == "Box").and_then(|of| match of {
             Ty::Slice(_) => Some(("a list in a `Box` isn't supported here", "use a `Vec`")),
@@ -335,7 +335,7 @@ impl Declared<'_> {
             _ => None,
         });
         if let Some((what, help)) = boxed {
-            return Err(Diagnostic::reading(at, what).help(help));
+            return Err(Diagnostic::compile_error(at, what).help(help));
         }
         Ok(Ty::Named(name.into(), args))
     }
@@ -351,7 +351,7 @@ impl Declared<'_> {
         const MAX_EXPANSIONS: u32 = 20_000;
         let (name, mut inner) = (alias.ident.to_string(), scope.clone());
         if scope.expanding.contains(&name) {
-            return Err(Diagnostic::reading(
+            return Err(Diagnostic::compile_error(
                 at,
                 format!("cycle detected when expanding type alias `{name}`"),
             ));
@@ -365,7 +365,7 @@ impl Declared<'_> {
                 (Some(arg), _) => arg.clone(),
                 (None, Some(default)) => self.ty(default, &inner)?,
                 (None, None) => {
-                    return Err(wrong_count(at, &name, alias.generics.type_params().count(), args.len()));
+                    return Err(count_error(at, &name, alias.generics.type_params().count(), args.len()));
                 }
             };
             inner.generics.insert(0, (param.ident.to_string().into(), Some(arg)));
@@ -376,7 +376,7 @@ impl Declared<'_> {
 
     /// Looks up a constant by name: in the enclosing function, then at file level, then in any function if
     /// the name is unique.
-    fn alone(&self, name: &syn::Ident) -> Option<&super::Constant<'_>> {
+    fn find_constant(&self, name: &syn::Ident) -> Option<&super::Constant<'_>> {
         let around = self.bodies.iter().rfind(|body| {
             let braces = body.block.brace_token.span;
             (SourcePos::from(braces.open())..SourcePos::from(braces.close())).contains(&SourcePos::from(name.span()))
@@ -397,9 +397,9 @@ impl Declared<'_> {
     /// Evaluates an array length and checks it against the list size limit.
     pub(crate) fn length(&self, length: &syn::Expr) -> Result<usize, Diagnostic> {
         let items = self.evaluate_length(length, &mut 0)?;
-        usize::try_from(items).ok().filter(|items| *items <= PARTS).ok_or_else(|| {
-            let what = format!("a list can have at most {PARTS} items here, not {items}");
-            Diagnostic::reading(crate::check::start(length), what)
+        usize::try_from(items).ok().filter(|items| *items <= MAX_LIST_LEN).ok_or_else(|| {
+            let what = format!("a list can have at most {MAX_LIST_LEN} items here, not {items}");
+            Diagnostic::compile_error(crate::check::start(length), what)
         })
     }
 
@@ -410,16 +410,16 @@ impl Declared<'_> {
         *terms += 1;
         if *terms > MAX_TERMS {
             let fault =
-                Diagnostic::reading(crate::check::start(length), "this array length can't be evaluated");
+                Diagnostic::compile_error(crate::check::start(length), "this array length can't be evaluated");
             return Err(fault.help("does a constant refer to itself?"));
         }
         let mut number = |length: &syn::Expr| self.evaluate_length(length, terms);
         match length {
             syn::Expr::Lit(syn::ExprLit { lit: syn::Lit::Int(lit), .. }) => {
-                lit.base10_parse().map_err(|bad| Diagnostic::reading(lit.span(), bad.to_string()))
+                lit.base10_parse().map_err(|bad| Diagnostic::compile_error(lit.span(), bad.to_string()))
             }
-            syn::Expr::Path(path) if path.path.get_ident().is_some_and(|it| self.alone(it).is_some()) => {
-                let constant = path.path.get_ident().and_then(|it| self.alone(it));
+            syn::Expr::Path(path) if path.path.get_ident().is_some_and(|it| self.find_constant(it).is_some()) => {
+                let constant = path.path.get_ident().and_then(|it| self.find_constant(it));
                 constant.map_or(Ok(0), |constant| number(constant.value))
             }
             syn::Expr::Path(path)
@@ -436,18 +436,18 @@ impl Declared<'_> {
                 Ok(number(left)?.saturating_mul(number(right)?))
             }
             other => {
-                Err(Diagnostic::reading(crate::check::start(other), "this array length isn't supported here")
+                Err(Diagnostic::compile_error(crate::check::start(other), "this array length isn't supported here")
                     .help("write it as a number, or use a `Vec`"))
             }
         }
     }
 }
 
-fn wrong_count(at: SourcePos, name: &str, expected: usize, written: usize) -> Diagnostic {
-    Diagnostic::reading(at, format!("`{name}` takes {expected} types in `<…>`, but has {written}"))
+fn count_error(at: SourcePos, name: &str, expected: usize, written: usize) -> Diagnostic {
+    Diagnostic::compile_error(at, format!("`{name}` takes {expected} types in `<…>`, but has {written}"))
 }
 
 /// Builds a reference type. A reference to a closure is represented by the closure type itself.
 fn reference(to: Ty, written: &syn::TypeReference) -> Ty {
-    if let Ty::Fn(..) = to { to } else { to.to(written.mutability.is_some()) }
+    if let Ty::Fn(..) = to { to } else { to.into_ref(written.mutability.is_some()) }
 }

@@ -19,15 +19,15 @@ pub(super) const WRITABLE: [(&str, &str, &str); 5] = [
 
 /// Returns the name under which an `impl`'s functions are registered. `Debug` gets a separate name, since
 /// `Display` also has a `fmt`.
-pub(super) fn owner(ty: &str, of: Option<&str>) -> String {
-    if of == Some("Debug") { format!("{ty}#Debug") } else { ty.to_owned() }
+pub(super) fn owner(ty: &str, trait_name: Option<&str>) -> String {
+    if trait_name == Some("Debug") { format!("{ty}#Debug") } else { ty.to_owned() }
 }
 
 impl Declared<'_> {
     /// Validates and registers a manual `impl` of a trait in [`WRITABLE`]. Its functions must already be
     /// declared.
-    pub(super) fn add_written(&mut self, item: &syn::ItemImpl, of: &str, on: &Ty) -> Result<(), Diagnostic> {
-        let (Some((_, method, line)), Ty::Named(name, args)) = (WRITABLE.iter().find(|it| it.0 == of), on)
+    pub(super) fn add_written(&mut self, item: &syn::ItemImpl, trait_name: &str, on: &Ty) -> Result<(), Diagnostic> {
+        let (Some((_, method, line)), Ty::Named(name, args)) = (WRITABLE.iter().find(|it| it.0 == trait_name), on)
         else {
             return Ok(());
         };
@@ -38,37 +38,37 @@ impl Declared<'_> {
         });
         if let Some(other) = functions.find(|it| *it != method) {
             let fault =
-                Diagnostic::reading(other.span(), format!("`{other}` of your own isn't supported here"));
+                Diagnostic::compile_error(other.span(), format!("`{other}` of your own isn't supported here"));
             return Err(fault.help(format!("remove it: it follows from `{method}`")));
         }
         let Some(found) = self
             .world
-            .function(&format!("{}::{method}", owner(name, Some(of))))
+            .function(&format!("{}::{method}", owner(name, Some(trait_name))))
             .filter(|_| !item.items.is_empty())
         else {
             let what = format!("not all trait items implemented, missing: `{method}`");
-            return Err(Diagnostic::reading(at, what).help(format!("write `{line}`")));
+            return Err(Diagnostic::compile_error(at, what).help(format!("write `{line}`")));
         };
         let order = Ty::named("Ordering", []);
-        let (second, gives) = match of {
-            "PartialOrd" => (on.clone().to(false), Ty::named("Option", [order])),
-            "PartialEq" => (on.clone().to(false), Ty::Bool),
-            "Ord" => (on.clone().to(false), order),
+        let (second, gives) = match trait_name {
+            "PartialOrd" => (on.clone().into_ref(false), Ty::named("Option", [order])),
+            "PartialEq" => (on.clone().into_ref(false), Ty::Bool),
+            "Ord" => (on.clone().into_ref(false), order),
             _ => (
-                Ty::named(FORMATTER, []).to(true),
+                Ty::named(FORMATTER, []).into_ref(true),
                 Ty::named("Result", [Ty::unit(), Ty::named(FORMAT_ERROR, [])]),
             ),
         };
-        if !found.has_self || found.params != [on.clone().to(false), second] || found.gives != gives {
-            let what = format!("method `{method}` has an incompatible type for trait `{of}`");
-            return Err(Diagnostic::reading(found.at, what).help(format!("write `{line}`")));
+        if !found.has_self || found.params != [on.clone().into_ref(false), second] || found.return_type != gives {
+            let what = format!("method `{method}` has an incompatible type for trait `{trait_name}`");
+            return Err(Diagnostic::compile_error(found.at, what).help(format!("write `{line}`")));
         }
         let param = |arg: &Ty| if let Ty::Param(name) = arg { Some(name.clone()) } else { None };
         let Some(generics) = args.iter().map(param).collect() else {
-            let fault = Diagnostic::reading(at, format!("`{of}` for `{on}` alone isn't supported here"));
+            let fault = Diagnostic::compile_error(at, format!("`{trait_name}` for `{on}` alone isn't supported here"));
             return Err(fault.help(format!("write it for every `{name}<T>`")));
         };
-        let method = if of == "Debug" { DEBUG } else { method };
+        let method = if trait_name == "Debug" { DEBUG } else { method };
         let is_plain = |(subject, bound): &&(Ty, Ty)| {
             !subject.has_member() && bound.as_bound().is_none() && !bound.is("Into")
         };
@@ -80,19 +80,19 @@ impl Declared<'_> {
             generics,
         };
         let own = self.world.types.get_mut(name).expect("it is there");
-        if own.traits.iter().any(|it| **it == *of) {
-            let what = format!("conflicting implementations of trait `{of}` for type `{name}`");
-            return Err(Diagnostic::reading(at, what).help(format!("remove `{of}` from `derive`")));
+        if own.traits.iter().any(|it| **it == *trait_name) {
+            let what = format!("conflicting implementations of trait `{trait_name}` for type `{name}`");
+            return Err(Diagnostic::compile_error(at, what).help(format!("remove `{trait_name}` from `derive`")));
         }
         // Equal keys could have different hashes, which would make lookups unpredictable.
-        if of == "PartialEq" && own.traits.iter().any(|derived| &**derived == "Hash") {
+        if trait_name == "PartialEq" && own.traits.iter().any(|derived| &**derived == "Hash") {
             return Err(Diagnostic::unsupported(
                 at,
                 "`PartialEq` of your own beside a derived `Hash`",
                 "derive both, or remove `Hash` and use a `BTreeMap` or `BTreeSet`",
             ));
         }
-        own.traits.push(format!("impl {of}").into());
+        own.traits.push(format!("impl {trait_name}").into());
         own.written.push(written);
         Ok(())
     }
@@ -109,7 +109,7 @@ impl Declared<'_> {
             None => before.last().map_or(0, |last| last.number + 1),
             Some(_) if item.variants.iter().any(|it| !it.fields.is_empty()) => {
                 let fault =
-                    Diagnostic::reading(at, "a discriminant in an enum with fields isn't supported here");
+                    Diagnostic::compile_error(at, "a discriminant in an enum with fields isn't supported here");
                 return Err(fault.help("write a function that returns the number"));
             }
             Some((_, number)) => {
@@ -118,14 +118,14 @@ impl Declared<'_> {
                     size => (1, size),
                 };
                 let size = self.evaluate_length(size, &mut 0).map_err(|fault| {
-                    Diagnostic::reading(fault.at, "this discriminant isn't supported here")
+                    Diagnostic::compile_error(fault.at, "this discriminant isn't supported here")
                         .help("write it as a number")
                 });
                 sign * i128::from(size?)
             }
         };
         if before.iter().any(|it| it.number == number) {
-            return Err(Diagnostic::reading(
+            return Err(Diagnostic::compile_error(
                 at,
                 format!("discriminant value `{number}` assigned more than once"),
             ));

@@ -11,16 +11,16 @@ use crate::value::Value;
 #[doc(hidden)]
 pub struct IterConversion {
     pub(crate) how: &'static str,
-    pub(crate) of: Int,
+    pub(crate) int_type: Int,
     is_hashed: bool,
 }
 
 impl IterConversion {
     /// Returns the iterator conversion for values of type `ty`.
     pub(crate) fn of(ty: &Ty, machine: &Machine<'_>) -> Self {
-        let (item, how) = machine.program.world.items(ty).unwrap_or((Ty::Never, "values"));
+        let (item, how) = machine.program.declarations.items(ty).unwrap_or((Ty::Never, "values"));
         let is_hashed = ty.pointee().is("HashMap") || ty.pointee().is("HashSet");
-        Self { how, of: if let Ty::Int(int) = item { int } else { Int::I32 }, is_hashed }
+        Self { how, int_type: if let Ty::Int(int) = item { int } else { Int::I32 }, is_hashed }
     }
 
     pub(crate) fn begin(self, value: Value, machine: &mut Machine<'_>) -> EvalResult<Iter> {
@@ -31,10 +31,10 @@ impl IterConversion {
         let items = match (self.how, &value) {
             ("Range", _) => Iter::Numbers(bound(0), bound(1)),
             ("RangeInclusive", _) => Iter::Numbers(bound(0), bound(1) + 1),
-            ("RangeFrom", _) => Iter::From(bound(0), self.of.max()),
-            ("lent", Value::Ref(iter)) => Iter::Lent(machine.to_list(*iter)),
+            ("RangeFrom", _) => Iter::From(bound(0), self.int_type.max()),
+            ("lent", Value::Ref(iter)) => Iter::Lent(machine.follow_refs(*iter)),
             ("pairs", Value::Ref(map)) => {
-                let map = machine.to_list(*map);
+                let map = machine.follow_refs(*map);
                 Iter::Pairs(map, 0, machine.items(map).len())
             }
             // An `Err` has no items.
@@ -48,7 +48,7 @@ impl IterConversion {
 impl Iter {
     /// Reorders the sorted items of a `HashMap` or `HashSet` into its simulated iteration order.
     pub(crate) fn hashed(self, machine: &mut Machine<'_>) -> EvalResult<Self> {
-        let mut sorted = self.rest(machine)?;
+        let mut sorted = self.collect_remaining(machine)?;
         let items: Vec<Value> = hash_order(sorted.len()).map(|at| std::mem::take(&mut sorted[at])).collect();
         Ok(Self::Values(items.into_iter()))
     }
@@ -77,7 +77,7 @@ pub(crate) fn of(value: Value, machine: &Machine<'_>) -> Iter {
         Value::Iter(iter) => *iter,
         Value::List(items) | Value::Variant(_, items) => Iter::Values(items.into_iter()),
         Value::Ref(place) => {
-            let place = machine.to_list(place);
+            let place = machine.follow_refs(place);
             Iter::Refs(place, 0, machine.items(place).len(), None)
         }
         _ => Iter::Values(Vec::new().into_iter()),

@@ -42,7 +42,7 @@ impl Machine<'_> {
 
     pub(crate) fn math(&self, math: Math, ty: u32, a: &Value, b: &Value, spot: SourcePos) -> EvalResult {
         let deref = |value: &Value| match value {
-            Value::Ref(place) => self.look(self.to_list(*place)).clone(),
+            Value::Ref(place) => self.value_at(self.follow_refs(*place)).clone(),
             value => value.clone(),
         };
         match (a, b, self.int(ty)) {
@@ -51,7 +51,7 @@ impl Machine<'_> {
                 Err(what) => {
                     let is_below = math == Math::Sub && !int.is_signed();
                     let help = if is_below { "an unsigned number can't go below 0" } else { "" };
-                    Err(Unwind::Diagnostic(Box::new(Diagnostic::running(spot, what).help(help))))
+                    Err(Unwind::Diagnostic(Box::new(Diagnostic::runtime_error(spot, what).help(help))))
                 }
             },
             (Value::Int(a), Value::Int(b), None) => {

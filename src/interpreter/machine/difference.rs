@@ -26,36 +26,36 @@ pub(crate) fn stop_unequal(m: &mut Machine<'_>, args: Vec<Value>, site: &CallSit
     {
         let before = (
             std::mem::replace(&mut m.steps, 10 * STEPS),
-            m.owed.take(),
+            m.deferred_steps.take(),
             std::mem::take(&mut m.printed),
             m.last_read.get(),
         );
         fault.help = m.difference(left, right, &types[types.len() - 2], "").unwrap_or_default();
-        (m.steps, *m.owed.get_mut(), m.printed, *m.last_read.get_mut()) = before;
+        (m.steps, *m.deferred_steps.get_mut(), m.printed, *m.last_read.get_mut()) = before;
     }
     stopped
 }
 
-fn cut(text: &str, most: usize) -> String {
-    text.char_indices().nth(most).map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
+fn truncate(text: &str, max: usize) -> String {
+    text.char_indices().nth(max).map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
 }
 
 fn sentence(path: &str, left: &str, right: &str) -> String {
-    format!("the sides first differ at `{}`: {left} on the left, {right} on the right", cut(path, MAX_PATH))
+    format!("the sides first differ at `{}`: {left} on the left, {right} on the right", truncate(path, MAX_PATH))
 }
 
 impl Machine<'_> {
     /// Describes the first difference between two unequal values located at `path`. Returns an empty string
     /// if there is nothing more specific to show than the two whole values.
     fn difference(&mut self, left: &Value, right: &Value, ty: &Ty, path: &str) -> EvalResult<String> {
-        let (world, ty) = (&self.program.world, ty.pointee());
-        let (left, right) = (self.unlent(left)?, self.unlent(right)?);
+        let (world, ty) = (&self.program.declarations, ty.pointee());
+        let (left, right) = (self.dereferenced(left)?, self.dereferenced(right)?);
         if let (Value::Str(left), Value::Str(right)) = (&*left, &*right)
             && left.len().max(right.len()) + 2 > MAX_VALUE
         {
             let same: usize =
                 left.chars().zip(right.chars()).take_while(|(a, b)| a == b).map(|(a, _)| a.len_utf8()).sum();
-            let [left, right] = [left, right].map(|text| cut(&format!("{:?}", &text[same..]), MAX_VALUE));
+            let [left, right] = [left, right].map(|text| truncate(&format!("{:?}", &text[same..]), MAX_VALUE));
             return Ok(sentence(&format!("{path}[{same}..]"), &left, &right));
         }
         let (a, b) = (left.parts(), right.parts());
@@ -73,7 +73,7 @@ impl Machine<'_> {
             Ty::Named(name, args) => match (&**name, world.types.get(name)) {
                 ("Vec" | "VecDeque", _) => return self.list_difference(a, b, &args[0], path),
                 ("BTreeMap" | "BTreeSet", _) => {
-                    return self.key_difference(a, b, args, &self.by(&args[0]), path);
+                    return self.key_difference(a, b, args, &self.comparison_for(&args[0]), path);
                 }
                 ("HashMap" | "HashSet", _) => return self.key_difference(a, b, args, &ComparisonType::DERIVED, path),
                 ("Option", _) if !a.is_empty() => return self.difference(&a[0], &b[0], &args[0], path),
@@ -88,7 +88,7 @@ impl Machine<'_> {
             _ => Vec::new(),
         };
         for ((a, b), (name, ty)) in a.iter().zip(b).zip(&fields) {
-            if !self.equal(a, b, &self.by(ty))? {
+            if !self.equal(a, b, &self.comparison_for(ty))? {
                 return self.difference(a, b, ty, &format!("{path}.{name}"));
             }
         }
@@ -96,7 +96,7 @@ impl Machine<'_> {
     }
 
     fn list_difference(&mut self, left: &[Value], right: &[Value], item: &Ty, path: &str) -> EvalResult<String> {
-        let (by, shorter) = (self.by(item), left.len().min(right.len()));
+        let (by, shorter) = (self.comparison_for(item), left.len().min(right.len()));
         for (nth, (a, b)) in left.iter().zip(right).enumerate() {
             if !self.equal(a, b, &by)? {
                 return self.difference(a, b, item, &format!("{path}[{nth}]"));
@@ -130,14 +130,14 @@ impl Machine<'_> {
                     continue;
                 }
                 let place =
-                    if path.is_empty() { String::new() } else { format!(" in `{}`", cut(path, MAX_PATH)) };
+                    if path.is_empty() { String::new() } else { format!(" in `{}`", truncate(path, MAX_PATH)) };
                 let side = if side.is_lt() { "left" } else { "right" };
                 return Ok(format!("only the {side} side has {}{place}", self.brief(Some(key), &types[0])?));
             };
             let [a, b] = entries.map(|entry| entry?.parts().get(1));
             let (a, b) = (a.filter(|_| side.is_le()), b.filter(|_| side.is_ge()));
             if let (Some(a), Some(b)) = (a, b)
-                && self.equal(a, b, &self.by(ty))?
+                && self.equal(a, b, &self.comparison_for(ty))?
             {
                 continue;
             }
@@ -162,6 +162,6 @@ impl Machine<'_> {
 
     fn brief(&mut self, value: Option<&Value>, ty: &Ty) -> EvalResult<String> {
         let Some(value) = value else { return Ok("nothing".to_owned()) };
-        Ok(cut(&self.debug(String::new(), value, ty)?, MAX_VALUE))
+        Ok(truncate(&self.debug(String::new(), value, ty)?, MAX_VALUE))
     }
 }

@@ -17,7 +17,7 @@ pub(crate) fn dispatch(m: &mut Machine<'_>, args: Vec<Value>, site: &CallSite) -
     let (Some((of, name, types)), Some(Ty::Tuple(own))) = (method.as_member(), own.as_deref()) else {
         unreachable!("the checker names a method")
     };
-    if let Some((block, mut arguments)) = program.world.find_impl(of, types) {
+    if let Some((block, mut arguments)) = program.declarations.find_impl(of, types) {
         arguments.extend_from_slice(own);
         return m.call_impl(block, name, arguments, args, site.at);
     }
@@ -32,7 +32,7 @@ pub(crate) fn dispatch(m: &mut Machine<'_>, args: Vec<Value>, site: &CallSite) -
         (_, ty, _) => return m.fail(site.at, format!("the trait bound `{ty}: {of}` is not satisfied")),
     };
     let Value::Ref(assigned) = args[0] else { return Ok(result) };
-    *m.look_mut(assigned) = result;
+    *m.value_at_mut(assigned) = result;
     Ok(Value::unit())
 }
 
@@ -47,9 +47,9 @@ impl Machine<'_> {
         args: Vec<Value>,
         at: SourcePos,
     ) -> EvalResult {
-        let world = &self.program.world;
+        let world = &self.program.declarations;
         let Some(function) = world.functions.get(&(block.owner.clone(), name.into())) else {
-            return self.fail(at, format!("`{name}` of `{}` isn't supported here", block.of));
+            return self.fail(at, format!("`{name}` of `{}` isn't supported here", block.trait_name));
         };
         let start = self.stack.len();
         self.stack.extend(args);

@@ -20,7 +20,7 @@ impl Machine<'_> {
     /// Substitutes the current function's type arguments for the type parameters in `ty`.
     pub(crate) fn resolved<'t>(&self, ty: &'t Ty) -> Cow<'t, Ty> {
         let Some(arguments) = &self.type_arguments else { return Cow::Borrowed(ty) };
-        Cow::Owned(self.program.world.normalised(ty.map(&mut |part| match part {
+        Cow::Owned(self.program.declarations.normalised(ty.map(&mut |part| match part {
             Ty::Param(name) => arguments.iter().find(|(it, _)| it == name).map(|(_, ty)| ty.clone()),
             _ => None,
         })))
@@ -63,7 +63,7 @@ impl Machine<'_> {
         at: SourcePos,
     ) -> EvalResult {
         if arguments.iter().any(|(_, ty)| ty.size(&mut |_| 1) > MAX_TYPE_PARTS) {
-            return self.full(at, format!("a type of this call has more than {MAX_TYPE_PARTS} parts"));
+            return self.fail_too_large(at, format!("a type of this call has more than {MAX_TYPE_PARTS} parts"));
         }
         let outer = self.type_arguments.replace(arguments);
         let done = self.call(function, start, at);
@@ -73,9 +73,9 @@ impl Machine<'_> {
 
     /// Returns a direct reference to `value`. A value that is not already a reference is copied onto the
     /// stack, and the caller must pop it.
-    pub(super) fn lend(&mut self, value: &Value) -> EvalResult {
+    pub(super) fn reference_to(&mut self, value: &Value) -> EvalResult {
         if let Value::Ref(place) = value {
-            return Ok(Value::Ref(self.to_list(*place)));
+            return Ok(Value::Ref(self.follow_refs(*place)));
         }
         self.pay(value.weight(), SourcePos::default())?;
         self.stack.push(value.clone());

@@ -13,17 +13,17 @@ use crate::value::{Closure, Value};
 const LEVELS: usize = 100;
 
 /// Number of values that the nesting check may visit for the cost of one interpreter step.
-const PARTS_A_STEP: usize = 16;
+const VALUES_PER_STEP: usize = 16;
 
 impl Machine<'_> {
     /// Returns the newly created iterator or closure `made`, or fails if it is nested too deeply.
     #[inline(never)]
-    pub(super) fn bounded(&mut self, made: Value, at: SourcePos) -> EvalResult {
+    pub(super) fn check_nesting(&mut self, made: Value, at: SourcePos) -> EvalResult {
         let mut count = DepthChecker(0);
         if !count.value(&made, LEVELS) {
-            return self.full(at, format!("more than {LEVELS} iterators or closures are nested"));
+            return self.fail_too_large(at, format!("more than {LEVELS} iterators or closures are nested"));
         }
-        self.pay(count.0 / PARTS_A_STEP, at).map(|()| made)
+        self.pay(count.0 / VALUES_PER_STEP, at).map(|()| made)
     }
 }
 
@@ -46,7 +46,7 @@ impl DepthChecker {
     }
 
     fn closure(&mut self, closure: &Closure, levels: usize) -> bool {
-        self.values(&closure.taken, levels)
+        self.values(&closure.captured, levels)
     }
 
     fn iter(&mut self, iter: &Iter, levels: usize) -> bool {

@@ -12,7 +12,7 @@ use crate::types::Ty;
 use crate::value::Value;
 
 /// Number of string bytes that can be compared for the cost of one interpreter step.
-const BYTES_A_STEP: usize = 256;
+const BYTES_PER_STEP: usize = 256;
 
 /// Selects how values are compared. Holds their type if it has custom ordering or equality, and `None` for
 /// the derived comparison.
@@ -59,21 +59,21 @@ impl Machine<'_> {
             (Value::Bool(a), Value::Bool(b)) => Some(a.cmp(b)),
             (Value::Float(a), Value::Float(b)) => a.partial_cmp(b),
             (Value::Str(a), Value::Str(b)) => {
-                self.owed.set(self.owed.get().saturating_add(a.len().min(b.len()) / BYTES_A_STEP));
+                self.deferred_steps.set(self.deferred_steps.get().saturating_add(a.len().min(b.len()) / BYTES_PER_STEP));
                 // Skip the comparison if it exceeds the step budget: the call will fail before using the
                 // result.
-                (self.owed.get() <= self.steps as usize).then(|| a.cmp(b))
+                (self.deferred_steps.get() <= self.steps as usize).then(|| a.cmp(b))
             }
-            (Value::Ref(a), b) if a.is_stretch => match b {
-                Value::Ref(b) => all(self.items(*a), self.items(self.to_list(*b))),
+            (Value::Ref(a), b) if a.is_slice => match b {
+                Value::Ref(b) => all(self.items(*a), self.items(self.follow_refs(*b))),
                 b => all(self.items(*a), b.parts()),
             },
-            (a, Value::Ref(b)) if b.is_stretch => match a {
-                Value::Ref(a) => all(self.items(self.to_list(*a)), self.items(*b)),
+            (a, Value::Ref(b)) if b.is_slice => match a {
+                Value::Ref(a) => all(self.items(self.follow_refs(*a)), self.items(*b)),
                 a => all(a.parts(), self.items(*b)),
             },
-            (Value::Ref(a), b) => self.derived(self.look(*a), b),
-            (a, Value::Ref(b)) => self.derived(a, self.look(*b)),
+            (Value::Ref(a), b) => self.derived(self.value_at(*a), b),
+            (a, Value::Ref(b)) => self.derived(a, self.value_at(*b)),
             (Value::List(a), Value::List(b)) => all(a, b),
             (Value::Variant(one, a), Value::Variant(other, b)) if one == other => all(a, b),
             (Value::Variant(one, _), Value::Variant(other, _)) => Some(one.cmp(other)),
@@ -82,8 +82,8 @@ impl Machine<'_> {
     }
 
     /// Deducts the deferred cost of long string comparisons from the step budget.
-    pub(super) fn pay_owed(&mut self, at: SourcePos) -> EvalResult<()> {
-        match self.owed.take() {
+    pub(super) fn pay_deferred(&mut self, at: SourcePos) -> EvalResult<()> {
+        match self.deferred_steps.take() {
             0 => Ok(()),
             owed => self.pay(owed, at),
         }
@@ -100,44 +100,44 @@ impl Machine<'_> {
             self.pay(weight(a).min(weight(b)), SourcePos::default())?;
         }
         let by = match relation {
-            Relation::Equal | Relation::Unequal if self.program.world.equated.is_empty() => ComparisonType::DERIVED,
-            _ => self.by(&self.program.types[ty as usize]),
+            Relation::Equal | Relation::Unequal if self.program.declarations.equated.is_empty() => ComparisonType::DERIVED,
+            _ => self.comparison_for(&self.program.types[ty as usize]),
         };
         let holds = self.is(a, relation, b, &by)?;
-        self.pay_owed(SourcePos::default()).map(|()| holds)
+        self.pay_deferred(SourcePos::default()).map(|()| holds)
     }
 
     /// Determines whether values of type `ty` use the derived comparison or a custom one.
-    pub(crate) fn by(&self, ty: &Ty) -> ComparisonType {
+    pub(crate) fn comparison_for(&self, ty: &Ty) -> ComparisonType {
         let ty = self.resolved(ty);
-        ComparisonType(self.program.world.has_own_order(&ty).then(|| ty.into_owned()))
+        ComparisonType(self.program.declarations.has_own_order(&ty).then(|| ty.into_owned()))
     }
 
     /// Returns the comparison (derived or custom) that the standard library call at `site` must use.
-    pub(crate) fn by_site(&self, site: &CallSite) -> ComparisonType {
-        site.key.map_or(ComparisonType::DERIVED, |key| self.by(&self.program.types[key as usize]))
+    pub(crate) fn comparison_at(&self, site: &CallSite) -> ComparisonType {
+        site.key.map_or(ComparisonType::DERIVED, |key| self.comparison_for(&self.program.types[key as usize]))
     }
 
     /// Compares two interpreted values like `Ord::cmp`.
     pub(crate) fn total_order(&mut self, a: &Value, b: &Value, by: &ComparisonType) -> EvalResult<Ordering> {
         let Some(ty) = &by.0 else { return Ok(self.order(a, b)) };
-        Ok(self.typed(a, b, ty, "cmp")?.unwrap_or(Ordering::Greater))
+        Ok(self.compare_typed(a, b, ty, "cmp")?.unwrap_or(Ordering::Greater))
     }
 
     /// Compares two interpreted values like `PartialOrd::partial_cmp`.
     pub(crate) fn partial_order(&mut self, a: &Value, b: &Value, by: &ComparisonType) -> EvalResult<Option<Ordering>> {
         let Some(ty) = &by.0 else { return Ok(self.derived(a, b)) };
-        self.typed(a, b, ty, "partial_cmp")
+        self.compare_typed(a, b, ty, "partial_cmp")
     }
 
     pub(crate) fn has_own_equality(&self, by: &ComparisonType) -> bool {
-        by.0.as_ref().is_some_and(|ty| self.program.world.has_own_equality(ty))
+        by.0.as_ref().is_some_and(|ty| self.program.declarations.has_own_equality(ty))
     }
 
     /// Compares two interpreted values like `PartialEq::eq`.
     pub(crate) fn equal(&mut self, a: &Value, b: &Value, by: &ComparisonType) -> EvalResult<bool> {
         let Some(ty) = &by.0 else { return Ok(self.order(a, b).is_eq()) };
-        Ok(self.typed(a, b, ty, "eq")? == Some(Ordering::Equal))
+        Ok(self.compare_typed(a, b, ty, "eq")? == Some(Ordering::Equal))
     }
 
     /// Returns whether `relation` holds between `a` and `b`, using `PartialEq` or `PartialOrd`.
@@ -151,8 +151,8 @@ impl Machine<'_> {
     /// Compares two values of type `ty` recursively, calling the user-defined `method` on any component whose
     /// type implements it.
     #[inline(never)]
-    fn typed(&mut self, a: &Value, b: &Value, ty: &Ty, method: &str) -> EvalResult<Option<Ordering>> {
-        let (world, ty) = (&self.program.world, ty.pointee());
+    fn compare_typed(&mut self, a: &Value, b: &Value, ty: &Ty, method: &str) -> EvalResult<Option<Ordering>> {
+        let (world, ty) = (&self.program.declarations, ty.pointee());
         let is_equality = method == "eq";
         let is_own = if is_equality { world.has_own_equality(ty) } else { world.has_own_order(ty) };
         if !is_own {
@@ -165,7 +165,7 @@ impl Machine<'_> {
         };
         if let Some(written) = own.and_then(|own| own.written(method)) {
             let top = self.stack.len();
-            let lent = [self.lend(a)?, self.lend(b)?];
+            let lent = [self.reference_to(a)?, self.reference_to(b)?];
             let order = self.call_written(written, args, lent);
             self.stack.truncate(top);
             if is_equality {
@@ -174,7 +174,7 @@ impl Machine<'_> {
             let order = if method == "cmp" { Some(order?) } else { payload(order?) };
             return Ok(order.map(|order| order.tag().cmp(&1)));
         }
-        let (a, b) = (self.unlent(a)?, self.unlent(b)?);
+        let (a, b) = (self.dereferenced(a)?, self.dereferenced(b)?);
         if is_equality && a.parts().len() != b.parts().len() {
             return Ok(None);
         }
@@ -193,7 +193,7 @@ impl Machine<'_> {
             _ => args.to_vec(),
         };
         for ((a, b), ty) in a.parts().iter().zip(b.parts()).zip(types.iter().cycle()) {
-            match self.typed(a, b, ty, method)? {
+            match self.compare_typed(a, b, ty, method)? {
                 Some(Ordering::Equal) => {}
                 order => return Ok(order),
             }
@@ -202,9 +202,9 @@ impl Machine<'_> {
     }
 
     /// Returns a copy of the referent if `value` is a reference, and otherwise `value` itself.
-    pub(super) fn unlent<'v>(&mut self, value: &'v Value) -> EvalResult<Cow<'v, Value>> {
+    pub(super) fn dereferenced<'v>(&mut self, value: &'v Value) -> EvalResult<Cow<'v, Value>> {
         match value {
-            Value::Ref(place) => self.copy(self.to_list(*place)).map(Cow::Owned),
+            Value::Ref(place) => self.copy(self.follow_refs(*place)).map(Cow::Owned),
             value => Ok(Cow::Borrowed(value)),
         }
     }

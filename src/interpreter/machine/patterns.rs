@@ -37,29 +37,29 @@ impl Choices {
 
 impl Machine<'_> {
     /// Returns whether `pat` matches the value at `place`, without binding any variables.
-    pub(super) fn fits(&mut self, pat: &Pat, place: Place) -> EvalResult<bool> {
+    pub(super) fn matches_pattern(&mut self, pat: &Pat, place: Place) -> EvalResult<bool> {
         Ok(match pat {
             Pat::Any | Pat::Bind(_, _, None) => true,
-            Pat::Bind(_, _, Some(inner)) => self.fits(inner, place)?,
-            Pat::Value(value) => self.order(self.look(place), value).is_eq(),
-            Pat::Range(low, high) => match self.look(place) {
+            Pat::Bind(_, _, Some(inner)) => self.matches_pattern(inner, place)?,
+            Pat::Value(value) => self.order(self.value_at(place), value).is_eq(),
+            Pat::Range(low, high) => match self.value_at(place) {
                 Value::Int(value) => {
                     low.is_none_or(|low| low <= *value) && high.is_none_or(|high| *value <= high)
                 }
                 _ => false,
             },
-            Pat::Parts(parts) => self.fit_parts(parts, place)?,
+            Pat::Parts(parts) => self.matches_parts(parts, place)?,
             Pat::Variant(tag, parts) => {
-                matches!(self.look(place), Value::Variant(it, _) if it == tag)
-                    && self.fit_parts(parts, place)?
+                matches!(self.value_at(place), Value::Variant(it, _) if it == tag)
+                    && self.matches_parts(parts, place)?
             }
             Pat::Deref(inner) => {
                 let place = self.follow_once(place);
-                self.fits(inner, place)?
+                self.matches_pattern(inner, place)?
             }
             Pat::Either(pats) => {
                 for pat in pats {
-                    if self.fits(pat, place)? {
+                    if self.matches_pattern(pat, place)? {
                         return Ok(true);
                     }
                 }
@@ -67,13 +67,13 @@ impl Machine<'_> {
             }
             Pat::List(front, between, back) => {
                 let length = self.items(place).len();
-                let least = front.len() + back.len();
-                if length < least || (between.is_none() && length > least) {
+                let min = front.len() + back.len();
+                if length < min || (between.is_none() && length > min) {
                     return Ok(false);
                 }
                 for (part, pat) in front.iter().enumerate().chain((length - back.len()..).zip(back)) {
                     let place = self.part(place, part)?;
-                    if !self.fits(pat, place)? {
+                    if !self.matches_pattern(pat, place)? {
                         return Ok(false);
                     }
                 }
@@ -82,10 +82,10 @@ impl Machine<'_> {
         })
     }
 
-    pub(super) fn fit_parts(&mut self, parts: &[(u16, Pat)], place: Place) -> EvalResult<bool> {
+    pub(super) fn matches_parts(&mut self, parts: &[(u16, Pat)], place: Place) -> EvalResult<bool> {
         for (part, pat) in parts {
             let place = self.part(place, usize::from(*part))?;
-            if !self.fits(pat, place)? {
+            if !self.matches_pattern(pat, place)? {
                 return Ok(false);
             }
         }
@@ -102,18 +102,18 @@ impl Machine<'_> {
     pub(super) fn bind_guarded(&mut self, pat: &Pat, place: Place, guard: &Ir) -> EvalResult<bool> {
         let mut choices = Some(Choices::default());
         loop {
-            let kept = arm_moves(pat).then(|| self.look(place).clone());
+            let kept = arm_moves(pat).then(|| self.value_at(place).clone());
             self.bind_chosen(&mut choices, pat, place)?;
             if self.test(guard)? {
                 return Ok(true);
             }
             if let Some(kept) = kept {
-                *self.look_mut(place) = kept;
+                *self.value_at_mut(place) = kept;
             }
             if !choices.as_mut().is_some_and(Choices::advance) {
                 return Ok(false);
             }
-            self.pay(self.look(place).weight(), SourcePos::default())?;
+            self.pay(self.value_at(place).weight(), SourcePos::default())?;
         }
     }
 
@@ -128,10 +128,10 @@ impl Machine<'_> {
                 }
                 let value = match binding {
                     Binding::Copy => self.copy(place)?,
-                    Binding::Move if place.is_stretch => {
+                    Binding::Move if place.is_slice => {
                         Value::List(self.items_mut(place).iter_mut().map(std::mem::take).collect())
                     }
-                    Binding::Move => std::mem::take(self.look_mut(place)),
+                    Binding::Move => std::mem::take(self.value_at_mut(place)),
                     Binding::Ref(_) => Value::Ref(place),
                 };
                 let slot = self.frame + usize::from(*slot);
@@ -146,7 +146,7 @@ impl Machine<'_> {
             Pat::Either(pats) => {
                 let mut fitting = Vec::new();
                 for pat in pats {
-                    if self.fits(pat, place)? {
+                    if self.matches_pattern(pat, place)? {
                         if choices.is_none() {
                             return self.bind(pat, place);
                         }
@@ -164,7 +164,7 @@ impl Machine<'_> {
                 }
                 match between {
                     Some(pat) => {
-                        self.bind_chosen(choices, pat, place.stretch(front.len(), length - back.len()))
+                        self.bind_chosen(choices, pat, place.slice(front.len(), length - back.len()))
                     }
                     None => Ok(()),
                 }

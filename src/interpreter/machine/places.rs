@@ -1,6 +1,6 @@
 //! Resolves place expressions to stack locations, follows references, and reads and mutates the values there.
 
-use super::{Machine, EvalResult, PARTS};
+use super::{Machine, EvalResult, MAX_LIST_LEN};
 use crate::diagnostic::SourcePos;
 use crate::ir::{PlaceExpr, CaptureMode};
 use crate::value::{Place, Value};
@@ -12,8 +12,8 @@ impl Machine<'_> {
     /// Converts `value` to a list length, or fails if it exceeds the maximum.
     pub(crate) fn count(&self, value: &Value, at: SourcePos) -> EvalResult<usize> {
         match value.number().and_then(|count| usize::try_from(count).ok()) {
-            Some(count) if count <= PARTS => Ok(count),
-            _ => self.full(at, format!("a list can have at most {PARTS} items here, not {value}")),
+            Some(count) if count <= MAX_LIST_LEN => Ok(count),
+            _ => self.fail_too_large(at, format!("a list can have at most {MAX_LIST_LEN} items here, not {value}")),
         }
     }
 
@@ -25,7 +25,7 @@ impl Machine<'_> {
             PlaceExpr::Part(of, part) => self.peek(of)?.parts().get(usize::from(*part)),
             PlaceExpr::Deref(of) => match self.peek(of)? {
                 // Recording a field read needs its full path, which only `find` computes.
-                Value::Ref(to) if !to.is_stretch && self.field_reads.is_none() => Some(self.look(*to)),
+                Value::Ref(to) if !to.is_slice && self.field_reads.is_none() => Some(self.value_at(*to)),
                 _ => None,
             },
             _ => None,
@@ -38,8 +38,8 @@ impl Machine<'_> {
             PlaceExpr::Slot(slot) => Ok(Place::slot(self.frame + usize::from(*slot))),
             PlaceExpr::Static(slot) => {
                 let root = usize::from(*slot);
-                if let Some(nth) = self.used_up.iter().position(|used| used == slot) {
-                    self.used_up.swap_remove(nth);
+                if let Some(nth) = self.dirty_statics.iter().position(|used| used == slot) {
+                    self.dirty_statics.swap_remove(nth);
                     self.stack[root] = self.program.statics[root].clone();
                 }
                 Ok(Place::slot(root))
@@ -62,7 +62,7 @@ impl Machine<'_> {
             PlaceExpr::Temp(slot, value) => {
                 let value = self.run(value)?;
                 let place = Place::slot(self.frame + usize::from(*slot));
-                *self.look_mut(place) = value;
+                *self.value_at_mut(place) = value;
                 Ok(place)
             }
             PlaceExpr::Index(of, index, spot) => {
@@ -80,20 +80,20 @@ impl Machine<'_> {
             PlaceExpr::Stretch(of, range, spot) => {
                 let of = self.find(of)?;
                 let range = self.run(range)?;
-                self.stretch(of, &range, *spot)
+                self.slice(of, &range, *spot)
             }
         }
     }
 
-    pub(crate) fn part(&self, of: Place, part: usize) -> EvalResult<Place> {
-        match of.part(part) {
+    pub(crate) fn part(&self, base: Place, part: usize) -> EvalResult<Place> {
+        match base.part(part) {
             Some(place) => Ok(place),
             None => self.fail(SourcePos::default(), "a value is nested more deeply than is allowed here"),
         }
     }
 
-    pub(crate) fn stretch(&self, of: Place, range: &Value, spot: SourcePos) -> EvalResult<Place> {
-        let length = self.items(of).len();
+    pub(crate) fn slice(&self, base: Place, range: &Value, spot: SourcePos) -> EvalResult<Place> {
+        let length = self.items(base).len();
         let bound = |place: usize, other: usize| match range.parts().get(place) {
             Some(Value::Int(value)) => *value,
             _ => other as i128,
@@ -110,15 +110,15 @@ impl Machine<'_> {
         if start > end {
             return self.fail(spot, format!("slice index starts at {start} but ends at {end}"));
         }
-        Ok(of.stretch(start as usize, end as usize))
+        Ok(base.slice(start as usize, end as usize))
     }
 
     pub(super) fn follow_once(&self, place: Place) -> Place {
-        if let Value::Ref(to) = self.look(place) { *to } else { place }
+        if let Value::Ref(to) = self.value_at(place) { *to } else { place }
     }
 
     /// Returns the value at `place`. If `place` is a subslice, returns the whole underlying list.
-    pub(crate) fn look(&self, place: Place) -> &Value {
+    pub(crate) fn value_at(&self, place: Place) -> &Value {
         if self.watched == Some(place.root) {
             self.record_read(place);
         }
@@ -142,9 +142,9 @@ impl Machine<'_> {
         }
     }
 
-    pub(crate) fn look_mut(&mut self, place: Place) -> &mut Value {
-        if usize::from(place.root) < self.program.statics.len() && !self.used_up.contains(&place.root) {
-            self.used_up.push(place.root);
+    pub(crate) fn value_at_mut(&mut self, place: Place) -> &mut Value {
+        if usize::from(place.root) < self.program.statics.len() && !self.dirty_statics.contains(&place.root) {
+            self.dirty_statics.push(place.root);
         }
         let mut value = &mut self.stack[usize::from(place.root)];
         for part in place.path() {
@@ -158,8 +158,8 @@ impl Machine<'_> {
 
     /// Returns the elements of the list or subslice at `place`.
     pub(crate) fn items(&self, place: Place) -> &[Value] {
-        let parts = self.look(place).parts();
-        if place.is_stretch {
+        let parts = self.value_at(place).parts();
+        if place.is_slice {
             parts.get(usize::from(place.start)..usize::from(place.end)).unwrap_or(&[])
         } else {
             parts
@@ -167,23 +167,23 @@ impl Machine<'_> {
     }
 
     pub(crate) fn items_mut(&mut self, place: Place) -> &mut [Value] {
-        let parts = self.look_mut(place).parts_mut().expect("it is a list");
-        if place.is_stretch { &mut parts[usize::from(place.start)..usize::from(place.end)] } else { parts }
+        let parts = self.value_at_mut(place).parts_mut().expect("it is a list");
+        if place.is_slice { &mut parts[usize::from(place.start)..usize::from(place.end)] } else { parts }
     }
 
     /// Returns the list at `place` as a `Vec`, so that elements can be added or removed.
     pub(crate) fn list_mut(&mut self, place: Place) -> &mut Vec<Value> {
-        self.look_mut(place).parts_mut().expect("it is a list")
+        self.value_at_mut(place).parts_mut().expect("it is a list")
     }
 
     /// Copies the value at `place` and deducts the cost from the step budget.
     pub(crate) fn copy(&mut self, place: Place) -> EvalResult {
-        if place.is_stretch {
+        if place.is_slice {
             let items = self.items(place).to_vec();
             self.pay(items.len(), SourcePos::default())?;
             return Ok(Value::List(items));
         }
-        let value = self.look(place).clone();
+        let value = self.value_at(place).clone();
         if matches!(value, Value::Gone) {
             return self.fail(SourcePos::default(), "use of moved value");
         }
@@ -206,9 +206,9 @@ impl Machine<'_> {
                 (from, into) = (self.part(from, part)?, &mut into.parts_mut().expect("it is a list")[part]);
             }
             if *how == CaptureMode::Move {
-                *into = std::mem::take(self.look_mut(from));
+                *into = std::mem::take(self.value_at_mut(from));
             } else {
-                *into = self.look(from).clone();
+                *into = self.value_at(from).clone();
                 copied += into.weight();
             }
         }
@@ -217,13 +217,13 @@ impl Machine<'_> {
 
     /// Follows all references and returns the final value. `value` must not refer to a subslice.
     pub(crate) fn referent<'v>(&'v self, value: &'v Value) -> &'v Value {
-        if let Value::Ref(place) = value { self.look(self.to_list(*place)) } else { value }
+        if let Value::Ref(place) = value { self.value_at(self.follow_refs(*place)) } else { value }
     }
 
     /// Follows references from `place` until it reaches a subslice or a value that is not a reference.
-    pub(crate) fn to_list(&self, mut place: Place) -> Place {
-        while !place.is_stretch
-            && let Value::Ref(to) = self.look(place)
+    pub(crate) fn follow_refs(&self, mut place: Place) -> Place {
+        while !place.is_slice
+            && let Value::Ref(to) = self.value_at(place)
         {
             place = *to;
         }

@@ -10,7 +10,7 @@ use crate::types::Ty;
 use crate::value::Value;
 
 /// Maximum length of a printed message or a panic message, in characters.
-const LENGTH: usize = 300;
+const MAX_MESSAGE_LEN: usize = 300;
 
 /// Maximum length of a `String`, in bytes.
 const MAX_STRING: usize = 65_535;
@@ -20,24 +20,24 @@ const PRINTED_BYTES: usize = 1_000;
 const PRINTED_LINES: usize = 12;
 
 /// Number of string bytes that can be written or searched for the cost of one interpreter step.
-const BYTES_A_STEP: usize = 16;
+const BYTES_PER_STEP: usize = 16;
 
 /// Makes the interpreted program panic with a formatted message. As for all formatting functions, `args`
 /// holds the index of the format string and a list of its arguments.
 pub(crate) fn stop(m: &mut Machine<'_>, args: Vec<Value>, site: &CallSite) -> EvalResult {
-    let told = shortened(m.filled(args, site, Writer::of_message())?);
+    let told = shortened(m.render_template(args, site, Writer::of_message())?);
     m.fail(site.at, told)
 }
 
 /// Formats a message and appends it to the call's printed output.
 pub(crate) fn print(m: &mut Machine<'_>, args: Vec<Value>, site: &CallSite) -> EvalResult {
-    m.print(site, |m| m.filled(args, site, Writer::of_message()).map(shortened))?;
+    m.print(site, |m| m.render_template(args, site, Writer::of_message()).map(shortened))?;
     Ok(Value::unit())
 }
 
 /// Implements `format!`.
 pub(crate) fn format(m: &mut Machine<'_>, args: Vec<Value>, site: &CallSite) -> EvalResult {
-    let text = m.filled(args, site, Writer::of_value())?;
+    let text = m.render_template(args, site, Writer::of_value())?;
     m.string(&text)
 }
 
@@ -59,11 +59,11 @@ pub(crate) fn dbg(m: &mut Machine<'_>, args: Vec<Value>, site: &CallSite) -> Eva
 }
 
 /// Truncates a long message with an ellipsis, keeping any trailing newline.
-fn shortened(mut told: String) -> String {
-    if let Some((end, _)) = told.char_indices().nth(LENGTH) {
-        told.replace_range(end..told.trim_end_matches('\n').len().max(end), "…");
+fn shortened(mut text: String) -> String {
+    if let Some((end, _)) = text.char_indices().nth(MAX_MESSAGE_LEN) {
+        text.replace_range(end..text.trim_end_matches('\n').len().max(end), "…");
     }
-    told
+    text
 }
 
 /// Splits a call's printed output into lines, replacing those beyond the limit with `…`.
@@ -79,7 +79,7 @@ impl Writer {
     fn of_message() -> Self {
         Self {
             text: String::new(),
-            limit: LENGTH,
+            limit: MAX_MESSAGE_LEN,
             is_value: false,
             style: Style::default(),
             deferred: Vec::new(),
@@ -103,14 +103,14 @@ impl Machine<'_> {
     pub(crate) fn check_length(&self, bytes: usize) -> EvalResult<()> {
         if bytes > MAX_STRING {
             return self
-                .full(SourcePos::default(), format!("a `String` can have at most {MAX_STRING} bytes here"));
+                .fail_too_large(SourcePos::default(), format!("a `String` can have at most {MAX_STRING} bytes here"));
         }
         Ok(())
     }
 
     /// Deducts the cost of writing or searching `bytes` bytes from the step budget.
     pub(crate) fn pay_bytes(&mut self, bytes: usize) -> EvalResult<()> {
-        self.pay(bytes / BYTES_A_STEP, SourcePos::default())
+        self.pay(bytes / BYTES_PER_STEP, SourcePos::default())
     }
 
     /// Returns `text` followed by `value` formatted with `{:?}`, for use in a message.
@@ -126,7 +126,7 @@ impl Machine<'_> {
         if self.printed.len() <= PRINTED_BYTES {
             let text = text(self)?;
             self.printed += &text;
-            self.pay(text.len() / BYTES_A_STEP, site.at)?;
+            self.pay(text.len() / BYTES_PER_STEP, site.at)?;
         } else if !self.printed.ends_with('…') {
             self.printed.push('…');
         }
@@ -134,7 +134,7 @@ impl Machine<'_> {
     }
 
     /// Renders a format string with its arguments.
-    fn filled(&mut self, args: Vec<Value>, site: &CallSite, mut writer: Writer) -> EvalResult<String> {
+    fn render_template(&mut self, args: Vec<Value>, site: &CallSite, mut writer: Writer) -> EvalResult<String> {
         let (program, types) = (self.program, self.resolved(&self.program.types[site.on as usize]));
         let (Ok([Value::Int(template), Value::List(values)]), Ty::Tuple(types)) =
             (<[Value; 2]>::try_from(args), &*types)
@@ -149,16 +149,16 @@ impl Machine<'_> {
         for piece in pieces {
             match piece {
                 Piece::Text(text) => writer.text += text,
-                Piece::Field(place) => {
+                Piece::Field(index) => {
                     writer.style = Style { is_debug: true, ..self.style };
-                    self.display(&values[*place], &types[*place], &mut writer)?;
+                    self.display(&values[*index], &types[*index], &mut writer)?;
                 }
-                Piece::Value(place, style) => {
+                Piece::Value(index, style) => {
                     let [width, precision] = [style.width, style.precision].map(|count| {
                         count.map(|count| self.style_count(count, &values, site.at)).transpose()
                     });
                     writer.style = style.with(width?, precision?);
-                    self.display(&values[*place], &types[*place], &mut writer)?;
+                    self.display(&values[*index], &types[*index], &mut writer)?;
                 }
             }
         }
@@ -168,7 +168,7 @@ impl Machine<'_> {
     fn style_count(&self, count: Count, values: &[Value], at: SourcePos) -> EvalResult<usize> {
         let value = match count {
             Count::Is(count) => return Ok(count.into()),
-            Count::Argument(place) => self.referent(&values[place]),
+            Count::Argument(index) => self.referent(&values[index]),
         };
         match value.number().and_then(|count| u16::try_from(count).ok()) {
             Some(count) => Ok(count.into()),
@@ -179,7 +179,7 @@ impl Machine<'_> {
     /// Formats a value with the writer's options, calling a user-defined `Display` or `Debug` implementation
     /// where there is one.
     fn display(&mut self, value: &Value, ty: &Ty, into: &mut Writer) -> EvalResult<()> {
-        if !into.style.is_debug && self.program.world.written(ty, "fmt").is_some() {
+        if !into.style.is_debug && self.program.declarations.written(ty, "fmt").is_some() {
             return self.call_fmt("fmt", value, ty, into);
         }
         self.write(value, ty, into);
@@ -195,12 +195,12 @@ impl Machine<'_> {
     }
 
     fn call_fmt(&mut self, method: &str, value: &Value, ty: &Ty, into: &mut Writer) -> EvalResult<()> {
-        let written = self.program.world.written(ty, method).filter(|_| !into.is_full());
+        let written = self.program.declarations.written(ty, method).filter(|_| !into.is_full());
         let (Some(written), Ty::Named(_, args)) = (written, ty.pointee()) else { return Ok(()) };
         // `write!` ignores the width of the formatter that it writes to.
         let top = self.stack.len();
-        let formatter = self.lend(&Value::Str("".into()))?;
-        let value = self.lend(value)?;
+        let formatter = self.reference_to(&Value::Str("".into()))?;
+        let value = self.reference_to(value)?;
         let outer = std::mem::replace(&mut self.style, into.style);
         let done = self.call_written(written, args, [value, formatter]);
         self.style = outer;

@@ -36,15 +36,15 @@ impl Writer {
             Align::Centre => missing / 2,
             Align::Right => missing,
         };
-        let (fill, most) = (self.style.fill.unwrap_or(' '), self.limit + 1);
-        self.text.extend(std::iter::repeat_n(fill, before.min(most)));
+        let (fill, max) = (self.style.fill.unwrap_or(' '), self.limit + 1);
+        self.text.extend(std::iter::repeat_n(fill, before.min(max)));
         self.text += text;
-        self.text.extend(std::iter::repeat_n(fill, (missing - before).min(most)));
+        self.text.extend(std::iter::repeat_n(fill, (missing - before).min(max)));
     }
 
     /// Writes a padded string, truncated to the number of characters given by the format precision.
-    fn word(&mut self, text: &str) {
-        let end = self.style.precision.and_then(|most| text.char_indices().nth(most));
+    fn write_str(&mut self, text: &str) {
+        let end = self.style.precision.and_then(|max| text.char_indices().nth(max));
         self.pad(end.map_or(text, |(end, _)| &text[..end]), Align::Left);
     }
 
@@ -68,16 +68,16 @@ impl Machine<'_> {
         // Format arguments are borrowed, so the value may be a reference whatever its type says.
         let (ty, Style { is_debug, precision, .. }) = (ty.pointee(), into.style);
         match (value, ty) {
-            _ if is_debug && self.program.world.written(ty, DEBUG).is_some() => {
+            _ if is_debug && self.program.declarations.written(ty, DEBUG).is_some() => {
                 into.deferred.push((into.text.len(), value.clone(), ty.clone()));
             }
-            (Value::Ref(place), Ty::Slice(of) | Ty::Array(of, _)) if place.is_stretch => {
+            (Value::Ref(place), Ty::Slice(of) | Ty::Array(of, _)) if place.is_slice => {
                 self.write_all(("[", "]"), self.items(*place).iter().map(|it| (it, &**of)), into);
             }
-            (Value::Ref(place), _) => self.write(self.look(*place), ty, into),
+            (Value::Ref(place), _) => self.write(self.value_at(*place), ty, into),
             (Value::Str(text), _) if is_debug => into.text += &format!("{text:?}"),
-            (Value::Str(text), _) => into.word(text),
-            (Value::Bool(truth), _) => into.word(&truth.to_string()),
+            (Value::Str(text), _) => into.write_str(text),
+            (Value::Bool(truth), _) => into.write_str(&truth.to_string()),
             (Value::Float(number), _) => into.number(&match precision {
                 Some(digits) => format!("{number:.digits$}"),
                 None if ty.is(FLOAT32) && is_debug => format!("{:?}", *number as f32),
@@ -86,7 +86,7 @@ impl Machine<'_> {
                 None => number.to_string(),
             }),
             (Value::Int(code), _) if ty.is(CHAR) && is_debug => into.text += &format!("{:?}", letter(*code)),
-            (Value::Int(code), _) if ty.is(CHAR) => into.word(&letter(*code).to_string()),
+            (Value::Int(code), _) if ty.is(CHAR) => into.write_str(&letter(*code).to_string()),
             (Value::Int(nanos), _) if ty.is(DURATION) => {
                 let (time, sign) = (duration(*nanos), if into.style.has_sign { "+" } else { "" });
                 let text = match precision {
@@ -96,7 +96,7 @@ impl Machine<'_> {
                 into.pad(&text, Align::Left);
             }
             (Value::Int(number), _) => into.number(&number.to_string()),
-            (Value::List(parts), Ty::Tuple(_)) if parts.is_empty() => into.word("()"),
+            (Value::List(parts), Ty::Tuple(_)) if parts.is_empty() => into.write_str("()"),
             (Value::List(parts), Ty::Tuple(types)) => {
                 let close = if parts.len() == 1 { ",)" } else { ")" };
                 self.write_all(("(", close), parts.iter().zip(types), into);
@@ -123,8 +123,8 @@ impl Machine<'_> {
             }
             "BTreeMap" | "HashMap" => {
                 into.text += "{";
-                for (place, at) in order().take(into.limit).enumerate() {
-                    into.text += if place > 0 { ", " } else { "" };
+                for (index, at) in order().take(into.limit).enumerate() {
+                    into.text += if index > 0 { ", " } else { "" };
                     self.write(&parts[at].parts()[0], &args[0], into);
                     into.text += ": ";
                     self.write(&parts[at].parts()[1], &args[1], into);
@@ -137,21 +137,21 @@ impl Machine<'_> {
                 parts[1..].iter().for_each(|end| self.write(end, &args[0], into));
             }
             "TryFromIntError" if !into.style.is_debug => {
-                into.word("out of range integral type conversion attempted");
+                into.write_str("out of range integral type conversion attempted");
             }
             "TryFromIntError" => into.text += "TryFromIntError(())",
             FORMAT_ERROR => into.text += "Error",
             INT_ERROR | FLOAT_ERROR | BOOL_ERROR if into.style.is_debug => into.text += &parts[1].to_string(),
-            INT_ERROR | FLOAT_ERROR | BOOL_ERROR => into.word(&parts[0].to_string()),
+            INT_ERROR | FLOAT_ERROR | BOOL_ERROR => into.write_str(&parts[0].to_string()),
             _ => self.write_derived(value, name, args, into),
         }
     }
 
     /// Formats a struct or enum variant as `derive(Debug)` would.
     fn write_derived(&self, value: &Value, name: &str, args: &[Ty], into: &mut Writer) {
-        let Some(own) = self.program.world.types.get(name) else { return };
+        let Some(own) = self.program.declarations.types.get(name) else { return };
         let Some(variant) = own.variants.get(usize::from(value.tag())) else { return };
-        into.text += &crate::text::shown(&variant.name);
+        into.text += &crate::text::demangle(&variant.name);
         match variant.kind {
             _ if variant.fields.is_empty() && into.is_value => {}
             Kind::Unit => {}
@@ -159,15 +159,15 @@ impl Machine<'_> {
                 let types: Vec<Ty> = variant
                     .fields
                     .iter()
-                    .map(|(_, ty)| self.program.world.normalised(own.with(ty, args)))
+                    .map(|(_, ty)| self.program.declarations.normalised(own.with(ty, args)))
                     .collect();
                 self.write_all(("(", ")"), value.parts().iter().zip(&types), into);
             }
             Kind::Named => {
-                for (place, (part, (field, ty))) in value.parts().iter().zip(&variant.fields).enumerate() {
-                    into.text += if place > 0 { ", " } else { " { " };
+                for (index, (part, (field, ty))) in value.parts().iter().zip(&variant.fields).enumerate() {
+                    into.text += if index > 0 { ", " } else { " { " };
                     into.text += &format!("{}: ", field.trim_start_matches("r#"));
-                    self.write(part, &self.program.world.normalised(own.with(ty, args)), into);
+                    self.write(part, &self.program.declarations.normalised(own.with(ty, args)), into);
                 }
                 into.text += " }";
             }
@@ -181,11 +181,11 @@ impl Machine<'_> {
         into: &mut Writer,
     ) {
         into.text += open;
-        for (place, (part, ty)) in parts.enumerate() {
+        for (index, (part, ty)) in parts.enumerate() {
             if into.is_full() {
                 return;
             }
-            into.text += if place > 0 { ", " } else { "" };
+            into.text += if index > 0 { ", " } else { "" };
             self.write(part, ty, into);
         }
         into.text += close;

@@ -38,7 +38,7 @@ fn fill(m: &mut Machine<'_>, mut entry: Value, value: Value) -> EvalResult {
     cell(m, &entry, 1).map(Value::Ref)
 }
 
-fn or(m: &mut Machine<'_>, entry: Value, value: impl FnOnce(&mut Machine<'_>) -> EvalResult) -> EvalResult {
+fn or_insert_with(m: &mut Machine<'_>, entry: Value, value: impl FnOnce(&mut Machine<'_>) -> EvalResult) -> EvalResult {
     let Value::Variant(tag, parts) = entry else { unreachable!("an entry is checked before") };
     let [entry] = args(parts);
     pay_search(m, located(m, &entry).0)?;
@@ -49,20 +49,20 @@ fn or(m: &mut Machine<'_>, entry: Value, value: impl FnOnce(&mut Machine<'_>) ->
     fill(m, entry, value)
 }
 
-pub(super) fn find(of: &str, name: &str) -> Option<Native> {
-    Some(match (of, name) {
+pub(super) fn find(owner: &str, name: &str) -> Option<Native> {
+    Some(match (owner, name) {
         ("Entry", "or_insert") => |m, a, _| {
             let [entry, value] = args(a);
-            or(m, entry, |_| Ok(value))
+            or_insert_with(m, entry, |_| Ok(value))
         },
         ("Entry", "or_insert_with") => |m, a, _| {
             let [entry, f] = args(a);
-            or(m, entry, |m| m.invoke(&mut closure(f), []))
+            or_insert_with(m, entry, |m| m.invoke(&mut closure(f), []))
         },
         ("Entry", "or_default") => |m, a, site| {
             let [entry] = args(a);
             let Ty::Ref(_, ty) = &m.program.types[site.gives as usize] else { return Ok(entry) };
-            or(m, entry, |m| m.default(ty, site.at))
+            or_insert_with(m, entry, |m| m.default(ty, site.at))
         },
         ("Entry", "and_modify") => |m, a, _| {
             let [entry, f] = args(a);
@@ -78,7 +78,7 @@ pub(super) fn find(of: &str, name: &str) -> Option<Native> {
         ("OccupiedEntry", "insert") => |m, a, _| {
             let [entry, value] = args(a);
             let cell = cell(m, &entry, 1)?;
-            Ok(std::mem::replace(m.look_mut(cell), value))
+            Ok(std::mem::replace(m.value_at_mut(cell), value))
         },
         ("OccupiedEntry", "remove") => |m, a, _| {
             let (map, at) = located(m, &a[0]);

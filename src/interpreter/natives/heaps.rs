@@ -38,8 +38,8 @@ impl Heap<'_, '_> {
     }
 
     /// Returns the index of the greater child of heap node `of`, considering only indices below `end`.
-    fn child(&mut self, of: usize, end: usize) -> EvalResult<Option<usize>> {
-        let left = 2 * of + 1;
+    fn child(&mut self, parent: usize, end: usize) -> EvalResult<Option<usize>> {
+        let left = 2 * parent + 1;
         let is_right = left + 1 < end && self.is(left, Relation::AtMost, left + 1)?;
         Ok((left < end).then_some(left + usize::from(is_right)))
     }
@@ -87,7 +87,7 @@ impl Heap<'_, '_> {
 }
 
 /// Applies `work` to an owned heap by putting it on the stack temporarily, and returns the resulting list.
-fn owned(m: &mut Machine<'_>, list: Value, by: &ComparisonType, work: fn(&mut Heap<'_, '_>) -> EvalResult<()>) -> EvalResult {
+fn with_owned_heap(m: &mut Machine<'_>, list: Value, by: &ComparisonType, work: fn(&mut Heap<'_, '_>) -> EvalResult<()>) -> EvalResult {
     let top = m.stack.len();
     m.stack.push(list);
     let done = work(&mut Heap { m, list: Place::slot(top), by });
@@ -98,13 +98,13 @@ fn owned(m: &mut Machine<'_>, list: Value, by: &ComparisonType, work: fn(&mut He
 
 /// Collects an iterator into a `BinaryHeap`.
 pub(super) fn heap_of(m: &mut Machine<'_>, items: Iter, by: &ComparisonType) -> EvalResult {
-    let list = Value::List(items.rest(m)?);
-    owned(m, list, by, |heap| heap.rebuild_from(0))
+    let list = Value::List(items.collect_remaining(m)?);
+    with_owned_heap(m, list, by, |heap| heap.rebuild_from(0))
 }
 
 /// Adds items to a heap with the `Vec` method called `name`, then restores the heap property.
 fn grow(m: &mut Machine<'_>, a: Vec<Value>, site: &CallSite, name: &str) -> EvalResult {
-    let (list, by) = (place(m, &a[0]), &m.by_site(site));
+    let (list, by) = (place(m, &a[0]), &m.comparison_at(site));
     let start = m.items(list).len();
     lists::find(name).expect("a vector has it")(m, a, site)?;
     Heap { m, list, by }.rebuild_from(start).map(|()| Value::unit())
@@ -118,10 +118,10 @@ pub(super) fn find(name: &str) -> Option<Native> {
         "into_vec" => |_, mut a, _| Ok(a.swap_remove(0)),
         "from" | "from_iter" => |m, a, site| {
             let [items] = args(a);
-            heap_of(m, iter::of(items, m), &m.by_site(site))
+            heap_of(m, iter::of(items, m), &m.comparison_at(site))
         },
         "push" => |m, a, site| {
-            let (list, by) = (place(m, &a[0]), &m.by_site(site));
+            let (list, by) = (place(m, &a[0]), &m.comparison_at(site));
             let last = m.items(list).len();
             lists::find("push").expect("a vector has it")(m, a, site)?;
             Heap { m, list, by }.sift_up(last).map(|()| Value::unit())
@@ -137,12 +137,12 @@ pub(super) fn find(name: &str) -> Option<Native> {
             grow(m, a, site, "append")
         },
         "pop" => |m, a, site| {
-            let (list, by) = (place(m, &a[0]), &m.by_site(site));
+            let (list, by) = (place(m, &a[0]), &m.comparison_at(site));
             some(Heap { m, list, by }.pop()?)
         },
         "retain" => |m, a, site| {
             let [list, test] = args(a);
-            let (list, mut test, by) = (place(m, &list), super::closure(test), &m.by_site(site));
+            let (list, mut test, by) = (place(m, &list), super::closure(test), &m.comparison_at(site));
             let mut keeps = Vec::new();
             for at in 0..m.items(list).len() {
                 let item = Value::Ref(m.part(list, at)?);
@@ -156,7 +156,7 @@ pub(super) fn find(name: &str) -> Option<Native> {
         #[expect(clippy::redundant_closure_for_method_calls, reason = "the path fixes the lifetimes")]
         "into_sorted_vec" => |m, a, site| {
             let [list] = args(a);
-            owned(m, list, &m.by_site(site), |heap| heap.sort())
+            with_owned_heap(m, list, &m.comparison_at(site), |heap| heap.sort())
         },
         _ => return None,
     })

@@ -3,7 +3,7 @@
 use std::cmp::Ordering;
 use std::time::Duration;
 
-use super::maps::sorted_of;
+use super::maps::collect_sorted;
 use super::{amount, args, bool, closure, int, place, some};
 use crate::builtin::{DURATION, HEAP, STRING};
 use crate::diagnostic::{Diagnostic, SourcePos};
@@ -13,7 +13,7 @@ use crate::machine::{ComparisonType, Machine, Native, EvalResult, calculate, cal
 use crate::types::{Int, Ty};
 use crate::value::{Closure, Value};
 
-fn give(iter: Iter) -> EvalResult {
+fn iter_value(iter: Iter) -> EvalResult {
     Ok(Value::Iter(Box::new(iter)))
 }
 
@@ -27,20 +27,20 @@ fn items(value: Value) -> Box<Iter> {
 /// Moves the iterator out from behind the reference `of`, passes it to `use_it`, and puts it back.
 fn with<T>(
     m: &mut Machine<'_>,
-    of: &Value,
+    value: &Value,
     use_it: impl FnOnce(&mut Machine<'_>, &mut Iter) -> EvalResult<T>,
 ) -> EvalResult<T> {
-    let place = place(m, of);
-    let mut iter = items(std::mem::take(m.look_mut(place)));
+    let place = place(m, value);
+    let mut iter = items(std::mem::take(m.value_at_mut(place)));
     let done = use_it(m, &mut iter);
-    *m.look_mut(place) = Value::Iter(iter);
+    *m.value_at_mut(place) = Value::Iter(iter);
     done
 }
 
 /// Builds an iterator adapter by applying `wrap` to the two arguments, an iterator and a closure.
-fn around(a: Vec<Value>, wrap: fn(Box<Iter>, Box<Closure>) -> Iter) -> EvalResult {
+fn closure_adapter(a: Vec<Value>, wrap: fn(Box<Iter>, Box<Closure>) -> Iter) -> EvalResult {
     let [of, f] = args(a);
-    give(wrap(items(of), closure(f)))
+    iter_value(wrap(items(of), closure(f)))
 }
 
 pub(super) fn find(name: &str) -> Option<Native> {
@@ -50,14 +50,14 @@ pub(super) fn find(name: &str) -> Option<Native> {
 fn adapter(name: &str) -> Option<Native> {
     Some(match name {
         "into_iter" | "fuse" | "by_ref" => |_, a, _| Ok(args::<1>(a).into_iter().next().unwrap_or_default()),
-        "map" => |_, a, _| around(a, Iter::Map),
-        "filter" => |_, a, _| around(a, Iter::Filter),
-        "filter_map" => |_, a, _| around(a, Iter::FilterMap),
+        "map" => |_, a, _| closure_adapter(a, Iter::Map),
+        "filter" => |_, a, _| closure_adapter(a, Iter::Filter),
+        "filter_map" => |_, a, _| closure_adapter(a, Iter::FilterMap),
         "flat_map" => |m, a, _| {
             let [of, f] = args(a);
             let f = closure(f);
             let way = IterConversion::of(&m.program.lambdas[f.id as usize].gives, m);
-            give(Iter::Flat(Box::new(Iter::Map(items(of), f)), None, None, way))
+            iter_value(Iter::Flat(Box::new(Iter::Map(items(of), f)), None, None, way))
         },
         "flatten" => |m, a, site| {
             let [of] = args(a);
@@ -65,59 +65,59 @@ fn adapter(name: &str) -> Option<Native> {
                 Ty::Named(_, items) => IterConversion::of(&items[0], m),
                 other => unreachable!("an iterator is checked before, not {other:?}"),
             };
-            give(Iter::Flat(items(of), None, None, way))
+            iter_value(Iter::Flat(items(of), None, None, way))
         },
-        "inspect" => |_, a, _| around(a, Iter::Inspect),
-        "take_while" => |_, a, _| around(a, |of, f| Iter::TakeWhile(Some(of), f)),
-        "skip_while" => |_, a, _| around(a, |of, f| Iter::SkipWhile(of, Some(f))),
-        "map_while" => |_, a, _| around(a, |of, f| Iter::MapWhile(Some(of), f)),
+        "inspect" => |_, a, _| closure_adapter(a, Iter::Inspect),
+        "take_while" => |_, a, _| closure_adapter(a, |of, f| Iter::TakeWhile(Some(of), f)),
+        "skip_while" => |_, a, _| closure_adapter(a, |of, f| Iter::SkipWhile(of, Some(f))),
+        "map_while" => |_, a, _| closure_adapter(a, |of, f| Iter::MapWhile(Some(of), f)),
         "scan" => |_, a, _| {
             let [of, state, f] = args(a);
-            give(Iter::Scan(items(of), state, closure(f)))
+            iter_value(Iter::Scan(items(of), state, closure(f)))
         },
         "enumerate" => |_, a, _| {
             let [of] = args(a);
-            give(Iter::Enumerate(items(of), 0))
+            iter_value(Iter::Enumerate(items(of), 0))
         },
         "zip" => |m, a, _| {
             let [of, other] = args(a);
-            give(Iter::Zip(items(of), Box::new(iter::of(other, m))))
+            iter_value(Iter::Zip(items(of), Box::new(iter::of(other, m))))
         },
         "chain" => |m, a, _| {
             let [of, other] = args(a);
-            give(Iter::Chain(Some(items(of)), Box::new(iter::of(other, m))))
+            iter_value(Iter::Chain(Some(items(of)), Box::new(iter::of(other, m))))
         },
         "rev" => |_, a, _| {
             let [of] = args(a);
-            give(Iter::Reversed(items(of)))
+            iter_value(Iter::Reversed(items(of)))
         },
         "take" => |_, a, _| {
             let [of, count] = args(a);
-            give(Iter::Take(items(of), amount(&count)))
+            iter_value(Iter::Take(items(of), amount(&count)))
         },
         "skip" => |_, a, _| {
             let [of, count] = args(a);
-            give(Iter::Skip(items(of), amount(&count)))
+            iter_value(Iter::Skip(items(of), amount(&count)))
         },
         "step_by" => |m, a, site| {
             let [of, step] = args(a);
             match amount(&step).checked_sub(1) {
-                Some(between) => give(Iter::StepBy(items(of), between, false)),
+                Some(between) => iter_value(Iter::StepBy(items(of), between, false)),
                 None => m.fail(site.at, "assertion failed: step != 0"),
             }
         },
         "copied" | "cloned" => |_, a, _| {
             let [of] = args(a);
-            give(Iter::Cloned(items(of)))
+            iter_value(Iter::Cloned(items(of)))
         },
         "peekable" => |_, a, _| {
             let [of] = args(a);
-            give(Iter::Peekable(items(of), None))
+            iter_value(Iter::Peekable(items(of), None))
         },
         "cycle" => |_, a, _| {
             let [of] = args(a);
             let of = items(of);
-            give(Iter::Cycle(of.clone(), of))
+            iter_value(Iter::Cycle(of.clone(), of))
         },
         _ => return None,
     })
@@ -143,7 +143,7 @@ fn consumer(name: &str) -> Option<Native> {
             let Some(item) = item else { return some(None) };
             let Some(test) = test else {
                 // The reference points to a copy, stored in a stack slot reserved for this call site.
-                return some(Some(m.keep(item, site)?));
+                return some(Some(m.store_temporary(item, site)?));
             };
             if !is_true(&with_ref(m, &item, |m, it| m.invoke(&mut closure(test), [it]))?) {
                 return some(None);
@@ -158,24 +158,24 @@ fn consumer(name: &str) -> Option<Native> {
         },
         "partition" => |m, a, site| {
             let [of, test] = args(a);
-            let (of, mut test) = (items(of).rest(m)?, closure(test));
+            let (of, mut test) = (items(of).collect_remaining(m)?, closure(test));
             let (mut yes, mut no) = (Vec::new(), Vec::new());
             for item in of {
                 let is_in = is_true(&with_ref(m, &item, |m, it| m.invoke(&mut test, [it]))?);
                 if is_in { yes.push(item) } else { no.push(item) }
             }
-            both(m, yes, no, site)
+            collect_pair(m, yes, no, site)
         },
         "unzip" => |m, a, site| {
             let [of] = args(a);
             let (mut first, mut second) = (Vec::new(), Vec::new());
-            for pair in items(of).rest(m)? {
+            for pair in items(of).collect_remaining(m)? {
                 let Value::List(pair) = pair else { unreachable!("pairs are checked before") };
                 let mut parts = pair.into_iter();
                 first.extend(parts.next());
                 second.extend(parts.next());
             }
-            both(m, first, second, site)
+            collect_pair(m, first, second, site)
         },
         "sum" => |m, a, site| total(m, a, site, Math::Add),
         "product" => |m, a, site| total(m, a, site, Math::Mul),
@@ -310,7 +310,7 @@ fn search(
 /// `takes` returns whether the next replaces it.
 fn best(m: &mut Machine<'_>, a: Vec<Value>, site: &CallSite, takes: fn(Ordering) -> bool) -> EvalResult {
     let mut a = a.into_iter();
-    let (of, mut f, by) = (items(a.next().unwrap_or_default()), a.next().map(closure), m.by_site(site));
+    let (of, mut f, by) = (items(a.next().unwrap_or_default()), a.next().map(closure), m.comparison_at(site));
     let mut order = |m: &mut Machine<'_>, a: &Value, b: &Value| match &mut f {
         Some(f) => Ok(with_ref(m, a, |m, a| with_ref(m, b, |m, b| m.invoke(f, [a, b])))?.tag().cmp(&1)),
         None => m.total_order(a, b, &by),
@@ -325,7 +325,7 @@ fn best(m: &mut Machine<'_>, a: Vec<Value>, site: &CallSite, takes: fn(Ordering)
 
 fn best_by_key(m: &mut Machine<'_>, a: Vec<Value>, site: &CallSite, takes: fn(Ordering) -> bool) -> EvalResult {
     let [of, f] = args(a);
-    let (mut f, by) = (closure(f), m.by_site(site));
+    let (mut f, by) = (closure(f), m.comparison_at(site));
     let best = fold(m, *items(of), None, |m, best, item| {
         let key = super::sort_key(m, &item, &mut f)?;
         Ok(Some(match best {
@@ -359,11 +359,11 @@ fn total(m: &mut Machine<'_>, a: Vec<Value>, site: &CallSite, math: Math) -> Eva
     let kind = m.int(site.gives).unwrap_or(Int::I64);
     let sum = fold(m, *items(of), i128::from(math == Math::Mul), |m, sum, item| {
         let number = match item {
-            Value::Ref(place) => m.look(m.to_list(place)),
+            Value::Ref(place) => m.value_at(m.follow_refs(place)),
             ref item => item,
         };
         let Value::Int(number) = number else { unreachable!("a number is checked before") };
-        calculate(math, kind, sum, *number).map_err(|what| Diagnostic::running(site.at, what).into())
+        calculate(math, kind, sum, *number).map_err(|what| Diagnostic::runtime_error(site.at, what).into())
     })?;
     Ok(Value::Int(sum))
 }
@@ -374,9 +374,9 @@ pub(super) fn collect(m: &mut Machine<'_>, items: Iter, ty: &Ty) -> EvalResult {
         return m.fail(SourcePos::default(), format!("`collect` can't make a `{ty}` here"));
     };
     match &**name {
-        "BTreeSet" | "BTreeMap" => sorted_of(m, items, of.len() == 2, &m.by(&of[0])),
-        "HashSet" | "HashMap" => sorted_of(m, items, of.len() == 2, &ComparisonType::DERIVED),
-        HEAP => super::heaps::heap_of(m, items, &m.by(&of[0])),
+        "BTreeSet" | "BTreeMap" => collect_sorted(m, items, of.len() == 2, &m.comparison_for(&of[0])),
+        "HashSet" | "HashMap" => collect_sorted(m, items, of.len() == 2, &ComparisonType::DERIVED),
+        HEAP => super::heaps::heap_of(m, items, &m.comparison_for(&of[0])),
         STRING => super::texts::joined(m, items, ""),
         "Option" | "Result" => {
             // Stop at the first `None` or `Err` and return it.
@@ -389,12 +389,12 @@ pub(super) fn collect(m: &mut Machine<'_>, items: Iter, ty: &Ty) -> EvalResult {
             }
             Ok(Value::Variant(good, vec![collect(m, Iter::Values(kept.into_iter()), &of[0])?]))
         }
-        _ => items.rest(m).map(Value::List),
+        _ => items.collect_remaining(m).map(Value::List),
     }
 }
 
 /// Collects two lists into the pair of collections that `partition` or `unzip` returns.
-fn both(m: &mut Machine<'_>, first: Vec<Value>, second: Vec<Value>, site: &CallSite) -> EvalResult {
+fn collect_pair(m: &mut Machine<'_>, first: Vec<Value>, second: Vec<Value>, site: &CallSite) -> EvalResult {
     let program = m.program;
     let Ty::Tuple(parts) = &program.types[site.gives as usize] else { return Ok(Value::Gone) };
     let first = collect(m, Iter::Values(first.into_iter()), &parts[0])?;
@@ -412,7 +412,7 @@ fn comparison(name: &str) -> Option<Native> {
         "cmp" => |m, a, site| Ok(Value::ordering(ordered(m, a, site)?.unwrap_or(Ordering::Equal))),
         "is_sorted" => |m, a, site| {
             let [of] = args(a);
-            let items = items(of).rest(m)?;
+            let items = items(of).collect_remaining(m)?;
             super::lists::is_sorted(m, &items, site)
         },
         _ => return None,
@@ -421,7 +421,7 @@ fn comparison(name: &str) -> Option<Native> {
 
 fn ordered(m: &mut Machine<'_>, a: Vec<Value>, site: &CallSite) -> EvalResult<Option<Ordering>> {
     let [a, b] = args(a);
-    let (mut a, mut b, by) = (items(a), iter::of(b, m), m.by_site(site));
+    let (mut a, mut b, by) = (items(a), iter::of(b, m), m.comparison_at(site));
     loop {
         let order = match (a.next(m)?, b.next(m)?) {
             (Some(a), Some(b)) if site.name == "Iter::cmp" => Some(m.total_order(&a, &b, &by)?),
@@ -438,54 +438,54 @@ fn ordered(m: &mut Machine<'_>, a: Vec<Value>, site: &CallSite) -> EvalResult<Op
 }
 
 /// Returns the implementation of a function without a receiver, such as `mem::swap` or `Box::new`.
-pub(super) fn free(of: &str, name: &str) -> Option<Native> {
-    Some(match (of, name) {
+pub(super) fn free(owner: &str, name: &str) -> Option<Native> {
+    Some(match (owner, name) {
         ("Box", "new") => |_, a, _| Ok(args::<1>(a).into_iter().next().unwrap_or_default()),
         ("cmp", "max" | "min") => super::numbers::any(name)?,
         ("mem", "swap") => |m, a, _| {
             let (one, other) = (place(m, &a[0]), place(m, &a[1]));
-            let value = std::mem::take(m.look_mut(one));
-            let value = std::mem::replace(m.look_mut(other), value);
-            *m.look_mut(one) = value;
+            let value = std::mem::take(m.value_at_mut(one));
+            let value = std::mem::replace(m.value_at_mut(other), value);
+            *m.value_at_mut(one) = value;
             Ok(Value::unit())
         },
         ("mem", "replace") => |m, a, _| {
-            let [of, value] = args(a);
-            let place = place(m, &of);
-            Ok(std::mem::replace(m.look_mut(place), value))
+            let [owner, value] = args(a);
+            let place = place(m, &owner);
+            Ok(std::mem::replace(m.value_at_mut(place), value))
         },
         ("mem", "take") => |m, a, site| {
             let place = place(m, &a[0]);
             let program = m.program;
             let value = m.default(&program.types[site.gives as usize], site.at)?;
-            Ok(std::mem::replace(m.look_mut(place), value))
+            Ok(std::mem::replace(m.value_at_mut(place), value))
         },
         ("mem", "drop") => |_, _, _| Ok(Value::unit()),
         ("iter", "repeat") => {
-            |_, a, _| give(Iter::Repeat(args::<1>(a).into_iter().next().unwrap_or_default()))
+            |_, a, _| iter_value(Iter::Repeat(args::<1>(a).into_iter().next().unwrap_or_default()))
         }
         ("iter", "repeat_n") => |_, a, _| {
             let [value, count] = args(a);
-            give(Iter::Take(Box::new(Iter::Repeat(value)), amount(&count)))
+            iter_value(Iter::Take(Box::new(Iter::Repeat(value)), amount(&count)))
         },
-        ("iter", "once" | "empty") => |_, a, _| give(Iter::Values(a.into_iter())),
+        ("iter", "once" | "empty") => |_, a, _| iter_value(Iter::Values(a.into_iter())),
         ("iter", "zip") => |m, a, _| {
             let [a, b] = args(a);
-            give(Iter::Zip(Box::new(iter::of(a, m)), Box::new(iter::of(b, m))))
+            iter_value(Iter::Zip(Box::new(iter::of(a, m)), Box::new(iter::of(b, m))))
         },
         ("iter", "from_fn") => |_, a, _| {
             let [f] = args(a);
-            give(Iter::FromFn(closure(f)))
+            iter_value(Iter::FromFn(closure(f)))
         },
         ("array", "from_fn") => |m, a, site| {
             let ([f], Ty::Array(_, length)) = (args(a), &m.program.types[site.gives as usize]) else {
                 unreachable!("an array is checked before")
             };
-            Iter::Map(Box::new(Iter::Numbers(0, *length as i128)), closure(f)).rest(m).map(Value::List)
+            Iter::Map(Box::new(Iter::Numbers(0, *length as i128)), closure(f)).collect_remaining(m).map(Value::List)
         },
         ("iter", "successors") => |_, a, _| {
             let [first, f] = args(a);
-            give(Iter::Successors(payload(first), closure(f)))
+            iter_value(Iter::Successors(payload(first), closure(f)))
         },
         _ => return None,
     })
@@ -493,15 +493,15 @@ pub(super) fn free(of: &str, name: &str) -> Option<Native> {
 
 /// Converts a value of type `site.on` into an iterator. Applied to the operand of `for` and to arguments
 /// declared as `Each<T>` in `std.txt`.
-pub(crate) const CONVERSION: Native = |m, a, site| {
+pub(crate) const INTO_ITER: Native = |m, a, site| {
     let [of] = args(a);
-    give(IterConversion::of(&m.program.types[site.on as usize], m).begin(of, m)?)
+    iter_value(IterConversion::of(&m.program.types[site.on as usize], m).begin(of, m)?)
 };
 
 /// Updates a range's bounds to the remaining part of the iterator that was created from it.
-pub(crate) const GO_ON: Native = |m, a, site| {
+pub(crate) const UPDATE_RANGE: Native = |m, a, site| {
     let (Value::Ref(range), Value::Ref(iter)) = (&a[0], &a[1]) else { unreachable!("both are references") };
-    let (at, end) = match m.look(*iter) {
+    let (at, end) = match m.value_at(*iter) {
         Value::Iter(iter) => match **iter {
             Iter::Numbers(at, end) => (at, Some(end)),
             Iter::From(at, _) => (at, None),
@@ -511,7 +511,7 @@ pub(crate) const GO_ON: Native = |m, a, site| {
     };
     // The iterator's end is exclusive, so an inclusive range ends one earlier.
     let is_closed = site.name.starts_with("RangeInclusive");
-    let place = m.to_list(*range);
+    let place = m.follow_refs(*range);
     let bounds = m.items_mut(place).iter_mut();
     for (bound, value) in bounds.zip([Some(at), end.map(|end| end - i128::from(is_closed))]) {
         *bound = value.map_or(Value::Gone, Value::Int);

@@ -33,7 +33,7 @@ fn read(name: &str) -> Option<Native> {
             part(m, list, m.items(list).len().checked_sub(1))
         },
         "contains" => |m, a, site| {
-            let (list, by) = (place(m, &a[0]), m.by_site(site));
+            let (list, by) = (place(m, &a[0]), m.comparison_at(site));
             m.pay(m.items(list).len(), SourcePos::default())?;
             if !m.has_own_equality(&by) {
                 return bool(m.items(list).iter().any(|item| m.order(item, &a[1]).is_eq()));
@@ -46,7 +46,7 @@ fn read(name: &str) -> Option<Native> {
             bool(false)
         },
         "starts_with" | "ends_with" => |m, a, site| {
-            let (list, other, by) = (place(m, &a[0]), place(m, &a[1]), m.by_site(site));
+            let (list, other, by) = (place(m, &a[0]), place(m, &a[1]), m.comparison_at(site));
             let length = m.items(other).len();
             let Some(rest) = m.items(list).len().checked_sub(length) else { return bool(false) };
             let is_end = site.name.ends_with("ends_with");
@@ -77,7 +77,7 @@ fn read(name: &str) -> Option<Native> {
         },
         // Bisect exactly as the standard library does, so that the same one of several equal items is found.
         "binary_search" => |m, a, site| {
-            let (list, by) = (place(m, &a[0]), m.by_site(site));
+            let (list, by) = (place(m, &a[0]), m.comparison_at(site));
             let (mut base, mut size) = (0, m.items(list).len());
             let mut order = |at: usize| m.total_order(&Value::Ref(m.part(list, at)?), &a[1], &by);
             while size > 1 {
@@ -127,7 +127,7 @@ fn read(name: &str) -> Option<Native> {
             if middle > end {
                 return m.fail(site.at, "mid > len");
             }
-            Ok(Value::List(vec![Value::Ref(list.stretch(0, middle)), Value::Ref(list.stretch(middle, end))]))
+            Ok(Value::List(vec![Value::Ref(list.slice(0, middle)), Value::Ref(list.slice(middle, end))]))
         },
         "split_first" => |m, a, _| split_off_one(m, &a[0], true),
         "split_last" => |m, a, _| split_off_one(m, &a[0], false),
@@ -135,10 +135,10 @@ fn read(name: &str) -> Option<Native> {
     })
 }
 
-fn split_off_one(m: &Machine<'_>, of: &Value, is_first: bool) -> EvalResult {
-    let list = place(m, of);
+fn split_off_one(m: &Machine<'_>, value: &Value, is_first: bool) -> EvalResult {
+    let list = place(m, value);
     let Some(last) = m.items(list).len().checked_sub(1) else { return some(None) };
-    let (one, rest) = if is_first { (0, list.stretch(1, last + 1)) } else { (last, list.stretch(0, last)) };
+    let (one, rest) = if is_first { (0, list.slice(1, last + 1)) } else { (last, list.slice(0, last)) };
     some(Some(Value::List(vec![Value::Ref(m.part(list, one)?), Value::Ref(rest)])))
 }
 
@@ -148,7 +148,7 @@ fn change(name: &str) -> Option<Native> {
         "new" | "with_capacity" => |_, _, _| Ok(Value::List(Vec::new())),
         "from" | "from_iter" => |m, a, _| {
             let [items] = args(a);
-            iter::of(items, m).rest(m).map(Value::List)
+            iter::of(items, m).collect_remaining(m).map(Value::List)
         },
         "push" | "push_back" => |m, a, site| {
             let [list, item] = args(a);
@@ -269,7 +269,7 @@ fn change(name: &str) -> Option<Native> {
             Ok(Value::unit())
         },
         "dedup" => |m, a, site| {
-            let (list, by) = (place(m, &a[0]), m.by_site(site));
+            let (list, by) = (place(m, &a[0]), m.comparison_at(site));
             let mut kept: Vec<Value> = Vec::new();
             for item in std::mem::take(m.list_mut(list)) {
                 m.pay(1, SourcePos::default())?;
@@ -282,7 +282,7 @@ fn change(name: &str) -> Option<Native> {
         },
         "drain" => |m, a, site| {
             let list = place(m, &a[0]);
-            let range = m.stretch(list, &a[1], site.at)?;
+            let range = m.slice(list, &a[1], site.at)?;
             let items: Vec<Value> =
                 m.list_mut(list).drain(usize::from(range.start)..usize::from(range.end)).collect();
             Ok(Value::Iter(Box::new(Iter::Values(items.into_iter()))))
@@ -364,7 +364,7 @@ fn order(name: &str) -> Option<Native> {
         },
         "copy_from_slice" | "clone_from_slice" => |m, a, site| {
             let (list, other) = (place(m, &a[0]), place(m, &a[1]));
-            let Value::List(items) = m.copy(other.stretch(0, m.items(other).len()))? else {
+            let Value::List(items) = m.copy(other.slice(0, m.items(other).len()))? else {
                 return Ok(Value::unit());
             };
             if items.len() != m.items(list).len() {
@@ -386,7 +386,7 @@ fn order(name: &str) -> Option<Native> {
             Ok(Value::unit())
         },
         "sort" | "sort_unstable" => |m, a, site| {
-            let (list, by) = (place(m, &a[0]), m.by_site(site));
+            let (list, by) = (place(m, &a[0]), m.comparison_at(site));
             sort_list(m, list, |m, a, b| m.is(a, Relation::Less, b, &by))
         },
         "sort_by" | "sort_unstable_by" => |m, a, _| {
@@ -399,7 +399,7 @@ fn order(name: &str) -> Option<Native> {
         },
         "sort_by_key" | "sort_unstable_by_key" => |m, a, site| {
             let [list, key] = args(a);
-            let (list, mut key, by) = (place(m, &list), closure(key), m.by_site(site));
+            let (list, mut key, by) = (place(m, &list), closure(key), m.comparison_at(site));
             sort_list(m, list, |m, a, b| {
                 let a = super::sort_key(m, a, &mut key)?;
                 let b = super::sort_key(m, b, &mut key)?;
@@ -418,7 +418,7 @@ fn order(name: &str) -> Option<Native> {
 }
 
 pub(super) fn is_sorted(m: &mut Machine<'_>, items: &[Value], site: &CallSite) -> EvalResult {
-    let by = m.by_site(site);
+    let by = m.comparison_at(site);
     for two in items.windows(2) {
         if !m.is(&two[0], Relation::AtMost, &two[1], &by)? {
             return bool(false);

@@ -34,7 +34,7 @@ fn bisect(length: usize, mut is_before: impl FnMut(usize) -> EvalResult<bool>) -
 
 /// Binary-searches a map or set for `key`. Returns `Ok` with its index, or `Err` with the insertion point.
 fn locate(m: &mut Machine<'_>, map: Place, key: &Value, site: &CallSite) -> EvalResult<Result<usize, usize>> {
-    let (by, is_map, length) = (m.by_site(site), is_map(site), m.items(map).len());
+    let (by, is_map, length) = (m.comparison_at(site), is_map(site), m.items(map).len());
     if by.is_derived() {
         return Ok(m.items(map).binary_search_by(|item| m.order(key_of(item, is_map), key)));
     }
@@ -82,13 +82,13 @@ fn walk(m: &mut Machine<'_>, items: Iter, site: &CallSite) -> EvalResult {
 
 /// Returns an iterator of references to a set's items, or to a map's keys (`column` 0) or values (`column`
 /// 1).
-fn walk_refs(m: &mut Machine<'_>, of: &Value, column: Option<usize>, site: &CallSite) -> EvalResult {
-    let list = place(m, of);
+fn walk_refs(m: &mut Machine<'_>, value: &Value, column: Option<usize>, site: &CallSite) -> EvalResult {
+    let list = place(m, value);
     walk(m, Iter::Refs(list, 0, m.items(list).len(), column), site)
 }
 
 /// Collects an iterator into a set or map. Among equal keys, the last one wins.
-pub(super) fn sorted_of(m: &mut Machine<'_>, mut items: Iter, is_map: bool, by: &ComparisonType) -> EvalResult {
+pub(super) fn collect_sorted(m: &mut Machine<'_>, mut items: Iter, is_map: bool, by: &ComparisonType) -> EvalResult {
     let mut sorted: Vec<Value> = Vec::new();
     let has_own_equality = m.has_own_equality(by);
     while let Some(item) = items.next(m)? {
@@ -123,7 +123,7 @@ fn shared(name: &str) -> Option<Native> {
         "new" | "with_capacity" => |_, _, _| Ok(Value::List(Vec::new())),
         "from" | "from_iter" => |m, a, site| {
             let [items] = args(a);
-            sorted_of(m, iter::of(items, m), is_map(site), &m.by_site(site))
+            collect_sorted(m, iter::of(items, m), is_map(site), &m.comparison_at(site))
         },
         "len" => |m, a, _| int(m.items(place(m, &a[0])).len()),
         "is_empty" => |m, a, _| bool(m.items(place(m, &a[0])).is_empty()),
@@ -165,13 +165,13 @@ fn shared(name: &str) -> Option<Native> {
     })
 }
 
-fn range(m: &mut Machine<'_>, of: &Value, bounds: &Value, site: &CallSite) -> EvalResult {
-    let (list, [start, end, is_closed]) = (place(m, of), bounds.parts()) else {
+fn range(m: &mut Machine<'_>, value: &Value, bounds: &Value, site: &CallSite) -> EvalResult {
+    let (list, [start, end, is_closed]) = (place(m, value), bounds.parts()) else {
         unreachable!("bounds have three parts")
     };
     let (start, end, length) = (start.parts().first(), end.parts().first(), m.items(list).len());
     if let (Some(start), Some(end), 1..) = (start, end, length)
-        && m.total_order(start, end, &m.by_site(site))?.is_gt()
+        && m.total_order(start, end, &m.comparison_at(site))?.is_gt()
     {
         let kind = if is_map(site) { "BTreeMap" } else { "BTreeSet" };
         return m.fail(site.at, format!("range start is greater than range end in {kind}"));
@@ -227,9 +227,9 @@ pub(super) fn set(name: &str) -> Option<Native> {
             let retain = if is_hashed(site) { shared("retain") } else { super::lists::find("retain") };
             retain.expect("both have it")(m, a, site)
         },
-        "is_subset" => |m, a, site| bool(common(m, &a[0], &a[1], false, site)?.is_empty()),
-        "is_superset" => |m, a, site| bool(common(m, &a[1], &a[0], false, site)?.is_empty()),
-        "is_disjoint" => |m, a, site| bool(common(m, &a[0], &a[1], true, site)?.is_empty()),
+        "is_subset" => |m, a, site| bool(filter_by_membership(m, &a[0], &a[1], false, site)?.is_empty()),
+        "is_superset" => |m, a, site| bool(filter_by_membership(m, &a[1], &a[0], false, site)?.is_empty()),
+        "is_disjoint" => |m, a, site| bool(filter_by_membership(m, &a[0], &a[1], true, site)?.is_empty()),
         "union" | "intersection" | "difference" | "symmetric_difference" => |m, a, site| {
             let items = combined(m, &a, site)?;
             walk(m, Iter::Values(items.into_iter()), site)
@@ -242,7 +242,7 @@ pub(super) fn set(name: &str) -> Option<Native> {
 /// (`site.name`) into a new set.
 pub(crate) const SET_OPERATOR: Native = |m, a, site| {
     let items = Iter::Values(combined(m, &a, site)?.into_iter());
-    Iter::Cloned(Box::new(items)).rest(m).map(Value::List)
+    Iter::Cloned(Box::new(items)).collect_remaining(m).map(Value::List)
 };
 
 /// Returns sorted references to the items in the union, intersection, difference or symmetric difference of
@@ -250,16 +250,16 @@ pub(crate) const SET_OPERATOR: Native = |m, a, site| {
 fn combined(m: &mut Machine<'_>, sets: &[Value], site: &CallSite) -> EvalResult<Vec<Value>> {
     let (first, second) = (&sets[0], &sets[1]);
     let (own, added) = match site.name.rsplit(':').next() {
-        Some("intersection") => return common(m, first, second, true, site),
-        Some("difference") => return common(m, first, second, false, site),
+        Some("intersection") => return filter_by_membership(m, first, second, true, site),
+        Some("difference") => return filter_by_membership(m, first, second, false, site),
         Some("union") => {
             let list = place(m, first);
             let own = (0..m.items(list).len()).map(|at| m.part(list, at).map(Value::Ref));
-            (own.collect::<EvalResult<Vec<_>>>()?, common(m, second, first, false, site)?)
+            (own.collect::<EvalResult<Vec<_>>>()?, filter_by_membership(m, second, first, false, site)?)
         }
-        _ => (common(m, first, second, false, site)?, common(m, second, first, false, site)?),
+        _ => (filter_by_membership(m, first, second, false, site)?, filter_by_membership(m, second, first, false, site)?),
     };
-    let (by, mut merged, mut added) = (m.by_site(site), Vec::new(), added.into_iter().peekable());
+    let (by, mut merged, mut added) = (m.comparison_at(site), Vec::new(), added.into_iter().peekable());
     for item in own {
         while let Some(next) = added.peek()
             && m.total_order(next, &item, &by)?.is_lt()
@@ -274,7 +274,7 @@ fn combined(m: &mut Machine<'_>, sets: &[Value], site: &CallSite) -> EvalResult<
 
 /// Returns references to the items of set `first` that are in `second` or, if `wanted` is false, that are
 /// not.
-fn common(m: &mut Machine<'_>, first: &Value, second: &Value, wanted: bool, site: &CallSite) -> EvalResult<Vec<Value>> {
+fn filter_by_membership(m: &mut Machine<'_>, first: &Value, second: &Value, wanted: bool, site: &CallSite) -> EvalResult<Vec<Value>> {
     let (first, second) = (place(m, first), place(m, second));
     let mut found = Vec::new();
     for index in 0..m.items(first).len() {

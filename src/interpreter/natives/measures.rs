@@ -14,25 +14,25 @@ pub(super) fn number(m: &Machine<'_>, value: &Value) -> f64 {
     }
 }
 
-fn one(m: &Machine<'_>, a: &[Value], site: &CallSite, math: fn(f64) -> f64) -> EvalResult {
+fn unary(m: &Machine<'_>, a: &[Value], site: &CallSite, math: fn(f64) -> f64) -> EvalResult {
     Ok(Value::float(m.program.types[site.gives as usize].rounded(math(number(m, &a[0])))))
 }
 
-fn two(m: &Machine<'_>, a: &[Value], site: &CallSite, math: fn(f64, f64) -> f64) -> EvalResult {
+fn binary(m: &Machine<'_>, a: &[Value], site: &CallSite, math: fn(f64, f64) -> f64) -> EvalResult {
     Ok(Value::float(m.program.types[site.gives as usize].rounded(math(number(m, &a[0]), number(m, &a[1])))))
 }
 
 pub(super) fn float(name: &str) -> Option<Native> {
     Some(match name {
         "from" => super::numbers::any("into")?,
-        "sqrt" => |m, a, site| one(m, &a, site, f64::sqrt),
-        "floor" => |m, a, site| one(m, &a, site, f64::floor),
-        "ceil" => |m, a, site| one(m, &a, site, f64::ceil),
-        "round" => |m, a, site| one(m, &a, site, f64::round),
-        "abs" => |m, a, site| one(m, &a, site, f64::abs),
-        "ln" => |m, a, site| one(m, &a, site, libm::log),
-        "log10" => |m, a, site| one(m, &a, site, libm::log10),
-        "exp" => |m, a, site| one(m, &a, site, libm::exp),
+        "sqrt" => |m, a, site| unary(m, &a, site, f64::sqrt),
+        "floor" => |m, a, site| unary(m, &a, site, f64::floor),
+        "ceil" => |m, a, site| unary(m, &a, site, f64::ceil),
+        "round" => |m, a, site| unary(m, &a, site, f64::round),
+        "abs" => |m, a, site| unary(m, &a, site, f64::abs),
+        "ln" => |m, a, site| unary(m, &a, site, libm::log),
+        "log10" => |m, a, site| unary(m, &a, site, libm::log10),
+        "exp" => |m, a, site| unary(m, &a, site, libm::exp),
         // Exponentiation by squaring rounds the same way as compiled Rust.
         "powi" => |m, a, site| {
             let Value::Int(exponent) = a[1] else { unreachable!("a number is checked before") };
@@ -45,12 +45,12 @@ pub(super) fn float(name: &str) -> Option<Native> {
             }
             Ok(Value::float(if exponent < 0 { ty.rounded(1.0 / power) } else { power }))
         },
-        "powf" => |m, a, site| two(m, &a, site, libm::pow),
+        "powf" => |m, a, site| binary(m, &a, site, libm::pow),
         // The standard library does not specify whether `0.0` or `-0.0` is returned, so fix the choice here.
-        "min" => |m, a, site| two(m, &a, site, |a, b| if a.is_nan() || b < a { b } else { a }),
-        "max" => |m, a, site| two(m, &a, site, |a, b| if a.is_nan() || b > a { b } else { a }),
+        "min" => |m, a, site| binary(m, &a, site, |a, b| if a.is_nan() || b < a { b } else { a }),
+        "max" => |m, a, site| binary(m, &a, site, |a, b| if a.is_nan() || b > a { b } else { a }),
         "clamp" => |m, a, site| {
-            let [value, low, high] = [0, 1, 2].map(|place| number(m, &a[place]));
+            let [value, low, high] = [0, 1, 2].map(|index| number(m, &a[index]));
             if low <= high {
                 return Ok(Value::float(value.clamp(low, high)));
             }

@@ -19,17 +19,17 @@ pub(super) fn any(name: &str) -> Option<Native> {
         "clone_from" => |m, a, _| {
             let [to, from] = args(a);
             let (Value::Ref(to), Value::Ref(from)) = (to, from) else { unreachable!("both are references") };
-            *m.look_mut(to) = m.copy(from)?;
+            *m.value_at_mut(to) = m.copy(from)?;
             Ok(Value::unit())
         },
         "to_string" => crate::machine::words::to_string,
         "cmp" => |m, a, site| {
             m.pay(1, SourcePos::default())?;
-            m.total_order(&a[0], &a[1], &m.by_site(site)).map(Value::ordering)
+            m.total_order(&a[0], &a[1], &m.comparison_at(site)).map(Value::ordering)
         },
         "partial_cmp" => |m, a, site| {
             m.pay(1, SourcePos::default())?;
-            some(m.partial_order(&a[0], &a[1], &m.by_site(site))?.map(Value::ordering))
+            some(m.partial_order(&a[0], &a[1], &m.comparison_at(site))?.map(Value::ordering))
         },
         "eq" => |m, a, site| related(m, &a, Relation::Equal, site),
         "ne" => |m, a, site| related(m, &a, Relation::Unequal, site),
@@ -40,14 +40,14 @@ pub(super) fn any(name: &str) -> Option<Native> {
         // For equal arguments, `max` returns the second and `min` the first.
         "max" => |m, a, site| {
             let [a, b] = args(a);
-            Ok(if m.is(&b, Relation::Less, &a, &m.by_site(site))? { a } else { b })
+            Ok(if m.is(&b, Relation::Less, &a, &m.comparison_at(site))? { a } else { b })
         },
         "min" => |m, a, site| {
             let [a, b] = args(a);
-            Ok(if m.is(&b, Relation::Less, &a, &m.by_site(site))? { b } else { a })
+            Ok(if m.is(&b, Relation::Less, &a, &m.comparison_at(site))? { b } else { a })
         },
         "clamp" => |m, a, site| {
-            let ([value, low, high], by) = (args(a), m.by_site(site));
+            let ([value, low, high], by) = (args(a), m.comparison_at(site));
             if !m.is(&low, Relation::AtMost, &high, &by)? {
                 return match (&low, &high) {
                     (Value::Int(low), Value::Int(high)) if m.int(site.on).is_some() => {
@@ -75,7 +75,7 @@ pub(super) fn any(name: &str) -> Option<Native> {
 
 fn related(m: &mut Machine<'_>, a: &[Value], relation: Relation, site: &CallSite) -> EvalResult {
     m.pay(1, SourcePos::default())?;
-    bool(m.is(&a[0], relation, &a[1], &m.by_site(site))?)
+    bool(m.is(&a[0], relation, &a[1], &m.comparison_at(site))?)
 }
 
 /// Implements `into` and `from` by converting `value` to the call's return type.
@@ -85,8 +85,8 @@ fn convert(m: &mut Machine<'_>, value: Value, site: &CallSite) -> EvalResult {
         [site.key.unwrap_or(site.on), site.gives].map(|ty| m.resolved(&program.types[ty as usize]));
     let (from, to) = (&*from, &*to);
     if from != to
-        && !program.world.impls.is_empty()
-        && let Some((block, types)) = program.world.find_impl(FROM, &[to.clone(), from.clone()])
+        && !program.declarations.impls.is_empty()
+        && let Some((block, types)) = program.declarations.find_impl(FROM, &[to.clone(), from.clone()])
     {
         return m.call_impl(block, "from", types, vec![value], site.at);
     }
@@ -95,7 +95,7 @@ fn convert(m: &mut Machine<'_>, value: Value, site: &CallSite) -> EvalResult {
         Value::Int(value) if to.is_float() => Ok(Value::Float(value as f64)),
         value if to.is(STRING) => Ok(Value::Str(super::texts::text(m, &value))),
         value if to.is("Option") && from != to => some(Some(value)),
-        Value::Ref(place) if !matches!(to, Ty::Ref(..)) => m.copy(m.to_list(place)),
+        Value::Ref(place) if !matches!(to, Ty::Ref(..)) => m.copy(m.follow_refs(place)),
         Value::List(items) if from != to && !to.is("Vec") => {
             super::iters::collect(m, crate::iter::Iter::Values(items.into_iter()), to)
         }
@@ -111,11 +111,11 @@ pub(crate) const CONVERT_ERROR: Native = |m, a, site| {
 };
 
 /// Returns the declared discriminant of a value of the enum type `site.on`.
-pub(crate) const VARIANT_NUMBER: Native = |m, a, site| {
+pub(crate) const DISCRIMINANT: Native = |m, a, site| {
     let Ty::Named(name, _) = &m.program.types[site.on as usize] else {
         unreachable!("an enum is checked before")
     };
-    Ok(Value::Int(m.program.world.types[name].variants[usize::from(a[0].tag())].number))
+    Ok(Value::Int(m.program.declarations.types[name].variants[usize::from(a[0].tag())].number))
 };
 
 fn try_convert(m: &mut Machine<'_>, a: Vec<Value>, site: &CallSite) -> EvalResult {
@@ -156,7 +156,7 @@ pub(super) fn find(name: &str) -> Option<Native> {
                     int.max()
                 })));
             }
-            give(power, "attempt to multiply with overflow", site)
+            int_or_panic(power, "attempt to multiply with overflow", site)
         },
         "ilog2" | "ilog10" => |m, a, site| {
             let (_, [value]) = numbers(m, a, site);
@@ -210,7 +210,7 @@ pub(super) fn find(name: &str) -> Option<Native> {
         }
         "abs" => |m, a, site| {
             let (int, [value]) = numbers(m, a, site);
-            give(Some(value.abs()).filter(|value| int.holds(*value)), "attempt to negate with overflow", site)
+            int_or_panic(Some(value.abs()).filter(|value| int.holds(*value)), "attempt to negate with overflow", site)
         },
         "unsigned_abs" => |m, a, site| Ok(Value::Int(numbers::<1>(m, a, site).1[0].abs())),
         "signum" => |m, a, site| Ok(Value::Int(numbers::<1>(m, a, site).1[0].signum())),
@@ -233,15 +233,15 @@ pub(super) fn find(name: &str) -> Option<Native> {
             if b == 0 {
                 return m.fail(site.at, "attempt to calculate the remainder with a divisor of zero");
             }
-            give(Some((a + b - 1) / b * b).filter(|it| int.holds(*it)), "attempt to add with overflow", site)
+            int_or_panic(Some((a + b - 1) / b * b).filter(|it| int.holds(*it)), "attempt to add with overflow", site)
         },
         "is_power_of_two" => |m, a, site| bool((numbers::<1>(m, a, site).1[0] as u128).is_power_of_two()),
         _ => return None,
     })
 }
 
-fn give(value: Option<i128>, what: &str, site: &CallSite) -> EvalResult {
-    value.map(Value::Int).ok_or_else(|| Diagnostic::running(site.at, what).into())
+fn int_or_panic(value: Option<i128>, what: &str, site: &CallSite) -> EvalResult {
+    value.map(Value::Int).ok_or_else(|| Diagnostic::runtime_error(site.at, what).into())
 }
 
 /// Returns the integer type of the call's receiver and the values of its integer arguments.
@@ -290,15 +290,15 @@ fn overflowing(m: &Machine<'_>, a: Vec<Value>, site: &CallSite, math: fn(i128, i
 }
 
 /// Looks up a method of the range type `of`. A range is represented as a list of its bounds.
-pub(super) fn range(of: &str, name: &str) -> Option<Native> {
-    Some(match (of, name) {
+pub(super) fn range(type_name: &str, name: &str) -> Option<Native> {
+    Some(match (type_name, name) {
         (_, "contains") => |m, a, site| {
-            let (bounds, by) = (m.referent(&a[0]).parts().to_vec(), m.by_site(site));
+            let (bounds, by) = (m.referent(&a[0]).parts().to_vec(), m.comparison_at(site));
             let starts = m.is(&bounds[0], Relation::AtMost, &a[1], &by)?;
             bool(starts && bounds.get(1).map_or(Ok(true), |end| m.is(&a[1], before_end(site), end, &by))?)
         },
         ("Range" | "RangeInclusive", "is_empty") => |m, a, site| {
-            let (bounds, by) = (m.referent(&a[0]).parts().to_vec(), m.by_site(site));
+            let (bounds, by) = (m.referent(&a[0]).parts().to_vec(), m.comparison_at(site));
             bool(!m.is(&bounds[0], before_end(site), &bounds[1], &by)?)
         },
         _ => return None,

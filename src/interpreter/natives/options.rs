@@ -9,8 +9,8 @@ use crate::machine::{Machine, Native, EvalResult};
 use crate::types::Ty;
 use crate::value::Value;
 
-pub(super) fn find(of: &str, name: &str) -> Option<Native> {
-    match of {
+pub(super) fn find(owner: &str, name: &str) -> Option<Native> {
+    match owner {
         "Option" => option(name).or_else(|| shared(name)),
         "Result" => result(name).or_else(|| shared(name)),
         "Ordering" => ordering(name),
@@ -29,7 +29,7 @@ pub(super) fn find(of: &str, name: &str) -> Option<Native> {
 }
 
 /// Returns the variant tag of `Some` for an `Option` method, or of `Ok` for a `Result` method.
-fn good(site: &CallSite) -> u16 {
+fn success_tag(site: &CallSite) -> u16 {
     u16::from(site.name.starts_with("Option"))
 }
 
@@ -38,7 +38,7 @@ fn good(site: &CallSite) -> u16 {
 fn split(site: &CallSite, value: Value) -> Result<Value, Option<Value>> {
     let Value::Variant(tag, parts) = value else { unreachable!("it is checked before, not {value:?}") };
     let part = parts.into_iter().next();
-    if tag == good(site) { part.ok_or(None) } else { Err(part) }
+    if tag == success_tag(site) { part.ok_or(None) } else { Err(part) }
 }
 
 /// Looks up a method that `Option` and `Result` have in common.
@@ -91,21 +91,21 @@ fn shared(name: &str) -> Option<Native> {
         "map" => |m, a, site| {
             let [value, f] = args(a);
             match split(site, value) {
-                Ok(value) => Ok(Value::Variant(good(site), vec![m.invoke(&mut closure(f), [value])?])),
-                Err(error) => Ok(Value::Variant(1 - good(site), error.into_iter().collect())),
+                Ok(value) => Ok(Value::Variant(success_tag(site), vec![m.invoke(&mut closure(f), [value])?])),
+                Err(error) => Ok(Value::Variant(1 - success_tag(site), error.into_iter().collect())),
             }
         },
         "and_then" => |m, a, site| {
             let [value, f] = args(a);
             match split(site, value) {
                 Ok(value) => m.invoke(&mut closure(f), [value]),
-                Err(error) => Ok(Value::Variant(1 - good(site), error.into_iter().collect())),
+                Err(error) => Ok(Value::Variant(1 - success_tag(site), error.into_iter().collect())),
             }
         },
         "or_else" => |m, a, site| {
             let [value, f] = args(a);
             match split(site, value) {
-                Ok(value) => Ok(Value::Variant(good(site), vec![value])),
+                Ok(value) => Ok(Value::Variant(success_tag(site), vec![value])),
                 Err(error) => m.invoke(&mut closure(f), error),
             }
         },
@@ -163,48 +163,48 @@ fn option(name: &str) -> Option<Native> {
         },
         "take" => |m, a, _| {
             let place = place(m, &a[0]);
-            Ok(std::mem::replace(m.look_mut(place), Value::option(None)))
+            Ok(std::mem::replace(m.value_at_mut(place), Value::option(None)))
         },
         "take_if" => |m, a, _| {
             let [of, test] = args(a);
             let place = place(m, &of);
             let held = Value::Ref(m.part(place, 0)?);
-            if m.look(place).parts().is_empty() || !is_true(&m.invoke(&mut closure(test), [held])?) {
+            if m.value_at(place).parts().is_empty() || !is_true(&m.invoke(&mut closure(test), [held])?) {
                 return some(None);
             }
-            Ok(std::mem::replace(m.look_mut(place), Value::option(None)))
+            Ok(std::mem::replace(m.value_at_mut(place), Value::option(None)))
         },
         "replace" => |m, a, _| {
             let [of, value] = args(a);
             let place = place(m, &of);
-            Ok(std::mem::replace(m.look_mut(place), Value::option(Some(value))))
+            Ok(std::mem::replace(m.value_at_mut(place), Value::option(Some(value))))
         },
         "insert" => |m, a, _| {
             let [of, value] = args(a);
             let place = place(m, &of);
-            *m.look_mut(place) = Value::option(Some(value));
+            *m.value_at_mut(place) = Value::option(Some(value));
             Ok(Value::Ref(m.part(place, 0)?))
         },
         "get_or_insert" => |m, a, _| {
             let [of, value] = args(a);
             let place = place(m, &of);
-            if m.look(place).parts().is_empty() {
-                *m.look_mut(place) = Value::option(Some(value));
+            if m.value_at(place).parts().is_empty() {
+                *m.value_at_mut(place) = Value::option(Some(value));
             }
             Ok(Value::Ref(m.part(place, 0)?))
         },
         "get_or_insert_with" => |m, a, _| {
             let [of, f] = args(a);
             let place = place(m, &of);
-            if m.look(place).parts().is_empty() {
+            if m.value_at(place).parts().is_empty() {
                 let value = m.invoke(&mut closure(f), [])?;
-                *m.look_mut(place) = Value::option(Some(value));
+                *m.value_at_mut(place) = Value::option(Some(value));
             }
             Ok(Value::Ref(m.part(place, 0)?))
         },
         "as_ref" | "as_mut" => |m, a, _| {
             let place = place(m, &a[0]);
-            super::part(m, place, (!m.look(place).parts().is_empty()).then_some(0))
+            super::part(m, place, (!m.value_at(place).parts().is_empty()).then_some(0))
         },
         "copied" | "cloned" => |m, a, _| {
             let [value] = args(a);
@@ -215,7 +215,7 @@ fn option(name: &str) -> Option<Native> {
         },
         "iter" => |m, a, _| {
             let place = place(m, &a[0]);
-            let length = m.look(place).parts().len();
+            let length = m.value_at(place).parts().len();
             Ok(Value::Iter(Box::new(Iter::Refs(place, 0, length, None))))
         },
         "into_iter" => |m, a, _| {
@@ -227,7 +227,7 @@ fn option(name: &str) -> Option<Native> {
 }
 
 fn look<'m>(m: &'m Machine<'_>, a: &[Value]) -> &'m Value {
-    m.look(place(m, &a[0]))
+    m.value_at(place(m, &a[0]))
 }
 
 fn result(name: &str) -> Option<Native> {
@@ -291,7 +291,7 @@ fn ordering(name: &str) -> Option<Native> {
 /// contents.
 pub(super) const AS_DEREF: Native = |m, a, site| {
     let whole = place(m, &a[0]);
-    let (tag, Some(held)) = (m.look(whole).tag(), m.look(whole).parts().first()) else { return some(None) };
+    let (tag, Some(held)) = (m.value_at(whole).tag(), m.value_at(whole).parts().first()) else { return some(None) };
     let Ty::Named(name, types) = &m.program.types[site.on as usize] else {
         unreachable!("an enum is checked before")
     };

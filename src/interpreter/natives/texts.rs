@@ -25,7 +25,7 @@ pub(super) fn text(m: &Machine<'_>, value: &Value) -> Arc<str> {
 
 /// Returns the receiver and the pattern of a string search method, and deducts the cost of the search from
 /// the step budget.
-fn searched(m: &mut Machine<'_>, a: &[Value]) -> EvalResult<(Arc<str>, Arc<str>)> {
+fn search_operands(m: &mut Machine<'_>, a: &[Value]) -> EvalResult<(Arc<str>, Arc<str>)> {
     let (whole, pattern) = (text(m, &a[0]), text(m, &a[1]));
     m.pay_bytes(whole.len() + pattern.len())?;
     Ok((whole, pattern))
@@ -40,13 +40,13 @@ fn each(m: &mut Machine<'_>, items: Vec<Value>) -> EvalResult {
     Ok(Value::Iter(Box::new(Iter::Values(items.into_iter()))))
 }
 
-fn sum(m: &mut Machine<'_>, a: &[Value]) -> EvalResult {
+fn concatenate(m: &mut Machine<'_>, a: &[Value]) -> EvalResult {
     m.string(&[text(m, &a[0]), text(m, &a[1])].concat())
 }
 
 fn append(m: &mut Machine<'_>, a: &[Value]) -> EvalResult<()> {
     let to = place(m, &a[0]);
-    *m.look_mut(to) = sum(m, a)?;
+    *m.value_at_mut(to) = concatenate(m, a)?;
     Ok(())
 }
 
@@ -58,28 +58,28 @@ pub(super) fn find(name: &str) -> Option<Native> {
         "as_str" | "to_owned" => |m, a, _| Ok(Value::Str(text(m, &a[0]))),
         "len" => |m, a, _| int(text(m, &a[0]).len()),
         "is_empty" => |m, a, _| bool(text(m, &a[0]).is_empty()),
-        "add" => |m, a, _| sum(m, &a),
+        "add" => |m, a, _| concatenate(m, &a),
         "push" | "push_str" => |m, a, _| append(m, &a).map(|()| Value::unit()),
         "write_str" => |m, a, _| append(m, &a).map(|()| Value::Variant(0, vec![Value::unit()])),
         "clear" => |m, a, _| {
             let of = place(m, &a[0]);
-            *m.look_mut(of) = part("");
+            *m.value_at_mut(of) = part("");
             Ok(Value::unit())
         },
-        "contains" => |m, a, _| searched(m, &a).and_then(|(whole, it)| bool(whole.contains(&*it))),
-        "starts_with" => |m, a, _| searched(m, &a).and_then(|(whole, it)| bool(whole.starts_with(&*it))),
-        "ends_with" => |m, a, _| searched(m, &a).and_then(|(whole, it)| bool(whole.ends_with(&*it))),
+        "contains" => |m, a, _| search_operands(m, &a).and_then(|(whole, it)| bool(whole.contains(&*it))),
+        "starts_with" => |m, a, _| search_operands(m, &a).and_then(|(whole, it)| bool(whole.starts_with(&*it))),
+        "ends_with" => |m, a, _| search_operands(m, &a).and_then(|(whole, it)| bool(whole.ends_with(&*it))),
         "strip_prefix" => {
-            |m, a, _| searched(m, &a).and_then(|(whole, it)| some(whole.strip_prefix(&*it).map(part)))
+            |m, a, _| search_operands(m, &a).and_then(|(whole, it)| some(whole.strip_prefix(&*it).map(part)))
         }
         "strip_suffix" => {
-            |m, a, _| searched(m, &a).and_then(|(whole, it)| some(whole.strip_suffix(&*it).map(part)))
+            |m, a, _| search_operands(m, &a).and_then(|(whole, it)| some(whole.strip_suffix(&*it).map(part)))
         }
         "split" => {
-            |m, a, _| searched(m, &a).and_then(|(whole, it)| each(m, whole.split(&*it).map(part).collect()))
+            |m, a, _| search_operands(m, &a).and_then(|(whole, it)| each(m, whole.split(&*it).map(part).collect()))
         }
         "split_once" => |m, a, _| {
-            let (whole, pattern) = searched(m, &a)?;
+            let (whole, pattern) = search_operands(m, &a)?;
             some(
                 whole
                     .split_once(&*pattern)
@@ -140,7 +140,7 @@ pub(super) fn joined(m: &mut Machine<'_>, mut items: Iter, between: &str) -> Eva
     m.string(&all)
 }
 
-fn parse(m: &mut Machine<'_>, of: &Value, site: &CallSite) -> EvalResult {
+fn parse(m: &mut Machine<'_>, object: &Value, site: &CallSite) -> EvalResult {
     fn read<T: FromStr<Err: Display + Debug>>(text: &str, value: fn(T) -> Value) -> Value {
         match text.parse() {
             Ok(read) => Value::Variant(0, vec![value(read)]),
@@ -152,7 +152,7 @@ fn parse(m: &mut Machine<'_>, of: &Value, site: &CallSite) -> EvalResult {
     fn whole<T: FromStr<Err: Display + Debug> + Into<i128>>(text: &str) -> Value {
         read(text, |number: T| Value::Int(number.into()))
     }
-    let text = text(m, of);
+    let text = text(m, object);
     m.pay_bytes(text.len())?;
     let Ty::Named(_, result) = &m.program.types[site.gives as usize] else {
         unreachable!("it gives a `Result`")

@@ -119,7 +119,7 @@ fn call(name: &str, tokens: &[TokenTree]) -> Option<Vec<Vec<TokenTree>>> {
 
 fn arguments(group: &Group) -> Vec<Vec<TokenTree>> {
     let tokens: Vec<TokenTree> = group.stream().into_iter().collect();
-    let parts = tokens.split(|token| super::is_sign(token, ','));
+    let parts = tokens.split(|token| super::is_punct(token, ','));
     parts.filter(|part| !part.is_empty()).map(<[_]>::to_vec).collect()
 }
 

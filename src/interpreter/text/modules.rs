@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 use proc_macro2::{Delimiter, Group, Ident, Punct, Spacing, TokenStream, TokenTree};
 use syn::{Error, Result};
 
-use super::{is_sign, names, regrouped};
+use super::{is_punct, names, regrouped};
 use crate::diagnostic::SourcePos;
 use scopes::{Binding, Import, Meaning, ROOT, Scope, Scopes};
 
@@ -82,8 +82,8 @@ fn inside(group: &Group) -> Vec<TokenTree> {
 /// Splits tokens into statements, each ending at a `;` or at a closing brace that no `;` follows.
 fn statements(tokens: &[TokenTree]) -> impl Iterator<Item = &[TokenTree]> {
     tokens.chunk_by(|last, next| match last {
-        TokenTree::Group(group) if group.delimiter() == Delimiter::Brace => is_sign(next, ';'),
-        _ => !is_sign(last, ';'),
+        TokenTree::Group(group) if group.delimiter() == Delimiter::Brace => is_punct(next, ';'),
+        _ => !is_punct(last, ';'),
     })
 }
 
@@ -110,7 +110,7 @@ fn declared_name(statement: &[TokenTree]) -> Option<usize> {
     (1..statement.len()).find(|&at| {
         is_word(&statement[at - 1], &["fn", "struct", "enum", "trait", "type", "const", "static"])
             && matches!(&statement[at], TokenTree::Ident(name) if name != "fn" && name != "mut" && name != "_")
-            && !(at > 1 && is_sign(&statement[at - 2], '\''))
+            && !(at > 1 && is_punct(&statement[at - 2], '\''))
     })
 }
 
@@ -253,7 +253,7 @@ impl Flattener {
                 let items = inside(body);
                 let attributes = items
                     .chunks_exact(3)
-                    .take_while(|three| is_sign(&three[0], '#') && is_sign(&three[1], '!'))
+                    .take_while(|three| is_punct(&three[0], '#') && is_punct(&three[1], '!'))
                     .count();
                 flat.extend(self.rewrite(&items[3 * attributes..], inner, Content::Code)?);
             } else {
@@ -306,7 +306,7 @@ impl Flattener {
         scope: usize,
         content: Content,
     ) -> Result<Vec<TokenTree>> {
-        let has = |at: usize, sign| tokens.get(at).is_some_and(|token| is_sign(token, sign));
+        let has = |at: usize, sign| tokens.get(at).is_some_and(|token| is_punct(token, sign));
         let (declared, mut flat, mut next) = (declared_name(tokens), Vec::new(), 0);
         while let Some(token) = tokens.get(next) {
             let at = next;
@@ -324,8 +324,8 @@ impl Flattener {
                     && tokens[..at]
                         .iter()
                         .rev()
-                        .take_while(|token| !is_sign(token, ','))
-                        .all(|token| !is_sign(token, '='));
+                        .take_while(|token| !is_punct(token, ','))
+                        .all(|token| !is_punct(token, '='));
             match token {
                 // Attributes and `pub(in path)` do not refer to items.
                 TokenTree::Group(group)
@@ -360,7 +360,7 @@ impl Flattener {
                     }
                     // Prefix `crate::`, so that a local variable or item cannot shadow the shortened path.
                     let is_alias =
-                        rewritten[0] != *first && *first != names::shown(&rewritten[0].to_string());
+                        rewritten[0] != *first && *first != names::demangle(&rewritten[0].to_string());
                     if rewritten.len() < path.len() || is_alias {
                         rewritten.insert(0, Ident::new("crate", first.span()));
                     }

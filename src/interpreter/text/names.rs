@@ -6,7 +6,7 @@
 
 use proc_macro2::{Ident, TokenStream, TokenTree};
 
-use super::{is_sign, regrouped};
+use super::{is_punct, regrouped};
 
 /// The prefix used to disambiguate names: a letter that no real program uses.
 const PREFIX: char = 'ʘ';
@@ -17,7 +17,7 @@ const RESERVED: &str = "Any Array BTreeMap BTreeSet Bool Box Copies Each HashMap
      Dereferenced Stretch Subslice Unsigned Vec VecDeque";
 
 /// Removes the internal disambiguation prefixes from a name or message, for display to the learner.
-pub(crate) fn shown(text: &str) -> String {
+pub(crate) fn demangle(text: &str) -> String {
     text.replace(PREFIX, "")
 }
 
@@ -35,9 +35,9 @@ pub(super) fn is_of_library(name: &str) -> bool {
 
 /// Adds a prefix to user-defined type names that clash with built-in ones. `outer` holds the clashing names
 /// declared in enclosing blocks, and is `None` at the top level.
-pub(super) fn separate(tokens: TokenStream, outer: Option<&[String]>) -> TokenStream {
+pub(super) fn mangle_reserved(tokens: TokenStream, outer: Option<&[String]>) -> TokenStream {
     let tokens: Vec<TokenTree> = tokens.into_iter().collect();
-    let sign = |at: usize, sign| tokens.get(at).is_some_and(|token| is_sign(token, sign));
+    let sign = |at: usize, sign| tokens.get(at).is_some_and(|token| is_punct(token, sign));
     let mut own = outer.unwrap_or_default().to_vec();
     for (at, pair) in tokens.windows(2).enumerate() {
         let [TokenTree::Ident(keyword), TokenTree::Ident(name)] = pair else { continue };
@@ -49,7 +49,7 @@ pub(super) fn separate(tokens: TokenStream, outer: Option<&[String]>) -> TokenSt
             }
         } else if keyword == "use" && name == "std" && outer.is_some() {
             let import: TokenStream =
-                tokens[at..].iter().take_while(|token| !is_sign(token, ';')).cloned().collect();
+                tokens[at..].iter().take_while(|token| !is_punct(token, ';')).cloned().collect();
             let import = import.to_string();
             own.retain(|name| {
                 import.split(|letter: char| !letter.is_alphanumeric()).all(|word| word != name)
@@ -65,7 +65,7 @@ pub(super) fn separate(tokens: TokenStream, outer: Option<&[String]>) -> TokenSt
     };
     let renamed = tokens.iter().enumerate().map(|(at, token)| match token {
         TokenTree::Group(group) if !follows_module(at) => {
-            regrouped(group, separate(group.stream(), Some(&own)))
+            regrouped(group, mangle_reserved(group.stream(), Some(&own)))
         }
         // Leave associated type names alone, as in `Iterator<Item = u8>`.
         TokenTree::Ident(_) if sign(at.wrapping_sub(1), '<') && sign(at + 1, '=') => token.clone(),

@@ -12,33 +12,33 @@ use lightcone_words::say;
 use super::{Act, Clock, Event, World, Violation};
 use crate::chance::Chance;
 use crate::shrink::{Played, smaller, smallest};
-use crate::{FailedClaim, FULL, JudgeOutcome, STEPS};
+use crate::{FailedClaim, OVERFLOW_VALUES, JudgeOutcome, STEPS};
 
 /// Bounds of the exhaustive search, as (number of nodes, maximum number of events).
-const SMALL: [(usize, usize); 2] = [(2, 5), (3, 4)];
+const EXHAUSTIVE_BOUNDS: [(usize, usize); 2] = [(2, 5), (3, 4)];
 
 /// Maximum number of nodes in a random run.
 const NODES: usize = 4;
 
 /// Number of local events at one node in the test for large counters.
-const MANY: usize = 1_030;
+const LONG_RUN_TICKS: usize = 1_030;
 
 /// A number of local events that is enough to overflow a 16-bit counter.
-const FAR: usize = 65_537;
+const U16_OVERFLOW_TICKS: usize = 65_537;
 
 /// Every counter value up to this one is tested. Larger values are sampled at this interval.
-const EACH: usize = 64;
+const SAMPLE_INTERVAL: usize = 64;
 
 /// Number of messages in the ping-pong test: enough to overflow timestamps that grow by 10% per message.
-const TALKS: usize = 520;
+const PING_PONG_MESSAGES: usize = 520;
 
 /// Number of nodes in the large-cluster test: one more than in any random run.
 const CROWD: usize = NODES + 1;
 
 pub(super) fn judge<C: Clock>(clock: &C, seeds: Range<u64>) -> Result<JudgeOutcome, Diagnostic> {
     let mut unwritten = None;
-    for length in 1..=SMALL[0].1 {
-        for (nodes, _) in SMALL.into_iter().filter(|(_, longest)| length <= *longest) {
+    for length in 1..=EXHAUSTIVE_BOUNDS[0].1 {
+        for (nodes, _) in EXHAUSTIVE_BOUNDS.into_iter().filter(|(_, longest)| length <= *longest) {
             let world = World::new(clock, nodes)?;
             if let Some(broken) = search(clock, &world, length, &mut unwritten)? {
                 return Ok(JudgeOutcome::Broken(broken));
@@ -48,7 +48,7 @@ pub(super) fn judge<C: Clock>(clock: &C, seeds: Range<u64>) -> Result<JudgeOutco
     if let Some(fault) = unwritten {
         return Err(fault);
     }
-    let longs: [fn(&C) -> Result<_, _>; 4] = [|clock| climb(clock, MANY, STEPS / 4), talk, crowd, far];
+    let longs: [fn(&C) -> Result<_, _>; 4] = [|clock| check_large_counters(clock, LONG_RUN_TICKS, STEPS / 4), check_ping_pong, check_large_cluster, check_overflow];
     for long in longs {
         if let Some((world, wrong)) = long(clock)?
             && is_real(&world, &wrong)
@@ -57,7 +57,7 @@ pub(super) fn judge<C: Clock>(clock: &C, seeds: Range<u64>) -> Result<JudgeOutco
         }
     }
     let found = smallest(clock.program(), seeds, |seed| {
-        let Some((acts, broken, nodes)) = draw(clock, seed)? else { return Ok(None) };
+        let Some((acts, broken, nodes)) = random_run(clock, seed)? else { return Ok(None) };
         let (acts, broken) = smaller(acts, broken, |acts| play(clock, acts, nodes, seed))?;
         Ok(Some((simpler(clock, acts, broken, nodes, seed)?, ())))
     })?;
@@ -69,25 +69,25 @@ pub(super) fn judge<C: Clock>(clock: &C, seeds: Range<u64>) -> Result<JudgeOutco
 
 /// Returns whether a violation is a real bug in the clock rather than a resource limit. With large counters,
 /// a correct loop may need more steps than the interpreter allows.
-fn is_real(world: &World, wrong: &Violation) -> bool {
+fn is_real(world: &World, violation: &Violation) -> bool {
     let times =
         |event: &Event| if let Act::Does(_, times) | Act::Talks(_, times) = event.act { times } else { 1 };
-    let is_long = || world.events.iter().any(|event| times(event) > EACH);
+    let is_long = || world.events.iter().any(|event| times(event) > SAMPLE_INTERVAL);
     // A clock that adds the two timestamps is correct until its counter overflows.
     let is_huge = |event: &Event| event.stamp.number() > Some(u64::MAX / 2);
-    let overflows = wrong.fault.as_ref().is_some_and(|fault| fault.what.ends_with("add with overflow"));
+    let overflows = violation.fault.as_ref().is_some_and(|fault| fault.what.ends_with("add with overflow"));
     let is_limit =
-        wrong.is(DiagnosticKind::Spent) || wrong.is(DiagnosticKind::Full) || overflows && world.events.iter().any(is_huge);
-    !(wrong.is(DiagnosticKind::Deep) || is_limit && is_long())
+        violation.is(DiagnosticKind::Spent) || violation.is(DiagnosticKind::Full) || overflows && world.events.iter().any(is_huge);
+    !(violation.is(DiagnosticKind::Deep) || is_limit && is_long())
 }
 
 /// Tests receiving a message from a correct peer whose counter no longer fits in 16 or 32 bits.
-fn far<C: Clock>(clock: &C) -> Result<Option<(World, Violation)>, Diagnostic> {
+fn check_overflow<C: Clock>(clock: &C) -> Result<Option<(World, Violation)>, Diagnostic> {
     // The peer uses the same increment as the learner's clock, because `merge` may rely on it.
     let mut peer = clock.start(0, 2)?;
     let (first, second) = (clock.tick(&mut peer)?, clock.tick(&mut peer)?);
-    for ticks in FULL {
-        let Some(stamp) = later(&first, &second, ticks) else { break };
+    for ticks in OVERFLOW_VALUES {
+        let Some(stamp) = extrapolate(&first, &second, ticks) else { break };
         let mut world = World::new(clock, 2)?;
         world.events.push(Event { act: Act::Sends(0, 0, 1), node: 0, stamp, past: 1, printed: Vec::new() });
         for act in [Act::Gets(0), Act::Does(1, 1)] {
@@ -95,7 +95,7 @@ fn far<C: Clock>(clock: &C) -> Result<Option<(World, Violation)>, Diagnostic> {
             // A clock that catches up in increments hits a limit in this call, so test it tick by tick
             // instead.
             if wrong.fault.as_ref().is_some_and(|fault| fault.when.is_limit()) {
-                return if ticks < FAR as u64 { climb(clock, FAR, STEPS) } else { Ok(None) };
+                return if ticks < U16_OVERFLOW_TICKS as u64 { check_large_counters(clock, U16_OVERFLOW_TICKS, STEPS) } else { Ok(None) };
             }
             wrong.why = say!("judge.old-peer", node = "S1", why = wrong.why);
             return Ok(Some((world, wrong)));
@@ -106,44 +106,44 @@ fn far<C: Clock>(clock: &C) -> Result<Option<(World, Violation)>, Diagnostic> {
 
 /// Extrapolates the timestamp `ticks` ticks after `first`, given that one tick leads to `second`. Returns
 /// `None` if the result comes close to overflowing a `u64`.
-fn later(first: &Value, second: &Value, ticks: u64) -> Option<Value> {
+fn extrapolate(first: &Value, second: &Value, ticks: u64) -> Option<Value> {
     if let (Value::Int(first), Value::Int(second)) = (first, second) {
         let count = first + (second - first) * i128::from(ticks);
         return (count < 1 << 56).then_some(Value::Int(count));
     }
-    let counts = first.parts().iter().zip(second.parts()).map(|(first, second)| later(first, second, ticks));
+    let counts = first.parts().iter().zip(second.parts()).map(|(first, second)| extrapolate(first, second, ticks));
     counts.collect::<Option<_>>().map(Value::List)
 }
 
 /// Tests counters that are far apart: one node performs up to `many` local events, then sends to or receives
 /// from a node that has done nothing.
-fn climb<C: Clock>(clock: &C, many: usize, steps_left: u64) -> Result<Option<(World, Violation)>, Diagnostic> {
+fn check_large_counters<C: Clock>(clock: &C, many: usize, steps_left: u64) -> Result<Option<(World, Violation)>, Diagnostic> {
     // Try without messages first, because a failure then gives a smaller counterexample.
     let mut high = World::new(clock, 2)?;
     let mut wrong = high.act(clock, Act::Does(0, 1))?;
     let mut steps = vec![high.clone()];
-    let most = clock.program().spent() + steps_left;
+    let max = clock.program().spent() + steps_left;
     for times in 2..=many {
-        if clock.program().spent() > most {
+        if clock.program().spent() > max {
             break;
         }
         if let Some(wrong) = wrong {
             return Ok(Some((high, wrong)));
         }
-        wrong = high.again(clock)?;
-        if times <= EACH || times % EACH == 0 || times == many {
+        wrong = high.repeat_last(clock)?;
+        if times <= SAMPLE_INTERVAL || times % SAMPLE_INTERVAL == 0 || times == many {
             steps.push(high.clone());
         }
     }
-    let Some(place) = steps.iter().map(|high| meet(clock, high)).position(|met| !matches!(met, Ok(None)))
+    let Some(index) = steps.iter().map(|high| meet(clock, high)).position(|met| !matches!(met, Ok(None)))
     else {
         return Ok(None);
     };
     // The first failing count lies after the previous snapshot, so advance from there one event at a time.
-    let mut high = steps.swap_remove(place.saturating_sub(1));
+    let mut high = steps.swap_remove(index.saturating_sub(1));
     loop {
         match meet(clock, &high)? {
-            None => _ = high.again(clock)?,
+            None => _ = high.repeat_last(clock)?,
             found => return Ok(found),
         }
     }
@@ -164,11 +164,11 @@ fn meet<C: Clock>(clock: &C, high: &World) -> Result<Option<(World, Violation)>,
 }
 
 /// Tests a long ping-pong exchange between two nodes.
-fn talk<C: Clock>(clock: &C) -> Result<Option<(World, Violation)>, Diagnostic> {
+fn check_ping_pong<C: Clock>(clock: &C) -> Result<Option<(World, Violation)>, Diagnostic> {
     let mut world = World::new(clock, 2)?;
-    let most = clock.program().spent() + STEPS / 8;
-    for nth in 0..TALKS {
-        if clock.program().spent() > most {
+    let max = clock.program().spent() + STEPS / 8;
+    for nth in 0..PING_PONG_MESSAGES {
+        if clock.program().spent() > max {
             break;
         }
         let (from, to) = (nth % 2, 1 - nth % 2);
@@ -187,7 +187,7 @@ fn talk<C: Clock>(clock: &C) -> Result<Option<(World, Violation)>, Diagnostic> {
 
 /// Tests a larger cluster with two runs: a round trip between the last and first nodes, and a message relayed
 /// through all nodes.
-fn crowd<C: Clock>(clock: &C) -> Result<Option<(World, Violation)>, Diagnostic> {
+fn check_large_cluster<C: Clock>(clock: &C) -> Result<Option<(World, Violation)>, Diagnostic> {
     // If the nodes are interchangeable, an extra node changes nothing.
     if C::ALIKE {
         return Ok(None);
@@ -251,13 +251,13 @@ fn is_mirrored(world: &World, act: Act) -> bool {
 
 /// Executes a random run of up to 36 actions, with reordered and lost messages. If it fails, returns the
 /// actions, the violation and the number of nodes.
-fn draw<C: Clock>(clock: &C, seed: u64) -> Result<Option<(Vec<Act>, FailedClaim, usize)>, Diagnostic> {
+fn random_run<C: Clock>(clock: &C, seed: u64) -> Result<Option<(Vec<Act>, FailedClaim, usize)>, Diagnostic> {
     let mut chance = Chance::new(seed);
     let nodes = 2 + chance.below(NODES - 1);
     let length = 6 + chance.below(31);
     let mut world = World::new(clock, nodes)?;
     for _ in 0..length {
-        let mail = world.under_way();
+        let mail = world.in_flight();
         let node = chance.below(nodes);
         let act = if !mail.is_empty() && chance.percent(45) {
             Act::Gets(mail[chance.below(mail.len())])
@@ -316,10 +316,10 @@ fn simpler<C: Clock>(
     if let Some((done, found)) = play(clock, &folded, nodes, seed)? {
         (acts, broken) = (done, found);
     }
-    for place in 0..acts.len() {
-        while let Some(Act::Does(node, times @ 2..)) = acts.get(place).copied() {
+    for index in 0..acts.len() {
+        while let Some(Act::Does(node, times @ 2..)) = acts.get(index).copied() {
             let mut fewer = acts.clone();
-            fewer[place] = Act::Does(node, times - 1);
+            fewer[index] = Act::Does(node, times - 1);
             let Some((done, found)) = play(clock, &fewer, nodes, seed)? else { break };
             (acts, broken) = (done, found);
         }

@@ -34,33 +34,33 @@ const NODES: usize = 5;
 const TRIES: usize = 20;
 
 /// The tested numbers of election timeouts that a node has while isolated, before it is reconnected.
-const ALONE: [usize; 8] = [1, 2, 3, 4, 5, 6, 8, 12];
+const ISOLATED_TIMEOUTS: [usize; 8] = [1, 2, 3, 4, 5, 6, 8, 12];
 
 /// Larger numbers of election timeouts for an isolated node, to expose late failures such as a `u8` overflow.
-const LONG_ALONE: [usize; 2] = [40, 300];
+const LONG_ISOLATED_TIMEOUTS: [usize; 2] = [40, 300];
 
 /// If a counterexample has more events than this, `FEW` random runs are searched for a shorter one.
 const SHORT: usize = 14;
-const FEW: u64 = 150;
+const EXTRA_SEEDS: u64 = 150;
 
 /// Number of successive elections in the test where each new leader falls silent.
-const REIGNS: usize = 40;
+const FAILOVERS: usize = 40;
 
 /// Number of events shown for a run that never terminates.
 const ENDLESS: usize = 12;
 
 /// Message limit that stops programs which answer every message with more messages and would never finish.
-const MAIL: usize = 400;
+const MAX_MESSAGES: usize = 400;
 
 pub(super) fn judge(program: &Program, seeds: Range<u64>) -> Result<JudgeOutcome, Diagnostic> {
     // Defer these failures: a later search often finds a smaller run with two leaders.
     let mut late: Vec<FailingRun> = Vec::new();
     for nodes in 2..=NODES {
-        let alone = |program, nodes| alone(program, nodes, &ALONE);
-        for quiet in [&at_first as &dyn Fn(_, _) -> _, &alone, &reigns] {
+        let alone = |program, nodes| alone(program, nodes, &ISOLATED_TIMEOUTS);
+        for quiet in [&check_first_election as &dyn Fn(_, _) -> _, &alone, &check_failovers] {
             program.within(STEPS)?;
             match quiet(program, nodes)? {
-                Some(found) if found.is_silence => return found.smallest(program, None).map(JudgeOutcome::Broken),
+                Some(found) if found.is_liveness_failure => return found.smallest(program, None).map(JudgeOutcome::Broken),
                 Some(found) if late.is_empty() => late.push(found),
                 _ => {}
             }
@@ -76,20 +76,20 @@ pub(super) fn judge(program: &Program, seeds: Range<u64>) -> Result<JudgeOutcome
         }
     }
     for nodes in 2..=3 {
-        if let Some(found) = alone(program, nodes, &LONG_ALONE)? {
+        if let Some(found) = alone(program, nodes, &LONG_ISOLATED_TIMEOUTS)? {
             return found.smallest(program, None).map(JudgeOutcome::Broken);
         }
     }
     late.extend(rivals::judge(program, late.is_empty())?);
     let drawn = |seed| {
-        let drawn = draw(program, seed, 3 + (seed % 3) as usize)?;
+        let drawn = random_run(program, seed, 3 + (seed % 3) as usize)?;
         drawn.map(|drawn| Ok((drawn.smallest(program, Some(seed))?, ()))).transpose()
     };
     let late = late.into_iter().map(|found| found.smallest(program, None)).collect::<Result<Vec<_>, _>>()?;
     if let Some(broken) = late.into_iter().min_by_key(|broken| broken.run.steps.len()) {
         let longest = broken.run.steps.len();
         if longest > SHORT
-            && let Ok((other, ())) = smallest(program, 0..FEW, drawn)?
+            && let Ok((other, ())) = smallest(program, 0..EXTRA_SEEDS, drawn)?
             && other.run.steps.len() < longest
         {
             return Ok(JudgeOutcome::Broken(other));
@@ -104,7 +104,7 @@ pub(super) fn judge(program: &Program, seeds: Range<u64>) -> Result<JudgeOutcome
     }
     Ok(match smallest(program, seeds, drawn)? {
         Ok((broken, ())) => JudgeOutcome::Broken(broken),
-        Err(runs) => JudgeOutcome::Kept(runs, rivals::PARTED),
+        Err(runs) => JudgeOutcome::Kept(runs, rivals::MAX_PARTITIONED_NODES),
     })
 }
 
@@ -116,16 +116,16 @@ struct FailingRun {
     heard: Vec<usize>,
     broken: FailedClaim,
     /// Whether this is a liveness failure: no leader emerges although one should.
-    is_silence: bool,
+    is_liveness_failure: bool,
     /// Whether the run counts voting twice in a term as a violation in itself.
-    counts_votes: bool,
+    forbids_double_votes: bool,
 }
 
 impl FailingRun {
     fn smallest(self, program: &Program, seed: Option<u64>) -> Result<FailedClaim, Diagnostic> {
-        let Self { nodes, acts, heard, broken, counts_votes, .. } = self;
+        let Self { nodes, acts, heard, broken, forbids_double_votes, .. } = self;
         smaller(acts, broken, |acts| {
-            let mut world = World { counts_votes, ..World::new(program, nodes)? };
+            let mut world = World { forbids_double_votes, ..World::new(program, nodes)? };
             for act in acts {
                 if world.is_possible(*act)
                     && let Some(wrong) = world.act(*act)?
@@ -136,7 +136,7 @@ impl FailingRun {
             // `heard` is empty if the failure needed no liveness phase.
             let is_heard =
                 !heard.is_empty() && world.leader().is_none_or(|(_, leader)| !heard.contains(&leader));
-            let found = if is_heard { world.calm(&heard, seed)? } else { None };
+            let found = if is_heard { world.check_liveness(&heard, seed)? } else { None };
             Ok(found.map(|found| (found.acts, found.broken)))
         })
         .map(|(_, broken)| broken)
@@ -152,9 +152,9 @@ fn majorities(nodes: usize) -> impl Iterator<Item = Vec<usize>> {
 
 /// Checks that a leader emerges from the initial state, and after a split vote in which all nodes time out at
 /// once.
-fn at_first(program: &Program, nodes: usize) -> Result<Option<FailingRun>, Diagnostic> {
+fn check_first_election(program: &Program, nodes: usize) -> Result<Option<FailingRun>, Diagnostic> {
     for heard in majorities(nodes).collect::<Vec<_>>().into_iter().rev() {
-        if let Some(found) = World::new(program, nodes)?.calm(&heard, None)? {
+        if let Some(found) = World::new(program, nodes)?.check_liveness(&heard, None)? {
             return Ok(Some(found));
         }
     }
@@ -162,13 +162,13 @@ fn at_first(program: &Program, nodes: usize) -> Result<Option<FailingRun>, Diagn
     let all: Vec<usize> = (0..nodes).collect();
     for node in 0..nodes {
         if let Some(wrong) = world.act(Act::Wakes(node))? {
-            return Ok(Some(world.bad(wrong, &all, None)));
+            return Ok(Some(world.failing_run(wrong, &all, None)));
         }
     }
     if let Some(wrong) = world.deliver(0, &all, 0)? {
-        return Ok(Some(world.bad(wrong, &all, None)));
+        return Ok(Some(world.failing_run(wrong, &all, None)));
     }
-    if world.leader().is_none() { world.calm(&all, None) } else { Ok(None) }
+    if world.leader().is_none() { world.check_liveness(&all, None) } else { Ok(None) }
 }
 
 /// Checks that a leader emerges after one node has timed out repeatedly in isolation. `often` lists the
@@ -182,12 +182,12 @@ fn alone(program: &Program, nodes: usize, often: &[usize]) -> Result<Option<Fail
             continue;
         }
         // Bisect for the fewest timeouts that fail. The result needs no further shrinking.
-        let mut most = times;
-        while most - last.0 > 1 {
-            let middle = usize::midpoint(last.0, most);
+        let mut max = times;
+        while max - last.0 > 1 {
+            let middle = usize::midpoint(last.0, max);
             match woken(last.1.clone(), middle)? {
                 (world, None) => last = (middle, world),
-                (_, fewer) => (most, found) = (middle, fewer),
+                (_, fewer) => (max, found) = (middle, fewer),
             }
         }
         return Ok(found.map(|found| FailingRun { acts: Vec::new(), ..found }));
@@ -200,12 +200,12 @@ fn alone(program: &Program, nodes: usize, often: &[usize]) -> Result<Option<Fail
 fn woken<'p>(mut world: World<'p>, times: usize) -> Result<(World<'p>, Option<FailingRun>), Diagnostic> {
     while world.acts.len() < times {
         if let Some(wrong) = world.act(Act::Wakes(0))? {
-            let bad = world.bad(wrong, &[], None);
+            let bad = world.failing_run(wrong, &[], None);
             return Ok((world, Some(bad)));
         }
     }
     for heard in majorities(world.nodes.len()) {
-        if let Some(found) = world.clone().calm(&heard, None)? {
+        if let Some(found) = world.clone().check_liveness(&heard, None)? {
             return Ok((world, Some(found)));
         }
     }
@@ -213,16 +213,16 @@ fn woken<'p>(mut world: World<'p>, times: usize) -> Result<(World<'p>, Option<Fa
 }
 
 /// Tests repeated failovers, in which each new leader falls silent.
-fn reigns(program: &Program, nodes: usize) -> Result<Option<FailingRun>, Diagnostic> {
+fn check_failovers(program: &Program, nodes: usize) -> Result<Option<FailingRun>, Diagnostic> {
     let mut world = World::new(program, nodes)?;
-    for reign in 0..REIGNS {
+    for reign in 0..FAILOVERS {
         let leader = world.leader().map(|(_, leader)| leader);
         let groups: Vec<Vec<usize>> =
             majorities(nodes).filter(|group| leader.is_none_or(|leader| !group.contains(&leader))).collect();
         // All nodes take part in the first election. With two nodes, no majority remains without the leader.
         let place = if reign == 0 { groups.len() - 1 } else { reign % groups.len().max(1) };
         let Some(heard) = groups.get(place) else { break };
-        if let Some(found) = world.calm(heard, None)? {
+        if let Some(found) = world.check_liveness(heard, None)? {
             return Ok(Some(found));
         }
     }
@@ -231,7 +231,7 @@ fn reigns(program: &Program, nodes: usize) -> Result<Option<FailingRun>, Diagnos
 
 /// Searches breadth-first for a safety violation among the states reachable when up to two nodes time out.
 fn search(program: &Program, nodes: usize) -> Result<Option<FailedClaim>, Diagnostic> {
-    let first = World { is_told: false, ..World::new(program, nodes)? };
+    let first = World { describes_steps: false, ..World::new(program, nodes)? };
     let mut queue = VecDeque::from([first]);
     let mut known = BTreeSet::new();
     while let Some(world) = queue.pop_front() {
@@ -250,9 +250,9 @@ fn search(program: &Program, nodes: usize) -> Result<Option<FailedClaim>, Diagno
         for act in acts {
             let mut next = world.clone();
             if next.act(act)?.is_some() {
-                return told(program, nodes, &next.acts);
+                return failed_claim(program, nodes, &next.acts);
             }
-            if known.len() < STATES && next.mail.len() < MAIL && known.insert(next.key()) {
+            if known.len() < STATES && next.mail.len() < MAX_MESSAGES && known.insert(next.key()) {
                 queue.push_back(next);
             }
         }
@@ -261,7 +261,7 @@ fn search(program: &Program, nodes: usize) -> Result<Option<FailedClaim>, Diagno
 }
 
 /// Replays failing actions with step descriptions enabled, to produce a counterexample for display.
-fn told(program: &Program, nodes: usize, acts: &[Act]) -> Result<Option<FailedClaim>, Diagnostic> {
+fn failed_claim(program: &Program, nodes: usize, acts: &[Act]) -> Result<Option<FailedClaim>, Diagnostic> {
     let mut world = World::new(program, nodes)?;
     for act in acts {
         if let Some(wrong) = world.act(*act)? {
@@ -277,15 +277,15 @@ impl World<'_> {
         self.leaders.last_key_value().map(|(term, (node, _))| (*term, *node))
     }
 
-    fn bad(&self, wrong: Violation, heard: &[usize], seed: Option<u64>) -> FailingRun {
+    fn failing_run(&self, violation: Violation, heard: &[usize], seed: Option<u64>) -> FailingRun {
         FailingRun {
             nodes: self.nodes.len(),
             acts: self.acts.clone(),
             heard: heard.to_vec(),
-            broken: self.clone().broken(wrong, seed),
+            broken: self.clone().broken(violation, seed),
             // A non-terminating run has had its actions cleared, and cannot be shrunk further.
-            is_silence: self.acts.is_empty(),
-            counts_votes: self.counts_votes,
+            is_liveness_failure: self.acts.is_empty(),
+            forbids_double_votes: self.forbids_double_votes,
         }
     }
 
@@ -293,7 +293,7 @@ impl World<'_> {
     ///
     /// These nodes time out in turn, and all messages between them are delivered. All other nodes, including
     /// the old leader, stay silent.
-    fn calm(&mut self, heard: &[usize], seed: Option<u64>) -> Result<Option<FailingRun>, Diagnostic> {
+    fn check_liveness(&mut self, heard: &[usize], seed: Option<u64>) -> Result<Option<FailingRun>, Diagnostic> {
         let (before, acts) = (self.leader(), self.acts.clone());
         let (start, begin) = (self.mail.len(), self.steps.len());
         let mut first = None;
@@ -304,7 +304,7 @@ impl World<'_> {
                 wrong => wrong,
             };
             if let Some(wrong) = wrong {
-                return Ok(Some(self.bad(wrong, heard, seed)));
+                return Ok(Some(self.failing_run(wrong, heard, seed)));
             }
             if self.leader() > before {
                 return Ok(None);
@@ -372,21 +372,21 @@ impl World<'_> {
         );
         let wrong = Violation { claim: SOMEBODY, why, fault: None };
         let broken = first.map(|world| world.broken(wrong, seed));
-        let counts_votes = self.counts_votes;
+        let forbids_double_votes = self.forbids_double_votes;
         Ok(broken.map(|broken| FailingRun {
             nodes,
             acts,
             heard: heard.to_vec(),
             broken,
-            is_silence: true,
-            counts_votes,
+            is_liveness_failure: true,
+            forbids_double_votes,
         }))
     }
 
     /// Delivers all pending messages addressed to the nodes in `heard`, beginning at message index `start`
     /// and including any replies.
     fn deliver(&mut self, woken: usize, heard: &[usize], start: usize) -> Result<Option<Violation>, Diagnostic> {
-        let end = self.mail.len() + MAIL;
+        let end = self.mail.len() + MAX_MESSAGES;
         let mut place = start;
         while let Some(mail) = self.mail.get(place) {
             place += 1;
@@ -410,7 +410,7 @@ impl World<'_> {
 
 /// Executes a random run in which two or three candidates compete while messages are delayed, lost or
 /// duplicated.
-fn draw(program: &Program, seed: u64, nodes: usize) -> Result<Option<FailingRun>, Diagnostic> {
+fn random_run(program: &Program, seed: u64, nodes: usize) -> Result<Option<FailingRun>, Diagnostic> {
     let mut chance = Chance::new(seed);
     let mut world = World::new(program, nodes)?;
     let rivals = 2 + chance.below(2);
@@ -419,12 +419,12 @@ fn draw(program: &Program, seed: u64, nodes: usize) -> Result<Option<FailingRun>
     if is_duel {
         for rival in 0..2 {
             if let Some(wrong) = world.act(Act::Wakes(rival))? {
-                return Ok(Some(world.bad(wrong, &[], Some(seed))));
+                return Ok(Some(world.failing_run(wrong, &[], Some(seed))));
             }
         }
     }
     for _ in 0..if is_duel { 14 } else { 30 + chance.below(30) } {
-        let due: Vec<usize> = (0..world.mail.len()).filter(|place| world.mail[*place].arrived == 0).collect();
+        let due: Vec<usize> = (0..world.mail.len()).filter(|index| world.mail[*index].arrived == 0).collect();
         if is_duel && due.is_empty() {
             break;
         }
@@ -434,17 +434,17 @@ fn draw(program: &Program, seed: u64, nodes: usize) -> Result<Option<FailingRun>
             // Old messages are delayed more often than new ones, and a delivered message may be delivered
             // again.
             let again = chance.percent(25);
-            let place = if again { chance.below(world.mail.len()) } else { due[chance.below(due.len())] };
-            let mail = &world.mail[place];
+            let index = if again { chance.below(world.mail.len()) } else { due[chance.below(due.len())] };
+            let mail = &world.mail[index];
             if again && mail.arrived == 0 {
                 continue;
             }
             Act::Arrives(mail.from, mail.to, mail.nth)
         };
         if let Some(wrong) = world.act(act)? {
-            return Ok(Some(world.bad(wrong, &[], Some(seed))));
+            return Ok(Some(world.failing_run(wrong, &[], Some(seed))));
         }
-        if world.mail.len() > MAIL {
+        if world.mail.len() > MAX_MESSAGES {
             break;
         }
     }
@@ -452,5 +452,5 @@ fn draw(program: &Program, seed: u64, nodes: usize) -> Result<Option<FailingRun>
     let leader = world.leader().map(|(_, leader)| leader);
     let groups: Vec<Vec<usize>> =
         majorities(nodes).filter(|group| leader.is_none_or(|leader| !group.contains(&leader))).collect();
-    world.calm(&groups[chance.below(groups.len())], Some(seed))
+    world.check_liveness(&groups[chance.below(groups.len())], Some(seed))
 }

@@ -54,5 +54,5 @@ fn act(world: &mut World<'_>) -> Result<Option<Violation>, Diagnostic> {
             return Ok(Some(wrong));
         }
     }
-    Ok(world.end())
+    Ok(world.check_final_state())
 }

@@ -12,10 +12,10 @@ use lightcone_words::say;
 use super::{Act, World};
 use crate::chance::Chance;
 use crate::shrink::{Played, smaller, smallest};
-use crate::{FailedClaim, FULL, JudgeOutcome, Kind, STEPS};
+use crate::{FailedClaim, OVERFLOW_VALUES, JudgeOutcome, Kind, STEPS};
 
 /// Bounds of the exhaustive search, as (nodes, maximum messages, maximum actions).
-const SMALL: [(usize, usize, usize); 2] = [(2, 3, 7), (3, 3, 6)];
+const EXHAUSTIVE_BOUNDS: [(usize, usize, usize); 2] = [(2, 3, 7), (3, 3, 6)];
 
 /// Maximum number of nodes in a random run.
 const NODES: usize = 4;
@@ -38,20 +38,20 @@ const LONG: (usize, u64) = (30, 20);
 pub(super) fn judge(program: &Program, seeds: Range<u64>) -> Result<JudgeOutcome, Diagnostic> {
     // Search both cluster sizes in one queue, so that the shortest counterexample overall is found first.
     let mut queue: VecDeque<World<'_>> = VecDeque::new();
-    for (nodes, ..) in SMALL {
+    for (nodes, ..) in EXHAUSTIVE_BOUNDS {
         queue.push_back(World::new(program, nodes)?);
     }
     let mut known = BTreeSet::new();
     while let Some(world) = queue.pop_front() {
         program.within(STEPS)?;
-        let (_, notes, longest) = SMALL[world.nodes.len() - SMALL[0].0];
+        let (_, notes, longest) = EXHAUSTIVE_BOUNDS[world.nodes.len() - EXHAUSTIVE_BOUNDS[0].0];
         for act in next(&world, notes) {
             let mut next = world.clone();
             if let Some(wrong) = next.act(act)? {
                 return Ok(JudgeOutcome::Broken(next.broken(wrong, None)));
             }
             if next.missing().is_empty()
-                && let Some(wrong) = next.end()
+                && let Some(wrong) = next.check_final_state()
             {
                 return Ok(JudgeOutcome::Broken(next.broken(wrong, None)));
             }
@@ -60,11 +60,11 @@ pub(super) fn judge(program: &Program, seeds: Range<u64>) -> Result<JudgeOutcome
             }
         }
     }
-    if let Some(broken) = one_by_one(World::new(program, 2)?, MANY, STEPS / 4)? {
+    if let Some(broken) = check_long_stream(World::new(program, 2)?, MANY, STEPS / 4)? {
         return Ok(JudgeOutcome::Broken(broken));
     }
     for notes in (4..=MISSED).step_by(3) {
-        if let Some(broken) = ahead(program, notes)? {
+        if let Some(broken) = check_early_arrival(program, notes)? {
             return Ok(JudgeOutcome::Broken(broken));
         }
     }
@@ -74,8 +74,8 @@ pub(super) fn judge(program: &Program, seeds: Range<u64>) -> Result<JudgeOutcome
             return Ok(JudgeOutcome::Broken(broken));
         }
     }
-    let far = if program.changes_self("Inbox::rule") { far_with_memory } else { far };
-    for notes in FULL {
+    let far = if program.changes_self("Inbox::rule") { check_stateful_overflow } else { check_overflow };
+    for notes in OVERFLOW_VALUES {
         match far(program, notes) {
             Ok(Some(broken)) => return Ok(JudgeOutcome::Broken(broken)),
             Ok(None) => {}
@@ -85,7 +85,7 @@ pub(super) fn judge(program: &Program, seeds: Range<u64>) -> Result<JudgeOutcome
         }
     }
     let found = smallest(program, seeds, |seed| {
-        let (acts, nodes) = draw(seed);
+        let (acts, nodes) = random_run(seed);
         let seed = Some(seed);
         let Some((acts, broken)) = play(program, &acts, nodes, seed)? else { return Ok(None) };
         let (acts, broken) = smaller(acts, broken, |acts| play(program, acts, nodes, seed))?;
@@ -116,55 +116,55 @@ pub(super) fn judge(program: &Program, seeds: Range<u64>) -> Result<JudgeOutcome
 ///
 /// Earlier messages can be skipped for a rule that takes `&self`: a correct rule delivers them all, which
 /// changes only `delivered`.
-fn far(program: &Program, notes: u64) -> Result<Option<FailedClaim>, Diagnostic> {
+fn check_overflow(program: &Program, notes: u64) -> Result<Option<FailedClaim>, Diagnostic> {
     let after = |nodes, notes| World::new(program, nodes).map(|world| world.begin(notes));
-    let mut found = one_by_one(after(2, notes - 3)?, notes + 2, STEPS)?;
+    let mut found = check_long_stream(after(2, notes - 3)?, notes + 2, STEPS)?;
     if found.is_none() {
         // A duplicate of the very first message arrives.
         let (mut early, mut late) = (World::new(program, 2)?, after(2, notes)?);
         early.act(Act::Writes(0, 0))?;
         late.notes = early.notes;
         late.nodes.iter_mut().for_each(|node| node.delivered = 1);
-        found = late.all(&[Act::Arrives(0, 1)])?.err();
+        found = late.play_and_check(&[Act::Arrives(0, 1)])?.err();
     }
     if found.is_none() {
         // A reply overtakes message number `notes`.
         let answered = [Act::Writes(0, 0), Act::Arrives(0, 1), Act::Writes(1, 1)];
         let overtaken = [Act::Arrives(1, 2), Act::Arrives(0, 2), Act::Arrives(1, 0)];
-        found = after(3, notes - 1)?.all(&[answered, overtaken].concat())?.err();
+        found = after(3, notes - 1)?.play_and_check(&[answered, overtaken].concat())?.err();
     }
     Ok(found.map(|broken| FailedClaim { why: say!("judge.causal.starts-late", why = broken.why), ..broken }))
 }
 
 /// Tests counter overflow for a rule that takes `&mut self` and must therefore see every message. This is
 /// done only for 16-bit overflow, and only if the rule fails the quicker `far` test.
-fn far_with_memory(program: &Program, notes: u64) -> Result<Option<FailedClaim>, Diagnostic> {
-    if notes > FULL[1] || far(program, notes)?.is_none() {
+fn check_stateful_overflow(program: &Program, notes: u64) -> Result<Option<FailedClaim>, Diagnostic> {
+    if notes > OVERFLOW_VALUES[1] || check_overflow(program, notes)?.is_none() {
         return Ok(None);
     }
     let mut world = World::new(program, 2)?;
     world.deliver(notes + 2 - LAST, 2 * STEPS);
     let end = world.before + LAST;
-    one_by_one(world, end, STEPS)
+    check_long_stream(world, end, STEPS)
 }
 
 /// Tests a long stream of messages from one node to another. At each position, also tests swapping two
 /// messages and duplicating one.
-fn one_by_one(mut world: World<'_>, notes: u64, steps: u64) -> Result<Option<FailedClaim>, Diagnostic> {
+fn check_long_stream(mut world: World<'_>, notes: u64, steps: u64) -> Result<Option<FailedClaim>, Diagnostic> {
     let program = world.program;
     let mut last = world.clone();
-    let most = program.spent() + steps;
+    let max = program.spent() + steps;
     let (first, second) = (Act::Arrives(0, 1), Act::Arrives(1, 1));
-    while world.before < notes && program.spent() < most {
-        let mut next = match world.clone().all(&[Act::Writes(0, 0), first])? {
+    while world.before < notes && program.spent() < max {
+        let mut next = match world.clone().play_and_check(&[Act::Writes(0, 0), first])? {
             Ok(next) => next,
             Err(broken) => return Ok(Some(broken)),
         };
-        next.fold();
+        next.collapse_history();
         // Both messages are already known to be delivered when they arrive in order.
         let swapped = [Act::Writes(0, 0), Act::Writes(1, 0), second, first, second];
         let last = std::mem::replace(&mut last, std::mem::replace(&mut world, next));
-        if let Err(broken) = last.all(&swapped)? {
+        if let Err(broken) = last.play_and_check(&swapped)? {
             return Ok(Some(broken));
         }
     }
@@ -172,7 +172,7 @@ fn one_by_one(mut world: World<'_>, notes: u64, steps: u64) -> Result<Option<Fai
 }
 
 /// Tests a run in which the last of `notes` messages arrives first.
-fn ahead(program: &Program, notes: usize) -> Result<Option<FailedClaim>, Diagnostic> {
+fn check_early_arrival(program: &Program, notes: usize) -> Result<Option<FailedClaim>, Diagnostic> {
     let mut world = World::new(program, 2)?;
     for id in 0..notes {
         world.act(Act::Writes(id, 0))?;
@@ -194,7 +194,7 @@ fn ahead(program: &Program, notes: usize) -> Result<Option<FailedClaim>, Diagnos
         world.steps.truncate(3);
         wrong = world.act(Act::Arrives(id, 1))?;
     }
-    Ok(wrong.or_else(|| world.end()).map(|wrong| world.broken(wrong, None)))
+    Ok(wrong.or_else(|| world.check_final_state()).map(|wrong| world.broken(wrong, None)))
 }
 
 /// Returns scripted runs, with their node counts, that random testing would rarely produce: a larger cluster,
@@ -224,12 +224,12 @@ fn in_order(
     let arrivals: Vec<Act> = acts.iter().copied().filter(|act| matches!(act, Act::Arrives(..))).collect();
     for ahead in std::iter::once(None).chain(arrivals.into_iter().map(Some)) {
         let mut ordered: Vec<Act> = acts.iter().copied().filter(|act| Some(*act) != ahead).collect();
-        for place in 0..ordered.len() {
-            let Act::Arrives(_, node) = ordered[place] else { continue };
-            let earliest = (place..ordered.len())
+        for index in 0..ordered.len() {
+            let Act::Arrives(_, node) = ordered[index] else { continue };
+            let earliest = (index..ordered.len())
                 .filter(|it| matches!(ordered[*it], Act::Arrives(_, to) if to == node))
                 .min_by_key(|it| if let Act::Arrives(id, _) = ordered[*it] { id } else { usize::MAX });
-            ordered.swap(place, earliest.unwrap_or(place));
+            ordered.swap(index, earliest.unwrap_or(index));
         }
         if let Some(Act::Arrives(id, node)) = ahead {
             let written = ordered.iter().position(|act| matches!(act, Act::Writes(it, _) if *it == id));
@@ -255,9 +255,9 @@ fn next(world: &World<'_>, notes: usize) -> Vec<Act> {
         );
     }
     acts.extend(world.missing());
-    if !world.has_twice {
-        for (place, note) in world.notes.iter().enumerate() {
-            let again = (0..world.nodes.len()).filter(|node| world.nodes[*node].arrived >> place & 1 == 1);
+    if !world.has_duplicate {
+        for (index, note) in world.notes.iter().enumerate() {
+            let again = (0..world.nodes.len()).filter(|node| world.nodes[*node].arrived >> index & 1 == 1);
             acts.extend(again.map(|node| Act::Arrives(note.id, node)));
         }
     }
@@ -266,7 +266,7 @@ fn next(world: &World<'_>, notes: usize) -> Vec<Act> {
 
 /// Generates a random run with delayed, reordered and duplicated messages. Returns its actions and number of
 /// nodes.
-fn draw(seed: u64) -> (Vec<Act>, usize) {
+fn random_run(seed: u64) -> (Vec<Act>, usize) {
     let mut chance = Chance::new(seed);
     let nodes = 2 + chance.below(NODES - 1);
     // A rule may be correct only for the first few messages.
@@ -302,21 +302,21 @@ fn play(
 ) -> Result<Played<Act, FailedClaim>, Diagnostic> {
     let mut world = World::new(program, nodes)?;
     let mut acts = acts.to_vec();
-    let mut place = 0;
+    let mut index = 0;
     loop {
-        if place == acts.len() {
+        if index == acts.len() {
             acts.extend(world.missing());
-            if place == acts.len() {
+            if index == acts.len() {
                 break;
             }
         }
-        let act = acts[place];
-        place += 1;
+        let act = acts[index];
+        index += 1;
         if world.is_possible(act)
             && let Some(wrong) = world.act(act)?
         {
             return Ok(Some((world.acts.clone(), world.broken(wrong, seed))));
         }
     }
-    Ok(world.end().map(|wrong| (world.acts.clone(), world.clone().broken(wrong, seed))))
+    Ok(world.check_final_state().map(|wrong| (world.acts.clone(), world.clone().broken(wrong, seed))))
 }

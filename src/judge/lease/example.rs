@@ -22,8 +22,8 @@ pub(super) fn play(program: &Program) -> Result<Example, Diagnostic> {
         let kind = Kind::Sends(vec![STORAGE], translated!("judge.lease.write").to_owned());
         Step::new(node, kind, say!("judge.lease.token", token))
     };
-    let mut steps = vec![look(program, ALICE, 20)?, send(ALICE, 1), look(program, ALICE, 3 * LEASES[0])?];
-    steps.extend([look(program, BOB, 20)?, send(BOB, 2)]);
+    let mut steps = vec![check_lease(program, ALICE, 20)?, send(ALICE, 1), check_lease(program, ALICE, 3 * LEASES[0])?];
+    steps.extend([check_lease(program, BOB, 20)?, send(BOB, 2)]);
     for (sent, token) in [(4, 2), (1, 1)] {
         let answer = program.call("Storage::accepts", Some(&mut storage), &mut [Value::Int(token)]);
         let stamp = decision(answer.ok().map(|answer| answer == Value::Bool(true)));
@@ -34,7 +34,7 @@ pub(super) fn play(program: &Program) -> Result<Example, Diagnostic> {
 }
 
 /// Returns the step in which a client checks its lease, `used` milliseconds after requesting it.
-fn look(program: &Program, node: usize, used: u64) -> Result<Step, Diagnostic> {
+fn check_lease(program: &Program, node: usize, used: u64) -> Result<Step, Diagnostic> {
     let look = LeaseCheck { asked: 5_000, granted: 5_020, lease: LEASES[0], now: 5_000 + used, before: 0 };
     let mut client = look.client(program)?;
     let stamp = match program.call("Client::may_write", Some(&mut client), &mut [Value::Int(look.now.into())])

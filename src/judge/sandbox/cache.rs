@@ -57,8 +57,8 @@ impl Cache {
     /// half-modified node in the cache.
     pub(super) fn take_node(&self, state: &[u8]) -> Option<Value> {
         let mut nodes = self.nodes.borrow_mut();
-        let place = nodes.iter().rposition(|(known, _)| **known == *state)?;
-        Some(nodes.remove(place).1)
+        let index = nodes.iter().rposition(|(known, _)| **known == *state)?;
+        Some(nodes.remove(index).1)
     }
 
     pub(super) fn put_node(&self, state: Bytes, node: Value) {
@@ -86,7 +86,7 @@ fn round_trips(shape: &Shape) -> bool {
     let is_key =
         |shape: &Shape| matches!(shape, Shape::Int(..) | Shape::Bool | Shape::Str) && round_trips(shape);
     match shape {
-        Shape::Int(_, most) => u64::try_from(*most).is_ok(),
+        Shape::Int(_, max) => u64::try_from(*max).is_ok(),
         Shape::Bool | Shape::Str => true,
         Shape::Option(of) | Shape::List(of, _) => round_trips(of),
         Shape::Fields(fields) => fields.iter().all(|(_, of)| round_trips(of)),

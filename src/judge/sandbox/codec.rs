@@ -11,38 +11,38 @@ pub(super) const MAX_BYTES: usize = 8_000;
 /// Appends the encoding of `value` to `into`. Returns `None` if the output exceeds [`MAX_BYTES`].
 pub(super) fn encode(value: &Value, shape: &Shape, into: &mut Vec<u8>) -> Option<()> {
     match (value, shape) {
-        (Value::Int(number), Shape::Int(0, _)) => put(*number as u64, into),
-        (Value::Int(code), Shape::Char) => put(*code as u64, into),
+        (Value::Int(number), Shape::Int(0, _)) => write_varint(*number as u64, into),
+        (Value::Int(code), Shape::Char) => write_varint(*code as u64, into),
         (Value::Int(nanos), Shape::Duration) => {
-            put(duration(*nanos).as_secs(), into);
-            put(duration(*nanos).subsec_nanos().into(), into);
+            write_varint(duration(*nanos).as_secs(), into);
+            write_varint(duration(*nanos).subsec_nanos().into(), into);
         }
         (Value::Float(number), _) => into.extend(number.to_le_bytes()),
         (Value::List(parts), Shape::Reverse(of)) => encode(parts.first()?, of, into)?,
         // Zigzag, so that small negative numbers are short.
-        (Value::Int(number), _) => put(((number << 1) ^ (number >> 127)) as u64, into),
+        (Value::Int(number), _) => write_varint(((number << 1) ^ (number >> 127)) as u64, into),
         (Value::Bool(truth), _) => into.push((*truth).into()),
         (Value::Str(text), _) => {
-            put(text.len() as u64, into);
+            write_varint(text.len() as u64, into);
             into.extend_from_slice(text.as_bytes());
         }
         (Value::Variant(tag, parts), Shape::Option(of)) => {
-            put((*tag).into(), into);
+            write_varint((*tag).into(), into);
             parts.iter().try_for_each(|part| encode(part, of, into))?;
         }
         (Value::Variant(tag, parts), Shape::Enum(variants)) => {
-            put((*tag).into(), into);
+            write_varint((*tag).into(), into);
             encode_fields(parts, &variants.get(usize::from(*tag))?.1, into)?;
         }
         // Every value takes at least one byte, so that the remaining input bounds a list's length.
         (Value::List(parts), Shape::Fields(_)) if parts.is_empty() => into.push(0),
         (Value::List(parts), Shape::Fields(fields)) => encode_fields(parts, fields, into)?,
         (Value::List(items), Shape::List(of, _) | Shape::Set(of, _)) => {
-            put(items.len() as u64, into);
+            write_varint(items.len() as u64, into);
             items.iter().try_for_each(|item| encode(item, of, into))?;
         }
         (Value::List(pairs), Shape::Map(of, _)) => {
-            put(pairs.len() as u64, into);
+            write_varint(pairs.len() as u64, into);
             let mut parts = pairs.iter().flat_map(|pair| pair.parts().iter().zip(&**of));
             parts.try_for_each(|(part, shape)| encode(part, shape, into))?;
         }
@@ -55,7 +55,7 @@ fn encode_fields(parts: &[Value], fields: &Fields, into: &mut Vec<u8>) -> Option
     parts.iter().zip(fields).try_for_each(|(part, (_, shape))| encode(part, shape, into))
 }
 
-fn put(mut number: u64, into: &mut Vec<u8>) {
+fn write_varint(mut number: u64, into: &mut Vec<u8>) {
     while number >= 0x80 {
         into.push(number as u8 | 0x80);
         number >>= 7;
@@ -70,16 +70,16 @@ pub(super) fn decode(mut bytes: &[u8], shape: &Shape) -> Option<Value> {
 
 fn take(bytes: &mut &[u8], shape: &Shape) -> Option<Value> {
     Some(match shape {
-        Shape::Int(least, most) => {
-            let bits = i128::from(number(bytes)?);
-            let value = if *least == 0 { bits } else { (bits >> 1) ^ -(bits & 1) };
-            (least..=most).contains(&&value).then_some(Value::Int(value))?
+        Shape::Int(min, max) => {
+            let bits = i128::from(read_varint(bytes)?);
+            let value = if *min == 0 { bits } else { (bits >> 1) ^ -(bits & 1) };
+            (min..=max).contains(&&value).then_some(Value::Int(value))?
         }
         Shape::Bool => Value::Bool(below(2, bytes)? == 1),
         Shape::Float => Value::float(f64::from_le_bytes(bytes.split_off(..8)?.try_into().ok()?)),
-        Shape::Char => Value::letter(char::from_u32(number(bytes)?.try_into().ok()?)?),
+        Shape::Char => Value::letter(char::from_u32(read_varint(bytes)?.try_into().ok()?)?),
         Shape::Duration => {
-            Value::duration(std::time::Duration::new(number(bytes)?, below(1_000_000_000, bytes)? as u32))
+            Value::duration(std::time::Duration::new(read_varint(bytes)?, below(1_000_000_000, bytes)? as u32))
         }
         Shape::Reverse(of) => Value::List(vec![take(bytes, of)?]),
         Shape::Str => {
@@ -117,7 +117,7 @@ fn take_fields(bytes: &mut &[u8], fields: &Fields) -> Option<Vec<Value>> {
     fields.iter().map(|(_, shape)| take(bytes, shape)).collect()
 }
 
-fn number(bytes: &mut &[u8]) -> Option<u64> {
+fn read_varint(bytes: &mut &[u8]) -> Option<u64> {
     let mut number = 0;
     for shift in (0..64).step_by(7) {
         let byte = *bytes.split_off_first()?;
@@ -130,7 +130,7 @@ fn number(bytes: &mut &[u8]) -> Option<u64> {
 }
 
 fn below(end: usize, bytes: &mut &[u8]) -> Option<usize> {
-    usize::try_from(number(bytes)?).ok().filter(|number| *number < end)
+    usize::try_from(read_varint(bytes)?).ok().filter(|number| *number < end)
 }
 
 fn length(bytes: &mut &[u8]) -> Option<usize> {
@@ -158,14 +158,14 @@ pub(super) fn forge(value: &mut Value, shape: &Shape, rank: usize) -> bool {
     let mut numbers = Vec::new();
     collect_numbers(value, shape, &mut numbers);
     let chosen = rank.checked_rem(numbers.len());
-    chosen.map(|place| *numbers[place] += 1).is_some()
+    chosen.map(|index| *numbers[index] += 1).is_some()
 }
 
 /// Collects the integers in `value` that can be incremented. Skips sets and maps, whose ordering a change
 /// could break.
 fn collect_numbers<'v>(value: &'v mut Value, shape: &Shape, into: &mut Vec<&'v mut i128>) {
     let (parts, fields) = match (value, shape) {
-        (Value::Int(number), Shape::Int(_, most)) if *number < *most => return into.push(number),
+        (Value::Int(number), Shape::Int(_, max)) if *number < *max => return into.push(number),
         (Value::List(parts), Shape::List(of, _) | Shape::Reverse(of))
         | (Value::Variant(_, parts), Shape::Option(of)) => {
             return parts.iter_mut().for_each(|part| collect_numbers(part, of, into));

@@ -5,7 +5,7 @@ use lightcone_exercises::sandbox::{Change, FieldText};
 use lightcone_interpreter::{Fields, Shape, Value, letter};
 
 use super::codec::encode;
-use super::show::{are_named, brief, harmless, variant};
+use super::show::{are_named, brief, sanitise, variant};
 
 /// If an old and a new value together exceed this many characters, only their differing parts are shown.
 const LONG: usize = 72;
@@ -60,7 +60,7 @@ pub(super) fn split(head: &[u8], node: &Value, shape: &Shape) -> Vec<Vec<u8>> {
 /// Formats every field of a node for the debugger, including its old value if it has changed.
 pub(super) fn list(before: &Value, after: &Value, shape: &Shape) -> Vec<FieldText> {
     let field = |(old, new): (Leaf<'_>, Leaf<'_>)| {
-        let [was, is] = from_difference([&old, &new].map(|leaf| in_full(leaf.value, leaf.shape)));
+        let [was, is] = from_difference([&old, &new].map(|leaf| format_full(leaf.value, leaf.shape)));
         let old = (old.bytes() != new.bytes()).then_some(was);
         FieldText { name: if new.path.is_empty() { "self".to_owned() } else { new.path }, value: is, old }
     };
@@ -74,7 +74,7 @@ fn from_difference(texts: [String; 2]) -> [String; 2] {
     let hidden = first.filter(|_| is_long).map_or(0, |first| first.saturating_sub(CONTEXT));
     texts.map(|text| {
         let shown = (hidden > 0).then_some('…').into_iter().chain(text.chars().skip(hidden));
-        harmless(&shown.collect::<String>(), MAX_FULL)
+        sanitise(&shown.collect::<String>(), MAX_FULL)
     })
 }
 
@@ -83,10 +83,10 @@ pub(super) fn compare(before: &Value, after: &Value, shape: &Shape) -> Vec<Chang
     let mut changes = Vec::new();
     for (place, (old, new)) in (1..).zip(leaves("", before, shape).iter().zip(leaves("", after, shape))) {
         for (path, values, shape) in differences(&old.path, [old.value, new.value], old.shape) {
-            let [was, is] = contrasted(values, shape, LONG, written).map(|it| harmless(&it, MAX_VALUE));
+            let [was, is] = contrasted(values, shape, LONG, format_short).map(|it| sanitise(&it, MAX_VALUE));
             let [short_was, short_is] = contrasted(values, shape, MAX_TAG - 10, brief);
             let name = path.rsplit('.').next().unwrap_or_default();
-            let tag = harmless(&format!("{name} {short_was} → {short_is}"), MAX_TAG);
+            let tag = sanitise(&format!("{name} {short_was} → {short_is}"), MAX_TAG);
             changes.push(Change { field: place, text: format!("{path} {was} → {is}"), tag });
         }
     }
@@ -96,8 +96,8 @@ pub(super) fn compare(before: &Value, after: &Value, shape: &Shape) -> Vec<Chang
 /// Formats a message with its field names, abbreviated if `is_short` is set.
 pub(super) fn quote(message: &Value, shape: &Shape, is_short: bool) -> String {
     match is_short {
-        true => harmless(&written(message, shape), MAX_VALUE),
-        false => harmless(&in_full(message, shape), MAX_FULL),
+        true => sanitise(&format_short(message, shape), MAX_VALUE),
+        false => sanitise(&format_full(message, shape), MAX_FULL),
     }
 }
 
@@ -172,7 +172,7 @@ fn collection(
     [has_head, has_tail]: [bool; 2],
     shape: &Shape,
     write: Writer,
-    most: usize,
+    max: usize,
 ) -> String {
     let item = |item: &Value| match (shape, item.parts()) {
         (Shape::Map(of, ..), [key, value]) => format!("{}: {}", write(key, &of[0]), write(value, &of[1])),
@@ -180,14 +180,14 @@ fn collection(
         _ => String::new(),
     };
     let gap = |is_there: bool| is_there.then(|| "…".to_owned());
-    let last = gap(has_tail && !(has_head && items.is_empty()) || items.len() > most);
-    let all = gap(has_head).into_iter().chain(items.into_iter().take(most).map(item)).chain(last);
+    let last = gap(has_tail && !(has_head && items.is_empty()) || items.len() > max);
+    let all = gap(has_head).into_iter().chain(items.into_iter().take(max).map(item)).chain(last);
     let all = all.collect::<Vec<_>>().join(", ");
     if matches!(shape, Shape::List(..)) { format!("[{all}]") } else { format!("{{{all}}}") }
 }
 
 /// Formats a value in abbreviated form, for use in a sentence.
-fn written(value: &Value, shape: &Shape) -> String {
+fn format_short(value: &Value, shape: &Shape) -> String {
     match shape {
         // Most of a workload's messages contain a `Call`, whose field names would crowd out the other fields.
         Shape::Fields(fields) if fields.iter().map(|(name, _)| name).eq(["client", "number"]) => {
@@ -198,19 +198,19 @@ fn written(value: &Value, shape: &Shape) -> String {
 }
 
 /// Formats a value without omitting any items or digits.
-fn in_full(value: &Value, shape: &Shape) -> String {
+fn format_full(value: &Value, shape: &Shape) -> String {
     match (value, shape, value.parts()) {
         (Value::Float(number), ..) => format!("{number:?}"),
         (Value::Str(text), ..) => format!("{text:?}"),
         (Value::Int(code), Shape::Char, _) => format!("{:?}", letter(*code)),
-        (_, Shape::Reverse(of), [held]) => format!("Reverse({})", in_full(held, of)),
+        (_, Shape::Reverse(of), [held]) => format!("Reverse({})", format_full(held, of)),
         _ => named(value, shape, in_full, usize::MAX),
     }
 }
 
 /// Formats a value with its field names, showing at most `most` items of a collection. Struct names are
 /// omitted, because `Shape` lacks them.
-fn named(value: &Value, shape: &Shape, write: Writer, most: usize) -> String {
+fn named(value: &Value, shape: &Shape, write: Writer, max: usize) -> String {
     let parts = value.parts();
     match (shape, variant(value, shape)) {
         (Shape::Str, _) => format!("\"{value}\""),
@@ -220,7 +220,7 @@ fn named(value: &Value, shape: &Shape, write: Writer, most: usize) -> String {
         },
         (Shape::Fields(fields), _) => members(parts, fields, write),
         (Shape::List(..) | Shape::Set(..) | Shape::Map(..), _) => {
-            collection(parts.iter().collect(), [false; 2], shape, write, most)
+            collection(parts.iter().collect(), [false; 2], shape, write, max)
         }
         (_, Some((name, fields))) if are_named(fields) => format!("{name} {}", members(parts, fields, write)),
         (_, Some((name, fields))) if !fields.is_empty() => format!("{name}{}", members(parts, fields, write)),

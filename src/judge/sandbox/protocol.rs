@@ -13,7 +13,7 @@ use lightcone_words::say;
 use super::cache::Cache;
 use super::calls::Calls;
 use super::codec::{MAX_BYTES, encode};
-use super::review::{CallGraph, of_test};
+use super::review::{CallGraph, test_diagnostic};
 
 /// A handler or check in the learner's program that the simulator calls.
 #[derive(Clone, Copy)]
@@ -85,7 +85,7 @@ pub(super) struct Protocol {
     pub(super) calls: Option<Calls>,
     /// The value of `Node::default()` and its serialised size in bytes. Computed once, so that runs do no
     /// work outside their step count.
-    pub(super) fresh: (Value, usize),
+    pub(super) default_node: (Value, usize),
     pub(super) functions: Vec<Function>,
     /// The position of `fn lie`, if defined, or an error in its definition. The error is reported only if the
     /// program has traitors.
@@ -176,7 +176,7 @@ impl Protocol {
                 facts: facts(path),
             });
         }
-        if let Some(refusal) = graph.refusal(&paths(&functions), text) {
+        if let Some(refusal) = graph.unused_entry_error(&paths(&functions), text) {
             return Err(refusal);
         }
         let (node, message) = (program.shape("Node")?, program.shape("Message")?);
@@ -197,7 +197,7 @@ impl Protocol {
             lines,
             node,
             message,
-            fresh: (fresh, bytes.len()),
+            default_node: (fresh, bytes.len()),
             functions,
             graph,
             tests: OnceCell::new(),
@@ -223,7 +223,7 @@ impl Protocol {
         self.tests.get_or_init(|| {
             let text = own_part(text);
             let tested = if text.contains("test") { run_tests(&with_net(text)) } else { Vec::new() };
-            tested.into_iter().filter_map(|test| of_test(test, text)).collect()
+            tested.into_iter().filter_map(|test| test_diagnostic(test, text)).collect()
         })
     }
 
@@ -241,8 +241,8 @@ impl Protocol {
 
     /// Returns the index and type of the node's `disk` field, which survives a crash.
     pub(super) fn disk(&self) -> Option<(usize, &Shape)> {
-        let place = self.fields().iter().position(|(name, _)| name == "disk")?;
-        Some((place, &self.fields()[place].1))
+        let index = self.fields().iter().position(|(name, _)| name == "disk")?;
+        Some((index, &self.fields()[index].1))
     }
 }
 
@@ -256,9 +256,9 @@ fn facts_of(outline: &[FunctionOutline], path: &str, text: &str) -> [Option<Chec
     let mut facts = [None; FACTS];
     let Some(check) = outline.iter().find(|it| it.path == path) else { return facts };
     let names = parameter_names(text, check);
-    for (place, ty) in check.params.iter().skip(1).take(FACTS).enumerate() {
-        let fact = CheckParameter::of(names.get(place + 1).map_or("", String::as_str), ty);
-        facts[place] = fact.filter(|_| !facts.contains(&fact));
+    for (index, ty) in check.params.iter().skip(1).take(FACTS).enumerate() {
+        let fact = CheckParameter::of(names.get(index + 1).map_or("", String::as_str), ty);
+        facts[index] = fact.filter(|_| !facts.contains(&fact));
     }
     facts
 }

@@ -16,7 +16,7 @@ impl Protocol {
             Call::Handler(_) => return None,
         };
         let mut labels = Vec::new();
-        for (field, part) in self.program.fields_read(check.path, &mut self.observed(check, views)) {
+        for (field, part) in self.program.fields_read(check.path, &mut self.check_arguments(check, views)) {
             let own = self.fields().get(usize::from(field))?;
             let rows = match own {
                 (name, Shape::Fields(parts)) if name == "disk" && are_named(parts) => match part {

@@ -34,7 +34,7 @@ impl CallGraph {
     }
 
     /// Returns whether the learner's code uses any of the fields or functions in `paths`.
-    pub(super) fn names(&self, paths: &[&str]) -> bool {
+    pub(super) fn uses_any(&self, paths: &[&str]) -> bool {
         self.functions.iter().filter(|it| it.at.line <= self.lines).any(|it| {
             let callees = it.calls.iter().map(|callee| &self.functions[*callee].path);
             it.fields.iter().chain(callees).any(|path| paths.contains(&path.as_str()))
@@ -84,7 +84,7 @@ impl CallGraph {
     }
 
     /// Returns an error for the first function that looks like a check or handler but is never called.
-    pub(super) fn refusal(&self, entries: &[&str], text: &str) -> Option<Diagnostic> {
+    pub(super) fn unused_entry_error(&self, entries: &[&str], text: &str) -> Option<Diagnostic> {
         let lacks_timer = self.lacks_timer_handler(entries);
         let is_meant_to_run =
             |it: &&FunctionOutline| it.name != "main" && !it.name.starts_with('_') && !is_called_in(text, it);
@@ -97,7 +97,7 @@ impl CallGraph {
                     say!("sandbox.unused-handler.help"),
                 ));
             }
-            let is_named_so = CHECKS.iter().any(|check| plain(check) == plain(name));
+            let is_named_so = CHECKS.iter().any(|check| normalise_name(check) == normalise_name(name));
             let takes_nodes = it.params.iter().any(|ty| ty.contains("[Node]") || ty.contains("Vec<Node>"));
             let only_reads = !it.returns && it.params.iter().all(|ty| !ty.starts_with("&mut"));
             let is_check = is_named_so || (takes_nodes || only_reads) && self.asserts(&it.path);
@@ -147,7 +147,7 @@ impl CallGraph {
 
 /// Returns `None` for a test that passed. Otherwise returns a diagnostic, with `true` if the test failed and
 /// `false` if it could not run.
-pub(super) fn of_test(Tested { name, outcome, .. }: Tested, text: &str) -> Option<(Diagnostic, bool)> {
+pub(super) fn test_diagnostic(Tested { name, outcome, .. }: Tested, text: &str) -> Option<(Diagnostic, bool)> {
     let (fault, has_failed) = match outcome {
         Outcome::Passed => return None,
         Outcome::Failed(fault) => (fault, true),
@@ -167,7 +167,7 @@ fn at(at: SourcePos, what: String, help: &str) -> Diagnostic {
 }
 
 /// Converts a name to lower case and removes its underscores.
-fn plain(name: &str) -> String {
+fn normalise_name(name: &str) -> String {
     name.to_ascii_lowercase().replace('_', "")
 }
 
@@ -178,7 +178,7 @@ fn takes_net(function: &FunctionOutline) -> bool {
 /// Returns whether a function looks like a handler: it is named after an event, or could be the missing timer
 /// handler.
 fn is_handler(function: &FunctionOutline, lacks_timer: bool) -> bool {
-    let name = plain(&function.name);
+    let name = normalise_name(&function.name);
     let event = ["on", "handle"].iter().find_map(|prefix| name.strip_prefix(prefix));
     let is_named_so =
         EVENTS[..PLAIN_EVENTS].contains(&name.as_str()) || event.is_some_and(|event| EVENTS.contains(&event));

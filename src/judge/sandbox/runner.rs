@@ -8,7 +8,7 @@ use lightcone_words::say;
 
 use super::codec::{MAX_BYTES, decode, encode};
 use super::protocol::{Function, Protocol};
-use super::show::{self, harmless};
+use super::show::{self, sanitise};
 use super::{DISK, MAX_SENTENCE, WHOLE, exceeded, failure};
 
 /// Maximum number of messages, timers and notes that one handler call may produce.
@@ -56,8 +56,8 @@ impl<'a> Runner<'a> {
     fn check(&mut self, entry: Entry, views: &[NodeView]) -> Result<(), Diagnostic> {
         let protocol = self.protocol;
         let Some(function) = protocol.function(entry) else { return Ok(()) };
-        let bytes = views.iter().map(|view| view.state.len().max(protocol.fresh.1)).sum();
-        let mut args = protocol.observed(function, views);
+        let bytes = views.iter().map(|view| view.state.len().max(protocol.default_node.1)).sum();
+        let mut args = protocol.check_arguments(function, views);
         self.call(function, &mut args, bytes)?;
         // A check does not modify the nodes, so they can go back into the cache.
         if let Value::List(nodes) = std::mem::take(&mut args[0]) {
@@ -99,8 +99,8 @@ impl<'a> Runner<'a> {
             self.add(0, EffectKind::Disk(Bytes::new(&disk)));
         }
         let mut count = 0;
-        for (place, command) in net.parts().last().map_or(&[][..], Value::parts).iter().enumerate() {
-            let at = sites.get(place).copied().unwrap_or(first);
+        for (index, command) in net.parts().last().map_or(&[][..], Value::parts).iter().enumerate() {
+            let at = sites.get(index).copied().unwrap_or(first);
             let receivers = command.parts().first().filter(|_| !matches!(command, Value::Variant(ANSWER, _)));
             count += receivers.map_or(1, |receivers| receivers.parts().len().max(1));
             if count > MAX_COMMANDS {
@@ -142,7 +142,7 @@ impl<'a> Runner<'a> {
         self.outcome.function = Some((function.entry, function.lines));
         self.outcome.steps = u64::from(steps) + bytes as u64;
         for line in printed {
-            self.add(0, EffectKind::Print(harmless(&line, MAX_SENTENCE)));
+            self.add(0, EffectKind::Print(sanitise(&line, MAX_SENTENCE)));
         }
         done.map_err(|fault| match fault.at.line {
             0 => Diagnostic { at: SourcePos { line: function.lines.0, column: 1 }, ..fault },
@@ -174,7 +174,7 @@ impl<'a> Runner<'a> {
             }
             (1 | 2, [Value::Str(name), ms @ ..]) => {
                 // The name is passed back to the handler, so it cannot be truncated or sanitised.
-                if harmless(name, MAX_NAME) != **name {
+                if sanitise(name, MAX_NAME) != **name {
                     return Err(exceeded(at, say!("sandbox.timer", most = MAX_NAME), ""));
                 }
                 let ms = ms.first().and_then(Value::number).map(|ms| ms.min(MAX_TIMER) as u32);

@@ -15,19 +15,19 @@ const LONG_CHIP: usize = 20;
 const MAX_CELLS: usize = 40;
 
 /// Truncates `text` to `most` characters and sanitises terminal and bidirectional control characters.
-pub(super) fn harmless(text: &str, most: usize) -> String {
+pub(super) fn sanitise(text: &str, max: usize) -> String {
     // Fast path, because every label and timer name of a run passes through here.
-    if text.len() <= most && text.bytes().all(|byte| (b' '..=b'~').contains(&byte)) {
+    if text.len() <= max && text.bytes().all(|byte| (b' '..=b'~').contains(&byte)) {
         return text.to_owned();
     }
-    let cut = text.chars().nth(most).map(|_| '…');
-    printable(&text.chars().take(most).chain(cut).collect::<String>()).into_owned()
+    let cut = text.chars().nth(max).map(|_| '…');
+    printable(&text.chars().take(max).chain(cut).collect::<String>()).into_owned()
 }
 
 /// Builds an event label from a word and an optional number. A number outside the label's numeric range is
 /// appended to the word instead.
 pub(super) fn label(word: &str, number: Option<&Value>) -> Label {
-    let word = harmless(word, MAX_LABEL);
+    let word = sanitise(word, MAX_LABEL);
     match number {
         Some(Value::Int(number)) => match u32::try_from(*number) {
             Ok(number) if number < u32::MAX => Label { word, number: Some(number) },
@@ -69,7 +69,7 @@ pub(super) fn chip(message: &Value, shape: &Shape) -> String {
         words.truncate(3);
         words.push("…".to_owned());
     }
-    harmless(&joined(words.into_iter(), " "), MAX_LABEL)
+    sanitise(&joined(words.into_iter(), " "), MAX_LABEL)
 }
 
 /// Returns one display row for each field of a node. If `disk` is a struct, each of its fields gets a
@@ -92,7 +92,7 @@ pub(super) fn rows(node: &Value, fields: &Fields) -> Vec<Row> {
             Shape::Option(_) if items.is_empty() => (RowKind::Value, Vec::new()),
             _ => (RowKind::Value, vec![brief(value, shape)]),
         };
-        let cells = cells.iter().map(|cell| harmless(cell, MAX_LABEL)).collect();
+        let cells = cells.iter().map(|cell| sanitise(cell, MAX_LABEL)).collect();
         all.push(Row { label: name.clone(), kind, cells });
     }
     all
@@ -134,8 +134,8 @@ fn rounded(number: f64) -> String {
     format!("{:?}", (number * 1e3).round() / 1e3)
 }
 
-fn entry(pair: &Value, of: &[Shape; 2]) -> String {
-    joined(pair.parts().iter().zip(of).map(|(part, shape)| brief(part, shape)), ": ")
+fn entry(pair: &Value, shapes: &[Shape; 2]) -> String {
+    joined(pair.parts().iter().zip(shapes).map(|(part, shape)| brief(part, shape)), ": ")
 }
 
 /// Formats a value as JSON, following serde's conventions. Map keys become strings.
@@ -191,7 +191,7 @@ pub(super) fn are_named(fields: &Fields) -> bool {
 }
 
 fn quoted(text: &str) -> String {
-    format!("\"{}\"", harmless(text, usize::MAX).replace('\\', "\\\\").replace('"', "\\\""))
+    format!("\"{}\"", sanitise(text, usize::MAX).replace('\\', "\\\\").replace('"', "\\\""))
 }
 
 fn joined(parts: impl Iterator<Item = String>, between: &str) -> String {

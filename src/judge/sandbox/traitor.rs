@@ -56,13 +56,13 @@ impl Runner<'_> {
         let hears = |to: &&Value| to.number().is_none_or(|to| to >= 63 || muted >> to & 1 == 0);
         let receivers: Vec<Value> = receivers.parts().iter().filter(hears).cloned().collect();
         let message = match self.protocol.lie.clone()? {
-            Some(at) if is_second && !receivers.is_empty() => self.lied(message, at)?,
+            Some(at) if is_second && !receivers.is_empty() => self.call_lie(message, at)?,
             _ => message.clone(),
         };
         Ok(Some(Value::Variant(SEND, vec![Value::List(receivers), message])))
     }
 
-    fn lied(&mut self, message: &Value, at: SourcePos) -> Result<Value, Diagnostic> {
+    fn call_lie(&mut self, message: &Value, at: SourcePos) -> Result<Value, Diagnostic> {
         let Traced { done, steps, entered, .. } =
             self.program.call_traced(LIE, &mut [message.clone()], self.protocol.lines);
         self.outcome.lie_steps += u64::from(steps);

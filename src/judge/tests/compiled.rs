@@ -6,7 +6,7 @@ use std::process::Command;
 
 use lightcone_interpreter::{Diagnostic, Program, Value};
 
-use super::written;
+use super::load_solutions;
 use crate::ALL;
 use crate::chance::Chance;
 
@@ -226,7 +226,7 @@ fn interpreter_agrees_with_rustc_on_all_sample_solutions() {
         let driver = DRIVERS.iter().find(|it| it.exercise == exercise.id).expect("each exercise has one");
         let mut texts = vec![("solution".to_owned(), exercise.solution.to_owned())];
         for file in ["right", "wrong"] {
-            texts.extend(written(exercise, file).into_iter().map(|it| (it.title, it.text)));
+            texts.extend(load_solutions(exercise, file).into_iter().map(|it| (it.title, it.text)));
         }
         for (title, text) in texts {
             let program = Program::read(&text)

@@ -115,10 +115,10 @@ fn failing_test_is_reported_without_changing_the_verdict() {
 
 #[test]
 fn verdict_reports_the_largest_cluster_tested() {
-    for (id, most) in [("vector", 5), ("causal", 5), ("elector", 7)] {
+    for (id, max) in [("vector", 5), ("causal", 5), ("elector", 7)] {
         let head = "nodes: usize) -> Self {";
         let up_to = |nodes: usize| report(id, head, &format!("{head} assert!(nodes <= {nodes});")).verdict;
-        assert_eq!(up_to(most), Verdict::Kept { runs: 5, nodes: most }, "{id}");
-        assert!(matches!(up_to(most - 1), Verdict::Broken(_)), "{id}");
+        assert_eq!(up_to(max), Verdict::Kept { runs: 5, nodes: max }, "{id}");
+        assert!(matches!(up_to(max - 1), Verdict::Broken(_)), "{id}");
     }
 }

@@ -4,11 +4,11 @@ use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::sim::{Actor, Card, Context, Item, Order, TimerId};
 use serde::Serialize;
 
-use super::{BEGIN, DOUBT, Doubt, FIRST_TERM, Matter, Say};
+use super::{BEGIN, DECISION_TIMEOUT, Doubt, FIRST_TERM, Matter, Say};
 use crate::fenced_store::Version;
 use crate::round::{Round, majority};
 
-fn tell(to: NodeId, say: &Say, cx: &mut Context<'_>) {
+fn announce(to: NodeId, say: &Say, cx: &mut Context<'_>) {
     say.send(to, Matter::Go, cx);
 }
 
@@ -38,8 +38,8 @@ impl Coordinator {
     /// Sets the timeout after which the coordinator aborts if a vote is missing.
     #[doc(hidden)]
     #[must_use]
-    pub fn with_patience(self, patience: Option<Duration>) -> Self {
-        Self { patience, ..self }
+    pub fn with_timeout(self, timeout: Option<Duration>) -> Self {
+        Self { patience: timeout, ..self }
     }
 
     /// Persists the decision and sends it to all participants, starting with P2. Only the first call has an
@@ -47,16 +47,16 @@ impl Coordinator {
     fn decide(&mut self, goes: bool, cx: &mut Context<'_>) {
         if self.decided.replace(goes).is_none() {
             cx.persist("decision", &goes);
-            self.tell_decision(goes, cx);
+            self.send_decision(goes, cx);
         }
     }
 
-    fn tell_decision(&self, goes: bool, cx: &mut Context<'_>) {
+    fn send_decision(&self, goes: bool, cx: &mut Context<'_>) {
         let all = self.participants.len();
         for nth in 1..=all {
-            tell(self.participants[nth % all], &Say::Decided(goes), cx);
+            announce(self.participants[nth % all], &Say::Decided(goes), cx);
         }
-        cx.decide(Matter::Go.decided(goes));
+        cx.decide(Matter::Go.decision_label(goes));
     }
 }
 
@@ -80,11 +80,11 @@ impl Actor for Coordinator {
         self.decided = cx.disk("decision");
         let has_asked = cx.disk::<bool>("asked").is_some();
         match self.decided {
-            Some(goes) => self.tell_decision(goes, cx),
+            Some(goes) => self.send_decision(goes, cx),
             None if !has_asked => {}
             // The participants may have reached a decision without the coordinator.
             None if self.doubt == Doubt::Settle => {
-                self.participants.iter().for_each(|to| tell(*to, &Say::Known, cx));
+                self.participants.iter().for_each(|to| announce(*to, &Say::Known, cx));
             }
             None => self.decide(false, cx),
         }
@@ -93,9 +93,9 @@ impl Actor for Coordinator {
     fn order(&mut self, order: &Order, cx: &mut Context<'_>) {
         if order.what.as_str() == BEGIN && cx.disk::<bool>("asked").is_none() {
             cx.persist("asked", &true);
-            self.participants.iter().for_each(|to| tell(*to, &Say::Can, cx));
+            self.participants.iter().for_each(|to| announce(*to, &Say::Can, cx));
             if let Some(patience) = self.patience {
-                cx.set_timer(DOUBT, patience);
+                cx.set_timer(DECISION_TIMEOUT, patience);
             }
         }
     }
@@ -112,7 +112,7 @@ impl Actor for Coordinator {
             Say::Vote(true) if self.decided.is_none() && self.votes.hear(0, from, true) => match self.doubt {
                 Doubt::Settle => {
                     let version = Version { term: FIRST_TERM, nth: 1, writer: cx.me() };
-                    self.participants.iter().for_each(|to| tell(*to, &Say::Keep(version, true), cx));
+                    self.participants.iter().for_each(|to| announce(*to, &Say::Keep(version, true), cx));
                 }
                 Doubt::Wait | Doubt::AskOthers | Doubt::GiveUp => self.decide(true, cx),
             },

@@ -9,7 +9,7 @@ impl Matter {
     /// Returns the coloured display text for `value`.
     pub(super) fn item(self, value: bool) -> Item {
         // Other programs also use the label "stay", so it cannot be mapped to "abort" globally.
-        let text = if self == Self::Go && !value { "abort" } else { label(self.written(value)) };
+        let text = if self == Self::Go && !value { "abort" } else { label(self.message_label(value)) };
         Item::new(text).coloured(value.into())
     }
 }

@@ -5,7 +5,7 @@ use lightcone_engine::sim::{Actor, Card, Context, Item, Order, TimerId};
 use serde::{Deserialize, Serialize};
 
 use super::items::vote;
-use super::{DOUBT, Doubt, FIRST_TERM, IN_DOUBT, Matter, PROPOSE, Say};
+use super::{DECISION_TIMEOUT, Doubt, FIRST_TERM, IN_DOUBT, Matter, PROPOSE, Say};
 use crate::fenced_store::{Keeper, Records, Version};
 use crate::round::{Round, majority};
 
@@ -53,7 +53,7 @@ impl Participant {
         others: Vec<NodeId>,
         can: bool,
         doubt: Doubt,
-        patience: Duration,
+        timeout: Duration,
     ) -> Self {
         let notes = PersistentState::default();
         let (votes, kept) = (Round::new(0, usize::MAX), Round::new(0, usize::MAX));
@@ -63,7 +63,7 @@ impl Participant {
             others,
             can,
             doubt,
-            patience,
+            patience: timeout,
             notes,
             votes,
             kept,
@@ -77,8 +77,8 @@ impl Participant {
 
     /// Creates a member of a group that reaches consensus without a coordinator. The member proposes the
     /// value `proposes` on command, or after a timeout of at least `patience`.
-    pub fn member(others: Vec<NodeId>, proposes: bool, patience: Duration, matter: Matter) -> Self {
-        let member = Self::new(NodeId(0), others, true, Doubt::Settle, patience);
+    pub fn member(others: Vec<NodeId>, proposes: bool, timeout: Duration, matter: Matter) -> Self {
+        let member = Self::new(NodeId(0), others, true, Doubt::Settle, timeout);
         Self { coordinator: None, proposes, matter, ..member }
     }
 
@@ -119,8 +119,8 @@ impl Participant {
             (true, true) | (false, false) => {}
         }
         if let Some(goes) = self.notes.decided.filter(|_| before.decided.is_none()) {
-            cx.cancel_timer(DOUBT);
-            cx.decide(self.matter.decided(goes));
+            cx.cancel_timer(DECISION_TIMEOUT);
+            cx.decide(self.matter.decision_label(goes));
         }
     }
 
@@ -131,17 +131,17 @@ impl Participant {
             Doubt::Settle => Duration(cx.chance("wait").below(self.patience.0)),
             Doubt::Wait | Doubt::AskOthers | Doubt::GiveUp => Duration::ZERO,
         };
-        cx.set_timer(DOUBT, self.patience + more);
+        cx.set_timer(DECISION_TIMEOUT, self.patience + more);
     }
 
     /// Handles a timeout according to the participant's [`Doubt`] strategy.
-    fn lose_patience(&mut self, cx: &mut Context<'_>) {
+    fn handle_timeout(&mut self, cx: &mut Context<'_>) {
         let (before, me, mut says) = (self.notes.clone(), cx.me(), Vec::new());
         match self.doubt {
             Doubt::Wait => return,
             Doubt::AskOthers => says.extend(self.others.iter().map(|other| (*other, Say::Known))),
             Doubt::GiveUp => self.decide(false),
-            Doubt::Settle => self.settle(me, &mut says),
+            Doubt::Settle => self.send_prepare(me, &mut says),
         }
         self.end_turn(&before, &says, cx);
         if self.notes.decided.is_none() && self.doubt == Doubt::Settle {
@@ -155,21 +155,21 @@ impl Participant {
 
     /// Starts a term higher than any seen so far, and requests a promise from every participant, beginning
     /// with this one.
-    fn settle(&mut self, me: NodeId, says: &mut Vec<(NodeId, Say)>) {
+    fn send_prepare(&mut self, me: NodeId, says: &mut Vec<(NodeId, Say)>) {
         let mut term = self.notes.keeper.term().max(self.refused).max(FIRST_TERM) + 1;
         if self.has_unique_ballots {
             let all = self.others.len() as u32 + 1;
             term += (u32::from(me.0) + 1 + all - term % all) % all;
         }
         self.votes = Round::new(term, majority(self.others.len() + 1));
-        let held = self.notes.keeper.ask(term, me).ok().and_then(held);
+        let held = self.notes.keeper.ask(term, me).ok().and_then(accepted_value);
         self.votes.hear(term, me, held);
         says.extend(self.others.iter().map(|other| (*other, Say::Ask(term))));
     }
 
     /// Sends accept requests once a majority has promised. They carry the newest value reported in the
     /// promises, or else this participant's own proposal.
-    fn write(&mut self, me: NodeId, says: &mut Vec<(NodeId, Say)>) {
+    fn send_accept(&mut self, me: NodeId, says: &mut Vec<(NodeId, Say)>) {
         let newest = self.votes.answers().values().flatten().max_by_key(|(version, _)| *version);
         self.writes = newest.map_or(self.proposes, |(_, goes)| *goes);
         let version = Version { term: self.votes.number, nth: 1, writer: me };
@@ -181,7 +181,7 @@ impl Participant {
     }
 }
 
-fn held(records: &Records<bool>) -> Option<(Version, bool)> {
+fn accepted_value(records: &Records<bool>) -> Option<(Version, bool)> {
     records.get(&DECISION).copied()
 }
 
@@ -195,14 +195,14 @@ impl Actor for Participant {
             None => card.value("proposes", matter.item(self.proposes)),
         }
         if self.doubt == Doubt::Settle {
-            let accepted = held(self.notes.keeper.held()).map(|(version, value)| {
+            let accepted = accepted_value(self.notes.keeper.held()).map(|(version, value)| {
                 Item::new(format!("#{} {}", version.term, matter.item(value).text)).coloured(value.into())
             });
             card.maybe("accepted", accepted);
         }
         card.maybe("decision", self.notes.decided.map(|value| matter.item(value)));
         if self.doubt != Doubt::Wait {
-            card.timer("timeout", &DOUBT);
+            card.timer("timeout", &DECISION_TIMEOUT);
         }
         if self.doubt == Doubt::Settle {
             let ballot = self.notes.keeper.term();
@@ -249,7 +249,7 @@ impl Actor for Participant {
             Say::Ask(term) => says.push((
                 from,
                 match self.notes.keeper.ask(term, from) {
-                    Ok(records) => Say::Holds(term, held(records)),
+                    Ok(records) => Say::Holds(term, accepted_value(records)),
                     Err(refused) => Say::Refused(refused.term),
                 },
             )),
@@ -262,7 +262,7 @@ impl Actor for Participant {
             )),
             Say::Holds(term, held) => {
                 if !self.votes.is_enough() && self.votes.hear(term, from, held) {
-                    self.write(me, &mut says);
+                    self.send_accept(me, &mut says);
                 }
             }
             Say::Kept(term) => {
@@ -291,12 +291,12 @@ impl Actor for Participant {
 
     fn order(&mut self, order: &Order, cx: &mut Context<'_>) {
         if order.what.as_str() == PROPOSE {
-            self.lose_patience(cx);
+            self.handle_timeout(cx);
         }
     }
 
     fn timer(&mut self, _: TimerId, cx: &mut Context<'_>) {
-        self.lose_patience(cx);
+        self.handle_timeout(cx);
     }
 
     /// Simulates a Byzantine participant by flipping the value in a message with probability 1/2.

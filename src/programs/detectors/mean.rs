@@ -41,7 +41,7 @@ pub(super) const ENTRY: DetectorEntry = DetectorEntry {
 };
 
 /// The reciprocal of the newest sample's weight in the moving average.
-const PARTS: u64 = 8;
+const SMOOTHING_DIVISOR: u64 = 8;
 
 /// A failure detector whose timeout is a multiple of the smoothed mean round-trip time.
 ///
@@ -81,7 +81,7 @@ impl Mean {
     /// Records a measured round-trip time.
     pub fn heard(&mut self, took: Duration) {
         let mean = self.mean.unwrap_or(took);
-        self.mean = Some(smoothed(mean, took, PARTS));
+        self.mean = Some(smoothed(mean, took, SMOOTHING_DIVISOR));
     }
 }
 

@@ -169,7 +169,7 @@ mod tests {
     use super::*;
 
     /// Returns a detector whose heartbeat intervals have a mean of 1 s and a standard deviation of 100 ms.
-    fn even(gaps: Gaps, threshold_thousandths: u64) -> Phi {
+    fn trained_detector(gaps: Gaps, threshold_thousandths: u64) -> Phi {
         let mut phi = Phi::new(gaps, threshold_thousandths, Duration::secs(1));
         (0..WINDOW as u64).for_each(|nth| phi.heard(Duration::millis(900 + 200 * (nth % 2))));
         phi
@@ -177,7 +177,7 @@ mod tests {
 
     #[test]
     fn phi_matches_tables_of_the_normal_distribution() {
-        let phi = even(Gaps::Normal, 8_000);
+        let phi = trained_detector(Gaps::Normal, 8_000);
         // One-sided tails: 1, 2, 3 and 6 deviations (Abramowitz and Stegun, table 26.2).
         let tails = [(1_100, 0.158_655_254), (1_200, 0.022_750_132), (1_300, 0.001_349_898)];
         for (millis, tail) in tails {
@@ -192,21 +192,21 @@ mod tests {
     #[test]
     fn timeout_is_the_silence_at_which_phi_reaches_the_threshold() {
         for (gaps, threshold) in [(Gaps::Normal, 500), (Gaps::Normal, 8_000), (Gaps::Exponential, 8_000)] {
-            let phi = even(gaps, threshold);
+            let phi = trained_detector(gaps, threshold);
             let (at, threshold) = (phi.patience(), threshold as f64 / 1e3);
             assert!(phi.after(at) >= threshold && phi.after(Duration(at.0 - 1)) < threshold, "{gaps:?}");
         }
         // A tail probability of 1e-8 corresponds to 5.612 standard deviations.
-        let normal = even(Gaps::Normal, 8_000).patience().0 as f64 / 1e9;
+        let normal = trained_detector(Gaps::Normal, 8_000).patience().0 as f64 / 1e9;
         assert!((normal - 1.561_2).abs() < 1e-4, "{normal}");
         // e^(−t) = 1e-8 for t = 8 ln 10.
-        let exponential = even(Gaps::Exponential, 8_000).patience().0 as f64 / 1e9;
+        let exponential = trained_detector(Gaps::Exponential, 8_000).patience().0 as f64 / 1e9;
         assert!((exponential - 18.420_680_7).abs() < 1e-6, "{exponential}");
     }
 
     #[test]
     fn old_heartbeat_intervals_leave_the_window() {
-        let mut phi = even(Gaps::Normal, 8_000);
+        let mut phi = trained_detector(Gaps::Normal, 8_000);
         let before = phi.patience();
         (0..WINDOW).for_each(|_| phi.heard(Duration::secs(3)));
         let deviation = MIN_DEVIATION as u64;

@@ -49,9 +49,9 @@ pub(super) const ENTRY: DetectorEntry = DetectorEntry {
 };
 
 /// The reciprocal of α = 1/8, the newest sample's weight in the smoothed round-trip time.
-const PARTS: u64 = 8;
+const RTT_DIVISOR: u64 = 8;
 /// The reciprocal of β = 1/4, the newest sample's weight in the smoothed deviation.
-const DEVIATION_PARTS: u64 = 4;
+const DEVIATION_DIVISOR: u64 = 4;
 /// The clock granularity G of RFC 6298, section 2.3. It equals the minimum duration of a network hop.
 const GRANULARITY: Duration = Duration::MICROSECOND;
 /// The upper limit on the timeout during exponential backoff. RFC 6298, section 2.5, allows any limit of at
@@ -105,7 +105,7 @@ impl Rfc6298 {
             // Section 2.3 requires the deviation to be computed from the previous smoothed round-trip time.
             Some((trip, deviation)) => {
                 let off = Duration(trip.0.abs_diff(took.0));
-                (smoothed(trip, took, PARTS), smoothed(deviation, off, DEVIATION_PARTS))
+                (smoothed(trip, took, RTT_DIVISOR), smoothed(deviation, off, DEVIATION_DIVISOR))
             }
         };
         self.smoothed = Some((trip, deviation));

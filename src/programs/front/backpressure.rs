@@ -11,7 +11,7 @@ const MAX_ROOM: u32 = 8;
 
 /// Returns the limit on a client group's concurrent requests, given the numbers of queued requests and free
 /// slots.
-pub(super) const fn room(waiting: usize, free: usize) -> u32 {
+pub(super) const fn concurrency_limit(waiting: usize, free: usize) -> u32 {
     match (waiting, free) {
         (0, 1..) => MAX_ROOM,
         (0, 0) => 2,
@@ -26,6 +26,6 @@ mod tests {
 
     #[test]
     fn concurrency_limit_falls_as_load_rises() {
-        assert_eq!([room(0, 3), room(0, 0), room(1, 0), room(50, 0)], [8, 2, 1, 1]);
+        assert_eq!([concurrency_limit(0, 3), concurrency_limit(0, 0), concurrency_limit(1, 0), concurrency_limit(50, 0)], [8, 2, 1, 1]);
     }
 }

@@ -13,7 +13,7 @@ use serde::Serialize;
 const FAILURES: u32 = 3;
 
 /// How long the circuit breaker stays open before it allows a trial request.
-const REST: Duration = Duration::secs(2);
+const COOLDOWN: Duration = Duration::secs(2);
 
 /// A state transition of a circuit breaker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,7 +41,7 @@ impl Breaker {
     pub(super) fn lets_pass(self, now: MonotonicReading) -> bool {
         match self {
             Self::Closed { .. } => true,
-            Self::Open { since } => now.since(since) >= REST,
+            Self::Open { since } => now.since(since) >= COOLDOWN,
             Self::Trying => false,
         }
     }
@@ -55,7 +55,7 @@ impl Breaker {
 
     /// Records a request's success or failure. Returns the transition if the breaker left or entered the
     /// closed state.
-    pub(super) fn learn(&mut self, is_good: bool, now: MonotonicReading) -> Option<Transition> {
+    pub(super) fn record_outcome(&mut self, is_good: bool, now: MonotonicReading) -> Option<Transition> {
         let was_closed = matches!(self, Self::Closed { .. });
         *self = match (*self, is_good) {
             (_, true) => Self::NEW,
@@ -85,20 +85,20 @@ mod tests {
     #[test]
     fn breaker_opens_after_consecutive_failures_and_allows_one_trial_after_cooldown() {
         let mut breaker = Breaker::NEW;
-        assert_eq!(breaker.learn(false, at(1)), None);
-        assert_eq!(breaker.learn(false, at(2)), None);
-        assert_eq!(breaker.learn(true, at(3)), None, "a good end starts the count anew");
-        let signs = [4, 5, 6].map(|millis| breaker.learn(false, at(millis)));
+        assert_eq!(breaker.record_outcome(false, at(1)), None);
+        assert_eq!(breaker.record_outcome(false, at(2)), None);
+        assert_eq!(breaker.record_outcome(true, at(3)), None, "a good end starts the count anew");
+        let signs = [4, 5, 6].map(|millis| breaker.record_outcome(false, at(millis)));
         assert_eq!(signs, [None, None, Some(Transition::Opens)]);
         assert!(!breaker.lets_pass(at(6)) && !breaker.lets_pass(at(2_005)));
-        assert_eq!(breaker.learn(false, at(1_000)), None, "one that passed before does not prolong it");
+        assert_eq!(breaker.record_outcome(false, at(1_000)), None, "one that passed before does not prolong it");
         assert!(breaker.lets_pass(at(2_006)));
         breaker.pass();
         assert!(!breaker.lets_pass(at(9_000)), "one alone");
-        assert_eq!(breaker.learn(false, at(9_000)), None);
+        assert_eq!(breaker.record_outcome(false, at(9_000)), None);
         assert!(!breaker.lets_pass(at(10_999)) && breaker.lets_pass(at(11_000)), "it is open again");
         breaker.pass();
-        assert_eq!(breaker.learn(true, at(11_100)), Some(Transition::Closes));
+        assert_eq!(breaker.record_outcome(true, at(11_100)), Some(Transition::Closes));
         assert_eq!(breaker, Breaker::NEW);
     }
 }

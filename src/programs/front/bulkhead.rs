@@ -14,8 +14,8 @@ pub(super) struct Bulkhead(usize);
 
 impl Bulkhead {
     /// Creates a bulkhead that divides the request slots equally among the backends, rounding down.
-    pub(super) fn of(places: usize, backends: usize) -> Self {
-        Self(places / backends.max(1))
+    pub(super) fn of(indices: usize, backends: usize) -> Self {
+        Self(indices / backends.max(1))
     }
 
     /// Returns whether a backend with `has` requests in flight may take another.

@@ -69,7 +69,7 @@ impl Guards {
     }
 
     /// Returns whether `backend` may take another request when it already has `has` in flight.
-    pub(super) fn may_have(&self, backend: usize, has: usize, now: MonotonicReading) -> bool {
+    pub(super) fn can_accept(&self, backend: usize, has: usize, now: MonotonicReading) -> bool {
         match self.remedy {
             Remedy::Breaker => self.breakers[backend].lets_pass(now),
             Remedy::Bulkhead => self.share.lets_pass(has),
@@ -78,21 +78,21 @@ impl Guards {
     }
 
     /// Records that a request was sent to `backend`.
-    pub(super) fn given(&mut self, backend: usize) {
+    pub(super) fn record_dispatch(&mut self, backend: usize) {
         self.breakers[backend].pass();
     }
 
     /// Records whether a request to `backend` succeeded. Returns its circuit breaker's transition, if any,
     /// provided that breakers are enabled.
-    pub(super) fn learn(&mut self, backend: usize, is_good: bool, now: MonotonicReading) -> Option<Transition> {
-        let sign = self.breakers[backend].learn(is_good, now);
+    pub(super) fn record_outcome(&mut self, backend: usize, is_good: bool, now: MonotonicReading) -> Option<Transition> {
+        let sign = self.breakers[backend].record_outcome(is_good, now);
         sign.filter(|_| self.remedy == Remedy::Breaker)
     }
 
     /// Returns the indices of the backends whose circuit breaker is not closed, or `None` if breakers are
     /// disabled.
     pub(super) fn open_breakers(&self) -> Option<impl Iterator<Item = usize>> {
-        let is_open = |&place: &usize| !matches!(self.breakers[place], Breaker::Closed { .. });
+        let is_open = |&index: &usize| !matches!(self.breakers[index], Breaker::Closed { .. });
         (self.remedy == Remedy::Breaker).then(|| (0..self.breakers.len()).filter(is_open))
     }
 
@@ -106,8 +106,8 @@ impl Guards {
 
     /// Returns the clients' new limit on concurrent requests, or `None` if backpressure is disabled or the
     /// limit is still `told`.
-    pub(super) fn room(&self, waiting: usize, free: usize, told: u32) -> Option<u32> {
-        let room = backpressure::room(waiting, free);
-        (self.remedy == Remedy::Backpressure && room != told).then_some(room)
+    pub(super) fn room(&self, waiting: usize, free: usize, reported: u32) -> Option<u32> {
+        let room = backpressure::concurrency_limit(waiting, free);
+        (self.remedy == Remedy::Backpressure && room != reported).then_some(room)
     }
 }

@@ -6,7 +6,7 @@ use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Actor, Card, Context, Item, Order, TimerId};
 use serde::Serialize;
 
-use super::{LENT, OVER, SHOOT, TOKEN, Word};
+use super::{LENT, LEASE_EXPIRY, SHOOT, TOKEN, Word};
 
 /// The first fencing token issued.
 const FIRST: u32 = 33;
@@ -27,14 +27,14 @@ pub struct Lock {
 const LENT_TO: &str = "{} has the lease";
 
 impl Lock {
-    fn lend(&mut self, to: NodeId, cx: &mut Context<'_>) {
+    fn grant(&mut self, to: NodeId, cx: &mut Context<'_>) {
         let token = self.token.map_or(FIRST, |last| last + 1);
         self.token = Some(token);
         self.is_lent = true;
         self.holder = Some(to);
         cx.persist_nth(TOKEN, token, &token);
         cx.begin(LENT_TO, u32::from(to.0));
-        cx.set_timer(OVER, LENT);
+        cx.set_timer(LEASE_EXPIRY, LENT);
         cx.reply().send_nth(to, "yours", token, &Word::Yours { token });
     }
 }
@@ -43,7 +43,7 @@ impl Actor for Lock {
     type Message = Word;
 
     fn card(&self, card: &mut Card) {
-        card.timer("lease", &OVER);
+        card.timer("lease", &LEASE_EXPIRY);
         let holder =
             self.holder.zip(self.token).map(|(node, token)| Item::new(card.name(node)).coloured(token));
         card.maybe("holder", holder);
@@ -62,17 +62,17 @@ impl Actor for Lock {
         self.token = cx.disk(TOKEN);
         self.is_lent = self.token.is_some();
         if self.is_lent {
-            cx.set_timer(OVER, LENT);
+            cx.set_timer(LEASE_EXPIRY, LENT);
         }
     }
 
     fn message(&mut self, from: NodeId, word: Word, cx: &mut Context<'_>) {
         match word {
             Word::Borrow if self.is_lent => self.waiting.push_back(from),
-            Word::Borrow => self.lend(from, cx),
+            Word::Borrow => self.grant(from, cx),
             Word::Release(token) if self.is_lent && self.token == Some(token) => {
-                cx.cancel_timer(OVER);
-                Actor::timer(self, OVER, cx);
+                cx.cancel_timer(LEASE_EXPIRY);
+                Actor::timer(self, LEASE_EXPIRY, cx);
             }
             _ => {}
         }
@@ -83,7 +83,7 @@ impl Actor for Lock {
         self.holder = None;
         cx.end(LENT_TO, None);
         if let Some(next) = self.waiting.pop_front() {
-            self.lend(next, cx);
+            self.grant(next, cx);
         }
     }
 

@@ -4,7 +4,7 @@ use lightcone_engine::base::{Duration, MonotonicReading, NodeId, WallReading};
 use lightcone_engine::sim::{Actor, Card, Context, Item, Order, TimerId};
 use serde::Serialize;
 
-use super::{BORROW, CORRECT, GIVES_UP, KEPT, LENT, OVER, TOKEN, Tokens, WRITE, Word};
+use super::{BORROW, CORRECT, GIVES_UP, KEPT, LENT, LEASE_EXPIRY, TOKEN, Tokens, WRITE, Word};
 
 /// How long a station works between its read and its write. The write then takes a further `WRITING`.
 const WORK: Duration = Duration::secs(1);
@@ -100,14 +100,14 @@ impl Station {
         Self { resends, ..self }
     }
 
-    fn borrow(&mut self, cx: &mut Context<'_>) {
+    fn request_lease(&mut self, cx: &mut Context<'_>) {
         let now = || LeaseStart { monotonic: cx.monotonic(), wall: cx.wall() };
         self.asked = (self.clock != Clock::None).then(now);
         cx.send(self.lock, "borrow", &Word::Borrow);
     }
 
     fn correct(&mut self, correction: u32, cx: &mut Context<'_>) {
-        match self.token.filter(|_| self.left(cx).is_some()) {
+        match self.token.filter(|_| self.lease_remaining(cx).is_some()) {
             Some(token) => {
                 self.job = Some(Job { correction, read: None, is_written: false });
                 let read = Word::Read { token };
@@ -123,7 +123,7 @@ impl Station {
     }
 
     /// Returns the remaining lease time by the station's own clock, or `None` if it has no unexpired lease.
-    fn left(&self, cx: &Context<'_>) -> Option<Duration> {
+    fn lease_remaining(&self, cx: &Context<'_>) -> Option<Duration> {
         self.token?;
         let passed = match (self.clock, self.asked) {
             (Clock::None, _) => 0,
@@ -136,14 +136,14 @@ impl Station {
     }
 
     /// Discards the fencing token, and records that the station no longer believes that it holds the lease.
-    fn is_over(&mut self, cx: &mut Context<'_>) {
+    fn forget_lease(&mut self, cx: &mut Context<'_>) {
         self.token = None;
         cx.doubt(HOLDS, None);
     }
 
     /// Gives up the lease, and abandons any update in progress.
-    fn lets_go(&mut self, cx: &mut Context<'_>) {
-        self.is_over(cx);
+    fn abandon(&mut self, cx: &mut Context<'_>) {
+        self.forget_lease(cx);
         if let Some(job) = self.job.take() {
             cx.cancel_timer(WORKS);
             cx.cancel_timer(WRITES);
@@ -156,7 +156,7 @@ impl Actor for Station {
     type Message = Word;
 
     fn card(&self, card: &mut Card) {
-        card.timer("lease", &OVER);
+        card.timer("lease", &LEASE_EXPIRY);
         card.maybe(TOKEN, self.token);
         card.maybe("read", self.job.and_then(|job| job.read).map(|value| value.to_string()));
     }
@@ -176,11 +176,11 @@ impl Actor for Station {
         match word {
             Word::Yours { token } => {
                 self.token = Some(token);
-                match self.left(cx) {
+                match self.lease_remaining(cx) {
                     Some(left) => {
                         cx.believe(HOLDS, token);
                         if self.clock != Clock::None {
-                            cx.set_timer(OVER, left);
+                            cx.set_timer(LEASE_EXPIRY, left);
                         }
                     }
                     None => self.token = None,
@@ -200,48 +200,48 @@ impl Actor for Station {
                 // A rejected station may be waiting for the lease.
                 if let Some(token) = self.token.filter(|_| self.retries) {
                     cx.send(self.lock, "release", &Word::Release(token));
-                    cx.cancel_timer(OVER);
-                    self.lets_go(cx);
+                    cx.cancel_timer(LEASE_EXPIRY);
+                    self.abandon(cx);
                 }
-                if self.token.is_some() && self.left(cx).is_none() {
-                    self.lets_go(cx);
+                if self.token.is_some() && self.lease_remaining(cx).is_none() {
+                    self.abandon(cx);
                 }
             }
             Word::Refused if self.retries && self.job.is_some() => {
                 (self.retries, self.refused) = (false, self.job.map(|job| job.correction));
-                self.lets_go(cx);
-                self.borrow(cx);
+                self.abandon(cx);
+                self.request_lease(cx);
             }
             Word::Refused if self.resends && self.job.is_some_and(|job| job.is_written) => {
                 self.resends = false;
                 cx.set_timer(WRITES, WRITING);
             }
-            Word::Refused => self.lets_go(cx),
+            Word::Refused => self.abandon(cx),
             _ => {}
         }
     }
 
     fn order(&mut self, order: &Order, cx: &mut Context<'_>) {
         if order.what == BORROW {
-            self.borrow(cx);
+            self.request_lease(cx);
         } else if order.what == CORRECT {
             self.correct(order.number as u32, cx);
         }
     }
 
     fn timer(&mut self, timer: TimerId, cx: &mut Context<'_>) {
-        if timer == OVER {
-            match self.left(cx) {
+        if timer == LEASE_EXPIRY {
+            match self.lease_remaining(cx) {
                 // The wall clock was set back in the meantime.
-                Some(left) => cx.set_timer(OVER, left),
+                Some(left) => cx.set_timer(LEASE_EXPIRY, left),
                 // A busy station does not notice the expiry. A write that is already in flight cannot be
                 // undone.
-                None if self.job.is_none_or(|job| job.is_written) => self.is_over(cx),
+                None if self.job.is_none_or(|job| job.is_written) => self.forget_lease(cx),
                 None => {}
             }
         } else if timer == WORKS {
-            if self.looks_again && self.left(cx).is_none() {
-                return self.lets_go(cx);
+            if self.looks_again && self.lease_remaining(cx).is_none() {
+                return self.abandon(cx);
             }
             cx.set_timer(WRITES, WRITING);
         } else if let (Some(Job { correction, read: Some(read), .. }), Some(token)) = (self.job, self.token) {

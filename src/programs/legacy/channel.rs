@@ -94,7 +94,7 @@ impl Endpoint {
     }
 
     fn send(&mut self, label: &'static str, nth: u32, order: &Order, cx: &mut Context<'_>) {
-        let frame = self.channel.wrap(&written(order));
+        let frame = self.channel.wrap(&encode_order(order));
         cx.persist("counters", &self.channel.state);
         cx.send_nth(self.other, label, nth, &frame);
     }
@@ -221,7 +221,7 @@ impl Program for Thruster {
     }
 }
 
-fn written(order: &Order) -> Vec<u8> {
+fn encode_order(order: &Order) -> Vec<u8> {
     let mut bytes = Vec::new();
     Codec::Compact.encode(order, &mut bytes);
     bytes

@@ -76,7 +76,7 @@ impl Consumer {
     }
 
     /// Sends the pending commit or transaction, or else a fetch. `is_again` marks the message as a retry.
-    fn ask(&self, is_again: bool, cx: &mut Context<'_>) {
+    fn send_request(&self, is_again: bool, cx: &mut Context<'_>) {
         cx.again(is_again);
         match (self.open, self.policy) {
             (Some((offset, key)), Policy::Transactions) => {
@@ -107,7 +107,7 @@ impl Consumer {
         match self.policy {
             Policy::AtMostOnce | Policy::Transactions => {
                 self.open = Some((offset, key));
-                return self.ask(false, cx);
+                return self.send_request(false, cx);
             }
             Policy::AtLeastOnce => self.apply(key, cx),
             Policy::IdempotentConsumer if self.keys.contains(key) => cx.local_nth("already has", key),
@@ -119,7 +119,7 @@ impl Consumer {
         }
         // If this commit is lost, the next one covers it.
         self.commit(offset + 1, cx);
-        self.ask(false, cx);
+        self.send_request(false, cx);
     }
 
     fn committed(&mut self, committed: u32, cx: &mut Context<'_>) {
@@ -129,7 +129,7 @@ impl Consumer {
             self.apply(key, cx);
         }
         self.next = Some(offset + 1);
-        self.ask(false, cx);
+        self.send_request(false, cx);
     }
 }
 
@@ -139,7 +139,7 @@ impl Actor for Consumer {
     fn start(&mut self, cx: &mut Context<'_>) {
         self.session = cx.monotonic();
         self.keys = cx.disk(APPLIED).unwrap_or_default();
-        self.ask(false, cx);
+        self.send_request(false, cx);
     }
 
     fn message(&mut self, _: NodeId, message: Topic, cx: &mut Context<'_>) {
@@ -153,7 +153,7 @@ impl Actor for Consumer {
     }
 
     fn timer(&mut self, _: TimerId, cx: &mut Context<'_>) {
-        self.ask(true, cx);
+        self.send_request(true, cx);
     }
 
     fn card(&self, card: &mut Card) {

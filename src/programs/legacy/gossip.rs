@@ -160,7 +160,7 @@ impl Gossiper {
 
     /// Records the Lamport counter in the trace if the clocks are not persisted, because it may then differ
     /// from the correct value.
-    fn tell_count(&self, count: LamportStamp, cx: &mut Context<'_>) {
+    fn report_count(&self, count: LamportStamp, cx: &mut Context<'_>) {
         if self.habits.forgets_clocks {
             cx.end(COUNT, None);
             cx.begin(COUNT, u32::try_from(count.0).ok());
@@ -170,7 +170,7 @@ impl Gossiper {
     fn observe(&mut self, cx: &mut Context<'_>) {
         let Stamps { lamport, vector } = self.clocks.tick();
         self.save_clocks(cx);
-        self.tell_count(lamport, cx);
+        self.report_count(lamport, cx);
         let own = &mut self.notes[self.me.index()];
         own.push(Note { lamport, vector, wall: cx.wall().0 });
         let nth = own.len() as u32;
@@ -182,8 +182,8 @@ impl Gossiper {
     }
 
     fn plan_observation(&self, cx: &mut Context<'_>) {
-        let (least, most) = OBSERVE_BETWEEN;
-        let after = cx.chance("observe").between(least, most);
+        let (min, max) = OBSERVE_BETWEEN;
+        let after = cx.chance("observe").between(min, max);
         cx.set_timer(OBSERVE, Duration(after));
     }
 
@@ -193,7 +193,7 @@ impl Gossiper {
         let peer = NodeId(if picked < self.me.0 { picked } else { picked + 1 });
         let stamps = self.clocks.tick();
         self.save_clocks(cx);
-        self.tell_count(stamps.lamport, cx);
+        self.report_count(stamps.lamport, cx);
         let have = self.notes.iter().map(|notes| notes.len() as u32).collect();
         cx.send(peer, "have", &Gossip::Have(stamps, have));
         cx.set_timer(GOSSIP, GOSSIP_EVERY);

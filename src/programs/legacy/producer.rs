@@ -53,8 +53,8 @@ pub struct Producer {
 
 impl Producer {
     /// Creates a producer for `broker`, with the retry timeout `patience`.
-    pub fn new(broker: NodeId, policy: Policy, patience: Duration) -> Self {
-        Self { broker, policy, patience, outbox: VecDeque::new() }
+    pub fn new(broker: NodeId, policy: Policy, timeout: Duration) -> Self {
+        Self { broker, policy, patience: timeout, outbox: VecDeque::new() }
     }
 
     /// Sends the oldest record in the outbox, if any. `is_again` marks the message as a retry.

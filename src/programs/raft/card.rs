@@ -5,7 +5,7 @@ use lightcone_engine::sim::{Card, EntryState, Item, LogEntry};
 use super::{ELECTION, Entry, Message, Role, Server};
 
 impl Server {
-    pub(super) fn fill(&self, card: &mut Card) {
+    pub(super) fn fill_card(&self, card: &mut Card) {
         let (role, votes) = match self.role {
             Role::Follower => ("follower", 0),
             Role::PreCandidate => ("pre-vote", self.vote_count()),

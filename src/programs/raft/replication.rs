@@ -86,7 +86,7 @@ impl Server {
         self.reset_election_timer(cx);
 
         // 2. The consistency check: the log must hold the entry before the new ones.
-        let is_checked = !(self.has(Bug::UncheckedHeartbeat) && entries.is_empty());
+        let is_checked = !(self.has_bug(Bug::UncheckedHeartbeat) && entries.is_empty());
         if is_checked && self.term_at(prev_index) != Some(prev_term) {
             return None;
         }
@@ -96,7 +96,7 @@ impl Server {
         let old = self.log.get(prev_index as usize..).unwrap_or_default();
         let same = old.iter().zip(entries).take_while(|(old, new)| old.term == new.term).count();
         let has_new = same < entries.len();
-        let deletes = same < old.len() && (has_new || self.has(Bug::AlwaysTruncate));
+        let deletes = same < old.len() && (has_new || self.has_bug(Bug::AlwaysTruncate));
         if deletes {
             let kept = prev_index + same as u32;
             self.overwritten = (kept + 1..).zip(self.log.split_off(kept as usize)).collect();
@@ -145,7 +145,7 @@ impl Server {
         cx: &mut Context<'_>,
     ) {
         let last_index = self.last_index();
-        let matched = if self.has(Bug::WrongMatchIndex) { last_index } else { index.min(last_index) };
+        let matched = if self.has_bug(Bug::WrongMatchIndex) { last_index } else { index.min(last_index) };
         let peer = &mut self.progress[from.index()];
         let next_index = peer.next_index;
         peer.is_active = self.config.check_quorum;
@@ -170,7 +170,7 @@ impl Server {
     fn advance_commit_index(&mut self, cx: &mut Context<'_>) {
         let is_committed = |&index: &u32| {
             self.is_quorum(|peer| peer.match_index >= index)
-                && (self.term_at(index) == Some(self.term) || self.has(Bug::OldTermCommit))
+                && (self.term_at(index) == Some(self.term) || self.has_bug(Bug::OldTermCommit))
         };
         if let Some(index) = (self.commit_index + 1..=self.last_index()).rfind(is_committed) {
             self.commit(index, cx);

@@ -10,7 +10,7 @@ use super::{Attempt, Body, Defence, Message, Policy, SHOP, wire};
 const DEADLINE: &str = "deadline";
 
 /// How long the buyer waits after the last attempt before giving up.
-const PATIENCE: Duration = Duration::secs(4);
+const REPLY_TIMEOUT: Duration = Duration::secs(4);
 /// The maximum delay between retries, before jitter of up to 25% is added.
 const MAX_BACKOFF: Duration = Duration::secs(8);
 const JITTER_DIVISOR: u64 = 4;
@@ -36,31 +36,31 @@ impl Buyer {
 
     /// Returns an upper bound on how long a purchase stays pending, including all retries.
     pub fn longest_wait(&self) -> Duration {
-        let waits = (0..self.tries).filter_map(|retry| self.wait(&self.policy, retry));
-        waits.fold(PATIENCE, |sum, wait| sum + wait + Duration(wait.0 / JITTER_DIVISOR))
+        let waits = (0..self.tries).filter_map(|retry| self.retry_delay(&self.policy, retry));
+        waits.fold(REPLY_TIMEOUT, |sum, wait| sum + wait + Duration(wait.0 / JITTER_DIVISOR))
     }
 
     /// Returns the delay from attempt `retry` to the next, without jitter, or `None` if it is the last
     /// attempt.
-    fn wait(&self, policy: &Policy, retry: u8) -> Option<Duration> {
+    fn retry_delay(&self, policy: &Policy, retry: u8) -> Option<Duration> {
         let doublings = if policy.has(Defence::Backoff) { retry.min(8) } else { 0 };
         (policy.has(Defence::Retry) && retry + 1 < self.tries)
             .then(|| Duration(policy.timeout.0 << doublings).min(MAX_BACKOFF))
     }
 
-    fn ask(&mut self, attempt: Attempt, policy: Policy, cx: &mut Context<'_>) {
+    fn send_attempt(&mut self, attempt: Attempt, policy: Policy, cx: &mut Context<'_>) {
         let Attempt { order, retry } = attempt;
         cx.again(retry > 0).send_nth(SHOP, BUY, order, &Message::unsigned(Body::Buy(attempt)));
-        let (timer, wait) = match self.wait(&policy, retry) {
+        let (timer, wait) = match self.retry_delay(&policy, retry) {
             Some(wait) if policy.has(Defence::Backoff) => {
                 (TIMEOUT, wait + Duration(cx.chance("jitter").below(wait.0 / JITTER_DIVISOR)))
             }
             Some(wait) => (TIMEOUT, wait),
-            None => (DEADLINE, PATIENCE),
+            None => (DEADLINE, REPLY_TIMEOUT),
         };
         cx.set_timer(TimerId::new(timer, order), wait);
-        let place = self.open.partition_point(|(open, _)| open.order < order);
-        self.open.insert(place, (attempt, policy));
+        let index = self.open.partition_point(|(open, _)| open.order < order);
+        self.open.insert(index, (attempt, policy));
     }
 
     fn find(&self, order: u32) -> Option<usize> {
@@ -89,10 +89,10 @@ impl Program for Buyer {
             cx.decide_nth(GAVE_UP, timer.nth);
         } else if self.policy.has(Defence::Retry) {
             let (attempt, policy) = self.open.remove(place);
-            self.ask(Attempt { retry: attempt.retry + 1, ..attempt }, policy, cx);
+            self.send_attempt(Attempt { retry: attempt.retry + 1, ..attempt }, policy, cx);
         } else {
             // Disabling retries also stops those of pending orders.
-            cx.set_timer(TimerId::new(DEADLINE, timer.nth), PATIENCE);
+            cx.set_timer(TimerId::new(DEADLINE, timer.nth), REPLY_TIMEOUT);
         }
     }
 
@@ -102,7 +102,7 @@ impl Program for Buyer {
             && let Ok(number) = u32::try_from(order.number)
             && self.find(number).is_none()
         {
-            self.ask(Attempt { order: number, retry: 0 }, self.policy, cx);
+            self.send_attempt(Attempt { order: number, retry: 0 }, self.policy, cx);
         }
     }
 

@@ -89,16 +89,16 @@ impl Seller {
 
     /// Removes the pending bank call for `attempt` that satisfies `fits`, and returns its step. Returns
     /// `None` if there is no such call, as for the reply to a replayed message.
-    fn close(
+    fn take_pending_call(
         &mut self,
         attempt: Attempt,
         fits: impl Fn(&Call) -> bool,
         cx: &mut Context<'_>,
     ) -> Option<Step> {
-        let place = self.calls.iter().position(|call| call.attempt == attempt && fits(call))?;
+        let index = self.calls.iter().position(|call| call.attempt == attempt && fits(call))?;
         self.watched.retain(|&order| order != attempt.order);
         cx.cancel_timer(TimerId::new(SILENCE, attempt.order));
-        Some(self.calls.remove(place).step)
+        Some(self.calls.remove(index).step)
     }
 
     /// Returns the shop's next step after receiving `body` in the encoding `format`, if there is one.
@@ -107,10 +107,10 @@ impl Seller {
         let step = match body {
             Body::Buy(_) if self.policy.has(Defence::Batch) => Step::CheckAndCharge,
             Body::Buy(_) => Step::Check,
-            Body::Ok(_) => self.close(attempt, |call| call.step == Step::Check, cx).map(|_| Step::Charge)?,
-            Body::Paid(_) => self.close(attempt, |call| call.step != Step::Check, cx).map(|_| Step::Ship)?,
+            Body::Ok(_) => self.take_pending_call(attempt, |call| call.step == Step::Check, cx).map(|_| Step::Charge)?,
+            Body::Paid(_) => self.take_pending_call(attempt, |call| call.step != Step::Check, cx).map(|_| Step::Ship)?,
             Body::Format(_) => {
-                let step = self.close(attempt, |call| call.format != format, cx)?;
+                let step = self.take_pending_call(attempt, |call| call.format != format, cx)?;
                 self.format = format;
                 cx.local_nth(label::NEW_FORMAT, attempt.order);
                 step

@@ -3,7 +3,7 @@
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Card, EntryState, Item, LogEntry};
 
-use super::leading::{LEASE, PATIENCE, Role};
+use super::leading::{LEASE, TIMEOUT_TIMER, Role};
 use super::quorum::Task;
 use super::{Held, Leads, Member, Message, Op, RECORDS, Reads};
 
@@ -82,7 +82,7 @@ impl Member {
         self.log.drain(..self.log.len().saturating_sub(MAX_ENTRIES));
     }
 
-    pub(super) fn fill(&self, card: &mut Card) {
+    pub(super) fn fill_card(&self, card: &mut Card) {
         if !self.has_clients() {
             self.fill_role(card);
             self.fill_election(card);
@@ -130,10 +130,10 @@ impl Member {
                 Role::Leads(_) => self.votes,
             };
             card.tally("votes", votes, self.others.len() + 1, quorum);
-            card.timer("timeout", &PATIENCE);
+            card.timer("timeout", &TIMEOUT_TIMER);
             card.maybe("vote for", self.keeper.holder().map(|node| card.name(node)));
         } else if self.rules.leads == Leads::WhoHearsNone {
-            card.timer("timeout", &PATIENCE);
+            card.timer("timeout", &TIMEOUT_TIMER);
         }
     }
 

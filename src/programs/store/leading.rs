@@ -23,7 +23,7 @@ use super::{ClientRequest, Held, LEADS, Leads, Member, Message, Op, RECORDS, Rea
 use crate::fenced_store::{Refused, Version};
 use crate::round::{Round, majority};
 
-pub(super) const PATIENCE: TimerId = TimerId::new("timeout", 0);
+pub(super) const TIMEOUT_TIMER: TimerId = TimerId::new("timeout", 0);
 pub(super) const BEAT: TimerId = TimerId::new("beat", 0);
 /// The timer that fires when a leader's read lease expires by its own clock.
 pub(super) const LEASE: TimerId = TimerId::new("lease", 0);
@@ -36,10 +36,10 @@ const IN_TERM: &str = "leads term";
 const HAS_LEASE: &str = "may answer alone";
 
 /// The key of the record that votes carry and that a leader serves reads from.
-const ELECTED: char = RECORDS[0];
+const LEADER_RECORD: char = RECORDS[0];
 
 /// The maximum number of unacknowledged heartbeat rounds. Older rounds are discarded.
-const BEATS_OUT: usize = 8;
+const MAX_HEARTBEAT_ROUNDS: usize = 8;
 
 /// A replica's role: follower, candidate or leader.
 #[derive(Clone, Debug, Serialize)]
@@ -123,11 +123,11 @@ impl Member {
     }
 
     /// Restarts the election timer, if the store can change its leader.
-    pub(super) fn wait(&self, cx: &mut Context<'_>) {
+    pub(super) fn reset_election_timer(&self, cx: &mut Context<'_>) {
         if self.is_elected() || self.rules.leads == Leads::WhoHearsNone {
             let spread = self.pace.spread.0;
             let more = if spread > 0 { cx.chance("patience").below(spread) } else { 0 };
-            cx.set_timer(PATIENCE, self.pace.patience + Duration(more));
+            cx.set_timer(TIMEOUT_TIMER, self.pace.patience + Duration(more));
         }
     }
 
@@ -149,7 +149,7 @@ impl Member {
 
     /// Handles an election timeout by standing for election or, if the store has no elections, by taking
     /// over.
-    pub(super) fn run(&mut self, cx: &mut Context<'_>) {
+    pub(super) fn on_election_timeout(&mut self, cx: &mut Context<'_>) {
         cx.doubt(FOLLOWS, None);
         let Leads::Elected { .. } = self.rules.leads else { return self.lead_next(cx) };
         self.ask_for_votes(self.rules.asks_first, cx);
@@ -164,7 +164,7 @@ impl Member {
     fn lead_next(&mut self, cx: &mut Context<'_>) {
         let term = self.next_term();
         if self.promise(term, cx.me(), cx).is_ok() {
-            self.lead(term, self.held(ELECTED), cx);
+            self.lead(term, self.held(LEADER_RECORD), cx);
         }
     }
 
@@ -178,9 +178,9 @@ impl Member {
             return;
         }
         let mut round = Round::new(number, votes);
-        let is_enough = round.hear(number, me, self.held(ELECTED));
+        let is_enough = round.hear(number, me, self.held(LEADER_RECORD));
         self.role = Role::Runs { round, is_trial };
-        self.wait(cx);
+        self.reset_election_timer(cx);
         if is_enough {
             return self.win(cx);
         }
@@ -206,19 +206,19 @@ impl Member {
                 if term > before {
                     self.follow(None, cx);
                 }
-                self.wait(cx);
+                self.reset_election_timer(cx);
             }
             answer
         };
         match answer {
             Ok(()) => {
-                cx.reply().send_nth(from, "yes", term, &Message::Holds { round, held: self.held(ELECTED) });
+                cx.reply().send_nth(from, "yes", term, &Message::Holds { round, held: self.held(LEADER_RECORD) });
             }
             Err(refused) => cx.reply().send_nth(from, "no", refused.term, &Message::No(refused)),
         }
     }
 
-    pub(super) fn hear_vote(&mut self, from: NodeId, number: u32, held: Option<Held>, cx: &mut Context<'_>) {
+    pub(super) fn on_vote(&mut self, from: NodeId, number: u32, held: Option<Held>, cx: &mut Context<'_>) {
         if let Role::Runs { round, .. } = &mut self.role
             && round.hear(number, from, held)
         {
@@ -247,7 +247,7 @@ impl Member {
     /// Becomes the leader of `term`, and starts by rewriting `newest`, the newest value known at the
     /// takeover.
     fn lead(&mut self, term: u32, newest: Option<Held>, cx: &mut Context<'_>) {
-        cx.cancel_timer(PATIENCE);
+        cx.cancel_timer(TIMEOUT_TIMER);
         cx.decide_nth(LEADS, term);
         cx.doubt(FOLLOWS, None);
         cx.begin(IN_TERM, term);
@@ -268,7 +268,7 @@ impl Member {
             None => self.beat(cx),
         }
         cx.set_timer(BEAT, self.pace.beat);
-        self.go_on(cx);
+        self.process_pending(cx);
     }
 
     /// Becomes a follower of `leader`, which is `None` if unknown. A former leader hands over the requests
@@ -288,7 +288,7 @@ impl Member {
             // A write in progress is not handed over, because some replica may already have stored it.
             let open = leading.reads.into_iter().map(|(_, asked, _)| asked).chain(leading.next);
             self.waiting.extend(open.filter(|asked| asked.from != cx.me()));
-            self.wait(cx);
+            self.reset_election_timer(cx);
         }
         cx.doubt(FOLLOWS, None);
         let Some(leader) = leader else { return };
@@ -305,7 +305,7 @@ impl Member {
 
     /// Follows the node `from` as the leader of `term`, or replies with a rejection. Returns whether the
     /// leader was accepted.
-    pub(super) fn heed(&mut self, from: NodeId, term: u32, cx: &mut Context<'_>) -> bool {
+    pub(super) fn accept_leader(&mut self, from: NodeId, term: u32, cx: &mut Context<'_>) -> bool {
         // Without elections, a term may have two leaders. The one with the lower node ID wins.
         let is_rival = self.leads() == Some(term) && cx.me() < from;
         let refused = match self.promise(term, from, cx) {
@@ -313,7 +313,7 @@ impl Member {
             _ => {
                 self.note_time(cx);
                 self.follow(Some(from), cx);
-                self.wait(cx);
+                self.reset_election_timer(cx);
                 return true;
             }
         };
@@ -322,7 +322,7 @@ impl Member {
     }
 
     /// Handles a rejection, becoming a follower if it reveals a higher term or a rival leader with priority.
-    pub(super) fn hear_no(&mut self, refused: Refused, cx: &mut Context<'_>) {
+    pub(super) fn on_rejection(&mut self, refused: Refused, cx: &mut Context<'_>) {
         let Refused { term, holder } = refused;
         let is_rival =
             self.rules.leads == Leads::WhoHearsNone && self.leads() == Some(term) && holder < cx.me();
@@ -340,7 +340,7 @@ impl Member {
             Role::Leads(leading) if asked.op == Op::Read && leading.value.is_some() => self.read(asked, cx),
             Role::Leads(leading) => {
                 leading.next.push_back(asked);
-                self.go_on(cx);
+                self.process_pending(cx);
             }
             Role::Follows(Some(leader)) if *leader != asked.from => {
                 asked.op.send(*leader, asked.key, asked.client, asked.nth, cx);
@@ -351,7 +351,7 @@ impl Member {
     }
 
     /// Executes queued requests until a write has to wait for its quorum.
-    fn go_on(&mut self, cx: &mut Context<'_>) {
+    fn process_pending(&mut self, cx: &mut Context<'_>) {
         while let Role::Leads(leading) = &mut self.role
             && !leading.is_writing()
             && let Some(asked) = leading.next.pop_front()
@@ -369,7 +369,7 @@ impl Member {
         leading.writes += 1;
         let held = (Version { term: leading.term, nth: leading.writes, writer: me }, value);
         let round = Round::new(number, self.rules.holds);
-        let key = asked.map_or(ELECTED, |asked| asked.key);
+        let key = asked.map_or(LEADER_RECORD, |asked| asked.key);
         leading.last = Some(LatestWrite { round, held, key, asked });
         if self.keep(key, held, cx).is_err() {
             return;
@@ -378,11 +378,11 @@ impl Member {
         for &other in &self.others {
             cx.send_nth(other, self.on("keep", key), value, &message);
         }
-        self.hear_yes(me, number, cx);
+        self.on_ack(me, number, cx);
     }
 
     /// Handles an acknowledgement of the leader's latest write or of a heartbeat.
-    pub(super) fn hear_yes(&mut self, from: NodeId, number: u32, cx: &mut Context<'_>) {
+    pub(super) fn on_ack(&mut self, from: NodeId, number: u32, cx: &mut Context<'_>) {
         let majority = self.majority();
         let Role::Leads(leading) = &mut self.role else { return };
         if let Some(last) = leading.last.as_mut().filter(|last| last.round.number == number) {
@@ -399,13 +399,13 @@ impl Member {
             }
             if is_enough {
                 asked.into_iter().for_each(|asked| self.answer(asked, value, cx));
-                self.go_on(cx);
+                self.process_pending(cx);
             }
-        } else if let Some(place) = leading.beats.iter().position(|(round, _)| round.number == number)
-            && leading.beats[place].0.hear(number, from, ())
+        } else if let Some(index) = leading.beats.iter().position(|(round, _)| round.number == number)
+            && leading.beats[index].0.hear(number, from, ())
         {
-            leading.confirmed = leading.beats[place].1;
-            leading.beats.drain(..=place);
+            leading.confirmed = leading.beats[index].1;
+            leading.beats.drain(..=index);
             if let (Reads::Leased(lasts), Some(since)) = (self.rules.reads, leading.confirmed) {
                 cx.set_timer(LEASE, Duration(lasts.0.saturating_sub(cx.monotonic().since(since).0)));
                 cx.believe(HAS_LEASE, None);
@@ -449,7 +449,7 @@ impl Member {
         let now = self.needs_time().then(|| cx.monotonic());
         if let Role::Leads(leading) = &mut self.role {
             leading.beats.push_back((round, now));
-            if leading.beats.len() > BEATS_OUT {
+            if leading.beats.len() > MAX_HEARTBEAT_ROUNDS {
                 leading.beats.pop_front();
             }
         }
@@ -486,7 +486,7 @@ impl Member {
 
     /// Handles the heartbeat timer by sending heartbeats or, if one is due, starting the leader's periodic
     /// write.
-    pub(super) fn beat_again(&mut self, cx: &mut Context<'_>) {
+    pub(super) fn on_heartbeat_timer(&mut self, cx: &mut Context<'_>) {
         cx.set_timer(BEAT, self.pace.beat);
         let (me, every) = (cx.me(), self.pace.orders);
         let Role::Leads(leading) = &mut self.role else { return };
@@ -495,7 +495,7 @@ impl Member {
             Some(last) => {
                 leading.since_order = 0;
                 let op = Op::Write(last.saturating_add(1));
-                self.serve_by_leader(ClientRequest { from: me, client: me, nth: 0, op, key: ELECTED }, cx);
+                self.serve_by_leader(ClientRequest { from: me, client: me, nth: 0, op, key: LEADER_RECORD }, cx);
             }
             None => self.beat(cx),
         }

@@ -19,7 +19,7 @@ use crate::round::Round;
 
 /// The timer for resending requests to replicas that have not replied.
 pub(super) const AGAIN: TimerId = TimerId::new("retry", 0);
-const PATIENCE: Duration = Duration::millis(500);
+const TIMEOUT: Duration = Duration::millis(500);
 
 /// A quorum read or write in progress.
 #[derive(Clone, Debug, Serialize)]
@@ -62,7 +62,7 @@ impl Member {
     }
 
     /// Starts an operation by querying for the record's newest version.
-    pub(super) fn look(&mut self, asked: ClientRequest, cx: &mut Context<'_>) {
+    pub(super) fn start_query(&mut self, asked: ClientRequest, cx: &mut Context<'_>) {
         let enough = if self.queries || asked.op == Op::Read { self.quorum().0 } else { 1 };
         let round = Round::new(self.next_round(), enough);
         self.begin(Task { asked, round, tells: None, is_done: false }, cx);
@@ -73,11 +73,11 @@ impl Member {
         let is_enough = task.round.hear(task.round.number, cx.me(), self.held(task.asked.key));
         if task.tells.is_some() || !is_enough {
             self.send(&task, false, cx);
-            cx.set_timer(AGAIN, PATIENCE);
+            cx.set_timer(AGAIN, TIMEOUT);
         }
         self.tasks.push(task);
         if is_enough {
-            self.go_on_with(self.tasks.len() - 1, cx);
+            self.on_quorum(self.tasks.len() - 1, cx);
         }
     }
 
@@ -100,11 +100,11 @@ impl Member {
     pub(super) fn send_again(&mut self, cx: &mut Context<'_>) {
         self.tasks.iter().for_each(|task| self.send(task, true, cx));
         if !self.tasks.is_empty() {
-            cx.set_timer(AGAIN, PATIENCE);
+            cx.set_timer(AGAIN, TIMEOUT);
         }
     }
 
-    pub(super) fn tell_held(&self, from: NodeId, round: u32, key: char, cx: &mut Context<'_>) {
+    pub(super) fn send_held(&self, from: NodeId, round: u32, key: char, cx: &mut Context<'_>) {
         let held = self.held(key);
         cx.reply().send_nth(
             from,
@@ -114,16 +114,16 @@ impl Member {
         );
     }
 
-    pub(super) fn hear_held(&mut self, from: NodeId, number: u32, held: Option<Held>, cx: &mut Context<'_>) {
-        let Some(place) = self.tasks.iter().position(|task| task.round.number == number) else { return };
-        if self.tasks[place].round.hear(number, from, held) {
-            self.go_on_with(place, cx);
+    pub(super) fn on_query_reply(&mut self, from: NodeId, number: u32, held: Option<Held>, cx: &mut Context<'_>) {
+        let Some(index) = self.tasks.iter().position(|task| task.round.number == number) else { return };
+        if self.tasks[index].round.hear(number, from, held) {
+            self.on_quorum(index, cx);
         }
-        self.forget(cx);
+        self.remove_finished_tasks(cx);
     }
 
     /// Removes the completed operations whose value has reached all replicas or has been superseded.
-    fn forget(&mut self, cx: &mut Context<'_>) {
+    fn remove_finished_tasks(&mut self, cx: &mut Context<'_>) {
         let (all, newest) = (self.others.len() + 1, self.keeper.held());
         self.tasks.retain(|task| {
             let is_newest = task.tells.as_ref() == newest.get(&task.asked.key);
@@ -134,20 +134,20 @@ impl Member {
         }
     }
 
-    pub(super) fn hear_kept(&mut self, from: NodeId, number: u32, cx: &mut Context<'_>) {
-        self.hear_held(from, number, None, cx);
+    pub(super) fn on_write_ack(&mut self, from: NodeId, number: u32, cx: &mut Context<'_>) {
+        self.on_query_reply(from, number, None, cx);
     }
 
     /// Advances an operation that has reached its quorum, by replying to the client or starting the
     /// propagation phase.
-    fn go_on_with(&mut self, place: usize, cx: &mut Context<'_>) {
-        let task = &mut self.tasks[place];
+    fn on_quorum(&mut self, index: usize, cx: &mut Context<'_>) {
+        let task = &mut self.tasks[index];
         let asked = task.asked;
         if let Some((_, value)) = task.tells {
             task.is_done = true;
             return self.answer(asked, value, cx);
         }
-        let Task { round, .. } = self.tasks.remove(place);
+        let Task { round, .. } = self.tasks.remove(index);
         let found = round.answers().values().copied().flatten().max();
         let (newest, enough) = match asked.op {
             // The local copy may be newer than the query's result, if a write arrived during the query.

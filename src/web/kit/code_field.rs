@@ -39,9 +39,9 @@ pub struct CodeField {
     /// Whether editing is disabled.
     pub is_read_only: bool,
     /// Called with the new text after each edit.
-    pub typed: Box<dyn Fn(String)>,
+    pub on_input: Box<dyn Fn(String)>,
     /// Called when the user asks to run or check the code immediately.
-    pub now: Box<dyn Fn()>,
+    pub on_run: Box<dyn Fn()>,
 }
 
 impl CodeField {
@@ -54,7 +54,7 @@ impl CodeField {
 
     /// Builds the `code-editor` element.
     pub fn view(self) -> El {
-        let Self { text, mistakes, marked, is_read_only, typed, now } = self;
+        let Self { text, mistakes, marked, is_read_only, on_input, on_run } = self;
         let field = el("textarea").attrs(&[
             ("spellcheck", "false"),
             ("autocapitalize", "off"),
@@ -66,10 +66,10 @@ impl CodeField {
         follow(move || text.with(|text| set_text(&own, text)));
         let field = field
             .attr_by("rows", move || Some((text.with(|text| text.lines().count()) + 2).to_string()))
-            .on("input", move |event: Event| typed(event_target_value(&event)));
-        let editor = requested("code-editor")
+            .on("input", move |event: Event| on_input(event_target_value(&event)));
+        let editor = editor_element("code-editor")
             .attr("data-words", &words())
-            .on("run", move |_: Event| now())
+            .on("run", move |_: Event| on_run())
             .child(field);
         // Set the attributes even if they are unchanged, because edits may have moved the editor's marks.
         let (of_mistakes, of_marked) = (editor.clone(), editor.clone());
@@ -87,12 +87,12 @@ impl CodeField {
 
 /// Loads the editor's script ahead of its first use.
 pub fn preload() {
-    let _ = requested("code-excerpt");
+    let _ = editor_element("code-excerpt");
 }
 
 /// Builds a read-only excerpt of Rust code. It gets syntax highlighting once the editor's script has loaded.
 pub fn excerpt(lines: &str) -> El {
-    el("pre").class("excerpt").child(requested("code-excerpt").text(lines))
+    el("pre").class("excerpt").child(editor_element("code-excerpt").text(lines))
 }
 
 /// Highlights the lines that were executed and dims the others. If none was executed, nothing is dimmed.
@@ -134,10 +134,10 @@ fn set_text(field: &El, text: &str) {
 
 /// Creates one of the editor's custom elements, and starts loading its script if necessary. After a failed
 /// load, the next call tries again.
-fn requested(tag: &str) -> El {
+fn editor_element(tag: &str) -> El {
     let element = el(tag);
     if element.raw().matches(":defined") != Ok(true) && !IS_REQUESTED.replace(true) {
-        let script = el("script").attr("src", &format!("{SCRIPT}{}", texts::build()));
+        let script = el("script").attr("src", &format!("{SCRIPT}{}", texts::build_query()));
         dom::listen(script.raw(), "error", |_: Event| IS_REQUESTED.set(false));
         crate::kit::el::mount(&[script]);
     }

@@ -68,13 +68,13 @@ pub fn head(id: &str, title: &str) -> El {
 pub fn head_with(id: &str, title: El) -> El {
     let title = title.attr("id", &format!("{id}-title"));
     let cross = icon_button("icon quiet", say!("dialogs.close"), say!("dialogs.close-key"), CLOSE, || {})
-        .on("click", close_around);
+        .on("click", close_enclosing_dialog);
     el("div").class("sheet-head").child(title).child(cross)
 }
 
 /// Builds a button that closes the dialog containing it.
 pub fn close_button(class: &str, name: &str) -> El {
-    button(class, || {}).on("click", close_around).text(name)
+    button(class, || {}).on("click", close_enclosing_dialog).text(name)
 }
 
 /// Marks `button` to receive focus when its dialog opens.
@@ -84,7 +84,7 @@ pub fn focused(button: El) -> El {
 
 /// Closes the dialog that contains the event's target. The dialog's `close` event then notifies the page.
 #[expect(clippy::needless_pass_by_value, reason = "listeners are given the event itself")]
-fn close_around(event: Event) {
+fn close_enclosing_dialog(event: Event) {
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let around = target.and_then(|target| target.closest("dialog").ok().flatten());
     if let Some(dialog) = around.and_then(|dialog| dialog.dyn_into::<HtmlDialogElement>().ok()) {

@@ -22,11 +22,11 @@ use crate::kit::panic;
 use crate::kit::prelude::*;
 
 /// The media query for users who prefer reduced motion.
-pub(crate) const CALM: &str = "(prefers-reduced-motion: reduce)";
+pub(crate) const REDUCED_MOTION: &str = "(prefers-reduced-motion: reduce)";
 
 /// Maximum time step between two animation frames, in milliseconds. After a longer gap, playback resumes
 /// where it was instead of catching up.
-pub(crate) const FRAME_GAP: f64 = 100.0;
+pub(crate) const MAX_FRAME_GAP: f64 = 100.0;
 
 /// Returns the HTML element with the given ID, if any.
 pub fn by_id(id: &str) -> Option<HtmlElement> {
@@ -143,25 +143,25 @@ pub fn pixels(element: &Element, property: &str) -> f64 {
 /// Positions an already visible menu or popover at (`x`, `y`), keeping it 8 pixels inside the window.
 pub fn place(element: &HtmlElement, x: f64, y: f64) {
     let size = element.get_bounding_client_rect();
-    let most = |side: Result<JsValue, JsValue>, length: f64| {
+    let max = |side: Result<JsValue, JsValue>, length: f64| {
         let side = side.ok().and_then(|side| side.as_f64()).unwrap_or(length);
         (side - length - 8.0).max(8.0)
     };
-    let x = x.clamp(8.0, most(window().inner_width(), size.width()));
-    let y = y.clamp(8.0, most(window().inner_height(), size.height()));
+    let x = x.clamp(8.0, max(window().inner_width(), size.width()));
+    let y = y.clamp(8.0, max(window().inner_height(), size.height()));
     set_style(element, "--x", &format!("{x}px"));
     set_style(element, "--y", &format!("{y}px"));
 }
 
 /// Returns the ratio of an element's displayed width to its layout width.
-pub fn magnified(element: &Element) -> f64 {
+pub fn display_scale(element: &Element) -> f64 {
     let (shown, laid) = (element.get_bounding_client_rect().width(), f64::from(element.client_width()));
     if shown > 0.0 && laid > 0.0 { shown / laid } else { 1.0 }
 }
 
 /// Returns the position of a pointer event relative to `element`, in layout pixels.
 pub fn point_in(element: &Element, event: &web_sys::MouseEvent) -> (f64, f64) {
-    let (place, larger) = (element.get_bounding_client_rect(), magnified(element));
+    let (place, larger) = (element.get_bounding_client_rect(), display_scale(element));
     let x = (f64::from(event.client_x()) - place.left()) / larger;
     (x, (f64::from(event.client_y()) - place.top()) / larger)
 }
@@ -170,17 +170,17 @@ pub fn point_in(element: &Element, event: &web_sys::MouseEvent) -> (f64, f64) {
 pub type Size = ReadSignal<(f64, f64)>;
 
 /// Returns a signal that tracks an element's size in pixels.
-pub fn size_of(of: &El) -> Size {
-    measured(of).0
+pub fn size_of(element: &El) -> Size {
+    measured(element).0
 }
 
 /// Returns a signal that tracks an element's size, and a function that updates it immediately.
 ///
 /// The browser reports a resize only just before painting, so a caller that waited for it would have to draw
 /// twice.
-pub fn measured(of: &El) -> (Size, Rc<dyn Fn()>) {
+pub fn measured(element: &El) -> (Size, Rc<dyn Fn()>) {
     let (size, set_size) = signal((0.0, 0.0));
-    let measured = of.raw().clone();
+    let measured = element.raw().clone();
     let now: Rc<dyn Fn()> = Rc::new(move || {
         let now = inner_size(&measured);
         if !panic::is_dead() && size.try_get_untracked().is_some_and(|before| before != now) {
@@ -190,7 +190,7 @@ pub fn measured(of: &El) -> (Size, Rc<dyn Fn()>) {
     let own = now.clone();
     let measure = Closure::<dyn Fn()>::new(move || own());
     if let Ok(observer) = web_sys::ResizeObserver::new(measure.as_ref().unchecked_ref()) {
-        observer.observe(of.raw());
+        observer.observe(element.raw());
         let kept = StoredValue::new_local((observer, measure));
         on_cleanup(move || {
             let _ = kept.try_with_value(|(observer, _)| observer.disconnect());

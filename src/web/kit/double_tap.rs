@@ -9,7 +9,7 @@ use crate::kit::prelude::*;
 
 /// Time limit for the second click of a double click, in milliseconds. `NEAR` is the distance limit in
 /// pixels.
-const SOON: f64 = 600.0;
+const MAX_DELAY_MILLIS: f64 = 600.0;
 const NEAR: i32 = 24;
 
 /// Returns whether the browser counts `click` as the second or later in a rapid series.
@@ -43,7 +43,7 @@ impl FirstTap {
     pub fn is_repeated_by(self, click: &MouseEvent) -> bool {
         self.0.try_get_value().flatten().is_some_and(|(time, x, y)| {
             let distance = (click.client_x() - x).abs().max((click.client_y() - y).abs());
-            click.time_stamp() - time < SOON && distance < NEAR
+            click.time_stamp() - time < MAX_DELAY_MILLIS && distance < NEAR
         })
     }
 }

@@ -15,8 +15,8 @@ pub const SANDBOX: &str = "sandbox";
 pub const DRAW: &str = "draw";
 
 /// Returns the prefix of the storage keys for an editor's drafts.
-fn prefix(place: &str) -> &'static str {
-    if place == DRAW { "figure-" } else { "program-" }
+fn prefix(editor_id: &str) -> &'static str {
+    if editor_id == DRAW { "figure-" } else { "program-" }
 }
 
 /// A saved program or figure.
@@ -25,33 +25,33 @@ pub struct Draft {
     /// The time of the last change, in milliseconds since the Unix epoch.
     pub at: f64,
     /// The ID of the editor in which the draft was written: `sandbox`, `draw`, or a lesson step.
-    pub place: String,
+    pub editor_id: String,
     /// The draft's source text.
     pub text: String,
 }
 
 impl Draft {
-    fn of(place: &str, id: &str) -> Option<Self> {
-        let stored = storage::setting(&[prefix(place), id].concat())?;
+    fn of(editor_id: &str, id: &str) -> Option<Self> {
+        let stored = storage::setting(&[prefix(editor_id), id].concat())?;
         let mut parts = stored.splitn(3, '\n');
-        let (at, place, text) = (parts.next()?.parse().ok()?, parts.next()?, parts.next()?);
-        Some(Self { id: id.to_owned(), at, place: place.to_owned(), text: text.to_owned() })
+        let (at, editor_id, text) = (parts.next()?.parse().ok()?, parts.next()?, parts.next()?);
+        Some(Self { id: id.to_owned(), at, editor_id: editor_id.to_owned(), text: text.to_owned() })
     }
 }
 
 /// Returns all drafts of the kind (figures or programs) that the given editor uses, newest first.
-fn all(place: &str) -> Vec<Draft> {
-    let dated = |id: String| Some((format!("{:015}", Draft::of(place, &id)?.at as u64), id));
+fn all(editor_id: &str) -> Vec<Draft> {
+    let dated = |id: String| Some((format!("{:015}", Draft::of(editor_id, &id)?.at as u64), id));
     let mut ids: Vec<(String, String)> =
-        storage::names(prefix(place)).into_iter().filter_map(dated).collect();
+        storage::names(prefix(editor_id)).into_iter().filter_map(dated).collect();
     ids.order();
-    ids.iter().rev().filter_map(|(_, id)| Draft::of(place, id)).collect()
+    ids.iter().rev().filter_map(|(_, id)| Draft::of(editor_id, id)).collect()
 }
 
 /// Returns a menu item for each draft of the kind that an editor uses, labelled with `name` and the time.
 /// Identical texts are listed once.
-pub fn items(place: &str, name: fn(&Draft) -> String, open: impl Fn(String) + Copy + 'static) -> Vec<Item> {
-    let all = all(place);
+pub fn items(editor_id: &str, name: fn(&Draft) -> String, open: impl Fn(String) + Copy + 'static) -> Vec<Item> {
+    let all = all(editor_id);
     let is_first = |(nth, draft): &(usize, &Draft)| all[..*nth].iter().all(|newer| newer.text != draft.text);
     let item = |(_, draft): (usize, &Draft)| {
         let when =
@@ -63,74 +63,74 @@ pub fn items(place: &str, name: fn(&Draft) -> String, open: impl Fn(String) + Co
 }
 
 /// Returns an editor's initial text: what it last showed in this tab, or else its newest draft.
-pub fn last(place: &str) -> Option<String> {
-    if let Some((_, text)) = of_tab(place) {
+pub fn last(editor_id: &str) -> Option<String> {
+    if let Some((_, text)) = of_tab(editor_id) {
         return Some(text);
     }
-    let draft = newest(place)?;
-    set_of_tab(place, &draft.id, &draft.text);
+    let draft = newest(editor_id)?;
+    set_of_tab(editor_id, &draft.id, &draft.text);
     Some(draft.text)
 }
 
 /// Records that `text` was loaded into an editor rather than typed, so that the next edit starts a new draft.
-pub fn open(place: &str, text: &str) {
-    if of_tab(place).is_none_or(|(_, shown)| shown != text) {
-        set_of_tab(place, "", text);
+pub fn open(editor_id: &str, text: &str) {
+    if of_tab(editor_id).is_none_or(|(_, shown)| shown != text) {
+        set_of_tab(editor_id, "", text);
     }
 }
 
 /// Saves an editor's text after an edit.
-pub fn keep(place: &str, text: &str) {
+pub fn keep(editor_id: &str, text: &str) {
     let now = js_sys::Date::now() as u64;
     let own =
-        of_tab(place).filter(|(id, before)| Draft::of(place, id).is_some_and(|draft| draft.text == *before));
+        of_tab(editor_id).filter(|(id, before)| Draft::of(editor_id, id).is_some_and(|draft| draft.text == *before));
     let id = own.map_or_else(|| now.to_string(), |(id, _)| id);
-    storage::set_setting(&[prefix(place), &id].concat(), &format!("{now}\n{}\n{text}", of_attempt(place)));
-    set_of_tab(place, &id, text);
+    storage::set_setting(&[prefix(editor_id), &id].concat(), &format!("{now}\n{}\n{text}", scoped_editor_id(editor_id)));
+    set_of_tab(editor_id, &id, text);
 }
 
 /// Returns an editor's most recent draft from any tab.
-pub fn newest(place: &str) -> Option<Draft> {
-    all(place).into_iter().find(|draft| draft.place == of_attempt(place))
+pub fn newest(editor_id: &str) -> Option<Draft> {
+    all(editor_id).into_iter().find(|draft| draft.editor_id == scoped_editor_id(editor_id))
 }
 
 /// Imports a draft that was written elsewhere at the time `at`, unless it is a duplicate. Returns whether it
 /// became the newest draft, which the editor will open next.
-pub fn adopt(place: &str, at: u64, text: &str) -> bool {
-    let (own, at) = (of_attempt(place), at.min(js_sys::Date::now() as u64));
-    let there: Vec<Draft> = all(place).into_iter().filter(|draft| draft.place == own).collect();
+pub fn adopt(editor_id: &str, at: u64, text: &str) -> bool {
+    let (own, at) = (scoped_editor_id(editor_id), at.min(js_sys::Date::now() as u64));
+    let there: Vec<Draft> = all(editor_id).into_iter().filter(|draft| draft.editor_id == own).collect();
     // Ignore whitespace, because a hand-in strips it from the ends of lines.
     if there.iter().any(|draft| draft.text.split_whitespace().eq(text.split_whitespace())) {
         return false;
     }
     let id = (0..u32::MAX)
         .map(|nth| format!("{at}-{nth}"))
-        .find(|id| Draft::of(place, id).is_none())
+        .find(|id| Draft::of(editor_id, id).is_none())
         .unwrap_or_default();
-    storage::set_setting(&[prefix(place), &id].concat(), &format!("{at}\n{own}\n{text}"));
+    storage::set_setting(&[prefix(editor_id), &id].concat(), &format!("{at}\n{own}\n{text}"));
     let is_newest = there.first().is_none_or(|newest| (newest.at as u64) < at);
     if is_newest {
-        set_of_tab(place, &id, text);
+        set_of_tab(editor_id, &id, text);
     }
     is_newest
 }
 
 /// Returns the editor ID as stored in a draft. In a SCORM package, lesson editors are scoped to the attempt,
 /// so that a fix from another attempt cannot solve a step automatically.
-fn of_attempt(place: &str) -> String {
-    if [SANDBOX, DRAW].contains(&place) {
-        place.to_owned()
+fn scoped_editor_id(editor_id: &str) -> String {
+    if [SANDBOX, DRAW].contains(&editor_id) {
+        editor_id.to_owned()
     } else {
-        crate::kit::scorm::attempt_scope() + place
+        crate::kit::scorm::attempt_scope() + editor_id
     }
 }
 
 /// Returns the draft ID (possibly empty) and the text that an editor has in this tab.
-fn of_tab(place: &str) -> Option<(String, String)> {
-    let stored = storage::of_tab(&format!("editor-{place}"))?;
+fn of_tab(editor_id: &str) -> Option<(String, String)> {
+    let stored = storage::of_tab(&format!("editor-{editor_id}"))?;
     stored.split_once('\n').map(|(id, text)| (id.to_owned(), text.to_owned()))
 }
 
-fn set_of_tab(place: &str, id: &str, text: &str) {
-    storage::set_of_tab(&format!("editor-{place}"), &format!("{id}\n{text}"));
+fn set_of_tab(editor_id: &str, id: &str, text: &str) {
+    storage::set_of_tab(&format!("editor-{editor_id}"), &format!("{id}\n{text}"));
 }

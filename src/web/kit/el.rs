@@ -27,17 +27,17 @@ type Setter = Box<dyn Fn(&Element, Option<&str>)>;
 
 /// Creates an HTML element.
 pub fn el(tag: &str) -> El {
-    made(document().create_element(tag))
+    wrap_created(document().create_element(tag))
 }
 
 /// Creates an SVG element.
 pub fn svg(tag: &str) -> El {
-    made(document().create_element_ns(Some("http://www.w3.org/2000/svg"), tag))
+    wrap_created(document().create_element_ns(Some("http://www.w3.org/2000/svg"), tag))
 }
 
 /// Wraps the result of creating an element. Creation fails only for an invalid tag name, and the wrapped
 /// error can then not be inserted into a document.
-fn made(element: Result<Element, JsValue>) -> El {
+fn wrap_created(element: Result<Element, JsValue>) -> El {
     El(element.unwrap_or_else(JsCast::unchecked_into))
 }
 
@@ -185,7 +185,7 @@ impl El {
     /// Binds an attribute to a reactive value. `None` removes the attribute.
     #[must_use]
     pub fn attr_by(self, name: &'static str, value: impl Fn() -> Option<String> + 'static) -> Self {
-        self.compared(
+        self.set_on_change(
             Box::new(value),
             Box::new(move |element, value| {
                 let _ = match value {
@@ -212,7 +212,7 @@ impl El {
     /// Toggles a CSS class according to a reactive condition.
     #[must_use]
     pub fn class_by(self, name: &'static str, value: impl Fn() -> bool + 'static) -> Self {
-        self.compared(
+        self.set_on_change(
             Box::new(move || value().then(String::new)),
             Box::new(move |element, value| {
                 let _ = element.class_list().toggle_with_force(name, value.is_some());
@@ -224,7 +224,7 @@ impl El {
     /// Binds the element's entire text content to a reactive string.
     #[must_use]
     pub fn text_by(self, text: impl Fn() -> String + 'static) -> Self {
-        self.compared(
+        self.set_on_change(
             Box::new(move || Some(text())),
             Box::new(|element, text| element.set_text_content(text)),
         );
@@ -252,7 +252,7 @@ impl El {
     }
 
     /// Calls `set` with the reactive `value`, initially and then only when the value changes.
-    fn compared(&self, value: Box<dyn Fn() -> Option<String>>, set: Setter) {
+    fn set_on_change(&self, value: Box<dyn Fn() -> Option<String>>, set: Setter) {
         let element = self.0.clone();
         let mut last: Option<Option<String>> = None;
         follow_boxed(Box::new(move || {
@@ -324,11 +324,11 @@ impl El {
                 let own = key(&item);
                 let is_it = |row: &Option<(K, RwSignal<T>)>| row.as_ref().is_some_and(|row| row.0 == own);
                 // Lists usually keep their order, so start searching at the next row.
-                let place = (from..old.len()).chain(0..from).find(|place| is_it(&old[*place]));
-                kept.push(match place.and_then(|place| Some((place, old[place].take()?))) {
-                    Some((place, (key, before))) => {
-                        from = place + 1;
-                        rows.keep(place);
+                let index = (from..old.len()).chain(0..from).find(|index| is_it(&old[*index]));
+                kept.push(match index.and_then(|index| Some((index, old[index].take()?))) {
+                    Some((index, (key, before))) => {
+                        from = index + 1;
+                        rows.keep(index);
                         if before.with_untracked(|before| *before != item) {
                             before.set(item);
                         }
@@ -376,8 +376,8 @@ struct Rows {
 
 impl Rows {
     /// Appends the previous row with the given index to the updated list.
-    fn keep(&mut self, place: usize) {
-        self.new.extend(self.old.get_mut(place).and_then(Option::take));
+    fn keep(&mut self, index: usize) {
+        self.new.extend(self.old.get_mut(index).and_then(Option::take));
     }
 
     /// Creates a row in a child scope of `around` and appends it to the updated list.

@@ -3,16 +3,16 @@
 use crate::kit::prelude::*;
 
 /// Iframe height below which only one lesson step and its picture are shown, in pixels.
-const LOW: f64 = 560.0;
+const MIN_FULL_HEIGHT: f64 = 560.0;
 
 /// The name of an iframe that always shows the full page regardless of its height. The SCORM launch page uses
 /// it.
-const WHOLE: &str = "lightcone-whole";
+const FULL_PAGE_FRAME: &str = "lightcone-whole";
 
 /// Returns whether the page uses the minimal embedded layout, either because the URL has `?embed` or because
 /// its iframe is too short.
 pub fn is_embedded() -> bool {
-    asks_to_embed() || is_framed() && height() < LOW && window().name().ok().as_deref() != Some(WHOLE)
+    asks_to_embed() || is_framed() && height() < MIN_FULL_HEIGHT && window().name().ok().as_deref() != Some(FULL_PAGE_FRAME)
 }
 
 /// Returns whether the URL has the query parameter `embed`.

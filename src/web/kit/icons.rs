@@ -17,7 +17,7 @@ pub const STEP: &str = "M2 2v12l9-6zM12 2h2v12h-2z";
 /// The "skip to end" icon: two triangles pointing right and a bar.
 pub const END: &str = "M1 3v10l5.5-5zM6.5 3v10L12 8zM12.5 3h2v10h-2z";
 /// The "restart" icon: a circular arrow.
-pub const ANEW: &str =
+pub const RESTART: &str =
     "M8 2a6 6 0 1 0 5.7 8h-2.1A4 4 0 1 1 8 4c1.1 0 2.1.5 2.8 1.2L9 7h5V2l-1.8 1.8A6 6 0 0 0 8 2z";
 /// The "open" icon: a folder.
 pub const OPEN: &str = "M1 3h5l1.5 2H15v9H1zM2.5 6.5v6h11v-6z";

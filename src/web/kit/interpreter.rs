@@ -169,7 +169,7 @@ async fn exports(module: &WebAssembly::Module) -> Result<Exports, JsValue> {
 /// Sends an encoded request to the program `text` and returns the encoded reply. On failure the reply is
 /// empty, which ends the run.
 fn answer(text: &str, asked: &[u8]) -> Vec<u8> {
-    let is_held = HELD.with_borrow(|held| held.as_deref().is_some_and(|held| is_same(held, text)));
+    let is_held = HELD.with_borrow(|held| held.as_deref().is_some_and(|held| fast_str_eq(held, text)));
     let Some(exports) = EXPORTS.with_borrow(Clone::clone).filter(|_| is_held || is_admitted(text)) else {
         REFUSED.with_borrow_mut(|all| all.extend(all.iter().all(|it| it != text).then(|| text.to_owned())));
         return Vec::new();
@@ -188,7 +188,7 @@ fn answer(text: &str, asked: &[u8]) -> Vec<u8> {
 
 /// Compares two strings eight bytes at a time. WebAssembly's `memcmp` works byte by byte, and every
 /// interpreter call compares the whole source.
-fn is_same(one: &str, other: &str) -> bool {
+fn fast_str_eq(one: &str, other: &str) -> bool {
     let ((words, rest), (other_words, other_rest)) =
         (one.as_bytes().as_chunks(), other.as_bytes().as_chunks());
     let is_equal =

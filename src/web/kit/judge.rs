@@ -95,7 +95,7 @@ pub async fn ask(asked: &Ask) -> Result<Answer, String> {
 /// Waits until the worker is idle. It stays idle until the caller's next `await`.
 pub async fn when_free() {
     while IS_BUSY.get() {
-        crate::kit::texts::rest(POLL).await;
+        crate::kit::texts::sleep(POLL).await;
     }
 }
 

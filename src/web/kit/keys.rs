@@ -130,7 +130,7 @@ pub enum Command {
 #[derive(Clone, Copy, Debug)]
 pub struct Key {
     /// The context in which the shortcut is active.
-    pub place: Place,
+    pub scope: Place,
     /// The key's name, as in `KeyboardEvent.key`.
     pub key: &'static str,
     /// Whether Shift must be held. Ignored for single-character shortcuts, where the character already
@@ -144,12 +144,12 @@ pub struct Key {
     pub says: &'static str,
 }
 
-const fn key(place: Place, key: &'static str, command: Command, says: &'static str) -> Key {
-    Key { place, key, shift: false, control: false, command, says }
+const fn key(scope: Place, key: &'static str, command: Command, says: &'static str) -> Key {
+    Key { scope, key, shift: false, control: false, command, says }
 }
 
-const fn shifted(place: Place, key: &'static str, command: Command, says: &'static str) -> Key {
-    Key { place, key, shift: true, control: false, command, says }
+const fn shifted(scope: Place, key: &'static str, command: Command, says: &'static str) -> Key {
+    Key { scope, key, shift: true, control: false, command, says }
 }
 
 /// All keyboard shortcuts, in the order used by the help dialog.
@@ -229,7 +229,7 @@ impl Key {
         self.key.len() == 1 && !self.control
     }
 
-    fn is(&self, event: &KeyboardEvent) -> bool {
+    fn matches_event(&self, event: &KeyboardEvent) -> bool {
         let pressed = crate::kit::dom::shortcut_key(event);
         // Ignore case, so that shortcuts work with Caps Lock on.
         pressed.eq_ignore_ascii_case(self.key)
@@ -240,9 +240,9 @@ impl Key {
 
 /// Returns the command that a key press triggers in the given context, if any. `singles` enables
 /// single-character shortcuts.
-pub fn command(place: Place, event: &KeyboardEvent, singles: bool) -> Option<Command> {
+pub fn command(scope: Place, event: &KeyboardEvent, singles: bool) -> Option<Command> {
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-    let key = KEYS.iter().find(|key| key.place == place && key.is(event))?;
+    let key = KEYS.iter().find(|key| key.scope == scope && key.matches_event(event))?;
     // German and French Macs type `[` and `]` with Option.
     let may_need_alt = key.is_single() && key.key.starts_with(|it: char| it.is_ascii_punctuation());
     let is_ours = !event.default_prevented() && (may_need_alt || !event.alt_key());

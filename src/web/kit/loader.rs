@@ -41,18 +41,18 @@ pub fn judge() -> Promise {
 }
 
 /// Returns whether prefetching is disabled.
-pub fn is_thrifty() -> bool {
+pub fn is_prefetch_disabled() -> bool {
     call("isThrifty", &[]).is_none_or(|it| it.is_truthy())
 }
 
 /// Waits for the other screens' modules to load. Returns whether they include the judge's module, or `None`
 /// on failure.
-pub async fn rest() -> Option<bool> {
+pub async fn load_remaining() -> Option<bool> {
     JsFuture::from(Promise::resolve(&call("rest", &[])?)).await.ok()?.as_bool()
 }
 
 /// Takes the response promise for `address`, if the loader requested it before this program started. Each
 /// promise can be taken only once.
-pub fn early(address: &str) -> Option<Promise> {
+pub fn take_early_response(address: &str) -> Option<Promise> {
     call("early", &[address])?.dyn_into().ok()
 }

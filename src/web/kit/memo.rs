@@ -14,7 +14,7 @@ use crate::kit::prelude::*;
 /// A cached value derived from signals. Copies of this handle share state.
 pub struct Memo<T: 'static> {
     untyped: Untyped,
-    of: PhantomData<fn() -> T>,
+    marker: PhantomData<fn() -> T>,
 }
 
 /// The type-erased part of a memo, which is compiled only once.
@@ -69,7 +69,7 @@ impl<T: PartialEq> Memo<T> {
     fn boxed(is_wanted: Box<dyn Fn() -> bool>, make: Box<dyn Fn() -> T>) -> Self {
         let make = Box::new(move || -> Rc<dyn Any> { Rc::new(make()) });
         let untyped = Untyped::new(is_wanted, make, |one, other| typed::<T>(one) == typed::<T>(other));
-        Self { untyped, of: PhantomData }
+        Self { untyped, marker: PhantomData }
     }
 }
 

@@ -111,11 +111,11 @@ pub fn list_button(
         items if items.is_empty() => vec![Item::when(false, none, || {})],
         items => items,
     };
-    renewed_menu(button(class, || {}).text(label), label, Box::new(items))
+    dynamic_menu(button(class, || {}).text(label), label, Box::new(items))
 }
 
 /// Attaches a menu to `opener` like [`menu_button`], but regenerates the items each time it opens.
-pub(crate) fn renewed_menu(opener: El, label: &str, list: Box<dyn Fn() -> Vec<Item>>) -> [El; 2] {
+pub(crate) fn dynamic_menu(opener: El, label: &str, list: Box<dyn Fn() -> Vec<Item>>) -> [El; 2] {
     let opened = RwSignal::new(0_u32);
     // Refresh before the click event, which focuses the first item.
     let renew = move |_: web_sys::Event| opened.update(|times| *times += 1);

@@ -89,7 +89,7 @@ impl Painter {
             self.read_style(canvas);
             self.read_at = Some(changes);
         }
-        let ratio = window().device_pixel_ratio() * dom::magnified(canvas);
+        let ratio = window().device_pixel_ratio() * dom::display_scale(canvas);
         // A scaled-down canvas is resampled again, so oversample to keep small text legible.
         self.put(canvas, drawing, if ratio < 0.95 { 2.0 * ratio } else { ratio });
     }
@@ -139,8 +139,8 @@ impl Painter {
         Some(context)
     }
 
-    fn read_style(&mut self, of: &web_sys::Element) {
-        *self = Self { style: window().get_computed_style(of).ok().flatten(), ..Self::default() };
+    fn read_style(&mut self, element: &web_sys::Element) {
+        *self = Self { style: window().get_computed_style(element).ok().flatten(), ..Self::default() };
     }
 
     fn token(&self, token: &str) -> Option<String> {
@@ -257,8 +257,8 @@ impl Canvas for Brush<'_> {
 
     fn rect(&mut self, at: Point, width: f64, height: f64, round: f64) {
         if round > 0.0 {
-            let most = width.min(height) / 2.0;
-            let _ = self.context.round_rect_with_f64(at.x, at.y, width, height, round.min(most));
+            let max = width.min(height) / 2.0;
+            let _ = self.context.round_rect_with_f64(at.x, at.y, width, height, round.min(max));
         } else {
             self.context.rect(at.x, at.y, width, height);
         }

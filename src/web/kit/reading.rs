@@ -33,7 +33,7 @@ const WARM_STEP: usize = 2 << 20;
 
 /// Number of bytes that a worker preallocates when a log is expected. If none arrives within `EXPECTED_FOR`,
 /// the worker is dropped.
-const EXPECTED: u32 = 64 << 20;
+const PREALLOCATED_BYTES: u32 = 64 << 20;
 const EXPECTED_FOR: Duration = Duration::from_secs(60);
 
 thread_local! {
@@ -70,7 +70,7 @@ pub fn expect_log() {
         let is_ready = JsFuture::from(ready).await.is_ok();
         IDLE.with_borrow_mut(|idle| {
             let Some(reader) = idle.as_mut().filter(|reader| is_ready && !reader.is_warm) else { return };
-            reader.is_warm = reader.worker.post(&EXPECTED.into()).is_ok();
+            reader.is_warm = reader.worker.post(&PREALLOCATED_BYTES.into()).is_ok();
             set_timeout(|| drop(IDLE.with_borrow_mut(|idle| idle.take_if(|it| it.is_warm))), EXPECTED_FOR);
         });
     });

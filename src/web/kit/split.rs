@@ -44,7 +44,7 @@ pub(crate) use split;
 /// Runs a split function synchronously. The splitting library makes it `async`, but `www/linker.js` resolves
 /// it during the call.
 #[cfg(feature = "split")]
-pub fn at_once<T>(call: impl Future<Output = T>) -> T {
+pub fn poll_to_completion<T>(call: impl Future<Output = T>) -> T {
     use std::task::{Context, Poll, Waker};
 
     let mut call = std::pin::pin!(call);

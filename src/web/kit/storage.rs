@@ -160,7 +160,7 @@ pub fn is_blocked() -> bool {
 }
 
 /// Returns whether the page is also open in another tab. Iframes do not count as tabs.
-pub async fn is_elsewhere() -> bool {
+pub async fn is_open_in_other_tab() -> bool {
     let own = RECORD_NAME.with_borrow(Clone::clone);
     let is_tab = |held: &String| {
         held.strip_prefix(RECORD).is_some_and(|name| !name.starts_with(OF_FRAME))

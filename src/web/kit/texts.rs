@@ -38,42 +38,42 @@ thread_local! {
 /// # Errors
 ///
 /// If the retry also fails, returns the reason as a sentence without a full stop.
-pub async fn fetch(place: &str) -> Result<String, String> {
-    if let Some(text) = KEPT.with_borrow(|kept| kept.get(place).cloned()) {
+pub async fn fetch(path: &str) -> Result<String, String> {
+    if let Some(text) = KEPT.with_borrow(|kept| kept.get(path).cloned()) {
         return Ok(text);
     }
-    let first = match translation_of(place).await {
+    let first = match translation_of(path).await {
         Some(text) => Ok(text),
-        None => load(place).await,
+        None => load(path).await,
     };
     let text = match first {
         Ok(text) => text,
         Err(_) => {
-            rest(RETRY_AFTER).await;
-            load(place).await.map_err(|why| say!("load.failed", place, why))?
+            sleep(RETRY_AFTER).await;
+            load(path).await.map_err(|why| say!("load.failed", place = path, why))?
         }
     };
-    KEPT.with_borrow_mut(|kept| kept.insert(place.to_owned(), text.clone()));
+    KEPT.with_borrow_mut(|kept| kept.insert(path.to_owned(), text.clone()));
     Ok(text)
 }
 
 /// Fetches an optional text file. An HTML response counts as missing, because some servers return the main
 /// page for any unknown path.
-pub async fn if_there(place: &str) -> Option<String> {
-    if let Some(text) = KEPT.with_borrow(|kept| kept.get(place).cloned()) {
+pub async fn fetch_optional(path: &str) -> Option<String> {
+    if let Some(text) = KEPT.with_borrow(|kept| kept.get(path).cloned()) {
         return Some(text);
     }
-    let text = match translation_of(place).await {
+    let text = match translation_of(path).await {
         Some(text) => text,
-        None => load_if_there(place).await?,
+        None => load_if_there(path).await?,
     };
-    KEPT.with_borrow_mut(|kept| kept.insert(place.to_owned(), text.clone()));
+    KEPT.with_borrow_mut(|kept| kept.insert(path.to_owned(), text.clone()));
     Some(text)
 }
 
 /// Fetches the given files one at a time, stopping at the first failure. Returns whether all succeeded.
-pub async fn prefetch(places: Vec<String>) -> bool {
-    for place in places {
+pub async fn prefetch(paths: Vec<String>) -> bool {
+    for place in paths {
         if fetch(&place).await.is_err() {
             return false;
         }
@@ -81,16 +81,16 @@ pub async fn prefetch(places: Vec<String>) -> bool {
     true
 }
 
-async fn translation_of(place: &str) -> Option<String> {
-    load_if_there(&(crate::kit::language::folder()? + place)).await
+async fn translation_of(path: &str) -> Option<String> {
+    load_if_there(&(crate::kit::language::folder()? + path)).await
 }
 
-async fn load_if_there(place: &str) -> Option<String> {
-    load(place).await.ok().filter(|text| !text.trim_start().starts_with('<'))
+async fn load_if_there(path: &str) -> Option<String> {
+    load(path).await.ok().filter(|text| !text.trim_start().starts_with('<'))
 }
 
-async fn load(place: &str) -> Result<String, String> {
-    let asked = request(&format!("{place}{}", build())).map_err(|_| say!("load.no-answer"))?;
+async fn load(path: &str) -> Result<String, String> {
+    let asked = request(&format!("{path}{}", build_query())).map_err(|_| say!("load.no-answer"))?;
     let answer: Response = JsFuture::from(asked).await.map_err(|_| say!("load.no-answer"))?.unchecked_into();
     if !answer.ok() {
         return Err(say!("load.status", status = answer.status()));
@@ -103,7 +103,7 @@ async fn load(place: &str) -> Result<String, String> {
 /// Starts a fetch that revalidates any cached copy, because teachers can edit the files without rebuilding
 /// the site.
 fn request(address: &str) -> Result<js_sys::Promise, JsValue> {
-    if let Some(answer) = loader::early(address) {
+    if let Some(answer) = loader::take_early_response(address) {
         return Ok(answer);
     }
     let fetch: js_sys::Function = js_sys::Reflect::get(&window(), &"fetch".into())?.unchecked_into();
@@ -112,7 +112,7 @@ fn request(address: &str) -> Result<js_sys::Promise, JsValue> {
 }
 
 /// Sleeps asynchronously for `time`.
-pub async fn rest(time: Duration) {
+pub async fn sleep(time: Duration) {
     let promise = js_sys::Promise::new(&mut |done, _| {
         set_timeout(move || drop(done.call0(&JsValue::NULL)), time);
     });
@@ -120,7 +120,7 @@ pub async fn rest(time: Duration) {
 }
 
 /// Returns the cache-busting query string for this build, for files whose names do not change between builds.
-pub fn build() -> String {
+pub fn build_query() -> String {
     let name = document().query_selector("meta[name=lightcone-build]").ok().flatten();
     name.and_then(|name| name.get_attribute("content")).map_or_else(String::new, |name| format!("?{name}"))
 }

@@ -33,7 +33,7 @@ impl WorkerClient {
         let options = WorkerOptions::new();
         options.set_type(WorkerType::Module);
         options.set_name(name);
-        let worker = Worker::new_with_options(&format!("./{script}{}", texts::build()), &options).ok()?;
+        let worker = Worker::new_with_options(&format!("./{script}{}", texts::build_query()), &options).ok()?;
         Some(Self { worker, listener: RefCell::new(None) })
     }
 

@@ -51,7 +51,7 @@ impl Play {
         let start: fn() -> Playground = || {
             Playground::new(
                 Dares::restore(&storage::setting(DARES).unwrap_or_default()),
-                !dom::matches(dom::CALM),
+                !dom::matches(dom::REDUCED_MOTION),
             )
         };
         let play = Self {
@@ -82,7 +82,7 @@ impl Play {
         let is_open =
             Link::parse(run).is_ok_and(|link| self.change(|state| state.open_link(&link)) == Some(true));
         if !is_open {
-            let _ = window().location().replace(&address::whole(&format!("#{run}")));
+            let _ = window().location().replace(&address::full_url(&format!("#{run}")));
         }
     }
 
@@ -122,16 +122,16 @@ impl Play {
         result
     }
 
-    fn read<T>(self, of: impl FnOnce(&Playground) -> T) -> T {
-        self.state.with_value(|state| of(state))
+    fn read<T>(self, select: impl FnOnce(&Playground) -> T) -> T {
+        self.state.with_value(|state| select(state))
     }
 
     /// Returns a memo of a value derived from the playground's state. It notifies readers only when the value
     /// changes.
-    fn part<T: PartialEq>(self, of: impl Fn(&Playground) -> T + 'static) -> Memo<T> {
+    fn part<T: PartialEq>(self, select: impl Fn(&Playground) -> T + 'static) -> Memo<T> {
         Memo::new(move || {
             self.changes.track();
-            self.read(&of)
+            self.read(&select)
         })
     }
 
@@ -153,7 +153,7 @@ impl Play {
             self.is_looping.set_value(false);
             if self.is_moving() {
                 let now = dom::now_millis();
-                let passed = Duration::nanos(((now - since).clamp(0.0, dom::FRAME_GAP) * 1e6) as u64);
+                let passed = Duration::nanos(((now - since).clamp(0.0, dom::MAX_FRAME_GAP) * 1e6) as u64);
                 if !self.press.is_down() {
                     self.change(|state| state.update(PlayMsg::Tick(passed)));
                 }
@@ -195,7 +195,7 @@ pub fn view(play: Play, frame: El) -> El {
         .children(dare::headlines(play, welcome))
         .children(switches::panels(play, has_defences))
         .child(stage::stage(play, is_open))
-        .child(pitch::ways(play.host, welcome));
+        .child(pitch::navigation(play.host, welcome));
     frame
         .class(if play.host.is_embedded { "playground is-framed" } else { "playground" })
         .class_by("is-projected", move || play.is_lecture())

@@ -77,7 +77,7 @@ fn with_problem(host: Host, address: Address, title: El) -> El {
     let onward = if next::has_led_to(own) && !host.is_embedded {
         untrack(|| next::after(host, Some(own))).plain_button(host)
     } else {
-        onward(address)
+        next_button(address)
     };
     let onward = onward.class_by("primary", move || attempt.with(Attempt::verdict) == Some(true));
     el("main").class("practice").children([
@@ -88,7 +88,7 @@ fn with_problem(host: Host, address: Address, title: El) -> El {
 }
 
 /// Builds the button that opens another random problem or, for construction problems, the next level.
-fn onward(address: Address) -> El {
+fn next_button(address: Address) -> El {
     let (seed, name) = match address.kind {
         Kind::Construct => {
             (solved::rungs().find(|rung| *rung > solved::rung(address.seed)), say!("practise.next"))

@@ -20,7 +20,7 @@ use lightcone_app::next::PathItem;
 use lightcone_app::practice::ways::PUZZLES;
 use lightcone_app::puzzle::free::ID as FREE;
 use lightcone_app::puzzle::ladder::{END, Ladder};
-use lightcone_app::puzzle::marks::{moves_key, place_of_cure};
+use lightcone_app::puzzle::marks::{moves_key, fix_storage_key};
 use lightcone_app::puzzle::{Address, Game, GameMsg, Group, Puzzle, Round};
 use lightcone_app::route::Route;
 use lightcone_app::shell::Screen;
@@ -56,7 +56,7 @@ struct Step {
     is_loaded: StoredValue<bool>,
     content: RwSignal<Content>,
     /// The puzzle address that is currently shown or loading.
-    own: StoredValue<Option<Address>>,
+    current_address: StoredValue<Option<Address>>,
     /// A counter that increases when a round is won, so that views refresh.
     wins: RwSignal<u32>,
 }
@@ -68,12 +68,12 @@ pub fn view(host: Host) -> El {
         ladder: RwSignal::new(Ladder::default()),
         is_loaded: StoredValue::new(false),
         content: RwSignal::new(Content::Loading),
-        own: StoredValue::new(None),
+        current_address: StoredValue::new(None),
         wins: RwSignal::new(0),
     };
     follow(move || {
         if let Screen::Step(address) = host.screen()
-            && step.own.with_value(|own| own.as_ref() != Some(&address))
+            && step.current_address.with_value(|own| own.as_ref() != Some(&address))
         {
             step.open(address);
         }
@@ -117,11 +117,11 @@ fn alert(problem: &str) -> Option<El> {
 
 impl Step {
     fn open(self, address: Address) {
-        self.own.set_value(Some(address.clone()));
+        self.current_address.set_value(Some(address.clone()));
         spawn_local(async move {
             let content = self.load(&address).await.unwrap_or_else(Content::Failed);
             // The user may have opened another puzzle or screen in the meantime.
-            if self.own.try_get_value().flatten() == Some(address) {
+            if self.current_address.try_get_value().flatten() == Some(address) {
                 self.content.set(content);
             }
         });
@@ -169,7 +169,7 @@ impl Step {
                 let again = move || {
                     interpreter::forget_failure();
                     self.content.set(Content::Loading);
-                    self.open(self.own.get_value().unwrap_or_default());
+                    self.open(self.current_address.get_value().unwrap_or_default());
                 };
                 let why = el("p").attr("role", "alert").text(&why);
                 waiting().child(why).child(button("primary", again).text(say!("puzzles.retry")))
@@ -201,7 +201,7 @@ impl Step {
         };
         let table = GameHandle::new(
             game,
-            Hooks { on_win: Some(Rc::new(on_win)), place: place_of_cure(&puzzle.id), ..Hooks::default() },
+            Hooks { on_win: Some(Rc::new(on_win)), draft_id: fix_storage_key(&puzzle.id), ..Hooks::default() },
         );
         match marks.unfinished().filter(|_| moves.is_empty()) {
             Some(Round::Break) => table.send(GameMsg::Watch),
@@ -209,7 +209,7 @@ impl Step {
             _ => {}
         }
         for (round, is_won) in
-            [(Round::Patch, table.part(Game::has_broken_patch)), (Round::Fix, table.part(Game::is_cured))]
+            [(Round::Patch, table.part(Game::has_broken_patch)), (Round::Fix, table.part(Game::is_fixed))]
         {
             let id = puzzle.id.clone();
             follow(move || {
@@ -222,14 +222,14 @@ impl Step {
         let (id, written) = (puzzle.id.clone(), table.part(Game::write));
         follow(move || {
             let address = Address { puzzle: id.clone(), game: written.get() };
-            self.own.set_value(Some(address.clone()));
+            self.current_address.set_value(Some(address.clone()));
             self.host.show(Screen::Step(address));
         });
         let title = game::goal(el("h1").attr("tabindex", "-1"), table, puzzle.goal.clone());
         dom::start_at(title.raw());
         let (place, next) = self
             .ladder
-            .with_untracked(|it| (ladder::place(it, puzzle), it.after(&puzzle.id).map(str::to_owned)));
+            .with_untracked(|it| (ladder::position_label(it, puzzle), it.after(&puzzle.id).map(str::to_owned)));
         let head = el("div")
             .class("game-head")
             .child(el("p").class("game-place").text(&place))

@@ -54,11 +54,11 @@ pub fn lab(page: Page, menus: Menus, frame: El) -> El {
     });
     let side = el("div")
         .class("side")
-        .child(el("div").class("side-head is-tool").child(tab_bar(page, can_run)).child(inspect(page)))
+        .child(el("div").class("side-head is-tool").child(tab_bar(page, can_run)).child(inspector_toggle(page)))
         .child(tab_panel(tab, Tab::Switches, switches::switches(page)))
         .child(tab_panel(tab, Tab::Setup, setup::setup(page)))
         .child(tab_panel(tab, Tab::Lesson, lesson::lab::lesson(page)))
-        .shows(opening::way_out(page));
+        .shows(opening::exit_link(page));
     // Track `has_tools` here, because merely opening a panel does not recompute a `page.part`.
     let is_debris = page.part(move |model| !has_tools.get() && lightcone_app::lab::debris::is_shown(model));
     let testing = debris::HarnessDialog::default();
@@ -73,10 +73,10 @@ pub fn lab(page: Page, menus: Menus, frame: El) -> El {
         .shows_if(move || !is_debris.get(), move || vec![diagram::diagram(page, menus)])
         .shows_if(move || is_debris.get(), move || vec![debris::stage(page, testing)])
         .children(transport::transport(page, partition))
-        .shows(crate::session::code::sandbox::debugger::place(page));
+        .shows(crate::session::code::sandbox::debugger::panel_or_invitation(page));
     let aside = el("div")
         .class("lab-aside")
-        .shows_if(move || !is_debris.get(), move || findings(page, menus))
+        .shows_if(move || !is_debris.get(), move || right_column(page, menus))
         .shows_if(move || is_debris.get(), move || vec![debris::card(page, testing)]);
     let parts = [scenes::scenes(page), side, stage, aside, tools::actions(page, has_tools)];
     let is_framed = page.part(move |model| page.is_embedded && lightcone_app::lab::opening::is_shown(model));
@@ -93,7 +93,7 @@ pub fn lab(page: Page, menus: Menus, frame: El) -> El {
 
 /// Builds the right column: the claims or the inspector, the clock selector, and the switches for the kind of
 /// picture.
-fn findings(page: Page, menus: Menus) -> Vec<El> {
+fn right_column(page: Page, menus: Menus) -> Vec<El> {
     let looks = el("div")
         .class("lab-looks")
         .children(tools::clocks(page))
@@ -121,7 +121,7 @@ fn view_note(page: Page) -> impl Fn() -> Vec<El> {
 }
 
 /// Builds the button that opens and closes the inspector.
-fn inspect(page: Page) -> El {
+fn inspector_toggle(page: Page) -> El {
     button("quiet", move || page.arrange(PageMsg::Toggle(Panel::Inspector)))
         .attr("title", say!("lab.inspector-key"))
         .flag_by("aria-expanded", move || page.is_drawer_open.get())

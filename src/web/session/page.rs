@@ -290,7 +290,7 @@ impl Page {
         if !matches!(msg, Msg::Instrument(_)) {
             gesture::send_taps(self);
         }
-        self.send_waiting();
+        self.flush_pending();
         self.send_now(msg);
     }
 
@@ -322,20 +322,20 @@ impl Page {
             .waiting
             .with_value(|waiting| waiting.as_ref().is_some_and(|waiting| !is_same_dial(waiting, &msg)))
         {
-            self.send_waiting();
+            self.flush_pending();
         }
         let is_asked = self.waiting.with_value(Option::is_some);
         self.waiting.set_value(Some(msg));
         if !is_asked {
             request_animation_frame(move || {
                 if !panic::is_dead() {
-                    self.send_waiting();
+                    self.flush_pending();
                 }
             });
         }
     }
 
-    fn send_waiting(self) {
+    fn flush_pending(self) {
         let waiting = self.waiting.try_update_value(Option::take).flatten();
         if let Some(waiting) = waiting {
             self.send_now(waiting);
@@ -343,7 +343,7 @@ impl Page {
     }
 
     fn send_now(self, msg: Msg) {
-        let asked = asked(&msg);
+        let asked = replayable(&msg);
         let is_act = matches!(asked, Some(LastRequest::Act(_))) || matches!(msg, Msg::Network(_) | Msg::Hand(_));
         // The page sends these at every start, so they do not show that it has recovered from a bug.
         let is_start = matches!(
@@ -359,9 +359,9 @@ impl Page {
         }
         if is_act {
             // The learner's acts are stored at once, in case the page stops.
-            saving::keep(self, false);
+            saving::save(self, false);
         }
-        self.follow();
+        self.notify_changed();
         frames::wake(self);
     }
 
@@ -370,7 +370,7 @@ impl Page {
         gesture::send_taps(self);
         self.model.update_value(|shown| shown.become_another(model));
         bug::note_good(self.read(Model::link_unhashed));
-        self.follow();
+        self.notify_changed();
         frames::wake(self);
     }
 
@@ -380,10 +380,10 @@ impl Page {
             return;
         }
         gesture::send_taps(self);
-        self.send_waiting();
+        self.flush_pending();
         self.model.update_value(change);
         bug::note_good(self.read(Model::link_unhashed));
-        self.follow();
+        self.notify_changed();
         frames::wake(self);
     }
 
@@ -397,10 +397,10 @@ impl Page {
 
     /// Advances playback by `passed`, running at most `turns_most` turns, and returns whether there was work
     /// to do. Only the playback loop calls this.
-    pub(crate) fn tick(self, passed: Duration, turns_most: u32) -> bool {
-        bug::note_asked(Some(LastRequest::Turns(turns_most)));
+    pub(crate) fn tick(self, passed: Duration, max_turns: u32) -> bool {
+        bug::note_asked(Some(LastRequest::Turns(max_turns)));
         let before = self.read(Model::position);
-        self.model.update_value(|model| model.update(Msg::Tick { passed, turns_most }));
+        self.model.update_value(|model| model.update(Msg::Tick { passed, turns_most: max_turns }));
         bug::note_asked(None);
         let now = self.read(Model::position);
         bug::note_position(now);
@@ -409,11 +409,11 @@ impl Page {
 
     /// Updates the page after one or more calls to `tick`.
     pub(crate) fn ticked(self) {
-        self.follow();
+        self.notify_changed();
     }
 
     /// Notifies all parts of the page that the model has changed.
-    fn follow(self) {
+    fn notify_changed(self) {
         self.update_mirrors();
         self.changes.update(|n| *n = n.wrapping_add(1));
         let (now, is_moving) = (dom::now_millis(), self.read(Model::is_moving));
@@ -426,23 +426,23 @@ impl Page {
                 count.update(|n| *n = n.wrapping_add(1));
             }
         }
-        saving::keep_soon(self);
+        saving::save_soon(self);
     }
 
     /// Reads the model without subscribing to it.
-    pub fn read<T>(self, of: impl FnOnce(&Model) -> T) -> T {
-        self.model.with_value(of)
+    pub fn read<T>(self, select: impl FnOnce(&Model) -> T) -> T {
+        self.model.with_value(select)
     }
 
     /// Returns a memo that is recomputed on each change of the model, and notifies its subscribers when its
     /// value changes.
-    pub fn part<T: PartialEq>(self, of: impl Fn(&Model) -> T + 'static) -> Memo<T> {
-        self.part_of(self.changes, of)
+    pub fn part<T: PartialEq>(self, select: impl Fn(&Model) -> T + 'static) -> Memo<T> {
+        self.part_of(self.changes, select)
     }
 
     /// Like `part`, but recomputed only four times a second during playback. Use this for costly values.
-    pub fn slow_part<T: PartialEq>(self, of: impl Fn(&Model) -> T + 'static) -> Memo<T> {
-        self.part_of(self.slow_tick, of)
+    pub fn slow_part<T: PartialEq>(self, select: impl Fn(&Model) -> T + 'static) -> Memo<T> {
+        self.part_of(self.slow_tick, select)
     }
 
     /// Like `slow_part`, but recomputed only while `is_wanted` returns true. Use this for values that change
@@ -450,33 +450,33 @@ impl Page {
     pub fn slow_part_while<T: PartialEq>(
         self,
         is_wanted: impl Fn() -> bool + 'static,
-        of: impl Fn(&Model) -> T + 'static,
+        select: impl Fn(&Model) -> T + 'static,
     ) -> Memo<T> {
         Memo::new_while(
             move || {
-                self.follow_beats();
+                self.track_slow_tick();
                 is_wanted()
             },
-            move || self.read(&of),
+            move || self.read(&select),
         )
     }
 
     /// Subscribes the calling effect to changes of the model, throttled to four times a second during
     /// playback.
-    pub fn follow_beats(self) {
+    pub fn track_slow_tick(self) {
         self.slow_tick.track();
     }
 
     /// Like `part`, but recomputed only once a second during playback. Use this for text that screen readers
     /// announce.
-    pub fn spoken_part<T: PartialEq>(self, of: impl Fn(&Model) -> T + 'static) -> Memo<T> {
-        self.part_of(self.speech_tick, of)
+    pub fn spoken_part<T: PartialEq>(self, select: impl Fn(&Model) -> T + 'static) -> Memo<T> {
+        self.part_of(self.speech_tick, select)
     }
 
-    fn part_of<T: PartialEq>(self, when: RwSignal<u32>, of: impl Fn(&Model) -> T + 'static) -> Memo<T> {
+    fn part_of<T: PartialEq>(self, when: RwSignal<u32>, select: impl Fn(&Model) -> T + 'static) -> Memo<T> {
         Memo::new(move || {
             when.track();
-            self.read(&of)
+            self.read(&select)
         })
     }
 
@@ -507,7 +507,7 @@ fn is_same_dial(one: &Msg, other: &Msg) -> bool {
 }
 
 /// Converts `msg` to a form that a bug report's link can replay, if there is one.
-fn asked(msg: &Msg) -> Option<LastRequest> {
+fn replayable(msg: &Msg) -> Option<LastRequest> {
     let act = match msg {
         Msg::Act(act) => act.clone(),
         Msg::Assume(fault, held) => Act::Assume { fault: fault.clone(), held: *held },

@@ -16,7 +16,7 @@ use crate::session::page::Page;
 use crate::shell::host::{Request, Session};
 
 impl Session for Page {
-    fn carry_out(&self, request: Request) {
+    fn execute(&self, request: Request) {
         let page = *self;
         match request {
             Request::Route(route) => routes::open(page, route),
@@ -54,6 +54,6 @@ impl Session for Page {
 
     fn command(&self, command: JsValue) -> BoxedFuture<Result<(), String>> {
         let page = *self;
-        Box::pin(async move { commands::carry_out(page, &command).await })
+        Box::pin(async move { commands::execute(page, &command).await })
     }
 }

@@ -73,7 +73,7 @@ pub async fn restore(visit: Visit, moment: StartTiming) -> Restored {
         SplitPoint::Play.load().await;
     }
     let mut model = model.unwrap_or_else(|| Model::new(scenes::OPENING));
-    model.update(Msg::Guide(LessonMsg::Calm(dom::matches(dom::CALM))));
+    model.update(Msg::Guide(LessonMsg::Calm(dom::matches(dom::REDUCED_MOTION))));
     if moment == StartTiming::Later || matches!(route, Route::Course(_)) {
         model.set_course(library::course().await);
     }
@@ -101,7 +101,7 @@ pub fn open(host: Host, Restored { visit, moment, model, remark, is_new, later }
     let old = dom::is_old_browser().then_some(BrowserNotice::OldBrowser);
     page.remarks.set([untranslated.map(BrowserNotice::Untranslated), remark, old].into_iter().flatten().collect());
     // Wait, because the page that this tab has just left holds its lock a little longer.
-    let look = move || wasm_bindgen_futures::spawn_local(look_elsewhere(page));
+    let look = move || wasm_bindgen_futures::spawn_local(check_other_tabs(page));
     set_timeout(look, std::time::Duration::from_secs(1));
     if route.lesson_id().is_none() && opened_from.is_empty() {
         routes::resume(page);
@@ -152,8 +152,8 @@ pub fn skip_link(page: Page) -> El {
 }
 
 /// Shows a notice if another tab has the page open.
-async fn look_elsewhere(page: Page) {
-    if storage::is_elsewhere().await {
+async fn check_other_tabs(page: Page) {
+    if storage::is_open_in_other_tab().await {
         page.remarks.update(|remarks| remarks.push(BrowserNotice::Elsewhere));
     }
 }

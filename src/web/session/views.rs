@@ -144,7 +144,7 @@ fn course_page(page: Page, frame: El, main: impl Fn() -> El + 'static) -> Vec<El
 
 /// Returns the title of one of the session's screens, and subscribes the calling effect to changes.
 fn title(page: Page, screen: &Screen) -> String {
-    page.follow_beats();
+    page.track_slow_tick();
     page.read(|model| {
         match screen {
             Screen::Course | Screen::Recap(_) => guided::map_title(model.course()),

@@ -123,14 +123,14 @@ pub fn base() -> String {
 }
 
 /// Returns the page's full URL with the given fragment.
-pub fn whole(fragment: &str) -> String {
+pub fn full_url(fragment: &str) -> String {
     base() + &window().location().search().unwrap_or_default() + fragment
 }
 
 /// Navigates to `fragment` as a link would. In an iframe, no history entry is added.
 pub fn go(fragment: &str) {
     let location = window().location();
-    let _ = if frame::is_framed() { location.replace(&whole(fragment)) } else { location.set_hash(fragment) };
+    let _ = if frame::is_framed() { location.replace(&full_url(fragment)) } else { location.set_hash(fragment) };
 }
 
 /// Changes the URL from the route `now` to a screen's route `wanted`, unless a navigation is still waiting to
@@ -146,7 +146,7 @@ pub fn write_screen(now: &Route, wanted: &Route) {
 }
 
 /// Removes the fragment from the URL without navigating.
-pub fn forget() {
+pub fn clear_fragment() {
     write(&Route::Start, true);
 }
 
@@ -160,7 +160,7 @@ pub fn borrowed() -> Option<(String, String)> {
 /// shares its history with the host page.
 pub fn write(route: &Route, is_same_entry: bool) {
     let Ok(history) = window().history() else { return };
-    let (state, address) = (entry::all(), whole(&route.to_fragment()));
+    let (state, address) = (entry::all(), full_url(&route.to_fragment()));
     let _ = match is_same_entry || frame::is_framed() {
         true => history.replace_state_with_url(&state, "", Some(&address)),
         false => history.push_state_with_url(&state, "", Some(&address)),

@@ -86,17 +86,17 @@ fn stop(message: &str) {
     if again {
         storage::set_record_aside();
     }
-    still_life();
+    freeze_page();
     // Show the dialog first, so that it appears even if the link cannot be serialised.
     let Some(card) = CrashDialog::show(message, turn, again) else { return };
     let asked = ASKED.try_with(|kept| kept.try_borrow().ok()?.clone()).ok().flatten();
     if let Some(good) = good {
-        card.put_link(&address::whole(&repeating(good, asked).write()));
+        card.put_link(&address::full_url(&reproducing_link(good, asked).write()));
     }
 }
 
 /// Extends `link` so that opening it repeats the user's last action.
-fn repeating(mut link: Link, asked: Option<LastRequest>) -> Link {
+fn reproducing_link(mut link: Link, asked: Option<LastRequest>) -> Link {
     match asked {
         None => {}
         // The run is identical up to the crash, so overshooting is harmless.
@@ -117,7 +117,7 @@ fn repeating(mut link: Link, asked: Option<LastRequest>) -> Link {
 }
 
 /// Replaces the page with a clone of its elements, which has no event listeners.
-fn still_life() {
+fn freeze_page() {
     let Some(body) = document().body() else { return };
     for selector in ["dialog", "[popover]"] {
         while let Ok(Some(over)) = document().query_selector(selector) {

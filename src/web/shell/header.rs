@@ -34,12 +34,12 @@ pub fn header(host: Host, current: Memo<Section>, own_items: OwnItems) -> El {
     let fold = RwSignal::new(MAX_ON_PHONE);
     let (mut row, mut entries) =
         (el("nav").class("sections").attr("aria-label", say!("top.sections")), Vec::new());
-    for (place, section) in Section::ALL.into_iter().enumerate() {
+    for (index, section) in Section::ALL.into_iter().enumerate() {
         let (entry, menu) = entry(host, section);
         let entry = marked(entry, move || current.get() == section)
             .attrs(&[("data-about", about(section)), ("aria-description", about(section))])
             .has_by("hidden", move || !is_offered(section))
-            .class_by("is-folded", move || place >= fold.get());
+            .class_by("is-folded", move || index >= fold.get());
         entries.push(entry.clone());
         row = row.child(entry).maybe(menu);
     }
@@ -59,7 +59,7 @@ pub fn header(host: Host, current: Memo<Section>, own_items: OwnItems) -> El {
         .child(el("a").class("to-front").attr("href", &Route::Front.to_fragment()).child(brand()))
         .child(row)
         .children(theme(host.theme))
-        .children(more(host, Memo::new(folded), current, own_items))
+        .children(overflow_menu(host, Memo::new(folded), current, own_items))
 }
 
 /// Returns how many of the leading `entries` fit side by side in `room` pixels. An entry that has moved to
@@ -136,7 +136,7 @@ fn items(host: Host, section: Section) -> Vec<(Item, &'static str)> {
 
 /// Builds the overflow menu and its button. The menu includes the `folded` sections, and the button is
 /// highlighted if one of them is current.
-fn more(host: Host, folded: Memo<Vec<Section>>, current: Memo<Section>, own_items: OwnItems) -> [El; 2] {
+fn overflow_menu(host: Host, folded: Memo<Vec<Section>>, current: Memo<Section>, own_items: OwnItems) -> [El; 2] {
     let opener = button("quiet icon", || {}).attr("aria-label", say!("top.more")).text("⋯");
     let opener = opener.class_by("has-current", move || folded.get().contains(&current.get()));
     let [opener, list] = menu_button(opener, say!("top.more"), Vec::new());

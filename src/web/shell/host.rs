@@ -55,7 +55,7 @@ pub enum Request {
 /// close.
 pub trait Session {
     /// Handles a request from the shell or a screen.
-    fn carry_out(&self, request: Request);
+    fn execute(&self, request: Request);
     /// Returns the screen that must be shown instead of `screen`, if any. See [`Screen::corrected`].
     fn corrected(&self, screen: &Screen) -> Option<Screen>;
     /// Returns whether the session uses the guided form, even while another screen is showing.
@@ -156,7 +156,7 @@ impl Host {
     /// Sends `request` to the session, starting the session first if necessary.
     pub fn request(self, request: Request) {
         match self.session() {
-            Some(session) => session.carry_out(request),
+            Some(session) => session.execute(request),
             None => self.after(SplitPoint::Session, Box::new(move || self.request(request))),
         }
     }
@@ -228,7 +228,7 @@ impl Host {
 
     /// Opens the *Share* dialog with a link and an iframe snippet for `fragment`.
     pub fn share(self, title: &str, fragment: String) {
-        let links = vec![(say!("share.link"), address::whole(&fragment))];
+        let links = vec![(say!("share.link"), address::full_url(&fragment))];
         self.sharing.set(Some(Sharing { title: title.to_owned(), links, framed: fragment }));
     }
 

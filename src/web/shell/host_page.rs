@@ -27,13 +27,13 @@ const MEASURE_EVERY: Duration = Duration::from_millis(200);
 pub fn watch(host: Host) {
     commands::watch(host);
     swipes::watch();
-    let reporter = Reporter { said: fields(host), last: StoredValue::new((String::new(), 0.0)) };
+    let reporter = Reporter { reported: fields(host), last: StoredValue::new((String::new(), 0.0)) };
     follow(move || {
-        reporter.said.with(|_| ());
+        reporter.reported.with(|_| ());
         // Wait until the new text has been rendered, since it affects the height.
-        dom::when_settled(move || reporter.tell_changes());
+        dom::when_settled(move || reporter.report_changes());
     });
-    dom::listen::<web_sys::Event>(&document(), "lightcone:ready", move |_| reporter.tell_changes());
+    dom::listen::<web_sys::Event>(&document(), "lightcone:ready", move |_| reporter.report_changes());
     dom::listen::<web_sys::Event>(&window(), "resize", move |_| reporter.resized());
     reporter.keep_measuring();
 }
@@ -62,15 +62,15 @@ fn fields(host: Host) -> Memo<Option<String>> {
 
 #[derive(Clone, Copy)]
 struct Reporter {
-    said: Memo<Option<String>>,
+    reported: Memo<Option<String>>,
     /// The JSON fields and the height that were last reported.
     last: StoredValue<(String, f64)>,
 }
 
 impl Reporter {
-    fn tell_changes(self) {
+    fn report_changes(self) {
         // A screen's height is valid only once it has replaced the start-up picture.
-        let Some(said) = self.said.get_untracked().filter(|_| dom::by_id("boot").is_none()) else { return };
+        let Some(said) = self.reported.get_untracked().filter(|_| dom::by_id("boot").is_none()) else { return };
         // An iframe that its host page has hidden has no layout to measure.
         if document().body().is_none_or(|body| body.client_width() == 0) {
             return;
@@ -89,7 +89,7 @@ impl Reporter {
     fn resized(self) {
         // Resend the report, in case the host page started listening late.
         self.last.update_value(|(said, _)| said.clear());
-        self.tell_changes();
+        self.report_changes();
         // Allow some tolerance, because a host page may include the iframe's border in its height.
         let is_followed = self.last.with_value(|(_, height)| (height - frame::height()).abs() <= 4.0);
         if let Some(root) = document().document_element() {
@@ -100,7 +100,7 @@ impl Reporter {
     fn keep_measuring(self) {
         let again = move || {
             if !panic::is_dead() {
-                self.tell_changes();
+                self.report_changes();
                 self.keep_measuring();
             }
         };

@@ -37,7 +37,7 @@ pub fn known(id: &str) -> Option<&'static str> {
 /// Checks whether the site hosts a lesson with this `id`. If so, [`known`] finds it afterwards.
 pub async fn look_for(id: &'static str) {
     list().await;
-    if known(id).is_none() && beside(id).await.is_ok() {
+    if known(id).is_none() && fetch_custom(id).await.is_ok() {
         BESIDE.with_borrow_mut(|all| all.push(id));
     }
 }
@@ -56,7 +56,7 @@ pub async fn text(id: &str) -> Result<String, String> {
     if syllabus::find(id).is_some() {
         return texts::fetch(&format!("lessons/{id}.md")).await;
     }
-    match beside(id).await {
+    match fetch_custom(id).await {
         Ok(text) => Ok(text),
         Err(place) => texts::fetch(&place).await,
     }
@@ -64,7 +64,7 @@ pub async fn text(id: &str) -> Result<String, String> {
 
 /// Fetches the source of a custom lesson from the site. On failure, returns the path at which it was
 /// expected.
-async fn beside(id: &str) -> Result<String, String> {
+async fn fetch_custom(id: &str) -> Result<String, String> {
     if let Some(source) = derived::source(id) {
         let place = format!("lessons/{source}.md");
         return texts::fetch(&place)
@@ -81,7 +81,7 @@ async fn beside(id: &str) -> Result<String, String> {
     let reserved = reserved.map(|name| place(&format!("{name}.md")));
     // Notepad appends `.txt`, which Windows hides.
     for place in [own.clone(), format!("{own}.txt")].into_iter().chain(reserved) {
-        if let Some(text) = texts::if_there(&place).await {
+        if let Some(text) = texts::fetch_optional(&place).await {
             return Ok(text);
         }
     }
@@ -100,8 +100,8 @@ pub async fn load(id: &str) -> Result<StagedLesson, String> {
 ///
 /// # Errors
 /// The same as for [`load`].
-pub async fn load_edition(place: &str) -> Result<StagedLesson, String> {
-    read(place, &texts::fetch(place).await?).await
+pub async fn load_edition(path: &str) -> Result<StagedLesson, String> {
+    read(path, &texts::fetch(path).await?).await
 }
 
 async fn read(name: &str, text: &str) -> Result<StagedLesson, String> {
@@ -137,7 +137,7 @@ pub async fn list() -> Rc<List> {
     }
     let list = Rc::new(match made::of_link() {
         Some(list) => list,
-        None => List::parse(&texts::if_there(List::FILE).await.unwrap_or_default()),
+        None => List::parse(&texts::fetch_optional(List::FILE).await.unwrap_or_default()),
     });
     let own = list.entries.iter().map(|entry| entry.id).filter(|id| syllabus::find(id).is_none());
     BESIDE.with_borrow_mut(|all| all.extend(own));

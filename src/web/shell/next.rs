@@ -46,7 +46,7 @@ thread_local! {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Next {
     /// The item of the learning path.
-    pub thing: PathItem,
+    pub item: PathItem,
     /// The item's title. For a lesson in progress, it includes the step number.
     pub title: String,
     /// The item's URL fragment, including `#`.
@@ -68,24 +68,24 @@ fn with_learner<T>(host: Host, read: impl FnOnce(Learner<'_>) -> T) -> T {
 /// The calling effect reruns when the course changes, but not when storage does.
 pub fn after(host: Host, ended: Option<PathItem>) -> Next {
     with_learner(host, |learner| {
-        let thing = learner.next(ended);
-        let title = match thing {
+        let item = learner.next(ended);
+        let title = match item {
             PathItem::Lesson(id) => {
                 let title =
-                    host.course.get().find(id).map_or_else(|| title(thing), |it| titles::term(it).to_owned());
+                    host.course.get().find(id).map_or_else(|| title(item), |it| titles::term(it).to_owned());
                 learner
-                    .place_in(id)
+                    .progress_in(id)
                     .map_or_else(|| title.clone(), |(n, all)| say!("next.step", title, n, all))
             }
-            _ => title(thing),
+            _ => title(item),
         };
-        Next { thing, title, fragment: learner.route(thing).to_fragment() }
+        Next { item, title, fragment: learner.route(item).to_fragment() }
     })
 }
 
 /// Returns the title of a learning path item in the built-in course.
-pub fn title(thing: PathItem) -> String {
-    match thing {
+pub fn title(item: PathItem) -> String {
+    match item {
         PathItem::Dare(dare) => dare.text(),
         PathItem::Puzzle(id) => {
             let title = PUZZLES.iter().find(|drill| drill.id == id).map_or(id, |drill| drill.says());
@@ -104,8 +104,8 @@ pub fn title(thing: PathItem) -> String {
 
 /// Builds a link to a learning path item. The click is recorded, so that the item's screen then continues
 /// along the path.
-pub fn link(thing: PathItem) -> El {
-    let fragment = thing.route().to_fragment();
+pub fn link(item: PathItem) -> El {
+    let fragment = item.route().to_fragment();
     el("a")
         .attr("href", &fragment)
         .on("click", move |_: web_sys::Event| storage::set_of_tab(FOLLOWED, &fragment))
@@ -115,7 +115,7 @@ pub fn link(thing: PathItem) -> El {
 /// course.
 pub fn after_lab(host: Host) -> Option<Next> {
     let (next, lesson) = (after(host, None), PathItem::Lesson("constellation"));
-    let next = match next.thing {
+    let next = match next.item {
         PathItem::Lab => after(host, Some(PathItem::Lab)),
         thing if thing == lesson => next,
         _ if has_led_to(PathItem::Lab) => after(host, Some(PathItem::Lab)),
@@ -125,19 +125,19 @@ pub fn after_lab(host: Host) -> Option<Next> {
 }
 
 /// Returns whether the learning path contains this item.
-pub fn is_on_path(host: Host, thing: PathItem) -> bool {
-    with_learner(host, |learner| learner.path().contains(&thing))
+pub fn is_on_path(host: Host, item: PathItem) -> bool {
+    with_learner(host, |learner| learner.path().contains(&item))
 }
 
 /// Returns whether the learner has completed this item of the learning path.
-pub fn is_done(host: Host, thing: PathItem) -> bool {
-    with_learner(host, |learner| learner.is_done(thing))
+pub fn is_done(host: Host, item: PathItem) -> bool {
+    with_learner(host, |learner| learner.is_done(item))
 }
 
 /// Returns whether this tab reached the item through the learning path. If not, the learner opened its screen
 /// directly and should continue within that screen.
-pub fn has_led_to(thing: PathItem) -> bool {
-    storage::of_tab(FOLLOWED) == Some(thing.route().to_fragment())
+pub fn has_led_to(item: PathItem) -> bool {
+    storage::of_tab(FOLLOWED) == Some(item.route().to_fragment())
 }
 
 /// Returns whether the *Continue* button resumed `lesson` at `step`.
@@ -147,12 +147,12 @@ pub fn has_resumed(lesson: &str, step: usize) -> bool {
 
 /// Returns the number of completed items and the total number of items in the module or custom course.
 pub fn how_far(host: Host) -> (usize, usize) {
-    with_learner(host, |learner| learner.how_far())
+    with_learner(host, |learner| learner.completed_and_total())
 }
 
 /// Returns how many of the given items the learner has completed.
-pub fn done_of(host: Host, things: &[PathItem]) -> usize {
-    with_learner(host, |learner| things.iter().filter(|thing| learner.is_done(**thing)).count())
+pub fn done_of(host: Host, items: &[PathItem]) -> usize {
+    with_learner(host, |learner| items.iter().filter(|thing| learner.is_done(**thing)).count())
 }
 
 /// Records that the session has been shown, and its current lesson if it has one.
@@ -202,10 +202,10 @@ pub fn opens_front(link: &str, has_session: bool) -> bool {
 impl Next {
     /// Navigates to this item. An embedded page opens it in a new tab.
     pub fn go(&self, host: Host) {
-        storage::set_of_tab(FOLLOWED, &self.thing.route().to_fragment());
-        RESUMED.set(match self.thing {
+        storage::set_of_tab(FOLLOWED, &self.item.route().to_fragment());
+        RESUMED.set(match self.item {
             PathItem::Lesson(id) => {
-                untrack(|| with_learner(host, |it| it.place_in(id))).map(|(n, _)| (id, n - 1))
+                untrack(|| with_learner(host, |it| it.progress_in(id))).map(|(n, _)| (id, n - 1))
             }
             _ => None,
         });

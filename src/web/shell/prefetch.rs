@@ -25,7 +25,7 @@ thread_local! {
 
 /// Schedules prefetching after a delay. If it fails, it is retried when the browser is back online.
 pub fn schedule() {
-    if frame::is_embedded() || loader::is_thrifty() {
+    if frame::is_embedded() || loader::is_prefetch_disabled() {
         return;
     }
     let begin = || spawn_local(async { WAS_INTERRUPTED.set(!load_all().await) });
@@ -39,13 +39,13 @@ pub fn schedule() {
 
 /// Prefetches all resources, and returns whether every one of them loaded.
 async fn load_all() -> bool {
-    let lessons = syllabus::topics().chain(syllabus::beside_course());
+    let lessons = syllabus::topics().chain(syllabus::standalone_lessons());
     let lessons = lessons.map(|topic| format!("lessons/{}.md", topic.id));
     let recaps = syllabus::Recap::all().map(|recap| format!("recaps/{}.md", recap.id()));
     load_script("course-search", "search.js");
     let has_lessons =
         texts::prefetch(lessons.chain(recaps).chain(["glossary.md".to_owned()]).collect()).await;
-    let Some(has_judge) = loader::rest().await else { return false };
+    let Some(has_judge) = loader::load_remaining().await else { return false };
     (!has_judge || load_tools().await) && has_lessons
 }
 
@@ -62,6 +62,6 @@ async fn load_tools() -> bool {
 /// Loads the script that defines the custom element `tag`, unless it is already defined.
 fn load_script(tag: &str, script: &str) {
     if el(tag).raw().matches(":defined") != Ok(true) {
-        mount(&[el("script").attr("src", &format!("{script}{}", texts::build()))]);
+        mount(&[el("script").attr("src", &format!("{script}{}", texts::build_query()))]);
     }
 }

@@ -15,7 +15,7 @@ use crate::shell::library::dropped;
 
 /// A script for host pages that resizes each iframe to the height that it reports. The manual contains the
 /// same script.
-const FOLLOW: &str = include_str!("share/follow.txt");
+const RESIZE_SCRIPT: &str = include_str!("share/follow.txt");
 
 /// The content that a screen offers in the *Share* dialog.
 #[derive(Clone)]
@@ -57,7 +57,7 @@ pub fn sheet(id: &str, Sharing { title, links, framed }: &Sharing, own: Vec<El>)
         .children([
             el("h3").text(say!("embed.title")),
             field(count, say!("embed.frame"), frame.trim_end(), say!("share.copy-frame")),
-            field(count + 1, say!("embed.follow"), FOLLOW.trim_end(), say!("share.copy-script")),
+            field(count + 1, say!("embed.follow"), RESIZE_SCRIPT.trim_end(), say!("share.copy-script")),
         ]);
     vec![head(id, &say!("share.title", title)), body]
 }

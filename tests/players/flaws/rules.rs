@@ -3,7 +3,7 @@
 
 use lightcone::diagram::shape::{Drawing, Figure, Point, Rect, Shape};
 
-use super::{Flaw, Found, bounds, corners, figures, off, points_near, shrunk, words};
+use super::{Flaw, Found, bounds, corners, figures, distance_to, points_near, shrunk, words};
 
 /// A list of figure classes. Two are special: `text` matches every line of text, and `arrow` matches an
 /// arrow's head or cross.
@@ -98,7 +98,7 @@ impl Rules {
     /// figure.
     fn boxes(self, drawing: &Drawing, classes: Classes) -> Vec<((usize, usize), &Figure, Rect)> {
         let (mut all, has_texts) = (Vec::new(), classes.contains(&"text"));
-        for (place, figure) in figures(drawing).enumerate().filter(|_| !classes.is_empty()) {
+        for (index, figure) in figures(drawing).enumerate().filter(|_| !classes.is_empty()) {
             for (nth, (shape, _)) in (1..).zip(&figure.shapes).filter(|_| has_texts) {
                 let Shape::Text { at, text, anchor, font } = shape else { continue };
                 let (width, size) = (font.width(text), font.size());
@@ -108,7 +108,7 @@ impl Rules {
                     width,
                     (self.ascent + 0.2) * size,
                 );
-                all.push(((place, nth), figure, area));
+                all.push(((index, nth), figure, area));
             }
             let area = match figure.shapes.first() {
                 _ if !classes.contains(&figure.class) => None,
@@ -117,7 +117,7 @@ impl Rules {
                 }
                 _ => extent(figure),
             };
-            all.extend(area.map(|area| ((place, 0), figure, area)));
+            all.extend(area.map(|area| ((index, 0), figure, area)));
         }
         all
     }
@@ -170,7 +170,7 @@ pub fn through_events(drawing: &Drawing, events: &[Point], ends: &[Vec<usize>], 
         for (nth, at) in events.iter().enumerate().filter(|(nth, _)| !own.contains(nth)) {
             let spot = Rect::around(*at, (0.0, 0.0));
             let is_near =
-                legs(&course).flat_map(|leg| points_near(leg, spot, reach)).any(|it| off(spot, it) <= reach);
+                legs(&course).flat_map(|leg| points_near(leg, spot, reach)).any(|it| distance_to(spot, it) <= reach);
             found.extend(is_near.then(|| Found(Flaw::ThroughEvent, format!("{own:?} at {nth}"))));
         }
     }
@@ -179,9 +179,9 @@ pub fn through_events(drawing: &Drawing, events: &[Point], ends: &[Vec<usize>], 
 
 /// Reports click targets that are smaller than `least` pixels, extend beyond the size `room`, or overlap
 /// another target.
-pub fn hard_to_hit(targets: &[Rect], least: f64, room: (f64, f64)) -> Vec<Found> {
+pub fn hard_to_hit(targets: &[Rect], min: f64, room: (f64, f64)) -> Vec<Found> {
     let is_hard = |&(nth, area): &(usize, &Rect)| {
-        area.width.min(area.height) < least
+        area.width.min(area.height) < min
             || !is_within(*area, room)
             || targets[..nth].iter().any(|other| other.overlaps(*area))
     };

@@ -37,7 +37,7 @@ fn found(base: &RunSpec, storm_ms: i64) -> Engine {
 }
 
 /// Asserts that the run's short summary contains, in order, one sentence matching each group of substrings.
-fn assert_tells(ended: &Engine, sentences: &[&[&str]]) {
+fn assert_story_contains(ended: &Engine, sentences: &[&[&str]]) {
     let story = sandbox::story(ended, None);
     let short: Vec<&str> = story.short().map(|it| &*it.text).collect();
     let mut left = short.iter();
@@ -58,7 +58,7 @@ fn detects_follower_that_forgets_its_vote() {
         let is_reliable = |run: &RunSpec| run.settings().assume.get("reliable") != Some(&false);
         let ended = failing(&base, 1_500, is_reliable).expect("a failure under cuts and restarts alone");
         let vote: &[&str] = &[ask, "It sends Vote"];
-        assert_tells(&ended, &[vote, &["gets Append", "disk.voted", "→ None"], vote]);
+        assert_story_contains(&ended, &[vote, &["gets Append", "disk.voted", "→ None"], vote]);
     }
 }
 
@@ -70,7 +70,7 @@ fn detects_follower_that_keeps_entries_after_a_conflict() {
     );
     let paper = ("self.disk.log.truncate(at);", "self.disk.log[at] = entry.clone();");
     for base in [changed(SOLUTION, &[solution]), changed(PAPER, &[paper])] {
-        assert_tells(&found(&base, 8_500), &[&["gets Append {", "disk.log"], &["It sends Vote"]]);
+        assert_story_contains(&found(&base, 8_500), &[&["gets Append {", "disk.log"], &["It sends Vote"]]);
     }
 }
 
@@ -87,6 +87,6 @@ fn detects_follower_that_reports_its_whole_log_as_matched() {
         ("let matched = max(index,", "let matched = max(min(index, self.last_index()),"),
     ];
     for base in [changed(SOLUTION, &solution), changed(PAPER, &paper)] {
-        assert_tells(&found(&base, 2_500), &[&["Append {", ": [], ", "It sends Append"], &["It sends Done"]]);
+        assert_story_contains(&found(&base, 2_500), &[&["Append {", ": [], ", "It sends Append"], &["It sends Done"]]);
     }
 }

@@ -29,7 +29,7 @@ fn breach(base: &RunSpec, seed: u64) -> Option<BreachKind> {
 
 /// Asserts that `program(right)` passes the scripted runs, and that the program built from each snippet in
 /// `wrong` gives a wrong answer.
-fn assert_told_apart(program: impl Fn(&str) -> RunSpec, right: &str, wrong: &[&str]) {
+fn assert_distinguished(program: impl Fn(&str) -> RunSpec, right: &str, wrong: &[&str]) {
     for seed in 1..=3 {
         assert_eq!(breach(&program(right), seed), None, "{right}, seed {seed}");
         for mistake in wrong {
@@ -45,11 +45,11 @@ fn assert_told_apart(program: impl Fn(&str) -> RunSpec, right: &str, wrong: &[&s
 #[test]
 fn detects_cached_answers_that_expire() {
     let ages = ["*age <= 11", "*age <= 45", "*age < 60", "*age <= 60"];
-    assert_told_apart(|is_kept| changed(EXPIRES, &[("*age <= 30", is_kept)]), "true", &ages);
+    assert_distinguished(|is_kept| changed(EXPIRES, &[("*age <= 30", is_kept)]), "true", &ages);
     let answer = "net.answer(call, Answer::Balance(self.disk.answers[&call].0));";
     let renewed = format!("self.disk.answers.get_mut(&call).unwrap().1 = 0; {answer}");
     let sliding = |is_kept: &str| changed(EXPIRES, &[("*age <= 30", is_kept), (answer, &renewed)]);
-    assert_told_apart(sliding, "true", &ages[..3]);
+    assert_distinguished(sliding, "true", &ages[..3]);
 }
 
 #[test]
@@ -58,7 +58,7 @@ fn detects_generational_eviction_of_cached_answers() {
         let (first, next) = (format!("\"sweep\", {period}"), format!("name, {period}"));
         changed(EXPIRES, &[("\"sweep\", 1000", &first), ("name, 1000", &next), ("<= 30", "<= 1")])
     };
-    assert_told_apart(program, "62_000", &["30_000", "40_000", "45_000", "50_000"]);
+    assert_distinguished(program, "62_000", &["30_000", "40_000", "45_000", "50_000"]);
 }
 
 #[test]
@@ -71,7 +71,7 @@ fn detects_eviction_of_idle_clients() {
         );
         changed(ONCE, &[("{ disk: Disk }", "{ disk: Disk, heard: [u64; 2] }"), (request, &expiry)])
     };
-    assert_told_apart(program, "false", &["idle > 20_000", "idle >= 60_000"]);
+    assert_distinguished(program, "false", &["idle > 20_000", "idle >= 60_000"]);
 }
 
 #[test]
@@ -81,7 +81,7 @@ fn detects_counter_that_forgets_applied_additions() {
         let expiry = format!("{tick} let now = self.disk.ticks; self.disk.seen.retain(|_, at| {is_kept});");
         changed(ADDITIONS, &[(tick, &expiry)])
     };
-    assert_told_apart(program, "true", &["now - *at < 150", "now - *at < 295"]);
+    assert_distinguished(program, "true", &["now - *at < 150", "now - *at < 295"]);
 }
 
 #[test]
@@ -95,7 +95,7 @@ fn detects_broadcast_that_gives_up_on_a_silent_peer() {
         ];
         changed(BROADCAST, &changes)
     };
-    assert_told_apart(program, "true", &["self.silent[to] < 59_000"]);
+    assert_distinguished(program, "true", &["self.silent[to] < 59_000"]);
 }
 
 #[test]
@@ -116,7 +116,7 @@ fn detects_local_reads_after_a_long_silence() {
                 ],
             )
         };
-        assert_told_apart(
+        assert_distinguished(
             program,
             "false",
             &["net.now - self.heard > 30_000", "net.now - self.heard > 59_000"],
@@ -153,7 +153,7 @@ fn detects_weak_digest_of_posts() {
             ];
             changed(DIGEST, &changes)
         };
-        assert_told_apart(
+        assert_distinguished(
             program,
             "all.iter().copied().collect()",
             &Vec::from_iter(weak.iter().map(|it| &**it)),
@@ -173,19 +173,19 @@ fn detects_weak_digest_of_counter_state() {
         "vec![all.iter().map(|sum| sum.0).sum(), all.iter().map(|sum| sum.1).sum()]",
         "vec![all.iter().fold(0, |xor, sum| xor ^ sum.0 ^ (sum.1 << 16))]",
     ];
-    assert_told_apart(program, "all.iter().flat_map(|sum| vec![sum.0, sum.1]).collect()", &weak);
+    assert_distinguished(program, "all.iter().flat_map(|sum| vec![sum.0, sum.1]).collect()", &weak);
 }
 
 #[test]
 fn detects_read_that_skips_write_back_when_values_match() {
     let by_values = "stamped.2 == job.best.2";
-    assert_told_apart(|agree| changed(BY_VALUES, &[(by_values, agree)]), "stamped == job.best", &[by_values]);
+    assert_distinguished(|agree| changed(BY_VALUES, &[(by_values, agree)]), "stamped == job.best", &[by_values]);
     let fast = "} else if job.agreed {";
     let stores = format!("{fast} self.disk = self.disk.max(job.best);");
     let storing = |agree: &str| changed(BY_VALUES, &[(by_values, agree), (fast, &stores)]);
-    assert_told_apart(storing, "stamped == job.best", &[by_values]);
+    assert_distinguished(storing, "stamped == job.best", &[by_values]);
     let by_stamps = "found == self.disk";
-    assert_told_apart(
+    assert_distinguished(
         |agree| changed(FAST_READ, &[(by_stamps, agree)]),
         by_stamps,
         &["found.2 == self.disk.2"],
@@ -200,19 +200,19 @@ fn detects_read_that_skips_write_back_when_values_match() {
         );
         changed(PAXOS, &[(merge, &skip)])
     };
-    assert_told_apart(paxos, "theirs == self.disk.accepted", &["theirs.1.0 == self.disk.accepted.1.0"]);
+    assert_distinguished(paxos, "theirs == self.disk.accepted", &["theirs.1.0 == self.disk.accepted.1.0"]);
 }
 
 #[test]
 fn detects_timestamp_not_updated_for_an_equal_value() {
     let store = "self.disk = self.disk.max(stamped);";
     let program = |is_new: &str| changed(REGISTER, &[(store, &format!("if {is_new} {{ {store} }}"))]);
-    assert_told_apart(program, "stamped != self.disk", &["stamped.2 != self.disk.2"]);
+    assert_distinguished(program, "stamped != self.disk", &["stamped.2 != self.disk.2"]);
     let accept = "(self.disk.promised, self.disk.accepted) = (ballot, (ballot, state));";
     let paxos = |is_new: &str| {
         changed(PAXOS, &[(accept, &format!("self.disk.promised = ballot; if {is_new} {{ {accept} }}"))])
     };
-    assert_told_apart(paxos, "true", &["state.0 != self.disk.accepted.1.0"]);
+    assert_distinguished(paxos, "true", &["state.0 != self.disk.accepted.1.0"]);
 }
 
 #[test]
@@ -230,7 +230,7 @@ fn detects_replies_matched_by_value() {
         ];
         changed(REGISTER, &changes)
     };
-    assert_told_apart(program, "job.best == stamped", &["job.best.2 == stamped.2"]);
+    assert_distinguished(program, "job.best == stamped", &["job.best.2 == stamped.2"]);
 }
 
 /// The run that catches this bug has neither a script nor faults.

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::shell::{has_fields, json, lightcone, number, rows, scenes, word};
+use super::shell::{assert_has_fields, json, lightcone, number, rows, scenes, word};
 
 /// Runs a `claims` command, checks that its counts, verdicts and exit status are consistent, and returns its
 /// JSON report.
@@ -13,7 +13,7 @@ fn counted(args: &[&str], runs: i64) -> Value {
     assert!(!rows(&report, "claims").is_empty(), "{args:?}: it claims something");
     let mut failed = 0;
     for claim in rows(&report, "claims") {
-        has_fields(claim, "says scope held broken undecided first_broken_seed");
+        assert_has_fields(claim, "says scope held broken undecided first_broken_seed");
         let [held, broken, undecided] = ["held", "broken", "undecided"].map(|field| number(claim, field));
         assert_eq!(held + broken + undecided, runs, "{claim}");
         assert_eq!(claim["first_broken_seed"].is_null(), broken == 0);
@@ -68,11 +68,11 @@ fn seed_range_excludes_its_end() {
     let whole = counted(&args("0..6"), 6);
     let alone: Vec<Value> =
         ["0..1", "1..2", "2..3", "3..4", "4..5", "5..6"].map(|seeds| counted(&args(seeds), 1)).into();
-    for (place, claim) in rows(&whole, "claims").iter().enumerate() {
+    for (index, claim) in rows(&whole, "claims").iter().enumerate() {
         let first =
-            alone.iter().find_map(|report| rows(report, "claims")[place]["first_broken_seed"].as_str());
+            alone.iter().find_map(|report| rows(report, "claims")[index]["first_broken_seed"].as_str());
         assert_eq!(claim["first_broken_seed"], serde_json::json!(first));
-        let broken: i64 = alone.iter().map(|report| number(&rows(report, "claims")[place], "broken")).sum();
+        let broken: i64 = alone.iter().map(|report| number(&rows(report, "claims")[index], "broken")).sum();
         assert_eq!(number(claim, "broken"), broken);
     }
     assert!(rows(&whole, "claims").iter().any(|claim| number(claim, "broken") > 0));

@@ -4,7 +4,7 @@ use lightcone::base::{Duration, NodeId};
 use lightcone::sim::{Context, Engine, FaultSetting, Incoming, Program, Setup, TimerId, Topology};
 use serde::Serialize;
 
-use crate::players::{A, assert_share, beacon, faults_with, finish, run};
+use crate::players::{A, assert_proportion, beacon, faults_with, finish, run};
 
 const SECOND: i64 = 1_000_000_000;
 
@@ -90,7 +90,7 @@ fn lookup_refreshes_only_the_callers_address_for_the_target() {
         let spells = now_and_then.chunks(50).filter(|life| life[49]).count();
         // Expect the probability of a move in the 490 ms between a lookup and the last message before the
         // next one.
-        assert_share(spells, now_and_then.len() / 50, 1.0 - libm::exp(-0.49), "look-ups that were outlived");
+        assert_proportion(spells, now_and_then.len() / 50, 1.0 - libm::exp(-0.49), "look-ups that were outlived");
     }
 }
 
@@ -108,5 +108,5 @@ fn only_the_configured_fraction_of_nodes_moves() {
     // Node 0 is the hub. If it moved, every link would change.
     let moved = |link: &&lightcone::sim::Link| link.from == A && link.delay != Duration::millis(1);
     let links = engine.topology().links.iter().filter(moved).count();
-    assert_share(links, 199, 0.3, "nodes that moved");
+    assert_proportion(links, 199, 0.3, "nodes that moved");
 }

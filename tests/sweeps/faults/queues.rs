@@ -3,7 +3,7 @@
 use lightcone::base::Duration;
 use lightcone::sim::Topology;
 
-use super::talker::{Lengths, Talker, mean_of_runs, signed, talk};
+use super::talker::{Lengths, Talker, mean_of_runs, total_effect, talk};
 use crate::players::{B, faults_with, run};
 
 /// Returns the mean queueing delay of a frame over several runs, and its statistical tolerance, both in
@@ -23,7 +23,7 @@ fn mean_wait(every: Duration, lengths: Lengths) -> (f64, f64) {
             let trace = engine.trace();
             let arrived = trace.message_ids().filter(|&m| trace.first_arrival(m).is_some());
             let waits: Vec<f64> =
-                arrived.skip(SKIPPED).map(|m| signed(&engine, m, "queued") as f64 / 1_000.0).collect();
+                arrived.skip(SKIPPED).map(|m| total_effect(&engine, m, "queued") as f64 / 1_000.0).collect();
             waits.iter().sum::<f64>() / waits.len() as f64
         })
         .collect();
@@ -77,7 +77,7 @@ fn run_queue_delay_matches_the_pollaczek_khinchine_formula() {
                 let engine = run(talk(talker, Topology::mesh(2, Duration::ZERO), long, seed, faults));
                 let trace = engine.trace();
                 let arrived = trace.message_ids().filter(|&m| trace.first_arrival(m).is_some()).skip(1_000);
-                let waits: Vec<f64> = arrived.map(|m| signed(&engine, m, "run queue") as f64).collect();
+                let waits: Vec<f64> = arrived.map(|m| total_effect(&engine, m, "run queue") as f64).collect();
                 waits.iter().sum::<f64>() / waits.len() as f64
             })
             .collect();

@@ -10,10 +10,10 @@ use proptest::option;
 use proptest::prelude::*;
 use proptest::sample::Index;
 
-use super::{close, follow, open, refuse};
+use super::{encode_link, follow, decode_link, refuse};
 
 /// The maximum time allowed in a planned fault, in nanoseconds (50 days).
-const MOST: u64 = 50 * 24 * 60 * 60 * 1_000_000_000;
+const MAX_TIME: u64 = 50 * 24 * 60 * 60 * 1_000_000_000;
 
 /// Generates a planned fault. Most are valid, because an invalid one ends the run.
 fn plan() -> impl Strategy<Value = PlannedFault> {
@@ -21,8 +21,8 @@ fn plan() -> impl Strategy<Value = PlannedFault> {
     let nanos = prop_oneof![
         10 => 0..3_u64,
         20 => (0..32_u32).prop_map(|bit| 1 << bit),
-        10 => Just(MOST),
-        1 => Just(MOST + 1),
+        10 => Just(MAX_TIME),
+        1 => Just(MAX_TIME + 1),
         1 => Just(u64::MAX),
     ];
     let time = nanos.clone().prop_map(Duration);
@@ -34,8 +34,8 @@ fn plan() -> impl Strategy<Value = PlannedFault> {
             (node.clone(), node.clone()).prop_map(|(from, to)| PlannedFaultKind::Cut { from, to }),
             time.clone().prop_map(|after| PlannedFaultKind::Ambush { after }),
             ("(Add|Done|.{0,50})", time.clone(), time.clone())
-                .prop_map(|(kind, least, most)| PlannedFaultKind::Slow { kind, least, most }),
-            time.clone().prop_map(|most| PlannedFaultKind::Stragglers { most }),
+                .prop_map(|(kind, min, max)| PlannedFaultKind::Slow { kind, least: min, most: max }),
+            time.clone().prop_map(|max| PlannedFaultKind::Stragglers { most: max }),
             (message, time.clone()).prop_map(|(message, by)| PlannedFaultKind::Late { message, by }),
             (prop_oneof![0..2_u16, Just(u16::MAX)], node.clone())
                 .prop_map(|(nth, node)| PlannedFaultKind::Traitor { nth, node }),
@@ -64,12 +64,12 @@ fn is_possible(PlannedFault { from, until, fault }: &PlannedFault, engine: &Engi
         PlannedFaultKind::Cut { from, to } => {
             exists(from) && exists(to) && (is_linked(from, to) || is_linked(to, from))
         }
-        PlannedFaultKind::Ambush { after: time } | PlannedFaultKind::Stragglers { most: time } => time.0 <= MOST,
-        PlannedFaultKind::Slow { least, most, .. } => least.max(most).0 <= MOST,
-        PlannedFaultKind::Late { message, by } => exists(message.from) && exists(message.to) && by.0 <= MOST,
-        PlannedFaultKind::Crash { node, down, .. } => exists(node) && down.is_none_or(|down| down.0 <= MOST),
+        PlannedFaultKind::Ambush { after: time } | PlannedFaultKind::Stragglers { most: time } => time.0 <= MAX_TIME,
+        PlannedFaultKind::Slow { least: min, most: max, .. } => min.max(max).0 <= MAX_TIME,
+        PlannedFaultKind::Late { message, by } => exists(message.from) && exists(message.to) && by.0 <= MAX_TIME,
+        PlannedFaultKind::Crash { node, down, .. } => exists(node) && down.is_none_or(|down| down.0 <= MAX_TIME),
     };
-    fits && from <= until && until.0 <= MOST
+    fits && from <= until && until.0 <= MAX_TIME
 }
 
 fn link(scene: &'static Scene, plans: Vec<PlannedFault>, after_turn: u64) -> String {
@@ -110,12 +110,12 @@ proptest! {
 fn a_link_with_an_unknown_kind_of_fault_is_refused() {
     let fields = |fault| {
         let plan = PlannedFault { from: TrueTime(0), until: TrueTime(1), fault };
-        open(&link(&sandbox::SCENE, vec![plan], 0))
+        decode_link(&link(&sandbox::SCENE, vec![plan], 0))
     };
     // The two encodings differ only in the enum discriminant.
     let mut one = fields(PlannedFaultKind::Ambush { after: Duration(1) });
     let other = fields(PlannedFaultKind::Stragglers { most: Duration(1) });
-    let place = one.iter().zip(&other).position(|(one, other)| one != other).expect("they differ");
-    one[place] = 100;
-    assert!(refuse(&close(&one)).is_ok());
+    let index = one.iter().zip(&other).position(|(one, other)| one != other).expect("they differ");
+    one[index] = 100;
+    assert!(refuse(&encode_link(&one)).is_ok());
 }

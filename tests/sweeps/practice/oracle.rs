@@ -91,10 +91,10 @@ impl<'a> Oracle<'a> {
     /// Returns the largest consistent cut contained in the cut `given`.
     pub fn latest_cut(&self, given: &[usize]) -> Vec<usize> {
         let mut cuts = vec![Vec::new()];
-        for &most in given {
+        for &max in given {
             cuts = cuts
                 .iter()
-                .flat_map(|cut| (0..=most).map(move |count| [&cut[..], &[count]].concat()))
+                .flat_map(|cut| (0..=max).map(move |count| [&cut[..], &[count]].concat()))
                 .collect();
         }
         cuts.retain(|cut| {

@@ -33,9 +33,9 @@ fn extend(
         found.push(order.to_vec());
     }
     let held = order.iter().rfind(|&&nth| all[nth].is_write).map_or(0, |&nth| all[nth].value);
-    for (place, &next) in left.iter().enumerate() {
+    for (index, &next) in left.iter().enumerate() {
         if (all[next].is_write || all[next].value == held) && !left.iter().any(|&other| before[other][next]) {
-            let rest = [&left[..place], &left[place + 1..]].concat();
+            let rest = [&left[..index], &left[index + 1..]].concat();
             extend(all, before, &[order, &[next]].concat(), &rest, found);
         }
     }

@@ -9,7 +9,7 @@ use lightcone::programs::thruster::Remedy;
 use lightcone::scenes::{Evidence, RunSpec, Verdict};
 use lightcone::sim::{EventKind, Settings, Tape, Trace};
 
-use crate::players::{A, B, assert_share, finish};
+use crate::players::{A, B, assert_proportion, finish};
 use crate::remedies::crash_points;
 use crate::remedies::retries::{COMMANDS, LOSS, RETRY, burns, commands, settled};
 
@@ -27,7 +27,7 @@ struct SingleFaultCase {
     alive: f64,
 }
 
-const ALONE: [SingleFaultCase; 4] = [
+const SINGLE_FAULT_CASES: [SingleFaultCase; 4] = [
     // Each of four attempts succeeds if neither request nor reply is lost: 1 − (1 − 0.7²)⁴ = 0.932. A
     // conditional write is permanently rejected if an earlier command never arrived.
     SingleFaultCase { fault: "reliable", dials: &[("reliable.loss", LOSS)], alive: 0.9 },
@@ -69,7 +69,7 @@ fn thruster(remedy: Remedy, alone: &SingleFaultCase) -> (usize, usize, f64) {
 
 #[test]
 fn each_fault_causes_duplicate_execution_unless_deduplication_is_atomic() {
-    for alone in &ALONE {
+    for alone in &SINGLE_FAULT_CASES {
         let (twice, ..) = thruster(Remedy::None, alone);
         assert!(twice > 20, "{} alone: {twice} runs in which a command burned twice", alone.fault);
         for remedy in [Remedy::KeysInOneStep, Remedy::Condition] {
@@ -113,10 +113,10 @@ fn packet_loss_hangs_the_naive_client_but_not_the_careful_one() {
         done += usize::from(ends(trace, NodeId(1)).next() == Some(careful_client::DONE));
     });
     // A call needs six messages: connect, accept, request and three response parts.
-    assert_share(done, SEEDS as usize, all_come(6), "careful calls that were answered");
+    assert_proportion(done, SEEDS as usize, all_come(6), "careful calls that were answered");
     // The naive client reads until the connection closes and accepts a partial response, so it needs only
     // four messages.
-    assert_share(hung, SEEDS as usize, 1.0 - all_come(4), "naive calls that hang");
+    assert_proportion(hung, SEEDS as usize, 1.0 - all_come(4), "naive calls that hang");
 }
 
 #[test]

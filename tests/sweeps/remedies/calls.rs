@@ -11,7 +11,7 @@ use lightcone::scenes::local_and_remote::outcomes::{Outcome, outcomes};
 use lightcone::scenes::local_and_remote::{CALLERS, LOCAL};
 use lightcone::sim::{Engine, EventKind, Settings, Tape, Trace};
 
-use crate::players::{assert_share, finish};
+use crate::players::{assert_proportion, finish};
 
 const SEEDS: u64 = 1_000;
 
@@ -74,12 +74,12 @@ fn outcome_frequencies_match_closed_form_probabilities() {
     let n = 2 * SEEDS as usize;
     let of = |caller: u16, outcome| count.get(&(caller, outcome)).copied().unwrap_or(0);
     let comes = (1.0 - LOSS) * (1.0 - LOSS);
-    assert_share(of(1, Outcome::Hung), n, 1.0 - comes, "calls that hang");
-    assert_share(of(2, Outcome::Unknown), n, 1.0 - comes, "calls that were given up");
+    assert_proportion(of(1, Outcome::Hung), n, 1.0 - comes, "calls that hang");
+    assert_proportion(of(2, Outcome::Unknown), n, 1.0 - comes, "calls that were given up");
     assert_eq!(of(1, Outcome::Doubled) + of(2, Outcome::Doubled), 0, "nobody asked twice");
     // Among abandoned calls, the function ran if only the reply was lost.
     let ran = (1.0 - LOSS) * LOSS / (1.0 - comes);
-    assert_share(
+    assert_proportion(
         unknown_and_ran,
         of(2, Outcome::Unknown),
         ran,
@@ -87,8 +87,8 @@ fn outcome_frequencies_match_closed_form_probabilities() {
     );
     // The function runs twice if the first reply is lost and the second request arrives.
     let twice = (1.0 - LOSS) * LOSS * (1.0 - LOSS);
-    assert_share(of(3, Outcome::Doubled), n, twice, "functions that ran twice");
+    assert_proportion(of(3, Outcome::Doubled), n, twice, "functions that ran twice");
     // Unanswered but not run twice: both attempts fail, excluding the case in which both requests arrive.
     let never = (1.0 - comes) * (1.0 - comes) - (1.0 - LOSS) * LOSS * (1.0 - LOSS) * LOSS;
-    assert_share(of(3, Outcome::Unknown), n, never, "calls that were given up after two attempts");
+    assert_proportion(of(3, Outcome::Unknown), n, never, "calls that were given up after two attempts");
 }

@@ -14,7 +14,7 @@ const SEEDS: u64 = 200;
 const CROWDS: [NodeId; 3] = [NodeId(0), NodeId(1), NodeId(2)];
 
 /// Runs the `cascade` scene with every seed, and returns the result of `measure` for each trace.
-fn of_all<T>(remedy: i64, load: i64, measure: impl Fn(&Trace) -> T) -> Vec<T> {
+fn measure_runs<T>(remedy: i64, load: i64, measure: impl Fn(&Trace) -> T) -> Vec<T> {
     let dials = [("cascade.remedy".to_owned(), remedy), ("cascade.load".to_owned(), load)];
     let one = |seed| {
         let settings = Settings { dials: dials.clone().into(), ..Settings::default() };
@@ -39,7 +39,7 @@ fn served_from(second: u64) -> impl Fn(&Trace) -> f64 {
 }
 
 /// Returns the paired t-statistic: the mean of `one - other`, divided by its standard error.
-fn more(one: &[f64], other: &[f64]) -> f64 {
+fn paired_t_statistic(one: &[f64], other: &[f64]) -> f64 {
     let n = one.len() as f64;
     let differences: Vec<f64> = one.iter().zip(other).map(|(one, other)| one - other).collect();
     let mean = differences.iter().sum::<f64>() / n;
@@ -49,16 +49,16 @@ fn more(one: &[f64], other: &[f64]) -> f64 {
 
 #[test]
 fn every_mitigation_except_hedging_raises_goodput() {
-    let none = of_all(0, 10, served_from(4));
-    let after = of_all(0, 10, served_from(12));
+    let none = measure_runs(0, 10, served_from(4));
+    let after = measure_runs(0, 10, served_from(12));
     for (remedy, what) in
         [(1, "breaker"), (2, "bulkhead"), (3, "backpressure"), (4, "shedding"), (5, "rate limit")]
     {
-        let all = more(&of_all(remedy, 10, served_from(4)), &none);
-        let late = more(&of_all(remedy, 10, served_from(12)), &after);
+        let all = paired_t_statistic(&measure_runs(remedy, 10, served_from(4)), &none);
+        let late = paired_t_statistic(&measure_runs(remedy, 10, served_from(12)), &after);
         assert!(all > 5.0 && late > 5.0, "{what}: {all} and {late} deviations more");
     }
-    let hedged = more(&of_all(6, 10, served_from(4)), &none);
+    let hedged = paired_t_statistic(&measure_runs(6, 10, served_from(4)), &none);
     assert!(hedged < -5.0, "hedged: {hedged} deviations");
 }
 
@@ -70,15 +70,15 @@ fn hedging_cuts_tail_latency_at_low_load_but_hurts_at_high_load() {
             let own = all.filter(|((node, _), _)| CROWDS.contains(node));
             own.map(|(_, time)| time.unwrap_or(Duration(u64::MAX))).collect::<Vec<_>>()
         };
-        let all: Vec<Duration> = of_all(remedy, load, took).concat();
+        let all: Vec<Duration> = measure_runs(remedy, load, took).concat();
         quantile(&all, 990_000).expect("requests")
     };
     let (without, with) = (slowest(0, 3), slowest(6, 3));
     assert!(with.0 * 2 < without.0, "{without} without, {with} with hedging");
     // Under high load, so many requests are abandoned that the fraction served is a better metric.
     let share = |remedy| {
-        let served = of_all(remedy, 10, served_from(0)).iter().sum::<f64>();
-        let asked: usize = of_all(remedy, 10, |trace| {
+        let served = measure_runs(remedy, 10, served_from(0)).iter().sum::<f64>();
+        let asked: usize = measure_runs(remedy, 10, |trace| {
             let sends = trace.events().filter(|&e| trace.kind(e) == EventKind::Send);
             let asks = sends.filter(|&e| trace.label_word(e) == "ask");
             asks.map(|e| (trace.node(e), trace.label_number(e))).collect::<BTreeSet<_>>().len()
@@ -94,7 +94,7 @@ fn hedging_cuts_tail_latency_at_low_load_but_hurts_at_high_load() {
 #[test]
 fn hedged_request_goes_to_another_backend_after_the_delay() {
     let mut hedges = 0;
-    for sends in of_all(6, 10, |trace| {
+    for sends in measure_runs(6, 10, |trace| {
         let sends = trace.message_ids().filter_map(|message| Some((message, trace.sent(message)?)));
         let tickets = sends.filter(|(_, sent)| ["work", "hedge"].contains(&trace.label_word(*sent)));
         let row = |(message, sent)| {

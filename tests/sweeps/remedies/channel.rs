@@ -55,7 +55,7 @@ struct ThrusterOutcome {
     replayed: usize,
 }
 
-fn came(engine: &Engine) -> ThrusterOutcome {
+fn thruster_outcome(engine: &Engine) -> ThrusterOutcome {
     let trace = engine.trace();
     let at_thruster = || trace.events().filter(|&event| trace.node(event) == THRUSTER);
     let local = |word: &'static str| {
@@ -78,7 +78,7 @@ fn runs(guard: Guard, check: impl FnMut(u64, &Engine, &ThrusterOutcome)) {
     for seed in 0..RUNS {
         engine = engine.start_anew(Seed(seed));
         finish(&mut engine);
-        let came = came(&engine);
+        let came = thruster_outcome(&engine);
         check(seed, &engine, &came);
     }
 }
@@ -95,7 +95,7 @@ fn all_protection_levels_behave_alike_without_an_attacker() {
     for guard in [Guard::None, Guard::Tag, Guard::Window, Guard::Encryption] {
         let mut engine = Engine::new(Arc::new(setup(guard, &[])));
         finish(&mut engine);
-        let came = came(&engine);
+        let came = thruster_outcome(&engine);
         assert_eq!(came.burns, (1..=BURNS).collect::<Vec<_>>());
         assert_eq!((came.burnt_millis, came.forged, came.replayed), (6_000, 0, 0));
         assert_eq!(engine.memory(COMMANDER).map(|memory| memory["confirmed"].as_u64()), Some(Some(20)));
@@ -143,10 +143,10 @@ fn replay_window_stops_replays_and_encryption_hides_contents() {
         assert!(forged > 1_000 && replayed > 1_000, "{forged} forged, {replayed} replayed");
         // A command is executed unless it is tampered with, which has probability 1/20 on each of three
         // links. Some of those still arrive, when the attacker replays the original.
-        let (total, least) = (RUNS as f64 * f64::from(BURNS), 0.95 * 0.95 * 0.95);
-        let deviation = (least * (1.0 - least) / total).sqrt();
+        let (total, min) = (RUNS as f64 * f64::from(BURNS), 0.95 * 0.95 * 0.95);
+        let deviation = (min * (1.0 - min) / total).sqrt();
         let share = done as f64 / total;
-        assert!(share > least - 5.0 * deviation && share < 0.95, "{share} of the commands were carried out");
+        assert!(share > min - 5.0 * deviation && share < 0.95, "{share} of the commands were carried out");
     }
 }
 
@@ -164,7 +164,7 @@ fn replay_counters_survive_a_crash_of_either_end() {
         for seed in 0..200 {
             engine = engine.start_anew(Seed(seed));
             finish(&mut engine);
-            let came = came(&engine);
+            let came = thruster_outcome(&engine);
             assert!(is_safe(&came), "{guard:?}, seed {seed}: {:?}", came.burns);
             done += came.burns.len();
         }

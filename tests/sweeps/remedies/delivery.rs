@@ -17,7 +17,7 @@ const EFFECTIVELY_ONCE: [i64; 2] = [2, 3];
 
 /// The time at which faults are disabled. By then every record has been submitted, but some have not been
 /// delivered.
-const CALM: Duration = Duration::secs(13);
+const FAULTS_END: Duration = Duration::secs(13);
 
 /// Returns the run specification for a delivery policy with the given fault settings.
 fn spec(policy: i64, held: &[(&str, bool)], dials: &[(&str, i64)]) -> RunSpec {
@@ -58,7 +58,7 @@ fn fates(spec: &RunSpec, faults: &[&str]) -> Fates {
     let (mut engine, mut fates) = (spec.start(), Fates::default());
     for seed in 0..SEEDS {
         engine = engine.start_anew(Seed(seed));
-        while engine.now() < TrueTime::ZERO + CALM && engine.step().is_ok() {}
+        while engine.now() < TrueTime::ZERO + FAULTS_END && engine.step().is_ok() {}
         for fault in faults {
             let hold = Act::Assume { fault: (*fault).to_owned(), held: true };
             engine.act(&hold).expect("an assumption");
@@ -72,12 +72,12 @@ fn fates(spec: &RunSpec, faults: &[&str]) -> Fates {
 #[test]
 fn at_most_once_loses_at_least_once_doubles_and_effectively_once_does_neither() {
     let of = |policy| fates(&spec(policy, &[], &[]), &[]);
-    let (most, least) = (of(AT_MOST_ONCE), of(AT_LEAST_ONCE));
+    let (max, min) = (of(AT_MOST_ONCE), of(AT_LEAST_ONCE));
     let sent = RECORDS * SEEDS as u32;
-    assert_eq!((most.sent, most.doubled), (sent, 0));
-    assert!(most.lost > sent / 10, "{most:?}");
-    assert_eq!((least.sent, least.lost), (sent, 0));
-    assert!(least.doubled > sent / 10, "{least:?}");
+    assert_eq!((max.sent, max.doubled), (sent, 0));
+    assert!(max.lost > sent / 10, "{max:?}");
+    assert_eq!((min.sent, min.lost), (sent, 0));
+    assert!(min.doubled > sent / 10, "{min:?}");
     for policy in EFFECTIVELY_ONCE {
         let exact = Fates { sent, once: sent, exact: SEEDS as u32, ..Fates::default() };
         assert_eq!(of(policy), exact, "policy {policy}");
@@ -100,10 +100,10 @@ fn each_policy_keeps_its_guarantee_under_heavy_faults() {
         ("crashes.torn", 700_000),
     ];
     let of = |policy| fates(&spec(policy, &wild, &dials), &["reliable", "pauses", "crashes"]);
-    let (most, least) = (of(AT_MOST_ONCE), of(AT_LEAST_ONCE));
-    assert_eq!(most.doubled, 0, "{most:?}");
-    assert!(most.lost > most.sent / 10, "{most:?}");
-    assert!(least.doubled > least.sent / 10 && least.lost == 0, "{least:?}");
+    let (max, min) = (of(AT_MOST_ONCE), of(AT_LEAST_ONCE));
+    assert_eq!(max.doubled, 0, "{max:?}");
+    assert!(max.lost > max.sent / 10, "{max:?}");
+    assert!(min.doubled > min.sent / 10 && min.lost == 0, "{min:?}");
     for policy in EFFECTIVELY_ONCE {
         let fates = of(policy);
         // Safety holds throughout, and liveness once the faults have stopped.
@@ -123,12 +123,12 @@ fn every_crash_point(policy: i64) -> (Fates, u32) {
 
 #[test]
 fn each_policy_keeps_its_guarantee_at_every_crash_point() {
-    let (most, runs) = every_crash_point(AT_MOST_ONCE);
+    let (max, runs) = every_crash_point(AT_MOST_ONCE);
     assert!(runs > 100, "{runs} crash points");
-    assert!(most.doubled == 0 && most.lost > 0, "{most:?}");
-    let (least, runs) = every_crash_point(AT_LEAST_ONCE);
+    assert!(max.doubled == 0 && max.lost > 0, "{max:?}");
+    let (min, runs) = every_crash_point(AT_LEAST_ONCE);
     assert!(runs > 150, "{runs} crash points");
-    assert!(least.lost == 0 && least.doubled > 0, "{least:?}");
+    assert!(min.lost == 0 && min.doubled > 0, "{min:?}");
     for policy in EFFECTIVELY_ONCE {
         let (fates, runs) = every_crash_point(policy);
         assert!(runs > 150, "{runs} crash points");

@@ -22,7 +22,7 @@ const SECOND: i64 = 1_000 * MILLISECOND;
 
 /// Runs a scene 1,000 times with only the fault `broken` enabled. Returns the number of runs that satisfy
 /// each of `claims`, in the scene's order.
-fn kept(scene: &str, broken: &str, dials: &[(&str, i64)], claims: &[&str]) -> Vec<u64> {
+fn count_passing_runs(scene: &str, broken: &str, dials: &[(&str, i64)], claims: &[&str]) -> Vec<u64> {
     let settings = Settings {
         assume: faults::ALL.iter().map(|fault| (fault.id.to_owned(), fault.id != broken)).collect(),
         dials: dials.iter().map(|(name, value)| ((*name).to_owned(), *value)).collect(),
@@ -49,7 +49,7 @@ fn late_answers_double_commands_unless_they_have_keys(fault: &str, dials: &[(&st
     let with = |remedy| {
         let own = [("thruster.lost", 1), ("thruster.remedy", remedy)];
         // Safety: no command runs twice. Liveness: every command completes.
-        kept("thruster", fault, &[dials, &own].concat(), &["burns-once", "all-done"])
+        count_passing_runs("thruster", fault, &[dials, &own].concat(), &["burns-once", "all-done"])
     };
     let [once, _] = with(0)[..] else { panic!("two claims") };
     assert!(once < SEEDS / 2, "{fault}: without a remedy each command burned once in {once} runs");
@@ -88,23 +88,23 @@ fn rolling_upgrade_corrupts_values_unless_messages_are_versioned() {
         ]
     };
     // Safety: every recorded value is the intended one. Liveness: every report is recorded.
-    let [meant, _] = kept("versions", "administrator", &dials(0), &["noted-as-meant", "all-noted"])[..]
+    let [meant, _] = count_passing_runs("versions", "administrator", &dials(0), &["noted-as-meant", "all-noted"])[..]
     else {
         panic!("two claims")
     };
     assert_eq!(meant, 0, "bare numbers were right in {meant} runs");
     assert_eq!(
-        kept("versions", "administrator", &dials(1), &["noted-as-meant", "all-noted"]),
+        count_passing_runs("versions", "administrator", &dials(1), &["noted-as-meant", "all-noted"]),
         [SEEDS, 0],
         "safe, and not live"
     );
     assert_eq!(
-        kept("versions", "administrator", &dials(2), &["noted-as-meant", "all-noted"]),
+        count_passing_runs("versions", "administrator", &dials(2), &["noted-as-meant", "all-noted"]),
         [SEEDS, SEEDS],
         "both numbers"
     );
     assert_eq!(
-        kept("versions", "administrator", &dials(3), &["noted-as-meant", "all-noted"]),
+        count_passing_runs("versions", "administrator", &dials(3), &["noted-as-meant", "all-noted"]),
         [SEEDS, SEEDS],
         "negotiated"
     );
@@ -116,7 +116,7 @@ fn clock_skew_breaks_last_write_wins_but_not_version_vectors() {
         let offset = ("clocks.offset", 50 * MILLISECOND);
         let dials = [("last-write-wins.skew", 0), ("last-write-wins.versions", versions), offset];
         // The claims are that no causally later write is lost, and that the replicas converge.
-        kept("last-write-wins", "clocks", &dials, &["causes-kept", "replicas-agree"])
+        count_passing_runs("last-write-wins", "clocks", &dials, &["causes-kept", "replicas-agree"])
     };
     let [later, _] = with(0)[..] else { panic!("two claims") };
     assert!(later < SEEDS / 2, "by the wall clock no later write was lost in {later} runs");

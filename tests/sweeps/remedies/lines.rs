@@ -12,7 +12,7 @@ use lightcone::sim::{
     Act, Codec, Engine, EventKind, InFlight, Limits, Program, Script, Setup, Topology, Trace,
 };
 
-use crate::players::{A, B, CALM, assert_share, faults_with, names, run};
+use crate::players::{A, B, NO_PACKET_FAULTS, assert_proportion, faults_with, names, run};
 
 const M: NodeId = NodeId(2);
 const Z: NodeId = NodeId(3);
@@ -50,7 +50,7 @@ impl Shared {
             spawn: Arc::new(spawn),
             script: Script::default(),
             seed: Seed(0),
-            faults: faults_with(broken, &[dials, &CALM].concat()),
+            faults: faults_with(broken, &[dials, &NO_PACKET_FAULTS].concat()),
             horizon: TrueTime::ZERO + long,
             stay_least: Duration::millis(1),
             limits: Limits::default(),
@@ -162,7 +162,7 @@ fn a_finite_queue_turns_delay_into_loss() {
     };
     let (came, lost, longest, _) = of(20);
     // The link is almost never idle, so it carries its full capacity and a third of the frames are lost.
-    assert_share(lost, came, 1.0 - 1.0 / 1.5, "frames lost to a queue of 20");
+    assert_proportion(lost, came, 1.0 - 1.0 / 1.5, "frames lost to a queue of 20");
     assert!(longest <= (21 * SLOT.0 + 2_000) as f64, "{longest} ns is bounded by the queue");
     let (_, lost, longest, last) = of(100_000);
     assert_eq!(lost, 0);

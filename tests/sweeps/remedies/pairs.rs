@@ -53,8 +53,8 @@ const BROKEN: [Promise; 3] = [
 /// Returns the pairs of faults that violate `promise`, each with the first failing seed.
 fn broken(promise: &Promise) -> Vec<(&'static str, &'static str, u64)> {
     let mut found = Vec::new();
-    for (place, one) in faults::ALL.iter().enumerate() {
-        for other in &faults::ALL[place + 1..] {
+    for (index, one) in faults::ALL.iter().enumerate() {
+        for other in &faults::ALL[index + 1..] {
             let is_held = |id: &str| id != one.id && id != other.id;
             let settings = Settings {
                 assume: faults::ALL.iter().map(|fault| (fault.id.to_owned(), is_held(fault.id))).collect(),

@@ -9,7 +9,7 @@ use lightcone::programs::commander::{BURN, Commander, DONE, GAVE_UP, Retry};
 use lightcone::programs::thruster::{BURNED, Form, Remedy, SET, Thruster};
 use lightcone::sim::{Engine, EventKind, Limits, NodeSpec, Program, Role, Script, Setup, Topology, Trace};
 
-use crate::players::{A, B, CALM, assert_share, faults_with, run};
+use crate::players::{A, B, NO_PACKET_FAULTS, assert_proportion, faults_with, run};
 
 const SEEDS: u64 = 1_000;
 const SECOND: i64 = 1_000_000_000;
@@ -53,7 +53,7 @@ pub(super) fn commands(
         spawn: Arc::new(spawn),
         script,
         seed: Seed(seed),
-        faults: faults_with(broken, &[dials, &CALM].concat()),
+        faults: faults_with(broken, &[dials, &NO_PACKET_FAULTS].concat()),
         horizon: TrueTime::ZERO + apart.times(COMMANDS.into()).expect("minutes") + Duration::secs(30),
         stay_least: Duration::millis(1),
         limits: Limits::default(),
@@ -92,8 +92,8 @@ fn retry_outcomes_match_closed_form_probabilities() {
     // An attempt is answered if neither command nor answer is lost.
     let answered = (1.0 - p) * (1.0 - p);
     let never = (0..RETRY.attempts).map(|_| 1.0 - answered).product::<f64>();
-    assert_share(total(&|trace| settled(trace, GAVE_UP)), n, never, "commands that were given up");
-    assert_share(total(&|trace| settled(trace, DONE)), n, 1.0 - never, "commands that were answered");
+    assert_proportion(total(&|trace| settled(trace, GAVE_UP)), n, never, "commands that were given up");
+    assert_proportion(total(&|trace| settled(trace, DONE)), n, 1.0 - never, "commands that were answered");
     // `open[k]` is the probability that a command is still unanswered and has run `k` times. Each iteration
     // adds one attempt.
     let (arrives_only, lost) = ((1.0 - p) * p, p);
@@ -110,7 +110,7 @@ fn retry_outcomes_match_closed_form_probabilities() {
     twice += open[2..].iter().sum::<f64>();
     let doubled = total(&|trace| burns(trace).values().filter(|&&burns| burns > 1).count());
     assert!(twice > 0.2, "{twice}");
-    assert_share(doubled, n, twice, "commands that burned more than once");
+    assert_proportion(doubled, n, twice, "commands that burned more than once");
 }
 
 #[test]
@@ -147,9 +147,9 @@ fn backoff_is_exponential_jittered_and_capped() {
         }
     }
     for (nth, pauses) in pauses {
-        let most = [200e6, 400e6, 800e6, 1_600e6, 2_000e6, 2_000e6][nth];
-        assert!(pauses.iter().all(|&pause| (0.0..=most).contains(&pause)), "pause {nth}");
-        crate::players::assert_mean(&pauses, most / 2.0, most / 12_f64.sqrt(), "a drawn pause");
+        let max = [200e6, 400e6, 800e6, 1_600e6, 2_000e6, 2_000e6][nth];
+        assert!(pauses.iter().all(|&pause| (0.0..=max).contains(&pause)), "pause {nth}");
+        crate::players::assert_mean(&pauses, max / 2.0, max / 12_f64.sqrt(), "a drawn pause");
     }
 }
 
@@ -169,7 +169,7 @@ const WILD_DIALS: [(&str, i64); 9] = [
 
 /// Runs every seed under heavy faults. Returns the number of runs that executed a command twice, and the
 /// number that acknowledged an unexecuted command.
-fn wild(remedy: Remedy) -> (usize, usize) {
+fn count_unsafe_runs(remedy: Remedy) -> (usize, usize) {
     let retry = Retry { attempts: 8, ..RETRY };
     let (mut twice, mut never) = (0, 0);
     for seed in 0..SEEDS {
@@ -188,12 +188,12 @@ fn wild(remedy: Remedy) -> (usize, usize) {
 
 #[test]
 fn only_atomic_keys_and_conditional_writes_are_always_safe() {
-    let (twice, never) = wild(Remedy::None);
+    let (twice, never) = count_unsafe_runs(Remedy::None);
     assert!(twice > 500 && never == 0, "without a remedy: {twice} runs with two burns, {never} with none");
-    assert_eq!(wild(Remedy::KeysInOneStep), (0, 0));
-    assert_eq!(wild(Remedy::Condition), (0, 0));
-    let (twice, never) = wild(Remedy::BurnThenRecord);
+    assert_eq!(count_unsafe_runs(Remedy::KeysInOneStep), (0, 0));
+    assert_eq!(count_unsafe_runs(Remedy::Condition), (0, 0));
+    let (twice, never) = count_unsafe_runs(Remedy::BurnThenRecord);
     assert!(twice > 20 && never == 0, "burn, then record: {twice} runs with two burns, {never} with none");
-    let (twice, never) = wild(Remedy::RecordThenBurn);
+    let (twice, never) = count_unsafe_runs(Remedy::RecordThenBurn);
     assert!(twice == 0 && never > 20, "record, then burn: {twice} runs with two burns, {never} with none");
 }

@@ -11,7 +11,7 @@ use lightcone::base::{Cause, Chance, NodeId, Seed, TrueTime};
 use lightcone::scenes::sandbox;
 use lightcone::sim::{Engine, EventKind};
 
-use super::programs::{SHIPPED, finish, folder, known, rustc};
+use super::programs::{SHIPPED, finish, folder, known_bug_program, rustc};
 use super::texts::{spec, stormy};
 
 const SEEDS: u64 = 12;
@@ -129,15 +129,15 @@ fn script(engine: &Engine, seed: Seed) -> (String, Vec<String>) {
 #[test]
 fn interpreted_and_compiled_programs_produce_the_same_events() {
     let (folder, mut programs) = (folder("sandbox-compiled"), SHIPPED.clone());
-    programs.extend(DRAFTS.map(|name| (name.to_owned(), known(name))));
+    programs.extend(DRAFTS.map(|name| (name.to_owned(), known_bug_program(name))));
     // Disable traitors, because the simulator implements them and the driver does not.
     programs.iter_mut().for_each(|(_, text)| *text = text.replace("// traitors:", "// Not here:"));
     let mut main = "#![allow(warnings)]\n".to_owned();
     let mut drivers = String::new();
-    for (place, (_, text)) in programs.iter().enumerate() {
-        std::fs::write(folder.join(format!("p{place}.rs")), with_driver(text)).expect("it can be written");
-        main += &format!("mod p{place};\n");
-        drivers += &format!("p{place}::drive, ");
+    for (index, (_, text)) in programs.iter().enumerate() {
+        std::fs::write(folder.join(format!("p{index}.rs")), with_driver(text)).expect("it can be written");
+        main += &format!("mod p{index};\n");
+        drivers += &format!("p{index}::drive, ");
     }
     main += &format!(
         r#"fn main() {{
@@ -149,7 +149,7 @@ fn interpreted_and_compiled_programs_produce_the_same_events() {
     std::fs::write(folder.join("main.rs"), main).expect("it can be written");
     rustc(&folder, "main.rs", &["--edition", "2024"]);
     let (mut crashes, mut failures) = (0, 0);
-    for (place, (name, text)) in programs.iter().enumerate() {
+    for (index, (name, text)) in programs.iter().enumerate() {
         let mut compared = 0;
         for seed in (0..SEEDS).map(Seed) {
             let mut run = if seed.0 == 0 { spec(text) } else { stormy(text) };
@@ -159,7 +159,7 @@ fn interpreted_and_compiled_programs_produce_the_same_events() {
             let file = folder.join("script.txt");
             std::fs::write(&file, &script).expect("it can be written");
             let output = Command::new(folder.join("main"))
-                .arg(place.to_string())
+                .arg(index.to_string())
                 .arg(file)
                 .output()
                 .expect("it starts");

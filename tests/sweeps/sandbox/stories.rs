@@ -5,7 +5,7 @@ use lightcone::app::{LessonMsg, Model, Msg, screen};
 use lightcone::diagram::{Hit, Stage};
 use lightcone::scenes::sandbox;
 
-use super::programs::known;
+use super::programs::known_bug_program;
 use super::{Found, bugs, found};
 
 /// `(size, is_vertical)` of the stage in windows that are 1440 and 390 px wide.
@@ -50,16 +50,16 @@ fn every_message_of_a_story_is_labelled_at_each_sentence() {
         let (mut model, mut cache) = (Model::new(&sandbox::SCENE), PictureCache::default());
         let Found { run, claim, .. } = found(name);
         model.update(Msg::Guide(LessonMsg::Show(true)));
-        model.run_program(&known(name), true);
+        model.run_program(&known_bug_program(name), true);
         model.show_counterexample(&run, claim);
         assert!(screen::story(&model).iter().any(|(_, sentence)| !sentence.messages.is_empty()), "{name}");
-        for place in 0..screen::story(&model).len() {
-            model.update(Msg::Guide(LessonMsg::Story(place)));
+        for index in 0..screen::story(&model).len() {
+            model.update(Msg::Guide(LessonMsg::Story(index)));
             for (size, is_vertical) in STAGES {
                 let stage = cache.stage(&model, &model.lesson_view(size, is_vertical), 0.0);
-                let bare = unlabelled(&model, &stage, place);
+                let bare = unlabelled(&model, &stage, index);
                 missing.extend(
-                    (!bare.is_empty()).then(|| format!("{name}, sentence {place}, {size:?}: {bare:?}")),
+                    (!bare.is_empty()).then(|| format!("{name}, sentence {index}, {size:?}: {bare:?}")),
                 );
             }
         }

@@ -6,7 +6,7 @@ use lightcone::explore::searcher::random_faults::TURNS;
 use lightcone::scenes::RunSpec;
 use lightcone::sim::{Act, Tape};
 
-use super::programs::{finish, known};
+use super::programs::{finish, known_bug_program};
 use super::texts::spec;
 use super::{bugs, found, search};
 use crate::size::is_all;
@@ -14,15 +14,15 @@ use crate::size::is_all;
 /// Returns every variant of `run` that has exactly one injected fault removed.
 fn without_each(run: &RunSpec) -> Vec<RunSpec> {
     let mut runs = Vec::new();
-    for (place, action) in run.tape.actions().iter().enumerate() {
+    for (index, action) in run.tape.actions().iter().enumerate() {
         let count =
             if let Act::Only { packets, deeds, .. } = &action.act { packets.len() + deeds.len() } else { 1 };
         for nth in 0..count {
             let (mut less, mut actions) = (run.clone(), run.tape.actions().to_vec());
-            match &mut actions[place].act {
+            match &mut actions[index].act {
                 Act::Only { packets, .. } if nth < packets.len() => _ = packets.remove(nth),
                 Act::Only { packets, deeds, .. } => _ = deeds.remove(nth - packets.len()),
-                _ => _ = actions.remove(place),
+                _ => _ = actions.remove(index),
             }
             less.tape = Tape::new(actions).expect("the order stays");
             runs.push(less);
@@ -56,7 +56,7 @@ fn search_finds_no_failure_in_fixed_programs() {
     let turns = if is_all() { TURNS } else { 4_000 };
     for name in ["backup", "broadcast", "chord", "figure8", "kafka", "mutex", "paxos", "redlock", "snapshot"]
     {
-        let (found, states) = search(&spec(&known(&format!("{name}-fixed"))), turns, 1);
+        let (found, states) = search(&spec(&known_bug_program(&format!("{name}-fixed"))), turns, 1);
         assert!(found.is_none() && states > 3_000, "{name}: {states} states, {found:?}");
     }
 }
@@ -65,7 +65,7 @@ fn search_finds_no_failure_in_fixed_programs() {
 fn search_result_is_independent_of_thread_count() {
     let one = found("mutex-bug");
     for threads in [2, 7] {
-        let (run, states) = search(&spec(&known("mutex-bug")), TURNS, threads);
+        let (run, states) = search(&spec(&known_bug_program("mutex-bug")), TURNS, threads);
         assert_eq!(
             (run.map(screen::run_link), states),
             (Some(screen::run_link(one.run.clone())), one.states)
@@ -81,7 +81,7 @@ fn figure_8_counterexample_is_small_and_independent_of_thread_count() {
     assert!(without_each(&run).iter().all(|less| finish(less).halt().is_none()), "{:?}", run.tape);
     if is_all() {
         let tape =
-            |threads| search(&spec(&known("figure8-bug")), TURNS, threads).0.expect("a counterexample").tape;
+            |threads| search(&spec(&known_bug_program("figure8-bug")), TURNS, threads).0.expect("a counterexample").tape;
         assert_eq!([tape(2), tape(7)], [run.tape.clone(), run.tape]);
     }
 }
@@ -90,14 +90,14 @@ fn figure_8_counterexample_is_small_and_independent_of_thread_count() {
 fn fifo_links_fix_programs_that_assume_ordered_delivery() {
     for name in ["mutex-bug", "snapshot-bug"] {
         let turns = 2 * found(name).states as u64 + 5_000;
-        let (found, _) = search(&spec(&format!("// links: fifo\n{}", known(name))), turns, 1);
+        let (found, _) = search(&spec(&format!("// links: fifo\n{}", known_bug_program(name))), turns, 1);
         assert!(found.is_none(), "{name}: {found:?}");
     }
 }
 
 #[test]
 fn a_bug_that_needs_a_fault_is_not_found_without_faults() {
-    let calm = spec(&known("mutex-bug").replace("faults: latency", "faults: none"));
+    let calm = spec(&known_bug_program("mutex-bug").replace("faults: latency", "faults: none"));
     assert_eq!(search(&calm, TURNS, 1).0.map(|run| run.seed), None);
 }
 

@@ -43,11 +43,11 @@ fn each_buggy_pbft_fails_with_a_minimal_set_of_byzantine_faults() {
         let claim = |run: &RunSpec| finish(run).halt().map(|(_, halt)| halt.claim);
         let broken = Some(if name == "waits-for-all" { "at-end" } else { "always" });
         assert_eq!(claim(&run), broken, "{name}, {seed:?}");
-        for (place, _) in run.tape.actions().iter().enumerate().filter(|(_, it)| it.act.is_treason()) {
+        for (index, _) in run.tape.actions().iter().enumerate().filter(|(_, it)| it.act.is_treason()) {
             let (mut less, mut actions) = (run.clone(), run.tape.actions().to_vec());
-            actions.remove(place);
+            actions.remove(index);
             less.tape = Tape::new(actions).expect("the order stays");
-            assert_ne!(claim(&less), broken, "{name}, {seed:?}: action {place} of {:?}", run.tape);
+            assert_ne!(claim(&less), broken, "{name}, {seed:?}: action {index} of {:?}", run.tape);
         }
     }
 }

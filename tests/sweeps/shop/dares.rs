@@ -28,9 +28,9 @@ fn success(dare: Dare, moves: &str, seconds: u64) -> u64 {
 }
 
 #[track_caller]
-fn holds(dare: Dare, (solution, seconds, least_percent): (&str, u64, u64), wrong: &[&str]) {
+fn assert_dare(dare: Dare, (solution, seconds, min_percent): (&str, u64, u64), wrong: &[&str]) {
     let percent = success(dare, solution, seconds);
-    assert!(percent >= least_percent, "{dare:?} is met in {percent} %");
+    assert!(percent >= min_percent, "{dare:?} is met in {percent} %");
     assert!(is_met(dare, SCENE.seed.0, solution, seconds), "{dare:?} at the scene's seed");
     for moves in wrong.iter().chain(&["", ALL_DEFENCES]) {
         assert_eq!(success(dare, moves, 70), 0, "{dare:?} by {moves:?}");
@@ -39,7 +39,7 @@ fn holds(dare: Dare, (solution, seconds, least_percent): (&str, u64, u64), wrong
 
 #[test]
 fn pay_for_nothing_dare_needs_a_loss_after_the_charge() {
-    holds(Dare::PayForNothing, ("reliable", 45, 90), &["latency", "topology", "secure"]);
+    assert_dare(Dare::PayForNothing, ("reliable", 45, 90), &["latency", "topology", "secure"]);
     for (kind, sentence) in [
         (Kind::Charge, "Order 1 failed: you dropped “charge”."),
         (Kind::Goods, "Ann paid for order 1 and got nothing: you dropped “goods”."),
@@ -63,12 +63,12 @@ fn pay_for_nothing_dare_needs_a_loss_after_the_charge() {
 
 #[test]
 fn pay_twice_dare_excludes_packet_loss_and_attacks() {
-    holds(Dare::PayTwice, ("latency retry", 10, 100), &["secure", "reliable retry", "latency retry key"]);
+    assert_dare(Dare::PayTwice, ("latency retry", 10, 100), &["secure", "reliable retry", "latency retry key"]);
 }
 
 #[test]
 fn survive_loss_dare_needs_retries_and_an_idempotency_key() {
-    holds(
+    assert_dare(
         Dare::SurviveLoss,
         ("reliable retry key", 45, 80),
         &["reliable retry", "reliable key batch", "latency retry key"],
@@ -85,13 +85,13 @@ fn end_storm_dare_needs_bandwidth_limited_throughout() {
         "bandwidth retry key, -bandwidth",
         "bandwidth retry key, -bandwidth, bandwidth compress",
     ];
-    holds(Dare::EndStorm, ("bandwidth retry key, compress", 50, 100), &wrong);
+    assert_dare(Dare::EndStorm, ("bandwidth retry key, compress", 50, 100), &wrong);
     assert_eq!(success(Dare::EndStorm, "bandwidth retry, compress", 50), 100);
 }
 
 #[test]
 fn one_defence_does_not_beat_the_attacker() {
-    holds(Dare::BeatAttacker, ("secure key sign", 25, 100), &["secure", "secure key", "secure sign"]);
+    assert_dare(Dare::BeatAttacker, ("secure key sign", 25, 100), &["secure", "secure key", "secure sign"]);
 }
 
 #[test]
@@ -102,12 +102,12 @@ fn halve_bill_dare_needs_both_batching_and_compression() {
         "transport-cost homogeneous",
         "transport-cost, -transport-cost",
     ];
-    holds(Dare::HalveBill, ("transport-cost batch compress", 8, 100), &wrong);
+    assert_dare(Dare::HalveBill, ("transport-cost batch compress", 8, 100), &wrong);
 }
 
 #[test]
 fn all_defences_together_survive_all_eight_faults() {
     let all = format!("{ALL_FAULTS} {ALL_DEFENCES}");
     let wrong = ["latency", "negotiate", "retry"].map(|missing| format!("{all} -{missing}"));
-    holds(Dare::SurviveAll, (&all, 65, 70), &wrong.each_ref().map(String::as_str));
+    assert_dare(Dare::SurviveAll, (&all, 65, 70), &wrong.each_ref().map(String::as_str));
 }

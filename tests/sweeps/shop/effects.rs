@@ -21,7 +21,7 @@ fn samples(names: &str) -> [Vec<Order>; 2] {
 
 /// Asserts that the percentages of late, failed and double-charged orders lie in the `expected` ranges.
 #[track_caller]
-fn shares(names: &str, expected: &[Percent; 3]) {
+fn assert_outcome_rates(names: &str, expected: &[Percent; 3]) {
     let tests: [fn(&Order) -> bool; 3] =
         [|order| order.outcome == Outcome::Late, has_failed, |order| order.outcome == Outcome::PaidTwice];
     for orders in samples(names) {
@@ -38,57 +38,57 @@ fn shares(names: &str, expected: &[Percent; 3]) {
 
 #[test]
 fn orders_are_on_time_without_faults() {
-    shares("", &[NONE, NONE, NONE]);
-    shares(ALL_DEFENCES, &[NONE, NONE, NONE]);
+    assert_outcome_rates("", &[NONE, NONE, NONE]);
+    assert_outcome_rates(ALL_DEFENCES, &[NONE, NONE, NONE]);
 }
 
 #[test]
 fn loss_needs_retries_and_retries_need_a_key() {
     // One of six messages is lost: 1 - 0.88^6 = 54 %. One of the two after the charge is lost: 1 - 0.88^2 =
     // 23 %. All five attempts fail: 0.54^5 is about 4 %.
-    shares("reliable", &[NONE, 47..=61, NONE]);
-    shares("reliable retry", &[25..=40, 0..=6, 15..=28]);
-    shares("reliable retry key", &[42..=57, 1..=8, NONE]);
+    assert_outcome_rates("reliable", &[NONE, 47..=61, NONE]);
+    assert_outcome_rates("reliable retry", &[25..=40, 0..=6, 15..=28]);
+    assert_outcome_rates("reliable retry key", &[42..=57, 1..=8, NONE]);
 }
 
 #[test]
 fn retries_under_latency_double_charge_unless_batched() {
-    shares("latency", &[ALL, NONE, NONE]);
-    shares("latency retry", &[NONE, NONE, ALL]);
-    shares("latency batch", &[NONE, NONE, NONE]);
-    shares("latency retry batch", &[NONE, NONE, NONE]);
+    assert_outcome_rates("latency", &[ALL, NONE, NONE]);
+    assert_outcome_rates("latency retry", &[NONE, NONE, ALL]);
+    assert_outcome_rates("latency batch", &[NONE, NONE, NONE]);
+    assert_outcome_rates("latency retry batch", &[NONE, NONE, NONE]);
 }
 
 #[test]
 fn retries_congest_a_narrow_link_and_backoff_only_partly_helps() {
-    shares("bandwidth", &[ALL, NONE, NONE]);
-    shares("bandwidth retry key", &[20..=50, 50..=80, NONE]);
-    shares("bandwidth retry key backoff", &[65..=95, 5..=35, NONE]);
-    shares("bandwidth compress", &[NONE, NONE, NONE]);
+    assert_outcome_rates("bandwidth", &[ALL, NONE, NONE]);
+    assert_outcome_rates("bandwidth retry key", &[20..=50, 50..=80, NONE]);
+    assert_outcome_rates("bandwidth retry key backoff", &[65..=95, 5..=35, NONE]);
+    assert_outcome_rates("bandwidth compress", &[NONE, NONE, NONE]);
 }
 
 #[test]
 fn stopping_the_attacker_needs_idempotency_keys_and_signatures() {
-    shares("secure", &[NONE, NONE, 73..=87]);
-    shares("secure key", &[NONE, NONE, 33..=47]);
-    shares("secure sign", &[NONE, NONE, 33..=47]);
-    shares("secure key sign", &[NONE, NONE, NONE]);
-    shares("secure homogeneous negotiate key", &[NONE, NONE, 33..=47]);
-    shares("secure homogeneous negotiate key sign", &[NONE, NONE, NONE]);
+    assert_outcome_rates("secure", &[NONE, NONE, 73..=87]);
+    assert_outcome_rates("secure key", &[NONE, NONE, 33..=47]);
+    assert_outcome_rates("secure sign", &[NONE, NONE, 33..=47]);
+    assert_outcome_rates("secure key sign", &[NONE, NONE, NONE]);
+    assert_outcome_rates("secure homogeneous negotiate key", &[NONE, NONE, 33..=47]);
+    assert_outcome_rates("secure homogeneous negotiate key sign", &[NONE, NONE, NONE]);
 }
 
 #[test]
 fn a_lookup_saves_all_but_the_first_order_after_a_move() {
-    shares("topology", &[NONE, 60..=80, NONE]);
-    shares("topology lookup", &[NONE, 10..=17, NONE]);
-    shares("topology lookup retry key", &[10..=17, NONE, NONE]);
+    assert_outcome_rates("topology", &[NONE, 60..=80, NONE]);
+    assert_outcome_rates("topology lookup", &[NONE, 10..=17, NONE]);
+    assert_outcome_rates("topology lookup retry key", &[10..=17, NONE, NONE]);
 }
 
 #[test]
 fn only_backoff_outlasts_the_firewall() {
-    shares("administrator", &[NONE, 30..=45, NONE]);
-    shares("administrator retry key", &[20..=30, 7..=15, NONE]);
-    shares("administrator retry key backoff", &[30..=45, NONE, NONE]);
+    assert_outcome_rates("administrator", &[NONE, 30..=45, NONE]);
+    assert_outcome_rates("administrator retry key", &[20..=30, 7..=15, NONE]);
+    assert_outcome_rates("administrator retry key backoff", &[30..=45, NONE, NONE]);
 }
 
 #[test]
@@ -103,14 +103,14 @@ fn transport_cost_depends_on_message_count_and_size() {
 
 #[test]
 fn only_negotiation_helps_against_a_new_format() {
-    shares("homogeneous", &[NONE, ALL, NONE]);
-    shares("homogeneous retry key", &[NONE, ALL, NONE]);
-    shares("homogeneous negotiate", &[NONE, NONE, NONE]);
+    assert_outcome_rates("homogeneous", &[NONE, ALL, NONE]);
+    assert_outcome_rates("homogeneous retry key", &[NONE, ALL, NONE]);
+    assert_outcome_rates("homogeneous negotiate", &[NONE, NONE, NONE]);
 }
 
 #[test]
 fn orders_are_still_late_or_fail_with_all_faults_and_defences() {
-    shares(&format!("{ALL_FAULTS} {ALL_DEFENCES}"), &[40..=70, 3..=15, NONE]);
+    assert_outcome_rates(&format!("{ALL_FAULTS} {ALL_DEFENCES}"), &[40..=70, 3..=15, NONE]);
 }
 
 fn is_harmed(order: &Order) -> bool {

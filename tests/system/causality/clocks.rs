@@ -19,11 +19,11 @@ mod broken;
 
 use broken::{Deaf, Gullible};
 
-pub fn hold(run: &Run, walk: &Walk<'_>) {
+pub fn verify(run: &Run, walk: &Walk<'_>) {
     let trace = run.trace();
-    causes_come_first::<Lamport>(walk).expect("Lamport's clock condition");
-    causes_exactly::<Vector>(walk).expect("Mattern's strong clock condition");
-    causes_come_first::<Hybrid>(walk).expect("the hybrid clock orders causes");
+    check_clock_condition::<Lamport>(walk).expect("Lamport's clock condition");
+    check_strong_clock_condition::<Vector>(walk).expect("Mattern's strong clock condition");
+    check_clock_condition::<Hybrid>(walk).expect("the hybrid clock orders causes");
     hybrid_law::<Hybrid>(walk).expect("the hybrid clock keeps its law and its bound");
     let stamps: Vec<EventStamps> = fold::run_all(trace).collect();
     assert_stamps(run, &stamps);
@@ -44,7 +44,7 @@ fn stamps_of<C: LogicalClock>(trace: &Trace) -> Vec<C::Stamp> {
 }
 
 /// Checks the clock condition: if e happened before f, then C(e) < C(f).
-fn causes_come_first<C: LogicalClock>(walk: &Walk<'_>) -> CheckResult {
+fn check_clock_condition<C: LogicalClock>(walk: &Walk<'_>) -> CheckResult {
     let stamps = stamps_of::<C>(walk.trace);
     let is_kept = |(one, other): &(EventId, EventId)| {
         !walk.before(*one, *other) || stamps[one.index()] < stamps[other.index()]
@@ -53,7 +53,7 @@ fn causes_come_first<C: LogicalClock>(walk: &Walk<'_>) -> CheckResult {
 }
 
 /// Checks the strong clock condition: e happened before f if and only if C(e) < C(f).
-fn causes_exactly<C: LogicalClock>(walk: &Walk<'_>) -> CheckResult {
+fn check_strong_clock_condition<C: LogicalClock>(walk: &Walk<'_>) -> CheckResult {
     let stamps = stamps_of::<C>(walk.trace);
     let is_kept = |(one, other): &(EventId, EventId)| {
         let truth: Option<Ordering> = walk.relation(*one, *other).into();
@@ -219,10 +219,10 @@ pub fn assert_canaries(runs: impl Iterator<Item = Run>) {
     for run in runs {
         let walk = Walk::of(run.trace());
         let broken = [
-            causes_come_first::<Deaf>(&walk),
-            causes_come_first::<Short>(&walk),
-            causes_exactly::<Gullible>(&walk),
-            causes_come_first::<Reset>(&walk),
+            check_clock_condition::<Deaf>(&walk),
+            check_clock_condition::<Short>(&walk),
+            check_strong_clock_condition::<Gullible>(&walk),
+            check_clock_condition::<Reset>(&walk),
             hybrid_law::<Reset>(&walk),
         ];
         caught.iter_mut().zip(broken).for_each(|(caught, held)| *caught += u32::from(held.is_err()));

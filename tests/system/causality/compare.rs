@@ -16,7 +16,7 @@ type Act = (String, EventKind, String, Option<(String, String, u32)>, usize);
 
 /// Checks the comparison of `run` with its variant without user actions. Returns the numbers of identical,
 /// similar and unmatched events.
-pub fn hold(run: &Run) -> [usize; 3] {
+pub fn verify(run: &Run) -> [usize; 3] {
     let engine = run.recording.engine();
     let played = Recording::with_tape(engine.setup().clone(), engine.tape().clone());
     let [left, right] = [played, Recording::new(engine.setup().clone())].map(step);

@@ -9,7 +9,7 @@ use lightcone::sim::{EventKind, Trace};
 use crate::causality::runs::Run;
 use crate::causality::walk::Walk;
 
-pub fn hold(run: &Run, walk: &Walk<'_>) {
+pub fn verify(run: &Run, walk: &Walk<'_>) {
     let (trace, causality) = (run.trace(), &run.causality);
     let mut draw = run.draw();
     let (mut broken, mut whole) = (0, 0);
@@ -44,8 +44,8 @@ pub fn hold(run: &Run, walk: &Walk<'_>) {
         assert_eq!(inside(trace, &cut.reduced(causality)), interior(walk, &set), "{cut:?}");
         assert_in_flight(trace, &cut, &set);
         if let Some(event) = event {
-            let least = closure(walk, &BTreeSet::from([event]));
-            assert_eq!(inside(trace, &Frontier::of_past(causality, event)), least);
+            let min = closure(walk, &BTreeSet::from([event]));
+            assert_eq!(inside(trace, &Frontier::of_past(causality, event)), min);
         }
     }
     assert!(trace.len() < 100 || trace.nodes() < 3 || (broken > 0 && whole > 0), "both kinds are tried");

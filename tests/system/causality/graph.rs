@@ -8,7 +8,7 @@ use crate::causality::runs::Run;
 use crate::causality::walk::Walk;
 use crate::players::{faults_with, gossip, run};
 
-pub fn hold(run: &Run, walk: &Walk<'_>) {
+pub fn verify(run: &Run, walk: &Walk<'_>) {
     let (trace, causality) = (run.trace(), &run.causality);
     assert_eq!((causality.len(), causality.nodes()), (trace.len(), trace.nodes()));
     let heights = walk.heights();
@@ -78,7 +78,7 @@ fn assert_same(grown: &Causality, fresh: &Causality, run: &Run) {
 
 /// Checks the causality index against full vector clocks on a large run, in which one node is partitioned for
 /// a long time and then catches up all at once.
-pub fn hold_large() {
+pub fn verify_large_run() {
     let topology = Topology::star(12, Duration::MICROSECOND);
     let mut setup = gossip(topology, Duration::secs(14), faults_with(&[], &[]));
     let alone = vec![NodeId(5)];

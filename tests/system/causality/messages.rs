@@ -7,7 +7,7 @@ use lightcone::sim::{EventKind, MessageState};
 
 use crate::causality::runs::Run;
 
-pub fn hold(run: &Run) {
+pub fn verify(run: &Run) {
     assert_backward(run);
     assert_troubles(run);
     assert_counts(run);

@@ -68,13 +68,13 @@ fn parts(shape: &Trace) -> Vec<Part> {
 }
 
 /// Returns every ordered selection of `many` distinct indices from `0..of`.
-fn choices(of: usize, many: usize) -> Vec<Vec<usize>> {
+fn choices(total: usize, many: usize) -> Vec<Vec<usize>> {
     if many == 0 {
         return vec![Vec::new()];
     }
     let mut all = Vec::new();
-    for chosen in choices(of, many - 1) {
-        all.extend((0..of).filter(|it| !chosen.contains(it)).map(|it| [&chosen[..], &[it]].concat()));
+    for chosen in choices(total, many - 1) {
+        all.extend((0..total).filter(|it| !chosen.contains(it)).map(|it| [&chosen[..], &[it]].concat()));
     }
     all
 }
@@ -175,7 +175,7 @@ fn holds(
 }
 
 /// Generates the source of a random figure with a bounded number of lanes and lines.
-fn lines(lanes: usize, most: usize) -> impl Strategy<Value = String> {
+fn lines(lanes: usize, max: usize) -> impl Strategy<Value = String> {
     let line = (0..lanes, 0..lanes, 0..10_u8, 0..lanes).prop_map(move |(from, to, what, third)| {
         let (from, to, third) = (["a", "b", "c"][from], ["a", "b", "c"][to], ["a", "b", "c"][third]);
         match what {
@@ -187,7 +187,7 @@ fn lines(lanes: usize, most: usize) -> impl Strategy<Value = String> {
             _ => format!("{from} -> {to}"),
         }
     });
-    prop::collection::vec(line, 1..=most).prop_map(|lines| lines.join("\n"))
+    prop::collection::vec(line, 1..=max).prop_map(|lines| lines.join("\n"))
 }
 
 proptest! {

@@ -11,7 +11,7 @@ use lightcone::sim::{EventKind, MessageState, Trace};
 use crate::causality::runs::Run;
 use crate::causality::walk::Walk;
 
-pub fn hold(run: &Run, walk: &Walk<'_>) {
+pub fn verify(run: &Run, walk: &Walk<'_>) {
     let trace = run.trace();
     let shapes = Shapes::of(trace, &run.causality);
     let found =
@@ -19,8 +19,8 @@ pub fn hold(run: &Run, walk: &Walk<'_>) {
     assert_eq!(found(Shape::Crossing), crossings(walk));
     assert_eq!(found(Shape::CausalViolation), violations(walk));
     assert_eq!(found(Shape::Duplicate), duplicates(trace));
-    assert_eq!(found(Shape::Broadcast), stretches(trace, EventKind::Send, EventKind::Receive));
-    assert_eq!(found(Shape::Gather), stretches(trace, EventKind::Receive, EventKind::Send));
+    assert_eq!(found(Shape::Broadcast), intervals(trace, EventKind::Send, EventKind::Receive));
+    assert_eq!(found(Shape::Gather), intervals(trace, EventKind::Receive, EventKind::Send));
     assert_lost(trace, &found(Shape::LostRequest), &found(Shape::LostReply));
     let (answered, unanswered) = replies(trace);
     assert_eq!(found(Shape::RequestReply), answered, "seed {}", run.seed);
@@ -126,7 +126,7 @@ fn duplicates(trace: &Trace) -> BTreeSet<EventId> {
 
 /// Finds broadcasts or gathers: events of `kind` on one node that involve at least three other nodes, with no
 /// event of kind `end` between them.
-fn stretches(trace: &Trace, kind: EventKind, end: EventKind) -> BTreeSet<EventId> {
+fn intervals(trace: &Trace, kind: EventKind, end: EventKind) -> BTreeSet<EventId> {
     let mut found = BTreeSet::new();
     for node in NodeId::first(trace.nodes()) {
         let lane: Vec<EventId> = trace.events().filter(|event| trace.node(*event) == node).collect();

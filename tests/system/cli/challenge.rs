@@ -1,6 +1,6 @@
 //! Tests the `judge` and `run` commands on programs that declare a workload.
 
-use super::{json, keys, lightcone, refused, rows, word};
+use super::{json, keys, lightcone, assert_rejected, rows, word};
 
 const RIGHT: &str = "tests/challenges/ids/right.txt";
 const WRONG: &str = "tests/challenges/register/wrong-local-read.txt";
@@ -53,7 +53,7 @@ fn all_steps_flag_prints_every_step_and_its_executed_lines() {
         assert!(step["is_main"] == false || short.contains(word(step, "text")), "{step}\n{short}");
     }
     assert!(all.contains("fn request ran line") && !short.contains(" ran line"), "{all}");
-    refused(&["judge", "examples/lamport-wrong.txt", "--all-steps"], &["--all-steps", "leave it out"]);
+    assert_rejected(&["judge", "examples/lamport-wrong.txt", "--all-steps"], &["--all-steps", "leave it out"]);
 }
 
 #[test]
@@ -73,11 +73,11 @@ fn run_command_executes_the_first_run_of_the_workload() {
 
 #[test]
 fn seed_and_run_options_are_validated_per_program_kind() {
-    refused(&["judge", RIGHT, "--seeds", "0..5"], &["--seed N"]);
+    assert_rejected(&["judge", RIGHT, "--seeds", "0..5"], &["--seed N"]);
     for runs in ["119", "-1", "many", "99999999999999"] {
-        refused(&["judge", RIGHT, "--runs", runs], &["--runs", "from 120"]);
+        assert_rejected(&["judge", RIGHT, "--runs", runs], &["--runs", "from 120"]);
     }
-    refused(&["judge", "examples/lamport-wrong.txt", "--runs", "500"], &["--runs", "--seeds"]);
-    refused(&["judge", RIGHT, "--seed", "x"], &["--seed"]);
-    refused(&["judge", "examples/lamport-wrong.txt", "--seed", "5"], &["--seeds"]);
+    assert_rejected(&["judge", "examples/lamport-wrong.txt", "--runs", "500"], &["--runs", "--seeds"]);
+    assert_rejected(&["judge", RIGHT, "--seed", "x"], &["--seed"]);
+    assert_rejected(&["judge", "examples/lamport-wrong.txt", "--seed", "5"], &["--seeds"]);
 }

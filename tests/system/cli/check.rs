@@ -102,15 +102,15 @@ fn history_exported_as_a_run_gets_the_same_verdicts() {
 fn invalid_history_is_rejected_with_a_line_number() {
     let no_type =
         file("no-type.edn", &(edn(&["0 invoke read nil", "0 ok read 1"]) + "{:process 0, :f :read}\n"));
-    refused(&["check", &no_type], &["no-type.edn, line 3", ":type"]);
+    assert_rejected(&["check", &no_type], &["no-type.edn, line 3", ":type"]);
     let counter =
         file("counter.edn", &edn(&["0 invoke write 1", "0 ok write 1", "0 invoke add 5", "0 ok add 5"]));
-    refused(&["check", &counter], &["line 3", "add 5", "read, write, cas (with :value [old new]), append"]);
+    assert_rejected(&["check", &counter], &["line 3", "add 5", "read, write, cas (with :value [old new]), append"]);
     let cut = file("cut.edn", &edn(&["0 invoke write 1", "1 ok read 1", "0 ok write 1"]));
-    refused(&["check", &cut], &["line 2", "process 1", ":invoke"]);
+    assert_rejected(&["check", &cut], &["line 2", "process 1", ":invoke"]);
     let log = file("log.log", "a {\"a\":1}\nsays\n");
-    refused(&["check", &log], &["contains no operations", "--json"]);
-    refused(&["check", &log, "--level", "strong"], &["strong", "linearizable, sequential"]);
+    assert_rejected(&["check", &log], &["contains no operations", "--json"]);
+    assert_rejected(&["check", &log, "--level", "strong"], &["strong", "linearizable, sequential"]);
 }
 
 #[test]
@@ -274,7 +274,7 @@ fn non_register_operations_are_rejected_by_name() {
             "line 6: this read found several values",
         ),
     ] {
-        refused(&["check", &file("others.edn", &edn(steps))], &[why]);
+        assert_rejected(&["check", &file("others.edn", &edn(steps))], &[why]);
     }
 }
 

@@ -75,6 +75,6 @@ fn control_characters_in_logs_never_reach_the_output() {
 #[test]
 fn an_endless_file_is_refused() {
     for args in [&["import", "/dev/zero"][..], &["judge", "/dev/zero"]] {
-        super::refused(args, &["/dev/zero", "bytes, which is the maximum"]);
+        super::assert_rejected(args, &["/dev/zero", "bytes, which is the maximum"]);
     }
 }

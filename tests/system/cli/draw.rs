@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use super::{lightcone, refused};
+use super::{lightcone, assert_rejected};
 
 fn file(name: &str, text: &str) -> String {
     let path = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(format!("draw-{name}"));
@@ -60,11 +60,11 @@ fn figure_shows_all_logical_timestamps_but_no_physical_times() {
         assert_eq!(stamps.len(), 14, "{more:?}: {texts:?}");
         assert!(!texts.iter().any(|text| text.ends_with(" ms")), "{texts:?}");
     }
-    refused(&["draw", &from, "--svg", &to, "--clock", "sundial"], &["--clock", "\"sundial\"", "vector"]);
-    refused(&["draw", &from, "--text", "--clock", "vector"], &["--svg"]);
+    assert_rejected(&["draw", &from, "--svg", &to, "--clock", "sundial"], &["--clock", "\"sundial\"", "vector"]);
+    assert_rejected(&["draw", &from, "--text", "--clock", "vector"], &["--svg"]);
     // A figure has no physical clock readings.
     for clock in ["hybrid", "wall", "monotonic", "interval"] {
-        refused(&["draw", &from, "--svg", &to, "--clock", clock], &[clock, "own clocks", "lamport, vector"]);
+        assert_rejected(&["draw", &from, "--svg", &to, "--clock", clock], &[clock, "own clocks", "lamport, vector"]);
     }
     // `draw` also strips the wrapper around each log record.
     let log = "Event { node: \"a\", clock: {\"a\": 1}, is: x }\nEvent { node: \"b\", clock: {\"a\": 1, \"b\": 1}, is: y }\n";
@@ -90,7 +90,7 @@ fn logs_render_as_figures() {
     assert!(text.status == 0 && text.err.contains("line 3"), "{}", text.err);
     let several = format!("=== Execution #one ===\n{log}=== Execution #two ===\n{log}");
     let several = file("several", &several);
-    refused(&["draw", &several, "--text"], &["several executions", "\"one\", \"two\""]);
+    assert_rejected(&["draw", &several, "--text"], &["several executions", "\"one\", \"two\""]);
     assert_eq!(lightcone(&["draw", &several, "--text", "--execution", "two"]).status, 0);
 }
 
@@ -124,15 +124,15 @@ fn syntax_errors_are_reported_one_per_line() {
         ("b -> a: x\na -> b: x & more\n", "line 2, column 17"),
         ("a -> b; b -> a\n", "line 1, column 7"),
     ] {
-        refused(&["draw", &file("messages.txt", text), "--text"], &[place]);
+        assert_rejected(&["draw", &file("messages.txt", text), "--text"], &[place]);
     }
     let good = file("good.txt", LETTERS);
-    refused(&["draw", &good], &["--svg"]);
-    refused(&["draw", "no/such/file", "--text"], &["cannot be read"]);
-    refused(&["draw", &good, "--svg", "no/such/folder/x"], &["--svg", "cannot be written"]);
-    refused(&["draw", &good, "--text", "--theme", "dark"], &["--svg"]);
-    refused(&["draw", &good, "--svg", "x", "--theme", "loud"], &["--theme", "light or dark"]);
-    refused(&["draw", &file("broken.json", "[{\"host\":}]"), "--text"], &["line 1, column"]);
+    assert_rejected(&["draw", &good], &["--svg"]);
+    assert_rejected(&["draw", "no/such/file", "--text"], &["cannot be read"]);
+    assert_rejected(&["draw", &good, "--svg", "no/such/folder/x"], &["--svg", "cannot be written"]);
+    assert_rejected(&["draw", &good, "--text", "--theme", "dark"], &["--svg"]);
+    assert_rejected(&["draw", &good, "--svg", "x", "--theme", "loud"], &["--theme", "light or dark"]);
+    assert_rejected(&["draw", &file("broken.json", "[{\"host\":}]"), "--text"], &["line 1, column"]);
 }
 
 #[test]
@@ -176,7 +176,7 @@ fn invalid_figure_is_not_parsed_as_a_log() {
         ("unnamed", "lanes a, b\na -> b: m1\nb receives m1\n", "line 3"),
     ] {
         let file = file(name, text);
-        refused(&["draw", &file, "--text"], &[says]);
+        assert_rejected(&["draw", &file, "--text"], &[says]);
     }
 }
 
@@ -233,7 +233,7 @@ fn sequence_diagrams_in_markdown_are_drawn_with_warnings() {
         let second = lightcone(&["draw", &from, "--text", "--execution", wanted]);
         assert!(second.out.contains("Van · 1 sends “Deliver parcel” to Depot"), "{}", second.out);
     }
-    refused(&["draw", &from, "--text", "--execution", "3"], &["--execution 3", "Return"]);
-    refused(&["import", &from], &["Mermaid", "lightcone draw"]);
-    refused(&["import", &from, &from], &["Mermaid", "lightcone draw"]);
+    assert_rejected(&["draw", &from, "--text", "--execution", "3"], &["--execution 3", "Return"]);
+    assert_rejected(&["import", &from], &["Mermaid", "lightcone draw"]);
+    assert_rejected(&["import", &from, &from], &["Mermaid", "lightcone draw"]);
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use serde_json::Value;
 
-use super::{has_fields, ids, lightcone, number, rows, scenes, word};
+use super::{assert_has_fields, ids, lightcone, number, rows, scenes, word};
 
 #[test]
 fn exported_run_has_all_guaranteed_fields() {
@@ -18,7 +18,7 @@ fn exported_run_has_all_guaranteed_fields() {
 
 /// Asserts that a run's JSON has all guaranteed fields and satisfies their invariants.
 fn check_run(run: &Value, scene: &str) {
-    has_fields(
+    assert_has_fields(
         run,
         "format scene seed settings tape trace_hash nodes events messages spans operations beliefs claims",
     );
@@ -34,11 +34,11 @@ fn check_run(run: &Value, scene: &str) {
     check_events(run, &names);
     check_messages(run, names.len());
     for span in rows(run, "spans") {
-        has_fields(span, "kind from_ns to_ns");
+        assert_has_fields(span, "kind from_ns to_ns");
         assert!(span["to_ns"].is_null() || number(span, "from_ns") <= number(span, "to_ns"));
     }
     for claim in rows(run, "claims") {
-        has_fields(claim, "id says scope holds event");
+        assert_has_fields(claim, "id says scope holds event");
         assert!(["this-run", "every-run", "rate"].contains(&word(claim, "scope")));
         assert!(claim["holds"].is_null() || claim["holds"].is_boolean());
     }
@@ -62,7 +62,7 @@ fn check_events(run: &Value, names: &[&str]) {
     let events = rows(run, "events");
     assert!(!events.is_empty());
     for (id, event) in events.iter().enumerate() {
-        has_fields(
+        assert_has_fields(
             event,
             "id node kind true_ns wall_ns monotonic_ns lamport vector hlc causes message label",
         );
@@ -96,7 +96,7 @@ fn check_events(run: &Value, names: &[&str]) {
 fn check_messages(run: &Value, nodes: usize) {
     let events = rows(run, "events");
     for (id, message) in rows(run, "messages").iter().enumerate() {
-        has_fields(message, "id from to bytes sent arrived state fate");
+        assert_has_fields(message, "id from to bytes sent arrived state fate");
         assert_eq!(number(message, "id"), id as i64);
         assert!(["from", "to"].iter().all(|end| (0..nodes as i64).contains(&number(message, end))));
         assert_eq!(word(message, "payload").len() as i64, 2 * number(message, "bytes"));
@@ -116,7 +116,7 @@ fn check_messages(run: &Value, nodes: usize) {
         assert!(["in-flight", "arrived", "lost"].contains(&state));
         assert_eq!(state == "arrived", !rows(message, "arrived").is_empty());
         for entry in rows(message, "fate") {
-            has_fields(entry, "fault effect size unit at_ns copy hop link");
+            assert_has_fields(entry, "fault effect size unit at_ns copy hop link");
             assert!(number(entry, "size").unsigned_abs() <= 1 << 53 && number(entry, "at_ns") >= 0);
         }
     }

@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use serde_json::Value;
 
-use super::{has_fields, json, keys, lightcone, number, refused, rows, word};
+use super::{assert_has_fields, json, keys, lightcone, number, assert_rejected, rows, word};
 
 /// Writes `text` to a temporary file and returns its path.
 fn file(name: &str, text: &str) -> String {
@@ -14,7 +14,7 @@ fn file(name: &str, text: &str) -> String {
 }
 
 /// A valid log in which Bob receives a message from Alice.
-const SOUND: &str =
+const VALID_LOG: &str =
     "alice {\"alice\":1}\nsends\nbob {\"bob\":1, \"alice\":1}\nreads\ncarol {\"carol\":1}\nsleeps\n";
 
 const FIELDS: &str =
@@ -22,21 +22,21 @@ const FIELDS: &str =
 
 #[test]
 fn valid_log_reports_its_statistics() {
-    let report = json(&["import", &file("sound", SOUND), "--json"]);
+    let report = json(&["import", &file("sound", VALID_LOG), "--json"]);
     assert_eq!(keys(&report).len(), FIELDS.split(' ').count(), "{report}");
-    has_fields(&report, FIELDS);
+    assert_has_fields(&report, FIELDS);
     let counts =
         ["hosts", "events", "edges", "ordered_pairs", "concurrent_pairs", "longest_chain", "unparsed_lines"];
     assert_eq!(counts.map(|field| number(&report, field)), [3, 3, 1, 1, 2, 2, 0]);
     assert_eq!((word(&report, "name"), rows(&report, "errors").len()), ("", 0));
-    let told = lightcone(&["import", &file("sound", SOUND)]);
+    let told = lightcone(&["import", &file("sound", VALID_LOG)]);
     assert_eq!((told.status, told.err.as_str()), (0, ""));
     assert!(told.out.contains("3 events at 3 hosts"), "{}", told.out);
 }
 
 #[test]
 fn errors_and_skipped_lines_are_reported() {
-    let log = file("errors", &format!("# junk\n{SOUND}bob {{\"bob\":2}}\nforgets\n"));
+    let log = file("errors", &format!("# junk\n{VALID_LOG}bob {{\"bob\":2}}\nforgets\n"));
     let answer = lightcone(&["import", &log, "--json"]);
     assert_eq!(answer.status, 1);
     assert_eq!(answer.err, "lightcone: line 1 is left out: belongs to no event\n");
@@ -64,7 +64,7 @@ fn executions_are_listed_or_chosen() {
     let one = json(&[&args[..], &["--execution", "two"]].concat());
     assert_eq!(&one, &rows(&all, "executions")[1]);
     assert_eq!(number(&one, "edges"), 1);
-    refused(&[&args[..], &["--execution", "three"]].concat(), &["\"three\"", "\"one\", \"two\""]);
+    assert_rejected(&[&args[..], &["--execution", "three"]].concat(), &["\"three\"", "\"one\", \"two\""]);
 }
 
 #[test]
@@ -75,20 +75,20 @@ fn fields_option_maps_custom_json_field_names() {
     );
     let report = json(&["import", &log, "--fields", "host=who,clock=v,event=it", "--json"]);
     assert_eq!((number(&report, "events"), number(&report, "edges")), (2, 1));
-    refused(&["import", &log], &["no event"]);
-    refused(&["import", &log, "--fields", "who"], &["--fields", "\"who\"", "host=FIELD"]);
-    refused(&["import", &log, "--fields", "host=a,host=b"], &["--fields"]);
+    assert_rejected(&["import", &log], &["no event"]);
+    assert_rejected(&["import", &log, "--fields", "who"], &["--fields", "\"who\"", "host=FIELD"]);
+    assert_rejected(&["import", &log, "--fields", "host=a,host=b"], &["--fields"]);
 }
 
 #[test]
 fn unreadable_files_and_invalid_regexes_are_rejected() {
-    refused(&["import", "no/such/file"], &["no/such/file", "cannot be read"]);
-    refused(&["import", &file("empty", "")], &["no event"]);
-    let log = file("refused", SOUND);
-    refused(&["import", &log, "--parser", "(?<host>a)(?=b)"], &["column 11", "looking ahead"]);
-    refused(&["import", &log, "--parser", "(?<host>a)"], &["no group clock"]);
-    refused(&["import", &log, "--parser", "(?<host>a\n"], &["has no `)`"]);
-    refused(&["import", &log, "--delimiter", "\\1"], &["between executions", "referring back"]);
+    assert_rejected(&["import", "no/such/file"], &["no/such/file", "cannot be read"]);
+    assert_rejected(&["import", &file("empty", "")], &["no event"]);
+    let log = file("refused", VALID_LOG);
+    assert_rejected(&["import", &log, "--parser", "(?<host>a)(?=b)"], &["column 11", "looking ahead"]);
+    assert_rejected(&["import", &log, "--parser", "(?<host>a)"], &["no group clock"]);
+    assert_rejected(&["import", &log, "--parser", "(?<host>a\n"], &["has no `)`"]);
+    assert_rejected(&["import", &log, "--delimiter", "\\1"], &["between executions", "referring back"]);
 }
 
 #[test]
@@ -97,14 +97,14 @@ fn run_exports_to_mermaid() {
     assert_eq!(lightcone(&["run", "crossed-letters", "--mermaid", &out]).status, 0);
     let text = std::fs::read_to_string(&out).expect("it was written");
     assert!(text.starts_with("sequenceDiagram\n") && text.contains("->>"), "{text}");
-    refused(&["run", "crossed-letters", "--mermaid", "no/such/folder/x"], &["--mermaid", "no/such/folder/x"]);
-    refused(&["run", "crossed-letters", "--shiviz", "a", "--json"], &["--shiviz"]);
+    assert_rejected(&["run", "crossed-letters", "--mermaid", "no/such/folder/x"], &["--mermaid", "no/such/folder/x"]);
+    assert_rejected(&["run", "crossed-letters", "--shiviz", "a", "--json"], &["--shiviz"]);
 }
 
 #[test]
 fn log_round_trips_through_the_run_format() {
-    let junk = format!("# junk\n{SOUND}bob {{\"bob\":3}}\nforgets\n");
-    for (name, text, status) in [("plain", SOUND, 0), ("wrong", &junk, 1)] {
+    let junk = format!("# junk\n{VALID_LOG}bob {{\"bob\":3}}\nforgets\n");
+    for (name, text, status) in [("plain", VALID_LOG, 0), ("wrong", &junk, 1)] {
         let (log, run) = (file(&format!("{name}.log"), text), file(&format!("{name}.json"), ""));
         let told = lightcone(&["import", &log, "--json", "--run", &run]);
         assert_eq!(told.status, status, "{}", told.err);
@@ -112,7 +112,7 @@ fn log_round_trips_through_the_run_format() {
         assert_eq!((told.status, told.out, told.err), (again.status, again.out, again.err));
         let written = std::fs::read_to_string(&run).expect("it was written");
         let record: Value = serde_json::from_str(&written).expect("it is JSON");
-        has_fields(
+        assert_has_fields(
             &record,
             "format scene seed settings log tape trace_hash nodes links events messages spans claims",
         );
@@ -122,7 +122,7 @@ fn log_round_trips_through_the_run_format() {
 
 #[test]
 fn log_exports_to_shiviz_and_mermaid() {
-    let (log, out) = (file("others", SOUND), file("others.out", ""));
+    let (log, out) = (file("others", VALID_LOG), file("others.out", ""));
     let written = |option: &str| {
         assert_eq!(lightcone(&["import", &log, option, &out]).status, 0, "{option}");
         std::fs::read_to_string(&out).expect("it was written")
@@ -131,17 +131,17 @@ fn log_exports_to_shiviz_and_mermaid() {
     assert!(written("--mermaid").contains("n0->>n1: reads"), "{}", written("--mermaid"));
     let several = "=== Execution #one ===\na {\"a\":1}\nx\n=== Execution #two ===\na {\"a\":1}\ny\n";
     let several = file("several", several);
-    refused(&["import", &several, "--run", &out], &["several executions", "\"one\", \"two\""]);
+    assert_rejected(&["import", &several, "--run", &out], &["several executions", "\"one\", \"two\""]);
     assert_eq!(lightcone(&["import", &several, "--execution", "two", "--run", &out]).status, 0);
     assert_eq!(word(&json(&["import", &out, "--json"]), "name"), "two");
-    refused(&["import", &log, "--run", "no/such/folder/x"], &["--run", "cannot be written"]);
-    refused(&["import", &log, "--run", &out, "--shiviz", &out], &["--run", "--shiviz"]);
+    assert_rejected(&["import", &log, "--run", "no/such/folder/x"], &["--run", "cannot be written"]);
+    assert_rejected(&["import", &log, "--run", &out, "--shiviz", &out], &["--run", "--shiviz"]);
 }
 
 #[test]
 fn malformed_clock_is_not_reported_as_missing() {
     let log = file("nested", &"{\"host\":\"S\",\"clock\":[[[\"S\",\"1\"],1]]}\n".repeat(2));
-    refused(&["import", &log], &["line 1", "is not a vector clock; expected the form"]);
+    assert_rejected(&["import", &log], &["line 1", "is not a vector clock; expected the form"]);
 }
 
 #[test]
@@ -155,7 +155,7 @@ fn matrix_clocks_are_rejected_with_a_specific_error() {
     for log in
         [lines(three), lines(two), lines(three).replace(", 0", " 0").replace(", 1", " 1"), objects(three)]
     {
-        refused(&["import", &file("matrix", &log)], &["matrix clocks are not supported", "the row"]);
+        assert_rejected(&["import", &file("matrix", &log)], &["matrix clocks are not supported", "the row"]);
     }
     // These are accepted: single rows, as the error suggests, and (host, count) pairs that merely look like a
     // matrix.

@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use super::{json, lightcone, refused};
+use super::{json, lightcone, assert_rejected};
 
 /// A temporary file, which is deleted on drop.
 struct TempFile(PathBuf);
@@ -69,10 +69,10 @@ fn compile_errors_and_bad_arguments_are_reported() {
     {
         assert!(answer.err.contains(part), "{}", answer.err);
     }
-    refused(&["judge", "nowhere.rs"], &["nowhere.rs", "cannot be read"]);
-    refused(&["exercise", "lamprot"], &["lamprot", "lamport, vector"]);
+    assert_rejected(&["judge", "nowhere.rs"], &["nowhere.rs", "cannot be read"]);
+    assert_rejected(&["exercise", "lamprot"], &["lamprot", "lamport, vector"]);
     let bare = TempFile::new("bare.rs", "struct Lamport;");
-    refused(&["judge", bare.path()], &["does not say which exercise"]);
+    assert_rejected(&["judge", bare.path()], &["does not say which exercise"]);
 }
 
 #[test]

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-use super::{CommandOutput, lightcone, refused};
+use super::{CommandOutput, lightcone, assert_rejected};
 use crate::languages::{catalogue, pseudo};
 
 /// Writes `files` to a new translation folder and lints it.
@@ -116,7 +116,7 @@ fn words_lists_the_strings_of_a_lesson_and_lint_reports_missing_ones() {
     let folder = folder.to_str().expect("a path in UTF-8");
     let missing = lightcone(&["words", folder, "--missing-in", folder]).out;
     assert_eq!(Vec::from_iter(lightcone_words::entries(&missing)), [("label.burned", "burned")]);
-    refused(&["words", "thrusters"], &["there is no lesson"]);
+    assert_rejected(&["words", "thrusters"], &["there is no lesson"]);
 }
 
 #[test]

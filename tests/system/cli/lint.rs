@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use super::{lightcone, refused};
+use super::{lightcone, assert_rejected};
 
 #[test]
 fn lint_accepts_a_file_a_folder_or_a_course_list() {
@@ -53,5 +53,5 @@ fn lint_accepts_a_file_a_folder_or_a_course_list() {
     fs::rename(site.join("course.txt"), site.join("course.txt.txt")).expect("it can be renamed");
     assert!(lint("", &[]).1.contains("course.txt.txt: warning: the page does not read this list"));
     fs::remove_dir_all(site).expect("the folder can be removed");
-    refused(&["lint", "nowhere.md"], &["nowhere.md cannot be read"]);
+    assert_rejected(&["lint", "nowhere.md"], &["nowhere.md cannot be read"]);
 }

@@ -1,6 +1,6 @@
 //! Tests the `list` command, which prints the catalogues of scenes, faults, presets, clocks and programs.
 
-use super::{has_fields, json, lightcone, number, rows, word};
+use super::{assert_has_fields, json, lightcone, number, rows, word};
 
 #[test]
 fn the_list_has_every_catalogue_and_every_dial() {
@@ -11,13 +11,13 @@ fn the_list_has_every_catalogue_and_every_dial() {
         let rows = rows(&list, table);
         assert!(!rows.is_empty(), "there are {table}");
         for row in rows {
-            has_fields(row, if table == "presets" { "id title story" } else { "id effect" });
+            assert_has_fields(row, if table == "presets" { "id title story" } else { "id effect" });
             assert!(text.out.contains(word(row, "id")), "{} is in the text as well", word(row, "id"));
         }
     }
     for owner in rows(&list, "scenes").iter().chain(rows(&list, "faults")) {
         for dial in rows(owner, "dials") {
-            has_fields(dial, "id title effect unit least most default choices");
+            assert_has_fields(dial, "id title effect unit least most default choices");
             let range = number(dial, "least")..=number(dial, "most");
             assert!(range.contains(&number(dial, "default")), "{dial}");
             assert_eq!(word(dial, "name"), format!("{}.{}", word(owner, "id"), word(dial, "id")));
@@ -36,5 +36,5 @@ fn scene_listing_uses_display_names() {
         assert!(rows(&list, table).iter().any(|row| word(row, "written") == written), "{list}");
         assert!(text.contains(&format!("\n  {written} ")), "{text}");
     }
-    super::refused(&["list", "moon"], &["moon"]);
+    super::assert_rejected(&["list", "moon"], &["moon"]);
 }

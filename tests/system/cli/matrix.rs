@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::{has_fields, json, lightcone, number, refused, rows, word};
+use super::{assert_has_fields, json, lightcone, number, assert_rejected, rows, word};
 
 const TWO: [&str; 8] =
     ["--row", "calls-naive", "--row", "replicas", "--column", "reliable", "--column", "topology+crashes"];
@@ -24,11 +24,11 @@ fn matrix_cell_matches_the_equivalent_sweep() {
         json(&args)
     };
     let row = &rows(&report, "rows")[1];
-    has_fields(row, "id title scene claim cells");
+    assert_has_fields(row, "id title scene claim cells");
     assert_eq!(word(row, "id"), "replicas");
     let mut broken = 0;
     for (cell, faults) in rows(row, "cells").iter().zip([&["reliable"][..], &["topology", "crashes"]]) {
-        has_fields(cell, "held broken undecided first_broken_seed kept_ppm low_ppm high_ppm");
+        assert_has_fields(cell, "held broken undecided first_broken_seed kept_ppm low_ppm high_ppm");
         let swept = sweep(faults);
         let claim = rows(&swept, "claims").iter().find(|claim| claim["id"] == row["claim"]);
         let claim = claim.expect("the row's claim is one of the scene");
@@ -73,16 +73,16 @@ fn matrix_svg_shows_percentages_in_both_themes() {
 
 #[test]
 fn invalid_matrix_arguments_are_rejected() {
-    refused(&["matrix", "--row", "nobody"], &["--row", "\"nobody\"", "calls-naive"]);
-    refused(&["matrix", "--column", "gravity"], &["--column", "\"gravity\"", "reliable"]);
-    refused(&["matrix", "--column", "reliable+reliable"], &["--column", "twice"]);
-    refused(&["matrix", "--column", "reliable", "--pairs"], &["--pairs"]);
-    refused(&["matrix", "--json", "--svg", "a.svg"], &["--svg"]);
-    refused(&["matrix", "--theme", "dark"], &["--theme", "--svg"]);
+    assert_rejected(&["matrix", "--row", "nobody"], &["--row", "\"nobody\"", "calls-naive"]);
+    assert_rejected(&["matrix", "--column", "gravity"], &["--column", "\"gravity\"", "reliable"]);
+    assert_rejected(&["matrix", "--column", "reliable+reliable"], &["--column", "twice"]);
+    assert_rejected(&["matrix", "--column", "reliable", "--pairs"], &["--pairs"]);
+    assert_rejected(&["matrix", "--json", "--svg", "a.svg"], &["--svg"]);
+    assert_rejected(&["matrix", "--theme", "dark"], &["--theme", "--svg"]);
     for seeds in ["5", "5..5", "9..3", "a..b", "..", "0..18446744073709551615", "-1..1"] {
-        refused(&["matrix", "--seeds", seeds], &["--seeds", &format!("{seeds:?}"), "0..100"]);
+        assert_rejected(&["matrix", "--seeds", seeds], &["--seeds", &format!("{seeds:?}"), "0..100"]);
     }
     let nowhere = std::env::temp_dir().join("no-such-folder-of-lightcone").join("matrix.svg");
     let nowhere = nowhere.to_str().expect("the path is text");
-    refused(&["matrix", "--seeds", "0..1", "--row", "generals", "--svg", nowhere], &["--svg", nowhere]);
+    assert_rejected(&["matrix", "--seeds", "0..1", "--row", "generals", "--svg", nowhere], &["--svg", nowhere]);
 }

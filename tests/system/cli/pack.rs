@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use base64::Engine as _;
 use serde_json::{Value, json};
 
-use super::{CommandOutput, lightcone, refused};
+use super::{CommandOutput, lightcone, assert_rejected};
 
 const RETRIES: &str = include_str!("../../../examples/retries.md");
 
@@ -137,10 +137,10 @@ fn invalid_pack_input_is_rejected_with_a_hint() {
     refusal("no readable pack.json");
     ["own/ghost.md", "own/Ghost.markdown"].into_iter().for_each(|name| desk.save(name, RETRIES));
     refusal("have the same id");
-    refused(&["pack", "--lessons", "examples"], &["--html", "--scorm", "--zip"]);
-    refused(&["pack", "--lessons", "examples", "--zip", "a", "--scorm", "a"], &["its own file"]);
-    refused(&["pack", "--zip", "a", "--base-url", "example.org"], &["--base-url", "such as https://"]);
-    refused(&["pack", "--html", "a", "--base-url", "https://example.org"], &["--base-url", "add --zip"]);
+    assert_rejected(&["pack", "--lessons", "examples"], &["--html", "--scorm", "--zip"]);
+    assert_rejected(&["pack", "--lessons", "examples", "--zip", "a", "--scorm", "a"], &["its own file"]);
+    assert_rejected(&["pack", "--zip", "a", "--base-url", "example.org"], &["--base-url", "such as https://"]);
+    assert_rejected(&["pack", "--html", "a", "--base-url", "https://example.org"], &["--base-url", "add --zip"]);
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::{lightcone, refused};
+use super::{lightcone, assert_rejected};
 
 #[test]
 fn vector_answers_match_the_events_and_messages_in_the_json() {
@@ -83,7 +83,7 @@ fn solution_arrows_appear_only_with_the_key_flag() {
 
 #[test]
 fn bad_arguments_are_refused_with_the_choices() {
-    refused(&["practice", "vectors"], &["\"vectors\"", "lamport, vector"]);
-    refused(&["practice", "cut", "--size", "huge"], &["--size", "small, medium, large"]);
-    refused(&["practice", "cut", "--seed", "-1"], &["--seed"]);
+    assert_rejected(&["practice", "vectors"], &["\"vectors\"", "lamport, vector"]);
+    assert_rejected(&["practice", "cut", "--size", "huge"], &["--size", "small, medium, large"]);
+    assert_rejected(&["practice", "cut", "--seed", "-1"], &["--seed"]);
 }

@@ -1,6 +1,6 @@
 //! Tests `run`, `sweep` and `search` with a user's own protocol, given as `--program FILE`.
 
-use super::{json, lightcone, refused, rows, word};
+use super::{json, lightcone, assert_rejected, rows, word};
 
 const LOCK: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/examples/lock.txt");
 
@@ -68,10 +68,10 @@ fn invalid_program_is_rejected_with_a_line_number() {
     let text = std::fs::read_to_string(LOCK).expect("the example");
     let typo = file("typo.rs", text.replace("self.holds = true", "self.hold = true").as_bytes());
     for command in ["run", "sweep", "search"] {
-        refused(&[command, "--program", &typo], &["typo.rs:36: ", "hold"]);
+        assert_rejected(&[command, "--program", &typo], &["typo.rs:36: ", "hold"]);
     }
-    refused(&["run", "--program", &file("header.rs", b"// nodes: 99")], &["header.rs:1: ", "2 to 7"]);
-    refused(&["run", "--program", &file("bytes.rs", &[0x80, 0x81])], &["bytes.rs:1: "]);
-    refused(&["run", "--program", "missing.rs"], &["missing.rs"]);
-    refused(&["run", "ghost", "--program", LOCK], &["--program"]);
+    assert_rejected(&["run", "--program", &file("header.rs", b"// nodes: 99")], &["header.rs:1: ", "2 to 7"]);
+    assert_rejected(&["run", "--program", &file("bytes.rs", &[0x80, 0x81])], &["bytes.rs:1: "]);
+    assert_rejected(&["run", "--program", "missing.rs"], &["missing.rs"]);
+    assert_rejected(&["run", "ghost", "--program", LOCK], &["--program"]);
 }

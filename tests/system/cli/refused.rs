@@ -3,45 +3,45 @@
 
 use std::process::Command;
 
-use super::refused;
+use super::assert_rejected;
 
 #[test]
 fn argument_errors_name_the_option_value_and_fix() {
     let scene = "crossed-letters";
-    refused(&[], &["list", "run", "claims"]);
-    refused(&["walk"], &["walk", "--help"]);
-    refused(&["list", "--jsn"], &["--jsn", "--json"]);
-    refused(&["run"], &["SCENE", "--link"]);
-    refused(&["run", "nowhere"], &["\"nowhere\"", scene]);
-    refused(&["claims", "nowhere"], &["\"nowhere\"", scene]);
-    refused(&["claims"], &["SCENE"]);
-    refused(&["sweep", "nowhere"], &["\"nowhere\"", scene]);
-    refused(&["sweep"], &["SCENE"]);
-    refused(&["sweep", scene, "--assume", "gravity=false"], &["--assume", "\"gravity\"", "reliable"]);
-    refused(&["sweep", scene, "--dial", "reliable.loss=-1"], &["--dial", "\"-1\"", "0 to 1000000"]);
-    refused(&["sweep", scene, "--seed", "1"], &["--seed"]);
-    refused(&["run", ""], &["\"\"", scene]);
+    assert_rejected(&[], &["list", "run", "claims"]);
+    assert_rejected(&["walk"], &["walk", "--help"]);
+    assert_rejected(&["list", "--jsn"], &["--jsn", "--json"]);
+    assert_rejected(&["run"], &["SCENE", "--link"]);
+    assert_rejected(&["run", "nowhere"], &["\"nowhere\"", scene]);
+    assert_rejected(&["claims", "nowhere"], &["\"nowhere\"", scene]);
+    assert_rejected(&["claims"], &["SCENE"]);
+    assert_rejected(&["sweep", "nowhere"], &["\"nowhere\"", scene]);
+    assert_rejected(&["sweep"], &["SCENE"]);
+    assert_rejected(&["sweep", scene, "--assume", "gravity=false"], &["--assume", "\"gravity\"", "reliable"]);
+    assert_rejected(&["sweep", scene, "--dial", "reliable.loss=-1"], &["--dial", "\"-1\"", "0 to 1000000"]);
+    assert_rejected(&["sweep", scene, "--seed", "1"], &["--seed"]);
+    assert_rejected(&["run", ""], &["\"\"", scene]);
     for seed in ["sieben", "-3", "1.5", "18446744073709551616", ""] {
-        refused(
+        assert_rejected(
             &["run", scene, "--seed", seed],
             &["--seed", &format!("{seed:?}"), "0 to 18446744073709551615"],
         );
     }
-    refused(&["run", scene, "--turns", "many"], &["--turns", "\"many\"", "whole number"]);
-    refused(&["run", scene, "--turns", "-1"], &["--turns", "\"-1\""]);
-    refused(&["run", scene, "--assume", "gravity=false"], &["\"gravity\"", "reliable"]);
-    refused(&["run", scene, "--assume", "reliable"], &["\"reliable\"", "ID=true"]);
-    refused(&["run", scene, "--assume", "reliable=perhaps"], &["reliable=perhaps", "true", "false"]);
-    refused(&["run", scene, "--dial", "reliable.gravity=1"], &["\"reliable.gravity\"", "reliable.loss"]);
-    refused(&["run", scene, "--dial", "gravity=1"], &["\"gravity\"", "reliable.loss"]);
-    refused(&["run", scene, "--dial", "reliable.loss"], &["\"reliable.loss\"", "ID.DIAL=VALUE"]);
+    assert_rejected(&["run", scene, "--turns", "many"], &["--turns", "\"many\"", "whole number"]);
+    assert_rejected(&["run", scene, "--turns", "-1"], &["--turns", "\"-1\""]);
+    assert_rejected(&["run", scene, "--assume", "gravity=false"], &["\"gravity\"", "reliable"]);
+    assert_rejected(&["run", scene, "--assume", "reliable"], &["\"reliable\"", "ID=true"]);
+    assert_rejected(&["run", scene, "--assume", "reliable=perhaps"], &["reliable=perhaps", "true", "false"]);
+    assert_rejected(&["run", scene, "--dial", "reliable.gravity=1"], &["\"reliable.gravity\"", "reliable.loss"]);
+    assert_rejected(&["run", scene, "--dial", "gravity=1"], &["\"gravity\"", "reliable.loss"]);
+    assert_rejected(&["run", scene, "--dial", "reliable.loss"], &["\"reliable.loss\"", "ID.DIAL=VALUE"]);
     for value in ["1000001", "-1", "much", "", "0.5", "40ms", "%", "99999999999999999999"] {
         let dial = format!("reliable.loss={value}");
-        refused(&["run", scene, "--dial", &dial], &["reliable.loss", &format!("{value:?}"), "0 to 1000000"]);
+        assert_rejected(&["run", scene, "--dial", &dial], &["reliable.loss", &format!("{value:?}"), "0 to 1000000"]);
     }
     for seeds in ["5", "5..5", "9..3", "a..b", "..", "0..18446744073709551615", "-1..1"] {
         for command in ["claims", "sweep"] {
-            refused(&[command, scene, "--seeds", seeds], &["--seeds", &format!("{seeds:?}"), "0..100"]);
+            assert_rejected(&[command, scene, "--seeds", seeds], &["--seeds", &format!("{seeds:?}"), "0..100"]);
         }
     }
 }
@@ -50,37 +50,37 @@ fn argument_errors_name_the_option_value_and_fix() {
 fn unwritable_output_path_is_reported() {
     let nowhere = std::env::temp_dir().join("no-such-folder-of-lightcone").join("figure.svg");
     let nowhere = nowhere.to_str().expect("the path is text");
-    refused(&["run", "crossed-letters", "--svg", nowhere], &["--svg", nowhere, "folder"]);
-    refused(&["run", "crossed-letters", "--svg", ""], &["--svg"]);
+    assert_rejected(&["run", "crossed-letters", "--svg", nowhere], &["--svg", nowhere, "folder"]);
+    assert_rejected(&["run", "crossed-letters", "--svg", ""], &["--svg"]);
 }
 
 #[test]
 fn invalid_svg_options_are_rejected() {
     let figure = |option, value| ["run", "crossed-letters", "--svg", "never-written.svg", option, value];
     for width in ["319", "10001", "-640", "6.4", "wide", ""] {
-        refused(&figure("--width", width), &["--width", &format!("{width:?}"), "320 to 10000"]);
+        assert_rejected(&figure("--width", width), &["--width", &format!("{width:?}"), "320 to 10000"]);
     }
-    refused(&figure("--theme", "pink"), &["--theme", "\"pink\"", "light", "dark"]);
-    refused(&["run", "crossed-letters", "--width", "640"], &["--svg"]);
-    refused(&["run", "crossed-letters", "--json", "--theme", "dark"], &["--svg"]);
+    assert_rejected(&figure("--theme", "pink"), &["--theme", "\"pink\"", "light", "dark"]);
+    assert_rejected(&["run", "crossed-letters", "--width", "640"], &["--svg"]);
+    assert_rejected(&["run", "crossed-letters", "--json", "--theme", "dark"], &["--svg"]);
     assert!(!std::path::Path::new("never-written.svg").exists());
 }
 
 #[test]
 fn options_that_contradict_one_another_are_refused() {
     let scene = "crossed-letters";
-    refused(&["run", scene, "--turns", "3", "--until-idle"], &["--turns", "--until-idle"]);
-    refused(&["run", scene, "--link", "#v1:AAAA"], &["SCENE", "--link"]);
+    assert_rejected(&["run", scene, "--turns", "3", "--until-idle"], &["--turns", "--until-idle"]);
+    assert_rejected(&["run", scene, "--link", "#v1:AAAA"], &["SCENE", "--link"]);
     for option in [["--seed", "3"], ["--assume", "reliable=true"], ["--dial", "reliable.loss=3"]] {
-        refused(&["run", "--link", "#v1:AAAA", option[0], option[1]], &["--link", option[0]]);
+        assert_rejected(&["run", "--link", "#v1:AAAA", option[0], option[1]], &["--link", option[0]]);
     }
     let assume = ["run", scene, "--assume", "reliable=true", "--assume", "reliable=false"];
-    refused(&assume, &["--assume", "\"reliable\"", "twice"]);
+    assert_rejected(&assume, &["--assume", "\"reliable\"", "twice"]);
     let dial = ["run", scene, "--dial", "reliable.loss=1", "--dial", "reliable.loss=2"];
-    refused(&dial, &["--dial", "\"reliable.loss\"", "twice"]);
-    refused(&["run", scene, "--seed", "1", "--seed", "2"], &["--seed"]);
-    refused(&["run", scene, "--json", "--svg", "figure.svg"], &["--json", "--svg"]);
-    refused(&["run", scene, "--text", "--json"], &["--text", "--json"]);
+    assert_rejected(&dial, &["--dial", "\"reliable.loss\"", "twice"]);
+    assert_rejected(&["run", scene, "--seed", "1", "--seed", "2"], &["--seed"]);
+    assert_rejected(&["run", scene, "--json", "--svg", "figure.svg"], &["--json", "--svg"]);
+    assert_rejected(&["run", scene, "--text", "--json"], &["--text", "--json"]);
 }
 
 #[test]
@@ -94,9 +94,9 @@ fn a_broken_link_is_refused_with_a_reason() {
         ("#v1:AAAAAAAAAAAAAAAA", "damaged"),
         ("#v1:\u{1F680}", "damaged"),
     ] {
-        refused(&["run", "--link", link], &["--link", why]);
+        assert_rejected(&["run", "--link", link], &["--link", why]);
     }
-    refused(&["run", "--link", &format!("#v1:{}", "A".repeat(70_000))], &["70004", "65536"]);
+    assert_rejected(&["run", "--link", &format!("#v1:{}", "A".repeat(70_000))], &["70004", "65536"]);
 }
 
 #[cfg(unix)]

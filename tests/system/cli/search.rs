@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::{has_fields, json, lightcone, number, refused, rows, word};
+use super::{assert_has_fields, json, lightcone, number, assert_rejected, rows, word};
 
 fn found(args: &[&str]) -> Value {
     let answer = lightcone(&[&["search", "--json"], args].concat());
@@ -19,9 +19,9 @@ fn the_link_of_a_counterexample_replays_to_the_broken_claim() {
         ("promises", "promises.store=own-member", 6),
     ] {
         let report = found(&[scene, "--dial", dial]);
-        has_fields(&report, "scene settings result proved says states max_states bounds counterexample");
+        assert_has_fields(&report, "scene settings result proved says states max_states bounds counterexample");
         let example = &report["counterexample"];
-        has_fields(example, "claim says turns is_shortest narration story link");
+        assert_has_fields(example, "claim says turns is_shortest narration story link");
         assert_eq!((word(&report, "result"), number(example, "turns")), ("counterexample", turns), "{scene}");
         assert_eq!(example["is_shortest"], true);
         let run = json(&["run", "--link", word(example, "link"), "--json"]);
@@ -70,9 +70,9 @@ fn without_a_counterexample_the_status_is_0_and_nothing_is_drawn() {
 
 #[test]
 fn unsearchable_scene_error_lists_the_searchable_ones() {
-    refused(&["search", "thruster"], &["\"thruster\"", "ghost", "antarctica"]);
-    refused(&["search", "nowhere"], &["\"nowhere\"", "ghost"]);
-    refused(&["search", "ghost", "--dial", "ghost.remedy=luck"], &["--dial", "luck"]);
+    assert_rejected(&["search", "thruster"], &["\"thruster\"", "ghost", "antarctica"]);
+    assert_rejected(&["search", "nowhere"], &["\"nowhere\"", "ghost"]);
+    assert_rejected(&["search", "ghost", "--dial", "ghost.remedy=luck"], &["--dial", "luck"]);
 }
 
 #[test]
@@ -89,8 +89,8 @@ fn orders_flag_searches_all_interleavings_within_the_budget() {
     assert_eq!((word(&report, "result"), &report["proved"]), ("proven", &Value::Bool(true)));
     assert!(word(&report, "says").starts_with("Proved by trying every order"), "{report}");
     assert_eq!(word(&report, "bounds"), "with at most 2 timers, 1 lost message, and no other fault");
-    refused(&[&["search"], &lock[..], &["drop 1"]].concat(), &["--moves", "lose"]);
-    refused(&["search", "ghost", "--orders"], &["--orders"]);
+    assert_rejected(&[&["search"], &lock[..], &["drop 1"]].concat(), &["--moves", "lose"]);
+    assert_rejected(&["search", "ghost", "--orders"], &["--orders"]);
 }
 
 #[test]

@@ -6,7 +6,7 @@ use std::net::TcpStream;
 use std::path::PathBuf;
 use std::process::{Child, ChildStdout, Command, Stdio};
 
-use super::refused;
+use super::assert_rejected;
 
 /// A running `lightcone serve` process, and the temporary folder with its site (`site`) and custom lessons
 /// (`own`).
@@ -78,7 +78,7 @@ fn a_site_is_served_on_loopback_unchanged_and_without_its_compressed_copies() {
     assert_eq!(serving.get("/lessons/c.md"), "404 Not Found");
 
     let (site, port) = (serving.folder.join("site"), serving.address.trim_start_matches("127.0.0.1:"));
-    refused(&["serve", "--site", &site.to_string_lossy(), "--port", port], &[port, "--port"]);
+    assert_rejected(&["serve", "--site", &site.to_string_lossy(), "--port", port], &[port, "--port"]);
 }
 
 #[test]
@@ -120,11 +120,11 @@ fn reload_version_changes_only_with_lessons_or_the_course_list() {
 #[test]
 fn invalid_serve_arguments_are_rejected_with_a_hint() {
     if !cfg!(feature = "page") {
-        refused(&["serve"], &["--features page", "--site DIR", "lightcone-site.zip", "cargo xtask build"]);
+        assert_rejected(&["serve"], &["--features page", "--site DIR", "lightcone-site.zip", "cargo xtask build"]);
     }
-    refused(&["serve", "--site", "docs"], &["--site", "\"docs\"", "index.html", "lightcone-site.zip"]);
-    refused(&["serve", "--site", "www", "--lessons", "README.md"], &["--lessons", "README.md", "folder"]);
-    refused(&["serve", "--port", "70000"], &["--port", "70000"]);
+    assert_rejected(&["serve", "--site", "docs"], &["--site", "\"docs\"", "index.html", "lightcone-site.zip"]);
+    assert_rejected(&["serve", "--site", "www", "--lessons", "README.md"], &["--lessons", "README.md", "folder"]);
+    assert_rejected(&["serve", "--port", "70000"], &["--port", "70000"]);
 }
 
 #[test]

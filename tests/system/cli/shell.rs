@@ -33,7 +33,7 @@ pub fn json(args: &[&str]) -> Value {
 }
 
 /// Asserts that a command exits with status 2 and a one-line error that contains all of `parts`.
-pub fn refused(args: &[&str], parts: &[&str]) {
+pub fn assert_rejected(args: &[&str], parts: &[&str]) {
     let answer = lightcone(args);
     assert_eq!((answer.status, answer.out.as_str()), (2, ""), "{args:?}: {}", answer.err);
     let sentence = answer.err.strip_suffix('\n').expect("a sentence ends its line");
@@ -66,7 +66,7 @@ pub fn keys(object: &Value) -> BTreeSet<&str> {
 
 /// Asserts that a JSON object has all the space-separated `fields`. Extra fields are allowed, since releases
 /// may add them.
-pub fn has_fields(row: &Value, fields: &str) {
+pub fn assert_has_fields(row: &Value, fields: &str) {
     let promised: BTreeSet<&str> = fields.split_whitespace().collect();
     let keys = keys(row);
     assert!(promised.is_subset(&keys), "{promised:?} are promised and {keys:?} are there");

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::{has_fields, json, lightcone, number, rows, word};
+use super::{assert_has_fields, json, lightcone, number, rows, word};
 
 /// Arguments that set 50 % packet loss, so that a claim's verdict depends on the seed.
 const LOSSY: [&str; 4] = ["--assume", "reliable=false", "--dial", "reliable.loss=500000"];
@@ -23,9 +23,9 @@ fn sweep_counts_match_individual_runs() {
             json(&[&["run", "crossed-letters", "--seed", &seed, "--json"], &LOSSY[..]].concat())
         })
         .collect();
-    for (place, claim) in rows(&report, "claims").iter().enumerate() {
-        has_fields(claim, "says scope held broken undecided first_broken_seed kept_ppm low_ppm high_ppm");
-        let found: Vec<&Value> = runs.iter().map(|run| &rows(run, "claims")[place]["holds"]).collect();
+    for (index, claim) in rows(&report, "claims").iter().enumerate() {
+        assert_has_fields(claim, "says scope held broken undecided first_broken_seed kept_ppm low_ppm high_ppm");
+        let found: Vec<&Value> = runs.iter().map(|run| &rows(run, "claims")[index]["holds"]).collect();
         let count = |value: Value| found.iter().filter(|found| ***found == value).count() as i64;
         assert_eq!(number(claim, "held"), count(true.into()), "{claim}");
         assert_eq!(number(claim, "broken"), count(false.into()), "{claim}");

@@ -21,7 +21,7 @@ fn arrival(arrow: &Arrow) -> Option<usize> {
 
 /// Returns, for each event in the picture, whether it is reachable from the given event along lanes and
 /// arrows.
-pub fn future(picture: &DebrisDiagram, of: usize) -> Vec<bool> {
+pub fn future(picture: &DebrisDiagram, origin: usize) -> Vec<bool> {
     let mut reached: Vec<bool> = Vec::new();
     for (event, dot) in picture.events.iter().enumerate() {
         let by_lane = (0..event).any(|it| reached[it] && picture.events[it].lane == dot.lane);
@@ -29,7 +29,7 @@ pub fn future(picture: &DebrisDiagram, of: usize) -> Vec<bool> {
             .arrows
             .iter()
             .any(|it| arrival(it) == Some(event) && it.sent.1.is_some_and(|it| reached[it]));
-        reached.push(event == of || by_lane || by_arrow);
+        reached.push(event == origin || by_lane || by_arrow);
     }
     reached
 }
@@ -39,7 +39,7 @@ pub fn future(picture: &DebrisDiagram, of: usize) -> Vec<bool> {
 pub fn check_geometry(picture: &DebrisDiagram) {
     let layout = picture.clone().lay_out(PHONE);
     for arrow in &picture.arrows {
-        let course = layout.course(arrow);
+        let course = layout.arrow_points(arrow);
         assert_eq!(Some(course[0]), arrow.sent.1.map(|it| layout.dot(it)));
         assert!(course.windows(2).all(|it| it[0].x <= it[1].x + 0.5), "{arrow:?}: {course:?}");
         for wall in picture.walls.iter().map(|it| layout.wall(it)) {
@@ -109,9 +109,9 @@ fn check(model: &Model, faults: &[&str]) -> Vec<&'static str> {
             ("the warning through", &|it| is_saved && is_first(it)),
             ("is lost on the way", &|it| has("reliable") && it.received.is_none() && names(it.lanes.1)),
             ("over an old radio", &|it| {
-                has("homogeneous") && it.lanes == (1, 2) && is_about(it.comes - it.leaves)
+                has("homogeneous") && it.lanes == (1, 2) && is_about(it.arrives - it.leaves)
             }),
-            (" takes ", &|it| has("latency") && is_about(it.comes - it.leaves)),
+            (" takes ", &|it| has("latency") && is_about(it.arrives - it.leaves)),
             ("behind the photo", &|it| has("bandwidth") && it.lanes == photo.lanes && it.leaves > it.sent.0),
             ("has moved", &|_| has("topology") && names(1)),
             ("the old address", &|it| {

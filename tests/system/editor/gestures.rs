@@ -16,8 +16,8 @@ fn drag(editor: &mut Editor, from: (f64, f64), to: (f64, f64)) {
     editor.gesture(Gesture::Drop(at(editor, from), at(editor, to)));
 }
 
-fn tap(editor: &mut Editor, place: (f64, f64)) {
-    editor.gesture(Gesture::Tap(at(editor, place)));
+fn tap(editor: &mut Editor, position: (f64, f64)) {
+    editor.gesture(Gesture::Tap(at(editor, position)));
 }
 
 /// Returns an editor with a message from event `a` to event `b`, and a local event `c` before `b`.
@@ -169,9 +169,9 @@ fn message_to_a_crashed_lane_is_drawn_as_lost() {
 }
 
 /// Taps a position in the figure and chooses `action` from its context menu.
-fn choose(editor: &mut Editor, place: (f64, f64), action: Action) {
-    tap(editor, place);
-    assert!(editor.actions().contains(&action), "{action:?} at {place:?} in\n{}", editor.source());
+fn choose(editor: &mut Editor, position: (f64, f64), action: Action) {
+    tap(editor, position);
+    assert!(editor.actions().contains(&action), "{action:?} at {position:?} in\n{}", editor.source());
     assert!(editor.act(action, ""), "{}\n{}", editor.caption().0, editor.source());
 }
 

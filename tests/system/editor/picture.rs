@@ -184,8 +184,8 @@ fn dense_figures_have_no_overlaps_and_export_with_the_same_layout() {
         }
     }
     distances.sort_by(f64::total_cmp);
-    let [most, all] = [distances.len() * 95 / 100, distances.len() - 1].map(|nth| distances[nth]);
-    assert!(most < 30.0 && all < 80.0, "stamps stay near their events: {most} and {all} px");
+    let [max, all] = [distances.len() * 95 / 100, distances.len() - 1].map(|nth| distances[nth]);
+    assert!(max < 30.0 && all < 80.0, "stamps stay near their events: {max} and {all} px");
     survey.finish();
 }
 

@@ -50,10 +50,10 @@ fn every_arrow_style_converts_with_the_right_direction() {
         "x<- x<<--",
         "<-> <<-->> o<->o",
     ];
-    for (place, meaning) in meanings.iter().enumerate() {
-        let tight = of_mermaid[place].split_whitespace().map(|arrow| mermaid(&format!("A{arrow}B: m")));
-        let loose = of_mermaid[place].split_whitespace().map(|arrow| mermaid(&format!("A {arrow} B : m")));
-        let others = of_plantuml[place].split(' ').map(|arrow| plantuml(&format!("A {arrow} B : m")));
+    for (index, meaning) in meanings.iter().enumerate() {
+        let tight = of_mermaid[index].split_whitespace().map(|arrow| mermaid(&format!("A{arrow}B: m")));
+        let loose = of_mermaid[index].split_whitespace().map(|arrow| mermaid(&format!("A {arrow} B : m")));
+        let others = of_plantuml[index].split(' ').map(|arrow| plantuml(&format!("A {arrow} B : m")));
         for text in tight.chain(loose).chain(others) {
             assert_eq!(translation(&text), format!("lanes A, B | {meaning}"), "{text}");
         }

@@ -10,14 +10,14 @@ use lightcone::sim::{
 };
 use serde::Serialize;
 
-use crate::players::{A, B, assert_share, beacon, faults_with, finish, run};
+use crate::players::{A, B, assert_proportion, beacon, faults_with, finish, run};
 
 const MILLISECOND: i64 = 1_000_000;
 const SECOND: i64 = 1_000 * MILLISECOND;
 
 /// Dial values that stop the `administrator` fault from affecting packets, so that a test can enable one
 /// effect.
-const CALM: [(&str, i64); 5] = [
+const NO_EFFECTS: [(&str, i64); 5] = [
     ("administrator.rate", 1_000_000),
     ("administrator.burst", 1_000_000),
     ("administrator.maintenance", 0),
@@ -26,7 +26,7 @@ const CALM: [(&str, i64); 5] = [
 ];
 
 fn only(dials: &[(&str, i64)]) -> Vec<FaultSetting> {
-    faults_with(&["administrator"], &[dials, &CALM].concat())
+    faults_with(&["administrator"], &[dials, &NO_EFFECTS].concat())
 }
 
 /// Returns a setup that sends one message per millisecond across the border between two agencies.
@@ -104,7 +104,7 @@ fn filter_blocks_all_or_none_of_a_message_kind() {
         assert!(refused.iter().all(|&other| other == refused[0]), "beats are of one kind");
         filtered += usize::from(refused[0]);
     }
-    assert_share(filtered, 600, 0.3, "worlds in which beats are filtered");
+    assert_proportion(filtered, 600, 0.3, "worlds in which beats are filtered");
 }
 
 #[test]

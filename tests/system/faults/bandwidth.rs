@@ -8,7 +8,7 @@ use lightcone::sim::{
     Act, Class, Engine, FRAME_BYTES, FateEntry, MessageState, Position, Recording, Setup, Topology,
 };
 
-use crate::faults::talker::{Lengths, Talker, signed, talk};
+use crate::faults::talker::{Lengths, Talker, total_effect, talk};
 use crate::players::{A, B, faults_with, finish, run};
 
 /// A link capacity at which each byte takes one microsecond.
@@ -132,7 +132,7 @@ fn a_finite_queue_agrees_with_a_naive_one_to_the_nanosecond() {
                 continue;
             };
             if let Some(arrival) = trace.first_arrival(message) {
-                assert_eq!(signed(&engine, message, "queued"), wait, "seed {seed}, {message}");
+                assert_eq!(total_effect(&engine, message, "queued"), wait, "seed {seed}, {message}");
                 let takes = frame(message) * 1_000 + 1_000;
                 assert_eq!(trace.at(arrival).0, sent(message) + wait + takes);
             }

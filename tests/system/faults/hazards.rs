@@ -7,7 +7,7 @@ use lightcone::sim::{
     Act, Engine, EventKind, FaultSetting, Limits, NodeStatus, Setup, Span, SpanKind, Topology, Trace,
 };
 
-use crate::players::{A, B, assert_mean, assert_share, beacon, faults_with, finish, gossip, run};
+use crate::players::{A, B, assert_mean, assert_proportion, beacon, faults_with, finish, gossip, run};
 
 const MILLISECOND: i64 = 1_000_000;
 const SECOND: i64 = 1_000 * MILLISECOND;
@@ -19,11 +19,11 @@ fn many(faults: Vec<FaultSetting>, long: Duration) -> Engine {
 }
 
 /// Asserts that `values` look uniformly distributed between plus and minus the given bound.
-fn assert_fills(values: &[f64], most: f64, what: &str) {
-    assert!(values.iter().all(|value| value.abs() <= most), "{what} beyond {most}");
-    assert_mean(values, 0.0, most / 3_f64.sqrt(), what);
-    let half = values.iter().filter(|value| value.abs() > most / 2.0).count();
-    assert_share(half, values.len(), 0.5, what);
+fn assert_uniform(values: &[f64], max: f64, what: &str) {
+    assert!(values.iter().all(|value| value.abs() <= max), "{what} beyond {max}");
+    assert_mean(values, 0.0, max / 3_f64.sqrt(), what);
+    let half = values.iter().filter(|value| value.abs() > max / 2.0).count();
+    assert_proportion(half, values.len(), 0.5, what);
 }
 
 #[test]
@@ -35,12 +35,12 @@ fn clock_offset_and_drift_are_uniform_within_their_bounds() {
         nodes().map(|node| engine.clock(node).ahead_ns(at) as f64).collect()
     };
     let first = ahead(&engine, TrueTime::ZERO);
-    assert_fills(&first, 2e9, "offset");
+    assert_uniform(&first, 2e9, "offset");
     assert_eq!(engine.trace().len(), 0, "a clock that was never right is not set");
     finish(&mut engine);
     let then = TrueTime::ZERO + Duration::secs(100);
     let gained: Vec<f64> = ahead(&engine, then).iter().zip(&first).map(|(now, then)| now - then).collect();
-    assert_fills(&gained, 100.0 * 100.0 * 1_000.0, "drift over 100 s");
+    assert_uniform(&gained, 100.0 * 100.0 * 1_000.0, "drift over 100 s");
     let wall = engine.trace().wall_at(A, TrueTime::ZERO);
     assert_eq!(wall.0 as f64, first[0], "the trace agrees");
 }
@@ -106,7 +106,7 @@ fn spans(trace: &Trace, kind: SpanKind) -> Vec<Span> {
 
 /// Returns the durations of the finished spans of `kind`, and the gaps between consecutive ones on each node,
 /// in nanoseconds.
-fn stays(trace: &Trace, kind: SpanKind) -> (Vec<f64>, Vec<f64>) {
+fn span_durations_and_gaps(trace: &Trace, kind: SpanKind) -> (Vec<f64>, Vec<f64>) {
     let all = spans(trace, kind);
     let length = |from: TrueTime, to: TrueTime| to.since(from).0 as f64;
     let ill = all.iter().filter_map(|span| Some(length(span.from, span.to?))).collect();
@@ -123,7 +123,7 @@ fn pause_frequency_and_duration_match_the_dials() {
     let dials = [("pauses.every", SECOND), ("pauses.length", 250 * MILLISECOND)];
     let mut engine = many(faults_with(&["pauses"], &dials), Duration::secs(80));
     finish(&mut engine);
-    let (paused, running) = stays(engine.trace(), SpanKind::Pause);
+    let (paused, running) = span_durations_and_gaps(engine.trace(), SpanKind::Pause);
     // The end of the run cuts off long spans more often than short ones. The tolerance of five standard
     // errors absorbs that bias.
     assert_mean(&paused, 2.5e8, 2.5e8, "length of a pause");
@@ -131,11 +131,11 @@ fn pause_frequency_and_duration_match_the_dials() {
     let fixed = [dials[0], dials[1], ("pauses.shape", 0), ("pauses.nodes", 300_000)];
     let mut engine = many(faults_with(&["pauses"], &fixed), Duration::secs(60));
     finish(&mut engine);
-    let (paused, _) = stays(engine.trace(), SpanKind::Pause);
+    let (paused, _) = span_durations_and_gaps(engine.trace(), SpanKind::Pause);
     assert!(paused.len() > 1_000 && paused.iter().all(|&length| length == 2.5e8));
     let nodes: std::collections::BTreeSet<_> =
         spans(engine.trace(), SpanKind::Pause).into_iter().map(|span| span.nodes).collect();
-    assert_share(nodes.len(), MANY, 0.3, "nodes that are ever paused");
+    assert_proportion(nodes.len(), MANY, 0.3, "nodes that are ever paused");
 }
 
 #[test]
@@ -160,7 +160,7 @@ fn crash_timing_matches_the_dials_and_disk_state_survives() {
     let dials = [("crashes.every", SECOND), ("crashes.down", 250 * MILLISECOND)];
     let mut engine = many(faults_with(&["crashes"], &dials), Duration::secs(80));
     finish(&mut engine);
-    let (down, up) = stays(engine.trace(), SpanKind::Outage);
+    let (down, up) = span_durations_and_gaps(engine.trace(), SpanKind::Outage);
     assert_mean(&down, 2.5e8, 2.5e8, "time down");
     assert_mean(&up, 1e9, 1e9, "time between crashes");
     let faults = faults_with(&["crashes"], &dials);
@@ -182,11 +182,11 @@ fn configured_fraction_of_crashes_is_permanent() {
     finish(&mut engine);
     let down = NodeId::first(MANY).filter(|&node| engine.status(node) == NodeStatus::Down).count();
     // After 200 s, nearly every node that can crash is permanently down.
-    assert_share(down, MANY, 0.5, "nodes that are gone");
+    assert_proportion(down, MANY, 0.5, "nodes that are gone");
     let outages = spans(engine.trace(), SpanKind::Outage);
     let lasting = outages.iter().filter(|span| span.to.is_none()).count();
     assert_eq!(lasting, down);
-    assert_share(lasting, outages.len(), 0.3, "crashes for good");
+    assert_proportion(lasting, outages.len(), 0.3, "crashes for good");
 }
 
 #[test]

@@ -9,7 +9,7 @@ use lightcone::sim::{
 };
 
 use crate::faults::talker::{Lengths, Talker, talk};
-use crate::players::{A, B, CALM, assert_share, beacon, faults_with, finish, gossip, run};
+use crate::players::{A, B, NO_PACKET_FAULTS, assert_proportion, beacon, faults_with, finish, gossip, run};
 
 const SECOND: i64 = 1_000_000_000;
 
@@ -36,7 +36,7 @@ fn several(count: usize, bytes: u64, hops: usize, broken: &[&str], dials: &[(&st
     let (to, every, lengths) = (NodeId(hops as u16), Duration::ZERO, Lengths::Fixed(0));
     let talker = Talker { every, lengths, to, first, heard: Vec::new() };
     let broken = [&["homogeneous"], broken].concat();
-    let faults = faults_with(&broken, &[dials, &PARTS, &CALM].concat());
+    let faults = faults_with(&broken, &[dials, &PARTS, &NO_PACKET_FAULTS].concat());
     let chain = Topology::grid(hops + 1, 1, Duration::ZERO);
     talk(talker, chain, Duration::secs(200), 1, faults)
 }
@@ -73,7 +73,7 @@ fn one_lost_fragment_loses_the_message() {
         let trace = engine.trace();
         let lost = trace.message_ids().filter(|&m| trace.first_arrival(m).is_none()).count();
         let expected = 1.0 - (0..parts).map(|_| 1.0 - loss as f64 / 1e6).product::<f64>();
-        assert_share(lost, trace.messages(), expected, &format!("messages of {parts} parts lost"));
+        assert_proportion(lost, trace.messages(), expected, &format!("messages of {parts} parts lost"));
         let states = trace.message_ids().filter(|&m| trace.state(m) == MessageState::Lost).count();
         assert_eq!(states, lost, "after half a minute the receiver gives up what came of them");
         assert_eq!(count(&engine, "incomplete") > 0, parts > 1);
@@ -106,7 +106,7 @@ fn corrupt_fragment_is_dropped_or_affects_only_its_own_bytes() {
     let checked = garbled(0);
     let trace = checked.trace();
     let lost = trace.message_ids().filter(|&m| trace.first_arrival(m).is_none()).count();
-    assert_share(lost, 500, 1.0 - 0.9 * 0.9 * 0.9 * 0.9 * 0.9, "messages with a garbled part");
+    assert_proportion(lost, 500, 1.0 - 0.9 * 0.9 * 0.9 * 0.9 * 0.9, "messages with a garbled part");
     let unchecked = garbled(1);
     let trace = unchecked.trace();
     let flips = |message| {
@@ -119,7 +119,7 @@ fn corrupt_fragment_is_dropped_or_affects_only_its_own_bytes() {
         assert_eq!(flips(message) as usize, signed, "each part bears its own flips: {message}");
     }
     let spoilt = trace.message_ids().filter(|&message| flips(message) > 0).count();
-    assert_share(spoilt, 500, 1.0 - 0.9 * 0.9 * 0.9 * 0.9 * 0.9, "messages with a garbled part");
+    assert_proportion(spoilt, 500, 1.0 - 0.9 * 0.9 * 0.9 * 0.9 * 0.9, "messages with a garbled part");
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use lightcone::base::Duration;
 use lightcone::sim::{Engine, Setup, Topology};
 
-use crate::players::{assert_mean, assert_share, beacon, faults_with, run};
+use crate::players::{assert_mean, assert_proportion, beacon, faults_with, run};
 
 const MILLISECOND: i64 = 1_000_000;
 const JITTER: f64 = 4e6;
@@ -70,7 +70,7 @@ fn uniform_jitter_is_evenly_distributed_within_its_bounds() {
     assert_mean(&jitter, JITTER / 2.0, JITTER / 12_f64.sqrt(), "uniform jitter");
     for tenth in 1..10 {
         let below = jitter.iter().filter(|&&size| size < JITTER * f64::from(tenth) / 10.0).count();
-        assert_share(below, jitter.len(), f64::from(tenth) / 10.0, "uniform jitter below a bound");
+        assert_proportion(below, jitter.len(), f64::from(tenth) / 10.0, "uniform jitter below a bound");
     }
 }
 
@@ -84,7 +84,7 @@ fn normal_jitter_follows_a_truncated_normal_distribution() {
     assert_mean(&jitter, JITTER / 2.0, deviation, "normal jitter");
     let within = |deviations: f64, expected: f64| {
         let near = |size: &&f64| (**size - JITTER / 2.0).abs() < deviations * JITTER / 6.0;
-        assert_share(
+        assert_proportion(
             jitter.iter().filter(near).count(),
             jitter.len(),
             expected,
@@ -101,7 +101,7 @@ fn exponential_jitter_has_the_expected_mean_and_median() {
     let jitter = jitter(2);
     assert_mean(&jitter, JITTER, JITTER, "exponential jitter");
     let beyond = jitter.iter().filter(|&&size| size > JITTER * std::f64::consts::LN_2).count();
-    assert_share(beyond, jitter.len(), 0.5, "jitter beyond its median");
+    assert_proportion(beyond, jitter.len(), 0.5, "jitter beyond its median");
 }
 
 #[test]
@@ -117,7 +117,7 @@ fn tail_latency_follows_a_pareto_distribution() {
         for times in [1.2, 2.0, 5.0, 20.0] {
             let beyond = tail.iter().filter(|&&size| size > 1e7 * times).count();
             let expected = libm::pow(times, -(shape as f64) / 1_000.0);
-            assert_share(beyond, tail.len(), expected, "tail beyond a bound");
+            assert_proportion(beyond, tail.len(), expected, "tail beyond a bound");
         }
     }
 }
@@ -128,7 +128,7 @@ fn jitter_and_tail_latency_are_sampled_independently() {
     let (jitter, tail) = (("latency.jitter", MILLISECOND), ("latency.tail", 100_000));
     assert_eq!(sizes_of("jitter", &[jitter]), sizes_of("jitter", &[jitter, tail]));
     assert_eq!(sizes_of("tail", &[tail]), sizes_of("tail", &[jitter, tail]));
-    assert_share(sizes_of("tail", &[tail]).len(), 3_000, 0.1, "packets in the tail");
+    assert_proportion(sizes_of("tail", &[tail]).len(), 3_000, 0.1, "packets in the tail");
 }
 
 #[test]

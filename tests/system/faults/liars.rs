@@ -6,7 +6,7 @@ use std::sync::Arc;
 use lightcone::base::{Duration, NodeId, Seed};
 use lightcone::sim::{Codec, Engine, EventKind, FaultSetting, Incoming, Topology};
 
-use crate::players::{Rumour, assert_share, faults_with, finish, gossip, run};
+use crate::players::{Rumour, assert_proportion, faults_with, finish, gossip, run};
 
 const NODES: usize = 6;
 
@@ -50,7 +50,7 @@ fn lie_frequency_matches_the_dial() {
     let to_others = |&message: &_| trace.sender(message) != trace.receiver(message);
     let messages = trace.message_ids().filter(to_others).count();
     let lies = trace.fates().filter(|entry| entry.effect == "lie").count();
-    assert_share(lies, messages, 0.3, "lies");
+    assert_proportion(lies, messages, 0.3, "lies");
 }
 
 #[test]

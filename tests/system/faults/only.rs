@@ -10,7 +10,7 @@ const A: NodeId = NodeId(0);
 const B: NodeId = NodeId(1);
 
 /// Returns a reference to the `nth` message from node A to node B.
-const fn ball(nth: u32) -> MessageRef {
+const fn nth_message(nth: u32) -> MessageRef {
     MessageRef { from: A, to: B, nth, copy: 0 }
 }
 
@@ -27,8 +27,8 @@ fn spec(tape: Vec<Act>) -> RunSpec {
     RunSpec::new("calls", Some(Seed(3)), settings, tape).expect("a run")
 }
 
-fn only(fault: &str, packets: &[MessageRef], deeds: &[u32]) -> Act {
-    Act::Only { fault: fault.to_owned(), packets: packets.to_vec(), deeds: deeds.to_vec() }
+fn only(fault: &str, packets: &[MessageRef], actions: &[u32]) -> Act {
+    Act::Only { fault: fault.to_owned(), packets: packets.to_vec(), deeds: actions.to_vec() }
 }
 
 fn run(spec: &RunSpec) -> Engine {
@@ -96,7 +96,7 @@ fn initial_restriction_survives_rewinding_but_not_replacing_the_tape() {
 #[test]
 fn state_digest_includes_fault_restrictions() {
     let digest = |packets: &[MessageRef]| spec(vec![only("reliable", packets, &[])]).start().state_digest();
-    assert_eq!(digest(&[ball(0)]), digest(&[ball(0)]));
-    assert_ne!(digest(&[ball(0)]), digest(&[ball(1)]));
+    assert_eq!(digest(&[nth_message(0)]), digest(&[nth_message(0)]));
+    assert_ne!(digest(&[nth_message(0)]), digest(&[nth_message(1)]));
     assert_ne!(digest(&[]), spec(Vec::new()).start().state_digest());
 }

@@ -8,12 +8,12 @@ use lightcone::sim::{
     Act, Codec, Engine, EventKind, FaultSetting, MessageState, Outcome, Setup, Span, SpanKind, Topology,
 };
 
-use crate::players::{A, B, CALM, assert_mean, assert_share, beacon, faults_with, finish, names, run};
+use crate::players::{A, B, NO_PACKET_FAULTS, assert_mean, assert_proportion, beacon, faults_with, finish, names, run};
 
 const MILLISECOND: i64 = 1_000_000;
 
 fn only(dials: &[(&str, i64)]) -> Vec<FaultSetting> {
-    faults_with(&["reliable"], &[dials, &CALM].concat())
+    faults_with(&["reliable"], &[dials, &NO_PACKET_FAULTS].concat())
 }
 
 fn pair(every: Duration, beats: u64, dials: &[(&str, i64)]) -> Setup {
@@ -26,7 +26,7 @@ fn losses(engine: &Engine) -> Vec<bool> {
     trace.message_ids().map(|message| trace.state(message) == MessageState::Lost).collect()
 }
 
-fn signed(engine: &Engine, effect: &str) -> usize {
+fn count_effect(engine: &Engine, effect: &str) -> usize {
     engine.trace().fates().filter(|entry| entry.effect == effect).count()
 }
 
@@ -41,10 +41,10 @@ fn packet_loss_is_memoryless_and_has_the_configured_rate() {
     let engine = run(pair(Duration::millis(1), 40_000, &[("reliable.loss", 70_000)]));
     let lost = losses(&engine);
     let share = |cases: &[bool]| cases.iter().filter(|lost| **lost).count();
-    assert_share(share(&lost), lost.len(), 0.07, "loss");
+    assert_proportion(share(&lost), lost.len(), 0.07, "loss");
     let after_a_loss: Vec<bool> = lost.windows(2).filter(|two| two[0]).map(|two| two[1]).collect();
-    assert_share(share(&after_a_loss), after_a_loss.len(), 0.07, "loss right after a loss");
-    assert_eq!(signed(&engine, "loss"), share(&lost), "each bears the fault's name");
+    assert_proportion(share(&after_a_loss), after_a_loss.len(), 0.07, "loss right after a loss");
+    assert_eq!(count_effect(&engine, "loss"), share(&lost), "each bears the fault's name");
 }
 
 #[test]
@@ -53,7 +53,7 @@ fn loss_is_independent_on_each_hop() {
     let engine = run(beacon(chain, Duration::millis(1), 20_000, only(&[("reliable.loss", 100_000)])));
     let lost = losses(&engine);
     let arrived = lost.iter().filter(|lost| !**lost).count();
-    assert_share(arrived, lost.len(), 0.9 * 0.9 * 0.9, "arrivals over three hops");
+    assert_proportion(arrived, lost.len(), 0.9 * 0.9 * 0.9, "arrivals over three hops");
 }
 
 #[test]
@@ -73,7 +73,7 @@ fn loss_affects_a_fixed_subset_of_links() {
         *some_passed |= !lost;
     }
     assert!(links.values().all(|(lost, passed)| lost != passed), "a link loses all or nothing");
-    assert_share(links.values().filter(|(lost, _)| *lost).count(), links.len(), 0.25, "bad links");
+    assert_proportion(links.values().filter(|(lost, _)| *lost).count(), links.len(), 0.25, "bad links");
 }
 
 /// Dial values for loss bursts that average 40 ms, with gaps of 360 ms. The underlying Markov chain then has
@@ -125,7 +125,7 @@ fn partial_burst_loss_combines_with_independent_loss() {
     let lost = losses(&run(pair(Duration::millis(400), 30_000, &dials)));
     // Messages are 40 slots apart, so their correlation r^40 is negligible.
     let expected = 1.0 - 0.9 * (1.0 - 0.1 * 0.5);
-    assert_share(lost.iter().filter(|lost| **lost).count(), lost.len(), expected, "loss");
+    assert_proportion(lost.iter().filter(|lost| **lost).count(), lost.len(), expected, "loss");
 }
 
 #[test]
@@ -133,8 +133,8 @@ fn a_duplicate_is_a_second_receive_of_the_same_message_a_little_later() {
     let dials = [("reliable.duplicate", 300_000), ("reliable.lag", 5 * MILLISECOND)];
     let engine = run(pair(Duration::millis(1), 10_000, &dials));
     let trace = engine.trace();
-    let copies = signed(&engine, "copy");
-    assert_share(copies, trace.messages(), 0.3, "duplicates");
+    let copies = count_effect(&engine, "copy");
+    assert_proportion(copies, trace.messages(), 0.3, "duplicates");
     let mut lags = Vec::new();
     for message in trace.message_ids() {
         let arrivals = trace.arrivals(message);
@@ -159,11 +159,11 @@ fn reordered_packets_are_overtaken_but_not_lost() {
         let receives = trace.events().filter(|&event| trace.kind(event) == EventKind::Receive);
         let nth: Vec<u32> = receives.filter_map(|e| trace.message(e)).map(|m| trace.nth(m)).collect();
         let overtaken = nth.windows(2).filter(|two| two[0] > two[1]).count();
-        (overtaken, signed(&engine, "held back"), nth.len())
+        (overtaken, count_effect(&engine, "held back"), nth.len())
     };
     assert_eq!(order(0), (0, 0, 5_000));
     let (overtaken, held, arrived) = order(100_000);
-    assert_share(held, 5_000, 0.1, "held back");
+    assert_proportion(held, 5_000, 0.1, "held back");
     // A message delayed by more than one tick is overtaken. That is nine in ten, unless its successors are
     // delayed too.
     assert!(overtaken > held / 2 && overtaken <= held, "{overtaken} overtaken of {held}");
@@ -176,8 +176,8 @@ fn checksum_detects_every_corrupt_packet() {
         let dials = [("reliable.corrupt", 200_000), ("reliable.flips", flips)];
         let engine = run(pair(Duration::millis(1), 5_000, &dials));
         let trace = engine.trace();
-        let (found, flipped) = (signed(&engine, "checksum"), signed(&engine, "flip"));
-        assert_share(found, trace.messages(), 0.2, "garbled");
+        let (found, flipped) = (count_effect(&engine, "checksum"), count_effect(&engine, "flip"));
+        assert_proportion(found, trace.messages(), 0.2, "garbled");
         assert_eq!(flipped, found * flips as usize);
         for event in trace.events().filter(|&event| trace.kind(event) == EventKind::Receive) {
             let message = trace.message(event).expect("a receive has one");
@@ -201,9 +201,9 @@ fn without_a_checksum_garbage_reaches_the_program_and_may_fail_to_decode() {
             assert!(sent.len() == got.len() && (flipped == 0 || flipped == 3), "{flipped} bits differ");
             garbled += usize::from(flipped > 0);
         }
-        let refused = signed(&engine, "garbled");
+        let refused = count_effect(&engine, "garbled");
         let heard = engine.memory(B).expect("it is up")["heard"].as_u64().map(|heard| heard as usize);
-        assert_share(garbled, trace.messages(), 0.2, "garbled");
+        assert_proportion(garbled, trace.messages(), 0.2, "garbled");
         assert_eq!(heard, Some(trace.messages() - refused), "what made no sense was not counted");
         assert_eq!(trace.log(B).count(), refused);
         assert!(

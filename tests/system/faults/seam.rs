@@ -8,7 +8,7 @@ use lightcone::sim::{
     Outcome, Position, Recording, Setup, Stage, Topology, World, WorldActs,
 };
 
-use crate::players::stand_ins::{LINE, PASS, SLOW, broken, entry};
+use crate::players::stand_ins::{LINE, LINK_OUTAGE, SLOW, broken, entry};
 use crate::players::{beacon, faults_with, finish, names, run};
 
 /// Returns a setup that sends one message per millisecond over a link with a small queue.
@@ -177,7 +177,7 @@ fn encoding_and_decoding_use_processor_time_at_both_ends() {
 #[test]
 fn routes_update_when_links_go_down_and_up() {
     let mut faults = faults_with(&["latency"], &[("latency.jitter", 0), ("latency.tail", 0)]);
-    faults.push(broken(&PASS));
+    faults.push(broken(&LINK_OUTAGE));
     // Node 2 is reached via node 1, or via nodes 4 and 3 while that link is down.
     let ring = Topology::ring(5, Duration::micros(50));
     let mut setup = beacon(ring, Duration::millis(1), 6, faults);

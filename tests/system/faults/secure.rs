@@ -9,7 +9,7 @@ use lightcone::sim::{
     Act, Engine, EventKind, FaultSetting, MessageState, Outcome, Position, Recording, Setup, Topology,
 };
 
-use crate::players::{A, B, assert_mean, assert_share, beacon, faults_with, finish, run};
+use crate::players::{A, B, assert_mean, assert_proportion, beacon, faults_with, finish, run};
 
 const MILLISECOND: i64 = 1_000_000;
 const SECOND: i64 = 1_000 * MILLISECOND;
@@ -18,7 +18,7 @@ const SECOND: i64 = 1_000 * MILLISECOND;
 const EVE: NodeId = NodeId(2);
 
 /// Dial values for a passive attacker, which taps every link but does not interfere.
-const CALM: [(&str, i64); 5] = [
+const PASSIVE_ATTACKER: [(&str, i64); 5] = [
     ("secure.taps", 10_000),
     ("secure.replay", 0),
     ("secure.delay", 0),
@@ -27,7 +27,7 @@ const CALM: [(&str, i64); 5] = [
 ];
 
 fn only(dials: &[(&str, i64)]) -> Vec<FaultSetting> {
-    faults_with(&["secure"], &[dials, &CALM].concat())
+    faults_with(&["secure"], &[dials, &PASSIVE_ATTACKER].concat())
 }
 
 /// Returns a two-node setup that sends one message per millisecond from the first node to the second.
@@ -48,7 +48,7 @@ fn memory(engine: &Engine, field: &str) -> u64 {
 fn attacker_node_is_absent_when_the_fault_is_disabled() {
     let mut setup = pair(10, &[]);
     assert_eq!(run(setup.clone()).trace().names(), ["n0", "n1", "attacker"]);
-    setup.faults = faults_with(&[], &CALM);
+    setup.faults = faults_with(&[], &PASSIVE_ATTACKER);
     assert_eq!(run(setup).trace().names(), ["n0", "n1"]);
 }
 
@@ -56,7 +56,7 @@ fn attacker_node_is_absent_when_the_fault_is_disabled() {
 fn overheard_messages_are_recorded_without_affecting_delivery() {
     let calm = run(pair(5_000, &[("secure.eavesdrop", 300_000)]));
     let heard = by(&calm, EVE, EventKind::Receive);
-    assert_share(heard.len(), 5_000, 0.3, "packets overheard");
+    assert_proportion(heard.len(), 5_000, 0.3, "packets overheard");
     assert_eq!(memory(&calm, "overheard"), heard.len() as u64);
     let trace = calm.trace();
     for event in heard {
@@ -91,7 +91,7 @@ fn replay_originates_at_the_attacker_and_spoofs_the_sender() {
     let causality = Causality::of(trace);
     let sends = by(&engine, EVE, EventKind::Send);
     // Replays of the messages of the last 250 ms are not yet due.
-    assert_share(sends.len(), 2_750, 0.3, "replays");
+    assert_proportion(sends.len(), 2_750, 0.3, "replays");
     let mut lags = Vec::new();
     for send in sends {
         let message = trace.message(send).expect("a send has a message");
@@ -122,8 +122,8 @@ fn delay_and_tamper_rates_match_the_dials() {
     let engine = run(pair(5_000, &dials));
     let trace = engine.trace();
     let signed = |effect: &str| trace.fates().filter(|entry| entry.effect == effect).count();
-    assert_share(signed("held by attacker"), 5_000, 0.2, "held back");
-    assert_share(signed("tampered"), 5_000, 0.1, "tampered");
+    assert_proportion(signed("held by attacker"), 5_000, 0.2, "held back");
+    assert_proportion(signed("tampered"), 5_000, 0.1, "tampered");
     assert_eq!(trace.fates().filter(|entry| entry.outcome == Outcome::Lost).count(), 0, "checksums fit");
     let mut changed = 0;
     for event in by(&engine, B, EventKind::Receive) {
@@ -226,7 +226,7 @@ fn node_faults_do_not_affect_the_attacker() {
     // Crashes and pauses affect only the scene's own nodes.
     let dials = [("crashes.every", 50 * MILLISECOND), ("pauses.every", 50 * MILLISECOND)];
     let mut setup = pair(2_000, &[]);
-    setup.faults = faults_with(&["secure", "crashes", "pauses", "clocks"], &[&dials[..], &CALM].concat());
+    setup.faults = faults_with(&["secure", "crashes", "pauses", "clocks"], &[&dials[..], &PASSIVE_ATTACKER].concat());
     let engine = run(setup);
     let trace = engine.trace();
     let troubles = [EventKind::Crash, EventKind::Pause, EventKind::ClockStep];

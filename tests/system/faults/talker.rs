@@ -114,7 +114,7 @@ pub fn talk(
 }
 
 /// Returns the total size of the trace entries named `effect` for `message`, such as its total queueing time.
-pub fn signed(engine: &Engine, message: MessageId, effect: &str) -> u64 {
+pub fn total_effect(engine: &Engine, message: MessageId, effect: &str) -> u64 {
     engine.trace().fate(message).iter().filter(|entry| entry.effect == effect).map(|entry| entry.size).sum()
 }
 

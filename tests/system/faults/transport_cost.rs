@@ -138,18 +138,18 @@ fn recorded_delays_sum_to_the_end_to_end_latency() {
 fn gauge_shows_the_input_queue_length_of_each_node() {
     let setup = chain(Codec::Json, 1, Duration::micros(200), 100, &[]);
     let mut engine = Engine::new(Arc::new(setup));
-    let mut most = BTreeMap::new();
+    let mut max = BTreeMap::new();
     while engine.step().is_ok() {
         for node in [A, B] {
             let gauges = engine.gauges();
             let shown =
                 gauges.iter().find(|(_, gauge)| gauge.node == node).map_or(0, |(_, gauge)| gauge.size);
             assert_eq!(shown, engine.waiting(node) as u64);
-            let most = most.entry(node).or_insert(0);
-            *most = shown.max(*most);
+            let max = max.entry(node).or_insert(0);
+            *max = shown.max(*max);
         }
     }
-    assert!(most[&B] > 3, "reading takes longer than writing, so that it piles up: {most:?}");
+    assert!(max[&B] > 3, "reading takes longer than writing, so that it piles up: {max:?}");
     assert_eq!(engine.topology().links.len(), LinkId(2).index());
 }
 

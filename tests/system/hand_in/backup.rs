@@ -41,14 +41,14 @@ fn browser(items: &[(&str, &str)]) -> Browser {
     Browser { items: items.iter().map(|&(key, value)| (key.into(), value.into())).collect(), attempt: "" }
 }
 
-fn hand_in(of: &Browser) -> HandIn {
+fn hand_in(browser: &Browser) -> HandIn {
     let mut work = HandIn::read(&file(ANSWERED)).expect("a hand-in");
-    work.backup = Backup::collect(of);
+    work.backup = Backup::collect(browser);
     work
 }
 
-fn saved(of: &Browser) -> String {
-    let mut work = hand_in(of);
+fn saved(browser: &Browser) -> String {
+    let mut work = hand_in(browser);
     assert_eq!(work.fit_backup(), 0);
     work.write()
 }

@@ -21,7 +21,7 @@ fn tasks(lesson: &StagedLesson) -> Tasks {
 fn points(progress: &Progress, lesson: &StagedLesson) -> (usize, usize) {
     let tasks = tasks(lesson);
     match tasks.earlier(progress, true) {
-        Some(earlier) => (earlier.points, earlier.of),
+        Some(earlier) => (earlier.points, earlier.total),
         None => (tasks.max_points() - tasks.missing(&mut progress.clone(), true).len(), tasks.max_points()),
     }
 }

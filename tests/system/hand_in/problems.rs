@@ -30,8 +30,8 @@ pub fn solve(model: &mut Model, learners: &[Learner]) {
 
 fn solved(lesson: &StagedLesson, name: &str, number: &str) -> Model {
     let mut model = learner();
-    for place in 0..lesson.lesson.steps.len() {
-        model.begin_lesson(lesson.clone(), Some(place));
+    for index in 0..lesson.lesson.steps.len() {
+        model.begin_lesson(lesson.clone(), Some(index));
         solve(&mut model, &Learner::all(name, number));
     }
     model

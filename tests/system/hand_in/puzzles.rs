@@ -69,7 +69,7 @@ fn only_offered_moves_that_break_the_given_program_earn_the_point() {
     let own = example();
     let of_cure = Move::read("d0.1.1-d0.1.2-d0.1.0").expect("moves");
     let cured = own.staging[0].puzzle.as_ref().expect("a puzzle").board(Some(0));
-    assert!(cured.after(&of_cure).is_ok_and(|game| game.harm().is_some()));
+    assert!(cured.after(&of_cure).is_ok_and(|game| game.failed_assertion().is_some()));
     for (evidence, outcome) in cases {
         assert_eq!(claimed(&own, "late", &evidence), [outcome], "{evidence:.80}");
     }
@@ -78,11 +78,11 @@ fn only_offered_moves_that_break_the_given_program_earn_the_point() {
     assert_eq!(claimed(&broken, "late", &run("")), [Outcome::Unverified]);
 
     let set = lesson("puzzles-data");
-    let wins = set.staging.iter().flat_map(|step| &step.puzzle).map(|it| crate::players::learner::win(it));
-    for (place, moves) in wins.enumerate() {
+    let wins = set.staging.iter().flat_map(|step| &step.puzzle).map(|it| crate::players::learner::winning_moves(it));
+    for (index, moves) in wins.enumerate() {
         for (other, id) in set.ids.all().iter().enumerate() {
             let is_passed = claimed(&set, id, &run(&Move::write(&moves))) == [Outcome::Passed];
-            assert_eq!(is_passed, place == other, "the win of puzzle {place} in {id}");
+            assert_eq!(is_passed, index == other, "the win of puzzle {index} in {id}");
         }
     }
 }

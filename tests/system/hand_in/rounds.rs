@@ -10,7 +10,7 @@ use lightcone_course::lesson::puzzle::StepRound;
 use lightcone_course::lesson::syllabus::single_puzzles::SinglePuzzle;
 
 use super::*;
-use crate::cli::shell::{lightcone, refused};
+use crate::cli::shell::{lightcone, assert_rejected};
 use crate::games::settle;
 
 fn text_of(id: &str) -> String {
@@ -22,7 +22,7 @@ fn single(id: &str) -> StagedLesson {
     lesson_file::read(&format!("{id}.md"), &text_of(id)).expect("a lesson")
 }
 
-fn cure(name: &str) -> String {
+fn fix(name: &str) -> String {
     std::fs::read_to_string(format!("tests/cures/{name}.txt")).expect("a cure")
 }
 
@@ -61,30 +61,30 @@ fn each_round_earns_a_point_that_survives_reload_and_scorm_storage() {
     for id in ["puzzle-oven-fix", "puzzle-twice-fix", "puzzle-deposit-write", "puzzle-commit-fix"] {
         let (own, mut model) = (single(id), learner());
         let last = own.staging.len() - 1;
-        for place in 0..=last {
+        for index in 0..=last {
             model.begin_lesson(own.clone(), Some(last));
             assert_eq!(
                 puzzle_step::earlier_wins(&model, false).err(),
-                (place < last).then_some(place),
+                (index < last).then_some(index),
                 "{id}"
             );
-            model.begin_lesson(own.clone(), Some(place));
+            model.begin_lesson(own.clone(), Some(index));
             let mut game = opened(&model, "");
-            assert_eq!(game.evidence(), None, "{id} {place}");
+            assert_eq!(game.evidence(), None, "{id} {index}");
             game.solve();
             settle(&mut game);
             if game.next() == Some(Next::Price) {
                 game.update(GameMsg::GoOn);
             }
-            assert_eq!((game.next(), game.is_bug_known()), (Some(Next::Onward), place == last), "{id}");
+            assert_eq!((game.next(), game.is_bug_known()), (Some(Next::Onward), index == last), "{id}");
             // Moves left in storage by an erased attempt do not count as a win.
-            assert_eq!(opened(&model, &game.write()).evidence(), None, "{id} {place}");
+            assert_eq!(opened(&model, &game.write()).evidence(), None, "{id} {index}");
             puzzle_step::record(&mut model, &game.evidence().expect("a win"));
             for stored in [game.write(), String::new()] {
-                assert_eq!(opened(&model, &stored).evidence(), game.evidence(), "{id} {place}");
+                assert_eq!(opened(&model, &stored).evidence(), game.evidence(), "{id} {index}");
             }
-            let key = paper::step(&own, place, Print::Key).expect("a step").told.answer;
-            assert_eq!(key.contains("A fix that holds"), place == last, "{id} {place}");
+            let key = paper::step(&own, index, Print::Key).expect("a step").told.answer;
+            assert_eq!(key.contains("A fix that holds"), index == last, "{id} {index}");
         }
         let packed = work(&model.guide().progress).pack(4_096).expect("it fits");
         assert_eq!(
@@ -105,8 +105,8 @@ fn wrong_work_in_a_round_gives_no_point() {
         assert_eq!(row.points(), usize::from(row.marks[0].outcome == Outcome::Passed));
         row.marks[0].outcome
     };
-    let honest = cure("deposit-honest-store-adds");
-    for (nth, cure) in (1..).zip(&spec.cures) {
+    let honest = fix("deposit-honest-store-adds");
+    for (nth, cure) in (1..).zip(&spec.fixes) {
         let evidence = format!("run cure={nth}");
         let wanted = match cure.is_sound {
             _ if cure.choice.is_empty() => Outcome::Rejected,
@@ -119,8 +119,8 @@ fn wrong_work_in_a_round_gives_no_point() {
     for (text, wanted) in [
         (honest.clone(), Outcome::Passed),
         (spec.given.text.clone(), Outcome::Failed),
-        (cure("deposit-cheat-hardcode"), Outcome::Failed),
-        (cure("deposit-cheat-nothing"), Outcome::Failed),
+        (fix("deposit-cheat-hardcode"), Outcome::Failed),
+        (fix("deposit-cheat-nothing"), Outcome::Failed),
         (spec.given.text.replace("balance == 130", "true"), Outcome::Failed),
         (String::new(), Outcome::Failed),
         (honest.replace("1000", "net.now + 1"), Outcome::Unverified),
@@ -154,9 +154,9 @@ fn the_command_line_grades_a_listed_puzzle_and_prints_each_written_fix() {
     let folder = format!("{}/rounds", env!("CARGO_TARGET_TMPDIR"));
     std::fs::create_dir_all(format!("{folder}/class")).expect("a folder");
     let write = |name: &str, text: &str| std::fs::write(format!("{folder}/{name}"), text).expect("a file");
-    let honest = cure("deposit-honest-store-adds");
+    let honest = fix("deposit-honest-store-adds");
     for (name, text) in
-        [("Ada", honest.clone()), ("Bo", honest + "// \u{1b}[2J\n"), ("Cy", cure("deposit-cheat-nothing"))]
+        [("Ada", honest.clone()), ("Bo", honest + "// \u{1b}[2J\n"), ("Cy", fix("deposit-cheat-nothing"))]
     {
         let lines = format!("lesson puzzle-deposit-write\n- write+ {}", cures::of_text(&text));
         write(&format!("class/{name}.hand-in.txt"), &file(&lines).replacen("Ada", name, 1));
@@ -174,7 +174,7 @@ fn the_command_line_grades_a_listed_puzzle_and_prints_each_written_fix() {
         assert!(report.contains(part) && !report.contains('\u{1b}'), "{part}\n{report}");
     }
     write("course.txt", "puzzle-oven-write\n");
-    refused(&grade, &["puzzle-oven-break or puzzle-oven-fix"]);
+    assert_rejected(&grade, &["puzzle-oven-break or puzzle-oven-fix"]);
 }
 
 #[test]

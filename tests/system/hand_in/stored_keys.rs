@@ -59,7 +59,7 @@ fn arguments(file: &File) -> Vec<String> {
 
 /// Resolves an argument to the storage key or key prefix in its string literal or constant. Returns `None` if
 /// the key is computed.
-fn spelt(argument: &str, file: &File, all: &[&File]) -> Option<String> {
+fn resolve_key(argument: &str, file: &File, all: &[&File]) -> Option<String> {
     let constant = |name: &str| {
         let head = format!("const {name}: &str = \"");
         // If several files define this constant, use the one with the closest path.
@@ -82,7 +82,7 @@ fn mistakes(files: &[&File], computed: &[(&str, usize, &str)]) -> Vec<String> {
     let mut keys = Vec::from_iter(computed.iter().flat_map(|(.., all)| all.split(' ').map(str::to_owned)));
     for file in files {
         for argument in arguments(file) {
-            match spelt(&argument, file, files) {
+            match resolve_key(&argument, file, files) {
                 Some(key) => keys.push(key),
                 None => *counts.entry(argument).or_default() += 1,
             }

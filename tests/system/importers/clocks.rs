@@ -16,7 +16,7 @@ fn exchange(line: &str, hosts: [&str; 2]) -> String {
 }
 
 /// Summarises each imported execution as its `host:event count` pairs, its number of messages and any errors.
-fn told(import: &lightcone::formats::Import) -> String {
+fn summarise(import: &lightcone::formats::Import) -> String {
     let of = |execution: &lightcone::formats::Execution| {
         let (trace, remarks) = (&execution.trace, &execution.remarks);
         let events = |name: &String| {
@@ -46,17 +46,17 @@ fn host_is_inferred_from_the_token_consistent_with_the_clocks() {
         "Event at HOST CLOCK",
     ] {
         let log = exchange(line, ["P0", "P1"]);
-        assert_eq!(told(&read(&log)), "P0:2 P1:2 2", "{log}");
+        assert_eq!(summarise(&read(&log)), "P0:2 P1:2 2", "{log}");
     }
     for line in ["HOST VERB VC=CLOCK", "HOST VERB vc: CLOCK"] {
         let log =
             exchange(line, ["P0", "P1"]).replace(['[', ']', ' '], "_").replace(",_", ",").replace('_', " ");
-        assert_eq!(told(&read(&log)), "P0:2 P1:2 2", "{log}");
+        assert_eq!(summarise(&read(&log)), "P0:2 P1:2 2", "{log}");
     }
     for brackets in [["⟨", "⟩", ","], ["(", ")", ";"]] {
         let log = exchange("HOST: VERB CLOCK", ["P0", "P1"]);
         let log = log.replace('[', brackets[0]).replace(']', brackets[1]).replace(',', brackets[2]);
-        assert_eq!(told(&read(&log)), "P0:2 P1:2 2", "{log}");
+        assert_eq!(summarise(&read(&log)), "P0:2 P1:2 2", "{log}");
     }
 }
 
@@ -93,7 +93,7 @@ fn hosts_are_inferred_in_partial_and_unusual_logs() {
         ("P0 sends {0: 1, 1: 0}\nP1 hears {0: 1, 1: 1}\n", "P0:1 P1:1 1"),
         ("[Node 0] sends {0: 1, 1: 0}\n[Node 1] hears {0: 1, 1: 1}\n", "0:1 1:1 1"),
     ] {
-        assert_eq!(told(&read(log)), expected, "{log}");
+        assert_eq!(summarise(&read(log)), expected, "{log}");
     }
 }
 
@@ -109,11 +109,11 @@ fn event_clock_is_chosen_when_a_line_has_two_clocks() {
         "[P1] Sending with clock [1, 0]\n[P2] Received clock [1, 0]\n[P2] Updated clock: [1, 1]\n\
          [P2] Sending with clock [1, 2]\n[P1] Received clock [1, 2]\n[P1] Updated clock: [2, 2]\n",
     ] {
-        assert_eq!(told(&read(log)), "P1:2 P2:2 2", "{log}");
+        assert_eq!(summarise(&read(log)), "P1:2 P2:2 2", "{log}");
     }
     // Two clocks in one table row are two events.
     let columns = "| P1 | P2 |\n|----|----|\n| a (1,0) | b (1,1) |\n| d (2,2) | c (1,2) |\n";
-    assert_eq!(told(&read(columns)), "P1:2 P2:2 2");
+    assert_eq!(summarise(&read(columns)), "P1:2 P2:2 2");
 }
 
 #[test]
@@ -124,13 +124,13 @@ fn host_can_come_from_a_preceding_line() {
              Node 1: SEND → Node 0\n{clock}[1, 2]\nNode 0: RECEIVE ← Node 1\n{clock}[2, 2]\n"
         );
         let found = read(&log);
-        assert_eq!(told(&found), "0:2 1:2 2", "{log}");
+        assert_eq!(summarise(&found), "0:2 1:2 2", "{log}");
         let trace = &found.executions[0].trace;
         assert_eq!(trace.label(trace.events().next().expect("an event")), "SEND → Node 1", "{log}");
     }
     for [one, other] in [["Process P1:", "Process P2:"], ["--- P1 ---", "--- P2 ---"], ["### P1", "### P2"]] {
         let log = format!("{one}\n  a [1,0]\n  d [2,2]\n{other}\n  b [1,1]\n  c [1,2]\n");
-        assert_eq!(told(&read(&log)), "P1:2 P2:2 2", "{log}");
+        assert_eq!(summarise(&read(&log)), "P1:2 P2:2 2", "{log}");
     }
 }
 
@@ -150,7 +150,7 @@ fn file_name_is_the_host_when_lines_do_not_name_one() {
         let files = [("n0.log", &*one), ("n1.log", &*other), ("n2.log", "")];
         let files = files.map(|(name, text)| LogFile { name, bytes: text.as_bytes() });
         let found = import_all(&files, &Options::default()).unwrap_or_else(|bad| panic!("{bad}\n{log}"));
-        assert_eq!(told(&found), "n0:2 n1:2 2", "{log}");
+        assert_eq!(summarise(&found), "n0:2 n1:2 2", "{log}");
     }
     for [one, other] in [
         ["{\"event\":\"x\",\"clock\":{\"n0\":1}}", "{\"event\":\"x\",\"clock\":{\"n0\":1,\"n1\":1}}"],
@@ -159,12 +159,12 @@ fn file_name_is_the_host_when_lines_do_not_name_one() {
         let files = [("n0.json", one), ("n1.json", other)];
         let files = files.map(|(name, text)| LogFile { name, bytes: text.as_bytes() });
         let found = import_all(&files, &Options::default()).unwrap_or_else(|bad| panic!("{bad}\n{one}"));
-        assert_eq!(told(&found), "n0:1 n1:1 1", "{one}");
+        assert_eq!(summarise(&found), "n0:1 n1:1 1", "{one}");
     }
     // Lines prefixed with file names, as `grep` prints them.
     for line in ["HOST:VERB CLOCK", "HOST:3:VERB CLOCK", "HOST:3:10:00:03 INFO VERB CLOCK"] {
         let log = exchange(line, ["n0.log", "n1.log"]);
-        assert_eq!(told(&read(&log)), "n0.log:2 n1.log:2 2", "{log}");
+        assert_eq!(summarise(&read(&log)), "n0.log:2 n1.log:2 2", "{log}");
     }
 }
 
@@ -172,12 +172,12 @@ fn file_name_is_the_host_when_lines_do_not_name_one() {
 fn separate_runs_are_distinguished_from_out_of_order_lines() {
     let run = exchange("HOST VERB CLOCK", ["P0", "P1"]);
     let reversed: String = run.lines().rev().map(|line| format!("{line}\n")).collect();
-    assert_eq!(told(&read(&reversed)), "P0:2 P1:2 2");
-    assert_eq!(told(&read(&format!("=== 1 ===\n{run}=== 2 ===\n{run}"))), "P0:2 P1:2 2, P0:2 P1:2 2");
+    assert_eq!(summarise(&read(&reversed)), "P0:2 P1:2 2");
+    assert_eq!(summarise(&read(&format!("=== 1 ===\n{run}=== 2 ===\n{run}"))), "P0:2 P1:2 2, P0:2 P1:2 2");
     let newest_first = "{\"node\":\"a\",\"event\":\"send\",\"clock\":{\"a\":3}}\n{\"node\":\"a\",\"event\":\"send\",\"clock\":{\"a\":2}}\n\
                         {\"node\":\"b\",\"event\":\"receive\",\"clock\":{\"a\":1,\"b\":1}}\n\
                         {\"node\":\"a\",\"event\":\"send\",\"clock\":{\"a\":1}}\n";
-    assert_eq!(told(&read(newest_first)), "a:3 b:1 1");
+    assert_eq!(summarise(&read(newest_first)), "a:3 b:1 1");
 }
 
 #[test]
@@ -186,18 +186,18 @@ fn consistent_clocks_are_found_among_unrelated_lines() {
         "10:00:01 P0 INFO config loaded\n10:00:01 P1 INFO cache miss\n10:00:01 P1 INFO GET /health 200\n";
     let lines = exchange("10:00:02 HOST INFO VERB CLOCK", ["P0", "P1"]);
     let log: String = lines.lines().map(|line| format!("{between}{line}\n")).collect();
-    assert_eq!(told(&read(&log)), "P0:2 P1:2 2");
+    assert_eq!(summarise(&read(&log)), "P0:2 P1:2 2");
 }
 
 #[test]
 fn processes_on_one_machine_are_told_apart_by_another_field() {
     let log =
         exchange("{\"hostname\":\"laptop\",\"pid\":HOST,\"vc\":CLOCK,\"msg\":\"VERB\"}", ["100", "101"]);
-    assert_eq!(told(&read(&log)), "100:2 101:2 2");
+    assert_eq!(summarise(&read(&log)), "100:2 101:2 2");
     let log = "{\"host\":\"m\",\"worker\":\"n0\",\"vc\":{\"n0\":1}}\n{\"host\":\"m\",\"worker\":\"n1\",\"vc\":{\"n0\":1,\"n1\":1}}\n";
-    assert_eq!(told(&read(log)), "n0:1 n1:1 1");
+    assert_eq!(summarise(&read(log)), "n0:1 n1:1 1");
     let log = "{\"name\":\"n0\",\"message\":\"send\",\"vc\":{\"n0\":1}}\n{\"name\":\"n1\",\"message\":\"receive\",\"vc\":{\"n0\":1,\"n1\":1}}\n";
-    assert_eq!(told(&read(log)), "n0:1 n1:1 1");
+    assert_eq!(summarise(&read(log)), "n0:1 n1:1 1");
 }
 
 #[test]
@@ -211,7 +211,7 @@ fn unknown_host_field_suggests_the_fields_option() {
 fn clocks_that_count_only_broadcasts_fall_back_to_message_matching() {
     let log = "P0: broadcast m1 [1, 0, 0]\nP1: deliver m1 [1, 0, 0]\nP2: deliver m1 [1, 0, 0]\n\
                P1: broadcast m2 [1, 1, 0]\nP0: deliver m2 [1, 1, 0]\nP2: deliver m2 [1, 1, 0]\n";
-    assert_eq!(told(&read(log)), "P0:2 P1:2 P2:2 4");
+    assert_eq!(summarise(&read(log)), "P0:2 P1:2 P2:2 4");
 }
 
 #[test]
@@ -237,12 +237,12 @@ fn unparsable_clock_causes_no_errors_on_other_lines() {
         "{\"node\":\"a\",\"clock\":{\"a\":1}}\n{\"node\":\"b\",\"clock\":{\"a\":1,\"b\":1}}\n\
          {\"node\":\"b\",\"clock\":{\"a\":1,\"b\":\"two\"}}\n{\"node\":\"a\",\"clock\":{\"a\":2,\"b\":2}}\n",
     ] {
-        assert_eq!(told(&read(log)), "a:2 b:1 2", "{log}");
+        assert_eq!(summarise(&read(log)), "a:2 b:1 2", "{log}");
     }
 }
 
 #[test]
 fn empty_host_cell_inherits_the_host_above() {
     let log = "Process,Event,VC\nP1,a,\"(1,0)\"\n,d,\"(2,2)\"\nP2,b,\"(1,1)\"\n,c,\"(1,2)\"\n";
-    assert_eq!(told(&read(log)), "P1:2 P2:2 2");
+    assert_eq!(summarise(&read(log)), "P1:2 P2:2 2");
 }

@@ -129,7 +129,7 @@ impl Run {
         let mut order: Vec<usize> = (0..self.events.len()).collect();
         if let Some(seed) = shuffle {
             let mut dice = Dice(seed);
-            (1..order.len()).rev().for_each(|place| order.swap(place, dice.below(place + 1)));
+            (1..order.len()).rev().for_each(|index| order.swap(index, dice.below(index + 1)));
         }
         let mut log = String::new();
         for event in order {

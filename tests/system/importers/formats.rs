@@ -120,8 +120,8 @@ fn wall_clock_times_are_preserved_and_events_are_placed_in_causal_order() {
 }
 
 fn trace_node(trace: &Trace, name: &str) -> NodeId {
-    let place = trace.names().iter().position(|it| it == name);
-    NodeId(place.expect("the name of a host") as u16)
+    let index = trace.names().iter().position(|it| it == name);
+    NodeId(index.expect("the name of a host") as u16)
 }
 
 #[test]

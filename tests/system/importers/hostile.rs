@@ -10,7 +10,7 @@ use lightcone::formats::report::Report;
 use lightcone::formats::{ALL, Options, import, notation};
 use proptest::prelude::*;
 
-use super::soundness::{hold, hold_trace, read};
+use super::soundness::{assert_valid_import, assert_valid_trace, read};
 
 /// Sample logs in every format, starting with the ShiViz ones.
 static LOGS: LazyLock<Vec<&str>> = LazyLock::new(|| {
@@ -47,7 +47,7 @@ fn a_segment_with_an_impossible_time_is_read() {
     let log = include_str!("../../logs/xray.json").replace("1700000000.0009", "17000000000009");
     let found = read(log.as_bytes(), &Options::default());
     assert!(found.is_ok());
-    hold(&found);
+    assert_valid_import(&found);
 }
 
 #[test]
@@ -83,7 +83,7 @@ proptest! {
 
     #[test]
     fn mutated_logs_parse_or_fail_cleanly(log in 0..LOGS.len(), edits in edits()) {
-        hold(&read(&changed(LOGS[log], &edits), &Options::default()));
+        assert_valid_import(&read(&changed(LOGS[log], &edits), &Options::default()));
     }
 
     #[test]
@@ -106,7 +106,7 @@ proptest! {
         };
         let log: String = clocks.iter().map(line).collect();
         let found = read(log.as_bytes(), &Options::default());
-        hold(&found);
+        assert_valid_import(&found);
         // A log may be rejected only if most of its clocks have no entry for their own host.
         let Ok(found) = found else {
             prop_assert!(clocks.iter().filter(|(host, counts)| counts[*host] == 0).count() * 2 > clocks.len());
@@ -129,7 +129,7 @@ proptest! {
         let parser = format!("(?<host>\\w+){expression}(?<clock>{{.*}})\\s(?<event>.*)");
         for parser in [parser, expression] {
             let options = Options { parser: Some(parser), delimiter: Some(delimiter.clone()), ..Options::default() };
-            hold(&read(LOGS[0].as_bytes(), &options));
+            assert_valid_import(&read(LOGS[0].as_bytes(), &options));
         }
     }
 
@@ -138,7 +138,7 @@ proptest! {
         let text = "lanes a, b, c\na -> b +2: x & b -x a by c: y\nwait 2\nc crashes\na -> b, a: z # w\nc restarts\n";
         let text = String::from_utf8_lossy(&changed(text, &edits)).into_owned();
         match notation::read(&text) {
-            Ok(figure) => hold_trace(&figure.trace),
+            Ok(figure) => assert_valid_trace(&figure.trace),
             Err(mistakes) => {
                 prop_assert!(!mistakes.is_empty() && mistakes.iter().all(|it| it.line > 0 && it.column > 0));
             }

@@ -24,7 +24,7 @@ fn event(trace: &Trace, label: &str) -> EventId {
 
 /// The expected events on each lane of each example figure. A receive is written `<label`, and a send
 /// `label>`.
-const SAID: [&str; 11] = [
+const EXPECTED_EVENTS: [&str; 11] = [
     "alice: dear Bob>, <dear Alice, a parcel>, a note that overtakes it>. bob: dear Alice>, <dear Bob, wonders. \
      carol: <a note that overtakes it, never seen>, <a parcel",
     // A wait of three time steps.
@@ -48,7 +48,7 @@ const SAID: [&str; 11] = [
 
 #[test]
 fn every_example_figure_has_the_documented_events() {
-    for (Figure { trace, .. }, said) in figures().iter().zip(SAID) {
+    for (Figure { trace, .. }, said) in figures().iter().zip(EXPECTED_EVENTS) {
         let event = |event: EventId| match trace.kind(event) {
             EventKind::Send => format!("{}>", trace.label(event)),
             EventKind::Receive => format!("<{}", trace.label(event)),
@@ -66,7 +66,7 @@ fn every_example_figure_has_the_documented_events() {
 #[test]
 fn every_figure_of_the_page_is_drawn() {
     let figures = figures();
-    assert_eq!(figures.len(), SAID.len());
+    assert_eq!(figures.len(), EXPECTED_EVENTS.len());
     for Figure { title, trace } in &figures {
         let svg = log_figure::svg(title, trace, &form());
         assert!(svg.ends_with("</svg>\n"), "{title}");
@@ -106,7 +106,7 @@ fn first_example_matches_its_golden_picture() {
 
 #[test]
 fn no_figure_label_is_dropped_at_common_widths() {
-    for (Figure { title, trace }, said) in figures().iter().zip(SAID) {
+    for (Figure { title, trace }, said) in figures().iter().zip(EXPECTED_EVENTS) {
         for width in [640.0, 960.0, 1200.0] {
             let picture = log_figure::picture(title, trace, &Form { width, ..form() });
             assert_eq!(picture.counts.unsaid, 0, "{width}: {said}");

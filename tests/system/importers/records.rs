@@ -9,7 +9,7 @@ use lightcone::sim::{EventKind, Trace};
 use serde_json::Value;
 
 use super::formats::{STORY, options_for};
-use super::worker::{TROUBLES, assert_same};
+use super::worker::{MALFORMED_LOG, assert_same};
 
 fn written(execution: &Execution) -> String {
     let mut file = Vec::new();
@@ -59,7 +59,7 @@ fn assert_same_messages(one: &Trace, other: &Trace, what: &str) {
 fn logs_of_every_format_round_trip_through_json() {
     let story = STORY.into_iter().filter(|(_, log)| !log.is_empty());
     let run = ("lightcone", include_str!("../../logs/run.json"));
-    for (format, log) in story.chain([run, ("troubles", TROUBLES)]) {
+    for (format, log) in story.chain([run, ("troubles", MALFORMED_LOG)]) {
         let direct =
             import(log.as_bytes(), &options_for(format)).unwrap_or_else(|bad| panic!("{bad}\n{log}"));
         direct.executions.iter().for_each(|execution| assert_read_back(execution, log));
@@ -68,7 +68,7 @@ fn logs_of_every_format_round_trip_through_json() {
 
 #[test]
 fn json_export_includes_import_errors_and_line_numbers() {
-    let troubles = super::only(TROUBLES);
+    let troubles = super::only(MALFORMED_LOG);
     let value: Value = serde_json::from_str(&written(&troubles)).expect("it is JSON");
     assert!(["scene", "seed", "settings"].iter().all(|field| value[field].is_null()));
     let report = Report::of(&troubles);
@@ -152,7 +152,7 @@ fn large_log_keeps_its_causal_order_after_a_round_trip() {
 
 #[test]
 fn inconsistent_json_record_is_rejected_with_its_location() {
-    let text = written(&super::only(TROUBLES));
+    let text = written(&super::only(MALFORMED_LOG));
     let check = |from, to, expected| super::assert_refused(&text, (from, to), expected);
     check("\"kind\":\"non-monotone\"", "\"kind\":\"hole\"", "line 1: log: unknown variant `hole`");
     check("\"now_ns\":", "\"then_ns\":", "log: missing field `now_ns`");

@@ -74,15 +74,15 @@ fn a_run_of_every_scene_is_written_in_each_format_and_read_back() {
         let engine = run(scene, broken);
         let trace = engine.trace();
         units.extend(trace.fates().map(|line| line.unit.name()));
-        a_file_for_shiviz_gives_the_same_happens_before(scene, trace);
-        copies += a_sequence_has_every_message_and_says_what_it_lacks(scene, trace);
+        check_shiviz_round_trip(scene, trace);
+        copies += check_mermaid_export(scene, trace);
 
         let spec = RunSpec::new(scene, Some(Seed(5)), Settings::default(), Tape::default()).expect("a scene");
         let mut file = Vec::new();
         lightcone::app::export::write_json(&spec, &engine, &[], &mut file).expect("memory");
         let found = read(&file, "lightcone");
-        an_exported_run_is_read_back_with_all_that_it_says(scene, trace, &found);
-        let counts = copies_are_numbered_as_they_arrive_and_what_is_overheard_is_none(scene, &found.trace);
+        check_json_round_trip(scene, trace, &found);
+        let counts = check_duplicate_numbering(scene, &found.trace);
         overheard_first += counts[0];
         again += counts[1];
     }
@@ -94,7 +94,7 @@ fn a_run_of_every_scene_is_written_in_each_format_and_read_back() {
     assert!(copies > 10, "{copies} copies");
 }
 
-fn a_file_for_shiviz_gives_the_same_happens_before(scene: &str, trace: &Trace) {
+fn check_shiviz_round_trip(scene: &str, trace: &Trace) {
     let mut file = Vec::new();
     shiviz_file::write(trace, &mut file).expect("memory");
     let found = read(&file, "shiviz");
@@ -107,7 +107,7 @@ fn a_file_for_shiviz_gives_the_same_happens_before(scene: &str, trace: &Trace) {
 }
 
 /// Checks the Mermaid export of `trace`, and returns the number of duplicate deliveries.
-fn a_sequence_has_every_message_and_says_what_it_lacks(scene: &str, trace: &Trace) -> usize {
+fn check_mermaid_export(scene: &str, trace: &Trace) -> usize {
     let mut file = Vec::new();
     mermaid::write(trace, &mut file).expect("memory");
     let text = String::from_utf8(file).expect("text");
@@ -124,7 +124,7 @@ fn a_sequence_has_every_message_and_says_what_it_lacks(scene: &str, trace: &Trac
     copies
 }
 
-fn an_exported_run_is_read_back_with_all_that_it_says(scene: &str, trace: &Trace, found: &Execution) {
+fn check_json_round_trip(scene: &str, trace: &Trace, found: &Execution) {
     let other = &found.trace;
     assert_eq!((found.name.as_str(), trace.names()), (scene, other.names()));
     assert_eq!((trace.len(), trace.messages()), (other.len(), other.messages()));
@@ -155,7 +155,7 @@ fn an_exported_run_is_read_back_with_all_that_it_says(scene: &str, trace: &Trace
 
 /// Checks that duplicates are numbered in arrival order, ignoring eavesdropped messages. Returns the number
 /// of messages overheard before delivery, and the number of duplicate deliveries.
-fn copies_are_numbered_as_they_arrive_and_what_is_overheard_is_none(
+fn check_duplicate_numbering(
     scene: &str,
     found: &Trace,
 ) -> [usize; 2] {

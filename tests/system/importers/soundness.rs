@@ -13,7 +13,7 @@ pub fn read(bytes: &[u8], options: &Options) -> Result<Import, String> {
 
 /// Asserts that an import produced either a one-line error or executions whose traces and reports are
 /// consistent.
-pub fn hold(found: &Result<Import, String>) {
+pub fn assert_valid_import(found: &Result<Import, String>) {
     let import = match found {
         Err(sentence) => {
             assert!(!sentence.is_empty() && !sentence.contains('\n'), "{sentence:?}");
@@ -23,7 +23,7 @@ pub fn hold(found: &Result<Import, String>) {
     };
     assert!(!import.executions.is_empty());
     for execution in &import.executions {
-        hold_trace(&execution.trace);
+        assert_valid_trace(&execution.trace);
         let report = Report::of(execution);
         let suspects = execution.trace.suspects().len();
         let sound = (report.events - suspects) as u64;
@@ -37,7 +37,7 @@ pub fn hold(found: &Result<Import, String>) {
 
 /// Asserts that causes precede their effects in `trace`, that it survives a ShiViz round trip, and that it
 /// can be exported as Mermaid and SVG.
-pub fn hold_trace(trace: &Trace) {
+pub fn assert_valid_trace(trace: &Trace) {
     assert!(!trace.is_empty());
     for event in trace.events() {
         assert!(trace.causes(event).all(|cause| cause < event));

@@ -7,7 +7,7 @@ use super::{only, read};
 
 /// Imports a log and returns its events and messages. The events are `host label` strings, joined with commas
 /// in trace order. Each message is a pair of send and receive event indices.
-fn told(log: &str) -> (String, Vec<(usize, usize)>) {
+fn events_and_messages(log: &str) -> (String, Vec<(usize, usize)>) {
     let trace = only(log).trace;
     let shown = trace.events().map(|it| format!("{} {}", trace.name(trace.node(it)), trace.label(it)));
     let arrows = trace
@@ -24,7 +24,7 @@ fn refused(log: &str) -> String {
 #[test]
 fn hosts_are_inferred_from_senders_and_receivers() {
     let log = "Server listening on 8080\nann sent m1 to ben\nben received m1 from ann\nben sleeps\n";
-    assert_eq!(told(log), ("ann m1, ben m1, ben sleeps".to_owned(), vec![(0, 1)]));
+    assert_eq!(events_and_messages(log), ("ann m1, ben m1, ben sleeps".to_owned(), vec![(0, 1)]));
     assert_eq!(only(log).remarks.unread.lines, [(1, None)]);
     for (log, hosts) in [
         // A stack trace belongs to no host.
@@ -72,7 +72,7 @@ fn hosts_are_inferred_from_senders_and_receivers() {
 #[test]
 fn composed_and_decomposed_accents_give_the_same_host() {
     let log = "Jos\u{e9} {\"Jos\u{e9}\":1}\nsends\nBen {\"Ben\":1,\"Jose\u{301}\":1}\nreceives\n";
-    assert_eq!(told(log), ("Jos\u{e9} sends, Ben receives".to_owned(), vec![(0, 1)]));
+    assert_eq!(events_and_messages(log), ("Jos\u{e9} sends, Ben receives".to_owned(), vec![(0, 1)]));
 }
 
 #[test]
@@ -84,7 +84,7 @@ fn lines_with_logger_prefixes_are_imported() {
             + &line("ben", "received m1 from ann")
             + &line("ben", "sent m2 to ann")
             + &line("ann", "received m2 from ben");
-        assert_eq!(told(&log), expected, "{log}");
+        assert_eq!(events_and_messages(&log), expected, "{log}");
     }
 }
 
@@ -96,7 +96,7 @@ fn host_of_a_line_is_inferred_from_its_arrow() {
         "S0->S1 send Vote\nS0->S1 recv Vote\n",
         "10:00:01 S0 → S1 sends Vote\n10:00:02 S0 → S1 received Vote\n",
     ] {
-        assert_eq!(told(log), expected, "{log}");
+        assert_eq!(events_and_messages(log), expected, "{log}");
     }
 }
 
@@ -125,7 +125,7 @@ fn cassandra_query_traces_are_imported_with_their_messages() {
     // The table as exported by Cassandra's `COPY` command.
     let copied = "session_id,event_id,activity,source,source_elapsed\ns,1,Sending READ message to /10.0.0.2,10.0.0.1,9\n\
                   s,2,READ message received from /10.0.0.1,10.0.0.2,1\n";
-    assert_eq!(told(copied).1, [(0, 1)]);
+    assert_eq!(events_and_messages(copied).1, [(0, 1)]);
     // Two messages of the same kind were sent, but only one arrived.
     let row =
         log.lines().find(|line| line.contains("Sending READ message to /127.0.0.2")).expect("a sending");
@@ -164,7 +164,7 @@ fn maelstrom_log_journal_and_svg_import_the_same_messages() {
         .map(|(at, (end, message))| format!("{{:type {end}, :time {at}000000, :message {message}}}\n"))
         .collect();
     for log in [&log, &journal, include_str!("../../logs/maelstrom.svg")] {
-        assert_eq!(told(log), expected, "{log}");
+        assert_eq!(events_and_messages(log), expected, "{log}");
     }
     let why = refused("\u{0}");
     assert!(why.contains("empty"), "{why}");
@@ -175,22 +175,22 @@ fn maelstrom_log_journal_and_svg_import_the_same_messages() {
 #[test]
 fn receive_is_matched_with_the_sender_that_it_names() {
     let log = "A sent m1 to B\nB received m1 from A\nB forwarded m1 to C\nC received m1 from B\n";
-    assert_eq!(told(log), ("A m1, B m1, B m1, C m1".to_owned(), vec![(0, 1), (2, 3)]));
+    assert_eq!(events_and_messages(log), ("A m1, B m1, B m1, C m1".to_owned(), vec![(0, 1), (2, 3)]));
     // Delivering a message that was already received does not count as a second receive.
     let log = "p1: broadcast m1\np2: receive m1\np2: deliver m1\np3: receive m1\np3: deliver m1\n";
-    assert_eq!(told(log).1, [(0, 1), (0, 2)]);
+    assert_eq!(events_and_messages(log).1, [(0, 1), (0, 2)]);
     let log = "A sent m1 to B\nB received m1 from A\nA received ack m1 from B\n";
-    assert_eq!(told(log).1, [(0, 1)]);
+    assert_eq!(events_and_messages(log).1, [(0, 1)]);
 }
 
 #[test]
 fn line_order_is_preserved_within_each_host() {
     // The timestamps wrap around at midnight.
     let log = "23:59:59.900 p1 sent m1 to p2\n00:00:00.100 p2 received m1\n00:00:00.200 p2 sent m2 to p1\n00:00:00.400 p1 received m2\n";
-    assert_eq!(told(log), ("p1 m1, p2 m1, p2 m2, p1 m2".to_owned(), vec![(0, 1), (2, 3)]));
+    assert_eq!(events_and_messages(log), ("p1 m1, p2 m1, p2 m2, p1 m2".to_owned(), vec![(0, 1), (2, 3)]));
     // The log files of two hosts are concatenated.
     let log = "10:00:02 a sent m1 to b\n10:00:02 a sent m2 to b\n10:00:01 b starts\n10:00:01 b received m1\n10:00:01 b received m2\n";
-    assert_eq!(told(log), ("b starts, a m1, a m2, b m1, b m2".to_owned(), vec![(1, 3), (2, 4)]));
+    assert_eq!(events_and_messages(log), ("b starts, a m1, a m2, b m1, b m2".to_owned(), vec![(1, 3), (2, 4)]));
 }
 
 #[test]
@@ -227,8 +227,8 @@ fn client_span_that_ends_before_the_server_span_has_no_reply() {
         let server = span("back", 2, ",\"parentId\":\"1\"", "SERVER", [20, lasts]);
         format!("[{},{server}]", span("front", 1, "", "CLIENT", [10, 30]))
     };
-    assert_eq!(told(&log(15)).1, [(0, 1), (2, 3)]);
-    assert_eq!(told(&log(60)).1, [(0, 1)]);
+    assert_eq!(events_and_messages(&log(15)).1, [(0, 1), (2, 3)]);
+    assert_eq!(events_and_messages(&log(60)).1, [(0, 1)]);
 }
 
 #[test]
@@ -242,7 +242,7 @@ fn fields_are_found_in_nested_json_objects() {
         r#"{"fields":{"message":"sending","msg_id":"m1","to":"n2"},"target":"raft::net","span":{"id":"n1","name":"node"}}
            {"fields":{"message":"received","msg_id":"m1","from":"n1"},"target":"raft::net","span":{"id":"n2","name":"node"}}"#,
     ] {
-        assert_eq!(told(log), expected, "{log}");
+        assert_eq!(events_and_messages(log), expected, "{log}");
     }
 }
 
@@ -308,7 +308,7 @@ fn rust_and_cpp_console_spans_are_imported() {
     let rust = include_str!("../../logs/console-rust.txt");
     for log in [rust, &rust.replace('\t', "    "), include_str!("../../logs/console-cpp.txt")] {
         let events = "shop buy, store get, store get ends, shop buy ends";
-        assert_eq!(told(log), (events.to_owned(), vec![(0, 1), (2, 3)]), "{log}");
+        assert_eq!(events_and_messages(log), (events.to_owned(), vec![(0, 1), (2, 3)]), "{log}");
         let found = only(log);
         let end = found.trace.events().map(|it| found.trace.wall(it).0).max();
         assert_eq!((end, found.remarks.gaps.count), (Some(3_000_000_000), 0));
@@ -332,7 +332,7 @@ fn request_and_reply_are_found_in_student_log_formats() {
          #PID<0.2.0> %{#PID<0.1.0> => 1, #PID<0.2.0> => 2} answers\n#PID<0.1.0> %{#PID<0.1.0> => 2, #PID<0.2.0> => 2} hears\n",
         "a {a:0x1} asks\nb {a:0x1, b:0x1} hears\nb {a:0x1, b:0x2} answers\na {a:0x2, b:0x2} hears\n",
     ] {
-        assert_eq!(told(log).1, [(0, 1), (2, 3)], "{log}");
+        assert_eq!(events_and_messages(log).1, [(0, 1), (2, 3)], "{log}");
         let remarks = only(log).remarks;
         assert_eq!((remarks.errors, remarks.gaps.count), (Vec::new(), 0), "{log}");
     }

@@ -9,10 +9,10 @@ use super::formats::{STORY, options_for};
 
 /// A malformed log with an unparsable line, several kinds of vector clock error, and an event that receives
 /// several messages.
-pub(super) const TROUBLES: &str = "junk\na {\"a\":1}\nx\nb {\"b\":1}\ny\nc {\"c\":1, \"a\":1, \"b\":1}\nboth\nc {\"c\":4, \"z\":1}\n\
+pub(super) const MALFORMED_LOG: &str = "junk\na {\"a\":1}\nx\nb {\"b\":1}\ny\nc {\"c\":1, \"a\":1, \"b\":1}\nboth\nc {\"c\":4, \"z\":1}\n\
     gap\na {\"a\":1}\nagain\na {\"a\":2, \"b\":9}\ntoo much\n";
 
-fn through(log: &str, options: &Options) -> Option<Answer> {
+fn import_via_worker(log: &str, options: &Options) -> Option<Answer> {
     unpack(&answer(
         &ask(&Ask::Log(Box::new(options.clone()), vec![(String::new(), log.len())])),
         log.as_bytes(),
@@ -45,10 +45,10 @@ fn worker_import_matches_direct_import_for_every_format() {
     // messages one and a half.
     let pair = |n| format!("a {{\"a\":{n}}}\nasks {n}\nb {{\"a\":{n}, \"b\":{n}}}\nhears\n");
     let long: String = (1..=1_536).map(pair).collect();
-    let plain = story.chain([run, (&long, Options::default()), (TROUBLES, Options::default())]);
+    let plain = story.chain([run, (&long, Options::default()), (MALFORMED_LOG, Options::default())]);
     for (log, options) in plain.chain([(several, delimited)]) {
         let direct = import(log.as_bytes(), &options).unwrap_or_else(|bad| panic!("{bad}\n{log}"));
-        let Some(Answer::Log(Ok(read))) = through(log, &options) else { panic!("{log}") };
+        let Some(Answer::Log(Ok(read))) = import_via_worker(log, &options) else { panic!("{log}") };
         assert_eq!(read.executions.len(), direct.executions.len());
         for (one, other) in direct.executions.iter().zip(&read.executions) {
             assert_same(&one.trace, &other.trace, log);
@@ -62,7 +62,7 @@ fn worker_import_matches_direct_import_for_every_format() {
 fn worker_returns_the_same_error_as_a_direct_import() {
     let fields = Fields { host: Some("node".to_owned()), ..Fields::default() };
     let options = Options { parser: Some("(?<host>a)(?=b)".to_owned()), fields, ..Options::default() };
-    let Some(Answer::Log(Err(why))) = through("a", &options) else { panic!("look-ahead") };
+    let Some(Answer::Log(Err(why))) = import_via_worker("a", &options) else { panic!("look-ahead") };
     assert_eq!(Err(why), import(b"a", &options).map(|_| ()).map_err(|bad| bad.0));
 }
 
@@ -84,7 +84,7 @@ fn worker_returns_parsed_figures_and_syntax_errors() {
 #[test]
 fn truncated_replies_and_invalid_requests_are_rejected() {
     let bytes =
-        answer(&ask(&Ask::Log(Box::default(), vec![(String::new(), TROUBLES.len())])), TROUBLES.as_bytes());
+        answer(&ask(&Ask::Log(Box::default(), vec![(String::new(), MALFORMED_LOG.len())])), MALFORMED_LOG.as_bytes());
     assert!(unpack(&bytes).is_some());
     assert!((0..bytes.len()).all(|length| unpack(&bytes[..length]).is_none()));
     let Some(Answer::Log(Err(why))) = unpack(&answer(b"\xff", b"")) else { panic!() };

@@ -249,7 +249,7 @@ fn clocks_do_not_reveal_the_answer_to_an_open_question() {
         for class in [class, "verdict", "danger", "clock-error", "offset", "fitting"] {
             assert_eq!(texts(&open.drawing, class), [], "{step}: {class}");
         }
-        let spoken = format!("{} {:?}", open.drawing.description, open.twin);
+        let spoken = format!("{} {:?}", open.drawing.description, open.text_table);
         assert!(!spoken.contains(answer), "{step}: {spoken}");
     }
 }

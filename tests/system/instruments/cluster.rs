@@ -91,7 +91,7 @@ fn satellites_collide_only_when_their_decisions_differ() {
         let mut model = asked("in-doubt", "impatient");
         tap(&mut model, &format!("“commit” from Coordinator to {name}"));
         assert_eq!(count(&model, "cluster-collision"), 1, "{name}");
-        let rows = shown(&model, DESKTOP).twin.rows;
+        let rows = shown(&model, DESKTOP).text_table.rows;
         assert!(rows.iter().any(|row| row[1] == format!("commits, collides with {name}")), "{rows:?}");
     }
     for step in ["votes", "freeze", "trap", "take-over"] {
@@ -118,13 +118,13 @@ fn partitions_are_drawn_only_on_cut_links() {
     assert_eq!(parts(&solved("raft", "lose-write")), [5, 5, 0]);
 }
 
-fn free(is_calm: bool) -> Model {
-    open("cluster.md", CLUSTER_LESSON, is_calm)
+fn open_cluster_lesson(reduces_motion: bool) -> Model {
+    open("cluster.md", CLUSTER_LESSON, reduces_motion)
 }
 
 #[test]
 fn cluster_recovers_from_a_split_vote_after_all_servers_time_out() {
-    let mut model = free(true);
+    let mut model = open_cluster_lesson(true);
     press(&mut model, "Time out all");
     assert_eq!(words(&model, "cluster-split"), ["split vote"]);
     let counts = ["voted for Lyra", "2 of 5 votes", "1 of 5 votes", "1 of 5 votes", "1 of 5 votes"];
@@ -136,7 +136,7 @@ fn cluster_recovers_from_a_split_vote_after_all_servers_time_out() {
 
 #[test]
 fn leader_shows_actual_and_acknowledged_replica_counts() {
-    let mut model = free(false);
+    let mut model = open_cluster_lesson(false);
     press(&mut model, "Write");
     wait_for(&mut model, 30);
     assert_eq!(words(&model, "cluster-count"), ["5 copies, 1 reported"]);
@@ -144,7 +144,7 @@ fn leader_shows_actual_and_acknowledged_replica_counts() {
 
 #[test]
 fn cluster_shows_two_leaders_until_the_partition_heals() {
-    let mut model = free(true);
+    let mut model = open_cluster_lesson(true);
     press(&mut model, "Cut it off");
     wait_for(&mut model, 2_000);
     assert_eq!(words(&model, "cluster-rivals"), ["two leaders: terms 1 and 2"]);
@@ -155,7 +155,7 @@ fn cluster_shows_two_leaders_until_the_partition_heals() {
 
 #[test]
 fn vote_request_plays_in_slow_motion_and_shows_its_fields() {
-    let mut model = free(false);
+    let mut model = open_cluster_lesson(false);
     press(&mut model, "Time out all");
     let before = model.shown_now();
     (0..5).for_each(|_| model.update(Msg::Tick { passed: Duration::millis(100), turns_most: 64 }));

@@ -23,7 +23,7 @@ fn amounts(instrument: &Instrument) -> Vec<String> {
     texts(&instrument.drawing, "amount").into_iter().map(|(text, _)| text).collect()
 }
 
-fn says(instrument: &Instrument, text: &str) -> bool {
+fn shows_summary(instrument: &Instrument, text: &str) -> bool {
     texts(&instrument.drawing, "sum").iter().any(|(own, _)| own == text)
 }
 
@@ -67,9 +67,9 @@ fn check(model: &Model, hidden: &[&str]) {
     }
     assert_eq!(amounts(&instrument), held.map(|it| format!("{it} kg")));
     assert_eq!(arrows(&instrument, "orphan"), orphans);
-    assert_eq!(instrument.twin.rows.iter().filter(|row| row[1] == "under way").count(), under_way);
-    assert!(says(&instrument, if orphans == 0 { "consistent cut" } else { "inconsistent cut" }));
-    assert!(says(&instrument, &format!("= {} kg", 300 + twice)), "{:?}", instrument.twin);
+    assert_eq!(instrument.text_table.rows.iter().filter(|row| row[1] == "under way").count(), under_way);
+    assert!(shows_summary(&instrument, if orphans == 0 { "consistent cut" } else { "inconsistent cut" }));
+    assert!(shows_summary(&instrument, &format!("= {} kg", 300 + twice)), "{:?}", instrument.text_table);
     assert_eq!(faults(model), [""; 0]);
 }
 
@@ -81,17 +81,17 @@ fn only_the_correct_drag_makes_the_recorded_cut_consistent() {
         let mut model = asked("frozen/audit", "mend-the-cut");
         for size in [DESKTOP, PHONE] {
             assert_eq!(amounts(&shown(&model, size)), ["100 kg", "150 kg", "60 kg"]);
-            assert!(says(&shown(&model, size), "= 330 kg"));
+            assert!(shows_summary(&shown(&model, size), "= 330 kg"));
         }
         drag(&mut model, &pixels);
-        assert!(says(&shown(&model, DESKTOP), sum), "{pixels:?}");
+        assert!(shows_summary(&shown(&model, DESKTOP), sum), "{pixels:?}");
         check(&model, &["marker", "report"]);
     }
 }
 
 #[test]
 fn each_step_starts_with_the_recorded_cut_and_sum() {
-    assert!(says(&shown(&asked("frozen/audit", "noon"), DESKTOP), "Sum = ?"), "it is the question");
+    assert!(shows_summary(&shown(&asked("frozen/audit", "noon"), DESKTOP), "Sum = ?"), "it is the question");
     for step in ["noon", "marker", "slow-marker", "mend-the-cut", "when"] {
         let model = solved("frozen/audit", step);
         let mut whole = model.spec().start();
@@ -103,7 +103,7 @@ fn each_step_starts_with_the_recorded_cut_and_sum() {
             format!("{} kg", event.and_then(|it| trace.label_number(it)).expect("it is recorded"))
         };
         assert_eq!(amounts(&instrument), [0, 1, 2].map(|node| recorded("writes down", node)), "{step}");
-        assert!(says(&instrument, &format!("= {}", recorded("sum", 0))), "{step}");
+        assert!(shows_summary(&instrument, &format!("= {}", recorded("sum", 0))), "{step}");
         assert!(model.guide().staging().is_some_and(|it| !it.captions.is_empty()));
         assert!(!screen::caption(&model).text.contains('“'), "{step}: its own caption");
     }
@@ -126,7 +126,7 @@ fn imported_logs_and_crashed_runs_show_consistency_without_amounts() {
     model.update(Msg::Seek(12));
     model.update(Msg::Act(Act::Crash(NodeId(1))));
     show(&mut model);
-    assert!(amounts(&shown(&model, DESKTOP)).is_empty() && says(&shown(&model, DESKTOP), "consistent cut"));
+    assert!(amounts(&shown(&model, DESKTOP)).is_empty() && shows_summary(&shown(&model, DESKTOP), "consistent cut"));
     let read =
         import(b"a {\"a\":1}\nasks\nb {\"b\":1, \"a\":1}\nhears\n", &Options::default()).expect("a log");
     model.open_log(LogFile { title: "a.log".to_owned(), format: String::new(), executions: read.executions });

@@ -39,7 +39,7 @@ fn has_proof(instrument: &Instrument) -> bool {
 
 fn is_explained(instrument: &Instrument) -> bool {
     let is_marked = instrument.drawing.layers.iter().flatten().any(|it| it.class == "contradiction");
-    assert_eq!(is_marked, instrument.twin.rows.iter().any(|row| row[3] == "contradicts it"));
+    assert_eq!(is_marked, instrument.text_table.rows.iter().any(|row| row[3] == "contradicts it"));
     !is_marked
 }
 
@@ -67,7 +67,7 @@ fn can_explain(model: &mut Model, rest: &[Handle], after: f64) -> bool {
 /// linearizable, and that no point can be dragged outside its operation's bar.
 fn check(model: &mut Model) {
     let (first, is_kept) = (shown(model, DESKTOP), is_linearizable(model));
-    assert_eq!(can_explain(model, &first.handles, 0.0), is_kept, "{:?}", first.twin);
+    assert_eq!(can_explain(model, &first.handles, 0.0), is_kept, "{:?}", first.text_table);
     for value in [i64::MIN, i64::MAX] {
         first.handles.iter().for_each(|handle| model.update(message(&handle.effect, value)));
         let moved = shown(model, DESKTOP);
@@ -151,7 +151,7 @@ fn long_history_shows_the_operations_around_the_violation_or_a_valid_tail() {
         for size in [DESKTOP, PHONE] {
             let instrument = shown(&model, size);
             let wrong: Vec<_> =
-                instrument.twin.rows.iter().filter(|row| row[3] == "contradicts it").collect();
+                instrument.text_table.rows.iter().filter(|row| row[3] == "contradicts it").collect();
             let wrong: Vec<&str> = wrong.iter().map(|row| row[1].as_str()).collect();
             assert_eq!(wrong, stale.map(|_| "reads 39").as_slice());
             assert_eq!(has_proof(&instrument), stale.is_some());

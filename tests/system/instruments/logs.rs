@@ -14,18 +14,18 @@ use lightcone::sim::{Act, EventKind, NodeStatus, Widget};
 
 use super::{DESKTOP, PHONE, asked, faults, shown, solved, texts};
 
-pub(super) fn open(name: &str, text: &str, is_calm: bool) -> Model {
+pub(super) fn open(name: &str, text: &str, reduces_motion: bool) -> Model {
     let lesson = lesson_file::read(name, text).expect("a lesson");
     let mut model = Model::new(lesson.scene);
     model.update(Msg::Guide(LessonMsg::Show(true)));
-    model.update(Msg::Guide(LessonMsg::Calm(is_calm)));
+    model.update(Msg::Guide(LessonMsg::Calm(reduces_motion)));
     model.begin_lesson(lesson, None);
     model
 }
 
 /// Opens the free-play Raft cluster with the `logs` instrument shown. `is_calm` enables reduced motion.
-fn free_logs(is_calm: bool) -> Model {
-    let mut model = open("cluster.md", CLUSTER_LESSON, is_calm);
+fn open_cluster_with_logs(reduces_motion: bool) -> Model {
+    let mut model = open("cluster.md", CLUSTER_LESSON, reduces_motion);
     model.update(Msg::Instrument(InstrumentMsg::Show(Some(InstrumentKind::Logs))));
     model
 }
@@ -153,7 +153,7 @@ fn check(model: &Model, name: &str) -> (usize, usize) {
         );
     }
     let mut seen = (0, 0);
-    for row in &instrument.twin.rows {
+    for row in &instrument.text_table.rows {
         let node = nodes.clone().find(|it| trace.shown_name(*it) == row[0]).expect("a node");
         let place = format!("{name}, turn {}, {}", model.position().turn, row[0]);
         if engine.status(node) == NodeStatus::Down {
@@ -217,7 +217,7 @@ fn logs_match_the_server_state_at_every_turn_of_the_lessons() {
 fn logs_match_the_server_state_at_every_turn_of_random_runs() {
     let mut seen = (0, 0);
     for seed in 1..=2_u64 {
-        let (mut model, mut bits) = (free_logs(true), seed);
+        let (mut model, mut bits) = (open_cluster_with_logs(true), seed);
         for _ in 0..30 {
             bits = bits.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
             let node = NodeId((bits >> 40) as u16 % 5);
@@ -239,9 +239,9 @@ fn logs_match_the_server_state_at_every_turn_of_random_runs() {
 
 #[test]
 fn cluster_starts_playing_and_its_buttons_act_on_the_leader() {
-    assert!(free_logs(false).is_moving());
-    let mut model = free_logs(true);
-    let state = |model: &Model| shown(model, DESKTOP).twin.rows[0][..5].join("; ");
+    assert!(open_cluster_with_logs(false).is_moving());
+    let mut model = open_cluster_with_logs(true);
+    let state = |model: &Model| shown(model, DESKTOP).text_table.rows[0][..5].join("; ");
     assert!(!model.is_moving() && screen::cluster_actions(&model)[4].msg.is_none());
     press(&mut model, "Write");
     press(&mut model, "Crash leader");
@@ -293,7 +293,7 @@ fn the_overwrite_of_a_committed_entry_is_red() {
 
 #[test]
 fn replies_to_a_crashed_leader_disappear_and_do_not_slow_playback() {
-    let mut model = free_logs(false);
+    let mut model = open_cluster_with_logs(false);
     press(&mut model, "Write");
     wait_for(&mut model, 30);
     press(&mut model, "Crash leader");
@@ -322,7 +322,7 @@ fn requests_are_drawn_in_the_receiver_row_and_replies_in_the_sender_row() {
 
 #[test]
 fn a_long_log_shows_its_tail() {
-    let mut model = free_logs(true);
+    let mut model = open_cluster_with_logs(true);
     (0..30).for_each(|_| press(&mut model, "Write"));
     for size in [DESKTOP, PHONE] {
         let instrument = shown(&model, size);
@@ -333,7 +333,7 @@ fn a_long_log_shows_its_tail() {
 
 #[test]
 fn hovering_over_an_entry_in_flight_pauses_playback_and_shows_its_fields() {
-    let mut model = free_logs(false);
+    let mut model = open_cluster_with_logs(false);
     press(&mut model, "Write");
     let instrument = shown(&model, DESKTOP);
     let target =
@@ -357,7 +357,7 @@ fn hovering_over_an_entry_in_flight_pauses_playback_and_shows_its_fields() {
 #[test]
 fn program_list_field_is_shown_as_a_log_and_survives_a_crash() {
     let mut model = solved("zab", "discard");
-    let vega = |model: &Model| shown(model, DESKTOP).twin.rows[0].join("; ");
+    let vega = |model: &Model| shown(model, DESKTOP).text_table.rows[0].join("; ");
     let committed = |model: &Model| boxes(&shown(model, DESKTOP), NodeId(0), "log-committed");
     let before = vega(&model);
     assert_eq!(before, "Vega; ; 3; 21, 31");

@@ -33,7 +33,7 @@ fn lab(scene: &str, seed: u64, dials: &[(&str, i64)], broken: &[&str]) -> Model 
 
 /// Rewinds the run `stride` turns at a time, calls `check` at each position, and returns the sum of its
 /// results.
-fn going_back(model: &mut Model, stride: usize, check: impl Fn(&Model) -> usize) -> usize {
+fn sum_while_rewinding(model: &mut Model, stride: usize, check: impl Fn(&Model) -> usize) -> usize {
     let mut sum = 0;
     for turn in (0..=model.position().turn).rev().step_by(stride) {
         model.update(Msg::Seek(turn));
@@ -59,7 +59,7 @@ fn boxes(instrument: &Instrument) -> Vec<&'static str> {
 /// Returns the labels of the queued items in the instrument's text alternative, in order.
 fn listed(instrument: &Instrument) -> Vec<String> {
     instrument
-        .twin
+        .text_table
         .rows
         .iter()
         .filter(|row| row[0].parse::<u32>().is_ok())
@@ -126,15 +126,15 @@ fn check_link(model: &Model, from: &str, to: &str) -> usize {
 #[test]
 fn link_queue_matches_the_trace_at_every_turn() {
     let mut step = solved("frozen/fallacies", "break-again");
-    assert!(going_back(&mut step, 1, |model| check_link(model, "shop", "Ann")) > 0);
+    assert!(sum_while_rewinding(&mut step, 1, |model| check_link(model, "shop", "Ann")) > 0);
     for seed in 0..6_u64 {
         let (capacity, room) = (15_000 + 6_000 * seed as i64, [9_000, 64_000][seed as usize % 2]);
         let dials = [("fallacies.care", 1), ("bandwidth.capacity", capacity), ("bandwidth.queue", room)];
         let mut model = lab("fallacies", seed, &dials, &["latency", "bandwidth"]);
-        assert!(going_back(&mut model, 1, |model| check_link(model, "shop", "Ann")) > 0, "seed {seed}");
+        assert!(sum_while_rewinding(&mut model, 1, |model| check_link(model, "shop", "Ann")) > 0, "seed {seed}");
     }
     let mut pipelined = lab("batch", 1, &[("batch.asks", 1)], &[]);
-    assert!(going_back(&mut pipelined, 1, |model| check_link(model, "S", "G")) > 0);
+    assert!(sum_while_rewinding(&mut pipelined, 1, |model| check_link(model, "S", "G")) > 0);
 }
 
 /// Returns the send events of the requests queued at `server`. A request is dequeued when the server sends a
@@ -193,11 +193,11 @@ fn check_single_server(model: &Model) -> usize {
 
 #[test]
 fn server_queue_matches_its_events_at_every_turn() {
-    assert!(going_back(&mut asked("cascade", "limit"), 1, check_single_server) > 0);
+    assert!(sum_while_rewinding(&mut asked("cascade", "limit"), 1, check_single_server) > 0);
     for seed in 0..5 {
         let mut model = lab("queue-limit", seed, &[("queue-limit.limit", 1 + (seed as i64 * 19) / 4)], &[]);
         assert_eq!(faults(&model), [""; 0], "seed {seed}");
-        assert!(going_back(&mut model, 7, check_single_server) > 0, "seed {seed}");
+        assert!(sum_while_rewinding(&mut model, 7, check_single_server) > 0, "seed {seed}");
     }
 }
 
@@ -212,7 +212,7 @@ fn proxy_queue_distinguishes_clients_with_equal_request_numbers_under_every_miti
     for remedy in 0..7 {
         let mut model =
             lab("cascade", remedy as u64, &[("cascade.remedy", remedy), ("cascade.load", 12)], &[]);
-        assert!(going_back(&mut model, 53, check) > 0, "remedy {remedy}");
+        assert!(sum_while_rewinding(&mut model, 53, check) > 0, "remedy {remedy}");
     }
 }
 
@@ -240,7 +240,7 @@ fn pool_shows_pending_work_per_backend_within_its_limit() {
             }
             open.len()
         };
-        assert!(going_back(&mut model, 17, check) > 0);
+        assert!(sum_while_rewinding(&mut model, 17, check) > 0);
     }
 }
 
@@ -258,10 +258,10 @@ fn an_inbox_is_drawn_with_its_senders_deadlines() {
         let (instrument, trace) = (shown(model, DESKTOP), model.trace());
         let server = model.engine().cards(trace.now()).last().expect("the satellite").node;
         assert_eq!(boxes(&instrument).len(), model.engine().waiting(server));
-        assert!(instrument.twin.rows.iter().all(|row| row[1].starts_with("burn") && !row[3].is_empty()));
-        instrument.twin.rows.len()
+        assert!(instrument.text_table.rows.iter().all(|row| row[1].starts_with("burn") && !row[3].is_empty()));
+        instrument.text_table.rows.len()
     };
-    assert!(going_back(&mut lab("herd", 12, &[], &[]), 1, check) > 0);
+    assert!(sum_while_rewinding(&mut lab("herd", 12, &[], &[]), 1, check) > 0);
 }
 
 #[test]

@@ -36,7 +36,7 @@ fn check(model: &Model) -> bool {
         let instrument = shown(model, size);
         let figure = texts(&instrument.drawing, "length").into_iter().next().map(|it| it.0);
         assert_eq!(figure, expected.map(rough));
-        let row = instrument.twin.rows.iter().find(|row| row[0] == "two at once");
+        let row = instrument.text_table.rows.iter().find(|row| row[0] == "two at once");
         assert_eq!(row.map(|row| row[3].clone()), expected.map(|it| it.to_string()));
     }
     assert_eq!(faults(model), [""; 0]);
@@ -90,7 +90,7 @@ fn dragging_the_pause_shorter_than_the_lease_ends_the_overlap() {
 fn open_question_hides_the_overlap_and_handles() {
     let instrument = shown(&asked("deposed", "drift"), DESKTOP);
     assert!(instrument.drawing.layers.iter().flatten().all(|it| !["overlap", "length"].contains(&it.class)));
-    assert!(instrument.handles.is_empty() && instrument.twin.rows.iter().all(|row| row[0] != "two at once"));
+    assert!(instrument.handles.is_empty() && instrument.text_table.rows.iter().all(|row| row[0] != "two at once"));
 }
 
 fn words(model: &Model, class: &str) -> Vec<String> {

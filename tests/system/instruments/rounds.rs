@@ -27,7 +27,7 @@ fn taps_reach_every_delivery_order_and_results_follow_the_voting_rules() {
         let first = |node: usize, half: usize| SENDERS[node][swapped[3 * half + node]];
         let backs = |node: usize| VOTES[node] == VOTES[first(node, 0)];
         let backers = [0, 1, 2].map(|node| u8::from(backs(node)) + u8::from(backs(first(node, 1))));
-        for (node, row) in shown(&model, DESKTOP).twin.rows.iter().enumerate() {
+        for (node, row) in shown(&model, DESKTOP).text_table.rows.iter().enumerate() {
             let backing = if backs(node) { "1" } else { "none" };
             let next = ["vote 0", "vote 1", "vote 1, ✓ decided"][usize::from(backers[node])];
             assert_eq!(

@@ -110,7 +110,7 @@ fn cart_message_and_dawn_illustrations_update_with_the_run() {
     assert_eq!((counts(&model), has(&model, "Reply 7")), ([2, 0, 1, 1], false));
     solve(&mut model);
     assert_eq!((counts(&model), faults(&model)), ([2, 7, 0, 0], Vec::new()));
-    assert!(shown(&model, DESKTOP).twin.rows[0][1].contains('7'));
+    assert!(shown(&model, DESKTOP).text_table.rows[0][1].contains('7'));
 }
 
 #[test]

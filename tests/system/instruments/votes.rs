@@ -11,7 +11,7 @@ use crate::lessons::pictures::wait;
 use crate::players::flaws::flaws;
 
 fn rows(model: &Model) -> Vec<String> {
-    shown(model, DESKTOP).twin.rows.iter().map(|row| row.join(" | ")).collect()
+    shown(model, DESKTOP).text_table.rows.iter().map(|row| row.join(" | ")).collect()
 }
 
 fn masks(drawing: &Drawing) -> Vec<&str> {

@@ -21,7 +21,7 @@ fn figure(model: &Model, class: &str) -> Option<String> {
 /// Pongs are matched to pings by their payload after the tag byte. This is independent of the instrument,
 /// which does not read the payload.
 fn check(model: &Model, timeout: Duration) -> usize {
-    let (trace, rows) = (model.trace(), shown(model, DESKTOP).twin.rows);
+    let (trace, rows) = (model.trace(), shown(model, DESKTOP).text_table.rows);
     let pings = trace.message_ids().filter(|&it| trace.name(trace.sender(it)) == "G" && !trace.is_retry(it));
     let pings: Vec<_> = pings.collect();
     assert_eq!(rows.len(), pings.len());
@@ -75,7 +75,7 @@ fn bars_show_round_trips_and_false_alarms_even_after_rewinding() {
 fn heartbeat_suspicions_occur_where_a_bar_reaches_the_timeout_curve() {
     for (seed, detector) in [(1, 4), (2, 4), (3, 4)] {
         let model = lab(seed, "timeouts.detector", detector);
-        let (trace, rows) = (model.trace(), shown(&model, DESKTOP).twin.rows);
+        let (trace, rows) = (model.trace(), shown(&model, DESKTOP).text_table.rows);
         let seconds = |text: &str| {
             let (number, unit) = text.split_once(' ').expect("a time");
             number.parse::<f64>().expect("a number") / if unit == "ms" { 1e3 } else { 1.0 }
@@ -120,6 +120,6 @@ fn open_question_hides_false_alarms_and_handles() {
         let model = asked("timeouts", step);
         let instrument = shown(&model, DESKTOP);
         assert_eq!([figure(&model, "alarms"), figure(&model, "false-alarm")], [None, None], "{step}");
-        assert!(instrument.handles.is_empty() && !instrument.twin.rows.is_empty(), "{step}");
+        assert!(instrument.handles.is_empty() && !instrument.text_table.rows.is_empty(), "{step}");
     }
 }

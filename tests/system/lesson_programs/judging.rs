@@ -11,7 +11,7 @@ use lightcone::sim::{Engine, EventKind};
 
 use super::hand_ins::{book, edited, evidence, goal};
 use super::{LESSON, RIGHT, SEARCH_REFUTES, WRONG, answers};
-use crate::course::{lesson, lesson_path, place};
+use crate::course::{lesson, lesson_path, step_index};
 
 fn grade(lesson: &StagedLesson, step: &str, evidence: String) -> Outcome {
     let mut book = book(lesson, step, [evidence]);
@@ -142,7 +142,7 @@ fn work_on_retired_gossip_goals_is_graded_against_the_first_edition() {
 #[test]
 fn progress_on_the_former_gossip_goal_migrates_to_its_successor() {
     let staged = lesson("d223fa9d/gossip");
-    assert_eq!(staged.ids.nearest("anti-entropy"), Some(place("d223fa9d/gossip", "fill-gap")));
+    assert_eq!(staged.ids.nearest("anti-entropy"), Some(step_index("d223fa9d/gossip", "fill-gap")));
     let mut stored = Progress::default();
     stored.restore("gossip", "left-out relay cost doubling die-out >anti-entropy+ summary");
     stored.set_evidence("gossip", "anti-entropy", "run text=AA");

@@ -202,7 +202,7 @@ fn small_screen_shows_one_compared_run_at_a_time_with_both_outcomes() {
     for (handles, other) in [(1, "Command lost"), (0, "Answer lost"), (1, "Command lost")] {
         let both = shown(&model, small);
         assert_eq!(both.handles.len(), handles);
-        assert_eq!(both.twin, shown(&model, PHONE).twin);
+        assert_eq!(both.text_table, shown(&model, PHONE).text_table);
         assert_eq!(["Vega", "✓ on target", "✕ too far"].map(|text| said(&model, small, text)), [1; 3]);
         let opener = both.targets.iter().find(|it| it.name.ends_with(other)).expect("a target");
         let lightcone::diagram::shape::Action::Set(effect, value) = &opener.action else {
@@ -220,7 +220,7 @@ fn print_and_text_alternative_show_both_runs_but_node_view_shows_one() {
         assert!(both.contains(text), "{text}");
     }
     assert!(printed(&[BURNS]).contains(">✕ too far<"));
-    let rows = shown(&opened(&[TWINS]), PHONE).twin.rows;
+    let rows = shown(&opened(&[TWINS]), PHONE).text_table.rows;
     let burns = |run: &str| rows.iter().filter(|row| row[0] == run && row[2].contains("burned")).count();
     assert_eq!([burns("Command lost"), burns("Answer lost")], [1, 2]);
     assert!(aids::twins(&opened(&[TWINS, "as: G"])).is_none());

@@ -17,7 +17,7 @@ use crate::players::pictures::{Layout, SIZES, staged};
 
 fn at_step(lesson: &str, id: &str) -> Model {
     let mut model = learner(lesson);
-    model.update(Msg::Guide(LessonMsg::Step(crate::course::place(lesson, id))));
+    model.update(Msg::Guide(LessonMsg::Step(crate::course::step_index(lesson, id))));
     model
 }
 
@@ -127,7 +127,7 @@ fn a_cut_link_is_labelled_once() {
 pub fn a_lane_is_tinted_exactly_in_the_cone(sight: &Sight<'_>) -> Vec<String> {
     sight.at_each_size(|Layout { view, .. }| {
         let chosen = view.selected_event().filter(|_| view.drawn_axis() != Axis::Wall);
-        let wrong = chosen.map(|it| crate::pictures::cones::faults_on_stage(sight.model, view, it).0);
+        let wrong = chosen.map(|it| crate::pictures::cones::cone_errors_on_stage(sight.model, view, it).0);
         Vec::from_iter(wrong.into_iter().flatten().take(3))
     })
 }

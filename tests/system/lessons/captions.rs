@@ -123,7 +123,7 @@ fn holds<'f>(fact: &Fact, run: &Evidence<'_>, findings: impl Fn() -> &'f [Findin
 /// `None` if no caption applies.
 ///
 /// `success` is the index of the goal's success caption, which must not be shown after a failed attempt.
-fn checked(
+fn assert_expected_caption(
     screen: &Screen,
     engine: &Engine,
     captions: &[StepCaption],
@@ -134,9 +134,9 @@ fn checked(
     let run = Evidence::new(engine, &screen.spec, engine.ended().is_some_and(Ended::is_over));
     let findings = || findings.get_or_init(|| screen.spec.findings(engine, run.is_over)).as_slice();
     let is_true = |it: &StepCaption| it.conditions().iter().all(|fact| holds(fact, &run, findings));
-    let is_withheld = |place| screen.is_withheld || Some(place) == success && screen.is_miss;
-    let mut true_ones = captions.iter().enumerate().filter(|(place, it)| !is_withheld(*place) && is_true(it));
-    let Some((due, text)) = true_ones.find_map(|(place, it)| Some((place, it.text(&run)?))) else {
+    let is_withheld = |index| screen.is_withheld || Some(index) == success && screen.is_miss;
+    let mut true_ones = captions.iter().enumerate().filter(|(index, it)| !is_withheld(*index) && is_true(it));
+    let Some((due, text)) = true_ones.find_map(|(index, it)| Some((index, it.text(&run)?))) else {
         assert!(!captions.iter().any(|it| it.is_worded_as(&shown.text)), "{when}: {shown:?} is not due");
         return None;
     };
@@ -147,9 +147,9 @@ fn checked(
     Some(due)
 }
 
-fn checked_now(model: &Model, captions: &[StepCaption], success: Option<usize>, when: &str) -> Option<usize> {
+fn assert_current_caption(model: &Model, captions: &[StepCaption], success: Option<usize>, when: &str) -> Option<usize> {
     let screen = Screen::of(model)?;
-    checked(&screen, Replay::default().at(&screen), captions, success, when)
+    assert_expected_caption(&screen, Replay::default().at(&screen), captions, success, when)
 }
 
 /// Returns changes that a learner can make to a step's run: dropping one of the first messages, setting a
@@ -175,7 +175,7 @@ fn changes(model: &Model) -> Vec<[Msg; 2]> {
 
 pub fn a_steps_caption_is_on_screen_exactly_while_its_conditions_hold(sight: &Sight<'_>) {
     if !sight.at.staging.captions.is_empty() {
-        checked_now(sight.model, &sight.at.staging.captions, None, "untouched");
+        assert_current_caption(sight.model, &sight.at.staging.captions, None, "untouched");
     }
 }
 
@@ -187,7 +187,7 @@ pub fn a_steps_caption_follows_changes_and_steps_back(visit: &mut Visit<'_>) {
         return;
     }
     let model = visit.answered();
-    let success = checked_now(model, captions, None, "answered");
+    let success = assert_current_caption(model, captions, None, "answered");
     let state = |model: &Model| {
         let guide = model.guide();
         (model.position(), model.shown_now(), model.engine().ended().is_some(), guide.phase, guide.decides)
@@ -198,7 +198,7 @@ pub fn a_steps_caption_follows_changes_and_steps_back(visit: &mut Visit<'_>) {
         model.update(change);
         wait(model);
         assert!(matches!(undo, Msg::Network(_)) || !stops_short(model), "{when}: it stops short");
-        was_shown |= checked_now(model, captions, success, &when).is_some();
+        was_shown |= assert_current_caption(model, captions, success, &when).is_some();
         // Re-entering a step is slow because it previews all its runs, so first try to undo the change.
         let is_back = |model: &Model| state(model) == start && is_same_run(&model.spec(), &run);
         if !is_back(model) && !model.is_by_hand() {
@@ -206,7 +206,7 @@ pub fn a_steps_caption_follows_changes_and_steps_back(visit: &mut Visit<'_>) {
             wait(model);
         }
         if !is_back(model) {
-            answered(model, at.place, at.step);
+            answered(model, at.index, at.step);
         }
     }
     let mut screens = Vec::new();
@@ -219,7 +219,7 @@ pub fn a_steps_caption_follows_changes_and_steps_back(visit: &mut Visit<'_>) {
     let mut replay = Replay::default();
     for screen in screens.iter().rev() {
         let when = format!("back at turn {}", screen.position.turn);
-        was_shown |= checked(screen, replay.at(screen), captions, success, &when).is_some();
+        was_shown |= assert_expected_caption(screen, replay.at(screen), captions, success, &when).is_some();
     }
     assert!(was_shown || at.step.moment.is_none(), "no caption was ever shown");
 }
@@ -243,7 +243,7 @@ fn wordy(model: &Model) -> Option<String> {
 
 /// Single-steps through the run from its start, and returns up to three event captions that are too long or
 /// malformed, each prefixed with `at`.
-fn stepped(model: &mut Model, at: &str) -> Vec<String> {
+fn wordy_captions(model: &mut Model, at: &str) -> Vec<String> {
     let mut failed = BTreeSet::new();
     model.update(Msg::Seek(0));
     wait(model);
@@ -263,7 +263,7 @@ fn of_the_course_event_captions_have_at_most_ten_words() {
     let mut failed = Vec::new();
     for (nth, scene) in scenes::ALL.iter().enumerate() {
         let mut model = Model::new(scene);
-        failed.extend(stepped(&mut model, scene.id));
+        failed.extend(wordy_captions(&mut model, scene.id));
         // Repeat with another seed and with two faults that vary from scene to scene.
         model.update(Msg::Seed((1_000 + nth).to_string()));
         for fault in [nth, nth / 2 + 5] {
@@ -271,18 +271,18 @@ fn of_the_course_event_captions_have_at_most_ten_words() {
             model.update(Msg::Assume(all[fault % all.len()].id.to_owned(), false));
             wait(&mut model);
         }
-        failed.extend(stepped(&mut model, &format!("{} at seed {}", scene.id, 1_000 + nth)));
+        failed.extend(wordy_captions(&mut model, &format!("{} at seed {}", scene.id, 1_000 + nth)));
     }
     report(&failed);
 }
 
-pub fn each_turn_of_a_lessons_program_is_told_in_ten_words(lesson: &Walked) -> Vec<String> {
+pub fn program_captions_have_at_most_ten_words(lesson: &Walked) -> Vec<String> {
     let text = std::fs::read_to_string(crate::course::lesson_path(lesson.topic.id)).expect("a lesson");
     let mut failed = Vec::new();
     for (program, nth) in Outline::of(&text).programs.iter().zip(1..=2) {
         let mut model = Model::new(&sandbox::SCENE);
         model.run_program(program, true);
-        failed.extend(stepped(&mut model, &format!("program {nth}")));
+        failed.extend(wordy_captions(&mut model, &format!("program {nth}")));
     }
     failed
 }
@@ -300,7 +300,7 @@ fn captions_of_imported_events_omit_the_payload() {
     for file in std::fs::read_dir("tests/logs").expect("the samples") {
         let path = file.expect("a file").path();
         if let Some(mut model) = of_log(&std::fs::read(&path).expect("a sample")) {
-            failed.extend(stepped(&mut model, &path.display().to_string()));
+            failed.extend(wordy_captions(&mut model, &path.display().to_string()));
             read += 1;
         }
     }

@@ -113,7 +113,7 @@ fn nodes(instrument: &Instrument) -> impl Iterator<Item = NodeId> {
     })
 }
 
-fn on_cards(model: &Model, run: &Run, wrong: &mut Differences) {
+fn on_cards(model: &Model, run: &Run, differences: &mut Differences) {
     for (card, server) in model.engine().cards(model.shown_now()).iter().zip(&run.servers) {
         let entries = card.rows.iter().flat_map(|row| match &row.widget {
             Widget::Log(log) => log.as_slice(),
@@ -121,24 +121,24 @@ fn on_cards(model: &Model, run: &Run, wrong: &mut Differences) {
         });
         let held = (1..).zip(entries.filter(|entry| entry.state != EntryState::Overwritten));
         let solid = held.filter(|(_, entry)| entry.state == EntryState::Committed).map(|(index, _)| index);
-        wrong.compare(&format!("{}'s card has solid", card.name), &solid.collect(), &server.indices(true));
+        differences.compare(&format!("{}'s card has solid", card.name), &solid.collect(), &server.indices(true));
     }
 }
 
 /// Checks the entries drawn as committed for a sandbox program that implements its own log. `label` names the
 /// state field that lists its committed entries.
-fn in_lists(model: &Model, label: &str, wrong: &mut Differences) {
+fn in_lists(model: &Model, label: &str, differences: &mut Differences) {
     let instrument = shown(model, DESKTOP);
     for node in nodes(&instrument) {
         let Some(memory) = model.engine().memory(node) else { continue };
         let [log, committed] = ["log", label].map(|field| memory["disk"][field].as_array().expect("a list"));
         let solid = (1..).zip(log).filter(|(_, entry)| committed.contains(entry)).map(|(index, _)| index);
         let what = format!("{} has solid", model.trace().shown_name(node));
-        wrong.compare(&what, &boxes(&instrument, node, "log-committed"), &solid.collect());
+        differences.compare(&what, &boxes(&instrument, node, "log-committed"), &solid.collect());
     }
 }
 
-fn in_logs(model: &Model, run: &Run, wrong: &mut Differences) {
+fn in_logs(model: &Model, run: &Run, differences: &mut Differences) {
     let instrument = shown(model, DESKTOP);
     let (first, mut lost) = (index_at(&instrument, 0.0), 0);
     for node in nodes(&instrument) {
@@ -147,10 +147,10 @@ fn in_logs(model: &Model, run: &Run, wrong: &mut Differences) {
         };
         let [solid, dashed] = [true, false]
             .map(|is_solid| Vec::from_iter(server.indices(is_solid).into_iter().filter(|it| *it >= first)));
-        wrong.compare(&format!("{name} has solid"), &boxes(&instrument, node, "log-committed"), &solid);
-        wrong.compare(&format!("{name} has dashed"), &boxes(&instrument, node, "log-stored"), &dashed);
+        differences.compare(&format!("{name} has solid"), &boxes(&instrument, node, "log-committed"), &solid);
+        differences.compare(&format!("{name} has dashed"), &boxes(&instrument, node, "log-stored"), &dashed);
         let line = Vec::from_iter(solid.last().copied());
-        wrong.compare(&format!("{name}'s line is behind"), &commit_marks(&instrument, node), &line);
+        differences.compare(&format!("{name}'s line is behind"), &commit_marks(&instrument, node), &line);
         let struck = boxes(&instrument, node, "log-overwritten");
         let gone = server.overwritten.iter().filter(|(index, _)| struck.contains(index));
         lost += gone.filter(|entry| run.committed.contains(entry)).count();
@@ -159,7 +159,7 @@ fn in_logs(model: &Model, run: &Run, wrong: &mut Differences) {
     let red = tags
         .flat_map(|figure| &figure.shapes)
         .filter(|(shape, style)| matches!(shape, Shape::Line(..)) && style.stroke == Some(Tone::Lost));
-    wrong.compare("entries struck out in red", &red.count(), &lost);
+    differences.compare("entries struck out in red", &red.count(), &lost);
 }
 
 /// A log entry as drawn in the `cluster` view: its command, and whether it has the solid outline of a
@@ -174,7 +174,7 @@ struct DrawnLog {
     overwritten: Vec<Cell>,
 }
 
-fn shelves(instrument: &Instrument) -> Vec<DrawnLog> {
+fn drawn_logs(instrument: &Instrument) -> Vec<DrawnLog> {
     let (mut all, mut before, mut is_solid) = (Vec::<DrawnLog>::new(), "", false);
     for figure in instrument.drawing.layers.iter().flatten() {
         if figure.class == "cluster-slot" && before != figure.class {
@@ -203,22 +203,22 @@ fn shelves(instrument: &Instrument) -> Vec<DrawnLog> {
 ///
 /// The visible range must extend to the end of the longest log, so that an entry that commits earlier ones is
 /// never hidden.
-fn in_cluster(model: &Model, run: &Run, wrong: &mut Differences) {
+fn in_cluster(model: &Model, run: &Run, differences: &mut Differences) {
     let instrument = shown(model, DESKTOP);
     let servers =
         Vec::from_iter(nodes(&instrument).filter_map(|it| Some((it, run.servers.get(it.index())?))));
     let longest = servers.iter().map(|(_, server)| server.log.len()).max().unwrap_or(0);
     let mut copies = Vec::new();
-    for (&(node, server), shelf) in servers.iter().zip(shelves(&instrument)) {
+    for (&(node, server), shelf) in servers.iter().zip(drawn_logs(&instrument)) {
         let cells = |entries: &[(usize, Entry)], committed: &[(usize, Entry)]| {
             let in_sight = entries.iter().filter(|(index, _)| index + shelf.slots > longest);
             Vec::from_iter(in_sight.map(|entry| (entry.1.command(), committed.contains(entry))))
         };
         let name = model.trace().shown_name(node);
-        wrong.compare(&format!("{name} holds"), &shelf.held, &cells(&server.log, &server.applied));
+        differences.compare(&format!("{name} holds"), &shelf.held, &cells(&server.log, &server.applied));
         if !shelf.overwritten.is_empty() {
             let gone = cells(&server.overwritten, &run.committed);
-            wrong.compare(&format!("{name} has lost"), &shelf.overwritten, &gone);
+            differences.compare(&format!("{name} has lost"), &shelf.overwritten, &gone);
         }
         let leads = model.engine().program::<Server>(node).is_some_and(|it| it.role() == Role::Leader);
         let holders = |last| run.servers.iter().filter(|other| other.log.contains(last)).count();
@@ -227,6 +227,6 @@ fn in_cluster(model: &Model, run: &Run, wrong: &mut Differences) {
     }
     let counts = texts(&instrument.drawing, "cluster-count").into_iter().map(|(text, _)| text);
     for text in counts.filter(|text| text.ends_with("copies") && !copies.contains(text)) {
-        wrong.0.push(format!("{text:?}, but the run has {copies:?}"));
+        differences.0.push(format!("{text:?}, but the run has {copies:?}"));
     }
 }

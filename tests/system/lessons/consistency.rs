@@ -6,11 +6,11 @@ use lightcone::app::paper::{self, Print};
 use lightcone::diagram::instruments::Action;
 
 use crate::instruments::{DESKTOP, asked, shown};
-use crate::players::learner::{lesson, lesson_path, place};
+use crate::players::learner::{lesson, lesson_path, step_index};
 
 #[test]
 fn printed_matrix_has_headings_and_only_the_answer_key_marks_a_cell() {
-    let (staged, step) = (lesson("two-questions"), place("two-questions", "place"));
+    let (staged, step) = (lesson("two-questions"), step_index("two-questions", "place"));
     for (print, marked) in [(Print::Worksheet, None), (Print::Key, Some(1))] {
         let printed = paper::step(&staged, step, print).expect("a step");
         let matrix = printed.matrix.expect("a matrix");

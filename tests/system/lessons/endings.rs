@@ -81,10 +81,10 @@ fn guide(model: &mut Model, msg: LessonMsg) {
     model.update(Msg::Guide(msg));
 }
 
-fn at(lesson: &StagedLesson, step: usize, is_calm: bool) -> Model {
+fn at(lesson: &StagedLesson, step: usize, reduces_motion: bool) -> Model {
     let mut model = Model::new(lesson.scene);
     guide(&mut model, LessonMsg::Show(true));
-    guide(&mut model, LessonMsg::Calm(is_calm));
+    guide(&mut model, LessonMsg::Calm(reduces_motion));
     model.begin_lesson(lesson.clone(), Some(step));
     model
 }
@@ -128,14 +128,14 @@ fn summary_can_show_an_earlier_figure() {
 
 #[test]
 fn summary_does_not_complete_the_step_that_it_shows() {
-    for (place, id) in ["ask", "mend"].into_iter().enumerate() {
+    for (index, id) in ["ask", "mend"].into_iter().enumerate() {
         let mut model = at(&lesson(&format!("ends on: {id}")), SUMMARY, false);
         let progress = &model.guide().progress;
         assert_eq!(progress.store("burns").as_deref(), Some("ask mend figure letters >summary+"));
         assert_eq!(progress.evidence("burns", id), "");
         let step = screen::step(&model).expect("a step");
         assert_eq!((step.heading.as_str(), step.controls.len(), step.outcome), ("Retries", 0, None));
-        guide(&mut model, LessonMsg::Visit(place));
+        guide(&mut model, LessonMsg::Visit(index));
         assert_eq!(model.guide().phase, Phase::Asked, "{id}");
     }
 }

@@ -8,7 +8,7 @@ use lightcone::diagram::instruments::Action;
 use lightcone::sim::EventKind;
 
 use crate::instruments::{DESKTOP, PHONE, asked, shown, solved, texts};
-use crate::players::learner::{learner, lesson, place, wait};
+use crate::players::learner::{learner, lesson, step_index, wait};
 
 fn words(model: &Model, class: &str) -> Vec<String> {
     texts(&shown(model, DESKTOP).drawing, class).into_iter().map(|(text, _)| text).collect()
@@ -31,14 +31,14 @@ fn votes_for_the_initial_leader_are_shown() {
     let votes = |lesson, step| {
         let mut model = asked(lesson, step);
         send(&mut model, Msg::Seek(0));
-        Vec::from_iter(shown(&model, DESKTOP).twin.rows.iter().map(|row| row[3].clone()))
+        Vec::from_iter(shown(&model, DESKTOP).text_table.rows.iter().map(|row| row[3].clone()))
     };
     let (none, own, cygnus) = ("no vote", "voted for itself", "voted for Cygnus");
     // As in Figure 8(b) of the Raft paper.
     assert_eq!(votes("raft-commit", "majority"), [none, none, cygnus, cygnus, own]);
     assert_eq!(votes("raft-votes", "longer-wins"), [none, own, "voted for Lyra"]);
     assert_eq!(votes("raft-votes", "figure-7"), [cygnus, cygnus, cygnus, none, own, cygnus, cygnus]);
-    let refusers = shown(&solved("raft-votes", "longest"), DESKTOP).twin.rows;
+    let refusers = shown(&solved("raft-votes", "longest"), DESKTOP).text_table.rows;
     assert_eq!([&refusers[1][3], &refusers[2][3]], [none, none], "a vote ends with its term");
 }
 
@@ -87,7 +87,7 @@ fn single_stepping_keeps_the_caption_in_sync_with_the_diagram() {
 fn step_with_a_table_of_searches_does_not_start_playback() {
     let mut model = learner("raft-bugs");
     model.update(Msg::Guide(LessonMsg::Calm(false)));
-    model.update(Msg::Guide(LessonMsg::Step(place("raft-bugs", "board"))));
+    model.update(Msg::Guide(LessonMsg::Step(step_index("raft-bugs", "board"))));
     assert_eq!((model.guide().phase, model.is_moving()), (Phase::Answered, false));
     assert!(model.guide().skip_to_result().is_none(), "Next leads on at once");
 }
@@ -96,7 +96,7 @@ fn step_with_a_table_of_searches_does_not_start_playback() {
 fn task_text_explains_that_replicas_differ_from_the_introduction() {
     let mut model = asked("two-questions", "cut-off");
     assert!(!words(&model, "value").contains(&"0".to_owned()));
-    let text = &lesson("two-questions").lesson.steps[place("two-questions", "cut-off")].text;
+    let text = &lesson("two-questions").lesson.steps[step_index("two-questions", "cut-off")].text;
     assert!(text.contains("new run") && text.contains("all three"), "{text}");
     send(&mut model, Msg::Guide(LessonMsg::Beat(BeatMsg::Go(2))));
     assert!(words(&model, "value").contains(&"0".to_owned()));

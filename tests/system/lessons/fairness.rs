@@ -48,7 +48,7 @@ pub fn a_wrong_answer_faces_the_faults_of_the_right_one(sight: &Sight<'_>) -> Ve
         return Vec::new();
     }
     let own = Faults::of(sight.model);
-    at.lesson.recall(|right: &mut Faults| {
+    at.lesson.with_state(|right: &mut Faults| {
         if sight.stop == Stop::Answered {
             *right = own;
             return Vec::new();

@@ -88,7 +88,7 @@ pub fn next_after_a_wrong_answer_records_and_shows_what_the_right_one_does(visit
     assert!(view.text == conclusion && view.outcome.is_none_or(|it| !it.is_right), "{}", view.text);
 
     let before = seen(model);
-    for to in [(at.place + 1) % view.steps, at.place] {
+    for to in [(at.index + 1) % view.steps, at.index] {
         guide(model, &[LessonMsg::Visit(to)]);
     }
     assert!(has_point(model), "Back keeps the point");
@@ -116,8 +116,8 @@ fn next_earns_the_point_while_the_run_still_plays(visit: &mut Visit<'_>, wrong: 
     model.update(model.guide().skip_to_result().expect("it plays"));
     assert!(has_point(model));
     assert_eq!(shown(model), watched, "the wrong answer's result is shown");
-    let other = (at.place + 1) % at.lesson.staged.lesson.steps.len();
-    for msg in [LessonMsg::Again, LessonMsg::Visit(other), LessonMsg::Visit(at.place), LessonMsg::Correct] {
+    let other = (at.index + 1) % at.lesson.staged.lesson.steps.len();
+    for msg in [LessonMsg::Again, LessonMsg::Visit(other), LessonMsg::Visit(at.index), LessonMsg::Correct] {
         guide(model, &[msg]);
         wait(model);
         assert!(has_point(model), "{msg:?} keeps the point");
@@ -128,7 +128,7 @@ fn next_earns_the_point_while_the_run_still_plays(visit: &mut Visit<'_>, wrong: 
 pub fn a_step_that_is_visited_again_is_as_it_was_left(visit: &mut Visit<'_>) {
     let (at, wrong, staged) = (visit.at, visit.at.choice(false), &visit.at.lesson.staged);
     // Skip code-fixing steps, whose program is stored by the page's editor.
-    if staged.kind(at.place) == StepKind::Mend {
+    if staged.kind(at.index) == StepKind::Mend {
         return;
     }
     let model = match wrong {
@@ -136,7 +136,7 @@ pub fn a_step_that_is_visited_again_is_as_it_was_left(visit: &mut Visit<'_>) {
         None => visit.answered(),
     };
     let before = seen(model);
-    for to in [(at.place + 1) % staged.lesson.steps.len(), at.place] {
+    for to in [(at.index + 1) % staged.lesson.steps.len(), at.index] {
         guide(model, &[LessonMsg::Visit(to)]);
         guided::watch(model);
     }
@@ -159,9 +159,9 @@ pub fn a_strip_is_asked_for(sight: &Sight<'_>) -> Option<String> {
 pub fn beats_play_on_a_still_axis(visit: &mut Visit<'_>) -> Option<String> {
     let beats = visit.at.staging.beats.len();
     let model = (beats > 0).then(|| visit.in_motion())?;
-    (0..beats).find_map(|place| {
-        guide(model, &[LessonMsg::Beat(BeatMsg::Go(place))]);
-        watch(model).map(|what| format!("beat {}: {what}", place + 1))
+    (0..beats).find_map(|index| {
+        guide(model, &[LessonMsg::Beat(BeatMsg::Go(index))]);
+        watch(model).map(|what| format!("beat {}: {what}", index + 1))
     })
 }
 
@@ -219,11 +219,11 @@ struct SliderSampleCache(BTreeMap<usize, Option<SliderSamples>>);
 
 /// Samples the slider that solves the step's goal, over the range that the step offers, and caches the
 /// result. Returns `None` if the step has no such slider.
-pub fn travel(sight: &Sight<'_>) -> Option<SliderSamples> {
+pub fn slider_samples(sight: &Sight<'_>) -> Option<SliderSamples> {
     sight
         .at
         .lesson
-        .recall(|SliderSampleCache(tried)| tried.entry(sight.at.place).or_insert_with(|| try_slider(sight)).clone())
+        .with_state(|SliderSampleCache(tried)| tried.entry(sight.at.index).or_insert_with(|| try_slider(sight)).clone())
 }
 
 fn try_slider(sight: &Sight<'_>) -> Option<SliderSamples> {
@@ -235,12 +235,12 @@ fn try_slider(sight: &Sight<'_>) -> Option<SliderSamples> {
         let is_moved = solution.settings().dials.get(&dial.name).is_some_and(|value| *value != dial.value);
         is_moved && dial.choices.is_empty() && moment.controls.contains(&dial.name)
     })?;
-    let (least, most) = match model.guide().range(&dial.name) {
-        Some(range) => (range.least, range.most),
+    let (min, max) = match model.guide().range(&dial.name) {
+        Some(range) => (range.min, range.max),
         None if dial.is_logarithmic => return Some(Err(format!("give {} a `range`", dial.name))),
         None => (dial.least, dial.most),
     };
-    let parts = (most - least).min(19);
+    let parts = (max - min).min(19);
     let solves = |value: i64| {
         let (mut run, mut settings) = (solution.clone(), solution.settings().clone());
         settings.dials.insert(dial.name.clone(), value);
@@ -251,12 +251,12 @@ fn try_slider(sight: &Sight<'_>) -> Option<SliderSamples> {
                 .all(|fact| fact.is_shown(&Evidence::new(&reached.engine, &run, reached.is_over)))
         })
     };
-    let values = (0..=parts).map(|part| least + (most - least) * part / parts);
+    let values = (0..=parts).map(|part| min + (max - min) * part / parts);
     Some(Ok((dial.name.clone(), values.map(|value| (value, solves(value))).collect())))
 }
 
 pub fn a_tenth_of_a_sliders_travel_solves_its_goal_and_a_tenth_does_not(sight: &Sight<'_>) -> Option<String> {
-    let (dial, positions) = match travel(sight)? {
+    let (dial, positions) = match slider_samples(sight)? {
         Ok(travel) => travel,
         Err(why) => return Some(why),
     };

@@ -23,7 +23,7 @@ fn is_goal(step: &Step) -> bool {
         || step.moment.as_ref().is_some_and(|moment| moment.solution.is_some() || moment.beat.is_some())
 }
 
-pub fn a_lesson_has_its_title_begins_with_a_run_and_asks(Walked { topic, staged, .. }: &Walked) {
+pub fn lesson_has_its_title_an_opening_run_and_a_question(Walked { topic, staged, .. }: &Walked) {
     let lesson = &staged.lesson;
     assert_eq!(Some(lesson.title.as_str()), topic.title());
     assert!(lesson.steps[0].moment.is_some(), "begin with a run");
@@ -38,7 +38,7 @@ pub fn a_lesson_opens_with_beats(Walked { staged, .. }: &Walked) -> Option<Strin
 pub fn rust_is_announced_before_it_is_shown(sight: &Sight<'_>) -> Option<String> {
     let is_announced = || {
         let source = source(sight.at.lesson.topic.id);
-        let steps = source.split("\n## ").skip(1).take(sight.at.place + 1);
+        let steps = source.split("\n## ").skip(1).take(sight.at.index + 1);
         let parts =
             steps.flat_map(|step| step.split("```").enumerate().take_while(|(_, it)| !it.starts_with("run")));
         parts.filter(|(nth, it)| nth % 2 == 0 || it.starts_with("beats")).any(|(_, it)| it.contains("Rust"))
@@ -54,11 +54,11 @@ pub fn every_lesson_has_its_goals(Walked { topic, staged, .. }: &Walked) -> Opti
     (goals < wanted).then(|| format!("it needs {wanted} goals"))
 }
 
-pub fn a_question_that_names_settings_is_not_answered_by_the_run_before(at: At<'_>) -> Option<String> {
+pub fn previous_run_does_not_answer_a_question_with_new_settings(at: At<'_>) -> Option<String> {
     let key = |run: &RunSpec| (run.seed, run.all_settings(), run.tape.clone());
     let (staged, moment) = (&at.lesson.staged, at.moment());
     let own = RunSpec::of(staged.scene);
-    let last = staged.lesson.steps[..at.place].iter().rev().find_map(|step| step.moment.as_ref());
+    let last = staged.lesson.steps[..at.index].iter().rev().find_map(|step| step.moment.as_ref());
     let before = last.map_or(&own, |last| last.solution.as_ref().unwrap_or(&last.run));
     let names_settings = [&own, before].iter().all(|it| key(it) != key(&moment.run));
     if !names_settings || at.step.choices.is_empty() || moment.solution.is_some() {

@@ -26,7 +26,7 @@ fn rows(model: &Model, stage: &Stage) -> Vec<String> {
     all.map(|(card, row)| format!("{}: {}", card.view.name, row.label)).collect()
 }
 
-pub fn a_small_frame_shows_the_rows_that_a_screen_shows(sight: &Sight<'_>) -> Vec<String> {
+pub fn small_frame_shows_all_card_rows_of_a_full_screen(sight: &Sight<'_>) -> Vec<String> {
     let (model, staged) = (sight.model, |size| sight.lay_out(size).stage);
     if model.instrument().is_some() || screen::charted(model).is_some() || model.page().is_open(Panel::World)
     {

@@ -35,7 +35,7 @@ pub fn each_offered_line_has_a_caption(at: At<'_>) -> Vec<String> {
     if at.staging.offers.is_empty() {
         return Vec::new();
     }
-    let (mut model, mut failed) = (learner_at(at.lesson.topic.id, at.place), Vec::new());
+    let (mut model, mut failed) = (learner_at(at.lesson.topic.id, at.index), Vec::new());
     for offer in at.staging.offers.iter().filter(|offer| !offer.is_right) {
         at.lesson.count();
         model.run_program(&offer.program, true);
@@ -47,19 +47,19 @@ pub fn each_offered_line_has_a_caption(at: At<'_>) -> Vec<String> {
 
 /// Checks that a lesson never plays more than `MAX_BEATS` beats in a row. A step without interaction counts
 /// as one more beat, unless it ends the lesson.
-pub fn the_learner_acts_after_four_beats_at_most(Walked { staged, .. }: &Walked) -> Vec<String> {
+pub fn at_most_four_beats_play_without_interaction(Walked { staged, .. }: &Walked) -> Vec<String> {
     let (mut failed, mut watched) = (Vec::new(), 0);
-    for (place, (step, staging)) in staged.lesson.steps.iter().zip(&staged.staging).enumerate() {
+    for (index, (step, staging)) in staged.lesson.steps.iter().zip(&staged.staging).enumerate() {
         let has_control = step.moment.as_ref().is_some_and(|moment| {
             !moment.controls.is_empty() || !moment.flips.is_empty() || !moment.quiz.is_empty()
         });
-        let acts = !matches!(staged.kind(place), StepKind::Text | StepKind::Question | StepKind::Figure)
+        let acts = !matches!(staged.kind(index), StepKind::Text | StepKind::Question | StepKind::Figure)
             || !step.choices.is_empty()
             || step.exercise.is_some()
             || has_control;
         watched += staging.beats.len() + usize::from(!acts && staging.ends_on.is_none());
         if watched > MAX_BEATS {
-            failed.push(format!("{watched} beats in a row, up to {}", staged.ids.all()[place]));
+            failed.push(format!("{watched} beats in a row, up to {}", staged.ids.all()[index]));
         }
         if acts {
             watched = 0;
@@ -70,7 +70,7 @@ pub fn the_learner_acts_after_four_beats_at_most(Walked { staged, .. }: &Walked)
 
 /// Checks that messages show the scissors badge if and only if the step asks the learner to drop messages.
 /// Such a step is recognised by the words "tap" and "lose" in its heading or prose.
-pub fn scissors_are_on_messages_exactly_where_the_task_asks_for_losses(sight: &Sight<'_>) -> Vec<String> {
+pub fn scissors_appear_exactly_when_the_task_is_to_drop_messages(sight: &Sight<'_>) -> Vec<String> {
     let (model, step, trace) = (sight.model, sight.at.step, sight.model.trace());
     let words = [&step.heading, " ", &step.text].concat().to_lowercase();
     let is_asked = words.contains("tap ") && words.contains("lose ") && sight.stop != Stop::Beat;
@@ -95,7 +95,7 @@ pub fn scissors_are_on_messages_exactly_where_the_task_asks_for_losses(sight: &S
 
 /// Checks that the badge on each waiting message in a puzzle matches the effect of tapping it. Tries both the
 /// deliver tool and the lose tool before each move of a shortest solution.
-pub fn a_waiting_message_wears_the_badge_of_its_tap(at: At<'_>) -> Vec<String> {
+pub fn waiting_message_badge_matches_its_tap_action(at: At<'_>) -> Vec<String> {
     let Some(spec) = &at.staging.puzzle else { return Vec::new() };
     let (mut failed, mut game) = (Vec::new(), Game::new(spec));
     for made in lightcone::app::puzzle_step::solution(spec).expect("a win") {
@@ -121,7 +121,7 @@ pub fn a_waiting_message_wears_the_badge_of_its_tap(at: At<'_>) -> Vec<String> {
     failed
 }
 
-pub fn the_lab_keeps_the_cast_and_cause_of_an_answered_step(sight: &Sight<'_>) {
+pub fn opening_the_lab_preserves_cards_marks_and_spotlight(sight: &Sight<'_>) {
     let (lesson, model) = (sight.at.lesson, sight.model);
     let seen = |model: &Model, view: &View| {
         let mut cache = PictureCache::default();
@@ -134,7 +134,7 @@ pub fn the_lab_keeps_the_cast_and_cause_of_an_answered_step(sight: &Sight<'_>) {
     let is_lab = sight.stop == Stop::Lab;
     let mut after =
         seen(model, &if is_lab { model.lab_view(DESKTOP) } else { model.lesson_view(DESKTOP, false) });
-    let before = lesson.recall(|kept: &mut Option<_>| kept.replace(after.clone()));
+    let before = lesson.with_state(|kept: &mut Option<_>| kept.replace(after.clone()));
     let Some(before) = before.filter(|_| is_lab) else { return };
     // The Lab shows every fault switch, so it marks the effects of more faults than the lesson does.
     after.1.retain(|mark| mark.2.is_none() || before.1.contains(mark));

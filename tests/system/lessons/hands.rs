@@ -34,14 +34,14 @@ fn changed(goal: &Moment) -> Vec<String> {
 #[derive(Default)]
 struct Handles(Vec<Handle>);
 
-pub fn a_goal_changes_no_setting_without_a_handle_or_buttons(sight: &Sight<'_>) -> Option<String> {
+pub fn each_setting_that_a_goal_needs_has_a_direct_control(sight: &Sight<'_>) -> Option<String> {
     let (model, goal) = (sight.model, goal(sight.at)?);
     if sight.stop == Stop::Asked {
         let handles = model.instrument().map(|_| shown(model, DESKTOP).handles).unwrap_or_default();
-        sight.at.lesson.recall(|kept| *kept = Handles(handles));
+        sight.at.lesson.with_state(|kept| *kept = Handles(handles));
         return None;
     }
-    let Handles(mut handles) = sight.at.lesson.recall(std::mem::take);
+    let Handles(mut handles) = sight.at.lesson.with_state(std::mem::take);
     if !sight.at.staging.aids.fuses.is_empty() {
         // A draggable timeout indicator may appear only after the first move.
         handles.extend_from_slice(lightcone::diagram::aids::handles(&sight.lay_out(DESKTOP).stage));
@@ -74,7 +74,7 @@ fn is_solved_with(goal: &Moment, settings: Settings) -> bool {
     })
 }
 
-pub fn no_goal_of_the_path_is_won_by_every_last_button_or_every_switch(at: At<'_>) -> Option<String> {
+pub fn no_path_goal_is_solved_by_blindly_changing_all_controls(at: At<'_>) -> Option<String> {
     let goal = goal(at).filter(|_| at.lesson.topic.is_on_path())?;
     let press = |settings: &mut Settings| {
         for name in &goal.controls {
@@ -115,7 +115,7 @@ pub fn no_two_goals_of_a_lesson_are_solved_by_the_same_move(at: At<'_>) -> Optio
     };
     let acts: Vec<String> = goal.solving_actions().into_iter().map(|it| act(&it.act)).collect();
     let own = format!("{} {:?} {acts:?}", goal.run.scene.id, changed(goal));
-    at.lesson.recall(|Moves(moves)| {
+    at.lesson.with_state(|Moves(moves)| {
         let same = moves.iter().find(|(other, _)| *other == own).map(|(_, id)| format!("solved as {id} is"));
         moves.push((own, at.id().to_owned()));
         same

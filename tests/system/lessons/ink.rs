@@ -14,7 +14,7 @@ use lightcone::diagram::shape::{Drawing, Point, Shape};
 use lightcone::diagram::{Hit, Theme, svg};
 
 use super::walk::{Sight, Stop, Walked};
-use crate::players::flaws::{Flaw, box_of, figures, flaws, ink, reaches, unsaid, words};
+use crate::players::flaws::{Flaw, box_of, figures, flaws, ink, reaches, missing_labels, words};
 use crate::players::known_flaws;
 use crate::players::pictures::{SIZES, is_narrow, named, shown, sizes};
 
@@ -28,12 +28,12 @@ struct Flaws(BTreeSet<String>);
 
 /// Records the layout flaws of the current picture at each screen size. They are compared with the list of
 /// known flaws at the end of the lesson.
-pub fn the_flaws_of_each_picture_are_collected(sight: &Sight<'_>) {
+pub fn collect_layout_flaws(sight: &Sight<'_>) {
     let (model, lesson, has_run) = (sight.model, sight.at.lesson, sight.at.step.moment.is_some());
-    for (place, (_, size)) in SIZES.into_iter().enumerate() {
+    for (index, (_, size)) in SIZES.into_iter().enumerate() {
         let drawing = match PictureKind::of(model) {
-            PictureKind::World if sight.stop == Stop::Lanes => sight.layout(place).drawing(),
-            _ => sight.painted(place),
+            PictureKind::World if sight.stop == Stop::Lanes => sight.layout(index).drawing(),
+            _ => sight.painted(index),
         };
         let address = format!("{}/{}, {}, {size}", lesson.topic.id, sight.at.id(), sight.name());
         if let Ok(folder) = std::env::var("LIGHTCONE_PICTURES") {
@@ -44,20 +44,20 @@ pub fn the_flaws_of_each_picture_are_collected(sight: &Sight<'_>) {
         // In a puzzle step, the page shows the puzzle's board instead of these lanes.
         found.retain(|it| it.0 == Flaw::Covered || sight.at.staging.puzzle.is_none());
         if has_run && figures(drawing).any(|figure| figure.class == "arrow" || figure.kind == "arrow") {
-            found.extend(unsaid(drawing, &named(model, sight.layout(place).spotlight())));
+            found.extend(missing_labels(drawing, &named(model, sight.layout(index).spotlight())));
         }
-        lesson.recall(|Flaws(all)| all.extend(found.iter().map(|flaw| format!("{address}: {flaw}"))));
+        lesson.with_state(|Flaws(all)| all.extend(found.iter().map(|flaw| format!("{address}: {flaw}"))));
         lesson.count();
     }
 }
 
-pub fn the_flaws_of_a_lesson_are_those_listed(lesson: &Walked) -> Vec<String> {
-    lesson.recall(|Flaws(all)| known_flaws::compare(lesson.topic.id, all))
+pub fn layout_flaws_match_the_known_list(lesson: &Walked) -> Vec<String> {
+    lesson.with_state(|Flaws(all)| known_flaws::compare(lesson.topic.id, all))
 }
 
 /// Reports each message drawn on top of a node that is neither its sender nor its receiver. A chip that
 /// belongs to no message of the run is reported only if its centre is on a node.
-fn strays(model: &Model, drawing: &Drawing) -> Vec<String> {
+fn messages_on_unrelated_nodes(model: &Model, drawing: &Drawing) -> Vec<String> {
     let (trace, mut found) = (model.trace(), Vec::new());
     for chip in figures(drawing).filter(|figure| matches!(figure.class, "chip" | "packet")) {
         let Some(area) = chip.shapes.iter().find_map(ink) else { continue };
@@ -82,14 +82,14 @@ fn strays(model: &Model, drawing: &Drawing) -> Vec<String> {
     found
 }
 
-pub fn no_message_rests_on_a_node_that_it_passes(sight: &Sight<'_>) -> Vec<String> {
+pub fn no_message_covers_an_unrelated_node(sight: &Sight<'_>) -> Vec<String> {
     let at_size = |(place, (_, size))| {
-        strays(sight.model, sight.painted(place)).into_iter().map(move |what| format!("{size}: {what}"))
+        messages_on_unrelated_nodes(sight.model, sight.painted(place)).into_iter().map(move |what| format!("{size}: {what}"))
     };
     SIZES.into_iter().enumerate().flat_map(at_size).collect()
 }
 
-pub fn no_picture_is_buried_under_labels(sight: &Sight<'_>) -> Option<String> {
+pub fn no_picture_has_too_many_labels(sight: &Sight<'_>) -> Option<String> {
     let has_word = |text: &str| text.split(|it: char| !it.is_alphabetic()).any(|word| word.len() > 2);
     let shapes = figures(sight.painted(0)).flat_map(|figure| &figure.shapes);
     let labels = shapes.filter(|(it, _)| matches!(it, Shape::Text { text, .. } if has_word(text))).count();
@@ -106,7 +106,7 @@ fn messages_between_participants_move_smoothly_around_the_coordinator() {
         while model.is_moving() {
             model.update(Msg::Tick { passed: Duration::millis(16), turns_most: 1_000 });
             let drawing = shown(&model, size).drawing;
-            assert_eq!(strays(&model, &drawing), [""; 0], "{name}, at {}", model.shown_now());
+            assert_eq!(messages_on_unrelated_nodes(&model, &drawing), [""; 0], "{name}, at {}", model.shown_now());
             for chip in figures(&drawing).filter(|figure| figure.class == "chip") {
                 let at = ink(&chip.shapes[0]).expect("its box").middle();
                 let way = before.insert(chip.hit, at).map_or(0.0, |old| old.distance(at));

@@ -27,26 +27,26 @@ const MAX_COURSE_LOOPS: usize = 31;
 #[rustfmt::skip]
 fn laws() -> Vec<Law> {
     vec![
-        Law::of_lesson(form::a_lesson_has_its_title_begins_with_a_run_and_asks),
+        Law::of_lesson(form::lesson_has_its_title_an_opening_run_and_a_question),
         Law::of_lesson(form::a_lesson_opens_with_beats),
-        Law::of_lesson(grammar::the_learner_acts_after_four_beats_at_most),
+        Law::of_lesson(grammar::at_most_four_beats_play_without_interaction),
         Law::of_lesson(form::every_lesson_has_its_goals),
         Law::of_lesson(form::every_lesson_ends_on_its_card),
-        Law::of_step(form::a_question_that_names_settings_is_not_answered_by_the_run_before),
+        Law::of_step(form::previous_run_does_not_answer_a_question_with_new_settings),
         Law::of_step(grammar::a_fix_offers_three_or_four_lines).counting(|_| 9),
         Law::of_step(grammar::each_offered_line_has_a_caption).counting(|_| 18),
-        Law::of_step(grammar::a_waiting_message_wears_the_badge_of_its_tap).also_without_run().counting(|_| 10),
+        Law::of_step(grammar::waiting_message_badge_matches_its_tap_action).also_without_run().counting(|_| 10),
         Law::of_step(hands::no_two_goals_of_a_lesson_are_solved_by_the_same_move),
-        Law::of_step(hands::no_goal_of_the_path_is_won_by_every_last_button_or_every_switch),
+        Law::of_step(hands::no_path_goal_is_solved_by_blindly_changing_all_controls),
         Law::of_step(hands::each_step_with_a_run_has_a_caption),
-        Law::of_step(paper::no_worksheet_holds_an_answer_and_every_key_holds_them_all).also_without_run(),
-        Law::of_lesson(paper::the_sheets_have_every_line_of_a_program),
-        Law::of_step(puzzles::the_worksheet_has_the_rules_and_the_key_an_order_and_the_cure).also_without_run(),
+        Law::of_step(paper::answers_are_in_the_answer_key_and_not_on_the_worksheet).also_without_run(),
+        Law::of_lesson(paper::worksheets_print_every_program_line),
+        Law::of_step(puzzles::worksheet_has_the_rules_and_key_has_the_solution_and_fix).also_without_run(),
         Law::of_lesson(endings::every_lesson_ends_on_the_run_and_caption_of_its_step),
-        Law::of_lesson(leftovers::no_step_or_beat_shows_anything_of_the_screen_before).counting(|lessons| 6 * lessons),
-        Law::of_step(points::no_point_stands_beside_a_failing_caption).counting(|lessons| 2 * lessons),
-        Law::of_lesson(ink::the_flaws_of_a_lesson_are_those_listed),
-        Law::of_lesson(captions::each_turn_of_a_lessons_program_is_told_in_ten_words),
+        Law::of_lesson(leftovers::no_state_leaks_between_steps_or_beats).counting(|lessons| 6 * lessons),
+        Law::of_step(points::no_point_is_awarded_with_a_failure_caption).counting(|lessons| 2 * lessons),
+        Law::of_lesson(ink::layout_flaws_match_the_known_list),
+        Law::of_lesson(captions::program_captions_have_at_most_ten_words),
 
         Law::at(&[Asked, Answered], aids::every_step_s_instrument_fits_the_stage).also_without_run().counting(|_| 1),
         Law::at(&[Answered], aids::the_twins_and_outcomes_of_every_step_fit_a_phone).also_without_run().counting(|_| 1),
@@ -56,7 +56,7 @@ fn laws() -> Vec<Law> {
         Law::at(&[Asked, Answered], camera::a_card_shows_the_instant_at_which_the_lanes_end),
         Law::at(&[Asked, Answered], camera::lanes_keep_their_order_and_none_with_an_event_is_left_out),
         Law::at(&[Answered, Chosen], fairness::a_wrong_answer_faces_the_faults_of_the_right_one).counting(|_| 20),
-        Law::at(&[Asked, Answered, Chosen, Beat], links::a_message_rests_on_its_link_or_names_its_sender).also_without_run().counting(|_| 300),
+        Law::at(&[Asked, Answered, Chosen, Beat], links::message_is_drawn_on_its_link_or_names_its_sender).also_without_run().counting(|_| 300),
         Law::at(&[Asked, Answered], camera::a_strip_shows_all_lanes_without_scrolling),
         Law::at(&[Asked, Chosen], captions::a_steps_caption_is_on_screen_exactly_while_its_conditions_hold).also_without_run(),
         Law::at(&[Lanes], causes::the_prose_names_no_node_without_a_card),
@@ -65,25 +65,25 @@ fn laws() -> Vec<Law> {
         Law::at(&[Asked], flow::a_strip_is_asked_for),
         Law::at(&[Asked], flow::a_tenth_of_a_sliders_travel_solves_its_goal_and_a_tenth_does_not),
         Law::at(&[Asked], form::rust_is_announced_before_it_is_shown),
-        Law::at(&[Asked, Answered], frames::a_small_frame_shows_the_rows_that_a_screen_shows),
-        Law::at(&[Asked, Answered, Beat], grammar::scissors_are_on_messages_exactly_where_the_task_asks_for_losses).counting(|lessons| lessons / 2),
-        Law::at(&[Lanes, Lab], grammar::the_lab_keeps_the_cast_and_cause_of_an_answered_step).counting(|lessons| 2 * lessons),
-        Law::at(&[Asked, Answered], hands::a_goal_changes_no_setting_without_a_handle_or_buttons),
-        Law::at(&[Asked, Answered, Lanes, Chosen, Beat], ink::the_flaws_of_each_picture_are_collected).also_without_run().counting(|lessons| 20 * lessons),
-        Law::at(&[Asked, Answered, Lanes, Chosen, Beat], ink::no_message_rests_on_a_node_that_it_passes).also_without_run(),
-        Law::at(&[Asked, Answered, Chosen, Beat], ink::no_picture_is_buried_under_labels),
-        Law::at(&[Answered], morals::a_goal_that_keeps_a_claim_is_reached_without_a_failure).counting(|_| 5),
-        Law::at(&[Asked], morals::no_slider_wins_beside_a_red_mark_that_the_solution_lacks).counting(|lessons| lessons),
+        Law::at(&[Asked, Answered], frames::small_frame_shows_all_card_rows_of_a_full_screen),
+        Law::at(&[Asked, Answered, Beat], grammar::scissors_appear_exactly_when_the_task_is_to_drop_messages).counting(|lessons| lessons / 2),
+        Law::at(&[Lanes, Lab], grammar::opening_the_lab_preserves_cards_marks_and_spotlight).counting(|lessons| 2 * lessons),
+        Law::at(&[Asked, Answered], hands::each_setting_that_a_goal_needs_has_a_direct_control),
+        Law::at(&[Asked, Answered, Lanes, Chosen, Beat], ink::collect_layout_flaws).also_without_run().counting(|lessons| 20 * lessons),
+        Law::at(&[Asked, Answered, Lanes, Chosen, Beat], ink::no_message_covers_an_unrelated_node).also_without_run(),
+        Law::at(&[Asked, Answered, Chosen, Beat], ink::no_picture_has_too_many_labels),
+        Law::at(&[Answered], morals::goal_to_satisfy_a_claim_shows_no_failure_when_solved).counting(|_| 5),
+        Law::at(&[Asked], morals::winning_slider_values_show_no_extra_failure_marks).counting(|lessons| lessons),
         Law::at(&[Asked, Answered, Lanes, Chosen, Beat], orientation::a_picture_keeps_its_orientation_through_a_lesson).also_without_run().counting(|lessons| 20 * lessons),
-        Law::at(&[Answered, Chosen, Beat], numbers::a_number_in_a_sentence_is_computed_drawn_or_checked).counting(|lessons| 5 * lessons),
+        Law::at(&[Answered, Chosen, Beat], numbers::numbers_in_sentences_are_backed_by_the_run).counting(|lessons| 5 * lessons),
         Law::at(&[Asked], pictures::no_question_is_asked_over_an_empty_picture).also_without_run(),
-        Law::at(&[Lanes], pictures::the_point_of_each_step_lies_in_its_picture),
-        Law::at(&[Asked, Lanes], pictures::write_for_people),
-        Law::at(&[Chosen], points::a_wrong_answer_has_no_point_and_is_not_offered_again).also_without_run().counting(|lessons| lessons),
+        Law::at(&[Lanes], pictures::key_event_of_each_step_is_visible),
+        Law::at(&[Asked, Lanes], pictures::write_svgs_for_review),
+        Law::at(&[Chosen], points::wrong_answer_earns_no_point_and_hides_the_choices).also_without_run().counting(|lessons| lessons),
         Law::at(&[Asked, Answered], puzzles::a_shortest_win_names_the_bug_and_earns_the_point).also_without_run(),
-        Law::at(&[Asked, Answered, Chosen], rules::every_step_keeps_the_rules_of_the_picture),
-        Law::at(&[Asked, Answered], spotlight::each_step_lights_its_triggers_and_labels_what_it_names),
-        Law::at(&[Asked], spotlight::an_open_question_is_lit_alike_without_its_facts_and_rings),
+        Law::at(&[Asked, Answered, Chosen], rules::every_step_follows_the_drawing_conventions),
+        Law::at(&[Asked, Answered], spotlight::each_step_highlights_causes_and_labels_what_it_mentions),
+        Law::at(&[Asked], spotlight::spotlight_does_not_give_away_the_answer),
 
         Law::moving(flow::a_step_that_is_visited_again_is_as_it_was_left).also_without_run().counting(|lessons| 2 * lessons),
         Law::moving(captions::a_steps_caption_follows_changes_and_steps_back).also_without_run(),
@@ -105,7 +105,7 @@ fn every_lesson_keeps_every_law() {
         assert!(!laws.is_empty(), "LIGHTCONE_LAWS: no law has {part:?} in its name");
     }
     let (lessons, outcome) = (topics.len(), walk(topics, &laws));
-    let mut failed = outcome.breaches();
+    let mut failed = outcome.violations();
     if lessons == syllabus::topics().count() {
         failed.extend(outcome.shortfalls(&laws, lessons));
     }
@@ -120,7 +120,7 @@ fn final_quiz_passes_the_checks_for_lesson_steps() {
         ["a_lesson_opens_with_beats", "every_lesson_ends_on_its_card", "every_lesson_has_its_goals"];
     let mut laws = laws();
     laws.retain(|law| !of_lessons.iter().any(|name| law.name.ends_with(name)));
-    report(&walk(vec![&syllabus::ENDING], &laws).breaches());
+    report(&walk(vec![&syllabus::ENDING], &laws).violations());
 }
 
 /// Runs only the checks that apply to puzzles. The other lesson checks inspect a run, which a puzzle does not
@@ -128,13 +128,13 @@ fn final_quiz_passes_the_checks_for_lesson_steps() {
 #[test]
 fn every_puzzle_passes_the_puzzle_checks() {
     let laws = [
-        Law::of_lesson(puzzles::the_syllabus_has_the_title_steps_and_minutes),
-        Law::of_step(grammar::a_waiting_message_wears_the_badge_of_its_tap),
-        Law::of_step(paper::no_worksheet_holds_an_answer_and_every_key_holds_them_all),
-        Law::of_step(puzzles::the_worksheet_has_the_rules_and_the_key_an_order_and_the_cure),
+        Law::of_lesson(puzzles::syllabus_matches_the_title_step_count_and_duration),
+        Law::of_step(grammar::waiting_message_badge_matches_its_tap_action),
+        Law::of_step(paper::answers_are_in_the_answer_key_and_not_on_the_worksheet),
+        Law::of_step(puzzles::worksheet_has_the_rules_and_key_has_the_solution_and_fix),
         Law::at(&[Asked, Answered], puzzles::a_shortest_win_names_the_bug_and_earns_the_point),
     ];
-    report(&walk(chosen_puzzles(), &laws.map(Law::also_without_run)).breaches());
+    report(&walk(chosen_puzzles(), &laws.map(Law::also_without_run)).violations());
 }
 
 #[test]
@@ -158,7 +158,7 @@ fn violations_name_their_check_and_step_even_if_another_check_panics() {
         Law::of_lesson(counts).counting(|lessons| 2 * lessons),
     ];
     let outcome = walk(Vec::from_iter(syllabus::find("thruster")), &laws);
-    let all = [outcome.breaches(), outcome.shortfalls(&laws, 1)].concat();
+    let all = [outcome.violations(), outcome.shortfalls(&laws, 1)].concat();
     assert_eq!(
         Vec::from_iter(all.iter().filter_map(|line| line.rsplit("::").next())),
         [

@@ -14,7 +14,7 @@ use lightcone::scenes::{self, sandbox};
 
 use super::report;
 use super::walk::Walked;
-use crate::players::learner::{answer, learner_at, lesson, place, wait};
+use crate::players::learner::{answer, learner_at, lesson, step_index, wait};
 use crate::players::pictures::{SIZES, staged};
 
 const PANELS: [Panel; 4] = [Panel::Table, Panel::Measures, Panel::World, Panel::TrueScale];
@@ -55,7 +55,7 @@ impl Shown {
 }
 
 /// Changes every view setting that the keyboard shortcuts and the Lab offer.
-fn disarrange(model: &mut Model) {
+fn change_all_view_settings(model: &mut Model) {
     let looks = [
         ViewMsg::Vertical(true),
         ViewMsg::FoldIdle(true),
@@ -75,27 +75,27 @@ fn disarrange(model: &mut Model) {
 
 /// Checks that each step and beat looks the same in a used session as in a fresh one. Visits the steps in
 /// reverse, because a text step deliberately keeps the picture of an answer just before it.
-pub fn no_step_or_beat_shows_anything_of_the_screen_before(walked: &Walked) -> Vec<String> {
+pub fn no_state_leaks_between_steps_or_beats(walked: &Walked) -> Vec<String> {
     let (id, staged, mut found) = (walked.topic.id, &walked.staged, Vec::new());
     let mut used = learner_at(id, 0);
-    for (place, step) in staged.ids.all().iter().enumerate().rev() {
-        let mut fresh = learner_at(id, place);
-        let beats = (0..staged.staging[place].beats.len()).map(|nth| LessonMsg::Beat(BeatMsg::Go(nth)));
-        for msg in std::iter::once(LessonMsg::Step(place)).chain(beats) {
-            if msg != LessonMsg::Step(place) {
+    for (index, step) in staged.ids.all().iter().enumerate().rev() {
+        let mut fresh = learner_at(id, index);
+        let beats = (0..staged.staging[index].beats.len()).map(|nth| LessonMsg::Beat(BeatMsg::Go(nth)));
+        for msg in std::iter::once(LessonMsg::Step(index)).chain(beats) {
+            if msg != LessonMsg::Step(index) {
                 fresh.update(Msg::Guide(msg));
             }
-            disarrange(&mut used);
+            change_all_view_settings(&mut used);
             used.update(Msg::Guide(msg));
             [&mut used, &mut fresh].into_iter().for_each(wait);
             found.extend(Shown::of(&used).differences(&Shown::of(&fresh), &format!("{step}, {msg:?}")));
             walked.count();
         }
-        if staged.kind(place) == StepKind::Goal {
+        if staged.kind(index) == StepKind::Goal {
             // Solving the goal leaves more state that could leak: a changed run, and the original as its
             // ghost.
             used.update(Msg::Guide(LessonMsg::Beat(BeatMsg::Skip)));
-            answer(&mut used, &staged.lesson.steps[place]);
+            answer(&mut used, &staged.lesson.steps[index]);
         }
     }
     found
@@ -126,12 +126,12 @@ fn no_state_leaks_between_sandbox_lab_cluster_and_lessons() {
         ("raft", |model| {
             model.open_lesson("raft");
             show(model, true);
-            model.begin_lesson(lesson("raft"), Some(place("raft", "summary")));
+            model.begin_lesson(lesson("raft"), Some(step_index("raft", "summary")));
         }),
         ("constellation", |model| {
             model.open_lesson("constellation");
             show(model, true);
-            model.begin_lesson(lesson("constellation"), Some(place("constellation", "rising-stamps")));
+            model.begin_lesson(lesson("constellation"), Some(step_index("constellation", "rising-stamps")));
         }),
     ];
     let mut found = Vec::new();
@@ -141,7 +141,7 @@ fn no_state_leaks_between_sandbox_lab_cluster_and_lessons() {
             if let Some(before) = before {
                 before(&mut model);
                 wait(&mut model);
-                disarrange(&mut model);
+                change_all_view_settings(&mut model);
             }
             open(&mut model);
             wait(&mut model);

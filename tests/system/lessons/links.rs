@@ -91,10 +91,10 @@ fn misplaced(sight: &Sight<'_>, picture: &[&Figure], trace: &Trace) -> Vec<Strin
     of_class("chip").filter_map(judge).collect()
 }
 
-pub fn a_message_rests_on_its_link_or_names_its_sender(sight: &Sight<'_>) -> Vec<String> {
+pub fn message_is_drawn_on_its_link_or_names_its_sender(sight: &Sight<'_>) -> Vec<String> {
     let (model, mut found) = (sight.model, Vec::new());
-    for (place, (_, size)) in SIZES.into_iter().enumerate() {
-        let drawing = sight.painted(place);
+    for (index, (_, size)) in SIZES.into_iter().enumerate() {
+        let drawing = sight.painted(index);
         let all = Vec::from_iter(figures(drawing));
         if all.iter().all(|figure| figure.class != "pipe") {
             break;

@@ -12,7 +12,7 @@ use lightcone::diagram::shape::{Figure, Shape};
 use lightcone::diagram::{Broken, Tone};
 use lightcone::scenes::lesson::{Fact, Until};
 
-use super::flow::travel;
+use super::flow::slider_samples;
 use super::walk::Sight;
 use crate::players::learner::{answer, learner_at, wait};
 use crate::players::pictures::{SIZES, staged};
@@ -38,7 +38,7 @@ fn failure(model: &Model) -> Option<String> {
 
 /// Checks that no failure is marked after solving a goal that requires a claim to hold. Goals that also
 /// require a claim to be violated are exempt, because their failure is intended.
-pub fn a_goal_that_keeps_a_claim_is_reached_without_a_failure(sight: &Sight<'_>) -> Option<String> {
+pub fn goal_to_satisfy_a_claim_shows_no_failure_when_solved(sight: &Sight<'_>) -> Option<String> {
     let moment = sight.at.moment();
     let wants = |verdict: bool| {
         matches!(moment.until, Until::Claim { holds, .. } if holds == verdict)
@@ -48,9 +48,9 @@ pub fn a_goal_that_keeps_a_claim_is_reached_without_a_failure(sight: &Sight<'_>)
     failure(sight.model).map(|says| format!("it is reached beside {says:?}"))
 }
 
-pub fn no_slider_wins_beside_a_red_mark_that_the_solution_lacks(sight: &Sight<'_>) -> Option<String> {
-    let (at, (dial, positions)) = (sight.at, travel(sight)?.ok()?);
-    let model = &mut learner_at(at.lesson.topic.id, at.place);
+pub fn winning_slider_values_show_no_extra_failure_marks(sight: &Sight<'_>) -> Option<String> {
+    let (at, (dial, positions)) = (sight.at, slider_samples(sight)?.ok()?);
+    let model = &mut learner_at(at.lesson.topic.id, at.index);
     answer(model, at.step);
     let meant = marks(model);
     positions.into_iter().filter(|(_, wins)| *wins).find_map(|(value, _)| {

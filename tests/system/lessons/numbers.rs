@@ -33,12 +33,12 @@ fn without(text: &str, open: char, close: char) -> String {
 fn counts(text: &str) -> Vec<(String, &str)> {
     let words = text.split(|letter: char| !letter.is_alphanumeric() && !".,".contains(letter));
     let words = Vec::from_iter(words.map(|word| word.trim_matches(['.', ','])).filter(|it| !it.is_empty()));
-    let count = |(place, word): (usize, &&str)| {
+    let count = |(index, word): (usize, &&str)| {
         let digits = match NUMERALS.iter().position(|it| it.eq_ignore_ascii_case(word)) {
             Some(nth) => (nth + 3).to_string(),
             None => word.replace(',', "").parse::<f64>().ok().filter(|it| it.is_finite())?.to_string(),
         };
-        Some((digits, words.get(place + 1).copied().unwrap_or("")))
+        Some((digits, words.get(index + 1).copied().unwrap_or("")))
     };
     words.iter().enumerate().filter_map(count).collect()
 }
@@ -69,7 +69,7 @@ impl Written {
                 written.typed.extend(numbers(&without(line, '{', '}')));
             } else if let ("run" | "beats", Some((key, value))) = (block, line.trim().split_once(": ")) {
                 let applies = match beat {
-                    Some(place) if block == "beats" => beats <= place + 1,
+                    Some(index) if block == "beats" => beats <= index + 1,
                     Some(_) => key == "set",
                     None => true,
                 };
@@ -102,12 +102,12 @@ fn drawn(sight: &Sight<'_>) -> BTreeSet<String> {
     all
 }
 
-pub fn a_number_in_a_sentence_is_computed_drawn_or_checked(sight: &Sight<'_>) -> Vec<String> {
+pub fn numbers_in_sentences_are_backed_by_the_run(sight: &Sight<'_>) -> Vec<String> {
     let (at, model) = (sight.at, sight.model);
     let file = std::fs::read_to_string(lesson_path(at.lesson.topic.id)).expect("the lesson's file");
-    let source = file.split("\n## ").nth(at.place + 1).expect("the step");
+    let source = file.split("\n## ").nth(at.index + 1).expect("the step");
     let beat = beats::view(model).filter(|_| sight.stop == Stop::Beat);
-    let mut written = Written::of(source, beat.as_ref().map(|beat| beat.place));
+    let mut written = Written::of(source, beat.as_ref().map(|beat| beat.index));
     let (sentences, prose) = if let Some(beat) = beat {
         (vec![beat.sentence.html], String::new())
     } else {

@@ -36,12 +36,12 @@ struct Orientation {
     kind: String,
     /// Whether the time axis is vertical, or `None` if there is no time axis to check.
     runs_down: Option<bool>,
-    places: BTreeMap<String, Point>,
+    positions: BTreeMap<String, Point>,
 }
 
 fn orientation(sight: &Sight<'_>, size: usize) -> Orientation {
     let model = sight.model;
-    let named = || places(model, sight.painted(size));
+    let named = || positions(model, sight.painted(size));
     let (kind, runs_down, places) = if sight.at.step.moment.is_none() {
         let lanes = lanes_of_figure(sight.at).into_iter().zip(0_u8..);
         (
@@ -65,7 +65,7 @@ fn orientation(sight: &Sight<'_>, size: usize) -> Orientation {
         // space.
         ("Lanes".to_owned(), (sight.stop != Stop::Lanes).then_some(runs_down), places.collect())
     };
-    Orientation { kind, runs_down, places }
+    Orientation { kind, runs_down, positions: places }
 }
 
 /// Returns the lane names of the step's figure or practice problem, from top to bottom.
@@ -74,13 +74,13 @@ fn lanes_of_figure(at: At<'_>) -> Vec<&str> {
         let lists = source.lines().filter_map(|line| line.strip_prefix("lanes "));
         return lists.flat_map(|list| list.split(", ")).collect();
     }
-    let Some(figure) = &at.lesson.staged.figures[at.place] else { return Vec::new() };
+    let Some(figure) = &at.lesson.staged.figures[at.index] else { return Vec::new() };
     NodeId::first(figure.trace.nodes()).map(|node| figure.trace.shown_name(node)).collect()
 }
 
 /// Returns the position at which each node's name is drawn. Prefers the name on the node's own figure, and
 /// falls back to a name that occurs only once. If two runs are compared, only the upper one is searched.
-fn places(model: &Model, drawing: &Drawing) -> BTreeMap<String, Point> {
+fn positions(model: &Model, drawing: &Drawing) -> BTreeMap<String, Point> {
     let bottom = if aids::twins(model).is_some() { drawing.height / 2.0 } else { drawing.height };
     let has_discs = drawing.layers.iter().flatten().any(|figure| figure.class == "node-card");
     let trace = model.trace();
@@ -104,8 +104,8 @@ fn places(model: &Model, drawing: &Drawing) -> BTreeMap<String, Point> {
 }
 
 fn side(from: Point, to: Point) -> Side {
-    let least = LEVEL * from.distance(to);
-    [to.x - from.x, to.y - from.y].map(|by| i8::from(by > least) - i8::from(by < -least))
+    let min = LEVEL * from.distance(to);
+    [to.x - from.x, to.y - from.y].map(|by| i8::from(by > min) - i8::from(by < -min))
 }
 
 /// Returns whether two nodes have swapped sides or rotated by a quarter turn. A quarter turn is allowed if
@@ -117,8 +117,8 @@ fn is_flipped(old: Side, new: Side, are_as_many: bool) -> bool {
 pub fn a_picture_keeps_its_orientation_through_a_lesson(sight: &Sight<'_>) -> Vec<String> {
     let (here, mut wrong) = (format!("{}, {}", sight.at.id(), sight.name()), Vec::new());
     for (size, (_, width)) in SIZES.into_iter().enumerate() {
-        let Orientation { kind, runs_down, places } = orientation(sight, size);
-        sight.at.lesson.recall(|seen: &mut [Seen; 2]| {
+        let Orientation { kind, runs_down, positions } = orientation(sight, size);
+        sight.at.lesson.with_state(|seen: &mut [Seen; 2]| {
             let seen = &mut seen[size];
             if let Some(runs_down) = runs_down {
                 let (first, there) = seen.runs_down.get_or_insert_with(|| (runs_down, here.clone()));
@@ -126,19 +126,19 @@ pub fn a_picture_keeps_its_orientation_through_a_lesson(sight: &Sight<'_>) -> Ve
                     wrong.push(format!("{width}: time runs another way than in {there}"));
                 }
             }
-            for (nth, (one, from)) in places.iter().enumerate() {
-                for (other, to) in places.iter().skip(nth + 1) {
+            for (nth, (one, from)) in positions.iter().enumerate() {
+                for (other, to) in positions.iter().skip(nth + 1) {
                     sight.at.lesson.count();
                     let known = seen.sides.entry([kind.clone(), one.clone(), other.clone()]).or_default();
                     let new = side(*from, *to);
                     if let Some((_, there)) =
-                        known.iter().find(|(old, _)| is_flipped(old.0, new, old.1 == places.len()))
+                        known.iter().find(|(old, _)| is_flipped(old.0, new, old.1 == positions.len()))
                     {
                         wrong.push(format!(
                             "{width}, {kind}: {one} and {other} have other sides than in {there}"
                         ));
                     } else {
-                        known.entry((new, places.len())).or_insert_with(|| here.clone());
+                        known.entry((new, positions.len())).or_insert_with(|| here.clone());
                     }
                 }
             }

@@ -6,10 +6,10 @@ use lightcone::app::paper::{self, Print, PrintedStep, Task};
 
 use super::walk::{At, Walked};
 
-pub fn no_worksheet_holds_an_answer_and_every_key_holds_them_all(
-    At { lesson, place, step, staging }: At<'_>,
+pub fn answers_are_in_the_answer_key_and_not_on_the_worksheet(
+    At { lesson, index, step, staging }: At<'_>,
 ) {
-    let ([sheet, key], steps) = (lesson.printed(place), lesson.staged.lesson.steps.len());
+    let ([sheet, key], steps) = (lesson.printed(index), lesson.staged.lesson.steps.len());
     assert!(paper::step(&lesson.staged, steps, Print::Key).is_none());
     assert_eq!(sheet.told, Told::default());
     assert!(sheet.choices.iter().all(|it| !it.is_marked && it.reply.is_empty()));
@@ -32,7 +32,7 @@ pub fn no_worksheet_holds_an_answer_and_every_key_holds_them_all(
     assert_eq!([gestures(sheet), gestures(key)].concat(), [""; 0]);
     // Only the blank lines for writing a summary share a page with the previous step.
     let is_blank = sheet.text.is_empty() && sheet.picture.is_empty() && sheet.heading == "Summary";
-    assert_eq!(sheet.starts_page, place > 0 && !is_blank);
+    assert_eq!(sheet.starts_page, index > 0 && !is_blank);
     let marks: Vec<_> = key.choices.iter().map(|it| (it.is_marked, it.reply.is_empty())).collect();
     let lines = staging.offers.iter().map(|it| (it.is_right, true));
     let wanted: Vec<_> =
@@ -68,7 +68,7 @@ fn gestures(step: &PrintedStep) -> Vec<String> {
     texts.into_iter().chain(choices).chain(&step.changes).filter(has_one).cloned().collect()
 }
 
-pub fn the_sheets_have_every_line_of_a_program(lesson: &Walked) {
+pub fn worksheets_print_every_program_line(lesson: &Walked) {
     let file = std::fs::read_to_string(crate::course::lesson_path(lesson.topic.id)).expect("a lesson");
     // A puzzle's worksheet prints the rules instead of the program.
     let steps = file.split("\n## ").filter(|step| !step.contains("```puzzle\n"));
@@ -80,8 +80,8 @@ pub fn the_sheets_have_every_line_of_a_program(lesson: &Walked) {
     }
     // Each step's whole program must be printed on or before that step, without revealing a later solution.
     let (staged, mut seen) = (&lesson.staged, Vec::new());
-    for (place, (step, id)) in staged.lesson.steps.iter().zip(staged.ids.all()).enumerate() {
-        let [sheet, _] = lesson.printed(place);
+    for (index, (step, id)) in staged.lesson.steps.iter().zip(staged.ids.all()).enumerate() {
+        let [sheet, _] = lesson.printed(index);
         let text = step.moment.as_ref().and_then(|it| it.run.program()).unwrap_or_default();
         for line in sheet.program.iter().chain(&sheet.excerpt) {
             assert_eq!(text.lines().nth(line.number - 1), Some(line.text.as_str()), "{id}");

@@ -80,7 +80,7 @@ fn misplaced(picture: &Picture, point: Option<EventId>) -> Vec<String> {
 }
 
 /// Reports events that are drawn out of order on a true-time axis.
-fn mistaken(picture: &Picture, trace: &Trace) -> Vec<String> {
+fn misordered_events(picture: &Picture, trace: &Trace) -> Vec<String> {
     let mut wrong = Vec::new();
     // The dots are in trace order, so they are sorted by true time.
     for pair in picture.dots.windows(2).filter(|_| picture.frame.axis == Axis::TrueTime) {
@@ -95,7 +95,7 @@ fn mistaken(picture: &Picture, trace: &Trace) -> Vec<String> {
 /// Opens `lesson` at the step `id`, and returns the model and that step.
 fn at_step(lesson: &str, id: &str) -> (Model, Step) {
     let mut model = learner(lesson);
-    model.update(Msg::Guide(LessonMsg::Step(crate::course::place(lesson, id))));
+    model.update(Msg::Guide(LessonMsg::Step(crate::course::step_index(lesson, id))));
     let step = model.guide().present().expect("a step").clone();
     (model, step)
 }
@@ -106,7 +106,7 @@ fn highlight_ring_appears_only_after_the_answer_and_in_the_original_run() {
     let is_ringed = |model: &Model| model.broken().iter().any(|it| it.says == "no second burn");
     model.update(Msg::Step);
     assert!(!is_ringed(&model), "it gives the answer away");
-    answered(&mut model, crate::course::place("thruster", "keys"), &step);
+    answered(&mut model, crate::course::step_index("thruster", "keys"), &step);
     assert!(is_ringed(&model));
     model.update(Msg::Dial("thruster.remedy".to_owned(), 0));
     assert!(!model.is_moving() && model.broken().iter().any(|it| it.says == "one command, two burns"));
@@ -159,17 +159,17 @@ fn callout_is_visible_for_every_switch_combination_that_solves_the_goal() {
 }
 
 /// Writes each picture as an SVG file for manual review, if `LIGHTCONE_PICTURES` is set to a folder.
-pub fn write_for_people(sight: &Sight<'_>) {
+pub fn write_svgs_for_review(sight: &Sight<'_>) {
     let Ok(folder) = std::env::var("LIGHTCONE_PICTURES") else { return };
     let when = if sight.stop == Stop::Asked { 'a' } else { 'b' };
     for (size, (_, name)) in SIZES.into_iter().enumerate() {
-        let file = format!("{folder}/{name}-{}-{}{when}.svg", sight.at.lesson.topic.id, sight.at.place + 1);
+        let file = format!("{folder}/{name}-{}-{}{when}.svg", sight.at.lesson.topic.id, sight.at.index + 1);
         let drawing = sight.layout(size).stage.picture.draw();
         std::fs::write(file, svg::write(&drawing, Theme::Dark)).expect("the folder is there");
     }
 }
 
-pub fn the_point_of_each_step_lies_in_its_picture(sight: &Sight<'_>) -> Vec<String> {
+pub fn key_event_of_each_step_is_visible(sight: &Sight<'_>) -> Vec<String> {
     let (model, moment) = (sight.model, sight.at.moment());
     let selected = match model.view.selection {
         Selection::Event(event) => Some(event),
@@ -204,7 +204,7 @@ pub fn the_point_of_each_step_lies_in_its_picture(sight: &Sight<'_>) -> Vec<Stri
             flaws(layout.drawing()).iter().filter(is_gross).for_each(|it| says(&it.to_string()));
         }
         false_arrivals(model, picture).iter().for_each(|what| says(what));
-        mistaken(picture, model.trace()).iter().for_each(|what| says(what));
+        misordered_events(picture, model.trace()).iter().for_each(|what| says(what));
         for (pick, words) in &moment.look.rings {
             let dot = picture.dots.iter().find(|dot| Some(dot.event) == pick.find(model.trace()));
             if !dot.is_some_and(|dot| {
@@ -266,7 +266,7 @@ pub fn no_question_is_asked_over_an_empty_picture(sight: &Sight<'_>) -> Vec<Stri
     let has_no_event = picture.dots.is_empty() && picture.blocks.is_empty();
     // An instrument may show state from before the visible time window.
     let is_empty =
-        has_no_event && model.instrument().is_none_or(|_| shown(model, NARROW).twin.rows.is_empty());
+        has_no_event && model.instrument().is_none_or(|_| shown(model, NARROW).text_table.rows.is_empty());
     if is_empty && screen::charted(model).is_none() {
         wrong.push(
             "no event is in sight; ask later with `asked at:`, or show a run with `before:`".to_owned(),
@@ -314,7 +314,7 @@ fn tap_drops_a_message_and_a_second_tap_restores_it() {
 fn time_axis_is_stretched_around_messages_unless_true_scale_is_on() {
     use lightcone::app::{PageMsg, Panel};
     let (mut model, step) = at_step("released/thruster", "retry");
-    answered(&mut model, crate::course::place("released/thruster", "retry"), &step);
+    answered(&mut model, crate::course::step_index("released/thruster", "retry"), &step);
     let share = |model: &Model| {
         let picture = painted(model, SIZES[0].0);
         let x = |at: f64| picture.frame.x(at * 1e9);

@@ -19,10 +19,10 @@ type Try = (Vec<Msg>, bool);
 /// Returns whether the step counts as completed in the grade, in the progress bar, or for the *Next* button.
 fn has_point(model: &Model, at: At<'_>) -> bool {
     let view = screen::step(model).expect("a step");
-    model.guide().progress.has_point(model.lesson_id(), at.id()) || view.done[at.place] || view.next.is_some()
+    model.guide().progress.has_point(model.lesson_id(), at.id()) || view.done[at.index] || view.next.is_some()
 }
 
-pub fn a_wrong_answer_has_no_point_and_is_not_offered_again(sight: &Sight<'_>) -> Option<String> {
+pub fn wrong_answer_earns_no_point_and_hides_the_choices(sight: &Sight<'_>) -> Option<String> {
     let (model, view) = (sight.model, screen::step(sight.model)?);
     view.outcome.filter(|outcome| !outcome.is_right)?;
     sight.at.lesson.count();
@@ -39,13 +39,13 @@ fn tries(model: &Model, at: At<'_>) -> Vec<Try> {
     for name in moment.controls.iter().chain(moment.drag.iter().map(|(_, dial)| dial)) {
         let Ok((owner, dial)) = moment.run.find_dial(name) else { continue };
         let turn = |value| Msg::Dial(name.clone(), value);
-        let (least, most) =
-            model.guide().range(name).map_or((dial.least, dial.most), |it| (it.least, it.most));
+        let (min, max) =
+            model.guide().range(name).map_or((dial.least, dial.most), |it| (it.min, it.max));
         match dial.choices.is_empty() {
             true => {
-                all.extend([least, most].map(|end| (vec![turn(solved.dial(owner, dial)), turn(end)], true)));
+                all.extend([min, max].map(|end| (vec![turn(solved.dial(owner, dial)), turn(end)], true)));
             }
-            false => all.extend((least..=most).map(|value| (vec![turn(value)], false))),
+            false => all.extend((min..=max).map(|value| (vec![turn(value)], false))),
         }
     }
     let mut moves =
@@ -70,25 +70,25 @@ fn tries(model: &Model, at: At<'_>) -> Vec<Try> {
 
 /// Checks that failed attempts at a goal earn no point, and that an attempt which earns the point never shows
 /// the caption of a failed attempt.
-pub fn no_point_stands_beside_a_failing_caption(at: At<'_>) -> Vec<String> {
-    if !at.lesson.staged.kind(at.place).is_goal() || !at.step.choices.is_empty() {
+pub fn no_point_is_awarded_with_a_failure_caption(at: At<'_>) -> Vec<String> {
+    if !at.lesson.staged.kind(at.index).is_goal() || !at.step.choices.is_empty() {
         return Vec::new();
     }
-    let model = &mut learner_at(at.lesson.topic.id, at.place);
+    let model = &mut learner_at(at.lesson.topic.id, at.index);
     let (untouched, tries) = (model.guide().progress.clone(), tries(model, at));
     let caption = |model: &Model| {
         let text = screen::caption(model).text;
         (at.staging.captions.iter().position(|it| it.is_worded_as(&text)), text)
     };
     let (mut found, mut failing, mut credited) = (Vec::new(), Vec::new(), Vec::new());
-    for place in 0..at.staging.beats.len() {
-        model.update(Msg::Guide(LessonMsg::Beat(BeatMsg::Go(place))));
-        found.extend(has_point(model, at).then(|| format!("beat {} has the point", place + 1)));
+    for index in 0..at.staging.beats.len() {
+        model.update(Msg::Guide(LessonMsg::Beat(BeatMsg::Go(index))));
+        found.extend(has_point(model, at).then(|| format!("beat {} has the point", index + 1)));
     }
     let enter = |model: &mut Model| {
         model.remember(untouched.clone());
         model.update(Msg::Guide(LessonMsg::Beat(BeatMsg::Skip)));
-        model.update(Msg::Guide(LessonMsg::Step(at.place)));
+        model.update(Msg::Guide(LessonMsg::Step(at.index)));
     };
     for (msgs, is_drag) in tries {
         enter(model);
@@ -109,8 +109,8 @@ pub fn no_point_stands_beside_a_failing_caption(at: At<'_>) -> Vec<String> {
     enter(model);
     answer(model, at.step);
     credited.push((caption(model), Vec::new()));
-    for ((place, text), msgs) in credited {
-        let fails = place.is_some_and(|place| failing.contains(&place));
+    for ((index, text), msgs) in credited {
+        let fails = index.is_some_and(|index| failing.contains(&index));
         found.extend(fails.then(|| format!("{msgs:?} has the point beside {text:?}")));
     }
     found

@@ -7,7 +7,7 @@ use lightcone::scenes::lesson::syllabus;
 
 use super::walk::{At, Sight, Stop, Walked};
 
-pub fn the_syllabus_has_the_title_steps_and_minutes(Walked { topic, staged, .. }: &Walked) {
+pub fn syllabus_matches_the_title_step_count_and_duration(Walked { topic, staged, .. }: &Walked) {
     assert_eq!((topic.title(), topic.steps()), (Some(staged.lesson.title.as_str()), staged.staging.len()));
     let pars = staged.staging.iter().map(|step| step.puzzle.as_ref().and_then(|it| it.par).expect("a par"));
     let minutes = pars.map(|par| 4 + par).sum::<usize>().div_ceil(2);
@@ -29,9 +29,9 @@ pub fn a_shortest_win_names_the_bug_and_earns_the_point(sight: &Sight<'_>) {
     assert_eq!(mark.map(|mark| mark.outcome), is_won.then_some(Outcome::Passed));
 }
 
-pub fn the_worksheet_has_the_rules_and_the_key_an_order_and_the_cure(at: At<'_>) {
+pub fn worksheet_has_the_rules_and_key_has_the_solution_and_fix(at: At<'_>) {
     let Some(spec) = &at.staging.puzzle else { return };
-    let [sheet, key] = at.lesson.printed(at.place);
+    let [sheet, key] = at.lesson.printed(at.index);
     assert!(spec.given.rules.iter().all(|rule| sheet.text.contains(&rule.sentence)));
     assert!(
         sheet.task == Some(Task::Goal) && sheet.picture.starts_with("<svg") && key.picture != sheet.picture
@@ -41,7 +41,7 @@ pub fn the_worksheet_has_the_rules_and_the_key_an_order_and_the_cure(at: At<'_>)
     }
     let (_, order) = key.told.answer.rsplit_once("<ol>").expect("an order");
     assert_eq!((Some(order.matches("<li>").count()), &key.told.result), (spec.par, &spec.result));
-    for cure in &spec.cures {
-        assert_eq!(order.contains(&cure.why), cure.is_sound, "{}", cure.sentence);
+    for fix in &spec.fixes {
+        assert_eq!(order.contains(&fix.why), fix.is_sound, "{}", fix.sentence);
     }
 }

@@ -135,7 +135,7 @@ type ChipKey = (&'static str, String, String, String);
 
 /// Reports message labels that show a repeat count ("×"), or that had a different colour earlier in the
 /// lesson.
-fn unsteady(model: &Model, stage: &Stage, colours: &mut BTreeMap<ChipKey, Tone>) -> Vec<String> {
+fn inconsistent_chips(model: &Model, stage: &Stage, colours: &mut BTreeMap<ChipKey, Tone>) -> Vec<String> {
     let (trace, mut wrong) = (model.trace(), Vec::new());
     for label in &stage.picture.labels {
         let (Some(Hit::Message(message, _)), Tone::Stage(_)) = (label.hit, label.tone) else { continue };
@@ -158,16 +158,16 @@ struct Steady {
     unit: Option<&'static str>,
 }
 
-pub fn every_step_keeps_the_rules_of_the_picture(sight: &Sight<'_>) -> Vec<String> {
+pub fn every_step_follows_the_drawing_conventions(sight: &Sight<'_>) -> Vec<String> {
     let model = sight.model;
     let has_own_run = sight.at.moment().tried.iter().any(|(nth, _)| Some(*nth) == model.guide().chosen);
     if sight.stop == Stop::Chosen && !has_own_run {
         return Vec::new();
     }
     let mut wrong = Vec::from_iter(miscaptioned(model));
-    sight.at.lesson.recall(|Steady { colours, unit: first_unit }| {
-        for (place, (size, _)) in sizes(model).into_iter().enumerate() {
-            let lanes = has_lanes(model).then(|| sight.layout(place));
+    sight.at.lesson.with_state(|Steady { colours, unit: first_unit }| {
+        for (index, (size, _)) in sizes(model).into_iter().enumerate() {
+            let lanes = has_lanes(model).then(|| sight.layout(index));
             let picture = match lanes {
                 // A comparison of two runs is drawn instead of the ordinary lanes.
                 Some(lanes) if aids::twins(model).is_none() => Cow::Borrowed(lanes.drawing()),
@@ -176,7 +176,7 @@ pub fn every_step_keeps_the_rules_of_the_picture(sight: &Sight<'_>) -> Vec<Strin
             if let Some(lanes) = lanes {
                 wrong.extend(unframed(model, lanes.drawing()));
                 wrong.extend(faded(model, lanes));
-                wrong.extend(unsteady(model, &lanes.stage, colours));
+                wrong.extend(inconsistent_chips(model, &lanes.stage, colours));
                 wrong
                     .extend(lanes.stage.picture.ghost.as_ref().map(|_| "the run before is drawn".to_owned()));
             } else {
@@ -201,16 +201,16 @@ pub fn no_lane_moves_when_a_node_appears(visit: &mut Visit<'_>) -> Vec<String> {
     let only_appears =
         |beat: &Beat| has_key(beat, &["appears"]) && !has_key(beat, &["picture", "lanes", "twin"]);
     let (beats, mut failed) = (&visit.at.staging.beats, Vec::new());
-    for place in (1..beats.len()).filter(|place| only_appears(&beats[*place])) {
+    for index in (1..beats.len()).filter(|index| only_appears(&beats[*index])) {
         let model = visit.asked();
-        let [before, after] = [place - 1, place].map(|place| {
-            model.update(Msg::Guide(LessonMsg::Beat(BeatMsg::Go(place))));
+        let [before, after] = [index - 1, index].map(|index| {
+            model.update(Msg::Guide(LessonMsg::Beat(BeatMsg::Go(index))));
             names(model, &drawing(model, SIZES[0].0))
         });
         let moved = before.iter().filter(|(name, old)| {
             after.len() > before.len() && after.get(*name).is_some_and(|new| (new.y - old.y).abs() > 1.0)
         });
-        failed.extend(moved.map(|(name, _)| format!("beat {}: {name}", place + 1)));
+        failed.extend(moved.map(|(name, _)| format!("beat {}: {name}", index + 1)));
     }
     failed
 }
@@ -226,12 +226,12 @@ fn axes_of_the_waits_chart_stay_fixed_when_the_answer_is_revealed() {
         axis.flat_map(|figure| figure.shapes).filter_map(height).collect()
     };
     let ticks = |model: &Model| texts(&drawing(model, SIZES[0].0), "ruler");
-    for (place, step) in lesson.steps.iter().enumerate() {
-        model.update(Msg::Guide(LessonMsg::Step(place)));
+    for (index, step) in lesson.steps.iter().enumerate() {
+        model.update(Msg::Guide(LessonMsg::Step(index)));
         wait(&mut model);
         if model.guide().asks() && model.instrument().is_some() {
             let (asked, asked_ticks) = (scale(&model), BTreeMap::from_iter(ticks(&model)));
-            answered(&mut model, place, step);
+            answered(&mut model, index, step);
             assert_eq!(scale(&model), asked, "{}", model.guide().step_id());
             for (text, area) in ticks(&model) {
                 let Some(before) = asked_ticks.get(&text).filter(|_| text != "0") else { continue };

@@ -13,10 +13,10 @@ use crate::players::pictures::{Layout, SIZES, sizes, spotlight_faults};
 #[derive(Default)]
 struct PageCache(PictureCache);
 
-pub fn each_step_lights_its_triggers_and_labels_what_it_names(sight: &Sight<'_>) -> Vec<String> {
+pub fn each_step_highlights_causes_and_labels_what_it_mentions(sight: &Sight<'_>) -> Vec<String> {
     let mut wrong = Vec::new();
     for (size, name) in sizes(sight.model) {
-        let layout = sight.at.lesson.recall(|PageCache(cache)| Layout::of(cache, sight.model, size));
+        let layout = sight.at.lesson.with_state(|PageCache(cache)| Layout::of(cache, sight.model, size));
         wrong.extend(spotlight_faults(sight.model, &layout).iter().map(|what| format!("{name}: {what}")));
     }
     wrong
@@ -26,7 +26,7 @@ pub fn each_step_lights_its_triggers_and_labels_what_it_names(sight: &Sight<'_>)
 #[derive(Default)]
 struct Bare(Option<Model>);
 
-pub fn an_open_question_is_lit_alike_without_its_facts_and_rings(sight: &Sight<'_>) {
+pub fn spotlight_does_not_give_away_the_answer(sight: &Sight<'_>) {
     let at = sight.at;
     if at.step.choices.is_empty() {
         return;
@@ -40,9 +40,9 @@ pub fn an_open_question_is_lit_alike_without_its_facts_and_rings(sight: &Sight<'
         model.begin_lesson(bare, None);
         model
     };
-    let without = at.lesson.recall(|Bare(model)| {
+    let without = at.lesson.with_state(|Bare(model)| {
         let model = model.get_or_insert_with(begin);
-        model.update(Msg::Guide(LessonMsg::Step(at.place)));
+        model.update(Msg::Guide(LessonMsg::Step(at.index)));
         Layout::of(&mut PictureCache::default(), model, SIZES[0].0)
     });
     assert_eq!(sight.wide().spotlight(), without.spotlight());

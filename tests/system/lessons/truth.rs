@@ -101,7 +101,7 @@ fn leaving_a_solved_goal_during_playback_still_awards_the_point() {
 fn pbft_decision_names_its_phase_and_view_if_its_votes_are_not_shown() {
     let results = |step| -> Vec<String> {
         shown(&solved("d223fa9d/pbft", step), DESKTOP)
-            .twin
+            .text_table
             .rows
             .into_iter()
             .filter_map(|mut row| row.pop())
@@ -176,7 +176,7 @@ fn message_quoted_in_a_fault_caption_is_labelled_in_the_diagram() {
 #[test]
 fn answering_makes_the_cut_consistent_despite_earlier_drags() {
     let mut model = asked("audit", "mend-the-cut");
-    let sum = |model: &Model| shown(model, DESKTOP).twin.rows.pop().expect("a sum");
+    let sum = |model: &Model| shown(model, DESKTOP).text_table.rows.pop().expect("a sum");
     assert_eq!(sum(&model), ["Sum", "inconsistent cut", "330 kg"]);
     let perth = &shown(&model, DESKTOP).handles[2];
     model.update(message(&perth.effect, perth.dragged(-900.0)));

@@ -57,14 +57,14 @@ impl Walked {
     }
 
     /// Returns the printed forms of the step with the given index: first the worksheet, then the answer key.
-    pub fn printed(&self, place: usize) -> &[PrintedStep; 2] {
-        let print = |print| paper::step(&self.staged, place, print).expect("a step");
-        self.prints[place].get_or_init(|| [Print::Worksheet, Print::Key].map(print))
+    pub fn printed(&self, index: usize) -> &[PrintedStep; 2] {
+        let print = |print| paper::step(&self.staged, index, print).expect("a step");
+        self.prints[index].get_or_init(|| [Print::Worksheet, Print::Key].map(print))
     }
 
     /// Calls `with` on a value that persists throughout the lesson. Values are keyed by type, so each check
     /// must use its own `T`.
-    pub fn recall<T: Any + Default, R>(&self, with: impl FnOnce(&mut T) -> R) -> R {
+    pub fn with_state<T: Any + Default, R>(&self, with: impl FnOnce(&mut T) -> R) -> R {
         let mut memory = self.memory.borrow_mut();
         let kept = memory.entry(TypeId::of::<T>()).or_insert_with(|| Box::new(T::default()));
         with(kept.downcast_mut().expect("it is kept under its type"))
@@ -80,14 +80,14 @@ impl Walked {
 #[derive(Clone, Copy)]
 pub struct At<'w> {
     pub lesson: &'w Walked,
-    pub place: usize,
+    pub index: usize,
     pub step: &'w Step,
     pub staging: &'w Staging,
 }
 
 impl<'w> At<'w> {
     pub fn id(self) -> &'w str {
-        &self.lesson.staged.ids.all()[self.place]
+        &self.lesson.staged.ids.all()[self.index]
     }
 
     pub fn moment(self) -> &'w Moment {
@@ -124,19 +124,19 @@ impl Sight<'_> {
     pub fn name(&self) -> String {
         let nth = match self.stop {
             Stop::Chosen => self.model.guide().chosen,
-            Stop::Beat => beats::view(self.model).map(|beat| beat.place),
+            Stop::Beat => beats::view(self.model).map(|beat| beat.index),
             Stop::Asked | Stop::Answered | Stop::Lanes | Stop::Lab => None,
         };
         format!("{:?}{}", self.stop, nth.map(|nth| format!(" {}", nth + 1)).unwrap_or_default())
     }
 
     /// Returns the drawing that the page shows at a screen size, given as an index into [`sizes`].
-    pub fn painted(&self, place: usize) -> &Drawing {
+    pub fn painted(&self, index: usize) -> &Drawing {
         if PictureKind::of(self.model) == PictureKind::Lanes {
-            return self.layout(place).drawing();
+            return self.layout(index).drawing();
         }
-        self.pictures.drawings[place].get_or_init(|| {
-            let size = sizes(self.model)[place].0;
+        self.pictures.drawings[index].get_or_init(|| {
+            let size = sizes(self.model)[index].0;
             self.pictures.cache.borrow_mut().lesson_drawing(self.model, size, is_narrow(size))
         })
     }
@@ -224,9 +224,9 @@ impl Visit<'_> {
             wait(self.model);
         };
         // A text step initially keeps the previous step's picture, and shows its own only when entered again.
-        let is_text = self.at.lesson.staged.kind(self.at.place) == StepKind::Text;
+        let is_text = self.at.lesson.staged.kind(self.at.index) == StepKind::Text;
         if !matches!(state, State::Beat(_)) && (self.state != Some(State::Asked) || is_text) {
-            guide([LessonMsg::Calm(true), LessonMsg::Step(self.at.place)]);
+            guide([LessonMsg::Calm(true), LessonMsg::Step(self.at.index)]);
         }
         match state {
             State::Asked => {}
@@ -280,7 +280,7 @@ pub struct Law {
     pub name: &'static str,
     check: Check,
     needs_run: bool,
-    least: fn(usize) -> usize,
+    min: fn(usize) -> usize,
 }
 
 impl Law {
@@ -306,7 +306,7 @@ impl Law {
 
     fn new(path: &'static str, check: Check) -> Self {
         let name = path.split_once("lessons::").map_or(path, |(_, name)| name);
-        Self { name, check, needs_run: true, least: |_| 0 }
+        Self { name, check, needs_run: true, min: |_| 0 }
     }
 
     pub fn also_without_run(self) -> Self {
@@ -315,8 +315,8 @@ impl Law {
 
     /// Requires the check to cover a minimum number of cases over the whole course. The given function
     /// computes the minimum from the number of lessons.
-    pub fn counting(self, least: fn(usize) -> usize) -> Self {
-        Self { least, ..self }
+    pub fn counting(self, min: fn(usize) -> usize) -> Self {
+        Self { min, ..self }
     }
 
     pub fn makes_moves(&self) -> bool {
@@ -333,7 +333,7 @@ pub struct Outcome {
 
 impl Outcome {
     /// Returns one message per distinct violation, sorted by the name of the check.
-    pub fn breaches(&self) -> Vec<String> {
+    pub fn violations(&self) -> Vec<String> {
         let mut all: Vec<String> = self.found.iter().map(|(law, what)| format!("{law}: {what}")).collect();
         all.sort();
         all.dedup();
@@ -344,8 +344,8 @@ impl Outcome {
     /// lessons in the course.
     pub fn shortfalls(&self, laws: &[Law], lessons: usize) -> Vec<String> {
         let shortfall = |law: &Law| {
-            let (count, least) = (self.counts.get(law.name).copied().unwrap_or(0), (law.least)(lessons));
-            (count < least).then(|| format!("{}: {count} cases, and {least} are needed", law.name))
+            let (count, min) = (self.counts.get(law.name).copied().unwrap_or(0), (law.min)(lessons));
+            (count < min).then(|| format!("{}: {count} cases, and {min} are needed", law.name))
         };
         laws.iter().filter_map(shortfall).collect()
     }
@@ -400,8 +400,8 @@ pub fn walk(mut topics: Vec<&'static Topic>, laws: &[Law]) -> Outcome {
 
 fn walk_lesson(lesson: &Walked, laws: &[Law], outcome: &mut Outcome) {
     let (staged, mut model) = (&lesson.staged, learner(lesson.topic.id));
-    for (place, (step, staging)) in staged.lesson.steps.iter().zip(&staged.staging).enumerate() {
-        let at = At { lesson, place, step, staging };
+    for (index, (step, staging)) in staged.lesson.steps.iter().zip(&staged.staging).enumerate() {
+        let at = At { lesson, index, step, staging };
         let laws: Vec<&Law> = laws.iter().filter(|law| step.moment.is_some() || !law.needs_run).collect();
         // Driving the model may also panic outside a law. In that case, continue with the next step.
         let mut of_walk = Outcome::default();
@@ -458,8 +458,8 @@ fn walk_step(visit: &mut Visit<'_>, laws: &[&Law], outcome: &mut Outcome) {
         visit.go(State::Chosen(nth));
         look(visit.model, &[Stop::Chosen]);
     }
-    for place in 0..at.staging.beats.len() {
-        visit.go(State::Beat(place));
+    for index in 0..at.staging.beats.len() {
+        visit.go(State::Beat(index));
         look(visit.model, &[Stop::Beat]);
     }
     for law in laws {
@@ -473,7 +473,7 @@ fn walk_step(visit: &mut Visit<'_>, laws: &[&Law], outcome: &mut Outcome) {
         }
     }
     // Leave this step answered if a text step follows, since that is how a learner reaches the text.
-    let (staged, next) = (&at.lesson.staged, at.place + 1);
+    let (staged, next) = (&at.lesson.staged, at.index + 1);
     if next < staged.lesson.steps.len() && staged.kind(next) == StepKind::Text {
         visit.go(State::Answered);
     }

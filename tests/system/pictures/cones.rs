@@ -18,12 +18,12 @@ fn reachable(trace: &Trace, chosen: EventId) -> [Vec<bool>; 2] {
         |event: EventId| [last[trace.node(event).index()].replace(event), trace.cause_elsewhere(event)];
     let causes: Vec<[Option<EventId>; 2]> = trace.events().map(causes).collect();
     let [mut past, mut future] = [(); 2].map(|()| trace.events().map(|it| it == chosen).collect::<Vec<_>>());
-    for (place, causes) in causes.iter().enumerate() {
-        future[place] |= causes.iter().flatten().any(|cause| future[cause.index()]);
+    for (index, causes) in causes.iter().enumerate() {
+        future[index] |= causes.iter().flatten().any(|cause| future[cause.index()]);
     }
-    for (place, causes) in causes.iter().enumerate().rev() {
+    for (index, causes) in causes.iter().enumerate().rev() {
         for cause in causes.iter().flatten() {
-            past[cause.index()] |= past[place];
+            past[cause.index()] |= past[index];
         }
     }
     [past, future]
@@ -47,7 +47,7 @@ fn contains(shape: &Shape, at: Point) -> bool {
 /// Checks the causal cones of `chosen`, both the shaded areas and the thick lane segments, at sample points
 /// on each lane. Returns an error for each wrongly tinted point, and the number of sample points inside the
 /// cones.
-pub fn faults(
+pub fn cone_errors(
     trace: &Trace,
     chosen: EventId,
     picture: &Picture,
@@ -90,11 +90,11 @@ pub fn faults(
 
 /// Checks the causal cones that the page draws for `model`, whose selected event must be `chosen`. Returns
 /// the errors, and the number of sample points inside the cones.
-pub fn faults_on_stage(model: &Model, view: &View, chosen: EventId) -> (Vec<String>, usize) {
+pub fn cone_errors_on_stage(model: &Model, view: &View, chosen: EventId) -> (Vec<String>, usize) {
     let mut cache = PictureCache::default();
     let stage = cache.stage(model, view, 0.0);
     let x = |event| stage.picture.frame.x(cache.index().place(model.trace(), event));
-    let (mut wrong, tinted) = faults(model.trace(), chosen, &stage.picture, &stage.draw(), &x);
+    let (mut wrong, tinted) = cone_errors(model.trace(), chosen, &stage.picture, &stage.draw(), &x);
     wrong
         .extend((tinted > 0 && stage.backdrop().is_some()).then(|| "a backdrop lies under cones".to_owned()));
     (wrong, tinted)
@@ -108,7 +108,7 @@ fn lane_tint_matches_the_causal_cones_in_random_runs_and_views() {
             // Skip the wall-clock axis: if a clock is set back, the causal past may not be contiguous on it.
             let Some(chosen) = view.selected_event().filter(|_| view.axis != Axis::Wall) else { return };
             let x = |event| picture.frame.x(super::laws::value(&case, view.axis, event));
-            let (wrong, tinted) = faults(case.trace(), chosen, picture, &picture.draw(), &x);
+            let (wrong, tinted) = cone_errors(case.trace(), chosen, picture, &picture.draw(), &x);
             assert_eq!(wrong, [""; 0]);
             all += tinted;
         });
@@ -129,7 +129,7 @@ fn lane_tint_matches_the_causal_cones_in_every_lab_scene() {
             model.update(Msg::Select(Selection::Event(chosen)));
             let mut view = model.lab_view(if is_vertical { (378.0, 460.0) } else { (1036.0, 720.0) });
             (view.look.is_vertical, view.axis) = (is_vertical, Axis::TrueTime);
-            let (wrong, tinted) = faults_on_stage(&model, &view, chosen);
+            let (wrong, tinted) = cone_errors_on_stage(&model, &view, chosen);
             assert_eq!(wrong, [""; 0], "{} {chosen:?}", scene.id);
             all += tinted;
         }

@@ -16,9 +16,9 @@ fn hit_testing_returns_only_drawn_elements() {
     let mut found = [0; 5];
     for case in cases() {
         case.each(6, |view, picture, _| {
-            for place in 0..400_u32 {
+            for index in 0..400_u32 {
                 // Stepping by two irrational numbers spreads the sample points evenly.
-                let share = |step: f64| f64::from(place) * step % 1.0;
+                let share = |step: f64| f64::from(index) * step % 1.0;
                 let at = Point::new(share(0.754_877_7) * view.width, share(0.569_840_3) * view.height);
                 let kind = match picture.hit(at) {
                     None => 0,

@@ -10,7 +10,7 @@ use lightcone::diagram::{CutLine, Handle, Hit, Index, Source, Tone, View, space_
 use lightcone::formats::notation;
 use lightcone::scenes::lesson::syllabus;
 
-use crate::players::flaws::{Flaw, Found, Rules, flaws, hard_to_hit, through_events, unsaid};
+use crate::players::flaws::{Flaw, Found, Rules, flaws, hard_to_hit, through_events, missing_labels};
 use crate::players::known_flaws::{counted, differences, listed};
 use crate::players::pictures::is_of_path;
 
@@ -61,7 +61,7 @@ fn checker_detects_a_misplaced_or_missing_message_label() {
     let picture = space_time(&Source::new(&figure.trace, &index, &causality), &view);
     let (ping, pong) = (&picture.arrows[0], &picture.arrows[1]);
     let named = [(Hit::Message(MessageId(0), 0), "ping".to_owned())];
-    assert_eq!((kinds(&picture.draw()), unsaid(&picture.draw(), &named)), (Vec::new(), Vec::new()));
+    assert_eq!((kinds(&picture.draw()), missing_labels(&picture.draw(), &named)), (Vec::new(), Vec::new()));
     let chip = picture.labels.iter().position(|label| label.text == "ping").expect("its chip");
     for (middle, wanted) in [
         (pong.from.toward(pong.to, 0.2), Flaw::OnOtherArrow),
@@ -76,7 +76,7 @@ fn checker_detects_a_misplaced_or_missing_message_label() {
     }
     let mut bare = picture.draw();
     bare.layers.iter_mut().for_each(|layer| layer.retain(|figure| figure.class != "chip"));
-    assert_eq!(unsaid(&bare, &named).len(), 1);
+    assert_eq!(missing_labels(&bare, &named).len(), 1);
 }
 
 #[test]

@@ -105,7 +105,7 @@ fn arrows_through_hidden_lanes_match_a_graph_search() {
             let through = picture.arrows.iter().filter(|arrow| arrow.kind == ArrowKind::Through);
             let drawn: BTreeSet<_> =
                 through.filter_map(|arrow| Some((arrow.sent?, arrow.received?))).collect();
-            assert_eq!(drawn, by_walk(&case, &is_hidden), "seed {seed}, hidden {hidden:?}");
+            assert_eq!(drawn, expected_indirect_arrows(&case, &is_hidden), "seed {seed}, hidden {hidden:?}");
             found += drawn.len();
         }
     }
@@ -114,7 +114,7 @@ fn arrows_through_hidden_lanes_match_a_graph_search() {
 
 /// Returns the pairs of visible events on different lanes that are connected by a causal path through hidden
 /// events only. Omits pairs that have another visible event causally between them.
-fn by_walk(case: &Case, is_hidden: &dyn Fn(EventId) -> bool) -> BTreeSet<(EventId, EventId)> {
+fn expected_indirect_arrows(case: &Case, is_hidden: &dyn Fn(EventId) -> bool) -> BTreeSet<(EventId, EventId)> {
     let trace = case.trace();
     let mut pairs = BTreeSet::new();
     for last in trace.events().filter(|event| !is_hidden(*event)) {

@@ -190,8 +190,8 @@ fn lane_names_never_overlap_and_share_a_row_if_they_fit() {
             let names: Vec<&str> = half.picture.lanes.iter().map(|lane| lane.text.as_str()).collect();
             let texts = texts(half);
             let names: Vec<_> = texts.iter().filter(|(text, ..)| names.contains(&text.as_str())).collect();
-            for (place, (_, at, width)) in names.iter().enumerate() {
-                for (_, other, length) in &names[place + 1..] {
+            for (index, (_, at, width)) in names.iter().enumerate() {
+                for (_, other, length) in &names[index + 1..] {
                     let is_over = at.x < other.x + length && other.x < at.x + width;
                     assert!(!is_over || (at.y - other.y).abs() > 10.0, "{names:?}");
                 }

@@ -78,15 +78,15 @@ fn event_marks_on_the_same_lane_do_not_overlap() {
     each(|scene, trace, _, picture| {
         let mut dots: Vec<_> = picture.dots.iter().map(|dot| (trace.node(dot.event), dot)).collect();
         dots.sort_by(|(a, one), (b, other)| a.cmp(b).then(one.at.x.total_cmp(&other.at.x)));
-        let least = MARK * picture.frame.mark_scale() * 0.99;
-        for (place, (node, dot)) in dots.iter().enumerate() {
-            let near = dots[place + 1..]
+        let min = MARK * picture.frame.mark_scale() * 0.99;
+        for (index, (node, dot)) in dots.iter().enumerate() {
+            let near = dots[index + 1..]
                 .iter()
-                .take_while(|(other, next)| other == node && next.at.x - dot.at.x < least);
+                .take_while(|(other, next)| other == node && next.at.x - dot.at.x < min);
             for (_, next) in near {
                 // Events of the same turn share one mark, so they may coincide.
                 let distance = dot.at.distance(next.at);
-                assert!(distance < 1.0 || distance >= least, "{scene}: {dot:?} and {next:?}");
+                assert!(distance < 1.0 || distance >= min, "{scene}: {dot:?} and {next:?}");
             }
         }
     });

@@ -52,11 +52,11 @@ fn suspect_events_in_a_dense_log_are_drawn_or_counted() {
     for (events, wrong) in [(30_000_u32, 3_u32), (30_000, 10_000)] {
         let mut log = String::new();
         let mut own = 0;
-        for place in 0..events {
+        for index in 0..events {
             // Repeat a counter value to make an event suspect. A skipped value could just mean a missing
             // event.
-            own += u32::from(place % (events / wrong) != 2);
-            let _ = write!(log, "a {{\"a\":{own}}}\nx{place}\n");
+            own += u32::from(index % (events / wrong) != 2);
+            let _ = write!(log, "a {{\"a\":{own}}}\nx{index}\n");
         }
         let engine = record(&log);
         assert_eq!(engine.trace().suspects().len(), wrong as usize);

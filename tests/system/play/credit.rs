@@ -53,8 +53,8 @@ fn check_remark(play: &Playground, name: &str, with: &[Order], without: &[Order]
     let places = Vec::from_iter(tiles.map(|tile| tile.number as usize - 1));
     let (all, said) = (places.len(), remark(play));
     let count =
-        |run: &[Order], outcome| places.iter().filter(|&&place| run[place].outcome == outcome).count();
-    let bill = |run: &[Order]| places.iter().map(|&place| run[place].cents).sum::<u64>() as f64 / all as f64;
+        |run: &[Order], outcome| places.iter().filter(|&&index| run[index].outcome == outcome).count();
+    let bill = |run: &[Order]| places.iter().map(|&index| run[index].cents).sum::<u64>() as f64 / all as f64;
     let harms = [
         (Outcome::PaidTwice, "paid twice"),
         (Outcome::NoGoods, "paid but not delivered"),
@@ -106,12 +106,12 @@ fn every_verdict_and_remark_agrees_with_a_run_without_the_defence() {
                 captions.push(play.caption());
             }
             let counted: Vec<usize> =
-                (0..play.ledger().orders().len()).filter(|&place| with[place].flips_before == 2).collect();
-            for &place in &counted {
-                play.update(PlayMsg::Open(with[place].number));
+                (0..play.ledger().orders().len()).filter(|&index| with[index].flips_before == 2).collect();
+            for &index in &counted {
+                play.update(PlayMsg::Open(with[index].number));
                 captions.push(play.caption());
             }
-            let has_helped = counted.iter().any(|&place| harm(&with[place]) < harm(&without[place]));
+            let has_helped = counted.iter().any(|&index| harm(&with[index]) < harm(&without[index]));
             for caption in captions {
                 let says = |verdict: &str| {
                     caption.text.starts_with(&format!("“{}” {verdict}", labels::defence(defence).0))

@@ -211,8 +211,8 @@ fn orders_share_one_time_scale_wherever_seconds_are_marked() {
             }
         });
     }
-    for (scales, least) in scales.into_iter().zip([50, 100, 100]) {
-        assert!(scales.len() > least);
+    for (scales, min) in scales.into_iter().zip([50, 100, 100]) {
+        assert!(scales.len() > min);
         let odd = scales.iter().map(|scale| scale / scales[0]).find(|ratio| (ratio - 1.0).abs() > 0.01);
         assert_eq!(odd, None);
     }
@@ -229,9 +229,9 @@ fn causal_cones_are_always_sound_and_are_complete_for_isolated_orders() {
             exchange.events.len(),
             "an attack has a cause too"
         );
-        for (place, apex) in exchange.events.iter().enumerate() {
+        for (index, apex) in exchange.events.iter().enumerate() {
             let future = exchange.future(apex.id);
-            for later in &exchange.events[place + 1..] {
+            for later in &exchange.events[index + 1..] {
                 let (is_drawn, is_true) = (future.contains(&later), causality.before(apex.id, later.id));
                 assert!(is_drawn == is_true || is_true && !ran_alone);
                 concurrent += usize::from(!is_true);

@@ -40,9 +40,9 @@ fn timestamp_problem_accepts_only_the_correct_lamport_rule() {
     let problem = of_step("clock-sync", "lamport-stamps", Kind::Lamport, "");
     for (name, rule) in rules {
         let (mut clocks, mut stamps) = (vec![0; problem.run.lanes.len()], Vec::new());
-        for (place, event) in problem.run.events.iter().enumerate() {
+        for (index, event) in problem.run.events.iter().enumerate() {
             let had = clocks[event.lane];
-            let message = problem.run.messages.iter().find(|message| message.to == place);
+            let message = problem.run.messages.iter().find(|message| message.to == index);
             clocks[event.lane] = message.map_or(had + 1, |message| rule(had, stamps[message.from]));
             stamps.push(clocks[event.lane]);
         }

@@ -18,8 +18,8 @@ fn example(kind: Kind, nth: usize) -> Problem {
     given(kind, EXAMPLE.split("```figure").nth(nth).unwrap().split("```").next().unwrap())
 }
 
-fn slip(problem: &Problem, answer: &str) -> Option<MistakeKind> {
-    problem.mark(&problem.read_answer(answer).expect(answer)).err().map(|it| it.slip)
+fn mistake_kind(problem: &Problem, answer: &str) -> Option<MistakeKind> {
+    problem.mark(&problem.read_answer(answer).expect(answer)).err().map(|it| it.kind)
 }
 
 fn verdicts(problem: &Problem) -> [bool; 3] {
@@ -34,7 +34,7 @@ fn example_lesson_has_the_expected_answer_keys() {
     // entries of terms 5 and 8.
     let logs = example(Kind::RaftLogs, 1);
     assert_eq!(logs.key(), Answer::Logs { can_win: vec![false, true, true], safe: vec![(1, 5), (2, 8)] });
-    assert_eq!(slip(&logs, "1.0.0,1.5"), Some(MistakeKind::LongerLog));
+    assert_eq!(mistake_kind(&logs, "1.0.0,1.5"), Some(MistakeKind::LongerLog));
     assert_eq!(logs.read_answer("0.1.1.0.0,1.5,2.8"), None);
     // W(x) < R(y) < W(y) < R(x) < W(x) is a cycle that needs both reads. Neither write causally precedes an
     // operation of the other process.
@@ -46,7 +46,7 @@ fn example_lesson_has_the_expected_answer_keys() {
         ("0.1.1,0.2.1.3", false),
         ("0.0.0,2", false),
     ] {
-        assert_eq!(slip(&history, answer).is_none(), is_right, "{answer}");
+        assert_eq!(mistake_kind(&history, answer).is_none(), is_right, "{answer}");
     }
     assert!(
         history.key_text().ends_with("P1’s R(y)0, P2’s R(x)0.") && !history.rule().contains("Linearizable")

@@ -88,7 +88,7 @@ fn answering_not_sequential_asks_for_one_operation_instead_of_an_ordering() {
     [3, 4].into_iter().for_each(|part| attempt.tap_part(part));
     assert_eq!(chosen(&attempt), [4]);
     attempt.check();
-    assert_eq!(attempt.mistake().map(|mistake| mistake.slip), Some(MistakeKind::Unconstrained));
+    assert_eq!(attempt.mistake().map(|mistake| mistake.kind), Some(MistakeKind::Unconstrained));
     let parts = attempt.sheet((900.0, 0.0)).expect("a sheet").parts;
     assert!(parts.iter().all(|(_, name, _)| name.contains(", number ")), "the picture shows a right order");
 }

@@ -117,7 +117,7 @@ impl Cluster {
     fn take(&mut self, turn: IsolatedTurn) {
         self.sent.extend(turn.sent.iter().cloned());
         self.in_flight.extend(turn.sent);
-        let place = turn.node.id().index();
-        self.nodes[place] = turn.node;
+        let index = turn.node.id().index();
+        self.nodes[index] = turn.node;
     }
 }

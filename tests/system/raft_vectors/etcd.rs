@@ -119,7 +119,7 @@ fn leader_counts_replicas_only_for_entries_of_its_own_term() {
 }
 
 /// Creates three servers. Server 0 is the leader of term 1, and the others have just heard from it.
-fn led(pre_vote: bool, check_quorum: bool) -> Cluster {
+fn cluster_with_leader(pre_vote: bool, check_quorum: bool) -> Cluster {
     let mut config = Config::new(3);
     (config.pre_vote, config.check_quorum, config.no_op) = (pre_vote, check_quorum, true);
     let mut cluster = Cluster::new(config, 0, &[""; 3]);
@@ -139,7 +139,7 @@ fn state(cluster: &Cluster) -> (Option<usize>, [u32; 3]) {
 /// is on, so this test restarts the servers to make them forget the leader.
 #[test]
 fn pre_vote_with_a_stale_log_fails_without_raising_the_term() {
-    let mut cluster = led(true, false);
+    let mut cluster = cluster_with_leader(true, false);
     cluster.write(0);
     cluster.settle(&[0, 1]);
     (0..3).for_each(|node| cluster.restart(node));
@@ -152,7 +152,7 @@ fn pre_vote_with_a_stale_log_fails_without_raising_the_term() {
 /// Follows etcd's `testdata/prevote_checkquorum.txt`.
 #[test]
 fn a_pre_vote_fails_while_a_majority_hears_the_leader() {
-    let mut cluster = led(true, true);
+    let mut cluster = cluster_with_leader(true, true);
     cluster.elect(1, ALL);
     assert_eq!(state(&cluster), (Some(0), [1, 1, 1]));
     // Server 1 has timed out, so it grants its pre-vote to server 2.
@@ -166,7 +166,7 @@ fn a_pre_vote_fails_while_a_majority_hears_the_leader() {
 fn with_check_quorum_a_leader_steps_down_after_two_timeouts_without_an_answer() {
     // An election timeout lasts three heartbeat intervals.
     let after = |check_quorum, heartbeats, group: &[usize]| {
-        let mut cluster = led(false, check_quorum);
+        let mut cluster = cluster_with_leader(false, check_quorum);
         for _ in 0..heartbeats {
             cluster.fire(0);
             cluster.settle(group);

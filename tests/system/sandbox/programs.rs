@@ -74,7 +74,7 @@ pub static SHIPPED: LazyLock<Vec<(String, String)>> = LazyLock::new(|| {
 });
 
 /// Reads a test program that reproduces a publicly known bug, or its fixed version.
-pub fn known(name: &str) -> String {
+pub fn known_bug_program(name: &str) -> String {
     std::fs::read_to_string(format!("tests/system/sandbox/bugs/{name}.txt")).expect("a program")
 }
 

@@ -10,14 +10,14 @@ use lightcone::scenes::sandbox;
 use lightcone::sim::{Act, Action, PlannedFaultKind, EventKind, MessageRef, PlannedFault, Tape};
 use serde_json::{Value, json};
 
-use super::programs::known;
+use super::programs::known_bug_program;
 use super::unchecked::command;
 use super::{finish, spec};
 
 #[test]
 fn search_command_accepts_a_seed_and_a_turn_limit() {
     let search = |name: &str, args: &[&str]| {
-        command("storm-flags", &[&["search", "--json"], args].concat(), &known(name))
+        command("storm-flags", &[&["search", "--json"], args].concat(), &known_bug_program(name))
     };
     let report = |name: &str, args: &[&str]| {
         let (status, out, err) = search(name, args);
@@ -28,15 +28,15 @@ fn search_command_accepts_a_seed_and_a_turn_limit() {
         assert_eq!((status, &none["result"]), (0, &json!("none-found")));
         assert_eq!([&none["states"], &none["max_states"]], [&json!(turns); 2]);
     }
-    let most = u64::MAX.to_string();
+    let max = u64::MAX.to_string();
     let link = |seed: &str| {
-        let (status, found) = report("mutex-bug", &["--seed", seed, "--turns", &most]);
+        let (status, found) = report("mutex-bug", &["--seed", seed, "--turns", &max]);
         let link = found["counterexample"]["link"].as_str().expect("a link").to_owned();
         assert!(status == 1 && finish(&Link::parse(&link).expect("it opens").spec).halt().is_some());
         link
     };
     assert_eq!(link("5"), link("5"));
-    assert_ne!(link("5"), link(&most));
+    assert_ne!(link("5"), link(&max));
     for (flag, value) in
         [("--turns", "0"), ("--turns", "many"), ("--turns", "1.5"), ("--seed", "18446744073709551616")]
     {
@@ -62,7 +62,7 @@ fn planned_faults_survive_links_saved_sessions_and_json_export() {
         let (from, until) = (TrueTime::ZERO + ms(100 * nth), TrueTime::ZERO + ms(100 * nth + 600));
         Action { after_turn: 0, act: Act::Plan(PlannedFault { from, until, fault }) }
     };
-    let calm = spec(&known("figure8-fixed").replace("ends: 5 s", "ends: 2 s"));
+    let calm = spec(&known_bug_program("figure8-fixed").replace("ends: 5 s", "ends: 2 s"));
     let mut run = calm.clone();
     run.tape = Tape::new((0..).zip(faults).map(plan).collect()).expect("all are at turn 0");
     let ended = finish(&run);

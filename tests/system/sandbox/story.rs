@@ -53,7 +53,7 @@ fn always(nodes: &[Node]) {
 const LOCK_NODE: NodeId = NodeId(0);
 
 /// Runs the program `text` to its end, applying each act at its given time in milliseconds.
-fn acted(text: &str, acts: &[(u64, Act)]) -> Engine {
+fn run_with_acts(text: &str, acts: &[(u64, Act)]) -> Engine {
     let mut engine = spec(text).start();
     for (ms, act) in acts {
         let at = TrueTime::ZERO + Duration::millis(*ms);
@@ -70,7 +70,7 @@ fn short(story: &Story) -> Vec<&str> {
     story.short().map(|it| &*it.text).collect()
 }
 
-fn found(text: &str) -> (RunSpec, Model) {
+fn open_counterexample(text: &str) -> (RunSpec, Model) {
     let (Searched::Counterexample { run, claim, .. }, _) = search(&spec(text)) else { panic!("none found") };
     let mut model = Model::new(&sandbox::SCENE);
     model.run_program(text, true);
@@ -80,7 +80,7 @@ fn found(text: &str) -> (RunSpec, Model) {
 
 #[test]
 fn story_reports_a_clock_jump_and_the_handler_it_affects() {
-    let engine = acted(LEASE, &[(300, Act::SetClock(LOCK_NODE, WallReading(5_300_000_000)))]);
+    let engine = run_with_acts(LEASE, &[(300, Act::SetClock(LOCK_NODE, WallReading(5_300_000_000)))]);
     let story = sandbox::story(&engine, None);
     assert_eq!(
         short(&story),
@@ -102,7 +102,7 @@ fn story_reports_a_clock_jump_and_the_handler_it_affects() {
 fn story_does_not_blame_a_clock_jump_for_later_timestamps() {
     // Ada acquires her lease after the jump, and it has expired by any clock when Bo requests the lock.
     let text = LEASE.replace("net.wall / 1000 * 1000 + 2000", "net.wall + 200");
-    let engine = acted(&text, &[(50, Act::SetClock(LOCK_NODE, WallReading(350_000_000)))]);
+    let engine = run_with_acts(&text, &[(50, Act::SetClock(LOCK_NODE, WallReading(350_000_000)))]);
     let told = short(&sandbox::story(&engine, None)).join(" ");
     assert!(told.contains("jumps 300 ms ahead") && told.contains("both hold the lock"), "{told}");
     assert!(!told.contains("the clock that has jumped"), "{told}");
@@ -113,7 +113,7 @@ fn story_reports_even_a_tiny_planned_delay() {
     let message = MessageRef { from: NodeId(1), to: LOCK_NODE, nth: 0, copy: 0 };
     let fault = PlannedFaultKind::Late { message, by: Duration(300_000) };
     let plan = Act::Plan(PlannedFault { from: TrueTime::ZERO, until: TrueTime(1_000_000_000), fault });
-    let told = short(&sandbox::story(&acted(LEASE, &[(10, plan)]), None)).join(" ");
+    let told = short(&sandbox::story(&run_with_acts(LEASE, &[(10, plan)]), None)).join(" ");
     assert!(told.starts_with(&format!("Lock gets Beat from Ada, {} late", Duration(300_000))), "{told}");
 }
 
@@ -125,7 +125,7 @@ fn story_reports_a_delay_even_if_a_crash_drops_the_message() {
         (122, Act::Crash(LOCK_NODE)),
         (152, Act::Restart(LOCK_NODE)),
     ];
-    let story = sandbox::story(&acted(LEASE, &acts), None);
+    let story = sandbox::story(&run_with_acts(LEASE, &acts), None);
     let told: Vec<&str> = story.short().filter(|it| it.has_fault).map(|it| &*it.text).collect();
     assert!(told.len() == 2 && told[0].ends_with("Ada's Beat to Lock is held up for 45 ms."), "{told:?}");
     assert!(told[1].contains("Lock crashes"), "{told:?}");
@@ -133,7 +133,7 @@ fn story_reports_a_delay_even_if_a_crash_drops_the_message() {
 
 #[test]
 fn story_reports_a_crash_with_its_erased_state_and_lost_messages() {
-    let engine = acted(LEASE, &[(200, Act::Crash(LOCK_NODE)), (350, Act::Restart(LOCK_NODE))]);
+    let engine = run_with_acts(LEASE, &[(200, Act::Crash(LOCK_NODE)), (350, Act::Restart(LOCK_NODE))]);
     let story = sandbox::story(&engine, None);
     let crash = story.short().find(|it| it.has_fault).expect("a fault");
     assert_eq!(crash.text, "Lock crashes and is down for 150 ms: until 2000 → 0.");
@@ -154,7 +154,7 @@ fn story_reports_each_partition_and_message_fault_once() {
         (450, Act::Join { group: vec![ada] }),
         (600, Act::Cut { from: bo, to: LOCK_NODE, one_way: true }),
     ];
-    let story = sandbox::story(&acted(&LEASE.replace("self.beats += 1;", ""), &acts), None);
+    let story = sandbox::story(&run_with_acts(&LEASE.replace("self.beats += 1;", ""), &acts), None);
     assert_eq!(
         short(&story),
         [
@@ -171,7 +171,7 @@ fn story_reports_each_partition_and_message_fault_once() {
 fn story_merges_consecutive_partitions_of_one_node() {
     let cut = Act::Partition { group: vec![NodeId(1)], one_way: false };
     let heal = Act::Join { group: vec![NodeId(1)] };
-    let engine = acted(LEASE, &[(200, cut.clone()), (350, heal.clone()), (480, cut), (560, heal)]);
+    let engine = run_with_acts(LEASE, &[(200, cut.clone()), (350, heal.clone()), (480, cut), (560, heal)]);
     assert_eq!(short(&sandbox::story(&engine, None)), ["Ada is cut off 2 times, for 230 ms in all."]);
 }
 
@@ -179,7 +179,7 @@ fn story_merges_consecutive_partitions_of_one_node() {
 fn story_merges_partitions_of_different_nodes_unless_they_overlap() {
     let cut = |node| Act::Partition { group: vec![NodeId(node)], one_way: false };
     let heal = |node| Act::Join { group: vec![NodeId(node)] };
-    let told = |acts: &[(u64, Act)]| short(&sandbox::story(&acted(LEASE, acts), None)).join("|");
+    let told = |acts: &[(u64, Act)]| short(&sandbox::story(&run_with_acts(LEASE, acts), None)).join("|");
     assert_eq!(
         told(&[(200, cut(1)), (450, heal(1)), (480, cut(2)), (600, heal(2)), (650, cut(1))]),
         "Ada is cut off for 250 ms, then Bo for 120 ms, then Ada until the end."
@@ -193,7 +193,7 @@ fn story_merges_partitions_of_different_nodes_unless_they_overlap() {
 #[test]
 fn story_with_a_custom_ending_includes_the_causes_of_its_events() {
     let unchecked = LEASE.replace("nodes[2].holds", "nodes[0].holds");
-    let engine = acted(
+    let engine = run_with_acts(
         &unchecked,
         &[(200, Act::Crash(LOCK_NODE)), (300, Act::Restart(LOCK_NODE)), (600, Act::Crash(NodeId(1)))],
     );
@@ -353,7 +353,7 @@ fn story_reports_all_faults_in_order_and_accurate_state_changes() {
 
 #[test]
 fn story_highlights_its_messages_and_each_sentence_selects_its_event() {
-    let (run, mut model) = found(LOCK);
+    let (run, mut model) = open_counterexample(LOCK);
     let story = sandbox::story(&finish(&run), None).sentences;
     assert!(screen::caption(&model).is_failure, "it opens at the failure");
     let mut cache = PictureCache::default();
@@ -363,18 +363,18 @@ fn story_highlights_its_messages_and_each_sentence_selects_its_event() {
     assert!(light.dims && told.len() < model.trace().messages());
     assert_eq!(light.messages.iter().collect::<BTreeSet<_>>(), told);
     assert!(stage.picture.labels.iter().any(|it| it.text == "holds false → true"));
-    for (place, sentence) in story.iter().enumerate() {
-        model.update(Msg::Guide(LessonMsg::Story(place)));
+    for (index, sentence) in story.iter().enumerate() {
+        model.update(Msg::Guide(LessonMsg::Story(index)));
         assert_eq!(model.view.selection, Selection::Event(sentence.event));
         assert_eq!(screen::caption(&model).text, sentence.text);
-        let main = story[..=place].iter().filter(|it| it.is_main).count();
+        let main = story[..=index].iter().filter(|it| it.is_main).count();
         assert_eq!(screen::sentences_told(&model), main);
     }
 }
 
 #[test]
 fn a_failure_without_faults_has_a_story_too() {
-    let (_, model) = found(&COUNTER.replace("*mine = theirs.max(*mine)", "*mine += theirs"));
+    let (_, model) = open_counterexample(&COUNTER.replace("*mine = theirs.max(*mine)", "*mine += theirs"));
     let story = screen::story(&model);
     assert!(story.len() > 2 && story.iter().all(|(_, it)| !it.has_fault), "{story:#?}");
 }

@@ -11,7 +11,7 @@ use super::{search, spec};
 /// vertical).
 const STAGES: [((f64, f64), bool); 2] = [((810.0, 610.0), false), ((378.0, 500.0), true)];
 
-fn found(text: &str) -> Model {
+fn open_counterexample(text: &str) -> Model {
     let (Searched::Counterexample { run, claim, .. }, _) = search(&spec(text)) else { panic!("none found") };
     let mut model = Model::new(&sandbox::SCENE);
     model.update(Msg::Guide(LessonMsg::Show(true)));
@@ -39,7 +39,7 @@ fn debugger_hides_state_changes_that_could_be_misattributed_to_its_event() {
             }
         }
         fn always(nodes: &[Node]) { assert!(!nodes[0].is_late || nodes[1].sum == 0); }";
-    let (mut model, mut cache) = (found(text), PictureCache::default());
+    let (mut model, mut cache) = (open_counterexample(text), PictureCache::default());
     let mut changes = |model: &Model| {
         STAGES.map(|(size, is_vertical)| {
             let stage = cache.stage(model, &model.lesson_view(size, is_vertical), 0.0);
@@ -75,7 +75,7 @@ fn node_cards_list_checked_fields_before_changed_fields() {
             }
         }
         fn always(nodes: &[Node]) { for node in nodes { assert!(node.excess <= node.limit); } }";
-    let mut model = found(text);
+    let mut model = open_counterexample(text);
     assert_eq!(rows(&model), ["excess", "limit", "pings"]);
     model.leave_counterexample();
     assert_eq!(rows(&model), ["limit", "excess", "a"]);

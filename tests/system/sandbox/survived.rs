@@ -13,7 +13,7 @@ use super::finish;
 
 const REDLOCK: &str = include_str!("bugs/redlock-fixed.txt");
 
-fn typed(text: &str) -> Model {
+fn sandbox_with_program(text: &str) -> Model {
     let mut model = Model::new(&sandbox::SCENE);
     model.update(Msg::Guide(LessonMsg::Show(true)));
     model.run_program(text, true);
@@ -38,7 +38,7 @@ fn assert_counts_crashes(model: &Model) {
 
 #[test]
 fn showing_a_survived_run_preserves_the_learners_run_and_next_search() {
-    let mut model = typed(REDLOCK);
+    let mut model = sandbox_with_program(REDLOCK);
     model.update(Msg::Seek(6));
     model.update(Msg::Act(Act::Crash(NodeId(1))));
     let state = |model: &Model| {
@@ -62,23 +62,23 @@ fn showing_a_survived_run_preserves_the_learners_run_and_next_search() {
 
 #[test]
 fn search_after_an_edit_excludes_the_faults_of_the_shown_run() {
-    let (mut model, edited) = (typed(REDLOCK), format!("{REDLOCK}// x"));
+    let (mut model, edited) = (sandbox_with_program(REDLOCK), format!("{REDLOCK}// x"));
     let own = model.spec();
     survived::show(&mut model, &own, 20);
     let stormy = model.trace().hash();
     model.run_program(&edited, false);
     assert_eq!(
         (model.trace().hash(), screen::search_offer(&model)),
-        (stormy, screen::search_offer(&typed(&edited)))
+        (stormy, screen::search_offer(&sandbox_with_program(&edited)))
     );
 }
 
 #[test]
 fn survived_run_is_not_shown_without_faults_for_another_program_or_in_the_lab() {
-    let calm = typed(&REDLOCK.replace("reliable, latency, crashes", "none"));
-    let (mut lab, run) = (typed(REDLOCK), typed(REDLOCK).spec());
+    let calm = sandbox_with_program(&REDLOCK.replace("reliable, latency, crashes", "none"));
+    let (mut lab, run) = (sandbox_with_program(REDLOCK), sandbox_with_program(REDLOCK).spec());
     lab.update(Msg::Guide(LessonMsg::Show(false)));
-    for (searched, mut model) in [(calm.spec(), calm), (run.clone(), typed(sandbox::DEFAULT)), (run, lab)] {
+    for (searched, mut model) in [(calm.spec(), calm), (run.clone(), sandbox_with_program(sandbox::DEFAULT)), (run, lab)] {
         let before = model.trace().hash();
         survived::show(&mut model, &searched, 8);
         assert_eq!((model.trace().hash(), model.shows_search_result()), (before, false));
@@ -90,7 +90,7 @@ fn passed_submission_shows_a_sample_run_and_can_return_to_the_first() {
     for text in
         [include_str!("../../challenges/once/right.txt"), include_str!("../../challenges/counter/right.txt")]
     {
-        let mut model = typed(text);
+        let mut model = sandbox_with_program(text);
         let (first, calm) = (model.spec(), model.trace().hash());
         let standing = |model: &Model| submission::view(model).map(|view| (view.standing, view.is_other_run));
         crate::judged::submit(&mut model);

@@ -118,12 +118,12 @@ fn debugger_lines_inputs_and_fields_match_the_programs_output() {
 fn last_change_finds_the_latest_turn_that_modified_the_field() {
     let turns = Turns::of(&finish(&stormy(&["// traitors: 1\n", REPORTER].concat())));
     let mut latest = std::collections::BTreeMap::new();
-    for (place, turn) in turns.all().iter().enumerate() {
-        for (nth, field) in turns.details(place).fields.iter().enumerate() {
+    for (index, turn) in turns.all().iter().enumerate() {
+        for (nth, field) in turns.details(index).fields.iter().enumerate() {
             let latest = latest.entry((turn.node, turn.face, nth)).or_insert(None);
-            assert_eq!(turns.previous_change(place, nth), *latest);
-            *latest = field.old.as_ref().map(|_| place).or(*latest);
-            assert_eq!(turns.last_change(place, nth), *latest);
+            assert_eq!(turns.previous_change(index, nth), *latest);
+            *latest = field.old.as_ref().map(|_| index).or(*latest);
+            assert_eq!(turns.last_change(index, nth), *latest);
         }
     }
     assert!(latest.values().flatten().count() > 6);
@@ -140,11 +140,11 @@ fn debugger_agrees_with_the_trace_for_every_shipped_program() {
         let mut engine = stormy(&text).start();
         while engine.turns() < 100 && engine.step().is_ok() {}
         let (turns, trace) = (Turns::of(&engine), engine.trace());
-        for (place, turn) in turns.all().iter().enumerate() {
-            let (details, ran) = (turns.details(place), turns.lines(place).ran);
+        for (index, turn) in turns.all().iter().enumerate() {
+            let (details, ran) = (turns.details(index), turns.lines(index).ran);
             assert!(turn.events.iter().all(|&event| trace.node(event) == turn.node), "{name}");
             assert!(
-                turn.face.is_some() || turn.events.iter().all(|&event| turns.of_event(event) == Some(place))
+                turn.face.is_some() || turn.events.iter().all(|&event| turns.of_event(event) == Some(index))
             );
             assert!(
                 turn.function.as_ref().map_or(ran.is_empty(), |function| ran.contains(&function.lines.0)),

@@ -24,8 +24,8 @@ fn text(methods: &str, rest: &str) -> String {
     )
 }
 
-const TRUE: &str = "fn always(nodes: &[Node]) { assert!(nodes[0].count < 2); }";
-const FALSE: &str = "{ assert!(nodes[0].count == 0); }";
+const PASSING_CHECK: &str = "fn always(nodes: &[Node]) { assert!(nodes[0].count < 2); }";
+const FAILING_CHECK_BODY: &str = "{ assert!(nodes[0].count == 0); }";
 const FAILING_TEST: &str = "#[test] fn fresh() { assert_eq!(Node::default().count, 1); }";
 
 /// Runs a CLI command on the program `text`, and returns the exit status, stdout and stderr.
@@ -46,14 +46,14 @@ fn a_check_inside_impl_node_is_called() {
         ("always(nodes: &[Self], skews: &[i64])", "always"),
         ("at_end(nodes: &[Node])", "at-end"),
     ] {
-        let engine = finish(&spec(&text(&format!("fn {signature} {FALSE}"), "")));
+        let engine = finish(&spec(&text(&format!("fn {signature} {FAILING_CHECK_BODY}"), "")));
         assert_eq!(engine.halt().map(|(_, halt)| (halt.claim, halt.line)), Some((claim, 8)), "{signature}");
     }
 }
 
 #[test]
 fn uncalled_check_or_handler_is_rejected_with_its_line() {
-    let renamed = |name: &str| text("", TRUE).replace("fn timer", &format!("fn {name}"));
+    let renamed = |name: &str| text("", PASSING_CHECK).replace("fn timer", &format!("fn {name}"));
     let without_timer = text("", "fn timer(node: &mut Node, name: &str, net: &mut Net) {}")
         .replace("fn timer(&mut self, name: &str, net: &mut Net) { self.count += 1; }", "");
     let cases = [
@@ -62,16 +62,16 @@ fn uncalled_check_or_handler_is_rejected_with_its_line() {
         (renamed("timeout"), 6),
         (renamed("wake"), 6),
         (without_timer, 10),
-        (text("fn on_restart(&mut self, net: &mut Net) {}", TRUE), 8),
-        (text("fn handle_message(&mut self, net: &mut Net) {}", TRUE), 8),
+        (text("fn on_restart(&mut self, net: &mut Net) {}", PASSING_CHECK), 8),
+        (text("fn handle_message(&mut self, net: &mut Net) {}", PASSING_CHECK), 8),
         (text("fn always(&self) { assert!(self.count == 0); }", ""), 8),
-        (text("fn invariant(&self) { assert!(self.count == 0); }", TRUE), 8),
-        (text(&format!("fn always(nodes: &[Node]) {FALSE}"), TRUE), 8),
+        (text("fn invariant(&self) { assert!(self.count == 0); }", PASSING_CHECK), 8),
+        (text(&format!("fn always(nodes: &[Node]) {FAILING_CHECK_BODY}"), PASSING_CHECK), 8),
         (text("", "fn atEnd(nodes: &[Node]) -> bool { false }"), 10),
-        (text("", &format!("fn safety(nodes: &Vec<Node>) {FALSE}")), 10),
-        (text("", &format!("fn safety(\nnodes: &[Node]) {FALSE} // safety first")), 10),
+        (text("", &format!("fn safety(nodes: &Vec<Node>) {FAILING_CHECK_BODY}")), 10),
+        (text("", &format!("fn safety(\nnodes: &[Node]) {FAILING_CHECK_BODY} // safety first")), 10),
         (text("fn sane(&self) { panic!() }", "fn safety(nodes: &[Node]) { nodes[0].sane(); }"), 10),
-        (text("", &format!("fn always(nodes: &[Node]) {{ fn inner(nodes: &[Node]) {FALSE} }}")), 10),
+        (text("", &format!("fn always(nodes: &[Node]) {{ fn inner(nodes: &[Node]) {FAILING_CHECK_BODY} }}")), 10),
     ];
     for (text, line) in cases {
         let mistake = sandbox::check(&text).expect_err(&text);
@@ -84,14 +84,14 @@ fn functions_that_the_program_calls_are_not_rejected_as_unused() {
     let handler = "fn on_timer(&mut self, name: &str, net: &mut Net) {}";
     let sane = "fn always(&self) { assert!(self.count < 2); }";
     for text in [
-        text(handler, TRUE).replace("self.count += 1;", "self.on_timer(name, net);"),
+        text(handler, PASSING_CHECK).replace("self.count += 1;", "self.on_timer(name, net);"),
         text(sane, "").replace("self.count += 1;", "self.always();"),
         text(sane, "fn always(nodes: &[Node]) { nodes.iter().for_each(Node::always); }"),
         text(
             "",
             "fn sane(node: &Node) { assert!(node.count < 2); } fn always(nodes: &[Node]) { nodes.iter().for_each(sane); }",
         ),
-        text("fn unused(&self) -> u64 { 1 }", TRUE),
+        text("fn unused(&self) -> u64 { 1 }", PASSING_CHECK),
     ] {
         let review = Review::of(&spec(&text));
         assert_eq!(
@@ -104,16 +104,16 @@ fn functions_that_the_program_calls_are_not_rejected_as_unused() {
 
 #[test]
 fn other_dead_code_runs_with_a_warning() {
-    let safety = format!("fn safety(nodes: &[Node]) {FALSE}");
+    let safety = format!("fn safety(nodes: &[Node]) {FAILING_CHECK_BODY}");
     let cases = [
         (text(&safety, "#[test] fn t() { Node::safety(&[Node::default()]); }"), 8, "no run calls `safety`"),
-        (text(&safety, &format!("{TRUE} // Node::safety(nodes);")), 8, "no run calls `safety`"),
+        (text(&safety, &format!("{PASSING_CHECK} // Node::safety(nodes);")), 8, "no run calls `safety`"),
         (text("", "fn main() { assert!(false); }"), 10, "no run calls `main`"),
         (text("", "fn is_safe(nodes: &[Node]) -> bool { false }"), 10, "no run calls `is_safe`"),
-        (text("fn ask(&self, net: &mut Net) {}", TRUE), 8, "no run calls `ask`"),
+        (text("fn ask(&self, net: &mut Net) {}", PASSING_CHECK), 8, "no run calls `ask`"),
         (text("", "fn at_end(nodes: &[Node]) { nodes[0].count == 7; }"), 10, "`at_end` has no assertion"),
-        (text("", &format!("#[test] {TRUE}")), 10, "the test `always` was not run"),
-        (text("", TRUE).replace("fn timer", "// fn timer"), 5, "sets a timer that nothing handles"),
+        (text("", &format!("#[test] {PASSING_CHECK}")), 10, "the test `always` was not run"),
+        (text("", PASSING_CHECK).replace("fn timer", "// fn timer"), 5, "sets a timer that nothing handles"),
     ];
     for (text, line, words) in cases {
         assert_eq!((sandbox::check(&text), finish(&spec(&text)).halt().is_some()), (Ok(()), false), "{text}");
@@ -147,9 +147,9 @@ fn page_reports_success_only_for_checks_that_ran() {
             screen::claims(&model).iter().map(|row| row.verdict == Verdict::Holds).collect();
         (screen::has_held(&model), holds)
     };
-    assert_eq!(shown(&text("", TRUE)), (true, vec![true, false, true]));
+    assert_eq!(shown(&text("", PASSING_CHECK)), (true, vec![true, false, true]));
     assert_eq!(shown(&text("", "")), (false, vec![false, false, true]));
-    assert!(!shown(&text("", &[TRUE, FAILING_TEST].concat())).0);
+    assert!(!shown(&text("", &[PASSING_CHECK, FAILING_TEST].concat())).0);
 }
 
 #[test]
@@ -170,7 +170,7 @@ fn cli_commands_warn_if_the_program_has_no_assertion() {
 
 #[test]
 fn cli_commands_fail_if_the_program_has_a_failing_test() {
-    let failing = text("", &[TRUE, FAILING_TEST].concat());
+    let failing = text("", &[PASSING_CHECK, FAILING_TEST].concat());
     for args in [&["run"][..], &["search"], &["sweep", "--seeds", "0..2"]] {
         let (status, _, err) = command("tested", args, &failing);
         assert!(status == 1 && err.contains("tested.rs:10: the test `fresh` fails: assertion"), "{err}");

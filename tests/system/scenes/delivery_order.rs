@@ -16,10 +16,10 @@ const C: NodeId = NodeId(2);
 
 /// Builds the state space of all message interleavings for three nodes that deliver by `rule`. `told` lists
 /// the scripted broadcasts as (sender, value) pairs.
-fn orders(rule: Rule, told: &[(NodeId, u64)]) -> Orders {
+fn orders(rule: Rule, commands: &[(NodeId, u64)]) -> Orders {
     let mut setup = RunSpec::of(scenes::find("answer-first").expect("a scene")).setup();
     let mut script = Script::default();
-    for (step, &(node, target)) in told.iter().enumerate() {
+    for (step, &(node, target)) in commands.iter().enumerate() {
         script.order(Duration::millis(step as u64), node, TARGET, target);
     }
     setup.script = script;
@@ -35,8 +35,8 @@ fn read(orders: &Orders, moment: &Moment, node: NodeId) -> Vec<u32> {
 
 /// Returns the length of the shortest interleaving that reaches a state satisfying `is_it`, or `None` if no
 /// such state is reachable.
-fn steps_to(rule: Rule, told: &[(NodeId, u64)], is_it: impl Fn(&Orders, &Moment) -> bool) -> Option<usize> {
-    let orders = orders(rule, told);
+fn steps_to(rule: Rule, commands: &[(NodeId, u64)], is_it: impl Fn(&Orders, &Moment) -> bool) -> Option<usize> {
+    let orders = orders(rule, commands);
     let outcome = Search::new(&orders, |moment| is_it(&orders, moment), 1_000_000).run();
     match outcome {
         Outcome::Bad(way) => Some(way.len()),

@@ -16,7 +16,7 @@ const EIGHT: [&str; 8] = [
 
 /// Runs the `fallacies` scene with the faults in `broken` enabled. `care` is 1 for the careful version of the
 /// program.
-fn without(broken: &[&str], care: i64) -> (RunSpec, Engine) {
+fn run_with_faults(broken: &[&str], care: i64) -> (RunSpec, Engine) {
     let assume = broken.iter().map(|id| ((*id).to_owned(), false)).collect();
     let dials = [("fallacies.care".to_owned(), care)].into();
     let spec = RunSpec::new("fallacies", None, Settings { assume, dials }, Tape::default());
@@ -25,10 +25,10 @@ fn without(broken: &[&str], care: i64) -> (RunSpec, Engine) {
 
 #[test]
 fn each_fallacy_is_recorded_in_the_trace_and_changes_the_run() {
-    let (_, calm) = without(&[], 0);
+    let (_, calm) = run_with_faults(&[], 0);
     let calm = calm.trace();
     for id in EIGHT {
-        let (_, engine) = without(&[id], 0);
+        let (_, engine) = run_with_faults(&[id], 0);
         let trace = engine.trace();
         // The fault is recorded in the fate of some message, and it changes the timing of the events.
         let signs = trace.fates().filter(|entry| entry.fault == id).count();
@@ -42,7 +42,7 @@ fn each_fallacy_is_recorded_in_the_trace_and_changes_the_run() {
 
 #[test]
 fn careful_program_survives_any_single_fallacy_but_not_every_pair() {
-    let is_broken = |broken: &[&str]| verdicts(&without(broken, 1)).starts_with('-');
+    let is_broken = |broken: &[&str]| verdicts(&run_with_faults(broken, 1)).starts_with('-');
     assert!(EIGHT.iter().all(|id| !is_broken(&[id])), "no single one does");
     let pairs = EIGHT.iter().flat_map(|a| EIGHT.iter().map(move |b| [*a, *b])).filter(|[a, b]| a < b);
     let found: Vec<[&str; 2]> = pairs.filter(|pair| is_broken(pair)).collect();

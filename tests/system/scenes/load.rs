@@ -91,9 +91,9 @@ fn each_real_incident_applies_its_fault_preset_temporarily() {
         for (name, value) in preset.dials {
             let (fault, dial) = name.split_once('.').expect("owner and dial");
             let dials = faults::find(fault).expect("a fault").dials;
-            let place = dials.iter().position(|other| other.id == dial).expect("a dial of it");
+            let index = dials.iter().position(|other| other.id == dial).expect("a dial of it");
             let (_, values) = engine.fault(fault).expect("a fault");
-            assert_eq!(values[place], *value, "{id}: {name}");
+            assert_eq!(values[index], *value, "{id}: {name}");
         }
         while engine.step().is_ok() {}
         assert!(preset.breaks.iter().filter(own).all(|fault| is_held(&engine, fault)), "{id}: it stays");

@@ -40,8 +40,8 @@ fn vector_clocks_on_cards_agree_with_happened_before() {
         }
     }
     let (causality, mut concurrent) = (Causality::of(engine.trace()), 0);
-    for (place, (later, high)) in observed.iter().enumerate() {
-        for (earlier, low) in &observed[..place] {
+    for (index, (later, high)) in observed.iter().enumerate() {
+        for (earlier, low) in &observed[..index] {
             let is_below = low.iter().zip(high).all(|(low, high)| low <= high);
             assert_eq!(is_below, causality.before(*earlier, *later), "{low:?} and {high:?}");
             concurrent += usize::from(!is_below);
@@ -89,7 +89,7 @@ fn lease_counts_down_from_the_grant_and_expires_first_at_its_holder() {
 
 #[test]
 fn a_candidates_tally_counts_its_own_vote_and_those_received() {
-    let mut most = 0;
+    let mut max = 0;
     for spread in ["0", "200000000"] {
         let mut engine = start("antarctica", &[("antarctica.spread", spread)]);
         while engine.step().is_ok() && engine.now().since_epoch() < Duration::secs(4) {
@@ -105,11 +105,11 @@ fn a_candidates_tally_counts_its_own_vote_and_those_received() {
                 let granted = events(trace, EventKind::Receive, "yes").filter(is_its).count();
                 assert_eq!(votes.len(), if role == "follower" { 0 } else { 1 + granted }, "{state}");
                 assert_eq!(role == "leader", votes.len() >= 3, "{state}");
-                most = most.max(votes.len());
+                max = max.max(votes.len());
             }
         }
     }
-    assert_eq!(most, 3, "one is elected");
+    assert_eq!(max, 3, "one is elected");
 }
 
 #[test]

@@ -23,7 +23,7 @@ mod worlds {
 
     /// Returns the first event at which the ground station hears from the silent satellite after 03:47:00 (30
     /// s into the run).
-    pub fn word(trace: &Trace) -> EventId {
+    pub fn first_reply_after_silence(trace: &Trace) -> EventId {
         let from = |event| trace.message(event).is_some_and(|message| trace.sender(message) == SILENT);
         let mut events = trace.events().filter(|&event| trace.node(event) == GROUND && from(event));
         let late = TrueTime::ZERO + Duration::secs(30);
@@ -39,10 +39,10 @@ fn six_causes_of_silence_are_indistinguishable_to_the_ground_station() {
     assert!(ground[0].len() > 10_000, "{} bytes", ground[0].len());
     assert!(ground[..6].iter().all(|other| *other == ground[0]), "the six differ for the ground");
     // The seventh cause looks like the other six until the first late reply, and differs afterwards.
-    let word = worlds::word(&runs[6]);
+    let word = worlds::first_reply_after_silence(&runs[6]);
     let until_then = local_history(&runs[6], worlds::GROUND, Some(word));
     assert!(ground[0].starts_with(&until_then) && ground[6] != ground[0]);
-    let before_again = local_history(&runs[0], worlds::GROUND, Some(worlds::word(&runs[0])));
+    let before_again = local_history(&runs[0], worlds::GROUND, Some(worlds::first_reply_after_silence(&runs[0])));
     assert!(until_then.len() < before_again.len(), "the late answer comes while the others are silent");
     // All seven traces differ globally, and the witness can distinguish three groups of causes.
     let hashes: BTreeSet<_> = runs.iter().map(Trace::hash).collect();
@@ -56,14 +56,14 @@ fn six_causes_of_silence_are_indistinguishable_to_the_ground_station() {
 #[test]
 fn causes_of_silence_stay_indistinguishable_with_jitter_until_a_reply() {
     let runs = worlds::all(&[("latency.jitter", 5_000_000), ("latency.tail", 20_000)]);
-    let until = |trace: &Trace| local_history(trace, worlds::GROUND, Some(worlds::word(trace)));
+    let until = |trace: &Trace| local_history(trace, worlds::GROUND, Some(worlds::first_reply_after_silence(trace)));
     assert!(runs[1..6].iter().all(|trace| until(trace) == until(&runs[0])));
 }
 
 #[test]
 fn no_information_from_the_silent_satellite_reaches_the_ground() {
     for (cause, trace) in worlds::all(&[]).iter().enumerate().take(6) {
-        let last = trace.previous(worlds::word(trace)).expect("the ground asked before");
+        let last = trace.previous(worlds::first_reply_after_silence(trace)).expect("the ground asked before");
         let past = Causality::of(trace);
         let heard = trace.events().filter(|&e| trace.node(e) == worlds::SILENT && past.before(e, last));
         let newest = heard.map(|event| trace.at(event)).max().expect("it was heard before");

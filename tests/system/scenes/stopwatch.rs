@@ -33,7 +33,7 @@ fn engine(dial: &str, clock: i64, spec: ClockSpec, script: &Script, way: Duratio
 ///
 /// The send time `at` and the one-way latency `way` are in microseconds. Just after the send, the wall clock
 /// jumps by `set_by` seconds.
-fn took(spec: ClockSpec, (at, way): (u64, u64), set_by: i64) -> [i64; 2] {
+fn measured_round_trips(spec: ClockSpec, (at, way): (u64, u64), set_by: i64) -> [i64; 2] {
     let mut script = Script::default();
     script.order(Duration::micros(at), G1, PING, R2.0.into());
     if set_by != 0 {
@@ -53,13 +53,13 @@ fn measured_round_trip_reflects_clock_jumps_drift_and_resolution() {
     let drifting = |ppm: i64| ClockSpec { drift_ppb: ppm * 1_000, ..right };
     let coarse = ClockSpec { resolution_ns: 15_600_000, ..right };
     let far = (10_000, 15_000);
-    assert_eq!(took(right, far, 0), [30 * MS, 30 * MS]);
-    assert_eq!(took(right, far, -1), [-970 * MS, 30 * MS]);
-    assert_eq!(took(right, far, 5), [5_030 * MS, 30 * MS]);
-    assert_eq!(took(drifting(100), far, 0), [30_003_000, 30_003_000]);
-    assert_eq!(took(drifting(500), far, 0), [30_015_000, 30_015_000], "what slews one clock slews both");
-    assert_eq!(took(coarse, far, 0), [31_200_000, 31_200_000]);
-    assert_eq!(took(coarse, (16_000, 7_500), 0), [0, 0]);
+    assert_eq!(measured_round_trips(right, far, 0), [30 * MS, 30 * MS]);
+    assert_eq!(measured_round_trips(right, far, -1), [-970 * MS, 30 * MS]);
+    assert_eq!(measured_round_trips(right, far, 5), [5_030 * MS, 30 * MS]);
+    assert_eq!(measured_round_trips(drifting(100), far, 0), [30_003_000, 30_003_000]);
+    assert_eq!(measured_round_trips(drifting(500), far, 0), [30_015_000, 30_015_000], "what slews one clock slews both");
+    assert_eq!(measured_round_trips(coarse, far, 0), [31_200_000, 31_200_000]);
+    assert_eq!(measured_round_trips(coarse, (16_000, 7_500), 0), [0, 0]);
 }
 
 #[test]

@@ -42,7 +42,7 @@ fn letter_lost() -> Model {
 }
 
 /// Counts the events of a trace, grouped by node and by kind and label. Causality is ignored.
-fn acts(trace: &Trace) -> BTreeMap<(String, String), usize> {
+fn event_counts(trace: &Trace) -> BTreeMap<(String, String), usize> {
     let mut counts = BTreeMap::new();
     for event in trace.events() {
         let act = (
@@ -60,7 +60,7 @@ fn comparing_branches_reports_where_they_diverge() {
     let comparison = view(&model);
     assert!(comparison.says.starts_with("Equal up to turn 2; then here "), "{}", comparison.says);
     assert_eq!(model.status, comparison.says);
-    let (here, there) = (acts(model.trace()), acts(other(&model).trace()));
+    let (here, there) = (event_counts(model.trace()), event_counts(other(&model).trace()));
     let beyond = |one: &BTreeMap<_, usize>, other: &BTreeMap<_, usize>| -> usize {
         one.iter().map(|(act, count)| count.saturating_sub(other.get(act).copied().unwrap_or(0))).sum()
     };

@@ -207,10 +207,10 @@ fn event_search_counts_matches_and_cycles_through_them() {
     let trace = model.trace();
     let all: Vec<EventId> = trace.events().filter(|e| trace.kind(*e) == EventKind::Receive).collect();
     assert_eq!((found(&model).count, found(&model).at), (all.len(), None));
-    for (place, event) in all.iter().enumerate() {
+    for (index, event) in all.iter().enumerate() {
         model.update(Msg::Find(Find::Next));
         assert_eq!(model.view.selection, Selection::Event(*event));
-        assert_eq!(found(&model).at, Some(place + 1));
+        assert_eq!(found(&model).at, Some(index + 1));
     }
     model.update(Msg::Find(Find::Next));
     assert_eq!(model.view.selection, Selection::Event(all[0]), "behind the last comes the first");

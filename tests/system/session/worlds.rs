@@ -13,7 +13,7 @@ use lightcone::sim::{Act, EventKind, Trace};
 
 use super::{letters, settle, steps};
 
-fn with(model: &mut Model, against: CompareTarget) {
+fn compare_with(model: &mut Model, against: CompareTarget) {
     model.update(Msg::Compare(Comparing::With(against)));
     settle(model);
 }
@@ -39,8 +39,8 @@ fn branch_and_seed() -> Model {
     model.update(Msg::Seek(2));
     model.update(Msg::Act(Act::Crash(NodeId(1))));
     steps(&mut model, 4);
-    with(&mut model, CompareTarget::Branch(lightcone::app::BranchId(0)));
-    with(&mut model, CompareTarget::Written("8".to_owned()));
+    compare_with(&mut model, CompareTarget::Branch(lightcone::app::BranchId(0)));
+    compare_with(&mut model, CompareTarget::Written("8".to_owned()));
     assert_eq!(names(&model), ["branch 1", "seed 8"]);
     model
 }
@@ -90,7 +90,7 @@ fn comparison_changes_can_be_undone_and_redone() {
 fn link_with_too_many_compared_runs_or_an_overlong_name_is_rejected() {
     let mut model = letters();
     for seed in 0..MAX_BESIDE + 2 {
-        with(&mut model, CompareTarget::Written((100 + seed).to_string()));
+        compare_with(&mut model, CompareTarget::Written((100 + seed).to_string()));
     }
     assert_eq!(model.others().len(), MAX_BESIDE);
     assert!(model.status.contains("which is the maximum"), "{}", model.status);
@@ -110,7 +110,7 @@ fn link_with_too_many_compared_runs_or_an_overlong_name_is_rejected() {
 fn comparing_seeds_adds_runs_for_the_next_five_seeds() {
     let mut model = telemetry();
     let own = model.spec().seed.0;
-    with(&mut model, CompareTarget::Seeds);
+    compare_with(&mut model, CompareTarget::Seeds);
     let expected: Vec<String> = (1..=5).map(|on| format!("seed {}", own + on)).collect();
     assert_eq!(names(&model), expected);
     // Each compared run matches a standalone run of its seed up to the current time.
@@ -145,11 +145,11 @@ fn comparing_seeds_adds_runs_for_the_next_five_seeds() {
 fn choices_of_a_dial_can_be_compared_side_by_side() {
     let mut model = Model::new(scenes::find("real-causes").expect("it exists"));
     steps(&mut model, 30);
-    with(&mut model, CompareTarget::Dial("real-causes.cause".to_owned()));
+    compare_with(&mut model, CompareTarget::Dial("real-causes.cause".to_owned()));
     assert_eq!(model.others().len(), MAX_BESIDE);
     assert_eq!(names(&model)[0], "none");
     for bad in ["real-causes.nothing", "reliable.loss"] {
-        with(&mut model, CompareTarget::Dial(bad.to_owned()));
+        compare_with(&mut model, CompareTarget::Dial(bad.to_owned()));
         assert!(model.status.starts_with("That cannot be compared: "), "{}", model.status);
     }
 }
@@ -168,19 +168,19 @@ fn runs_are_indistinguishable_to_a_node_exactly_when_its_histories_match() {
         let mut model = Model::new(scenes::find(scene).expect("it exists"));
         model.update(Msg::Assume("reliable".to_owned(), false));
         steps(&mut model, turns);
-        with(&mut model, CompareTarget::Seeds);
+        compare_with(&mut model, CompareTarget::Seeds);
         for node in NodeId::first(model.trace().nodes()).step_by(3) {
             model.update(Msg::ViewAs(ViewAs::Node(node, Sight::Saw)));
-            for (place, other) in model.others().iter().enumerate() {
+            for (index, other) in model.others().iter().enumerate() {
                 let is_same = history(model.trace(), node) == history(other.trace(), node);
-                let view = screen::comparison(&model, place).expect("it stands there");
+                let view = screen::comparison(&model, index).expect("it stands there");
                 let case = format!("{scene}, {}, {}: {}", model.name(node), view.name, view.says);
                 assert_eq!(view.says.contains("cannot tell this run from"), is_same, "{case}");
                 assert_eq!(view.counts == [0; 3], is_same, "{case}");
                 let worlds = screen::side_by_side(&model);
-                assert_eq!(worlds.apart_there(place).is_none() && view.first[0].is_none(), is_same, "{case}");
+                assert_eq!(worlds.apart_there(index).is_none() && view.first[0].is_none(), is_same, "{case}");
                 // Only events that the node itself observed are marked.
-                let marked = other.trace().events().filter(|event| worlds.there(place, *event).is_some());
+                let marked = other.trace().events().filter(|event| worlds.there(index, *event).is_some());
                 let kinds = |event: EventId| (other.trace().node(event), other.trace().kind(event));
                 let unnoticed = [EventKind::Crash, EventKind::Pause, EventKind::Resume];
                 assert!(
@@ -199,7 +199,7 @@ fn timing_difference_in_a_node_view_lists_both_clock_readings() {
     let mut model = Model::new(scenes::find("clock-sync").expect("it exists"));
     model.update(Msg::Assume("latency".to_owned(), false));
     steps(&mut model, 60);
-    with(&mut model, CompareTarget::Written("99".to_owned()));
+    compare_with(&mut model, CompareTarget::Written("99".to_owned()));
     let mut listed = 0;
     for node in NodeId::first(model.trace().nodes()) {
         model.update(Msg::ViewAs(ViewAs::Node(node, Sight::Saw)));
@@ -228,12 +228,12 @@ fn node_view_of_a_comparison_uses_only_its_lane_and_wall_clock() {
     assert_eq!(screen::events(&model, 0, 1_000).all, screen::visible_count(&model), "the table has it too");
     model.update(Msg::ViewAs(ViewAs::Outside));
     // In a comparison, each run shows only the observer's lane, on the axis of its wall clock.
-    with(&mut model, CompareTarget::Seeds);
+    compare_with(&mut model, CompareTarget::Seeds);
     assert_eq!(model.view.axis, Axis::Causal);
     model.update(Msg::ViewAs(ViewAs::Node(g2, Sight::Saw)));
     assert_eq!((model.view.axis, model.view.drawn_lanes()), (Axis::Wall, vec![g2]));
-    for place in 0..model.others().len() {
-        let there = model.other_view(place).expect("it stands there");
+    for index in 0..model.others().len() {
+        let there = model.other_view(index).expect("it stands there");
         assert_eq!((there.axis, there.lanes), (Axis::Wall, vec![g2]), "the names are the same in each");
     }
     model.update(Msg::ViewAs(ViewAs::Node(g2, Sight::CouldKnow)));

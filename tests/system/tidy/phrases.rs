@@ -11,12 +11,12 @@ use crate::source::{File, files, strings_of};
 const PAGE: [&str; 3] = ["src/diagram", "src/app", "src/web"];
 
 /// Lower-level directories whose code supplies text to the user interface.
-const BELOW: [&str; 6] =
+const LOWER_LAYERS: [&str; 6] =
     ["src/analysis", "src/course/explore", "src/engine", "src/exercises", "src/faults", "src/judge"];
 
 /// Files that are exempt because learners never see their strings: invariants checked by tests, a state
 /// digest, and the parsers of `www/matrix.txt` and of a lesson's `picture` line.
-const UNREAD: [&str; 5] = [
+const EXEMPT_FILES: [&str; 5] = [
     "src/analysis/instrument.rs",
     "src/diagram/instruments/clocks/settings.rs",
     "src/engine/clocks/dotted/laws.rs",
@@ -146,10 +146,10 @@ pub const NO_PROSE: &[(&str, &str)] = &[
 /// Reports hard-coded phrases in user-facing code, which cannot be translated. Single words are allowed,
 /// because they look like ids.
 pub fn phrases(file: &File) -> Vec<String> {
-    let is_below = BELOW.iter().any(|it| file.path.starts_with(it)) && !UNREAD.contains(&file.path.as_str());
+    let is_below = LOWER_LAYERS.iter().any(|it| file.path.starts_with(it)) && !EXEMPT_FILES.contains(&file.path.as_str());
     let is_shown = is_below || PAGE.iter().any(|it| file.path.starts_with(it));
     // The scripting API is exempt, because its messages are for programmers and not for learners.
-    let is_shown = is_shown && !UNREAD.contains(&file.path.as_str());
+    let is_shown = is_shown && !EXEMPT_FILES.contains(&file.path.as_str());
     if !is_shown || file.path.contains("/tests") || file.path.starts_with("src/web/session/exports/script") {
         return Vec::new();
     }

@@ -1,11 +1,11 @@
 //! Checks that CSS declarations which Safari 17.5 ignores are preceded by a fallback that it supports.
 
-use super::{check, hold};
+use super::{check, assert_no_violations};
 use crate::source::{File, files};
 
 #[test]
 fn styles_have_their_fallbacks_for_safari() {
-    hold(&files(&["css"]), fallbacks);
+    assert_no_violations(&files(&["css"]), fallbacks);
     check(fallbacks, "a.css", "p { user-select: none; align-content: safe center; }", 2);
     check(fallbacks, "a.css", "p { -webkit-user-select: all; user-select: none; }", 1);
     check(fallbacks, "a.css", "p { -webkit-user-select: none; user-select: none; }", 0);

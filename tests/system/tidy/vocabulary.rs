@@ -3,7 +3,7 @@
 //!
 //! Keys, ids, block names and Rust items may use the synonyms, so only standalone words are checked.
 
-use super::{check, hold};
+use super::{check, assert_no_violations};
 use crate::source::{File, files, lines_like, strings_of};
 
 const REPLACED: [&str; 11] = [
@@ -21,7 +21,7 @@ const NAMES: [&str; 2] = ["\"mend choices\"", "\"mend. "];
 
 #[test]
 fn user_facing_text_uses_no_synonyms_for_fix() {
-    hold(&files(&["txt", "md", "rs"]), replaced_words);
+    assert_no_violations(&files(&["txt", "md", "rs"]), replaced_words);
     check(replaced_words, "src/a/words.txt", "a.cure: Cure:\nb.remedy: the {remedy} is secure", 1);
     check(replaced_words, "www/lessons/a.md", "## **Mend** it {#mend}\n```cure\nset: a.remedy = none", 1);
     check(replaced_words, "examples/a.md", "The cure's price (remedies).", 2);

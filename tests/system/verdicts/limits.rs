@@ -4,7 +4,7 @@
 use lightcone::explore::solver::Verdict;
 use lightcone_course::board::FailureEnding;
 
-use super::{board, says, search, with};
+use super::{board, assert_verdict_contains, search, replace_existing};
 
 const BACK_OFF: &str = include_str!("back-off.txt");
 const SILENT_TICKS: &str = include_str!("silent-ticks.txt");
@@ -21,31 +21,31 @@ fn fails(text: &str, moves: &str, words: &str) -> usize {
         _ => Err(solving.sentence(&verdict)),
     };
     let end = end.expect("a failing run");
-    let harm = end.harm().expect("a harm").what;
+    let harm = end.failed_assertion().expect("a harm").what;
     assert!(harm.contains(words), "{harm}");
     end.columns().len()
 }
 
 #[test]
 fn overflow_after_many_timeouts_is_noted_and_hides_no_other_failure() {
-    let narrow = with(BACK_OFF, "wait: u64", "wait: u32").replace("self.wait);", "self.wait as u64);");
+    let narrow = replace_existing(BACK_OFF, "wait: u64", "wait: u32").replace("self.wait);", "self.wait as u64);");
     for (right, moves, limit, timeouts) in [
         (narrow.clone(), "lose 1", "at most 8 timers", 24),
-        (with(&narrow, "*= 2", "*= 10"), "lose 1", "no overflow in line 13", 8),
+        (replace_existing(&narrow, "*= 2", "*= 10"), "lose 1", "no overflow in line 13", 8),
         (BACK_OFF.to_owned(), "lose 1, ring 4", "", 0),
     ] {
         let (first, remark) =
             (format!("Proved only for runs with {limit}"), format!("after {timeouts} timeouts"));
         let parts =
             if timeouts > 0 { [&*first, &remark] } else { ["Proved by trying every order", "4 timers"] };
-        says(&right, moves, &parts);
+        assert_verdict_contains(&right, moves, &parts);
         let once = "Message::Req => if !self.done { self.done = true; net.send(from, Message::Ack) },";
-        fails(&with(&right, "Message::Req => net.send(from, Message::Ack),", once), moves, "never gets");
+        fails(&replace_existing(&right, "Message::Req => net.send(from, Message::Ack),", once), moves, "never gets");
     }
     // Other failures in the same handler are not mistaken for the overflow.
-    let giving_up = with(&narrow, "self.wait *= 2;", "self.wait *= 2; assert!(!self.done, \"too late\");");
-    fails(&with(&giving_up, "net.cancel(\"retry\");", ""), "", "too late");
-    assert_eq!(fails(&with(&narrow, "u32", "u16"), "", "overflow"), 8);
+    let giving_up = replace_existing(&narrow, "self.wait *= 2;", "self.wait *= 2; assert!(!self.done, \"too late\");");
+    fails(&replace_existing(&giving_up, "net.cancel(\"retry\");", ""), "", "too late");
+    assert_eq!(fails(&replace_existing(&narrow, "u32", "u16"), "", "overflow"), 8);
 }
 
 #[test]
@@ -55,10 +55,10 @@ fn solver_follows_the_default_run_to_its_end() {
 
 #[test]
 fn solver_follows_a_long_run_until_the_verdict_is_decided() {
-    says(include_str!("long-transfer.txt"), "", &["Proved by trying every order"]);
+    assert_verdict_contains(include_str!("long-transfer.txt"), "", &["Proved by trying every order"]);
     let start = board(include_str!("late-expiry.txt"), "lose 1, ring 3");
     assert!(matches!(search(&start).0, Verdict::BreakableLater(run) if run.close == FailureEnding::TimeUp));
-    says(include_str!("fast-tick.txt"), "", &["Proved by trying every order"]);
+    assert_verdict_contains(include_str!("fast-tick.txt"), "", &["Proved by trying every order"]);
 }
 
 #[test]
@@ -68,8 +68,8 @@ fn solver_tries_long_sequences_of_timeouts() {
     // contain no unnecessary delivery.
     let asking = include_str!("../../cures/commit-wrong-asks-10-times.txt").replace("Query }", "Query(u8) }");
     let asking =
-        with(&asking, "(Message::Query)", "(Message::Query(self.tries))").replace("Query =>", "Query(_) =>");
-    assert_eq!(fails(&with(&asking, "== 10", "== 30"), "", "has aborted it"), 36);
+        replace_existing(&asking, "(Message::Query)", "(Message::Query(self.tries))").replace("Query =>", "Query(_) =>");
+    assert_eq!(fails(&replace_existing(&asking, "== 10", "== 30"), "", "has aborted it"), 36);
     // The node takes over only after thirty of its heartbeats have been answered while one message is
     // delayed.
     let answered = "// nodes: 3\n#[derive(Clone)]\nenum Message { Go, Beat(u32), Seen }\n\

@@ -6,17 +6,17 @@ use std::sync::Arc;
 use lightcone::app::lesson_file;
 use lightcone::scenes::lesson::keeps_checks;
 use lightcone_course::lesson::puzzle::PuzzleSpec;
-use lightcone_course::puzzle::{FixVerdict, FixVerifier, variation_in_words};
+use lightcone_course::puzzle::{FixVerdict, FixVerifier, describe_variation};
 
-use super::with;
-use crate::cli::shell::{lightcone, refused};
+use super::replace_existing;
+use crate::cli::shell::{lightcone, assert_rejected};
 use crate::games::puzzles;
 
 fn spec(id: &str) -> Arc<PuzzleSpec> {
     puzzles().into_iter().find(|it| it.id == id).expect("a puzzle").spec
 }
 
-fn cure(name: &str) -> String {
+fn fix(name: &str) -> String {
     std::fs::read_to_string(format!("tests/cures/{name}.txt")).expect("a cure")
 }
 
@@ -26,57 +26,57 @@ fn line_of(text: &str, part: &str) -> Option<u32> {
 
 #[test]
 fn fixes_relying_on_clocks_randomness_or_expiry_are_rejected_with_a_line() {
-    let printing = cure("deposit-honest-prints-time");
+    let printing = fix("deposit-honest-prints-time");
     for (id, text, part) in [
-        ("deposit", with(&printing, "self.version += 1", "self.version = net.now + 1"), "net.now + 1"),
-        ("deposit", with(&printing, ", net.now)", ", { self.version = net.now; 1 })"), "= net.now"),
-        ("deposit", with(&printing, "self.adds = 20;", "self.adds = 20; net.random(9);"), "net.random"),
-        ("cache", cure("cache-wrong-expiry-alone"), "net.timer"),
+        ("deposit", replace_existing(&printing, "self.version += 1", "self.version = net.now + 1"), "net.now + 1"),
+        ("deposit", replace_existing(&printing, ", net.now)", ", { self.version = net.now; 1 })"), "= net.now"),
+        ("deposit", replace_existing(&printing, "self.adds = 20;", "self.adds = 20; net.random(9);"), "net.random"),
+        ("cache", fix("cache-wrong-expiry-alone"), "net.timer"),
     ] {
-        let (mut referee, line) = (FixVerifier::new(&spec(id), &text), line_of(&text, part).expect("a line"));
-        let (FixVerdict::Undecided(why) | FixVerdict::Missed(why)) = referee.run() else {
+        let (mut verifier, line) = (FixVerifier::new(&spec(id), &text), line_of(&text, part).expect("a line"));
+        let (FixVerdict::Undecided(why) | FixVerdict::Missed(why)) = verifier.run() else {
             panic!("{part}")
         };
-        assert!(referee.line() == Some(line) && why.contains(&format!("ine {line}")), "{part}: {why}");
+        assert!(verifier.line() == Some(line) && why.contains(&format!("ine {line}")), "{part}: {why}");
     }
 }
 
 #[test]
 fn messages_quote_a_modified_locked_line_and_the_varied_inputs() {
-    let official = cure("mutex-official");
+    let official = fix("mutex-official");
     let FixVerdict::Refused(mistake) =
-        FixVerifier::new(&spec("mutex"), &with(&official, "(0, 2)", "(0, 3)")).run()
+        FixVerifier::new(&spec("mutex"), &replace_existing(&official, "(0, 2)", "(0, 3)")).run()
     else {
         panic!("the input is not locked")
     };
     let line = official.lines().find(|line| line.contains("(0, 2)")).expect("the input");
     assert_eq!(mistake.help, format!("restore “{}”", line.trim()));
     assert_eq!(
-        variation_in_words(&spec("cache")).as_deref(),
+        describe_variation(&spec("cache")).as_deref(),
         Some("The second search replaces “Some(5)” by “Some(9)”, “Set(7)” by “Set(3)”.")
     );
-    assert_eq!(variation_in_words(&spec("vote")), None);
+    assert_eq!(describe_variation(&spec("vote")), None);
 }
 
 #[test]
 fn locked_code_detection_ignores_braces_and_slashes_in_strings() {
     let lesson = "impl Node { fn a() {} }\nfn always(nodes: &[Node]) { assert!(false, \"see http://a\"); }\n";
-    assert!(keeps_checks(lesson, &with(lesson, "fn a() {}", "fn a() { println!(\"{{ //\"); }")));
-    assert!(!keeps_checks(lesson, &with(lesson, "//a\"); }", "//a\"); return; }")));
+    assert!(keeps_checks(lesson, &replace_existing(lesson, "fn a() {}", "fn a() { println!(\"{{ //\"); }")));
+    assert!(!keeps_checks(lesson, &replace_existing(lesson, "//a\"); }", "//a\"); return; }")));
     assert!(!keeps_checks(lesson, &format!("const OLD: &str = r#\"{lesson}\"#;")));
 }
 
 #[test]
 fn cli_states_the_search_limit_first_and_suggests_the_matching_puzzle() {
     let file = format!("{}/limited-cure.rs", env!("CARGO_TARGET_TMPDIR"));
-    std::fs::write(&file, cure("deposit-honest-backoff").replace('\n', "\r")).expect("a file");
+    std::fs::write(&file, fix("deposit-honest-backoff").replace('\n', "\r")).expect("a file");
     let answer = lightcone(&["judge", &file, "--puzzle", "deposit"]);
     let verdict = answer.out.lines().last().unwrap_or_default();
     assert!(
         answer.status == 0 && verdict.starts_with("Proved only for runs with at most 8 timers"),
         "{verdict}"
     );
-    refused(&["judge", &file, "--puzzle", "cache"], &["--puzzle deposit"]);
+    assert_rejected(&["judge", &file, "--puzzle", "cache"], &["--puzzle deposit"]);
 }
 
 #[test]
@@ -93,7 +93,7 @@ fn puzzle_goals_support_always_ends_and_after_never_conditions() {
         (format!("after: {first}\nreach: {second}"), "only be used with `never:`"),
     ] {
         let goal = format!("```goal\nsay: A goal.\nelse: It is missed.\n{keys}\n```\n\n```variation");
-        let report = lesson_file::lint("p.md", &with(&text, "```variation", &goal));
+        let report = lesson_file::lint("p.md", &replace_existing(&text, "```variation", &goal));
         let is_so =
             if error.is_empty() { report.problems.is_empty() } else { report.to_string().contains(error) };
         assert!(is_so, "{keys}: {report}");

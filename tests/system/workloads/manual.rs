@@ -100,16 +100,16 @@ fn basic_runs_have_the_faults_listed_in_the_manual() {
         for (number, run) in (2..).zip(storms) {
             let storm_ms = [500, 1_500, 3_000][((number - 1) * 5 / basic.len()).min(2)];
             for PlannedFault { from, until, fault } in plans(run, storm_ms) {
-                let (kind, time, most) = match *fault {
+                let (kind, time, max) = match *fault {
                     PlannedFaultKind::Isolate { .. } | PlannedFaultKind::Cut { .. } => ("cut", until.since(*from), 900),
                     PlannedFaultKind::Ambush { .. } => ("ambush", until.since(*from), 700),
                     PlannedFaultKind::Crash { down: Some(down), .. } => ("crash", down, 300),
-                    PlannedFaultKind::Slow { least, most, .. } if least == Duration::millis(200) => {
-                        ("slow", most, 400)
+                    PlannedFaultKind::Slow { least: min, most: max, .. } if min == Duration::millis(200) => {
+                        ("slow", max, 400)
                     }
                     _ => panic!("{name}, run {number}: {fault:?}"),
                 };
-                assert!(time <= Duration::millis(most), "{name}, run {number}: {fault:?} for {time}");
+                assert!(time <= Duration::millis(max), "{name}, run {number}: {fault:?} for {time}");
                 kinds.insert(kind);
             }
             let sieges = run.tape.actions().len() - plans(run, storm_ms).count();

@@ -74,7 +74,7 @@ fn history_extracted_from_the_trace_matches_the_client_calls() {
         assert_eq!(matches!(operation.action, Operation::Refused(_)), is_refused);
     }
     assert!(
-        calls.iter().any(|it| it.words().ends_with("refused"))
+        calls.iter().any(|it| it.label().ends_with("refused"))
             && history.judge(Level::Linearizable).is_kept()
     );
     let stale = finish(&failure(&spec(&text("register", "wrong-local-read"))).run);

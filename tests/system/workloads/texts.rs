@@ -88,8 +88,8 @@ fn a_wrong_answer_is_shown_in_preference_to_an_earlier_missing_one() {
 
 #[test]
 fn resource_limit_ends_a_stress_run_early_but_a_panic_fails_it() {
-    let after = |calls: u64, deed: &str| {
-        spec(&alone("ids", &format!("{COUNT} if self.disk > {calls} {{ {deed} }} net.answer(call, id);")))
+    let after = |calls: u64, action: &str| {
+        spec(&alone("ids", &format!("{COUNT} if self.disk > {calls} {{ {action} }} net.answer(call, id);")))
     };
     let flood = "for _ in 0..300 { net.note(\"more\", 1); }";
     let pass = challenge::passes(&after(90, flood), None).expect("only long runs reach the limit");

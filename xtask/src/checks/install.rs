@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use super::native::UNITS;
-use super::report::{counted, succeeds};
+use super::report::{run_and_count, succeeds};
 use crate::counts::Counts;
 use crate::dist::{self, program, program::Build};
 use crate::shell::Scratch;
@@ -52,5 +52,5 @@ fn try_program(variable: &str, path: &Path) -> TaskResult<Counts> {
     let browser = tools::browser::install()?;
     let mut node = shell::command("node");
     node.args(["--test", "--test-reporter=spec", "tests/browser/install/program.test.mjs"]);
-    counted(node.env(variable, path).env("CHROMIUM", browser.chromium), Counts::read_node)
+    run_and_count(node.env(variable, path).env("CHROMIUM", browser.chromium), Counts::read_node)
 }

@@ -100,7 +100,7 @@ pub fn clippy_wasm(size: Size) -> TaskResult<Counts> {
 /// date.
 fn has_no_warning(build: &mut Command) -> TaskResult<Counts> {
     let built = build.arg("--message-format=json").stderr(Stdio::inherit()).output();
-    let built = built.map_err(|why| format!("cannot start `{}`: {why}", shell::line_of(build)))?;
+    let built = built.map_err(|why| format!("cannot start `{}`: {why}", shell::command_line(build)))?;
     let found = diagnostics(&String::from_utf8_lossy(&built.stdout));
     found.iter().for_each(|it| say::problem(it));
     Ok(Counts::check(built.status.success() && found.is_empty()))

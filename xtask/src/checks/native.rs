@@ -11,7 +11,7 @@ use serde_json::Value;
 
 use super::parts::Size;
 use super::plan::Modules;
-use super::report::counted;
+use super::report::run_and_count;
 use crate::counts::Counts;
 use crate::{TaskResult, shell};
 
@@ -34,30 +34,30 @@ pub const IN_UNITS: [&str; 9] = [
 
 /// Runs `cargo test`.
 pub fn tests(size: Size) -> TaskResult<Counts> {
-    but_sweeps(cargo_test().arg("--no-fail-fast").envs(size.variables()))
+    run_allowing_ignored(cargo_test().arg("--no-fail-fast").envs(size.variables()))
 }
 
 /// Runs the doc tests that a plain `cargo test` omits. Also selects the root package, so that Cargo resolves
 /// the same features.
 pub fn doc_tests() -> TaskResult<Counts> {
     let packages = IN_UNITS.iter().chain(&["lightcone"]).flat_map(|name| ["--package", name]);
-    counted(cargo_test().args(["--doc", "--no-fail-fast"]).args(packages), Counts::read_cargo)
+    run_and_count(cargo_test().args(["--doc", "--no-fail-fast"]).args(packages), Counts::read_cargo)
 }
 
 /// Runs a test command without counting ignored tests as skipped, because the `sweeps` check runs all of
 /// them.
-fn but_sweeps(command: &mut Command) -> TaskResult<Counts> {
-    Ok(Counts { skipped: 0, ..counted(command, Counts::read_cargo)? })
+fn run_allowing_ignored(command: &mut Command) -> TaskResult<Counts> {
+    Ok(Counts { skipped: 0, ..run_and_count(command, Counts::read_cargo)? })
 }
 
 /// Runs xtask's own tests in the `dev` profile, to reuse its compiled dependencies.
 pub fn xtask() -> TaskResult<Counts> {
-    counted(cargo_test().args(["--package", "xtask", "--profile", "dev"]), Counts::read_cargo)
+    run_and_count(cargo_test().args(["--package", "xtask", "--profile", "dev"]), Counts::read_cargo)
 }
 
 /// Runs the unit tests of the packages in `units`, and the selected modules of the integration test
 /// `binaries`.
-pub fn some(units: &BTreeSet<String>, binaries: &BTreeMap<String, Modules>) -> TaskResult<Counts> {
+pub fn run_selected(units: &BTreeSet<String>, binaries: &BTreeMap<String, Modules>) -> TaskResult<Counts> {
     // One build of all targets keeps the cores busy.
     let mut build = cargo_test();
     build.args(["--no-run", "--message-format=json-render-diagnostics"]);
@@ -68,7 +68,7 @@ pub fn some(units: &BTreeSet<String>, binaries: &BTreeMap<String, Modules>) -> T
     // Run the executables directly, because Cargo would run the unit tests of every selected package.
     for (program, folder) in messages.lines().filter_map(|message| unit_tests(message, units)) {
         let mut command = shell::command(program);
-        counts += but_sweeps(command.current_dir(&folder).env("CARGO_MANIFEST_DIR", &folder))?;
+        counts += run_allowing_ignored(command.current_dir(&folder).env("CARGO_MANIFEST_DIR", &folder))?;
     }
     for (name, modules) in binaries {
         let mut command = cargo_test();
@@ -76,7 +76,7 @@ pub fn some(units: &BTreeSet<String>, binaries: &BTreeMap<String, Modules>) -> T
         if let Modules::Only(modules) = modules {
             command.args(modules.iter().map(|module| format!("{module}::")));
         }
-        counts += counted(&mut command, Counts::read_filtered_cargo)?;
+        counts += run_and_count(&mut command, Counts::read_filtered_cargo)?;
     }
     Ok(counts)
 }

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use super::report::counted;
+use super::report::run_and_count;
 use crate::counts::Counts;
 use crate::dist::Part;
 use crate::{TaskResult, shell, tools};
@@ -15,5 +15,5 @@ pub fn tests(site: &Path) -> TaskResult<Counts> {
     Part::Npm.make(site, &downloads)?;
     let mut node = shell::command("node");
     node.args(["--test", "--test-reporter=spec", "tests/browser/install/npm.test.mjs"]);
-    counted(node.env("LIGHTCONE_DOWNLOADS", downloads).env("CHROMIUM", browser.chromium), Counts::read_node)
+    run_and_count(node.env("LIGHTCONE_DOWNLOADS", downloads).env("CHROMIUM", browser.chromium), Counts::read_node)
 }

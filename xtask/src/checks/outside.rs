@@ -4,7 +4,7 @@
 use std::fs;
 use std::process::Command;
 
-use super::report::counted;
+use super::report::run_and_count;
 use super::wasm;
 use crate::counts::Counts;
 use crate::page::files::Files;
@@ -41,7 +41,7 @@ pub fn tests() -> TaskResult<Counts> {
     if !is_drawn {
         say::problem("the example's election.svg does not show the message `elect 3`");
     }
-    let native = counted(cargo("test").args(["--test", "own_scene"]), Counts::read_cargo)?;
+    let native = run_and_count(cargo("test").args(["--test", "own_scene"]), Counts::read_cargo)?;
 
     let mut in_browser = cargo("test");
     wasm::add_runner(in_browser.args(["--test", "own_scene", "--target", WASM]))?;

@@ -99,11 +99,11 @@ pub fn succeeds(command: &mut Command) -> Counts {
 
 /// Runs a test command, parsing each output line with `read`. If the command fails without reporting a failed
 /// test, counts one failure.
-pub fn counted(command: &mut Command, read: fn(&mut Counts, &str)) -> TaskResult<Counts> {
+pub fn run_and_count(command: &mut Command, read: fn(&mut Counts, &str)) -> TaskResult<Counts> {
     let mut counts = Counts::default();
     let succeeded = shell::run_reading(command, |line| read(&mut counts, line))?;
     if !succeeded && counts.failed == 0 {
-        say::problem(&format!("`{}` failed before it reported any test results", shell::line_of(command)));
+        say::problem(&format!("`{}` failed before it reported any test results", shell::command_line(command)));
         counts.failed = 1;
     }
     Ok(counts)

@@ -2,7 +2,7 @@
 
 use super::native::{SWEEPS, cargo_test};
 use super::parts::Size;
-use super::report::counted;
+use super::report::run_and_count;
 use super::slowest;
 use crate::TaskResult;
 use crate::counts::Counts;
@@ -35,7 +35,7 @@ fn run(targets: &[&str], filter: &[&str], size: Size) -> TaskResult<Counts> {
     if cfg!(unix) {
         cargo.args(["-Zunstable-options", "--report-time"]);
     }
-    counted(&mut cargo, |counts, line| {
+    run_and_count(&mut cargo, |counts, line| {
         counts.read_filtered_cargo(line);
         if let Some((name, seconds)) = timed(line) {
             slowest::record("sweeps", name, seconds);

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use super::browser::Page;
 use super::parts::Size;
-use super::report::counted;
+use super::report::run_and_count;
 use crate::counts::Counts;
 use crate::page::{self, module};
 use crate::{TaskResult, say, shell, tools};
@@ -51,7 +51,7 @@ pub fn tests(size: Size) -> TaskResult<Counts> {
     let mut node = shell::command("node");
     node.args(["--test", "--test-reporter=spec", "tests/browser/install/trunk.test.mjs"]);
     node.env("LIGHTCONE_ORIGIN", format!("http://{address}")).env("CHROMIUM", browser.headless);
-    Ok(Counts::check(differences.is_empty()) + counted(&mut node, Counts::read_node)?)
+    Ok(Counts::check(differences.is_empty()) + run_and_count(&mut node, Counts::read_node)?)
 }
 
 /// Simulates being offline by routing the command's requests to a local proxy that closes every connection.

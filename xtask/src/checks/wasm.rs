@@ -4,7 +4,7 @@
 use std::process::Command;
 
 use super::parts::Size;
-use super::report::counted;
+use super::report::run_and_count;
 use crate::counts::Counts;
 use crate::page::module::SHARED_BUILD;
 use crate::tools::rust::WASM;
@@ -18,7 +18,7 @@ pub fn tests(size: Size) -> TaskResult<Counts> {
         cargo.envs(SHARED_BUILD);
     }
     add_runner(cargo.args(["test", "--target", WASM]))?;
-    counted(&mut cargo, Counts::read_cargo)
+    run_and_count(&mut cargo, Counts::read_cargo)
 }
 
 /// Runs the WebAssembly tests in Chromium through wasm-pack.
@@ -29,7 +29,7 @@ pub fn wasm_pack() -> TaskResult<Counts> {
         .args(["test", "--headless", "--chrome", "--chromedriver"])
         .arg(tools::browser::install()?.driver);
     add_runner(&mut wasm_pack)?;
-    counted(&mut wasm_pack, Counts::read_cargo)
+    run_and_count(&mut wasm_pack, Counts::read_cargo)
 }
 
 /// Installs the WebAssembly target, wasm-bindgen's test runner and ChromeDriver, and sets up the environment

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use super::report::counted;
+use super::report::run_and_count;
 use crate::counts::Counts;
 use crate::dist::Part;
 use crate::shell::Scratch;
@@ -22,5 +22,5 @@ pub fn tests(site: &Path) -> TaskResult<Counts> {
         "--test-reporter=spec",
         "tests/browser/webkit/smoke.test.mjs",
     ]);
-    counted(xvfb.env("LIGHTCONE_DIST", site).env("LIGHTCONE_DOWNLOADS", &downloads.0), Counts::read_node)
+    run_and_count(xvfb.env("LIGHTCONE_DIST", site).env("LIGHTCONE_DOWNLOADS", &downloads.0), Counts::read_node)
 }

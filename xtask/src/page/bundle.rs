@@ -19,23 +19,23 @@ pub struct Bundle {
     /// The folder's name in `www` and in the target folder.
     name: &'static str,
     /// The warning to print if the bundle cannot be built, which says what the page will lack.
-    lack: &'static str,
+    missing_warning: &'static str,
     /// The fallback script to use when building without Node.
-    plain: &'static str,
+    fallback: &'static str,
 }
 
 /// The code editor bundle. Its fallback defines no custom element, so the page keeps a plain `textarea`.
 pub const EDITOR: Bundle = Bundle {
     name: "editor",
-    lack: "no code editor: the page works, but has a plain text field in its place.",
-    plain: "// This page was built without its code editor.\n",
+    missing_warning: "no code editor: the page works, but has a plain text field in its place.",
+    fallback: "// This page was built without its code editor.\n",
 };
 
 /// The course search bundle. With its fallback, the course map reports that search is unavailable.
 pub const SEARCH: Bundle = Bundle {
     name: "search",
-    lack: "no search: the page works, but its course cannot be searched.",
-    plain: "// This page was built without its search.\n",
+    missing_warning: "no search: the page works, but its course cannot be searched.",
+    fallback: "// This page was built without its search.\n",
 };
 
 /// All JavaScript bundles of the page.
@@ -95,8 +95,8 @@ impl Bundle {
             Ok(()) => {}
             Err(why) if form.needs_tools() => return Err(why),
             Err(why) => {
-                warn(&format!("{} {why}", self.lack));
-                return Ok(self.plain.to_owned());
+                warn(&format!("{} {why}", self.missing_warning));
+                return Ok(self.fallback.to_owned());
             }
         }
         let mut esbuild = shell::command(node);
@@ -167,7 +167,7 @@ mod tests {
         for form in [BuildMode::Development, BuildMode::Release] {
             let mut said = String::new();
             let script = EDITOR.script_by(NO_NODE, form, &folder.0, |warning| said = warning.to_owned());
-            assert_eq!(script.as_deref(), Ok(EDITOR.plain));
+            assert_eq!(script.as_deref(), Ok(EDITOR.fallback));
             assert!(said.contains("plain text field") && said.contains("Node 18.19"), "{said}");
         }
         assert!(
@@ -186,7 +186,7 @@ mod tests {
         let mut sources = EDITOR.sources().unwrap();
         assert_eq!(script(sources.hash()), "kept()");
         sources.put("package-lock.json", "{}".to_owned());
-        assert_eq!(script(sources.hash()), EDITOR.plain);
+        assert_eq!(script(sources.hash()), EDITOR.fallback);
     }
 
     #[test]

@@ -68,10 +68,10 @@ fn build(listed: &[&str]) -> Done<BTreeMap<String, String>> {
         } else {
             (if text.starts_with("# ") { String::new() } else { title }) + &linked(&text, &path, &mut wanted)
         };
-        all.insert(place(&path), guide);
+        all.insert(output_path(&path), guide);
     }
     let row = |path: &&str| {
-        let title = all[&place(path)].lines().next().unwrap_or_default().trim_start_matches("# ");
+        let title = all[&output_path(path)].lines().next().unwrap_or_default().trim_start_matches("# ");
         format!("- [{title}](#teach/guide/{})\n", name(path))
     };
     let index = listed.iter().map(row).collect();
@@ -117,7 +117,7 @@ fn name(path: &str) -> String {
     slug(&short.trim_end_matches(".md").replace(['/', '.'], "-"))
 }
 
-fn place(path: &str) -> String {
+fn output_path(path: &str) -> String {
     format!("guides/{}.md", name(path))
 }
 
@@ -194,7 +194,7 @@ mod tests {
             for entry in fs::read_dir(shell::root().join(folder)).unwrap() {
                 let file = format!("{folder}/{}", entry.unwrap().file_name().display());
                 assert!(
-                    !file.ends_with(".md") || all.contains_key(&place(&file)),
+                    !file.ends_with(".md") || all.contains_key(&output_path(&file)),
                     "no guide links to {file}"
                 );
                 assert!(folder != "docs/guide" || LISTED.contains(&file.as_str()), "{file} is not listed");

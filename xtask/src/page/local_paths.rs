@@ -130,7 +130,7 @@ mod tests {
         assert_eq!(cargo.get_envs().count(), 0);
         let flags =
             r#".rustflags=["--remap-path-prefix=/u/a b=~","--remap-path-prefix=/u/a b/.cargo=cargo"]"#;
-        assert!(shell::line_of(&cargo).ends_with(flags), "{cargo:?}");
+        assert!(shell::command_line(&cargo).ends_with(flags), "{cargo:?}");
     }
 
     #[test]

@@ -108,8 +108,8 @@ impl Program {
 }
 
 /// Parses the version number from output such as `wasm-opt version 132 (version_132)`.
-fn version(said: &str) -> Option<u32> {
-    said.split_whitespace().find_map(|word| word.parse().ok())
+fn version(output: &str) -> Option<u32> {
+    output.split_whitespace().find_map(|word| word.parse().ok())
 }
 
 #[cfg(test)]

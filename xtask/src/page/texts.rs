@@ -25,7 +25,7 @@ pub fn put_all(files: &mut Files) -> TaskResult {
     for text in [names("lessons")?, names("recaps")?].concat() {
         files.put(&text, source(&text)?);
     }
-    for place in placeholders::places() {
+    for place in placeholders::paths() {
         files.put(&place, placeholders::CONTENT.to_owned());
     }
     put_editions(files)?;

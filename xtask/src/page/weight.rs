@@ -83,9 +83,9 @@ mod tests {
     fn exceeding_a_size_limit_is_fatal_only_in_checked_builds() {
         let full = LIMITS.map(|(_, limit)| limit * 1_000);
         assert_eq!(check(&full, BuildMode::Checked), Ok(()));
-        for (place, (address, _)) in LIMITS.into_iter().enumerate() {
+        for (index, (address, _)) in LIMITS.into_iter().enumerate() {
             let mut over = full;
-            over[place] += 1;
+            over[index] += 1;
             assert!(
                 check(&over, BuildMode::Checked)
                     .is_err_and(|why| why.starts_with(&format!("{address} loads 1 bytes over")))

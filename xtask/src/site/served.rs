@@ -54,7 +54,7 @@ impl State {
                      <p>Lightcone opens here by itself. The terminal shows the compiler's progress and any error.</p>",
                     escaped(&say::latest_step()),
                     watch.seconds() / 60 + 1,
-                    form.wait(),
+                    form.duration_notice(),
                 ),
             ),
             Self::Failed(why) => (

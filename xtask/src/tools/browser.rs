@@ -51,7 +51,7 @@ pub fn install() -> TaskResult<Browser> {
 /// # Errors
 /// Fails if `CHROMIUM` or `CHROMEDRIVER` names a file that does not exist.
 pub fn find() -> TaskResult<Option<Browser>> {
-    let named = chosen("CHROMIUM")?;
+    let named = program_from_env("CHROMIUM")?;
     let headless = named.clone().or_else(|| shell::find(HEADLESS_SHELL));
     let chromium = named.or_else(|| {
         ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable"]
@@ -62,7 +62,7 @@ pub fn find() -> TaskResult<Option<Browser>> {
                     .filter(|path| path.is_file())
             })
     });
-    let driver = chosen("CHROMEDRIVER")?.or_else(|| shell::find(DRIVER));
+    let driver = program_from_env("CHROMEDRIVER")?.or_else(|| shell::find(DRIVER));
     Ok(chromium.zip(driver).map(|(chromium, driver)| Browser {
         headless: headless.unwrap_or_else(|| chromium.clone()),
         chromium,
@@ -102,7 +102,7 @@ fn find_firefox() -> TaskResult<Option<PathBuf>> {
     let on_path = || ["firefox-esr", "firefox"].into_iter().find_map(shell::find);
     let on_macos =
         || Some(PathBuf::from("/Applications/Firefox.app/Contents/MacOS/firefox")).filter(|it| it.is_file());
-    Ok(chosen("FIREFOX")?.or_else(on_path).or_else(on_macos))
+    Ok(program_from_env("FIREFOX")?.or_else(on_path).or_else(on_macos))
 }
 
 /// Installs WebKitGTK's driver and Xvfb on Debian, if either is missing.
@@ -122,7 +122,7 @@ pub fn install_webkit() -> TaskResult {
 
 /// Returns the executable named by an environment variable, if set. A nonexistent path is an error, because a
 /// silent fallback would test the wrong browser.
-fn chosen(variable: &str) -> TaskResult<Option<PathBuf>> {
+fn program_from_env(variable: &str) -> TaskResult<Option<PathBuf>> {
     program_in(variable, std::env::var_os(variable))
 }
 

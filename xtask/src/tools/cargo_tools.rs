@@ -103,11 +103,11 @@ impl Tool {
     /// Returns the folder that contains the required version of the tool, installing it if necessary.
     fn ensure(&self) -> TaskResult<PathBuf> {
         let private = private_root(self.krate, &self.version);
-        if self.is_right(&private.join("bin").join(self.program)) {
+        if self.has_required_version(&private.join("bin").join(self.program)) {
             return Ok(private.join("bin"));
         }
         let root = match shell::find(self.program) {
-            Some(found) if self.is_right(&found) => return Ok(folder_of(&found)),
+            Some(found) if self.has_required_version(&found) => return Ok(folder_of(&found)),
             Some(found) => {
                 say::line(&format!(
                     "{} is not version {}; leaving it unchanged and installing that version in {}.",
@@ -120,13 +120,13 @@ impl Tool {
             None => cargo_home(),
         };
         let program = root.join("bin").join(self.program);
-        if !self.is_right(&program) {
+        if !self.has_required_version(&program) {
             if self.download(&private) {
                 return Ok(private.join("bin"));
             }
             self.build(&root)?;
         }
-        if self.is_right(&program) {
+        if self.has_required_version(&program) {
             Ok(root.join("bin"))
         } else {
             Err(format!(
@@ -138,7 +138,7 @@ impl Tool {
         }
     }
 
-    fn is_right(&self, program: &Path) -> bool {
+    fn has_required_version(&self, program: &Path) -> bool {
         // trunk parses `NO_COLOR` as one of its own options and rejects its value.
         shell::capture(shell::command(program).arg("--version").env_remove("NO_COLOR"))
             .is_some_and(|said| said.split_whitespace().any(|word| word == self.version))
@@ -148,7 +148,7 @@ impl Tool {
     fn download(&self, root: &Path) -> bool {
         self.is_prebuilt
             && conda::install(self.krate, &self.version, root).is_ok()
-            && self.is_right(&root.join("bin").join(self.program))
+            && self.has_required_version(&root.join("bin").join(self.program))
     }
 
     fn build(&self, root: &Path) -> TaskResult {

@@ -66,8 +66,8 @@ fn npm() -> Command {
 }
 
 /// Parses the major version from output such as `v20.20.2`.
-fn major(said: Option<String>) -> Option<u32> {
-    said?.strip_prefix('v')?.split('.').next()?.parse().ok()
+fn major(output: Option<String>) -> Option<u32> {
+    output?.strip_prefix('v')?.split('.').next()?.parse().ok()
 }
 
 #[cfg(test)]

@@ -62,10 +62,10 @@ pub fn components() -> TaskResult {
     Ok(())
 }
 
-fn rustup(arguments: &[&str], saying: &str, thing: &str) -> TaskResult {
+fn rustup(arguments: &[&str], saying: &str, component: &str) -> TaskResult {
     if shell::find("rustup").is_none() {
         return Err(format!(
-            "{thing} is missing and there is no rustup to add it. Install it with your system's packages, or install Rust with rustup (rustup.rs)."
+            "{component} is missing and there is no rustup to add it. Install it with your system's packages, or install Rust with rustup (rustup.rs)."
         ));
     }
     say::step(saying);

@@ -54,7 +54,7 @@ impl Graph {
     /// Builds a graph with one node per item, and the existing edges between items that satisfy `is_needed`.
     pub(super) fn of(items: &[Item], is_needed: impl Fn(u32) -> bool) -> Self {
         let edges =
-            (0..).zip(items).flat_map(|(from, it)| it.then.iter().map(move |&to| Edge::new(from, to)));
+            (0..).zip(items).flat_map(|(from, it)| it.successors.iter().map(move |&to| Edge::new(from, to)));
         Self {
             has_steps: items.iter().map(|item| !item.steps.is_empty()).collect(),
             edges: edges.filter(|edge| is_needed(edge.from) && is_needed(edge.to)).collect(),

@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::Gap;
 use super::graph::{Edge, Graph};
 use crate::history::constraints::{Item, Step};
-use crate::history::{Action, Budget, ELEMENT, History, Value};
+use crate::history::{Action, Budget, ELEMENT_TERMINATOR, History, Value};
 
 /// The work units charged per read or write. Lists cost one more unit per `BYTES_PER_UNIT` bytes.
 const STEP_COST: usize = 60;
@@ -66,7 +66,7 @@ impl Kind<'_> {
         let mut list = List::default();
         for own in by_item() {
             let text = |it: &(u32, Action)| match it.1 {
-                Action::Append(more) => Some(history.text(more)).filter(|text| text.ends_with(ELEMENT)),
+                Action::Append(more) => Some(history.text(more)).filter(|text| text.ends_with(ELEMENT_TERMINATOR)),
                 _ => None,
             };
             let Some(all) = own.iter().map(text).collect::<Option<String>>() else { return Self::Opaque };
@@ -79,7 +79,7 @@ impl Kind<'_> {
 }
 
 fn first_element(list: &str) -> &str {
-    list.split_inclusive(ELEMENT).next().unwrap_or_default()
+    list.split_inclusive(ELEMENT_TERMINATOR).next().unwrap_or_default()
 }
 
 impl<'a> List<'a> {
@@ -134,7 +134,7 @@ impl<'a> Versions<'a> {
 
     /// Returns whether `node` must appear in every valid ordering.
     pub(super) fn is_needed(&self, node: u32) -> bool {
-        self.items.get(node as usize).is_none_or(|it| !it.is_free) || self.promoters.contains_key(&node)
+        self.items.get(node as usize).is_none_or(|it| !it.is_optional) || self.promoters.contains_key(&node)
     }
 
     fn needed_writers(&self, key: usize) -> impl Iterator<Item = u32> {

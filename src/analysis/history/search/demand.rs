@@ -75,8 +75,8 @@ impl<'a> Demand<'a> {
         for (item, step) in steps() {
             if let Some(index) = read(step).and_then(|it| values.binary_search(&it).ok()) {
                 demand.change(index as u32, |wanted| {
-                    wanted.readers += u32::from(!items[item].is_free);
-                    wanted.has_optional_reader |= items[item].is_free;
+                    wanted.readers += u32::from(!items[item].is_optional);
+                    wanted.has_optional_reader |= items[item].is_optional;
                 });
                 demand.ties[item].wants.push(index as u32);
             }

@@ -4,7 +4,7 @@
 use lightcone_engine::base::Draw;
 
 use super::isolation::expected;
-use super::random::{below, done, draws};
+use super::random::{below, apply_action, draws};
 use super::*;
 use crate::history::solver::Outcome;
 
@@ -36,7 +36,7 @@ fn random(draw: &mut Draw) -> History {
                 6 => Action::Swap(found, new),
                 _ => Action::Write(new),
             };
-            own[key] = done(&history, action, &own[key]).expect("it finds what it reads");
+            own[key] = apply_action(&history, action, &own[key]).expect("it finds what it reads");
             after[key] = match action {
                 Action::Read(_) => after[key].clone(),
                 Action::Append(_) => format!("{}{written},", after[key]),
@@ -77,19 +77,19 @@ pub(super) fn assert_serial(history: &History, order: &[usize], is_strict: bool)
     let (mut held, mut is_done) = (vec![String::new(); history.keys.len()], vec![false; all.len()]);
     let mut latest_call = 0;
     for own in order.chunk_by(|&one, &next| all[one].transaction == all[next].transaction) {
-        let is_other = |place: Option<usize>| {
-            place.and_then(|it| all.get(it)).map(|it| it.transaction) != Some(all[own[0]].transaction)
+        let is_other = |index: Option<usize>| {
+            index.and_then(|it| all.get(it)).map(|it| it.transaction) != Some(all[own[0]].transaction)
         };
         assert!(
             is_other(own[0].checked_sub(1)) && is_other(Some(own[0] + own.len())),
             "{order:?} {history:?}"
         );
-        for &place in own {
-            let Operation { key, action, call, answer, .. } = all[place];
-            held[key as usize] = done(history, action, &held[key as usize]).expect("it finds what it read");
+        for &index in own {
+            let Operation { key, action, call, answer, .. } = all[index];
+            held[key as usize] = apply_action(history, action, &held[key as usize]).expect("it finds what it read");
             latest_call = latest_call.max(call);
             assert!(!is_strict || answer.is_none_or(|it| it >= latest_call), "{order:?} {history:?}");
-            is_done[place] = true;
+            is_done[index] = true;
         }
     }
     assert!(all.iter().zip(is_done).all(|(it, is_done)| is_done || it.answer.is_none()));

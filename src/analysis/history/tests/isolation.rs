@@ -3,7 +3,7 @@
 
 use lightcone_engine::base::Draw;
 
-use super::random::{below, done, draws};
+use super::random::{below, apply_action, draws};
 use super::*;
 
 /// The value of each key.
@@ -36,10 +36,10 @@ fn random(draw: &mut Draw, has_lists: bool) -> History {
                 7..11 if has_lists => Action::Append(new),
                 _ => Action::Write(new),
             };
-            own[key] = done(&history, action, &own[key]).expect("it finds what it reads");
+            own[key] = apply_action(&history, action, &own[key]).expect("it finds what it reads");
             if action.writes() {
                 let write = if let Action::Swap(..) = action { Action::Write(new) } else { action };
-                after[key] = done(&history, write, &after[key]).expect("a write");
+                after[key] = apply_action(&history, write, &after[key]).expect("a write");
                 states.extend((below(draw, 4) == 0).then(|| after.clone()));
             }
             history.add(client, ["x", "y"][key], action, call, answer);
@@ -62,7 +62,7 @@ fn commit(
     let run = |from: &State, skips: &dyn Fn(usize) -> bool| {
         let mut state = from.clone();
         for (_, it) in own.iter().enumerate().filter(|(nth, _)| !skips(*nth)) {
-            state[it.key as usize] = done(history, it.action, &state[it.key as usize])?;
+            state[it.key as usize] = apply_action(history, it.action, &state[it.key as usize])?;
         }
         Some(state)
     };
@@ -125,8 +125,8 @@ fn isolation_verdicts_match_the_brute_force_oracle() {
         assert!(kept.is_sorted(), "each implies the next: {history:?}");
         counts[kept.iter().filter(|&&it| it).count()] += 1;
         // Vary the order in which the checker is asked about the levels.
-        for place in (0..4).map(|it| (it + nth / 2) % 4) {
-            let (level, is_kept) = (Level::ISOLATION[place], kept[place]);
+        for index in (0..4).map(|it| (it + nth / 2) % 4) {
+            let (level, is_kept) = (Level::ISOLATION[index], kept[index]);
             let by_checker = checker.verdict(level, &mut Budget::new(Budget::MAX_VERDICT));
             for verdict in [&history.judge(level), &*by_checker] {
                 assert_eq!(
@@ -150,15 +150,15 @@ fn padding_a_history_preserves_its_verdict_and_a_valid_witness() {
             history.add(9, "z", Action::Read(Value::NOTHING), 100 + 2 * nth, Some(101 + 2 * nth));
         }
         for level in Level::ISOLATION {
-            let least = history.least(level);
-            assert_eq!(least.is_empty(), expected(&core, level), "{level:?} {core:?}");
+            let min = history.least(level);
+            assert_eq!(min.is_empty(), expected(&core, level), "{level:?} {core:?}");
             // Keep the witness, and make all other transactions unanswered.
             let mut alone = core.clone();
-            let own: Vec<_> = least.iter().map(|&it| history.operations[it].transaction).collect();
+            let own: Vec<_> = min.iter().map(|&it| history.operations[it].transaction).collect();
             for operation in alone.operations.iter_mut().filter(|it| !own.contains(&it.transaction)) {
                 operation.answer = None;
             }
-            assert!(least.is_empty() || !expected(&alone, level), "{level:?} {least:?} {core:?}");
+            assert!(min.is_empty() || !expected(&alone, level), "{level:?} {min:?} {core:?}");
         }
     }
 }

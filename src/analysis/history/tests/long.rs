@@ -96,12 +96,12 @@ impl Store {
                     self.commit(client, below(draw, 100) > 0);
                 }
                 Some(_) => {
-                    let place = below(draw, self.active.len() as u32) as usize;
-                    if self.has_lists && self.versions[self.active[place]].len() > MAX_APPENDS {
-                        self.active[place] = self.versions.len();
+                    let index = below(draw, self.active.len() as u32) as usize;
+                    if self.has_lists && self.versions[self.active[index]].len() > MAX_APPENDS {
+                        self.active[index] = self.versions.len();
                         self.versions.push(vec![(0, String::new())]);
                     }
-                    self.operate(client, self.active[place], below(draw, 2) == 0);
+                    self.operate(client, self.active[index], below(draw, 2) == 0);
                 }
             }
         }

@@ -5,8 +5,8 @@ use lightcone_engine::base::{Cause, Chance, Draw, NodeId, Seed};
 use super::*;
 
 /// Returns a random number in `0..most`.
-pub(super) fn below(draw: &mut Draw, most: u32) -> u32 {
-    draw.below(u64::from(most)) as u32
+pub(super) fn below(draw: &mut Draw, max: u32) -> u32 {
+    draw.below(u64::from(max)) as u32
 }
 
 /// Generates a small history in which the clients' calls and replies are randomly interleaved.
@@ -33,9 +33,9 @@ fn random(draw: &mut Draw, operations: u32, is_rich: bool) -> History {
         }
         called += 1;
         let key = ["x", "y"][below(draw, keys) as usize];
-        let most = if is_rich { 3 } else { written + 1 };
+        let max = if is_rich { 3 } else { written + 1 };
         let [some, other] =
-            [below(draw, most), below(draw, most)].map(|value| history.value(&value.to_string()));
+            [below(draw, max), below(draw, max)].map(|value| history.value(&value.to_string()));
         written += 1;
         let own = history.value(&written.to_string());
         let action = match below(draw, if is_rich { 6 } else { 2 }) {
@@ -55,7 +55,7 @@ fn random(draw: &mut Draw, operations: u32, is_rich: bool) -> History {
 
 /// Applies `action` to the value `held`. Returns the new value, or `None` if the action's result is
 /// impossible.
-pub(super) fn done(history: &History, action: Action, held: &str) -> Option<String> {
+pub(super) fn apply_action(history: &History, action: Action, held: &str) -> Option<String> {
     let text = |value| history.text(value);
     match action {
         Action::Read(value) => (text(value) == held).then(|| held.to_owned()),
@@ -72,7 +72,7 @@ fn every_order(
     steps: &[(usize, Option<Action>)],
     before: &dyn Fn(usize, usize) -> bool,
 ) -> bool {
-    fn go_on(
+    fn advance(
         history: &History,
         steps: &[(usize, Option<Action>)],
         before: &dyn Fn(usize, usize) -> bool,
@@ -83,19 +83,19 @@ fn every_order(
         if !left.iter().any(is_needed) {
             return true;
         }
-        for place in 0..left.len() {
-            let step = left[place];
+        for index in 0..left.len() {
+            let step = left[index];
             let (operation, action) = steps[step];
             if left.iter().any(|&other| other != step && before(steps[other].0, operation)) {
                 continue;
             }
             let key = history.operations[operation].key as usize;
-            let after = action.map_or(Some(held[key].clone()), |action| done(history, action, &held[key]));
+            let after = action.map_or(Some(held[key].clone()), |action| apply_action(history, action, &held[key]));
             let Some(after) = after else { continue };
             let former = std::mem::replace(&mut held[key], after);
-            left.remove(place);
-            let is_right = go_on(history, steps, before, left, held);
-            left.insert(place, step);
+            left.remove(index);
+            let is_right = advance(history, steps, before, left, held);
+            left.insert(index, step);
             held[key] = former;
             if is_right {
                 return true;
@@ -104,14 +104,14 @@ fn every_order(
         false
     }
     let mut initial = vec![history.text(history.initial().0).to_owned(); history.keys.len()];
-    go_on(history, steps, before, &mut (0..steps.len()).collect(), &mut initial)
+    advance(history, steps, before, &mut (0..steps.len()).collect(), &mut initial)
 }
 
 /// Checks `level` by brute force, following the definitions in `levels.rs` literally.
 fn oracle(history: &History, level: Level) -> bool {
     let all = &history.operations;
     let own_order = |a: usize, b: usize| all[a].client == all[b].client && a < b && all[a].answer.is_some();
-    let everything: Vec<_> = all.iter().enumerate().map(|(place, it)| (place, Some(it.action))).collect();
+    let everything: Vec<_> = all.iter().enumerate().map(|(index, it)| (index, Some(it.action))).collect();
     match level {
         Level::Linearizable => {
             return every_order(history, &everything, &|a, b| {
@@ -144,7 +144,7 @@ fn oracle(history: &History, level: Level) -> bool {
     let clients = all.iter().map(|it| it.client).max().unwrap_or(0);
     (0..=clients).all(|client| {
         let stands =
-            |&(place, _): &(usize, Option<Action>)| all[place].action.writes() || all[place].client == client;
+            |&(index, _): &(usize, Option<Action>)| all[index].action.writes() || all[index].client == client;
         let steps: Vec<_> = everything.iter().copied().filter(stands).collect();
         let reads = |a: usize, b: usize| own_order(a, b) && all[a].action.looks() && all[b].action.looks();
         let writes = |a: usize, b: usize| own_order(a, b) && all[a].action.writes() && all[b].action.writes();
@@ -209,19 +209,19 @@ fn every_consistency_level_matches_its_definition() {
 
 /// Returns whether some serial order of the transactions in `left` is valid. If `is_strict`, it must also
 /// respect real time.
-fn one_after_the_other(history: &History, left: &[Vec<usize>], held: &[String], is_strict: bool) -> bool {
+fn has_serial_order(history: &History, left: &[Vec<usize>], held: &[String], is_strict: bool) -> bool {
     let all = &history.operations;
     let ends = |group: &[usize]| group.iter().filter_map(|&it| all[it].answer).max();
     let may_come =
         |next: &[usize]| !is_strict || left.iter().all(|other| ends(other) >= Some(all[next[0]].call));
     left.is_empty()
-        || (0..left.len()).filter(|&place| may_come(&left[place])).any(|place| {
+        || (0..left.len()).filter(|&index| may_come(&left[index])).any(|index| {
             let (mut left, mut held) = (left.to_vec(), held.to_vec());
-            let is_right = left.remove(place).into_iter().all(|it| {
+            let is_right = left.remove(index).into_iter().all(|it| {
                 let key = all[it].key as usize;
-                done(history, all[it].action, &held[key]).map(|after| held[key] = after).is_some()
+                apply_action(history, all[it].action, &held[key]).map(|after| held[key] = after).is_some()
             });
-            is_right && one_after_the_other(history, &left, &held, is_strict)
+            is_right && has_serial_order(history, &left, &held, is_strict)
         })
 }
 
@@ -237,18 +237,18 @@ fn serializability_matches_brute_force() {
         judged += 1;
         // Group each client's operations into transactions of two.
         let mut groups: Vec<Vec<usize>> = Vec::new();
-        for place in 0..history.operations.len() {
-            let client = history.operations[place].client;
+        for index in 0..history.operations.len() {
+            let client = history.operations[index].client;
             let open =
                 groups.iter().position(|it| it.len() == 1 && history.operations[it[0]].client == client);
             let group = open.unwrap_or(groups.len());
             groups.resize(groups.len().max(group + 1), Vec::new());
-            groups[group].push(place);
-            history.operations[place].transaction = Some(group as u32);
+            groups[group].push(index);
+            history.operations[index].transaction = Some(group as u32);
         }
         let initial = vec![history.text(history.initial().0).to_owned(); history.keys.len()];
         for (nth, level) in Level::TRANSACTIONS.into_iter().enumerate() {
-            let expected = one_after_the_other(&history, &groups, &initial, nth == 0);
+            let expected = has_serial_order(&history, &groups, &initial, nth == 0);
             kept[nth] += u32::from(expected);
             assert_eq!(history.judge(level).is_kept(), expected, "{level:?} {:?}", history.operations);
         }
@@ -278,14 +278,14 @@ fn band_test_agrees_with_the_linearizability_search() {
 fn witness_violates_linearizability_and_is_minimal() {
     for mut draw in draws("least", 500) {
         let history = random(&mut draw, 9, true);
-        let least = history.least(Level::Linearizable);
+        let min = history.least(Level::Linearizable);
         let alone = |left_out: Option<usize>| {
             let mut kept = vec![false; history.operations.len()];
-            least.iter().filter(|it| Some(**it) != left_out).for_each(|&it| kept[it] = true);
+            min.iter().filter(|it| Some(**it) != left_out).for_each(|&it| kept[it] = true);
             let budget = &mut Budget::new(Budget::MAX_VERDICT);
             Checker::new(&history).solver().judge(Level::Linearizable, &kept, usize::MAX, budget).is_broken()
         };
-        assert_eq!(history.judge(Level::Linearizable).is_broken(), !least.is_empty() && alone(None));
-        assert!(least.iter().all(|&it| !alone(Some(it))), "{least:?} {:?}", history.operations);
+        assert_eq!(history.judge(Level::Linearizable).is_broken(), !min.is_empty() && alone(None));
+        assert!(min.iter().all(|&it| !alone(Some(it))), "{min:?} {:?}", history.operations);
     }
 }

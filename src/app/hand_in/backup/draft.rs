@@ -10,7 +10,7 @@ pub(super) struct Draft<'t> {
     pub at: u64,
     /// The editor that the draft belongs to: `sandbox`, `draw`, `step/PUZZLE` or `LESSON/STEP`. In a SCORM
     /// package, a step is prefixed with the attempt.
-    pub place: &'t str,
+    pub editor: &'t str,
     pub text: &'t str,
 }
 
@@ -18,23 +18,23 @@ impl<'t> Draft<'t> {
     /// Parses a stored draft. Returns `None` if it is malformed or its text is blank.
     pub fn read(stored: &'t str) -> Option<Self> {
         let (at, rest) = stored.split_once('\n')?;
-        let (place, text) = rest.split_once('\n').filter(|(_, text)| !text.trim().is_empty())?;
-        Some(Self { at: at.parse().ok()?, place, text })
+        let (editor, text) = rest.split_once('\n').filter(|(_, text)| !text.trim().is_empty())?;
+        Some(Self { at: at.parse().ok()?, editor, text })
     }
 
     pub fn write(self) -> String {
-        format!("{}\n{}\n{}", self.at, self.place, self.text)
+        format!("{}\n{}\n{}", self.at, self.editor, self.text)
     }
 
     /// Returns the ID of the lesson in which the draft was written, if any.
     pub fn lesson(self) -> Option<&'t str> {
-        self.place.rsplit('/').nth(1)
+        self.editor.rsplit('/').nth(1)
     }
 
     /// Returns a key for detecting duplicate drafts. It ignores trailing whitespace, which hand-ins do not
     /// preserve.
     pub fn content(self) -> String {
         let lines = self.text.trim_end().lines().map(str::trim_end);
-        Vec::from_iter([self.place].into_iter().chain(lines)).join("\n")
+        Vec::from_iter([self.editor].into_iter().chain(lines)).join("\n")
     }
 }

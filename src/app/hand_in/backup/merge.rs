@@ -56,7 +56,7 @@ impl Backup {
 fn add_draft(store: &mut dyn Store, key: &str, draft: Draft<'_>) {
     let free = free_key(store, key);
     let attempt = if draft.lesson().is_some() { store.attempt() } else { String::new() };
-    store.set(&free, &Draft { place: &(attempt + draft.place), ..draft }.write());
+    store.set(&free, &Draft { editor: &(attempt + draft.editor), ..draft }.write());
 }
 
 /// Merges two word lists, keeping the first word for each `subject`. Words from `own` take precedence.

@@ -2,13 +2,13 @@
 //! task.
 
 use lightcone_course::scenes::debris::harness::{Clock, Law};
-use lightcone_course::scenes::debris::run::{Flight, Run, is_of_harness};
+use lightcone_course::scenes::debris::run::{Flight, Run, is_harness_run};
 use lightcone_engine::base::EventId;
 use lightcone_words::say;
 
 use super::sentences::{self, seconds};
 use super::{
-    LastAction, Inquiry, SECURE, AnalysedRun, asks_for_forgery, card, clock, gesture, is_whole, last_deed, next_fault,
+    LastAction, Inquiry, SECURE, AnalysedRun, asks_for_forgery, card, clock, gesture, is_whole, last_action, next_fault,
     pair, selected, study,
 };
 use crate::Model;
@@ -50,13 +50,13 @@ pub fn caption(model: &Model) -> Option<Caption> {
     if let Some(inquiry) = Inquiry::of(model) {
         return Some(inquiry.caption(model, run));
     }
-    let has_pair = selected(model).is_some() && last_deed(model) != Some(LastAction::Stepped);
+    let has_pair = selected(model).is_some() && last_action(model) != Some(LastAction::Stepped);
     let mut caption = match is_whole(model, run) {
-        is_whole if is_of_harness(&run.spec) && (is_whole || has_pair) => of_counterexample(model, run),
+        is_whole if is_harness_run(&run.spec) && (is_whole || has_pair) => of_counterexample(model, run),
         false => of_step(model, run),
         true => of_verdict(model, &study),
     };
-    if is_of_harness(&run.spec) {
+    if is_harness_run(&run.spec) {
         caption.onward = Some(CaptionTarget::OwnRun);
     } else if caption.task.is_empty() && !caption.links_retries {
         caption.task = task(model, &study);
@@ -69,7 +69,7 @@ pub fn caption(model: &Model) -> Option<Caption> {
 
 fn of_step(model: &Model, run: &Run) -> Caption {
     let last = model.trace().events().next_back();
-    let sum = last.zip(clock(model)).map(|(event, clock)| sentences::sum(run, event, clock));
+    let sum = last.zip(clock(model)).map(|(event, clock)| sentences::explain_timestamp(run, event, clock));
     let count = || say!("debris.event-of", n = model.trace().len(), all = run.events.len());
     Caption {
         headline: last.map_or_else(|| say!("debris.start").to_owned(), |event| sentences::step(run, event)),
@@ -98,18 +98,18 @@ fn of_counterexample(model: &Model, run: &Run) -> Caption {
 }
 
 fn of_verdict(model: &Model, study: &AnalysedRun) -> Caption {
-    let (run, deed) = (&study.run, last_deed(model));
-    let is_found = deed == Some(LastAction::FoundForgery);
+    let (run, action) = (&study.run, last_action(model));
+    let is_found = action == Some(LastAction::FoundForgery);
     let is_lucky = study.is_rescued && !run.flights.iter().any(|it| it.added.is_some() && run.carries(it));
     let links_retries =
-        deed == Some(LastAction::Earned) && study.rescued_from == Some("reliable") && selected(model).is_none();
+        action == Some(LastAction::Earned) && study.rescued_from == Some("reliable") && selected(model).is_none();
     let remark = match selected(model) {
         _ if asks_for_forgery(model, run) => String::new(),
         event if is_found && event == run.first_wrong_vector() => say!("debris.sign-stamps").to_owned(),
         Some(_) => card::relation(run, pair(model, run)).to_owned(),
         None if links_retries => say!("debris.hindsight").to_owned(),
-        None if deed == Some(LastAction::FlippedInVain) => say!("debris.flip-in-vain").to_owned(),
-        None if deed == Some(LastAction::Overreached) => say!("debris.only-neighbours").to_owned(),
+        None if action == Some(LastAction::FlippedInVain) => say!("debris.flip-in-vain").to_owned(),
+        None if action == Some(LastAction::Overreached) => say!("debris.only-neighbours").to_owned(),
         None if let Some(fault) = study.rescued_from => moral(fault).to_owned(),
         None if is_lucky => say!("debris.luck").to_owned(),
         None if run.flights.iter().any(|it| outruns_wall(run, it)) => say!("debris.outruns-wall").to_owned(),
@@ -120,7 +120,7 @@ fn of_verdict(model: &Model, study: &AnalysedRun) -> Caption {
         None if run.is_saved() && !study.is_rescued => say!("debris.not-needed").to_owned(),
         None => progress(run).unwrap_or_default(),
     };
-    let headline = match deed {
+    let headline = match action {
         _ if asks_for_forgery(model, run) => selected(model).map(|event| wrong_guess(run, event)),
         Some(LastAction::FoundForgery) => forgery(run),
         Some(LastAction::Added | LastAction::Overreached) => miss(run),
@@ -166,15 +166,15 @@ fn moral(fault: &str) -> &'static str {
 /// Returns whether a message arrives even though a partition or firewall starts on its link while it is in
 /// flight.
 fn outruns_wall(run: &Run, flight: &Flight) -> bool {
-    let (link, way) = (flight.from.min(flight.to), flight.leaves..flight.comes);
-    flight.received.is_some() && run.walls().any(|(_, wall)| wall.below == link && way.contains(&wall.from))
+    let (link, way) = (flight.from.min(flight.to), flight.leaves..flight.arrives);
+    flight.received.is_some() && run.barriers().any(|(_, wall)| wall.below == link && way.contains(&wall.from))
 }
 
 /// Explains why `event` is not the first one with an incorrect vector timestamp.
 fn wrong_guess(run: &Run, event: EventId) -> String {
     match run.has_wrong_vector(event) {
         true => say!("debris.inherits").to_owned(),
-        false => say!("debris.follows-rule", sum = sentences::sum(run, event, Clock::Vector)),
+        false => say!("debris.follows-rule", sum = sentences::explain_timestamp(run, event, Clock::Vector)),
     }
 }
 

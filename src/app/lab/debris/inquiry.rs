@@ -7,7 +7,7 @@ use lightcone_course::scenes::debris::run::Run;
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_words::say;
 
-use super::{Caption, LastAction, CaptionTarget, card, clock, last_deed, selected, sentences};
+use super::{Caption, LastAction, CaptionTarget, card, clock, last_action, selected, sentences};
 use crate::Model;
 use crate::lab::undo;
 
@@ -27,7 +27,7 @@ impl Inquiry {
 
     /// Returns the slide on screen, if any. Playback, a selection or a drag suspends the slide.
     pub(super) fn of(model: &Model) -> Option<Self> {
-        let LastAction::Inquired { has_arrows } = last_deed(model)? else { return None };
+        let LastAction::Inquired { has_arrows } = last_action(model)? else { return None };
         let is_undisturbed =
             undo::is_at_end(model) && selected(model).is_none() && model.debris.gesture.cursor.is_none();
         Some(Self { clock: clock(model).filter(|_| is_undisturbed)?, has_arrows })
@@ -35,7 +35,7 @@ impl Inquiry {
 
     /// Returns the receive event whose timestamp calculation is this slide's worked example, if it has one.
     pub(super) fn example(self, run: &Run) -> Option<EventId> {
-        run.hears(NodeId(VEGA.0 + 1)).filter(|_| self.has_arrows && self.clock != Clock::Wall)
+        run.first_warned(NodeId(VEGA.0 + 1)).filter(|_| self.has_arrows && self.clock != Clock::Wall)
     }
 
     /// Returns whether this slide shows the timestamp of `event`. A worked example shows only the events that
@@ -62,7 +62,7 @@ impl Inquiry {
         let pair = [run.sighting, run.meeting].map(|it| &run.events[it.index()]);
         let [a, b] = pair.map(|it| sentences::stamp(it, self.clock));
         let [n, known] = pair.map(|it| it.stamp.vector[VEGA.index()]);
-        let sum = self.example(run).map(|it| sentences::sum(run, it, self.clock)).unwrap_or_default();
+        let sum = self.example(run).map(|it| sentences::explain_timestamp(run, it, self.clock)).unwrap_or_default();
         let reading = card(model).unwrap_or_default().reading;
         let (headline, remark) = match (self.clock, self.has_arrows) {
             (Clock::Wall, true) => {

@@ -109,12 +109,12 @@ fn secs(at: TrueTime) -> f64 {
     at.0 as f64 / 1e9
 }
 
-fn harm(sign: Option<Sign>, text: &str) -> Label {
+fn fault_label(sign: Option<Sign>, text: &str) -> Label {
     Label { sign, text: text.to_owned(), tone: Tone::Lost }
 }
 
 /// Returns whether `flight` is a photo that is lost but still occupies the low-bandwidth link.
-fn holds_link(flight: &Flight) -> bool {
+fn occupies_link(flight: &Flight) -> bool {
     flight.loss.is_some() && matches!(flight.delay, Some((FailureCause::Size, _)))
 }
 
@@ -153,7 +153,7 @@ impl View<'_> {
         if self.run.faults().contains(&SECURE) && !has_struck {
             let text =
                 if self.hides_forgery { say!("debris.label-attacker") } else { say!("debris.label-idle") };
-            remarks.push(harm(Some(Sign::Attacker), text));
+            remarks.push(fault_label(Some(Sign::Attacker), text));
         }
         remarks
     }
@@ -200,23 +200,23 @@ impl View<'_> {
         let received = match flight.received {
             Some(event) => (secs(trace.at(event)), Some(event.index())),
             None => (
-                secs(trace.first_arrival(flight.message).map_or(END, |it| trace.at(it)).max(flight.comes)),
+                secs(trace.first_arrival(flight.message).map_or(END, |it| trace.at(it)).max(flight.arrives)),
                 None,
             ),
         };
         let cross = match flight.delay {
-            Some((_, takes)) if holds_link(flight) => {
+            Some((_, takes)) if occupies_link(flight) => {
                 secs(flight.leaves) + 0.9 * secs(TrueTime::ZERO + takes)
             }
-            _ => secs(flight.leaves).midpoint(secs(flight.comes)),
+            _ => secs(flight.leaves).midpoint(secs(flight.arrives)),
         };
         Arrow {
             key: key(flight),
-            name: joined(&[&sentences::timed_event(run, flight.sent), &sentences::trouble(run, flight)]),
+            name: joined(&[&sentences::timed_event(run, flight.sent), &sentences::describe_failure(run, flight)]),
             lanes: (flight.from.index(), flight.to.index()),
             sent: (secs(trace.at(flight.sent)), Some(flight.sent.index())),
             leaves: secs(flight.leaves),
-            comes: if flight.loss.is_some() { cross } else { secs(flight.comes) },
+            arrives: if flight.loss.is_some() { cross } else { secs(flight.arrives) },
             received: flight.loss.is_none().then_some(received),
             tone,
             width: if flight.is_photo {
@@ -233,18 +233,18 @@ impl View<'_> {
     /// Returns the labels of a message arrow. Barriers and busy processors are labelled separately. While
     /// timestamps are shown, only faults and the learner's own messages get labels.
     fn labels(self, flight: &Flight, tone: Tone) -> Vec<Label> {
-        let takes = seconds(flight.comes.since(flight.leaves).0);
+        let takes = seconds(flight.arrives.since(flight.leaves).0);
         let trouble = match sentences::cause(self.run, flight) {
-            _ if flight.copy > 0 => Some(harm(None, say!("debris.label-copy"))),
-            Some(FailureCause::Leak) => Some(harm(Some(Sign::Leak), say!("debris.label-lost"))),
+            _ if flight.copy > 0 => Some(fault_label(None, say!("debris.label-copy"))),
+            Some(FailureCause::Leak) => Some(fault_label(Some(Sign::Leak), say!("debris.label-lost"))),
             Some(FailureCause::Latency) if self.clock.is_none() && flight.is_warning => {
-                Some(harm(Some(Sign::Snail), &say!("debris.label-slow", takes)))
+                Some(fault_label(Some(Sign::Snail), &say!("debris.label-slow", takes)))
             }
-            Some(FailureCause::StaleAddress) if holds_link(flight) => {
-                Some(harm(Some(Sign::Photo), say!("debris.label-misaddressed")))
+            Some(FailureCause::StaleAddress) if occupies_link(flight) => {
+                Some(fault_label(Some(Sign::Photo), say!("debris.label-misaddressed")))
             }
-            Some(FailureCause::Queue) => Some(harm(Some(Sign::Queue), say!("debris.label-queued"))),
-            Some(FailureCause::OldRadio) => Some(harm(Some(Sign::Radio), say!("debris.label-radio"))),
+            Some(FailureCause::Queue) => Some(fault_label(Some(Sign::Queue), say!("debris.label-queued"))),
+            Some(FailureCause::OldRadio) => Some(fault_label(Some(Sign::Radio), say!("debris.label-radio"))),
             _ => None,
         };
         let is_altered = !self.hides_forgery && self.run.is_altered(flight);
@@ -253,7 +253,7 @@ impl View<'_> {
             Some(_) => say!("debris.label-altered").to_owned(),
             None => say!("debris.label-altered-lamport").to_owned(),
         };
-        let altered = is_altered.then(|| harm(Some(Sign::Attacker), &change));
+        let altered = is_altered.then(|| fault_label(Some(Sign::Attacker), &change));
         let (sign, text, tone) = match flight {
             Flight { added: Some(_), .. } => (None, say!("debris.label-yours"), Tone::Accent),
             Flight { is_photo: true, .. } => (Some(Sign::Photo), say!("debris.label-photo"), Tone::Dim),
@@ -269,12 +269,12 @@ impl View<'_> {
 }
 
 fn walls(run: &Run) -> Vec<Stretch> {
-    let walls = run.walls().map(|(trouble, wall)| Stretch {
+    let walls = run.barriers().map(|(trouble, wall)| Stretch {
         lane: wall.below.index(),
         times: (secs(wall.from), secs(wall.until)),
         label: match trouble {
-            FailureCause::Firewall => harm(Some(Sign::Flame), say!("debris.label-firewall")),
-            _ => harm(None, say!("debris.label-partition")),
+            FailureCause::Firewall => fault_label(Some(Sign::Flame), say!("debris.label-firewall")),
+            _ => fault_label(None, say!("debris.label-partition")),
         },
         is_movable: trouble == FailureCause::Partition && run.plan.partition.is_some(),
     });
@@ -290,7 +290,7 @@ fn bands(run: &Run) -> Vec<Stretch> {
         is_movable: false,
     };
     let stale = run.stale_until().map(|(node, until)| {
-        band(node, TrueTime::ZERO, until, harm(Some(Sign::Address), say!("debris.label-stale")))
+        band(node, TrueTime::ZERO, until, fault_label(Some(Sign::Address), say!("debris.label-stale")))
     });
     let busy =
         run.flights.iter().find(|it| it.is_photo && it.loss.is_none() && run.bill(it) > 0).map(|photo| {
@@ -298,9 +298,9 @@ fn bands(run: &Run) -> Vec<Stretch> {
             let text = say!("debris.label-busy", bill = format!("{}.{:02}", cents / 100, cents % 100));
             band(
                 photo.to,
-                photo.comes,
+                photo.arrives,
                 photo.received.map_or(END, |it| run.trace().at(it)),
-                harm(Some(Sign::Bill), &text),
+                fault_label(Some(Sign::Bill), &text),
             )
         });
     stale.into_iter().chain(busy).collect()

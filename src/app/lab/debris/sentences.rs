@@ -52,9 +52,9 @@ pub(super) fn cause(run: &Run, flight: &Flight) -> Option<FailureCause> {
 }
 
 /// Describes why a message was lost or delayed. Returns an empty string if it was neither.
-pub(super) fn trouble(run: &Run, flight: &Flight) -> String {
+pub(super) fn describe_failure(run: &Run, flight: &Flight) -> String {
     let (what, from, to) = (subject(run, flight), node(run, flight.sent), run.trace().shown_name(flight.to));
-    let takes = seconds(flight.comes.since(flight.leaves).0);
+    let takes = seconds(flight.arrives.since(flight.leaves).0);
     match cause(run, flight) {
         None => String::new(),
         Some(FailureCause::Leak) => say!("debris.is-lost", what, to),
@@ -71,7 +71,7 @@ pub(super) fn trouble(run: &Run, flight: &Flight) -> String {
 
 /// Explains why a message fails to warn the satellite Draco in time.
 pub(super) fn miss(run: &Run, flight: &Flight, miss: MissReason) -> String {
-    let (from, to, why) = (node(run, flight.sent), run.trace().shown_name(flight.to), trouble(run, flight));
+    let (from, to, why) = (node(run, flight.sent), run.trace().shown_name(flight.to), describe_failure(run, flight));
     let what = if why.is_empty() { subject(run, flight) } else { say!("debris.it").to_owned() };
     match (miss, flight.received.map(|it| time(run, it))) {
         (MissReason::Uninformed, _) => say!("debris.miss-uninformed", from),
@@ -86,7 +86,7 @@ pub(super) fn miss(run: &Run, flight: &Flight, miss: MissReason) -> String {
 
 /// Describes whether the satellite Draco dodges the debris, and why.
 pub(super) fn verdict(AnalysedRun { run, is_rescued, .. }: &AnalysedRun) -> String {
-    let Some(heard) = run.hears(DRACO).filter(|_| run.is_saved()) else {
+    let Some(heard) = run.first_warned(DRACO).filter(|_| run.is_saved()) else {
         let why = run.failure().map(|(flight, why)| miss(run, flight, why));
         return joined(&[say!("debris.hit"), &why.unwrap_or_default()]);
     };
@@ -141,9 +141,9 @@ pub(super) fn step(run: &Run, event: EventId) -> String {
     for flight in run.flights.iter().filter(|flight| flight.copy == 0) {
         let is_lost_later = flight.loss.is_some() && flight.leaves > trace.at(flight.sent) + NEGLIGIBLE;
         let more = if flight.sent == event {
-            trouble(run, &Flight { loss: flight.loss.filter(|_| !is_lost_later), ..flight.clone() })
+            describe_failure(run, &Flight { loss: flight.loss.filter(|_| !is_lost_later), ..flight.clone() })
         } else if is_lost_later && trace.events().find(|it| trace.at(*it) >= flight.leaves) == Some(event) {
-            trouble(run, flight)
+            describe_failure(run, flight)
         } else {
             continue;
         };
@@ -159,7 +159,7 @@ pub(super) fn step(run: &Run, event: EventId) -> String {
 /// Returns the first entry of a message's vector clock that was altered in transit, as (node, value sent,
 /// value received).
 pub(super) fn altered_entry(run: &Run, flight: &Flight) -> Option<(NodeId, u8, u8)> {
-    let (sent, got) = (run.events[flight.sent.index()].stamp.vector, run.got(flight.received?)?.vector);
+    let (sent, got) = (run.events[flight.sent.index()].stamp.vector, run.received_stamp(flight.received?)?.vector);
     NodeId::first(sent.len())
         .map(|it| (it, sent[it.index()], got[it.index()]))
         .find(|(_, sent, got)| sent != got)
@@ -179,10 +179,10 @@ pub(super) fn stamp(event: &Stamped, clock: Clock) -> String {
 }
 
 /// Explains how the timestamp of `event` was computed.
-pub(super) fn sum(run: &Run, event: EventId, clock: Clock) -> String {
+pub(super) fn explain_timestamp(run: &Run, event: EventId, clock: Clock) -> String {
     let (node, now) = (node(run, event), stamp(&run.events[event.index()], clock));
-    let had = logical(run.had(event), clock);
-    match (clock, run.got(event).map(|it| logical(it, clock))) {
+    let had = logical(run.stamp_before(event), clock);
+    match (clock, run.received_stamp(event).map(|it| logical(it, clock))) {
         (Clock::Wall, _) => say!("debris.sum-wall", node, now),
         (Clock::Lamport, None) => say!("debris.sum-lamport", node, had, now),
         (Clock::Lamport, Some(got)) => say!("debris.sum-lamport-got", node, had, got, now),

@@ -17,7 +17,7 @@ const WINDOW_STEP: u64 = 10;
 const MIN_FREE: u64 = 2;
 
 /// Maximum distance in pixels at which the pointer still hits an event's dot.
-const MAX_MISS: f64 = 14.0;
+const HIT_RADIUS: f64 = 14.0;
 
 /// Default names for added lanes.
 const NAMES: [&str; 8] = ["alice", "bob", "carol", "dave", "erin", "frank", "grace", "heidi"];
@@ -62,11 +62,11 @@ pub fn window(trace: &Trace) -> Window {
 pub fn at(picture: &Picture, x: f64, y: f64) -> Option<(Spot, f64, Option<EventId>)> {
     let off = |lane: &Lane| (lane.y - y).abs();
     let lane = picture.lanes.iter().min_by(|one, other| off(one).total_cmp(&off(other)))?;
-    let (first, last) = viewport::in_sight(&picture.frame).into_inner();
+    let (first, last) = viewport::visible_instants(&picture.frame).into_inner();
     let instant = ((picture.frame.value(x) / INSTANT as f64).round().max(0.0) as u32).max(first).min(last);
     let miss = |dot: &Dot| (dot.at.x - x).abs().max((dot.at.y - y).abs());
     let nearest = picture.dots.iter().min_by(|one, other| miss(one).total_cmp(&miss(other)));
-    let event = nearest.filter(|dot| miss(dot) < MAX_MISS).map(|dot| dot.event);
+    let event = nearest.filter(|dot| miss(dot) < HIT_RADIUS).map(|dot| dot.event);
     Some((Spot { lane: lane.node.index(), instant }, off(lane) / picture.frame.gap.max(1.0), event))
 }
 

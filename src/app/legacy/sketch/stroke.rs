@@ -65,7 +65,7 @@ impl Stroke {
     pub fn pin(self, text: &str, trace: &Trace) -> Result<String, &'static str> {
         let (text, lanes) = (pinned(text), trace.names());
         let (from, to) = match self {
-            Self::Event(spot) if free(trace, spot) != spot => return Err(say!("sketch.taken")),
+            Self::Event(spot) if next_free_spot(trace, spot) != spot => return Err(say!("sketch.taken")),
             Self::Event(_) => return Ok(self.write(&text, lanes)),
             Self::Lost(from, lane) => (from, Spot { lane, ..from }),
             Self::Message(from, to) | Self::LostAt(from, to) => (from, to),
@@ -77,11 +77,11 @@ impl Stroke {
         if to.instant < from.instant && !is_lost {
             return Err(say!("sketch.not-back"));
         }
-        let (from, id) = (free(trace, from), unused_name(&text, trace));
+        let (from, id) = (next_free_spot(trace, from), unused_name(&text, trace));
         if is_lost {
             return Ok(insert(&text, from.instant, &format!("{}: {id}", loss(lanes, from, to))));
         }
-        let to = free(trace, Spot { instant: to.instant.max(from.instant), ..to });
+        let to = next_free_spot(trace, Spot { instant: to.instant.max(from.instant), ..to });
         let send = format!("{} -> {} as {id}", name(lanes, from.lane), name(lanes, to.lane));
         let receive = format!("{} receives {id}", name(lanes, to.lane));
         Ok(insert(&insert(&text, from.instant, &send), to.instant, &receive))
@@ -103,7 +103,7 @@ impl Stroke {
     /// assert_eq!(text, "lanes ann, ben\nann -> ben +3\nwait\nben does\n");
     /// ```
     pub fn write(self, text: &str, lanes: &[String]) -> String {
-        let (from, deed) = match self {
+        let (from, action) = match self {
             Self::Event(at) => (at, format!("{} does", name(lanes, at.lane))),
             Self::Message(from, to) => {
                 let takes = to.instant.saturating_sub(from.instant);
@@ -113,7 +113,7 @@ impl Stroke {
             Self::Lost(from, lane) => (from, loss(lanes, from, Spot { lane, ..from })),
             Self::LostAt(from, to) => (from, loss(lanes, from, to)),
         };
-        insert(text, from.instant, &deed)
+        insert(text, from.instant, &action)
     }
 }
 
@@ -128,7 +128,7 @@ fn loss(lanes: &[String], from: Spot, to: Spot) -> String {
 }
 
 /// Returns the first position at or after `spot` on its lane that is not close to an event.
-fn free(trace: &Trace, mut spot: Spot) -> Spot {
+fn next_free_spot(trace: &Trace, mut spot: Spot) -> Spot {
     // One pass is enough, because a lane's events are sorted by time.
     for event in trace.events() {
         let apart = trace.at(event).0.abs_diff(u64::from(spot.instant) * INSTANT);
@@ -159,7 +159,7 @@ fn pinned(text: &str) -> String {
 
 /// Inserts an action into the source at `instant`. The action joins an existing line, splits a `wait`, or is
 /// appended at the end.
-fn insert(text: &str, instant: u32, deed: &str) -> String {
+fn insert(text: &str, instant: u32, action: &str) -> String {
     let mut out = String::new();
     let mut now = 0;
     for part in notation::outline(text) {
@@ -167,14 +167,14 @@ fn insert(text: &str, instant: u32, deed: &str) -> String {
         if !(now..end).contains(&instant) {
             out.extend([part.words, part.comment, "\n"]);
         } else if part.has_deeds {
-            out.extend([part.words, " & ", deed, part.comment, "\n"]);
+            out.extend([part.words, " & ", action, part.comment, "\n"]);
         } else {
-            out.extend([&wait(instant - now), deed, part.comment, "\n", &wait(end - instant - 1)]);
+            out.extend([&wait(instant - now), action, part.comment, "\n", &wait(end - instant - 1)]);
         }
         now = end;
     }
     if now <= instant {
-        out.extend([&wait(instant - now), deed, "\n"]);
+        out.extend([&wait(instant - now), action, "\n"]);
     }
     out
 }

@@ -22,7 +22,7 @@ const MIN_INSTANTS: u32 = 8;
 
 /// Space reserved for lane names, in pixels. It is fixed so that adding a lane does not shift events along
 /// the time axis.
-const NAMES: f64 = 84.0;
+const NAME_MARGIN: f64 = 84.0;
 
 /// Minimum and maximum lane spacing, and the total margin above and below the lanes, in pixels.
 const MIN_GAP: f64 = 44.0;
@@ -66,7 +66,7 @@ impl Viewport {
         let form = Form { clock, is_vertical, window: Some(window), chosen, ..whole };
         let needed = if is_vertical { 0.0 } else { MARGINS + MIN_GAP * trace.nodes() as f64 };
         let view = View {
-            margin: NAMES,
+            margin: NAME_MARGIN,
             gap_most: MAX_GAP,
             // Extend the lanes to the end of the window, where the cards are drawn.
             now: Some(TrueTime(window.to as u64)),
@@ -83,7 +83,7 @@ pub fn last_instant(trace: &Trace) -> u32 {
 }
 
 /// Returns the range of visible instants.
-pub(super) fn in_sight(frame: &Frame) -> RangeInclusive<u32> {
+pub(super) fn visible_instants(frame: &Frame) -> RangeInclusive<u32> {
     let instant = |time: f64| (time / INSTANT as f64).max(0.0);
     instant(frame.window.from).ceil() as u32..=instant(frame.window.to) as u32
 }
@@ -92,9 +92,9 @@ pub(super) fn in_sight(frame: &Frame) -> RangeInclusive<u32> {
 #[deprecated]
 pub fn grid(picture: &Picture) -> Vec<Point> {
     let frame = &picture.frame;
-    if in_sight(frame).count() * picture.lanes.len() > MAX_SPOTS {
+    if visible_instants(frame).count() * picture.lanes.len() > MAX_SPOTS {
         return Vec::new();
     }
-    let along = || in_sight(frame).map(|instant| frame.x(f64::from(instant) * INSTANT as f64));
+    let along = || visible_instants(frame).map(|instant| frame.x(f64::from(instant) * INSTANT as f64));
     picture.lanes.iter().flat_map(|lane| along().map(|x| frame.turned(Point::new(x, lane.y)))).collect()
 }

@@ -37,8 +37,8 @@ impl Visits {
     }
 
     fn take(&mut self, lesson: &str, step: usize) -> Option<SavedStep> {
-        let place = self.left.iter().position(|left| left.lesson == lesson && left.step == step)?;
-        Some(self.left.swap_remove(place))
+        let index = self.left.iter().position(|left| left.lesson == lesson && left.step == step)?;
+        Some(self.left.swap_remove(index))
     }
 }
 
@@ -79,7 +79,7 @@ impl Model {
             return;
         }
         self.step_kind().leave(self);
-        let left = self.left_step();
+        let left = self.state_to_save();
         let visits = self.lesson.visits_mut();
         visits.take(lesson, here);
         visits.left.extend(left);
@@ -93,7 +93,7 @@ impl Model {
 
     /// Returns the current step's state if it needs saving. Code for a fix or challenge is saved by the
     /// editor instead.
-    fn left_step(&self) -> Option<SavedStep> {
+    fn state_to_save(&self) -> Option<SavedStep> {
         let (guide, moment) = (self.guide(), self.present_moment());
         let has_button = moment.is_some_and(|moment| moment.button.is_some());
         let is_committed = guide.phase != Phase::Asked && (guide.chosen.is_some() || has_button);
@@ -130,7 +130,7 @@ impl Model {
 
     /// Enters a saved step and repeats the learner's actions without animation.
     fn restore_step(&mut self, left: SavedStep) {
-        let was_calm = self.lesson.is_calm();
+        let was_calm = self.lesson.reduces_motion();
         self.lesson.set_calm(true);
         self.enter(left.step);
         let kind = self.guide().kind();

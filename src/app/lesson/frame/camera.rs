@@ -137,7 +137,7 @@ impl Model {
 
     /// Returns the part of a time window that is scaled to the picture's width. It extends to the current
     /// time, and at least to where playback will end.
-    pub(crate) fn filmed(&self, (from, to): Frame) -> Frame {
+    pub(crate) fn fitted_window(&self, (from, to): Frame) -> Frame {
         let (guide, moment) = (self.guide(), self.present_moment().filter(|_| self.is_step_pictured()));
         let is_to_scale = moment.is_some_and(|moment| moment.look.window.is_some())
             && guide.staging().is_some_and(|staging| staging.is_true_scale);
@@ -150,12 +150,12 @@ impl Model {
         }
         let asked = guide.camera.asked.filter(|asked| from < *asked);
         let target = self.lesson.target().map(|target| target.now);
-        let least = moment.and_then(|moment| match guide.kind() {
+        let min = moment.and_then(|moment| match guide.kind() {
             StepKind::Question | StepKind::Search => asked.max(target),
             StepKind::Text => None,
             _ => asked.filter(|_| self.session.is_run_of(&moment.run)),
         });
-        let end = self.shown_now().max(least.max(guide.replay.end()).unwrap_or(from));
+        let end = self.shown_now().max(min.max(guide.replay.end()).unwrap_or(from));
         (from, if from < end { end.min(to) } else { to })
     }
 
@@ -167,7 +167,7 @@ impl Model {
             self.is_step_pictured() && self.present_moment().is_some() && self.instrument().is_none();
         let count = lanes.len();
         if let Some(frame) = self.guide().frame.filter(|_| is_own && crate::aids::twins(self).is_none()) {
-            lanes.retain(|node| !idle.contains(node) || is_busy(self.trace(), *node, frame, self.left_out()));
+            lanes.retain(|node| !idle.contains(node) || is_busy(self.trace(), *node, frame, self.hidden_labels()));
         }
         if lanes.len() < 2 {
             lanes = self.all_lanes();
@@ -181,7 +181,7 @@ impl Model {
     /// Returns the number of lanes in the current step's picture.
     #[doc(hidden)]
     pub fn lane_count(&self) -> usize {
-        match self.needed_lanes().len().max(seats(self).len()) {
+        match self.needed_lanes().len().max(reserved_lanes(self).len()) {
             0 => self.trace().nodes(),
             count => count,
         }
@@ -211,7 +211,7 @@ fn chart_before(moment: &Moment) -> Option<Plot> {
 
 /// Returns the lanes for which beats reserve space, including those that have yet to appear. Empty if no beat
 /// is shown.
-pub(crate) fn seats(model: &Model) -> Vec<NodeId> {
+pub(crate) fn reserved_lanes(model: &Model) -> Vec<NodeId> {
     let guide = model.guide();
     let Some(last) = guide.beats().last().filter(|_| guide.is_in_beats()) else { return Vec::new() };
     let mut seats = model.all_lanes();

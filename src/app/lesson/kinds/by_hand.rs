@@ -17,7 +17,7 @@ use lightcone_engine::base::{Duration, NodeId, TrueTime};
 use lightcone_engine::sim::{Act, NodeStatus, Settings};
 use lightcone_words::say;
 
-use self::timeline::{flights, stand_at_instant};
+use self::timeline::{flights, seek_to_time};
 use super::{Entry, Kind, goal};
 use crate::drive::SeekReason;
 use crate::lesson::Stop;
@@ -86,14 +86,14 @@ struct State {
 }
 
 impl Kind for ByHand {
-    fn stand_in(&self, model: &Model) -> Option<&Arc<dyn Kind>> {
+    fn delegate(&self, model: &Model) -> Option<&Arc<dyn Kind>> {
         let is_live = model.guide().is_shown
             && (Subject::of(model).own_program().is_some() || !model.shows_search_result());
         (!is_live).then_some(&self.plain)
     }
 
     fn enter(&self, model: &mut Model, entry: Entry) {
-        if let Some(plain) = self.stand_in(model) {
+        if let Some(plain) = self.delegate(model) {
             return plain.enter(model, entry);
         }
         model.stage_own_moment();
@@ -102,12 +102,12 @@ impl Kind for ByHand {
             model.stage(&run);
             model.go(at, SeekReason::Turn);
         } else {
-            stand_where_asked(model);
+            seek_to_question(model);
         }
         if self.is_goal {
             return self.run_changed(model);
         }
-        model.tell();
+        model.describe_result();
         model.answered();
         if is_new {
             self.start_cluster(model);
@@ -137,7 +137,7 @@ impl Kind for ByHand {
         let flying = || packets.iter().filter(|packet| !has_landed(packet, ahead));
         let has_news = flying()
             .filter_map(|it| trace.sent(it.message))
-            .any(|sent| !is_left_out(trace, model.left_out(), sent));
+            .any(|sent| !is_left_out(trace, model.hidden_labels(), sent));
         let is_busy = has_news || shows_all && flying().next().is_some();
         // In a large picture with long links, the learner needs time to read a message in flight.
         let slow =
@@ -156,7 +156,7 @@ impl Kind for ByHand {
         if instant >= stop {
             self.stop_at(model, stop);
         } else {
-            stand_at_instant(model, instant);
+            seek_to_time(model, instant);
             model.pace = Pace::Playing(instant);
         }
         true
@@ -186,7 +186,7 @@ impl Kind for ByHand {
             Msg::Hand(HandMsg::Again) => self.start_over(model, model.session.spec().settings().clone()),
             Msg::Dial(ref name, value)
                 if !self.is_goal
-                    && let Some(settings) = other_start(model, name, value) =>
+                    && let Some(settings) = settings_requiring_restart(model, name, value) =>
             {
                 self.start_over(model, settings);
                 model.caveat = say!("hand.started-over").to_owned();
@@ -206,7 +206,7 @@ impl Kind for ByHand {
             let evidence = Evidence::new(&reached.engine, &run, reached.is_over);
             moment.shows.iter().all(|fact| fact.is_shown(&evidence))
         });
-        let miss = if reached.is_some() { String::new() } else { goal::miss(model, moment) };
+        let miss = if reached.is_some() { String::new() } else { goal::miss_feedback(model, moment) };
         let goal = reached.map(|reached| Stop::exact(&moment.until, &reached));
         self.set(|state| state.goal = goal);
         let is_behind =
@@ -219,7 +219,7 @@ impl Kind for ByHand {
         match goal {
             Some(_) if is_behind => self.answer_if_reached(model),
             Some(goal) => self.play_on_to(model, goal.now),
-            None => model.say_heading(),
+            None => model.announce_heading(),
         }
     }
 
@@ -257,7 +257,7 @@ impl ByHand {
             false,
             super::of(None),
         )));
-        stand_at_instant(model, TrueTime::ZERO);
+        seek_to_time(model, TrueTime::ZERO);
         model.step_kind().updated(model);
     }
 
@@ -303,7 +303,7 @@ impl ByHand {
         self.intercept(model, msg);
         // The next move may have to come before the messages arrive.
         let has_moves = model.present_moment().is_some_and(|moment| moment.solving_actions().len() > 1);
-        let is_seen = |sent| !is_left_out(model.trace(), model.left_out(), sent);
+        let is_seen = |sent| !is_left_out(model.trace(), model.hidden_labels(), sent);
         let waits = has_moves
             && model
                 .engine()
@@ -319,14 +319,14 @@ impl ByHand {
     fn start_over(&self, model: &mut Model, settings: Settings) {
         model.session.cancel_rerun();
         self.set(|state| state.narrow = None);
-        model.anew(settings, say!("update.this-is-the-start").to_owned());
-        stand_where_asked(model);
+        model.restart_with(settings, say!("update.this-is-the-start").to_owned());
+        seek_to_question(model);
         self.start_cluster(model);
     }
 
     /// Starts playback if this is the free-play cluster, unless reduced motion is enabled.
     fn start_cluster(&self, model: &mut Model) {
-        if model.guide().is_cluster() && !model.lesson.is_calm() {
+        if model.guide().is_cluster() && !model.lesson.reduces_motion() {
             self.play_until(model, model.engine().setup().horizon, Speed(flights(model, FAST)));
         }
     }
@@ -338,7 +338,7 @@ impl ByHand {
 
     /// Plays up to `stop`, or jumps there if reduced motion is enabled.
     fn play_on_to(&self, model: &mut Model, stop: TrueTime) {
-        if model.lesson.is_calm() {
+        if model.lesson.reduces_motion() {
             return self.stop_at(model, stop);
         }
         let hurried = Duration(stop.since(model.shown_now()).0 / MAX_SECONDS);
@@ -347,7 +347,7 @@ impl ByHand {
 
     fn stop_at(&self, model: &mut Model, instant: TrueTime) {
         model.pace = Pace::Still;
-        stand_at_instant(model, instant);
+        seek_to_time(model, instant);
         model.status = screen::last_turn(model);
         if instant >= model.engine().setup().horizon {
             // Attempting another turn detects the end of the run, which decides the claims that wait for it.
@@ -396,7 +396,7 @@ impl ByHand {
         let Some(goal) = self.state().goal.filter(is_reached) else { return };
         model.pace = Pace::Still;
         model.session.rest_at(goal.now);
-        model.stand_at(goal);
+        model.seek_to_stop(goal);
         goal::solved(model, goal);
     }
 }
@@ -411,7 +411,7 @@ impl Model {
 
 /// Returns the settings with the scene's dial `name` set to `value`, but only if that changes the nodes'
 /// initial state. Earlier acts would not apply to such a run.
-fn other_start(model: &Model, name: &str, value: i64) -> Option<Settings> {
+fn settings_requiring_restart(model: &Model, name: &str, value: i64) -> Option<Settings> {
     let (before, mut settings) = (model.session.spec(), model.session.wanted_settings().clone());
     before.find_dial(name).ok().filter(|(owner, _)| *owner == before.scene.id)?;
     settings.dials.insert(name.to_owned(), value);
@@ -421,10 +421,10 @@ fn other_start(model: &Model, name: &str, value: i64) -> Option<Settings> {
     (cards(before) != cards(&after)).then_some(settings)
 }
 
-fn stand_where_asked(model: &mut Model) {
+fn seek_to_question(model: &mut Model) {
     let asked = model.present_moment().and_then(|moment| match &moment.asked_at {
         Some(Until::Time(at)) => Some(*at),
         _ => moment.reach_question().map(|asked| asked.engine.now()),
     });
-    stand_at_instant(model, asked.unwrap_or(TrueTime::ZERO));
+    seek_to_time(model, asked.unwrap_or(TrueTime::ZERO));
 }

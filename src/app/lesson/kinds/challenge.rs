@@ -38,7 +38,7 @@ impl Kind for Challenge {
         };
         model.note_solution_shown();
         model.run_program(solution.program().unwrap_or_default(), false);
-        model.tell();
+        model.describe_result();
         model.answered();
         true
     }
@@ -48,7 +48,7 @@ impl Kind for Challenge {
     }
 
     fn accepts(&self, text: &str) -> bool {
-        lesson::keeps_header(self.task.first_text(), text)
+        lesson::keeps_header(self.task.starter_code(), text)
     }
 
     fn par(&self) -> Option<Score> {
@@ -63,7 +63,7 @@ impl Kind for Challenge {
         if !self.is_solution(Some(text)) || model.best_submission().is_none() {
             model.record_submission(text, score, self.task.par);
         }
-        model.tell();
+        model.describe_result();
         model.answered();
     }
 }

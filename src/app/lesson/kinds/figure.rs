@@ -12,7 +12,7 @@ pub(super) struct Figure(pub(super) Arc<lesson::Figure>);
 
 impl Figure {
     fn answer(&self, model: &mut Model) {
-        self.0.with_evidence(|evidence| model.lesson.tell(evidence));
+        self.0.with_evidence(|evidence| model.lesson.fill_texts(evidence));
         model.answered();
     }
 }
@@ -20,8 +20,8 @@ impl Figure {
 impl Kind for Figure {
     fn enter(&self, model: &mut Model, _: Entry) {
         model.pace = Pace::Still;
-        model.lesson.aim(None, 0);
-        if model.guide().asks() { model.say_heading() } else { self.answer(model) }
+        model.lesson.set_target(None, 0);
+        if model.guide().asks() { model.announce_heading() } else { self.answer(model) }
     }
 
     fn commit(&self, model: &mut Model) {

@@ -12,7 +12,7 @@ use lightcone_engine::sim::{Engine, Position};
 
 use super::goal::{self, Attempt};
 use super::{Entry, Kind};
-use crate::lesson::frame::ANSWER;
+use crate::lesson::frame::PLAYBACK_BUDGET;
 use crate::lesson::plan::Plan;
 use crate::lesson::{Playing, Stop};
 use crate::{Model, Pace};
@@ -32,7 +32,7 @@ impl Game {
     /// Plays to the game's next pause, or to the end of the run if there is none.
     fn play_to_beat(&self, model: &mut Model) {
         let (from, here, seen) = (model.shown_now(), model.position(), model.trace().len());
-        let is_calm = model.lesson.is_calm();
+        let is_calm = model.lesson.reduces_motion();
         let playing = model.wind(|run| {
             while run.step().is_ok() {
                 let (trace, now) = (run.engine().trace(), run.engine().now());
@@ -43,7 +43,7 @@ impl Game {
             }
             let (to, trace) = (run.position(), run.engine().trace());
             let events = trace.events_from(seen).map(|event| trace.at(event));
-            let plan = Plan::new(events, from, between(run.engine()), ANSWER);
+            let plan = Plan::new(events, from, time_between_turns(run.engine()), PLAYBACK_BUDGET);
             let is_played = !is_calm && plan.length() != Duration::ZERO;
             // Cannot fail, because the run has been at both positions.
             let _ = run.seek(if is_played { here } else { to });
@@ -51,13 +51,13 @@ impl Game {
         });
         match playing {
             Some(playing) => model.pace = Pace::Planned(playing),
-            None => stand_at_beat(model),
+            None => pause_at_beat(model),
         }
     }
 }
 
 impl Kind for Game {
-    fn stand_in(&self, model: &Model) -> Option<&Arc<dyn Kind>> {
+    fn delegate(&self, model: &Model) -> Option<&Arc<dyn Kind>> {
         (!model.guide().is_shown).then_some(&self.plain)
     }
 
@@ -70,11 +70,11 @@ impl Kind for Game {
             }
             None => model.run_up_to(moment.reach_question().map_or(TrueTime::ZERO, |it| it.engine.now())),
         }
-        stand_at_beat(model);
+        pause_at_beat(model);
     }
 
     fn commit(&self, model: &mut Model) {
-        if is_played_out(model) { self.replay(model) } else { self.play_to_beat(model) }
+        if is_game_over(model) { self.replay(model) } else { self.play_to_beat(model) }
     }
 
     fn replay(&self, model: &mut Model) {
@@ -85,7 +85,7 @@ impl Kind for Game {
         if self.is_goal {
             return self.plain.reveal(model);
         }
-        let goes_on = !is_played_out(model);
+        let goes_on = !is_game_over(model);
         if goes_on {
             self.play_to_beat(model);
         }
@@ -93,22 +93,22 @@ impl Kind for Game {
     }
 
     fn played(&self, model: &mut Model) {
-        stand_at_beat(model);
+        pause_at_beat(model);
     }
 
     fn run_changed(&self, model: &mut Model) {
         let Some(attempt) = self.is_goal.then(|| Attempt::judge(model)).flatten() else { return };
         if attempt.end.is_none() {
             model.seek(Position::default());
-            return stand_at_beat(model);
+            return pause_at_beat(model);
         }
         attempt.show(model);
-        attempt.conclude(model, &|model| goal::miss(model, &attempt.moment));
+        attempt.conclude(model, &|model| goal::miss_feedback(model, &attempt.moment));
     }
 
     fn moved(&self, model: &mut Model) {
         if model.pace == Pace::Still {
-            model.session.rest_at(between(model.engine()));
+            model.session.rest_at(time_between_turns(model.engine()));
         }
     }
 
@@ -118,14 +118,14 @@ impl Kind for Game {
 }
 
 /// Returns whether the game is over, because its run has ended or the learner has lost.
-pub(in crate::lesson) fn is_played_out(model: &Model) -> bool {
+pub(in crate::lesson) fn is_game_over(model: &Model) -> bool {
     let lost_at = model.present_moment().and_then(|moment| moment.lost_at.as_ref());
     let is_lost = || lost_at.is_some_and(|event| event.find(model.trace()).is_some());
     model.beat().is_some() && (model.engine().next_at().is_none() || is_lost())
 }
 
 /// Pauses the game for the learner's move, and marks the step as solved if its target has been reached.
-fn stand_at_beat(model: &mut Model) {
+fn pause_at_beat(model: &mut Model) {
     model.step_kind().moved(model);
     let Some(moment) = model.guide().present().and_then(|step| step.moment.clone()) else { return };
     if let Some((from, to)) = moment.look.window {
@@ -139,7 +139,7 @@ fn stand_at_beat(model: &mut Model) {
     match found.filter(|found| found.at.turn <= model.position().turn) {
         Some(found) => goal::solved(model, found),
         None => {
-            let reply = if is_played_out(model) { goal::miss(model, &moment) } else { String::new() };
+            let reply = if is_game_over(model) { goal::miss_feedback(model, &moment) } else { String::new() };
             model.lesson.ask(reply);
             model.status = crate::screen::last_turn(model);
         }
@@ -147,7 +147,7 @@ fn stand_at_beat(model: &mut Model) {
 }
 
 /// Returns the time 30% of the way from the last turn to the next.
-fn between(engine: &Engine) -> TrueTime {
+fn time_between_turns(engine: &Engine) -> TrueTime {
     let now = engine.now();
     engine.next_at().map_or(now, |next| now + Duration(next.since(now).0 / 10 * 3))
 }

@@ -38,7 +38,7 @@ impl Kind for Goal {
     fn run_changed(&self, model: &mut Model) {
         if let Some(attempt) = Attempt::judge(model) {
             attempt.show(model);
-            attempt.conclude(model, &|model| miss(model, &attempt.moment));
+            attempt.conclude(model, &|model| miss_feedback(model, &attempt.moment));
         }
     }
 }
@@ -72,7 +72,7 @@ impl Attempt {
             .map(|reached| (Stop::exact(&moment.until, &reached), deciding_time(&reached)))
             .filter(|(found, _)| model.guide().is_shown || found.at.turn <= model.position().turn);
         let reach =
-            |until: &Until| passed(model, until).or_else(|| Some(Stop::exact(until, &until.reach(&run)?)));
+            |until: &Until| known_stop(model, until).or_else(|| Some(Stop::exact(until, &until.reach(&run)?)));
         let end = match (moment.asked_at.as_ref().and_then(reach), found.map(|(found, _)| found)) {
             (Some(asked), Some(found)) => Some(if asked.now > found.now { asked } else { found }),
             (_, None) if plays_to_end(model, &moment, &run) => {
@@ -93,7 +93,7 @@ impl Attempt {
             // The previous run may have been paused at a later time.
             model.session.rest_at(self.end.map_or(TrueTime::ZERO, |end| end.now));
             match self.end {
-                Some(end) => model.stand_at(end),
+                Some(end) => model.seek_to_stop(end),
                 None => model.wind(|run| while run.step().is_ok() {}),
             }
             if self.found.is_some() || moment.flips.is_empty() {
@@ -137,7 +137,7 @@ impl Attempt {
         }
         model.lesson.set_decides(None);
         model.lesson.ask(miss(model));
-        model.say_heading();
+        model.announce_heading();
     }
 }
 
@@ -155,12 +155,12 @@ fn plays_to_end(model: &Model, moment: &Moment, run: &RunSpec) -> bool {
 pub(super) fn solved(model: &mut Model, at: Stop) {
     model.lesson.set_decides(at.event);
     model.record_run();
-    model.tell();
+    model.describe_result();
     model.answered();
 }
 
 /// Returns the feedback for a failed attempt, or an empty string if the learner has not changed anything.
-pub(super) fn miss(model: &Model, moment: &Moment) -> String {
+pub(super) fn miss_feedback(model: &Model, moment: &Moment) -> String {
     let run = model.spec();
     let is_tried = *run.settings() != *moment.run.settings()
         || run.tape != moment.run.tape
@@ -181,7 +181,7 @@ fn keep_dragged_in_sight(model: &mut Model) {
 }
 
 /// Returns the point at which the current run satisfied `until`, if that is known without rerunning it.
-fn passed(model: &Model, until: &Until) -> Option<Stop> {
+fn known_stop(model: &Model, until: &Until) -> Option<Stop> {
     let (turn, event) = match until {
         _ if !model.engine().tape().actions().is_empty() => return None,
         Until::End if model.session.is_over() => (model.position().turn, None),

@@ -88,7 +88,7 @@ impl Mend {
         match self.given.program().zip(model.program()) {
             Some((given, text)) if !keeps_checks(given, text) => say!("mend.checks").to_owned(),
             _ if !Self::is_own_run(model) => say!("mend.other-run").to_owned(),
-            _ => goal::miss(model, moment),
+            _ => goal::miss_feedback(model, moment),
         }
     }
 
@@ -107,7 +107,7 @@ impl Mend {
         model.show_whole_run();
         model.session.set_ghost(None);
         if fact.is_none() {
-            model.session.take_as_found();
+            model.session.mark_as_search_result();
         }
         (model.view.selection, model.view.second, model.view.cut) = (Selection::Nothing, None, None);
         if model.guide().is_shown {
@@ -115,7 +115,7 @@ impl Mend {
             let without =
                 moment.look.without.iter().filter(|word| ["timer", "write"].contains(&word.as_str()));
             let look = Look { without: without.cloned().collect(), ..Look::default() };
-            model.lesson.try_moment(Moment { run: run.clone(), until: Until::End, look, ..moment.clone() });
+            model.lesson.override_moment(Moment { run: run.clone(), until: Until::End, look, ..moment.clone() });
             let end =
                 model.trace().events().next_back().map_or(TrueTime::ZERO, |last| model.trace().at(last));
             model.lesson.set_frame(Some((TrueTime::ZERO, end + Duration((end.0 / 14).max(1)))));
@@ -161,7 +161,7 @@ fn mark(run: &Evidence<'_>, fact: &Fact) -> Option<Broken> {
 fn ask(model: &mut Model, reply: String) {
     model.lesson.set_decides(None);
     model.lesson.ask(reply);
-    model.say_heading();
+    model.announce_heading();
 }
 
 impl Kind for Mend {
@@ -257,6 +257,6 @@ impl Model {
         };
         mend.judging().searched = Some((text.to_owned(), refuting));
         mend.run_changed(self);
-        self.set_beside();
+        self.sync_compared_runs();
     }
 }

@@ -17,8 +17,8 @@ pub(super) struct Problem;
 impl Kind for Problem {
     fn enter(&self, model: &mut Model, _: Entry) {
         model.pace = Pace::Still;
-        model.lesson.aim(None, 0);
-        model.say_heading();
+        model.lesson.set_target(None, 0);
+        model.announce_heading();
     }
 
     fn commit(&self, _: &mut Model) {}
@@ -35,13 +35,13 @@ impl Kind for Problem {
 }
 
 fn finish(model: &mut Model) {
-    let told = spec(model).map(told).unwrap_or_default();
-    model.lesson.tell_instead(told);
+    let told = spec(model).map(feedback).unwrap_or_default();
+    model.lesson.replace_texts(told);
     model.answered();
 }
 
 /// Returns the texts shown once the problem is solved.
-pub(crate) fn told(spec: &ProblemSpec) -> Told {
+pub(crate) fn feedback(spec: &ProblemSpec) -> Told {
     Told { result: spec.result.clone(), reply: String::new(), answer: spec.answer.clone() }
 }
 

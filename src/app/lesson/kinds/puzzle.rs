@@ -17,8 +17,8 @@ pub(super) struct Puzzle;
 impl Kind for Puzzle {
     fn enter(&self, model: &mut Model, _: Entry) {
         model.pace = Pace::Still;
-        model.lesson.aim(None, 0);
-        model.say_heading();
+        model.lesson.set_target(None, 0);
+        model.announce_heading();
     }
 
     fn commit(&self, _: &mut Model) {}
@@ -31,13 +31,13 @@ impl Kind for Puzzle {
 }
 
 fn finish(model: &mut Model) {
-    let told = spec(model).filter(|spec| !spec.has_next_round).map(|spec| told(spec)).unwrap_or_default();
-    model.lesson.tell_instead(told);
+    let told = spec(model).filter(|spec| !spec.has_next_round).map(|spec| feedback(spec)).unwrap_or_default();
+    model.lesson.replace_texts(told);
     model.answered();
 }
 
 /// Returns the texts shown once the puzzle is solved.
-pub(crate) fn told(spec: &PuzzleSpec) -> Told {
+pub(crate) fn feedback(spec: &PuzzleSpec) -> Told {
     Told { result: spec.result.clone(), reply: String::new(), answer: spec.answer.clone() }
 }
 
@@ -67,8 +67,8 @@ pub fn solution(spec: &PuzzleSpec) -> Option<Vec<Move>> {
 }
 
 /// Returns the index of the first offered fix that is correct.
-pub(crate) fn sound_cure(spec: &PuzzleSpec) -> Option<usize> {
-    spec.cures.iter().position(|cure| cure.is_sound && !cure.is_hidden)
+pub(crate) fn sound_fix(spec: &PuzzleSpec) -> Option<usize> {
+    spec.fixes.iter().position(|fix| fix.is_sound && !fix.is_hidden)
 }
 
 /// Returns the winning moves of the puzzle's earlier rounds. A shortest solution is substituted where none
@@ -82,7 +82,7 @@ pub fn earlier_wins(model: &Model, is_lecture: bool) -> Result<Vec<Vec<Move>>, u
     let earlier = (0..guide.step).rev().map_while(|place| {
         Some((place, guide.staging_at(place)?.puzzle.as_ref().filter(|spec| spec.has_next_round)?))
     });
-    let mut earlier = Vec::from_iter(earlier.filter(|(_, spec)| !spec.asks_for_cure()));
+    let mut earlier = Vec::from_iter(earlier.filter(|(_, spec)| !spec.asks_for_fix()));
     while let Some((place, spec)) = earlier.pop() {
         let evidence = guide.progress.evidence(model.lesson_id(), &guide.ids().all()[place]);
         if evidence.is_empty() && !is_lecture {
@@ -106,7 +106,7 @@ pub fn resumed(model: &Model, mut new: Game, stored: &str) -> Game {
     }
     let fits = spec.round.is_none() || old.round() == Round::of_step(spec);
     let is_won = fits && old.evidence().is_some();
-    let is_recorded = if spec.asks_for_cure() { !fits } else { !is_won && recorded(model).is_some() };
+    let is_recorded = if spec.asks_for_fix() { !fits } else { !is_won && recorded(model).is_some() };
     if is_recorded {
         new.restore(evidence);
     }
@@ -124,7 +124,7 @@ pub fn note_hint(model: &mut Model) {
 /// Completes the step if `moves` make the puzzle's program fail.
 pub fn submit(model: &mut Model, moves: &[Move]) {
     if spec(model)
-        .is_some_and(|spec| !spec.asks_for_cure() && puzzles::replay(spec, moves) == Outcome::Passed)
+        .is_some_and(|spec| !spec.asks_for_fix() && puzzles::replay(spec, moves) == Outcome::Passed)
     {
         record(model, &puzzles::evidence_of(moves));
     }

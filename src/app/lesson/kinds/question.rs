@@ -23,7 +23,7 @@ impl Kind for Question {
         if let Some(before) = &moment.before {
             model.stage(before);
             if let Some(asked) = asked() {
-                model.stand_at(asked);
+                model.seek_to_stop(asked);
                 model.session.rest_at(asked.now);
             }
         } else if !model.guide().asks() && moment.button.is_none() {
@@ -34,7 +34,7 @@ impl Kind for Question {
         } else {
             model.seek(Position::default());
         }
-        model.say_heading();
+        model.announce_heading();
     }
 
     /// Advances to the step's stopping point, which a changed run may reach later than the previous one.
@@ -51,7 +51,7 @@ impl Kind for Question {
             && let Some(reached) = moment.until.reach(&model.spec())
             && model.position().turn < reached.engine.turns()
         {
-            model.stand_at(Stop::of(&reached));
+            model.seek_to_stop(Stop::of(&reached));
         }
     }
 }
@@ -68,11 +68,11 @@ pub(super) fn run(model: &mut Model) {
     let answer = model.guide().chosen.or(model.guide().right_choice());
     if let Some(tried) = answer.and_then(|nth| model.guide().staging()?.moment_of_answer(&moment, nth)) {
         moment = tried;
-        model.lesson.try_moment(moment.clone());
+        model.lesson.override_moment(moment.clone());
         model.lesson.set_frame(model.framing(&moment));
     } else if model.lesson.target().is_none() {
         // In the Lab the step may never have been entered.
-        model.lesson.aim_at(&moment);
+        model.lesson.find_target(&moment);
     }
     let from = model.shown_now();
     model.pace = Pace::Still;

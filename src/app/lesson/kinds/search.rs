@@ -14,7 +14,7 @@ impl Kind for Search {
     }
 
     /// Does nothing, because the step's result texts describe the counterexample and not its own run.
-    fn tell(&self, _: &mut Model) {}
+    fn fill_texts(&self, _: &mut Model) {}
 
     fn accept_counterexample(&self, model: &mut Model) -> bool {
         let Some(step) = model.guide().present() else { return false };

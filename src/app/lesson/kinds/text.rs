@@ -18,7 +18,7 @@ impl Kind for Text {
             }
             model.set_stage(&moment, false);
             if let Some(target) = model.lesson.target() {
-                model.stand_at(target);
+                model.seek_to_stop(target);
             }
             model.select(&moment);
         }

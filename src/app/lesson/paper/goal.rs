@@ -13,7 +13,7 @@ const MILLISECOND: u64 = 1_000_000;
 
 /// Returns the pencil-and-paper instruction that replaces the step's on-screen interaction.
 pub(super) fn instruction(kind: StepKind, moment: &Moment) -> &'static str {
-    let acts = added(moment);
+    let acts = added_acts(moment);
     let drops = acts.iter().filter(|(_, act)| matches!(act, Act::Drop(_))).count();
     match acts.first() {
         _ if moment.run.workload().is_some() => say!("paper.task.protocol"),
@@ -96,12 +96,12 @@ pub(super) fn solution(model: &Model, moment: &Moment) -> Vec<String> {
             });
         }
     }
-    changes.extend(added(moment).into_iter().map(|(at, act)| sentence(model, at, act)));
+    changes.extend(added_acts(moment).into_iter().map(|(at, act)| sentence(model, at, act)));
     changes
 }
 
 /// Returns the acts that the solution adds to the step's run, each with the time of the preceding idle turn.
-fn added(moment: &Moment) -> Vec<(TrueTime, &Act)> {
+fn added_acts(moment: &Moment) -> Vec<(TrueTime, &Act)> {
     let mut given: Vec<&Act> = moment.run.tape.actions().iter().map(|it| &it.act).collect();
     let (mut at, mut added) = (TrueTime::ZERO, Vec::new());
     for action in moment.solution.iter().flat_map(|it| it.tape.actions()) {
@@ -117,7 +117,7 @@ fn added(moment: &Moment) -> Vec<(TrueTime, &Act)> {
 fn sentence(model: &Model, at: TrueTime, act: &Act) -> String {
     let (name, at) = (|node: &NodeId| model.shown_name(*node), at.since_epoch());
     let names = |group: &[NodeId]| group.iter().map(name).collect::<Vec<_>>().join(", ");
-    let deed = match act {
+    let action = match act {
         Act::Drop(sent) => return say!("paper.do.lose", message = message(model, *sent)),
         Act::Delay(sent, by) => return say!("paper.do.delay", message = message(model, *sent), by),
         Act::Crash(node) => say!("paper.do.crash", node = name(node)),
@@ -138,7 +138,7 @@ fn sentence(model: &Model, at: TrueTime, act: &Act) -> String {
         Act::Heal { from, to } => say!("paper.do.heal", from = name(from), to = name(to)),
         other => return screen::done(model, other),
     };
-    say!("paper.do.at", at, deed)
+    say!("paper.do.at", at, deed = action)
 }
 
 /// Describes a message by its label, sender and receiver, so that the reader can find it in the picture. Adds

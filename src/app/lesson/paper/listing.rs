@@ -20,17 +20,17 @@ pub struct PrintedLine {
     pub is_marked: bool,
 }
 
-fn program(lesson: &StagedLesson, place: usize) -> Option<&str> {
-    lesson.lesson.steps.get(place)?.moment.as_ref()?.run.program()
+fn program(lesson: &StagedLesson, index: usize) -> Option<&str> {
+    lesson.lesson.steps.get(index)?.moment.as_ref()?.run.program()
 }
 
 /// Returns a step's full listing and its excerpt. The full listing is empty unless the step introduces the
 /// program. The excerpt has the highlighted and changed lines, with context.
-pub(super) fn of_step(lesson: &StagedLesson, place: usize) -> (Vec<PrintedLine>, Vec<PrintedLine>) {
-    let Some(text) = program(lesson, place) else { return Default::default() };
-    let ranges = lesson.staging.get(place).map_or(&[][..], |it| &it.lines);
+pub(super) fn of_step(lesson: &StagedLesson, index: usize) -> (Vec<PrintedLine>, Vec<PrintedLine>) {
+    let Some(text) = program(lesson, index) else { return Default::default() };
+    let ranges = lesson.staging.get(index).map_or(&[][..], |it| &it.lines);
     let is_marked = |number| ranges.iter().any(|it| (it.0..=it.1).contains(&(number as u32)));
-    let before = (0..place).rev().find_map(|place| program(lesson, place));
+    let before = (0..index).rev().find_map(|index| program(lesson, index));
     match before.map(|before| changed(before, text)).filter(|it| it.len() <= MAX_CHANGED) {
         Some(changed) => (Vec::new(), excerpt(text, &is_marked, &changed)),
         None => (numbered(text, &|_| false), excerpt(text, &is_marked, &[])),

@@ -10,25 +10,25 @@ use lightcone_words::say;
 
 use super::{Print, PrintedStep, Task, WIDTH, height};
 use crate::hand_in::cures::diff;
-use crate::lesson::puzzle_step::{solution, sound_cure, told};
+use crate::lesson::puzzle_step::{solution, sound_fix, feedback};
 use crate::puzzle::Game;
 
 /// Adds a puzzle to a printed step whose heading and text are already set.
 pub(super) fn complete(mut printed: PrintedStep, spec: &Arc<PuzzleSpec>, print: Print) -> PrintedStep {
-    if spec.asks_for_cure() {
-        return cure(printed, spec, print);
+    if spec.asks_for_fix() {
+        return fix(printed, spec, print);
     }
-    if let Some(patch) = spec.attacked().map(|patch| &spec.cures[patch]) {
+    if let Some(patch) = spec.attacked().map(|patch| &spec.fixes[patch]) {
         printed.text += &format!("<p>{} <strong>{}</strong></p>", patch.patch, patch.goal);
     }
     let moves = if print == Print::Key { solution(spec) } else { None };
-    let game = after(spec, moves.as_deref().unwrap_or_default());
+    let game = game_after(spec, moves.as_deref().unwrap_or_default());
     let (shown, names) = (game.shown(), game.board().engine().trace().names());
     printed.text += &list(
         say!("paper.puzzle.rules"),
         spec.version(spec.attacked()).rules.iter().map(|it| it.sentence.clone()),
     );
-    printed.text += &paragraph(&say!("paper.puzzle.moves", bounds = spec.budget.in_words(names)));
+    printed.text += &paragraph(&say!("paper.puzzle.moves", bounds = spec.budget.describe(names)));
     let drawing = shown.view.picture(WIDTH, height(names.len())).whole();
     printed.picture = svg::write(&drawing, Theme::Light);
     if print == Print::Worksheet {
@@ -36,27 +36,27 @@ pub(super) fn complete(mut printed: PrintedStep, spec: &Arc<PuzzleSpec>, print: 
         (printed.task, printed.instruction) = (Some(Task::Goal), say!("paper.task.puzzle"));
         return printed;
     }
-    printed.caption = game.board().harm().map(|harm| harm.what).unwrap_or_default();
+    printed.caption = game.board().failed_assertion().map(|harm| harm.what).unwrap_or_default();
     if !spec.has_next_round {
-        printed.told = told(spec);
+        printed.told = feedback(spec);
     }
     printed.told.answer += &match moves {
         Some(_) => list(say!("paper.puzzle.shortest"), shown.columns.iter().map(|said| escaped(said))),
         None => paragraph(say!("paper.puzzle.unsolved")),
     };
-    with_cures(printed, spec)
+    with_fixes(printed, spec)
 }
 
 /// Adds a puzzle to a step of a lesson's notes: the rules, a picture of a shortest solution, the bug and the
 /// correct fixes.
-pub(super) fn noted(mut printed: PrintedStep, spec: &Arc<PuzzleSpec>, size: (f64, f64)) -> PrintedStep {
+pub(super) fn complete_for_notes(mut printed: PrintedStep, spec: &Arc<PuzzleSpec>, size: (f64, f64)) -> PrintedStep {
     printed.text += &list(say!("paper.puzzle.rules"), spec.given.rules.iter().map(|it| it.sentence.clone()));
-    (printed.picture, printed.told) = (won_picture(spec, size), told(spec));
-    with_cures(printed, spec)
+    (printed.picture, printed.told) = (won_picture(spec, size), feedback(spec));
+    with_fixes(printed, spec)
 }
 
 /// Fills in the printed step for a puzzle round that asks for a fix.
-fn cure(mut printed: PrintedStep, spec: &PuzzleSpec, print: Print) -> PrintedStep {
+fn fix(mut printed: PrintedStep, spec: &PuzzleSpec, print: Print) -> PrintedStep {
     let is_written = spec.round == Some(StepRound::Write);
     let code = |text: &str| format!("<pre>{}</pre>", escaped(text));
     let slots = spec.slots.slots.iter().map(|(before, options)| format!("{before}[{}]", options.join(" / ")));
@@ -69,22 +69,22 @@ fn cure(mut printed: PrintedStep, spec: &PuzzleSpec, print: Print) -> PrintedSte
         printed.instruction = if is_written { say!("paper.task.cure") } else { say!("paper.task.slots") };
         return printed;
     }
-    printed.told = told(spec);
-    printed = with_cures(printed, spec);
-    if let Some(cure) = sound_cure(spec).map(|cure| &spec.cures[cure]) {
+    printed.told = feedback(spec);
+    printed = with_fixes(printed, spec);
+    if let Some(fix) = sound_fix(spec).map(|fix| &spec.fixes[fix]) {
         printed.told.answer += &match is_written {
-            true => code(&diff(&spec.given.text, &cure.version.text).join("\n")),
-            false => paragraph(&spec.slots.sentence(&cure.choice)),
+            true => code(&diff(&spec.given.text, &fix.version.text).join("\n")),
+            false => paragraph(&spec.slots.sentence(&fix.choice)),
         };
     }
     printed
 }
 
 /// Adds the correct fixes to the answer key of a puzzle's last step.
-fn with_cures(mut printed: PrintedStep, spec: &PuzzleSpec) -> PrintedStep {
-    for cure in spec.cures.iter().filter(|cure| cure.is_sound && !spec.has_next_round) {
+fn with_fixes(mut printed: PrintedStep, spec: &PuzzleSpec) -> PrintedStep {
+    for fix in spec.fixes.iter().filter(|fix| fix.is_sound && !spec.has_next_round) {
         let label = escaped(say!("paper.puzzle.cure"));
-        printed.told.answer += &format!("<p><strong>{label}</strong> {} {}</p>", cure.sentence, cure.why);
+        printed.told.answer += &format!("<p><strong>{label}</strong> {} {}</p>", fix.sentence, fix.why);
     }
     printed
 }
@@ -92,7 +92,7 @@ fn with_cures(mut printed: PrintedStep, spec: &PuzzleSpec) -> PrintedStep {
 /// Draws a shortest solution of the puzzle as SVG, at the given size in pixels and in the web page's colours.
 #[doc(hidden)]
 pub fn won_picture(spec: &Arc<PuzzleSpec>, (width, height): (f64, f64)) -> String {
-    let game = after(spec, &solution(spec).unwrap_or_default());
+    let game = game_after(spec, &solution(spec).unwrap_or_default());
     svg::write(&game.shown().view.picture(width, height).whole(), Theme::Page)
 }
 
@@ -102,11 +102,11 @@ pub fn won_picture(spec: &Arc<PuzzleSpec>, (width, height): (f64, f64)) -> Strin
 pub fn healthy_picture(spec: &Arc<PuzzleSpec>, (width, height): (f64, f64)) -> String {
     let start = Game::new(spec);
     let run = lightcone_course::puzzle::healthy(start.board());
-    let game = if run.harm().is_none() { after(spec, &run.moves()) } else { start };
+    let game = if run.failed_assertion().is_none() { game_after(spec, &run.moves()) } else { start };
     svg::write(&game.shown().view.picture(width, height).whole(), Theme::Page)
 }
 
-fn after(spec: &Arc<PuzzleSpec>, moves: &[Move]) -> Game {
+fn game_after(spec: &Arc<PuzzleSpec>, moves: &[Move]) -> Game {
     let first =
         spec.attacked().and_then(|_| solution(&PuzzleSpec { round: None, ..PuzzleSpec::clone(spec) }));
     let mut game = Game::of_step(spec, first.as_slice(), true);

@@ -7,7 +7,7 @@ use lightcone_diagram::{Theme, svg};
 
 use super::{Print, PrintedStep, WIDTH, without_gestures};
 use crate::hand_in::problems::{self, Learner};
-use crate::lesson::problem_step::told;
+use crate::lesson::problem_step::feedback;
 
 /// The names of a worksheet's variants.
 pub const NAMES: [&str; 8] = ["A", "B", "C", "D", "E", "F", "G", "H"];
@@ -18,32 +18,32 @@ pub fn differ(lesson: &StagedLesson) -> bool {
 }
 
 /// Prepares one variant of a problem step for printing. Returns `None` if the step is not a problem.
-pub fn problem(lesson: &StagedLesson, place: usize, print: Print, variant: usize) -> Option<PrintedStep> {
-    posed(lesson, place, print, variant, (WIDTH, Theme::Light))
+pub fn problem(lesson: &StagedLesson, index: usize, print: Print, variant: usize) -> Option<PrintedStep> {
+    posed(lesson, index, print, variant, (WIDTH, Theme::Light))
 }
 
 /// Like `problem`, but with the given picture width and theme.
 pub(super) fn posed(
     lesson: &StagedLesson,
-    place: usize,
+    index: usize,
     print: Print,
     variant: usize,
     (width, theme): (f64, Theme),
 ) -> Option<PrintedStep> {
-    let (spec, step) = (lesson.staging.get(place)?.problem.as_ref()?, lesson.lesson.steps.get(place)?);
+    let (spec, step) = (lesson.staging.get(index)?.problem.as_ref()?, lesson.lesson.steps.get(index)?);
     let paragraph = |text: &str| format!("<p>{}</p>", text.replace('&', "&amp;").replace('<', "&lt;"));
     // A generated problem cannot reveal an earlier answer.
-    let starts_page = print == Print::Worksheet && place > 0 && !spec.is_personal();
+    let starts_page = print == Print::Worksheet && index > 0 && !spec.is_personal();
     let (heading, text) = (step.heading.clone(), without_gestures(&step.text));
     let mut printed = PrintedStep { heading, text, starts_page, ..PrintedStep::default() };
-    match problems::pose(spec, (lesson.id, lesson.ids.all().get(place)?), Learner::of_variant(variant)) {
+    match problems::pose(spec, (lesson.id, lesson.ids.all().get(index)?), Learner::of_variant(variant)) {
         Ok(problem) => {
             printed.text += &paragraph(&problem.paper_instruction());
             printed.picture =
                 svg::write(&crate::practice::paper(&problem, print == Print::Key, width), theme);
             problem.rule().clone_into(&mut printed.caption);
             if print == Print::Key {
-                printed.told = told(spec);
+                printed.told = feedback(spec);
                 let key = crate::practice::with_remark(&problem, &problem.key_text());
                 printed.told.answer = paragraph(&key) + &without_gestures(&spec.answer);
             }

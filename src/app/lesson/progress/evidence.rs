@@ -52,7 +52,7 @@ impl Progress {
             let origin = self.origin(lesson).into_iter().chain(other.origin(lesson)).min();
             let is_new = records.iter().all(|record| !record.is_done);
             for theirs in other.records(lesson) {
-                let place = records.iter().position(|own| own.id == theirs.id).unwrap_or_else(|| {
+                let index = records.iter().position(|own| own.id == theirs.id).unwrap_or_else(|| {
                     records.push(Record {
                         id: theirs.id.clone(),
                         is_retired: theirs.is_retired,
@@ -60,11 +60,11 @@ impl Progress {
                     });
                     records.len() - 1
                 });
-                self.merge_first_answer(lesson, &records[place], other, &theirs);
+                self.merge_first_answer(lesson, &records[index], other, &theirs);
                 let scores_better =
                     Best::beats(other.evidence(lesson, &theirs.id), self.evidence(lesson, &theirs.id));
-                if scores_better || other.rank(lesson, &theirs) > self.rank(lesson, &records[place]) {
-                    (records[place].is_done, records[place].is_missed) = (true, theirs.is_missed);
+                if scores_better || other.rank(lesson, &theirs) > self.rank(lesson, &records[index]) {
+                    (records[index].is_done, records[index].is_missed) = (true, theirs.is_missed);
                     self.set_evidence(lesson, &theirs.id, other.evidence(lesson, &theirs.id));
                 }
                 if is_new && theirs.is_current {

@@ -24,8 +24,8 @@ impl Progress {
     }
 
     /// Records the zero-based `choice` as a question's first answer, unless the question was answered before.
-    pub(crate) fn offer_first_answer(&mut self, lesson: &str, place: usize, choice: usize) {
-        let Some(step) = self.records(lesson).into_iter().nth(place) else { return };
+    pub(crate) fn offer_first_answer(&mut self, lesson: &str, index: usize, choice: usize) {
+        let Some(step) = self.records(lesson).into_iter().nth(index) else { return };
         if self.first_if_answered(lesson, &step).is_none() {
             let is_shown = self.evidence(lesson, &step.id) == SHOWN;
             let first = if is_shown { SHOWN.to_owned() } else { (choice + 1).to_string() };

@@ -45,11 +45,11 @@ impl Progress {
     /// Returns the records of a lesson's steps in order, followed by those of its retired steps.
     pub(crate) fn records(&self, lesson: &str) -> Vec<Record> {
         let way = self.way(lesson);
-        let steps = self.steps(lesson).into_iter().enumerate().map(|(place, id)| Record {
+        let steps = self.steps(lesson).into_iter().enumerate().map(|(index, id)| Record {
             id,
-            is_done: way.done.contains(&place),
-            is_missed: way.missed.contains(&place),
-            is_current: place == way.at,
+            is_done: way.done.contains(&index),
+            is_missed: way.missed.contains(&index),
+            is_current: index == way.at,
             is_retired: false,
         });
         let retired = self.retired.get(lesson).into_iter().flatten().map(|(id, is_missed)| Record {
@@ -97,31 +97,31 @@ impl Progress {
 
     /// Migrates a lesson's progress to the step list `ids`. Work follows a step that has moved, even from
     /// another lesson. Work on a deleted step is kept as retired.
-    pub(crate) fn follow(&mut self, lesson: &str, ids: &StepIds) {
+    pub(crate) fn migrate(&mut self, lesson: &str, ids: &StepIds) {
         let (former, origin) = (self.records(lesson), self.origin(lesson));
         let at = former.iter().find(|record| record.is_current).and_then(|record| ids.nearest(&record.id));
-        let open = |(place, id): (usize, &String)| Record {
+        let open = |(index, id): (usize, &String)| Record {
             id: id.clone(),
-            is_current: Some(place) == at,
+            is_current: Some(index) == at,
             ..Record::default()
         };
         let mut records: Vec<Record> = ids.all().iter().enumerate().map(open).collect();
         for record in former {
             let id = ids.id_of(&record.id);
-            let place = ids.place(&record.id).or_else(|| records.iter().position(|known| known.id == id));
-            if place.is_none() && (record.is_done || !self.evidence(lesson, &record.id).is_empty()) {
+            let index = ids.place(&record.id).or_else(|| records.iter().position(|known| known.id == id));
+            if index.is_none() && (record.is_done || !self.evidence(lesson, &record.id).is_empty()) {
                 records.push(Record { id: id.to_owned(), is_retired: true, ..Record::default() });
-            } else if place.is_none() {
+            } else if index.is_none() {
                 continue;
             }
-            let place = place.unwrap_or(records.len() - 1);
-            self.take_over(lesson, &mut records[place], lesson, &record);
+            let index = index.unwrap_or(records.len() - 1);
+            self.inherit_progress(lesson, &mut records[index], lesson, &record);
         }
         for (from, (_, id)) in retired::moves().filter(|(_, to)| to.0 == lesson) {
             let is_it = |record: &Record| retired::names(from).any(|name| name == record.id);
             let moved = self.records(from.0).into_iter().find(is_it);
             if let Some((moved, own)) = moved.zip(records.iter_mut().find(|own| own.id == id)) {
-                self.take_over(lesson, own, from.0, &moved);
+                self.inherit_progress(lesson, own, from.0, &moved);
             }
         }
         self.set_records(lesson, records);
@@ -130,7 +130,7 @@ impl Progress {
 
     /// Copies the status, evidence and first answer of `former`, a step of the lesson `from`, to `step`.
     /// Existing values are not overwritten.
-    fn take_over(&mut self, lesson: &str, step: &mut Record, from: &str, former: &Record) {
+    fn inherit_progress(&mut self, lesson: &str, step: &mut Record, from: &str, former: &Record) {
         let (evidence, first) =
             (self.evidence(from, &former.id).to_owned(), self.first_answer(from, &former.id).to_owned());
         if !step.is_done && self.first_answer(lesson, &step.id).is_empty() {

@@ -42,8 +42,8 @@ pub fn tap_action(model: &Model) -> Option<HandButton> {
     if has_node_buttons(model) {
         return node_button(model, model.hand_node());
     }
-    let place = model.by_hand_controls().iter().position(|word| Some(word) == tap_word(model))?;
-    hand_actions(model).into_iter().nth(place)
+    let index = model.by_hand_controls().iter().position(|word| Some(word) == tap_word(model))?;
+    hand_actions(model).into_iter().nth(index)
 }
 
 fn tap_word(model: &Model) -> Option<&String> {

@@ -43,7 +43,7 @@ pub fn charted(model: &Model) -> Option<Charted> {
         stretches: stretches(model.trace(), &look.without),
         now: model.shown_now().0,
         // Before the answer, the axis would reveal how high the lines rise.
-        most: if model.guide().phase == Phase::Asked { 0 } else { model.guide().most },
+        most: if model.guide().phase == Phase::Asked { 0 } else { model.guide().max },
         plot,
     })
 }
@@ -56,10 +56,10 @@ pub fn is_chart_asked(model: &Model) -> bool {
 impl Charted {
     /// Lays out the chart at the given size in pixels.
     pub fn chart(&self, width: f64, height: f64) -> Chart {
-        let Self { plot, before, stretches, now, most } = self;
+        let Self { plot, before, stretches, now, most: max } = self;
         chart(
             plot,
-            ChartView { now: Some(*now), most: *most, stretches, before, ..ChartView::new(width, height) },
+            ChartView { now: Some(*now), most: *max, stretches, before, ..ChartView::new(width, height) },
         )
     }
 
@@ -68,13 +68,13 @@ impl Charted {
     pub fn says(&self) -> String {
         let counts = self.plot.y.counts;
         let line = |line: &Line| {
-            let most = line.points.iter().map(|point| point.1).max()?;
+            let max = line.points.iter().map(|point| point.1).max()?;
             let last = line.points.last()?.1;
             Some(say!(
                 "pictured.now-at-most",
                 name = line.name,
                 last = counts.show(last),
-                most = counts.show(most)
+                most = counts.show(max)
             ))
         };
         let time = |at: u64| lightcone_engine::base::Duration(at).to_string();

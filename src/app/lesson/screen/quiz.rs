@@ -2,7 +2,7 @@
 //!
 //! Must not depend on where it is shown.
 
-use lightcone_analysis::practice::{Side, explain_concurrent, explain_stamp, lamport_slip, mark_verdict};
+use lightcone_analysis::practice::{Side, explain_concurrent, explain_stamp, lamport_mistake, mark_verdict};
 use lightcone_analysis::quiz::Question;
 use lightcone_diagram::words;
 use lightcone_engine::base::EventId;
@@ -65,7 +65,7 @@ fn explanation(model: &Model, question: &Question, given: usize) -> String {
         Question::Number(event, ref numbers) => {
             let counts =
                 say!("quiz.counts", number = causality.lamport(event), how = how_lamport(model, event));
-            let mistake = lamport_slip(trace, causality, event, numbers[given])
+            let mistake = lamport_mistake(trace, causality, event, numbers[given])
                 .and_then(|slip| explain_stamp(slip, say!("quiz.here"), say!("quiz.node")));
             Vec::from_iter(mistake.into_iter().chain([counts])).join(" ")
         }

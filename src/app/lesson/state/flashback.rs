@@ -8,7 +8,7 @@ use super::{LessonState, Progress, Told};
 pub(crate) struct Flashback {
     step: usize,
     progress: Progress,
-    is_calm: bool,
+    reduces_motion: bool,
     is_shown: bool,
 }
 
@@ -19,7 +19,7 @@ impl LessonState {
         Flashback {
             step: guide.step,
             progress: guide.progress.clone(),
-            is_calm: std::mem::replace(&mut guide.is_calm, true),
+            reduces_motion: std::mem::replace(&mut guide.reduces_motion, true),
             is_shown: std::mem::replace(&mut guide.is_shown, true),
         }
     }
@@ -31,14 +31,14 @@ impl LessonState {
         Flashback {
             step: guide.step,
             progress: guide.progress,
-            is_calm: guide.is_calm,
+            reduces_motion: guide.reduces_motion,
             is_shown: guide.is_shown,
         } = own;
         if guide.interrupted.take().is_some() {
             // Reset the camera: it was framed for the step's run, but the counterexample is shown.
             guide.camera = crate::lesson::frame::Camera::default();
         }
-        (guide.tried, guide.told) = (moment, Told::default());
+        (guide.moment_override, guide.told) = (moment, Told::default());
         self.reset_kind();
     }
 }

@@ -17,7 +17,7 @@ pub(crate) struct Interrupted {
     pub by: RunSpec,
     /// Whether the counterexample solves the step's search task.
     pub solves_task: bool,
-    told: Told,
+    feedback: Told,
     frame: Option<(TrueTime, TrueTime)>,
     decides: Option<EventId>,
     tried: Option<Moment>,
@@ -32,9 +32,9 @@ impl LessonState {
     /// Saves the step's state, run, position and view before the counterexample `by` is shown.
     pub(crate) fn interrupt(&mut self, run: RunSpec, at: Position, view: View, by: RunSpec) {
         let guide = &mut self.guide;
-        let (told, tried) = (guide.told.clone(), guide.tried.clone());
+        let (feedback, tried) = (guide.told.clone(), guide.moment_override.clone());
         let (frame, decides, target) = (guide.frame, guide.decides, guide.target);
-        let kept = Interrupted { run, at, view, by, solves_task: false, told, frame, decides, tried, target };
+        let kept = Interrupted { run, at, view, by, solves_task: false, feedback, frame, decides, tried, target };
         guide.interrupted = Some(Box::new(kept));
     }
 
@@ -43,14 +43,14 @@ impl LessonState {
         if let Some(interrupted) = &mut self.guide.interrupted {
             interrupted.solves_task = true;
         }
-        self.tell(evidence);
+        self.fill_texts(evidence);
     }
 
     /// Restores the step's state. The caller restores the run and the view.
     pub(crate) fn resume(&mut self) -> Option<Box<Interrupted>> {
         let guide = &mut self.guide;
         let mut kept = guide.interrupted.take()?;
-        (guide.told, guide.tried) = (std::mem::take(&mut kept.told), kept.tried.take());
+        (guide.told, guide.moment_override) = (std::mem::take(&mut kept.feedback), kept.tried.take());
         (guide.frame, guide.decides, guide.target) = (kept.frame, kept.decides, kept.target);
         Some(kept)
     }

@@ -11,7 +11,7 @@ use crate::lesson::kinds::{self, Kind};
 impl Guide {
     /// Returns the current step, or the introductory beat that is shown in its place.
     pub(super) fn shown(&self) -> Option<&StagedStep> {
-        let beat = self.beat.place.and_then(|place| self.beats().get(place));
+        let beat = self.beat.index.and_then(|place| self.beats().get(place));
         beat.map(|beat| &beat.staged).or_else(|| self.steps.get(self.step))
     }
 

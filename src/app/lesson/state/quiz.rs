@@ -14,7 +14,7 @@ use crate::view::{Selection, View, ViewAs};
 /// Maximum number of attempts to generate a question that has not been asked yet, and the seed offset between
 /// attempts.
 const TRIES: u64 = 30;
-const AGAIN: u64 = 1_000_003;
+const RETRY_SEED_STRIDE: u64 = 1_000_003;
 
 /// A quiz in progress.
 #[derive(Clone, Debug)]
@@ -72,7 +72,7 @@ impl LessonState {
         view.clone_from(&before);
         let found = (from..kinds.len()).find_map(|at| {
             let draw = |again: u64| {
-                let nth = nth + at as u64 + again * AGAIN;
+                let nth = nth + at as u64 + again * RETRY_SEED_STRIDE;
                 Question::draw(kinds[at], session.trace(), session.causality(), seen, nth)
             };
             // Avoid repeating a question if there is an alternative.

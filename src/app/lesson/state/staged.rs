@@ -23,7 +23,7 @@ impl Guide {
 
     /// Returns whether an introductory beat is shown in place of the step.
     pub fn is_in_beats(&self) -> bool {
-        self.beat.place.is_some()
+        self.beat.index.is_some()
     }
 
     pub(in crate::lesson) fn opens_with_beats(&self, step: usize) -> bool {

@@ -18,7 +18,7 @@ const EXAMPLES: usize = 2;
 /// first.
 pub(crate) fn light(trace: &Trace, story: &[&Sentence], chosen: Option<usize>) -> Spotlight {
     let mut light = Spotlight { dims: true, is_sparse: true, labels_all: true, ..Spotlight::default() };
-    let chosen = chosen.map(|place| story[place]);
+    let chosen = chosen.map(|index| story[index]);
     let labelled = || chosen.into_iter().chain(story.iter().rev().copied().filter(|it| it.is_main));
     for sentence in labelled().chain(story.iter().rev().copied().filter(|_| story.len() <= MAX_WHOLE)) {
         let is_shown = |it: &&EventId| {

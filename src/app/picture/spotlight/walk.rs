@@ -65,7 +65,7 @@ pub(super) struct Walk<'a> {
     /// The engine and timer cache, or `None` for an imported log, which has no timers.
     run: Option<(&'a Engine, &'a mut TimerCache)>,
     /// The visible messages that were lost or delayed.
-    troubled: Vec<MessageId>,
+    lost_or_delayed: Vec<MessageId>,
     /// Events whose handlers are still to be visited.
     queue: VecDeque<EventId>,
     /// The first event of each handler that has been visited.
@@ -87,9 +87,9 @@ impl<'a> Walk<'a> {
             trace.state(message) == MessageState::Lost
                 || trace.fate(message).iter().any(|entry| entry.effect == "held back")
         };
-        let troubled = visible.messages.iter().copied().filter(is_troubled).collect();
+        let lost_or_delayed = visible.messages.iter().copied().filter(is_troubled).collect();
         let (queue, visited, lit, light) = Default::default();
-        Self { trace, visible, run, troubled, queue, visited, lit, light }
+        Self { trace, visible, run, lost_or_delayed, queue, visited, lit, light }
     }
 
     pub(super) fn finish(mut self) -> Spotlight {
@@ -157,12 +157,12 @@ impl<'a> Walk<'a> {
     }
 
     fn light_troubled_if(&mut self, is_meant: &dyn Fn(MessageId) -> bool) {
-        for place in (0..self.troubled.len()).rev() {
+        for index in (0..self.lost_or_delayed.len()).rev() {
             if self.shown() >= MAX_CONTEXT {
                 return;
             }
-            if is_meant(self.troubled[place]) {
-                self.light(self.troubled[place]);
+            if is_meant(self.lost_or_delayed[index]) {
+                self.light(self.lost_or_delayed[index]);
             }
         }
     }
@@ -174,11 +174,11 @@ impl<'a> Walk<'a> {
 
     /// Highlights recent events until the given minimum of visible messages is highlighted. With `is_wanted`,
     /// the latest event is always included.
-    pub(super) fn follow_present(&mut self, mut is_wanted: bool, least: usize) {
+    pub(super) fn follow_present(&mut self, mut is_wanted: bool, min: usize) {
         self.follow();
         let before = self.light.messages.len();
         for (nth, &event) in self.visible.events.iter().rev().enumerate() {
-            if !is_wanted && self.shown() >= least {
+            if !is_wanted && self.shown() >= min {
                 break;
             }
             let message = self.trace.message(event);
@@ -228,7 +228,7 @@ impl<'a> Walk<'a> {
         }
         for sent in handler(trace, start).filter(|&own| trace.kind(own) == EventKind::Send) {
             let Some(message) = trace.message(sent) else { continue };
-            if self.troubled.binary_search(&message).is_ok() && self.shown() < MAX_CONTEXT {
+            if self.lost_or_delayed.binary_search(&message).is_ok() && self.shown() < MAX_CONTEXT {
                 self.light(message);
             }
             if trace.is_retry(message) && self.lit.contains(&message) && self.shown() < MAX_CONTEXT {

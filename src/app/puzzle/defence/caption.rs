@@ -11,7 +11,7 @@ impl Game {
     pub(in crate::puzzle) fn of_defence(&self, defence: &Defence) -> Caption {
         match &defence.verdict {
             None if self.is_refereeing() => plain(say!("duel.searching"), ""),
-            None => match self.board().harm() {
+            None => match self.board().failed_assertion() {
                 Some(harm) => plain(say!("duel.to-prevent"), harm.what),
                 None => plain(say!("duel.ready"), say!("duel.will-search")),
             },
@@ -24,13 +24,13 @@ impl Game {
     }
 
     fn of_victory(&self, defence: &Defence, bounds: &str) -> Caption {
-        match (defence.part, &defence.referee) {
+        match (defence.part, &defence.verifier) {
             (Part::Price, _) => {
-                let html = self.authored().map(|cure| cure.price.clone()).unwrap_or_default();
+                let html = self.authored().map(|fix| fix.price.clone()).unwrap_or_default();
                 Caption { html, ..plain(say!("duel.price"), "") }
             }
-            (_, Some(referee)) if !self.is_running() => Proof::of_cure(referee, bounds).caption(),
-            _ => plain(say!("puzzle.replay"), self.last_told()),
+            (_, Some(verifier)) if !self.is_running() => Proof::of_fix(verifier, bounds).caption(),
+            _ => plain(say!("puzzle.replay"), self.describe_last_move()),
         }
     }
 
@@ -39,16 +39,16 @@ impl Game {
         let (board, is_surprise) = (self.board(), matches!(part, Part::Attack { is_surprise: true }));
         let lead = if is_surprise { say!("duel.surprise") } else { say!("duel.attack") };
         if self.is_running() {
-            return plain(lead, [attack.setting.as_str(), &self.last_told()].join(" ").trim());
+            return plain(lead, [attack.setting.as_str(), &self.describe_last_move()].join(" ").trim());
         }
         let node = board.columns().last().and_then(|column| column.node).map_or("", |node| self.name(node));
         let unknown =
             self.authored().filter(|_| matches!(part, Part::Attack { .. }) && defence.guilty.is_some());
         let node = node.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;");
-        let html = unknown.map(|cure| cure.unknown.replace("{node}", &node) + " ").unwrap_or_default();
-        let lead = if is_surprise || board.harm().is_none() { lead } else { say!("duel.broken") };
+        let html = unknown.map(|fix| fix.unknown.replace("{node}", &node) + " ").unwrap_or_default();
+        let lead = if is_surprise || board.failed_assertion().is_none() { lead } else { say!("duel.broken") };
         let lead = [lead, &attack.setting].join(" ");
-        let Some(harm) = board.harm() else { return Caption { html, ..plain(lead.trim(), "") } };
+        let Some(harm) = board.failed_assertion() else { return Caption { html, ..plain(lead.trim(), "") } };
         let text = [harm.what, board.close().sentence().unwrap_or_default()].join(" ");
         Caption { html, mood: Mood::Harm, ..plain(lead.trim(), text.trim()) }
     }

@@ -1,7 +1,7 @@
 //! The side panel of round 3: the checklist, the explanation of the verdict, and the system model for a
 //! written fix.
 
-use lightcone_course::puzzle::{FixVerdict, FixVerifier, has_handler_failed, variation_in_words};
+use lightcone_course::puzzle::{FixVerdict, FixVerifier, has_handler_failed, describe_variation};
 use lightcone_exercises::SourceError;
 use lightcone_words::say;
 
@@ -19,8 +19,8 @@ impl Game {
     /// shown.
     pub fn checklist(&self) -> Vec<(String, Option<bool>)> {
         let Some((spec, defence)) = self.spec.as_ref().zip(self.defence.as_ref()) else { return Vec::new() };
-        let items = match defence.referee.as_ref().filter(|_| self.is_verdict_shown()) {
-            Some(referee) => referee.checklist(),
+        let items = match defence.verifier.as_ref().filter(|_| self.is_verdict_shown()) {
+            Some(verifier) => verifier.checklist(),
             None => FixVerifier::new(spec, "").checklist(),
         };
         let mut has_failed = self.is_verdict_shown()
@@ -32,7 +32,7 @@ impl Game {
         // One search checks all assertions. Attribute its failure to the one whose text appears in the
         // message.
         if spec.check_words.len() > 1 && spec.check_words.iter().all(|words| !words.is_empty()) {
-            let (all, harm) = (items[0].1, self.board().harm().map(|harm| harm.what).unwrap_or_default());
+            let (all, harm) = (items[0].1, self.board().failed_assertion().map(|harm| harm.what).unwrap_or_default());
             let own = |(check, words): (&String, &String)| {
                 (check.clone(), all.filter(|has_passed| *has_passed || harm.contains(words)))
             };
@@ -49,14 +49,14 @@ impl Game {
             FixVerdict::Broken(_) | FixVerdict::Missed(_) => false,
             FixVerdict::Undecided(_) | FixVerdict::Refused(_) => return None,
         };
-        self.authored().filter(|cure| cure.is_sound == holds).map(|cure| cure.why.as_str())
+        self.authored().filter(|fix| fix.is_sound == holds).map(|fix| fix.why.as_str())
     }
 
     /// Returns the drawback of the assembled fix as HTML, once it is shown to hold. Returns `None` if a run
     /// demonstrates the drawback instead.
     pub fn price(&self) -> Option<&str> {
-        let cure = self.authored().filter(|cure| self.is_victory() && cure.price_run.is_empty())?;
-        Some(cure.price.as_str()).filter(|price| !price.is_empty())
+        let fix = self.authored().filter(|fix| self.is_victory() && fix.price_run.is_empty())?;
+        Some(fix.price.as_str()).filter(|price| !price.is_empty())
     }
 
     /// Describes the system model: what a written fix may and may not rely on, one sentence per item.
@@ -66,7 +66,7 @@ impl Game {
             if spec.budget.restarts > 0 { say!("duel.model.restarts") } else { say!("duel.model.handlers") };
         let common = [handlers, say!("duel.model.time")].map(str::to_owned);
         let own = spec.model.iter().map(|(_, sentence)| sentence.clone());
-        common.into_iter().chain(own).chain(variation_in_words(spec)).collect()
+        common.into_iter().chain(own).chain(describe_variation(spec)).collect()
     }
 
     /// Returns an error that points to a line of the player's own fix, if there is one.
@@ -74,10 +74,10 @@ impl Game {
         let defence = self.defence.as_ref()?;
         let at =
             |line: u32, what: &str| SourceError { line, column: 1, what: what.to_owned(), help: String::new() };
-        let line = defence.referee.as_ref().and_then(FixVerifier::line);
+        let line = defence.verifier.as_ref().and_then(FixVerifier::line);
         match defence.verdict.as_ref()? {
             FixVerdict::Refused(mistake) => Some(mistake.clone()),
-            FixVerdict::Broken(_) if has_handler_failed(self.board()) => self.board().harm(),
+            FixVerdict::Broken(_) if has_handler_failed(self.board()) => self.board().failed_assertion(),
             FixVerdict::Undecided(_) => Some(at(line?, say!("duel.outside-model"))),
             FixVerdict::Missed(_) if let Some(line) = line => Some(at(line, say!("duel.expiry"))),
             FixVerdict::Broken(_) | FixVerdict::Missed(_)

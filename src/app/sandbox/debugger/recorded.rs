@@ -76,7 +76,7 @@ impl RecordedRun {
     }
 
     /// Returns whether both runs have the same sequence of turns, compared by node, kind and failure.
-    pub(super) fn has_course_of(&self, other: &Self) -> bool {
+    pub(super) fn has_same_turns(&self, other: &Self) -> bool {
         let [own, other] = [self, other]
             .map(|run| run.turns.all().iter().map(|turn| (turn.node, turn.kind, turn.has_failed)));
         own.eq(other)

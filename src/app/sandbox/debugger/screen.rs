@@ -18,7 +18,7 @@ const MAX_LABELLED: usize = 14;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DebuggerView {
     /// The turn's one-based number and the total number of turns, or `None` for an event that ran no code.
-    pub place: Option<(usize, usize)>,
+    pub position: Option<(usize, usize)>,
     /// The name of the node whose turns [`Step::BackAtNode`] and [`Step::ForwardAtNode`] visit.
     pub node: String,
     /// The directions in which stepping is possible.
@@ -159,7 +159,7 @@ fn of_turn(model: &Model, run: &RecordedRun, index: usize) -> DebuggerView {
     let received = turn.events.first().copied().filter(|_| turn.kind == TurnKind::Message);
     let verdict = || run.failure.clone().filter(|_| run.wrong_answer == Some(index) && may_move_run(model));
     DebuggerView {
-        place: Some((index + 1, count)),
+        position: Some((index + 1, count)),
         input: row(input_words(model, turn, details.input), received),
         failure: details.failure.or_else(verdict).map_or_else(String::new, |failure| {
             match failure.help.as_str() {

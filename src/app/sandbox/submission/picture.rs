@@ -14,7 +14,7 @@ use crate::Model;
 /// Maximum number of highlighted calls, of which the latest are kept. `MAX_OWED` applies to calls that never
 /// got a reply.
 const MAX_MARKED: usize = 6;
-const MAX_OWED: usize = 3;
+const MAX_UNANSWERED: usize = 3;
 
 /// Draws the client calls of a finished workload run, as the page shows them.
 pub fn picture(ended: &Engine, (width, height): (f64, f64)) -> Drawing {
@@ -41,10 +41,10 @@ fn calls_of(ended: &Engine, failed: Option<&[CallName]>) -> Calls {
         (None, None) => (Vec::new(), None),
     };
     let kind = breach.map(|it| it.kind);
-    let most = if kind == Some(BreachKind::Owed) { MAX_OWED } else { MAX_MARKED };
-    marked.drain(..marked.len().saturating_sub(most));
+    let max = if kind == Some(BreachKind::Owed) { MAX_UNANSWERED } else { MAX_MARKED };
+    marked.drain(..marked.len().saturating_sub(max));
     let shown = |call: &Call| {
-        let words = call.words();
+        let words = call.label();
         let (verb, value) = words.split_once(' ').unwrap_or((&words, ""));
         let &Call { client, node, called, answered, gave_up, .. } = call;
         let value = match answered {

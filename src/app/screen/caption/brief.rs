@@ -19,7 +19,7 @@ const MAX_CHARACTERS: usize = 32;
 pub(super) fn turn(model: &Model, event: EventId, is_shown: &dyn Fn(EventId) -> bool) -> String {
     let trace = model.trace();
     if !Subject::of(model).can_run() || !trace.kind(event).is_noticed() {
-        return alone(model, event);
+        return single_event(model, event);
     }
     let nth = trace.turn_of(event);
     let all = trace.events_from(trace.turn_first(nth).index()).take_while(|&it| trace.turn_of(it) == nth);
@@ -56,11 +56,11 @@ pub(super) fn turn(model: &Model, event: EventId, is_shown: &dyn Fn(EventId) -> 
         }
         _ => None,
     };
-    text.filter(|text| fits(text)).unwrap_or_else(|| alone(model, main))
+    text.filter(|text| fits(text)).unwrap_or_else(|| single_event(model, main))
 }
 
 /// Describes a single event, such as `Kourou sends “burn 1” to Vega again`.
-pub(super) fn alone(model: &Model, event: EventId) -> String {
+pub(super) fn single_event(model: &Model, event: EventId) -> String {
     shortened(&|words| sentence(model, event, &label(model, event, words)))
 }
 

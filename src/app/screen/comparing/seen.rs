@@ -49,7 +49,7 @@ pub(super) struct ObservedComparison<'a> {
 struct NodeHistories {
     nodes: [NodeId; 2],
     /// The number of initial events that the node observed identically in both runs.
-    told: usize,
+    common_events: usize,
     /// For each run, the node's event count at the last event that is identical in both.
     same: [u32; 2],
     /// Whether the node's observed histories are completely identical.
@@ -58,9 +58,9 @@ struct NodeHistories {
 
 impl<'a> ObservedComparison<'a> {
     /// Compares the current run with the compared run at the given index.
-    pub(super) fn of(model: &'a Model, place: usize) -> Option<Self> {
-        let (other, comparison) = (model.others().get(place)?, model.comparison(place)?);
-        let there = model.other_view(place).map_or(ViewAs::Outside, |view| view.view_as);
+    pub(super) fn of(model: &'a Model, index: usize) -> Option<Self> {
+        let (other, comparison) = (model.others().get(index)?, model.comparison(index)?);
+        let there = model.other_view(index).map_or(ViewAs::Outside, |view| view.view_as);
         let own = match (model.view.view_as, there) {
             (ViewAs::Node(here, Sight::Saw), ViewAs::Node(there, _)) => {
                 Some(NodeHistories::of([(model.trace(), here), (other.trace(), there)]))
@@ -83,13 +83,13 @@ impl<'a> ObservedComparison<'a> {
     }
 
     /// Returns the observing node if it cannot tell the two runs apart.
-    pub(super) fn is_untold(&self) -> Option<NodeId> {
+    pub(super) fn indistinguishable_to(&self) -> Option<NodeId> {
         self.own.as_ref().filter(|own| own.is_all).map(|own| own.nodes[0])
     }
 
     /// Returns the number of initial events that the observing node saw identically in both runs.
-    pub(super) fn told(&self) -> usize {
-        self.own.as_ref().map_or(0, |own| own.told)
+    pub(super) fn common_events(&self) -> usize {
+        self.own.as_ref().map_or(0, |own| own.common_events)
     }
 
     fn side(&self, side: Side) -> &(&'a Trace, Eyes) {
@@ -112,14 +112,14 @@ impl<'a> ObservedComparison<'a> {
                 Standing::Same(_) => None,
             };
         };
-        let (trace, place) = (self.side(side).0, usize::from(side == Side::There));
-        let is_told = trace.own_count(event) <= own.same[place];
-        if is_told || trace.node(event) != own.nodes[place] || !trace.kind(event).is_noticed() {
+        let (trace, index) = (self.side(side).0, usize::from(side == Side::There));
+        let is_told = trace.own_count(event) <= own.same[index];
+        if is_told || trace.node(event) != own.nodes[index] || !trace.kind(event).is_noticed() {
             return None;
         }
         let (Standing::Same(other) | Standing::Alike(other)) = standing else { return Some(EventDifference::Only) };
         let [one, another] = [(trace, event), (self.side(side.other()).0, other)];
-        if words(one) != words(another) {
+        if payload_of(one) != payload_of(another) {
             Some(EventDifference::Words(other))
         } else if readings(one) != readings(another) {
             Some(EventDifference::Reading(other))
@@ -242,14 +242,14 @@ impl NodeHistories {
         let [here, there] = runs.map(noticed);
         let is_same = |pair: &(&EventId, &EventId)| {
             let (one, other) = ((runs[0].0, *pair.0), (runs[1].0, *pair.1));
-            acts(one) == acts(other) && words(one) == words(other) && readings(one) == readings(other)
+            acts(one) == acts(other) && payload_of(one) == payload_of(other) && readings(one) == readings(other)
         };
-        let told = here.iter().zip(&there).take_while(is_same).count();
+        let common_events = here.iter().zip(&there).take_while(is_same).count();
         let count = |(trace, _): (&Trace, NodeId), all: &[EventId]| {
-            told.checked_sub(1).map_or(0, |last| trace.own_count(all[last]))
+            common_events.checked_sub(1).map_or(0, |last| trace.own_count(all[last]))
         };
         let same = [count(runs[0], &here), count(runs[1], &there)];
-        Self { nodes: runs.map(|run| run.1), told, same, is_all: told == here.len() && told == there.len() }
+        Self { nodes: runs.map(|run| run.1), common_events, same, is_all: common_events == here.len() && common_events == there.len() }
     }
 }
 
@@ -272,7 +272,7 @@ fn acts((trace, event): (&Trace, EventId)) -> (EventKind, String, Option<String>
 }
 
 /// Returns the payload that an event sent or received.
-fn words((trace, event): (&Trace, EventId)) -> &[u8] {
+fn payload_of((trace, event): (&Trace, EventId)) -> &[u8] {
     match (trace.message(event), trace.kind(event)) {
         (None, _) => &[],
         (Some(_), EventKind::Receive) => trace.received_payload(event).unwrap_or_default(),

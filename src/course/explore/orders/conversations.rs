@@ -66,7 +66,7 @@ impl Conversations {
     /// Panics if the scene has more than seven nodes.
     pub(crate) fn new(mut orders: Orders, bounds: Bounds) -> Self {
         let order = |nth: u8| Order { what: bounds.order.into(), number: nth.into() };
-        orders.by_hand = (1..=bounds.orders).map(order).collect();
+        orders.extra_commands = (1..=bounds.orders).map(order).collect();
         let moment = orders.start();
         let (_, first, _) = orders.parts(&moment);
         let mut nodes = [0; MAX_NODES];
@@ -99,10 +99,10 @@ impl Conversations {
         let place = &mut state.nodes[node.index()];
         if input == Input::Restart {
             let crashed = tables.turn(*place, Input::Crash, &self.orders) as usize;
-            *place = tables.ends[crashed].0;
+            *place = tables.turn_results[crashed].0;
         }
         let end = tables.turn(*place, input, &self.orders) as usize;
-        *place = tables.ends[end].0;
+        *place = tables.turn_results[end].0;
         end
     }
 
@@ -120,7 +120,7 @@ impl Conversations {
         let mut add = |tables: &Tables, partner, deliveries, end: State, turn: usize| {
             moves.push(Move { node, input, partner, deliveries, end });
             if end.delayed == NONE && end.used[DELAYS] < self.bounds.delays {
-                for &delayed in &tables.ends[turn].1 {
+                for &delayed in &tables.turn_results[turn].1 {
                     let mut end = State { delayed, ..end };
                     end.used[DELAYS] += 1;
                     moves.push(Move { node, input, partner, deliveries, end });
@@ -160,8 +160,8 @@ impl Conversations {
                 let refused = |why: String| say!("refused.step", step = turns, why);
                 let name = match deliveries.checked_sub(1) {
                     None => delayed.take_if(|_| matches!(input, Input::Message(_))),
-                    Some(place) => {
-                        let (message, name): (u32, MessageRef) = queue[place];
+                    Some(index) => {
+                        let (message, name): (u32, MessageRef) = queue[index];
                         (node, input) = (name.to, Input::Message(message));
                         Some(name)
                     }
@@ -206,7 +206,7 @@ impl Conversations {
         let act = match (input, message) {
             (_, Some(message)) => Act::Choose(message),
             (Input::ByHand(place), _) => {
-                let Order { what, number } = &self.orders.by_hand[usize::from(place)];
+                let Order { what, number } = &self.orders.extra_commands[usize::from(place)];
                 Act::Order { node, what: what.to_string(), number: *number }
             }
             (Input::Restart, _) => {
@@ -274,7 +274,7 @@ impl System for Conversations {
 impl Tables {
     /// Returns the messages that the cached transition `turn` sent to either `one` or `other`.
     fn between(&self, turn: usize, one: NodeId, other: NodeId) -> impl Iterator<Item = u32> {
-        let sent = self.ends[turn].1.iter().copied();
+        let sent = self.turn_results[turn].1.iter().copied();
         sent.filter(move |&message| [one, other].contains(&self.messages[message as usize].to))
     }
 }

@@ -59,7 +59,7 @@ type Failures = BTreeMap<Box<[u32]>, bool>;
 pub(crate) struct Position {
     /// The table index of each node's state, followed by those of the messages in flight in a canonical
     /// order.
-    places: Vec<u32>,
+    indices: Vec<u32>,
     /// The pending timers, sorted by node and then by when they were set. Timers set in the same turn are
     /// sorted by duration.
     timers: Vec<Timer>,
@@ -116,26 +116,26 @@ impl Position {
 
     /// Returns a hash of everything that determines the further moves under `timing`.
     pub(crate) fn digest(&self, timing: Timing) -> u64 {
-        let Self { places, timers, left, .. } = self;
+        let Self { indices, timers, left, .. } = self;
         let flags = u8::from(self.has_halted)
             | (u8::from(self.is_marked) << 1)
             | (u8::from(self.has_overflowed) << 2);
         let [deliveries, rings] = [left.deliveries, left.rings].map(Option::unwrap_or_default);
-        let [high, low] = (places.len() as u16).to_be_bytes();
+        let [high, low] = (indices.len() as u16).to_be_bytes();
         let head = [deliveries, rings, left.losses, left.copies, left.restarts, flags, high, low];
         // Hash the header separately, so that it cannot cancel out a difference in the first node's state.
         let untimed =
-            timers.iter().fold(digest(digest(u64::from_le_bytes(head), &[0]), places), |sum, it| {
+            timers.iter().fold(digest(digest(u64::from_le_bytes(head), &[0]), indices), |sum, it| {
                 digest(sum, &[it.node as u32, it.name, it.length.0 as u32, (it.length.0 >> 32) as u32])
             });
         self.agenda.as_ref().filter(|_| timing == Timing::Exact).map_or(untimed, |it| it.digest(untimed))
     }
 
-    fn may_ring(&self, place: usize, timing: Timing) -> bool {
-        let Timer { node, name, length } = self.timers[place];
+    fn may_ring(&self, index: usize, timing: Timing) -> bool {
+        let Timer { node, name, length } = self.timers[index];
         match (timing, &self.agenda) {
             (Timing::Exact, Some(agenda)) => agenda.earliest_timer(node) == Some(name),
-            _ => self.timers[..place].iter().all(|earlier| earlier.node != node || earlier.length > length),
+            _ => self.timers[..index].iter().all(|earlier| earlier.node != node || earlier.length > length),
         }
     }
 }
@@ -171,7 +171,7 @@ impl Games {
 
     /// Returns the number of messages in flight at `position`.
     pub(crate) fn waiting(&self, position: &Position) -> usize {
-        position.places.len() - self.nodes()
+        position.indices.len() - self.nodes()
     }
 
     /// Returns whether an assertion or a handler has failed at `position`.
@@ -194,19 +194,19 @@ impl Games {
     }
 
     /// Returns the key that identifies a move by its effect. It matches the one from [`Board::key`].
-    pub(crate) fn key(&self, position: &Position, (verb, place): Choice) -> MoveKey {
+    pub(crate) fn key(&self, position: &Position, (kind, index): Choice) -> MoveKey {
         let tables = self.orders.tables.borrow();
         let of_node =
-            |node: usize, timer| MoveKey { verb, node: Some(NodeId(node as u16)), message: None, timer };
-        match verb {
+            |node: usize, timer| MoveKey { kind, node: Some(NodeId(node as u16)), message: None, timer };
+        match kind {
             MoveKind::Ring => {
-                let Timer { node, name, .. } = position.timers[place];
+                let Timer { node, name, .. } = position.timers[index];
                 of_node(node, Some(String::from(&*tables.timer_names[name as usize].name)))
             }
-            MoveKind::Restart | MoveKind::Script => of_node(place, None),
+            MoveKind::Restart | MoveKind::Script => of_node(index, None),
             MoveKind::Deliver | MoveKind::Lose | MoveKind::Copy => {
-                let sent = &tables.messages[position.places[place] as usize];
-                let message = Some((sent.from, sent.payload.clone(), self.equal_before(position, place)));
+                let sent = &tables.messages[position.indices[index] as usize];
+                let message = Some((sent.from, sent.payload.clone(), self.equal_before(position, index)));
                 MoveKey { message, ..of_node(sent.to.index(), None) }
             }
         }
@@ -215,7 +215,7 @@ impl Games {
     /// Returns the initial position, including due times.
     pub(crate) fn start(&self) -> Position {
         let mut position = Position {
-            places: vec![0; self.nodes()],
+            indices: vec![0; self.nodes()],
             timers: Vec::new(),
             agenda: Some(Agenda::default()),
             left: self.budget,
@@ -227,7 +227,7 @@ impl Games {
         };
         for node in NodeId::first(self.nodes()) {
             let tables = &mut *self.orders.tables.borrow_mut();
-            let end = tables.end(IsolatedNode::new(&self.orders.setup, node).start());
+            let end = tables.intern_result(IsolatedNode::new(&self.orders.setup, node).start());
             self.apply(end, node.index(), &mut position, tables);
         }
         self.marked(position)
@@ -236,58 +236,58 @@ impl Games {
     /// Adds the legal moves at `position` to `choices`. Unless timing is exact, adjacent identical messages
     /// yield only one move of each kind.
     pub(crate) fn choices(&self, position: &Position, timing: Timing, choices: &mut Vec<Choice>) {
-        let Position { places, timers, left, .. } = position;
+        let Position { indices, timers, left, .. } = position;
         let (tables, nodes) = (self.orders.tables.borrow(), self.nodes());
-        let link = |place: usize| link(places[place], &tables);
+        let link = |index: usize| link(indices[index], &tables);
         let is_own =
-            |place: &usize| timing == Timing::Exact || *place == nodes || places[place - 1] != places[*place];
+            |index: &usize| timing == Timing::Exact || *index == nodes || indices[index - 1] != indices[*index];
         let is_first =
-            |place: &usize| !self.source.is_fifo || *place == nodes || link(place - 1) != link(*place);
-        let messages = || (nodes..places.len()).filter(is_own);
-        let on_links = || messages().filter(|place| link(*place).0 != link(*place).1);
-        let mut add = |verb: MoveKind, places: &mut dyn Iterator<Item = usize>| {
+            |index: &usize| !self.source.is_fifo || *index == nodes || link(index - 1) != link(*index);
+        let messages = || (nodes..indices.len()).filter(is_own);
+        let on_links = || messages().filter(|index| link(*index).0 != link(*index).1);
+        let mut add = |verb: MoveKind, indices: &mut dyn Iterator<Item = usize>| {
             if left.allows(verb) && !position.has_overflowed {
-                choices.extend(places.map(|place| (verb, place)));
+                choices.extend(indices.map(|index| (verb, index)));
             }
         };
         add(MoveKind::Deliver, &mut messages().filter(is_first));
-        add(MoveKind::Ring, &mut (0..timers.len()).filter(|place| position.may_ring(*place, timing)));
+        add(MoveKind::Ring, &mut (0..timers.len()).filter(|index| position.may_ring(*index, timing)));
         add(MoveKind::Lose, &mut on_links());
         add(MoveKind::Copy, &mut on_links());
         add(MoveKind::Restart, &mut (0..nodes).filter(|node| left.may_restart(NodeId(*node as u16))));
     }
 
     /// Returns the position after a legal move.
-    pub(crate) fn next(&self, position: &Position, (verb, place): Choice) -> Position {
+    pub(crate) fn next(&self, position: &Position, (verb, index): Choice) -> Position {
         let mut next = position.clone();
         (next.left, next.moves) = (position.left.after(verb), position.moves + 1);
         if let Some(agenda) = next.agenda.as_mut().filter(|_| verb != MoveKind::Restart) {
             let item = match verb {
-                MoveKind::Ring => (Item::of(position.timers[place]), 0),
-                _ => (Item::Message(position.places[place]), self.equal_before(position, place)),
+                MoveKind::Ring => (Item::of(position.timers[index]), 0),
+                _ => (Item::Message(position.indices[index]), self.equal_before(position, index)),
             };
             agenda.play(verb, item, self.source.is_fifo);
         }
         match verb {
             MoveKind::Deliver => {
-                let message = next.places.remove(place);
+                let message = next.indices.remove(index);
                 let (_, to) = link(message, &self.orders.tables.borrow());
-                self.give(to.index(), Input::Message(message), &mut next);
+                self.apply_input(to.index(), Input::Message(message), &mut next);
             }
             MoveKind::Ring => {
-                let Timer { node, name, length } = next.timers[place];
-                next.timeouts = next.timeouts.and(length);
-                let own = timer_place(next.places[node], name, &self.orders.tables.borrow());
-                self.give(node, Input::Timer(own.expect("the node has this timer") as u16), &mut next);
+                let Timer { node, name, length } = next.timers[index];
+                next.timeouts = next.timeouts.with_timeout(length);
+                let own = timer_index(next.indices[node], name, &self.orders.tables.borrow());
+                self.apply_input(node, Input::Timer(own.expect("the node has this timer") as u16), &mut next);
             }
-            MoveKind::Lose => drop(next.places.remove(place)),
-            MoveKind::Copy => next.places.insert(place, next.places[place]),
-            MoveKind::Restart if self.fails(&next, Check::Crashed(NodeId(place as u16))) => {
+            MoveKind::Lose => drop(next.indices.remove(index)),
+            MoveKind::Copy => next.indices.insert(index, next.indices[index]),
+            MoveKind::Restart if self.fails(&next, Check::Crashed(NodeId(index as u16))) => {
                 next.has_halted = true;
             }
             MoveKind::Restart => {
-                self.give(place, Input::Crash, &mut next);
-                self.give(place, Input::Restart, &mut next);
+                self.apply_input(index, Input::Crash, &mut next);
+                self.apply_input(index, Input::Restart, &mut next);
             }
             MoveKind::Script => {}
         }
@@ -305,8 +305,8 @@ impl Games {
     fn choice_of(&self, position: &Position, item: Item) -> Option<Choice> {
         Some(match item {
             Item::Message(message) => {
-                let place = position.places[self.nodes()..].iter().position(|it| *it == message)?;
-                (MoveKind::Deliver, self.nodes() + place)
+                let index = position.indices[self.nodes()..].iter().position(|it| *it == message)?;
+                (MoveKind::Deliver, self.nodes() + index)
             }
             Item::Timer(..) => (MoveKind::Ring, position.timers.iter().position(|it| Item::of(*it) == item)?),
         })
@@ -317,12 +317,12 @@ impl Games {
     }
 
     /// Counts the identical messages queued before the message at the given index.
-    fn equal_before(&self, Position { places, .. }: &Position, place: usize) -> usize {
-        places[self.nodes()..place].iter().filter(|other| **other == places[place]).count()
+    fn equal_before(&self, Position { indices, .. }: &Position, index: usize) -> usize {
+        indices[self.nodes()..index].iter().filter(|other| **other == indices[index]).count()
     }
 
     fn fails(&self, position: &Position, check: Check) -> bool {
-        let (nodes, mut checked) = (&position.places[..self.nodes()], self.checked.borrow_mut());
+        let (nodes, mut checked) = (&position.indices[..self.nodes()], self.checked.borrow_mut());
         let known = checked.entry(check).or_default();
         if let Some(fails) = known.get(nodes) {
             return *fails;
@@ -335,17 +335,17 @@ impl Games {
     /// Applies the cached transition `end` of `node` to `position`, updating the node's state, messages and
     /// timers.
     fn apply(&self, end: u32, node: usize, position: &mut Position, tables: &Tables) {
-        let ((state, sent), set) = (&tables.ends[end as usize], &tables.new_timers[end as usize]);
-        position.places[node] = *state;
+        let ((state, sent), set) = (&tables.turn_results[end as usize], &tables.new_timers[end as usize]);
+        position.indices[node] = *state;
         let has_receiver = |message: &&u32| tables.messages[**message as usize].to.index() < self.nodes();
-        position.places.extend(sent.iter().filter(has_receiver));
-        let messages = &mut position.places[self.nodes()..];
+        position.indices.extend(sent.iter().filter(has_receiver));
+        let messages = &mut position.indices[self.nodes()..];
         match self.source.is_fifo {
             true => messages.order_by_key(|message| link(*message, tables)),
             false => messages.sort_unstable(),
         }
         let stays = |owner: usize, name: u32| {
-            owner != node || timer_place(*state, name, tables).is_some() && set.iter().all(|it| it.0 != name)
+            owner != node || timer_index(*state, name, tables).is_some() && set.iter().all(|it| it.0 != name)
         };
         position.timers.retain(|timer| stays(timer.node, timer.name));
         let new = set.iter().map(|&(name, length)| Timer { node, name, length });
@@ -368,8 +368,8 @@ impl Games {
         topology.link_between(from, to).map_or(Duration::MICROSECOND, |id| topology.links[id.index()].delay)
     }
 
-    fn give(&self, node: usize, input: Input, position: &mut Position) {
-        let end = self.orders.tables.borrow_mut().turn(position.places[node], input, &self.orders);
+    fn apply_input(&self, node: usize, input: Input, position: &mut Position) {
+        let end = self.orders.tables.borrow_mut().turn(position.indices[node], input, &self.orders);
         self.apply(end, node, position, &self.orders.tables.borrow());
         self.note_overflow(node, position);
     }
@@ -381,6 +381,6 @@ fn link(message: u32, tables: &Tables) -> (NodeId, NodeId) {
 }
 
 /// Returns the index of the timer `name` among a node state's pending timers, if it is set.
-fn timer_place(state: u32, name: u32, tables: &Tables) -> Option<usize> {
+fn timer_index(state: u32, name: u32, tables: &Tables) -> Option<usize> {
     tables.nodes[state as usize].timers().position(|id| *id == tables.timer_names[name as usize])
 }

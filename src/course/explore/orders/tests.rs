@@ -102,10 +102,10 @@ fn shortest_double_burn_replays_as_a_run_that_violates_the_claim() {
 fn obsolete_messages_stay_obsolete_and_have_no_effect() {
     let dials = [("thruster.commands", 2), ("thruster.lost", 1), ("thruster.remedy", 4)];
     let orders = Orders::new(spec("thruster", &dials).setup(), Powers { losses: 1, crashes: 1 });
-    assert!(deliver_what_is_past(&orders, "thruster") > 100);
+    assert!(check_obsolete_messages(&orders, "thruster") > 100);
     let searched = crate::scenes::CATALOGUE.iter().filter_map(|entry| entry.every_order).map(|claim| {
         let run = claim.run(&spec(claim.scene, &[])).expect("its settings fit");
-        deliver_what_is_past(
+        check_obsolete_messages(
             &Orders::new(run.setup(), Powers { losses: claim.losses, crashes: claim.crashes }),
             claim.scene,
         )
@@ -115,25 +115,25 @@ fn obsolete_messages_stay_obsolete_and_have_no_effect() {
 
 /// Delivers obsolete messages to explored node states, and asserts that they have no effect. Returns the
 /// number of deliveries checked.
-fn deliver_what_is_past(orders: &Orders, scene: &str) -> usize {
+fn check_obsolete_messages(orders: &Orders, scene: &str) -> usize {
     let _ = Search::new(orders, |_| false, 20_000).run();
     let tables = &mut *orders.tables.borrow_mut();
     // If replies carry round numbers, check only the pairs that the search encountered, because a reply
     // cannot precede its request.
     let met = tables.past.clone();
     let mut checked = 0;
-    for (place, met) in met.iter().enumerate() {
+    for (index, met) in met.iter().enumerate() {
         for message in
             (0..tables.messages.len() as u32).filter(|it| scene == "thruster" || met.contains(&(*it, true)))
         {
-            let node = Arc::clone(&tables.nodes[place]);
-            if tables.messages[message as usize].to != node.id() || !tables.is_past(place as u32, message) {
+            let node = Arc::clone(&tables.nodes[index]);
+            if tables.messages[message as usize].to != node.id() || !tables.is_past(index as u32, message) {
                 continue;
             }
             let turn = node.message(&tables.messages[message as usize]);
             assert!(turn.sent.is_empty() && turn.node.state() == node.state(), "{scene}: {message}");
-            for (input, end) in tables.turns[place].clone() {
-                let next = tables.ends[end as usize].0;
+            for (input, end) in tables.turns[index].clone() {
+                let next = tables.turn_results[end as usize].0;
                 let is_alive = tables.nodes[next as usize].is_up();
                 assert!(
                     !is_alive || tables.is_past(next, message),
@@ -147,7 +147,7 @@ fn deliver_what_is_past(orders: &Orders, scene: &str) -> usize {
 }
 
 /// Returns whether one participant has committed while another has aborted.
-fn is_torn(orders: &Orders, moment: &Moment) -> bool {
+fn participants_disagree(orders: &Orders, moment: &Moment) -> bool {
     let participant = |node| orders.node(moment, NodeId(node));
     let decided = [1, 2, 3].map(|node| participant(node).program().and_then(Participant::decided));
     decided.contains(&Some(true)) && decided.contains(&Some(false))
@@ -210,7 +210,7 @@ fn consensus_commit_agrees_in_every_interleaving() {
         let spec = spec("in-doubt", &[("in-doubt.doubt", 3), ("in-doubt.crash", crash)]);
         let orders = Orders::new(spec.setup(), Powers::default());
         let settling = Settling { orders: &orders, last, is_gone };
-        let mut search = Search::new(settling, |moment| is_torn(&orders, moment), 20_000_000);
+        let mut search = Search::new(settling, |moment| participants_disagree(&orders, moment), 20_000_000);
         assert_eq!(search.run(), Outcome::Complete, "{crash}, {} states", search.states());
     }
 }
@@ -222,7 +222,7 @@ fn only_unilateral_abort_makes_participants_disagree() {
     for (doubt, crash, parts) in [(0, 2, false), (0, 4, false), (1, 2, false), (1, 4, false), (2, 4, true)] {
         let spec = spec("in-doubt", &[("in-doubt.doubt", doubt), ("in-doubt.crash", crash)]);
         let orders = Orders::new(spec.setup(), Powers::default());
-        let mut search = Search::new(&orders, |moment| is_torn(&orders, moment), 400_000);
+        let mut search = Search::new(&orders, |moment| participants_disagree(&orders, moment), 400_000);
         match search.run() {
             Outcome::Bad(way) => assert!(parts, "{doubt}: {way:?}"),
             outcome => {

@@ -3,8 +3,8 @@
 use super::commit::{Commit, State, Step};
 use super::*;
 
-fn commit(participants: u8, is_bad: fn(&State) -> bool, most: usize) -> (usize, Outcome<Step>) {
-    let mut search = Search::new(Commit { participants }, is_bad, most);
+fn commit(participants: u8, is_bad: fn(&State) -> bool, max: usize) -> (usize, Outcome<Step>) {
+    let mut search = Search::new(Commit { participants }, is_bad, max);
     let outcome = search.run();
     (search.states(), outcome)
 }
@@ -19,9 +19,9 @@ fn two_phase_commit_has_known_state_counts_and_stays_consistent() {
 
 #[test]
 fn search_stopped_by_its_limit_is_not_reported_as_complete() {
-    for most in [1, 55, 56, 57] {
-        let expected = if most < 56 { (most, Outcome::Stopped) } else { (56, Outcome::Complete) };
-        assert_eq!(commit(2, State::is_torn, most), expected);
+    for max in [1, 55, 56, 57] {
+        let expected = if max < 56 { (max, Outcome::Stopped) } else { (56, Outcome::Complete) };
+        assert_eq!(commit(2, State::is_torn, max), expected);
     }
 }
 

@@ -34,18 +34,18 @@ pub(super) fn merged(
     let given = run.tape.actions();
     // First leave ambushes unpinned, so that later ones still hit the leader if a merge changes which node
     // leads.
-    let mut actions = fewest(given.to_vec(), &mut fails);
+    let mut actions = merge_greedily(given.to_vec(), &mut fails);
     if actions == given {
         let pinned: Vec<Action> = given.iter().map(|action| pinned(action, ended)).collect();
         if pinned != given && fails(&pinned) {
-            actions = fewest(pinned, &mut fails);
+            actions = merge_greedily(pinned, &mut fails);
         }
     }
     (actions != given).then(|| with(&actions))
 }
 
 /// Repeatedly merges two partitions into one, for as long as `fails` still holds.
-fn fewest(mut actions: Vec<Action>, fails: &mut dyn FnMut(&[Action]) -> bool) -> Vec<Action> {
+fn merge_greedily(mut actions: Vec<Action>, fails: &mut dyn FnMut(&[Action]) -> bool) -> Vec<Action> {
     // Do not retry a rejected merge: the two partitions would be the same, and only the other faults differ.
     let mut refused: Vec<(PlannedFault, PlannedFault)> = Vec::new();
     while let Some(fewer) = pairs(&actions).into_iter().find_map(|[(kept, longer), (dropped, gone)]| {
@@ -84,14 +84,14 @@ fn pinned(action: &Action, ended: &Engine) -> Action {
 /// Returns the planned partitions with their indices in `actions`, sorted by start time.
 fn cuts(actions: &[Action]) -> Vec<(usize, &PlannedFault)> {
     let mut all = Vec::new();
-    for (place, action) in actions.iter().enumerate() {
+    for (index, action) in actions.iter().enumerate() {
         if let Act::Plan(cut) = &action.act
             && matches!(
                 cut.fault,
                 PlannedFaultKind::Isolate { .. } | PlannedFaultKind::Cut { .. } | PlannedFaultKind::Ambush { .. }
             )
         {
-            all.push((place, cut));
+            all.push((index, cut));
         }
     }
     all.order_by_key(|(_, cut)| cut.from);

@@ -67,7 +67,7 @@ pub struct ShrunkRun {
     /// The number of engine turns until the failure.
     pub turns: u64,
     /// Whether the run is known to be minimal, because the budget sufficed to try removing each fault.
-    pub is_least: bool,
+    pub is_minimal: bool,
 }
 
 /// Executes a job. `attempt` maps an attempt number to its run.
@@ -75,7 +75,7 @@ pub(crate) fn work(job: Job, attempt: &dyn Fn(u64) -> RunSpec) -> JobResult {
     match job {
         Job::Try(attempts) => {
             let tried = |nth| {
-                let ended = finish(&attempt(nth));
+                let ended = run_to_end(&attempt(nth));
                 AttemptResult {
                     turns: ended.turns(),
                     steps: ended.monitored(),
@@ -96,7 +96,7 @@ pub(crate) fn shrunk(run: &RunSpec) -> Option<ShrunkRun> {
 }
 
 pub(super) fn shrunk_within((events, steps): (u64, u64), run: &RunSpec) -> Option<ShrunkRun> {
-    let ended = finish(run);
+    let ended = run_to_end(run);
     let claim = run.scene.claim(ended.halt()?.1.claim)?;
     let steps_an_event = ended.monitored() / (ended.trace().len() as u64).max(1);
     let budget = events.min(steps / steps_an_event.max(1));
@@ -104,12 +104,12 @@ pub(super) fn shrunk_within((events, steps): (u64, u64), run: &RunSpec) -> Optio
     let shrink = |run: &RunSpec| {
         shrink_within(budget, run, claim, None, &["latency"]).filter(|it| it.violation.is_some())
     };
-    let mut least = shrink(&itemised(run, &ended)).or_else(|| shrink(run))?;
+    let mut min = shrink(&itemised(run, &ended)).or_else(|| shrink(run))?;
     // The shrinker treats all effects on one message as a unit, so try disabling duplication and reordering
     // separately.
     for dial in ["reliable.duplicate", "reliable.reorder"] {
-        if let Some(smaller) = without_rate(&least.spec, dial).as_ref().and_then(shrink) {
-            least = smaller;
+        if let Some(smaller) = without_rate(&min.spec, dial).as_ref().and_then(shrink) {
+            min = smaller;
         }
     }
     // Merging partitions has its own budget. Shrink again after a merge, because another fault may have
@@ -118,23 +118,23 @@ pub(super) fn shrunk_within((events, steps): (u64, u64), run: &RunSpec) -> Optio
     let mut fails = |run: &RunSpec| {
         // A partition that outlasts the workload's fault period would exempt the run from the liveness check.
         spent < budget && is_judged_in_full(run) && {
-            let ended = finish(run);
+            let ended = run_to_end(run);
             spent += ended.trace().len() as u64;
             ended.halt().is_some_and(|(_, halt)| halt.claim == claim.id)
         }
     };
-    while cuts::can_merge(&least.spec)
-        && let Some(merged) = cuts::merged(&least.spec, &finish(&least.spec), &mut fails)
-        && let Some(smaller) = shrink(&merged).filter(|it| it.left < least.left)
+    while cuts::can_merge(&min.spec)
+        && let Some(merged) = cuts::merged(&min.spec, &run_to_end(&min.spec), &mut fails)
+        && let Some(smaller) = shrink(&merged).filter(|it| it.left < min.left)
     {
-        least = smaller;
+        min = smaller;
     }
-    let Shrunk { spec, left, position, is_least, .. } = least;
-    Some(ShrunkRun { run: Box::new(spec), claim, faults: left, turns: position.turn, is_least })
+    let Shrunk { spec, left, position, is_least: is_minimal, .. } = min;
+    Some(ShrunkRun { run: Box::new(spec), claim, faults: left, turns: position.turn, is_minimal })
 }
 
 /// Executes `run` to its end, and returns the engine.
-pub(super) fn finish(run: &RunSpec) -> Engine {
+pub(super) fn run_to_end(run: &RunSpec) -> Engine {
     let mut engine = run.start();
     while engine.step().is_ok() {}
     engine

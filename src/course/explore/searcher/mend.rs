@@ -18,7 +18,7 @@ const SEED: Seed = Seed(1);
 
 /// The search's budget in engine turns over all runs. Starting a run costs an extra `BEGINNING` turns.
 const MAX_TURNS: u64 = 30_000;
-const BEGINNING: u64 = 10;
+const RUN_START_COST: u64 = 10;
 
 /// The search's budget in interpreter steps, which limits the time spent on a slow program.
 const MAX_STEPS: u64 = 50_000_000;
@@ -134,7 +134,7 @@ pub fn runs(run: &RunSpec) -> impl Iterator<Item = (RunSpec, Engine)> + use<> {
             storms.as_ref().map_or_else(|| mixture::attempt(&base, &source, nth), |storms| storms.run(nth));
         let mut engine = run.start();
         while engine.step().is_ok() {}
-        turns += BEGINNING + engine.turns();
+        turns += RUN_START_COST + engine.turns();
         steps += engine.monitored();
         Some((run, engine))
     })

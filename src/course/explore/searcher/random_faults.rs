@@ -93,7 +93,7 @@ impl Attempts {
         if let Some(runs) = &self.submitted {
             return runs.run(nth + 1);
         }
-        let mut run = self.drawn(nth);
+        let mut run = self.sample_faults(nth);
         if nth > 0 {
             treason::draw(&mut run, &self.source);
         }
@@ -106,7 +106,7 @@ impl Attempts {
         run.with_dials(&[("clocks.sync", &every)]).expect("the dial takes any time up to a day")
     }
 
-    fn drawn(&self, nth: u64) -> RunSpec {
+    fn sample_faults(&self, nth: u64) -> RunSpec {
         let Self { run, source, allowed, mixed, others, .. } = self;
         if nth == 0 || allowed.is_empty() {
             return mixture::attempt(run, source, nth);
@@ -120,7 +120,7 @@ impl Attempts {
             return storm.draw(&mixture::attempt(run, mixed, nth), seed, crashes.as_slice());
         }
         let base = mixture::attempt(run, others, nth);
-        let several = storm::acting(allowed, seed);
+        let several = storm::active_kinds(allowed, seed);
         if nth % 4 == 2 && !several.is_empty() {
             return storm.draw(&base, seed, &several);
         }
@@ -145,10 +145,10 @@ impl Attempts {
         Storm {
             nodes: self.source.nodes.len(),
             kinds: &self.kinds,
-            stretch: TrueTime::ZERO..TrueTime::ZERO + length,
+            interval: TrueTime::ZERO..TrueTime::ZERO + length,
             delay,
             unit: if is_scaled_by_length { Duration(length.0 / 150).max(Duration::millis(1)) } else { delay },
-            most_lag: Duration(room.min(delay.0 * 12)),
+            max_lag: Duration(room.min(delay.0 * 12)),
         }
     }
 }

@@ -16,16 +16,16 @@ use super::jobs::{JobResult, Job, ShrunkRun, AttemptResult};
 use crate::scenes::sandbox::workload::referee::RunDetail;
 
 /// The cost of starting a run, expressed in engine turns.
-const BEGINNING: u64 = 10;
+const RUN_START_COST: u64 = 10;
 
 /// The number of failing runs to collect and shrink. They must be found within `FURTHER_TURNS` turns of the
 /// first.
-const SHRUNK: usize = 6;
+const FAILURES_TO_SHRINK: usize = 6;
 const FURTHER_TURNS: u64 = 6_000;
 
 /// The number of faults above which the search is extended to find a smaller counterexample. Each of at most
 /// `MAX_EXTENSIONS` extensions allows one more failure and `FURTHER_TURNS` more turns.
-const FEW: usize = 4;
+const ACCEPTABLE_FAULTS: usize = 4;
 const MAX_EXTENSIONS: usize = 6;
 
 /// The extra budget, about a second's worth, for finding a wrong reply after a missing one was found. A wrong
@@ -96,7 +96,7 @@ impl Schedule {
             shrinks: VecDeque::new(),
             open_shrinks: 0,
             best: None,
-            wanted: SHRUNK,
+            wanted: FAILURES_TO_SHRINK,
             extensions: 0,
             is_finishing: false,
             is_closed: false,
@@ -109,7 +109,7 @@ impl Schedule {
     }
 
     /// Skips the first `attempts` attempts, which have already passed.
-    pub(super) fn after(self, attempts: u64) -> Self {
+    pub(super) fn skipping(self, attempts: u64) -> Self {
         Self { skipped: attempts, handed_out: attempts, spent: Budget { attempts, ..self.spent }, ..self }
     }
 
@@ -131,13 +131,13 @@ impl Schedule {
 
     /// Returns whether the search ran out of turns or interpreter steps without a failure, and could continue
     /// with a larger budget.
-    pub fn can_go_on(&self) -> bool {
+    pub fn can_resume(&self) -> bool {
         !self.has_failure() && self.has_tried_enough() && self.spent.attempts < self.budget.attempts
     }
 
     /// Continues the search with twice the budget. Outstanding jobs are treated as lost, and are issued
     /// again.
-    pub fn go_on(&mut self) {
+    pub fn resume(&mut self) {
         self.budget.turns = self.budget.turns.saturating_mul(2);
         self.budget.steps = self.budget.steps.saturating_mul(2);
         self.early.clear();
@@ -167,7 +167,7 @@ impl Schedule {
             JobResult::Shrunk(attempt, small) => {
                 self.open_shrinks = self.open_shrinks.saturating_sub(1);
                 let all = self.best.take().into_iter().chain(small.map(|small| (attempt, small)));
-                self.best = all.min_by_key(|(attempt, small)| size(*attempt, small));
+                self.best = all.min_by_key(|(attempt, small)| ranking_key(*attempt, small));
             }
         }
         self.count();
@@ -186,7 +186,7 @@ impl Schedule {
         }
         if self.is_settled()
             && !self.is_finishing
-            && let Some((attempt, small)) = self.best.take_if(|(_, small)| !small.is_least)
+            && let Some((attempt, small)) = self.best.take_if(|(_, small)| !small.is_minimal)
         {
             self.is_finishing = true;
             self.shrink(Job::Finish(attempt, small.run));
@@ -214,7 +214,7 @@ impl Schedule {
         while !self.has_tried_enough()
             && let Some(tried) = self.early.remove(&self.spent.attempts)
         {
-            self.spent.turns += BEGINNING + tried.turns;
+            self.spent.turns += RUN_START_COST + tried.turns;
             self.spent.steps += tried.steps;
             self.spent.attempts += 1;
             match tried.detail {
@@ -237,7 +237,7 @@ impl Schedule {
         !self.is_finishing
             && self.extensions < MAX_EXTENSIONS
             && self.spent.steps < self.budget.steps / 4
-            && self.best.as_ref().is_some_and(|(_, small)| small.faults > FEW)
+            && self.best.as_ref().is_some_and(|(_, small)| small.faults > ACCEPTABLE_FAULTS)
     }
 
     fn shrink(&mut self, job: Job) {
@@ -273,7 +273,7 @@ impl Schedule {
 
 /// Returns the key for ranking counterexamples, best first. It prefers fewer faults, then fewer long-lasting
 /// faults (which are harder to follow), then fewer turns.
-fn size(attempt: u64, small: &ShrunkRun) -> impl Ord + use<> {
+fn ranking_key(attempt: u64, small: &ShrunkRun) -> impl Ord + use<> {
     let is_lasting = |act: &Act| match act {
         Act::Plan(PlannedFault { fault, .. }) => {
             !matches!(fault, PlannedFaultKind::Late { .. } | PlannedFaultKind::Crash { .. })
@@ -281,5 +281,5 @@ fn size(attempt: u64, small: &ShrunkRun) -> impl Ord + use<> {
         _ => false,
     };
     let lasting = small.run.tape.actions().iter().filter(|action| is_lasting(&action.act)).count();
-    (small.faults, lasting, small.turns, Reverse(small.is_least), attempt)
+    (small.faults, lasting, small.turns, Reverse(small.is_minimal), attempt)
 }

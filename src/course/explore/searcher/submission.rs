@@ -25,7 +25,7 @@ use crate::scenes::RunSpec;
 use crate::scenes::sandbox::workload::calls::Call;
 use crate::scenes::sandbox::workload::referee::{self, Breach};
 use crate::scenes::sandbox::workload::timetable::{
-    Kind, MOST_LAG, RUN, SCORE_RUNS, WorkloadPlan, with_literal_pins,
+    Kind, MAX_LAG, RUN, SCORE_RUNS, WorkloadPlan, with_literal_pins,
 };
 use crate::scenes::sandbox::workload::{DELAY, Liveness, Workload};
 use crate::scenes::sandbox::{self, CRASH_STOP};
@@ -113,10 +113,10 @@ impl Runs {
         let storm = Storm {
             nodes: stress::NODES.into(),
             kinds: &self.kinds,
-            stretch: TrueTime::ZERO..timetable.storm,
+            interval: TrueTime::ZERO..timetable.storm,
             delay: DELAY,
             unit: DELAY,
-            most_lag: MOST_LAG,
+            max_lag: MAX_LAG,
         };
         let plan = |planned| Action { after_turn: 0, act: Act::Plan(planned) };
         let mut actions: Vec<Action> = match stress {
@@ -131,11 +131,11 @@ impl Runs {
                 plans.into_iter().map(plan).collect()
             }
             None => {
-                run = storm.draw(&run, run.seed, &storm::acting(&self.hazards, run.seed));
+                run = storm.draw(&run, run.seed, &storm::active_kinds(&self.hazards, run.seed));
                 run.tape.actions().to_vec()
             }
         };
-        if timetable.workload.owed == Liveness::All {
+        if timetable.workload.liveness == Liveness::All {
             actions.retain_mut(fit_to_one_node);
             actions.dedup();
         }
@@ -153,7 +153,7 @@ impl Runs {
         // On a FIFO link, a very late message would block the replies that liveness requires.
         let may_lag = self.hazards.contains(&StormFaultKind::Delay) && !sandbox::source(run.dials()).is_fifo;
         load.write(&mut settings);
-        stress::set_rates(&faults, if may_lag { Duration(u64::MAX) } else { MOST_LAG }, &mut settings);
+        stress::set_rates(&faults, if may_lag { Duration(u64::MAX) } else { MAX_LAG }, &mut settings);
         run.set(settings).expect("the profiles are within the ranges of the dials");
         Some(faults)
     }
@@ -227,7 +227,7 @@ pub fn schedule_of(attempts: u64) -> Schedule {
 impl Pass {
     /// Returns a schedule that continues the submission until twice as many runs have been tried.
     pub fn longer(&self) -> Schedule {
-        let mut schedule = schedule_of(self.runs.saturating_mul(2)).after(self.runs);
+        let mut schedule = schedule_of(self.runs.saturating_mul(2)).skipping(self.runs);
         (schedule.undecided, schedule.cut_short) = (self.undecided, self.cut_short);
         schedule
     }
@@ -244,7 +244,7 @@ pub fn outcome(base: &RunSpec, schedule: &Schedule) -> Option<Outcome> {
     let Searched::Counterexample { run, .. } = schedule.result()? else {
         return Some(Outcome::Passed(Runs::new(base).pass(schedule)));
     };
-    let ended = jobs::finish(&run);
+    let ended = jobs::run_to_end(&run);
     let breach = referee::judge(&ended).expect("a run is a function of its spec, and this one has failed");
     let number = WorkloadPlan::of(&run).map_or(1, |it| it.number);
     Some(Outcome::Failed(Box::new(Failure { run: *run, number, breach, calls: referee::calls(&ended) })))

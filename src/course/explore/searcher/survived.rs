@@ -2,7 +2,7 @@
 
 use lightcone_engine::sim::{EventKind, FateUnit, MessageState, SpanKind, Trace};
 
-use super::jobs::finish;
+use super::jobs::run_to_end;
 use super::random_faults::Attempts;
 use crate::scenes::RunSpec;
 use crate::scenes::sandbox::workload::referee::RunDetail;
@@ -73,7 +73,7 @@ pub fn stormy_run(searched: &RunSpec, tried: u64) -> Option<RunSpec> {
     let (mut best, mut best_rank, mut turns, mut steps) = (None, (0, 0), 0, 0);
     for nth in 1..tried.min(MAX_ATTEMPTS) {
         let run = attempts.run(nth);
-        let ended = finish(&run);
+        let ended = run_to_end(&run);
         let rank = FaultCounts::of(ended.trace()).rank();
         if rank > best_rank && ended.halt().is_none() && matches!(RunDetail::of(&ended), RunDetail::Plain) {
             (best, best_rank) = (Some(run), rank);

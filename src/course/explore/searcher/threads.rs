@@ -18,16 +18,16 @@ pub(crate) struct ThreadPool<J, D> {
     /// The channels for sending jobs and receiving results, or `None` if there are no worker threads.
     channels: Option<(mpsc::Sender<J>, mpsc::Receiver<thread::Result<D>>)>,
     /// The pending job to run on the caller's thread when there are no worker threads.
-    own: Option<J>,
+    local_job: Option<J>,
     /// The maximum number of jobs in progress.
-    room: usize,
+    capacity: usize,
     busy: usize,
 }
 
 impl<J: Send + 'static, D: Send + 'static> ThreadPool<J, D> {
     /// Creates a pool of `count` threads, or of one per core if `count` is `None`.
     pub(crate) fn new(count: Option<usize>, work: impl Fn(J) -> D + Send + Sync + 'static) -> Self {
-        let mut threads = Self { work: Arc::new(work), channels: None, own: None, room: 1, busy: 0 };
+        let mut threads = Self { work: Arc::new(work), channels: None, local_job: None, capacity: 1, busy: 0 };
         if cfg!(not(target_arch = "wasm32")) {
             threads.spawn(count.unwrap_or_else(|| thread::available_parallelism().map_or(1, NonZero::get)));
         }
@@ -52,13 +52,13 @@ impl<J: Send + 'static, D: Send + 'static> ThreadPool<J, D> {
         };
         let started = (0..count).filter(spawn).count();
         if started > 0 {
-            (self.channels, self.room) = (Some((jobs, results)), started);
+            (self.channels, self.capacity) = (Some((jobs, results)), started);
         }
     }
 
     /// Returns whether another job can be started.
     pub(crate) fn has_room(&self) -> bool {
-        self.busy < self.room
+        self.busy < self.capacity
     }
 
     /// Starts a job. The caller must check `has_room` first.
@@ -66,7 +66,7 @@ impl<J: Send + 'static, D: Send + 'static> ThreadPool<J, D> {
         self.busy += 1;
         match &self.channels {
             Some((jobs, _)) => jobs.send(job).expect("the threads live until this is dropped"),
-            None => self.own = Some(job),
+            None => self.local_job = Some(job),
         }
     }
 
@@ -75,7 +75,7 @@ impl<J: Send + 'static, D: Send + 'static> ThreadPool<J, D> {
         self.busy = self.busy.checked_sub(1)?;
         match &self.channels {
             Some((_, results)) => Some(results.recv().ok()?.unwrap_or_else(|panic| resume_unwind(panic))),
-            None => self.own.take().map(&*self.work),
+            None => self.local_job.take().map(&*self.work),
         }
     }
 }

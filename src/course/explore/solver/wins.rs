@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::{Solver, choices, offer};
+use super::{Solver, choices, board_move};
 use crate::board::Board;
 use crate::explore::orders::games::{Position, Timing};
 
@@ -15,15 +15,15 @@ impl Solver {
         let (mut wins, mut known) = (Vec::new(), ReachabilityCache::new());
         let mut open = Vec::from_iter(self.position(board).map(|position| (board.clone(), position, moves)));
         while let Some((board, position, left)) = open.pop().filter(|_| wins.len() < max) {
-            if left == 0 || board.harm().is_some() {
-                wins.extend(board.harm().map(|_| board));
+            if left == 0 || board.failed_assertion().is_some() {
+                wins.extend(board.failed_assertion().map(|_| board));
                 continue;
             }
             for choice in choices(&self.0, &position, Timing::Exact) {
                 let next = self.0.next(&position, choice);
                 if self.breaks_within(&next.clone().untimed(), left - 1, &mut known) {
                     let mut ahead = board.clone();
-                    if offer(&self.0, &position, choice, &board).is_some_and(|made| ahead.play(made).is_ok())
+                    if board_move(&self.0, &position, choice, &board).is_some_and(|made| ahead.play(made).is_ok())
                     {
                         open.push((ahead, next, left - 1));
                     }

@@ -61,9 +61,9 @@ pub(crate) struct Proof {
 impl Proof {
     /// Adopts the limits of another search of the same program wherever they are tighter.
     pub(crate) fn restrict(&mut self, other: &Self) {
-        let least = |one: Option<u8>, other: Option<u8>| one.into_iter().chain(other).min();
-        self.limit.rings = least(self.limit.rings, other.limit.rings);
-        self.limit.deliveries = least(self.limit.deliveries, other.limit.deliveries);
+        let min = |one: Option<u8>, other: Option<u8>| one.into_iter().chain(other).min();
+        self.limit.rings = min(self.limit.rings, other.limit.rings);
+        self.limit.deliveries = min(self.limit.deliveries, other.limit.deliveries);
         self.overflow = self.overflow.or(other.overflow);
     }
 
@@ -119,7 +119,7 @@ impl Solving {
     /// Returns the scope and caveats of the result. Meaningful only after [`Verdict::Safe`].
     pub(crate) fn proof(&self) -> Proof {
         let (budget, source) = (self.budget(), &self.games.source);
-        let bounds = budget.in_words(self.board.engine().trace().names());
+        let bounds = budget.describe(self.board.engine().trace().names());
         let (has_lap, has_unfinished) = self.games.endless_runs();
         let has_endless = self.games.has_at_end() && (has_lap || has_unfinished);
         let missing = [

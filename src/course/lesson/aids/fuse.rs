@@ -5,7 +5,7 @@ use lightcone_engine::base::{Duration, NodeId, TrueTime};
 use lightcone_engine::sim::{Engine, EventKind, Unit};
 
 use crate::lesson::Pick;
-use crate::lesson::quantity::length_of;
+use crate::lesson::quantity::parse_duration;
 use crate::lesson::reader::Reader;
 use crate::lesson::settings::find_dial;
 use crate::scenes::RunSpec;
@@ -42,7 +42,7 @@ pub struct Fuse {
     /// The time at which the timeout expires.
     pub due: TrueTime,
     /// The time at which the timeout was cancelled, or `None` if it was not cancelled before expiring.
-    pub put_out: Option<TrueTime>,
+    pub cancelled_at: Option<TrueTime>,
 }
 
 /// A pending timer's node, name, number and due time.
@@ -60,8 +60,8 @@ impl FuseSpec {
         };
         let start = match text.strip_prefix("from ").map(|rest| split_off(rest, " for ")) {
             Some((event, Some(length))) => {
-                dial = length_of(length).map_or(Some(length), |_| dial);
-                Start::Event(pick(event)?, length_of(length))
+                dial = parse_duration(length).map_or(Some(length), |_| dial);
+                Start::Event(pick(event)?, parse_duration(length))
             }
             _ => Start::Timer(pick(&format!("timer {}", text.trim_start_matches("timer")))?),
         };
@@ -94,15 +94,15 @@ impl FuseSpec {
                     fuses.iter_mut().filter(|fuse| fuse.node == node).for_each(|fuse| fuse.stop(now));
                 }
                 let due = length.map(|length| TrueTime(now.0.saturating_add(length.0)));
-                fuses.extend(due.map(|due| Fuse { node, from: now, due, put_out: None }));
+                fuses.extend(due.map(|due| Fuse { node, from: now, due, cancelled_at: None }));
             }
             let timers = self.timers(&engine);
-            for (_, place) in set.extract_if(.., |(timer, _)| !timers.contains(timer)) {
-                fuses[place].stop(now);
+            for (_, index) in set.extract_if(.., |(timer, _)| !timers.contains(timer)) {
+                fuses[index].stop(now);
             }
             for timer in timers {
                 if set.iter().all(|(known, _)| *known != timer) {
-                    fuses.push(Fuse { node: timer.0, from: now, due: timer.3, put_out: None });
+                    fuses.push(Fuse { node: timer.0, from: now, due: timer.3, cancelled_at: None });
                     set.push((timer, fuses.len() - 1));
                 }
             }
@@ -131,7 +131,7 @@ impl FuseSpec {
 
 impl Fuse {
     fn stop(&mut self, at: TrueTime) {
-        self.put_out = self.put_out.or((at < self.due).then_some(at));
+        self.cancelled_at = self.cancelled_at.or((at < self.due).then_some(at));
     }
 }
 

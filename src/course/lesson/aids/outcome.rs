@@ -66,7 +66,7 @@ impl OutcomeSpec {
             _ => return Err("write `outcome: WORDS = MEASURE` or `outcome if FACT: WORDS`".to_owned()),
         };
         let (one, many) = words.split_once('|').unwrap_or((&words, &words));
-        spec.words = [reader.said(one.trim())?, reader.said(many.trim())?];
+        spec.words = [reader.template(one.trim())?, reader.template(many.trim())?];
         for part in parts {
             let (name, value) = part.split_once('=').unwrap_or((part, ""));
             spec.read_option(reader, name.trim(), value.trim())?;
@@ -92,9 +92,9 @@ impl OutcomeSpec {
             "should be" => self.target = Some((reader.measure(value)?, &[Equal])),
             "at most" => self.target = Some((reader.measure(value)?, &[Less, Equal])),
             "at least" => self.target = Some((reader.measure(value)?, &[Greater, Equal])),
-            "good" => self.good = Some(reader.said(value)?),
-            "bad" => self.bad = Some(reader.said(value)?),
-            "too few" => self.too_few = Some(reader.said(value)?),
+            "good" => self.good = Some(reader.template(value)?),
+            "bad" => self.bad = Some(reader.template(value)?),
+            "too few" => self.too_few = Some(reader.template(value)?),
             _ => {
                 let advice = nearest::advice(name, &nearest::plain(&OPTIONS));
                 return Err(format!("{name:?} is not an option of an outcome; {advice}"));
@@ -147,8 +147,8 @@ impl OutcomeSpec {
                 icons: self.icon.map(|icon| (icon, [1, 0, 0])),
             });
         };
-        let value = so_far(measure, run, now);
-        let target = self.target.as_ref().and_then(|(target, _)| so_far(target, run, now));
+        let value = value_so_far(measure, run, now);
+        let target = self.target.as_ref().and_then(|(target, _)| value_so_far(target, run, now));
         let way = value.as_ref().zip(target.as_ref()).and_then(|(value, target)| value.compare(target));
         let fault = way.filter(|way| self.target.as_ref().is_some_and(|(_, good)| !good.contains(way)));
         let (is_good, said) = match fault {
@@ -175,7 +175,7 @@ impl OutcomeSpec {
 }
 
 /// Evaluates `measure`, counting an unfinished time span up to `now`.
-fn so_far(measure: &Measure, run: &Evidence<'_>, now: TrueTime) -> Option<Value> {
+fn value_so_far(measure: &Measure, run: &Evidence<'_>, now: TrueTime) -> Option<Value> {
     let (Measure::Span(from, to), trace) = (measure, run.trace()) else { return measure.read(run) };
     let [from, to] = [from, to].map(|pick| pick.find(trace).map_or(now, |event| trace.at(event)));
     Some(Value::Length(Duration(to.0.saturating_sub(from.0))))
@@ -189,10 +189,10 @@ fn shown(value: Option<Value>) -> String {
     }
 }
 
-fn text(said: &Said, run: &Evidence<'_>, now: TrueTime) -> String {
+fn text(template: &Said, run: &Evidence<'_>, now: TrueTime) -> String {
     let part = |part: &Part| match part {
         Part::Html(text) => text.clone(),
-        Part::Number(measure) => shown(so_far(measure, run, now)),
+        Part::Number(measure) => shown(value_so_far(measure, run, now)),
     };
-    said.0.iter().map(part).collect()
+    template.0.iter().map(part).collect()
 }

@@ -1,7 +1,7 @@
 //! Checks that each of a step's introductory beats can be played, and that its sentence is short and agrees
 //! with its run.
 
-use super::{Check, never, not_shown};
+use super::{Check, why_unreached, describe_false_fact};
 use crate::lesson::Until;
 use crate::lesson::beats::Beat;
 
@@ -10,8 +10,8 @@ const MAX_LENGTH: usize = 90;
 
 impl Check<'_> {
     pub(super) fn beats(&mut self, beats: &[Beat]) {
-        for (place, beat) in beats.iter().enumerate() {
-            if place > 0 && beat.keys.iter().all(|(key, _)| key == "shows") {
+        for (index, beat) in beats.iter().enumerate() {
+            if index > 0 && beat.keys.iter().all(|(key, _)| key == "shows") {
                 self.warn(beat.line, "nothing happens in this beat; indent `to:` or `appears:` below it");
             }
             if let Err(why) = self.beat(beat) {
@@ -24,7 +24,7 @@ impl Check<'_> {
     fn beat(&mut self, beat: &Beat) -> Result<(), String> {
         let Some(moment) = beat.moment() else { return Ok(()) };
         let reach = |until: &Until| {
-            until.reach(&moment.run).ok_or_else(|| format!("this beat's run {}", never(until, &moment.run)))
+            until.reach(&moment.run).ok_or_else(|| format!("this beat's run {}", why_unreached(until, &moment.run)))
         };
         let start = moment.asked_at.as_ref().unwrap_or(&moment.until);
         let (from, reached) = (start.instant(&reach(start)?), reach(&moment.until)?);
@@ -42,7 +42,7 @@ impl Check<'_> {
         for stated in beat.facts.iter().filter(|stated| !stated.fact.is_shown(&evidence)) {
             self.error(
                 stated.line,
-                format!("this is not what the beat shows: {}", not_shown(stated, &evidence)),
+                format!("this is not what the beat shows: {}", describe_false_fact(stated, &evidence)),
             );
         }
         let sentence = &beat.staged.step.result;

@@ -34,7 +34,7 @@ const SYNONYMS: [(&str, &str); 3] = [("fix", "mend"), ("exercise", "write"), ("f
 
 /// Names that authors use by mistake for the `figure` block before a `problem`, which would then get a
 /// generated figure instead. Elsewhere they are valid as plain code.
-const GIVEN: [&str; 4] = ["log", "logs", "raft-logs", "history"];
+const FIGURE_MISNOMERS: [&str; 4] = ["log", "logs", "raft-logs", "history"];
 
 /// Programming language names that resemble a lesson block's name, and must not be flagged as typos.
 const LANGUAGES: [&str; 7] = ["go", "chat", "bats", "ron", "rune", "curl", "cue"];
@@ -49,11 +49,11 @@ pub(super) fn misspelt(text: &str) -> Vec<Problem> {
         _ => None,
     };
     let fences = Vec::from_iter(marked(&text).into_iter().filter_map(fence));
-    let warning = |(place, (name, at)): (usize, &(String, usize))| {
+    let warning = |(index, (name, at)): (usize, &(String, usize))| {
         let lower = name.to_ascii_lowercase();
-        let is_given = GIVEN.contains(&lower.as_str())
-            && fences.get(place + 1).is_some_and(|(next, _)| next == "problem");
-        let meant = if is_given { "figure".to_owned() } else { meant(&lower)? };
+        let is_given = FIGURE_MISNOMERS.contains(&lower.as_str())
+            && fences.get(index + 1).is_some_and(|(next, _)| next == "problem");
+        let meant = if is_given { "figure".to_owned() } else { suggest_block_name(&lower)? };
         let why = format!("there is no block {name:?}, so this is shown as code; perhaps write `{meant}`");
         Some(Problem::warning(text[..*at].matches('\n').count() + 1, why))
     };
@@ -62,7 +62,7 @@ pub(super) fn misspelt(text: &str) -> Vec<Problem> {
 
 /// Suggests the block name that the lowercase `name` was probably meant to be. Only its first word is
 /// compared, so `run:` and `{run}` both give `run`.
-fn meant(name: &str) -> Option<String> {
+fn suggest_block_name(name: &str) -> Option<String> {
     let word = name.split(|it: char| !it.is_alphabetic()).find(|word| !word.is_empty())?;
     if BLOCKS.contains(&name)
         || name == offer::BLOCK

@@ -23,7 +23,7 @@ impl Check<'_> {
         for (caption, (line, _)) in captions.iter().zip(lines) {
             let runs = runs(moment);
             let text = runs.iter().find_map(|run| at_stops(caption, moment, run));
-            let text = text.or_else(|| runs.iter().find_map(|run| on_the_way(caption, run)));
+            let text = text.or_else(|| runs.iter().find_map(|run| at_sampled_turns(caption, run)));
             match text.map(|text| text.chars().count()) {
                 None => self.warn(*line, "this caption holds in none of the step's runs, so it is never shown; check its conditions and its measures in braces"),
                 Some(length) if length > MAX_CHARACTERS => self.warn(
@@ -74,7 +74,7 @@ fn at_stops(caption: &StepCaption, moment: &Moment, run: &RunSpec) -> Option<Str
 }
 
 /// Returns the caption's text if it appears at one of several evenly spaced turns of the run.
-fn on_the_way(caption: &StepCaption, run: &RunSpec) -> Option<String> {
+fn at_sampled_turns(caption: &StepCaption, run: &RunSpec) -> Option<String> {
     let stride = Until::End.reach(run)?.engine.turns().div_ceil(SAMPLES).max(1);
     let mut engine = run.start();
     while engine.step().is_ok() {

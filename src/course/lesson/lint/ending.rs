@@ -5,8 +5,8 @@ use super::Check;
 use crate::lesson::StagedLesson;
 
 impl Check<'_> {
-    pub(super) fn ending(&mut self, staged: &StagedLesson, place: usize) {
-        if let Some((line, id)) = self.source.board.as_ref().filter(|_| staged.staging[place].board.is_none())
+    pub(super) fn ending(&mut self, staged: &StagedLesson, index: usize) {
+        if let Some((line, id)) = self.source.board.as_ref().filter(|_| staged.staging[index].board.is_none())
         {
             self.error(
                 *line,
@@ -22,7 +22,7 @@ impl Check<'_> {
                 "a step with `ends on` cannot have a run or answers of its own; split it into two steps";
             return self.error(*line, why.to_owned());
         }
-        let pictured = (0..place).filter(|earlier| staged.has_picture(*earlier));
+        let pictured = (0..index).filter(|earlier| staged.has_picture(*earlier));
         let ids: Vec<&str> = pictured.map(|earlier| staged.ids.all()[earlier].as_str()).collect();
         if !ids.contains(&id.as_str()) {
             let way_out = if ids.is_empty() {

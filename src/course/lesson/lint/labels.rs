@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use lightcone_engine::sim::{Settings, Trace};
 
-use super::MAX_OFFERED;
+use super::MAX_SUGGESTIONS;
 use crate::lesson::aids::Aids;
 use crate::lesson::measure::Part;
 use crate::lesson::names::Names;
@@ -19,7 +19,7 @@ use crate::scenes::RunSpec;
 pub(super) fn unknown(staged: &StagedLesson) -> (BTreeMap<String, bool>, Vec<Problem>) {
     let steps = || staged.lesson.steps.iter().zip(&staged.sources);
     let named = steps().flat_map(|(step, source)| of_step(step, source)).map(|(_, label)| label);
-    let of_aids = |place: usize| of_aids(&staged.staging[place].aids, &staged.sources[place]);
+    let of_aids = |index: usize| of_aids(&staged.staging[index].aids, &staged.sources[index]);
     let named = named.chain((0..steps().count()).flat_map(of_aids).map(|(_, label)| label));
     let mut search = Search { missing: named.map(str::to_owned).collect(), seen: BTreeMap::new() };
     for figure in staged.figures.iter().flatten() {
@@ -45,11 +45,11 @@ pub(super) fn unknown(staged: &StagedLesson) -> (BTreeMap<String, bool>, Vec<Pro
         }
     }
     let (mut unknown, mut problems, mut has_program) = (BTreeMap::new(), Vec::new(), false);
-    for (place, (step, source)) in steps().enumerate() {
+    for (index, (step, source)) in steps().enumerate() {
         problems.extend(misspelt_without(step, source));
         has_program = step.moment.as_ref().map_or(has_program, |moment| moment.run.program().is_some());
         for (line, label) in
-            of_step(step, source).into_iter().chain(of_aids(place)).filter(|it| search.missing.contains(it.1))
+            of_step(step, source).into_iter().chain(of_aids(index)).filter(|it| search.missing.contains(it.1))
         {
             let advice = as_chip(step, label).unwrap_or_else(|| advice(label, &offered));
             let text = format!("no event of this lesson is labelled {label:?}; {advice}");
@@ -258,7 +258,7 @@ fn advice(label: &str, seen: &BTreeMap<String, String>) -> String {
         || {
             format!(
                 "it has {}",
-                Vec::from_iter(known.iter().take(MAX_OFFERED).map(|it| it.0.as_str())).join(", ")
+                Vec::from_iter(known.iter().take(MAX_SUGGESTIONS).map(|it| it.0.as_str())).join(", ")
             )
         },
     )

@@ -1,6 +1,6 @@
 //! Checks that the events named by a step's `about` and `harm` keys occur, so that they can be highlighted.
 
-use super::{Check, captions, never};
+use super::{Check, captions, why_unreached};
 use crate::lesson::{Moment, Staging, Until};
 
 impl Check<'_> {
@@ -20,7 +20,7 @@ impl Check<'_> {
         {
             let event = Until::Event(pick.clone());
             if captions::runs(moment).iter().all(|run| event.reach(run).is_none()) {
-                self.warn(line, &format!("the run {}", never(&event, &moment.run)));
+                self.warn(line, &format!("the run {}", why_unreached(&event, &moment.run)));
             }
         }
     }

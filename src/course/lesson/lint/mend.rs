@@ -1,7 +1,7 @@
 //! Checks a lesson's reference fix (its `mend` block) and the offered alternatives in the same way as a
 //! learner's fix.
 
-use super::is_so;
+use super::satisfies_step;
 use crate::lesson::{Moment, Offer, Problem, Report, StagedLesson};
 use crate::scenes::{RunSpec, sandbox};
 
@@ -36,7 +36,7 @@ fn mistake(moment: &Moment, offer: &Offer, survives: &dyn Fn(&RunSpec) -> bool) 
     if let Err(mistake) = sandbox::check(&offer.program) {
         return Some(format!("with this line the program does not run: {}", mistake.what));
     }
-    let passes = moment.run.rewritten(&offer.program).is_ok_and(|run| is_so(moment, &run) && survives(&run));
+    let passes = moment.run.rewritten(&offer.program).is_ok_and(|run| satisfies_step(moment, &run) && survives(&run));
     let why = if passes {
         "this line passes; mark it with `[x]`, or add a `shows` fact that it fails"
     } else {

@@ -1,7 +1,7 @@
 //! Checks a step with a `finds` key by running its search, and comparing the step's assertions and text with
 //! the counterexample.
 
-use super::{Check, never};
+use super::{Check, why_unreached};
 use crate::lesson::{Moment, Staging, Until};
 use crate::scenes::{Claim, Evidence, RunSpec};
 
@@ -20,7 +20,7 @@ impl Check<'_> {
             );
         }
         if moment.reach().is_none() {
-            self.error(self.source.line("until"), format!("the run {}", never(&moment.until, &moment.run)));
+            self.error(self.source.line("until"), format!("the run {}", why_unreached(&moment.until, &moment.run)));
         }
         let own = moment.run.all_settings();
         for (dial, value) in &settings.dials {

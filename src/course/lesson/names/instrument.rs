@@ -32,8 +32,8 @@ impl Names {
         let node = |text: &str| self.node_id(text).unwrap_or_else(|_| text.to_owned());
         let (label, state) = (|text: &str| self.label(text), |text: &str| self.resolve(text, true));
         let is_exchange = spec.option("exchange").is_some();
-        for (place, field) in spec.fields.iter_mut().enumerate() {
-            *field = match (spec.kind, place) {
+        for (index, field) in spec.fields.iter_mut().enumerate() {
+            *field = match (spec.kind, index) {
                 (Cluster | Logs | Queue, _) | (Cut, 0) => row(field),
                 _ if is_exchange => row(field),
                 (Roles, _) => state(field),

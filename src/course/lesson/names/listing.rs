@@ -7,7 +7,7 @@ use lightcone_faults as faults;
 use lightcone_words::{in_english, numbers_as_placeholders, say, translate};
 
 use super::{Names, chips, known_rows};
-use crate::lesson::quantity::value_of;
+use crate::lesson::quantity::parse_dial_value;
 use crate::scenes::RunSpec;
 
 /// The maximum number of engine turns executed to collect a run's event labels.
@@ -56,9 +56,9 @@ impl Listing {
     /// Executes `run`, and lists everything in it that a lesson can refer to.
     pub fn of(run: &RunSpec) -> Self {
         let (names, mut engine, mut all) = (Names::of(run), run.start(), Self::default());
-        for (place, card) in in_english(|| engine.cards(TrueTime::ZERO)).iter().enumerate() {
-            let Some((_, id)) = names.nodes.get(place) else { break };
-            let node = names.written_node(place);
+        for (index, card) in in_english(|| engine.cards(TrueTime::ZERO)).iter().enumerate() {
+            let Some((_, id)) = names.nodes.get(index) else { break };
+            let node = names.written_node(index);
             all.nodes.push(name(node.to_owned(), vec![id.clone()], card.job.unwrap_or_default()));
             let labels: Vec<&str> = card.rows.iter().map(|row| row.label.as_str()).collect();
             let rows: Vec<String> =
@@ -131,5 +131,5 @@ fn events(names: &Names, engine: &Engine) -> Vec<(Name, Option<String>)> {
 /// Formats a parameter value with its unit if that parses back exactly, and in raw form otherwise.
 fn value(dial: &Dial, value: i64) -> String {
     let shown = dial.show(value);
-    if dial.choices.is_empty() && value_of(dial, "", &shown) == Ok(value) { shown } else { dial.write(value) }
+    if dial.choices.is_empty() && parse_dial_value(dial, "", &shown) == Ok(value) { shown } else { dial.write(value) }
 }

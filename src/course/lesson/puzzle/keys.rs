@@ -11,7 +11,7 @@ const PUZZLE: [&str; 20] = [
     "title", "moves", "par", "healthy", "rule", "card", "harm", "idea", "guilty", "story", "lesson", "slots",
     "check", "locked", "round", "message", "picture", "good", "band", "model",
 ];
-const CURE: [&str; 19] = [
+const FIX: [&str; 19] = [
     "say",
     "holds",
     "fails",
@@ -43,8 +43,8 @@ impl PuzzleSpec {
             ..Version::default()
         };
         let mut spec = Self { given, round: StepRound::of_block(block)?, ..Self::default() };
-        for (place, line) in block.lines().enumerate().filter(|(_, line)| !line.trim().is_empty()) {
-            spec.set(line, &nodes).map_err(|why| (place, why))?;
+        for (index, line) in block.lines().enumerate().filter(|(_, line)| !line.trim().is_empty()) {
+            spec.set(line, &nodes).map_err(|why| (index, why))?;
         }
         spec.given.check_guilty(block)?;
         Ok(spec)
@@ -98,14 +98,14 @@ impl PuzzleSpec {
                 let rule = self.given.rule(value)?;
                 self.given.rules.push(rule);
             }
-            _ => self.given.show(&key, value, nodes, &PUZZLE)?,
+            _ => self.given.set_presentation_key(&key, value, nodes, &PUZZLE)?,
         }
         Ok(())
     }
 
     /// Parses and adds the candidate fix whose block starts at `line`. The block consists of keys, a blank
     /// line and a diff.
-    pub(in crate::lesson) fn add_cure(&mut self, block: &str, line: usize) -> Result<(), BlockError> {
+    pub(in crate::lesson) fn add_fix(&mut self, block: &str, line: usize) -> Result<(), BlockError> {
         let (keys, text, changed) = keys_and_diff(block, &self.given.text)?;
         let nodes = nodes(&text).map_err(|(_, why)| (keys.len(), why))?;
         if nodes.len() != self.given.cards.len() {
@@ -118,14 +118,14 @@ impl PuzzleSpec {
         let new_lines = changed.iter().filter_map(new_line).map(|line| line.trim().to_owned());
         let new_lines: Vec<String> = new_lines.filter(|line| line.contains(char::is_alphanumeric)).collect();
         let version = Version { text, noted: None, guilty: None, idea: String::new(), ..self.given.clone() };
-        let mut cure = OfferedFix { version, line, ..OfferedFix::default() };
-        for (place, line) in keys.iter().enumerate() {
-            cure.set(line, self, &nodes).map_err(|why| (place, why))?;
+        let mut fix = OfferedFix { version, line, ..OfferedFix::default() };
+        for (index, line) in keys.iter().enumerate() {
+            fix.set(line, self, &nodes).map_err(|why| (index, why))?;
         }
-        if cure.sentence.is_empty() && !cure.choice.is_empty() {
-            cure.sentence = html(&self.slots.sentence(&cure.choice));
+        if fix.sentence.is_empty() && !fix.choice.is_empty() {
+            fix.sentence = html(&self.slots.sentence(&fix.choice));
         }
-        if cure.sentence.is_empty() || !keys.iter().any(|line| ["holds", "fails"].contains(&&*split(line).0))
+        if fix.sentence.is_empty() || !keys.iter().any(|line| ["holds", "fails"].contains(&&*split(line).0))
         {
             return Err((
                 0,
@@ -133,14 +133,14 @@ impl PuzzleSpec {
                     .to_owned(),
             ));
         }
-        let version = &mut cure.version;
+        let version = &mut fix.version;
         if version.rules.iter().all(|rule| !rule.is_changed) {
-            version.rules.push(Rule { sentence: cure.sentence.clone(), is_changed: true, quotes: new_lines });
+            version.rules.push(Rule { sentence: fix.sentence.clone(), is_changed: true, quotes: new_lines });
         }
         version.check_guilty(block)?;
         version.guilty = version.guilty.or(version.rules.iter().position(|rule| rule.is_changed));
-        cure.is_hidden |= self.has_slots() && cure.choice.is_empty();
-        self.cures.push(cure);
+        fix.is_hidden |= self.has_slots() && fix.choice.is_empty();
+        self.fixes.push(fix);
         Ok(())
     }
 
@@ -162,11 +162,11 @@ impl PuzzleSpec {
     /// `puzzle` block.
     pub(in crate::lesson) fn check_slots(&self, block: &str) -> Result<(), BlockError> {
         let is_open =
-            |choice: &Vec<usize>| self.has_slots() && self.cures.iter().all(|cure| cure.choice != *choice);
+            |choice: &Vec<usize>| self.has_slots() && self.fixes.iter().all(|fix| fix.choice != *choice);
         self.slots.choices().into_iter().find(is_open).map_or(Ok(()), |choice| {
             let sentence = self.slots.sentence(&choice);
             Err((
-                place_of("slots", block),
+                index_of("slots", block),
                 format!("no fix matches {sentence:?}; add one with that `choice:`"),
             ))
         })
@@ -196,7 +196,7 @@ impl OfferedFix {
             "patch" => self.patch = html(value),
             "choice" => {
                 self.choice = spec.slots.choice(value)?;
-                if let Some(other) = spec.cures.iter().find(|other| other.choice == self.choice) {
+                if let Some(other) = spec.fixes.iter().find(|other| other.choice == self.choice) {
                     return Err(format!(
                         "the fix at line {} already has this choice; name another",
                         other.line
@@ -206,7 +206,7 @@ impl OfferedFix {
             _ if let Some(number) = key.strip_prefix("rule") => {
                 self.version.change_rule(number.trim(), value)?;
             }
-            _ => self.version.show(&key, value, nodes, &CURE)?,
+            _ => self.version.set_presentation_key(&key, value, nodes, &FIX)?,
         }
         Ok(())
     }
@@ -232,13 +232,13 @@ impl Version {
     fn check_guilty(&self, block: &str) -> Result<(), BlockError> {
         let count = self.rules.len();
         self.guilty.filter(|rule| *rule >= count).map_or(Ok(()), |rule| {
-            Err((place_of("guilty", block), format!("there is no rule {}; the puzzle has {count}", rule + 1)))
+            Err((index_of("guilty", block), format!("there is no rule {}; the puzzle has {count}", rule + 1)))
         })
     }
 
     /// Parses a presentation key that both puzzles and their fixes accept. `known` lists the block's valid
     /// keys, for error messages.
-    fn show(&mut self, key: &str, value: &str, nodes: &[String], known: &[&str]) -> Result<(), String> {
+    fn set_presentation_key(&mut self, key: &str, value: &str, nodes: &[String], known: &[&str]) -> Result<(), String> {
         match key {
             "idea" => self.idea = html(value),
             "good" => value.clone_into(&mut self.good),
@@ -301,7 +301,7 @@ pub(super) fn keys_and_diff<'b>(
         ));
     }
     let (text, changed) =
-        program::changed(given, &diff.join("\n")).map_err(|(place, why)| (keys.len() + place, why))?;
+        program::apply_diff(given, &diff.join("\n")).map_err(|(place, why)| (keys.len() + place, why))?;
     Ok((keys, text, changed))
 }
 
@@ -315,7 +315,7 @@ pub(super) fn quotes(mut value: &str) -> (Vec<String>, &str) {
     (quotes, value)
 }
 
-fn place_of(key: &str, block: &str) -> usize {
+fn index_of(key: &str, block: &str) -> usize {
     block.lines().position(|line| split(line).0 == key).unwrap_or(0)
 }
 
@@ -328,8 +328,8 @@ pub(super) fn unknown_key(key: &str, known: &[&str]) -> String {
 }
 
 pub(super) fn node(name: &str, nodes: &[String]) -> Result<usize, String> {
-    let place = nodes.iter().position(|node| node == name);
-    place.ok_or_else(|| format!("there is no node {name:?}; choose one of {}", nodes.join(", ")))
+    let index = nodes.iter().position(|node| node == name);
+    index.ok_or_else(|| format!("there is no node {name:?}; choose one of {}", nodes.join(", ")))
 }
 
 pub(super) fn nodes(text: &str) -> Result<Vec<String>, BlockError> {

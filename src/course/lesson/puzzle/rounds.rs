@@ -50,7 +50,7 @@ impl PuzzleSpec {
     }
 
     /// Returns whether this step is graded on a fix, rather than on moves that cause a failure.
-    pub fn asks_for_cure(&self) -> bool {
+    pub fn asks_for_fix(&self) -> bool {
         self.round > Some(StepRound::Patch)
     }
 
@@ -84,8 +84,8 @@ impl PuzzleSpec {
             _ => Ok(()),
         }?;
         let mut next = Self { round: Some(round), has_next_round: false, ..self.clone() };
-        if let Some(patch) = next.attacked().filter(|patch| next.cures[*patch].goal.is_empty()) {
-            goal.clone_into(&mut next.cures[patch].goal);
+        if let Some(patch) = next.attacked().filter(|patch| next.fixes[*patch].goal.is_empty()) {
+            goal.clone_into(&mut next.fixes[patch].goal);
         }
         self.has_next_round = true;
         Ok(next)

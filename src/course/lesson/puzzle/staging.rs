@@ -94,7 +94,7 @@ impl Version {
 
     /// Returns the success headline with each `{NODE.ROW}` placeholder filled in by `value`, or `None` if a
     /// value is missing.
-    pub fn good_with(&self, value: &dyn Fn(&str, &str) -> Option<String>) -> Option<String> {
+    pub fn success_headline(&self, value: &dyn Fn(&str, &str) -> Option<String>) -> Option<String> {
         let (mut filled, mut rest) = (String::new(), self.good.as_str());
         while let Some((before, name, after)) = braces(rest) {
             let (node, row) = name.split_once('.')?;

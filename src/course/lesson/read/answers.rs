@@ -22,7 +22,7 @@ impl LessonParser<'_> {
         if !choices.is_empty() && (choices.len() < 2 || right != 1) {
             let what =
                 "a question needs two choices or more, with only the right one in bold: `- **choice**`";
-            self.note(self.bad(at, what));
+            self.record_error(self.error_at(at, what));
             choices.iter_mut().for_each(|choice| choice.is_right = false);
             source.legible = source.legible.min(ParsedExtent::Run);
         }
@@ -39,13 +39,13 @@ impl LessonParser<'_> {
             |event: &Event<'_>| matches!(event, Event::Start(Tag::Strong) | Event::End(TagEnd::Strong));
         let plain: Vec<Piece<'_>> = text.iter().filter(|(event, _)| !is_strong(event)).cloned().collect();
         let is_right = plain.len() < text.len();
-        Choice { text: inline(&plain), is_right, reply: self.said(rest, reader) }
+        Choice { text: inline(&plain), is_right, reply: self.template(rest, reader) }
     }
 
-    pub(super) fn said(&self, pieces: &[Piece<'_>], reader: &Reader) -> Said {
+    pub(super) fn template(&self, pieces: &[Piece<'_>], reader: &Reader) -> Said {
         let at = pieces.first().map_or(0, |(_, at)| *at);
-        let (said, mistakes) = reader.said_with_mistakes(&render(pieces));
-        mistakes.iter().for_each(|why| self.note(self.bad(at, why)));
+        let (said, mistakes) = reader.template_with_errors(&render(pieces));
+        mistakes.iter().for_each(|why| self.record_error(self.error_at(at, why)));
         said
     }
 }

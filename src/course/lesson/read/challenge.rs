@@ -29,12 +29,12 @@ impl LessonParser<'_> {
         let is_program = |piece: &&Piece<'_>| is_fenced("program", piece) || is_fenced("change", piece);
         if let Some((_, at)) = section.iter().find(is_program) {
             return Err(
-                self.bad(*at, "the `challenge` block holds this step's whole program; remove this block")
+                self.error_at(*at, "the `challenge` block holds this step's whole program; remove this block")
             );
         }
         let mut task = section.iter().take_while(|piece| !is_fenced("run", piece));
         task.find(|(event, _)| matches!(event, Event::Start(Tag::List(_)))).map_or(Ok(()), |(_, at)| {
-            Err(self.bad(
+            Err(self.error_at(
                 *at,
                 "a list is read as the answers to a question, but a challenge has none; write a paragraph",
             ))
@@ -81,7 +81,7 @@ impl LessonParser<'_> {
         let workload = moment.run.workload().ok_or_else(|| {
             let names: Vec<&str> = WORKLOADS.iter().map(|workload| workload.name).collect();
             let way_out = format!("begin it with `// workload: NAME`, with one of {}", names.join(", "));
-            self.bad(at, &format!("the program of a challenge names no workload; {way_out}"))
+            self.error_at(at, &format!("the program of a challenge names no workload; {way_out}"))
         })?;
         let mut par = None;
         moment.run.seed = workload.seed;
@@ -99,9 +99,9 @@ impl LessonParser<'_> {
         }
         let challenge = Challenge { given: moment.run.clone(), workload, par };
         if let Some(mended) = &program.mended {
-            if !keeps_header(challenge.first_text(), mended) {
+            if !keeps_header(challenge.starter_code(), mended) {
                 let why = "a learner must keep the header of a challenge; put the fix below it";
-                return Err(self.bad(program.at.unwrap_or(at), why));
+                return Err(self.error_at(program.at.unwrap_or(at), why));
             }
             moment.solution = challenge.run_of(mended);
         }

@@ -32,8 +32,8 @@ impl LessonParser<'_> {
         source: &mut StepSource,
     ) -> Result<(Step, ProblemSpec), Problem> {
         let (figure, section) = take_fenced("figure", section);
-        let place = section.iter().position(|piece| is_fenced("problem", piece)).unwrap_or(0);
-        let (before, mut after) = section.split_at(place);
+        let index = section.iter().position(|piece| is_fenced("problem", piece)).unwrap_or(0);
+        let (before, mut after) = section.split_at(index);
         let at = after.first().map_or(0, |(_, at)| *at);
         let block = text_of(take_block(&mut after));
         for piece in before.iter().chain(after) {
@@ -41,7 +41,7 @@ impl LessonParser<'_> {
                 let why = format!(
                     "a step with a problem cannot also have this `{name}` block; split it into two steps"
                 );
-                return Err(self.bad(piece.1, &why));
+                return Err(self.error_at(piece.1, &why));
             }
         }
         source.keys.push((self.line(at), "problem".to_owned()));

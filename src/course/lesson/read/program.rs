@@ -68,7 +68,7 @@ impl LessonParser<'_> {
             let (Some((at, block)), rest) = take_fenced(name, &section) else { continue };
             if let Some((_, at)) = rest.iter().find(|piece| is_fenced(name, piece)) {
                 return Err(self
-                    .bad(*at, &format!("a step can have only one `{name}` block; split it into two steps")));
+                    .error_at(*at, &format!("a step can have only one `{name}` block; split it into two steps")));
             }
             let (run, changed) = self.apply(name, (at, block.clone()), shown.program.as_ref())?;
             let text = run.program().map(str::to_owned);
@@ -85,7 +85,7 @@ impl LessonParser<'_> {
         }
         if let Some((_, at)) = section.iter().find(|piece| is_fenced(offer::BLOCK, piece)) {
             return Err(
-                self.bad(*at, "a step can have only one `mend choices` block, and only with a `mend` block")
+                self.error_at(*at, "a step can have only one `mend choices` block, and only with a `mend` block")
             );
         }
         while let Some(name) = section.iter().find_map(answer_block)
@@ -94,10 +94,10 @@ impl LessonParser<'_> {
             let answer =
                 name[FOR_ANSWER.len()..].trim().parse::<usize>().ok().and_then(|nth| nth.checked_sub(1));
             let answer = answer.ok_or_else(|| {
-                self.bad(at, "this block names no answer; write `change for answer 2` for the second one")
+                self.error_at(at, "this block names no answer; write `change for answer 2` for the second one")
             })?;
             if program.answers.iter().any(|known| known.answer == answer) {
-                return Err(self.bad(at, "this answer already has a change; merge the two blocks"));
+                return Err(self.error_at(at, "this answer already has a change; merge the two blocks"));
             }
             let (run, changed) = self.apply(&name, (at, block), program.run.as_ref())?;
             program.answers.push(AnswerProgram { answer, line: self.line(at), run, changed });
@@ -130,15 +130,15 @@ impl LessonParser<'_> {
     ) -> Result<(RunSpec, Vec<Lines>), Problem> {
         let (text, changed) = match before.and_then(RunSpec::program) {
             _ if matches!(name, "program" | "challenge") => (block + "\n", Vec::new()),
-            Some(text) => program::changed(text, &block).map_err(|bad| self.in_block(at, bad))?,
-            None => return Err(self.bad(at, "there is no program yet; put a `program` block first")),
+            Some(text) => program::apply_diff(text, &block).map_err(|bad| self.in_block(at, bad))?,
+            None => return Err(self.error_at(at, "there is no program yet; put a `program` block first")),
         };
         let wrong = |mistake: lightcone_exercises::SourceError| {
             let (line, what) = (mistake.line as usize, [mistake.what, mistake.help].join("; "));
             let what = what.trim_end_matches("; ");
             match name {
                 "program" | "challenge" => Problem::error(self.line(at) + line, what.to_owned()),
-                _ => self.bad(at, &format!("line {line} of the changed program: {what}")),
+                _ => self.error_at(at, &format!("line {line} of the changed program: {what}")),
             }
         };
         let run = RunSpec::of(&sandbox::SCENE).with_program(&text).map_err(wrong)?;
@@ -159,13 +159,13 @@ impl LessonParser<'_> {
         let Some(text) = moment.run.program() else {
             let at = program.at.or(named.peek().map(|_| run_at));
             return at.map_or(Ok(()), |at| {
-                Err(self.bad(at, "this step runs another scene, so it cannot have a program"))
+                Err(self.error_at(at, "this step runs another scene, so it cannot have a program"))
             });
         };
         for (place, _, words) in named {
             staging
                 .lines
-                .push(program::marked(text, words).map_err(|why| self.in_block(run_at, (*place, why)))?);
+                .push(program::quoted_lines(text, words).map_err(|why| self.in_block(run_at, (*place, why)))?);
         }
         if staging.lines.is_empty() {
             staging.lines.clone_from(&program.changed);
@@ -177,11 +177,11 @@ impl LessonParser<'_> {
         let (Some(mended), Some(at)) = (&program.mended, program.at) else { return Ok(()) };
         if moment.solution.is_some() || !moment.controls.is_empty() {
             return Err(
-                self.bad(at, "this goal is solved in the editor alone; remove `solved by` and `controls`")
+                self.error_at(at, "this goal is solved in the editor alone; remove `solved by` and `controls`")
             );
         }
         if !program::keeps_checks(text, mended) {
-            return Err(self.bad(
+            return Err(self.error_at(
                 at,
                 "a learner must keep the header and everything from the first check onwards; put the fix \
                  between them",

@@ -21,7 +21,7 @@ type Add = fn(&mut PuzzleSpec, &str, usize) -> Result<(), BlockError>;
 
 /// The blocks that extend a `puzzle` block, each with its parser, in the order in which they are parsed.
 const PARTS: [(&str, Add); 4] = [
-    ("cure", PuzzleSpec::add_cure),
+    ("cure", PuzzleSpec::add_fix),
     ("goal", PuzzleSpec::add_goal),
     ("variation", PuzzleSpec::add_variation),
     ("cheat", PuzzleSpec::add_cheat),
@@ -44,17 +44,17 @@ impl LessonParser<'_> {
                 let why = format!(
                     "a step with a puzzle cannot also have this `{name}` block; split it into two steps"
                 );
-                return Err(self.bad(piece.1, &why));
+                return Err(self.error_at(piece.1, &why));
             }
         }
         let round = StepRound::of_block(&block).map_err(|bad| self.in_block(own, bad))?;
         if let Some(round) = round.filter(|round| *round != StepRound::Break) {
-            let spec = later_round(round, &block, &rest, staged).map_err(|why| self.bad(own, why))?;
+            let spec = later_round(round, &block, &rest, staged).map_err(|why| self.error_at(own, why))?;
             return Ok(step_of(heading, &rest, spec));
         }
         let (program, mut section) = self.program(&section, shown)?;
         let text = program.run.as_ref().and_then(|run| run.program());
-        let text = text.ok_or_else(|| self.bad(own, "the puzzle has no program; add a `program` block"))?;
+        let text = text.ok_or_else(|| self.error_at(own, "the puzzle has no program; add a `program` block"))?;
         let mut parts = Vec::new();
         for (name, add) in PARTS {
             while let (Some((at, block)), rest) = take_fenced(name, &section) {
@@ -71,9 +71,9 @@ impl LessonParser<'_> {
         }
         spec.check_slots(&block).map_err(|bad| self.in_block(own, bad))?;
         if let Some((at, diff)) = &cause {
-            spec.given.noted = Some(program::changed(text, diff).map_err(|bad| self.in_block(*at, bad))?.0);
-            for version in spec.cures.iter_mut().map(|cure| &mut cure.version) {
-                version.noted = program::changed(&version.text, diff).ok().map(|(noted, _)| noted);
+            spec.given.noted = Some(program::apply_diff(text, diff).map_err(|bad| self.in_block(*at, bad))?.0);
+            for version in spec.fixes.iter_mut().map(|fix| &mut fix.version) {
+                version.noted = program::apply_diff(&version.text, diff).ok().map(|(noted, _)| noted);
             }
             source.keys.push((self.line(*at), "cause".to_owned()));
         }

@@ -29,7 +29,7 @@ impl LessonParser<'_> {
         let (exercise, section) = self.exercise(section);
         let (program, section) = self.program(&section, shown)?;
         let (summary, section) = take_fenced("summary", &section);
-        let summary = summary.and_then(|(at, block)| self.or_note(self.summary(at, &block, source)));
+        let summary = summary.and_then(|(at, block)| self.ok_or_record(self.summary(at, &block, source)));
         let (beats, section) = take_fenced("beats", &section);
         let (figure, section) = take_fenced("figure", &section);
         let is_run = |piece: &Piece<'_>| is_fenced("run", piece);
@@ -37,15 +37,15 @@ impl LessonParser<'_> {
         // A question about a figure needs no `run` block. The text after its answer list is then the
         // explanation.
         let behind_list = || section.iter().position(is_list).map(|it| it + block_length(&section[it..]));
-        let place = section.iter().position(is_run).or_else(behind_list);
-        let (before, mut after) = section.split_at(place.unwrap_or(section.len()));
+        let index = section.iter().position(is_run).or_else(behind_list);
+        let (before, mut after) = section.split_at(index.unwrap_or(section.len()));
         let run = after.first().filter(|piece| is_run(piece)).map(|(_, at)| *at);
         let run = run.map(|at| (at, text_of(take_block(&mut after))));
         if let Some((_, at)) = after.iter().find(|piece| is_run(piece)) {
-            return Err(self.bad(*at, "a step can have only one run; split it into two steps"));
+            return Err(self.error_at(*at, "a step can have only one run; split it into two steps"));
         }
         if let Some((_, at)) = section.iter().find(|piece| is_fenced("figure", piece)) {
-            return Err(self.bad(*at, "a step can have only one figure; split it into two steps"));
+            return Err(self.error_at(*at, "a step can have only one figure; split it into two steps"));
         }
         // A program without a `run` block runs to its end.
         let run = run.or_else(|| Some((program.at?, "until: the end".to_owned())));
@@ -55,17 +55,17 @@ impl LessonParser<'_> {
         let moment = self.picture(figure, run.as_ref().map(|_| run_at), &of_run, &program, shown, &mut bad);
         let mut unread: Vec<usize> =
             bad.iter().map(|it| self.line(run_at).saturating_add(it.0).saturating_add(1)).collect();
-        for (place, why) in bad {
-            self.note(self.in_block(run_at, (if place == NO_LINE { 0 } else { place }, why)));
+        for (index, why) in bad {
+            self.record_error(self.in_block(run_at, (if index == NO_LINE { 0 } else { index }, why)));
         }
         let mut moment = moment?;
         match (&mut moment, program.at) {
             (Some(moment), _) => {
                 let staged = self.stage_program(&program, (run_at, &lines), moment, &mut shown.staging);
-                source.legible = self.or_note(staged).map_or(ParsedExtent::Labels, |()| source.legible);
+                source.legible = self.ok_or_record(staged).map_or(ParsedExtent::Labels, |()| source.legible);
             }
             (None, Some(at)) => {
-                return Err(self.bad(
+                return Err(self.error_at(
                     at,
                     "a step can show a figure or a program, but not both; split it into two steps",
                 ));
@@ -81,7 +81,7 @@ impl LessonParser<'_> {
             source.keys.push((self.line(at), "solved by".to_owned()));
         }
         if let Some((_, at)) = section.iter().find(|piece| is_fenced("beats", piece)) {
-            self.note(self.bad(*at, "a step can have only one `beats` block; merge the two"));
+            self.record_error(self.error_at(*at, "a step can have only one `beats` block; merge the two"));
         }
         let beats = beats.filter(|_| unread.is_empty());
         shown.staging.beats =
@@ -94,27 +94,27 @@ impl LessonParser<'_> {
             items.iter().map(|item| self.line(item.first().map_or(list_at, |it| it.1))).collect();
         let choices = self.choices(&items, list_at, reader, source);
         if let Some((_, at)) = list.first() {
-            self.note(self.bad(
+            self.record_error(self.error_at(
                 *at,
                 "nothing may come between the choices and the `run` block; move this below the block",
             ));
         }
         if !choices.is_empty() && moment.is_none() && shown.figure.is_none() {
             return Err(
-                self.bad(list_at, "a question needs a run that answers it; add a code block marked `run`")
+                self.error_at(list_at, "a question needs a run that answers it; add a code block marked `run`")
             );
         }
-        for &(place, key, value) in &lines {
-            let line = self.line(run_at) + 1 + place;
+        for &(index, key, value) in &lines {
+            let line = self.line(run_at) + 1 + index;
             source.keys.push((line, key.to_owned()));
             let cells = shown.staging.matrix.as_ref().filter(|_| key == "matrix").map(AnswerMatrix::cells);
             if let Some(cells) = cells.filter(|cells| *cells != choices.len()) {
                 let why = format!("the matrix has {cells} cells; list an answer for each, row by row");
-                self.note(Problem::error(line, why));
+                self.record_error(Problem::error(line, why));
             }
             if let Some(nth) = key.strip_prefix("shows").filter(|nth| nth.is_empty() || nth.starts_with(' '))
             {
-                let Some(stated) = self.or_note(stated(line, nth.trim(), value, reader, choices.len()))
+                let Some(stated) = self.ok_or_record(stated(line, nth.trim(), value, reader, choices.len()))
                 else {
                     unread.push(line);
                     continue;
@@ -127,16 +127,16 @@ impl LessonParser<'_> {
             }
         }
         unread.dedup();
-        unread.into_iter().for_each(|line| source.forget(line));
+        unread.into_iter().for_each(|line| source.discard_line(line));
         source.answer = after.first().map_or(source.heading, |(_, at)| self.line(*at));
         let result = match after.first() {
             Some((Event::Start(Tag::Heading { level: HeadingLevel::H3, .. }), _)) => {
                 let heading = take_block(&mut after);
-                self.said(&heading[1..heading.len() - 1], reader)
+                self.template(&heading[1..heading.len() - 1], reader)
             }
             _ => Said::default(),
         };
-        let answer = self.said(after, reader);
+        let answer = self.template(after, reader);
         let text = summary.map_or_else(|| render(text), |it| it.below(&render(text)));
         Ok(Step { heading, text, choices, moment, exercise, result, answer })
     }
@@ -149,14 +149,14 @@ impl LessonParser<'_> {
         lines: &[Line<'_>],
     ) -> Arc<[Beat]> {
         let Some(scene) = moment.map(|moment| moment.run.scene) else {
-            self.note(self.bad(*at, "beats need a run; add a `run` block with `until`, and no figure"));
+            self.record_error(self.error_at(*at, "beats need a run; add a `run` block with `until`, and no figure"));
             return Arc::default();
         };
         let own =
             program.run.clone().filter(|run| run.scene.id == scene.id).unwrap_or_else(|| RunSpec::of(scene));
         let mut bad = Vec::new();
         let beats = beats::read(block, self.line(*at) + 1, &own, lines, &mut bad);
-        bad.into_iter().for_each(|mistake| self.note(self.in_block(*at, mistake)));
+        bad.into_iter().for_each(|mistake| self.record_error(self.in_block(*at, mistake)));
         beats.into()
     }
 
@@ -213,7 +213,7 @@ impl LessonParser<'_> {
         if id != DRAWS && !lightcone_exercises::TITLES.iter().any(|(known, _)| *known == id) {
             let advice =
                 nearest::advice(&id, &nearest::plain(&lightcone_exercises::TITLES.map(|(id, _)| id)));
-            self.note(self.bad(at, &format!("there is no exercise \"{id}\"; {advice}")));
+            self.record_error(self.error_at(at, &format!("there is no exercise \"{id}\"; {advice}")));
             return (None, section);
         }
         (Some(id), section)

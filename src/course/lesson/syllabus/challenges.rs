@@ -19,7 +19,7 @@ const fn one_step(id: &'static str, term: &'static str, title: &'static str) -> 
     Topic { contents: Some("1"), ..extra(id, term).titled(title) }
 }
 
-static LADDER: [ChallengeEntry; 7] = [
+static CHALLENGES: [ChallengeEntry; 7] = [
     ChallengeEntry {
         topic: one_step("challenge-once", say!("term.challenge-once"), say!("title.challenge-once")),
         minutes: 15,
@@ -68,30 +68,30 @@ static LADDER: [ChallengeEntry; 7] = [
 /// Returns the built-in challenges, easiest first.
 #[doc(hidden)]
 pub fn challenges() -> impl Iterator<Item = &'static Topic> {
-    LADDER.iter().map(|rung| &rung.topic)
+    CHALLENGES.iter().map(|rung| &rung.topic)
 }
 
 /// Returns the built-in challenges for which the lesson `id` prepares.
 #[doc(hidden)]
 pub fn challenges_after(id: &str) -> Vec<&'static Topic> {
-    LADDER.iter().filter(|rung| rung.after.contains(&id)).map(|rung| &rung.topic).collect()
+    CHALLENGES.iter().filter(|rung| rung.after.contains(&id)).map(|rung| &rung.topic).collect()
 }
 
 impl Topic {
-    fn rung(&self) -> Option<&'static ChallengeEntry> {
-        LADDER.iter().find(|rung| rung.topic.id == self.id)
+    fn challenge_entry(&self) -> Option<&'static ChallengeEntry> {
+        CHALLENGES.iter().find(|rung| rung.topic.id == self.id)
     }
 
     /// Returns whether this lesson has the ID of a built-in challenge.
     #[doc(hidden)]
     pub fn is_challenge(&self) -> bool {
-        self.rung().is_some()
+        self.challenge_entry().is_some()
     }
 
     /// Returns the lessons that prepare for this built-in challenge. The list is empty for any other lesson.
     #[doc(hidden)]
     pub fn prepared_by(&self) -> Vec<&'static Self> {
-        self.rung().iter().flat_map(|rung| rung.after).filter_map(|id| find(id)).collect()
+        self.challenge_entry().iter().flat_map(|rung| rung.after).filter_map(|id| find(id)).collect()
     }
 
     /// Estimates how long the lesson takes, in units of 30 seconds.
@@ -100,7 +100,7 @@ impl Topic {
             return single.half_minutes();
         }
         let per_step = if problem_sets::has(self.id) { 2 * problem_sets::MINUTES } else { 3 };
-        let minutes = self.rung().map(|rung| rung.minutes).or_else(|| puzzle_sets::minutes(self.id));
+        let minutes = self.challenge_entry().map(|rung| rung.minutes).or_else(|| puzzle_sets::minutes(self.id));
         minutes.map_or_else(|| per_step * self.steps(), |minutes| 2 * minutes)
     }
 }

@@ -19,7 +19,7 @@ impl Check<'_> {
         if spec.has_guards() && guards.checks.is_empty() {
             self.warn("puzzle", "the checklist does not mention the assertions; describe them in `check:`");
         }
-        if let Some(mistake) = guarded.changed_lock(text) {
+        if let Some(mistake) = guarded.locked_code_error(text) {
             self.error(
                 "locked",
                 &format!("quote whole words of the code, outside comments ({})", mistake.help),
@@ -43,9 +43,9 @@ impl Check<'_> {
     pub(super) fn duel(&mut self, given: &SearchedProgram, won: &Board) {
         let spec = self.spec;
         if let Some(patch) = spec.patch() {
-            let (start, line) = (spec.board(Some(patch)), spec.cures[patch].line);
+            let (start, line) = (spec.board(Some(patch)), spec.fixes[patch].line);
             let wins = given.solver.wins(&given.start, won.columns().len(), MAX_WINS);
-            if let Some(win) = wins.iter().find(|win| replayed(win, &start).0.harm().is_some()) {
+            if let Some(win) = wins.iter().find(|win| replayed(win, &start).0.failed_assertion().is_some()) {
                 let moves = Move::write(&win.moves());
                 let why = format!(
                     "a shortest win ({moves}) breaks this patch too; choose another, or leave `patch:` out"
@@ -73,23 +73,23 @@ impl Check<'_> {
     /// Verifies the `nth` fix as round 3 of the puzzle does, and reports any mismatch with the result stated
     /// in the lesson.
     pub(super) fn defence(&mut self, nth: usize) {
-        let (spec, cure) = (self.spec, &self.spec.cures[nth]);
-        let why = match (FixVerifier::new(spec, &cure.version.text).run(), cure.is_sound) {
-            (FixVerdict::Holds(_), true) => match spec.board(Some(nth)).after(&cure.price_run) {
-                Ok(price) if price.harm().is_none() => return,
+        let (spec, fix) = (self.spec, &self.spec.fixes[nth]);
+        let why = match (FixVerifier::new(spec, &fix.version.text).run(), fix.is_sound) {
+            (FixVerdict::Holds(_), true) => match spec.board(Some(nth)).after(&fix.price_run) {
+                Ok(price) if price.failed_assertion().is_none() => return,
                 _ => "`price run:` has a move that is not offered; copy the moves from a game's address"
                     .to_owned(),
             },
             (FixVerdict::Missed(_), false) => return,
             (FixVerdict::Broken(attack), false) => {
                 if attack.setting.is_empty() {
-                    self.ending(&cure.version, &attack.end, cure.line);
+                    self.check_failure(&fix.version, &attack.end, fix.line);
                 }
                 let is_explained =
-                    !cure.unknown.is_empty() && guilty_move(&cure.version, &attack.end).is_some();
-                if !is_explained && !cure.choice.is_empty() {
+                    !fix.unknown.is_empty() && guilty_move(&fix.version, &attack.end).is_some();
+                if !is_explained && !fix.choice.is_empty() {
                     let why = "the attack on this fix has no explanation; name a rule that the attack triggers in `guilty:`, and write `unknown:`";
-                    self.report.add(Problem::warning(cure.line, why.to_owned()));
+                    self.report.add(Problem::warning(fix.line, why.to_owned()));
                 }
                 return;
             }
@@ -104,6 +104,6 @@ impl Check<'_> {
             (FixVerdict::Undecided(why), _) => format!("the search cannot judge this fix. {why}"),
             (FixVerdict::Refused(it), _) => format!("{}; {}", it.what, it.help),
         };
-        self.report.add(Problem::error(cure.line, why.trim_end().to_owned()));
+        self.report.add(Problem::error(fix.line, why.trim_end().to_owned()));
     }
 }

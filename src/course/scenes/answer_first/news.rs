@@ -9,7 +9,7 @@ use lightcone_engine::sim::{EventKind, Trace};
 use lightcone_programs::broadcast::Talk;
 
 use crate::scenes::Evidence;
-use crate::scenes::said::said_by;
+use crate::scenes::said::received_message;
 
 /// Identifies a broadcast by its sender and the sender's sequence number.
 type BroadcastId = (NodeId, u32);
@@ -23,7 +23,7 @@ struct Known {
 
 /// Scans the trace for broadcasts that were read before their causes, and stops at the first whose reader
 /// satisfies `is_enough`. Returns the state collected so far, and that event.
-fn follow(run: &Evidence<'_>, mut is_enough: impl FnMut(NodeId) -> bool) -> (Known, Option<EventId>) {
+fn scan_broadcasts(run: &Evidence<'_>, mut is_enough: impl FnMut(NodeId) -> bool) -> (Known, Option<EventId>) {
     let trace = run.trace();
     let mut known = Known::default();
     for event in trace.events() {
@@ -55,7 +55,7 @@ fn name_of(trace: &Trace, message: lightcone_engine::base::MessageId) -> Option<
     let author = trace.sender(message);
     let received = trace.first_arrival(message);
     let talk = match received {
-        Some(received) => said_by::<Talk>(trace, received)?,
+        Some(received) => received_message::<Talk>(trace, received)?,
         None => lightcone_engine::sim::Incoming::new(trace.payload(message), trace.codec(message)).read()?,
     };
     match talk {
@@ -66,12 +66,12 @@ fn name_of(trace: &Trace, message: lightcone_engine::base::MessageId) -> Option<
 
 /// Returns the first event at which a node selected by `is_one` read a broadcast before one of its causes.
 pub(super) fn read_before_its_cause(run: &Evidence<'_>, is_one: impl Fn(NodeId) -> bool) -> Option<EventId> {
-    follow(run, is_one).1
+    scan_broadcasts(run, is_one).1
 }
 
 /// Returns whether there was at least one broadcast, and every node has read all broadcasts.
 pub(super) fn has_all_read_all(run: &Evidence<'_>, nodes: usize) -> bool {
-    let (known, _) = follow(run, |_| false);
+    let (known, _) = scan_broadcasts(run, |_| false);
     let all: BTreeSet<BroadcastId> = known.causes.keys().copied().collect();
     let has_all = |node: NodeId| known.by_node.get(&node).is_some_and(|has| all.is_subset(has));
     !all.is_empty() && NodeId::first(nodes).all(has_all)

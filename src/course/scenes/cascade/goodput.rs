@@ -44,7 +44,7 @@ fn within(trace: &Trace, word: &str, kind: EventKind, from: Duration, until: Dur
 
 /// Returns the 99th percentile of the time from a request's first attempt to its reply. Unanswered requests
 /// count as infinitely slow.
-pub(super) fn slowest_of_a_hundred(trace: &Trace) -> Option<Duration> {
+pub(super) fn p99_latency(trace: &Trace) -> Option<Duration> {
     let all: Vec<Duration> = times(trace, ASK, SERVED)
         .into_iter()
         .filter(|((node, _), _)| CROWDS.contains(node))

@@ -28,8 +28,8 @@ const HIGH: i64 = 10;
 const LOADS: [i64; 9] = [1, 2, 3, 4, 6, 8, 10, 12, 16];
 
 /// The length of each interval over which served requests are counted.
-const STRETCH: Duration = Duration::secs(2);
-const STRETCHES: usize = 9;
+const INTERVAL: Duration = Duration::secs(2);
+const INTERVALS: usize = 9;
 
 /// The measurements for one mitigation at one load.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,7 +39,7 @@ struct Cell {
     /// The number of runs measured so far.
     runs: u64,
     /// The number of requests served in each interval, summed over all runs.
-    served: [u64; STRETCHES],
+    served: [u64; INTERVALS],
     /// The time that each request took to be served or abandoned, across all runs.
     took: Vec<Duration>,
 }
@@ -57,7 +57,7 @@ impl Remedies {
         let all = (0..remedies().len() as i64).map(|remedy| (remedy, HIGH));
         let hedged = LOADS.into_iter().filter(|&load| load != HIGH);
         let hedged = hedged.flat_map(|load| [(NONE, load), (HEDGE, load)]);
-        let empty = |(remedy, load)| Cell { remedy, load, runs: 0, served: [0; STRETCHES], took: Vec::new() };
+        let empty = |(remedy, load)| Cell { remedy, load, runs: 0, served: [0; INTERVALS], took: Vec::new() };
         Self { runs, cells: all.chain(hedged).map(empty).collect() }
     }
 
@@ -101,12 +101,12 @@ impl Measured for Remedies {
     }
 
     fn plots(&self) -> Vec<Plot> {
-        let seconds = STRETCH.0 / Duration::secs(1).0;
+        let seconds = INTERVAL.0 / Duration::secs(1).0;
         let over_time = |(remedy, choice): (usize, &DialChoice)| {
             let cell = self.cell(remedy as i64, HIGH);
             let point = |(nth, &served): (usize, &u64)| {
                 let runs = cell.map_or(1, |cell| cell.runs);
-                (STRETCH.0 * nth as u64 + STRETCH.0 / 2, served * 100 / (runs * seconds))
+                (INTERVAL.0 * nth as u64 + INTERVAL.0 / 2, served * 100 / (runs * seconds))
             };
             let points = cell.map(|cell| cell.served.iter().enumerate().map(point).collect());
             Line { name: choice.title.to_owned(), points: points.unwrap_or_default() }
@@ -122,7 +122,7 @@ impl Measured for Remedies {
                 y: Axis::linear(say!("plot.served-a-second"), Quantity::Hundredths),
                 form: Form::Curve,
                 lines: remedies().iter().enumerate().map(over_time).collect(),
-                end: STRETCH.0 * STRETCHES as u64,
+                end: INTERVAL.0 * INTERVALS as u64,
             },
             Plot {
                 id: "hedged-slowest",
@@ -131,7 +131,7 @@ impl Measured for Remedies {
                 x: Axis::linear(say!("plot.requests-a-second"), Quantity::Count),
                 y: Axis::linear(say!("plot.time"), Quantity::Nanos),
                 form: Form::Curve,
-                lines: both(Cell::slowest_of_a_hundred).to_vec(),
+                lines: both(Cell::p99_latency).to_vec(),
                 end: 0,
             },
             Plot {
@@ -160,20 +160,20 @@ impl Cell {
         let mut engine: Engine = spec.start();
         while engine.step().is_ok() {}
         for (nth, served) in self.served.iter_mut().enumerate() {
-            let from = Duration(STRETCH.0 * nth as u64);
-            *served += cascade::served(engine.trace(), from, from + STRETCH) as u64;
+            let from = Duration(INTERVAL.0 * nth as u64);
+            *served += cascade::served(engine.trace(), from, from + INTERVAL) as u64;
         }
         self.took.extend(cascade::until_settled(engine.trace()));
         self.runs += 1;
     }
 
-    fn slowest_of_a_hundred(&self) -> Option<u64> {
+    fn p99_latency(&self) -> Option<u64> {
         quantile(&self.took, 990_000).map(|slowest| slowest.0)
     }
 
     /// Returns the mean goodput over all intervals, in hundredths of a request per second.
     fn served_a_second(&self) -> Option<u64> {
-        let seconds = STRETCH.0 * STRETCHES as u64 / Duration::secs(1).0;
+        let seconds = INTERVAL.0 * INTERVALS as u64 / Duration::secs(1).0;
         Some(self.served.iter().sum::<u64>() * 100 / (self.runs.max(1) * seconds))
     }
 }
@@ -196,7 +196,7 @@ mod tests {
         let mut engine = spec.start();
         while engine.step().is_ok() {}
         let trace = engine.trace();
-        let until = STRETCH.0 * STRETCHES as u64;
+        let until = INTERVAL.0 * INTERVALS as u64;
         let is_served = |event: &lightcone_engine::base::EventId| {
             trace.kind(*event) == EventKind::Decide
                 && trace.label(*event).starts_with("served ")

@@ -15,7 +15,7 @@ use super::{A, LAST, M, OTHERS, Z};
 
 /// Maps each of sender A's frame numbers to the event that created the frame. A datagram is created when it
 /// is sent.
-fn made(trace: &Trace) -> BTreeMap<u32, EventId> {
+fn creation_events(trace: &Trace) -> BTreeMap<u32, EventId> {
     let mut made = BTreeMap::new();
     let is_making = |event: EventId| match trace.kind(event) {
         EventKind::Send => trace.label_word(event) == FRAME,
@@ -32,7 +32,7 @@ fn made(trace: &Trace) -> BTreeMap<u32, EventId> {
 
 /// Returns each frame's delivery event, and the time since the frame was created.
 pub(super) fn delays(trace: &Trace) -> impl Iterator<Item = (EventId, Duration)> {
-    let made = made(trace);
+    let made = creation_events(trace);
     let delivered = trace.events().filter(|&e| trace.node(e) == Z && trace.label_word(e) == DELIVERED);
     delivered.filter_map(move |event| {
         let made = made.get(&trace.label_number(event)?)?;
@@ -45,7 +45,7 @@ pub(super) fn delays(trace: &Trace) -> impl Iterator<Item = (EventId, Duration)>
 pub fn fates(trace: &Trace) -> Vec<Option<Duration>> {
     let took = map_of(delays(trace).filter_map(|(event, took)| Some((trace.label_number(event)?, took))));
     let is_early = |event: EventId| trace.at(event).since_epoch() <= LAST;
-    let made = made(trace).into_iter().filter(|(_, event)| is_early(*event));
+    let made = creation_events(trace).into_iter().filter(|(_, event)| is_early(*event));
     made.map(|(nth, _)| took.get(&nth).copied()).collect()
 }
 
@@ -56,8 +56,8 @@ pub(super) fn first_irregular(trace: &Trace) -> Option<EventId> {
 }
 
 /// Returns the first delivery whose delay exceeds `most`.
-pub(super) fn first_late(trace: &Trace, most: Duration) -> Option<EventId> {
-    delays(trace).find(|(_, took)| *took > most).map(|(event, _)| event)
+pub(super) fn first_late(trace: &Trace, max: Duration) -> Option<EventId> {
+    delays(trace).find(|(_, took)| *took > max).map(|(event, _)| event)
 }
 
 /// Returns the creation event of the first frame that was created by `until` and never delivered.
@@ -67,7 +67,7 @@ pub(super) fn first_lost(trace: &Trace, until: Duration) -> Option<EventId> {
         .filter(|&e| trace.node(e) == Z && trace.label_word(e) == DELIVERED)
         .filter_map(|event| trace.label_number(event))
         .collect();
-    let made = made(trace).into_iter();
+    let made = creation_events(trace).into_iter();
     made.filter(|(_, event)| trace.at(*event).since_epoch() <= until)
         .find(|(nth, _)| !delivered.contains(nth))
         .map(|(_, event)| event)

@@ -16,7 +16,7 @@ pub const SCENE: &str = circuit::SCENE.id;
 /// A link-sharing strategy: its display name, and the dial settings that select it.
 type Strategy = (&'static str, [(&'static str, &'static str); 3]);
 
-static WAYS: [Strategy; 4] = [
+static STRATEGIES: [Strategy; 4] = [
     (
         say!("plot.circuit"),
         [("circuit.sharing", "circuit"), ("circuit.room", "8"), ("circuit.sender", "datagrams")],
@@ -40,7 +40,7 @@ const LOADS: [i64; 8] = [40, 60, 80, 90, 95, 100, 110, 130];
 /// The load at which the delay distribution is plotted, as a percentage of the link's capacity.
 const BUSY: i64 = 90;
 /// The percentiles shown in the plot of the delay distribution.
-const SHARES: [usize; 11] = [1, 5, 10, 25, 50, 75, 90, 95, 98, 99, 100];
+const PERCENTILES: [usize; 11] = [1, 5, 10, 25, 50, 75, 90, 95, 98, 99, 100];
 
 /// The measurements for one link-sharing strategy at one load.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -66,7 +66,7 @@ impl SharedLine {
     /// Creates an empty measurement that will use `runs` runs per data point.
     pub fn new(runs: u64) -> Self {
         let of_load =
-            |load| (0..WAYS.len()).map(move |way| Cell { way, load, runs: 0, took: Vec::new(), made: 0 });
+            |load| (0..STRATEGIES.len()).map(move |way| Cell { way, load, runs: 0, took: Vec::new(), made: 0 });
         let others = LOADS.into_iter().filter(|&load| load != BUSY);
         Self { runs, cells: std::iter::once(BUSY).chain(others).flat_map(of_load).collect() }
     }
@@ -80,7 +80,7 @@ impl SharedLine {
             cells.order_by_key(|cell| cell.load);
             Line { name: (*name).to_owned(), points: points(&cells) }
         };
-        WAYS.iter().enumerate().map(line).collect()
+        STRATEGIES.iter().enumerate().map(line).collect()
     }
 
     /// Returns one plot line per sharing strategy, showing `value` against load.
@@ -97,7 +97,7 @@ impl Measured for SharedLine {
 
     /// Measures one more run. The sharing strategies take turns, so that they progress together.
     fn measure_next(&mut self) {
-        let (busy, others) = self.cells.split_at_mut(WAYS.len());
+        let (busy, others) = self.cells.split_at_mut(STRATEGIES.len());
         let open = [busy, others].into_iter().find_map(|cells| {
             let open = cells.iter_mut().filter(|cell| cell.runs < self.runs);
             open.min_by_key(|cell| cell.runs)
@@ -152,7 +152,7 @@ impl Cell {
     /// Runs the scene with `seed` and adds the results to this cell.
     fn add(&mut self, seed: Seed) {
         let load = self.load.to_string();
-        let [sharing, room, sender] = WAYS[self.way].1;
+        let [sharing, room, sender] = STRATEGIES[self.way].1;
         let dials = [sharing, room, sender, ("circuit.load", &load)];
         let spec = RunSpec::of(&circuit::SCENE).with_dials(&dials);
         let mut spec = spec.expect("dials of the scene and values in their range");
@@ -173,7 +173,7 @@ impl Cell {
             let rank = (self.made * share).div_ceil(100);
             Some((self.took.get(rank.max(1) - 1)?.0, share as u64))
         };
-        SHARES.iter().filter_map(point).collect()
+        PERCENTILES.iter().filter_map(point).collect()
     }
 
     fn mean(&self) -> u64 {

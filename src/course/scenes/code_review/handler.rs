@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use crate::scenes::fallacies::{ANN, BANK, SHOP};
 
 /// A node's processing delay before it sends a message.
-const THINKS: Duration = Duration::millis(70);
+const PROCESSING_DELAY: Duration = Duration::millis(70);
 /// How long a remote call waits for its reply before returning an error.
 const TIMEOUT: Duration = Duration::millis(450);
 
@@ -85,7 +85,7 @@ impl Handler {
     fn send_soon(&mut self, to: NodeId, message: Message, cx: &mut Context<'_>) {
         self.queued += 1;
         self.outbox.insert(self.queued, (to, message));
-        cx.set_timer(TimerId::new(THINKING, self.queued), THINKS);
+        cx.set_timer(TimerId::new(THINKING, self.queued), PROCESSING_DELAY);
     }
 
     /// Makes the call at index `line` for `order`, or ships the goods if no calls remain.
@@ -101,7 +101,7 @@ impl Handler {
         let nth = earlier.saturating_add(alike(&self.listing[..=line]));
         self.lines.insert(order, line);
         self.send_soon(if kind == Kind::Charge { BANK } else { ANN }, Message { kind, order, nth, line }, cx);
-        cx.set_timer(TimerId::new(WAITING, order), THINKS + TIMEOUT);
+        cx.set_timer(TimerId::new(WAITING, order), PROCESSING_DELAY + TIMEOUT);
     }
 }
 

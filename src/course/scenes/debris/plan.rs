@@ -77,7 +77,7 @@ pub(crate) static SEND: Dial = Dial::nanos("send", say!("debris.send"), "", RANG
 
 /// Parses the sender and receiver from a dial name such as `debris.send1-S2-S3`. Returns `None` unless they
 /// are neighbours.
-pub(crate) fn ends(name: &str) -> Option<(NodeId, NodeId)> {
+pub(crate) fn parse_endpoints(name: &str) -> Option<(NodeId, NodeId)> {
     match *name.strip_prefix("debris.send")?.as_bytes() {
         [b'1'..=b'9', b'-', b'S', from @ b'1'..=b'4', b'-', b'S', to @ b'1'..=b'4']
             if from.abs_diff(to) == 1 =>
@@ -139,7 +139,7 @@ impl Plan {
     /// Parses the learner's plan from the dials in `settings`.
     pub fn of(settings: &Settings) -> Self {
         let message = |(name, at): (&String, &i64)| {
-            ends(name).map(|(from, to)| AddedMessage { at: TrueTime(at.unsigned_abs()), from, to })
+            parse_endpoints(name).map(|(from, to)| AddedMessage { at: TrueTime(at.unsigned_abs()), from, to })
         };
         let [place, from, until] = DIALS.each_ref().map(|dial| settings.dial(OWNER, dial).unsigned_abs());
         let partition = (place > 0 && from < until).then(|| Partition {

@@ -45,7 +45,7 @@ impl Run {
     /// Returns whether `flight` is one of the hops by which the warning reaches Draco.
     pub fn carries(&self, flight: &Flight) -> bool {
         flight.is_warning
-            && flight.received == self.hears(flight.to)
+            && flight.received == self.first_warned(flight.to)
             && flight.received.is_some_and(|event| self.leads(event, self.meeting))
     }
 
@@ -77,10 +77,10 @@ impl Run {
         match flight.received.filter(|event| *event < self.meeting) {
             _ if flight.to < flight.from => Some(MissReason::Backwards),
             _ if !flight.is_warning => Some(MissReason::Uninformed),
-            _ if self.hears(flight.to).is_some_and(|heard| heard < flight.sent) => Some(MissReason::Known),
+            _ if self.first_warned(flight.to).is_some_and(|heard| heard < flight.sent) => Some(MissReason::Known),
             _ if flight.loss.is_some() => Some(MissReason::Lost),
             None => Some(MissReason::AfterImpact),
-            received if received != self.hears(flight.to) => Some(MissReason::Known),
+            received if received != self.first_warned(flight.to) => Some(MissReason::Known),
             Some(received) => {
                 self.report(flight.to).filter(|it| it.sent < received).map(|_| MissReason::AfterReport)
             }
@@ -90,7 +90,7 @@ impl Run {
     /// Returns the message at which the warning stops, and why. This is the report of the last node that was
     /// warned before the impact, or else the message that arrived too late for that report.
     pub fn failure(&self) -> Option<(&Flight, MissReason)> {
-        let heard = |node: NodeId| self.hears(node).filter(|event| *event < self.meeting);
+        let heard = |node: NodeId| self.first_warned(node).filter(|event| *event < self.meeting);
         let last: EventId = (VEGA.0..=DRACO.0).rev().map(NodeId).find_map(heard)?;
         let report = self.report(self.trace().node(last)).filter(|report| report.is_warning);
         let flight = report.or_else(|| self.flight_of(last))?;
@@ -107,7 +107,7 @@ impl Run {
         if from == DRACO || self.is_saved() {
             return self.is_saved().then(|| self.plan.clone());
         }
-        let (to, heard) = (NodeId(from.0 + 1), self.trace().at(self.hears(from)?));
+        let (to, heard) = (NodeId(from.0 + 1), self.trace().at(self.first_warned(from)?));
         let without = self.rescue_from(to);
         if without.is_some() || self.plan.messages.len() >= self.allowance() {
             return without;
@@ -119,7 +119,7 @@ impl Run {
             self.stale_until().map(|it| it.1),
             self.plan.partition.map(|it| it.until),
         ];
-        let hears = |run: &Self| run.hears(to).map_or(TrueTime(u64::MAX), |event| run.trace().at(event));
+        let hears = |run: &Self| run.first_warned(to).map_or(TrueTime(u64::MAX), |event| run.trace().at(event));
         let instants = instants.into_iter().flatten().filter(|at| (heard..IMPACT).contains(at));
         let runs =
             instants.filter_map(|at| self.with(&self.plan_with(AddedMessage { at: just_after(at), from, to })));

@@ -74,7 +74,7 @@ pub struct Flight {
     /// The time at which the message leaves the link's queue.
     pub leaves: TrueTime,
     /// The time at which the message reaches its receiver, or would have if it had not been lost.
-    pub comes: TrueTime,
+    pub arrives: TrueTime,
     /// The message's receive event, or `None` if it is not received before the run ends.
     pub received: Option<EventId>,
     /// Why the message was lost, if it was. A loss occurs at the moment when the message leaves.
@@ -103,7 +103,7 @@ pub struct Run {
 }
 
 /// Returns whether `spec` has the settings that the clock test harness uses.
-pub fn is_of_harness(spec: &RunSpec) -> bool {
+pub fn is_harness_run(spec: &RunSpec) -> bool {
     let has_attacker = spec.settings().assume.contains_key("secure");
     spec.settings() == harness::spec(spec.seed, has_attacker).settings()
 }
@@ -118,7 +118,7 @@ pub fn is_readable(spec: &RunSpec) -> bool {
             && settings.dials.is_empty()
             && settings.assume.keys().all(|id| fallacies().any(|it| it == id))
     };
-    spec.scene.id == super::ID && spec.tape.actions().is_empty() && (is_own() || is_of_harness(spec))
+    spec.scene.id == super::ID && spec.tape.actions().is_empty() && (is_own() || is_harness_run(spec))
 }
 
 impl Run {
@@ -188,7 +188,7 @@ impl Run {
     }
 
     /// Returns the first event at which `node` knows about the debris.
-    pub fn hears(&self, node: NodeId) -> Option<EventId> {
+    pub fn first_warned(&self, node: NodeId) -> Option<EventId> {
         self.lane(node).find(|&event| self.leads(self.sighting, event))
     }
 
@@ -198,7 +198,7 @@ impl Run {
     }
 
     /// Returns the logical timestamp in the message received at `event`. An attacker may have altered it.
-    pub fn got(&self, event: EventId) -> Option<Stamp> {
+    pub fn received_stamp(&self, event: EventId) -> Option<Stamp> {
         let flight = self.flight_of(event).filter(|flight| flight.sent != event)?;
         let incoming =
             Incoming::new(self.trace().received_payload(event)?, self.trace().codec(flight.message));
@@ -206,7 +206,7 @@ impl Run {
     }
 
     /// Returns the logical timestamp of the event's node just before `event`.
-    pub fn had(&self, event: EventId) -> Stamp {
+    pub fn stamp_before(&self, event: EventId) -> Stamp {
         self.trace().previous(event).map(|it| self.events[it.index()].stamp).unwrap_or_default()
     }
 
@@ -214,7 +214,7 @@ impl Run {
     pub fn is_altered(&self, flight: &Flight) -> bool {
         flight
             .received
-            .and_then(|it| self.got(it))
+            .and_then(|it| self.received_stamp(it))
             .is_some_and(|got| got != self.events[flight.sent.index()].stamp)
     }
 
@@ -229,7 +229,7 @@ impl Run {
     }
 
     /// Returns the position and interval of each firewall and partition in the run.
-    pub fn walls(&self) -> impl Iterator<Item = (FailureCause, Partition)> {
+    pub fn barriers(&self) -> impl Iterator<Item = (FailureCause, Partition)> {
         self.trace().spans().filter(|span| span.from < END).filter_map(|span| {
             let first = *span.nodes.iter().min()?;
             let (trouble, below) = match span.kind {
@@ -293,7 +293,7 @@ fn flight(trace: &Trace, (message, copy): (MessageId, u16), sent: EventId, order
         due: order.at,
         sent,
         leaves,
-        comes: arrival.map_or(leaves + size + latency + radio, |it| TrueTime(trace.at(it).0 - processor.0)),
+        arrives: arrival.map_or(leaves + size + latency + radio, |it| TrueTime(trace.at(it).0 - processor.0)),
         received: arrival.filter(|&event| trace.at(event) <= END),
         loss: fates.iter().find(|fate| fate.copy == copy && fate.outcome == Outcome::Lost).map(cause),
         // Ignore short delays: even small messages sent at the same time delay each other slightly.

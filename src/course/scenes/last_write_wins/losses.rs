@@ -52,7 +52,7 @@ pub(super) fn losses(run: &Evidence<'_>, replicas: &[NodeId]) -> Vec<Loss> {
             IGNORED => {}
             _ => continue,
         }
-        if let Some(kind) = judge(run, &written, write, held) {
+        if let Some(kind) = classify_loss(run, &written, write, held) {
             found.push(Loss { at: event, write, kind });
         }
     }
@@ -74,7 +74,7 @@ fn writes(trace: &Trace) -> BTreeMap<u32, EventId> {
 
 /// Classifies the discarded write `gone` relative to the surviving writes. Returns `None` if a causally later
 /// write correctly replaced it.
-fn judge(
+fn classify_loss(
     run: &Evidence<'_>,
     written: &BTreeMap<u32, EventId>,
     gone: u32,

@@ -33,7 +33,7 @@ use lightcone_words::say;
 use crate::scenes::dials::choices;
 use crate::scenes::extras::{Entry, breach};
 use crate::scenes::harms::harm;
-use crate::scenes::said::said_by;
+use crate::scenes::said::received_message;
 use crate::scenes::{Claim, DialOf, Dials, Evidence, Question, Scene, Scope, Stage, Verdict};
 
 /// The legacy scene about a log broker's delivery guarantees.
@@ -111,13 +111,13 @@ pub const K: NodeId = NodeId(2);
 /// The number of records that the producer sends.
 pub const RECORDS: u32 = 6;
 
-const WAY: Duration = Duration::millis(100);
+const LATENCY: Duration = Duration::millis(100);
 
 fn stage(dials: Dials<'_>) -> Stage {
     let policy = dials.get(POLICY);
     let at = |x: f64| Place::Fixed { x, y: 0.5 };
     let mut topology = Topology::unlinked(vec![at(0.15), at(0.5), at(0.85)]);
-    [P, K].into_iter().for_each(|node| topology.join(node, B, WAY));
+    [P, K].into_iter().for_each(|node| topology.join(node, B, LATENCY));
     let spawn = move |node: NodeId| -> Box<dyn Program> {
         match node {
             P => Box::new(Producer::new(B, policy, Duration::millis(700))),
@@ -179,7 +179,7 @@ static CLAIMS: [Claim; 5] = [
             let mut seen = BTreeSet::new();
             let trace = run.trace();
             let mut bears = trace.events().filter(|&event| trace.kind(event) == EventKind::Receive);
-            let is_again = |event: EventId| match said_by::<Topic>(trace, event) {
+            let is_again = |event: EventId| match received_message::<Topic>(trace, event) {
                 Some(Topic::Record { key, .. } | Topic::Transaction { key, .. } | Topic::Produce { key }) => {
                     !seen.insert((trace.node(event), trace.label_word(event), key))
                 }
@@ -223,7 +223,7 @@ pub fn counts(trace: &Trace) -> BTreeMap<u32, u32> {
 fn applied(trace: &Trace) -> impl Iterator<Item = (u32, EventId)> {
     trace.events().filter(|&event| trace.label_word(event) == APPLIED).filter_map(|event| {
         let key = match trace.kind(event) {
-            EventKind::Write => match said_by::<Topic>(trace, trace.previous(event)?)? {
+            EventKind::Write => match received_message::<Topic>(trace, trace.previous(event)?)? {
                 Topic::Record { key, .. } | Topic::Transaction { key, .. } => key,
                 _ => return None,
             },

@@ -104,10 +104,10 @@ const SERVERS: [NodeId; 4] = [NodeId(0), NodeId(1), NodeId(2), NodeId(3)];
 const W: NodeId = NodeId(4);
 const V: NodeId = NodeId(5);
 
-const WAY: Duration = Duration::millis(1);
+const LATENCY: Duration = Duration::millis(1);
 const WATCH: Watch = Watch { every: Duration::secs(2), patience: Duration::secs(7) };
 const VISITS: Duration = Duration::secs(2);
-const PATIENCE: Duration = Duration::millis(300);
+const TIMEOUT: Duration = Duration::millis(300);
 
 const BREAKS: Duration = Duration::secs(10);
 const MENDS: Duration = Duration::secs(70);
@@ -118,15 +118,15 @@ fn stage(dials: Dials<'_>) -> Stage {
     let at = Place::at;
     let places = vec![at(0.2, 0.2), at(0.5, 0.2), at(0.2, 0.8), at(0.5, 0.8), at(0.35, 0.5), at(0.85, 0.5)];
     let mut topology = Topology::unlinked(places);
-    PAIRS.into_iter().for_each(|(a, b)| topology.join(a, b, WAY));
+    PAIRS.into_iter().for_each(|(a, b)| topology.join(a, b, LATENCY));
     for server in SERVERS {
-        topology.join(server, W, WAY);
-        topology.join(server, V, WAY);
+        topology.join(server, W, LATENCY);
+        topology.join(server, V, LATENCY);
     }
     let spawn = move |node: NodeId| -> Box<dyn Program> {
         match node {
             W => Box::new(Power::new(obeys).showing(&SERVERS)),
-            V => Box::new(Visitor::new(SERVERS.to_vec(), VISITS, PATIENCE)),
+            V => Box::new(Visitor::new(SERVERS.to_vec(), VISITS, TIMEOUT)),
             server => {
                 // Partners have adjacent IDs, with the even one first.
                 Box::new(pair::Member::new(NodeId(server.0 ^ 1), W, WATCH))
@@ -238,7 +238,7 @@ fn is_decision(trace: &Trace, event: EventId, word: &str) -> bool {
 fn is_partner_alive(trace: &Trace, event: EventId) -> bool {
     let (partner, at) = (NodeId(trace.node(event).0 ^ 1), trace.at(event));
     let is_off =
-        trace.events().take_while(|&e| e < event).any(|e| trace.node(e) == partner && cuts_off(trace, e));
+        trace.events().take_while(|&e| e < event).any(|e| trace.node(e) == partner && is_power_off(trace, e));
     let is_down = trace.spans().any(|span| {
         matches!(span.kind, SpanKind::Pause | SpanKind::Outage)
             && span.nodes.contains(&partner)
@@ -249,12 +249,12 @@ fn is_partner_alive(trace: &Trace, event: EventId) -> bool {
 }
 
 /// Returns whether a server is powered off at `event`.
-fn cuts_off(trace: &Trace, event: EventId) -> bool {
+fn is_power_off(trace: &Trace, event: EventId) -> bool {
     trace.kind(event) == EventKind::Write && trace.label_word(event) == OFF && trace.node(event) != W
 }
 
 /// Returns the first event at which both servers of a pair have been powered off.
 fn both_off(trace: &Trace) -> Option<EventId> {
-    let off = |server: NodeId| first(trace, |event| trace.node(event) == server && cuts_off(trace, event));
+    let off = |server: NodeId| first(trace, |event| trace.node(event) == server && is_power_off(trace, event));
     PAIRS.into_iter().filter_map(|(a, b)| Some(off(a)?.max(off(b)?))).min()
 }

@@ -41,7 +41,7 @@ pub static SCENE: Scene = Scene {
         promises::LEADS.dial,
         promises::WRITES.dial,
         promises::READS.dial,
-        promises::TOLD.dial,
+        promises::WRITE_BACK_COUNT.dial,
         promises::WORK.dial,
         LEASE.dial,
         promises::QUERY.dial,

@@ -29,20 +29,20 @@ pub(super) static BOARD: Board = Board {
             .meaning(say!("board.promises.and-told-to-two.means")),
     ],
     columns: &[
-        Line::new(say!("board.promises.linearizable"), HOLDS_UP)
+        Line::new(say!("board.promises.linearizable"), LONG_TAIL_SETTINGS)
             .meaning(say!("board.promises.linearizable.means")),
-        Line::new(say!("board.promises.sequential"), HOLDS_UP)
+        Line::new(say!("board.promises.sequential"), LONG_TAIL_SETTINGS)
             .meaning(say!("board.promises.sequential.means"))
             .asking(&[Ask::Breaks("sequential", "")]),
-        Line::new(say!("board.promises.causal"), HOLDS_UP)
+        Line::new(say!("board.promises.causal"), LONG_TAIL_SETTINGS)
             .meaning(say!("board.promises.causal.means"))
             .asking(&[Ask::Breaks("causal", "")]),
-        Line::new(say!("board.promises.read-your-writes"), HOLDS_UP)
+        Line::new(say!("board.promises.read-your-writes"), LONG_TAIL_SETTINGS)
             .meaning(say!("board.promises.read-your-writes.means"))
             .asking(&[Ask::Breaks("read-your-writes", "")]),
     ],
 };
 
 /// Settings that delay many messages without losing any, so that reads can observe a partly replicated write.
-const HOLDS_UP: &[&str] = &["latency.tail = 30 %", "latency.tail-least = 100 ms"];
+const LONG_TAIL_SETTINGS: &[&str] = &["latency.tail = 30 %", "latency.tail-least = 100 ms"];
 const TWO: &str = "promises.work = two-records";

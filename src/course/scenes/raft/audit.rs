@@ -50,7 +50,7 @@ pub(super) struct Violation {
     pub node: NodeId,
     pub other: NodeId,
     /// The 0-based log index at which the violation occurs.
-    pub place: usize,
+    pub index: usize,
 }
 
 /// The state of the whole Raft cluster, reconstructed from a prefix of the trace.
@@ -81,12 +81,12 @@ impl Audit {
     /// Audits all events of the run so far.
     pub(super) fn of(run: &Evidence<'_>) -> Self {
         let mut audit = Self::new(run);
-        run.trace().events().for_each(|event| audit.take(run.trace(), event));
+        run.trace().events().for_each(|event| audit.apply_event(run.trace(), event));
         audit
     }
 
     /// Updates the reconstructed state with the next event, and records any violations.
-    pub(super) fn take(&mut self, trace: &Trace, event: EventId) {
+    pub(super) fn apply_event(&mut self, trace: &Trace, event: EventId) {
         let (node, kind) = (trace.node(event), trace.kind(event));
         let Some(replica) = self.replicas.get_mut(node.index()) else { return };
         let number = trace.label_number(event);
@@ -161,20 +161,20 @@ impl Audit {
     fn check_leaders(&mut self, event: EventId) {
         for node in NodeId::first(self.replicas.len()) {
             let leader = &self.replicas[node.index()];
-            let lacks = |(place, it): &(usize, &Committed)| {
-                it.term < leader.term && leader.log.get(*place) != Some(&it.entry)
+            let lacks = |(index, it): &(usize, &Committed)| {
+                it.term < leader.term && leader.log.get(*index) != Some(&it.entry)
             };
             if leader.is_leader
-                && let Some((place, lacking)) = self.committed.iter().enumerate().find(lacks)
+                && let Some((index, lacking)) = self.committed.iter().enumerate().find(lacks)
             {
-                self.violate(LEADER_COMPLETENESS, event, node, lacking.by, place);
+                self.violate(LEADER_COMPLETENESS, event, node, lacking.by, index);
             }
         }
     }
 
-    fn violate(&mut self, claim: &'static str, event: EventId, node: NodeId, other: NodeId, place: usize) {
+    fn violate(&mut self, claim: &'static str, event: EventId, node: NodeId, other: NodeId, index: usize) {
         if self.violations.iter().all(|violation| violation.claim != claim) {
-            self.violations.push(Violation { claim, event, node, other, place });
+            self.violations.push(Violation { claim, event, node, other, index });
         }
     }
 }

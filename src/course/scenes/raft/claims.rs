@@ -10,7 +10,7 @@ use lightcone_words::say;
 
 use super::audit::{self, Audit};
 use super::{BUG, CLIENTS, LOGS};
-use crate::scenes::promises::{keeps, verdict};
+use crate::scenes::promises::{check_level, verdict};
 use crate::scenes::{Claim, Evidence, Scope, Verdict};
 
 /// The time allowed for the cluster to recover after the last partition, crash or pause ends.
@@ -70,7 +70,7 @@ fn property(run: &Evidence<'_>, claim: &str) -> Verdict {
 fn linearizable(run: &Evidence<'_>) -> Verdict {
     match run.dial(CLIENTS).0 {
         0 => Verdict::once(run.is_over),
-        _ if run.dial(LOGS).is_empty() => keeps(run, Level::Linearizable),
+        _ if run.dial(LOGS).is_empty() => check_level(run, Level::Linearizable),
         _ => linearizable_after_preset_logs(run),
     }
 }

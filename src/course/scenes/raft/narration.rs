@@ -15,13 +15,13 @@ use crate::scenes::extras::Line;
 const MAX_LISTED: usize = 3;
 
 /// Narrates a Raft run, with one line for each turn that contains a significant event.
-pub(super) fn tell(run: &Evidence<'_>) -> Vec<Line> {
+pub(super) fn describe(run: &Evidence<'_>) -> Vec<Line> {
     let (trace, mut audit, mut lines) = (run.trace(), Audit::new(run), Vec::<Line>::new());
     for event in trace.events() {
         let is_told = !matches!(trace.kind(event), EventKind::Receive | EventKind::Timer);
         let before = audit.replicas.get(trace.node(event).index()).filter(|_| is_told).cloned();
         let known = audit.violations.len();
-        audit.take(trace, event);
+        audit.apply_event(trace, event);
         let Some(before) = before else { continue };
         let breach = audit.violations.get(known).map(|violation| breach(trace, &audit, violation));
         for text in sentence(trace, event, &before, &audit).into_iter().chain(breach) {
@@ -118,8 +118,8 @@ fn election(trace: &Trace, event: EventId, word: &str, audit: &Audit) -> Option<
 
 fn breach(trace: &Trace, audit: &Audit, violation: &Violation) -> String {
     let (name, other) = (trace.shown_name(violation.node), trace.shown_name(violation.other));
-    let (term, index) = (audit.replicas[violation.node.index()].term, violation.place + 1);
-    let entry = audit.committed.get(violation.place).map(|it| it.entry.command()).unwrap_or_default();
+    let (term, index) = (audit.replicas[violation.node.index()].term, violation.index + 1);
+    let entry = audit.committed.get(violation.index).map(|it| it.entry.command()).unwrap_or_default();
     match violation.claim {
         audit::ELECTION_SAFETY => say!("raft.two-leaders", other, term),
         audit::LEADER_COMPLETENESS => say!("raft.lost", name, entry, other),

@@ -64,7 +64,7 @@ impl<'t> Code<'t> {
 
     /// Finds an unchanged top-level copy of `item`, which belongs to the program `other`. The copy may add
     /// `pub`, but no attributes.
-    pub(crate) fn kept(&self, other: &Code<'_>, item: &Range<usize>) -> Option<Range<usize>> {
+    pub(crate) fn find_unchanged(&self, other: &Code<'_>, item: &Range<usize>) -> Option<Range<usize>> {
         let wanted = &other.tokens[item.clone()];
         self.items().into_iter().find(|own| {
             let own = &self.tokens[own.clone()];

@@ -91,14 +91,14 @@ impl HandlerRole {
     }
 
     /// Appends the byte that identifies the sending program instance, if the program has Byzantine nodes.
-    pub(super) fn signed(self, message: &[u8]) -> Cow<'_, [u8]> {
+    pub(super) fn with_face_tag(self, message: &[u8]) -> Cow<'_, [u8]> {
         if self.has_traitors { [message, &[number(self.face)]].concat().into() } else { message.into() }
     }
 }
 
 impl Source {
     /// Splits a payload produced by [`Part::signed`] into the message and the sending program instance.
-    pub(super) fn opened<'m>(&self, sent: &'m [u8]) -> (&'m [u8], Option<Face>) {
+    pub(super) fn split_face_tag<'m>(&self, sent: &'m [u8]) -> (&'m [u8], Option<Face>) {
         match sent.split_last().filter(|_| self.traitors.is_some()) {
             Some((face, message)) => (message, face_of((*face).into())),
             None => (sent, None),
@@ -139,7 +139,7 @@ impl SandboxNode {
         if !sides.is_traitor(cx.me()) {
             return self.run(input, HandlerRole { has_traitors: true, ..HandlerRole::PLAIN }, cx);
         }
-        let mut twin = self.twin.take().unwrap_or_default();
+        let mut twin = self.second_face.take().unwrap_or_default();
         match input {
             Input::Start => twin.state = stored(SECOND_DISK, cx),
             _ => twin.inputs += 1,
@@ -170,7 +170,7 @@ impl SandboxNode {
                 break;
             }
         }
-        (self.twin, self.last) = (Some(twin), Some(all));
+        (self.second_face, self.last) = (Some(twin), Some(all));
         is_understood
     }
 }

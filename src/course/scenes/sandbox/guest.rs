@@ -38,7 +38,7 @@ pub(crate) struct SandboxNode {
     offsets: [i64; 2],
     /// The second program instance of a Byzantine node, or `None` for an honest node. `state` belongs to the
     /// first instance.
-    pub(super) twin: Option<SecondFace>,
+    pub(super) second_face: Option<SecondFace>,
 }
 
 /// A summary of a handler call, which the monitor uses to report failures and enforce limits.
@@ -75,7 +75,7 @@ impl SandboxNode {
             disk: Bytes::default(),
             last: None,
             offsets: [0; 2],
-            twin: None,
+            second_face: None,
         }
     }
 
@@ -115,7 +115,7 @@ impl SandboxNode {
             if let EffectKind::Disk(state) = &effect.kind {
                 self.disk = state.clone();
             }
-            carry_out(effect.kind, part, cx);
+            execute(effect.kind, part, cx);
         }
         let steps = outcome.steps + outcome.lie_steps;
         self.last = Some(LastCall { first_line, last_line, steps, failure: outcome.failure });
@@ -148,9 +148,9 @@ impl SandboxNode {
 
     /// Decodes a payload into the interpreter's message bytes and the Byzantine program instance that sent
     /// it, if any.
-    fn opened(&self, sent: &Incoming<'_>) -> Option<(Bytes, Option<Face>)> {
+    fn decode(&self, sent: &Incoming<'_>) -> Option<(Bytes, Option<Face>)> {
         let bytes: Vec<u8> = sent.read()?;
-        let (message, face) = self.source.opened(&bytes);
+        let (message, face) = self.source.split_face_tag(&bytes);
         Some((Bytes::new(message), face))
     }
 
@@ -163,11 +163,11 @@ impl SandboxNode {
     }
 }
 
-fn carry_out(effect: EffectKind, part: HandlerRole, cx: &mut Context<'_>) {
+fn execute(effect: EffectKind, part: HandlerRole, cx: &mut Context<'_>) {
     match effect {
         EffectKind::Disk(state) => cx.persist(part.disk(), &&*state),
         EffectKind::Send { to, label, message } => {
-            cx.send_as(Class::Ordinary, NodeId(to), label.word, label.number, &part.signed(&message));
+            cx.send_as(Class::Ordinary, NodeId(to), label.word, label.number, &part.with_face_tag(&message));
         }
         EffectKind::Note(Label { word, number: Some(number) }) => cx.local_nth(part.label(word), number),
         EffectKind::Note(Label { word, number: None }) | EffectKind::Print(word) => {
@@ -194,7 +194,7 @@ impl Program for SandboxNode {
 
     fn message(&mut self, from: NodeId, incoming: &Incoming<'_>, cx: &mut Context<'_>) {
         // An undecodable payload becomes an empty message, which the interpreter always rejects.
-        let (message, face) = self.opened(incoming).unwrap_or_default();
+        let (message, face) = self.decode(incoming).unwrap_or_default();
         if !self.handle(Input::Message { from: from.0, message }, face, cx) {
             incoming.reject();
         }
@@ -206,14 +206,14 @@ impl Program for SandboxNode {
 
     fn card(&self, card: &mut Card) {
         self.rows(&self.state, card);
-        if let Some(twin) = &self.twin {
+        if let Some(twin) = &self.second_face {
             card.second_face();
             self.rows(&twin.state, card);
         }
     }
 
     fn chip(&self, sent: &Incoming<'_>) -> Option<Item> {
-        let (message, face) = self.opened(sent)?;
+        let (message, face) = self.decode(sent)?;
         let Reply::Describe { chip, .. } = ask(&self.source.text, &Request::Describe(message)) else {
             return None;
         };
@@ -223,17 +223,17 @@ impl Program for SandboxNode {
     }
 
     fn forge(&self, sent: &Incoming<'_>, lie: &mut Draw) -> Option<Vec<u8>> {
-        let request = Request::Forge { random: lie.bits() as u16, message: self.opened(sent)?.0 };
+        let request = Request::Forge { random: lie.bits() as u16, message: self.decode(sent)?.0 };
         let Reply::Forge(forged) = ask(&self.source.text, &request) else { return None };
         sent.altered(|bytes: &mut Vec<u8>| {
-            let signature = &bytes[self.source.opened(bytes).0.len()..];
+            let signature = &bytes[self.source.split_face_tag(bytes).0.len()..];
             *bytes = [&*forged, signature].concat();
             Some(())
         })
     }
 
     fn explain(&self, incoming: &Incoming<'_>) -> Option<serde_json::Value> {
-        self.json(&Request::Describe(self.opened(incoming)?.0))
+        self.json(&Request::Describe(self.decode(incoming)?.0))
     }
 }
 
@@ -245,7 +245,7 @@ impl Serialize for SandboxNode {
             true => {
                 let fields = |state: &Bytes| self.json(&Request::Show(state.clone())).unwrap_or_default();
                 let mut all = fields(&self.state);
-                if let Some((all, twin)) = all.as_object_mut().zip(self.twin.as_ref()) {
+                if let Some((all, twin)) = all.as_object_mut().zip(self.second_face.as_ref()) {
                     all.insert(SECOND_FACE.to_owned(), fields(&twin.state));
                 }
                 all.serialize(serializer)
@@ -258,7 +258,7 @@ impl Serialize for SandboxNode {
             false if self.last.as_ref().is_some_and(|call| call.failure.is_some()) => {
                 serializer.serialize_unit()
             }
-            false => match &self.twin {
+            false => match &self.second_face {
                 Some(twin) => serializer.serialize_bytes(&[&self.state[..], &twin.state].concat()),
                 None => serializer.serialize_bytes(&self.state),
             },

@@ -35,12 +35,12 @@ pub fn origin(run: &Engine, event: EventId) -> Option<Origin> {
         return Some(Origin { function, lines: (line, line), line: Some(line) });
     }
     let turns = Turns::of(&engine);
-    let (all, place) = (turns.all(), turns.of_event(event)?);
+    let (all, index) = (turns.all(), turns.of_event(event)?);
     // An exceeded run limit is attributed to the node's most recent handler.
     let turn =
-        all[..=place].iter().rfind(|turn| turn.node == all[place].node && turn.kind != TurnKind::Check)?;
+        all[..=index].iter().rfind(|turn| turn.node == all[index].node && turn.kind != TurnKind::Check)?;
     let Function { name, lines } = turn.function.clone()?;
-    let of_output = || turns.outputs(place).iter().find(|output| output.event == Some(event))?.line;
+    let of_output = || turns.outputs(index).iter().find(|output| output.event == Some(event))?.line;
     let line = failed.map(|halt| halt.line).or_else(of_output).filter(|line| *line > 0);
     Some(Origin { function: name, lines, line })
 }

@@ -126,7 +126,7 @@ pub fn story(run: &Engine, ending: Option<&Ending>) -> Story {
             .iter()
             .max()
             .map(|&last| Sentence { events: events.clone(), ..Sentence::new(last, ending.text.clone()) }),
-        None => run.halt().map(|(event, halt)| Sentence::new(event, own_words(&halt.sentence))),
+        None => run.halt().map(|(event, halt)| Sentence::new(event, strip_assert_boilerplate(&halt.sentence))),
     };
     let Some(end) = last.as_ref().map(|it| it.event).or(trace.events().next_back()) else {
         return Story::default();
@@ -141,11 +141,11 @@ pub fn story(run: &Engine, ending: Option<&Ending>) -> Story {
     let mut order =
         if given.is_none() { Order::of(&replay, &mut chain, is_endless) } else { Order::default() };
     let faults = Faults::of(&replay, &chain, end);
-    let mut sentences = treason::tell(run, &replay.text, end);
+    let mut sentences = treason::describe(run, &replay.text, end);
     if !referee::calls(run).is_empty() {
         order.main.extend(causes::of(&replay, &chain));
     }
-    sentences.extend(handlers::tell(&replay, &chain, &faults, &order));
+    sentences.extend(handlers::describe(&replay, &chain, &faults, &order));
     sentences.extend(faults.sentences);
     sentences.order_by_key(|it| it.event);
     let mut sentences = joined(cuts_folded(sentences, trace), trace);
@@ -155,13 +155,13 @@ pub fn story(run: &Engine, ending: Option<&Ending>) -> Story {
 
 /// Strips the `assert_eq!` boilerplate from a failure message, if the learner supplied a custom message.
 /// Short values are kept, as is the hint that says where they differ.
-pub fn own_words(failure: &str) -> String {
+pub fn strip_assert_boilerplate(failure: &str) -> String {
     let hint = say!("sandbox.halted.help", help = "\n");
     let opening = hint.lines().next().filter(|opening| !opening.is_empty());
     let Some(start) = opening.and_then(|opening| failure.rfind(&format!(" {opening}"))) else {
-        return without_frame(failure);
+        return strip_assert_prefix(failure);
     };
-    let (sentence, hint) = (without_frame(&failure[..start]), &failure[start..]);
+    let (sentence, hint) = (strip_assert_prefix(&failure[..start]), &failure[start..]);
     match sentence.split_once(" (left: ").filter(|(_, values)| values.len() > MAX_VALUES) {
         Some((before, _)) => format!("{before}.{hint}"),
         None => sentence + hint,
@@ -170,7 +170,7 @@ pub fn own_words(failure: &str) -> String {
 
 /// Removes the prefix that `assert_eq!` or `assert_ne!` puts before a custom message, and the compared values
 /// if they are long.
-pub(crate) fn without_frame(failure: &str) -> String {
+pub(crate) fn strip_assert_prefix(failure: &str) -> String {
     let parts = ["==", "!="]
         .iter()
         .find_map(|sign| failure.split_once(&format!("assertion `left {sign} right` failed: ")));

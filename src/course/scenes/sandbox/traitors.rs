@@ -108,7 +108,7 @@ impl ByzantineConfig {
 
 /// Describes a selection of a Byzantine node's two program instances, such as `the first face` or
 /// `both faces`.
-pub fn faces_in_words(faces: [bool; 2]) -> &'static str {
+pub fn describe_faces(faces: [bool; 2]) -> &'static str {
     match faces {
         [true, false] => translated!("sandbox.faces.first"),
         [false, true] => translated!("sandbox.faces.second"),

@@ -171,10 +171,10 @@ impl Turns {
         let count = self.steps.first()?.after.len().checked_sub(1)?;
         let owner = *self.shown_steps(turn).get(field.checked_div(count)?)?;
         let part = field % count + 1;
-        Some((0..self.steps.len()).filter(move |&place| {
-            let step = &self.steps[place];
+        Some((0..self.steps.len()).filter(move |&index| {
+            let step = &self.steps[index];
             (step.node, step.face) == (owner.node, owner.face)
-                && step.before.get(part) != step.left(&self.text).get(part)
+                && step.before.get(part) != step.final_fields(&self.text).get(part)
         }))
     }
 

@@ -65,7 +65,7 @@ pub struct Workload {
     pub clients: usize,
     api: &'static Api,
     pub(crate) rule: Rule,
-    pub(crate) owed: Liveness,
+    pub(crate) liveness: Liveness,
     says: &'static str,
 }
 
@@ -104,8 +104,8 @@ pub static WORKLOADS: [Workload; 7] = [
 ];
 
 impl Workload {
-    const fn new(api: &'static Api, basic_runs: u64, rule: Rule, owed: Liveness, says: &'static str) -> Self {
-        let nodes = if matches!(owed, Liveness::All) { 1 } else { api.clients };
+    const fn new(api: &'static Api, basic_runs: u64, rule: Rule, liveness: Liveness, says: &'static str) -> Self {
+        let nodes = if matches!(liveness, Liveness::All) { 1 } else { api.clients };
         Self {
             name: api.name,
             seed: super::SEED,
@@ -114,7 +114,7 @@ impl Workload {
             clients: api.clients,
             api,
             rule,
-            owed,
+            liveness,
             says,
         }
     }
@@ -135,8 +135,8 @@ impl Workload {
     }
 
     /// Describes the workload's liveness requirement in one sentence.
-    pub fn owed(&self) -> &'static str {
-        translate(match self.owed {
+    pub fn liveness_description(&self) -> &'static str {
+        translate(match self.liveness {
             Liveness::All => say!("workload.owed.all"),
             Liveness::Local if self.is_gossip() => say!("workload.owed.gossip"),
             Liveness::Local => say!("workload.owed.local"),
@@ -224,7 +224,7 @@ pub(super) fn stage(source: Arc<Source>, workload: &'static Workload, dials: Dia
     let clients = CLIENTS[..workload.clients].iter().map(|name| NodeSpec::new(*name, Role::Client));
     let mut script = Script::default();
     script.verbatim().monitor(Arc::new(Referee::new(Arc::clone(&source), Arc::clone(&timetable))));
-    if workload.owed != Liveness::All {
+    if workload.liveness != Liveness::All {
         script.exempt_from(NodeId(workload.nodes as u16));
     }
     if source.is_fifo {
@@ -258,7 +258,7 @@ fn topology(workload: &Workload) -> Topology {
     };
     topology.places = outer[..workload.nodes].iter().map(inner).chain(outer.iter().copied()).collect();
     topology.is_direct = true;
-    let delay = if workload.owed == Liveness::All { DELAY } else { CLIENT_DELAY };
+    let delay = if workload.liveness == Liveness::All { DELAY } else { CLIENT_DELAY };
     for client in workload.client_ids() {
         NodeId::first(workload.nodes).for_each(|node| topology.join(node, client, delay));
     }

@@ -123,7 +123,7 @@ impl Case<'_> {
     }
 
     /// Returns the reason why an attempt failed, if its last message was lost or rejected.
-    fn setback(&self, attempt: u8) -> Option<Cause> {
+    fn attempt_failure(&self, attempt: u8) -> Option<Cause> {
         use Defence::{Backoff, Compress, Lookup, Negotiate, Retry};
         let (id, parcel) = self.chain(attempt).next_back()?;
         let message = parcel.kind.text();
@@ -149,7 +149,7 @@ impl Case<'_> {
     }
 
     /// Describes the congestion that an attempt's download met, if it was queued.
-    fn jam(&self, attempt: u8) -> Option<Cause> {
+    fn congestion(&self, attempt: u8) -> Option<Cause> {
         let (goods, download) = self.chain(attempt).find(|(_, parcel)| parcel.kind == Kind::Goods)?;
         let queued = self
             .trace
@@ -182,7 +182,7 @@ impl Case<'_> {
         if narrow > far {
             let narrow =
                 || cause(translated!("shop.cause.narrow"), &[Defence::Compress, Defence::Batch], "fallacies");
-            self.jam(attempt).unwrap_or_else(narrow)
+            self.congestion(attempt).unwrap_or_else(narrow)
         } else if far > 0 {
             let is_delayed = |message| self.trace.fate(message).iter().any(|fate| fate.fault == "latency");
             let hops = self.chain(attempt).filter(|(message, _)| is_delayed(*message)).count();
@@ -199,20 +199,20 @@ impl Case<'_> {
     /// Returns the most recent problem of an order that is still pending.
     fn wait(&self) -> Option<Cause> {
         let last = self.last_attempt();
-        (0..=last).rev().find_map(|attempt| match self.setback(attempt) {
+        (0..=last).rev().find_map(|attempt| match self.attempt_failure(attempt) {
             Some(setback) if attempt < last => {
                 Some(Cause { text: say!("shop.cause.she-retried", cause = setback.text), ..setback })
             }
-            setback => setback.or_else(|| self.jam(attempt)),
+            setback => setback.or_else(|| self.congestion(attempt)),
         })
     }
 
     fn lateness(&self) -> Cause {
-        let Some(Cause { text, remedies, lesson }) = self.setback(0).filter(|_| self.last_attempt() > 0)
+        let Some(Cause { text, remedies, lesson }) = self.attempt_failure(0).filter(|_| self.last_attempt() > 0)
         else {
             return self.slowness(0);
         };
-        let failed = (0..self.last_attempt()).take_while(|&attempt| self.setback(attempt).is_some()).count();
+        let failed = (0..self.last_attempt()).take_while(|&attempt| self.attempt_failure(attempt).is_some()).count();
         let text = match failed {
             1 => say!("shop.cause.retried", cause = text),
             _ => say!("shop.cause.retried-often", cause = text, failed),
@@ -229,11 +229,11 @@ impl Case<'_> {
         let last = self.last_attempt();
         let loss = self.chain(last).next_back().and_then(|(_, parcel)| parcel.loss);
         if matches!(loss, None | Some(Loss::QueueFull))
-            && let Some(jam) = self.jam(last)
+            && let Some(jam) = self.congestion(last)
         {
             return jam;
         }
-        let Some(setback) = self.setback(last) else { return self.slowness(last) };
+        let Some(setback) = self.attempt_failure(last) else { return self.slowness(last) };
         let tries = u32::from(last) + 1;
         // The last attempt's failure may not explain why Ann was charged.
         let charge = self.marked(MarkKind::Charged).next();
@@ -242,7 +242,7 @@ impl Case<'_> {
                 translated!("shop.cause.found-late").to_owned()
             }
             0 => return setback,
-            _ if (0..last).all(|attempt| self.setback(attempt).as_ref() == Some(&setback)) => {
+            _ if (0..last).all(|attempt| self.attempt_failure(attempt).as_ref() == Some(&setback)) => {
                 say!("shop.cause.every-try", cause = setback.text, tries)
             }
             _ if let Some(charge) = charge.filter(|charge| charge.attempt < last) => {
@@ -275,7 +275,7 @@ impl Case<'_> {
         let first = charges().map(|parcel| parcel.attempt).min().unwrap_or(0);
         let text = if charges().all(|parcel| parcel.attempt == first) {
             translated!("shop.cause.duplicate").to_owned()
-        } else if let Some(setback) = self.setback(first).or_else(|| self.jam(first)) {
+        } else if let Some(setback) = self.attempt_failure(first).or_else(|| self.congestion(first)) {
             say!("shop.cause.she-retried", cause = setback.text)
         } else if self.any_parcel(|parcel| parcel.loss.is_some()) {
             translated!("shop.cause.impatient").to_owned()
@@ -305,7 +305,7 @@ impl Case<'_> {
             (translated!("shop.saved.sign"), "fallacies")
         } else if stopped(MarkKind::SeenBefore, Some(Attack::Replay)) && has_helped(Key) {
             (translated!("shop.saved.replay"), "thruster")
-        } else if self.last_attempt() > 0 && self.setback(0).is_some() && has_helped(Retry) {
+        } else if self.last_attempt() > 0 && self.attempt_failure(0).is_some() && has_helped(Retry) {
             return Some(Cause { remedies: &[], ..self.lateness() });
         } else if stopped(MarkKind::SeenBefore, None) && has_helped(Key) {
             (translated!("shop.saved.key"), "thruster")

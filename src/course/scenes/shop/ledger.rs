@@ -211,7 +211,7 @@ impl Ledger {
         };
         order.events.push(event);
         order.marks.extend(kind.map(|kind| Mark { event, node, at, kind, about }));
-        order.judge(at);
+        order.update_outcome(at);
         Some(())
     }
 
@@ -252,8 +252,8 @@ impl Ledger {
 /// Returns the current value of a fault's dial, or `None` if the fault is disabled.
 pub(super) fn fault_dial(engine: &Engine, fault: &str, id: &str) -> Option<u64> {
     let (is_held, values) = engine.fault(fault)?;
-    let place = lightcone_faults::find(fault)?.dials.iter().position(|dial| dial.id == id)?;
-    (!is_held).then(|| values[place].unsigned_abs())
+    let index = lightcone_faults::find(fault)?.dials.iter().position(|dial| dial.id == id)?;
+    (!is_held).then(|| values[index].unsigned_abs())
 }
 
 /// Returns whether the attacker is about to overhear one of the order's messages, or has scheduled a replay

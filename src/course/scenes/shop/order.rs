@@ -75,12 +75,12 @@ impl Order {
     /// down to an on-time value.
     pub fn tenths(&self) -> Option<u64> {
         let took = self.took?;
-        let least = if took > PUNCTUAL { tenths(PUNCTUAL) + 1 } else { 0 };
-        Some(tenths(took).max(least))
+        let min = if took > PUNCTUAL { tenths(PUNCTUAL) + 1 } else { 0 };
+        Some(tenths(took).max(min))
     }
 
     /// Updates the order's outcome after an event at time `at`.
-    pub(super) fn judge(&mut self, at: TrueTime) {
+    pub(super) fn update_outcome(&mut self, at: TrueTime) {
         let outcome = match (self.charges, self.took) {
             (2.., _) => Outcome::PaidTwice,
             (_, Some(took)) if took > PUNCTUAL => Outcome::Late,

@@ -44,7 +44,7 @@ pub fn worlds(trace: &Trace) -> Vec<World> {
             bytes: bytes.len(),
             digest: digest(&bytes),
             is_like_first: bytes == first,
-            truth: words(trace, nodes, &truth(trace, nodes, timeout)),
+            truth: describe_truth(trace, nodes, &truth(trace, nodes, timeout)),
         }
     };
     (0..WORLDS).zip(timeouts).map(world).collect()
@@ -60,7 +60,7 @@ fn digest(bytes: &[u8]) -> String {
 }
 
 /// Describes what actually happened in a world, in one or two sentences.
-fn words(trace: &Trace, [observer, target, witness]: [NodeId; 3], truth: &Truth) -> String {
+fn describe_truth(trace: &Trace, [observer, target, witness]: [NodeId; 3], truth: &Truth) -> String {
     let [o, t, p] = [observer, target, witness].map(|node| trace.shown_name(node));
     let request = match (truth.came, truth.done, truth.lost) {
         (_, true, _) => say!("worlds.request-done", t),

@@ -58,7 +58,7 @@ pub(super) fn late_answer(trace: &Trace, station: NodeId, satellite: NodeId) -> 
 }
 
 /// Returns the write event at which the satellite executed `pull`, if it did.
-pub(super) fn is_carried_out(trace: &Trace, pull: &Pull) -> Option<EventId> {
+pub(super) fn execution_event(trace: &Trace, pull: &Pull) -> Option<EventId> {
     let message = trace.message(pull.sent)?;
     let receive = trace.first_arrival(message)?;
     let after = |&event: &EventId| trace.previous(event) == Some(receive);

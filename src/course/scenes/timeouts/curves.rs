@@ -45,10 +45,10 @@ impl Measured for Curves {
     }
 
     fn measure_next(&mut self) {
-        let Some((place, value)) = self.next() else { return };
+        let Some((index, value)) = self.next() else { return };
         // This cannot fail: a test checks that the values in `LADDERS` are within their dials' ranges.
-        let measured = curve(detectors::ALL[place].id, &[value], 0..self.runs).unwrap_or_default();
-        self.points[place].push(measured.first().copied().unwrap_or(Point::new(value)));
+        let measured = curve(detectors::ALL[index].id, &[value], 0..self.runs).unwrap_or_default();
+        self.points[index].push(measured.first().copied().unwrap_or(Point::new(value)));
     }
 
     fn plots(&self) -> Vec<Plot> {

@@ -44,7 +44,7 @@ pub static LADDERS: [&[i64]; 6] = [
 /// # Errors
 /// Fails if there is no such detector, or a value is outside its dial's range.
 pub fn curve(detector: &str, values: &[i64], seeds: Range<u64>) -> Result<Vec<Point>, BadSetting> {
-    let Some(place) = detectors::ALL.iter().position(|entry| entry.id == detector) else {
+    let Some(index) = detectors::ALL.iter().position(|entry| entry.id == detector) else {
         let ids: Vec<&str> = detectors::ALL.iter().map(|entry| entry.id).collect();
         return Err(BadSetting(say!(
             "refused.no-detector",
@@ -52,12 +52,12 @@ pub fn curve(detector: &str, values: &[i64], seeds: Range<u64>) -> Result<Vec<Po
             ids = ids.join(", ")
         )));
     };
-    values.iter().map(|&value| point(place, value, seeds.clone())).collect()
+    values.iter().map(|&value| point(index, value, seeds.clone())).collect()
 }
 
-fn point(place: usize, value: i64, seeds: Range<u64>) -> Result<Point, BadSetting> {
+fn point(index: usize, value: i64, seeds: Range<u64>) -> Result<Point, BadSetting> {
     let scene = timeouts::SCENE.id;
-    let dials = [("detector", place as i64), (detectors::ALL[place].dial.id, value)];
+    let dials = [("detector", index as i64), (detectors::ALL[index].dial.id, value)];
     let dials = dials.map(|(dial, value)| (format!("{scene}.{dial}"), value)).into();
     let settings = Settings { dials, ..Settings::default() };
     let spec = RunSpec::new(scene, Some(Seed(seeds.start)), settings, Tape::default())?;

@@ -21,7 +21,7 @@ pub(super) struct Case {
 /// With oral messages, silence is equivalent to *stay*, so a liar has two options per listener. With signed
 /// orders, a lying lieutenant can forward the order or stay silent, and a lying commander has all three
 /// options.
-pub(super) fn wrong(count: u16, is_signed: bool) -> (usize, Vec<Case>) {
+pub(super) fn failing_cases(count: u16, is_signed: bool) -> (usize, Vec<Case>) {
     let mut cases = Vec::new();
     for liar in (0..count).map(NodeId) {
         let listeners = usize::from(if liar == C { count - 1 } else { count - 2 });
@@ -72,10 +72,10 @@ mod tests {
     #[test]
     fn failing_case_counts_match_an_independent_model() {
         // The expected counts come from an independently written model.
-        assert_eq!((wrong(4, false).0, wrong(4, false).1.len()), (32, 0));
-        assert_eq!((wrong(5, false).0, wrong(5, false).1.len()), (80, 0));
-        assert_eq!((wrong(3, true).0, wrong(3, true).1.len()), (17, 0));
-        let (all, wrong) = wrong(3, false);
+        assert_eq!((failing_cases(4, false).0, failing_cases(4, false).1.len()), (32, 0));
+        assert_eq!((failing_cases(5, false).0, failing_cases(5, false).1.len()), (80, 0));
+        assert_eq!((failing_cases(3, true).0, failing_cases(3, true).1.len()), (17, 0));
+        let (all, wrong) = failing_cases(3, false);
         let lies = [2, 1].map(|liar| Case { liar: NodeId(liar), burns: true, lie: vec![Some(false)] });
         assert!(all == 12 && wrong.len() == 2 && lies.iter().all(|case| wrong.contains(case)), "{wrong:?}");
     }

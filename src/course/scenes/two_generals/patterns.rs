@@ -9,14 +9,14 @@ use lightcone_engine::base::Seed;
 use lightcone_engine::sim::{Act, Engine, EventKind, Setup};
 use lightcone_programs::general::{ATTACK, Rule};
 
-use super::{FIRST, SECOND, war};
+use super::{FIRST, SECOND, stage_with};
 use crate::scenes::Stage;
 
 /// Returns the loss patterns in which exactly one general attacks, each as a bit mask of the captured
 /// messengers. No other faults are enabled.
-pub(super) fn parting(acknowledgements: u32, rule: Rule) -> Vec<u32> {
+pub(super) fn disagreeing_patterns(acknowledgements: u32, rule: Rule) -> Vec<u32> {
     let all = (acknowledgements + 1).min(20);
-    let Stage { nodes, topology, spawn, script, horizon, stay_least, limits } = war(acknowledgements, rule);
+    let Stage { nodes, topology, spawn, script, horizon, stay_least, limits } = stage_with(acknowledgements, rule);
     let (seed, faults) = (Seed(0), Vec::new());
     let setup = Arc::new(Setup { nodes, topology, spawn, script, seed, faults, horizon, stay_least, limits });
     let parts = |pattern: &u32| {
@@ -68,10 +68,10 @@ mod tests {
         for acknowledgements in 0..=9 {
             let all = acknowledgements + 1;
             // Generals who require all messengers disagree only if exactly the last one is lost.
-            assert_eq!(parting(acknowledgements, Rule::All), [1 << (all - 1)], "{acknowledgements}");
+            assert_eq!(disagreeing_patterns(acknowledgements, Rule::All), [1 << (all - 1)], "{acknowledgements}");
             // Generals who require one messenger disagree if the first arrives and the second does not,
             // regardless of the rest. With only one messenger, they disagree if it is lost.
-            let one = parting(acknowledgements, Rule::One);
+            let one = disagreeing_patterns(acknowledgements, Rule::One);
             let expected: Vec<u32> = (0..1_u32 << all)
                 .filter(|pattern| if all == 1 { *pattern == 1 } else { pattern & 0b11 == 0b10 })
                 .collect();
@@ -82,15 +82,15 @@ mod tests {
     #[test]
     fn repeating_the_plan_fails_only_when_every_messenger_is_captured() {
         for repeats in 0..=5 {
-            assert_eq!(parting(repeats, Rule::Repeat), [(2 << repeats) - 1], "{repeats}");
+            assert_eq!(disagreeing_patterns(repeats, Rule::Repeat), [(2 << repeats) - 1], "{repeats}");
         }
     }
 
     #[test]
     fn generals_agree_when_no_messenger_is_captured() {
         for acknowledgements in 0..=5 {
-            assert!(!parting(acknowledgements, Rule::All).contains(&0));
-            assert!(!parting(acknowledgements, Rule::One).contains(&0));
+            assert!(!disagreeing_patterns(acknowledgements, Rule::All).contains(&0));
+            assert!(!disagreeing_patterns(acknowledgements, Rule::One).contains(&0));
         }
     }
 }

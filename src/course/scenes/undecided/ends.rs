@@ -18,7 +18,7 @@ use lightcone_programs::vote::{Told, Vote};
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct State {
     nodes: Vec<Option<Vote>>,
-    words: Vec<(NodeId, NodeId, Told)>,
+    messages: Vec<(NodeId, NodeId, Told)>,
 }
 
 /// The decisions that a vote can still reach.
@@ -45,8 +45,8 @@ pub(super) fn ends(engine: &Engine) -> PossibleDecisions {
         let payload = Incoming::new(trace.payload(packet.message), trace.codec(packet.message));
         Some((packet.name.from, packet.name.to, payload.read::<Told>()?))
     };
-    let words = engine.in_flight().into_iter().filter_map(word).collect();
-    search(State { nodes, words })
+    let messages = engine.in_flight().into_iter().filter_map(word).collect();
+    search(State { nodes, messages })
 }
 
 fn search(start: State) -> PossibleDecisions {
@@ -63,7 +63,7 @@ fn search(start: State) -> PossibleDecisions {
         match state.decided() {
             // No node can decide differently from here on, so stop expanding.
             Some(value) => ends.open[usize::from(value)] = true,
-            None => state.nexts(&mut open),
+            None => state.push_successors(&mut open),
         }
         seen.insert(state);
     }
@@ -77,10 +77,10 @@ impl State {
     }
 
     /// Appends the successor states for each message that can be delivered next.
-    fn nexts(&self, into: &mut VecDeque<Self>) {
-        for (place, &(from, to, told)) in self.words.iter().enumerate() {
+    fn push_successors(&self, into: &mut VecDeque<Self>) {
+        for (index, &(from, to, told)) in self.messages.iter().enumerate() {
             let mut next = self.clone();
-            next.words.remove(place);
+            next.messages.remove(index);
             if let Some(node) =
                 next.nodes[to.index()].as_mut().filter(|node| node.told().half() == told.half())
             {
@@ -103,11 +103,11 @@ impl State {
                     coin
                 })?;
                 let others = voter.others().to_vec();
-                next.words.extend(others.into_iter().map(|to| (node, to, told)));
+                next.messages.extend(others.into_iter().map(|to| (node, to, told)));
                 Some(next)
             };
             match with(0) {
-                None => done.push(state.settled()),
+                None => done.push(state.normalised()),
                 Some(zero) => {
                     open.push(zero);
                     if has_tossed.get() {
@@ -120,14 +120,14 @@ impl State {
     }
 
     /// Normalises the state by counting rounds relative to the slowest node and dropping obsolete messages.
-    fn settled(mut self) -> Self {
+    fn normalised(mut self) -> Self {
         let first = self.nodes.iter().flatten().filter(|node| !node.is_silent()).map(Vote::round).min();
         let by = first.unwrap_or(1) - 1;
         let nodes = &mut self.nodes;
-        self.words
+        self.messages
             .retain(|(_, to, told)| nodes[to.index()].as_ref().is_some_and(|node| !node.is_late(*told)));
-        self.words.iter_mut().for_each(|(_, _, told)| told.round -= by);
-        self.words.sort_unstable();
+        self.messages.iter_mut().for_each(|(_, _, told)| told.round -= by);
+        self.messages.sort_unstable();
         self.nodes = self.nodes.into_iter().map(|node| node.map(|node| node.earlier(by))).collect();
         self
     }
@@ -142,9 +142,9 @@ mod tests {
         let others = |node: NodeId| NodeId::first(3).filter(move |other| *other != node);
         let vote = |node: NodeId| Vote::new(others(node).collect(), values[node.index()], has_coin);
         let nodes: Vec<Vote> = NodeId::first(3).map(vote).collect();
-        let words = NodeId::first(3).flat_map(|from| others(from).map(move |to| (from, to)));
-        let words = words.map(|(from, to)| (from, to, nodes[from.index()].told())).collect();
-        State { nodes: nodes.into_iter().map(Some).collect(), words }
+        let messages = NodeId::first(3).flat_map(|from| others(from).map(move |to| (from, to)));
+        let messages = messages.map(|(from, to)| (from, to, nodes[from.index()].told())).collect();
+        State { nodes: nodes.into_iter().map(Some).collect(), messages }
     }
 
     #[test]
@@ -168,7 +168,7 @@ mod tests {
             let decided: BTreeSet<u8> = state.nodes.iter().flatten().filter_map(Vote::decided).collect();
             assert!(decided.len() < 2, "{state:?}");
             if seen.insert(state.clone()) {
-                state.nexts(&mut open);
+                state.push_successors(&mut open);
             }
         }
         assert!(seen.len() > 500, "{}", seen.len());

@@ -6,7 +6,7 @@ use lightcone_words::say;
 use super::super::pen::Pen;
 use super::super::{Direction, Effect, Handle, Input, Rect};
 use super::marks::Mark;
-use super::ruler::{Ruler, Scale, boxed, remark, round_up, signed};
+use super::ruler::{Ruler, Scale, boxed, annotation, round_up, signed_duration};
 use crate::shape::{Font, Point, Style};
 use crate::theme::Tone;
 
@@ -33,10 +33,10 @@ pub(super) fn draw_band(pen: &mut Pen, input: &Input<'_>, (scale, ruler): (&Scal
     pen.line(Point::new(left, ruler.y(1.0)), Point::new(right, ruler.y(1.0)), Style::line(tone, 3.0));
     // Keep the label clear of the messages: the first event's reply is on its right, and the second event's
     // cause is on its left.
-    let font = scale.either(Font::Title, Font::Small);
+    let font = scale.wide_or_narrow(Font::Title, Font::Small);
     let aside =
-        (font.width(&text) / 2.0 + scale.either(22.0, 12.0)) * if mark.lane == 0 { -1.0 } else { 1.0 };
-    remark(pen, scale, Point::new(x + aside, ruler.behind(scale.either(14.0, 9.0))), &text, font, tone);
+        (font.width(&text) / 2.0 + scale.wide_or_narrow(22.0, 12.0)) * if mark.lane == 0 { -1.0 } else { 1.0 };
+    annotation(pen, scale, Point::new(x + aside, ruler.y_on_far_side(scale.wide_or_narrow(14.0, 9.0))), &text, font, tone);
     if (end - x).abs() >= 1.0 {
         pen.class("error-bar");
         let [from, to] = [x, end].map(|x| Point::new(x, ruler.y(0.0)));
@@ -61,18 +61,18 @@ pub(super) fn draw_wait(
     let word = input.spec.option("wait")?;
     let mut notes = input.trace().notes().filter(|note| note.node == ruler.node && note.words == word);
     let end = notes.find(|note| note.from.0 as f64 == mark.at)?.to.unwrap_or(input.now()).0 as f64;
-    let (left, (height, font)) = (scale.x(mark.at), scale.either((28.0, Font::Title), (22.0, Font::Bold)));
-    let y = ruler.before(height / 2.0);
+    let (left, (height, font)) = (scale.x(mark.at), scale.wide_or_narrow((28.0, Font::Title), (22.0, Font::Bold)));
+    let y = ruler.y_on_event_side(height / 2.0);
     let area = Rect::new(left, y - height / 2.0, scale.x_within(end) - left, height);
     let handle = handle(pen, input, scale, Point::new(area.right().min(scale.right - 2.0 * KNOB) + KNOB, y));
     let mut right = handle.as_ref().map_or(area.right(), |handle| handle.area.right());
     if end > mark.at {
-        let text = say!("clocks.waits", time = signed((end - mark.at) as i64));
+        let text = say!("clocks.waits", time = signed_duration((end - mark.at) as i64));
         let width = font.width(&text) + 8.0;
         pen.class("wait");
         boxed(pen, area, if width <= area.width { &text } else { "" }, font, mark.tone);
         if width > area.width {
-            remark(pen, scale, Point::new(right + width / 2.0, y), &text, font, mark.tone);
+            annotation(pen, scale, Point::new(right + width / 2.0, y), &text, font, mark.tone);
             right += width;
         }
     }

@@ -85,7 +85,7 @@ pub(super) fn draw(pen: &mut Pen, input: &Input<'_>, marks: &[Mark], room: Rect)
     };
     let fonts: &[Font] = if is_narrow { &[Font::Bold] } else { &[Font::Huge, Font::Larger, Font::Title] };
     let font = fonts.iter().copied().find(|font| font.width(text) <= width).unwrap_or(Font::Tiny);
-    pen.text(place, &font.cut(text, width), font, tone, anchor);
+    pen.text(place, &font.truncate(text, width), font, tone, anchor);
     text
 }
 

@@ -11,7 +11,7 @@ use lightcone_words::say;
 use super::super::pen::Pen;
 use super::super::{Direction, Effect, Handle, Input, Instrument, Rect, TextTable};
 use super::marks::draw_flight;
-use super::ruler::{Ruler, Scale, boxed, dot, remark, round_up, signed};
+use super::ruler::{Ruler, Scale, boxed, dot, annotation, round_up, signed_duration};
 use super::settings::{self, MILLISECOND, Settings};
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::stage::chip;
@@ -60,7 +60,7 @@ pub(super) fn draw(input: &Input<'_>, settings: &Settings) -> Instrument {
     Instrument {
         drawing,
         handles: handle.into_iter().collect(),
-        twin: exchange.twin(),
+        text_table: exchange.text_table(),
         ..Instrument::default()
     }
 }
@@ -93,10 +93,10 @@ impl<'a> Exchange<'a> {
             Scale::new(input, window.unwrap_or(((first - room).max(0.0), last + room)), settings.unit, 0.0);
         let area = |y: f64, height: f64| Rect::new(scale.left, y, scale.right - scale.left, height);
         let thickness = (height * 0.1).clamp(34.0, 70.0);
-        let band = area(scale.either(76.0, 56.0) + height * 0.02, thickness * 0.85);
+        let band = area(scale.wide_or_narrow(76.0, 56.0) + height * 0.02, thickness * 0.85);
         let top = if input.spec.fields.is_empty() { height * 0.16 } else { band.bottom() + 62.0 };
         let client =
-            Ruler::new(trace, nodes[0], area(height - thickness - scale.either(44.0, 34.0), thickness));
+            Ruler::new(trace, nodes[0], area(height - thickness - scale.wide_or_narrow(44.0, 34.0), thickness));
         let mut server = Ruler::new(trace, nodes[1], area(top, thickness));
         server.is_flipped = true;
         let pivot = times.get(1).map_or(f64::midpoint(scale.from, scale.to), |t2| {
@@ -135,13 +135,13 @@ impl<'a> Exchange<'a> {
     }
 
     /// Returns the client program's own estimate of the offset, in nanoseconds.
-    fn guess(&self) -> Option<i64> {
+    fn estimate(&self) -> Option<i64> {
         let text = settings::value(self.input, self.rulers[0].node, self.input.spec.fields.first()?)?;
         settings::nanos(text, MILLISECOND)
     }
 
     /// Returns the latency of the request (`leg` 0) or the reply (`leg` 1), assuming the displayed offset.
-    fn journey(&self, leg: usize) -> Option<i64> {
+    fn latency(&self, leg: usize) -> Option<i64> {
         Some(
             self.stamp(2 * leg + 1)? - self.stamp(2 * leg)?
                 + if leg == 0 { -self.offset } else { self.offset },
@@ -162,7 +162,7 @@ impl<'a> Exchange<'a> {
             area: Rect { y: top, height: ruler.area.bottom() - top, ..ruler.area },
             direction: Direction::Horizontal,
             value,
-            shown: signed(value),
+            shown: signed_duration(value),
             track: vec![(low, self.x(low)), (high, self.x(high))],
             step,
             key_step: step,
@@ -174,7 +174,7 @@ impl<'a> Exchange<'a> {
         pen.class("band");
         pen.rect(band, 0.0, Style::line(Tone::Lane, 1.0).faint(0.5));
         if !scale.is_narrow {
-            let name = Font::Value.cut(self.input.trace().shown_name(self.rulers[1].node), scale.left - 10.0);
+            let name = Font::Value.truncate(self.input.trace().shown_name(self.rulers[1].node), scale.left - 10.0);
             for (text, by) in [(name.as_str(), -10.0), (say!("clocks.ahead-by"), 10.0)] {
                 pen.text(Point::new(scale.left / 2.0, y + by), text, Font::Value, Tone::Ink, Anchor::Middle);
             }
@@ -196,7 +196,7 @@ impl<'a> Exchange<'a> {
         }
         pen.class("fitting");
         pen.rect(fitting, 0.0, chip::filled(Tone::Past));
-        let font = scale.either(Font::Title, Font::Bold);
+        let font = scale.wide_or_narrow(Font::Title, Font::Bold);
         let fits = |text: &&str| font.width(text) + 8.0 < fitting.width;
         if let Some(text) = [say!("clocks.all-fit"), say!("clocks.possible")].into_iter().find(fits) {
             pen.text(fitting.middle(), text, font, Tone::Stage(Colour::OnFill), Anchor::Middle);
@@ -211,7 +211,7 @@ impl<'a> Exchange<'a> {
         for offset in (around - 20..=around + 20).map(|nth| nth * step) {
             let at = Point::new(self.x(offset), self.band.middle().y);
             if (scale.left + 24.0..scale.right - 24.0).contains(&at.x) {
-                remark(pen, scale, at, &signed(offset), scale.either(Font::Body, Font::Small), Tone::Dim);
+                annotation(pen, scale, at, &signed_duration(offset), scale.wide_or_narrow(Font::Body, Font::Small), Tone::Dim);
             }
         }
     }
@@ -220,17 +220,17 @@ impl<'a> Exchange<'a> {
     /// for the estimate's.
     fn draw_limits(&self, pen: &mut Pen, (low, high): (i64, i64)) {
         let (scale, top) = (&self.scale, self.band.y);
-        let (small, rows) = (scale.either(Font::Body, Font::Small), scale.either([30.0, 60.0], [20.0, 40.0]));
+        let (small, rows) = (scale.wide_or_narrow(Font::Body, Font::Small), scale.wide_or_narrow([30.0, 60.0], [20.0, 40.0]));
         let mut flag = |x: f64, aside: f64, [value, name]: [&str; 2], font: Font, tone: Tone| {
             let foot = Point::new(x.clamp(scale.left, scale.right), top);
             let corners = [(foot.x, 10.0), (foot.x, -6.0), (aside, -6.0), (aside, -12.0)];
             pen.path(corners.map(|(x, y)| Point::new(x, top + y)).to_vec(), Style::line(tone, 2.5));
             pen.class("offset");
-            remark(pen, scale, Point::new(aside, top - rows[0]), value, font, tone);
+            annotation(pen, scale, Point::new(aside, top - rows[0]), value, font, tone);
             pen.class("band");
-            remark(pen, scale, Point::new(aside, top - rows[1]), name, small, tone);
+            annotation(pen, scale, Point::new(aside, top - rows[1]), name, small, tone);
         };
-        let (guess, gap) = (self.guess(), scale.either(104.0, 68.0));
+        let (guess, gap) = (self.estimate(), scale.wide_or_narrow(104.0, 68.0));
         let middle = guess.map_or(f64::midpoint(self.x(low), self.x(high)), |guess| self.x(guess));
         let middle = middle.min(scale.right - 1.4 * gap).max(scale.left + 1.4 * gap);
         for (limit, name, aside) in [
@@ -240,8 +240,8 @@ impl<'a> Exchange<'a> {
             flag(
                 self.x(limit),
                 aside,
-                [&scale.written(limit), name],
-                scale.either(Font::Larger, Font::Title),
+                [&scale.format_reading(limit), name],
+                scale.wide_or_narrow(Font::Larger, Font::Title),
                 Tone::Past,
             );
         }
@@ -250,8 +250,8 @@ impl<'a> Exchange<'a> {
             flag(
                 self.x(guess),
                 middle,
-                [&signed(guess), &name],
-                scale.either(Font::Huge, Font::Title),
+                [&signed_duration(guess), &name],
+                scale.wide_or_narrow(Font::Huge, Font::Title),
                 Tone::Ink,
             );
         }
@@ -259,7 +259,7 @@ impl<'a> Exchange<'a> {
 
     fn draw_grip(&self, pen: &mut Pen) {
         let (x, top) = (self.x(self.offset), self.band.bottom());
-        let tone = if (0..2).any(|leg| self.journey(leg).is_some_and(|it| it < 0)) {
+        let tone = if (0..2).any(|leg| self.latency(leg).is_some_and(|it| it < 0)) {
             Tone::Lost
         } else {
             Tone::Accent
@@ -268,14 +268,14 @@ impl<'a> Exchange<'a> {
         pen.line(Point::new(x, top), Point::new(x, self.rulers[1].area.y), Style::line(tone, 4.0));
         let corners = [(x, top - 8.0), (x + 11.0, top + 14.0), (x - 11.0, top + 14.0)];
         pen.path(corners.map(|(x, y)| Point::new(x, y)).to_vec(), Style::fill(tone));
-        pen.grip(Point::new(x, top + 27.0), &format!("◂ {}? ▸", signed(self.offset)));
+        pen.grip(Point::new(x, top + 27.0), &format!("◂ {}? ▸", signed_duration(self.offset)));
     }
 
     fn draw_rulers(&self, pen: &mut Pen) {
         let scale = &self.scale;
         for (ruler, own) in self.rulers.iter().zip([[0, 3], [1, 2]]) {
             let stamp = |nth: usize| {
-                Some(ruler.stamp(scale, self.time(nth)?, scale.written(self.stamp(nth)?), tone(nth / 2)))
+                Some(ruler.stamp(scale, self.time(nth)?, scale.format_reading(self.stamp(nth)?), tone(nth / 2)))
             };
             ruler.draw_name(pen, self.input, ruler.y(0.0) + if ruler.is_flipped { 12.0 } else { -12.0 });
             ruler.draw_tape(pen, scale);
@@ -287,7 +287,7 @@ impl<'a> Exchange<'a> {
                     ruler.x(scale, at),
                     ruler.y(1.0) + if ruler.is_flipped { -11.0 } else { 14.0 },
                 );
-                remark(pen, scale, at, NAMES[nth], scale.either(Font::Title, Font::Bold), tone(nth / 2));
+                annotation(pen, scale, at, NAMES[nth], scale.wide_or_narrow(Font::Title, Font::Bold), tone(nth / 2));
             }
         }
     }
@@ -297,14 +297,14 @@ impl<'a> Exchange<'a> {
         for leg in 0..2 {
             let Some(sent) = self.time(2 * leg) else { continue };
             let Some(message) = trace.message(self.events[2 * leg]) else { continue };
-            let is_impossible = self.journey(leg).is_some_and(|it| it < 0);
+            let is_impossible = self.latency(leg).is_some_and(|it| it < 0);
             let (from, tone) =
                 (self.point(2 * leg, sent), if is_impossible { Tone::Lost } else { tone(leg) });
             let style = Style::line(tone, 3.0).dashed(if leg == 1 { &[8.0, 6.0] } else { &[] });
             pen.class("journey");
             draw_flight(pen, self.input, message, (from, &|at| self.point(2 * leg + 1, at)), style);
             dot(pen, from, tone);
-            let Some((at, time)) = self.time(2 * leg + 1).zip(self.journey(leg).map(signed)) else {
+            let Some((at, time)) = self.time(2 * leg + 1).zip(self.latency(leg).map(signed_duration)) else {
                 continue;
             };
             let to = self.point(2 * leg + 1, at);
@@ -313,7 +313,7 @@ impl<'a> Exchange<'a> {
             }
             dot(pen, to, tone);
             let text = if leg == 0 { say!("clocks.request", time) } else { say!("clocks.reply", time) };
-            let font = scale.either(Font::Title, Font::Bold);
+            let font = scale.wide_or_narrow(Font::Title, Font::Bold);
             let size = (font.width(&text) + 18.0, font.size() + 13.0);
             let middle = from.toward(to, 0.38);
             let x = middle.x.min(scale.right - size.0 / 2.0).max(scale.left + size.0 / 2.0);
@@ -325,19 +325,19 @@ impl<'a> Exchange<'a> {
         let node = self.input.trace().shown_name(self.rulers[1].node);
         let limits = self
             .limits()
-            .map(|(low, high)| say!("clocks.says-limits", node, low = signed(low), high = signed(high)));
-        let request = self.journey(0).map(|time| say!("clocks.request", time = signed(time)) + ".");
-        let reply = self.journey(1).map(|time| say!("clocks.reply", time = signed(time)) + ".");
+            .map(|(low, high)| say!("clocks.says-limits", node, low = signed_duration(low), high = signed_duration(high)));
+        let request = self.latency(0).map(|time| say!("clocks.request", time = signed_duration(time)) + ".");
+        let reply = self.latency(1).map(|time| say!("clocks.reply", time = signed_duration(time)) + ".");
         let all = [Some(say!("clocks.says").to_owned()), limits, request, reply];
         all.into_iter().flatten().collect::<Vec<_>>().join(" ")
     }
 
-    fn twin(&self) -> TextTable {
+    fn text_table(&self) -> TextTable {
         let name = |nth: usize| self.input.trace().shown_name(self.ruler(nth).node).to_owned();
         let row =
-            |nth: usize| Some(vec![NAMES[nth].to_owned(), name(nth), self.scale.written(self.stamp(nth)?)]);
-        let guess = self.limits().and(self.guess());
-        let guess = guess.map(|guess| vec![say!("clocks.guess", node = name(0)), name(0), signed(guess)]);
+            |nth: usize| Some(vec![NAMES[nth].to_owned(), name(nth), self.scale.format_reading(self.stamp(nth)?)]);
+        let guess = self.limits().and(self.estimate());
+        let guess = guess.map(|guess| vec![say!("clocks.guess", node = name(0)), name(0), signed_duration(guess)]);
         let head = [say!("clocks.head.event"), say!("clocks.head.node"), say!("clocks.head.stamp")];
         TextTable { head: head.map(str::to_owned).to_vec(), rows: (0..4).filter_map(row).chain(guess).collect() }
     }

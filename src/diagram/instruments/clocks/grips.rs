@@ -5,7 +5,7 @@ use lightcone_words::say;
 
 use super::super::pen::Pen;
 use super::super::{DialState, Direction, Effect, Handle, Input, Rect};
-use super::ruler::{Ruler, Scale, round_up, signed};
+use super::ruler::{Ruler, Scale, round_up, signed_duration};
 use super::settings::HANDLES;
 use crate::shape::{Anchor, Font, Point};
 use crate::theme::Tone;
@@ -19,7 +19,7 @@ const STEP: f64 = 1.0 / 60.0;
 /// Height of the row of drag handles above a ruler, in pixels.
 const ROW: f64 = 34.0;
 /// Width in pixels of the node's name, which precedes the drag handles in the phone layout.
-const NAME: f64 = 62.0;
+const NAME_WIDTH: f64 = 62.0;
 /// Number of linear segments that approximate the track of a clock-rate handle.
 const PIECES: i64 = 16;
 
@@ -45,8 +45,8 @@ pub(super) fn error_text(ruler: &Ruler, scale: &Scale, at: f64) -> String {
 fn offset_text(ruler: &Ruler, at: f64) -> String {
     match ruler.read(at) - at as i64 {
         -499..500 => say!("clocks.on-time").to_owned(),
-        ahead @ 0.. => say!("clocks.ahead", time = signed(ahead)),
-        ahead => say!("clocks.behind", time = signed(-ahead)),
+        ahead @ 0.. => say!("clocks.ahead", time = signed_duration(ahead)),
+        ahead => say!("clocks.behind", time = signed_duration(-ahead)),
     }
 }
 
@@ -64,8 +64,8 @@ fn rate_text(ppm: i64) -> String {
 fn jump_text(by: i64) -> String {
     match by {
         0 => say!("clocks.no-jump").to_owned(),
-        1.. => say!("clocks.set-forward", time = signed(by)),
-        _ => say!("clocks.set-back", time = signed(-by)),
+        1.. => say!("clocks.set-forward", time = signed_duration(by)),
+        _ => say!("clocks.set-back", time = signed_duration(-by)),
     }
 }
 
@@ -88,7 +88,7 @@ pub(super) fn draw(
     let (whole, jump) = (HANDLES[..3].iter().copied().find_map(movable), movable("jump"));
     let tear = ruler.jumps(scale).last().map(|(at, _)| scale.x(at));
     if whole.is_none() && jump.is_none() && !input.is_asking {
-        let (text, font) = (error_text(ruler, scale, at), scale.either(Font::Title, Font::Bold));
+        let (text, font) = (error_text(ruler, scale, at), scale.wide_or_narrow(Font::Title, Font::Bold));
         let half = font.width(&text) / 2.0;
         // If an error bound is shown, put the label next to the error bar if it fits there.
         let error = ruler.read(at) as f64 - at;
@@ -97,13 +97,13 @@ pub(super) fn draw(
                 .filter(|x| {
                     input.spec.option("bound").is_some()
                         && error != 0.0
-                        && x - half >= scale.left + scale.either(0.0, NAME)
+                        && x - half >= scale.left + scale.wide_or_narrow(0.0, NAME_WIDTH)
                 });
         let x = tear.or(at_bar).unwrap_or(scale.right).max(scale.left + half).min(scale.right - half);
-        let x = beside(x, half, (scale.x(at) - 16.0, scale.x(at) + 16.0), (scale.left, scale.right));
-        let x = beside(x, half, busy, (scale.left, scale.right));
+        let x = avoid_range(x, half, (scale.x(at) - 16.0, scale.x(at) + 16.0), (scale.left, scale.right));
+        let x = avoid_range(x, half, busy, (scale.left, scale.right));
         pen.class("clock-error");
-        pen.text(Point::new(x, ruler.before(14.0)), &text, font, Tone::Ink, Anchor::Middle);
+        pen.text(Point::new(x, ruler.y_on_event_side(14.0)), &text, font, Tone::Ink, Anchor::Middle);
     }
     let split = match (&whole, &jump) {
         (Some(_), Some(_)) => tear.unwrap_or(ruler.area.middle().x),
@@ -115,14 +115,14 @@ pub(super) fn draw(
         let (name, motion, dial) = part?;
         let text = format!("◂ {} ▸", motion.text);
         let half = Font::Value.width(&text) / 2.0 + 11.0;
-        let first = left.max(scale.left + scale.either(0.0, NAME));
-        let x = beside(motion.x.min(right - half).max(first + half), half, busy, (first, right));
-        pen.grip(Point::new(x, ruler.before(ROW / 2.0 + 1.0)), &text);
+        let first = left.max(scale.left + scale.wide_or_narrow(0.0, NAME_WIDTH));
+        let x = avoid_range(motion.x.min(right - half).max(first + half), half, busy, (first, right));
+        pen.grip(Point::new(x, ruler.y_on_event_side(ROW / 2.0 + 1.0)), &text);
         let step = round_up(scale.length() * STEP / motion.gain.abs());
         Some(Handle {
             effect: Effect::Dial(name.to_owned()),
             name: dial.title,
-            area: Rect::new(left, ruler.area.y.min(ruler.before(ROW)), right - left, ruler.area.height + ROW),
+            area: Rect::new(left, ruler.area.y.min(ruler.y_on_event_side(ROW)), right - left, ruler.area.height + ROW),
             direction: Direction::Horizontal,
             value: dial.value,
             shown: dial.shown,
@@ -136,7 +136,7 @@ pub(super) fn draw(
 
 /// Returns the centre of a label of half-width `half`, moved from `x` to avoid the `busy` range if there is
 /// space.
-fn beside(x: f64, half: f64, busy: (f64, f64), (left, right): (f64, f64)) -> f64 {
+fn avoid_range(x: f64, half: f64, busy: (f64, f64), (left, right): (f64, f64)) -> f64 {
     let (before, after) = (busy.0 - half, busy.1 + half);
     match x {
         _ if x <= before || x >= after => x,

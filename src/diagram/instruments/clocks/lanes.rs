@@ -7,7 +7,7 @@ use lightcone_words::say;
 use super::super::pen::Pen;
 use super::super::{Handle, Input, Instrument, Rect, TextTable};
 use super::marks::{self, Mark, Outcome};
-use super::ruler::{NAME_LIFT, Ruler, Scale, boxed, brace, dot, remark, signed};
+use super::ruler::{NAME_LIFT, Ruler, Scale, boxed, brace, dot, annotation, signed_duration};
 use super::settings::Settings;
 use super::{bound, device, grips, news, order, people};
 use crate::shape::{Anchor, Font, Point, Style};
@@ -34,18 +34,18 @@ pub(super) fn draw(input: &Input<'_>, settings: &Settings) -> Instrument {
     let has_order = settings.nodes.len() > 1 && !input.spec.fields.is_empty();
     let window = settings.window.unwrap_or((0.0, (input.now().0 as f64 * 1.05).max(1e6)));
     let scale = Scale::new(input, window, settings.unit, if has_order { order::WIDTH + 12.0 } else { 0.0 });
-    let mut card = scale.either(
+    let mut card = scale.wide_or_narrow(
         Rect::new(width - order::WIDTH - 16.0, 12.0, order::WIDTH, height - 28.0),
         Rect::new(8.0, height - order::HEIGHT - 4.0, width - 16.0, order::HEIGHT),
     );
     let bottom = if has_order && scale.is_narrow { card.y - 4.0 } else { height - 10.0 };
     let room =
         input.spec.option("drives").filter(|_| has_order).map(|_| device::make_room(&scale, &mut card));
-    let top = scale.either(34.0 + room.map_or(0.0, Rect::bottom), 20.0);
+    let top = scale.wide_or_narrow(34.0 + room.map_or(0.0, Rect::bottom), 20.0);
     let (mut lanes, people) =
         (Lanes::new(input, settings, scale, (top, bottom)), people::find(input, settings));
     if people.is_some() {
-        lanes.part_rulers();
+        lanes.separate_rulers();
     }
     let mut pen = Pen::new(input.view);
     lanes.draw_grid(&mut pen);
@@ -62,7 +62,7 @@ pub(super) fn draw(input: &Input<'_>, settings: &Settings) -> Instrument {
     let state = room.map(|room| device::draw(&mut pen, input, &lanes.marks, room));
     let description = lanes.description() + &state.map(|state| format!(" {state}.")).unwrap_or_default();
     let drawing = pen.finish(say!("instrument.clocks"), description);
-    Instrument { drawing, handles, targets, twin: lanes.twin(), ..Instrument::default() }
+    Instrument { drawing, handles, targets, text_table: lanes.text_table(), ..Instrument::default() }
 }
 
 impl<'a> Lanes<'a> {
@@ -72,7 +72,7 @@ impl<'a> Lanes<'a> {
         let first = if settings.nodes.len() == 1 { top + (bottom - top) * 0.24 } else { top };
         let slot = (bottom - first) / settings.nodes.len() as f64;
         let height = (slot * if has_monotonic { 0.18 } else { 0.25 }).clamp(26.0, 84.0);
-        let (lift, below) = ((slot * 0.32).min(scale.either(70.0, 50.0)), scale.either(44.0, 34.0));
+        let (lift, below) = ((slot * 0.32).min(scale.wide_or_narrow(70.0, 50.0)), scale.wide_or_narrow(44.0, 34.0));
         let block = lift + 16.0 + (height + below) * if has_monotonic { 2.0 } else { 1.0 };
         let (mut rulers, mut monotonic) = (Vec::new(), Vec::new());
         for (nth, &node) in settings.nodes.iter().enumerate() {
@@ -96,10 +96,10 @@ impl<'a> Lanes<'a> {
     }
 
     /// Moves two rulers to the top and bottom of the area, with their events on the outer edges.
-    fn part_rulers(&mut self) {
+    fn separate_rulers(&mut self) {
         let ([upper, lower], (top, bottom)) = (&mut self.rulers[..], self.heights) else { return };
         self.lift = self.lift.min(54.0);
-        let margin = self.lift + self.scale.either(22.0, 13.0);
+        let margin = self.lift + self.scale.wide_or_narrow(22.0, 13.0);
         (upper.area.y, lower.area.y) = (top + margin, bottom - margin - lower.area.height);
         lower.is_flipped = true;
     }
@@ -125,7 +125,7 @@ impl<'a> Lanes<'a> {
             upright(now, Style::line(Tone::Dim, 1.5).dashed(&[4.0, 4.0]));
         }
         let (at, text) = (Point::new(scale.left, top - 11.0), say!("clocks.axis", unit = scale.unit_name()));
-        pen.text(at, &text, scale.either(Font::Body, Font::Small), Tone::Dim, Anchor::Start);
+        pen.text(at, &text, scale.wide_or_narrow(Font::Body, Font::Small), Tone::Dim, Anchor::Start);
     }
 
     /// Draws the lane of the peer node above a single ruler, with the messages between them. The peer is the
@@ -135,7 +135,7 @@ impl<'a> Lanes<'a> {
             return None;
         };
         let partner = trace.receiver(trace.message(self.marks.first()?.event)?);
-        let y = self.heights.0 + scale.either(44.0, 30.0);
+        let y = self.heights.0 + scale.wide_or_narrow(44.0, 30.0);
         (partner != ruler.node).then_some(())?;
         pen.class("partner");
         pen.line(Point::new(scale.left, y), Point::new(scale.right, y), Style::line(Tone::Lane, 2.0));
@@ -174,9 +174,9 @@ impl<'a> Lanes<'a> {
     fn draw_lane(&self, pen: &mut Pen, lane: usize) -> Vec<Handle> {
         let (scale, ruler) = (&self.scale, &self.rulers[lane]);
         let own: Vec<&Mark> = self.marks.iter().filter(|mark| mark.lane == lane).collect();
-        ruler.draw_name(pen, self.input, ruler.before(NAME_LIFT));
+        ruler.draw_name(pen, self.input, ruler.y_on_event_side(NAME_LIFT));
         ruler.draw_tape(pen, scale);
-        self.draw_danger(pen, lane);
+        self.draw_stale_interval(pen, lane);
         let mut busy = own.last().map_or((0.0, 0.0), |mark| {
             // A label close to the ruler extends into the row of drag handles.
             let words = if self.lift < 46.0 { self.event_font().width(&mark.label) } else { 0.0 };
@@ -195,7 +195,7 @@ impl<'a> Lanes<'a> {
             // A timestamp that differs from the clock reading is drawn where the ruler shows that value.
             let wall = mark.stamp.map_or(mark.reading, |(wall, _)| wall);
             let is_reading = wall.abs_diff(mark.reading) < 1_000;
-            let at = if is_reading { mark.at } else { ruler.reaches((mark.at, scale.to), wall) };
+            let at = if is_reading { mark.at } else { ruler.time_of_reading((mark.at, scale.to), wall) };
             let is_in_sight = is_reading || ruler.read(at).abs_diff(wall) < 1_000;
             is_in_sight.then(|| ruler.stamp(scale, at, mark.stamp_text(scale), mark.tone))
         };
@@ -218,22 +218,22 @@ impl<'a> Lanes<'a> {
     }
 
     fn event_font(&self) -> Font {
-        self.scale.either(Font::Larger, Font::Value)
+        self.scale.wide_or_narrow(Font::Larger, Font::Value)
     }
 
     fn draw_event(&self, pen: &mut Pen, mark: &Mark) {
         let (scale, font) = (&self.scale, self.event_font());
         let ruler = &self.rulers[mark.lane];
-        let (foot, y) = (Point::new(scale.x(mark.at), ruler.y(0.0)), ruler.before(self.lift));
-        let label = font.cut(&mark.label, scale.either(220.0, 130.0));
-        let size = (font.width(&label) + 22.0, font.size() + scale.either(18.0, 11.0));
+        let (foot, y) = (Point::new(scale.x(mark.at), ruler.y(0.0)), ruler.y_on_event_side(self.lift));
+        let label = font.truncate(&mark.label, scale.wide_or_narrow(220.0, 130.0));
+        let size = (font.width(&label) + 22.0, font.size() + scale.wide_or_narrow(18.0, 11.0));
         let x = foot.x.min(scale.right - size.0 / 2.0).max(scale.left + size.0 / 2.0);
         pen.class("event");
         pen.line(foot, Point::new(foot.x, y), Style::line(mark.tone, 2.5));
         boxed(pen, Rect::around(Point::new(x, y), size), &label, font, mark.tone);
         if mark.is_harmed {
             pen.class("harm");
-            pen.burst(foot, scale.either(19.0, 12.0));
+            pen.burst(foot, scale.wide_or_narrow(19.0, 12.0));
         }
         dot(pen, foot, mark.tone);
     }
@@ -244,19 +244,19 @@ impl<'a> Lanes<'a> {
         let (scale, ruler, Some((wall, 1..))) = (&self.scale, &self.rulers[mark.lane], mark.stamp) else {
             return;
         };
-        let (left, right) = (scale.x(mark.at), scale.x(ruler.reaches((mark.at, scale.to), wall)));
-        let y = ruler.behind(9.0);
+        let (left, right) = (scale.x(mark.at), scale.x(ruler.time_of_reading((mark.at, scale.to), wall)));
+        let y = ruler.y_on_far_side(9.0);
         pen.class("raise");
         pen.line(Point::new(left, ruler.y(0.9)), Point::new(left, y), Style::line(mark.tone, 2.0));
         pen.arrow(Point::new(left, y), Point::new(right, y), Style::line(mark.tone, 3.0));
-        let text = say!("clocks.raised", reading = scale.written(mark.reading));
-        let middle = Point::new(left.midpoint(right), ruler.behind(scale.either(29.0, 23.0)));
-        remark(pen, scale, middle, &text, scale.either(Font::Title, Font::Bold), mark.tone);
+        let text = say!("clocks.raised", reading = scale.format_reading(mark.reading));
+        let middle = Point::new(left.midpoint(right), ruler.y_on_far_side(scale.wide_or_narrow(29.0, 23.0)));
+        annotation(pen, scale, middle, &text, scale.wide_or_narrow(Font::Title, Font::Bold), mark.tone);
     }
 
     /// Hatches the interval after the first write in which the second writer's clock still reads less than
     /// the first write's timestamp.
-    fn draw_danger(&self, pen: &mut Pen, lane: usize) {
+    fn draw_stale_interval(&self, pen: &mut Pen, lane: usize) {
         let (scale, ruler, [first, second]) = (&self.scale, &self.rulers[lane], &self.marks[..]) else {
             return;
         };
@@ -268,7 +268,7 @@ impl<'a> Lanes<'a> {
         let mut last: Option<Rect> = None;
         for (from, to) in ruler.pieces(scale).into_iter().filter(|(_, to)| *to > first.at) {
             let from = from.max(first.at);
-            let width = (ruler.reaches((from, to), stamp) - from) * scale.density();
+            let width = (ruler.time_of_reading((from, to), stamp) - from) * scale.density();
             if width >= 1.0 {
                 let area = Rect { x: scale.x(from), width, ..ruler.area };
                 pen.hatch(area, Tone::Lost);
@@ -276,7 +276,7 @@ impl<'a> Lanes<'a> {
                 last = Some(Rect { x, width: area.right() - x, ..area });
             }
         }
-        let (Some(area), stamp) = (last, scale.written(stamp)) else { return };
+        let (Some(area), stamp) = (last, scale.format_reading(stamp)) else { return };
         let is_lost = second.outcome == Outcome::Lost;
         let text = if is_lost { say!("clocks.lost-below", stamp) } else { say!("clocks.below", stamp) };
         brace(pen, scale, area, &text, if is_lost { Tone::Lost } else { Tone::Dim });
@@ -287,16 +287,16 @@ impl<'a> Lanes<'a> {
         let (scale, monotonic) = (&self.scale, self.monotonic.get(lane));
         if let Some(ruler) = monotonic {
             let stamp =
-                |mark: &&Mark| ruler.stamp(scale, mark.at, scale.written(ruler.read(mark.at)), mark.tone);
+                |mark: &&Mark| ruler.stamp(scale, mark.at, scale.format_reading(ruler.read(mark.at)), mark.tone);
             ruler.draw_tape(pen, scale);
             ruler.draw_ticks(pen, scale, &own.iter().map(stamp).collect::<Vec<_>>());
             let at = scale
-                .either(Point::new(10.0, ruler.area.middle().y), Point::new(scale.left, ruler.area.y - 8.0));
+                .wide_or_narrow(Point::new(10.0, ruler.area.middle().y), Point::new(scale.left, ruler.area.y - 8.0));
             pen.class("name");
             pen.text(
                 at,
                 say!("clocks.monotonic"),
-                scale.either(Font::Title, Font::Small),
+                scale.wide_or_narrow(Font::Title, Font::Small),
                 Tone::Dim,
                 Anchor::Start,
             );
@@ -308,22 +308,22 @@ impl<'a> Lanes<'a> {
         let tone = if (by_wall as f64 - passed).abs() > passed * TOLERANCE { Tone::Lost } else { Tone::Ink };
         pen.class("duration");
         let text = match monotonic {
-            Some(_) => say!("clocks.by-wall", time = signed(by_wall)),
-            None => say!("clocks.passed", passed = signed(passed as i64), time = signed(by_wall)),
+            Some(_) => say!("clocks.by-wall", time = signed_duration(by_wall)),
+            None => say!("clocks.passed", passed = signed_duration(passed as i64), time = signed_duration(by_wall)),
         };
         brace(pen, scale, stretch(&self.rulers[lane]), &text, tone);
         if let Some(ruler) = monotonic {
-            let time = signed(ruler.read(second.at) - ruler.read(first.at));
+            let time = signed_duration(ruler.read(second.at) - ruler.read(first.at));
             brace(pen, scale, stretch(ruler), &say!("clocks.by-monotonic", time), Tone::Ink);
         }
         if let Some(event) = self.result() {
-            let (trace, font) = (self.input.trace(), scale.either(Font::Huge, Font::Title));
+            let (trace, font) = (self.input.trace(), scale.wide_or_narrow(Font::Huge, Font::Title));
             let text = trace.spoken_label(event);
             let at = Point::new(stretch(&self.rulers[lane]).middle().x, self.rulers[lane].area.y - self.lift);
             // The phone layout has no space for the result between the arrows.
-            let at = Point::new(at.x, scale.either(at.y, self.heights.0 + 16.0));
+            let at = Point::new(at.x, scale.wide_or_narrow(at.y, self.heights.0 + 16.0));
             pen.class("result");
-            remark(pen, scale, at, &text, font, if text.contains('−') { Tone::Lost } else { Tone::Ink });
+            annotation(pen, scale, at, &text, font, if text.contains('−') { Tone::Lost } else { Tone::Ink });
         }
     }
 
@@ -349,7 +349,7 @@ impl<'a> Lanes<'a> {
         all.chain(result).collect::<Vec<_>>().join(" ")
     }
 
-    fn twin(&self) -> TextTable {
+    fn text_table(&self) -> TextTable {
         let (scale, mut rows) = (&self.scale, Vec::new());
         for (lane, ruler) in self.rulers.iter().enumerate() {
             let error = (!self.input.is_asking).then(|| grips::error_text(ruler, scale, self.instant(lane)));
@@ -362,7 +362,7 @@ impl<'a> Lanes<'a> {
             let cells = |mark: &Mark| {
                 [
                     mark.label.clone(),
-                    scale.written(mark.at as i64),
+                    scale.format_reading(mark.at as i64),
                     mark.stamp_text(scale),
                     mark.verdict().to_owned(),
                 ]

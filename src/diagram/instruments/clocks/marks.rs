@@ -60,8 +60,8 @@ impl Mark {
             return vector.clone();
         }
         match self.stamp.unwrap_or((self.reading, 0)) {
-            (wall, 0) => scale.written(wall),
-            (wall, counter) => format!("{}+{counter}", scale.written(wall)),
+            (wall, 0) => scale.format_reading(wall),
+            (wall, counter) => format!("{}+{counter}", scale.format_reading(wall)),
         }
     }
 
@@ -104,10 +104,10 @@ pub(super) fn find(input: &Input<'_>, settings: &Settings, scale: &Scale) -> Vec
         }
     }
     if !input.is_asking {
-        judge(input, &mut marks);
+        assign_outcomes(input, &mut marks);
     } else if let Some(first) = marks.get_mut(..1).filter(|_| input.spec.option("at").is_some()) {
         // The store's content before the second write is part of the question.
-        judge(input, first);
+        assign_outcomes(input, first);
     }
     marks
 }
@@ -149,7 +149,7 @@ fn vector(input: &Input<'_>, settings: &Settings, event: EventId) -> String {
 
 /// Sets the outcomes of `marks` from later events: decisions, and the events named by the options `kept` and
 /// `lost`.
-fn judge(input: &Input<'_>, marks: &mut [Mark]) {
+fn assign_outcomes(input: &Input<'_>, marks: &mut [Mark]) {
     let trace = input.trace();
     let noted = |mark: &Mark, option: &str| {
         let (word, number) = (input.spec.option(option), trace.label_number(mark.event));

@@ -8,7 +8,7 @@ use lightcone_words::say;
 use super::super::pen::Pen;
 use super::super::{Action, Input, Rect, Target, timeline};
 use super::marks::Mark;
-use super::ruler::{Ruler, Scale, boxed, remark};
+use super::ruler::{Ruler, Scale, boxed, annotation};
 use crate::shape::{Font, Point, Style};
 use crate::source::flight_time;
 use crate::theme::Tone;
@@ -51,13 +51,13 @@ pub(super) fn draw(
     pen.class("news");
     pen.arrow(from, from.toward(to, flown), Style::line(first.tone, 3.0));
     if trace.state(message) == MessageState::Lost {
-        timeline::failure(pen, from.toward(to, flown), scale.either(13.0, 9.0));
+        timeline::failure(pen, from.toward(to, flown), scale.wide_or_narrow(13.0, 9.0));
     }
     if let Some(text) = input.spec.option("carried") {
-        let font = scale.either(Font::Title, Font::Bold);
+        let font = scale.wide_or_narrow(Font::Title, Font::Bold);
         let size = (font.width(text) + 16.0, font.size() * 1.85);
         let area =
-            Rect::around(from.toward(to, 0.3).moved(scale.either(24.0, 8.0) - size.0 / 2.0, 0.0), size);
+            Rect::around(from.toward(to, 0.3).moved(scale.wide_or_narrow(24.0, 8.0) - size.0 / 2.0, 0.0), size);
         boxed(pen, area, text, font, first.tone);
         let name = say!("roles.lose", message = words::message(trace, message));
         return input.is_network.then(|| Target {
@@ -69,11 +69,11 @@ pub(super) fn draw(
     if flown >= 1.0 {
         let (text, font) = (
             say!("clocks.reaches", node = trace.shown_name(other.node)),
-            scale.either(Font::Body, Font::Small),
+            scale.wide_or_narrow(Font::Body, Font::Small),
         );
         let (middle, half) = (from.toward(to, 0.38), font.width(&text) / 2.0 + 16.0);
         let side = if middle.x - 2.0 * half > scale.left { -half } else { half };
-        remark(pen, scale, middle.moved(side, 0.0), &text, font, Tone::Dim);
+        annotation(pen, scale, middle.moved(side, 0.0), &text, font, Tone::Dim);
     }
     None
 }

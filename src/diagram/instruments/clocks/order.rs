@@ -26,7 +26,7 @@ pub(super) fn draw(pen: &mut Pen, input: &Input<'_>, scale: &Scale, marks: &[Mar
         Some(node) if is_store && scale.is_narrow => node.to_owned(),
         Some(node) if is_store => say!("clocks.holds", node),
         Some(node) => say!("clocks.runs", node),
-        None => scale.either(say!("clocks.order"), say!("clocks.order-across")).to_owned(),
+        None => scale.wide_or_narrow(say!("clocks.order"), say!("clocks.order-across")).to_owned(),
     };
     let title = input.spec.option("title").map_or(title, str::to_owned);
     let mut sorted: Vec<&Mark> =
@@ -39,7 +39,7 @@ pub(super) fn draw(pen: &mut Pen, input: &Input<'_>, scale: &Scale, marks: &[Mar
     if scale.is_narrow {
         pen.card(area);
         pen.text(Point::new(area.middle().x, area.y + 14.0), &title, Font::Bold, Tone::Ink, Anchor::Middle);
-        return across(pen, scale, &sorted, area);
+        return draw_side_by_side(pen, scale, &sorted, area);
     }
     // A store's box contains only the writes that it keeps. Other writes are drawn below it.
     let (inside, outside): (Vec<&Mark>, Vec<&Mark>) =
@@ -53,7 +53,7 @@ pub(super) fn draw(pen: &mut Pen, input: &Input<'_>, scale: &Scale, marks: &[Mar
         pen.icon(card.icon, at(0.42), unit * 0.56);
     }
     let font = if owner.is_some() { Font::Large } else { Font::Title };
-    pen.text(at(0.95), &font.cut(&title, area.width - 10.0), font, Tone::Ink, Anchor::Middle);
+    pen.text(at(0.95), &font.truncate(&title, area.width - 10.0), font, Tone::Ink, Anchor::Middle);
     let tile = |units: f64| Rect::around(at(units), (area.width - 50.0, unit));
     for (nth, mark) in inside.iter().enumerate() {
         draw_tile(pen, scale, mark, tile(1.8 + 1.6 * nth as f64));
@@ -83,7 +83,7 @@ fn sign(lower: &Mark, higher: &Mark) -> &'static str {
 }
 
 /// Draws the events side by side for the phone layout, with the lower timestamp on the left.
-fn across(pen: &mut Pen, scale: &Scale, sorted: &[&Mark], area: Rect) {
+fn draw_side_by_side(pen: &mut Pen, scale: &Scale, sorted: &[&Mark], area: Rect) {
     let y = area.y + 50.0;
     if let [lower, higher] = sorted {
         pen.text(
@@ -117,7 +117,7 @@ fn draw_tile(pen: &mut Pen, scale: &Scale, mark: &Mark, area: Rect) {
     }
     let font = if area.height > 64.0 { Font::Huge } else { Font::Value };
     let (label, y) = (
-        font.cut(&mark.label, area.width - 6.0),
+        font.truncate(&mark.label, area.width - 6.0),
         middle.y - if mark.is_stamped() { area.height * 0.19 } else { 0.0 },
     );
     pen.text(Point::new(middle.x, y), &label, font, ink, Anchor::Middle);
@@ -132,10 +132,10 @@ fn draw_tile(pen: &mut Pen, scale: &Scale, mark: &Mark, area: Rect) {
         let (from, to) = (Point::new(area.x + 8.0, y + 7.0), Point::new(area.right() - 8.0, y - 7.0));
         pen.line(from, to, Style::line(Tone::Lost, 2.5));
     }
-    let at = Point::new(middle.x, area.bottom() + scale.either(22.0, 15.0));
-    let font = scale.either(Font::Title, Font::Bold);
+    let at = Point::new(middle.x, area.bottom() + scale.wide_or_narrow(22.0, 15.0));
+    let font = scale.wide_or_narrow(Font::Title, Font::Bold);
     if mark.is_harmed {
-        let size = (font.width(mark.verdict()) + 18.0, scale.either(32.0, 22.0));
+        let size = (font.width(mark.verdict()) + 18.0, scale.wide_or_narrow(32.0, 22.0));
         pen.rect(Rect::around(at, size), 8.0, Style::fill(Tone::Lost));
         pen.text(at, mark.verdict(), font, Tone::Stage(Colour::OnLine), Anchor::Middle);
     } else if mark.outcome != Outcome::Open {

@@ -45,7 +45,7 @@ pub(super) fn draw(
         let Some((from, to)) = ends.filter(|_| is_shown && trace.at(sent) < input.now()) else { continue };
         let ruler = rulers.iter().position(|ruler| ruler.node == trace.receiver(message));
         let tone = ruler.map_or(Tone::Ink, |place| Tone::conversation(place as u32 + 1));
-        let style = Style::line(tone, scale.either(3.0, 1.6));
+        let style = Style::line(tone, scale.wide_or_narrow(3.0, 1.6));
         let (start, end) = (Point::new(scale.x(at), from), |at| Point::new(scale.x_within(at), to));
         let Some(tip) = arrival.map(|event| end(trace.at(event).0 as f64)) else {
             marks::draw_flight(pen, input, message, (start, &end), style);
@@ -53,17 +53,17 @@ pub(super) fn draw(
         };
         pen.arrow(start, tip, style);
         // A message to a ruler is labelled at its event instead.
-        let (text, font) = (trace.spoken_label(sent), scale.either(Font::Title, Font::Small));
+        let (text, font) = (trace.spoken_label(sent), scale.wide_or_narrow(Font::Title, Font::Small));
         let area = Rect::new(tip.x + 6.0, from.midpoint(to) - 6.0, font.width(&text), 12.0);
-        if ruler.is_none() && area.right() <= scale.right && !pen.covers(area) {
+        if ruler.is_none() && area.right() <= scale.right && !pen.overlaps_text(area) {
             pen.text(area.middle(), &text, font, tone, Anchor::Middle);
         }
     }
 }
 
 fn draw_lane(pen: &mut Pen, scale: &Scale, card: &NodeCard, y: f64, gap: f64) {
-    let (font, x) = scale.either((Font::Title, 58.0), (Font::Bold, scale.left));
-    let name = font.cut(&card.name, 56.0);
+    let (font, x) = scale.wide_or_narrow((Font::Title, 58.0), (Font::Bold, scale.left));
+    let name = font.truncate(&card.name, 56.0);
     pen.class("person");
     if !scale.is_narrow {
         pen.icon(card.icon, Point::new(32.0, y), (0.8 * gap).clamp(1.0, 44.0));

@@ -62,7 +62,7 @@ impl Scale {
     }
 
     /// Returns `narrow` in the phone layout and `wide` otherwise.
-    pub(super) fn either<T>(&self, wide: T, narrow: T) -> T {
+    pub(super) fn wide_or_narrow<T>(&self, wide: T, narrow: T) -> T {
         if self.is_narrow { narrow } else { wide }
     }
 
@@ -71,14 +71,14 @@ impl Scale {
     }
 
     /// Formats a clock reading in the scale's unit, rounded to the microsecond.
-    pub(super) fn written(&self, nanos: i64) -> String {
+    pub(super) fn format_reading(&self, nanos: i64) -> String {
         let (micros, unit) = ((nanos.unsigned_abs() + 500) / 1_000, self.unit.unsigned_abs() / 1_000);
-        let (digits, least) = match self.unit {
+        let (digits, min) = match self.unit {
             SECOND => (6, if self.length() < 1e9 { 3 } else { 0 }),
             _ => (3, 0),
         };
         let (whole, rest) = ((micros / unit).to_string(), format!("{:0digits$}", micros % unit));
-        let rest = &rest[..rest.trim_end_matches('0').len().max(least)];
+        let rest = &rest[..rest.trim_end_matches('0').len().max(min)];
         let (sign, point) = (if nanos <= -500 { "−" } else { "" }, if rest.is_empty() { "" } else { "." });
         let (dots, cut) = if whole.len() > MAX_DIGITS { ("…", whole.len() - 2) } else { ("", 0) };
         format!("{sign}{dots}{}{point}{rest}", &whole[cut..])
@@ -86,7 +86,7 @@ impl Scale {
 
     /// Returns the interval between numbered ticks on a ruler, in nanoseconds.
     pub(super) fn step(&self) -> i64 {
-        round_up(self.either(56.0, 50.0) / self.density()).max(1_000)
+        round_up(self.wide_or_narrow(56.0, 50.0) / self.density()).max(1_000)
     }
 }
 
@@ -97,7 +97,7 @@ pub(super) fn round_up(value: f64) -> i64 {
 }
 
 /// Formats a duration that may be negative, such as `−970 ms`.
-pub(super) fn signed(nanos: i64) -> String {
+pub(super) fn signed_duration(nanos: i64) -> String {
     let length = Duration((nanos.unsigned_abs() + 500) / 1_000 * 1_000);
     if length == Duration::ZERO {
         return "0".to_owned();
@@ -126,22 +126,22 @@ pub(super) struct Ruler {
 impl Ruler {
     pub(super) fn new(trace: &Trace, node: NodeId, area: Rect) -> Self {
         let all: Vec<Oscillator> = trace.clocks(node).copied().collect();
-        let (mut clocks, mut jumps, mut place) = (vec![(0.0, all[0])], Vec::new(), 0);
+        let (mut clocks, mut jumps, mut index) = (vec![(0.0, all[0])], Vec::new(), 0);
         // A slew or a change of drift records no event, so use each event's reading to find the clock state
         // that applies.
         for event in trace.events().filter(|&event| trace.node(event) == node) {
             let (at, reading) = (trace.at(event), trace.wall(event));
-            let further = all[place..].iter().position(|clock| clock.wall(at) == reading).unwrap_or(0);
+            let further = all[index..].iter().position(|clock| clock.wall(at) == reading).unwrap_or(0);
             if further == 0 {
                 continue;
             }
             if trace.kind(event) == EventKind::ClockStep {
-                jumps.push((at.0 as f64, reading.0 - all[place + further - 1].wall(at).0));
+                jumps.push((at.0 as f64, reading.0 - all[index + further - 1].wall(at).0));
             }
             // A clock that differs at the node's first event has been wrong from the start.
             let is_first = trace.previous(event).is_none() && jumps.is_empty();
-            place += further;
-            clocks.push((if is_first { 0.0 } else { at.0 as f64 }, all[place]));
+            index += further;
+            clocks.push((if is_first { 0.0 } else { at.0 as f64 }, all[index]));
         }
         let numbered_to = f64::MAX;
         Self { node, area, clocks, jumps, shift: 0.0, numbered_to, is_flipped: false, is_monotonic: false }
@@ -176,7 +176,7 @@ impl Ruler {
 
     /// Returns the first true time in `from..=to` at which the clock shows at least `reading`, or `to` if
     /// there is none. The range must not contain a jump.
-    pub(super) fn reaches(&self, (mut from, mut to): (f64, f64), reading: i64) -> f64 {
+    pub(super) fn time_of_reading(&self, (mut from, mut to): (f64, f64), reading: i64) -> f64 {
         for _ in 0..48 {
             let middle = f64::midpoint(from, to);
             *(if self.read(middle) < reading { &mut from } else { &mut to }) = middle;
@@ -195,13 +195,13 @@ impl Ruler {
     }
 
     /// Returns the y coordinate `pixels` outside the ruler's edge that carries the events.
-    pub(super) fn before(&self, pixels: f64) -> f64 {
+    pub(super) fn y_on_event_side(&self, pixels: f64) -> f64 {
         self.y(0.0) + if self.is_flipped { pixels } else { -pixels }
     }
 
     /// Returns the y coordinate `pixels` outside the ruler's edge opposite the events.
-    pub(super) fn behind(&self, pixels: f64) -> f64 {
-        self.before(-self.area.height - pixels)
+    pub(super) fn y_on_far_side(&self, pixels: f64) -> f64 {
+        self.y_on_event_side(-self.area.height - pixels)
     }
 
     /// Draws the body of the ruler, with a jagged gap at each clock jump.
@@ -223,7 +223,7 @@ impl Ruler {
 
     /// Draws the ruler's ticks, the event timestamps, and those tick numbers that do not overlap a timestamp.
     pub(super) fn draw_ticks(&self, pen: &mut Pen, scale: &Scale, stamps: &[Stamp]) {
-        let (step, font) = (scale.step(), scale.either(Font::Body, Font::Small));
+        let (step, font) = (scale.step(), scale.wide_or_narrow(Font::Body, Font::Small));
         let areas = spread(stamps);
         let (mut taken, mut numbers) = (areas.clone(), Vec::new());
         let tick = step / if step.to_string().starts_with('2') { 4 } else { 5 };
@@ -233,7 +233,7 @@ impl Ruler {
             for nth in
                 (self.read(piece.0).div_euclid(tick) + 1..=self.read(piece.1).div_euclid(tick)).take(400)
             {
-                let (at, is_major) = (self.reaches(piece, nth * tick), (nth * tick) % step == 0);
+                let (at, is_major) = (self.time_of_reading(piece, nth * tick), (nth * tick) % step == 0);
                 let (x, length) = (self.x(scale, at), if is_major { 0.3 } else { 0.15 });
                 pen.line(
                     Point::new(x, self.y(0.0)),
@@ -243,7 +243,7 @@ impl Ruler {
                 if !is_major || at > self.numbered_to {
                     continue;
                 }
-                let text = scale.written(self.read(at));
+                let text = scale.format_reading(self.read(at));
                 let area = Rect::around(Point::new(x, self.y(0.64)), (font.width(&text) + 4.0, 12.0));
                 if left <= area.x && area.right() <= right && !taken.iter().any(|it| it.overlaps(area)) {
                     taken.push(area);
@@ -274,7 +274,7 @@ impl Ruler {
     /// Draws the node's icon and name beside the ruler. The phone layout has only the name, at y coordinate
     /// `narrow_y`.
     pub(super) fn draw_name(&self, pen: &mut Pen, input: &Input<'_>, narrow_y: f64) {
-        let name = Font::Title.cut(input.trace().shown_name(self.node), MARGIN - 10.0);
+        let name = Font::Title.truncate(input.trace().shown_name(self.node), MARGIN - 10.0);
         pen.class("name");
         if input.is_narrow() {
             return pen.text(Point::new(self.area.x, narrow_y), &name, Font::Bold, Tone::Ink, Anchor::Start);
@@ -296,7 +296,7 @@ pub(super) struct Stamp {
 }
 
 fn stamp_font(scale: &Scale) -> Font {
-    scale.either(Font::Large, Font::Value)
+    scale.wide_or_narrow(Font::Large, Font::Value)
 }
 
 /// Draws text on a filled box.
@@ -311,8 +311,8 @@ pub(super) fn dot(pen: &mut Pen, at: Point, tone: Tone) {
 }
 
 /// Draws text centred on `middle`, shifted sideways if necessary to stay within the rulers' width.
-pub(super) fn remark(pen: &mut Pen, scale: &Scale, middle: Point, text: &str, font: Font, tone: Tone) {
-    let text = font.cut(text, scale.right - scale.left);
+pub(super) fn annotation(pen: &mut Pen, scale: &Scale, middle: Point, text: &str, font: Font, tone: Tone) {
+    let text = font.truncate(text, scale.right - scale.left);
     let half = font.width(&text) / 2.0;
     let x = middle.x.min(scale.right - half).max(scale.left + half);
     pen.text(Point::new(x, middle.y), &text, font, tone, Anchor::Middle);
@@ -323,18 +323,18 @@ pub(super) fn brace(pen: &mut Pen, scale: &Scale, below: Rect, text: &str, tone:
     let (left, right, y) = (below.x, below.right(), below.bottom() + 5.0);
     let corners = [(left, y), (left, y + 7.0), (right, y + 7.0), (right, y)];
     pen.path(corners.map(|(x, y)| Point::new(x, y)).to_vec(), Style::line(tone, 2.5));
-    let middle = Point::new(below.middle().x, y + scale.either(23.0, 18.0));
-    remark(pen, scale, middle, text, scale.either(Font::Title, Font::Bold), tone);
+    let middle = Point::new(below.middle().x, y + scale.wide_or_narrow(23.0, 18.0));
+    annotation(pen, scale, middle, text, scale.wide_or_narrow(Font::Title, Font::Bold), tone);
 }
 
 /// Returns the boxes of the timestamps, moving overlapping ones apart.
 fn spread(stamps: &[Stamp]) -> Vec<Rect> {
     let shift = |(nth, own): (usize, &Stamp)| {
-        let push = |(place, other): (usize, &Stamp)| {
-            let shared = own.area.shared(other.area) / own.area.height.max(1.0) / 2.0;
-            if (own.x, nth) < (other.x, place) { -shared } else { shared }
+        let push = |(index, other): (usize, &Stamp)| {
+            let shared = own.area.overlap_area(other.area) / own.area.height.max(1.0) / 2.0;
+            if (own.x, nth) < (other.x, index) { -shared } else { shared }
         };
-        let by: f64 = stamps.iter().enumerate().filter(|(place, _)| *place != nth).map(push).sum();
+        let by: f64 = stamps.iter().enumerate().filter(|(index, _)| *index != nth).map(push).sum();
         Rect { x: own.area.x + by, ..own.area }
     };
     stamps.iter().enumerate().map(shift).collect()

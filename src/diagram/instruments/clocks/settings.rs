@@ -89,8 +89,8 @@ impl Settings {
 
 fn node(input: &Input<'_>, name: &str) -> Result<NodeId, String> {
     let (names, name) = (input.trace().names(), name.trim());
-    let place = names.iter().position(|own| own == name).map(|place| NodeId(place as u16));
-    place.ok_or_else(|| format!("{name:?} is not a node; use one of {}", names.join(", ")))
+    let index = names.iter().position(|own| own == name).map(|index| NodeId(index as u16));
+    index.ok_or_else(|| format!("{name:?} is not a node; use one of {}", names.join(", ")))
 }
 
 fn check_dials(input: &Input<'_>) -> Result<(), String> {

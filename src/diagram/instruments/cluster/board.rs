@@ -51,10 +51,10 @@ pub(super) struct ClusterBuilder<'a> {
     pub input: &'a Input<'a>,
     pub pen: Pen,
     /// The centre of each node's disc, including hidden nodes.
-    pub seats: Vec<Point>,
+    pub centres: Vec<Point>,
     pub radius: f64,
     /// The nodes that may lie between other nodes, so that links and messages must curve around them.
-    pub amid: Vec<NodeId>,
+    pub obstacle_nodes: Vec<NodeId>,
     /// Whether the nodes are arranged in a ring, whose many links are drawn thin.
     pub is_ring: bool,
     /// Whether a single barrier is drawn across all cut links, instead of one per link.
@@ -66,13 +66,13 @@ pub(super) struct ClusterBuilder<'a> {
 }
 
 impl<'a> ClusterBuilder<'a> {
-    pub(super) fn new(input: &'a Input<'a>, seats: Vec<Point>, radius: f64) -> Self {
+    pub(super) fn new(input: &'a Input<'a>, centres: Vec<Point>, radius: f64) -> Self {
         Self {
             input,
             pen: Pen::new(input.view),
-            seats,
+            centres,
             radius,
-            amid: Vec::new(),
+            obstacle_nodes: Vec::new(),
             is_ring: false,
             has_wall: false,
             pipes: Vec::new(),
@@ -84,7 +84,7 @@ impl<'a> ClusterBuilder<'a> {
     /// Returns the cards of the visible nodes.
     pub(super) fn cards(&self) -> Vec<&'a NodeCard> {
         let nodes = self.input.nodes();
-        self.input.cards.iter().take(self.seats.len()).filter(|card| nodes.contains(&card.node)).collect()
+        self.input.cards.iter().take(self.centres.len()).filter(|card| nodes.contains(&card.node)).collect()
     }
 
     pub(super) fn shows(&self, part: &str) -> bool {
@@ -109,7 +109,7 @@ impl<'a> ClusterBuilder<'a> {
 
     /// Returns the point `x` disc radii right of and `y` radii below a node's centre.
     pub(super) fn beside(&self, node: NodeId, x: f64, y: f64) -> Point {
-        self.seats[node.index()].moved(x * self.radius, y * self.radius)
+        self.centres[node.index()].moved(x * self.radius, y * self.radius)
     }
 
     /// Returns the font for node names and message labels.
@@ -118,7 +118,7 @@ impl<'a> ClusterBuilder<'a> {
     }
 
     /// Returns the smaller font used for annotations.
-    pub(super) fn small(&self) -> Font {
+    pub(super) fn small_font(&self) -> Font {
         Font::bold(8.5 + 0.16 * self.radius)
     }
 
@@ -158,22 +158,22 @@ impl<'a> ClusterBuilder<'a> {
     }
 
     /// Returns the geometry of the link from one node to another.
-    pub(super) fn way(&self, from: NodeId, to: NodeId) -> Pipe {
-        let hubs = (self.seats[from.index()], self.seats[to.index()]);
+    pub(super) fn pipe_between(&self, from: NodeId, to: NodeId) -> Pipe {
+        let hubs = (self.centres[from.index()], self.centres[to.index()]);
         // At the maximum width, the pipes would run underneath the logs.
-        let pipes = if self.is_ring { usize::MAX } else { self.seats.len().max(4) };
+        let pipes = if self.is_ring { usize::MAX } else { self.centres.len().max(4) };
         let pipe = Pipe::straight((from, to), hubs, self.radius, pipes);
-        let others = self.amid.iter().filter(|node| ![from, to].contains(node));
-        let pipe = others.fold(pipe, |pipe, node| pipe.around(self.seats[node.index()], 1.6 * self.radius));
+        let others = self.obstacle_nodes.iter().filter(|node| ![from, to].contains(node));
+        let pipe = others.fold(pipe, |pipe, node| pipe.around(self.centres[node.index()], 1.6 * self.radius));
         Pipe { bow: self.arch(&pipe).unwrap_or(pipe.bow), ..pipe }
     }
 
     /// Returns the signed arc height for a link that passes other nodes when all nodes are in a line. The
     /// arcs are high enough for a message label, and alternate sides.
     fn arch(&self, pipe: &Pipe) -> Option<f64> {
-        let ((from, to), seats) = (pipe.hubs, || self.amid.iter().map(|node| self.seats[node.index()]));
+        let ((from, to), seats) = (pipe.hubs, || self.obstacle_nodes.iter().map(|node| self.centres[node.index()]));
         let is_line = seats().all(|at| at.x == from.x) || seats().all(|at| at.y == from.y);
-        if pipe.bow == 0.0 || self.amid.len() < 3 || !is_line {
+        if pipe.bow == 0.0 || self.obstacle_nodes.len() < 3 || !is_line {
             return None;
         }
         let passed = seats().filter(|at| at.distance(from).max(at.distance(to)) < from.distance(to)).count();
@@ -185,14 +185,14 @@ impl<'a> ClusterBuilder<'a> {
 
     /// Draws a link as intact, even if it is cut.
     pub(super) fn open_pipe(&mut self, one: &NodeCard, other: &NodeCard) {
-        let pipe = self.way(one.node, other.node);
+        let pipe = self.pipe_between(one.node, other.node);
         self.pen.figure(pipe.figure(LinkState::Open, 0.0));
         self.pipes.push(pipe);
     }
 
     /// Draws a link, with a barrier across it if it is cut.
     pub(super) fn pipe(&mut self, one: &NodeCard, other: &NodeCard) {
-        let pipe = self.way(one.node, other.node);
+        let pipe = self.pipe_between(one.node, other.node);
         self.pipes.push(pipe.clone());
         let (state, sign) = match (self.blocks(one.node, other.node), self.blocks(other.node, one.node)) {
             (false, false) => return self.pen.figure(pipe.figure(LinkState::Open, 0.0)),
@@ -215,7 +215,7 @@ impl<'a> ClusterBuilder<'a> {
 
     /// Draws a node's disc with the icon called `name`, falling back to `icon` if the lesson names none.
     pub(super) fn named_disc(&mut self, card: &NodeCard, name: &str, icon: Icon, mood: i8) {
-        let (at, radius) = (self.seats[card.node.index()], self.radius);
+        let (at, radius) = (self.centres[card.node.index()], self.radius);
         let mut view = CardView::of(NodeCard::named(card.node, &card.name), &[]);
         (view.icon, view.status, view.mood) = (emblems::icon(name).unwrap_or(icon), card.status, mood);
         view.emblem = emblems::names().find(|own| *own == name).unwrap_or_default();
@@ -278,11 +278,11 @@ impl<'a> ClusterBuilder<'a> {
     pub(super) fn describe(&mut self, card: &NodeCard, states: &[String], button: f64) {
         let state = states.join(", ");
         let mut name = format!("{}: {state}", card.name);
-        let mut area = Rect::around(self.seats[card.node.index()], (2.0 * self.radius, 2.0 * self.radius));
+        let mut area = Rect::around(self.centres[card.node.index()], (2.0 * self.radius, 2.0 * self.radius));
         if let Some((_, verb)) = self.input.taps.iter().find(|(node, _)| *node == card.node) {
             self.pen.class("grip");
             let grip =
-                self.tag(self.beside(card.node, 0.0, button), verb, self.small(), Paint::Solid, Tone::Accent);
+                self.tag(self.beside(card.node, 0.0, button), verb, self.small_font(), Paint::Solid, Tone::Accent);
             let top = area.y.min(grip.y);
             area = Rect::new(area.x, top, area.width, area.bottom().max(grip.bottom()) - top);
             name = format!("{verb}: {}, {state}", card.name);
@@ -292,33 +292,33 @@ impl<'a> ClusterBuilder<'a> {
     }
 
     /// Draws the lesson step's annotations above their nodes.
-    pub(super) fn remarks(&mut self) {
+    pub(super) fn draw_annotations(&mut self) {
         let (input, cards) = (self.input, self.cards());
         self.pen.class("cluster-remark");
         for mark in input.source.broken.iter().filter(|mark| !mark.is_failure()) {
             let node = (mark.event.index() < input.trace().len()).then(|| input.trace().node(mark.event));
             if let Some(card) = cards.iter().find(|card| Some(card.node) == node) {
-                let text = self.small().cut(translate(&mark.says), input.view.width - 30.0);
+                let text = self.small_font().truncate(translate(&mark.says), input.view.width - 30.0);
                 // In a custom layout, use the position of the node's own tag if it is free.
                 let low = self.beside(card.node, 0.0, -1.25);
                 let is_plain = input.spec.option("seats").is_some() && input.spec.option("crown").is_none();
-                let is_free = is_plain && !self.pen.covers(Rect::around(low, self.small().extent(&text)));
+                let is_free = is_plain && !self.pen.overlaps_text(Rect::around(low, self.small_font().extent(&text)));
                 let at = if is_free { low } else { self.beside(card.node, 0.0, -1.7) };
-                self.tag(at, &text, self.small(), Paint::Solid, Tone::Ink);
+                self.tag(at, &text, self.small_font(), Paint::Solid, Tone::Ink);
             }
         }
     }
 
     /// Draws the first violated claim of each node below that node.
-    pub(super) fn breaches(&mut self) {
+    pub(super) fn draw_violations(&mut self) {
         let (input, trace) = (self.input, self.input.trace());
         self.pen.class("cluster-breach");
         for card in self.cards() {
             let mut marks =
                 input.source.broken.iter().filter(|it| it.is_failure() && it.event.index() < trace.len());
             let Some(mark) = marks.find(|it| trace.node(it.event) == card.node) else { continue };
-            let text = self.small().cut(translate(&mark.says), input.view.width - 30.0);
-            self.tag(self.beside(card.node, 0.0, 1.3), &text, self.small(), Paint::Solid, Tone::Lost);
+            let text = self.small_font().truncate(translate(&mark.says), input.view.width - 30.0);
+            self.tag(self.beside(card.node, 0.0, 1.3), &text, self.small_font(), Paint::Solid, Tone::Lost);
             self.rows.push(vec![card.name.clone(), text]);
         }
     }
@@ -328,7 +328,7 @@ impl<'a> ClusterBuilder<'a> {
         Instrument {
             drawing: self.pen.finish(say!("instrument.cluster"), say!("protocol.description").to_owned()),
             targets: self.targets,
-            twin: TextTable { head, rows: self.rows },
+            text_table: TextTable { head, rows: self.rows },
             ..Instrument::default()
         }
     }

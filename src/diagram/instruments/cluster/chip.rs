@@ -24,23 +24,23 @@ pub(super) enum State {
 
 #[derive(Clone)]
 pub(super) struct Chip {
-    pub cargo: MessageStyle,
+    pub style: MessageStyle,
     pub font: Font,
     pub state: State,
     /// Whether tapping drops or restores the message. If so, the page adds an icon at its top-left corner.
-    pub takes_tap: bool,
+    pub is_tappable: bool,
     pub at: Point,
     /// The unit vector towards the receiver.
-    pub way: Point,
+    pub direction: Point,
 }
 
 impl Chip {
     pub(super) fn extent(&self) -> (f64, f64) {
-        self.cargo.extent(self.font)
+        self.style.extent(self.font)
     }
 
     /// Returns the radius of the message's cross or tick badge, or 0 while it is in flight.
-    fn badge(&self) -> f64 {
+    fn badge_radius(&self) -> f64 {
         match self.state {
             State::UnderWay => 0.0,
             State::Lost => 0.65 * self.font.size(),
@@ -50,11 +50,11 @@ impl Chip {
 
     /// Returns the given size enlarged by space for the badge on every side.
     pub(super) fn with_badge(&self, (width, height): (f64, f64)) -> (f64, f64) {
-        (width + 2.0 * self.badge(), height + 2.0 * self.badge())
+        (width + 2.0 * self.badge_radius(), height + 2.0 * self.badge_radius())
     }
 
     fn on_arrow(&self, (width, height): (f64, f64), (ahead, aside): (f64, f64)) -> Point {
-        let (way, size) = (self.way, self.font.size());
+        let (way, size) = (self.direction, self.font.size());
         // At a shallow angle, the box's long side would hide half of the arrow.
         let start = match way.y.abs() < 0.55 {
             true => self.at.moved((width / 2.0).copysign(way.x), 0.0),
@@ -70,10 +70,10 @@ impl Chip {
     /// Returns the areas of the message's box, arrow, badge and tap icon. `extent` is passed in so that it is
     /// measured only once for all candidate positions.
     pub(super) fn parts(&self, extent: (f64, f64)) -> [Rect; 4] {
-        let (size, badge) = (self.font.size(), 2.0 * self.badge());
-        let sign = if self.takes_tap { 16.0 } else { 0.0 };
+        let (size, badge) = (self.font.size(), 2.0 * self.badge_radius());
+        let sign = if self.is_tappable { 16.0 } else { 0.0 };
         // A batch has a second box behind its first.
-        let more = if self.cargo.packing == MessageShape::Batch { 0.6 * size } else { 2.0 };
+        let more = if self.style.packing == MessageShape::Batch { 0.6 * size } else { 2.0 };
         [
             Rect::around(self.at, (extent.0 + more, extent.1 + more)),
             Rect::around(self.on_arrow(extent, (0.6, 0.0)), (0.9 * size, 0.9 * size)),
@@ -84,7 +84,7 @@ impl Chip {
 
     /// Draws the message. A message without text is drawn as a heartbeat or a heartbeat reply.
     pub(super) fn draw(&self, board: &mut ClusterBuilder<'_>, hit: Hit) {
-        let (cargo, at, extent) = (&self.cargo, self.at, self.extent());
+        let (cargo, at, extent) = (&self.style, self.at, self.extent());
         if cargo.text.is_empty() {
             return match cargo.packing {
                 MessageShape::Reply => board.pen.circle(at, 0.13 * board.radius, hollow(cargo.tone)),
@@ -99,7 +99,7 @@ impl Chip {
         };
         board.pen.figure(Figure { hit: Some(hit), ..figure });
         if self.state == State::Arrived {
-            tick(board, at.moved(extent.0 / 2.0, -extent.1 / 2.0), self.badge());
+            tick(board, at.moved(extent.0 / 2.0, -extent.1 / 2.0), self.badge_radius());
         }
     }
 }

@@ -24,26 +24,26 @@ pub(super) const VOTES: &str = "yes votes";
 
 const ABORT: Tone = Tone::Stage(Colour::Azure);
 /// Time that a participant takes to move to the next position, in nanoseconds.
-const MOVE: f64 = 900e6;
+const MOVE_NANOS: f64 = 900e6;
 
 /// An ellipse with evenly spaced positions for the participants.
 struct Orbit {
     middle: Point,
     reach: (f64, f64),
-    places: usize,
+    indices: usize,
 }
 
 impl Orbit {
-    fn at(&self, place: f64) -> Point {
-        let (sin, cos) = libm::sincos(TAU * place / self.places as f64);
+    fn at(&self, position: f64) -> Point {
+        let (sin, cos) = libm::sincos(TAU * position / self.indices as f64);
         self.middle.moved(-self.reach.0 * cos, -self.reach.1 * sin)
     }
 
     /// Returns how far a node can move towards the next orbit position while staying `distance` pixels away
     /// from it, as a fraction of the way.
-    fn short_of(&self, place: f64, distance: f64) -> f64 {
+    fn short_of(&self, position: f64, distance: f64) -> f64 {
         let mut shares = (0..100).map(|percent| f64::from(percent) / 100.0);
-        shares.rfind(|share| self.at(place + share).distance(self.at(place + 1.0)) >= distance).unwrap_or(0.0)
+        shares.rfind(|share| self.at(position + share).distance(self.at(position + 1.0)) >= distance).unwrap_or(0.0)
     }
 }
 
@@ -66,7 +66,7 @@ pub(super) fn draw(input: &Input<'_>, coordinator: NodeId) -> Instrument {
     let radius = (width / 11.0).min(tallest).min(76.0);
     let down = (height / 2.0 - 1.5 * radius).min(0.42 * width);
     let reach = ((width / 2.0 - 1.3 * radius).min((1.5 * down).max(7.0 * radius)), down);
-    let orbit = Orbit { middle: Point::new(width / 2.0, height / 2.0), reach, places: members.len().max(1) };
+    let orbit = Orbit { middle: Point::new(width / 2.0, height / 2.0), reach, indices: members.len().max(1) };
     let decisions: Vec<_> = members.iter().map(|node| decision(input, *node)).collect();
     // The time of the last decision, once all have decided.
     let last = decisions.iter().try_fold(TrueTime::ZERO, |last, own| Some(last.max((*own)?.1)));
@@ -74,11 +74,11 @@ pub(super) fn draw(input: &Input<'_>, coordinator: NodeId) -> Instrument {
     let is_settled = input.view.speaks && last.is_some();
     let made = |own: TrueTime| {
         let start = if input.spec.option("start").is_some() { last } else { Some(own) };
-        let share = start.map_or(0.0, |start| input.now().since(start).0 as f64 / MOVE);
+        let share = start.map_or(0.0, |start| input.now().since(start).0 as f64 / MOVE_NANOS);
         if is_settled { 1.0 } else { share.min(1.0) }
     };
     let mut board = ClusterBuilder::new(input, vec![orbit.middle; members.len() + absent.len() + 1], radius);
-    board.amid = vec![coordinator];
+    board.obstacle_nodes = vec![coordinator];
     let mut collisions = Vec::new();
     for (nth, node) in members.iter().enumerate() {
         let (place, ahead) = (nth as f64, decisions[(nth + 1) % members.len()]);
@@ -93,7 +93,7 @@ pub(super) fn draw(input: &Input<'_>, coordinator: NodeId) -> Instrument {
             }
             _ => 0.0,
         };
-        if let Some(seat) = board.seats.get_mut(node.index()) {
+        if let Some(seat) = board.centres.get_mut(node.index()) {
             *seat = orbit.at(place + share);
         }
         if absent.is_empty() {
@@ -126,7 +126,7 @@ pub(super) fn draw(input: &Input<'_>, coordinator: NodeId) -> Instrument {
     for card in cards {
         board.pen.class("cluster-node");
         let mut states =
-            if card.node == coordinator { hub(&mut board, card) } else { participant(&mut board, card) };
+            if card.node == coordinator { draw_coordinator(&mut board, card) } else { participant(&mut board, card) };
         if card.status == NodeStatus::Down {
             states.push(say!("logs.crashed").to_owned());
         }
@@ -136,22 +136,22 @@ pub(super) fn draw(input: &Input<'_>, coordinator: NodeId) -> Instrument {
         );
         board.describe(card, &states, -1.15);
     }
-    board.remarks();
-    traffic::draw(&mut board, &flights, look);
+    board.draw_annotations();
+    traffic::draw(&mut board, &flights, message_style);
     board.pen.uncover_heads("cluster-route");
     board.finish()
 }
 
 /// Draws the arrow from one orbit position to the next: dashed while undecided, green after a commit, and
 /// omitted after an abort.
-fn route(board: &mut ClusterBuilder<'_>, orbit: &Orbit, place: f64, commits: Option<bool>) {
+fn route(board: &mut ClusterBuilder<'_>, orbit: &Orbit, position: f64, commits: Option<bool>) {
     let style = match commits {
         Some(false) => return,
         Some(true) => Style::line(GOOD, 0.08 * board.radius),
         None => Style::line(Tone::Lane, 0.05 * board.radius).dashed(&[8.0, 7.0]),
     };
-    let end = orbit.short_of(place, 1.5 * board.radius);
-    let point = |nth: u32| orbit.at(place + end * f64::from(nth) / 30.0);
+    let end = orbit.short_of(position, 1.5 * board.radius);
+    let point = |nth: u32| orbit.at(position + end * f64::from(nth) / 30.0);
     board.pen.class("cluster-route");
     board.pen.curved_arrow((0..=30).map(point).collect(), style);
 }
@@ -160,7 +160,7 @@ fn tone(value: &Item) -> Tone {
     if value.colour == Some(1) { GOOD } else { ABORT }
 }
 
-fn look(label: &str, chip: &Item) -> MessageStyle {
+fn message_style(label: &str, chip: &Item) -> MessageStyle {
     let (own, question) = (tone(chip), Tone::Stage(Colour::Yellow));
     match label.split(' ').next().unwrap_or_default() {
         "go" | "stay" => MessageStyle::plain(&chip.text, MessageShape::Chip, own),
@@ -181,7 +181,7 @@ fn copy(item: &Item) -> String {
 }
 
 /// Draws the coordinator's votes and decision, and returns a text description of its state.
-fn hub(board: &mut ClusterBuilder<'_>, card: &NodeCard) -> Vec<String> {
+fn draw_coordinator(board: &mut ClusterBuilder<'_>, card: &NodeCard) -> Vec<String> {
     let (node, mut states) = (card.node, Vec::new());
     if card.status != NodeStatus::Down {
         let (votes, total) = board.tally(node, VOTES);
@@ -194,7 +194,7 @@ fn hub(board: &mut ClusterBuilder<'_>, card: &NodeCard) -> Vec<String> {
     }
     if let Some(decision) = board.value(node, "decision").filter(|_| board.shows("decision")) {
         let text = say!("protocol.decided", decision = decision.text);
-        board.tag(board.beside(node, -0.6, 1.25), &text, board.small(), Paint::Solid, tone(decision));
+        board.tag(board.beside(node, -0.6, 1.25), &text, board.small_font(), Paint::Solid, tone(decision));
         states.push(text);
     }
     states
@@ -211,11 +211,11 @@ fn participant(board: &mut ClusterBuilder<'_>, card: &NodeCard) -> Vec<String> {
     };
     let Some((text, state)) = state else { return Vec::new() };
     let mut states = vec![text.to_owned()];
-    let tag = board.tag(board.beside(node, 0.0, 1.17), text, board.small(), Paint::Solid, state);
+    let tag = board.tag(board.beside(node, 0.0, 1.17), text, board.small_font(), Paint::Solid, state);
     if state == WAITING {
         padlock(board, board.beside(node, 0.95, -0.5));
         if let Some(held) = board.value(node, "accepted") {
-            let (font, mut at) = (board.small(), board.beside(node, 0.0, 1.82));
+            let (font, mut at) = (board.small_font(), board.beside(node, 0.0, 1.82));
             at.y = at.y.max(tag.bottom() + font.size());
             if at.y + 0.7 * font.size() > board.input.view.height - 2.0 {
                 at = Point::new(tag.x - font.width(&copy(held)) / 2.0 - 0.8 * font.size(), tag.middle().y);

@@ -31,7 +31,7 @@ const MAX_ROWS: usize = 3;
 /// a message.
 const MAX_MESHED: usize = 4;
 /// The fraction of a link, next to the observing node, on which that node can see its own messages.
-const NEAR: f64 = 0.28;
+const VISIBLE_FRACTION: f64 = 0.28;
 
 fn items(list: &str) -> impl Iterator<Item = &str> {
     list.split(',').map(str::trim).filter(|it| !it.is_empty())
@@ -103,7 +103,7 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
         return Ok(ClusterBuilder::new(input, Vec::new(), 0.0).finish());
     }
     let view = View { lanes, ..input.view.clone() };
-    let eyes = eyes(input)?;
+    let eyes = observer(input)?;
     let known = |card: &NodeCard| match eyes.is_none_or(|node| node == card.node) {
         true => card.clone(),
         false => NodeCard::named(card.node, &card.name),
@@ -116,15 +116,15 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     let layout =
         Layout::new(&groups, input.cards.len(), rows::count(input), (view.width, height), has_landscape);
     let mut board = ClusterBuilder::new(input, layout.points.clone(), layout.radius);
-    board.amid = view.lanes.clone();
+    board.obstacle_nodes = view.lanes.clone();
     if has_landscape {
-        landscape::draw(&mut board, height, named(input, "dawn").next().is_none());
+        landscape::draw(&mut board, height, listed_events(input, "dawn").next().is_none());
     }
     things::tiles(&mut board);
     let (mut cards, mut flights) = (board.cards(), flights(input));
     if let Some(node) = eyes {
         flights.retain(|it| {
-            it.name.from == node && it.share < NEAR || it.name.to == node && it.share > 1.0 - NEAR
+            it.name.from == node && it.share < VISIBLE_FRACTION || it.name.to == node && it.share > 1.0 - VISIBLE_FRACTION
         });
         flights.iter_mut().for_each(|flight| flight.is_lost = false);
     }
@@ -149,20 +149,20 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     flights.retain(|flight| !things::message(&mut board, flight));
     let icons: Vec<&str> = listed(input, "icons").collect();
     for card in &cards {
-        let place = seated.iter().position(|node| *node == card.node).unwrap_or(0);
-        disc(&mut board, card, icons.get(place).or(icons.last()).copied().unwrap_or_default());
+        let index = seated.iter().position(|node| *node == card.node).unwrap_or(0);
+        disc(&mut board, card, icons.get(index).or(icons.last()).copied().unwrap_or_default());
     }
     let mut states: Vec<_> = cards.iter().map(|card| rows::draw(&mut board, card, &layout)).collect();
     for (card, states) in cards.iter().zip(&mut states) {
-        states.extend(remark(&mut board, card));
+        states.extend(draw_status(&mut board, card));
         let is_free_below = layout.sides[card.node.index()] != Side::Below || rows::count(input) == 0;
         board.describe(card, states, if is_free_below { 1.25 } else { -1.2 });
     }
-    board.remarks();
-    let font = if input.is_narrow() { board.small() } else { board.font() };
+    board.draw_annotations();
+    let font = if input.is_narrow() { board.small_font() } else { board.font() };
     traffic::draw(&mut board, &flights, |label, chip| {
         let has = |option| listed(input, option).any(|own| own == label);
-        let text = if has("hearts") { String::new() } else { font.cut(&chip.text, 0.45 * view.width) };
+        let text = if has("hearts") { String::new() } else { font.truncate(&chip.text, 0.45 * view.width) };
         let packing = if has("replies") { MessageShape::Reply } else { MessageShape::Chip };
         let plain = if packing == MessageShape::Reply { Tone::Ink } else { Tone::Lane };
         MessageStyle::plain(&text, packing, tone(input, chip).unwrap_or(plain))
@@ -172,7 +172,7 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
 
 /// Returns the node whose point of view is shown, as named by the option `eyes`, or by `eyes asked` during a
 /// question.
-fn eyes(input: &Input<'_>) -> Result<Option<NodeId>, String> {
+fn observer(input: &Input<'_>) -> Result<Option<NodeId>, String> {
     let name = input.spec.option("eyes").or(input.spec.option("eyes asked").filter(|_| input.is_asking));
     let node = |name| NodeId::first(input.cards.len()).find(|node| input.trace().name(*node) == name);
     name.map(|name| node(name).ok_or_else(|| say!("protocol.no-seat", name))).transpose()
@@ -184,7 +184,7 @@ fn unknown(board: &mut ClusterBuilder<'_>, card: &NodeCard) {
     board.pen.class("cluster-unknown");
     board.pen.circle(at, 1.1 * radius, Paint::Filled.styles(Tone::Lane).0.dashed(&[7.0, 5.0]));
     board.text(at.moved(0.0, -0.25 * radius), "?", Font::bold(0.8 * radius), ON_FILL);
-    board.text(at.moved(0.0, 0.55 * radius), &card.name, board.small(), ON_FILL);
+    board.text(at.moved(0.0, 0.55 * radius), &card.name, board.small_font(), ON_FILL);
     board.describe(card, &["?".to_owned()], 1.25);
 }
 
@@ -195,7 +195,7 @@ fn unknown(board: &mut ClusterBuilder<'_>, card: &NodeCard) {
 fn flights(input: &Input<'_>) -> Vec<Flight> {
     let (trace, mut flights) = (input.trace(), traffic::flights(input));
     let under_way = flights.len();
-    for event in named(input, "keeps").filter(|event| trace.kind(*event) == EventKind::Receive) {
+    for event in listed_events(input, "keeps").filter(|event| trace.kind(*event) == EventKind::Receive) {
         let Some(message) = trace.message(event) else { continue };
         let name = trace.message_ref(message, trace.received_copy(event));
         if !flights[under_way..].iter().any(|it| (it.name.from, it.name.to) == (name.from, name.to)) {
@@ -211,7 +211,7 @@ fn flights(input: &Input<'_>) -> Vec<Flight> {
 }
 
 /// Returns the events so far whose label is listed in `option`, latest first.
-fn named<'a>(input: &'a Input<'_>, option: &'a str) -> impl Iterator<Item = EventId> + 'a {
+fn listed_events<'a>(input: &'a Input<'_>, option: &'a str) -> impl Iterator<Item = EventId> + 'a {
     let trace = input.trace();
     trace.events().rev().filter(move |&event| {
         let sent = trace.message(event).and_then(|message| trace.sent(message)).unwrap_or(event);
@@ -226,13 +226,13 @@ fn named<'a>(input: &'a Input<'_>, option: &'a str) -> impl Iterator<Item = Even
 /// since.
 fn latest(input: &Input<'_>, node: NodeId, option: &str) -> Option<EventId> {
     let trace = input.trace();
-    let event = named(input, option).find(|it| trace.node(*it) == node && trace.message(*it).is_none())?;
+    let event = listed_events(input, option).find(|it| trace.node(*it) == node && trace.message(*it).is_none())?;
     let mut later = trace.events_from(event.index());
     (!later.any(|it| (trace.node(it), trace.kind(it)) == (node, EventKind::Crash))).then_some(event)
 }
 
 /// Returns the description of the last claim violation at a node, if any.
-fn harm<'a>(input: &Input<'a>, node: NodeId) -> Option<&'a str> {
+fn failure_label<'a>(input: &Input<'a>, node: NodeId) -> Option<&'a str> {
     let trace = input.source.trace;
     let mut failures =
         input.source.broken.iter().filter(|it| it.is_failure() && it.event.index() < trace.len());
@@ -252,7 +252,7 @@ fn disc(board: &mut ClusterBuilder<'_>, card: &NodeCard, icon: &str) {
         board.pen.class("cluster-halo");
         board.pen.circle(at, 1.36 * board.radius, Style::fill(tone.filling()).edged(tone, 3.0));
     }
-    let is_harmed = harm(input, card.node).is_some();
+    let is_harmed = failure_label(input, card.node).is_some();
     if is_harmed {
         board.pen.class("cluster-harm");
         board.pen.burst(at, 1.42 * board.radius);
@@ -262,10 +262,10 @@ fn disc(board: &mut ClusterBuilder<'_>, card: &NodeCard, icon: &str) {
 
 /// Draws a node's crown and the tag above it, which shows a failure, an outage or its latest event. Returns
 /// their text descriptions.
-fn remark(board: &mut ClusterBuilder<'_>, card: &NodeCard) -> Vec<String> {
+fn draw_status(board: &mut ClusterBuilder<'_>, card: &NodeCard) -> Vec<String> {
     let (input, node) = (board.input, card.node);
     let said = latest(input, node, "says").map(|event| Item::new(input.trace().spoken_label(event)));
-    let tag = match (harm(input, node), card.status) {
+    let tag = match (failure_label(input, node), card.status) {
         (Some(harm), _) => Some((harm.to_owned(), Tone::Lost)),
         (_, NodeStatus::Down) => Some((say!("logs.crashed").to_owned(), Tone::Lost)),
         (_, NodeStatus::Paused) => Some((say!("span.paused").to_owned(), Tone::Ink)),
@@ -279,9 +279,9 @@ fn remark(board: &mut ClusterBuilder<'_>, card: &NodeCard) -> Vec<String> {
         words.push(say!("protocol.leads").to_owned());
     }
     if let Some((text, tone)) = tag {
-        let font = if input.is_narrow() { board.small() } else { board.font() };
+        let font = if input.is_narrow() { board.small_font() } else { board.font() };
         board.pen.class("cluster-says");
-        let cut = font.cut(&text, 0.9 * input.view.width);
+        let cut = font.truncate(&text, 0.9 * input.view.width);
         board.tag(board.beside(node, 0.0, -1.2), &cut, font, Paint::Solid, tone);
         words.push(text);
     }

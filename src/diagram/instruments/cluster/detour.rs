@@ -5,39 +5,39 @@ use crate::instruments::Rect;
 use crate::shape::Point;
 
 /// Number of sample points along a chip's path at which its sideways offset is chosen.
-const STOPS: usize = 33;
+const SAMPLES: usize = 33;
 /// Maximum sideways offset of a chip, in steps. `SWERVE` is the maximum change between adjacent sample
 /// points.
-const SIDE: usize = 40;
+const MAX_OFFSET: usize = 40;
 const SWERVE: usize = 5;
 /// Cost of covering one square pixel of an obstacle, relative to one step of sideways offset.
-const COVERED: f64 = 50.0;
+const OVERLAP_COST: f64 = 50.0;
 
 /// A chip's sideways offset from its link at each sample point, in pixels.
-pub(super) struct Detour([f64; STOPS]);
+pub(super) struct Detour([f64; SAMPLES]);
 
 impl Detour {
     /// Plans the smallest and smoothest detour around `obstacles`. `area` maps a fraction of the path and a
     /// sideways offset in pixels to the chip's box.
     pub(super) fn plan(area: impl Fn(f64, f64) -> Rect, step: f64, obstacles: &[Rect]) -> Self {
-        let aside = |lane: usize| lane as f64 - SIDE as f64;
+        let aside = |lane: usize| lane as f64 - MAX_OFFSET as f64;
         // For each sample point and offset: the cost of the best path to it, and that path's previous offset.
         let mut best: Vec<Vec<(f64, usize)>> = Vec::new();
-        for stop in 0..STOPS {
+        for stop in 0..SAMPLES {
             let reach = |lane: usize| {
-                let own = area(stop as f64 / (STOPS - 1) as f64, step * aside(lane));
-                let covered: f64 = obstacles.iter().map(|other| other.shared(own)).sum();
-                let from = lane.saturating_sub(SWERVE)..=(lane + SWERVE).min(2 * SIDE);
+                let own = area(stop as f64 / (SAMPLES - 1) as f64, step * aside(lane));
+                let covered: f64 = obstacles.iter().map(|other| other.overlap_area(own)).sum();
+                let from = lane.saturating_sub(SWERVE)..=(lane + SWERVE).min(2 * MAX_OFFSET);
                 let (cost, before) = best.last().map_or((0.0, lane), |last| {
                     cheapest(from.map(|it| (last[it].0 + 2.0 * it.abs_diff(lane).pow(2) as f64, it)))
                 });
-                (cost + COVERED * covered + aside(lane).abs(), before)
+                (cost + OVERLAP_COST * covered + aside(lane).abs(), before)
             };
-            let row = (0..=2 * SIDE).map(reach).collect();
+            let row = (0..=2 * MAX_OFFSET).map(reach).collect();
             best.push(row);
         }
-        let (_, mut lane) = cheapest(best[STOPS - 1].iter().map(|(cost, _)| *cost).zip(0..));
-        let mut all = [0.0; STOPS];
+        let (_, mut lane) = cheapest(best[SAMPLES - 1].iter().map(|(cost, _)| *cost).zip(0..));
+        let mut all = [0.0; SAMPLES];
         for (own, row) in all.iter_mut().zip(&best).rev() {
             (*own, lane) = (step * aside(lane), row[lane].1);
         }
@@ -46,13 +46,13 @@ impl Detour {
 
     /// Returns a detour with zero offset everywhere.
     pub(super) const fn none() -> Self {
-        Self([0.0; STOPS])
+        Self([0.0; SAMPLES])
     }
 
     /// Returns the chip's sideways offset in pixels at fraction `share` of its path.
-    pub(super) fn aside(&self, share: f64) -> f64 {
-        let along = share.clamp(0.0, 1.0) * (STOPS - 1) as f64;
-        let stop = (along as usize).min(STOPS - 2);
+    pub(super) fn offset_at(&self, share: f64) -> f64 {
+        let along = share.clamp(0.0, 1.0) * (SAMPLES - 1) as f64;
+        let stop = (along as usize).min(SAMPLES - 2);
         self.0[stop] + (self.0[stop + 1] - self.0[stop]) * (along - stop as f64)
     }
 }

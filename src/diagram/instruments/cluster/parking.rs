@@ -67,7 +67,7 @@ impl ChipPlacer {
             let line = [pipe.hubs.0].into_iter().chain(inner).chain([pipe.hubs.1]);
             lines.push((pipe.nodes.into(), line.collect()));
         }
-        Self { taken: board.pen.written().collect(), stopped: Vec::new(), avoided, lines, parked: Vec::new() }
+        Self { taken: board.pen.text_boxes().collect(), stopped: Vec::new(), avoided, lines, parked: Vec::new() }
     }
 
     /// Returns the areas that a chip on the link `pipe` must not cover.
@@ -79,10 +79,10 @@ impl ChipPlacer {
 
     /// Reserves a chip's current position if it is on its link and covers nothing. Returns whether it was
     /// reserved.
-    pub(super) fn stop(&mut self, pipe: &Pipe, chip: &Chip) -> bool {
+    pub(super) fn try_keep_position(&mut self, pipe: &Pipe, chip: &Chip) -> bool {
         let area = Rect::around(chip.at, chip.extent());
         let is_free = !self.taken.iter().chain(&self.stopped).any(|other| other.overlaps(area));
-        let stays = is_free && self.lies(pipe, area, 2.0).0;
+        let stays = is_free && self.pipe_proximity(pipe, area, 2.0).0;
         self.stopped.extend(stays.then_some(area));
         stays
     }
@@ -101,7 +101,7 @@ impl ChipPlacer {
         let small = Chip { font: Font::bold(0.85 * chip.font.size()), ..chip.clone() };
         let mut named = small.clone();
         let from = board.input.trace().shown_name(pipe.nodes.0);
-        named.cargo.text = say!("protocol.sent-by", from, what = chip.cargo.text);
+        named.style.text = say!("protocol.sent-by", from, what = chip.style.text);
         // An in-flight message's position shows its progress, so sliding it along the link costs more.
         let slide = pipe.length() / radius * if chip.state == State::Arrived { 0.6 } else { 1.5 };
         let end = if wanted.share < 0.5 && board.blocks(pipe.nodes.0, pipe.nodes.1) { 0.5 } else { 1.0 };
@@ -109,24 +109,24 @@ impl ChipPlacer {
         let steps =
             || (0..=STEPS).flat_map(|nth| [nth, -nth]).skip(1).map(|nth| f64::from(nth) / f64::from(STEPS));
         let mut best = (f64::INFINITY, chip.clone(), wanted.share);
-        for (mut chip, least) in [(chip.clone(), 0.0), (small, SMALLER_FONT), (named, NAMED)] {
+        for (mut chip, min) in [(chip.clone(), 0.0), (small, SMALLER_FONT), (named, NAMED)] {
             let extent = chip.extent();
             for (aside, along) in steps().flat_map(|aside| steps().map(move |along| (2.5 * aside, along))) {
                 let share = wanted.share + along;
-                let mut cost = least + slide * along.abs() + 4.0 * aside.abs();
+                let mut cost = min + slide * along.abs() + 4.0 * aside.abs();
                 if cost >= best.0 || !(0.0..=end).contains(&share) {
                     continue;
                 }
                 chip.at =
                     board.inside(pipe.point(share, wanted.above + aside * radius), chip.with_badge(extent));
-                chip.way = pipe.heading(share);
+                chip.direction = pipe.heading(share);
                 let parts = chip.parts(extent);
-                let (is_on_own, touches_other) = self.lies(pipe, parts[0], pipe.half);
-                if !is_on_own && least < NAMED {
+                let (is_on_own, touches_other) = self.pipe_proximity(pipe, parts[0], pipe.half_width);
+                if !is_on_own && min < NAMED {
                     continue;
                 }
                 let [covered, grazed] = [&obstacles, &self.avoided].map(|all| {
-                    let areas = all.iter().flat_map(|other| parts.map(|part| part.shared(*other)));
+                    let areas = all.iter().flat_map(|other| parts.map(|part| part.overlap_area(*other)));
                     areas.sum::<f64>() / (radius * radius)
                 });
                 let is_swapped = self.parked.iter().any(|&(nodes, other, got)| {
@@ -148,21 +148,21 @@ impl ChipPlacer {
 
     /// Returns two flags: whether `area` clearly belongs to the link `pipe`, by `margin` pixels, and whether
     /// it touches another link.
-    fn lies(&self, pipe: &Pipe, area: Rect, margin: f64) -> (bool, bool) {
+    fn pipe_proximity(&self, pipe: &Pipe, area: Rect, margin: f64) -> (bool, bool) {
         let at = area.middle();
         // For the chip's own link and for the others: the minimum distance from the box's centre and from its
         // edge.
         let (mut own, mut other) = ((f64::INFINITY, f64::INFINITY), (f64::INFINITY, f64::INFINITY));
         for (ends, line) in &self.lines {
             let is_own = ends.contains(&pipe.nodes.0) && ends.contains(&pipe.nodes.1);
-            let least = if is_own { &mut own } else { &mut other };
+            let min = if is_own { &mut own } else { &mut other };
             for piece in line.windows(2) {
                 let foot = nearest(piece[0], piece[1], at);
-                *least = (least.0.min(foot.distance(at)), least.1.min(foot.distance(area.nearest(foot))));
+                *min = (min.0.min(foot.distance(at)), min.1.min(foot.distance(area.nearest(foot))));
             }
         }
         let is_nearest = own.0 + margin < other.0;
-        (is_nearest && (own.1 < pipe.half - 0.6 * margin || 2.5 * own.0 < other.0), other.1 < pipe.half)
+        (is_nearest && (own.1 < pipe.half_width - 0.6 * margin || 2.5 * own.0 < other.0), other.1 < pipe.half_width)
     }
 }
 

@@ -6,7 +6,7 @@ use lightcone_engine::sim::SpanKind;
 use lightcone_words::say;
 
 use super::board::{ClusterBuilder, WAITING};
-use super::election::reigns;
+use super::election::leader_intervals;
 use crate::instruments::Rect;
 use crate::network::coasts;
 use crate::shape::{Anchor, Point, Style};
@@ -36,13 +36,13 @@ pub(super) fn ground(board: &mut ClusterBuilder<'_>) {
 
 /// Returns the endpoints of a barrier across the ring of nodes, if a single partition splits the ring into
 /// two arcs.
-pub(super) fn divide(board: &ClusterBuilder<'_>) -> Option<(Point, Point)> {
+pub(super) fn partition_line(board: &ClusterBuilder<'_>) -> Option<(Point, Point)> {
     let mut lasting = board.input.trace().spans().filter(|span| span.to.is_none());
-    let (span, count) = (lasting.next()?, board.seats.len());
+    let (span, count) = (lasting.next()?, board.centres.len());
     let is_inside = |nth: usize| span.nodes.contains(&NodeId((nth % count) as u16));
     let gaps = (0..count).filter(|nth| is_inside(*nth) != is_inside(nth + 1));
     let gaps: Vec<Point> =
-        gaps.map(|nth| board.seats[nth].toward(board.seats[(nth + 1) % count], 0.5)).collect();
+        gaps.map(|nth| board.centres[nth].toward(board.centres[(nth + 1) % count], 0.5)).collect();
     let (&[from, to], SpanKind::Partition, None) = (&gaps[..], span.kind, lasting.next()) else {
         return None;
     };
@@ -52,11 +52,11 @@ pub(super) fn divide(board: &ClusterBuilder<'_>) -> Option<(Point, Point)> {
 
 /// Draws a countdown bar for the satellite pass. The bar turns red if the pass ends before a new leader has
 /// taken over.
-pub(super) fn window(board: &mut ClusterBuilder<'_>, end: Duration) {
+pub(super) fn countdown(board: &mut ClusterBuilder<'_>, end: Duration) {
     let (input, font) = (board.input, board.font());
     let left = end.0.saturating_sub(input.now().0);
     let cut = input.trace().spans().next().map(|span| span.from);
-    let is_missed = left == 0 && reigns(input).all(|reign| cut.is_some_and(|cut| reign.from < cut));
+    let is_missed = left == 0 && leader_intervals(input).all(|reign| cut.is_some_and(|cut| reign.from < cut));
     let (title, tone) = (say!("protocol.pass-window"), if is_missed { Tone::Lost } else { Tone::Ink });
     let state = match left {
         0 => say!("protocol.pass-closed").to_owned(),
@@ -65,7 +65,7 @@ pub(super) fn window(board: &mut ClusterBuilder<'_>, end: Duration) {
             left = words::rough(Duration(left.div_ceil(100_000_000) * 100_000_000))
         ),
     };
-    let (line, small) = (1.25 * font.size(), board.small());
+    let (line, small) = (1.25 * font.size(), board.small_font());
     let bar = Rect::new(6.0, 2.0 * line + 2.0, (0.25 * input.view.width).min(190.0), 0.45 * font.size());
     board.pen.class("cluster-window");
     board.pen.text(Point::new(6.0, 0.5 * line + 2.0), title, small, tone, Anchor::Start);

@@ -5,9 +5,9 @@ use lightcone_engine::sim::{EntryState, Item, NodeCard, NodeStatus, NoteKind};
 use lightcone_words::say;
 
 use super::board::{ClusterBuilder, GOOD, Paint, WAITING};
-use super::election::{self, ASKS, GRANTS, REFUSES, led_term, reigns};
+use super::election::{self, VOTE_REQUESTS, GRANTS, REFUSES, led_term, leader_intervals};
 use super::seats::{RaftLayout, Side};
-use super::shelf::{self, is_whole, is_write, log};
+use super::shelf::{self, shows_whole_logs, is_write, log};
 use super::{pass, traffic};
 use crate::instruments::{Input, Instrument};
 use crate::network::large::{MessageStyle, MessageShape};
@@ -17,7 +17,7 @@ use crate::stage::widgets;
 use crate::theme::{Colour, Tone};
 
 /// Height of the row that lists all leaders so far, in pixels.
-const LEADERS: f64 = 48.0;
+const LEADERS_HEIGHT: f64 = 48.0;
 /// Maximum number of refusal messages drawn with labels; more are drawn as dots. A ring also uses dots while
 /// vote requests are in flight.
 const MAX_REFUSALS: usize = 6;
@@ -26,20 +26,20 @@ const MAX_REFUSALS: usize = 6;
 /// over Antarctica until that time.
 pub(super) fn draw(input: &Input<'_>, count: usize, pass_ends: Option<Duration>) -> Instrument {
     let has_leaders = input.spec.option("leaders") == Some("shown");
-    let room = (input.view.width, input.view.height - if has_leaders { LEADERS } else { 0.0 });
+    let room = (input.view.width, input.view.height - if has_leaders { LEADERS_HEIGHT } else { 0.0 });
     let clients = input.cards.iter().filter(|card| input.row(card.node, "wrote").is_some()).count();
     let has_logs = input.row(NodeId(0), "log").is_some();
     // Three servers without logs use the ring layout, so that they keep their sides when servers are added.
     let is_bare_trio = count == 3 && !has_logs;
-    let seats = RaftLayout::new(count, clients, room, is_whole(input) || is_bare_trio);
+    let seats = RaftLayout::new(count, clients, room, shows_whole_logs(input) || is_bare_trio);
     let mut board = ClusterBuilder::new(input, seats.points.clone(), seats.radius);
     board.is_ring = seats.is_ring;
     if let Some(end) = pass_ends {
         pass::ground(&mut board);
-        pass::window(&mut board, end);
+        pass::countdown(&mut board, end);
     }
     // In a ring, per-link barriers would overlap healthy links.
-    let divide = pass::divide(&board).filter(|_| seats.is_ring && !has_logs);
+    let divide = pass::partition_line(&board).filter(|_| seats.is_ring && !has_logs);
     board.has_wall = divide.is_some();
     let (servers, clients): (Vec<_>, Vec<_>) =
         board.cards().into_iter().partition(|card| card.node.index() < count);
@@ -48,7 +48,7 @@ pub(super) fn draw(input: &Input<'_>, count: usize, pass_ends: Option<Duration>)
         servers.iter().copied().filter(|card| count <= 3 || card.status != NodeStatus::Down).collect();
     let mut links = Vec::new();
     for (nth, server) in linked.iter().enumerate() {
-        let own = clients.iter().filter(|client| contact(input, client.node) == Some(server.node));
+        let own = clients.iter().filter(|client| believed_leader(input, client.node) == Some(server.node));
         links.extend(linked[nth + 1..].iter().chain(own).map(|other| (*server, *other)));
     }
     // Draw cut links last, so that no crossing link covers a barrier.
@@ -66,9 +66,9 @@ pub(super) fn draw(input: &Input<'_>, count: usize, pass_ends: Option<Duration>)
     if has_leaders {
         leaders(&mut board);
     }
-    board.remarks();
-    if is_whole(input) {
-        board.breaches();
+    board.draw_annotations();
+    if shows_whole_logs(input) {
+        board.draw_violations();
     }
     let (mut flights, trace) = (traffic::flights(input), input.trace());
     // Of the messages sent into a cut link, show only an entry's first transmission and, in a ring, vote
@@ -78,20 +78,20 @@ pub(super) fn draw(input: &Input<'_>, count: usize, pass_ends: Option<Duration>)
             (flight.name.from, trace.sent(flight.message).map_or("", |it| trace.label_word(it)));
         !board.blocks(from, flight.name.to)
             || label == "AppendEntries"
-            || seats.is_ring && ASKS.contains(&label) && 2 * shelf::reached(&board, from, &servers) <= count
+            || seats.is_ring && VOTE_REQUESTS.contains(&label) && 2 * shelf::reachable_count(&board, from, &servers) <= count
     });
     let has_writes = servers.iter().flat_map(|card| log(input, card.node)).any(|it| is_write(&it.command));
     let is_refusal = |label: &str| REFUSES.contains(&label) || label == "rejected";
     let label = |flight: &traffic::Flight| trace.sent(flight.message).map_or("", |it| trace.label_word(it));
     let are_dots = flights.iter().filter(|it| is_refusal(label(it))).count() > MAX_REFUSALS
-        || seats.is_ring && flights.iter().any(|it| !it.is_lost && ASKS.contains(&label(it)));
+        || seats.is_ring && flights.iter().any(|it| !it.is_lost && VOTE_REQUESTS.contains(&label(it)));
     // Draw dots first, so that they pass beneath the chips.
     flights.sort_by_key(|it| !(are_dots && is_refusal(label(it))));
     traffic::draw(&mut board, &flights, |label, chip| match chip.text.as_str() {
         _ if are_dots && is_refusal(label) => MessageStyle::plain("", MessageShape::Reply, Tone::Ink),
         // No-op entries before the first write are shown as heartbeats.
-        "no-op" if !has_writes && !is_whole(input) => look(label, &Item::new("heartbeat"), seats.is_ring),
-        _ => look(label, chip, seats.is_ring),
+        "no-op" if !has_writes && !shows_whole_logs(input) => message_style(label, &Item::new("heartbeat"), seats.is_ring),
+        _ => message_style(label, chip, seats.is_ring),
     });
     if seats.is_ring {
         election::verdict(&mut board, &servers);
@@ -99,13 +99,13 @@ pub(super) fn draw(input: &Input<'_>, count: usize, pass_ends: Option<Duration>)
     board.finish()
 }
 
-fn look(label: &str, chip: &Item, is_brief: bool) -> MessageStyle {
+fn message_style(label: &str, chip: &Item, is_brief: bool) -> MessageStyle {
     let (question, own) = (Tone::Stage(Colour::Yellow), widgets::tone(chip));
     let request = |text: &str, tone| MessageStyle::plain(text, MessageShape::Chip, tone);
     let reply = |text: &str, tone| MessageStyle::plain(text, MessageShape::Reply, tone);
     match label {
-        _ if ASKS.contains(&label) && is_brief => request(say!("protocol.vote"), question),
-        _ if ASKS.contains(&label) => request(say!("protocol.vote-for-me"), question),
+        _ if VOTE_REQUESTS.contains(&label) && is_brief => request(say!("protocol.vote"), question),
+        _ if VOTE_REQUESTS.contains(&label) => request(say!("protocol.vote-for-me"), question),
         "PreVote" => reply(say!("protocol.would-you"), question),
         _ if GRANTS.contains(&label) => request(say!("protocol.yes"), GOOD),
         "pre-granted" => reply(say!("protocol.i-would"), GOOD),
@@ -122,7 +122,7 @@ fn look(label: &str, chip: &Item, is_brief: bool) -> MessageStyle {
 }
 
 /// Returns the server that a client believes to be the leader.
-fn contact(input: &Input<'_>, client: NodeId) -> Option<NodeId> {
+fn believed_leader(input: &Input<'_>, client: NodeId) -> Option<NodeId> {
     Some(NodeId(input.engine?.memory(client)?.get("leader")?.as_u64()?.try_into().ok()?))
 }
 
@@ -144,10 +144,10 @@ fn server(board: &mut ClusterBuilder<'_>, card: &NodeCard, has_peers: bool, side
     };
     board.disc(card, card.icon, 0);
     if let Some((text, paint, tone)) = &line {
-        board.tag(board.beside(node, 0.0, -0.95), text, board.small(), *paint, *tone);
+        board.tag(board.beside(node, 0.0, -0.95), text, board.small_font(), *paint, *tone);
     }
     if let Some(votes) = election::votes(board, node).filter(|_| has_peers) {
-        let against = if role == "candidate" { election::answers(board, node, REFUSES) } else { 0 };
+        let against = if role == "candidate" { election::count_replies(board, node, REFUSES) } else { 0 };
         // If there is no log, draw the votes where the log would be.
         let at = match board.input.row(node, "log") {
             Some(_) => Some(board.beside(node, 0.0, 0.1)),
@@ -195,9 +195,9 @@ fn client(board: &mut ClusterBuilder<'_>, card: &NodeCard) {
 
 /// Draws a row of all leaders so far, or of the most recent ones that fit.
 fn leaders(board: &mut ClusterBuilder<'_>) {
-    let (input, font) = (board.input, board.small());
-    let (all, pitch): (Vec<_>, _) = (reigns(input).collect(), 4.4 * font.size());
-    let (title, y) = (say!("protocol.leaders"), input.view.height - LEADERS / 2.0);
+    let (input, font) = (board.input, board.small_font());
+    let (all, pitch): (Vec<_>, _) = (leader_intervals(input).collect(), 4.4 * font.size());
+    let (title, y) = (say!("protocol.leaders"), input.view.height - LEADERS_HEIGHT / 2.0);
     let left = font.width(title) + 1.5 * font.size();
     let skipped = all.len().saturating_sub(((input.view.width - left) / pitch) as usize);
     board.pen.class("cluster-leaders");

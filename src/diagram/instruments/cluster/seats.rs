@@ -33,7 +33,7 @@ impl RaftLayout {
     pub(super) fn new(servers: usize, clients: usize, (width, height): (f64, f64), is_whole: bool) -> Self {
         let mut seats = match servers {
             3 if !is_whole && is_wide(width, height) => Self::wide(clients, width, height),
-            3 if !is_whole => Self::upright(clients, width, height),
+            3 if !is_whole => Self::vertical(clients, width, height),
             _ => Self::ring(servers, clients, (width, height), is_whole),
         };
         seats.points.truncate(servers + clients);
@@ -56,7 +56,7 @@ impl RaftLayout {
 
     /// Lays out three servers for a narrow picture: the first on top, the other two below it, and clients on
     /// the left.
-    fn upright(clients: usize, width: f64, height: f64) -> Self {
+    fn vertical(clients: usize, width: f64, height: f64) -> Self {
         let radius = (width / 11.0).min(height / 9.0);
         let spare = (height - 11.0 * radius).max(0.0) / 2.0;
         let (top, bottom, left) = (spare + 2.1 * radius, height - spare - 3.1 * radius, 1.2 * radius);

@@ -6,7 +6,7 @@ use lightcone_engine::sim::{EntryState, LogEntry, NodeCard, NodeStatus, Widget};
 use lightcone_words::say;
 
 use super::board::{ClusterBuilder, GOOD, Paint, WAITING};
-use super::election::{self, led_term, reigns};
+use super::election::{self, led_term, leader_intervals};
 use super::seats::{GAP, RaftLayout, Side};
 use crate::instruments::{Input, Rect, commits};
 use crate::shape::{Font, Point, Style};
@@ -37,12 +37,12 @@ pub(super) fn is_write(command: &str) -> bool {
 
 /// Returns whether logs are shown from their first index. Otherwise only their last entries are shown,
 /// starting no earlier than the first write.
-pub(super) fn is_whole(input: &Input<'_>) -> bool {
+pub(super) fn shows_whole_logs(input: &Input<'_>) -> bool {
     input.spec.option("logs") == Some("whole")
 }
 
 /// Returns the number of servers that `node` can reach, including itself.
-pub(super) fn reached(board: &ClusterBuilder<'_>, node: NodeId, servers: &[&NodeCard]) -> usize {
+pub(super) fn reachable_count(board: &ClusterBuilder<'_>, node: NodeId, servers: &[&NodeCard]) -> usize {
     let is_reached = |other: &&&NodeCard| {
         other.node == node || other.status != NodeStatus::Down && !board.is_cut(node, other.node)
     };
@@ -74,7 +74,7 @@ pub(super) fn draw(
     let has_cells = end.is_some();
     let confirmed = confirmed(board, node, side);
     let held = board.input.row(node, "log").map(widgets::says);
-    let mut states = Vec::from_iter(match is_whole(board.input) {
+    let mut states = Vec::from_iter(match shows_whole_logs(board.input) {
         true => held.map(|held| format!("{}: {held}", say!("logs.log"))),
         false => held.filter(|_| has_cells),
     });
@@ -85,10 +85,10 @@ pub(super) fn draw(
         Side::Left | Side::Right if seats.is_ring => -0.85,
         _ => 0.8,
     };
-    if let Some((text, tone)) = confirmed.or_else(|| count(board, card, servers)) {
+    if let Some((text, tone)) = confirmed.or_else(|| status_text(board, card, servers)) {
         let is_long = (seats.is_ring || !matches!(side, Side::Below))
             && board.font().width(&text) > SQUARE * SQUARES as f64 * board.radius;
-        let font = if is_long { board.small() } else { board.font() };
+        let font = if is_long { board.small_font() } else { board.font() };
         board.pen.class("cluster-count");
         // An overwritten entry occupies the space below the log.
         if !(seats.is_ring && is_struck && lower > 0.0) {
@@ -114,28 +114,28 @@ pub(super) fn draw(
 
 /// Returns the text and colour of a server's most relevant status: votes received or cast, replicas of its
 /// last entry, or how few servers it can reach.
-fn count(board: &ClusterBuilder<'_>, card: &NodeCard, servers: &[&NodeCard]) -> Option<(String, Tone)> {
+fn status_text(board: &ClusterBuilder<'_>, card: &NodeCard, servers: &[&NodeCard]) -> Option<(String, Tone)> {
     // Only a leader has this tally. It counts acknowledgements, which lag behind the copies in the picture.
     let (node, (acknowledged, total)) = (card.node, board.tally(card.node, "copies"));
     let total = total.max(election::tally(board, node).1);
     let tone = |count: usize| if 2 * count > total { GOOD } else { WAITING };
-    let reached = reached(board, node, servers);
+    let reached = reachable_count(board, node, servers);
     let is_stranded = led_term(board.input, node).is_some() && 2 * reached <= total;
     let last = |node| log(board.input, node).last();
     let is_pending = last(node).is_some_and(|entry| entry.state == EntryState::Stored);
     let held = |node| {
-        let entries = LogEntry::placed(log(board.input, node));
+        let entries = LogEntry::with_indices(log(board.input, node));
         entries.filter(|(_, it)| it.state != EntryState::Overwritten).map(|(place, it)| (place, it.term))
     };
     let newest = held(node).last();
     let copies = servers.iter().filter(|other| held(other.node).any(|entry| Some(entry) == newest)).count();
     let is_pre_vote = election::role(board, card) == Some("pre-vote");
-    let choice = election::choice(board, card).filter(|_| board.is_ring);
+    let choice = election::voted_for(board, card).filter(|_| board.is_ring);
     match election::votes(board, node) {
         _ if servers.len() < total => None,
         _ if is_stranded && !is_pending => Some((say!("protocol.reaches", reached, total), Tone::Lost)),
         // Below a log, election votes would be misread as votes for an entry.
-        Some(_) if !is_whole(board.input) && servers.iter().any(|server| last(server.node).is_some()) => None,
+        Some(_) if !shows_whole_logs(board.input) && servers.iter().any(|server| last(server.node).is_some()) => None,
         Some((votes, total)) if is_pre_vote => Some((say!("protocol.pre-votes", votes, total), tone(votes))),
         Some((votes, total)) => Some((say!("logs.votes", votes, total), tone(votes))),
         None if acknowledged == 0 || copies == total && !is_pending => {
@@ -152,12 +152,12 @@ fn count(board: &ClusterBuilder<'_>, card: &NodeCard, servers: &[&NodeCard]) -> 
 /// if no server has entries to show.
 fn cells(board: &mut ClusterBuilder<'_>, card: &NodeCard, servers: &[&NodeCard], seats: &RaftLayout) -> Option<f64> {
     let (input, node, radius) = (board.input, card.node, board.radius);
-    let entries = || servers.iter().flat_map(|server| LogEntry::placed(log(input, server.node)));
+    let entries = || servers.iter().flat_map(|server| LogEntry::with_indices(log(input, server.node)));
     let shown =
-        entries().filter(|(_, entry)| (is_whole(input) || is_write(&entry.command)) && board.shows("log"));
-    let start = shown.map(|(place, _)| place).min()?;
-    let length = entries().map(|(place, _)| place + 1).max().unwrap_or(0);
-    let has_stripes = is_whole(input) && length > seats.cells;
+        entries().filter(|(_, entry)| (shows_whole_logs(input) || is_write(&entry.command)) && board.shows("log"));
+    let start = shown.map(|(index, _)| index).min()?;
+    let length = entries().map(|(index, _)| index + 1).max().unwrap_or(0);
+    let has_stripes = shows_whole_logs(input) && length > seats.cells;
     let first = length.saturating_sub(seats.cells - usize::from(has_stripes)).max(start);
     let stripes = if has_stripes { first.min(STRIPES) } else { 0 };
     let pitch = seats.cell.0 + GAP;
@@ -165,28 +165,28 @@ fn cells(board: &mut ClusterBuilder<'_>, card: &NodeCard, servers: &[&NodeCard],
     let width = stripe * stripes as f64 + pitch * (length - first) as f64;
     let origin = middle(board, node, seats.sides[node.index()], width, 0.0)
         .moved((stripe * stripes as f64 - width / 2.0) * radius, 0.0);
-    let cell = |place: usize, lower: f64| {
-        let (step, wide) = if place < first { (stripe, 0.7 * stripe) } else { (pitch, seats.cell.0) };
-        let at = origin.moved(step * radius * (place as f64 + 0.5 - first as f64), lower * radius);
+    let cell = |index: usize, lower: f64| {
+        let (step, wide) = if index < first { (stripe, 0.7 * stripe) } else { (pitch, seats.cell.0) };
+        let at = origin.moved(step * radius * (index as f64 + 0.5 - first as f64), lower * radius);
         let size = (wide * radius, seats.cell.1 * radius);
         Rect::around(at.inside(size, (input.view.width, input.view.height)), size)
     };
     board.pen.class("cluster-slot");
     (first..length)
-        .for_each(|place| board.pen.rect(cell(place, 0.0), 8.0, Style::fill(Tone::Lane).faint(0.12)));
+        .for_each(|index| board.pen.rect(cell(index, 0.0), 8.0, Style::fill(Tone::Lane).faint(0.12)));
     let font = if radius >= 62.0 { Font::Huge } else { Font::bold(0.55 * radius) };
-    for (place, entry) in LogEntry::placed(log(input, node)).filter(|(place, _)| *place >= first - stripes) {
+    for (index, entry) in LogEntry::with_indices(log(input, node)).filter(|(index, _)| *index >= first - stripes) {
         let (class, paint, lower) = match entry.state {
             EntryState::Committed => ("cluster-committed", Paint::Filled, 0.0),
             EntryState::Stored => ("cluster-stored", Paint::Dashed, 0.0),
-            EntryState::Overwritten if place < first => continue,
-            EntryState::Overwritten if commits::was_committed(input, "log", place, entry) => {
+            EntryState::Overwritten if index < first => continue,
+            EntryState::Overwritten if commits::was_committed(input, "log", index, entry) => {
                 ("cluster-overwritten", Paint::Filled, 1.05)
             }
             EntryState::Overwritten => ("cluster-overwritten", Paint::Dashed, 1.05),
         };
-        let (area, (style, ink)) = (cell(place, lower), paint.styles(Tone::conversation(entry.term)));
-        if place < first {
+        let (area, (style, ink)) = (cell(index, lower), paint.styles(Tone::conversation(entry.term)));
+        if index < first {
             board.pen.class("cluster-stripe");
             board.pen.rect(area, 2.0, Style { width: 1.2, ..style });
             continue;
@@ -221,7 +221,7 @@ fn confirmed(board: &mut ClusterBuilder<'_>, node: NodeId, side: Side) -> Option
     for event in trace.events().filter(|event| trace.node(*event) == node) {
         match trace.label_word(event) {
             CONFIRMS => {
-                let reign = reigns(input).filter(|it| it.node == node && it.from <= trace.at(event)).last();
+                let reign = leader_intervals(input).filter(|it| it.node == node && it.from <= trace.at(event)).last();
                 all.push((reign.and_then(|it| it.number).unwrap_or(0), false));
             }
             UNDOES => {

@@ -24,7 +24,7 @@ const BEFORE_WALL: f64 = 0.3;
 
 /// The part of a link, as minimum and maximum fractions, within which messages are drawn after stepping a
 /// single turn.
-const STEPPED: (f64, f64) = (0.15, 0.85);
+const STEPPED_RANGE: (f64, f64) = (0.15, 0.85);
 
 /// A message and its progress along its link.
 pub(super) struct Flight {
@@ -71,8 +71,8 @@ pub(super) fn flights(input: &Input<'_>) -> Vec<Flight> {
     });
     // At either end of its link, a message is hidden inside a node. After a single step it must be visible,
     // because the caption describes it.
-    let (least, most) = if input.is_stepped { STEPPED } else { (0.0, 1.0) };
-    let flights = under_way.chain(lost).map(|it| Flight { share: it.share.clamp(least, most), ..it });
+    let (min, max) = if input.is_stepped { STEPPED_RANGE } else { (0.0, 1.0) };
+    let flights = under_way.chain(lost).map(|it| Flight { share: it.share.clamp(min, max), ..it });
     flights.filter(|flight| flight.share > 0.0 && flight.share < 1.0).collect()
 }
 
@@ -89,7 +89,7 @@ fn has_fields(input: &Input<'_>) -> bool {
 /// means a heartbeat or a heartbeat reply.
 pub(super) fn draw(board: &mut ClusterBuilder<'_>, flights: &[Flight], look: impl Fn(&str, &Item) -> MessageStyle) {
     let (input, cards) = (board.input, board.cards());
-    let (trace, font) = (input.trace(), if input.is_narrow() { board.small() } else { board.font() });
+    let (trace, font) = (input.trace(), if input.is_narrow() { board.small_font() } else { board.font() });
     let status = |node| cards.iter().find(|card| card.node == node).map(|card| card.status);
     board.pen.class("cluster-message");
     // Place lost and delivered messages first: they do not move, so the others can route around them. Older
@@ -106,22 +106,22 @@ pub(super) fn draw(board: &mut ClusterBuilder<'_>, flights: &[Flight], look: imp
             status(name.from).and(status(name.to)).is_some_and(|it| stays || it != NodeStatus::Down);
         let Some(sent) = trace.sent(message).filter(|_| is_shown) else { continue };
         let chip = input.engine.and_then(|engine| engine.chip(message, trace.payload(message)));
-        let cargo =
+        let style =
             look(trace.label_word(sent), &chip.unwrap_or_else(|| Item::new(trace.spoken_label(sent))));
-        if cargo.text.is_empty() && (is_lost || !board.shows("hearts")) {
+        if style.text.is_empty() && (is_lost || !board.shows("hearts")) {
             continue;
         }
-        let (state, cargo) = match is_lost {
-            true => (State::Lost, MessageStyle::plain(&cargo.text, MessageShape::Reply, Tone::Lost)),
-            false => (if share == 1.0 { State::Arrived } else { State::UnderWay }, cargo),
+        let (state, style) = match is_lost {
+            true => (State::Lost, MessageStyle::plain(&style.text, MessageShape::Reply, Tone::Lost)),
+            false => (if share == 1.0 { State::Arrived } else { State::UnderWay }, style),
         };
-        let (pipe, text) = (board.way(name.from, name.to), cargo.text.clone());
-        let takes_tap =
+        let (pipe, text) = (board.pipe_between(name.from, name.to), style.text.clone());
+        let is_tappable =
             input.is_network && input.taps.is_empty() && !has_fields(input) && state != State::Arrived;
-        let chip = Chip { cargo, font, state, takes_tap, at: Point::default(), way: pipe.heading(share) };
+        let chip = Chip { style, font, state, is_tappable, at: Point::default(), direction: pipe.heading(share) };
         let meets_other =
             flights.iter().any(|other| (other.name.to, other.name.from) == (name.from, name.to));
-        let above = if meets_other { lane(board, &pipe, &chip) } else { 0.0 };
+        let above = if meets_other { passing_offset(board, &pipe, &chip) } else { 0.0 };
         let chip = place(board, &mut parking, &pipe, &chip, PreferredPosition { share, above });
         let area = Rect::around(chip.at, chip.extent());
         chips.push((chip, Hit::Message(message, name.copy)));
@@ -137,7 +137,7 @@ pub(super) fn draw(board: &mut ClusterBuilder<'_>, flights: &[Flight], look: imp
                     pointed = Some((board.targets.len(), flight, name, area));
                 }
             }
-        } else if takes_tap && !text.is_empty() {
+        } else if is_tappable && !text.is_empty() {
             let (from, to) = (trace.shown_name(name.from), trace.shown_name(name.to));
             let spoken = say!("logs.message", what = text, from, to);
             let spoken = if is_lost { say!("votes.lost", vote = spoken) } else { spoken };
@@ -155,9 +155,9 @@ pub(super) fn draw(board: &mut ClusterBuilder<'_>, flights: &[Flight], look: imp
 
 /// Returns a chip's offset in pixels from its link's centre line, for when another message travels the
 /// opposite way.
-fn lane(board: &ClusterBuilder<'_>, pipe: &Pipe, chip: &Chip) -> f64 {
+fn passing_offset(board: &ClusterBuilder<'_>, pipe: &Pipe, chip: &Chip) -> f64 {
     let (width, height) = chip.with_badge(chip.extent());
-    let length = chip.way.x.abs() * width + chip.way.y.abs() * height + chip.font.size();
+    let length = chip.direction.x.abs() * width + chip.direction.y.abs() * height + chip.font.size();
     if chip.state == State::Arrived && 2.1 * length < pipe.length() {
         return 0.0;
     }
@@ -168,12 +168,12 @@ fn lane(board: &ClusterBuilder<'_>, pipe: &Pipe, chip: &Chip) -> f64 {
 /// Positions a message chip, draws its trail, and returns the positioned chip.
 fn place(board: &mut ClusterBuilder<'_>, parking: &mut ChipPlacer, pipe: &Pipe, chip: &Chip, wanted: PreferredPosition) -> Chip {
     let is_under_way = chip.state == State::UnderWay;
-    let moves = chip.cargo.text.is_empty() || is_under_way && !board.input.view.speaks;
+    let moves = chip.style.text.is_empty() || is_under_way && !board.input.view.speaks;
     // The detour around a coordinator is wide, so a chip would jump if it left the detour when the run stops.
-    let passes_hub = matches!(board.amid[..], [hub] if hub != pipe.nodes.0 && hub != pipe.nodes.1);
+    let passes_hub = matches!(board.obstacle_nodes[..], [hub] if hub != pipe.nodes.0 && hub != pipe.nodes.1);
     if moves || is_under_way && passes_hub {
         let (chip, trail) = moving(board, parking, pipe, chip.clone(), wanted);
-        if moves || parking.stop(pipe, &chip) {
+        if moves || parking.try_keep_position(pipe, &chip) {
             board.pen.figure(trail);
             return chip;
         }
@@ -197,10 +197,10 @@ fn resting(board: &mut ClusterBuilder<'_>, parking: &mut ChipPlacer, pipe: &Pipe
             pipe.point(own, 0.0).moved(part * (chip.at.x - foot.x), part * (chip.at.y - foot.y))
         };
         // Start the trail after the last text that it would cross.
-        let is_clear = |own: &f64| *own > 0.0 && !board.pen.covers(Rect::around(spot(*own), (side, side)));
+        let is_clear = |own: &f64| *own > 0.0 && !board.pen.overlaps_text(Rect::around(spot(*own), (side, side)));
         let start =
             (0..10).map(|nth| share - 0.05 * f64::from(nth)).take_while(is_clear).last().unwrap_or(share);
-        board.pen.figure(chip.cargo.trail(share, chip.font, |own| spot(own.max(start))));
+        board.pen.figure(chip.style.trail(share, chip.font, |own| spot(own.max(start))));
     }
     chip
 }
@@ -211,8 +211,8 @@ fn moving(board: &ClusterBuilder<'_>, parking: &ChipPlacer, pipe: &Pipe, chip: C
     let beside =
         |share, aside: f64| board.inside(pipe.point(pipe.inset(share, extent), wanted.above + aside), extent);
     // Raft's layout keeps the links clear, so it needs no detours.
-    let detour = board.amid.first().map_or(Detour::none(), |_| {
-        let [body, arrow, ..] = Chip { way: pipe.heading(0.5), ..chip.clone() }.parts(extent);
+    let detour = board.obstacle_nodes.first().map_or(Detour::none(), |_| {
+        let [body, arrow, ..] = Chip { direction: pipe.heading(0.5), ..chip.clone() }.parts(extent);
         let (x, y) = (body.x.min(arrow.x), body.y.min(arrow.y));
         let (width, height) = (body.right().max(arrow.right()) - x, body.bottom().max(arrow.bottom()) - y);
         let area = |share, aside| {
@@ -221,7 +221,7 @@ fn moving(board: &ClusterBuilder<'_>, parking: &ChipPlacer, pipe: &Pipe, chip: C
         };
         Detour::plan(area, board.radius / 18.0, &parking.obstacles(board, pipe))
     });
-    let spot = |share| beside(share, detour.aside(share));
-    let (at, trail) = (spot(wanted.share), chip.cargo.trail(wanted.share, chip.font, spot));
+    let spot = |share| beside(share, detour.offset_at(share));
+    let (at, trail) = (spot(wanted.share), chip.style.trail(wanted.share, chip.font, spot));
     (Chip { at, ..chip }, trail)
 }

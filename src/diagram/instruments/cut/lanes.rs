@@ -14,7 +14,7 @@ use crate::words::carried;
 
 /// Number of handle units per send or receive on a lane. A handle's value is this constant times the number
 /// of such events before the cut, including a fraction for the distance to the next.
-pub(super) const MARK: i64 = 1_000;
+pub(super) const UNITS_PER_MARK: i64 = 1_000;
 
 /// How a message crosses the cut. The variants are in descending order of importance.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -69,8 +69,8 @@ impl Lane {
     }
 
     /// Returns the number of the lane's sends and receives that are before the cut.
-    pub(super) fn inside(&self) -> usize {
-        (self.value / MARK) as usize
+    pub(super) fn marks_before_cut(&self) -> usize {
+        (self.value / UNITS_PER_MARK) as usize
     }
 }
 
@@ -85,7 +85,7 @@ pub(super) struct Cut {
 
 /// Interpolates linearly between `points`, which must be sorted by x. The result is constant beyond the first
 /// and last points.
-fn through(points: &[(f64, f64)], x: f64) -> f64 {
+fn interpolate(points: &[(f64, f64)], x: f64) -> f64 {
     let next = points.partition_point(|point| point.0 < x);
     match (points[..next].last(), points.get(next)) {
         (Some(a), Some(b)) => a.1 + (b.1 - a.1) * (x - a.0) / (b.0 - a.0),
@@ -93,7 +93,7 @@ fn through(points: &[(f64, f64)], x: f64) -> f64 {
     }
 }
 
-pub(super) fn place(input: &Input<'_>, event: EventId) -> f64 {
+pub(super) fn axis_position(input: &Input<'_>, event: EventId) -> f64 {
     input.source.index.place(input.trace(), event)
 }
 
@@ -126,7 +126,7 @@ impl Cut {
         }
         for flight in &mut cut.flights {
             let is_inside =
-                |lane: &Lane, event| lane.marks[..lane.inside()].last() >= Some(&place(input, event));
+                |lane: &Lane, event| lane.marks[..lane.marks_before_cut()].last() >= Some(&axis_position(input, event));
             flight.is_sent = is_inside(&cut.lanes[flight.from], flight.sent);
             flight.is_received = flight.received.is_some_and(|it| is_inside(&cut.lanes[flight.to], it));
             flight.crossing = match (flight.is_sent, flight.is_received) {
@@ -138,8 +138,8 @@ impl Cut {
         cut
     }
 
-    pub(super) fn x(&self, place: f64) -> f64 {
-        through(&self.scale, place)
+    pub(super) fn x(&self, position: f64) -> f64 {
+        interpolate(&self.scale, position)
     }
 
     /// Returns the first and last visible axis values.
@@ -154,27 +154,27 @@ impl Cut {
     fn lane(&self, input: &Input<'_>, nth: usize, node: NodeId, start: &Frontier) -> Lane {
         let ends = self.flights.iter().flat_map(|it| [(it.from, Some(it.sent)), (it.to, it.received)]);
         let mut marks: Vec<f64> =
-            ends.filter(|it| it.0 == nth).filter_map(|it| Some(place(input, it.1?))).collect();
+            ends.filter(|it| it.0 == nth).filter_map(|it| Some(axis_position(input, it.1?))).collect();
         marks.order_by(f64::total_cmp);
         marks.dedup();
         let (from, to) = self.span();
         let (first, last) = (marks.partition_point(|&it| it <= from), marks.partition_point(|&it| it < to));
-        let stops = (first..last).map(|it| (MARK * (it as i64 + 1), self.x(marks[it])));
-        let ends = [(MARK * first as i64, self.x(from)), (MARK * (last as i64 + 1) - 1, self.x(to))];
+        let stops = (first..last).map(|it| (UNITS_PER_MARK * (it as i64 + 1), self.x(marks[it])));
+        let ends = [(UNITS_PER_MARK * first as i64, self.x(from)), (UNITS_PER_MARK * (last as i64 + 1) - 1, self.x(to))];
         let track: Vec<(i64, f64)> = [ends[0]].into_iter().chain(stops).chain([ends[1]]).collect();
         let mut lane = Lane { node, marks, track, value: 0, x: 0.0, named: None };
         let moved = input.positions.get(&lane.handle_name()).copied();
         lane.value =
             moved.unwrap_or_else(|| self.first_value(input, &lane, start)).clamp(ends[0].0, ends[1].0);
         let track: Vec<(f64, f64)> = lane.track.iter().map(|&(value, x)| (value as f64, x)).collect();
-        Lane { x: through(&track, lane.value as f64), ..lane }
+        Lane { x: interpolate(&track, lane.value as f64), ..lane }
     }
 
     /// Returns a handle's initial value. The handle starts at the lane's first event after the cut `start`,
     /// or just before it to avoid covering an arrow's end.
     fn first_value(&self, input: &Input<'_>, lane: &Lane, start: &Frontier) -> i64 {
         let events = input.source.index.lane(input.trace(), lane.node);
-        let at = |nth: usize| events.get(nth).map(|&event| place(input, EventId(event)));
+        let at = |nth: usize| events.get(nth).map(|&event| axis_position(input, EventId(event)));
         let count = (start.count(lane.node) as usize).min(events.len());
         let last = count.checked_sub(1).and_then(at);
         let inside = lane.marks.partition_point(|&mark| Some(mark) <= last);
@@ -189,7 +189,7 @@ impl Cut {
         let x = if is_moved { before.midpoint(after) } else { self.x(at(count).unwrap_or(to)) };
         let x = x.min(after - clear).max(before + clear);
         let share = (x - before) / (after - before).max(1e-9);
-        MARK * inside as i64 + ((share * MARK as f64).round() as i64).clamp(0, MARK - 1)
+        UNITS_PER_MARK * inside as i64 + ((share * UNITS_PER_MARK as f64).round() as i64).clamp(0, UNITS_PER_MARK - 1)
     }
 }
 
@@ -225,9 +225,9 @@ fn scale(input: &Input<'_>, flights: &[Flight], now: f64) -> Vec<(f64, f64)> {
         }
         None => {
             let first =
-                flights.len().checked_sub(MAX_MESSAGES).map_or(f64::MIN, |it| place(input, flights[it].sent));
+                flights.len().checked_sub(MAX_MESSAGES).map_or(f64::MIN, |it| axis_position(input, flights[it].sent));
             let ends = flights.iter().flat_map(|it| [Some(it.sent), it.received]).flatten();
-            let mut places: Vec<f64> = ends.map(|it| place(input, it)).filter(|&it| it >= first).collect();
+            let mut places: Vec<f64> = ends.map(|it| axis_position(input, it)).filter(|&it| it >= first).collect();
             places.order_by(f64::total_cmp);
             places.dedup();
             let (from, to) =

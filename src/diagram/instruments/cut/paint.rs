@@ -3,7 +3,7 @@
 use lightcone_engine::base::Sort;
 use lightcone_words::say;
 
-use super::lanes::{Crossing, Cut, Flight, MARK, place};
+use super::lanes::{Crossing, Cut, Flight, UNITS_PER_MARK, axis_position};
 use super::sum::Amounts;
 use crate::hit::Hit;
 use crate::instruments::pen::{Pen, curve};
@@ -14,7 +14,7 @@ use crate::source::QUEUED;
 use crate::theme::{Colour, Tone};
 
 /// The colour of messages that are in flight at the cut.
-pub(super) const UNDER_WAY: Tone = Tone::Stage(Colour::Yellow);
+pub(super) const IN_FLIGHT: Tone = Tone::Stage(Colour::Yellow);
 /// Maximum number of message labels, in the wide layout and in the phone layout.
 const MAX_LABELS: (usize, usize) = (8, 5);
 /// Candidate label positions, as fractions of the arrow's length, best first.
@@ -48,8 +48,8 @@ pub(super) fn paint(
         let has_ended = it
             .received
             .map_or(it.is_lost.then_some(it.sent), Some)
-            .is_some_and(|end| place(input, end) <= from);
-        !has_ended && place(input, it.sent) < to
+            .is_some_and(|end| axis_position(input, end) <= from);
+        !has_ended && axis_position(input, it.sent) < to
     };
     let mut flights: Vec<&Flight> = cut.flights.iter().filter(is_in_sight).collect();
     flights.order_by_key(|it| (it.crossing, !painter.is_trigger(it), !it.is_transfer, it.sent));
@@ -57,9 +57,9 @@ pub(super) fn paint(
         painter.arrow(flight);
     }
     let handles = (0..cut.lanes.len()).map(|lane| painter.handle(lane, amounts)).collect();
-    let most = if painter.is_narrow { MAX_LABELS.1 } else { MAX_LABELS.0 };
+    let max = if painter.is_narrow { MAX_LABELS.1 } else { MAX_LABELS.0 };
     painter.rings();
-    for flight in flights.iter().take(most) {
+    for flight in flights.iter().take(max) {
         painter.owner = Some(Hit::Message(flight.message, 0));
         painter.label(flight);
     }
@@ -70,7 +70,7 @@ pub(super) fn paint(
 
 /// Describes the cut's position on a lane for screen readers.
 pub(super) fn position(cut: &Cut, lane: usize) -> String {
-    say!("snapshot.position", inside = cut.lanes[lane].inside(), all = cut.lanes[lane].marks.len())
+    say!("snapshot.position", inside = cut.lanes[lane].marks_before_cut(), all = cut.lanes[lane].marks.len())
 }
 
 fn tag_extent(text: &str, font: Font) -> (f64, f64) {
@@ -92,7 +92,7 @@ impl Painter<'_> {
     /// that has not recorded its state yet.
     ///
     /// Any line between the lanes would then show that message crossing the cut backwards.
-    fn is_open(&self) -> bool {
+    fn is_undetermined(&self) -> bool {
         let is_coming = |it: &Flight| {
             !it.is_sent && it.received.is_none() && !it.is_lost && self.cut.lanes[it.to].named.is_none()
         };
@@ -112,7 +112,7 @@ impl Painter<'_> {
         self.pen.class("past");
         let corners = [Point::new(0.0, self.foot), Point::new(0.0, 0.0)];
         let shade = Style::fill(Tone::Past.filling()).faint(0.38);
-        if self.is_open() {
+        if self.is_undetermined() {
             let radius = self.radius();
             for (nth, lane) in lanes.iter().enumerate() {
                 let band = Rect::new(0.0, self.y(nth) - radius, lane.x, 2.0 * radius);
@@ -135,7 +135,7 @@ impl Painter<'_> {
                 self.pen.icon(card.icon, Point::new(at.x, y - 14.0), 46.0);
                 at.y += 21.0;
             }
-            let name = font.cut(name, 96.0);
+            let name = font.truncate(name, 96.0);
             self.pen.text(at, &name, font, Tone::Ink, Anchor::Middle);
             self.taken.push(Rect::around(at, font.extent(&name)));
         }
@@ -151,7 +151,7 @@ impl Painter<'_> {
     fn tone(&self, flight: &Flight) -> Tone {
         match flight.crossing {
             Crossing::Orphan => Tone::Lost,
-            Crossing::UnderWay => UNDER_WAY,
+            Crossing::UnderWay => IN_FLIGHT,
             Crossing::None if self.is_trigger(flight) => Tone::Stage(Colour::Green),
             Crossing::None => Tone::Lane,
         }
@@ -160,14 +160,14 @@ impl Painter<'_> {
     /// Returns the endpoints of a message's arrow. An undelivered message ends part-way, at the current time
     /// or where it was lost.
     fn ends(&self, flight: &Flight) -> (Point, Point) {
-        let from = Point::new(self.cut.x(place(self.input, flight.sent)), self.y(flight.from));
+        let from = Point::new(self.cut.x(axis_position(self.input, flight.sent)), self.y(flight.from));
         let y = self.y(flight.to);
         let to = match flight.received {
-            Some(event) => Point::new(self.cut.x(place(self.input, event)), y),
+            Some(event) => Point::new(self.cut.x(axis_position(self.input, event)), y),
             None if flight.is_lost => Point::new(from.x + 14.0, from.y + (y - from.y) * 0.4),
             None => {
                 let copy = self.input.source.copies_in_flight(flight.message).first();
-                let gone = self.cut.now - place(self.input, flight.sent);
+                let gone = self.cut.now - axis_position(self.input, flight.sent);
                 let left = copy.map_or(gone, |copy| {
                     copy.remaining.0 as f64 - (self.cut.now - self.input.trace().now().0 as f64)
                 });
@@ -193,7 +193,7 @@ impl Painter<'_> {
         let head = to.toward(from, (reach / from.distance(to).max(1.0)).min(0.5));
         let is_control = !flight.is_transfer && !self.input.spec.fields.is_empty();
         let style = Style::line(tone, width).dashed(if is_control { &[6.0, 4.0] } else { &[] });
-        self.pen.owned(Some(Hit::Message(flight.message, 0)), |pen| pen.arrow(from, head, style));
+        self.pen.with_owner(Some(Hit::Message(flight.message, 0)), |pen| pen.arrow(from, head, style));
         if flight.crossing == Crossing::Orphan {
             self.pen.burst(to, reach * 1.15);
         } else if flight.is_lost {
@@ -228,14 +228,14 @@ impl Painter<'_> {
             shown,
             track: lane.track.clone(),
             step: 1,
-            key_step: MARK,
+            key_step: UNITS_PER_MARK,
         }
     }
 
     /// Draws boxed text at the best free candidate position. `tones` holds the fill, border and text colours.
     ///
     /// If no position is free, the text is omitted unless `is_needed`, in which case it takes the first.
-    fn tag(&mut self, places: &[Point], text: &str, font: Font, tones: (Tone, Tone, Tone), is_needed: bool) {
+    fn tag(&mut self, positions: &[Point], text: &str, font: Font, tones: (Tone, Tone, Tone), is_needed: bool) {
         let (width, height) = tag_extent(text, font);
         let inside = |at: &Point| {
             let x = at.x.min(self.input.view.width - width / 2.0 - 2.5).max(width / 2.0 + 2.5);
@@ -243,10 +243,10 @@ impl Painter<'_> {
         };
         let mut field = self.pen.field();
         self.taken.iter().for_each(|area| field.fill(*area));
-        let places = Vec::from_iter(places.iter().map(|at| inside(at).middle()));
+        let positions = Vec::from_iter(positions.iter().map(|at| inside(at).middle()));
         let wish = LabelRequest { size: (width, height), arrows: self.owner.as_slice(), ..LabelRequest::default() };
         let free =
-            field.best(&wish, &places).map(|(at, _)| at).or(places.first().copied().filter(|_| is_needed));
+            field.best(&wish, &positions).map(|(at, _)| at).or(positions.first().copied().filter(|_| is_needed));
         let Some(rect) = free.map(|at| Rect::around(at, wish.size)) else { return };
         let round = if tones.0 == Tone::Panel { height / 2.0 } else { 6.0 };
         self.pen.rect(rect, round, Style::fill(tones.0).edged(tones.1, 1.5));
@@ -256,7 +256,7 @@ impl Painter<'_> {
 
     fn label(&mut self, flight: &Flight) {
         let ((from, to), tone) = (self.ends(flight), self.tone(flight));
-        let mut text = Font::Bold.cut(&flight.text(self.input), 130.0);
+        let mut text = Font::Bold.truncate(&flight.text(self.input), 130.0);
         if text.is_empty() {
             return;
         }
@@ -303,7 +303,7 @@ impl Painter<'_> {
         for ring in self.input.source.broken.iter().filter(|it| !it.is_failure()) {
             let node = self.input.trace().node(ring.event);
             let Some(lane) = self.cut.lanes.iter().position(|lane| lane.node == node) else { continue };
-            let at = Point::new(self.cut.x(place(self.input, ring.event)), self.y(lane));
+            let at = Point::new(self.cut.x(axis_position(self.input, ring.event)), self.y(lane));
             self.pen.circle(at, 9.0, Style::line(Tone::Ink, 2.0));
             self.remark(at, self.foot, &ring.says, Tone::Ink);
         }
@@ -322,7 +322,7 @@ impl Painter<'_> {
         {
             let rect = Rect::new(left, 3.0, Font::Aside.width(text), 18.0);
             let is_on_its_side = if text == before { rect.right() < x } else { x < left };
-            if is_on_its_side && !self.is_open() && !self.taken.iter().any(|other| other.overlaps(rect)) {
+            if is_on_its_side && !self.is_undetermined() && !self.taken.iter().any(|other| other.overlaps(rect)) {
                 let (x, anchor) =
                     if text == before { (left, Anchor::Start) } else { (rect.right(), Anchor::End) };
                 self.pen.text(Point::new(x, rect.middle().y), text, Font::Aside, Tone::Ink, anchor);

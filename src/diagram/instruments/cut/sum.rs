@@ -4,7 +4,7 @@ use lightcone_engine::sim::{EventKind, Widget};
 use lightcone_words::say;
 
 use super::lanes::{Crossing, Cut, Flight};
-use super::paint::UNDER_WAY;
+use super::paint::IN_FLIGHT;
 use super::verdict;
 use crate::instruments::pen::Pen;
 use crate::instruments::{Input, Rect};
@@ -24,7 +24,7 @@ pub(super) struct Amounts {
     shares: Vec<Share>,
     under_way: i64,
     /// The true total amount in the system at the current time.
-    exists: i64,
+    true_total: i64,
     /// Whether amounts in flight are included in the sum.
     counts_messages: bool,
     /// Whether the sum is hidden. It is hidden until the run reaches the cut or the cut is dragged, and
@@ -76,11 +76,11 @@ impl Amounts {
             sent_late: 0,
         };
         let mut shares: Vec<Share> = rows.iter().map(share).collect();
-        let (mut exists, mut under_way) = (shares.iter().map(|it| it.held).sum(), 0);
+        let (mut true_total, mut under_way) = (shares.iter().map(|it| it.held).sum(), 0);
         for flight in cut.flights.iter().filter(|it| it.is_transfer) {
             let amount = input.trace().label_number(flight.sent).map_or(0, i64::from);
             let only = |holds: bool| if holds { amount } else { 0 };
-            exists += only(flight.received.is_none());
+            true_total += only(flight.received.is_none());
             under_way += only(flight.crossing == Crossing::UnderWay);
             shares[flight.from].held += only(!flight.is_sent);
             shares[flight.from].sent_late += only(flight.crossing == Crossing::Orphan);
@@ -93,7 +93,7 @@ impl Amounts {
         Ok(Some(Self {
             shares,
             under_way,
-            exists,
+            true_total,
             counts_messages,
             is_hidden: if input.is_asking { is_ahead || !counts_messages } else { is_ahead && !is_moved },
             unit: (*unit).to_owned(),
@@ -141,7 +141,7 @@ pub(super) fn paint(pen: &mut Pen, input: &Input<'_>, cut: &Cut, amounts: Option
         return pen.text(panel.middle(), &text, Font::Huge, Tone::Ink, Anchor::Middle);
     }
     let total = format!("= {}", amounts.total());
-    let ink = if amounts.sum() == amounts.exists { Tone::Ink } else { Tone::Lost };
+    let ink = if amounts.sum() == amounts.true_total { Tone::Ink } else { Tone::Lost };
     let (right, middle) = (panel.right() - 14.0, panel.middle().y);
     let bar = if is_narrow {
         pen.text(Point::new(right, panel.y + 22.0), &total, Font::Huge, ink, Anchor::End);
@@ -160,12 +160,12 @@ pub(super) fn paint(pen: &mut Pen, input: &Input<'_>, cut: &Cut, amounts: Option
 /// Draws the amounts as a stacked bar, with a line at the true total.
 fn shares(pen: &mut Pen, input: &Input<'_>, cut: &Cut, amounts: &Amounts, bar: Rect) {
     let all = amounts.shares.iter().map(|it| it.held.max(0)).sum::<i64>() + amounts.under_way;
-    let unit = bar.width / (all as f64).max(amounts.exists as f64 * 1.15).max(1.0);
+    let unit = bar.width / (all as f64).max(amounts.true_total as f64 * 1.15).max(1.0);
     let block = |x: f64, amount: i64| Rect::new(x, bar.y, amount as f64 * unit, bar.height);
     let font = if input.is_narrow() { Font::Bold } else { Font::Title };
     let mut blocks = Blocks { pen, font, width: input.view.width, taken: Vec::new() };
-    let (x, top) = (bar.x + amounts.exists as f64 * unit, bar.y - font.size() + 2.0);
-    let exists = say!("snapshot.exists", amount = format!("{}{}", amounts.exists, amounts.unit));
+    let (x, top) = (bar.x + amounts.true_total as f64 * unit, bar.y - font.size() + 2.0);
+    let exists = say!("snapshot.exists", amount = format!("{}{}", amounts.true_total, amounts.unit));
     blocks.note(Point::new(x - 6.0 - font.width(&exists) / 2.0, top), &exists, Tone::Ink);
     let (mut left, below) = (bar.x, bar.bottom() + font.size());
     let mut names = Vec::new();
@@ -184,7 +184,7 @@ fn shares(pen: &mut Pen, input: &Input<'_>, cut: &Cut, amounts: &Amounts, bar: R
     }
     let way = block(left, amounts.under_way);
     let (says, fill, ink) = match amounts.counts_messages {
-        true => (say!("snapshot.under-way"), UNDER_WAY.filling(), UNDER_WAY),
+        true => (say!("snapshot.under-way"), IN_FLIGHT.filling(), IN_FLIGHT),
         false => (say!("snapshot.uncounted"), Tone::Lost.filling(), Tone::Lost),
     };
     blocks.block(way, Some(amounts.under_way), fill);

@@ -65,8 +65,8 @@ pub struct Calls {
 impl Calls {
     /// Returns the start and end times of a call's bar. An unanswered call ends when its client gave up, or
     /// else at the end of the trace.
-    fn stretch(&self, trace: &Trace, place: usize) -> (TrueTime, TrueTime) {
-        let call = &self.all[place];
+    fn interval(&self, trace: &Trace, index: usize) -> (TrueTime, TrueTime) {
+        let call = &self.all[index];
         let end = call.answered.map(|event| trace.at(event)).or(call.gave_up);
         (trace.at(call.called), end.unwrap_or(trace.now()))
     }
@@ -111,7 +111,7 @@ pub fn draw(engine: &Engine, calls: &Calls, view: &View) -> Instrument {
     Instrument {
         drawing: pen.finish(say!("instrument.history"), description),
         targets,
-        twin: TextTable {
+        text_table: TextTable {
             head: head.map(str::to_owned).to_vec(),
             rows: calls.all.iter().enumerate().map(row).collect(),
         },

@@ -61,7 +61,7 @@ pub(super) struct Excerpt<'a> {
     /// For each key, the omitted writes that may precede the displayed operations.
     pub(super) hidden: Vec<Vec<Action>>,
     /// Whether some operations in the visible time range were omitted for lack of space.
-    pub(super) is_cut_short: bool,
+    pub(super) is_truncated: bool,
     /// The initial value of each register.
     pub(super) initial: &'a str,
     pub(super) is_refuted: bool,
@@ -75,8 +75,8 @@ impl<'a> Excerpt<'a> {
         let clash =
             operations.clash(input.source, &View { level: Level::Linearizable, ..input.view.clone() });
         let blamed = clash.map_or(&[][..], |clash| &clash.blamed);
-        let (chosen, is_cut_short) = choose(input, operations, blamed);
-        let pending = if is_cut_short { Vec::new() } else { pending_reads(input, history) };
+        let (chosen, is_truncated) = choose(input, operations, blamed);
+        let pending = if is_truncated { Vec::new() } else { pending_reads(input, history) };
         let ends = chosen.iter().flat_map(|&it| [Some(all[it].call), all[it].answer]).flatten();
         let mut instants: Vec<u32> = ends.chain(pending.iter().map(|it| it.0)).collect();
         instants.order();
@@ -90,13 +90,13 @@ impl<'a> Excerpt<'a> {
             Bar { client, key, action, call, from, to, point: from, rank, transaction, is_blamed: false }
         };
         let key_of = |it: &Operation| history.keys()[it.key as usize].as_str();
-        let of_operation = |&place: &usize| Bar {
-            action: Some(all[place].action),
-            to: all[place].answer.and_then(position),
-            rank: operations.places[place].map(|(rank, _)| rank),
-            transaction: all[place].transaction,
-            is_blamed: blamed.contains(&place),
-            ..bar((all[place].call, history.node(place), key_of(&all[place])))
+        let of_operation = |&index: &usize| Bar {
+            action: Some(all[index].action),
+            to: all[index].answer.and_then(position),
+            rank: operations.positions[index].map(|(rank, _)| rank),
+            transaction: all[index].transaction,
+            is_blamed: blamed.contains(&index),
+            ..bar((all[index].call, history.node(index), key_of(&all[index])))
         };
         let mut bars: Vec<Bar> = chosen.iter().map(of_operation).collect();
         bars.extend(pending.iter().copied().map(bar));
@@ -113,7 +113,7 @@ impl<'a> Excerpt<'a> {
             hidden: keys.iter().map(hidden).collect(),
             keys,
             end: SLOT * (instants.len() as i64 + 1),
-            is_cut_short,
+            is_truncated,
             initial: initial(input, history),
             is_refuted: clash.is_some(),
             gap: clash.and_then(|clash| gap(operations, clash, &position)),
@@ -129,7 +129,7 @@ impl<'a> Excerpt<'a> {
 /// Finds the interval in which the register would need two values at once: the new value is already
 /// confirmed, but the old one is read later.
 fn gap(operations: &Operations, clash: &Clash, position: &dyn Fn(u32) -> Option<i64>) -> Option<Gap> {
-    let [old, new] = operations.both(clash)?;
+    let [old, new] = operations.conflicting_bands(clash)?;
     let (answer, first) = if new.is_whole { new.from? } else { new.to };
     Some(Gap {
         from: position(answer)?,
@@ -181,27 +181,27 @@ fn choose(input: &Input<'_>, operations: &Operations, blamed: &[usize]) -> (Vec<
     }
     // A slice of the checker's linearization is self-consistent, whereas a slice of the call order may not
     // be.
-    let has_order = operations.places.iter().any(Option::is_some);
-    let place = |it: usize| match operations.places[it] {
+    let has_order = operations.positions.iter().any(Option::is_some);
+    let place = |it: usize| match operations.positions[it] {
         Some((rank, _)) => rank as usize,
         None => it + if has_order { all.len() } else { 0 },
     };
     let is_short = near.len() <= MAX_BARS / 2;
     near.order_by_key(|&it| place(it).abs_diff(place(anchor)));
-    let most = if input.is_narrow() { MAX_BARS / 2 } else { MAX_BARS };
+    let max = if input.is_narrow() { MAX_BARS / 2 } else { MAX_BARS };
     for next in near {
         let mut clients: Vec<u16> = chosen.iter().chain([&next]).map(|&it| all[it].client).collect();
         clients.order();
         clients.dedup();
         if !chosen.contains(&next) {
-            if chosen.len() >= most || clients.len() > MAX_CLIENTS && !is_short {
+            if chosen.len() >= max || clients.len() > MAX_CLIENTS && !is_short {
                 break;
             }
             chosen.push(next);
         }
     }
     if !has_order {
-        let sources: Vec<usize> = chosen.iter().filter_map(|&read| source(all, read)).collect();
+        let sources: Vec<usize> = chosen.iter().filter_map(|&read| source_write(all, read)).collect();
         chosen.extend(sources);
     }
     chosen.order();
@@ -211,7 +211,7 @@ fn choose(input: &Input<'_>, operations: &Operations, blamed: &[usize]) -> (Vec<
 }
 
 /// Returns the index of the last write from which operation `read` could have got its value.
-fn source(all: &[Operation], read: usize) -> Option<usize> {
+fn source_write(all: &[Operation], read: usize) -> Option<usize> {
     let Operation { key, action, answer, .. } = all[read];
     let (found, answer) = (action.found()?, answer?);
     all.iter().rposition(|it| it.key == key && it.call < answer && it.action.stored() == Some(found))

@@ -7,7 +7,7 @@ use lightcone_words::say;
 
 use super::excerpt::{Bar, Excerpt, Gap, SLOT};
 use super::points::{Replay, handle_name};
-use super::{label, shown};
+use super::{label, format_value};
 use crate::instruments::pen::Pen;
 use crate::instruments::{Direction, Effect, Handle, Input, Rect};
 use crate::shape::{Anchor, Font, Point, Style};
@@ -29,7 +29,7 @@ struct Painter<'a> {
     top: f64,
     pitch: f64,
     /// The height of an operation's bar, in pixels.
-    thick: f64,
+    bar_height: f64,
 }
 
 pub(super) fn paint(input: &Input<'_>, excerpt: &Excerpt<'_>, replay: &Replay) -> (Pen, Vec<Handle>) {
@@ -37,10 +37,10 @@ pub(super) fn paint(input: &Input<'_>, excerpt: &Excerpt<'_>, replay: &Replay) -
     let (rows, row_of) = rows(&excerpt.bars);
     let (left, right, top) = if is_narrow { (54.0, 16.0, 62.0) } else { (116.0, 24.0, 84.0) };
     let pitch = (view.height - top - 22.0) / (rows.len() + excerpt.keys.len()).max(3) as f64;
-    let thick = (pitch * 0.55).clamp(8.0, if is_narrow { 42.0 } else { 64.0 });
+    let bar_height = (pitch * 0.55).clamp(8.0, if is_narrow { 42.0 } else { 64.0 });
     let (pen, knots) = (Pen::new(view), knots(excerpt, left, view.width - right));
     let mut painter =
-        Painter { input, excerpt, replay, pen, is_narrow, knots, rows, row_of, top, pitch, thick };
+        Painter { input, excerpt, replay, pen, is_narrow, knots, rows, row_of, top, pitch, bar_height };
     painter.names();
     painter.verdict();
     painter.bars();
@@ -105,13 +105,13 @@ impl Painter<'_> {
     }
 
     fn radius(&self) -> f64 {
-        (self.thick * 0.32).clamp(11.0, 18.0)
+        (self.bar_height * 0.32).clamp(11.0, 18.0)
     }
 
     fn rect(&self, nth: usize) -> Rect {
         let bar = &self.excerpt.bars[nth];
         let (from, to) = (self.x(bar.from), bar.to.map_or(self.input.view.width + 12.0, |to| self.x(to)));
-        Rect::new(from, self.y(self.row_of[nth]) - self.thick / 2.0, to - from, self.thick)
+        Rect::new(from, self.y(self.row_of[nth]) - self.bar_height / 2.0, to - from, self.bar_height)
     }
 
     fn tone(&self, bar: &Bar) -> Tone {
@@ -140,15 +140,15 @@ impl Painter<'_> {
                 Some(&client) => {
                     let line = Style::line(Tone::Lane, 1.0).faint(0.6);
                     self.pen.line(Point::new(left, at.y), Point::new(right, at.y), line);
-                    if let Some(card) = self.input.cards.get(client.index()).filter(|_| self.thick > 36.0) {
-                        self.pen.icon(card.icon, Point::new(at.x, at.y - 10.0), self.thick * 0.8);
-                        at.y += self.thick * 0.4;
+                    if let Some(card) = self.input.cards.get(client.index()).filter(|_| self.bar_height > 36.0) {
+                        self.pen.icon(card.icon, Point::new(at.x, at.y - 10.0), self.bar_height * 0.8);
+                        at.y += self.bar_height * 0.4;
                     }
                     History::client_name(self.input.trace(), client)
                 }
                 None => say!("register.holds", key = self.key(row - self.rows.len())),
             };
-            self.pen.text(at, &font.cut(&name, left - 2.0), font, Tone::Ink, Anchor::Middle);
+            self.pen.text(at, &font.truncate(&name, left - 2.0), font, Tone::Ink, Anchor::Middle);
         }
     }
 
@@ -174,7 +174,7 @@ impl Painter<'_> {
         self.pen.class("remark");
         let remark = match excerpt.bars.len() {
             0 => say!("register.none").to_owned(),
-            count if excerpt.is_cut_short => {
+            count if excerpt.is_truncated => {
                 say!("register.excerpt", count, all = excerpt.history.operations().len())
             }
             _ => return,
@@ -191,13 +191,13 @@ impl Painter<'_> {
     fn gap(&mut self, gap: &Gap, alarm: Font) {
         self.pen.class("gap");
         let (from, to, y) = (self.x(gap.from), self.x(gap.to), self.top - 10.0);
-        let bottom = self.y(self.rows.len() - 1) + self.thick / 2.0;
+        let bottom = self.y(self.rows.len() - 1) + self.bar_height / 2.0;
         self.pen.hatch(Rect::new(from, y - 8.0, to - from, bottom - y + 8.0), Tone::Lost);
         for x in [from, to] {
             self.pen.line(Point::new(x, y - 8.0), Point::new(x, bottom), Style::line(Tone::Lost, 1.5));
         }
         let [new, old] = [gap.new, gap.old].map(|value| Some(self.excerpt.history.text(value)));
-        let [new_text, old_text] = [new, old].map(|value| Font::Bold.cut(&shown(value), 60.0));
+        let [new_text, old_text] = [new, old].map(|value| Font::Bold.truncate(&format_value(value), 60.0));
         let early = match gap.is_read {
             true => say!("register.early-read", value = new_text),
             false => say!("register.early-write", value = new_text),
@@ -255,7 +255,7 @@ impl Painter<'_> {
 
     fn registers(&mut self) {
         self.pen.class("register");
-        let font = [Font::Huge, Font::Large].into_iter().find(|it| it.size() < self.thick * 0.7);
+        let font = [Font::Huge, Font::Large].into_iter().find(|it| it.size() < self.bar_height * 0.7);
         let font = font.unwrap_or(Font::Bold);
         for (key, values) in self.replay.values.iter().enumerate() {
             let y = self.y(self.rows.len() + key);
@@ -263,7 +263,7 @@ impl Painter<'_> {
                 let (left, right) =
                     (self.x(*from), self.x(values.get(nth + 1).map_or(self.excerpt.end, |it| it.0)));
                 let (tone, rect) =
-                    (tone(value.as_deref()), Rect::new(left, y - self.thick / 2.0, right - left, self.thick));
+                    (tone(value.as_deref()), Rect::new(left, y - self.bar_height / 2.0, right - left, self.bar_height));
                 self.pen.rect(rect, 0.0, Style::fill(tone.filling()).edged(tone, 1.5));
                 // Draw the value in the widest gap between the vertical lines.
                 let points =
@@ -274,9 +274,9 @@ impl Painter<'_> {
                 let Some(&[from, to]) = widest.filter(|it| it[1] - it[0] > font.size() * 0.7) else {
                     continue;
                 };
-                let text = shown(value.as_deref());
+                let text = format_value(value.as_deref());
                 let font = if font.width(&text) < to - from - 4.0 { font } else { Font::Bold };
-                let (at, text) = (Point::new(from.midpoint(to), y), font.cut(&text, to - from));
+                let (at, text) = (Point::new(from.midpoint(to), y), font.truncate(&text, to - from));
                 self.pen.text(at, &text, font, Tone::Stage(Colour::OnFill), Anchor::Middle);
             }
         }
@@ -294,7 +294,7 @@ impl Painter<'_> {
             let (mark, tone) = (Point::new(at.x, y), if is_wrong { Tone::Lost } else { Tone::Ink });
             self.pen.class(if is_wrong { "contradiction" } else { "point" });
             if !is_wrong && bar.action.is_some_and(Action::writes) {
-                self.pen.line(at, Point::new(at.x, y + self.thick / 2.0), Style::line(tone, 4.0));
+                self.pen.line(at, Point::new(at.x, y + self.bar_height / 2.0), Style::line(tone, 4.0));
                 continue;
             }
             self.pen.line(at, mark, Style::line(tone, 2.5).dashed(DASH));
@@ -310,20 +310,20 @@ impl Painter<'_> {
         (0..bars.len()).filter(|&it| bars[it].action.is_some()).map(|nth| self.handle(nth)).collect()
     }
 
-    fn contradiction(&mut self, nth: usize, mark: Point, said: &mut Vec<Rect>) {
+    fn contradiction(&mut self, nth: usize, mark: Point, labels: &mut Vec<Rect>) {
         let (bar, radius) = (&self.excerpt.bars[nth], self.radius());
         self.pen.burst(mark, radius * 1.55);
         self.pen.cross(mark, radius * 0.35, Style::line(Tone::Stage(Colour::OnLine), 3.0).round());
         let read = bar.action.and_then(Action::found).map(|value| self.excerpt.history.text(value));
         let [read, held] =
-            [read, self.replay.found[nth].as_deref()].map(|it| Font::Bold.cut(&shown(it), 70.0));
-        let text = say!("register.contradicts", read, key = Font::Bold.cut(self.key(bar.key), 60.0), held);
-        let font = if self.is_narrow || self.pitch - self.thick < 36.0 { Font::Badge } else { Font::Alarm };
+            [read, self.replay.found[nth].as_deref()].map(|it| Font::Bold.truncate(&format_value(it), 70.0));
+        let text = say!("register.contradicts", read, key = Font::Bold.truncate(self.key(bar.key), 60.0), held);
+        let font = if self.is_narrow || self.pitch - self.bar_height < 36.0 { Font::Badge } else { Font::Alarm };
         let (width, height) = font.extent(&text);
         let x = mark.x.min(self.input.view.width - width / 2.0 - 2.0).max(width / 2.0 + 2.0);
-        let at = Point::new(x, mark.y + (self.thick + height) / 2.0 + 4.0);
-        if !said.iter().any(|other| other.overlaps(Rect::around(at, (width, height)))) {
-            said.push(self.pen.chip(at, &text, font, Tone::Lost));
+        let at = Point::new(x, mark.y + (self.bar_height + height) / 2.0 + 4.0);
+        if !labels.iter().any(|other| other.overlaps(Rect::around(at, (width, height)))) {
+            labels.push(self.pen.chip(at, &text, font, Tone::Lost));
         }
     }
 
@@ -333,15 +333,15 @@ impl Painter<'_> {
         let between = (first / SLOT + 1..=last / SLOT).map(|slot| slot * SLOT);
         let stops = [first].into_iter().chain(between).chain([last]);
         let (client, operation) = (History::client_name(trace, bar.client), label(self.excerpt, bar, false));
-        let place = self.replay.order.iter().position(|&it| it == nth).unwrap_or(0) + 1;
-        let held = shown(self.replay.found[nth].as_deref());
+        let index = self.replay.order.iter().position(|&it| it == nth).unwrap_or(0) + 1;
+        let held = format_value(self.replay.found[nth].as_deref());
         Handle {
             effect: Effect::View(handle_name(bar)),
             name: say!("register.point", client, operation),
             area: self.pen.knob(Point::new(self.x(bar.point), self.y(self.row_of[nth])), self.radius()),
             direction: Direction::Horizontal,
             value: bar.point - bar.from,
-            shown: say!("register.place", place, count = self.replay.order.len(), held),
+            shown: say!("register.place", place = index, count = self.replay.order.len(), held),
             track: stops.map(|position| (position - bar.from, self.x(position))).collect(),
             step: 1,
             key_step: SLOT / 4,
@@ -359,7 +359,7 @@ impl Painter<'_> {
             let (before, after) = (x - radius - left, right - x - radius);
             let texts = [true, false].map(|is_full| label(self.excerpt, bar, is_full));
             let fonts = [Font::Large, Font::Value, Font::Bold];
-            let fonts = &fonts[usize::from(self.is_narrow || self.thick < 34.0)..];
+            let fonts = &fonts[usize::from(self.is_narrow || self.bar_height < 34.0)..];
             let mut ways = texts.iter().flat_map(|text| fonts.iter().map(move |font| (text, *font)));
             if let Some((text, font)) = ways.find(|(text, font)| font.width(text) + 2.0 <= before.max(after))
             {
@@ -373,7 +373,7 @@ impl Painter<'_> {
             }
             let next = (nth + 1..self.row_of.len()).find(|&it| self.row_of[it] == self.row_of[nth]);
             let text =
-                Font::Bold.cut(&texts[1], next.map_or(width / 2.0, |it| self.rect(it).x - rect.x - 4.0));
+                Font::Bold.truncate(&texts[1], next.map_or(width / 2.0, |it| self.rect(it).x - rect.x - 4.0));
             let lift = if bar.transaction.is_some() { 14.0 } else { 9.0 };
             let at = Point::new(rect.x.min(width - Font::Bold.width(&text) - 2.0), rect.y - lift);
             let ground = Rect::new(at.x - 1.0, at.y - 7.0, Font::Bold.width(&text) + 2.0, 14.0);

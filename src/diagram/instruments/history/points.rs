@@ -15,7 +15,7 @@ pub(super) fn handle_name(bar: &Bar) -> String {
 /// Positions each linearization point where the learner dragged it. Unmoved points start in a valid order,
 /// unless that would answer an open question.
 pub(super) fn place(excerpt: &mut Excerpt<'_>, input: &Input<'_>) {
-    guess(excerpt);
+    set_default_points(excerpt);
     let has_order = excerpt.bars.iter().any(|bar| bar.rank.is_some());
     if has_order && !input.is_asking && Replay::of(excerpt).is_wrong.contains(&true) {
         follow_checker(excerpt);
@@ -30,7 +30,7 @@ pub(super) fn place(excerpt: &mut Excerpt<'_>, input: &Input<'_>) {
 
 /// Sets default linearization points near the end of each bar, clear of its label. A write's point goes just
 /// before the first read of its value.
-fn guess(excerpt: &mut Excerpt<'_>) {
+fn set_default_points(excerpt: &mut Excerpt<'_>) {
     for bar in &mut excerpt.bars {
         bar.point = bar.to.unwrap_or(excerpt.end) - SLOT / 5;
     }

@@ -4,7 +4,7 @@
 use lightcone_analysis::practice::log_part;
 use lightcone_words::say;
 
-use super::rows::{entry_box, fitting};
+use super::rows::{entry_box, largest_fitting_font};
 use crate::View;
 use crate::instruments::pen::Pen;
 use crate::instruments::{PartLook, Rect, Sheet};
@@ -49,7 +49,7 @@ pub fn given_logs(
             pen.rect(card, 12.0, Style::line(Tone::Ink, 2.5));
         }
         let font = if server.chars().count() > 2 {
-            fitting(server, card.width, Font::Large.size())
+            largest_fitting_font(server, card.width, Font::Large.size())
         } else {
             Font::Large
         };
@@ -67,7 +67,7 @@ pub fn given_logs(
             pen.text(
                 cell.middle(),
                 &text,
-                fitting(&text, cell.width, 0.55 * cell.height),
+                largest_fitting_font(&text, cell.width, 0.55 * cell.height),
                 ink,
                 Anchor::Middle,
             );

@@ -9,7 +9,7 @@ use crate::instruments::{Input, Rect};
 use crate::shape::Point;
 
 /// Height of a client's row, as a fraction of a server's.
-const CLIENT: f64 = 0.5;
+const CLIENT_ROW_RATIO: f64 = 0.5;
 const MIN_COLUMNS: usize = 3;
 
 pub(super) struct Grid {
@@ -37,7 +37,7 @@ impl Grid {
             true => (30.0, 124.0, 24.0, 15.5, 76.0),
             false => ((0.14 * width).min(128.0), (0.28 * width).clamp(200.0, 270.0), 36.0, 35.0, 200.0),
         };
-        let shares = (cluster.servers.len() as f64 + CLIENT * cluster.clients.len() as f64).max(1.0);
+        let shares = (cluster.servers.len() as f64 + CLIENT_ROW_RATIO * cluster.clients.len() as f64).max(1.0);
         let has_legend = (height - top - 60.0) / shares >= 48.0;
         let room = height - top - if has_legend { 60.0 } else { 36.0 };
         let (step, gap) = (
@@ -48,7 +48,7 @@ impl Grid {
             (width - gutter - if is_narrow { 4.0 } else { 14.0 }, top + (room - step * shares) / 2.0);
         let area = Rect::new(gutter, y, wide, step * shares - gap);
         let servers = cluster.servers.iter().map(|it| (it.card.node, step));
-        let all: Vec<_> = servers.chain(cluster.clients.iter().map(|it| (it.node, CLIENT * step))).collect();
+        let all: Vec<_> = servers.chain(cluster.clients.iter().map(|it| (it.node, CLIENT_ROW_RATIO * step))).collect();
         let nodes = input.nodes().into_iter().filter_map(|node| all.iter().copied().find(|it| it.0 == node));
         let rows = nodes.map(|(node, step)| {
             y += step;
@@ -88,24 +88,24 @@ impl Grid {
     }
 
     /// Returns the zero-based indices of the visible log entries.
-    pub(super) fn places(&self) -> Range<usize> {
+    pub(super) fn visible_indices(&self) -> Range<usize> {
         self.first..self.first + self.columns
     }
 
     /// Returns the x coordinate of the left edge of a log index's column, clamped to the visible columns.
-    pub(super) fn edge(&self, place: usize) -> f64 {
-        self.area.x + self.head + 6.0 + self.pitch * place.saturating_sub(self.first).min(self.columns) as f64
+    pub(super) fn edge(&self, index: usize) -> f64 {
+        self.area.x + self.head + 6.0 + self.pitch * index.saturating_sub(self.first).min(self.columns) as f64
     }
 
-    pub(super) fn middle(&self, place: usize) -> f64 {
-        self.edge(place.min(self.places().end - 1)) + self.pitch / 2.0
+    pub(super) fn middle(&self, index: usize) -> f64 {
+        self.edge(index.min(self.visible_indices().end - 1)) + self.pitch / 2.0
     }
 
     /// Returns the box of a log entry, leaving space below for the matchIndex and nextIndex markers.
-    pub(super) fn cell(&self, row: Rect, place: usize) -> Rect {
+    pub(super) fn cell(&self, row: Rect, index: usize) -> Rect {
         let (gap, above) = ((0.06 * self.pitch).clamp(1.0, 11.0), (0.11 * row.height).min(12.0));
         let below = (0.22 * row.height).clamp(9.0, 22.0);
-        Rect::new(self.edge(place) + gap, row.y + above, self.pitch - 2.0 * gap, row.height - above - below)
+        Rect::new(self.edge(index) + gap, row.y + above, self.pitch - 2.0 * gap, row.height - above - below)
     }
 
     /// Returns the Bézier control points of the arc that joins two rows on their left side.

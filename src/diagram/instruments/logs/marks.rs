@@ -63,16 +63,16 @@ fn cut(pen: &mut Pen, grid: &Grid, span: &Span) {
 fn overwritten(cluster: &Cluster<'_>, is_narrow: bool) -> Option<(String, Tone)> {
     let (is_harm, mut gone) = (cluster.servers.iter().any(|server| !server.lost.is_empty()), Vec::new());
     for server in &cluster.servers {
-        for (place, entry) in server.log.iter().filter(|(place, _)| !is_harm || server.lost.contains(place)) {
-            if entry.state == EntryState::Overwritten && !gone.contains(&(place, entry)) {
-                gone.push((place, entry));
+        for (index, entry) in server.log.iter().filter(|(index, _)| !is_harm || server.lost.contains(index)) {
+            if entry.state == EntryState::Overwritten && !gone.contains(&(index, entry)) {
+                gone.push((index, entry));
             }
         }
     }
     let text = match gone[..] {
         [] => None,
         [(_, entry)] if is_narrow => Some(say!("logs.overwritten", command = entry.command)),
-        [(place, entry)] => Some(say!("logs.overwritten-at", command = entry.command, index = place + 1)),
+        [(index, entry)] => Some(say!("logs.overwritten-at", command = entry.command, index = index + 1)),
         _ => Some(say!("logs.many-overwritten", count = gone.len())),
     };
     Some((text?, if is_harm { Tone::Lost } else { Tone::Dim }))
@@ -87,7 +87,7 @@ fn footer(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, shows_all: bool) {
         if grid.is_narrow { (Font::Bold, Font::Small, 4.0) } else { (Font::Title, Font::Body, grid.area.x) };
     pen.class("log-commit-key");
     let key = if committed == 0 { say!("logs.none-committed") } else { say!("logs.known-committed") };
-    let key = small.cut(key, grid.edge(0) - left - 10.0);
+    let key = small.truncate(key, grid.edge(0) - left - 10.0);
     pen.text(Point::new(left, y), &key, small, Tone::Ink, Anchor::Start);
     if committed > 0 {
         rows::commit_mark(pen, grid, Point::new(left + small.width(&key) + 7.0, y), 18.0);
@@ -98,15 +98,15 @@ fn footer(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, shows_all: bool) {
     });
     pen.class("log-copies");
     let has_room = chip.is_none() && shows_all && grid.pitch >= 68.0;
-    let Some(leader) = cluster.leader.map(|place| &cluster.servers[place]).filter(|_| has_room) else {
+    let Some(leader) = cluster.leader.map(|index| &cluster.servers[index]).filter(|_| has_room) else {
         return;
     };
-    for place in grid.places().filter(|place| *place >= committed) {
-        let Some(own) = leader.entry(place) else { break };
+    for index in grid.visible_indices().filter(|index| *index >= committed) {
+        let Some(own) = leader.entry(index) else { break };
         let copies = cluster
             .servers
             .iter()
-            .filter(|it| it.entry(place).is_some_and(|it| it.term == own.term && it.command == own.command));
+            .filter(|it| it.entry(index).is_some_and(|it| it.term == own.term && it.command == own.command));
         let (copies, total) = (copies.count(), cluster.servers.len());
         let font = if grid.pitch < 90.0 { Font::Bold } else { font };
         let longer = [
@@ -115,7 +115,7 @@ fn footer(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, shows_all: bool) {
         ];
         let long = longer.into_iter().find(|it| font.width(it) + 16.0 < grid.pitch);
         let text = long.unwrap_or_else(|| say!("logs.copies", copies, total));
-        pen.text(Point::new(grid.middle(place), y), &text, font, Tone::Ink, Anchor::Middle);
+        pen.text(Point::new(grid.middle(index), y), &text, font, Tone::Ink, Anchor::Middle);
     }
 }
 
@@ -131,7 +131,7 @@ fn breaches(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, input: &Input<'_>
             pen.rect(row, 12.0, Style::line(Tone::Lost, 4.0));
         }
         let font = if grid.is_narrow { Font::Badge } else { Font::Alarm };
-        let text = font.cut(translate(&broken.says), row.width - 40.0);
+        let text = font.truncate(translate(&broken.says), row.width - 40.0);
         // A plain list has no empty last column, and a chip below an entry would appear to describe that
         // entry.
         let is_list = cluster.single.is_none() && cluster.servers.iter().all(|server| !server.has_terms);

@@ -19,7 +19,7 @@ const STAMP: f64 = 18.0;
 pub(super) fn draw(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, input: &Input<'_>) {
     let term = input.spec.option("term").unwrap_or(say!("logs.term"));
     headings(pen, grid, cluster, term);
-    let leader = cluster.leader.map(|place| tone(&cluster.servers[place]));
+    let leader = cluster.leader.map(|index| tone(&cluster.servers[index]));
     let newest = cluster.servers.iter().filter_map(|server| server.term).max();
     for server in &cluster.servers {
         let Some(row) = grid.row(server.card.node) else { continue };
@@ -56,7 +56,7 @@ fn tone(server: &Server<'_>) -> Tone {
 }
 
 /// Returns the largest font in which `text` fits the given box, or `Font::Small` if none does.
-pub(super) fn fitting(text: &str, width: f64, height: f64) -> Font {
+pub(super) fn largest_fitting_font(text: &str, width: f64, height: f64) -> Font {
     let fonts = [Font::Huge, Font::Larger, Font::Large, Font::Value, Font::Bold];
     fonts.into_iter().find(|font| font.width(text) <= width && font.size() <= height).unwrap_or(Font::Small)
 }
@@ -75,7 +75,7 @@ fn headings(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, term: &str) {
     pen.class("log-heading");
     let small = if grid.is_narrow { Font::Small } else { Font::Body };
     let font =
-        fitting(&grid.places().end.to_string(), grid.pitch - 2.0, if grid.is_narrow { 15.0 } else { 20.0 });
+        largest_fitting_font(&grid.visible_indices().end.to_string(), grid.pitch - 2.0, if grid.is_narrow { 15.0 } else { 20.0 });
     let word = small.width(say!("logs.index")) + 4.0;
     let has_room = |place: usize| word + font.width(&(place + 1).to_string()) <= grid.pitch;
     let (y, lower) = match (cluster.single.is_some() || has_room(grid.first), grid.is_narrow) {
@@ -92,13 +92,13 @@ fn headings(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, term: &str) {
     if let Some(label) = &cluster.single {
         return pen.text(
             Point::new(grid.middle(0), y),
-            &small.cut(label, grid.pitch),
+            &small.truncate(label, grid.pitch),
             small,
             Tone::Dim,
             Anchor::Middle,
         );
     }
-    for place in grid.places() {
+    for place in grid.visible_indices() {
         let (index, mut x) = ((place + 1).to_string(), grid.middle(place));
         if place == grid.first || has_room(place) && grid.pitch > 120.0 {
             x += if has_room(place) { word / 2.0 } else { 0.0 };
@@ -151,29 +151,29 @@ fn head(pen: &mut Pen, grid: &Grid, head: Rect, server: &Server<'_>, shows_vote:
     let or_short =
         |long: String, short: String, font: Font| if font.width(&long) <= room { long } else { short };
     let mut lines = vec![
-        (name.cut(&server.card.name, beside), name, Tone::Ink),
+        (name.truncate(&server.card.name, beside), name, Tone::Ink),
         (or_short(server.state(false), server.state(true), font), font, ink),
     ];
     lines.extend(
         shows_vote.then(|| (or_short(server.vote(false), server.vote(true), plain), plain, Tone::Dim)),
     );
     lines.retain(|line| !line.0.is_empty());
-    let most = ((head.height / 15.0) as usize).max(1);
+    let max = ((head.height / 15.0) as usize).max(1);
     // If only two lines fit, the vote is more informative than the role.
-    if most == 2 && ink == Tone::Dim && lines.get(2).is_some_and(|vote| plain.width(&vote.0) <= room) {
+    if max == 2 && ink == Tone::Dim && lines.get(2).is_some_and(|vote| plain.width(&vote.0) <= room) {
         lines.remove(1);
     }
-    lines.truncate(most);
+    lines.truncate(max);
     let step = ((head.height - 4.0) / lines.len().max(1) as f64).min(name.size() + 5.0);
     for (nth, (text, font, ink)) in lines.iter().enumerate() {
         let y = at.y + step * (nth as f64 - (lines.len() - 1) as f64 / 2.0);
-        pen.text(Point::new(x, y), &font.cut(text, room), *font, *ink, Anchor::Start);
+        pen.text(Point::new(x, y), &font.truncate(text, room), *font, *ink, Anchor::Start);
     }
     if let Some(term) = server.term {
         pen.class("log-term");
         let (tone, text) = (Tone::conversation(term), term.to_string());
         pen.circle(circle, size, Style::fill(tone.filling()).edged(tone, 1.5));
-        pen.text(circle, &text, fitting(&text, 1.7 * size, 1.25 * size), ON_FILL, Anchor::Middle);
+        pen.text(circle, &text, largest_fitting_font(&text, 1.7 * size, 1.25 * size), ON_FILL, Anchor::Middle);
     }
 }
 
@@ -228,7 +228,7 @@ pub(super) fn entry_box(pen: &mut Pen, cell: Rect, tone: Tone, is_committed: boo
 }
 
 fn log(pen: &mut Pen, grid: &Grid, row: Rect, server: &Server<'_>, term: &str) {
-    for place in grid.places() {
+    for place in grid.visible_indices() {
         let cell = grid.cell(row, place);
         let Some(entry) = server.entry(place) else {
             pen.class("log-slot");
@@ -252,12 +252,12 @@ fn log(pen: &mut Pen, grid: &Grid, row: Rect, server: &Server<'_>, term: &str) {
             let (long, room) = (say!("logs.stamp", stamp), cell.width - 4.0);
             let text = if Font::Small.width(&long) <= room { &long } else { stamp };
             let (font, at) =
-                (fitting(text, room, STAMP - 2.0), Point::new(cell.middle().x, rest.bottom() + 3.0));
-            pen.text(at, &font.cut(text, room), font, ink, Anchor::Middle);
+                (largest_fitting_font(text, room, STAMP - 2.0), Point::new(cell.middle().x, rest.bottom() + 3.0));
+            pen.text(at, &font.truncate(text, room), font, ink, Anchor::Middle);
         }
     }
     pen.class("log-overwritten");
-    for (place, entry) in server.log.iter().filter(|(place, _)| grid.places().contains(place)) {
+    for (place, entry) in server.log.iter().filter(|(place, _)| grid.visible_indices().contains(place)) {
         if entry.state == EntryState::Overwritten {
             let tone = if server.lost.contains(place) { Tone::Lost } else { Tone::Dim };
             overwritten(pen, grid.cell(row, *place), entry, server.has_terms, tone);
@@ -265,10 +265,10 @@ fn log(pen: &mut Pen, grid: &Grid, row: Rect, server: &Server<'_>, term: &str) {
     }
     pen.class("log-value");
     if let Some(value) = server.value.as_ref().filter(|it| !it.is_empty()) {
-        let (font, at) = (fitting(value, grid.value - 8.0, 24.0), row.right() - grid.value / 2.0);
+        let (font, at) = (largest_fitting_font(value, grid.value - 8.0, 24.0), row.right() - grid.value / 2.0);
         pen.text(
             Point::new(at, row.middle().y),
-            &font.cut(value, grid.value - 8.0),
+            &font.truncate(value, grid.value - 8.0),
             font,
             Tone::Ink,
             Anchor::Middle,
@@ -280,13 +280,13 @@ fn log(pen: &mut Pen, grid: &Grid, row: Rect, server: &Server<'_>, term: &str) {
 fn entry_text(pen: &mut Pen, cell: Rect, entry: &LogEntry, word: Option<&str>, ink: Tone) {
     let (term, at, room) = (entry.term.to_string(), cell.middle(), cell.width - 4.0);
     let mut put = |x: f64, y: f64, text: &str, font: Font, anchor| {
-        pen.text(Point::new(x, y), &font.cut(text, room + 3.0), font, ink, anchor);
+        pen.text(Point::new(x, y), &font.truncate(text, room + 3.0), font, ink, anchor);
     };
     if word.is_none() {
-        put(at.x, at.y, &entry.command, fitting(&entry.command, room, 0.6 * cell.height), Anchor::Middle);
+        put(at.x, at.y, &entry.command, largest_fitting_font(&entry.command, room, 0.6 * cell.height), Anchor::Middle);
     } else if cell.width >= Font::Huge.width(&term) + Font::Large.width(&entry.command) + 44.0 {
         let (has_word, x) = (cell.height >= 54.0, cell.x + 16.0);
-        let (font, y) = (fitting(&term, room, cell.height - 6.0), if has_word { at.y + 8.0 } else { at.y });
+        let (font, y) = (largest_fitting_font(&term, room, cell.height - 6.0), if has_word { at.y + 8.0 } else { at.y });
         if has_word {
             put(x, y - 23.0, word.unwrap_or_default(), Font::Small, Anchor::Start);
         }
@@ -298,11 +298,11 @@ fn entry_text(pen: &mut Pen, cell: Rect, entry: &LogEntry, word: Option<&str>, i
         } else {
             Font::Small
         };
-        let font = fitting(&term, room, 0.52 * cell.height);
+        let font = largest_fitting_font(&term, room, 0.52 * cell.height);
         put(at.x, at.y - 0.55 * small.size(), &term, font, Anchor::Middle);
         put(at.x, at.y + 0.5 * font.size(), &entry.command, small, Anchor::Middle);
     } else {
-        put(at.x, at.y, &term, fitting(&term, room, 0.8 * cell.height), Anchor::Middle);
+        put(at.x, at.y, &term, largest_fitting_font(&term, room, 0.8 * cell.height), Anchor::Middle);
     }
 }
 
@@ -321,7 +321,7 @@ impl Tag {
         let is_wide = cell.width >= (2.0 * Font::Large.width(&whole)).max(90.0);
         let has_room = cell.width >= Font::Small.width(&whole) + 14.0;
         let text = if has_room || !has_term { whole } else { entry.term.to_string() };
-        let font = if is_wide { Font::Large } else { fitting(&text, 0.4 * cell.width, 15.0) };
+        let font = if is_wide { Font::Large } else { largest_fitting_font(&text, 0.4 * cell.width, 15.0) };
         let size = (font.width(&text) + 0.8 * font.size(), if is_wide { 40.0 } else { 1.4 * font.size() });
         // In a short cell, a large tag would touch the command.
         let inset = if is_wide && cell.height < 60.0 { 0.2 } else { 0.4 };
@@ -375,13 +375,13 @@ fn client(pen: &mut Pen, grid: &Grid, row: Rect, card: &NodeCard, absent: &[Stri
     let x = row.x + if grid.is_narrow { 19.0 } else { 42.0 };
     pen.icon(card.icon, Point::new(x, y), side);
     let font = if grid.is_narrow { Font::Bold } else { Font::Title };
-    pen.text(Point::new(2.0 * x - row.x, y), &font.cut(&card.name, 84.0), font, Tone::Ink, Anchor::Start);
+    pen.text(Point::new(2.0 * x - row.x, y), &font.truncate(&card.name, 84.0), font, Tone::Ink, Anchor::Start);
     let rows = card.rows.iter().filter(|row| absent.iter().all(|label| label != row.label.as_str()));
     let values = rows.filter(|it| matches!(&it.widget, Widget::Value(item) if !item.text.is_empty()));
     let label = |label: &str| translate_formatted(lightcone_engine::label(label)).into_owned();
     let mut words: Vec<String> =
         values.map(|it| format!("{} {}", label(&it.label), widgets::says(&it.widget))).collect();
     words.extend((card.status == NodeStatus::Down).then(|| say!("logs.crashed").to_owned()));
-    let text = Font::Body.cut(&words.join(" · "), row.right() - grid.edge(0) - 8.0);
+    let text = Font::Body.truncate(&words.join(" · "), row.right() - grid.edge(0) - 8.0);
     pen.text(Point::new(grid.edge(0) + 4.0, y), &text, Font::Body, Tone::Ink, Anchor::Start);
 }

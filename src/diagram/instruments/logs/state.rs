@@ -90,9 +90,9 @@ impl<'a> Cluster<'a> {
         let is_single =
             servers.iter().all(|it| matches!(input.row(it.card.node, label), Some(Widget::Value(_))));
         let leaders = servers.iter().enumerate().filter(|(_, it)| it.leads);
-        let leader = leaders.max_by_key(|(_, it)| it.term).map(|(place, _)| place);
+        let leader = leaders.max_by_key(|(_, it)| it.term).map(|(index, _)| index);
         let has_progress = input.spec.option("progress") != Some("hidden");
-        if let Some(leader) = leader.filter(|_| has_progress).map(|place| servers[place].card.node) {
+        if let Some(leader) = leader.filter(|_| has_progress).map(|index| servers[index].card.node) {
             for server in servers.iter_mut().filter(|it| it.card.node != leader) {
                 let cell = |label| match input.row(leader, label)? {
                     Widget::Vector { cells, .. } => {
@@ -110,7 +110,7 @@ impl<'a> Cluster<'a> {
 
     /// Returns the length of the longest log, including overwritten entries.
     pub(super) fn longest(&self) -> usize {
-        self.servers.iter().flat_map(|it| &it.log).map(|(place, _)| place + 1).max().unwrap_or(0)
+        self.servers.iter().flat_map(|it| &it.log).map(|(index, _)| index + 1).max().unwrap_or(0)
     }
 }
 
@@ -146,9 +146,9 @@ fn check_row(cards: &[NodeCard], label: &str) -> Result<(), String> {
 /// Returns the highest index ever committed. Also checks the trace, because a leader forgets its commit index
 /// in a crash.
 fn committed(input: &Input<'_>, servers: &[Server<'_>]) -> usize {
-    let recorded = input.trace().events().filter_map(|event| commits::index_of(input, event));
+    let recorded = input.trace().events().filter_map(|event| commits::commit_index(input, event));
     let known = servers.iter().flat_map(|it| &it.log).filter(|(_, it)| it.state == EntryState::Committed);
-    known.map(|(place, _)| place + 1).chain(recorded).max().unwrap_or(0)
+    known.map(|(index, _)| index + 1).chain(recorded).max().unwrap_or(0)
 }
 
 /// Returns the items of a list, set or single-value row as strings.
@@ -210,7 +210,7 @@ impl<'a> Server<'a> {
         };
         let (log, has_terms): (Vec<_>, _) = match row(label) {
             Some(Widget::Log(log)) => {
-                (LogEntry::placed(log).map(|(at, it)| (at, it.clone())).collect(), true)
+                (LogEntry::with_indices(log).map(|(at, it)| (at, it.clone())).collect(), true)
             }
             _ => (entries(input, card.node, label, per_term), false),
         };
@@ -268,10 +268,10 @@ impl<'a> Server<'a> {
     }
 
     /// Returns the server's current log entry at a zero-based index, ignoring overwritten entries.
-    pub(super) fn entry(&self, place: usize) -> Option<&LogEntry> {
+    pub(super) fn entry(&self, index: usize) -> Option<&LogEntry> {
         self.log
             .iter()
-            .find(|(own, it)| *own == place && it.state != EntryState::Overwritten)
+            .find(|(own, it)| *own == index && it.state != EntryState::Overwritten)
             .map(|(_, it)| it)
     }
 
@@ -280,7 +280,7 @@ impl<'a> Server<'a> {
         let held = self.log.iter().filter(|(_, entry)| entry.state != EntryState::Overwritten);
         held.take_while(|(_, entry)| entry.state == EntryState::Committed)
             .last()
-            .map_or(0, |(place, _)| place + 1)
+            .map_or(0, |(index, _)| index + 1)
     }
 
     /// Returns the server's role as text, or the reason why it is not running.

@@ -19,7 +19,7 @@ const MAX_MESSAGES: usize = 60;
 const REFUSALS: [&str; 4] = ["refus", "reject", "nack", "not "];
 /// The part of a message's path, as start and end fractions, within which it is drawn, so that messages sent
 /// together do not overlap.
-const WAY: (f64, f64) = (0.3, 0.82);
+const DRAWN_RANGE: (f64, f64) = (0.3, 0.82);
 /// Distance between a message and its row's centre in a still picture, as a fraction of the row's height.
 const REST: f64 = 0.3;
 
@@ -84,10 +84,10 @@ fn message(
     // Beside a third row, the message would appear to belong to that server. So a still picture shows a reply
     // at its sender and a request at its receiver.
     let rest = REST * from.height.min(to.height) / arc[0].distance(arc[3]).max(1.0);
-    let share = match (input.view.speaks, is_reply && flight.place.is_none()) {
+    let share = match (input.view.speaks, is_reply && flight.index.is_none()) {
         (true, true) => rest,
         (true, false) => 1.0 - rest,
-        (false, _) => WAY.0 + (WAY.1 - WAY.0) * made,
+        (false, _) => DRAWN_RANGE.0 + (DRAWN_RANGE.1 - DRAWN_RANGE.0) * made,
     };
     let arrow = if to.y > from.y { '↓' } else { '↑' };
     let word = trace.label_word(flight.sent).to_lowercase();
@@ -102,7 +102,7 @@ fn message(
     let is_quiet = is_quiet(input, packet, flight);
     let mut at = on_curve(arc, share);
     pen.class("log-message");
-    match flight.place {
+    match flight.index {
         Some(place) => at.x = grid.middle(place),
         None => {
             let style = Style::line(flight.tone, 1.3).faint(if is_quiet { 0.25 } else { 0.7 });
@@ -110,19 +110,19 @@ fn message(
             pen.arrow(on_curve(arc, 0.99), arc[3], style);
         }
     }
-    let text = match grid.is_narrow && flight.place.is_none() {
+    let text = match grid.is_narrow && flight.index.is_none() {
         true => sign.to_string(),
-        false => Font::Chip.cut(&format!("{sign} {}", flight.text), 130.0),
+        false => Font::Chip.truncate(&format!("{sign} {}", flight.text), 130.0),
     };
     let size = Font::Chip.extent(&text);
-    let right = if flight.place.is_some() { input.view.width } else { grid.area.x };
+    let right = if flight.index.is_some() { input.view.width } else { grid.area.x };
     let x = at.x.min(right - size.0 / 2.0 - 2.0).max(size.0 / 2.0 + 2.0);
     // In a still picture, move the label off the text of the log entries.
     let moved = |by: f64| Rect::around(Point::new(x, at.y + by), size);
     let mut nearby = (0..20).flat_map(|nth| [-2.0, 2.0].map(|step| moved(step * f64::from(nth))));
-    let rests_on_log = input.view.speaks && flight.place.is_some();
+    let rests_on_log = input.view.speaks && flight.index.is_some();
     let label =
-        rests_on_log.then(|| nearby.find(|area| !pen.covers(*area))).flatten().unwrap_or_else(|| moved(0.0));
+        rests_on_log.then(|| nearby.find(|area| !pen.overlaps_text(*area))).flatten().unwrap_or_else(|| moved(0.0));
     if is_quiet || labels.iter().any(|other| other.area.overlaps(label)) {
         let fill = if is_reply { Tone::Panel } else { flight.tone.filling() };
         at.x = at.x.max(8.0);
@@ -140,7 +140,7 @@ fn message(
 
 fn is_quiet(input: &Input<'_>, packet: &InFlight, flight: &Flight) -> bool {
     let trace = input.trace();
-    flight.place.is_none() && is_left_out(trace, &input.view.without, flight.sent)
+    flight.index.is_none() && is_left_out(trace, &input.view.without, flight.sent)
         || trace.is_reply(packet.message) && is_superseded(input, packet, flight.sent)
 }
 
@@ -165,7 +165,7 @@ fn lost(pen: &mut Pen, grid: &Grid, input: &Input<'_>) {
     let recent = trace.fates().rev().take(MAX_MESSAGES).filter(|it| input.now().since(it.at).0 < flight);
     let recorded = recent
         .filter(|fate| fate.outcome == Outcome::Lost)
-        .map(|fate| (fate.message, input.source.way_made(&fate)));
+        .map(|fate| (fate.message, input.source.fraction_travelled(&fate)));
     let since_turn = input.source.in_flight.iter().filter(|packet| {
         lost_at(trace, packet, input.now()).is_some_and(|at| input.now().since(at).0 < flight)
     });

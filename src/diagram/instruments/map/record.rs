@@ -79,7 +79,7 @@ impl RequestHistory {
     }
 
     /// Returns the last request that was answered in time.
-    pub(super) fn routed(&self) -> Option<MessageId> {
+    pub(super) fn last_answered(&self) -> Option<MessageId> {
         Some(self.requests.iter().rfind(|request| request.is_answered == Some(true))?.message)
     }
 
@@ -92,15 +92,15 @@ impl RequestHistory {
     pub(super) fn draw(&self, pen: &mut Pen, input: &Input<'_>, area: Rect) -> Option<Vec<String>> {
         let requests = &self.requests[self.requests.len().saturating_sub(TILES)..];
         let (pitch, middle) = (area.width / TILES as f64, area.y + 40.0);
-        let left = |place: usize| area.x + pitch * place as f64;
+        let left = |index: usize| area.x + pitch * index as f64;
         let title = say!("map.record", node = input.trace().shown_name(self.by));
         pen.class("map-record");
         pen.text(Point::new(area.x + 2.0, area.y + 15.0), &title, Font::Bold, Tone::Ink, Anchor::Start);
-        for place in 0..TILES {
-            let at = Point::new(left(place) + pitch / 2.0, middle);
+        for index in 0..TILES {
+            let at = Point::new(left(index) + pitch / 2.0, middle);
             let mark = Style::line(Tone::Stage(Colour::OnLine), 2.4).round();
             let tile = Rect::around(at, (pitch - 4.0, 22.0));
-            match requests.get(place).map(|request| request.is_answered) {
+            match requests.get(index).map(|request| request.is_answered) {
                 None => pen.rect(tile, 5.0, Style::fill(Tone::Lane).faint(0.15)),
                 Some(None) => pen.rect(tile, 5.0, Style::fill(Tone::Panel).edged(Tone::Ink, 1.5)),
                 Some(Some(false)) => {
@@ -125,9 +125,9 @@ impl RequestHistory {
         pen.class("map-silence");
         pen.text(at, &text, font, Tone::Lost, Anchor::Middle);
         let ends = [Some((first, from)), again.filter(|_| last > first + 1).map(|_| (last + 1, to))];
-        for (place, at) in ends.into_iter().flatten() {
+        for (index, at) in ends.into_iter().flatten() {
             let (time, font) = (clock(self.begins, at), Font::Bold);
-            let at = Point::new(left(place).min(area.right() - font.width(&time)), area.y + 61.0);
+            let at = Point::new(left(index).min(area.right() - font.width(&time)), area.y + 61.0);
             pen.text(at, &time, font, Tone::Ink, Anchor::Start);
         }
         Some(vec![title, text])

@@ -20,7 +20,7 @@ const SECONDS: u64 = 30;
 /// Minimum number of tile rows in the chart.
 const ROWS: usize = 6;
 /// Time for which a reply is shown at its client after it arrives.
-const NEWS: Duration = Duration::millis(400);
+const REPLY_DISPLAY_TIME: Duration = Duration::millis(400);
 pub(super) const USEFUL: Tone = Tone::Stage(Colour::Green);
 
 /// The numbers of useful and late replies that arrived in one second.
@@ -56,7 +56,7 @@ impl Answers {
             let is_answer =
                 trace.message(event).is_some_and(|it| trace.sender(it) == server && trace.is_reply(it))
                     && input.spec.option("refused") != Some(trace.label_word(event));
-            if is_answer && input.now().since(trace.at(event)) < NEWS {
+            if is_answer && input.now().since(trace.at(event)) < REPLY_DISPLAY_TIME {
                 latest = Some(leads_to(trace, event, useful));
             }
             let place = (trace.at(event).0 / SECOND).checked_sub(first).filter(|_| is_answer);

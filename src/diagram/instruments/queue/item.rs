@@ -132,7 +132,7 @@ impl Queued {
 
 /// Builds the text alternative: the items in service, labelled `active`, followed by each queue from front to
 /// back.
-pub(super) fn twin(active: &str, serving: &[&Queued], queues: &[Vec<&Queued>]) -> TextTable {
+pub(super) fn text_table(active: &str, serving: &[&Queued], queues: &[Vec<&Queued>]) -> TextTable {
     let head = [say!("queue.place"), say!("queue.item"), say!("queue.attempt"), say!("queue.time-left")];
     let mut rows: Vec<Vec<String>> = serving.iter().map(|item| item.cells(active.to_owned())).collect();
     for queue in queues {

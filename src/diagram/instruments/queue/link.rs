@@ -102,8 +102,8 @@ fn ends(input: &Input<'_>, topology: &Topology) -> Result<(NodeId, NodeId), Stri
     match (super::node(input, "from")?, super::node(input, "to")?) {
         (Some(from), Some(to)) if links.iter().any(|it| (it.from, it.to) == (from, to)) => Ok((from, to)),
         (None, None) => {
-            let most = |effect| most_loaded(trace, links.len(), effect);
-            let link = links.get(most(QUEUE).or_else(|| most(TRANSMISSION)).unwrap_or(0));
+            let max = |effect| most_loaded(trace, links.len(), effect);
+            let link = links.get(max(QUEUE).or_else(|| max(TRANSMISSION)).unwrap_or(0));
             link.map(|it| (it.from, it.to)).ok_or_else(|| "this run has no link; choose `lanes`".to_owned())
         }
         _ => Err("`from` and `to` must name the two ends of a link".to_owned()),
@@ -113,15 +113,15 @@ fn ends(input: &Input<'_>, topology: &Topology) -> Result<(NodeId, NodeId), Stri
 /// Returns the index of the link with the largest total size for `effect`. Another link takes over only at
 /// twice that total, so that the choice rarely changes.
 fn most_loaded(trace: &Trace, links: usize, effect: &str) -> Option<usize> {
-    let (mut loads, mut most) = (vec![0_u64; links], None);
+    let (mut loads, mut max) = (vec![0_u64; links], None);
     for fate in trace.fates().filter(|fate| fate.fault == FAULT && fate.effect == effect) {
         let Some(link) = fate.link.map(LinkId::index).filter(|link| *link < links) else { continue };
         loads[link] = loads[link].saturating_add(fate.size);
-        if most.is_none_or(|most: usize| loads[link] / 2 > loads[most]) {
-            most = Some(link);
+        if max.is_none_or(|max: usize| loads[link] / 2 > loads[max]) {
+            max = Some(link);
         }
     }
-    most
+    max
 }
 
 /// Returns the messages that are marked as retries, or that repeat an earlier numbered message with the same

@@ -54,7 +54,7 @@ pub(super) fn draw(input: &Input<'_>, link: &LinkQueue) -> Instrument {
         drawing: picture.pen.finish(say!("instrument.queue"), says),
         handles: Vec::new(),
         targets: picture.targets,
-        twin: item::twin(
+        text_table: item::text_table(
             say!("queue.crossing"),
             &crossing,
             &[link.waiting.iter().map(|it| &it.item).collect()],
@@ -71,12 +71,12 @@ fn is_low(input: &Input<'_>) -> bool {
 /// Returns the rectangles of the pipe's wide part and of its neck.
 fn layout(input: &Input<'_>, link: &LinkQueue) -> (Rect, Rect) {
     let (width, height) = (input.view.width, input.view.height);
-    let (left, right, above, below, most, bore) = match input.is_narrow() {
+    let (left, right, above, below, max, bore) = match input.is_narrow() {
         true => (52.0, width - 52.0, 82.0, 92.0, 130.0, 34.0),
         false => (150.0, width - 210.0, 118.0, 112.0, 190.0, 54.0),
     };
     let (above, below) = if is_low(input) { (0.46 * above, 0.46 * below) } else { (above, below) };
-    let tall = (height - above - below).clamp(56.0, most);
+    let tall = (height - above - below).clamp(56.0, max);
     let top = above + ((height - above - below - tall) / 2.0).max(0.0);
     let wide = Rect::new(left, top, 0.56 * (right - left), tall);
     let (start, bore) = (left + 0.64 * (right - left), if link.capacity.is_some() { bore } else { tall });
@@ -149,14 +149,14 @@ impl Picture<'_> {
         }
         self.pen.icon(card.icon, Point::new(middle.x, y - 12.0 - size / 2.0), size);
         let tone = if is_harmed { Tone::Lost } else { Tone::Ink };
-        self.pen.text(Point::new(middle.x, y), &font.cut(&card.name, area.width), font, tone, Anchor::Middle);
+        self.pen.text(Point::new(middle.x, y), &font.truncate(&card.name, area.width), font, tone, Anchor::Middle);
         self.targets.push(card_target(card, area));
     }
 
     /// Draws the slots that show which items the receiver has, preceded by their label.
     fn slots(&mut self, area: Rect) {
         let Some((label, slots)) = &self.link.has else { return };
-        let label = Font::Small.cut(label, area.width / 3.0);
+        let label = Font::Small.truncate(label, area.width / 3.0);
         let pitch = ((area.width - Font::Small.width(&label) - 5.0) / slots.len().max(1) as f64)
             .min(area.height + 3.0);
         let left = area.right() - pitch * slots.len() as f64;
@@ -185,7 +185,7 @@ impl Picture<'_> {
             let x = wide.right() - pitch * (nth + 1) as f64;
             let rect = Rect::new(x, wide.y + margin, 0.9 * pitch, wide.height - 2.0 * margin);
             packet.item.draw_box(&mut self.pen, rect, packet.item.class());
-            self.upright_text(packet, rect);
+            self.vertical_text(packet, rect);
             self.mark(packet, rect);
         }
         let (count, room) = (link.crossing.len() as f64, neck.width - 4.0);
@@ -200,7 +200,7 @@ impl Picture<'_> {
     }
 
     /// Draws a queued packet's name above its number, omitting whatever does not fit.
-    fn upright_text(&mut self, packet: &Packet, rect: Rect) {
+    fn vertical_text(&mut self, packet: &Packet, rect: Rect) {
         let word =
             if packet.item.is_repeat && packet.number.is_some() { say!("queue.copy") } else { &packet.word };
         let word =

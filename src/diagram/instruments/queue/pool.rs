@@ -27,13 +27,13 @@ impl Backend<'_> {
 }
 
 pub(super) struct Pool<'a> {
-    pub(super) places: usize,
+    pub(super) slots: usize,
     pub(super) backends: Vec<Backend<'a>>,
 }
 
 impl Pool<'_> {
     pub(super) fn free(&self) -> usize {
-        self.places - self.backends.iter().map(|backend| backend.held).sum::<usize>()
+        self.slots - self.backends.iter().map(|backend| backend.held).sum::<usize>()
     }
 }
 
@@ -63,5 +63,5 @@ pub(super) fn read<'a>(input: &Input<'a>, front: NodeId, row: &str) -> Result<Po
         }
     };
     let servers = input.cards.iter().filter(|card| card.role == Some(Role::Server) && card.node != front);
-    Ok(Pool { places: places.len(), backends: servers.zip(1..).map(backend).collect() })
+    Ok(Pool { slots: places.len(), backends: servers.zip(1..).map(backend).collect() })
 }

@@ -32,7 +32,7 @@ pub(super) fn draw(input: &Input<'_>, server: &ServerQueue, pool: &Pool<'_>) -> 
     let (front, pipes) = (column(edges[0], edges[1]), column(edges[1], edges[2]));
     let font = if input.is_narrow() || tall < 240.0 { Font::Bold } else { Font::Large };
     let room = Rect::new(pipes.x + 10.0, y, pipes.width - 14.0, tall);
-    let (pitch, places) = (tall / pool.backends.len().max(1) as f64, pool.places.max(1));
+    let (pitch, places) = (tall / pool.backends.len().max(1) as f64, pool.slots.max(1));
     let mut targets = vec![card_target(&server.card, front)];
     for (nth, backend) in pool.backends.iter().enumerate() {
         let middle = y + pitch * (nth as f64 + 0.5);
@@ -53,19 +53,19 @@ pub(super) fn draw(input: &Input<'_>, server: &ServerQueue, pool: &Pool<'_>) -> 
         "queue.pool-says",
         name = server.card.name,
         free = pool.free(),
-        places = pool.places,
+        places = pool.slots,
         waiting = server.waiting().count()
     );
     Instrument {
         drawing: pen.finish(say!("instrument.queue"), says),
         handles: gate.into_iter().chain(slider).collect(),
         targets,
-        twin: twin(pool),
+        text_table: text_table(pool),
         ..Instrument::default()
     }
 }
 
-fn twin(pool: &Pool<'_>) -> TextTable {
+fn text_table(pool: &Pool<'_>) -> TextTable {
     let row = |backend: &Backend<'_>| {
         let breaker = backend.is_breaker_open.then(|| say!("queue.breaker-open"));
         let state: Vec<&str> = [backend.state()].into_iter().chain(breaker).collect();
@@ -76,7 +76,7 @@ fn twin(pool: &Pool<'_>) -> TextTable {
 }
 
 /// Draws a pool slot that is held by backend `nth`.
-fn draw_place(pen: &mut Pen, (nth, backend): (usize, &Backend<'_>), rect: Rect) {
+fn draw_slot(pen: &mut Pen, (nth, backend): (usize, &Backend<'_>), rect: Rect) {
     pen.rect(
         rect,
         0.18 * rect.width,
@@ -92,9 +92,9 @@ fn draw_pipe(pen: &mut Pen, (nth, backend): (usize, &Backend<'_>), pipe: Rect, p
     for y in [pipe.y, pipe.bottom()] {
         pen.line(Point::new(pipe.x, y), Point::new(pipe.right(), y), wall);
     }
-    for place in 0..backend.held {
-        let at = Point::new(pipe.right() - 4.0 - pitch * (place as f64 + 0.5), pipe.middle().y);
-        draw_place(pen, (nth, backend), Rect::around(at, (0.86 * pitch, 0.76 * pipe.height)));
+    for index in 0..backend.held {
+        let at = Point::new(pipe.right() - 4.0 - pitch * (index as f64 + 0.5), pipe.middle().y);
+        draw_slot(pen, (nth, backend), Rect::around(at, (0.86 * pitch, 0.76 * pipe.height)));
     }
     if backend.is_breaker_open {
         let text = say!("queue.breaker-open");
@@ -125,24 +125,24 @@ fn draw_backend(pen: &mut Pen, backend: &Backend<'_>, area: Rect, font: Font) {
     }
     for (text, tone, side) in [(backend.card.name.as_str(), Tone::Ink, -0.62), (backend.state(), tone, 0.62)]
     {
-        pen.text(Point::new(x, y + side * font.size()), &font.cut(text, free), font, tone, Anchor::Middle);
+        pen.text(Point::new(x, y + side * font.size()), &font.truncate(text, free), font, tone, Anchor::Middle);
     }
 }
 
 fn draw_front(pen: &mut Pen, name: &str, pool: &Pool<'_>, area: Rect, font: Font) {
     pen.card(area);
-    let rows = pool.places.div_ceil(COLUMNS).max(1) as f64;
+    let rows = pool.slots.div_ceil(COLUMNS).max(1) as f64;
     let cell = (0.9 * area.width / COLUMNS as f64).min(0.6 * area.height / rows);
     let grid = Rect::around(area.middle(), (cell * COLUMNS as f64, cell * rows));
     let mut holders =
         pool.backends.iter().enumerate().flat_map(|holder| std::iter::repeat_n(holder, holder.1.held));
     pen.class("queue-place");
-    for place in 0..pool.places {
-        let (column, row) = ((place % COLUMNS) as f64 + 0.5, (place / COLUMNS) as f64 + 0.5);
+    for index in 0..pool.slots {
+        let (column, row) = ((index % COLUMNS) as f64 + 0.5, (index / COLUMNS) as f64 + 0.5);
         let rect =
             Rect::around(Point::new(grid.x + cell * column, grid.y + cell * row), (0.86 * cell, 0.86 * cell));
         match holders.next() {
-            Some(holder) => draw_place(pen, holder, rect),
+            Some(holder) => draw_slot(pen, holder, rect),
             None => pen.rect(rect, 0.18 * rect.width, Style::line(Tone::Lane, 1.5).dashed(&[4.0, 3.0])),
         }
     }
@@ -153,7 +153,7 @@ fn draw_front(pen: &mut Pen, name: &str, pool: &Pool<'_>, area: Rect, font: Font
         .filter(|backend| backend.trouble.is_some())
         .map(|backend| 2 * backend.held)
         .sum::<usize>()
-        > pool.places;
+        > pool.slots;
     let (free, tone) = match pool.free() {
         0 => (say!("queue.pool-full").to_owned(), if is_hogged { Tone::Lost } else { Tone::Dim }),
         count => (say!("queue.free", count), Tone::Dim),
@@ -161,7 +161,7 @@ fn draw_front(pen: &mut Pen, name: &str, pool: &Pool<'_>, area: Rect, font: Font
     for (text, tone, y) in
         [(name, Tone::Ink, grid.y - font.size()), (&free, tone, grid.bottom() + font.size())]
     {
-        pen.text(Point::new(area.middle().x, y), &font.cut(text, area.width), font, tone, Anchor::Middle);
+        pen.text(Point::new(area.middle().x, y), &font.truncate(text, area.width), font, tone, Anchor::Middle);
     }
 }
 
@@ -171,7 +171,7 @@ fn draw_waiting(pen: &mut Pen, server: &ServerQueue, area: Rect, font: Font) {
     pen.icon(Icon::Woman, Point::new(x, area.y + size / 2.0), size);
     let text = if count == 0 { say!("queue.senders").to_owned() } else { say!("queue.waiting", count) };
     let y = area.y + size + 0.8 * font.size();
-    pen.text(Point::new(x, y), &font.cut(&text, area.width + 6.0), font, Tone::Ink, Anchor::Middle);
+    pen.text(Point::new(x, y), &font.truncate(&text, area.width + 6.0), font, Tone::Ink, Anchor::Middle);
     let height = (area.bottom() - y - font.size()).max(1.0);
     let fits = |columns: &usize| count.div_ceil(*columns) as f64 * area.width / *columns as f64 <= height;
     let columns = (5..60).find(fits).unwrap_or(60);

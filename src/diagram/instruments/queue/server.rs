@@ -14,7 +14,7 @@ const OPTIONS: [&str; 16] = [
     "seconds", "slider", "pool", "breakers", "state",
 ];
 /// Time for which a rejected request stays in the picture.
-const FALL: Duration = Duration::millis(900);
+const REJECTION_DISPLAY_TIME: Duration = Duration::millis(900);
 
 pub(super) struct ServerQueue {
     pub(super) card: NodeCard,
@@ -24,7 +24,7 @@ pub(super) struct ServerQueue {
     /// The requests on their last hop, each named after its sender and paired with its progress from 0 to 1.
     pub(super) arriving: Vec<(Queued, f64)>,
     /// The recently rejected requests, each with the elapsed fraction of its display time.
-    pub(super) falling: Vec<(Queued, f64)>,
+    pub(super) recently_rejected: Vec<(Queued, f64)>,
     pub(super) refused: usize,
     /// The number of requests that the senders are holding back.
     pub(super) held: u64,
@@ -33,7 +33,7 @@ pub(super) struct ServerQueue {
     /// The name and state of the dial that limits the queue's length, if any.
     pub(super) limit: Option<(String, DialState)>,
     /// The minimum number of queue slots to draw.
-    pub(super) scale: usize,
+    pub(super) min_slots: usize,
     pub(super) answers: Option<Answers>,
 }
 
@@ -74,7 +74,7 @@ pub(super) fn read(input: &Input<'_>) -> Result<ServerQueue, String> {
         Queued { tone, name: trace.shown_name(trace.sender(message)).to_owned(), ..item }
     };
     let fall = |event: &EventId| {
-        let age = input.now().since(trace.at(*event)).0 as f64 / FALL.0 as f64;
+        let age = input.now().since(trace.at(*event)).0 as f64 / REJECTION_DISPLAY_TIME.0 as f64;
         Some((plain(trace.message(*event)?), age)).filter(|_| age < 1.0)
     };
     let held = |card: &NodeCard| count(input.row(card.node, spec.option("held")?));
@@ -83,12 +83,12 @@ pub(super) fn read(input: &Input<'_>) -> Result<ServerQueue, String> {
         queues,
         serving,
         arriving: arriving.map(|it| (plain(it.message), super::progress(input, it))).collect(),
-        falling: refused.iter().rev().map_while(fall).collect(),
+        recently_rejected: refused.iter().rev().map_while(fall).collect(),
         refused: refused.len(),
         held: input.cards.iter().filter_map(held).sum(),
         capacity: count(row("capacity")),
         limit: limit(input)?,
-        scale: spec
+        min_slots: spec
             .option("scale")
             .map_or(Ok(0), str::parse::<u16>)
             .map_err(|_| "`scale` must be a number of places, such as 100")?
@@ -181,10 +181,10 @@ impl<'a> Requests<'a> {
     /// match keeps its own text and colour.
     fn take(&mut self, item: &Item) -> Queued {
         let trace = self.input.trace();
-        let place = item.text.parse().ok().and_then(|own: u32| {
+        let index = item.text.parse().ok().and_then(|own: u32| {
             self.accepted.iter().rposition(|message| number(trace, *message) == Some(own))
         });
-        let Some(message) = place.map(|place| self.accepted.remove(place)) else {
+        let Some(message) = index.map(|index| self.accepted.remove(index)) else {
             let (name, text) = (item.text.clone(), item.text.clone());
             return Queued { name, text, tone: widgets::tone(item), ..Queued::plain(false) };
         };

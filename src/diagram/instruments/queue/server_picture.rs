@@ -15,11 +15,11 @@ use crate::theme::Tone;
 /// The fraction of the stage's height given to the strip of lanes, unless the chart of replies replaces it.
 const STRIP: f64 = 0.36;
 /// Minimum number of queue slots drawn.
-const PLACES: usize = 14;
+const MIN_SLOTS: usize = 14;
 /// Largest maximum of the limit dial for which the queue is drawn long enough to show the dial's whole range.
 const WHOLE_RANGE: i64 = 40;
 /// Maximum number of held-back requests that are drawn as boxes.
-const HELD: u64 = 40;
+const MAX_HELD_SHOWN: u64 = 40;
 /// Minimum height of the queue's pipe, in pixels.
 const MIN_PIPE: f64 = 50.0;
 
@@ -30,7 +30,7 @@ struct Picture<'a> {
     is_narrow: bool,
     /// The area of all queue slots, up to the server's card.
     room: Rect,
-    places: usize,
+    slots: usize,
     pitch: f64,
     /// The x coordinate of the queue's entrance, which is at the length limit if there is one.
     gate: f64,
@@ -57,7 +57,7 @@ pub(super) fn draw(input: &Input<'_>, server: &ServerQueue) -> Instrument {
     picture.replies();
     let area = picture.server_card();
     let dial = server.limit.as_ref().filter(|_| !is_absent(input, "limit"));
-    let gate = dial.and_then(|dial| limit(&mut picture.pen, dial, picture.room, picture.places));
+    let gate = dial.and_then(|dial| limit(&mut picture.pen, dial, picture.room, picture.slots));
     let handles = gate.into_iter().chain(slider).collect();
     picture.counts();
     if has_legend {
@@ -73,7 +73,7 @@ pub(super) fn draw(input: &Input<'_>, server: &ServerQueue) -> Instrument {
         drawing: picture.pen.finish(say!("instrument.queue"), says),
         handles,
         targets: vec![card_target(&server.card, area)],
-        twin: item::twin(say!("queue.serving"), server.serving.as_ref().as_slice(), &queues),
+        text_table: item::text_table(say!("queue.serving"), server.serving.as_ref().as_slice(), &queues),
         strip: if server.answers.is_some() { 0.0 } else { STRIP },
     }
 }
@@ -99,21 +99,21 @@ fn headline(input: &Input<'_>, server: &ServerQueue) -> Headline {
 impl<'a> Picture<'a> {
     fn new(input: &'a Input<'a>, server: &'a ServerQueue, height: f64) -> Self {
         let is_narrow = input.is_narrow();
-        let (left, right, most) = if is_narrow { (58.0, 72.0, 130.0) } else { (200.0, 190.0, 200.0) };
+        let (left, right, max) = if is_narrow { (58.0, 72.0, 130.0) } else { (200.0, 190.0, 200.0) };
         let (above, below, _) = margins(is_narrow);
-        let tall = (height - above - below).clamp(MIN_PIPE, most);
+        let tall = (height - above - below).clamp(MIN_PIPE, max);
         let top = above + ((height - above - below - tall) / 2.0).max(0.0);
         let room = Rect::new(left, top, input.view.width - left - right, tall);
         let limit = server.limit.as_ref().map(|(_, dial)| dial);
         let reach = limit.map_or(0, |it| match it.range.1 {
-            most @ ..=WHOLE_RANGE => most,
-            most => it.value.saturating_add(it.value / 4 + 1).min(most),
+            max @ ..=WHOLE_RANGE => max,
+            max => it.value.saturating_add(it.value / 4 + 1).min(max),
         });
         let longest = server.queues.iter().map(|(_, items)| items.len()).max().unwrap_or(0);
-        let places = longest.max(server.scale).max(PLACES).max(reach.max(0) as usize);
-        let pitch = room.width / places as f64;
+        let slots = longest.max(server.min_slots).max(MIN_SLOTS).max(reach.max(0) as usize);
+        let pitch = room.width / slots as f64;
         let gate = limit.map_or(room.x, |it| room.right() - pitch * it.value.max(0) as f64) - 4.0;
-        Self { input, server, pen: Pen::new(input.view), is_narrow, room, places, pitch, gate }
+        Self { input, server, pen: Pen::new(input.view), is_narrow, room, slots, pitch, gate }
     }
 
     fn font(&self) -> Font {
@@ -128,7 +128,7 @@ impl<'a> Picture<'a> {
         let senders: Vec<&NodeCard> = self.input.cards.iter().filter(is_sender).collect();
         let (x, size, cell, columns) =
             if self.is_narrow { (27.0, 32.0, 9.0, 5) } else { (66.0, 60.0, 20.0, 5) };
-        let held = self.server.held.min(HELD);
+        let held = self.server.held.min(MAX_HELD_SHOWN);
         let pile = cell * held.div_ceil(columns) as f64;
         let y = self.room.middle().y - pile / 2.0;
         for (nth, card) in senders.iter().enumerate().take(2).rev() {
@@ -142,7 +142,7 @@ impl<'a> Picture<'a> {
             _ => say!("queue.senders"),
         };
         let (font, y) = (self.font(), y + 0.3 * size + 12.0);
-        self.pen.text(Point::new(x, y), &font.cut(name, 2.0 * x), font, Tone::Ink, Anchor::Middle);
+        self.pen.text(Point::new(x, y), &font.truncate(name, 2.0 * x), font, Tone::Ink, Anchor::Middle);
         for nth in 0..held {
             let (column, row) = ((nth % columns) as f64 - columns as f64 / 2.0, (nth / columns) as f64);
             let rect = Rect::new(x + cell * column + 1.0, y + 12.0 + cell * row, 0.85 * cell, 0.85 * cell);
@@ -201,7 +201,7 @@ impl<'a> Picture<'a> {
         }
         let (from, to) = (Point::new(end, y), self.bin());
         self.pen.arrow(from, to, Style::line(Tone::Lane, 1.5));
-        for (nth, (item, age)) in self.server.falling.iter().enumerate().rev() {
+        for (nth, (item, age)) in self.server.recently_rejected.iter().enumerate().rev() {
             // The topmost box gets the text of a queued item with the same colour.
             let like = self.server.waiting().find(|it| nth == 0 && it.tone == item.tone);
             let item = Queued { text: like.map(|it| it.text.clone()).unwrap_or_default(), ..item.clone() };
@@ -238,7 +238,7 @@ impl<'a> Picture<'a> {
         };
         let font = if self.is_narrow { Font::Bold } else { Font::Larger };
         let above_senders = self.room.middle().y - if self.is_narrow { 34.0 } else { 62.0 };
-        self.pen.text(Point::new(x, above_senders), &font.cut(text, 2.0 * x), font, tone, Anchor::Middle);
+        self.pen.text(Point::new(x, above_senders), &font.truncate(text, 2.0 * x), font, tone, Anchor::Middle);
     }
 
     /// Returns the point towards which rejected requests fall.
@@ -266,7 +266,7 @@ impl<'a> Picture<'a> {
             (width - 1.3 * slot, if self.is_narrow { 34.0 } else { (0.4 * room.height).min(64.0) });
         let (x, y, font) = (area.right() - free / 2.0, room.middle().y + 4.0, self.font());
         self.pen.icon(server.card.icon, Point::new(x, y - 12.0 - size / 2.0), size);
-        self.pen.text(Point::new(x, y), &font.cut(&server.card.name, free), font, Tone::Ink, Anchor::Middle);
+        self.pen.text(Point::new(x, y), &font.truncate(&server.card.name, free), font, Tone::Ink, Anchor::Middle);
         let (state, tone) = match (server.card.status, server.capacity) {
             (NodeStatus::Down, _) => (say!("queue.down").to_owned(), Tone::Lost),
             (_, None) => return area,
@@ -278,7 +278,7 @@ impl<'a> Picture<'a> {
         };
         self.pen.text(
             Point::new(x, y + 20.0),
-            &Font::Bold.cut(&state, free),
+            &Font::Bold.truncate(&state, free),
             Font::Bold,
             tone,
             Anchor::Middle,
@@ -337,8 +337,8 @@ impl<'a> Picture<'a> {
         ];
         let (font, side, gap, drop) =
             if self.is_narrow { (Font::Small, 14.0, 10.0, 66.0) } else { (Font::Body, 24.0, 26.0, 92.0) };
-        let most = self.input.view.width / 4.0 + 8.0;
-        let entries = entries.map(|(item, text)| (item, font.cut(text, most)));
+        let max = self.input.view.width / 4.0 + 8.0;
+        let entries = entries.map(|(item, text)| (item, font.truncate(text, max)));
         let width = |text: &str| side + 5.0 + font.width(text) + gap;
         let all: f64 = entries.iter().map(|(_, text)| width(text)).sum();
         let (mut x, y) = ((self.input.view.width - all + gap) / 2.0, self.room.bottom() + drop);
@@ -356,10 +356,10 @@ pub(super) fn limit(
     pen: &mut Pen,
     (name, dial): &(String, DialState),
     room: Rect,
-    places: usize,
+    indices: usize,
 ) -> Option<Handle> {
-    let pitch = room.width / places as f64;
-    let gate = room.right() - pitch * dial.value.clamp(0, places as i64) as f64 - 4.0;
+    let pitch = room.width / indices as f64;
+    let gate = room.right() - pitch * dial.value.clamp(0, indices as i64) as f64 - 4.0;
     let (top, text) = (Point::new(gate, room.y - 31.0), say!("queue.limit", limit = dial.shown));
     let tone = if dial.is_movable { Tone::Accent } else { Tone::Lane };
     pen.line(top, Point::new(gate, room.bottom() + 6.0), Style::line(tone, 5.0));
@@ -368,7 +368,7 @@ pub(super) fn limit(
         return None;
     }
     let grip = pen.grip(top, &format!("↔ {text}"));
-    let ends = [dial.range.0, dial.range.1.min(places as i64)];
+    let ends = [dial.range.0, dial.range.1.min(indices as i64)];
     Some(Handle {
         effect: Effect::Dial(name.clone()),
         name: dial.title.clone(),

@@ -7,7 +7,7 @@ use lightcone_words::say;
 
 use super::STEP;
 use super::messages::is_named;
-use super::rows::{Rows, inscribe};
+use super::rows::{Rows, draw_fitted_text};
 use crate::instruments::pen::Pen;
 use crate::instruments::{Direction, Effect, Handle, Input, Rect, timeline};
 use crate::shape::{Font, Point, Style};
@@ -129,7 +129,7 @@ fn draw_bar(
         pen.rect(whole, height / 2.0, Style::fill(Tone::Stage(Colour::White)));
         pen.rect(burnt, height / 2.0, Style::fill(TONE.filling()));
         pen.rect(whole, height / 2.0, Style::line(TONE, 1.5));
-        inscribe(pen, whole, &say!("roles.timeout", time = length), Font::Title, Tone::Stage(Colour::OnFill));
+        draw_fitted_text(pen, whole, &say!("roles.timeout", time = length), Font::Title, Tone::Stage(Colour::OnFill));
         if time.now < due {
             for (shape, style) in icons::flame(Point::new(burnt.right(), burnt.y - 4.0), height / 28.0) {
                 pen.shape(shape, style);

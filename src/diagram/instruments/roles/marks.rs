@@ -5,7 +5,7 @@ use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Note, NoteKind, SpanKind};
 use lightcone_words::{say, translate};
 
-use super::rows::{Rows, inscribe};
+use super::rows::{Rows, draw_fitted_text};
 use crate::instruments::pen::Pen;
 use crate::instruments::{Rect, timeline};
 use crate::shape::{Anchor, Font, Point, Style};
@@ -22,7 +22,7 @@ pub(super) fn draw(pen: &mut Pen, rows: &Rows<'_>) -> Vec<Rect> {
         } else if let Some(tone) = named.and_then(|number| rows.tone(NodeId(number as u16))) {
             pen.class("bystander");
             pen.pale(area, 8.0, tone);
-            inscribe(pen, area, &note.spoken(trace), Font::Bold, Tone::Ink);
+            draw_fitted_text(pen, area, &note.spoken(trace), Font::Bold, Tone::Ink);
         }
     }
     taken
@@ -45,7 +45,7 @@ fn call(pen: &mut Pen, rows: &Rows<'_>, note: &Note<'_>, area: Rect, taken: &mut
         6.0,
         if note.to.is_some() { style } else { style.dashed(&[6.0, 4.0]) },
     );
-    if inscribe(pen, area, &text, Font::Larger, Tone::Stage(Colour::OnFill)) {
+    if draw_fitted_text(pen, area, &text, Font::Larger, Tone::Stage(Colour::OnFill)) {
         return taken.push(area);
     }
     let font = if rows.input.is_narrow() { Font::Bold } else { Font::Large };
@@ -72,11 +72,11 @@ pub(super) fn partitions(pen: &mut Pen, rows: &Rows<'_>) -> Vec<Rect> {
     pen.class("partition");
     for span in rows.input.trace().spans().filter(|span| span.kind == SpanKind::Partition) {
         let Some((left, right)) = rows.time.extent(span.from, span.to) else { continue };
-        for (place, pair) in rows.tracks.windows(2).enumerate() {
+        for (index, pair) in rows.tracks.windows(2).enumerate() {
             let is_parted = span.nodes.contains(&pair[0].0) != span.nodes.contains(&pair[1].0);
-            let Some(gap) = rows.gap(place).filter(|_| is_parted) else { continue };
+            let Some(gap) = rows.gap(index).filter(|_| is_parted) else { continue };
             // The middle of a wide gap is reserved for the overlap's duration.
-            let lift = if rows.roles.has_figure { (gap.height / 2.0).min(14.0) } else { gap.height / 2.0 };
+            let lift = if rows.roles.shows_overlap_total { (gap.height / 2.0).min(14.0) } else { gap.height / 2.0 };
             let wall = Rect::new(left, gap.bottom() - lift - 6.0, right - left, 12.0);
             pen.rect(wall, 3.0, Style::fill(Tone::Panel).edged(Tone::Lost, 1.2));
             pen.hatch(wall, Tone::Lost);
@@ -88,7 +88,7 @@ pub(super) fn partitions(pen: &mut Pen, rows: &Rows<'_>) -> Vec<Rect> {
 
 /// Labels a partition barrier at its start, or after any lost-message crosses there. Returns the label's box
 /// if it fits.
-pub(super) fn name_wall(pen: &mut Pen, rows: &Rows<'_>, wall: Rect, crosses: &[Rect]) -> Option<Rect> {
+pub(super) fn label_partition(pen: &mut Pen, rows: &Rows<'_>, wall: Rect, crosses: &[Rect]) -> Option<Rect> {
     let text = say!("span.partition");
     let size = Font::Reply.extent(text);
     let starts = [wall.x].into_iter().chain(crosses.iter().map(|cross| cross.right()));
@@ -114,7 +114,7 @@ pub(super) fn breach(pen: &mut Pen, rows: &Rows<'_>) -> Option<Rect> {
         .filter(|mark| mark.event.index() < trace.len() && place(mark.event).is_some());
     let last = broken.max_by_key(|mark| (!mark.is_failure(), mark.event))?;
     let track = place(last.event)?;
-    let is_last = rows.place(trace.node(last.event))? + 1 == rows.tracks.len();
+    let is_last = rows.index_of(trace.node(last.event))? + 1 == rows.tracks.len();
     let (at, way) = if is_last {
         (Point::new(track.x, track.y), -1.0)
     } else {
@@ -132,7 +132,7 @@ pub(super) fn breach(pen: &mut Pen, rows: &Rows<'_>) -> Option<Rect> {
         return None;
     }
     let font = if input.is_narrow() || track.height < 36.0 { Font::Badge } else { Font::Alarm };
-    let text = font.cut(translate(&last.says), input.view.width - 30.0);
+    let text = font.truncate(translate(&last.says), input.view.width - 30.0);
     let (width, height) = font.extent(&text);
     Some(pen.chip(at.moved(width / 2.0 + 6.0, way * (height / 2.0 + 9.0)), &text, font, last.tone))
 }

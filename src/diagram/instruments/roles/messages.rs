@@ -11,7 +11,7 @@ use crate::hit::Hit;
 use crate::instruments::pen::{Pen, curve};
 use crate::instruments::timeline::{self, Flight};
 use crate::instruments::{Action, Direction, Effect, Handle, Input, Instrument, Rect, Target};
-use crate::place::{DOUBT, FLAW, LabelPlacer, Obstacle, LabelRequest, beside_arrow};
+use crate::place::{AMBIGUOUS_COST, MISLEADING_COST, LabelPlacer, Obstacle, LabelRequest, beside_arrow};
 use crate::shape::{Font, Point, Style};
 use crate::source::flight_time;
 use crate::theme::{Colour, Tone};
@@ -48,12 +48,12 @@ pub(super) fn draw_arrows(
     let is_shown = |&event: &EventId| {
         !matches!(trace.kind(event), EventKind::Receive | EventKind::Timer)
             && trace.at(event) <= rows.time.now
-            && rows.place(trace.node(event)).is_some()
+            && rows.index_of(trace.node(event)).is_some()
             && !(ignores_hearts && is_named(input, "answer", event))
             && ["show", "delay", "answer"].iter().any(|option| is_named(input, option, event))
     };
     let events: Vec<EventId> = trace.events().rev().filter(is_shown).take(MAX_SHOWN).collect();
-    let texts: Vec<Rect> = pen.written().collect();
+    let texts: Vec<Rect> = pen.text_boxes().collect();
     let mut labels: Vec<Label> =
         events.into_iter().rev().filter_map(|event| mark(pen, rows, event, [walls, &texts], taken)).collect();
     labels.order_by_key(|label| label.form);
@@ -95,7 +95,7 @@ fn flight(rows: &Rows<'_>, message: MessageId, walls: &[Rect]) -> Option<Flight>
         |at: Point| Point::new(at.x, start + (goal - start) * (at.y - sender.middle().y) / distance);
     let (from, mut to) = (trimmed(from), trimmed(to));
     if state == MessageState::Lost {
-        let gap = rows.gap(rows.place(trace.receiver(message))? - usize::from(is_down))?;
+        let gap = rows.gap(rows.index_of(trace.receiver(message))? - usize::from(is_down))?;
         let standing = walls.iter().filter(|wall| (wall.x..=wall.right()).contains(&to.x));
         let wall =
             standing.map(|wall| wall.middle().y).find(|y| (start.min(goal)..start.max(goal)).contains(y));
@@ -158,7 +158,7 @@ fn mark(
     let style = Style::line(tone, if input.is_narrow() { 2.2 } else { 3.2 });
     pen.class("message");
     let style = if trace.is_reply(message) { style.dashed(&[6.0, 4.0]) } else { style };
-    pen.owned(Some(Hit::Message(message, 0)), |pen| lines::arrow(pen, (from, to), texts, style));
+    pen.with_owner(Some(Hit::Message(message, 0)), |pen| lines::arrow(pen, (from, to), texts, style));
     if state == MessageState::Lost {
         timeline::failure(pen, to, if input.is_narrow() { 8.0 } else { 11.0 });
     }
@@ -230,7 +230,7 @@ impl Label {
                 let (field, places) =
                     (self.field(pen, rows, taken), GRIPS.map(|share| from.toward(to, share)));
                 let wish = LabelRequest { size, arrows: &[Hit::Message(message, 0)], ..LabelRequest::default() };
-                let at = self.place(pen, (rows, &field), &wish, &places, taken, FLAW).unwrap_or(places[0]);
+                let at = self.place(pen, (rows, &field), &wish, &places, taken, MISLEADING_COST).unwrap_or(places[0]);
                 // The handle moves with the nearest point of its arrow.
                 let away = |share: &f64| from.toward(to, *share).distance(at);
                 let share = GRIPS.into_iter().min_by(|a, b| away(a).total_cmp(&away(b))).unwrap_or(GRIPS[0]);
@@ -242,7 +242,7 @@ impl Label {
                 let size =
                     rows.gap(0).map_or(0.0, |gap| gap.height.min(gap.width / 5.0) * 0.18).clamp(7.0, 19.0);
                 let owner = self.message.map(|message| Hit::Message(message, 0));
-                pen.owned(owner, |pen| heart(pen, from.toward(to, 0.42), size, self.tone))
+                pen.with_owner(owner, |pen| heart(pen, from.toward(to, 0.42), size, self.tone))
             }
             _ => {
                 let bare = [0.5, 0.8, 0.2].map(|share| Rect::around(from.toward(to, share), (TOUCH, TOUCH)));
@@ -288,23 +288,23 @@ impl Label {
         &self,
         pen: &mut Pen,
         (rows, field): (&Rows<'_>, &LabelPlacer),
-        wish: &LabelRequest<'_>,
-        places: &[Point],
+        request: &LabelRequest<'_>,
+        positions: &[Point],
         taken: &[Rect],
         limit: f64,
     ) -> Option<Point> {
         let (from, to) = self.line;
-        let beside = self.message.map(|_| beside_arrow(from, to, wish.size)).unwrap_or_default();
-        let near = field.best(wish, &[places, &beside].concat()).filter(|(_, cost)| *cost < FLAW);
+        let beside = self.message.map(|_| beside_arrow(from, to, request.size)).unwrap_or_default();
+        let near = field.best(request, &[positions, &beside].concat()).filter(|(_, cost)| *cost < MISLEADING_COST);
         let led = || {
             let feet = [0.5, 0.35, 0.65, 0.2, 0.8].map(|share| from.toward(to, share));
             let tracks = rows.tracks.iter().map(|(_, track)| track.grown(0.0, -3.0));
-            let labels = Vec::from_iter(pen.written().chain(taken.iter().copied()).chain(tracks));
-            let (at, foot, _) = field.led(wish, &feet, &labels, limit).filter(|_| self.message.is_some())?;
-            pen.leader(Rect::around(at, wish.size), foot);
+            let labels = Vec::from_iter(pen.text_boxes().chain(taken.iter().copied()).chain(tracks));
+            let (at, foot, _) = field.best_with_leader(request, &feet, &labels, limit).filter(|_| self.message.is_some())?;
+            pen.leader(Rect::around(at, request.size), foot);
             Some(at)
         };
-        near.filter(|near| near.1 < DOUBT).map(|near| near.0).or_else(led).or(near.map(|near| near.0))
+        near.filter(|near| near.1 < AMBIGUOUS_COST).map(|near| near.0).or_else(led).or(near.map(|near| near.0))
     }
 
     /// Draws the label as a chip with `text`. Returns its tap area, or `None` if it does not fit.
@@ -346,7 +346,7 @@ impl Label {
             taken,
             MAX_LEADER,
         )?;
-        pen.owned(owner, |pen| pen.chip(at, text, font, self.tone));
+        pen.with_owner(owner, |pen| pen.chip(at, text, font, self.tone));
         Some(Rect::around(at, (size.0, size.1.max(TOUCH))))
     }
 }
@@ -361,7 +361,7 @@ fn delay(rows: &Rows<'_>, message: MessageId, area: Rect, share: f64, end: f64) 
     let is_fixed = rows.input.view.is_brief && rows.input.view.window.is_some();
     let beyond = if is_fixed { -24.0 } else { (time.right - time.left) / 2.0 };
     let room = (time.right - end + beyond).max(0.0) / time.width(Duration(STEP as u64));
-    let most = (held as i64 / STEP + room as i64 + 1) * STEP;
+    let max = (held as i64 / STEP + room as i64 + 1) * STEP;
     Handle {
         effect: Effect::Delay(trace.message_ref(message, 0)),
         name: say!("roles.delay", message = words::message(trace, message)),
@@ -369,7 +369,7 @@ fn delay(rows: &Rows<'_>, message: MessageId, area: Rect, share: f64, end: f64) 
         direction: Direction::Horizontal,
         value: held as i64,
         shown: rough(Duration(held)),
-        track: vec![(0, 0.0), (most, share * time.width(Duration(most as u64)))],
+        track: vec![(0, 0.0), (max, share * time.width(Duration(max as u64)))],
         step: STEP,
         key_step: (room as i64 / 20).max(1) * STEP,
     }

@@ -33,7 +33,7 @@ pub(super) struct Roles<'a> {
     /// The nodes whose rows show their stored values.
     pub(super) stores: Vec<NodeId>,
     /// Whether the total duration of the overlaps is shown as a large number.
-    pub(super) has_figure: bool,
+    pub(super) shows_overlap_total: bool,
     /// The dial that selects when the store raises its fencing token. Its last choice means at a holder's
     /// first access.
     pub(super) raise: Option<(&'a str, DialState)>,
@@ -71,7 +71,7 @@ impl<'a> Roles<'a> {
         let (end, reach) = (end.transpose()?, timeline::duration(spec.option("reach").unwrap_or("1 s"))?);
         let (own, mut among) = (timeline::by_node(input, "role")?, timeline::nodes(input, "among")?);
         if among.is_empty() && !spec.fields.is_empty() {
-            among = input.seated();
+            among = input.positioned_nodes();
         }
         let is_role = |note: &Note<'_>| match own.iter().find(|(node, _)| *node == note.node) {
             Some((_, words)) => note.words == *words,
@@ -88,9 +88,9 @@ impl<'a> Roles<'a> {
         let tenures: Vec<Tenure> = notes.map(tenure).collect();
         let is_shared = spec.option("shared") == Some("yes");
         let overlaps = overlaps(&tenures, &|one, other| one != other && !is_shared);
-        let has_figure = stores.is_empty() && !is_shared && !input.absent.iter().any(|word| word == "figure");
+        let shows_overlap_total = stores.is_empty() && !is_shared && !input.absent.iter().any(|word| word == "figure");
         Ok(Self {
-            has_figure,
+            shows_overlap_total,
             threads: timeline::nodes(input, "threads")?.first().copied(),
             is_shared,
             holders: among,
@@ -117,9 +117,9 @@ pub(super) fn overlaps(
     rivals: &dyn Fn(NodeId, NodeId) -> bool,
 ) -> Vec<(TrueTime, TrueTime)> {
     let mut shared = Vec::new();
-    for (place, one) in tenures.iter().enumerate() {
+    for (index, one) in tenures.iter().enumerate() {
         // The tenures are sorted by start time.
-        let later = tenures[place + 1..].iter().take_while(|other| other.from < one.to);
+        let later = tenures[index + 1..].iter().take_while(|other| other.from < one.to);
         shared.extend(
             later.filter(|other| rivals(one.node, other.node)).map(|it| (it.from, it.to.min(one.to))),
         );

@@ -29,7 +29,7 @@ pub(super) struct Rows<'a> {
 impl<'a> Rows<'a> {
     pub(super) fn new(input: &'a Input<'a>, roles: &'a Roles<'a>) -> Self {
         let (width, height) = (input.view.width, input.view.height);
-        let mut nodes = input.seated();
+        let mut nodes = input.positioned_nodes();
         nodes.truncate(MAX_ROWS);
         // A node that has held the role gets a row even if it has no lane.
         for node in roles.tenures.iter().map(|tenure| tenure.node) {
@@ -48,7 +48,7 @@ impl<'a> Rows<'a> {
         };
         // The gap below the first holder is wider, to fit the overlap's duration.
         let first = nodes.iter().find(|node| roles.holders.contains(node));
-        let wide = first.filter(|_| roles.has_figure);
+        let wide = first.filter(|_| roles.shows_overlap_total);
         let gap = |node: &NodeId| if Some(node) == wide { 2.6 } else { 1.3 };
         let units = nodes.iter().map(weight).chain(nodes.iter().rev().skip(1).map(gap)).sum::<f64>();
         let (top, bottom) = if height < 300.0 { (28.0, height - 8.0) } else { (44.0, height - 22.0) };
@@ -63,12 +63,12 @@ impl<'a> Rows<'a> {
         Self { input, roles, time: Timeline::new(input, (left, right), lanes).fixed(input), tracks }
     }
 
-    pub(super) fn place(&self, node: NodeId) -> Option<usize> {
+    pub(super) fn index_of(&self, node: NodeId) -> Option<usize> {
         self.tracks.iter().position(|(own, _)| *own == node)
     }
 
     pub(super) fn track(&self, node: NodeId) -> Option<Rect> {
-        self.place(node).map(|place| self.tracks[place].1)
+        self.index_of(node).map(|index| self.tracks[index].1)
     }
 
     /// Returns the part of a node's row that a time interval covers, or `None` if it is not visible.
@@ -78,15 +78,15 @@ impl<'a> Rows<'a> {
     }
 
     /// Returns the gap between the row with the given index and the next row.
-    pub(super) fn gap(&self, place: usize) -> Option<Rect> {
-        let (above, below) = (self.tracks.get(place)?.1, self.tracks.get(place + 1)?.1);
+    pub(super) fn gap(&self, index: usize) -> Option<Rect> {
+        let (above, below) = (self.tracks.get(index)?.1, self.tracks.get(index + 1)?.1);
         Some(Rect::new(above.x, above.bottom(), above.width, below.y - above.bottom()))
     }
 
     /// Returns a node's colour, or `None` if the node cannot hold the role.
     pub(super) fn tone(&self, node: NodeId) -> Option<Tone> {
-        let place = self.roles.holders.iter().position(|own| *own == node)?;
-        Some(Tone::conversation(place as u32 + 1))
+        let index = self.roles.holders.iter().position(|own| *own == node)?;
+        Some(Tone::conversation(index as u32 + 1))
     }
 
     /// Draws a labelled drag handle, kept inside the picture, and returns its box.
@@ -115,7 +115,7 @@ impl<'a> Rows<'a> {
         }
         pen.text(
             at,
-            &font.cut(name, track.x - 4.0),
+            &font.truncate(name, track.x - 4.0),
             font,
             self.tone(node).unwrap_or(Tone::Ink),
             Anchor::Middle,
@@ -139,8 +139,8 @@ impl<'a> Rows<'a> {
             let area = self.worker_part(node, area);
             pen.rect(area, 8.0, Style::fill(Tone::Stage(Colour::OnFill)).edged(Tone::Lane, 1.0));
             let short = text.split(' ').take(2).collect::<Vec<_>>().join(" ");
-            if !inscribe(pen, area, &text, Font::Larger, Tone::Stage(Colour::White)) {
-                inscribe(pen, area, &short, Font::Bold, Tone::Stage(Colour::White));
+            if !draw_fitted_text(pen, area, &text, Font::Larger, Tone::Stage(Colour::White)) {
+                draw_fitted_text(pen, area, &short, Font::Bold, Tone::Stage(Colour::White));
             }
         }
     }
@@ -157,7 +157,7 @@ impl<'a> Rows<'a> {
         for (text, font, tone, y) in
             [(&*label, Font::Small, Tone::Dim, -10.0), (&value, Font::Value, Tone::Ink, 9.0)]
         {
-            pen.text(middle.moved(0.0, y), &font.cut(text, CARD - 12.0), font, tone, Anchor::Middle);
+            pen.text(middle.moved(0.0, y), &font.truncate(text, CARD - 12.0), font, tone, Anchor::Middle);
         }
         Some(())
     }
@@ -165,7 +165,7 @@ impl<'a> Rows<'a> {
 
 /// Draws text centred in `area`, in the largest font that fits, up to `largest`. Returns `false` if no font
 /// fits.
-pub(super) fn inscribe(pen: &mut Pen, area: Rect, text: &str, largest: Font, tone: Tone) -> bool {
+pub(super) fn draw_fitted_text(pen: &mut Pen, area: Rect, text: &str, largest: Font, tone: Tone) -> bool {
     let fits = |font: &Font| {
         font.size() <= largest.size().min(area.height - 1.0) && font.width(text) + 4.0 <= area.width
     };

@@ -7,7 +7,7 @@ use lightcone_words::say;
 
 use super::messages::is_named;
 use super::read::Roles;
-use super::rows::{Rows, inscribe};
+use super::rows::{Rows, draw_fitted_text};
 use crate::instruments::pen::Pen;
 use crate::instruments::{Direction, Effect, Handle, Input, Rect, timeline};
 use crate::shape::{Font, Point, Style};
@@ -123,7 +123,7 @@ pub(super) fn draw(pen: &mut Pen, rows: &Rows<'_>) {
                 };
                 let font = if height > 60.0 { Font::Giant } else { Font::Larger };
                 pen.rect(area, 3.0, Style::fill(tone.filling()).edged(tone, 1.5));
-                inscribe(
+                draw_fitted_text(
                     pen,
                     area,
                     &value_text(input, label, held.number),

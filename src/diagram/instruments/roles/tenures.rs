@@ -6,7 +6,7 @@ use lightcone_engine::sim::{Note, Span, SpanKind};
 use lightcone_words::say;
 
 use super::read::{self, Tenure};
-use super::rows::{Rows, inscribe};
+use super::rows::{Rows, draw_fitted_text};
 use super::{STEP, fuse};
 use crate::instruments::pen::Pen;
 use crate::instruments::{Direction, Effect, Handle, Instrument, Rect, timeline};
@@ -25,10 +25,10 @@ impl Rows<'_> {
     /// duration, unless a store's row shows the failure.
     pub(super) fn draw_overlaps(&self, pen: &mut Pen) {
         let mut largest: Option<Rect> = None;
-        for (place, pair) in self.tracks.windows(2).enumerate() {
+        for (index, pair) in self.tracks.windows(2).enumerate() {
             let has_store = pair.iter().any(|(node, _)| self.roles.stores.contains(node));
-            let Some(gap) = self.gap(place).filter(|_| !has_store) else { continue };
-            let is_above = |node| self.place(node) <= Some(place);
+            let Some(gap) = self.gap(index).filter(|_| !has_store) else { continue };
+            let is_above = |node| self.index_of(node) <= Some(index);
             for (from, to) in
                 read::overlaps(&self.roles.tenures, &|one, other| is_above(one) != is_above(other))
             {
@@ -43,15 +43,15 @@ impl Rows<'_> {
                 }
             }
         }
-        if let Some(gap) = largest.filter(|_| self.roles.has_figure) {
+        if let Some(gap) = largest.filter(|_| self.roles.shows_overlap_total) {
             let has_wall = self.input.trace().spans().any(|span| span.kind == SpanKind::Partition);
-            self.figure(pen, Rect { height: gap.height - if has_wall { 24.0 } else { 0.0 }, ..gap });
+            self.draw_overlap_total(pen, Rect { height: gap.height - if has_wall { 24.0 } else { 0.0 }, ..gap });
         }
     }
 
     /// Draws the overlap's duration, between two arrows if it fits inside the overlap and otherwise beside
     /// it.
-    fn figure(&self, pen: &mut Pen, gap: Rect) {
+    fn draw_overlap_total(&self, pen: &mut Pen, gap: Rect) {
         let is_whole = self.roles.overlaps.len() == 1;
         let value = rough(self.roles.overlap());
         let name = if is_whole { say!("roles.at-once") } else { say!("roles.at-once-in-all") };
@@ -108,7 +108,7 @@ impl Rows<'_> {
             if let Some(expired) = self.expired(tenure) {
                 pen.class("expired");
                 pen.rect(expired, 8.0, Style::fill(Tone::Panel).edged(tone, 2.0).dashed(&[6.0, 4.0]));
-                inscribe(
+                draw_fitted_text(
                     pen,
                     Rect { height: area.height, ..expired },
                     say!("roles.expired"),
@@ -181,7 +181,7 @@ impl Rows<'_> {
             for pause in timeline::spans(self.input, SpanKind::Pause, node) {
                 handle = self.pause(pen, node, &pause, handle.is_none()).or(handle);
             }
-            instrument.handles.extend(self.end(pen, node));
+            instrument.handles.extend(self.end_handle(pen, node));
         }
         instrument.handles.extend(handle);
     }
@@ -202,13 +202,13 @@ impl Rows<'_> {
             Point::new(area.right().min(self.input.view.width - 19.0), area.middle().y.max(area.y + KNOB));
         let room = Rect { width: if dial.is_some() { at.x - KNOB - area.x } else { area.width }, ..area };
         let text = say!("roles.paused", time = rough(length));
-        if !inscribe(pen, room, &text, Font::Title, Tone::Stage(Colour::White)) && dial.is_some() {
-            inscribe(pen, room, &rough(length), Font::Title, Tone::Stage(Colour::White));
+        if !draw_fitted_text(pen, room, &text, Font::Title, Tone::Stage(Colour::White)) && dial.is_some() {
+            draw_fitted_text(pen, room, &rough(length), Font::Title, Tone::Stage(Colour::White));
         }
         let (name, dial) = dial?;
         // Keep the end of the pause visible, or the handle would disappear.
-        let least = (self.time.from.since(pause.from).0 as i64 + STEP).max(dial.range.0).min(dial.value);
-        let most = (self.time.now.since(pause.from).0 as i64 + 10 * STEP).min(dial.range.1).max(dial.value);
+        let min = (self.time.from.since(pause.from).0 as i64 + STEP).max(dial.range.0).min(dial.value);
+        let max = (self.time.now.since(pause.from).0 as i64 + 10 * STEP).min(dial.range.1).max(dial.value);
         Some(Handle {
             effect: Effect::Dial((*name).to_owned()),
             name: dial.title.clone(),
@@ -216,14 +216,14 @@ impl Rows<'_> {
             direction: Direction::Horizontal,
             value: dial.value,
             shown: dial.shown.clone(),
-            track: [least, most].map(|value| (value, self.time.width(Duration(value.unsigned_abs())))).into(),
+            track: [min, max].map(|value| (value, self.time.width(Duration(value.unsigned_abs())))).into(),
             step: STEP,
             key_step: 5 * STEP,
         })
     }
 
     /// Draws the drag handle at the end of a node's last tenure, if a dial controls that end.
-    fn end(&self, pen: &mut Pen, node: NodeId) -> Option<Handle> {
+    fn end_handle(&self, pen: &mut Pen, node: NodeId) -> Option<Handle> {
         let (_, name, dial) = self.roles.end.as_ref().filter(|it| it.0 == node && it.2.is_movable)?;
         let last = self.roles.tenures.iter().rfind(|it| it.node == node)?;
         let bar = self.span(node, last.from, Some(last.to))?;

@@ -39,7 +39,7 @@ impl Rows<'_> {
             pen.rect(area, 8.0, Style::line(tone, 1.0).faint(0.4));
             pen.text(
                 Point::new(area.x + 6.0, area.middle().y),
-                &font.cut(name, area.width - 8.0),
+                &font.truncate(name, area.width - 8.0),
                 font,
                 Tone::Ink,
                 Anchor::Start,
@@ -65,7 +65,7 @@ impl Rows<'_> {
         for event in trace.events().filter(is_queued) {
             let sender = trace.sender(trace.message(event)?);
             let y =
-                if self.place(sender) < self.place(node) { area.y + 2.0 } else { area.bottom() - side - 2.0 };
+                if self.index_of(sender) < self.index_of(node) { area.y + 2.0 } else { area.bottom() - side - 2.0 };
             let style = Style::fill(self.tone(sender).unwrap_or(Tone::Lane).filling());
             pen.rect(Rect::new(self.time.x(trace.at(event)) - side / 2.0, y, side, side), 3.0, style);
         }

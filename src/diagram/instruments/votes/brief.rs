@@ -3,7 +3,7 @@
 
 use lightcone_words::say;
 
-use super::paint::{LINE, ON_FILL, fitted, ground, vacant};
+use super::paint::{LINE, ON_FILL, fitted, draw_vote_box, vacant};
 use super::read::{Column, Poll, Vote, Voter};
 use crate::instruments::pen::Pen;
 use crate::instruments::{Input, Rect};
@@ -56,21 +56,21 @@ pub(super) fn draw(
         pen.pale(tile, 7.0, tally.tone);
         pen.text(tile.middle(), &text, font, Tone::Ink, Anchor::Middle);
         if let Some(quorum) = voter.quorum {
-            let needs = Font::Body.cut(&say!("votes.quorum", quorum), tile.width);
+            let needs = Font::Body.truncate(&say!("votes.quorum", quorum), tile.width);
             pen.text(below, &needs, Font::Body, Tone::Dim, Anchor::Middle);
         }
     }
 }
 
 /// Draws a vote as its sender's initial or traitor mask, or as a cross if it was lost.
-fn dot(pen: &mut Pen, vote: &Vote, place: Rect, input: &Input<'_>) {
-    let (ink, at) = (ground(pen, vote, place, true), place.middle());
+fn dot(pen: &mut Pen, vote: &Vote, rect: Rect, input: &Input<'_>) {
+    let (ink, at) = (draw_vote_box(pen, vote, rect, true), rect.middle());
     match vote.value.face {
-        _ if vote.is_lost => pen.cross(at, 0.25 * place.width, Style::line(Tone::Lost, 2.5).round()),
-        Some(face) => pen.figure(faces::mask(face, at, 0.7 * place.height)),
+        _ if vote.is_lost => pen.cross(at, 0.25 * rect.width, Style::line(Tone::Lost, 2.5).round()),
+        Some(face) => pen.figure(faces::mask(face, at, 0.7 * rect.height)),
         None => {
             let initial: String = input.trace().shown_name(vote.name.from).chars().take(1).collect();
-            pen.text(at, &initial, Font::bold(0.6 * place.height), ink, Anchor::Middle);
+            pen.text(at, &initial, Font::bold(0.6 * rect.height), ink, Anchor::Middle);
         }
     }
 }

@@ -67,8 +67,8 @@ pub(super) fn all(pen: &mut Pen, poll: &Poll<'_>, input: &Input<'_>) -> Vec<Targ
     let heading = if poll.columns.iter().any(|it| it.view.is_some()) { 2.0 * TITLES } else { TITLES };
     let head = (band + GAP) * traitors.len() as f64 + heading;
     // On a phone, the answer buttons cover the bottom of the picture, so leave the spare space there.
-    let (most, share) = if grid.is_narrow { (MAX_CARD.0, 0.0) } else { (MAX_CARD.1, 0.5) };
-    let pitch = ((input.view.height - GAP - head) / poll.voters.len().max(1) as f64).min(most);
+    let (max, share) = if grid.is_narrow { (MAX_CARD.0, 0.0) } else { (MAX_CARD.1, 0.5) };
+    let pitch = ((input.view.height - GAP - head) / poll.voters.len().max(1) as f64).min(max);
     let mut top = ((input.view.height - head - pitch * poll.voters.len() as f64) * share).max(GAP / 2.0);
     for card in traitors {
         let area = Rect::new(GAP, top, width, band);
@@ -88,16 +88,16 @@ pub(super) fn all(pen: &mut Pen, poll: &Poll<'_>, input: &Input<'_>) -> Vec<Targ
         for (column, &(left, width)) in poll.columns.iter().zip(&grid.columns) {
             let area = Rect::new(left, row.y + above, width, row.height - above - LINE - 2.0);
             // Reports go to only one node, so draw no empty slots for the others.
-            if column.is_any && column.to(voter.card.node).next().is_none() {
+            if column.counts_any_value && column.to(voter.card.node).next().is_none() {
                 continue;
             }
             if column.is_brief {
                 brief::draw(pen, (poll, voter), column, area, input);
             } else {
                 // Without a tally, a short slot can extend into the tally's line.
-                let least =
+                let min =
                     if column.tally(voter).is_none() { LOW_SEAT.min(area.height + LINE) } else { 0.0 };
-                let area = Rect { height: area.height.max(least), ..area };
+                let area = Rect { height: area.height.max(min), ..area };
                 seats(pen, (poll, voter), column, area, input, &mut targets);
             }
         }
@@ -112,7 +112,7 @@ fn titles(pen: &mut Pen, grid: &Grid, poll: &Poll<'_>, corner: Point) {
     let (font, y) = (if grid.is_narrow { Font::Bold } else { Font::Title }, corner.y - TITLES / 2.0);
     let columns: Vec<_> = poll.columns.iter().zip(grid.columns.iter().copied()).collect();
     for &(column, (left, width)) in &columns {
-        let title = font.cut(&column.title, width + 10.0);
+        let title = font.truncate(&column.title, width + 10.0);
         pen.text(Point::new(left + width / 2.0, y), &title, font, Tone::Ink, Anchor::Middle);
     }
     for group in columns.chunk_by(|one, next| one.0.view == next.0.view) {
@@ -123,7 +123,7 @@ fn titles(pen: &mut Pen, grid: &Grid, poll: &Poll<'_>, corner: Point) {
         pen.rect(bar, 7.0, Style::line(Tone::Lane, 1.0));
         pen.text(
             bar.middle(),
-            &font.cut(&say!("votes.view", view), bar.width),
+            &font.truncate(&say!("votes.view", view), bar.width),
             font,
             Tone::Ink,
             Anchor::Middle,
@@ -131,7 +131,7 @@ fn titles(pen: &mut Pen, grid: &Grid, poll: &Poll<'_>, corner: Point) {
     }
     if let Some(label) = poll.result.filter(|_| !grid.is_narrow) {
         let at = Point::new(corner.x - SIDE / 2.0 - GAP, y);
-        pen.text(at, &font.cut(label, SIDE), font, Tone::Ink, Anchor::Middle);
+        pen.text(at, &font.truncate(label, SIDE), font, Tone::Ink, Anchor::Middle);
     }
 }
 
@@ -146,7 +146,7 @@ fn traitor(
     pen.class("votes-traitor");
     pen.card(area);
     let (left, middle) = (area.x + 12.0, area.middle().y);
-    let (font, name) = (Font::Title, Font::Title.cut(&card.name, SIDE));
+    let (font, name) = (Font::Title, Font::Title.truncate(&card.name, SIDE));
     let panels = if grid.is_narrow {
         pen.text(Point::new(left, area.y + 14.0), &name, font, Tone::Ink, Anchor::Start);
         let after = Point::new(left + font.width(&name) + 8.0, area.y + 15.0);
@@ -155,7 +155,7 @@ fn traitor(
     } else {
         pen.text(
             Point::new(left, middle - 9.0),
-            &Font::Large.cut(&card.name, SIDE),
+            &Font::Large.truncate(&card.name, SIDE),
             Font::Large,
             Tone::Ink,
             Anchor::Start,
@@ -173,16 +173,16 @@ fn traitor(
 }
 
 /// Draws one of a traitor's two program instances with the messages it sent, and returns a text description.
-fn face(pen: &mut Pen, face: Face, said: &[&Vote], area: Rect, input: &Input<'_>) -> String {
+fn face(pen: &mut Pen, face: Face, votes: &[&Vote], area: Rect, input: &Input<'_>) -> String {
     let ((paint, ink), middle) = (faces::paints(face), area.middle().y);
     pen.rect(area, 9.0, Style::fill(paint).edged(Tone::Lane, 1.0));
     let mask = (area.height - 12.0).min(0.16 * area.width);
     pen.figure(faces::mask(face, Point::new(area.x + 5.0 + 0.45 * mask, middle), mask));
     let (left, mut right) = (area.x + mask + 8.0, area.right() - 5.0);
     let mut spoken = format!(". {}", faces::name(face));
-    let names: Vec<&str> = said.iter().map(|vote| input.trace().shown_name(vote.name.to)).collect();
+    let names: Vec<&str> = votes.iter().map(|vote| input.trace().shown_name(vote.name.to)).collect();
     let to = say!("votes.to", nodes = names.join(", "));
-    if let Some(vote) = said.first() {
+    if let Some(vote) = votes.first() {
         let (font, text) = fitted(&vote.value.text, 0.25 * area.width, area.height);
         let width = (font.width(&text) + 10.0).max(30.0);
         let tile = Rect::new(right - width, area.y + 7.0, width, area.height - 14.0);
@@ -191,9 +191,9 @@ fn face(pen: &mut Pen, face: Face, said: &[&Vote], area: Rect, input: &Input<'_>
         right = tile.x - 2.0;
         spoken += &format!(": {} {to}", vote.value.text);
     }
-    let text = if said.is_empty() { faces::name(face) } else { to.as_str() };
+    let text = if votes.is_empty() { faces::name(face) } else { to.as_str() };
     let font = if Font::Value.width(text) <= right - left { Font::Value } else { Font::Small };
-    pen.text(Point::new(left, middle), &font.cut(text, right - left), font, ink, Anchor::Start);
+    pen.text(Point::new(left, middle), &font.truncate(text, right - left), font, ink, Anchor::Start);
     spoken
 }
 
@@ -210,13 +210,13 @@ fn node(
     pen.card(area);
     let (card, middle) = (voter.card, area.middle().y);
     let (font, y) = if grid.is_narrow { (Font::Title, area.y + 14.0) } else { (Font::Large, middle) };
-    pen.text(Point::new(area.x + 12.0, y), &font.cut(&card.name, SIDE), font, Tone::Ink, Anchor::Start);
+    pen.text(Point::new(area.x + 12.0, y), &font.truncate(&card.name, SIDE), font, Tone::Ink, Anchor::Start);
     let mut name = card.name.clone();
     if let Some((label, result)) = poll.result.zip(voter.result) {
         pen.class("votes-result");
         let tile = if grid.is_narrow {
             let at = Point::new(area.right() - 78.0, y);
-            let caption = Font::Bold.cut(&voter.with_basis(label), at.x - area.x - SIDE);
+            let caption = Font::Bold.truncate(&voter.with_basis(label), at.x - area.x - SIDE);
             pen.text(at, &caption, Font::Bold, Tone::Ink, Anchor::End);
             Rect::new(area.right() - 72.0, area.y + 3.0, 66.0, LINE - 2.0)
         } else {
@@ -225,7 +225,7 @@ fn node(
             let tile = Rect::new(area.right() - SIDE - 2.0, top, SIDE - 8.0, height);
             for (line, below) in voter.basis.iter().zip([12.0, 27.0]) {
                 let at = Point::new(tile.middle().x, tile.bottom() + below);
-                pen.text(at, &Font::Bold.cut(line, SIDE), Font::Bold, Tone::Ink, Anchor::Middle);
+                pen.text(at, &Font::Bold.truncate(line, SIDE), Font::Bold, Tone::Ink, Anchor::Middle);
             }
             tile
         };
@@ -296,13 +296,13 @@ fn seats(
             (false, _) => (Font::Body, Tone::Dim),
         };
         let at = Point::new(area.middle().x, area.bottom() + LINE / 2.0 + 1.0);
-        pen.text(at, &font.cut(&tally.text, area.width), font, tone, Anchor::Middle);
+        pen.text(at, &font.truncate(&tally.text, area.width), font, tone, Anchor::Middle);
     }
 }
 
 /// Draws a vote's box: hollow until it arrives, and pale if it is not counted. Returns the colour for its
 /// text.
-pub(super) fn ground(pen: &mut Pen, vote: &Vote, seat: Rect, is_counted: bool) -> Tone {
+pub(super) fn draw_vote_box(pen: &mut Pen, vote: &Vote, seat: Rect, is_counted: bool) -> Tone {
     let tone = vote.tone();
     match (vote.arrival.is_some(), is_counted) {
         (true, true) => {
@@ -323,7 +323,7 @@ pub(super) fn ground(pen: &mut Pen, vote: &Vote, seat: Rect, is_counted: bool) -
 /// Draws a vote in its slot, with the sender's name above its value.
 fn vote(pen: &mut Pen, vote: &Vote, seat: Rect, is_counted: bool, input: &Input<'_>) {
     let share = if vote.note.is_some() && seat.height <= LOW_SEAT { 0.33 } else { 0.4 };
-    let (ink, head) = (ground(pen, vote, seat, is_counted), (share * seat.height).min(20.0));
+    let (ink, head) = (draw_vote_box(pen, vote, seat, is_counted), (share * seat.height).min(20.0));
     let (mut at, mut room, mut name_ink) =
         (Point::new(seat.middle().x, seat.y + head / 2.0 + 1.0), seat.width - 2.0, ink);
     let name = input.trace().shown_name(input.trace().sender(vote.message));
@@ -342,7 +342,7 @@ fn vote(pen: &mut Pen, vote: &Vote, seat: Rect, is_counted: bool, input: &Input<
         (at.x, room) = (at.x + head / 2.0 - 1.0, if has_name { room } else { 0.0 });
     }
     if room > 0.0 {
-        pen.text(at, &Font::Small.cut(name, room), Font::Small, name_ink, Anchor::Middle);
+        pen.text(at, &Font::Small.truncate(name, room), Font::Small, name_ink, Anchor::Middle);
     }
     let body = Rect::new(seat.x, seat.y + head, seat.width, seat.height - head);
     let mut middle = body.middle();
@@ -351,10 +351,10 @@ fn vote(pen: &mut Pen, vote: &Vote, seat: Rect, is_counted: bool, input: &Input<
     if let Some(note) = vote.note.as_ref().filter(|note| body.height >= 34.0 || is_long(note)) {
         let (font, up, rise) =
             if body.height >= 34.0 { (Font::Bold, 10.0, 8.0) } else { (Font::Small, 7.5, 6.0) };
-        pen.text(Point::new(middle.x, body.bottom() - up), &font.cut(note, room), font, ink, Anchor::Middle);
+        pen.text(Point::new(middle.x, body.bottom() - up), &font.truncate(note, room), font, ink, Anchor::Middle);
         middle.y -= rise;
     } else if let Some(note) = &vote.note {
-        let note = Font::Small.cut(note, 0.65 * room);
+        let note = Font::Small.truncate(note, 0.65 * room);
         pen.text(Point::new(body.right() - 4.0, middle.y), &note, Font::Small, ink, Anchor::End);
         room -= Font::Small.width(&note) + 4.0;
         middle.x = body.x + room / 2.0;
@@ -376,5 +376,5 @@ pub(super) const fn vacant() -> Style {
 pub(super) fn fitted(text: &str, width: f64, height: f64) -> (Font, String) {
     let fits = |font: &Font| font.width(text) + 6.0 <= width && font.size() * 1.7 <= height;
     let font = [Font::Large, Font::Value].into_iter().find(fits).unwrap_or(Font::Bold);
-    (font, font.cut(text, width))
+    (font, font.truncate(text, width))
 }

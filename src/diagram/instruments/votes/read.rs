@@ -47,7 +47,7 @@ pub(super) struct Column {
     /// Whether each node receives only one such message, as with a proposal. No tally is drawn then.
     pub(super) is_single: bool,
     /// Whether the votes count towards the quorum regardless of their value.
-    pub(super) is_any: bool,
+    pub(super) counts_any_value: bool,
     /// The latest matching message on each link.
     pub(super) votes: Vec<Vote>,
 }
@@ -183,7 +183,7 @@ impl Column {
             view,
             is_brief: is_named("brief"),
             is_single: is_named("single"),
-            is_any: is_named("any"),
+            counts_any_value: is_named("any"),
             votes,
         }
     }
@@ -210,7 +210,7 @@ impl Column {
         let alike = |vote: &Vote| counted.iter().filter(|it| it.value.text == vote.value.text).count();
         let best = *counted.iter().max_by_key(|vote| (alike(vote), vote.name.from == voter.card.node))?;
         let arrived = counted.len();
-        if self.is_any {
+        if self.counts_any_value {
             counted.sort_by_key(|vote| vote.arrival);
             counted.truncate(voter.quorum.unwrap_or(arrived));
         } else {

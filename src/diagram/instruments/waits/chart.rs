@@ -27,9 +27,9 @@ pub(super) struct Chart<'a> {
     pub(super) top: f64,
     pub(super) bottom: f64,
     /// The duration at the top of the vertical axis, in nanoseconds.
-    reach: f64,
+    axis_max: f64,
     /// The common timeout, if all waits have the same one.
-    pub(super) line: Option<Duration>,
+    pub(super) common_timeout: Option<Duration>,
     /// The visible waits, each with the x coordinate of its bar's centre.
     bars: Vec<(&'a Wait, f64)>,
     bar_width: f64,
@@ -45,16 +45,16 @@ impl<'a> Chart<'a> {
     ) -> Self {
         let first = waits.all.partition_point(|wait| wait.from < time.from);
         let shown = &waits.all[first.max(waits.all.len().saturating_sub(MAX_BARS))..];
-        let line = waits.all.first().map_or(settings.timeout, |wait| wait.timeout);
-        let line = line.filter(|_| waits.all.iter().all(|wait| wait.timeout == line));
+        let common_timeout = waits.all.first().map_or(settings.timeout, |wait| wait.timeout);
+        let common_timeout = common_timeout.filter(|_| waits.all.iter().all(|wait| wait.timeout == common_timeout));
         let needs = |wait: &Wait| match wait.state {
             State::Answered | State::UnderWay => wait.timeout.max(Some(wait.length)),
             // A timeout that keeps doubling for a crashed node would flatten all other bars.
             State::Endless if waits.crash.is_some_and(|it| it.asked.is_some_and(|at| at < wait.from)) => None,
             State::Endless | State::Unanswered => wait.timeout,
         };
-        let longest = shown.iter().filter_map(needs).max().max(line).unwrap_or(Duration::secs(1));
-        let reach = (HEADROOM * longest.0.max(1_000) as f64).max(settings.top.map_or(0.0, |it| it.0 as f64));
+        let longest = shown.iter().filter_map(needs).max().max(common_timeout).unwrap_or(Duration::secs(1));
+        let axis_max = (HEADROOM * longest.0.max(1_000) as f64).max(settings.top.map_or(0.0, |it| it.0 as f64));
         let bar_width =
             (0.72 * (time.x(time.now) - time.left) / shown.len().max(1) as f64).clamp(1.0, MAX_BAR);
         // Spread simultaneous requests so that their bars are side by side.
@@ -69,12 +69,12 @@ impl<'a> Chart<'a> {
             *x = x.min(edge);
             edge = *x - pitch;
         }
-        Self { input, settings, waits, time, top, bottom, reach, line, bars, bar_width }
+        Self { input, settings, waits, time, top, bottom, axis_max, common_timeout, bars, bar_width }
     }
 
     /// Returns the y coordinate of a duration, clamped to the top of the chart.
     pub(super) fn y(&self, length: Duration) -> f64 {
-        self.bottom - (self.bottom - self.top) * (length.0 as f64 / self.reach).min(1.0)
+        self.bottom - (self.bottom - self.top) * (length.0 as f64 / self.axis_max).min(1.0)
     }
 
     pub(super) fn draw(&self, pen: &mut Pen) -> Option<Handle> {
@@ -82,7 +82,7 @@ impl<'a> Chart<'a> {
         self.legend(pen);
         self.bars.iter().for_each(|&(wait, x)| self.bar(pen, wait, x));
         self.name_endless(pen);
-        let handle = match self.line {
+        let handle = match self.common_timeout {
             Some(timeout) => self.draw_line(pen, timeout),
             None => {
                 self.curves(pen);
@@ -90,7 +90,7 @@ impl<'a> Chart<'a> {
             }
         };
         let is_first =
-            |wait: &Wait| self.waits.crash.is_some_and(|it| it.noticed.is_some()) && self.is_dead(wait);
+            |wait: &Wait| self.waits.crash.is_some_and(|it| it.noticed.is_some()) && self.is_first_after_crash(wait);
         if let Some(&(&Wait { timeout: Some(timeout), .. }, x)) = self.bars.iter().find(|it| is_first(it.0)) {
             let radius = if self.input.is_narrow() { 5.0 } else { 9.0 };
             pen.circle(
@@ -103,21 +103,21 @@ impl<'a> Chart<'a> {
     }
 
     /// Returns whether `wait` is the first wait that the crash left unanswered.
-    fn is_dead(&self, wait: &Wait) -> bool {
-        self.waits.crash.is_some_and(|it| (it.node, it.asked) == (wait.of, Some(wait.from)))
+    fn is_first_after_crash(&self, wait: &Wait) -> bool {
+        self.waits.crash.is_some_and(|it| (it.node, it.asked) == (wait.target, Some(wait.from)))
     }
 
     fn axis(&self, pen: &mut Pen) {
-        let (left, step) = (self.time.left, (decimal_step(self.reach / 4.5) as u64).max(1));
+        let (left, step) = (self.time.left, (decimal_step(self.axis_max / 4.5) as u64).max(1));
         pen.class("axis");
-        for length in (0..=self.reach as u64 / step).map(|nth| Duration(nth * step)) {
+        for length in (0..=self.axis_max as u64 / step).map(|nth| Duration(nth * step)) {
             let y = self.y(length);
             pen.line(
                 Point::new(left, y),
                 Point::new(self.time.right, y),
                 Style::line(Tone::Lane, 1.0).faint(0.2),
             );
-            if self.line.is_none_or(|line| (self.y(line) - y).abs() > 22.0) {
+            if self.common_timeout.is_none_or(|line| (self.y(line) - y).abs() > 22.0) {
                 let text = if length.0 == 0 { say!("waits.zero").to_owned() } else { length.to_string() };
                 pen.text(Point::new(left - 7.0, y), &text, Font::Small, Tone::Dim, Anchor::End);
             }
@@ -135,12 +135,12 @@ impl<'a> Chart<'a> {
 
     /// Returns the legend label of a pair of waiting and awaited nodes, naming only one node if that is
     /// unambiguous.
-    fn name(&self, (by, of): (NodeId, NodeId)) -> String {
+    fn name(&self, (by, node_pair): (NodeId, NodeId)) -> String {
         let trace = self.input.trace();
         match self.waits.pairs.iter().filter(|pair| pair.0 == by).count() {
-            count if count == self.waits.pairs.len() => trace.shown_name(of).to_owned(),
+            count if count == self.waits.pairs.len() => trace.shown_name(node_pair).to_owned(),
             1 => trace.shown_name(by).to_owned(),
-            _ => format!("{} → {}", trace.shown_name(by), trace.shown_name(of)),
+            _ => format!("{} → {}", trace.shown_name(by), trace.shown_name(node_pair)),
         }
     }
 
@@ -191,14 +191,14 @@ impl<'a> Chart<'a> {
             );
         } else if wait.state == State::Endless || is_silent {
             let is_later =
-                self.waits.crash.is_some_and(|it| it.node == wait.of && it.asked < Some(wait.from));
+                self.waits.crash.is_some_and(|it| it.node == wait.target && it.asked < Some(wait.from));
             let style = Style::fill(if is_later { Tone::Lane } else { Tone::Ink });
             pen.class("bar");
             pen.rect(down_to(self.bottom), 0.0, style);
             pen.class("endless");
             pen.path(tip.into(), style);
         } else {
-            let style = Style::fill(self.fill((wait.by, wait.of))).edged(Tone::Lane, 1.0);
+            let style = Style::fill(self.fill((wait.by, wait.target))).edged(Tone::Lane, 1.0);
             pen.class("bar");
             if wait.state == State::Answered {
                 return pen.rect(down_to(self.bottom), 2.0, style);
@@ -214,8 +214,8 @@ impl<'a> Chart<'a> {
         let is_it =
             |wait: &Wait| wait.state == State::Endless && (wait.is_overdue() || wait.timeout.is_none());
         let Some(&(wait, x)) = self.bars.iter().find(|it| is_it(it.0)) else { return };
-        let node = self.input.trace().shown_name(wait.of);
-        let (text, font) = match (self.is_dead(wait), self.input.is_narrow()) {
+        let node = self.input.trace().shown_name(wait.target);
+        let (text, font) = match (self.is_first_after_crash(wait), self.input.is_narrow()) {
             (true, false) => (say!("waits.dead-long", node), Font::Value),
             (true, true) => (say!("waits.dead", node), Font::Bold),
             (false, _) => (say!("waits.endless").to_owned(), Font::Bold),
@@ -248,8 +248,8 @@ impl<'a> Chart<'a> {
             return None;
         };
         let grip = pen.grip(at, &format!("↕ {text}"));
-        let step = (decimal_step(self.reach / 200.0) as i64).max(1);
-        let most = ((self.reach / HEADROOM) as i64 / step * step).max(dial.value).min(dial.range.1);
+        let step = (decimal_step(self.axis_max / 200.0) as i64).max(1);
+        let max = ((self.axis_max / HEADROOM) as i64 / step * step).max(dial.value).min(dial.range.1);
         Some(Handle {
             effect: Effect::Dial((*name).to_owned()),
             name: dial.title.clone(),
@@ -257,7 +257,7 @@ impl<'a> Chart<'a> {
             direction: Direction::Vertical,
             value: dial.value,
             shown: dial.shown.clone(),
-            track: [dial.range.0, most].map(|it| (it, self.y(Duration(it.unsigned_abs())))).into(),
+            track: [dial.range.0, max].map(|it| (it, self.y(Duration(it.unsigned_abs())))).into(),
             step,
             key_step: 5 * step,
         })
@@ -266,7 +266,7 @@ impl<'a> Chart<'a> {
     fn curves(&self, pen: &mut Pen) {
         let (mut labels, is_narrow) = (Vec::new(), self.input.is_narrow());
         for &pair in &self.waits.pairs {
-            let own = self.bars.iter().filter(|(wait, _)| (wait.by, wait.of) == pair);
+            let own = self.bars.iter().filter(|(wait, _)| (wait.by, wait.target) == pair);
             let points: Vec<_> =
                 own.clone().filter_map(|&(wait, x)| Some(Point::new(x, self.y(wait.timeout?)))).collect();
             pen.class("timeout");
@@ -292,7 +292,7 @@ impl<'a> Chart<'a> {
             let size = Font::Reply.extent(&text);
             let x = at.x.min(self.time.right - size.0 / 2.0).max(self.time.left + size.0 / 2.0);
             let mut places = [-20.0, -44.0, -68.0, 20.0].into_iter().map(|down| Point::new(x, at.y + down));
-            let is_free = |area: Rect| !pen.covers(area) && !taken.iter().any(|it| it.overlaps(area));
+            let is_free = |area: Rect| !pen.overlaps_text(area) && !taken.iter().any(|it| it.overlaps(area));
             if let Some(at) = places.find(|at| is_free(Rect::around(*at, size))) {
                 taken.push(pen.chip(at, &text, Font::Reply, Tone::Accent));
             }

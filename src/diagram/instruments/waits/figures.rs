@@ -52,7 +52,7 @@ fn figure(pen: &mut Pen, chart: &Chart<'_>, x: f64, [value, name, remark]: [&str
     let room = chart.input.view.width - x - 4.0;
     if chart.input.view.width < 860.0 {
         pen.text(Point::new(x, 20.0), value, Font::Huge, tone, Anchor::Start);
-        pen.text(Point::new(x, 46.0), &Font::Bold.cut(name, room), Font::Bold, Tone::Ink, Anchor::Start);
+        pen.text(Point::new(x, 46.0), &Font::Bold.truncate(name, room), Font::Bold, Tone::Ink, Anchor::Start);
         // Next to the number, a cross would be read as a multiplication sign.
         let beside = Font::Bold.width(name).min(room - 20.0) + 6.0;
         let mark: String = remark.chars().take_while(|it| ['✓', '✕'].contains(it)).collect();
@@ -60,11 +60,11 @@ fn figure(pen: &mut Pen, chart: &Chart<'_>, x: f64, [value, name, remark]: [&str
     } else {
         let (y, beside) = ((chart.top - 40.0) / 2.0 + 4.0, Font::Giant.width(value) + 14.0);
         pen.text(Point::new(x, y), value, Font::Giant, tone, Anchor::Start);
-        let name = Font::Large.cut(name, room - beside);
+        let name = Font::Large.truncate(name, room - beside);
         pen.text(Point::new(x + beside, y - 10.0), &name, Font::Large, Tone::Ink, Anchor::Start);
         pen.text(
             Point::new(x + beside, y + 13.0),
-            &Font::Body.cut(remark, room - beside),
+            &Font::Body.truncate(remark, room - beside),
             Font::Body,
             tone,
             Anchor::Start,
@@ -75,12 +75,12 @@ fn figure(pen: &mut Pen, chart: &Chart<'_>, x: f64, [value, name, remark]: [&str
 /// Shades two ranges of timeouts: those longer than every answered wait, and those that detect the crash
 /// within the goal. Requires a goal and a single common timeout.
 pub(super) fn zones(pen: &mut Pen, chart: &Chart<'_>) {
-    let Some(goal) = chart.settings.goal.filter(|_| chart.line.is_some()) else { return };
+    let Some(goal) = chart.settings.goal.filter(|_| chart.common_timeout.is_some()) else { return };
     let alive = chart.waits.all.iter().filter(|wait| matches!(wait.state, State::Answered | State::UnderWay));
     let Some(safe) = alive.map(|wait| wait.length).max() else { return };
     let fast = chart.waits.crash.and_then(|it| Some((it.at + goal).since(it.asked?)));
     // Overlapping zones would reveal the solution, so hide them until the timeout lies in both.
-    if fast.is_some_and(|fast| safe < fast) && !(Some(safe) < chart.line && chart.line <= fast) {
+    if fast.is_some_and(|fast| safe < fast) && !(Some(safe) < chart.common_timeout && chart.common_timeout <= fast) {
         return;
     }
     pen.class("zone");
@@ -118,10 +118,10 @@ fn zone(pen: &mut Pen, chart: &Chart<'_>, (top, bottom): (f64, f64), [name, rema
         pen.text(Point::new(left + 4.0, y), name, Font::Bold, GOOD, Anchor::Start);
     } else {
         let (x, y) = (chart.time.right + 26.0, (top + bottom) / 2.0);
-        pen.text(Point::new(x, y - 8.0), &Font::Value.cut(name, right - x), Font::Value, GOOD, Anchor::Start);
+        pen.text(Point::new(x, y - 8.0), &Font::Value.truncate(name, right - x), Font::Value, GOOD, Anchor::Start);
         pen.text(
             Point::new(x, y + 10.0),
-            &Font::Small.cut(remark, right - x),
+            &Font::Small.truncate(remark, right - x),
             Font::Small,
             GOOD,
             Anchor::Start,

@@ -10,12 +10,12 @@ use crate::instruments::{DialState, Input, timeline};
 
 /// The name of the trace note with which a program declares a timeout in microseconds. At a send it applies
 /// to that request; at a receive, to the next message of the same kind.
-pub(super) const DECLARED: &str = "timeout-us";
+pub(super) const TIMEOUT_NOTE: &str = "timeout-us";
 
 /// The parsed options of the `waits` instrument.
 pub(super) struct Settings<'a> {
     by: Vec<NodeId>,
-    of: Vec<NodeId>,
+    targets: Vec<NodeId>,
     answers: Vec<&'a str>,
     /// Per-node timeouts for requests whose program declares none. `timeout` applies to all other nodes.
     own: Vec<(NodeId, Duration)>,
@@ -38,18 +38,18 @@ impl<'a> Settings<'a> {
             Some((_, dial)) => Some(Duration(dial.value.unsigned_abs())),
             None => option("timeout")?,
         };
-        let (mut by, mut of) = (timeline::nodes(input, "by")?, timeline::nodes(input, "of")?);
-        if by.is_empty() && of.is_empty() {
-            (by, of) = (input.nodes(), input.nodes());
+        let (mut by, mut targets) = (timeline::nodes(input, "by")?, timeline::nodes(input, "of")?);
+        if by.is_empty() && targets.is_empty() {
+            (by, targets) = (input.nodes(), input.nodes());
         }
         let own = timeline::by_node(input, "timeout")?;
         let own = own.into_iter().map(|(node, text)| Ok((node, timeline::duration(text)?)));
         let (own, answers) = (own.collect::<Result<_, String>>()?, timeline::list(input, "answer"));
-        Ok(Self { by, of, answers, own, timeout, dial, goal: option("goal")?, top: option("top")? })
+        Ok(Self { by, targets, answers, own, timeout, dial, goal: option("goal")?, top: option("top")? })
     }
 
-    fn is_shown(&self, by: NodeId, of: NodeId) -> bool {
-        (self.by.is_empty() || self.by.contains(&by)) && (self.of.is_empty() || self.of.contains(&of))
+    fn is_shown(&self, by: NodeId, target: NodeId) -> bool {
+        (self.by.is_empty() || self.by.contains(&by)) && (self.targets.is_empty() || self.targets.contains(&target))
     }
 }
 
@@ -68,7 +68,7 @@ pub(super) enum State {
 /// A wait for a reply or for the next heartbeat.
 pub(super) struct Wait {
     pub(super) by: NodeId,
-    pub(super) of: NodeId,
+    pub(super) target: NodeId,
     pub(super) from: TrueTime,
     /// The duration of the wait, up to the reply or else up to the current time.
     pub(super) length: Duration,
@@ -121,19 +121,19 @@ impl Waits {
         let wait = |(&event, &timeout): (&EventId, &Option<Duration>)| {
             let message = trace.message(event)?;
             let (by, from) = (trace.node(event), trace.at(event));
-            let (of, (state, end)) = match trace.kind(event) {
+            let (target, (state, end)) = match trace.kind(event) {
                 EventKind::Send => {
-                    (trace.receiver(message), of_request(trace, &outages, message, answers.get(&message)))
+                    (trace.receiver(message), request_status(trace, &outages, message, answers.get(&message)))
                 }
-                _ => (trace.sender(message), of_gap(trace, &outages, event, message)),
+                _ => (trace.sender(message), heartbeat_status(trace, &outages, event, message)),
             };
-            Some(Wait { by, of, from, length: end.unwrap_or(input.now()).since(from), timeout, state })
+            Some(Wait { by, target, from, length: end.unwrap_or(input.now()).since(from), timeout, state })
         };
         let all: Vec<Wait> = begun.iter().filter_map(wait).collect();
-        let mut pairs: Vec<_> = all.iter().map(|it| (it.by, it.of)).collect();
+        let mut pairs: Vec<_> = all.iter().map(|it| (it.by, it.target)).collect();
         pairs.order_by_key(|pair| *pair);
         pairs.dedup();
-        let outage = outages.iter().find(|span| pairs.iter().any(|(_, of)| span.nodes.contains(of)));
+        let outage = outages.iter().find(|span| pairs.iter().any(|(_, target)| span.nodes.contains(target)));
         Self { crash: outage.map(|span| crash(span, &all)), all, pairs }
     }
 
@@ -153,7 +153,7 @@ fn beginnings(input: &Input<'_>, settings: &Settings<'_>) -> BTreeMap<EventId, O
             begun.insert(sent, own.map(|it| it.1).or(settings.timeout));
         }
     }
-    for note in trace.notes().filter(|note| note.words == DECLARED) {
+    for note in trace.notes().filter(|note| note.words == TIMEOUT_NOTE) {
         if let Some(event) = note.began {
             begun.insert(event, note.number.map(|micros| Duration::micros(micros.into())));
         }
@@ -202,7 +202,7 @@ fn answers(
     answers
 }
 
-fn of_request(
+fn request_status(
     trace: &Trace,
     outages: &[Span],
     request: MessageId,
@@ -223,7 +223,7 @@ fn of_request(
 }
 
 /// Returns the status and end time of the wait from one heartbeat's arrival to the next.
-fn of_gap(trace: &Trace, outages: &[Span], event: EventId, beat: MessageId) -> (State, Option<TrueTime>) {
+fn heartbeat_status(trace: &Trace, outages: &[Span], event: EventId, beat: MessageId) -> (State, Option<TrueTime>) {
     let (from, to, word) = (trace.sender(beat), trace.receiver(beat), trace.label_word(event));
     let is_beat = |other: EventId, kind| {
         let is_along = |it| (trace.sender(it), trace.receiver(it)) == (from, to);
@@ -246,7 +246,7 @@ fn of_gap(trace: &Trace, outages: &[Span], event: EventId, beat: MessageId) -> (
 }
 
 fn crash(outage: &Span, all: &[Wait]) -> Crash {
-    let is_own = |wait: &&Wait| outage.nodes.contains(&wait.of) && outage.to.is_none_or(|to| wait.from < to);
+    let is_own = |wait: &&Wait| outage.nodes.contains(&wait.target) && outage.to.is_none_or(|to| wait.from < to);
     let own: Vec<&Wait> = all.iter().filter(is_own).collect();
     // A reply clears the suspicion raised by earlier waits.
     let first = own.iter().rposition(|wait| wait.state == State::Answered).map_or(0, |last| last + 1);

@@ -53,7 +53,7 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     }
     time.ruler(&mut pen, floor + 15.0, floor);
     let label = |pen: &mut Pen, y: f64, text: &str, font: Font| {
-        pen.text(Point::new(left - 8.0, y), &font.cut(text, left - 8.0), font, Tone::Ink, Anchor::End);
+        pen.text(Point::new(left - 8.0, y), &font.truncate(text, left - 8.0), font, Tone::Ink, Anchor::End);
     };
     for (nth, sender) in senders.iter().enumerate() {
         let y = 22.0 + pitch * (nth as f64 + 0.5);
@@ -77,7 +77,7 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
         );
     }
     label(&mut pen, floor - 10.0, &say!("waves.load", name), Font::Bold);
-    draw_piles(&mut pen, &time, &senders, wave, (floor, (floor - 42.0 - pitch * seats) / seats));
+    draw_histogram(&mut pen, &time, &senders, wave, (floor, (floor - 42.0 - pitch * seats) / seats));
     let says = say!(
         "waves.says",
         senders = senders.len(),
@@ -89,11 +89,11 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
         vec![trace.shown_name(sender.node).to_owned(), sender.attempts.len().to_string(), answered]
     };
     let head = [say!("waves.sender"), say!("waves.attempts"), say!("waves.answered")];
-    let twin = TextTable { head: head.map(str::to_owned).to_vec(), rows: senders.iter().map(row).collect() };
+    let text_table = TextTable { head: head.map(str::to_owned).to_vec(), rows: senders.iter().map(row).collect() };
     Ok(Instrument {
         drawing: pen.finish(say!("instrument.waits"), says),
         handles,
-        twin,
+        text_table,
         ..Instrument::default()
     })
 }
@@ -152,7 +152,7 @@ fn is_in_sight(time: &Timeline, at: TrueTime) -> bool {
 }
 
 /// Draws a histogram of the attempts, with one block per attempt and bins of duration `wave`.
-fn draw_piles(
+fn draw_histogram(
     pen: &mut Pen,
     time: &Timeline,
     senders: &[Sender],

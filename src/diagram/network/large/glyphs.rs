@@ -106,7 +106,7 @@ fn path(line: &[(f64, f64)], at: Point, scale: f64, closed: bool) -> Shape {
 }
 
 /// Returns a style that fills with `paint` and has the same outline as icons.
-pub(crate) const fn inked(paint: Colour) -> Style {
+pub(crate) const fn outlined_fill(paint: Colour) -> Style {
     Style::fill(Tone::Stage(paint)).edged(Tone::Stage(Colour::OnFill), 1.2)
 }
 
@@ -122,8 +122,8 @@ pub(crate) fn snail(at: Point, width: f64) -> Figure {
     let (feeler, ink) = (Style::line(Tone::Ink, 1.4).round(), Tone::Stage(Colour::OnFill));
     Figure::new("snail", "", Tone::Ink)
         .with(path(&[(10.5, -14.0), (14.0, -4.0), (19.0, -13.0)], at, scale, false), feeler)
-        .with(path(&body.concat(), at, scale, true), inked(Colour::LimeFill))
-        .with(path(&disc(-3.0, -2.0, 11.5), at, scale, true), inked(Colour::AmberFill))
+        .with(path(&body.concat(), at, scale, true), outlined_fill(Colour::LimeFill))
+        .with(path(&disc(-3.0, -2.0, 11.5), at, scale, true), outlined_fill(Colour::AmberFill))
         .with(path(&(0..33).map(turn).collect::<Vec<_>>(), at, scale, false), Style::line(ink, 1.2))
         .with(path(&disc(15.0, -3.0, 1.1), at, scale, true), Style::fill(ink))
 }
@@ -131,11 +131,11 @@ pub(crate) fn snail(at: Point, width: f64) -> Figure {
 /// Draws a pile of `count` coins (at most eight) of the given width.
 pub(crate) fn coins(at: Point, width: f64, count: u32) -> Figure {
     let scale = width / 40.0;
-    let coin = |(x, y)| (path(&rect(x, y, 22.0, 3.5), at, scale, true), inked(Colour::Gold));
+    let coin = |(x, y)| (path(&rect(x, y, 22.0, 3.5), at, scale, true), outlined_fill(Colour::Gold));
     let place = |nth: u32| (f64::from(nth * 2 % 3) - 20.0, 10.0 - 3.5 * f64::from(nth));
     let mut shapes: Vec<_> = (0..count.min(8)).map(place).map(coin).collect();
     let front = at.moved(8.0 * scale, 2.0 * scale);
-    shapes.push((Shape::Circle { at: front, radius: 12.0 * scale }, inked(Colour::Gold).round()));
+    shapes.push((Shape::Circle { at: front, radius: 12.0 * scale }, outlined_fill(Colour::Gold).round()));
     shapes.extend(Glyph::Money.shapes(front, 15.0 * scale, Tone::Stage(Colour::OnFill)));
     Figure { shapes, ..Figure::new("coins", "", Tone::Ink) }
 }

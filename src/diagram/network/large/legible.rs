@@ -22,7 +22,7 @@ impl NetworkBuilder<'_> {
         let names = Vec::from_iter(cards.iter().flat_map(texts));
         let mut above: Vec<Rect> = Vec::new();
         for figure in self.layers.above_nodes.iter_mut().rev() {
-            step_off(figure, &names, room);
+            move_off_names(figure, &names, room);
             let words = texts(figure).next().filter(|_| figure.class == "chip");
             if let Some(words) = words.filter(|words| above.iter().any(|it| it.overlaps(*words))) {
                 let dot = Figure { hit: figure.hit, ..Figure::new("dot", figure.kind, figure.tone) };
@@ -50,7 +50,7 @@ impl NetworkBuilder<'_> {
 
 /// Moves `figure` by the shortest distance that uncovers `names` and keeps it inside the picture, if there is
 /// such a move.
-fn step_off(figure: &mut Figure, names: &[Rect], room: (f64, f64)) {
+fn move_off_names(figure: &mut Figure, names: &[Rect], room: (f64, f64)) {
     let own = Vec::from_iter(boxes(figure));
     let Some(whole) = own.iter().copied().reduce(Rect::joined) else { return };
     let is_clear = |&(x, y): &(f64, f64)| {

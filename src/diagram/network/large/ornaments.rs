@@ -9,7 +9,7 @@ use crate::hit::Hit;
 use crate::network::NetworkBuilder;
 use crate::place::LabelPlacer;
 use crate::shape::{Anchor, Figure, Font, Point, Rect, Shape, Style};
-use crate::stage::chip::written;
+use crate::stage::chip::text_shape;
 use crate::stage::icons;
 use crate::theme::{Colour, Tone};
 
@@ -20,30 +20,30 @@ const FUSE_SCALE: f64 = 0.5;
 
 impl NetworkBuilder<'_> {
     /// Converts a position of a moving node, from -1 (upper) to 1 (lower), to pixels.
-    fn place_of(&self, mover: Mover, place: f64) -> Point {
-        self.plan.point(mover.node).moved(0.0, (place - mover.place) * self.plan.radius())
+    fn mover_point(&self, mover: Mover, position: f64) -> Point {
+        self.plan.point(mover.node).moved(0.0, (position - mover.position) * self.plan.radius())
     }
 
     /// Returns the position that `node` has left, or `None` if it is not the moving node.
     pub(super) fn old_address(&self, node: NodeId) -> Option<Point> {
-        let mover = self.dressing?.mover.filter(|mover| mover.node == node)?;
-        Some(self.place_of(mover, -mover.place.signum()))
+        let mover = self.decorations?.mover.filter(|mover| mover.node == node)?;
+        Some(self.mover_point(mover, -mover.position.signum()))
     }
 
     /// Returns the position at which the neighbours of `node` believe it to be.
     pub(super) fn address(&self, node: NodeId) -> Point {
-        let mover = self.dressing.and_then(|dressing| dressing.mover).filter(|mover| mover.node == node);
-        mover.map_or_else(|| self.plan.point(node), |mover| self.place_of(mover, mover.believed))
+        let mover = self.decorations.and_then(|decorations| decorations.mover).filter(|mover| mover.node == node);
+        mover.map_or_else(|| self.plan.point(node), |mover| self.mover_point(mover, mover.believed))
     }
 
     pub(super) fn lay_ornaments(&mut self) {
-        let Some(dressing) = self.dressing else { return };
+        let Some(decorations) = self.decorations else { return };
         let radius = self.plan.radius();
-        if let Some(mover) = dressing.mover {
-            self.lay_vacancy(mover, dressing.icons.get(mover.node.index()).copied());
+        if let Some(mover) = decorations.mover {
+            self.lay_vacancy(mover, decorations.icons.get(mover.node.index()).copied());
         }
-        for (place, &(node, glyph)) in dressing.badges.iter().enumerate() {
-            let nth = dressing.badges[..place].iter().filter(|(other, _)| *other == node).count();
+        for (index, &(node, glyph)) in decorations.badges.iter().enumerate() {
+            let nth = decorations.badges[..index].iter().filter(|(other, _)| *other == node).count();
             // Badges alternate between the left and right of the name, moving up the rim. On a small disc
             // they start higher, because the name is as wide as the disc.
             let (first, step) = if radius < 27.0 { (1.7, 0.7) } else { (0.85, 0.5) };
@@ -53,7 +53,7 @@ impl NetworkBuilder<'_> {
             let shapes = glyph.badge(at.inside((2.0 * size, 2.0 * size), self.room()), size);
             self.layers.above_nodes.push(Figure { shapes, ..Figure::new("defence", "", Tone::Ink) });
         }
-        for (row, fuse) in dressing.fuses.iter().take(MAX_FUSES).enumerate() {
+        for (row, fuse) in decorations.fuses.iter().take(MAX_FUSES).enumerate() {
             self.lay_fuse(row, fuse);
         }
     }
@@ -61,8 +61,8 @@ impl NetworkBuilder<'_> {
     /// Draws a faint outline at the position that a moving node has left. The outline is red while messages
     /// are still sent there.
     fn lay_vacancy(&mut self, mover: Mover, icon: Option<lightcone_engine::sim::Icon>) {
-        let (at, radius) = (self.place_of(mover, -mover.place.signum()), self.plan.radius());
-        let is_addressed = mover.believed * mover.place < 0.0;
+        let (at, radius) = (self.mover_point(mover, -mover.position.signum()), self.plan.radius());
+        let is_addressed = mover.believed * mover.position < 0.0;
         let mut figure =
             paint::vacancy(at, 0.86 * radius, if is_addressed { Tone::Lost } else { Tone::Lane });
         let shadow =
@@ -95,7 +95,7 @@ impl NetworkBuilder<'_> {
             .with(Shape::Line(start, tip), cord(Tone::Stage(Colour::Yellow), 0.6))
             .with(Shape::Line(start, tip), cord(Tone::Stage(Colour::YellowFill), 0.42));
         figure.shapes.extend(icons::flame(tip.moved(0.0, -0.2 * step), step / 24.0));
-        figure.shapes.push(written(
+        figure.shapes.push(text_shape(
             &say!("topology.fuse", number = fuse.number),
             font,
             Tone::Dim,
@@ -108,12 +108,12 @@ impl NetworkBuilder<'_> {
     /// Lays out the popups, each with a fading ring around its node. Skips any popup that would cover a newer
     /// one.
     pub(super) fn lay_popups(&mut self) {
-        let Some(dressing) = self.dressing else { return };
+        let Some(decorations) = self.decorations else { return };
         let (radius, font) = (self.plan.radius(), self.font());
         let mut taken = LabelPlacer::new(self.view.width, self.view.height);
         let messages =
-            Vec::from_iter(self.layers.above_nodes.iter().filter(|it| is_of_message(it)).flat_map(boxes));
-        for popup in &dressing.popups {
+            Vec::from_iter(self.layers.above_nodes.iter().filter(|it| is_message_figure(it)).flat_map(boxes));
+        for popup in &decorations.popups {
             let (hub, extent) = (self.plan.point(popup.node), paint::tag_extent(&popup.text, font));
             let rise = radius + extent.1 * (0.65 + 0.35 * popup.age);
             let inside = |at: Point| at.inside((extent.0 + 10.0, extent.1 + 2.0), self.room());
@@ -125,7 +125,7 @@ impl NetworkBuilder<'_> {
             };
             // In a short picture, messages fill the space above the node. Use the space below, unless timeout
             // indicators are there.
-            let below = dressing
+            let below = decorations
                 .fuses
                 .iter()
                 .all(|fuse| fuse.node != popup.node)
@@ -143,6 +143,6 @@ impl NetworkBuilder<'_> {
     }
 }
 
-fn is_of_message(figure: &Figure) -> bool {
+fn is_message_figure(figure: &Figure) -> bool {
     matches!(figure.hit, Some(Hit::Message(..)))
 }

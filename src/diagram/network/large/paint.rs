@@ -1,9 +1,9 @@
 //! Draws the message chips and popup tags of the large World layout.
 
-use super::glyphs::inked;
+use super::glyphs::outlined_fill;
 use super::{MessageStyle, Glyph, MessageShape};
 use crate::shape::{Anchor, Figure, Font, Point, Shape, Style};
-use crate::stage::chip::{centred, hollow, written};
+use crate::stage::chip::{centred, hollow, text_shape};
 use crate::theme::{Colour, Tone};
 
 const INK: Tone = Tone::Stage(Colour::OnFill);
@@ -45,7 +45,7 @@ impl MessageStyle {
     }
 
     /// Returns the width and height that the message needs, including badges and price.
-    pub(super) fn reach(&self, font: Font) -> (f64, f64) {
+    pub(super) fn outer_extent(&self, font: Font) -> (f64, f64) {
         let (width, height) = self.extent(font);
         let more = if self.price.is_some() || !self.badges.is_empty() { 2.8 } else { 0.7 } * font.size();
         (width + more, height + more)
@@ -60,7 +60,7 @@ impl MessageStyle {
             true => pointed(at, width, height),
             false => centred(at, width, height, 0.35 * size),
         };
-        let label = |font, tone, at| written(&self.text, font, tone, at, Anchor::Middle);
+        let label = |font, tone, at| text_shape(&self.text, font, tone, at, Anchor::Middle);
         let mut shapes = match self.packing {
             MessageShape::Chip => vec![(outline(at), filled), label(font, INK, at)],
             MessageShape::Reply => {
@@ -81,7 +81,7 @@ impl MessageStyle {
                 vec![
                     (centred(at, width, height, 3.0), filled),
                     (centred(lid, width + 3.0, 0.26 * height, 2.0), filled.round()),
-                    (centred(lid, 0.24 * width, 0.26 * height, 0.0), inked(Colour::Pink)),
+                    (centred(lid, 0.24 * width, 0.26 * height, 0.0), outlined_fill(Colour::Pink)),
                     label(font, INK, at.moved(0.0, 0.14 * height)),
                 ]
             }
@@ -92,18 +92,18 @@ impl MessageStyle {
         // The number fills a small parcel completely, so badges move further out.
         let more = if self.packing == MessageShape::SmallParcel { 0.2 } else { 0.0 };
         let rim = |x: f64, out: f64| at.moved(x, side * (height / 2.0 + (out + more) * size));
-        for (place, badge) in self.badges.iter().enumerate() {
+        for (index, badge) in self.badges.iter().enumerate() {
             shapes
-                .extend(badge.badge(rim(width / 2.0 - (0.3 + 1.3 * place as f64) * size, 0.25), 0.65 * size));
+                .extend(badge.badge(rim(width / 2.0 - (0.3 + 1.3 * index as f64) * size, 0.25), 0.65 * size));
         }
         if let Some(price) = &self.price {
             let (small, at) = (Font::bold(0.75 * size), rim(0.3 * size - width / 2.0, 0.45));
             let side = 1.5 * size;
             shapes.push((
                 centred(at, side.max(small.width(price) + 4.0), side, side / 2.0),
-                inked(Colour::Gold),
+                outlined_fill(Colour::Gold),
             ));
-            shapes.push(written(price, small, INK, at, Anchor::Middle));
+            shapes.push(text_shape(price, small, INK, at, Anchor::Middle));
         }
         Figure { shapes, ..Figure::new("chip", "", self.tone) }
     }
@@ -127,7 +127,7 @@ pub(super) fn tag(glyph: Glyph, text: &str, font: Font, tone: Tone, at: Point) -
     let ((width, height), size, ink) = (tag_extent(text, font), font.size(), Tone::Stage(Colour::OnLine));
     let mut shapes = vec![(centred(at, width, height, 0.45 * size), Style::fill(tone))];
     shapes.extend(glyph.shapes(at.moved(0.9 * size - width / 2.0, 0.0), size, ink));
-    shapes.push(written(text, font, ink, at.moved(0.6 * size, 0.0), Anchor::Middle));
+    shapes.push(text_shape(text, font, ink, at.moved(0.6 * size, 0.0), Anchor::Middle));
     Figure { shapes, ..Figure::new("callout", "", tone) }
 }
 

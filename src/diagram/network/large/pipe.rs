@@ -11,7 +11,7 @@ use crate::theme::{Colour, Tone};
 /// Maximum number of pipes for which each is drawn wide, may wind, and has its own fault symbols.
 pub(super) const FEW_PIPES: usize = 3;
 /// Number of line segments in each wall of a pipe.
-const PIECES: u32 = 60;
+const WALL_SEGMENTS: u32 = 60;
 /// Width of a bottleneck as a fraction of the pipe's width. `FUNNEL` is the length of each taper as a
 /// fraction of the pipe's length.
 const NECK: f64 = 0.3;
@@ -29,7 +29,7 @@ pub(crate) struct Pipe {
     pub hubs: (Point, Point),
     pub radius: f64,
     /// Half the pipe's width, in pixels.
-    pub half: f64,
+    pub half_width: f64,
     /// The amplitude with which the pipe winds to each side, in pixels.
     pub swing: f64,
     /// The height of the pipe's midpoint above the straight line between its ends, in pixels.
@@ -42,7 +42,7 @@ pub(crate) struct Pipe {
 }
 
 /// Returns the unit normal of a line that points upwards, or to the left if the line is vertical.
-pub(super) fn upward(from: Point, to: Point) -> Point {
+pub(super) fn upward_normal(from: Point, to: Point) -> Point {
     let way = from.direction(to);
     let sign = if way.x - 0.3 * way.y > 0.0 { 1.0 } else { -1.0 };
     Point::new(sign * way.y, -sign * way.x)
@@ -52,7 +52,7 @@ impl Pipe {
     /// Creates a straight pipe without faults. It gets thinner as `pipes`, the number of pipes in the
     /// picture, grows.
     pub(crate) fn straight(nodes: (NodeId, NodeId), hubs: (Point, Point), radius: f64, pipes: usize) -> Self {
-        let half = radius
+        let half_width = radius
             * match pipes {
                 ..=FEW_PIPES => 0.6,
                 4..=7 => 0.36,
@@ -63,7 +63,7 @@ impl Pipe {
             nodes,
             hubs,
             radius,
-            half,
+            half_width,
             swing: 0.0,
             bow: 0.0,
             neck: None,
@@ -75,7 +75,7 @@ impl Pipe {
     /// Bends the pipe so that it stays `distance` away from a node in its path.
     pub(crate) fn around(self, node: Point, distance: f64) -> Self {
         let (from, to) = self.hubs;
-        let (way, up, off) = (from.direction(to), upward(from, to), node.moved(-from.x, -from.y));
+        let (way, up, off) = (from.direction(to), upward_normal(from, to), node.moved(-from.x, -from.y));
         let share = (off.x * way.x + off.y * way.y - self.radius) / self.length();
         let above = off.x * up.x + off.y * up.y;
         if !(0.2..0.8).contains(&share) || above.abs() >= distance {
@@ -91,7 +91,7 @@ impl Pipe {
     /// from `sender`. `lane` is -1 for the pipe's upper half, 1 for the lower half and 0 for the centre.
     pub(super) fn spot(&self, sender: NodeId, share: f64, extent: (f64, f64), lane: f64) -> Point {
         let share = self.seen_from(sender, self.inset(share, extent));
-        self.point(share, -0.47 * lane * self.half_at(share))
+        self.point(share, -0.47 * lane * self.half_width_at(share))
     }
 
     /// Maps a message's progress (0 to 1) to a fraction of the pipe's length, inset so that the message
@@ -124,7 +124,7 @@ impl Pipe {
     /// Returns the point at the fraction `share` of the pipe's length, `above` pixels above the centre line.
     pub(crate) fn point(&self, share: f64, above: f64) -> Point {
         let (from, to) = self.hubs;
-        let (way, up, inner) = (from.direction(to), upward(from, to), share.clamp(0.0, 1.0));
+        let (way, up, inner) = (from.direction(to), upward_normal(from, to), share.clamp(0.0, 1.0));
         let bend = -libm::cos(2.0 * TAU * inner) * libm::sin(PI * inner).clamp(0.0, 1.0);
         let above = above + self.swing * bend + self.bow * 4.0 * inner * (1.0 - inner);
         let far = self.radius + share * self.length();
@@ -132,10 +132,10 @@ impl Pipe {
     }
 
     /// Returns half the pipe's width at the fraction `share` of its length.
-    pub(super) fn half_at(&self, share: f64) -> f64 {
-        let Some((from, to)) = self.neck else { return self.half };
+    pub(super) fn half_width_at(&self, share: f64) -> f64 {
+        let Some((from, to)) = self.neck else { return self.half_width };
         let open = ((from - share).max(share - to) / FUNNEL).clamp(0.0, 1.0);
-        self.half * (NECK + (1.0 - NECK) * open * open * (3.0 - 2.0 * open))
+        self.half_width * (NECK + (1.0 - NECK) * open * open * (3.0 - 2.0 * open))
     }
 
     /// Returns where messages from `node` enter the bottleneck, as a fraction of the pipe's length measured
@@ -150,15 +150,15 @@ impl Pipe {
         let beyond = 0.5 * self.radius / self.length();
         let share = |nth: u32| match nth {
             0 => -beyond,
-            PIECES => 1.0 + beyond,
-            _ => f64::from(nth) / f64::from(PIECES),
+            WALL_SEGMENTS => 1.0 + beyond,
+            _ => f64::from(nth) / f64::from(WALL_SEGMENTS),
         };
-        (0..=PIECES).map(share).map(|share| self.point(share, side * self.half_at(share))).collect()
+        (0..=WALL_SEGMENTS).map(share).map(|share| self.point(share, side * self.half_width_at(share))).collect()
     }
 
     /// Draws the pipe for a link in `state`. `seconds` is the animation time for the drops of a leaky pipe.
     pub(crate) fn figure(&self, state: LinkState, seconds: f64) -> Figure {
-        let wall = Style::line(Tone::Lane, if self.half >= 0.5 * self.radius { 2.2 } else { 1.4 });
+        let wall = Style::line(Tone::Lane, if self.half_width >= 0.5 * self.radius { 2.2 } else { 1.4 });
         let style = match state {
             LinkState::Cut if self.firewall.is_none() => Style::line(Tone::Lost, 1.5).dashed(&[3.0, 6.0]),
             LinkState::OneWay => wall.dashed(&[8.0, 5.0]),
@@ -170,7 +170,7 @@ impl Pipe {
         let points = walls[0].iter().chain(walls[1].iter().rev()).copied().collect();
         let mut figure = Figure::new("pipe", kind, Tone::Message)
             .with(Shape::Path { points, closed: true }, Style::fill(Tone::Panel));
-        let reach = (0.3 * self.half / self.length() * f64::from(PIECES)).round().clamp(1.0, 3.0) as u32;
+        let reach = (0.3 * self.half_width / self.length() * f64::from(WALL_SEGMENTS)).round().clamp(1.0, 3.0) as u32;
         for ((wall, holes), side) in walls.iter().zip(HOLES).zip([-1.0, 1.0]) {
             let mut start = 0;
             for &hole in holes.iter().filter(|_| self.is_leaky) {
@@ -187,8 +187,8 @@ impl Pipe {
     /// wide pipe.
     fn leak(&self, hole: u32, reach: u32, side: f64, seconds: f64, figure: &mut Figure) {
         let at = |(along, depth): (f64, f64)| {
-            let share = (f64::from(hole) + along * f64::from(reach)) / f64::from(PIECES);
-            self.point(share, side * self.half_at(share) * (1.0 - depth))
+            let share = (f64::from(hole) + along * f64::from(reach)) / f64::from(WALL_SEGMENTS);
+            self.point(share, side * self.half_width_at(share) * (1.0 - depth))
         };
         let tear =
             [(-1.0, 0.0), (-0.7, 0.3), (-0.3, 0.16), (0.05, 0.52), (0.4, 0.2), (0.75, 0.3), (1.0, 0.0)];
@@ -196,10 +196,10 @@ impl Pipe {
         figure.shapes.push((Shape::Path { points, closed: true }, Style::fill(Tone::Lane).faint(0.3)));
         figure
             .shapes
-            .push((open(&tear.map(at)), Style::line(Tone::Dim, (0.06 * self.half).max(1.2)).round()));
-        if side < 0.0 && self.half >= 0.5 * self.radius {
-            let (fall, size) = ((seconds + 0.37 * f64::from(hole)).fract(), 0.17 * self.half);
-            let middle = at((0.0, 0.0)).moved(0.0, 2.0 * size + 0.8 * self.half * fall * fall);
+            .push((open(&tear.map(at)), Style::line(Tone::Dim, (0.06 * self.half_width).max(1.2)).round()));
+        if side < 0.0 && self.half_width >= 0.5 * self.radius {
+            let (fall, size) = ((seconds + 0.37 * f64::from(hole)).fract(), 0.17 * self.half_width);
+            let middle = at((0.0, 0.0)).moved(0.0, 2.0 * size + 0.8 * self.half_width * fall * fall);
             let bowl = (-1..=7).map(|nth| libm::sincos(PI * f64::from(nth) / 6.0));
             let outline = bowl.chain([(-2.0, 0.0)]).map(|(y, x)| middle.moved(size * x, size * y));
             let style = Style::fill(Tone::Stage(Colour::Blue)).faint(1.0 - fall * fall * fall);

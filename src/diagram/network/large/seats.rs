@@ -5,7 +5,7 @@ use std::f64::consts::TAU;
 
 use lightcone_engine::sim::Topology;
 
-use crate::hit::to_segment;
+use crate::hit::distance_to_segment;
 use crate::network::arrange::Arrangement;
 use crate::shape::Point;
 use crate::stage::card::{Side, Size};
@@ -15,7 +15,7 @@ const EDGE: f64 = 8.0;
 /// Minimum and maximum radius of a node's disc, in pixels.
 const RADII: (f64, f64) = (20.0, 88.0);
 /// Radius of a node added by a fault, such as an attacker, as a fraction of the normal radius.
-const GUEST: f64 = 0.6;
+const AGENT_SCALE: f64 = 0.6;
 
 /// A candidate size: the disc radius as a fraction of the maximum, the width of a state panel, its maximum
 /// number of rows, and the minimum visible length of a pipe.
@@ -34,7 +34,7 @@ const SCALES: [&[Scale]; 4] = [
 pub(in crate::network) struct SeatingInput<'a> {
     pub topology: &'a Topology,
     /// The node positions given by the scene, with each coordinate from -0.5 to 0.5.
-    pub places: Vec<Point>,
+    pub positions: Vec<Point>,
     /// The number of rows on each node's card. Entries beyond the length of `places` belong to nodes added by
     /// faults.
     pub rows: &'a [Option<usize>],
@@ -45,10 +45,10 @@ impl SeatingInput<'_> {
     /// Returns the best arrangement that fits. Nodes added by faults go near the last link and never displace
     /// other nodes.
     pub(in crate::network) fn seat(&self) -> Arrangement {
-        let count = self.places.len();
+        let count = self.positions.len();
         let ring = ring(count);
         let tries = SCALES.iter().flat_map(|group| {
-            let layouts = [&self.places, &ring].into_iter();
+            let layouts = [&self.positions, &ring].into_iter();
             layouts.flat_map(move |places| group.iter().map(move |scale| (places, *scale)))
         });
         let mut seats = Arrangement::default();
@@ -66,14 +66,14 @@ impl SeatingInput<'_> {
                 }
             }
         }
-        (count..self.rows.len()).for_each(|_| self.seat_guest(&mut seats));
+        (count..self.rows.len()).for_each(|_| self.seat_agent(&mut seats));
         seats
     }
 
     /// Returns whether the network is a straight chain of three nodes without state rows, which has a fixed
     /// layout.
     fn is_bare_row(&self) -> bool {
-        let is_straight = matches!(self.places[..], [a, b, c] if a.toward(c, 0.5).distance(b) < 0.05);
+        let is_straight = matches!(self.positions[..], [a, b, c] if a.toward(c, 0.5).distance(b) < 0.05);
         is_straight
             && self.topology.links.len() <= 4
             && self.rows.iter().take(3).flatten().all(|rows| *rows == 0)
@@ -89,7 +89,7 @@ impl SeatingInput<'_> {
         } else {
             (width / 14.0).max(27.0).min(height / 5.1)
         };
-        let mut seats = self.at(&self.places, radius, (0.0, 0), false);
+        let mut seats = self.at(&self.positions, radius, (0.0, 0), false);
         let radius = seats.icon / 2.0;
         let dip = if is_bent { (height - 3.0 * radius - 2.0 * EDGE).clamp(0.0, 0.55 * width) } else { 0.0 };
         let (x, y) = (1.1 * radius + EDGE, (height - dip + if is_bent { radius } else { 0.0 }) / 2.0);
@@ -99,18 +99,18 @@ impl SeatingInput<'_> {
 
     /// Scales the node positions to fill the available space. State panels go above or below their discs, or
     /// also beside them if `may_flank` is set.
-    fn at(&self, places: &[Point], radius: f64, (plate, rows): (f64, usize), may_flank: bool) -> Arrangement {
+    fn at(&self, positions: &[Point], radius: f64, (plate, rows): (f64, usize), may_flank: bool) -> Arrangement {
         let radius = radius.clamp(RADII.0, RADII.1).floor();
         let size = |node: usize| {
             let own = self.rows.get(node).copied().flatten().unwrap_or(0);
-            Size::round(radius, self.free_side(places, node, may_flank), plate, own.min(rows))
+            Size::round(radius, self.free_side(positions, node, may_flank), plate, own.min(rows))
         };
-        let sizes: Vec<Size> = (0..places.len()).map(size).collect();
+        let sizes: Vec<Size> = (0..positions.len()).map(size).collect();
         let axis = |of: fn(Point) -> f64, room: f64| {
             let span = |(place, size): (&Point, &Size)| {
                 (of(*place), -of(size.hub(Point::default())), of(Point::new(size.width, size.height)) / 2.0)
             };
-            stretch(&places.iter().zip(&sizes).map(span).collect::<Vec<_>>(), room)
+            stretch(&positions.iter().zip(&sizes).map(span).collect::<Vec<_>>(), room)
         };
         let (across, down) = (axis(|at| at.x, self.room.0), axis(|at| at.y, self.room.1));
         Arrangement {
@@ -122,8 +122,8 @@ impl SeatingInput<'_> {
     }
 
     /// Returns the side of `node` that faces away from its links.
-    fn free_side(&self, places: &[Point], node: usize, may_flank: bool) -> Side {
-        let at = |node: usize| Point::new(places[node].x * self.room.0, places[node].y * self.room.1);
+    fn free_side(&self, positions: &[Point], node: usize, may_flank: bool) -> Side {
+        let at = |node: usize| Point::new(positions[node].x * self.room.0, positions[node].y * self.room.1);
         let nearness = |side: &Side| {
             let links = self.topology.links.iter().filter(|link| link.from.index() == node);
             let cosines = links.map(|link| {
@@ -149,29 +149,29 @@ impl SeatingInput<'_> {
             let passes = |node: usize| {
                 let is_end = node == from || node == to;
                 gap(seats, node, a.toward(b, 0.5), (0.0, 0.0)) >= 0.4 * free - 26.0
-                    && (is_end || to_segment(seats.hub(node), a, b) >= 1.2 * radius)
+                    && (is_end || distance_to_segment(seats.hub(node), a, b) >= 1.2 * radius)
             };
             a.distance(b) >= 2.0 * radius + free && (0..count).all(passes)
         });
         are_pipes_free && (0..count).all(|node| is_inside(node) && is_apart(node))
     }
 
-    fn seat_guest(&self, seats: &mut Arrangement) {
+    fn seat_agent(&self, seats: &mut Arrangement) {
         const STEPS: u32 = 24;
         let radius = seats.icon / 2.0;
-        let size = Size::round((GUEST * radius).max(16.0), Side::Below, 0.0, 0);
+        let size = Size::round((AGENT_SCALE * radius).max(16.0), Side::Below, 0.0, 0);
         let extent = (size.width, size.height);
         let ends = |a: usize, b: usize| (seats.hub(a.min(b)), seats.hub(a.max(b)));
         let pipes: Vec<_> =
             self.topology.links.iter().map(|link| ends(link.from.index(), link.to.index())).collect();
         let wanted = pipes.last().map_or_else(Point::default, |(a, b)| {
-            let up = super::pipe::upward(*a, *b);
+            let up = super::pipe::upward_normal(*a, *b);
             // Beside a sloping pipe, keep clear of popups above the lower node.
             a.toward(*b, 0.42).moved(1.9 * radius * up.x, radius * (1.9 * up.y - 2.0 * up.x.abs()))
         });
         let cost = |at: Point| {
             let nodes = (0..seats.points.len()).map(|node| (4.0 - gap(seats, node, at, extent)).max(0.0));
-            let pipes = pipes.iter().map(|(a, b)| (1.2 * radius - to_segment(at, *a, *b)).max(0.0));
+            let pipes = pipes.iter().map(|(a, b)| (1.2 * radius - distance_to_segment(at, *a, *b)).max(0.0));
             1_000.0 * nodes.sum::<f64>() + 20.0 * pipes.sum::<f64>() + at.distance(wanted)
         };
         let share = |nth: u32| f64::from(nth) / f64::from(STEPS - 1);

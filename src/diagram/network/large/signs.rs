@@ -5,13 +5,13 @@ use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::sim::{Icon, NodeStatus, Span, SpanKind};
 use lightcone_words::say;
 
-use super::glyphs::{self, inked};
+use super::glyphs::{self, outlined_fill};
 use super::pipe::FEW_PIPES;
 use super::{Pipe, paint};
 use crate::hit::Hit;
 use crate::network::{LinkLine, NetworkBuilder};
 use crate::shape::{Anchor, Figure, Font, Point, Rect, Shape, Style};
-use crate::stage::chip::written;
+use crate::stage::chip::text_shape;
 use crate::stage::icons;
 use crate::theme::{Colour, Tone};
 use crate::words;
@@ -19,12 +19,12 @@ use crate::words;
 /// Number of recent messages that are examined to find the nodes that use a different data format.
 const RECENT: usize = 64;
 /// Duration of a firewall's opening animation.
-const LIFT: Duration = Duration::millis(250);
+const FIREWALL_OPENING: Duration = Duration::millis(250);
 
 impl NetworkBuilder<'_> {
     /// Returns whether `fault` is enabled and may be shown. Faults are hidden in a node's point of view, and
     /// while a lesson question is open, because they could reveal the answer.
-    pub(super) fn shows(&self, fault: &str) -> bool {
+    pub(super) fn shows_fault(&self, fault: &str) -> bool {
         let state = self.staging.engine.and_then(|engine| engine.fault(fault));
         self.is_outside() && self.view.asked_of.is_none() && state.is_some_and(|(is_held, _)| !is_held)
     }
@@ -32,16 +32,16 @@ impl NetworkBuilder<'_> {
     fn dial(&self, fault: &str, dial: &str) -> u64 {
         let value = || {
             let setting = self.source.faults.iter().find(|setting| setting.entry.id == fault)?;
-            let place = setting.entry.dials.iter().position(|own| own.id == dial)?;
-            self.staging.engine?.fault(fault)?.1.get(place).copied()
+            let index = setting.entry.dials.iter().position(|own| own.id == dial)?;
+            self.staging.engine?.fault(fault)?.1.get(index).copied()
         };
         value().map_or(0, i64::unsigned_abs)
     }
 
     /// Returns whether `span` is a partition in which an agency has closed its border. Such a partition is
     /// drawn as a firewall.
-    pub(in crate::network) fn is_closure(&self, span: &Span) -> bool {
-        if !self.plan.is_large() || span.kind != SpanKind::Partition || !self.shows("administrator") {
+    pub(in crate::network) fn is_closed_border(&self, span: &Span) -> bool {
+        if !self.plan.is_large() || span.kind != SpanKind::Partition || !self.shows_fault("administrator") {
             return false;
         }
         let agencies = self.source.topology.agencies();
@@ -49,7 +49,7 @@ impl NetworkBuilder<'_> {
     }
 
     pub(super) fn lay_pipes(&mut self) {
-        let seconds = self.dressing.map_or(0.0, |dressing| dressing.now.0 as f64 / 1e9);
+        let seconds = self.decorations.map_or(0.0, |decorations| decorations.now.0 as f64 / 1e9);
         for link in &self.picture.links {
             let pipe = self.pipe(link);
             let figure = pipe.figure(link.state, seconds).named(link.name.clone(), Some(Hit::Link(link.id)));
@@ -66,19 +66,19 @@ impl NetworkBuilder<'_> {
         let nodes = (link.from.min(link.to), link.from.max(link.to));
         let mut pipe = Pipe { link: link.id, ..self.straight(nodes.0, nodes.1) };
         pipe.hubs = (self.address(nodes.0), self.address(nodes.1));
-        pipe.is_leaky = self.shows("reliable") && self.dial("reliable", "loss") > 0;
-        if self.shows("latency") && self.has_few_pipes() {
+        pipe.is_leaky = self.shows_fault("reliable") && self.dial("reliable", "loss") > 0;
+        if self.shows_fault("latency") && self.has_few_pipes() {
             pipe.swing = (0.34 * pipe.radius).min(0.08 * pipe.length());
         }
-        pipe.neck = match self.dressing.map(|dressing| dressing.narrow_at) {
-            _ if !self.shows("bandwidth") => None,
+        pipe.neck = match self.decorations.map(|decorations| decorations.bottleneck_node) {
+            _ if !self.shows_fault("bandwidth") => None,
             None => Some((0.45, 0.55)),
             Some(node) if node == nodes.0 => Some((-1.0, 0.3)),
             Some(node) => (node == nodes.1).then_some((0.7, 2.0)),
         };
-        if self.shows("administrator") {
+        if self.shows_fault("administrator") {
             let agencies = self.source.topology.agencies();
-            let share = if self.dressing.is_some() { 0.84 } else { 0.68 };
+            let share = if self.decorations.is_some() { 0.84 } else { 0.68 };
             pipe.firewall = (agencies.owner(nodes.0) != agencies.owner(nodes.1)).then_some(share);
         }
         pipe
@@ -98,13 +98,13 @@ impl NetworkBuilder<'_> {
             self.lay_administrator(pipe, share);
         }
         // With many pipes or an attacker, draw one symbol for the whole network.
-        let wanted = if self.has_few_pipes() && !self.shows("secure") { FEW_PIPES } else { 1 };
+        let wanted = if self.has_few_pipes() && !self.shows_fault("secure") { FEW_PIPES } else { 1 };
         let (mut snails, mut tolls) = (0, 0);
         for pipe in &pipes {
-            snails += usize::from(snails < wanted && self.shows("latency") && self.lay_snail(pipe));
-            tolls += usize::from(tolls == 0 && self.shows("transport-cost") && self.lay_toll(pipe));
+            snails += usize::from(snails < wanted && self.shows_fault("latency") && self.lay_snail(pipe));
+            tolls += usize::from(tolls == 0 && self.shows_fault("transport-cost") && self.lay_toll(pipe));
         }
-        if self.shows("homogeneous") {
+        if self.shows_fault("homogeneous") {
             self.lay_foreigners();
         }
     }
@@ -113,19 +113,19 @@ impl NetworkBuilder<'_> {
     /// the upper side if `side` is 1 and the lower if it is -1.
     fn spot_beside(&mut self, pipe: &Pipe, extent: (f64, f64), side: f64) -> Option<Point> {
         let clearance = |pipe: &Pipe| {
-            let up = super::pipe::upward(pipe.hubs.0, pipe.hubs.1);
-            pipe.half + 0.8 * pipe.swing + f64::midpoint(up.x.abs() * extent.0, up.y.abs() * extent.1)
+            let up = super::pipe::upward_normal(pipe.hubs.0, pipe.hubs.1);
+            pipe.half_width + 0.8 * pipe.swing + f64::midpoint(up.x.abs() * extent.0, up.y.abs() * extent.1)
         };
         let (line, off) = (Pipe { swing: 0.0, ..pipe.clone() }, clearance(pipe) + 0.25 * pipe.swing + 4.0);
         let is_free = |at: &Point| {
             let is_off =
-                |other: &Pipe| crate::hit::to_segment(*at, other.hubs.0, other.hubs.1) >= clearance(other);
+                |other: &Pipe| crate::hit::distance_to_segment(*at, other.hubs.0, other.hubs.1) >= clearance(other);
             self.field.has_room(Rect::around(*at, extent)) && self.details.pipes.iter().all(is_off)
         };
         let spots = [side, -side].map(|side| [0.5, 0.3, 0.7, 0.1].map(|share| line.point(share, side * off)));
         // In a decorated scene, the other side may hold timeout indicators.
         let at =
-            spots.into_iter().take(if self.dressing.is_some() { 1 } else { 2 }).flatten().find(is_free)?;
+            spots.into_iter().take(if self.decorations.is_some() { 1 } else { 2 }).flatten().find(is_free)?;
         self.field.fill(Rect::around(at, extent));
         Some(at)
     }
@@ -142,21 +142,21 @@ impl NetworkBuilder<'_> {
         let width = snail + 4.0 + font.width(&text);
         let Some(at) = self.spot_beside(pipe, (width, 0.72 * snail), 1.0) else { return false };
         let mut figure = glyphs::snail(at.moved((snail - width) / 2.0, 0.0), snail);
-        figure.shapes.push(written(&text, font, Tone::Dim, at.moved(width / 2.0, 0.1 * snail), Anchor::End));
+        figure.shapes.push(text_shape(&text, font, Tone::Dim, at.moved(width / 2.0, 0.1 * snail), Anchor::End));
         self.layers.below_nodes.push(figure);
         true
     }
 
     fn lay_toll(&mut self, pipe: &Pipe) -> bool {
         let width = 0.75 * pipe.radius;
-        let (bill, font) = (self.dressing.map(|dressing| dressing.bill), self.font());
+        let (bill, font) = (self.decorations.map(|decorations| decorations.bill), self.font());
         let whole = width + bill.map_or(0.0, |_| font.width("000.00"));
         let Some(at) = self.spot_beside(pipe, (whole, 0.74 * width), -1.0) else { return false };
         let count = bill.map_or(6, |cents| 1 + (cents / 20).isqrt() as u32);
         let mut figure = glyphs::coins(at.moved((width - whole) / 2.0, 0.0), width, count);
         if let Some(cents) = bill {
             let sum = format!("{}.{:02}", cents / 100, cents % 100);
-            figure.shapes.push(written(
+            figure.shapes.push(text_shape(
                 &sum,
                 font,
                 Tone::Ink,
@@ -174,9 +174,9 @@ impl NetworkBuilder<'_> {
             let from = self.plan.point(node);
             let victim = self.dial("secure", "at").checked_sub(1).map(|number| NodeId(number as u16));
             let tapped = pipes.iter().filter(|pipe| victim.is_none_or(|node| pipe.joins(node)));
-            let clips = tapped.map(|pipe| pipe.point(0.38, 0.8 * pipe.half_at(0.38)));
+            let clips = tapped.map(|pipe| pipe.point(0.38, 0.8 * pipe.half_width_at(0.38)));
             let nearest = clips.min_by(|a, b| from.distance(*a).total_cmp(&from.distance(*b)));
-            let is_there = self.shows("secure") && self.source.status[node.index()] == NodeStatus::Up;
+            let is_there = self.shows_fault("secure") && self.source.status[node.index()] == NodeStatus::Up;
             let Some(at) = nearest.filter(|_| is_there) else { continue };
             let width = (0.05 * self.plan.radius()).max(2.0);
             self.field.fill(Rect::between(from, at));
@@ -190,17 +190,17 @@ impl NetworkBuilder<'_> {
     /// Draws a firewall as a brick wall whose halves slide out of the pipe when it opens.
     fn lay_firewall(&mut self, pipe: &Pipe, share: f64) {
         let parts = |span: &Span| span.nodes.contains(&pipe.nodes.0) != span.nodes.contains(&pipe.nodes.1);
-        let opening = |span: Span| match (span.to, self.dressing) {
+        let opening = |span: Span| match (span.to, self.decorations) {
             (None, _) => 0.0,
-            (Some(to), Some(dressing)) => (dressing.now.since(to).0 + 1) as f64 / LIFT.0 as f64,
+            (Some(to), Some(decorations)) => (decorations.now.since(to).0 + 1) as f64 / FIREWALL_OPENING.0 as f64,
             (Some(_), None) => 1.0,
         };
-        let closures = self.source.trace.spans().filter(|span| parts(span) && self.is_closure(span));
+        let closures = self.source.trace.spans().filter(|span| parts(span) && self.is_closed_border(span));
         let open = closures.map(opening).fold(1.0, f64::min);
         let (kind, paint) =
             if open > 0.0 { ("open", Colour::NeutralFill) } else { ("closed", Colour::Orange) };
         let (middle, way) = (pipe.point(share, 0.0), pipe.hubs.0.direction(pipe.hubs.1));
-        let (thick, course) = ((0.36 * pipe.half).max(5.0), 0.34 * pipe.half.max(12.0));
+        let (thick, course) = ((0.36 * pipe.half_width).max(5.0), 0.34 * pipe.half_width.max(12.0));
         let at = |(x, y): (f64, f64)| {
             middle.moved(way.x * x * thick - way.y * y * course, way.y * x * thick + way.x * y * course)
         };
@@ -213,7 +213,7 @@ impl NetworkBuilder<'_> {
             let joints: &[f64] = if row % 2 == 0 { &[-1.0, 0.0, 1.0] } else { &[-1.0, -0.5, 0.5, 1.0] };
             for ends in joints.windows(2) {
                 let corners = [(ends[0], top), (ends[1], top), (ends[1], top + 1.0), (ends[0], top + 1.0)];
-                let style = Style { width: (0.09 * thick).max(0.6), ..inked(paint) };
+                let style = Style { width: (0.09 * thick).max(0.6), ..outlined_fill(paint) };
                 figure.shapes.push((Shape::Path { points: corners.map(at).to_vec(), closed: true }, style));
             }
         }
@@ -229,12 +229,12 @@ impl NetworkBuilder<'_> {
     /// Draws the other agency's administrator, connected to the firewall by a rope, with a countdown until it
     /// opens or closes.
     fn lay_administrator(&mut self, pipe: &Pipe, share: f64) {
-        let Some(dressing) = self.dressing else { return };
+        let Some(decorations) = self.decorations else { return };
         let (side, font) = (0.85 * pipe.radius, Font::bold(0.24 * pipe.radius));
         // Keep clear of both positions of a moving node, and of messages that fall at the firewall.
         let across = match pipe.hubs.0.y > self.view.height / 2.0 + 1.0 {
             true => 0.6,
-            false if dressing.mover.is_some() => -1.3,
+            false if decorations.mover.is_some() => -1.3,
             false => -0.9,
         };
         let foot = Point::new(pipe.hubs.1.x, pipe.hubs.0.y).moved(across * pipe.radius, 1.75 * pipe.radius);
@@ -242,10 +242,10 @@ impl NetworkBuilder<'_> {
         let mut figure =
             Figure { class: "administrator", ..icons::figure(Icon::Man, at, side / icons::SIZE) };
         figure.shapes.extend(icons::face(at, side / icons::SIZE, 0));
-        if let Some(last) = self.source.trace.spans().filter(|span| self.is_closure(span)).last() {
+        if let Some(last) = self.source.trace.spans().filter(|span| self.is_closed_border(span)).last() {
             let left = |dial| {
                 (last.from + Duration(self.dial("administrator", dial)))
-                    .since(dressing.now)
+                    .since(decorations.now)
                     .0
                     .div_ceil(1_000_000_000)
             };
@@ -257,9 +257,9 @@ impl NetworkBuilder<'_> {
             let below = at
                 .moved(width / 2.0 - 0.4 * side, 0.45 * side + 0.6 * height)
                 .inside((width + 4.0, height), self.room());
-            figure.shapes.push(written(&text, font, Tone::Ink, below, Anchor::Middle));
+            figure.shapes.push(text_shape(&text, font, Tone::Ink, below, Anchor::Middle));
         }
-        let rope = Shape::Line(pipe.point(share, -1.7 * pipe.half), at.moved(0.0, 0.25 * side));
+        let rope = Shape::Line(pipe.point(share, -1.7 * pipe.half_width), at.moved(0.0, 0.25 * side));
         self.layers
             .below_nodes
             .push(Figure::new("rope", "", Tone::Lane).with(rope, Style::line(Tone::Lane, 1.5)));
@@ -281,8 +281,8 @@ impl NetworkBuilder<'_> {
         for node in NodeId::first(self.source.topology.places.len()) {
             let last =
                 || trace.message_ids().rev().take(RECENT).find(|message| trace.sender(*message) == node);
-            let is_foreign = match self.dressing {
-                Some(dressing) => dressing.foreigner == Some(node),
+            let is_foreign = match self.decorations {
+                Some(decorations) => decorations.foreigner == Some(node),
                 None => last().is_some_and(|message| self.is_foreign(message)),
             };
             if !is_foreign {
@@ -302,7 +302,7 @@ impl NetworkBuilder<'_> {
             let at = at.moved(0.72 * radius, -0.82 * radius).inside(extent, self.room());
             let mut label =
                 Figure::new("label", "", Tone::Ink).with(paint::pointed(at, extent.0, extent.1), style);
-            label.shapes.push(written(text, font, Tone::Stage(Colour::OnFill), at, Anchor::Middle));
+            label.shapes.push(text_shape(text, font, Tone::Stage(Colour::OnFill), at, Anchor::Middle));
             self.layers.above_nodes.push(label);
         }
     }

@@ -12,10 +12,10 @@ use lightcone_engine::base::{Duration, MessageId, NodeId, Sort, TrueTime};
 use lightcone_engine::sim::{EventKind, FateEntry, FateUnit, InFlight, Outcome};
 use lightcone_words::say;
 
-use super::pipe::upward;
+use super::pipe::upward_normal;
 use super::{MessageStyle, Decorations, Glyph, MessageShape, Pipe, paint};
 use crate::hit::Hit;
-use crate::network::packets::{MAX_CHIPS, MAX_LOSSES_TOLD, MAX_PACKETS};
+use crate::network::packets::{MAX_CHIPS, MAX_LOSS_LABELS, MAX_PACKETS};
 use crate::network::world::Chip;
 use crate::network::{EndMark, NetworkBuilder};
 use crate::place::LabelPlacer;
@@ -65,20 +65,20 @@ impl NetworkBuilder<'_> {
     pub(super) fn lay_traffic(&mut self) {
         let mut trips = self.flights();
         let mut taken = LabelPlacer::new(self.view.width, self.view.height);
-        let (mut losses, written) = (Vec::new(), self.written());
-        if let Some(dressing) = self.dressing {
-            trips.extend(self.landings(dressing));
-            let recent = self.source.trace.fates().rev().take_while(|entry| entry.at + LINGER > dressing.now);
+        let (mut losses, written) = (Vec::new(), self.text_boxes());
+        if let Some(decorations) = self.decorations {
+            trips.extend(self.landings(decorations));
+            let recent = self.source.trace.fates().rev().take_while(|entry| entry.at + LINGER > decorations.now);
             for entry in recent.filter(|entry| entry.outcome == Outcome::Lost && self.is_shown(entry.message))
             {
-                let (trip, fall) = self.last_trip(&entry, dressing);
+                let (trip, fall) = self.lost_trip(&entry, decorations);
                 if fall > 0.0 { losses.push((entry, trip, fall)) } else { trips.push(trip) }
             }
         } else {
             self.lay_arrivals();
             for (entry, way) in self.last_losses() {
                 let trip =
-                    Trip { way, share: self.stop(&entry, way), ..self.trip(entry.message, entry.copy) };
+                    Trip { way, share: self.loss_fraction(&entry, way), ..self.trip(entry.message, entry.copy) };
                 // A lost message must not fall through a wall or onto another pipe.
                 let has_room = self.has_few_pipes() && self.walls.is_empty() && entry.fault != "cut";
                 losses.push((entry, trip, if has_room { 0.8 } else { 0.0 }));
@@ -86,8 +86,8 @@ impl NetworkBuilder<'_> {
         }
         // Draw the newest loss on top, and show each reason only once.
         let (mut tags, mut reasons) = (Vec::new(), BTreeSet::new());
-        for (place, (entry, trip, fall)) in losses.iter().enumerate().rev() {
-            let is_told = place < MAX_LOSSES_TOLD && trip.way.0.index() < self.source.topology.places.len();
+        for (index, (entry, trip, fall)) in losses.iter().enumerate().rev() {
+            let is_told = index < MAX_LOSS_LABELS && trip.way.0.index() < self.source.topology.places.len();
             let room = (is_told && reasons.insert(entry.fault)).then_some(&mut taken);
             tags.extend(self.lay_fall(entry, trip, *fall, is_told.then_some(&written[..]), room));
         }
@@ -95,9 +95,9 @@ impl NetworkBuilder<'_> {
         // Draw the head of a queue over the rest of the queue, and moving messages over both. Parcels are
         // laid out before chips, because chips swerve around them.
         trips.order_by_key(|trip| {
-            let is_chip = self.dressing.is_some()
+            let is_chip = self.decorations.is_some()
                 && !trip.is_queued
-                && self.cargo(trip.message).packing != MessageShape::Parcel;
+                && self.message_style(trip.message).packing != MessageShape::Parcel;
             (
                 !trip.is_queued,
                 is_chip,
@@ -113,7 +113,7 @@ impl NetworkBuilder<'_> {
 
     /// Returns the boxes of the card and wall texts that messages must not cover. It is empty if there are
     /// few pipes, because none then passes close to a text.
-    fn written(&self) -> Vec<Rect> {
+    fn text_boxes(&self) -> Vec<Rect> {
         if self.has_few_pipes() {
             return Vec::new();
         }
@@ -147,7 +147,7 @@ impl NetworkBuilder<'_> {
     fn pipe_of(&self, (from, to): Endpoints) -> Pipe {
         let found = self.details.pipes.iter().find(|pipe| from != to && pipe.joins(from) && pipe.joins(to));
         let found = found.filter(|_| self.address(from) == self.plan.point(from));
-        found.cloned().unwrap_or_else(|| Pipe { half: 0.0, ..self.straight(from, to) })
+        found.cloned().unwrap_or_else(|| Pipe { half_width: 0.0, ..self.straight(from, to) })
     }
 
     fn timing(&self, message: MessageId) -> Timing {
@@ -184,9 +184,9 @@ impl NetworkBuilder<'_> {
                 trip.way = self.ends_of(packet.link).unwrap_or((trip.way.0, trip.way.0));
             }
             (trip.remaining, trip.is_queued) = (packet.remaining, packet.held_by.is_some());
-            trip.share = match self.dressing {
-                Some(dressing) => {
-                    self.share_at(&trip, dressing.now, self.at + packet.remaining, dressing.crossing)
+            trip.share = match self.decorations {
+                Some(decorations) => {
+                    self.share_at(&trip, decorations.now, self.at + packet.remaining, decorations.extra_flight_time)
                 }
                 None => f64::from(packet.progress) / 1_000.0,
             };
@@ -198,13 +198,13 @@ impl NetworkBuilder<'_> {
 
     /// Returns the messages that have already arrived but whose animation is still running while the receiver
     /// processes them.
-    fn landings(&self, dressing: &Decorations<'_>) -> Vec<Trip> {
+    fn landings(&self, decorations: &Decorations<'_>) -> Vec<Trip> {
         let trace = self.source.trace;
         let recent =
-            trace.events().rev().take_while(|event| trace.at(*event) + dressing.crossing > dressing.now);
+            trace.events().rev().take_while(|event| trace.at(*event) + decorations.extra_flight_time > decorations.now);
         let landing = |event| {
             let trip = self.trip(trace.message(event)?, trace.received_copy(event));
-            let share = self.share_at(&trip, dressing.now, trace.at(event), dressing.crossing);
+            let share = self.share_at(&trip, decorations.now, trace.at(event), decorations.extra_flight_time);
             (trace.node(event) == trip.way.1 && self.is_shown(trip.message)).then_some(Trip { share, ..trip })
         };
         recent.filter(|event| trace.kind(*event) == EventKind::Receive).filter_map(landing).collect()
@@ -212,7 +212,7 @@ impl NetworkBuilder<'_> {
 
     /// Returns the fraction of its path at which a message is shown as lost, which is at the obstacle that
     /// dropped it.
-    fn stop(&self, entry: &FateEntry<'_>, way: Endpoints) -> f64 {
+    fn loss_fraction(&self, entry: &FateEntry<'_>, way: Endpoints) -> f64 {
         let pipe = self.pipe_of(way);
         let (from, to) = (self.plan.point(way.0), self.plan.point(way.1));
         let wall = self.walls.iter().find_map(|wall| wall.crossing(from, to));
@@ -232,60 +232,60 @@ impl NetworkBuilder<'_> {
     ///
     /// The engine drops a packet as it departs, but the animation first moves it to the obstacle that drops
     /// it.
-    fn last_trip(&self, entry: &FateEntry<'_>, dressing: &Decorations<'_>) -> (Trip, f64) {
+    fn lost_trip(&self, entry: &FateEntry<'_>, decorations: &Decorations<'_>) -> (Trip, f64) {
         let (mut trip, timing) = (self.trip(entry.message, entry.copy), self.timing(entry.message));
         let old = self.old_address(trip.way.1).filter(|_| entry.fault == "topology");
         trip.aim = Some(old.unwrap_or_else(|| self.address(trip.way.1)));
         let was_queued = self.source.trace.fate(entry.message).iter().any(|line| line.effect == "queue");
         let reached = match was_queued && timing.start == timing.sent {
             true => 0.0,
-            false => self.share_at(&trip, entry.at, timing.start + timing.flight, dressing.crossing).min(0.9),
+            false => self.share_at(&trip, entry.at, timing.start + timing.flight, decorations.extra_flight_time).min(0.9),
         };
         let stop = if entry.fault == "hand" && reached > 0.1 {
             reached
         } else {
-            self.stop(entry, trip.way).max(reached)
+            self.loss_fraction(entry, trip.way).max(reached)
         };
-        let pace = (timing.flight.0 - timing.transmission.0 + dressing.crossing.0).min(LINGER.0 / 2);
+        let pace = (timing.flight.0 - timing.transmission.0 + decorations.extra_flight_time.0).min(LINGER.0 / 2);
         let journey = Duration(((stop - reached) * pace as f64) as u64);
-        trip.share = reached + (stop - reached) * ratio(dressing.now.since(entry.at), journey);
-        (trip, ratio(dressing.now.since(entry.at + journey), FALL))
+        trip.share = reached + (stop - reached) * ratio(decorations.now.since(entry.at), journey);
+        (trip, ratio(decorations.now.since(entry.at + journey), FALL))
     }
 
-    fn cargo(&self, message: MessageId) -> MessageStyle {
-        self.dressing.and_then(|dressing| (dressing.cargo)(message)).unwrap_or_else(|| {
+    fn message_style(&self, message: MessageId) -> MessageStyle {
+        self.decorations.and_then(|decorations| (decorations.style)(message)).unwrap_or_else(|| {
             let Chip { text, font, tone } = self.chip(message);
             MessageStyle {
                 text,
                 tone,
                 packing: if font == Font::Reply { MessageShape::Reply } else { MessageShape::Chip },
-                is_foreign: self.shows("homogeneous") && self.is_foreign(message),
+                is_foreign: self.shows_fault("homogeneous") && self.is_foreign(message),
                 badges: Vec::new(),
-                price: self.shows("transport-cost").then(|| "€".to_owned()),
+                price: self.shows_fault("transport-cost").then(|| "€".to_owned()),
             }
         })
     }
 
     /// Returns the appearance of a trip's message, or a `+N` counter if the trip represents several queued
     /// messages.
-    fn load(&self, trip: &Trip) -> MessageStyle {
+    fn trip_style(&self, trip: &Trip) -> MessageStyle {
         let count = |count| MessageStyle::plain(&format!("+{count}"), MessageShape::Reply, Tone::Ink);
-        trip.counts.map_or_else(|| self.cargo(trip.message), count)
+        trip.counts.map_or_else(|| self.message_style(trip.message), count)
     }
 
     /// Returns a message's position at the fraction `share` of its path. Each direction uses one half of the
     /// pipe, but a large parcel uses both.
-    fn spot(&self, trip: &Trip, share: f64, cargo: &MessageStyle) -> Point {
+    fn spot(&self, trip: &Trip, share: f64, style: &MessageStyle) -> Point {
         let mut pipe = self.pipe_of(trip.way);
         let end = if pipe.nodes.1 == trip.way.1 { &mut pipe.hubs.1 } else { &mut pipe.hubs.0 };
         *end = trip.aim.unwrap_or_else(|| self.plan.point(trip.way.1));
-        let lane = if cargo.packing == MessageShape::Parcel { 0.0 } else { side(trip) };
+        let lane = if style.packing == MessageShape::Parcel { 0.0 } else { side(trip) };
         let at = if trip.way.0 == trip.way.1 {
             pipe.hubs.0.moved(0.0, -pipe.radius)
         } else {
-            pipe.spot(trip.way.0, share, cargo.extent(self.font()), lane)
+            pipe.spot(trip.way.0, share, style.extent(self.font()), lane)
         };
-        at.inside(cargo.reach(self.font()), self.room())
+        at.inside(style.outer_extent(self.font()), self.room())
     }
 
     /// Adjusts the position `own` to avoid the messages already laid out. The shift is gradual and upwards,
@@ -310,15 +310,15 @@ impl NetworkBuilder<'_> {
     /// Draws a message in flight and its trail. In an undecorated scene, a message that would cover another
     /// moves aside or becomes a dot, and one that would cover a box in `written` becomes a dot.
     fn lay_trip(&mut self, trip: &Trip, has_label: bool, chips: &mut LabelPlacer, written: &[Rect]) {
-        let (mut cargo, font) = (self.load(trip), self.font());
+        let (mut cargo, font) = (self.trip_style(trip), self.font());
         let (mut at, extent) = (self.spot(trip, trip.share, &cargo), cargo.extent(font));
         if !trip.is_queued && has_label {
             let trail = cargo.trail(trip.share, font, |share| self.spot(trip, share, &cargo));
             self.layers.below_nodes.push(trail);
         }
-        if self.dressing.is_none() {
+        if self.decorations.is_none() {
             let aside =
-                |nth: f64| at.moved(0.0, nth * (extent.1 + 1.0)).inside(cargo.reach(font), self.room());
+                |nth: f64| at.moved(0.0, nth * (extent.1 + 1.0)).inside(cargo.outer_extent(font), self.room());
             let is_free =
                 |at: &Point| has_label && (trip.is_queued || chips.has_room(Rect::around(*at, extent)));
             let free = [0.0, -0.5, 0.5, -1.0, 1.0].map(aside).into_iter().find(is_free);
@@ -330,7 +330,7 @@ impl NetworkBuilder<'_> {
         } else if !trip.is_queued
             && (cargo.packing != MessageShape::Parcel || self.pipe_of(trip.way).neck.is_none())
         {
-            at = self.swerved(at, extent).inside(cargo.reach(font), self.room());
+            at = self.swerved(at, extent).inside(cargo.outer_extent(font), self.room());
         }
         let mark = self.packet_mark((trip.message, trip.copy), trip.way, trip.remaining, at);
         let (mut figure, (width, height)) = (cargo.figure(at, font, side(trip)), cargo.extent(font));
@@ -351,17 +351,17 @@ impl NetworkBuilder<'_> {
         entry: &FateEntry<'_>,
         trip: &Trip,
         fall: f64,
-        told: Option<&[Rect]>,
+        labels: Option<&[Rect]>,
         tags: Option<&mut LabelPlacer>,
     ) -> Option<Figure> {
-        let mut cargo = MessageStyle { badges: Vec::new(), price: None, ..self.cargo(trip.message) };
-        if told.is_none() {
+        let mut cargo = MessageStyle { badges: Vec::new(), price: None, ..self.message_style(trip.message) };
+        if labels.is_none() {
             cargo.text.clear();
         }
         let (font, radius, text) = (self.font(), self.plan.radius(), reason(entry));
         let (extent, tag) = (cargo.extent(font), paint::tag_extent(&text, font));
         let from = self.spot(trip, trip.share, &cargo);
-        let up = upward(self.plan.point(trip.way.0), self.plan.point(trip.way.1));
+        let up = upward_normal(self.plan.point(trip.way.0), self.plan.point(trip.way.1));
         let depth = (1.45 - 0.25 * side(trip)) * radius * fall;
         let at = match trip.aim.filter(|aim| entry.fault == "topology" && *aim != self.plan.point(trip.way.1))
         {
@@ -371,7 +371,7 @@ impl NetworkBuilder<'_> {
         };
         let at = at.inside((extent.0 + 1.6 * font.size(), extent.1 + 2.0 * tag.1 + 8.0), self.room());
         let is_clear = |at: &Point| {
-            let (written, corner) = (told.unwrap_or_default(), at.moved(extent.0 / 2.0, -extent.1 / 2.0));
+            let (written, corner) = (labels.unwrap_or_default(), at.moved(extent.0 / 2.0, -extent.1 / 2.0));
             !covers(written, *at, extent) && !covers(written, corner, (1.3 * font.size(), 1.3 * font.size()))
         };
         let clear =
@@ -381,7 +381,7 @@ impl NetworkBuilder<'_> {
         }
         let (at, extent) = (clear.unwrap_or(at), cargo.extent(font));
         let trail = Style::line(Tone::Lost, 2.0).dashed(&[1.0, 6.0]).round();
-        if entry.fault == "topology" && self.dressing.is_none() {
+        if entry.fault == "topology" && self.decorations.is_none() {
             let place = from.inside((radius, radius), self.room());
             self.layers.below_nodes.push(paint::vacancy(place, 0.5 * radius, Tone::Lost));
         }
@@ -398,7 +398,7 @@ impl NetworkBuilder<'_> {
         let tags = tags.filter(|tags| tags.has_room(Rect::around(below, tag)))?;
         tags.fill(Rect::around(below, tag));
         // Give the tag the message's hit target, so that a scene fades both together.
-        let hit = self.dressing.map(|_| Hit::Message(message, trip.copy));
+        let hit = self.decorations.map(|_| Hit::Message(message, trip.copy));
         Some(Figure { hit, ..paint::tag(Glyph::Cross, &text, font, Tone::Lost, below) })
     }
 }

@@ -85,7 +85,7 @@ pub(crate) fn lay(sheet: &mut PictureBuilder<'_>, card: Option<Size>) {
             let mut wire = wire(sheet, (*one, *other), card, room);
             let mut own = cuts.iter().filter(|cut| joins(&cut.nodes));
             if let Some(cut) = own.next() {
-                wire.name = sheet.speak(|| super::says(sheet, cut));
+                wire.name = sheet.accessible_name(|| super::says(sheet, cut));
                 let is_one_way = cut.one_way && own.next().is_none();
                 if is_one_way || !is_said {
                     is_said |= name(sheet, &wire, is_one_way);
@@ -122,9 +122,9 @@ fn name(sheet: &mut PictureBuilder<'_>, wire: &Band, is_one_way: bool) -> bool {
     let middle = Point::new(wire.at.x + wire.width, wire.at.y + wire.height / 2.0);
     [long, say!("span.cut")].into_iter().any(|text| {
         let text = Text(text, Font::Badge, Tone::Lost);
-        let half = sheet.reach_of(text).x / 2.0 + 3.0;
+        let half = sheet.label_size(text).x / 2.0 + 3.0;
         let x = if wire.width > 0.0 { middle.x.max(wire.at.x + half) } else { middle.x };
-        let fits = x + half <= sheet.frame.width + 2.0 && wire.height > sheet.reach_of(text).y;
+        let fits = x + half <= sheet.frame.width + 2.0 && wire.height > sheet.label_size(text).y;
         fits && sheet.put(text, [Point::new(x, middle.y)]).is_some()
     })
 }

@@ -5,7 +5,7 @@ use lightcone_engine::sim::{NodeStatus, Widget};
 use super::{CardView, Form, HEAD, MIN_SIDE_BY_SIDE, PlacedCard, ROW, RowView, Size, round};
 use crate::hit::Hit;
 use crate::shape::{Anchor, Figure, Font, Point, Shape, Style};
-use crate::stage::chip::{centred, written};
+use crate::stage::chip::{centred, text_shape};
 use crate::stage::{emblems, faces, icons, log, widgets};
 use crate::theme::{Colour, Tone};
 
@@ -38,7 +38,7 @@ pub(crate) fn figure(card: &PlacedCard) -> Figure {
         Form::Round(radius, side) => shapes = round::draw(card, f64::from(radius), side),
         Form::Full => full(card, &mut shapes),
         Form::Line => line(card, &mut shapes),
-        Form::Upright => upright(card, &mut shapes),
+        Form::Upright => vertical(card, &mut shapes),
         Form::Icon => icon(card, (width / 2.0, height / 2.0), width - 4.0, &mut shapes),
     }
     let figure =
@@ -73,32 +73,32 @@ fn state(view: &CardView, at: Point, anchor: Anchor, room: f64) -> (Shape, Style
         }
         None => ("", Font::Small, Tone::Dim),
     };
-    written(&cut_or_omitted(font, text, room), font, tone, at, anchor)
+    text_shape(&cut_or_omitted(font, text, room), font, tone, at, anchor)
 }
 
 /// Truncates `text` to `width` pixels. Returns an empty string if only the ellipsis would remain.
 fn cut_or_omitted(font: Font, text: &str, width: f64) -> String {
-    Some(font.cut(text, width)).filter(|cut| cut == text || cut != "…").unwrap_or_default()
+    Some(font.truncate(text, width)).filter(|cut| cut == text || cut != "…").unwrap_or_default()
 }
 
 fn full(card: &PlacedCard, shapes: &mut Shapes) {
     let (view, Size { width, height, .. }, rows) = (&card.view, card.size, card.rows());
     icon(card, (ICON / 2.0, height / 2.0), (height - 8.0).min(46.0), shapes);
     let y = if rows.is_empty() { height / 2.0 } else { 17.0 };
-    let name = Font::Title.cut(&view.name, width - ICON - 8.0);
-    shapes.push(written(&name, Font::Title, Tone::Ink, card.point(ICON, y), Anchor::Start));
+    let name = Font::Title.truncate(&view.name, width - ICON - 8.0);
+    shapes.push(text_shape(&name, Font::Title, Tone::Ink, card.point(ICON, y), Anchor::Start));
     let room = width - ICON - Font::Title.width(&name) - 18.0;
     shapes.push(state(view, card.point(width - 10.0, y + 1.0), Anchor::End, room));
     let high = ((height - HEAD) / rows.len().max(1) as f64).min(ROW);
-    for (place, row) in rows.iter().enumerate() {
-        let y = HEAD - 4.0 + high * (place as f64 + 0.5);
+    for (index, row) in rows.iter().enumerate() {
+        let y = HEAD - 4.0 + high * (index as f64 + 0.5);
         side_by_side(view, row, card.point(ICON, y), (width - ICON - 10.0, high), shapes);
     }
 }
 
 fn line(card: &PlacedCard, shapes: &mut Shapes) {
     let (view, Size { width, height, .. }) = (&card.view, card.size);
-    let name = Font::Bold.cut(&view.name, width - 40.0);
+    let name = Font::Bold.truncate(&view.name, width - 40.0);
     // Showing that a node is not running matters more than its icon.
     let state_width =
         view.state.as_deref().filter(|_| view.status != NodeStatus::Up).map(|it| Font::Bold.width(it));
@@ -107,7 +107,7 @@ fn line(card: &PlacedCard, shapes: &mut Shapes) {
         icon(card, (17.0, height / 2.0), height - 3.0, shapes);
     }
     let (start, gap) = if has_icon { (34.0, 8.0) } else { (6.0, 3.0) };
-    shapes.push(written(&name, Font::Bold, Tone::Ink, card.point(start, height / 2.0), Anchor::Start));
+    shapes.push(text_shape(&name, Font::Bold, Tone::Ink, card.point(start, height / 2.0), Anchor::Start));
     let left = start + Font::Bold.width(&name) + gap;
     let (middle, row) = (height / 2.0, card.rows().first());
     // Show the contents of the disk beside `down`, if there is space.
@@ -121,23 +121,23 @@ fn line(card: &PlacedCard, shapes: &mut Shapes) {
     }
 }
 
-fn upright(card: &PlacedCard, shapes: &mut Shapes) {
+fn vertical(card: &PlacedCard, shapes: &mut Shapes) {
     let (view, width) = (&card.view, card.size.width);
     if width >= MIN_SIDE_BY_SIDE {
         icon(card, (26.0, 23.0), 36.0, shapes);
-        shapes.push(written(
-            &Font::Bold.cut(&view.name, width - 56.0),
+        shapes.push(text_shape(
+            &Font::Bold.truncate(&view.name, width - 56.0),
             Font::Bold,
             Tone::Ink,
             card.point(52.0, 16.0),
             Anchor::Start,
         ));
         shapes.push(state(view, card.point(52.0, 32.0), Anchor::Start, width - 56.0));
-        for (place, row) in card.rows().iter().enumerate() {
+        for (index, row) in card.rows().iter().enumerate() {
             side_by_side(
                 view,
                 row,
-                card.point(8.0, 57.0 + 24.0 * place as f64),
+                card.point(8.0, 57.0 + 24.0 * index as f64),
                 (width - 16.0, 24.0),
                 shapes,
             );
@@ -148,7 +148,7 @@ fn upright(card: &PlacedCard, shapes: &mut Shapes) {
     let below = card.point(width / 2.0, 38.0);
     let tone = if view.status == NodeStatus::Down { Tone::Lost } else { Tone::Ink };
     let font = if Font::Bold.width(&view.name) <= width - 4.0 { Font::Bold } else { Font::Small };
-    shapes.push(written(&font.cut(&view.name, width - 2.0), font, tone, below, Anchor::Middle));
+    shapes.push(text_shape(&font.truncate(&view.name, width - 2.0), font, tone, below, Anchor::Middle));
     if let [above @ .., RowView { widget: Widget::Log(entries), .. }] = card.rows() {
         let top = if above.is_empty() { 48.0 } else { 68.0 };
         for mut row in above.iter().cloned() {
@@ -167,11 +167,11 @@ fn upright(card: &PlacedCard, shapes: &mut Shapes) {
         let room = (width - 4.0, card.size.height - top - 3.0);
         return shapes.extend(log::draw(entries, view.logs, card.point(2.0, top), room));
     }
-    for (place, row) in card.rows().iter().enumerate() {
-        let middle = card.point(width / 2.0, 64.0 + 37.0 * place as f64);
+    for (index, row) in card.rows().iter().enumerate() {
+        let middle = card.point(width / 2.0, 64.0 + 37.0 * index as f64);
         shapes.extend(glow(row, centred(middle, width - 6.0, 36.0, 6.0)));
-        let label = Font::Small.cut(&row.label, width - 4.0);
-        shapes.push(written(
+        let label = Font::Small.truncate(&row.label, width - 4.0);
+        shapes.push(text_shape(
             &label,
             Font::Small,
             Tone::Dim,
@@ -206,7 +206,7 @@ pub(super) fn side_by_side(
     let room = (width - Font::Small.width(&row.label) - 6.0).max(0.5 * width).max(width.min(MIN_WIDGET));
     let drawn = widgets::draw(&row.widget, room);
     let label = cut_or_omitted(Font::Small, &row.label, width - drawn.width - 4.0);
-    shapes.push(written(&label, Font::Small, Tone::Dim, left, Anchor::Start));
+    shapes.push(text_shape(&label, Font::Small, Tone::Dim, left, Anchor::Start));
     let at = Point::new(left.x + width - drawn.width, left.y);
     shapes.extend(drawn.at(at));
 }

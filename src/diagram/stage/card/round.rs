@@ -6,7 +6,7 @@ use lightcone_engine::sim::{Icon, NodeStatus};
 use super::paint::{Shapes, icon, side_by_side};
 use super::{Form, MIN_SIDE_BY_SIDE, PlacedCard, RowView, Size};
 use crate::shape::{Anchor, Font, Point, Shape, Style};
-use crate::stage::chip::{centred, hollow, written};
+use crate::stage::chip::{centred, hollow, text_shape};
 use crate::stage::icons;
 use crate::theme::{Colour, Tone};
 
@@ -101,14 +101,14 @@ pub(super) fn draw(card: &PlacedCard, radius: f64, side: Side) -> Shapes {
     if let Some(state) = &view.state {
         let tone = if view.status == NodeStatus::Up { Tone::Accent } else { Tone::Lost };
         let font = if Font::Bold.width(state) + 8.0 <= room { Font::Bold } else { Font::Tiny };
-        let (text, at) = (font.cut(state, room - 8.0), hub.moved(0.0, 2.0 - radius));
+        let (text, at) = (font.truncate(state, room - 8.0), hub.moved(0.0, 2.0 - radius));
         let (ground, ink) = match view.is_crowned || view.status != NodeStatus::Up {
             true => (Style::fill(tone), Tone::Stage(Colour::OnLine)),
             false => (hollow(tone), tone),
         };
         // A distinct style prevents batching on a canvas, so this stays above the plate's widgets.
         shapes.push((centred(at, font.width(&text) + 8.0, 16.0, 8.0), ground.round()));
-        shapes.push(written(&text, font, ink, at, Anchor::Middle));
+        shapes.push(text_shape(&text, font, ink, at, Anchor::Middle));
     }
     shapes
 }
@@ -118,12 +118,12 @@ pub(super) fn draw(card: &PlacedCard, radius: f64, side: Side) -> Shapes {
 fn name(name: &str, at: Point, radius: f64, (room, largest): (f64, f64), shapes: &mut Shapes) {
     let fitting = 1.3 * radius * Font::Bold.size() / Font::Bold.width(name).max(1.0);
     let font = Font::bold(fitting.max(0.22 * radius).min(largest));
-    let text = font.cut(name, room - 4.0);
+    let text = font.truncate(name, room - 4.0);
     if font.width(&text) > 1.35 * radius {
         let style = Style { width: 1.0, ..hollow(Tone::Lane) };
         shapes.push((centred(at, font.width(&text) + 6.0, font.size() + 5.0, 7.0), style));
     }
-    shapes.push(written(&text, font, Tone::Ink, at, Anchor::Middle));
+    shapes.push(text_shape(&text, font, Tone::Ink, at, Anchor::Middle));
 }
 
 fn plate(card: &PlacedCard, hub: Point, radius: f64, side: Side, shapes: &mut Shapes) {
@@ -138,13 +138,13 @@ fn plate(card: &PlacedCard, hub: Point, radius: f64, side: Side, shapes: &mut Sh
     shapes.extend(styles.map(|style| (centred(middle, width, height, 9.0), style)));
     if is_stacked(rows.len(), width) {
         let (left, label) =
-            (middle.moved(4.0 - width / 2.0, 5.0), Font::Small.cut(&rows[0].label, width - 14.0));
-        shapes.push(written(&label, Font::Small, Tone::Dim, left.moved(3.0, -17.0), Anchor::Start));
+            (middle.moved(4.0 - width / 2.0, 5.0), Font::Small.truncate(&rows[0].label, width - 14.0));
+        shapes.push(text_shape(&label, Font::Small, Tone::Dim, left.moved(3.0, -17.0), Anchor::Start));
         let row = RowView { label: String::new(), ..rows[0].clone() };
         return side_by_side(&card.view, &row, left, (width - 8.0, ROW), shapes);
     }
-    for (place, row) in rows.iter().enumerate() {
-        let left = middle.moved(7.0 - width / 2.0, 3.0 - height / 2.0 + ROW * (place as f64 + 0.5));
+    for (index, row) in rows.iter().enumerate() {
+        let left = middle.moved(7.0 - width / 2.0, 3.0 - height / 2.0 + ROW * (index as f64 + 0.5));
         side_by_side(&card.view, row, left, (width - 14.0, ROW), shapes);
     }
 }

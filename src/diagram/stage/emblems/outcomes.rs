@@ -27,7 +27,7 @@ pub(crate) fn figure(name: &str, is_good: bool, at: Point, side: f64) -> Figure 
             let form = match (name, is_good) {
                 ("photo", true) => "new-photo",
                 ("bread", false) => "smoking-oven",
-                (_, false) => super::harmed(name).unwrap_or(name),
+                (_, false) => super::failure_variant(name).unwrap_or(name),
                 (_, true) => name,
             };
             return super::figure(form, Icon::Server, at, side);

@@ -1,7 +1,7 @@
 //! Adjustments to a clock by operators, NTP, leap seconds and reboots. Must not depend on when or why they
 //! happen.
 
-use super::{BILLION, FAR, MAX_DRIFT_PPB, MAX_SLEW_PPM, Oscillator, SLEW_PPM_NTP, STEP_THRESHOLD_NS};
+use super::{BILLION, MAX_TIME_NS, MAX_DRIFT_PPB, MAX_SLEW_PPM, Oscillator, SLEW_PPM_NTP, STEP_THRESHOLD_NS};
 use crate::base::{TrueTime, WallReading};
 
 /// The method by which a wall-clock error was corrected.
@@ -28,13 +28,13 @@ impl Oscillator {
     /// Linux does.
     pub fn step(&mut self, at: TrueTime, by_ns: i64) {
         self.end_slew(at);
-        self.0.offset = (self.0.offset + by_ns.clamp(-FAR, FAR)).clamp(-8 * FAR, 8 * FAR);
+        self.0.offset = (self.0.offset + by_ns.clamp(-MAX_TIME_NS, MAX_TIME_NS)).clamp(-8 * MAX_TIME_NS, 8 * MAX_TIME_NS);
     }
 
     /// Sets the wall clock to `reading`, and stops any slew in progress.
     pub fn set_wall(&mut self, at: TrueTime, reading: WallReading) {
         self.end_slew(at);
-        self.0.offset = reading.0.clamp(-FAR, FAR) - self.count(at);
+        self.0.offset = reading.0.clamp(-MAX_TIME_NS, MAX_TIME_NS) - self.count(at);
     }
 
     /// Gradually adds `by_ns` nanoseconds to the wall clock, at `rate_ppm` parts per million of local time.
@@ -83,7 +83,7 @@ impl Oscillator {
     /// clock jumps.
     pub fn set_drift(&mut self, at: TrueTime, ppb: i64) {
         let (count, fraction) = (self.count(at), self.fraction(at));
-        self.0.anchor = self.0.anchor.max(at.0.min(FAR as u64));
+        self.0.anchor = self.0.anchor.max(at.0.min(MAX_TIME_NS as u64));
         self.0.count = count;
         self.0.fraction = fraction;
         self.0.drift = ppb.clamp(-MAX_DRIFT_PPB, MAX_DRIFT_PPB) as i32;
@@ -96,8 +96,8 @@ impl Oscillator {
     pub fn reboot(&mut self, at: TrueTime, uptime_ns: u64) {
         self.end_slew(at);
         self.set_drift(at, self.drift_ppb());
-        let fresh = uptime_ns.min(FAR as u64) as i64;
-        self.0.offset = (self.0.offset + self.0.count - fresh).clamp(-8 * FAR, 8 * FAR);
+        let fresh = uptime_ns.min(MAX_TIME_NS as u64) as i64;
+        self.0.offset = (self.0.offset + self.0.count - fresh).clamp(-8 * MAX_TIME_NS, 8 * MAX_TIME_NS);
         self.0.count = fresh;
         self.0.slew_from = fresh;
     }
@@ -105,7 +105,7 @@ impl Oscillator {
     fn slew_by_ppb(&mut self, at: TrueTime, by_ns: i64, ppb: u32) -> i64 {
         let left = self.slew_left_ns(at);
         self.end_slew(at);
-        self.0.slew_by = if ppb == 0 { 0 } else { by_ns.clamp(-FAR, FAR) };
+        self.0.slew_by = if ppb == 0 { 0 } else { by_ns.clamp(-MAX_TIME_NS, MAX_TIME_NS) };
         self.0.slew_ppb = ppb;
         left
     }
@@ -121,7 +121,7 @@ impl Oscillator {
 
     /// Returns the fractional part of the tick count at the time `at`, in billionths.
     fn fraction(&self, at: TrueTime) -> u32 {
-        let elapsed = at.0.min(FAR as u64).saturating_sub(self.0.anchor) as i64;
+        let elapsed = at.0.min(MAX_TIME_NS as u64).saturating_sub(self.0.anchor) as i64;
         let rest = elapsed % BILLION * i64::from(self.0.drift) + i64::from(self.0.fraction);
         rest.rem_euclid(BILLION) as u32
     }

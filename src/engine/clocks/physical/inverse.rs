@@ -1,6 +1,6 @@
 //! Converts clock readings back to true time, for example to find when a timer expires.
 
-use super::{BILLION, FAR, Oscillator};
+use super::{BILLION, MAX_TIME_NS, Oscillator};
 use crate::base::{Duration, TrueTime, WallReading};
 
 /// The time returned for a reading that the clock never reaches.
@@ -26,7 +26,7 @@ impl Oscillator {
         if local == Duration::ZERO {
             return now;
         }
-        if local.0 > 4 * FAR as u64 {
+        if local.0 > 4 * MAX_TIME_NS as u64 {
             return NEVER;
         }
         let reading = self.rounded_down(self.count(now)) + local.0 as i64;
@@ -38,7 +38,7 @@ impl Oscillator {
     /// Returns the first instant from `now` on at which the wall clock shows at least `reading`, assuming no
     /// further correction. Returns `TrueTime(u64::MAX)` if that never happens.
     pub fn true_when_wall(&self, now: TrueTime, reading: WallReading) -> TrueTime {
-        let end = FAR as u64;
+        let end = MAX_TIME_NS as u64;
         if self.wall(now) >= reading {
             return now;
         }
@@ -66,13 +66,13 @@ impl Oscillator {
         }
         if self.0.drift == 0 && self.0.fraction == 0 {
             let at = self.0.anchor.saturating_add(ticks.unsigned_abs());
-            return if at <= FAR as u64 { TrueTime(at) } else { NEVER };
+            return if at <= MAX_TIME_NS as u64 { TrueTime(at) } else { NEVER };
         }
         let rate = BILLION + i64::from(self.0.drift);
         let rest = ticks % rate * BILLION - i64::from(self.0.fraction);
         let rest = -(-rest).div_euclid(rate);
         let elapsed = i128::from(ticks / rate) * i128::from(BILLION) + i128::from(rest);
         let at = i128::from(self.0.anchor) + elapsed;
-        if at <= i128::from(FAR) { TrueTime(at as u64) } else { NEVER }
+        if at <= i128::from(MAX_TIME_NS) { TrueTime(at as u64) } else { NEVER }
     }
 }

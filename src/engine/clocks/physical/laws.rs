@@ -45,8 +45,8 @@ impl Naive {
         let mut slew: Option<(i128, i64, u32)> = None;
         let done = |slew: Option<(i128, i64, u32)>, count: i128| {
             slew.map_or(0, |(from, by, ppm)| {
-                let most = (count - from) * i128::from(ppm) / 1_000_000;
-                i128::from(by.signum()) * most.min(i128::from(by.abs()))
+                let max = (count - from) * i128::from(ppm) / 1_000_000;
+                i128::from(by.signum()) * max.min(i128::from(by.abs()))
             })
         };
         for &(when, change) in self.history.iter().filter(|(when, _)| *when <= at) {

@@ -89,7 +89,7 @@ impl Engine {
                 Err(say!("refused.speed", node = self.name(*node), cost, delay_most = MAX_DELAY))
             }
             Act::SetSpeed(node, _) => self.node(*node).map(|_| ()),
-            Act::Cut { from, to, .. } => self.ends(*from, *to).map(|_| ()),
+            Act::Cut { from, to, .. } => self.check_link(*from, *to).map(|_| ()),
             Act::Heal { from, to } => self.barrier(&BarrierScope::Link(*from, *to)).map(|_| ()),
             Act::Partition { group, .. } => self.check_group(group),
             Act::Join { group } => self.barrier(&BarrierScope::Group(group.clone())).map(|_| ()),
@@ -98,7 +98,7 @@ impl Engine {
 
     /// Validates and applies `act`. `by` names its originator: `"hand"` (the user), `"script"` or a fault's
     /// ID.
-    pub(super) fn carry_out(&mut self, act: &Act, by: &'static str) -> Result<(), String> {
+    pub(super) fn execute(&mut self, act: &Act, by: &'static str) -> Result<(), String> {
         if by == "hand" {
             self.check(act)?;
         } else {
@@ -107,13 +107,13 @@ impl Engine {
         match act {
             Act::Assume { fault, held } => {
                 let slot = self.find_fault(fault)?;
-                if *held { self.shut_out(slot) } else { self.let_in(slot) }
+                if *held { self.disable_fault(slot) } else { self.enable_fault(slot) }
             }
             Act::Turn { fault, dial, value } => {
                 let slot = self.find_fault(fault)?;
                 let dials = self.setup.faults[slot].entry.dials;
-                if let Some(place) = dials.iter().position(|d| d.id == dial) {
-                    self.state.faults[slot].dials[place] = *value;
+                if let Some(index) = dials.iter().position(|d| d.id == dial) {
+                    self.state.faults[slot].dials[index] = *value;
                     let dials = self.state.faults[slot].dials.clone();
                     self.with_rule(slot, |rule, world, acts| rule.retune(&dials, world, acts));
                 }
@@ -126,9 +126,9 @@ impl Engine {
                 let packet = self.pick_up(*name);
                 self.state.front = packet.map(ForcedTurn::Packet);
             }
-            Act::ChooseTimer(node) => self.put_front_back(ForcedTurn::Timer(*node)),
-            Act::ChooseScript => self.put_front_back(ForcedTurn::Script),
-            Act::End => self.put_front_back(ForcedTurn::End),
+            Act::ChooseTimer(node) => self.select_next_turn(ForcedTurn::Timer(*node)),
+            Act::ChooseScript => self.select_next_turn(ForcedTurn::Script),
+            Act::End => self.select_next_turn(ForcedTurn::End),
             Act::Crash(node) => self.crash(*node),
             Act::CrashAfter(node, commands) => self.state.nodes[node.index()].crash_after = Some(*commands),
             Act::Restart(node) => self.restart(*node, act, by),
@@ -141,13 +141,13 @@ impl Engine {
             }
             Act::SetSpeed(node, cost) => self.state.nodes[node.index()].cost = *cost,
             Act::Cut { from, to, one_way } => {
-                self.raise(BarrierScope::Link(*from, *to), *one_way, SpanKind::Cut, by);
+                self.add_barrier(BarrierScope::Link(*from, *to), *one_way, SpanKind::Cut, by);
             }
-            Act::Heal { from, to } => self.lower(&BarrierScope::Link(*from, *to), act, by),
+            Act::Heal { from, to } => self.remove_barrier(&BarrierScope::Link(*from, *to), act, by),
             Act::Partition { group, one_way } => {
-                self.raise(BarrierScope::Group(group.clone()), *one_way, SpanKind::Partition, by);
+                self.add_barrier(BarrierScope::Group(group.clone()), *one_way, SpanKind::Partition, by);
             }
-            Act::Join { group } => self.lower(&BarrierScope::Group(group.clone()), act, by),
+            Act::Join { group } => self.remove_barrier(&BarrierScope::Group(group.clone()), act, by),
             Act::Wait(until) => {
                 let soonest = self.next_at().unwrap_or(*until).min(self.state.horizon);
                 self.advance(soonest.min(*until));
@@ -161,14 +161,14 @@ impl Engine {
             }
             Act::Timeout(id) => {
                 let node = &mut self.state.nodes[id.index()];
-                if let Some(place) = node.earliest_timer() {
-                    self.state.forced.push((*id, Input::Timer(node.timers.remove(place).id)));
+                if let Some(index) = node.earliest_timer() {
+                    self.state.forced.push((*id, Input::Timer(node.timers.remove(index).id)));
                 }
             }
             Act::Plan(planned) => self.plan(planned),
-            Act::Only { fault, packets, deeds } => {
+            Act::Only { fault, packets, deeds: actions } => {
                 let slot = self.find_fault(fault)?;
-                self.hold_back(slot, packets, deeds);
+                self.restrict_fault(slot, packets, actions);
             }
         }
         Ok(())
@@ -219,7 +219,7 @@ impl Engine {
         }
         let node: &Node = &self.state.nodes[id.index()];
         if let Some((_, since)) = node.span
-            && self.is_too_soon(since, act, by)
+            && self.defer_if_too_soon(since, act, by)
         {
             return;
         }
@@ -229,7 +229,7 @@ impl Engine {
         node.program = Some(program);
         node.status = NodeStatus::Up;
         self.event(EventKind::Restart, id, "restart");
-        self.give(id, &TurnInput::Start);
+        self.run_program(id, &TurnInput::Start);
     }
 
     fn pause(&mut self, id: NodeId) {
@@ -263,7 +263,7 @@ impl Engine {
         }
     }
 
-    fn raise(&mut self, what: BarrierScope, one_way: bool, kind: SpanKind, by: &'static str) {
+    fn add_barrier(&mut self, what: BarrierScope, one_way: bool, kind: SpanKind, by: &'static str) {
         // Each originator gets its own barrier, which remains when another's is removed.
         if self.network.barriers.iter().any(|barrier| barrier.what == what && barrier.by == by) {
             return;
@@ -279,26 +279,26 @@ impl Engine {
 
     /// Removes a link cut or partition. The user and the script remove the first matching barrier, but a
     /// fault removes only its own.
-    fn lower(&mut self, what: &BarrierScope, act: &Act, by: &'static str) {
+    fn remove_barrier(&mut self, what: &BarrierScope, act: &Act, by: &'static str) {
         let is_fault = self.slot(by).is_some();
         let stands = |barrier: &Barrier| barrier.what == *what && (!is_fault || barrier.by == by);
-        let Some(place) = self.network.barriers.iter().position(stands) else { return };
-        let since = self.network.barriers[place].since;
-        if self.is_too_soon(since, act, by) {
+        let Some(index) = self.network.barriers.iter().position(stands) else { return };
+        let since = self.network.barriers[index].since;
+        if self.defer_if_too_soon(since, act, by) {
             return;
         }
-        let barrier = self.network.barriers.remove(place);
+        let barrier = self.network.barriers.remove(index);
         self.trace.end_span(barrier.span, self.state.now);
     }
 
     /// Returns whether an outage or barrier that began at `since` is still within its minimum duration. If
     /// so, also schedules `act` for the end of that period.
-    fn is_too_soon(&mut self, since: TrueTime, act: &Act, by: &'static str) -> bool {
+    fn defer_if_too_soon(&mut self, since: TrueTime, act: &Act, by: &'static str) -> bool {
         let until = since + self.setup.stay_least;
         let is_early = until > self.state.now;
         if is_early {
-            self.state.later.push((act.clone(), by));
-            self.state.queue.push(until, Pending::Later(self.state.later.len() as u32 - 1));
+            self.state.deferred_acts.push((act.clone(), by));
+            self.state.queue.push(until, Pending::Later(self.state.deferred_acts.len() as u32 - 1));
         }
         is_early
     }
@@ -339,7 +339,7 @@ impl Engine {
         network.launch(packet, &mut around);
     }
 
-    fn put_front_back(&mut self, front: ForcedTurn) {
+    fn select_next_turn(&mut self, front: ForcedTurn) {
         self.put_back();
         self.state.front = Some(front);
     }
@@ -349,7 +349,7 @@ impl Engine {
         let now = self.state.now;
         let early = packet.at.since(now);
         let entry = packet.fate_entry(now, by, "delivered early", Outcome::Onward);
-        self.trace.sign(FateEntry { size: early.0, unit: FateUnit::Nanos, ..entry });
+        self.trace.record_fate(FateEntry { size: early.0, unit: FateUnit::Nanos, ..entry });
         packet.at = now;
         packet.next = packet.to;
         self.state.front = Some(ForcedTurn::Packet(packet));
@@ -357,7 +357,7 @@ impl Engine {
 
     fn drop_packet(&mut self, name: MessageRef, by: &'static str) {
         if let Some(packet) = self.pick_up(name) {
-            self.trace.sign(packet.fate_entry(self.state.now, by, "dropped", Outcome::Lost));
+            self.trace.record_fate(packet.fate_entry(self.state.now, by, "dropped", Outcome::Lost));
         }
     }
 
@@ -366,7 +366,7 @@ impl Engine {
         let mut copy = (*packet).clone();
         copy.copy = self.trace.next_copy(copy.message);
         let entry = copy.fate_entry(self.state.now, by, "copy", Outcome::Copied);
-        self.trace.sign(FateEntry { size: copy.copy.into(), unit: FateUnit::Copy, ..entry });
+        self.trace.record_fate(FateEntry { size: copy.copy.into(), unit: FateUnit::Copy, ..entry });
         self.launch(*packet);
         self.launch(copy);
     }
@@ -374,7 +374,7 @@ impl Engine {
     fn delay(&mut self, name: MessageRef, by: Duration, who: &'static str) {
         let Some(mut packet) = self.pick_up(name) else { return };
         let entry = packet.fate_entry(self.state.now, who, "held back", Outcome::Onward);
-        self.trace.sign(FateEntry { size: by.0, unit: FateUnit::Nanos, ..entry });
+        self.trace.record_fate(FateEntry { size: by.0, unit: FateUnit::Nanos, ..entry });
         packet.at = packet.at.max(self.state.now) + by;
         self.launch(*packet);
     }
@@ -413,7 +413,7 @@ impl Engine {
         if self.node(id)?.status == status { Ok(()) } else { Err(format!("{} {otherwise}.", self.name(id))) }
     }
 
-    pub(super) fn ends(&self, from: NodeId, to: NodeId) -> Result<(), String> {
+    pub(super) fn check_link(&self, from: NodeId, to: NodeId) -> Result<(), String> {
         self.node(from)?;
         self.node(to)?;
         let topology = &self.network.topology;

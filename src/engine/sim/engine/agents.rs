@@ -29,7 +29,7 @@ impl Engine {
         let own = &self.setup.nodes;
         match node.index().checked_sub(own.len()) {
             None => &own[node.index()],
-            Some(guest) => &self.state.guests[guest].spec,
+            Some(guest) => &self.state.agents[guest].spec,
         }
     }
 
@@ -39,7 +39,7 @@ impl Engine {
     }
 
     /// Adds a fault's agent node to the run, or restarts the agent if it was added before.
-    pub(super) fn bring(&mut self, slot: usize, agent: Agent) {
+    pub(super) fn start_agent(&mut self, slot: usize, agent: Agent) {
         let Agent { spec, place, program } = agent;
         let id = match self.agent_of(slot) {
             Some(id) => {
@@ -50,18 +50,18 @@ impl Engine {
             }
             None => {
                 let id = NodeId(self.state.nodes.len() as u16);
-                self.trace.bring(spec.name.clone(), Oscillator::new(spec.clock));
+                self.trace.add_node(spec.name.clone(), Oscillator::new(spec.clock));
                 self.state.nodes.push(Node::new(&spec, program));
-                self.network.bring(place);
-                self.state.guests.push(AgentNode { slot, spec: Arc::new(spec) });
+                self.network.add_agent(place);
+                self.state.agents.push(AgentNode { slot, spec: Arc::new(spec) });
                 id
             }
         };
-        self.give(id, &TurnInput::Start);
+        self.run_program(id, &TurnInput::Start);
     }
 
     /// Stops a fault's agent node, which then has no further events and receives nothing.
-    pub(super) fn send_away(&mut self, slot: usize) {
+    pub(super) fn stop_agent(&mut self, slot: usize) {
         if let Some(id) = self.agent_of(slot) {
             let node = &mut self.state.nodes[id.index()];
             node.program = None;
@@ -74,15 +74,15 @@ impl Engine {
     }
 
     fn agent_of(&self, slot: usize) -> Option<NodeId> {
-        let place = self.state.guests.iter().position(|guest| guest.slot == slot)?;
-        Some(NodeId((self.setup.nodes.len() + place) as u16))
+        let index = self.state.agents.iter().position(|guest| guest.slot == slot)?;
+        Some(NodeId((self.setup.nodes.len() + index) as u16))
     }
 
     /// Delivers the queued input `seq` to an agent node, if the agent is still running.
-    pub(super) fn agent_is_reached(&mut self, id: NodeId, seq: u64) {
+    pub(super) fn deliver_to_agent(&mut self, id: NodeId, seq: u64) {
         let Some(input) = self.state.for_agents.remove(&seq) else { return };
         if self.state.nodes[id.index()].status == NodeStatus::Up {
-            self.reach(id, input);
+            self.deliver_input(id, input);
         }
     }
 
@@ -91,7 +91,7 @@ impl Engine {
     /// Decoding takes as long as the rest of a turn. It only serves users who inspect an agent's state, and
     /// nothing else in the run depends on it.
     pub fn forgo_meanings(&mut self) {
-        self.tells_meanings = false;
+        self.describes_payloads = false;
     }
 
     pub(super) fn overhear(&mut self, id: NodeId, tapped: &Interception) {
@@ -102,35 +102,35 @@ impl Engine {
         let (from, to) = (self.named_sender(message), self.trace.receiver(message));
         let at = self.network.topology.links[link.index()].from;
         let payload = bytes.unwrap_or_else(|| self.trace.payload(message));
-        let meaning = self.tells_meanings.then(|| self.explain(message, payload)).flatten();
+        let meaning = self.describes_payloads.then(|| self.explain(message, payload)).flatten();
         let meaning = meaning.map(|meaning| meaning.to_string());
         let bytes = bytes.unwrap_or_else(|| self.trace.payload(message));
         let overheard = Overheard { from, to, at, bytes, meaning, number, label };
         let node = &mut self.state.nodes[id.index()];
-        node.take(id, &TurnInput::Overheard(&overheard), self.state.now, self.chance, &mut self.scratch.outbox);
-        self.do_as_asked(id);
+        node.run_handler(id, &TurnInput::Overheard(&overheard), self.state.now, self.chance, &mut self.scratch.outbox);
+        self.execute_commands(id);
     }
 
     /// Returns the apparent sender of a message sent by `from`. It differs from `from` only if an agent
     /// spoofed it.
     #[inline]
-    pub(super) fn named_on(&self, message: MessageId, from: NodeId) -> NodeId {
+    pub(super) fn apparent_sender(&self, message: MessageId, from: NodeId) -> NodeId {
         if self.is_agent(from) { self.named_sender(message) } else { from }
     }
 
     /// Returns the apparent sender of a message, which may be spoofed.
     pub fn named_sender(&self, message: MessageId) -> NodeId {
-        self.state.posing.get(&message).copied().unwrap_or_else(|| self.trace.sender(message))
+        self.state.spoofed_senders.get(&message).copied().unwrap_or_else(|| self.trace.sender(message))
     }
 
     /// Injects an agent's message into the network with a spoofed sender.
     pub(super) fn pose(&mut self, id: NodeId, pose: SpoofedRoute, label: &Label, payload: &[u8]) {
         let SpoofedRoute { as_node, at, to } = pose;
-        let Some(slot) = self.state.guests.get(id.index() - self.setup.nodes.len()).map(|guest| guest.slot)
+        let Some(slot) = self.state.agents.get(id.index() - self.setup.nodes.len()).map(|guest| guest.slot)
         else {
             return;
         };
-        let nth = self.network.number(id, to);
+        let nth = self.network.next_message_number(id, to);
         let name = MessageRef { from: id, to, nth, copy: 0 };
         if self.state.faults[slot].only.as_ref().is_some_and(|only| !only.may_touch(&name)) {
             return;
@@ -139,10 +139,10 @@ impl Engine {
         let message = self.trace.new_message(id, to, nth, true, codec, payload);
         let now = self.state.now;
         self.trace.event(NewEvent::of(EventKind::Send, id, now, label, Some(message)));
-        self.state.posing.insert(message, as_node);
+        self.state.spoofed_senders.insert(message, as_node);
         let packet = Packet::new(message, (id, to), nth, at, now);
         let entry = packet.fate_entry(now, self.setup.faults[slot].entry.id, "poses as", Outcome::Onward);
-        self.trace.sign(FateEntry { size: as_node.0.into(), unit: FateUnit::Node, ..entry });
+        self.trace.record_fate(FateEntry { size: as_node.0.into(), unit: FateUnit::Node, ..entry });
         let (network, mut around) = self.split();
         network.set_out(packet, &mut around);
     }

@@ -116,7 +116,7 @@ impl Engine {
         NodeCard {
             node: id,
             name: self.trace.shown_name(id).to_owned(),
-            icon: icon.worn_by(self.trace.english_name(id)),
+            icon: icon.for_character(self.trace.english_name(id)),
             role: Some(role),
             job: member.and_then(|member| member.job).map(translate),
             status: node.status,
@@ -172,7 +172,7 @@ impl Engine {
         if !has_disk {
             node.disk.clear();
         }
-        node.take(blank.me, &TurnInput::Start, self.now(), self.chance, &mut outbox);
+        node.run_handler(blank.me, &TurnInput::Start, self.now(), self.chance, &mut outbox);
         let adds_to_disk = |command: &Command| {
             let Command::Persist { label, start, end } = command else { return false };
             let value = &outbox.bytes[*start as usize..*end as usize];

@@ -11,19 +11,19 @@ use crate::base::NodeId;
 
 impl Engine {
     /// Runs a node's program on one input, and executes the resulting commands.
-    pub(super) fn give(&mut self, id: NodeId, given: &TurnInput<'_>) {
+    pub(super) fn run_program(&mut self, id: NodeId, given: &TurnInput<'_>) {
         let node = &mut self.state.nodes[id.index()];
-        node.take(id, given, self.state.now, self.chance, &mut self.scratch.outbox);
-        self.do_as_asked(id);
+        node.run_handler(id, given, self.state.now, self.chance, &mut self.scratch.outbox);
+        self.execute_commands(id);
     }
 
     /// Executes the commands that a node's program issued in this turn, stopping early if the node is due to
     /// crash.
-    pub(super) fn do_as_asked(&mut self, id: NodeId) {
+    pub(super) fn execute_commands(&mut self, id: NodeId) {
         let crash_after = self.state.nodes[id.index()].crash_after.take();
-        let torn = if self.state.plans.is_empty() { None } else { self.spring_plans(id) };
+        let torn = if self.state.plans.is_empty() { None } else { self.trigger_plans(id) };
         let outbox = &mut self.scratch.outbox;
-        let count = crash_after.map_or(outbox.commands.len(), |after| outbox.up_to(after));
+        let count = crash_after.map_or(outbox.commands.len(), |after| outbox.commands_before_crash(after));
         let count = torn.map_or(count, |(_, commands)| count.min(commands));
         if count > 0 {
             let commands = std::mem::take(&mut outbox.commands);
@@ -53,7 +53,7 @@ impl Engine {
                 self.trace.write_log(LogLine { node: id, at, text });
             }
             Command::Send { to, class, ref label, is_again, is_reply, start, end } => {
-                let nth = self.network.number(id, to);
+                let nth = self.network.next_message_number(id, to);
                 let payload = &bytes[start as usize..end as usize];
                 let codec = self.state.nodes[id.index()].codec;
                 let message = self.trace.new_message(id, to, nth, true, codec, payload);
@@ -88,7 +88,7 @@ impl Engine {
                 let kind = if is_local { EventKind::Local } else { EventKind::Decide };
                 self.trace.event(NewEvent::of(kind, id, at, label, about));
             }
-            Command::Remark(ref remark) => self.trace.remark(id, at, remark),
+            Command::Remark(ref remark) => self.trace.record_note(id, at, remark),
             Command::Log { start, end } => {
                 let text = String::from_utf8_lossy(&bytes[start as usize..end as usize]).into_owned();
                 self.trace.write_log(LogLine { node: id, at, text });

@@ -50,11 +50,11 @@ impl Engine {
         let ahead = clock.wall(now).0 - now.0 as i64;
         numbers(
             hasher,
-            &[ahead, clock.drift_ppb(), clock.slew_left_ns(now), clock.slew_ppb(now), node.source],
+            &[ahead, clock.drift_ppb(), clock.slew_left_ns(now), clock.slew_ppb(now), node.time_source_offset],
         );
         let (busy, cost) = (node.busy_until.since(now).0, node.cost.0);
         let crash_after = node.crash_after.map_or(-1, i64::from);
-        let stays = node.span.map_or(0, |(_, since)| self.stays(since));
+        let stays = node.span.map_or(0, |(_, since)| self.remaining_min_duration(since));
         numbers(hasher, &[busy as i64, cost as i64, crash_after, stays as i64, node.version.into()]);
         let mut timers: Vec<_> =
             node.timers.iter().map(|t| (t.id.name.as_str(), t.id.nth, t.at.since(now).0)).collect();
@@ -92,7 +92,7 @@ impl Engine {
             }
             row
         };
-        let mut piles: Vec<Vec<u8>> = network.piles.values().map(pile_row).collect();
+        let mut piles: Vec<Vec<u8>> = network.reassembly.values().map(pile_row).collect();
         piles.order();
         piles.iter().for_each(|row| add(hasher, row));
         // A packet that the user selected for the next turn is no longer in the network, so hash it
@@ -108,7 +108,7 @@ impl Engine {
             add(hasher, format!("forced {} {input:?}", node.0).as_bytes());
         }
         let row = |barrier: &Barrier| {
-            let stays = self.stays(barrier.since);
+            let stays = self.remaining_min_duration(barrier.since);
             format!("{:?} {} {} {stays}", barrier.what, barrier.one_way, barrier.by)
         };
         let mut barriers: Vec<String> = network.barriers.iter().map(row).collect();
@@ -128,7 +128,7 @@ impl Engine {
             numbers(hasher, &kept);
             if let Some(only) = &fault.only {
                 numbers(hasher, &only.numbers());
-                numbers(hasher, &[fault.deeds.into()]);
+                numbers(hasher, &[fault.action_count.into()]);
             }
         }
     }
@@ -143,32 +143,32 @@ impl Engine {
                 Pending::Packet(_) | Pending::Timer(_) | Pending::Incomplete(..) => None,
                 Pending::Script(step) if state.script_ahead.contains(&step) => None,
                 Pending::Script(step) => Some(format!("script {step} {left}")),
-                Pending::Plan(place) => Some(format!("plan {place} {left}")),
+                Pending::Plan(index) => Some(format!("plan {index} {left}")),
                 Pending::Idle => Some(format!("idle {left}")),
                 Pending::Inbox(node) => Some(format!("inbox {} {left}", node.0)),
                 Pending::Fault(slot, times, token) => {
-                    let is_awaited = state.faults[usize::from(slot)].times == times;
+                    let is_awaited = state.faults[usize::from(slot)].generation == times;
                     is_awaited.then(|| format!("fault {slot} {token} {left}"))
                 }
                 Pending::Agent(node) => {
                     let input = state.for_agents.get(&seq)?;
                     Some(format!("agent {} {input:?} {left}", node.0))
                 }
-                Pending::Later(place) => {
-                    let (act, by) = &state.later[place as usize];
+                Pending::Later(index) => {
+                    let (act, by) = &state.deferred_acts[index as usize];
                     Some(format!("later {act:?} {by} {left}"))
                 }
             }
         };
         let mut rows: Vec<String> = state.queue.iter().filter_map(row).collect();
-        rows.extend(state.plans.iter().filter_map(|plan| plan.row(state.now)));
+        rows.extend(state.plans.iter().filter_map(|plan| plan.digest_row(state.now)));
         rows.order();
         rows.iter().for_each(|row| add(hasher, row.as_bytes()));
     }
 
     /// Returns how many nanoseconds remain of the minimum duration of an outage or barrier that began at
     /// `since`.
-    fn stays(&self, since: TrueTime) -> u64 {
+    fn remaining_min_duration(&self, since: TrueTime) -> u64 {
         (since + self.setup.stay_least).since(self.state.now).0
     }
 
@@ -178,7 +178,7 @@ impl Engine {
         let held = packet.held.as_ref().map(|held| (held.slot, held.delay));
         let link = packet.link.map(|link| link.0);
         Codec::Compact.encode(
-            &(self.named_on(packet.message, packet.from), packet.to, packet.next, link, remaining, held),
+            &(self.apparent_sender(packet.message, packet.from), packet.to, packet.next, link, remaining, held),
             &mut row,
         );
         row.push(packet.class as u8);

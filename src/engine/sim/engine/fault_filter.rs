@@ -19,7 +19,7 @@ pub(crate) struct FaultFilter {
     /// The packets that the fault may affect, sorted.
     packets: Vec<MessageRef>,
     /// The sequence numbers of the actions that the fault may perform, sorted.
-    deeds: Vec<u32>,
+    actions: Vec<u32>,
 }
 
 impl FaultFilter {
@@ -32,22 +32,22 @@ impl FaultFilter {
     pub(super) fn numbers(&self) -> Vec<i64> {
         let packet = |p: &MessageRef| [p.from.0.into(), p.to.0.into(), p.nth.into(), p.copy.into()];
         let count = self.packets.len() as i64;
-        let deeds = self.deeds.iter().map(|deed| i64::from(*deed));
-        std::iter::once(count).chain(self.packets.iter().flat_map(packet)).chain(deeds).collect()
+        let actions = self.actions.iter().map(|action| i64::from(*action));
+        std::iter::once(count).chain(self.packets.iter().flat_map(packet)).chain(actions).collect()
     }
 }
 
 impl Engine {
     /// Returns how many actions, such as crashes, the fault has attempted so far. See [`Act::Only`].
     pub fn deeds(&self, fault: &str) -> u32 {
-        self.slot(fault).map_or(0, |slot| self.state.faults[slot].deeds)
+        self.slot(fault).map_or(0, |slot| self.state.faults[slot].action_count)
     }
 
     /// Restricts a fault to the given packets and action numbers from now on.
-    pub(super) fn hold_back(&mut self, slot: usize, packets: &[MessageRef], deeds: &[u32]) {
-        let mut only = FaultFilter { packets: packets.to_vec(), deeds: deeds.to_vec() };
+    pub(super) fn restrict_fault(&mut self, slot: usize, packets: &[MessageRef], actions: &[u32]) {
+        let mut only = FaultFilter { packets: packets.to_vec(), actions: actions.to_vec() };
         only.packets.order();
-        only.deeds.order();
+        only.actions.order();
         self.state.faults[slot].only = Some(Box::new(only));
     }
 
@@ -74,9 +74,9 @@ impl Engine {
             | WorldAct::Lose(..) => false,
         };
         let fault = &mut self.state.faults[slot];
-        let nth = fault.deeds;
-        fault.deeds += u32::from(is_deed);
-        !is_deed || fault.only.as_ref().is_none_or(|only| only.deeds.binary_search(&nth).is_ok())
+        let nth = fault.action_count;
+        fault.action_count += u32::from(is_deed);
+        !is_deed || fault.only.as_ref().is_none_or(|only| only.actions.binary_search(&nth).is_ok())
     }
 
     /// Returns whether a fault may slow down a node's processing. A filtered fault may do so only if `about`

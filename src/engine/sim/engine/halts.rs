@@ -71,7 +71,7 @@ impl Engine {
             }
             for act in acts.iter().filter(|_| halt.is_none()) {
                 // Ignore errors: the monitor may try to heal a link that the user has already healed.
-                let _ = self.carry_out(act, "script");
+                let _ = self.execute(act, "script");
             }
         }
         halt

@@ -82,7 +82,7 @@ impl Engine {
 
     /// Returns how far a node's time source is ahead of true time, in nanoseconds.
     pub fn time_source(&self, node: NodeId) -> i64 {
-        self.state.nodes[node.index()].source
+        self.state.nodes[node.index()].time_source_offset
     }
 
     /// Returns the current state of a node's clock.
@@ -103,7 +103,7 @@ impl Engine {
 
     /// Returns the number of message fragments awaiting reassembly at a node.
     pub fn gathering(&self, node: NodeId) -> usize {
-        let piles = self.network.piles.iter();
+        let piles = self.network.reassembly.iter();
         let own = piles.filter(|((message, _), _)| self.trace.receiver(*message) == node);
         own.map(|(_, pile)| pile.parts.len()).sum()
     }

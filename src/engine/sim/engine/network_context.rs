@@ -49,8 +49,8 @@ impl NetworkContext for EngineContext<'_> {
         self.trace.payload(message)
     }
 
-    fn sign(&mut self, entry: FateEntry<'static>) {
-        self.trace.sign(entry);
+    fn record_fate(&mut self, entry: FateEntry<'static>) {
+        self.trace.record_fate(entry);
     }
 
     fn next_copy(&self, message: MessageId) -> u16 {
@@ -70,7 +70,7 @@ impl NetworkContext for EngineContext<'_> {
     #[inline]
     fn offer(&mut self, hopping: &mut PendingHop, link: &Link) -> Option<u16> {
         self.ask_faults(hopping, link);
-        if self.scratch.touched.is_empty() { None } else { self.write_down(hopping) }
+        if self.scratch.touched.is_empty() { None } else { self.record_effects(hopping) }
     }
 
     fn effects(&mut self) -> &mut Effects {
@@ -82,7 +82,7 @@ impl NetworkContext for EngineContext<'_> {
     }
 
     fn overhear(&mut self, slot: u16, tapped: Interception) {
-        self.hand_over(slot.into(), Input::Overheard(Box::new(tapped)), Duration::MICROSECOND);
+        self.schedule_for_agent(slot.into(), Input::Overheard(Box::new(tapped)), Duration::MICROSECOND);
     }
 
     #[inline]
@@ -91,11 +91,11 @@ impl NetworkContext for EngineContext<'_> {
     }
 
     #[inline]
-    fn schedule_arrival(&mut self, at: TrueTime, place: u32) {
-        self.state.queue.push(at, Pending::Packet(place));
+    fn schedule_arrival(&mut self, at: TrueTime, index: u32) {
+        self.state.queue.push(at, Pending::Packet(index));
     }
 
-    fn schedule_patience(&mut self, at: TrueTime, (message, whole): (MessageId, u16)) {
+    fn schedule_reassembly_timeout(&mut self, at: TrueTime, (message, whole): (MessageId, u16)) {
         self.state.queue.push(at, Pending::Incomplete(message, whole));
     }
 }
@@ -129,8 +129,8 @@ impl EngineContext<'_> {
             chance: first.chance,
         };
         let mut before = 0;
-        for &slot in &self.state.order[hopping.place..] {
-            hopping.place += 1;
+        for &slot in &self.state.order[hopping.index..] {
+            hopping.index += 1;
             let FaultState { rule: Some(rule), chance, only, .. } = &mut self.state.faults[usize::from(slot)]
             else {
                 continue;
@@ -143,7 +143,7 @@ impl EngineContext<'_> {
             let done = effects.count();
             if done != before {
                 before = done;
-                touched.push(Touched { slot, signed: effects.signed.len(), wakes: effects.wakes.len() });
+                touched.push(Touched { slot, signed: effects.fate_entries.len(), wakes: effects.wakes.len() });
                 if effects.must_be_applied() {
                     return;
                 }
@@ -156,18 +156,18 @@ impl EngineContext<'_> {
     ///
     /// Not inlined, to keep the per-packet loop short: most packets pass unaffected.
     #[inline(never)]
-    fn write_down(&mut self, hopping: &mut PendingHop) -> Option<u16> {
+    fn record_effects(&mut self, hopping: &mut PendingHop) -> Option<u16> {
         let Scratch { effects, touched, .. } = &mut *self.scratch;
         let last = touched.last()?.slot;
         // Usually the faults only added a delay or a note, so recording fate entries is all that is needed.
         let (mut signed, mut wakes) = (0, 0);
         for part in touched.drain(..) {
             let by = self.setup.faults[usize::from(part.slot)].entry.id;
-            for &(effect, size, unit, outcome) in &effects.signed[signed..part.signed] {
+            for &(effect, size, unit, outcome) in &effects.fate_entries[signed..part.signed] {
                 let entry = hopping.packet.fate_entry(self.state.now, by, effect, outcome);
-                self.trace.sign(FateEntry { size, unit, ..entry });
+                self.trace.record_fate(FateEntry { size, unit, ..entry });
             }
-            let times = self.state.faults[usize::from(part.slot)].times;
+            let times = self.state.faults[usize::from(part.slot)].generation;
             for &(at, token) in &effects.wakes[wakes..part.wakes] {
                 self.state.queue.push(at.max(self.state.now), Pending::Fault(part.slot, times, token));
             }
@@ -182,9 +182,9 @@ impl EngineContext<'_> {
     }
 
     /// Schedules `input` for the fault's agent node, if it has one, with a delay of `after`.
-    pub(super) fn hand_over(&mut self, slot: usize, input: Input, after: Duration) {
-        if let Some(place) = self.state.guests.iter().position(|guest| guest.slot == slot) {
-            let id = NodeId((self.setup.nodes.len() + place) as u16);
+    pub(super) fn schedule_for_agent(&mut self, slot: usize, input: Input, after: Duration) {
+        if let Some(index) = self.state.agents.iter().position(|guest| guest.slot == slot) {
+            let id = NodeId((self.setup.nodes.len() + index) as u16);
             let seq = self.state.queue.push(self.state.now + after, Pending::Agent(id));
             self.state.for_agents.insert(seq, input);
         }

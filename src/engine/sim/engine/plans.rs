@@ -43,7 +43,7 @@ impl Plan {
     }
 
     /// Describes the plan for the state digest, or returns `None` if it can have no further effect.
-    pub(super) fn row(&self, now: TrueTime) -> Option<String> {
+    pub(super) fn digest_row(&self, now: TrueTime) -> Option<String> {
         let PlannedFault { from, until, fault } = &self.planned;
         let progress = match self.progress {
             Progress::Waiting if now < *until => "waiting".to_owned(),
@@ -65,7 +65,7 @@ impl Engine {
             PlannedFaultKind::Cut { from, to } => ([Some(from), Some(to)], Duration::ZERO),
             PlannedFaultKind::Ambush { after: time } | PlannedFaultKind::Stragglers { most: time } => ([None; 2], time),
             PlannedFaultKind::Late { message, by } => ([Some(message.from), Some(message.to)], by),
-            PlannedFaultKind::Slow { least, most, .. } => ([None; 2], least.max(most)),
+            PlannedFaultKind::Slow { least: min, most: max, .. } => ([None; 2], min.max(max)),
             PlannedFaultKind::Crash { node, down, .. } => ([Some(node), None], down.unwrap_or_default()),
         };
         if let Some(id) = nodes.into_iter().flatten().find(|node| !self.network.has(*node)) {
@@ -78,7 +78,7 @@ impl Engine {
             return Err(say!("refused.plans", most = MAX_PLANS));
         }
         match *fault {
-            PlannedFaultKind::Cut { from, to } => self.ends(from, to),
+            PlannedFaultKind::Cut { from, to } => self.check_link(from, to),
             PlannedFaultKind::Isolate { node, .. } => self.check_group(&[node]),
             _ => Ok(()),
         }
@@ -104,17 +104,17 @@ impl Engine {
         }
     }
 
-    fn wake_plan(&mut self, place: usize, at: TrueTime) {
-        self.state.queue.push(at.max(self.state.now), Pending::Plan(place as u32));
+    fn wake_plan(&mut self, index: usize, at: TrueTime) {
+        self.state.queue.push(at.max(self.state.now), Pending::Plan(index as u32));
     }
 
     /// Starts the planned fault with the given index, or ends it if it is active.
-    pub(super) fn plan_is_due(&mut self, place: usize) {
-        let Plan { planned: PlannedFault { until, fault, .. }, progress } = self.state.plans[place].clone();
-        self.state.plans[place].progress = Progress::Over;
+    pub(super) fn plan_is_due(&mut self, index: usize) {
+        let Plan { planned: PlannedFault { until, fault, .. }, progress } = self.state.plans[index].clone();
+        self.state.plans[index].progress = Progress::Over;
         match (progress, fault) {
             (Progress::Lasting(span), PlannedFaultKind::Crash { node, .. }) if self.outage(node) == Some(span) => {
-                _ = self.carry_out(&Act::Restart(node), "script");
+                _ = self.execute(&Act::Restart(node), "script");
             }
             (Progress::Lasting(span), _) => {
                 // The user may have healed the cut already.
@@ -124,37 +124,37 @@ impl Engine {
                 }
             }
             _ if self.state.now >= until => {}
-            (Progress::Aimed(node), _) => self.cut_as_planned(place, BarrierScope::Group(vec![node]), false),
+            (Progress::Aimed(node), _) => self.cut_as_planned(index, BarrierScope::Group(vec![node]), false),
             (_, PlannedFaultKind::Isolate { node, one_way }) => {
-                self.cut_as_planned(place, BarrierScope::Group(vec![node]), one_way);
+                self.cut_as_planned(index, BarrierScope::Group(vec![node]), one_way);
             }
-            (_, PlannedFaultKind::Cut { from, to }) => self.cut_as_planned(place, BarrierScope::Link(from, to), false),
-            (_, PlannedFaultKind::Crash { node, down, .. }) => self.crash_as_planned(place, node, down),
+            (_, PlannedFaultKind::Cut { from, to }) => self.cut_as_planned(index, BarrierScope::Link(from, to), false),
+            (_, PlannedFaultKind::Crash { node, down, .. }) => self.crash_as_planned(index, node, down),
             _ => {}
         }
     }
 
     /// Starts a planned cut or partition. Each gets its own barrier, so that ending one does not heal another
     /// around the same node.
-    fn cut_as_planned(&mut self, place: usize, what: BarrierScope, one_way: bool) {
+    fn cut_as_planned(&mut self, index: usize, what: BarrierScope, one_way: bool) {
         let span = match &what {
             BarrierScope::Link(from, to) => self.begin_span(SpanKind::Cut, vec![*from, *to], one_way),
             BarrierScope::Group(group) => self.begin_span(SpanKind::Partition, group.clone(), one_way),
         };
         self.network.barriers.push(Barrier { what, one_way, span, since: self.state.now, by: "script" });
-        self.state.plans[place].progress = Progress::Lasting(span);
-        self.wake_plan(place, self.state.plans[place].planned.until);
+        self.state.plans[index].progress = Progress::Lasting(span);
+        self.wake_plan(index, self.state.plans[index].planned.until);
     }
 
-    fn crash_as_planned(&mut self, place: usize, node: NodeId, down: Option<Duration>) {
+    fn crash_as_planned(&mut self, index: usize, node: NodeId, down: Option<Duration>) {
         // The node is already down, and whoever crashed it is responsible for its restart.
         if down.is_some() && self.outage(node).is_some() {
             return;
         }
         self.crash(node);
-        self.state.plans[place].progress = self.outage(node).map_or(Progress::Over, Progress::Lasting);
+        self.state.plans[index].progress = self.outage(node).map_or(Progress::Over, Progress::Lasting);
         if let Some(down) = down {
-            self.wake_plan(place, (self.state.now + down).min(self.state.plans[place].planned.until));
+            self.wake_plan(index, (self.state.now + down).min(self.state.plans[index].planned.until));
         }
     }
 
@@ -176,9 +176,9 @@ impl Engine {
     /// If one of them crashes the node, returns that fault's index and the number of commands to execute
     /// before the crash.
     #[cold]
-    pub(super) fn spring_plans(&mut self, id: NodeId) -> Option<(usize, usize)> {
-        let send = |(place, command): (usize, &Command)| match *command {
-            Command::Send { to, .. } if to != id => Some((place, to)),
+    pub(super) fn trigger_plans(&mut self, id: NodeId) -> Option<(usize, usize)> {
+        let send = |(index, command): (usize, &Command)| match *command {
+            Command::Send { to, .. } if to != id => Some((index, to)),
             _ => None,
         };
         let sends: Vec<(usize, NodeId)> =
@@ -188,26 +188,26 @@ impl Engine {
         let mut peers = sends.iter().map(|(_, to)| *to).filter(|to| !self.network.is_exempt(*to));
         let is_broadcast = peers.next().is_some_and(|first| peers.any(|to| to != first));
         let (now, mut torn) = (self.state.now, None);
-        for place in 0..self.state.plans.len() {
-            let plan = &mut self.state.plans[place];
+        for index in 0..self.state.plans.len() {
+            let plan = &mut self.state.plans[index];
             match plan.planned.fault {
                 _ if !plan.is_waiting_at(now) => {}
-                PlannedFaultKind::Stragglers { most } if is_broadcast => {
+                PlannedFaultKind::Stragglers { most: max } if is_broadcast => {
                     let cause = Cause { from: id, to: id, nth: now.0, copy: 0, hop: 0 };
                     let mut draw = Chance::new(self.setup.seed, "plan").draw("straggler", cause);
                     let (_, to) = sends[draw.below(sends.len() as u64) as usize];
-                    self.state.straggler = Some((id, to, Duration(draw.between(0, most.0))));
+                    self.state.straggler = Some((id, to, Duration(draw.between(0, max.0))));
                 }
                 PlannedFaultKind::Ambush { after } if is_broadcast => {
                     plan.progress = Progress::Aimed(id);
                     if after == Duration::ZERO {
-                        self.plan_is_due(place);
+                        self.plan_is_due(index);
                     } else {
-                        self.wake_plan(place, now + after);
+                        self.wake_plan(index, now + after);
                     }
                 }
                 PlannedFaultKind::Crash { node, sends: Some(done), .. } if node == id && torn.is_none() => {
-                    torn = sends.get(usize::from(done)).map(|(commands, _)| (place, *commands));
+                    torn = sends.get(usize::from(done)).map(|(commands, _)| (index, *commands));
                 }
                 _ => {}
             }
@@ -226,10 +226,10 @@ impl State {
         let (mut slow, mut single) = (0, straggler.map_or(0, |(_, _, by)| by.0));
         for plan in self.plans.iter().filter(|plan| plan.is_waiting_at(self.now)) {
             match &plan.planned.fault {
-                PlannedFaultKind::Slow { kind, least, most } if label == Some(kind) => {
+                PlannedFaultKind::Slow { kind, least: min, most: max } if label == Some(kind) => {
                     let cause =
                         Cause { from: packet.from, to: packet.to, nth: packet.nth.into(), copy: 0, hop: 0 };
-                    slow = Chance::new(seed, "plan").draw("slow", cause).between(least.0, most.max(least).0);
+                    slow = Chance::new(seed, "plan").draw("slow", cause).between(min.0, max.max(min).0);
                 }
                 PlannedFaultKind::Late { message, by } if packet.is_named(*message) => single = by.0,
                 _ => {}
@@ -237,7 +237,7 @@ impl State {
         }
         for (by, size) in [("latency", slow), ("script", single)].into_iter().filter(|(_, size)| *size > 0) {
             let entry = packet.fate_entry(self.now, by, "held back", Outcome::Onward);
-            trace.sign(FateEntry { size, unit: FateUnit::Nanos, ..entry });
+            trace.record_fate(FateEntry { size, unit: FateUnit::Nanos, ..entry });
         }
         slow + single
     }

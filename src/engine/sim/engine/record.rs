@@ -60,7 +60,7 @@ impl Engine {
     pub fn of_record(trace: Trace) -> Self {
         let nodes: Vec<NodeSpec> =
             trace.names().iter().map(|name| NodeSpec::new(name.clone(), Role::Server)).collect();
-        let topology = talks(&trace);
+        let topology = infer_topology(&trace);
         let network = Network::new(Arc::new(topology.clone()));
         let setup = Setup {
             nodes,
@@ -86,7 +86,7 @@ impl Engine {
             tape: Tape::default(),
             is_lenient: false,
             is_record: true,
-            tells_meanings: true,
+            describes_payloads: true,
             scratch: super::Scratch::default(),
         }
     }
@@ -102,7 +102,7 @@ impl Engine {
 }
 
 /// Builds a topology that links the nodes which exchanged messages in `trace`.
-fn talks(trace: &Trace) -> Topology {
+fn infer_topology(trace: &Trace) -> Topology {
     let mut topology = Topology::circle(trace.nodes());
     if trace.nodes() <= MAX_LINKED {
         let mut talk = [[false; MAX_LINKED]; MAX_LINKED];

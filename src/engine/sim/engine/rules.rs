@@ -12,28 +12,28 @@ use crate::base::{Chance, Duration, NodeId, TrueTime};
 
 impl Engine {
     /// Enables the fault with the index `slot`, unless it is already enabled.
-    pub(super) fn let_in(&mut self, slot: usize) {
+    pub(super) fn enable_fault(&mut self, slot: usize) {
         let entry = self.setup.faults[slot].entry;
         let fault = &mut self.state.faults[slot];
         if fault.rule.is_some() {
             return;
         }
-        fault.times += 1;
+        fault.generation += 1;
         let rule = fault.rule.insert((entry.make)(&fault.dials));
         if rule.slows_processors() {
             self.state.slow.push(slot as u16);
         }
         if rule.stage() != Stage::Aside {
-            let place = self.place_behind(slot);
+            let place = self.pipeline_index_after(slot);
             self.state.order.insert(place, slot as u16);
         }
         if let Some(agent) = self.state.faults[slot].rule.as_ref().and_then(|rule| rule.agent()) {
-            self.bring(slot, agent);
+            self.start_agent(slot, agent);
         }
         self.with_rule(slot, |rule, world, acts| rule.begin(world, acts));
     }
 
-    pub(super) fn shut_out(&mut self, slot: usize) {
+    pub(super) fn disable_fault(&mut self, slot: usize) {
         // Remove the fault's filter temporarily, so that it can undo everything that it did.
         let only = self.state.faults[slot].only.take();
         self.with_rule(slot, |rule, world, acts| rule.end(world, acts));
@@ -41,12 +41,12 @@ impl Engine {
         let by = self.setup.faults[slot].entry.id;
         let fault = &mut self.state.faults[slot];
         if fault.rule.is_some() {
-            fault.times += 1;
+            fault.generation += 1;
             for name in self.network.held_by(slot as u16) {
                 self.release(slot, name, by, &Release { effect: "let go", delay: None, note: None });
             }
             self.state.faults[slot].rule = None;
-            self.send_away(slot);
+            self.stop_agent(slot);
             self.state.order.retain(|other| usize::from(*other) != slot);
             self.state.slow.retain(|other| usize::from(*other) != slot);
         }
@@ -66,7 +66,7 @@ impl Engine {
     }
 
     /// Returns the position just after the fault `slot` in the sequence of faults that packets pass through.
-    pub(super) fn place_behind(&self, slot: usize) -> usize {
+    pub(super) fn pipeline_index_after(&self, slot: usize) -> usize {
         let stage = |slot: usize| -> Option<Stage> { Some(self.state.faults[slot].rule.as_ref()?.stage()) };
         let key = (stage(slot), slot);
         let is_before = |other: &u16| (stage(usize::from(*other)), usize::from(*other)) <= key;
@@ -87,7 +87,7 @@ impl Engine {
         let world = self.world(chance);
         work(rule.as_mut(), &world, &mut acts);
         self.state.faults[slot].rule = Some(rule);
-        self.carry_out_all(slot, acts);
+        self.execute_all(slot, acts);
     }
 
     /// Returns the enabled faults' current measurements of links and nodes, as `(fault ID, gauge)` pairs.
@@ -114,7 +114,7 @@ impl Engine {
     }
 
     /// Executes the actions that a fault requested.
-    fn carry_out_all(&mut self, slot: usize, acts: WorldActs) {
+    fn execute_all(&mut self, slot: usize, acts: WorldActs) {
         let by = self.setup.faults[slot].entry.id;
         let now = self.state.now;
         let mut has_new_links = false;
@@ -131,12 +131,12 @@ impl Engine {
             has_new_links = is_link;
             match act {
                 // Ignore errors: a fault may try to crash a node that is already down.
-                WorldAct::Act(act) => drop(self.carry_out(&act, by)),
+                WorldAct::Act(act) => drop(self.execute(&act, by)),
                 WorldAct::Connect(link) => drop(self.network.topology_mut().connect(link)),
                 WorldAct::Disconnect(from, to) => self.network.topology_mut().disconnect(from, to),
                 WorldAct::Step(node, by) => self.step_clock(node, by),
                 WorldAct::Source(node, ahead) => {
-                    let before = std::mem::replace(&mut self.state.nodes[node.index()].source, ahead);
+                    let before = std::mem::replace(&mut self.state.nodes[node.index()].time_source_offset, ahead);
                     self.step_clock(node, ahead.saturating_sub(before));
                 }
                 WorldAct::Slew(node, by, ppm) => {
@@ -157,17 +157,17 @@ impl Engine {
                     (node.codec, node.reads) = (writes, reads);
                 }
                 WorldAct::Wake(at, token) => {
-                    let times = self.state.faults[slot].times;
+                    let times = self.state.faults[slot].generation;
                     self.state.queue.push(at.max(now), Pending::Fault(slot as u16, times, token));
                 }
-                WorldAct::Sleep => self.state.faults[slot].times += 1,
-                WorldAct::Ask(order) => self.split().1.hand_over(slot, Input::Asked(order), Duration::ZERO),
+                WorldAct::Sleep => self.state.faults[slot].generation += 1,
+                WorldAct::Ask(order) => self.split().1.schedule_for_agent(slot, Input::Asked(order), Duration::ZERO),
                 WorldAct::Install(node, version) => self.state.nodes[node.index()].version = version,
                 WorldAct::Spare(node) => self.state.nodes[node.index()].crash_after = None,
                 WorldAct::Release(name, release) => self.release(slot, name, by, &release),
                 WorldAct::Lose(name, effect) => {
                     if let Some(packet) = self.network.take_held(slot as u16, name) {
-                        self.trace.sign(packet.fate_entry(now, by, effect, Outcome::Lost));
+                        self.trace.record_fate(packet.fate_entry(now, by, effect, Outcome::Lost));
                     }
                 }
             }
@@ -200,14 +200,14 @@ impl Engine {
         let delay = release.delay.map(|(effect, by)| (effect, by.0, FateUnit::Nanos));
         for (effect, size, unit) in [held, delay, release.note].into_iter().flatten() {
             let entry = packet.fate_entry(now, by, effect, Outcome::Onward);
-            self.trace.sign(FateEntry { size, unit, ..entry });
+            self.trace.record_fate(FateEntry { size, unit, ..entry });
         }
         if let (Some(held), Some((_, by))) = (&mut packet.held, release.delay) {
             held.delay = held.delay.saturating_add(by.0);
         }
         packet.since = now;
-        let place = self.place_behind(slot);
+        let place = self.pipeline_index_after(slot);
         let (network, mut around) = self.split();
-        network.go_on(packet, place, &mut around);
+        network.continue_hop(packet, place, &mut around);
     }
 }

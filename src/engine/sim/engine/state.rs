@@ -58,17 +58,17 @@ pub(crate) struct State {
     /// The number of the tape's actions that have been applied.
     pub(crate) actions: usize,
     /// Acts deferred until an outage or barrier has lasted its minimum duration, each with its originator.
-    pub(crate) later: Vec<(Act, &'static str)>,
+    pub(crate) deferred_acts: Vec<(Act, &'static str)>,
     /// The faults scheduled by actions on the tape.
     pub(crate) plans: Vec<Plan>,
     /// The `(sender, receiver, extra delay)` of the message chosen to be delayed in the current turn, if any.
     pub(crate) straggler: Option<(NodeId, NodeId, Duration)>,
     /// The nodes that faults have added. Their IDs follow those of the scene's nodes.
-    pub(crate) guests: Vec<AgentNode>,
+    pub(crate) agents: Vec<AgentNode>,
     /// The pending inputs of agent nodes, keyed by their sequence number in the event queue.
     pub(crate) for_agents: BTreeMap<u64, Input>,
     /// The claimed sender of each spoofed message.
-    pub(crate) posing: BTreeMap<MessageId, NodeId>,
+    pub(crate) spoofed_senders: BTreeMap<MessageId, NodeId>,
     /// The counter that the script's monitor keeps between checks.
     pub(crate) monitored: u64,
     /// The event at which the monitor halted the run, and the reason.
@@ -85,8 +85,8 @@ impl State {
             rule: None,
             dials: fault.dials.clone(),
             chance: Chance::new(setup.seed, fault.entry.id),
-            times: 0,
-            deeds: 0,
+            generation: 0,
+            action_count: 0,
             only: None,
         };
         Self {
@@ -102,12 +102,12 @@ impl State {
             slow: Vec::new(),
             script_ahead: Vec::new(),
             actions: 0,
-            later: Vec::new(),
+            deferred_acts: Vec::new(),
             plans: Vec::new(),
             straggler: None,
-            guests: Vec::new(),
+            agents: Vec::new(),
             for_agents: BTreeMap::new(),
-            posing: BTreeMap::new(),
+            spoofed_senders: BTreeMap::new(),
             monitored: 0,
             halt: None,
             ended: None,
@@ -125,9 +125,9 @@ pub(crate) struct FaultState {
     pub(crate) chance: Chance,
     /// A generation counter that identifies stale wake-ups. It is incremented whenever the fault's wake-ups
     /// are cancelled, as when the fault is disabled.
-    pub(crate) times: u32,
+    pub(crate) generation: u32,
     /// The number of actions, such as crashes, that the fault has attempted.
-    pub(crate) deeds: u32,
+    pub(crate) action_count: u32,
     /// The packets and actions to which the fault is restricted, or `None` if it is unrestricted.
     pub(crate) only: Option<Box<FaultFilter>>,
 }

@@ -59,7 +59,7 @@ impl Engine {
         }
         if !self.state.forced.is_empty() {
             let (node, input) = self.state.forced.remove(0);
-            self.reach(node, input);
+            self.deliver_input(node, input);
             return Ok(false);
         }
         if let Some(front) = self.state.front.take() {
@@ -75,28 +75,28 @@ impl Engine {
         }
         let Some((at, seq, pending)) = self.state.queue.pop() else { return Err(Ended::Idle) };
         match pending {
-            Pending::Packet(place) => {
-                let Some(packet) = self.network.take(place, seq) else { return Ok(true) };
+            Pending::Packet(index) => {
+                let Some(packet) = self.network.take(index, seq) else { return Ok(true) };
                 self.advance(at);
                 self.packet_arrives(packet);
             }
             Pending::Timer(node) => {
                 let timers = &self.state.nodes[node.index()].timers;
-                let Some(place) = timers.iter().position(|timer| timer.seq == seq) else { return Ok(true) };
+                let Some(index) = timers.iter().position(|timer| timer.seq == seq) else { return Ok(true) };
                 self.advance(at);
-                self.timer_runs_out(node, place);
+                self.timer_runs_out(node, index);
             }
-            Pending::Script(place) if self.state.script_ahead.contains(&place) => return Ok(true),
-            Pending::Script(place) => {
+            Pending::Script(index) if self.state.script_ahead.contains(&index) => return Ok(true),
+            Pending::Script(index) => {
                 self.advance(at);
-                self.script_step(place);
+                self.script_step(index);
             }
             Pending::Inbox(node) => {
                 self.advance(at);
-                self.look_into_inbox(node);
+                self.process_inbox(node);
             }
             Pending::Fault(slot, times, token) => {
-                if self.state.faults[usize::from(slot)].times != times {
+                if self.state.faults[usize::from(slot)].generation != times {
                     return Ok(true);
                 }
                 self.advance(at);
@@ -104,24 +104,24 @@ impl Engine {
             }
             Pending::Agent(node) => {
                 self.advance(at);
-                self.agent_is_reached(node, seq);
+                self.deliver_to_agent(node, seq);
             }
-            Pending::Plan(place) => {
+            Pending::Plan(index) => {
                 self.advance(at);
-                self.plan_is_due(place as usize);
+                self.plan_is_due(index as usize);
             }
             Pending::Idle => {
                 self.advance(at);
                 self.begin_turn();
             }
-            Pending::Later(place) => {
+            Pending::Later(index) => {
                 self.advance(at);
-                let (act, by) = self.state.later[place as usize].clone();
+                let (act, by) = self.state.deferred_acts[index as usize].clone();
                 // Ignore errors: the user may have made the same repair in the meantime.
-                let _ = self.carry_out(&act, by);
+                let _ = self.execute(&act, by);
             }
             Pending::Incomplete(message, whole) => {
-                if self.network.piles.get(&(message, whole)).is_none_or(|pile| pile.due != at) {
+                if self.network.reassembly.get(&(message, whole)).is_none_or(|pile| pile.due != at) {
                     return Ok(true);
                 }
                 self.advance(at);
@@ -138,16 +138,16 @@ impl Engine {
             ForcedTurn::End => return self.come_to_end(Ended::Horizon),
             ForcedTurn::Packet(packet) => self.rush(*packet),
             ForcedTurn::Script => {
-                let Some((at, place)) = self.next_of_script() else { return Ok(true) };
+                let Some((at, index)) = self.next_of_script() else { return Ok(true) };
                 self.advance(at);
-                self.state.script_ahead.push(place);
-                self.script_step(place);
+                self.state.script_ahead.push(index);
+                self.script_step(index);
             }
             ForcedTurn::Timer(node) => {
                 let node_state = &self.state.nodes[node.index()];
-                let Some(place) = node_state.earliest_timer() else { return Ok(true) };
-                self.advance(node_state.timers[place].at);
-                self.timer_runs_out(node, place);
+                let Some(index) = node_state.earliest_timer() else { return Ok(true) };
+                self.advance(node_state.timers[index].at);
+                self.timer_runs_out(node, index);
             }
         }
         Ok(false)
@@ -208,22 +208,22 @@ impl Engine {
         steps.min()
     }
 
-    fn script_step(&mut self, place: u32) {
+    fn script_step(&mut self, index: u32) {
         let setup = std::sync::Arc::clone(&self.setup);
-        match &setup.script.steps[place as usize].1 {
-            ScriptStep::Order(node, _) => self.reach(*node, Input::Order(place)),
+        match &setup.script.steps[index as usize].1 {
+            ScriptStep::Order(node, _) => self.deliver_input(*node, Input::Order(index)),
             ScriptStep::Act(act) => {
                 self.begin_turn();
                 // Ignore errors: the script may try to heal a link that the user has already healed.
-                let _ = self.carry_out(act, "script");
+                let _ = self.execute(act, "script");
             }
         }
     }
 
     /// Fires the node's timer with the given index.
-    fn timer_runs_out(&mut self, node: NodeId, place: usize) {
-        let timer = self.state.nodes[node.index()].timers.remove(place);
-        self.reach(node, Input::Timer(timer.id));
+    fn timer_runs_out(&mut self, node: NodeId, index: usize) {
+        let timer = self.state.nodes[node.index()].timers.remove(index);
+        self.deliver_input(node, Input::Timer(timer.id));
     }
 
     /// Sends a packet into the network as soon as its sender's processor is free.
@@ -232,7 +232,7 @@ impl Engine {
         let mut at = self.state.nodes[from.index()].busy_until;
         if !self.state.slow.is_empty() || at > now {
             let (bytes, codec) = (self.trace.payload(packet.message).len(), self.trace.codec(packet.message));
-            self.sign_waiting(from, packet.message, 0, now);
+            self.record_processor_wait(from, packet.message, 0, now);
             let work = Work { node: from, kind: WorkKind::Send, bytes, codec };
             let cost = self.service_by_faults(&work, Some((packet.message, 0)));
             if cost > Duration::ZERO {
@@ -259,8 +259,8 @@ impl Engine {
         if let Some(Delivery { message, from, to, copy, flipped }) =
             network.arrive(packet, is_down, &mut around)
         {
-            let (from, at) = (self.named_on(message, from), self.state.now);
-            self.reach(to, Input::Message { message, from, copy, at, flipped });
+            let (from, at) = (self.apparent_sender(message, from), self.state.now);
+            self.deliver_input(to, Input::Message { message, from, copy, at, flipped });
         }
     }
 
@@ -274,7 +274,7 @@ impl Engine {
             // Stop if the packet has arrived, was lost on this hop or is being held.
             let is_it = |p: &Packet| (p.message, p.copy) == name && p.held.is_none();
             let network = &mut self.network;
-            let under_way = network.packets_with_places().find(|(_, p)| !is_there && is_it(p));
+            let under_way = network.packets_with_slots().find(|(_, p)| !is_there && is_it(p));
             let Some((place, seq)) = under_way.map(|(place, p)| (place, p.seq)) else { return };
             let Some(next) = network.take(place, seq) else { return };
             packet = next;
@@ -284,7 +284,7 @@ impl Engine {
     /// Delivers an input to a node. The input is queued if the node is paused or busy, lost if it is down,
     /// and otherwise handled immediately.
     #[inline]
-    pub(super) fn reach(&mut self, id: NodeId, input: Input) {
+    pub(super) fn deliver_input(&mut self, id: NodeId, input: Input) {
         let node = &mut self.state.nodes[id.index()];
         match node.status {
             NodeStatus::Down => return self.input_is_lost(id, &input),
@@ -296,7 +296,7 @@ impl Engine {
         let now = self.state.now;
         let node = &mut self.state.nodes[id.index()];
         if cost == Duration::ZERO && node.busy_until <= now {
-            return self.take(id, input);
+            return self.handle_input(id, input);
         }
         node.inbox.push_back(input);
         node.is_first_served = true;
@@ -326,7 +326,7 @@ impl Engine {
         }
     }
 
-    fn look_into_inbox(&mut self, id: NodeId) {
+    fn process_inbox(&mut self, id: NodeId) {
         let node = &mut self.state.nodes[id.index()];
         node.is_waking = false;
         if node.status != NodeStatus::Up {
@@ -334,7 +334,7 @@ impl Engine {
         }
         let Some(input) = node.inbox.pop_front() else { return };
         node.is_first_served = false;
-        self.take(id, input);
+        self.handle_input(id, input);
         // A crash during that turn has emptied the inbox. A pause leaves it for later.
         if self.state.nodes[id.index()].status == NodeStatus::Up {
             self.return_to_inbox(id);
@@ -349,7 +349,7 @@ impl Engine {
             return own;
         }
         if let Input::Message { message, copy, at, .. } = *input {
-            self.sign_waiting(id, message, copy, at);
+            self.record_processor_wait(id, message, copy, at);
         }
         let codec = self.state.nodes[id.index()].codec;
         let work = |kind, bytes, codec| Work { node: id, kind, bytes, codec };
@@ -370,8 +370,8 @@ impl Engine {
     /// in `about`, if any.
     pub(super) fn service_by_faults(&mut self, work: &Work, about: Option<(MessageId, u16)>) -> Duration {
         let mut sum = Duration::ZERO;
-        for place in 0..self.state.slow.len() {
-            let slot = usize::from(self.state.slow[place]);
+        for index in 0..self.state.slow.len() {
+            let slot = usize::from(self.state.slow[index]);
             if !self.may_slow(slot, about) {
                 continue;
             }
@@ -384,9 +384,9 @@ impl Engine {
             {
                 let fault = self.setup.faults[slot].entry.id;
                 let entry = FateEntry::at_node(message, copy, self.state.now, fault, "processor");
-                self.trace.sign(FateEntry { size: cost.0, unit: FateUnit::Nanos, ..entry });
+                self.trace.record_fate(FateEntry { size: cost.0, unit: FateUnit::Nanos, ..entry });
                 if let Some((effect, size, unit)) = bill {
-                    self.trace.sign(FateEntry { effect, size, unit, ..entry });
+                    self.trace.record_fate(FateEntry { effect, size, unit, ..entry });
                 }
             }
         }
@@ -395,7 +395,7 @@ impl Engine {
 
     /// Records how long a message waits for the node's processor. All faults that slow processors contribute
     /// to the wait, so it is attributed to the first of them.
-    pub(super) fn sign_waiting(&mut self, id: NodeId, message: MessageId, copy: u16, since: TrueTime) {
+    pub(super) fn record_processor_wait(&mut self, id: NodeId, message: MessageId, copy: u16, since: TrueTime) {
         let begins = self.state.nodes[id.index()].busy_until.max(self.state.now);
         let waited = begins.since(since);
         if waited > Duration::ZERO
@@ -403,20 +403,20 @@ impl Engine {
         {
             let fault = self.setup.faults[usize::from(slot)].entry.id;
             let entry = FateEntry::at_node(message, copy, self.state.now, fault, "run queue");
-            self.trace.sign(FateEntry { size: waited.0, unit: FateUnit::Nanos, ..entry });
+            self.trace.record_fate(FateEntry { size: waited.0, unit: FateUnit::Nanos, ..entry });
         }
     }
 
     pub(super) fn input_is_lost(&mut self, id: NodeId, input: &Input) {
         if let Input::Message { message, copy, .. } = *input {
             let entry = FateEntry::at_node(message, copy, self.state.now, "crash", "node down");
-            self.trace.sign(FateEntry { outcome: Outcome::Lost, ..entry });
+            self.trace.record_fate(FateEntry { outcome: Outcome::Lost, ..entry });
         }
         debug_assert_eq!(self.state.nodes[id.index()].status, NodeStatus::Down);
     }
 
     /// Runs one turn, in which node `id` handles `input`.
-    fn take(&mut self, id: NodeId, input: Input) {
+    fn handle_input(&mut self, id: NodeId, input: Input) {
         self.begin_turn();
         let at = self.state.now;
         match input {
@@ -428,33 +428,33 @@ impl Engine {
                     .named(self.trace.message_ref(message, copy));
                 let node = &mut self.state.nodes[id.index()];
                 let given = TurnInput::Message(from, &incoming);
-                node.take(id, &given, at, self.chance, &mut self.scratch.outbox);
+                node.run_handler(id, &given, at, self.chance, &mut self.scratch.outbox);
                 let is_garbled = incoming.is_garbled();
-                self.do_as_asked(id);
+                self.execute_commands(id);
                 if is_garbled {
                     let by = flipped.as_ref().map_or("network", |flipped| flipped.by);
-                    self.sign_garbled(id, message, copy, by);
+                    self.record_undecodable(id, message, copy, by);
                 }
             }
             Input::Timer(timer) => {
                 let (kind, word, number) = (EventKind::Timer, &timer.name, Some(timer.nth));
                 self.trace.event(NewEvent { kind, node: id, at, message: None, word, number });
-                self.give(id, &TurnInput::Timer(&timer));
+                self.run_program(id, &TurnInput::Timer(&timer));
             }
             Input::Overheard(tapped) => self.overhear(id, &tapped),
-            Input::Asked(order) => self.give(id, &TurnInput::Order(&order)),
-            Input::Order(place) => {
+            Input::Asked(order) => self.run_program(id, &TurnInput::Order(&order)),
+            Input::Order(index) => {
                 let setup = std::sync::Arc::clone(&self.setup);
-                if let (_, ScriptStep::Order(_, order)) = &setup.script.steps[place as usize] {
-                    self.give(id, &TurnInput::Order(order));
+                if let (_, ScriptStep::Order(_, order)) = &setup.script.steps[index as usize] {
+                    self.run_program(id, &TurnInput::Order(order));
                 }
             }
         }
     }
 
-    fn sign_garbled(&mut self, id: NodeId, message: MessageId, copy: u16, by: &'static str) {
+    fn record_undecodable(&mut self, id: NodeId, message: MessageId, copy: u16, by: &'static str) {
         let entry = FateEntry::at_node(message, copy, self.state.now, by, "garbled");
-        self.trace.sign(entry);
+        self.trace.record_fate(entry);
         let text = "a message made no sense and was ignored".to_owned();
         self.trace.write_log(LogLine { node: id, at: self.state.now, text });
     }

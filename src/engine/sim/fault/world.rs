@@ -65,7 +65,7 @@ impl<'a> World<'a> {
 
     /// Returns how far a node's time source is ahead of true time, in nanoseconds.
     pub fn time_source(&self, node: NodeId) -> i64 {
-        self.nodes[node.index()].source
+        self.nodes[node.index()].time_source_offset
     }
 
     /// Returns the random stream for the `nth` occurrence of `effect` on a node.

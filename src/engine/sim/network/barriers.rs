@@ -39,7 +39,7 @@ impl Barrier {
     }
 
     /// Returns whether `node` is an end of the cut link or a member of the partitioned group.
-    pub(super) fn names(&self, node: NodeId) -> bool {
+    pub(super) fn involves(&self, node: NodeId) -> bool {
         match &self.what {
             BarrierScope::Link(from, to) => [*from, *to].contains(&node),
             BarrierScope::Group(group) => group.contains(&node),

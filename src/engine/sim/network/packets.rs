@@ -51,7 +51,7 @@ impl Network {
             packets: Vec::new(),
             free: Vec::new(),
             barriers: Vec::new(),
-            piles: BTreeMap::new(),
+            reassembly: BTreeMap::new(),
             sent: vec![0; nodes * nodes],
             nodes,
             is_fifo: false,
@@ -76,7 +76,7 @@ impl Network {
     }
 
     /// Adds an agent node, which can send messages but has no links.
-    pub(crate) fn bring(&mut self, place: Place) {
+    pub(crate) fn add_agent(&mut self, place: Place) {
         self.topology_mut().guests.push(place);
         self.sent.resize(self.sent.len() + self.nodes, 0);
     }
@@ -88,7 +88,7 @@ impl Network {
         self.packets.clear();
         self.free.clear();
         self.barriers.clear();
-        self.piles.clear();
+        self.reassembly.clear();
         self.sent.truncate(self.nodes * self.nodes);
         self.sent.fill(0);
     }
@@ -100,7 +100,7 @@ impl Network {
 
     /// Allocates the sequence number of the next message from `from` to `to`.
     #[inline]
-    pub(crate) fn number(&mut self, from: NodeId, to: NodeId) -> u32 {
+    pub(crate) fn next_message_number(&mut self, from: NodeId, to: NodeId) -> u32 {
         let count = &mut self.sent[from.index() * self.nodes + to.index()];
         *count += 1;
         *count - 1
@@ -118,7 +118,7 @@ impl Network {
         let exempt = Some(link.from.max(link.to)).filter(|node| self.is_exempt(*node));
         self.barriers
             .iter()
-            .find(|barrier| barrier.stops(link) && exempt.is_none_or(|node| barrier.names(node)))
+            .find(|barrier| barrier.stops(link) && exempt.is_none_or(|node| barrier.involves(node)))
     }
 
     /// Adds a barrier without a recorded span or start time, for reachability checks.
@@ -175,7 +175,7 @@ impl Network {
     /// Removes and returns the packet `name`, if the fault `slot` is holding it.
     pub(crate) fn take_held(&mut self, slot: u16, name: MessageRef) -> Option<Packet> {
         let is_it = |packet: &Packet| packet.is_held_by(slot) && packet.is_named(name);
-        let place = self.packets_with_places().find(|(_, packet)| is_it(packet)).map(|(place, _)| place)?;
+        let place = self.packets_with_slots().find(|(_, packet)| is_it(packet)).map(|(place, _)| place)?;
         let seq = self.at_mut(place)?.seq;
         self.take(place, seq)
     }
@@ -184,9 +184,9 @@ impl Network {
     #[inline]
     pub(crate) fn insert(&mut self, packet: Packet) -> u32 {
         match self.free.pop() {
-            Some(place) => {
-                self.packets[place as usize] = Some(packet);
-                place
+            Some(index) => {
+                self.packets[index as usize] = Some(packet);
+                index
             }
             None => {
                 self.packets.push(Some(packet));
@@ -197,24 +197,24 @@ impl Network {
 
     /// Removes and returns the packet with the given index, if its queue sequence number is still `seq`.
     #[inline]
-    pub(crate) fn take(&mut self, place: u32, seq: u64) -> Option<Packet> {
-        let packet = self.packets[place as usize].take_if(|packet| packet.seq == seq)?;
-        self.free.push(place);
+    pub(crate) fn take(&mut self, index: u32, seq: u64) -> Option<Packet> {
+        let packet = self.packets[index as usize].take_if(|packet| packet.seq == seq)?;
+        self.free.push(index);
         Some(packet)
     }
 
     /// Returns the packet with the given index, if that slot is occupied.
-    pub(crate) fn at_mut(&mut self, place: u32) -> Option<&mut Packet> {
-        self.packets[place as usize].as_mut()
+    pub(crate) fn at_mut(&mut self, index: u32) -> Option<&mut Packet> {
+        self.packets[index as usize].as_mut()
     }
 
     /// Returns the index of the packet `name`, if it is in flight.
     pub(crate) fn find(&self, name: MessageRef) -> Option<u32> {
-        self.packets_with_places().find(|(_, packet)| packet.is_named(name)).map(|(place, _)| place)
+        self.packets_with_slots().find(|(_, packet)| packet.is_named(name)).map(|(place, _)| place)
     }
 
     /// Iterates over the packets in flight with their indices.
-    pub(crate) fn packets_with_places(&self) -> impl Iterator<Item = (u32, &Packet)> {
+    pub(crate) fn packets_with_slots(&self) -> impl Iterator<Item = (u32, &Packet)> {
         (0..).zip(&self.packets).filter_map(|(place, packet)| Some((place, packet.as_ref()?)))
     }
 

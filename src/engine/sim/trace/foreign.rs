@@ -138,7 +138,7 @@ impl Trace {
         let (Some(foreign), Some(last)) = (&mut self.foreign, self.mark.events.checked_sub(1)) else {
             return;
         };
-        let place = self.words.place_of_text(text);
+        let place = self.words.intern_text(text);
         foreign.values.push((EventId(last), field, place));
     }
 
@@ -172,8 +172,8 @@ impl Trace {
     /// or the log is inconsistent.
     pub fn stated_clocks(&self, event: EventId) -> Option<StatedClocks<'_>> {
         let foreign = self.foreign.as_ref()?;
-        let place = foreign.clocks.binary_search_by_key(&event, |(event, ..)| *event).ok()?;
-        let (_, lamport, (from, to)) = foreign.clocks[place];
+        let index = foreign.clocks.binary_search_by_key(&event, |(event, ..)| *event).ok()?;
+        let (_, lamport, (from, to)) = foreign.clocks[index];
         let vector = &foreign.counts[from as usize..to as usize];
         Some(StatedClocks { lamport: Some(lamport).filter(|&lamport| lamport > 0), vector })
     }
@@ -228,8 +228,8 @@ impl Trace {
 
     /// Appends an entry to a message's hop-by-hop history. Entries must be added in their original order.
     pub fn add_fate(&mut self, entry: FateEntry<'_>) {
-        let words = [entry.fault, entry.effect].map(|word| self.words.place_of_text(word));
-        self.sign_in(entry, words);
+        let words = [entry.fault, entry.effect].map(|word| self.words.intern_text(word));
+        self.record_interned_fate(entry, words);
     }
 
     /// Appends a span, such as an outage or partition, from a log.
@@ -254,7 +254,7 @@ impl Trace {
         let id = self.mark.events;
         self.begin_turn(event.at);
         let Some(foreign) = &mut self.foreign else { return EventId(id) };
-        let label = self.words.place_of_text(event.text);
+        let label = self.words.intern_text(event.text);
         foreign.lines.push(event.line);
         if let Some(wall) = event.wall {
             // If the log has readings for only some events, the others get their true time.

@@ -25,7 +25,7 @@ impl Trace {
     /// If the text contains `{}`, as in `suspects {}`, the number identifies a node whose name is
     /// substituted. `{n}` is replaced by the number itself, as in `noted {n} N·s`.
     pub fn label(&self, event: EventId) -> String {
-        self.says(self.label_word(event), self.label_number(event), Self::name)
+        self.format_label(self.label_word(event), self.label_number(event), Self::name)
     }
 
     /// Returns an event's label for display, using display texts and display names. A timer's number is
@@ -33,7 +33,7 @@ impl Trace {
     pub fn spoken_label(&self, event: EventId) -> String {
         let word = self.label_word(event);
         let counts = |number: &u32| *number > 0 || self.kind(event) != EventKind::Timer || word.is_empty();
-        self.says(self.spoken(word), self.label_number(event).filter(counts), Self::shown_name)
+        self.format_label(self.spoken(word), self.label_number(event).filter(counts), Self::shown_name)
     }
 
     /// Returns whether `event` is a failed end-of-run check that concerns all nodes, so that its own node is
@@ -55,7 +55,7 @@ impl Trace {
 
     /// Formats a label by appending `number`, or by substituting the number or that node's name for a
     /// placeholder.
-    pub(super) fn says(&self, words: &str, number: Option<u32>, name: fn(&Self, NodeId) -> &str) -> String {
+    pub(super) fn format_label(&self, words: &str, number: Option<u32>, name: fn(&Self, NodeId) -> &str) -> String {
         match number {
             None => words.to_owned(),
             Some(node) if words.contains("{}") && (node as usize) < self.nodes() => {

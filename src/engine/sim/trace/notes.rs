@@ -52,7 +52,7 @@ impl Notes {
 
     /// Keeps only the first `notes` notes and the first `ends` ends.
     pub(super) fn truncate(&mut self, notes: u32, ends: u32) {
-        self.ends.drain(ends as usize..).for_each(|place| self.rows[place as usize].end = None);
+        self.ends.drain(ends as usize..).for_each(|index| self.rows[index as usize].end = None);
         self.rows.truncate(notes as usize);
     }
 }
@@ -60,12 +60,12 @@ impl Notes {
 impl Note<'_> {
     /// Returns the note's raw label, with its number appended or substituted as in [`Trace::label`].
     pub fn says(&self, trace: &Trace) -> String {
-        trace.says(self.words, self.number, Trace::name)
+        trace.format_label(self.words, self.number, Trace::name)
     }
 
     /// Returns the note's label for display: see [`Trace::spoken_label`].
     pub fn spoken(&self, trace: &Trace) -> String {
-        trace.says(trace.spoken(self.words), self.number, Trace::shown_name)
+        trace.format_label(trace.spoken(self.words), self.number, Trace::shown_name)
     }
 }
 
@@ -111,18 +111,18 @@ impl Trace {
     }
 
     /// Records the start or end of a program's span, belief or client operation.
-    pub(crate) fn remark(&mut self, node: NodeId, at: TrueTime, remark: &NoteCommand) {
+    pub(crate) fn record_note(&mut self, node: NodeId, at: TrueTime, remark: &NoteCommand) {
         match remark {
             NoteCommand::Begin(kind, label) if self.open_note(node, *kind, label).is_some() => {}
             NoteCommand::Begin(kind, label) => self.begin_note(node, at, *kind, label, None),
             NoteCommand::Call(call, kind, label) => self.begin_note(node, at, *kind, label, Some(*call)),
             NoteCommand::End(kind, label) => {
-                while let Some(place) = self.open_note(node, *kind, label) {
-                    self.end_note(place, at, None);
+                while let Some(index) = self.open_note(node, *kind, label) {
+                    self.end_note(index, at, None);
                 }
             }
             NoteCommand::Swap(call, key, values) => {
-                let place = self.mark.notes as usize;
+                let index = self.mark.notes as usize;
                 self.begin_note(
                     node,
                     at,
@@ -130,9 +130,9 @@ impl Trace {
                     &Label { word: key.clone(), number: None },
                     Some(*call),
                 );
-                if self.notes.rows[place].value == NONE {
-                    self.notes.rows[place].value =
-                        self.words.place_of_text(&format!("[{},{}]", values[0], values[1]));
+                if self.notes.rows[index].value == NONE {
+                    self.notes.rows[index].value =
+                        self.words.intern_text(&format!("[{},{}]", values[0], values[1]));
                 }
             }
             NoteCommand::Answer(call, value) => self.end_operation(node, at, *call, *value, false),
@@ -149,31 +149,31 @@ impl Trace {
         is_refused: bool,
     ) {
         let rows = &self.notes.rows;
-        let is_it = |&place: &u32| {
-            let row = &rows[place as usize];
+        let is_it = |&index: &u32| {
+            let row = &rows[index as usize];
             row.node == node && row.call == Some(call)
         };
-        if let Some(place) = self.open_notes.iter().copied().find(is_it) {
-            self.notes.rows[place as usize].is_refused = is_refused;
-            self.end_note(place, at, value);
+        if let Some(index) = self.open_notes.iter().copied().find(is_it) {
+            self.notes.rows[index as usize].is_refused = is_refused;
+            self.end_note(index, at, value);
         }
     }
 
     /// Ends all spans and beliefs of a node that has crashed. Its pending operations stay open.
     pub(crate) fn end_notes_of(&mut self, node: NodeId, at: TrueTime) {
         let rows = &self.notes.rows;
-        let is_over = |place: &u32| {
-            let row = &rows[*place as usize];
+        let is_over = |index: &u32| {
+            let row = &rows[*index as usize];
             row.node == node && !row.kind.is_operation()
         };
         let over: Vec<u32> = self.open_notes.iter().copied().filter(is_over).collect();
-        over.into_iter().for_each(|place| self.end_note(place, at, None));
+        over.into_iter().for_each(|index| self.end_note(index, at, None));
     }
 
     /// Returns the index of a matching open span or belief. A label without a number matches any number.
     fn open_note(&self, node: NodeId, kind: NoteKind, label: &Label) -> Option<u32> {
-        self.open_notes.iter().copied().find(|&place| {
-            let row = &self.notes.rows[place as usize];
+        self.open_notes.iter().copied().find(|&index| {
+            let row = &self.notes.rows[index as usize];
             let is_number = label.number.is_none() || row.number == label.number;
             (row.node, row.kind) == (node, kind) && is_number && label.word == self.words.get(row.words)
         })
@@ -183,8 +183,8 @@ impl Trace {
     pub fn add_note(&mut self, note: &Note<'_>) {
         let &Note { kind, node, number, is_refused, from, to, began, ended, .. } = note;
         let [began, ended] = [began, ended].map(|event| event.unwrap_or(EventId(NONE)));
-        let words = self.words.place_of_text(note.words);
-        let value = if note.value.is_empty() { NONE } else { self.words.place_of_text(note.value) };
+        let words = self.words.intern_text(note.words);
+        let value = if note.value.is_empty() { NONE } else { self.words.intern_text(note.value) };
         let nth = self.mark.note_ends;
         let end = to.map(|at| End { nth, at, event: ended, value: None });
         if end.is_some() {
@@ -209,7 +209,7 @@ impl Trace {
     fn begin_note(&mut self, node: NodeId, at: TrueTime, kind: NoteKind, label: &Label, call: Option<Call>) {
         let place = self.mark.notes;
         if place as usize == self.notes.rows.len() {
-            let (words, number) = (self.words.place(&label.word), label.number);
+            let (words, number) = (self.words.index_of(&label.word), label.number);
             let began = self.event_of_note(node, at);
             let (value, is_refused) = (NONE, false);
             self.notes.rows.push(Row {
@@ -229,15 +229,15 @@ impl Trace {
         self.mark.notes += 1;
     }
 
-    fn end_note(&mut self, place: u32, at: TrueTime, value: Option<u32>) {
+    fn end_note(&mut self, index: u32, at: TrueTime, value: Option<u32>) {
         let nth = self.mark.note_ends;
         if nth as usize == self.notes.ends.len() {
-            let event = self.event_of_note(self.notes.rows[place as usize].node, at);
-            self.notes.ends.push(place);
-            self.notes.rows[place as usize].end = Some(End { nth, at, event, value });
+            let event = self.event_of_note(self.notes.rows[index as usize].node, at);
+            self.notes.ends.push(index);
+            self.notes.rows[index as usize].end = Some(End { nth, at, event, value });
         }
-        debug_assert_eq!(self.notes.ends[nth as usize], place, "a replay differs");
-        self.open_notes.retain(|&open| open != place);
+        debug_assert_eq!(self.notes.ends[nth as usize], index, "a replay differs");
+        self.open_notes.retain(|&open| open != index);
         self.mark.note_ends += 1;
     }
 }

@@ -297,7 +297,7 @@ impl Trace {
 
     pub(super) fn copy_of(&self, event: EventId) -> Option<&ReceivedCopy> {
         let copies = &self.copies[..self.mark.copies as usize];
-        copies.binary_search_by_key(&event, |copy| copy.event).ok().map(|place| &copies[place])
+        copies.binary_search_by_key(&event, |copy| copy.event).ok().map(|index| &copies[index])
     }
 
     /// Returns a message's first receive event, or `None` if it has not arrived.
@@ -336,19 +336,19 @@ impl Trace {
     }
 
     /// Returns the entry with the given index in the combined hop-by-hop history of all messages.
-    pub fn fate_entry(&self, place: usize) -> FateEntry<'_> {
+    pub fn fate_entry(&self, index: usize) -> FateEntry<'_> {
         let fates = &self.fates;
         FateEntry {
-            message: MessageId(fates.message(place)),
-            fault: self.words.get(fates.fault(place)),
-            effect: self.words.get(fates.effect(place)),
-            size: fates.size(place),
-            unit: fates.unit(place),
-            at: TrueTime(fates.at(place)),
-            copy: fates.copy(place),
-            hop: fates.hop(place),
-            link: some(fates.link(place)).map(LinkId),
-            outcome: fates.outcome(place),
+            message: MessageId(fates.message(index)),
+            fault: self.words.get(fates.fault(index)),
+            effect: self.words.get(fates.effect(index)),
+            size: fates.size(index),
+            unit: fates.unit(index),
+            at: TrueTime(fates.at(index)),
+            copy: fates.copy(index),
+            hop: fates.hop(index),
+            link: some(fates.link(index)).map(LinkId),
+            outcome: fates.outcome(index),
         }
     }
 
@@ -469,11 +469,11 @@ mod tests {
             &[Some(5), None, Some(5), Some(7)],
         ];
         for at in [7, 4, 0, 5, 1, 6, 3, 2] {
-            trace.wind(&places[at]);
+            trace.seek(&places[at]);
             assert_eq!(ends(&trace), reached[at], "after {at} steps");
         }
         // On a new branch, spans that ended after the mark are open again, and may end at another time.
-        trace.wind(&places[4]);
+        trace.seek(&places[4]);
         trace.forget_future();
         trace.end_span(SpanId(1), TrueTime(9));
         assert_eq!(ends(&trace), [None, Some(9), Some(5)]);

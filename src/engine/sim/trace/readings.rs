@@ -14,7 +14,7 @@ pub(super) struct Readings {
     /// For each node, the indices of its entries in `changes`.
     by_node: Vec<Vec<u32>>,
     /// The number of nodes at the start of the run.
-    at_first: usize,
+    initial_nodes: usize,
 }
 
 impl Readings {
@@ -24,18 +24,18 @@ impl Readings {
         let node = |place: usize| NodeId(place as u16);
         let changes: Vec<_> =
             clocks.into_iter().enumerate().map(|(n, clock)| (node(n), EventId(0), clock)).collect();
-        let at_first = changes.len();
-        Self { changes, by_node, at_first }
+        let initial_nodes = changes.len();
+        Self { changes, by_node, initial_nodes }
     }
 
     /// Returns the number of clock changes since the start.
     pub(super) fn changes(&self) -> usize {
-        self.changes.len() - self.at_first
+        self.changes.len() - self.initial_nodes
     }
 
     /// Returns the number of nodes at the start of the run.
-    pub(super) fn at_first(&self) -> usize {
-        self.at_first
+    pub(super) fn initial_nodes(&self) -> usize {
+        self.initial_nodes
     }
 
     /// Records that `node` has the given clock from `event` on.
@@ -52,7 +52,7 @@ impl Readings {
 
     /// Keeps only the initial clocks and the first `length` changes.
     pub(super) fn truncate(&mut self, length: usize) {
-        for (node, _, _) in self.changes.drain(self.at_first + length..) {
+        for (node, _, _) in self.changes.drain(self.initial_nodes + length..) {
             self.by_node[node.index()].pop();
         }
         while self.by_node.last().is_some_and(Vec::is_empty) {
@@ -62,12 +62,12 @@ impl Readings {
 
     /// Iterates over the states of a node's clock, oldest first.
     pub(super) fn clocks(&self, node: NodeId) -> impl Iterator<Item = &Oscillator> {
-        self.by_node[node.index()].iter().map(|&place| &self.changes[place as usize].2)
+        self.by_node[node.index()].iter().map(|&index| &self.changes[index as usize].2)
     }
 
     fn clock(&self, event: EventId, node: NodeId) -> &Oscillator {
         let places = &self.by_node[node.index()];
-        let later = places.partition_point(|&place| self.changes[place as usize].1 <= event);
+        let later = places.partition_point(|&index| self.changes[index as usize].1 <= event);
         // Every node's first clock applies from event 0, so `later` is at least 1.
         &self.changes[places[later - 1] as usize].2
     }

@@ -16,7 +16,7 @@ pub(super) struct StringTable {
     /// The bytes of the strings that were created at run time.
     texts: ByteArena,
     /// The index of each string that is deduplicated.
-    places: BTreeMap<Word, u32>,
+    indices: BTreeMap<Word, u32>,
     /// A cache of the indices of static strings, keyed by address. Programs and faults use the same few
     /// strings repeatedly, and addresses are cheap to compare. It never affects which index a string gets.
     recent: [Recent; RECENT],
@@ -36,7 +36,7 @@ enum Text {
 struct Recent {
     address: usize,
     length: u32,
-    place: u32,
+    index: u32,
 }
 
 /// The number of slots in each string cache: a power of two, several times the number of strings that a run
@@ -48,17 +48,17 @@ const RECENT_BITS: u32 = 8;
 ///
 /// Most logs repeat a few strings, and a log of all-distinct strings should not pay for a search tree of all
 /// of them.
-const MAX_REPEATED: usize = 1 << 12;
+const MAX_DEDUPLICATED: usize = 1 << 12;
 
 /// The maximum length in bytes of a run-time string that is deduplicated.
-const REPEATED_LONGEST: usize = 64;
+const MAX_DEDUPLICATED_LEN: usize = 64;
 
 impl Default for StringTable {
     fn default() -> Self {
         Self {
             words: Vec::new(),
             texts: ByteArena::default(),
-            places: BTreeMap::new(),
+            indices: BTreeMap::new(),
             recent: [Recent::default(); RECENT],
             recent_texts: [0; RECENT],
         }
@@ -84,41 +84,41 @@ impl<'de> Deserialize<'de> for StringTable {
 impl StringTable {
     /// Interns `word` and returns its index.
     #[inline]
-    pub(super) fn place(&mut self, word: &Word) -> u32 {
-        match word.in_source() {
-            Some(word) => self.place_of_static(word),
-            None => self.place_of_text(word),
+    pub(super) fn index_of(&mut self, word: &Word) -> u32 {
+        match word.as_static() {
+            Some(word) => self.intern_static(word),
+            None => self.intern_text(word),
         }
     }
 
     /// Interns a static string and returns its index.
     #[inline]
-    pub(super) fn place_of_static(&mut self, word: &'static str) -> u32 {
+    pub(super) fn intern_static(&mut self, word: &'static str) -> u32 {
         let (address, length) = (word.as_ptr().addr(), word.len() as u32);
         // Static strings have adjacent addresses, so spread them with Knuth's multiplicative hash.
         let slot = ((address as u32).wrapping_mul(0x9e37_79b1) >> (32 - RECENT_BITS)) as usize;
         let recent = self.recent[slot];
         if (recent.address, recent.length) == (address, length) {
-            return recent.place;
+            return recent.index;
         }
-        let place = self.intern(word);
-        self.recent[slot] = Recent { address, length, place };
-        place
+        let index = self.intern(word);
+        self.recent[slot] = Recent { address, length, index };
+        index
     }
 
     #[cold]
     fn intern(&mut self, word: &'static str) -> u32 {
-        if let Some(&place) = self.places.get(word) {
+        if let Some(&place) = self.indices.get(word) {
             return place;
         }
         let place = self.push(Text::Static(word));
-        self.places.insert(word.into(), place);
+        self.indices.insert(word.into(), place);
         place
     }
 
     /// Interns a string created at run time and returns its index.
-    pub(super) fn place_of_text(&mut self, text: &str) -> u32 {
-        if text.len() > REPEATED_LONGEST {
+    pub(super) fn intern_text(&mut self, text: &str) -> u32 {
+        if text.len() > MAX_DEDUPLICATED_LEN {
             return self.look_up(text);
         }
         let hash = text.bytes().fold(0, |hash: u32, byte| (hash ^ u32::from(byte)).wrapping_mul(0x9e37_79b1));
@@ -134,12 +134,12 @@ impl StringTable {
     }
 
     fn look_up(&mut self, text: &str) -> u32 {
-        if let Some(&place) = self.places.get(text) {
+        if let Some(&place) = self.indices.get(text) {
             return place;
         }
         let place = self.push_made(text);
-        if self.places.len() < MAX_REPEATED && text.len() <= REPEATED_LONGEST {
-            self.places.insert(text.to_owned().into(), place);
+        if self.indices.len() < MAX_DEDUPLICATED && text.len() <= MAX_DEDUPLICATED_LEN {
+            self.indices.insert(text.to_owned().into(), place);
         }
         place
     }
@@ -156,8 +156,8 @@ impl StringTable {
 
     /// Returns the string with the given index.
     #[inline]
-    pub(super) fn get(&self, place: u32) -> &str {
-        match self.words[place as usize] {
+    pub(super) fn get(&self, index: u32) -> &str {
+        match self.words[index as usize] {
             Text::Static(word) => word,
             // Only whole strings are stored, so the bytes are valid UTF-8.
             Text::Made(at, length) => {
@@ -167,10 +167,10 @@ impl StringTable {
     }
 
     /// Returns the string with the given index as an owned `Word`.
-    pub(super) fn word(&self, place: u32) -> Word {
-        match self.words[place as usize] {
+    pub(super) fn word(&self, index: u32) -> Word {
+        match self.words[index as usize] {
             Text::Static(word) => word.into(),
-            Text::Made(..) => self.get(place).to_owned().into(),
+            Text::Made(..) => self.get(index).to_owned().into(),
         }
     }
 
@@ -187,12 +187,12 @@ mod tests {
     fn equal_static_and_dynamic_strings_share_an_index() {
         let mut all = StringTable::default();
         let words = ["pull", "reply", "ack", "gossip", "a", "b", "c", "d", "e", "f"];
-        let places: Vec<u32> = words.iter().map(|word| all.place_of_static(word)).collect();
-        assert_eq!(words.iter().map(|word| all.place_of_static(word)).collect::<Vec<_>>(), places);
-        assert_eq!(all.place(&String::from("reply").into()), places[1], "the same word made at run time");
+        let places: Vec<u32> = words.iter().map(|word| all.intern_static(word)).collect();
+        assert_eq!(words.iter().map(|word| all.intern_static(word)).collect::<Vec<_>>(), places);
+        assert_eq!(all.index_of(&String::from("reply").into()), places[1], "the same word made at run time");
         assert_eq!(all.get(places[3]), "gossip");
-        let made = all.place(&format!("{} 7", "réply").into());
-        assert_eq!(all.place_of_static("réply 7"), made);
+        let made = all.index_of(&format!("{} 7", "réply").into());
+        assert_eq!(all.intern_static("réply 7"), made);
         assert_eq!(all.get(made), "réply 7");
     }
 
@@ -201,7 +201,7 @@ mod tests {
         let mut all = StringTable::default();
         let word = |nth: u32| "long ".repeat(nth as usize % 20) + &nth.to_string();
         let places: Vec<u32> =
-            (0..2 * MAX_REPEATED as u32).map(|nth| all.place_of_text(&word(nth))).collect();
+            (0..2 * MAX_DEDUPLICATED as u32).map(|nth| all.intern_text(&word(nth))).collect();
         assert!((0..).zip(places).all(|(nth, place)| all.get(place) == word(nth)));
     }
 }

@@ -48,7 +48,7 @@ impl Trace {
     }
 
     /// Adds a node at the trace's current position.
-    pub(crate) fn bring(&mut self, name: String, clock: Oscillator) {
+    pub(crate) fn add_node(&mut self, name: String, clock: Oscillator) {
         let id = NodeId(self.last_of.len() as u16);
         self.last_of.push(LastEvent::NONE);
         if self.names.len() < self.last_of.len() {
@@ -75,7 +75,7 @@ impl Trace {
 
     /// Appends an event.
     pub(crate) fn event(&mut self, new: NewEvent<'_>) -> EventId {
-        let word = self.words.place(new.word);
+        let word = self.words.index_of(new.word);
         let message = new.message.map_or(NONE, |message| message.0);
         self.append(new.kind, new.node, new.at, message, (word, new.number.unwrap_or(NONE)))
     }
@@ -90,7 +90,7 @@ impl Trace {
         copy: u16,
         payload: Option<&[u8]>,
     ) -> EventId {
-        let label = self.word_on(message);
+        let label = self.receive_label(message);
         let event = self.append(EventKind::Receive, node, at, message.0, label);
         self.arrived(event, message, copy, payload);
         event
@@ -105,7 +105,7 @@ impl Trace {
         message: MessageId,
         payload: Option<&[u8]>,
     ) -> EventId {
-        let label = self.word_on(message);
+        let label = self.receive_label(message);
         let event = self.append(EventKind::Receive, node, at, message.0, label);
         if payload.is_some() {
             self.keep_copy(ReceivedCopy { event, message, copy: 0, payload: payload.map(Into::into) });
@@ -116,10 +116,10 @@ impl Trace {
     /// Returns the `(string index, number)` label for a message's receive event, which is the label of its
     /// send.
     #[inline]
-    fn word_on(&mut self, message: MessageId) -> (u32, u32) {
+    fn receive_label(&mut self, message: MessageId) -> (u32, u32) {
         match some(self.messages.sent(message.index())) {
             Some(sent) => (self.events.label(sent as usize), self.events.number(sent as usize)),
-            None => (self.words.place_of_static("injected"), NONE),
+            None => (self.words.intern_static("injected"), NONE),
         }
     }
 
@@ -221,14 +221,14 @@ impl Trace {
     }
 
     /// Appends a fate entry whose fault and effect names are static strings.
-    pub(crate) fn sign(&mut self, entry: FateEntry<'static>) {
-        let words = [entry.fault, entry.effect].map(|word| self.words.place_of_static(word));
-        self.sign_in(entry, words);
+    pub(crate) fn record_fate(&mut self, entry: FateEntry<'static>) {
+        let words = [entry.fault, entry.effect].map(|word| self.words.intern_static(word));
+        self.record_interned_fate(entry, words);
     }
 
     /// Appends a fate entry, given the string table indices of its fault and effect names.
     #[inline]
-    pub(super) fn sign_in(&mut self, entry: FateEntry<'_>, [fault, effect]: [u32; 2]) {
+    pub(super) fn record_interned_fate(&mut self, entry: FateEntry<'_>, [fault, effect]: [u32; 2]) {
         let place = self.mark.fates;
         if place as usize == self.fates.len() {
             let message = entry.message.index();
@@ -294,7 +294,7 @@ impl Trace {
     }
 
     /// Seeks backward or forward to a saved position, whose data must not have been discarded.
-    pub(crate) fn wind(&mut self, place: &TracePosition) {
+    pub(crate) fn seek(&mut self, place: &TracePosition) {
         assert!(place.mark.events as usize <= self.events.len(), "a place is kept only while its events are");
         self.mark = place.mark;
         self.last_of.clone_from(&place.last_of);
@@ -304,7 +304,7 @@ impl Trace {
     /// Clears the trace for a new run with the same initial nodes.
     pub(crate) fn start_anew(&mut self) {
         self.mark = Mark::default();
-        self.last_of.truncate(self.readings.at_first());
+        self.last_of.truncate(self.readings.initial_nodes());
         self.last_of.fill(LastEvent::NONE);
         self.open_notes.clear();
         self.forget_future();

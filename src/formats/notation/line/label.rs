@@ -13,17 +13,17 @@ pub(in crate::notation) fn statements_in(label: &str) -> impl Iterator<Item = (u
     };
     find(";&,|").chain(find(" \t")).filter_map(move |(before, (at, sign))| {
         let mut reader = Reader::new(label[at + 1..].chars());
-        let deed = reader.deed().ok()?;
+        let action = reader.action().ok()?;
         let is_whole = match sign.is_whitespace() {
-            true => reader.has_text && matches!(deed.what, ParsedActionKind::Message(_)),
+            true => reader.has_text && matches!(action.what, ParsedActionKind::Message(_)),
             false => reader.has_text || reader.peek().is_none_or(|it| ";&".contains(it)),
         };
-        is_whole.then_some((before, sign, deed))
+        is_whole.then_some((before, sign, action))
     })
 }
 
 impl Reader {
-    pub(super) fn text_behind_colon(&mut self) -> Result<Option<String>, LineError> {
+    pub(super) fn text_after_colon(&mut self) -> Result<Option<String>, LineError> {
         self.has_text = self.take(":");
         self.label = (self.has_text && self.peek() != Some('"')).then(|| self.column());
         self.has_text.then(|| self.text()).transpose()
@@ -35,16 +35,16 @@ impl Reader {
             return self.quoted();
         }
         let from = self.at;
-        while let Some(&letter) = self.letters.get(self.at) {
+        while let Some(&letter) = self.chars.get(self.at) {
             let is_blank = |it: Option<&char>| it.is_none_or(|it| it.is_whitespace());
             // `#` and `&` end the label only between spaces, so `#7` and `AT&T` are ordinary text.
-            let is_alone = is_blank(self.letters.get(self.at + 1)) && is_blank(self.letters.get(self.at - 1));
+            let is_alone = is_blank(self.chars.get(self.at + 1)) && is_blank(self.chars.get(self.at - 1));
             if is_alone && matches!(letter, '&' | '#') {
                 break;
             }
             self.at += 1;
         }
-        let text: String = self.letters[from..self.at].iter().collect();
+        let text: String = self.chars[from..self.at].iter().collect();
         Ok(text.trim().to_owned())
     }
 
@@ -54,7 +54,7 @@ impl Reader {
             let text = self.quoted()?;
             return self.end(INSIDE_QUOTES).map(|()| text);
         }
-        let rest: String = self.letters[self.at..].iter().collect();
+        let rest: String = self.chars[self.at..].iter().collect();
         Ok(rest.split(" #").next().unwrap_or_default().trim().to_owned())
     }
 }

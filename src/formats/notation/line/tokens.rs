@@ -8,19 +8,19 @@ impl Reader {
     }
 
     pub(super) fn peek(&mut self) -> Option<char> {
-        while self.letters.get(self.at).is_some_and(|it| it.is_whitespace()) {
+        while self.chars.get(self.at).is_some_and(|it| it.is_whitespace()) {
             self.at += 1;
         }
-        self.letters.get(self.at).copied()
+        self.chars.get(self.at).copied()
     }
 
     /// Skips a leading list marker, as in `- a -> b` or `1. a -> b`.
     pub(super) fn skip_bullet(&mut self) {
         let is_sign = self.peek().is_some_and(|it| "-*•".contains(it));
-        let digits = self.letters[self.at..].iter().take_while(|it| it.is_ascii_digit()).count();
+        let digits = self.chars[self.at..].iter().take_while(|it| it.is_ascii_digit()).count();
         let behind = self.at + if is_sign { 0 } else { digits };
-        let is_bullet = is_sign || digits > 0 && matches!(self.letters.get(behind), Some('.' | ')'));
-        if is_bullet && self.letters.get(behind + 1) == Some(&' ') {
+        let is_bullet = is_sign || digits > 0 && matches!(self.chars.get(behind), Some('.' | ')'));
+        if is_bullet && self.chars.get(behind + 1) == Some(&' ') {
             self.at = behind + 2;
         }
     }
@@ -33,7 +33,7 @@ impl Reader {
     pub(super) fn take(&mut self, token: &str) -> bool {
         self.peek();
         let is_next =
-            token.chars().enumerate().all(|(place, it)| self.letters.get(self.at + place) == Some(&it));
+            token.chars().enumerate().all(|(index, it)| self.chars.get(self.at + index) == Some(&it));
         self.at += if is_next { token.chars().count() } else { 0 };
         is_next
     }
@@ -45,10 +45,10 @@ impl Reader {
         let is_alone = |it: Option<&char>| it.is_none_or(|it| it.is_whitespace());
         self.peek();
         // Ignore case, because phones capitalise the start of a line automatically.
-        let next: String = self.letters[self.at..].iter().take(word.len()).collect();
-        if next.eq_ignore_ascii_case(word) && is_alone(self.letters.get(self.at + word.len())) {
+        let next: String = self.chars[self.at..].iter().take(word.len()).collect();
+        if next.eq_ignore_ascii_case(word) && is_alone(self.chars.get(self.at + word.len())) {
             self.at += word.len();
-            let rest: String = self.letters[self.at..].iter().collect();
+            let rest: String = self.chars[self.at..].iter().collect();
             let rest = rest.trim_start();
             if !rest.starts_with("->") && !rest.starts_with("-x") {
                 return true;
@@ -69,7 +69,7 @@ impl Reader {
     /// Consumes `word` followed by a colon, ignoring case, as in `lanes: a, b` or `Title: Example`.
     pub(super) fn take_heading(&mut self, word: &str) -> bool {
         self.peek();
-        let rest: String = self.letters[self.at..].iter().collect();
+        let rest: String = self.chars[self.at..].iter().collect();
         let is_it = rest.get(..word.len()).is_some_and(|it| it.eq_ignore_ascii_case(word))
             && rest[word.len()..].starts_with(':');
         self.at += if is_it { word.len() + 1 } else { 0 };
@@ -80,7 +80,7 @@ impl Reader {
         if self.is_at_end() {
             return Ok(());
         }
-        let rest: String = self.letters[self.at..].iter().take(20).collect();
+        let rest: String = self.chars[self.at..].iter().take(20).collect();
         Err((self.column(), format!("{rest:?} is not understood here; {advice}")))
     }
 
@@ -93,13 +93,13 @@ impl Reader {
             Some('"') => self.quoted()?,
             _ => {
                 let from = self.at;
-                while let Some(&letter) = self.letters.get(self.at) {
+                while let Some(&letter) = self.chars.get(self.at) {
                     if self.is_at_arrow() || !(letter.is_alphanumeric() || "_-.'*".contains(letter)) {
                         break;
                     }
                     self.at += 1;
                 }
-                self.letters[from..self.at].iter().collect()
+                self.chars[from..self.at].iter().collect()
             }
         };
         if text.trim().is_empty() {
@@ -124,10 +124,10 @@ impl Reader {
         let column = self.column();
         self.at += 1;
         let from = self.at;
-        match self.letters[from..].iter().position(|it| *it == '"') {
+        match self.chars[from..].iter().position(|it| *it == '"') {
             Some(length) => {
                 self.at = from + length + 1;
-                Ok(self.letters[from..from + length].iter().collect())
+                Ok(self.chars[from..from + length].iter().collect())
             }
             None => Err((column, "a quote is not closed; add the closing `\"`".to_owned())),
         }
@@ -136,10 +136,10 @@ impl Reader {
     pub(super) fn number(&mut self) -> Result<u32, LineError> {
         self.peek();
         let (from, column) = (self.at, self.column());
-        while self.letters.get(self.at).is_some_and(char::is_ascii_digit) {
+        while self.chars.get(self.at).is_some_and(char::is_ascii_digit) {
             self.at += 1;
         }
-        let digits: String = self.letters[from..self.at].iter().collect();
+        let digits: String = self.chars[from..self.at].iter().collect();
         let number = digits.parse().ok().filter(|number| (1..=MAX_INSTANTS).contains(number));
         number.ok_or_else(|| (column, format!("expected a number of lines from 1 to {MAX_INSTANTS}")))
     }
@@ -148,10 +148,10 @@ impl Reader {
     /// the label or the next receiver.
     pub(super) fn reading(&mut self) -> Result<String, LineError> {
         let (from, column) = (self.at, self.column());
-        while self.letters.get(self.at).is_some_and(|it| !it.is_whitespace()) {
+        while self.chars.get(self.at).is_some_and(|it| !it.is_whitespace()) {
             self.at += 1;
         }
-        while self.at > from && matches!(self.letters[self.at - 1], ':' | ',') {
+        while self.at > from && matches!(self.chars[self.at - 1], ':' | ',') {
             self.at -= 1;
         }
         if self.at == from {
@@ -160,6 +160,6 @@ impl Reader {
                 "`@` must be followed by a clock reading, such as `@10:05` or `@17`".to_owned(),
             ));
         }
-        Ok(self.letters[from..self.at].iter().collect())
+        Ok(self.chars[from..self.at].iter().collect())
     }
 }

@@ -27,7 +27,7 @@ const SKIPPED: [(&str, Statement); 6] = [
 ];
 
 /// The keywords that position a legend, header or footer.
-const PLACES: &str = "left right center top bottom";
+const POSITIONS: &str = "left right center top bottom";
 
 /// Keywords that start a line only in diagrams other than sequence diagrams.
 const OTHER_KINDS: &str = "class abstract interface enum object package namespace state usecase component node rectangle cloud \
@@ -278,7 +278,7 @@ impl Reader {
     ) -> Option<Vec<Statement>> {
         let is_directive = line.starts_with('!');
         let (mut word, mut rest) = first_word(&line[usize::from(is_directive)..]);
-        if is_among(word, PLACES) || word == "unquoted" {
+        if is_among(word, POSITIONS) || word == "unquoted" {
             (word, rest) = first_word(rest.trim_start());
         }
         let word = format!("{}{}", if is_directive { "!" } else { "" }, word.to_ascii_lowercase());
@@ -349,7 +349,7 @@ impl Reader {
         (word, rest): (&str, &str),
         lines: &mut dyn Iterator<Item = (u32, &str)>,
     ) {
-        let has_no_text = rest.split_whitespace().all(|it| is_among(it, PLACES));
+        let has_no_text = rest.split_whitespace().all(|it| is_among(it, POSITIONS));
         if is_among(word, "legend header footer caption") && has_no_text
             || word == "ref" && !rest.contains(':')
         {

@@ -263,8 +263,8 @@ impl Run {
         source.push((head, spell::lanes(&Vec::from_iter(ordered.into_values().cloned()))));
         for round in &self.branch.rounds {
             let mut delayed = 0;
-            for (place, step) in round.iter().enumerate() {
-                let later = &round[place + 1..];
+            for (index, step) in round.iter().enumerate() {
+                let later = &round[index + 1..];
                 let is_awaited = later.iter().filter_map(|it| it.from).any(|lane| step.to.contains(&lane));
                 let is_delayed = is_awaited && step.from.is_some() && !step.is_local() && !step.is_lost;
                 let delay =

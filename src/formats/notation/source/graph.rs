@@ -96,7 +96,7 @@ impl Node {
     }
 
     fn of_statement(script: &Script, index: usize, role: Role) -> Self {
-        let statement = &script.deeds[index];
+        let statement = &script.actions[index];
         Self {
             lane: statement.lane,
             instant: statement.instant,
@@ -122,8 +122,8 @@ impl Graph {
             let send = trace.cause_elsewhere(event).map_or(0, |send| send.0 as usize);
             let node = match origin {
                 PendingEvent::Deed(index) => Node::of_statement(script, index, role(script, index, send, &nodes)),
-                PendingEvent::Arrival { deed, lane, copy, .. } => {
-                    let LaneActionKind::Message(message) = &script.deeds[deed].what else {
+                PendingEvent::Arrival { action, lane, copy, .. } => {
+                    let LaneActionKind::Message(message) = &script.actions[action].what else {
                         unreachable!("only messages arrive")
                     };
                     let takes =
@@ -136,7 +136,7 @@ impl Graph {
             };
             nodes.push(Node { at: lettered::column(trace.at(event)), ..node });
         }
-        for (index, statement) in script.deeds.iter().enumerate() {
+        for (index, statement) in script.actions.iter().enumerate() {
             if let LaneActionKind::Named(verb @ (Verb::Begins | Verb::Ends), name) = &statement.what {
                 nodes.push(Node::of_statement(script, index, Role::Stretch(*verb, name.clone())));
             }
@@ -183,7 +183,7 @@ impl Graph {
 
 /// Returns the role of the event for statement `index`. If it is a receive, `send` is the index of its send.
 fn role(script: &Script, index: usize, send: usize, earlier: &[Node]) -> Role {
-    let statement = &script.deeds[index];
+    let statement = &script.actions[index];
     match &statement.what {
         LaneActionKind::Event(EventKind::Local) => Role::Local,
         LaneActionKind::Event(kind) => Role::Other(*kind),
@@ -195,7 +195,7 @@ fn role(script: &Script, index: usize, send: usize, earlier: &[Node]) -> Role {
             let receives = LaneActionKind::Named(Verb::Receives, name.clone());
             let is_receive = |node: &Node| {
                 node.lane == statement.lane
-                    && node.statement.is_some_and(|index| script.deeds[index].what == receives)
+                    && node.statement.is_some_and(|index| script.actions[index].what == receives)
             };
             earlier.iter().position(is_receive).map_or(Role::Local, |receive| Role::Deliver { receive })
         }

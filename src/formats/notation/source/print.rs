@@ -31,12 +31,12 @@ pub(super) fn source(before: &Document, graph: &Graph) -> String {
         timeline.entry(node.instant).or_default().nodes.push(index);
     }
     let unchanged = |node: usize| {
-        let statement = &script.deeds[graph.nodes[node].statement?];
+        let statement = &script.actions[graph.nodes[node].statement?];
         (former[node] == spelt[node] && !spell::is_ambiguous(&script.lanes[statement.lane]))
             .then_some(statement)
     };
     let mut statements_on = vec![0; lines.len() + 1];
-    script.deeds.iter().for_each(|statement| statements_on[statement.line as usize] += 1);
+    script.actions.iter().for_each(|statement| statements_on[statement.line as usize] += 1);
     let whole_line = |nodes: &[usize]| {
         let line = unchanged(nodes[0])?.line as usize;
         let is_own = |&node: &usize| unchanged(node).is_some_and(|statement| statement.line as usize == line);
@@ -87,12 +87,12 @@ fn comment(before: &Document, lines: &[&str], line: usize) -> String {
 /// Builds the timeline of everything except statements: comments, the title, the lanes and the cuts.
 fn other_lines(before: &Document, graph: &Graph, lines: &[&str]) -> Timeline {
     let (script, mut timeline) = (&before.script, Timeline::new());
-    let first = script.deeds.first().map_or(usize::MAX, |statement| statement.line as usize);
+    let first = script.actions.first().map_or(usize::MAX, |statement| statement.line as usize);
     // A trailing comment moves with one of the statements on its line.
     let mut moved_to = vec![None; lines.len()];
     for node in graph.nodes.iter().filter(|node| node.is_event()) {
         if let Some(statement) = node.statement {
-            moved_to[script.deeds[statement].line as usize - 1] = Some(node.instant);
+            moved_to[script.actions[statement].line as usize - 1] = Some(node.instant);
         }
     }
     let (mut cuts, has_same_lanes) = (script.cuts.iter().zip(&graph.cuts), graph.lanes == script.lanes);

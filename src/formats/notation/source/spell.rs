@@ -6,7 +6,7 @@ use std::fmt::Write as _;
 use lightcone_analysis::lettered::Cut;
 
 use super::graph::{Graph, Node, Outgoing, Role};
-use crate::notation::line::{VERBS, Verb, spelt, statements_in};
+use crate::notation::line::{VERBS, Verb, quote_if_needed, statements_in};
 
 /// Returns whether `name` needs quotes in some positions, because it could be read as a keyword or a list
 /// marker.
@@ -17,7 +17,7 @@ pub(super) fn is_ambiguous(name: &str) -> bool {
 }
 
 pub(in crate::notation) fn name(name: &str) -> String {
-    if is_ambiguous(name) { format!("\"{name}\"") } else { spelt(name) }
+    if is_ambiguous(name) { format!("\"{name}\"") } else { quote_if_needed(name) }
 }
 
 pub(in crate::notation) fn label(text: &str) -> String {
@@ -105,7 +105,7 @@ fn subject(graph: &Graph, nodes: &[&Node]) -> String {
     let mut words = name(&graph.lanes[nodes[0].lane]);
     let named = nodes.iter().rposition(|node| !node.name.is_empty()).map_or(0, |last| last + 1);
     for node in &nodes[..named] {
-        let _ = write!(words, " [{}]", if node.name.is_empty() { String::new() } else { spelt(&node.name) });
+        let _ = write!(words, " [{}]", if node.name.is_empty() { String::new() } else { quote_if_needed(&node.name) });
     }
     if nodes[0].reading.is_empty() { words } else { format!("{words} @{}", nodes[0].reading) }
 }

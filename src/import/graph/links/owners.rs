@@ -3,7 +3,7 @@
 
 use super::{Arrows, Key, NameMention};
 use crate::log::Log;
-use crate::readers::spans::is_nobody;
+use crate::readers::spans::is_null_id;
 
 /// The events that share one ID in the same role.
 struct Owners<'a> {
@@ -27,7 +27,7 @@ impl<'a> Owners<'a> {
 
     /// Returns the nearest event with the ID on the host of `event`: the last one before it, or else the
     /// first one after it.
-    fn beside(&self, event: u32, arrows: &Arrows<'_>) -> Option<u32> {
+    fn nearest_on_same_host(&self, event: u32, arrows: &Arrows<'_>) -> Option<u32> {
         let placed = arrows.placed(event);
         if self.by_host.is_empty() {
             return self.first(event).filter(|&owner| arrows.placed(owner).0 == placed.0);
@@ -55,13 +55,13 @@ impl Arrows<'_> {
         }
         for said in effects {
             let event = said.event;
-            let cause = serving.beside(event, self).or_else(|| others.beside(event, self));
+            let cause = serving.nearest_on_same_host(event, self).or_else(|| others.nearest_on_same_host(event, self));
             // With several servers on other hosts, only their client is known to be a cause.
             let cause = cause.or_else(|| serving.first(event).filter(|_| servers.len() == 1));
             match cause.or_else(|| others.first(event)).or_else(|| serving.first(event)) {
                 Some(cause) => self.all.push((cause, event)),
                 // Some tools write a zero ID when there is no cause.
-                None if is_nobody(self.log.links.name(said)) => {}
+                None if is_null_id(self.log.links.name(said)) => {}
                 None => self.errors.no_cause(self.log, event, self.log.links.name(said)),
             }
         }
@@ -72,7 +72,7 @@ impl Arrows<'_> {
         let (log, clients) = (self.log, Owners::of(clients, self));
         let stated = |event: u32| log.events[event as usize].stated;
         for end in servers.iter().map(|said| said.event) {
-            let Some(answered) = clients.beside(end, self).or_else(|| clients.first(end)) else { continue };
+            let Some(answered) = clients.nearest_on_same_host(end, self).or_else(|| clients.first(end)) else { continue };
             // A client need not wait for all of several servers, and a failed client may have timed out. In
             // those cases a late server does not indicate clock skew.
             let may_not_wait = servers.len() > 1 || log.links.failed.binary_search(&answered).is_ok();

@@ -38,13 +38,13 @@ pub(crate) fn rebuild_and_blame(log: &mut Log) -> Result<Rebuilt, BadLog> {
     let graph = rebuild(log)?;
     let errors = &graph.errors;
     let size = log.events.len().saturating_mul(log.hosts.len().saturating_pow(2));
-    if size > MAX_SIZE || errors.told.is_empty() && errors.gaps.count == 0 {
+    if size > MAX_SIZE || errors.reported.is_empty() && errors.gaps.count == 0 {
         return Ok(graph);
     }
     let line = |event: u32| log.events[event as usize].line;
-    let told = |event: u32| errors.told.iter().rfind(|error| error.line == line(event));
-    let rank = |cure: &Cure| (cure.cost(), told(cure.event).is_none(), cure.event);
-    let mut cures = cures(&log.as_stated());
+    let told = |event: u32| errors.reported.iter().rfind(|error| error.line == line(event));
+    let rank = |fix: &Cure| (fix.cost(), told(fix.event).is_none(), fix.event);
+    let mut cures = fixes(&log.as_stated());
     let Some(best) = (0..cures.len()).min_by_key(|&at| rank(&cures[at])) else { return Ok(graph) };
     let cost = cures[best].cost();
     let Cure { event, entry, log: mended, graph: mut found } = cures.swap_remove(best);
@@ -53,7 +53,7 @@ pub(crate) fn rebuild_and_blame(log: &mut Log) -> Result<Rebuilt, BadLog> {
     let is_lost = log.hosts.all_numbered().is_empty()
         && mended.count(event, entry.host) == 0
         && (0..).zip(&graph.is_suspect).any(lacks_name);
-    let (stands, doubted) = match errors.told.as_slice() {
+    let (stands, doubted) = match errors.reported.as_slice() {
         // Gaps become an error only if one number accounts for all of them.
         [] => (gaps > 0, None),
         [only] if only.line == line(event) => (errors.gaps.count <= gaps, None),
@@ -65,32 +65,32 @@ pub(crate) fn rebuild_and_blame(log: &mut Log) -> Result<Rebuilt, BadLog> {
     if stands {
         return Ok(graph);
     }
-    let rival = cures.iter().find(|cure| cure.event != event && cure.cost() == cost);
+    let rival = cures.iter().find(|fix| fix.event != event && fix.cost() == cost);
     let kind = told(event).map_or(ErrorKind::NonMonotone, |error| error.kind);
-    found.errors.blame(&mended, event, kind, entry, rival.map(|cure| line(cure.event)).or(doubted));
+    found.errors.blame(&mended, event, kind, entry, rival.map(|fix| line(fix.event)).or(doubted));
     found.is_suspect = found.errors.finish(&mended);
     *log = mended;
     Ok(found)
 }
 
-fn cures(stated: &Log) -> Vec<Cure> {
+fn fixes(stated: &Log) -> Vec<Cure> {
     let lanes = Lanes::of(stated);
-    let cure = |event: u32, host: u16, count: u32| {
+    let fix = |event: u32, host: u16, count: u32| {
         let mut log = stated.clone();
         log.correct(event, host, count);
         if contradiction(&log, &Lanes::of(&log)).is_some() {
             return None;
         }
-        let graph = rebuild(&mut log).ok().filter(|graph| graph.errors.told.is_empty())?;
+        let graph = rebuild(&mut log).ok().filter(|graph| graph.errors.reported.is_empty())?;
         Some(Cure { event, entry: Entry { host, count: stated.count(event, host) }, log, graph })
     };
-    let mut cures = Vec::new();
+    let mut fixes = Vec::new();
     for (event, host) in contradiction(stated, &lanes).into_iter().flatten() {
         let counts = implied(stated, &lanes, event, host).into_iter();
-        let found = counts.filter_map(|count| cure(event, host, count));
-        cures.extend(found.min_by_key(|it| (it.cost(), it.log.count(event, host).abs_diff(it.entry.count))));
+        let found = counts.filter_map(|count| fix(event, host, count));
+        fixes.extend(found.min_by_key(|it| (it.cost(), it.log.count(event, host).abs_diff(it.entry.count))));
     }
-    cures
+    fixes
 }
 
 /// Finds the first pair of contradictory clocks, and returns the entries involved as (event, host) pairs.

@@ -26,7 +26,7 @@ pub(super) fn cut(previous: &[Option<u32>], arrows: &mut Vec<(u32, u32)>, mut cu
 }
 
 /// Returns the incoming edges of an event.
-fn into(arrows: &[(u32, u32)], event: u32) -> &[(u32, u32)] {
+fn incoming(arrows: &[(u32, u32)], event: u32) -> &[(u32, u32)] {
     let from = arrows.partition_point(|&(_, effect)| effect < event);
     let rest = &arrows[from..];
     &rest[..rest.partition_point(|&(_, effect)| effect == event)]
@@ -54,9 +54,9 @@ fn unordered(previous: &[Option<u32>], arrows: &[(u32, u32)]) -> Vec<u32> {
     let mut effects = vec![0; arrows.len()];
     let mut free = begin.clone();
     for &(cause, effect) in arrows {
-        let place = &mut free[cause as usize];
-        effects[*place as usize] = effect;
-        *place += 1;
+        let index = &mut free[cause as usize];
+        effects[*index as usize] = effect;
+        *index += 1;
     }
     let mut ready: Vec<u32> = (0..events as u32).filter(|&event| waits_for[event as usize] == 0).collect();
     while let Some(event) = ready.pop() {
@@ -94,7 +94,7 @@ fn components(previous: &[Option<u32>], arrows: &[(u32, u32)], left: &[u32]) -> 
                 count += 1;
                 open.push(event);
             }
-            let causes = into(arrows, event);
+            let causes = incoming(arrows, event);
             let cause = match *visited {
                 0 => previous[at],
                 nth => causes.get(nth - 1).map(|&(cause, _)| cause),

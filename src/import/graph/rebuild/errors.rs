@@ -33,9 +33,9 @@ impl Mention {
 /// The errors and gaps found in a log.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Errors {
-    pub(crate) told: Vec<LogError>,
+    pub(crate) reported: Vec<LogError>,
     /// Number of errors that were counted but not stored, because `MAX_ERRORS` was reached.
-    pub(crate) untold: u32,
+    pub(crate) omitted: u32,
     /// The lines that refer to something missing from the log.
     pub(crate) gaps: Unread,
     /// Hosts already reported as having no events.
@@ -45,34 +45,34 @@ pub(crate) struct Errors {
 }
 
 impl Errors {
-    fn tell(&mut self, log: &Log, event: u32, kind: ErrorKind, says: impl FnOnce() -> String) {
+    fn report(&mut self, log: &Log, event: u32, kind: ErrorKind, says: impl FnOnce() -> String) {
         self.events.push(event);
-        if self.told.len() >= MAX_ERRORS {
-            self.untold += 1;
+        if self.reported.len() >= MAX_ERRORS {
+            self.omitted += 1;
             return;
         }
         let line = log.events[event as usize].line;
-        self.told.push(LogError { line, kind, says: says() });
+        self.reported.push(LogError { line, kind, says: says() });
     }
 
     /// Records a gap: information that is missing from the log, which is not an error.
-    fn miss(&mut self, log: &Log, event: u32, says: impl FnOnce() -> String) {
+    fn record_gap(&mut self, log: &Log, event: u32, says: impl FnOnce() -> String) {
         self.gaps.add_by(log.events[event as usize].line, says);
     }
 
     /// Records a gap for an event whose cause is not in the log.
     pub(crate) fn no_cause(&mut self, log: &Log, event: u32, name: &str) {
-        self.miss(log, event, || format!("its cause {} is not in this log", short(name)));
+        self.record_gap(log, event, || format!("its cause {} is not in this log", short(name)));
     }
 
     /// Records a gap for a receive without a matching send.
     pub(crate) fn no_send(&mut self, log: &Log, event: u32, name: &str) {
-        self.miss(log, event, || format!("the sending of {} is not in this log", short(name)));
+        self.record_gap(log, event, || format!("the sending of {} is not in this log", short(name)));
     }
 
     /// Records a gap for an event without a timestamp in a log where other events have one.
     pub(crate) fn no_time(&mut self, log: &Log, event: u32) {
-        self.miss(log, event, || match log.links.is_unordered {
+        self.record_gap(log, event, || match log.links.is_unordered {
             true => "this event has no time, so its position among its host's events is unknown".to_owned(),
             false => "this event has no time, so the events of each host are in the order of the file, although their times \
                       say otherwise"
@@ -82,27 +82,27 @@ impl Errors {
 
     /// Records that the log gives only the order of events on each host, and no messages.
     pub(crate) fn no_messages(&mut self, log: &Log) {
-        self.miss(log, 0, || NO_MESSAGES.to_owned());
+        self.record_gap(log, 0, || NO_MESSAGES.to_owned());
     }
 
     /// Reports a cycle: `event` lists `cause` as a cause, but also happens before it.
-    pub(crate) fn circle_of_names(&mut self, log: &Log, event: u32, cause: u32) {
-        self.tell(log, event, ErrorKind::Cycle, || {
+    pub(crate) fn cycle_of_ids(&mut self, log: &Log, event: u32, cause: u32) {
+        self.report(log, event, ErrorKind::Cycle, || {
             format!(
                 "this event names a cause ({}) that is also its effect; remove one of the two references",
-                log.place(log.events[cause as usize].line)
+                log.location(log.events[cause as usize].line)
             )
         });
     }
 
     /// Reports that a Lamport clock did not increase from `cause` to `event`.
     pub(crate) fn lamport(&mut self, log: &Log, event: u32, cause: u32) {
-        self.tell(log, event, ErrorKind::NonMonotone, || {
+        self.report(log, event, ErrorKind::NonMonotone, || {
             let [before, here] = [cause, event].map(|event| &log.events[event as usize]);
             format!(
                 "the clock says {}, but its cause ({}) says {}; it should say {} or more",
                 here.lamport,
-                log.place(before.line),
+                log.location(before.line),
                 before.lamport,
                 u64::from(before.lamport) + 1
             )
@@ -111,9 +111,9 @@ impl Errors {
 
     /// Reports that the Lamport clock of `event` is too high for the later event `effect`.
     pub(crate) fn lamport_ahead(&mut self, log: &Log, event: u32, effect: u32) {
-        self.tell(log, event, ErrorKind::NonMonotone, || {
+        self.report(log, event, ErrorKind::NonMonotone, || {
             let [here, after] = [event, effect].map(|event| &log.events[event as usize]);
-            let (says, place, next) = (here.lamport, log.place(after.line), after.lamport);
+            let (says, place, next) = (here.lamport, log.location(after.line), after.lamport);
             format!(
                 "the clock says {says}, but a later event ({place}) says {next}; it should say less than \
                  {next}"
@@ -126,12 +126,12 @@ impl Errors {
     /// Drops transitivity errors on lines that also have a cycle or monotonicity error, so that one wrong
     /// number gives one error.
     pub(crate) fn finish(&mut self, log: &Log) -> Vec<bool> {
-        let of_kind = |wanted: ErrorKind| self.told.iter().filter(move |error| error.kind == wanted);
+        let of_kind = |wanted: ErrorKind| self.reported.iter().filter(move |error| error.kind == wanted);
         let circles = of_kind(ErrorKind::Cycle).chain(of_kind(ErrorKind::NonMonotone));
         let circles: BTreeSet<u32> = circles.map(|error| error.line).collect();
-        self.told.retain(|error| error.kind != ErrorKind::Intransitive || !circles.contains(&error.line));
-        self.told.sort_by_key(|error| (error.line, error.kind));
-        self.told.dedup();
+        self.reported.retain(|error| error.kind != ErrorKind::Intransitive || !circles.contains(&error.line));
+        self.reported.sort_by_key(|error| (error.line, error.kind));
+        self.reported.dedup();
         self.gaps.sort();
         let mut is_suspect = vec![false; log.events.len()];
         self.events.iter().for_each(|&event| is_suspect[event as usize] = true);
@@ -139,7 +139,7 @@ impl Errors {
     }
 
     pub(super) fn own_left_out(&mut self, log: &Log, event: u32, expected: u32) {
-        self.tell(log, event, ErrorKind::Gap, || {
+        self.report(log, event, ErrorKind::Gap, || {
             let name = own_name(log, event);
             format!("the clock leaves out its own host; it should say {name}:{expected}")
         });
@@ -147,7 +147,7 @@ impl Errors {
 
     /// Records a gap where a host's own counter skips values before `event`.
     pub(super) fn gap(&mut self, log: &Log, event: u32, own: u32, before: Option<Mention>) {
-        self.miss(log, event, || {
+        self.record_gap(log, event, || {
             let name = own_name(log, event);
             match before {
                 None => format!(
@@ -157,7 +157,7 @@ impl Errors {
                 Some(before) => format!(
                     "{name} goes from {} ({}) to {own}: the events in between are not in this log",
                     before.count,
-                    log.place(before.line)
+                    log.location(before.line)
                 ),
             }
         });
@@ -165,11 +165,11 @@ impl Errors {
 
     /// Records a gap for a clock that counts events missing from the log. A host with no events at all is
     /// reported only once.
-    pub(super) fn not_there(&mut self, log: &Log, event: u32, entry: Entry, highest: u32) {
+    pub(super) fn missing_events(&mut self, log: &Log, event: u32, entry: Entry, highest: u32) {
         if highest == 0 && !self.absent.insert(entry.host) {
             return;
         }
-        self.miss(log, event, || {
+        self.record_gap(log, event, || {
             let (name, count) = (quoted(log, entry.host), entry.count);
             match highest {
                 0 => format!("the clock counts {count} for {name}, which has no event in this log"),
@@ -187,21 +187,21 @@ impl Errors {
     }
 
     /// Reports that a host's own counter is inconsistent with its previous and next events.
-    pub(super) fn own_wrong(&mut self, log: &Log, event: u32, own: u32, expected: u32, line: u32) {
+    pub(super) fn report_own_count(&mut self, log: &Log, event: u32, own: u32, expected: u32, line: u32) {
         let kind = if own < expected { ErrorKind::NonMonotone } else { ErrorKind::Gap };
-        self.tell(log, event, kind, || {
+        self.report(log, event, kind, || {
             let name = own_name(log, event);
             format!(
                 "{name} is at {} on {}, but at {own} here; this clock should say {name}:{expected}",
                 expected - 1,
-                log.place(line)
+                log.location(line)
             )
         });
     }
 
     /// Reports that a clock entry for another host is higher than at both the previous and the next event.
-    pub(super) fn known_wrong(&mut self, log: &Log, event: u32, entry: Entry, expected: u32) {
-        self.tell(log, event, ErrorKind::NonMonotone, || {
+    pub(super) fn report_known_count(&mut self, log: &Log, event: u32, entry: Entry, expected: u32) {
+        self.report(log, event, ErrorKind::NonMonotone, || {
             let name = quoted(log, entry.host);
             format!(
                 "the clock counts {} for {name}, but the next event of this host counts only {expected}; \
@@ -214,8 +214,8 @@ impl Errors {
     /// Reports `entry`, which is already corrected in `log`, as the sole cause of all inconsistencies.
     /// `rival` is another line that could be at fault instead.
     pub(super) fn blame(&mut self, log: &Log, event: u32, kind: ErrorKind, entry: Entry, rival: Option<u32>) {
-        self.tell(log, event, kind, || {
-let or = rival.map_or_else(String::new, |line| format!(", or else {} is wrong", log.place(line)));
+        self.report(log, event, kind, || {
+let or = rival.map_or_else(String::new, |line| format!(", or else {} is wrong", log.location(line)));
             let name = quoted(log, entry.host);
             format!(
                 "the clock counts {} for {name}, which contradicts other clocks; with {name}:{} here they all agree{or}",
@@ -227,7 +227,7 @@ let or = rival.map_or_else(String::new, |line| format!(", or else {} is wrong", 
 
     /// Reports a clock entry whose host name appears to be a misspelling of `meant`.
     pub(super) fn misspelt(&mut self, log: &Log, event: u32, entry: Entry, meant: u16) {
-        self.tell(log, event, ErrorKind::UnknownHost, || {
+        self.report(log, event, ErrorKind::UnknownHost, || {
             let [name, meant] = [entry.host, meant].map(|host| quoted(log, host));
             format!(
                 "the clock counts {} for {name}, which has no event in this log; you may mean {meant}",
@@ -236,12 +236,12 @@ let or = rival.map_or_else(String::new, |line| format!(", or else {} is wrong", 
         });
     }
 
-    pub(super) fn twice(&mut self, log: &Log, event: u32, before: Mention) {
-        self.tell(log, event, ErrorKind::NonMonotone, || {
+    pub(super) fn repeated_count(&mut self, log: &Log, event: u32, before: Mention) {
+        self.report(log, event, ErrorKind::NonMonotone, || {
             let Mention { name, count, line } = before;
             format!(
                 "{name} is already at {count} on {}; each event adds one, so this clock should say {name}:{}",
-                log.place(line),
+                log.location(line),
                 u64::from(count) + 1
             )
         });
@@ -256,13 +256,13 @@ let or = rival.map_or_else(String::new, |line| format!(", or else {} is wrong", 
         mut fallen: impl Iterator<Item = (Entry, u32)>,
     ) {
         let Some((first, count)) = fallen.next() else { return };
-        self.tell(log, event, ErrorKind::NonMonotone, || {
+        self.report(log, event, ErrorKind::NonMonotone, || {
             let name = quoted(log, first.host);
             format!(
                 "{name} falls from {} ({}) to {count}, but an entry of a vector clock never decreases; \
                  this clock should say {} or more",
                 first.count,
-                log.place(line),
+                log.location(line),
                 list(log, std::iter::once(first).chain(fallen.map(|(before, _)| before)))
             )
         });
@@ -278,7 +278,7 @@ let or = rival.map_or_else(String::new, |line| format!(", or else {} is wrong", 
         mut missing: impl Iterator<Item = (Entry, u32)>,
     ) {
         let Some((first, count)) = missing.next() else { return };
-        self.tell(log, event, ErrorKind::Intransitive, || {
+        self.report(log, event, ErrorKind::Intransitive, || {
             let what = match count {
                 0 => format!("leaves {} out", quoted(log, first.host)),
                 _ => format!("says {}:{count}", quoted(log, first.host)),
@@ -287,26 +287,26 @@ let or = rival.map_or_else(String::new, |line| format!(", or else {} is wrong", 
                 "this event knows of {}:{} ({}), whose clock is higher for other hosts, yet it {what}; this clock should say {} or more",
                 cause.name,
                 cause.count,
-                log.place(cause.line),
+                log.location(cause.line),
                 list(log, std::iter::once(first).chain(missing.map(|(entry, _)| entry)))
             )
         });
     }
 
-    pub(super) fn circle(&mut self, log: &Log, event: usize, cause: Mention) {
-        self.tell(log, event as u32, ErrorKind::Cycle, || {
+    pub(super) fn cycle(&mut self, log: &Log, event: usize, cause: Mention) {
+        self.report(log, event as u32, ErrorKind::Cycle, || {
             let Mention { name, count, line } = cause;
             format!(
                 "this event knows of {name}:{count} ({}), which comes after it: each would be before the other; one of the \
                  two clocks should not know of the other",
-                log.place(line)
+                log.location(line)
             )
         });
     }
 
     /// Reports a clock that counts more events than exist in a complete log.
-    pub(super) fn beyond(&mut self, log: &Log, event: u32, entry: Entry, highest: u32) {
-        self.tell(log, event, ErrorKind::TooMuch, || {
+    pub(super) fn excess_count(&mut self, log: &Log, event: u32, entry: Entry, highest: u32) {
+        self.report(log, event, ErrorKind::TooMuch, || {
             let (name, count) = (quoted(log, entry.host), entry.count);
             format!(
                 "the clock counts {count} events of {name}, which has only {highest}; this clock should say \

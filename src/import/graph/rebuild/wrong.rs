@@ -50,7 +50,7 @@ fn mend_own(log: &mut Log, errors: &mut Errors, host: u16, events: &[u32]) {
             None => is_twice(counts[at]),
         };
         if fits && sorted.binary_search(&expected).is_err() {
-            errors.own_wrong(log, events[at], counts[at], expected, log.events[events[before] as usize].line);
+            errors.report_own_count(log, events[at], counts[at], expected, log.events[events[before] as usize].line);
             log.correct(events[at], host, expected);
         }
     }
@@ -72,9 +72,9 @@ fn longest_rising(counts: &[u32]) -> Vec<bool> {
     }
     let mut rising = vec![false; counts.len()];
     let mut at = ends.last().copied();
-    while let Some(place) = at {
-        rising[place] = true;
-        at = before[place];
+    while let Some(index) = at {
+        rising[index] = true;
+        at = before[index];
     }
     rising
 }
@@ -98,7 +98,7 @@ fn mend_known(log: &mut Log, errors: &mut Errors, events: &[u32], highest: &[u32
         }
     }
     for (event, entry, expected) in peaks {
-        errors.known_wrong(log, event, entry, expected);
+        errors.report_known_count(log, event, entry, expected);
         log.correct(event, entry.host, expected);
     }
 }

@@ -17,7 +17,7 @@ use crate::text::{Part, clock, lines_in, matches};
 const NEEDED: [&str; 3] = ["host", "clock", "event"];
 
 /// The name of the capture group for the wall-clock timestamp.
-const READING: &str = "timestamp";
+const TIMESTAMP_GROUP: &str = "timestamp";
 
 /// How error messages refer to the regular expression that parses events.
 pub(crate) const NAME: &str = "the expression";
@@ -79,13 +79,13 @@ fn read_by_clocks(expression: &Expression, part: Part<'_>, log: &mut Log) -> Res
     let names: Vec<Option<&str>> = expression.regex.capture_names().collect();
     let place = |wanted: &str| names.iter().position(|name| *name == Some(wanted));
     let needed = NEEDED.map(|name| place(name).unwrap_or_default());
-    let reading = place(READING);
+    let reading = place(TIMESTAMP_GROUP);
     let others: Vec<(usize, &str)> =
         (0..).zip(&names).filter_map(|(place, name)| Some((place, (*name)?))).collect();
     let mut walk = Walk {
         text: part.text,
         clock: LineCursor::start(part),
-        told: LineCursor::start(part),
+        reported: LineCursor::start(part),
         done: 0,
         why: Vec::new(),
     };
@@ -120,12 +120,12 @@ fn read_by_clocks(expression: &Expression, part: Part<'_>, log: &mut Log) -> Res
         walk.taken(from, to, log);
         Ok(())
     })?;
-    walk.tell(text.len(), log);
+    walk.report_lines(text.len(), log);
     let style = survey.style();
     if style != Style::default() {
         readings.into_iter().for_each(|(event, time)| log.events[event].stated = style.reading(time));
     }
-    survey.doubts().for_each(|(line, why)| log.doubts.add(line, Some(why)));
+    survey.warnings().for_each(|(line, why)| log.warnings.add(line, Some(why)));
     Ok(())
 }
 
@@ -133,7 +133,7 @@ fn read_by_clocks(expression: &Expression, part: Part<'_>, log: &mut Log) -> Res
 struct Walk<'a> {
     text: &'a str,
     clock: LineCursor,
-    told: LineCursor,
+    reported: LineCursor,
     /// The byte offset up to which every line has been parsed as an event or reported.
     done: usize,
     /// Line numbers and error messages of the matches that were rejected as events.
@@ -145,13 +145,13 @@ impl Walk<'_> {
     fn taken(&mut self, from: usize, to: usize, log: &mut Log) {
         // The whole line on which an event starts counts as parsed.
         if let Some(end) = self.text[self.done..from].rfind('\n') {
-            self.tell(self.done + end + 1, log);
+            self.report_lines(self.done + end + 1, log);
         }
         self.done = to;
     }
 
     /// Reports the unparsed lines before the line that starts at byte offset `end`.
-    fn tell(&mut self, end: usize, log: &mut Log) {
+    fn report_lines(&mut self, end: usize, log: &mut Log) {
         let is_inside = self.done > 0 && !self.text[..self.done].ends_with('\n');
         // The whole line on which an event ends counts as parsed.
         let rest = if is_inside {
@@ -160,7 +160,7 @@ impl Walk<'_> {
             self.done
         };
         if rest < end {
-            let line = self.told.line_at(self.text, rest);
+            let line = self.reported.line_at(self.text, rest);
             for (line, text) in (Part { text: &self.text[rest..end], line }).lines() {
                 if !text.trim().is_empty() {
                     let why = self.why.iter().find(|(at, _)| *at == line).and_then(|(_, why)| why.clone());

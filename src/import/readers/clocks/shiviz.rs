@@ -98,7 +98,7 @@ pub(crate) fn read(text: &Text<'_>, options: &Options) -> Result<Vec<Source>, Ba
     let delimiter = options.delimiter.as_deref().or(header.as_ref().map(|header| header.delimiter));
     if parser.is_none() && delimiter.is_none() && part.text.contains(RULE) {
         let logs = read_pieces(parser, Some(USUAL_DELIMITER), part)?;
-        if begin_anew(&logs) {
+        if are_separate_executions(&logs) {
             return Ok(sources(logs));
         }
     }
@@ -111,7 +111,7 @@ fn sources(logs: Vec<Log>) -> Vec<Source> {
 
 /// Returns whether the logs are separate executions: each restarts some host's counter, and none continues an
 /// earlier one's counters. Otherwise the `===` lines are only decoration.
-fn begin_anew(logs: &[Log]) -> bool {
+fn are_separate_executions(logs: &[Log]) -> bool {
     let mut known: BTreeMap<&str, u32> = BTreeMap::new();
     let mut executions = 0;
     for log in logs.iter().filter(|log| !log.events.is_empty()) {
@@ -132,7 +132,7 @@ fn begin_anew(logs: &[Log]) -> bool {
 
 fn read_pieces(parser: Option<&str>, delimiter: Option<&str>, part: Part<'_>) -> Result<Vec<Log>, BadLog> {
     let mut logs = match delimiter.filter(|delimiter| !delimiter.is_empty()) {
-        Some(delimiter) => pieces(&Expression::new(BETWEEN, delimiter)?, part)?,
+        Some(delimiter) => split_executions(&Expression::new(BETWEEN, delimiter)?, part)?,
         None => vec![(String::new(), part)],
     };
     let way = match parser {
@@ -154,7 +154,7 @@ fn read_pieces(parser: Option<&str>, delimiter: Option<&str>, part: Part<'_>) ->
 }
 
 /// Splits a text into executions at `delimiter`. Each execution is named by the delimiter that precedes it.
-fn pieces<'a>(delimiter: &Expression, part: Part<'a>) -> Result<Vec<(String, Part<'a>)>, BadLog> {
+fn split_executions<'a>(delimiter: &Expression, part: Part<'a>) -> Result<Vec<(String, Part<'a>)>, BadLog> {
     let trace = delimiter.regex.capture_names().position(|name| name == Some(TRACE));
     let mut pieces = Vec::new();
     let (mut name, mut from, mut line) = (String::new(), 0, part.line);

@@ -129,7 +129,7 @@ fn sample(text: Part<'_>) -> Part<'_> {
 
 /// Finds the first line that looks like a host and clock but has an invalid clock. Returns its number and the
 /// parse error.
-pub(crate) fn first_refused(text: &Text<'_>) -> Option<(u32, String)> {
+pub(crate) fn first_invalid_clock(text: &Text<'_>) -> Option<(u32, String)> {
     let refused = |(line, text): (u32, &str)| {
         let (_, host, clock) = stamp_anywhere(text)?;
         let is_meant = clock.starts_with("{\"") && clock.contains(':');

@@ -30,13 +30,13 @@ pub(crate) const ENTRY: Format = Format {
     id: "spread",
     title: "JSON of Loki, Chrome and others",
     doc: lightcone_engine::module_doc!("columnar_json.rs"),
-    recognise: |text| spread(text).is_some(),
+    recognise: |text| expand(text).is_some(),
     read,
 };
 
 /// Expands and parses a JSON container. Returns no sources if the text turns out not to be one.
 fn read(text: &Text<'_>, options: &Options) -> Result<Vec<Source>, BadLog> {
-    let Some(whole) = spread(text) else { return Ok(Vec::new()) };
+    let Some(whole) = expand(text) else { return Ok(Vec::new()) };
     let Expanded { title, text, lines, unread } = whole?;
     let (_, mut sources) = crate::detect::read_entries(&text, options)
         .map_err(|bad| BadLog(format!("this is {title}; reading each entry as a line, {bad}")))?;
@@ -55,7 +55,7 @@ struct ContainerFormat {
     read: fn(&mut Expander<'_>, &str) -> Result<(), &'static str>,
 }
 
-const WAYS: [ContainerFormat; 4] = [
+const CONTAINER_FORMATS: [ContainerFormat; 4] = [
     ContainerFormat {
         title: "a response from Loki",
         marks: &["\"stream\"", "\"values\""],
@@ -74,7 +74,7 @@ impl ContainerFormat {
     /// Detects the container format from the start of a file.
     fn of(text: &Text<'_>) -> Option<&'static Self> {
         let head = Some(text.head()).filter(|_| text.whole().trim_start().starts_with(['{', '[']))?;
-        WAYS.iter().find(|way| way.marks.iter().all(|mark| head.contains(mark)))
+        CONTAINER_FORMATS.iter().find(|way| way.marks.iter().all(|mark| head.contains(mark)))
     }
 }
 
@@ -100,7 +100,7 @@ struct Expanded {
 ///
 /// # Errors
 /// Fails if the container has no causal information or exceeds a limit.
-fn spread(text: &Text<'_>) -> Option<Result<Expanded, BadLog>> {
+fn expand(text: &Text<'_>) -> Option<Result<Expanded, BadLog>> {
     let (way, whole) = (ContainerFormat::of(text)?, text.whole());
     if let Err(bad) = limits::check_lists(whole) {
         return Some(Err(bad));

@@ -23,13 +23,13 @@ use crate::text::phrase::{self, Role};
 pub(crate) struct Fit {
     pub(crate) events: usize,
     /// Number of events with clock errors.
-    pub(crate) wrong: usize,
+    pub(crate) error_count: usize,
     /// Number of gaps, where clocks count events that are missing from the log.
     pub(crate) gaps: usize,
     /// Number of corroborated events: the event is its host's first, its predecessor or a remote event that
     /// it counts is in the log, or its clock has only one entry. `alone` counts those that meet only the last
     /// condition.
-    pub(crate) backed: usize,
+    pub(crate) corroborated: usize,
     pub(crate) alone: usize,
 }
 
@@ -37,11 +37,11 @@ impl Fit {
     /// Scores the consistency of a log's clocks. If `is_part` is set, the log is a prefix, so its clocks may
     /// count later events.
     pub(crate) fn of(log: &mut Log, is_part: bool) -> Self {
-        places::settle(log);
+        places::assign_clock_positions(log);
         let events = log.events.len();
         let Ok(graph) = rebuild::rebuild_and_blame(log) else { return Self { events, ..Self::default() } };
-        let told = graph.errors.told.iter().filter(|error| !is_part || error.kind != ErrorKind::TooMuch);
-        let wrong = told.map(|error| error.line).collect::<BTreeSet<_>>().len();
+        let told = graph.errors.reported.iter().filter(|error| !is_part || error.kind != ErrorKind::TooMuch);
+        let error_count = told.map(|error| error.line).collect::<BTreeSet<_>>().len();
         let own = |event: usize| (log.events[event].host, log.count(event as u32, log.events[event].host));
         let all: BTreeSet<(u16, u32)> = (0..events).map(own).collect();
         let is_there = |host, count: u32| count > 0 && all.contains(&(host, count));
@@ -51,8 +51,8 @@ impl Fit {
             count == 1 || is_there(host, count.saturating_sub(1)) || log.clock(event).iter().any(knows)
         };
         let alone = (0..events).filter(|event| !is_backed(event) && log.clock(*event).len() == 1).count();
-        let backed = (0..events).filter(is_backed).count() + alone;
-        Self { events, wrong, gaps: graph.errors.gaps.count as usize, backed, alone }
+        let corroborated = (0..events).filter(is_backed).count() + alone;
+        Self { events, error_count, gaps: graph.errors.gaps.count as usize, corroborated, alone }
     }
 }
 
@@ -106,10 +106,10 @@ pub(crate) fn name_owners(log: &mut Log, names: &BTreeMap<u16, String>) -> Optio
     let owners = owners(log)?;
     let places = log.hosts.all_numbered().to_vec();
     for (event, owner) in owners.into_iter().enumerate() {
-        let place = places.iter().position(|&place| place == owner);
-        log.events[event].host = place.map_or(owner, |place| {
-            let own = names.get(&(place as u16)).cloned();
-            log.hosts.place(&own.unwrap_or_else(|| format!("P{}", place + 1)))
+        let index = places.iter().position(|&index| index == owner);
+        log.events[event].host = index.map_or(owner, |index| {
+            let own = names.get(&(index as u16)).cloned();
+            log.hosts.intern(&own.unwrap_or_else(|| format!("P{}", index + 1)))
         });
     }
     Some(())
@@ -143,7 +143,7 @@ pub(crate) fn drop_repeated(log: &mut Log) {
 
 /// Merges a receive that was logged as two lines into one event. The first line shows the sender's clock, and
 /// the host's next line shows its own updated clock.
-pub(crate) fn merge(log: &mut Log) {
+pub(crate) fn merge_split_receives(log: &mut Log) {
     let mut next = BTreeMap::new();
     let mut behind: Vec<Option<usize>> = vec![None; log.events.len()];
     for event in (0..log.events.len()).rev() {
@@ -162,7 +162,7 @@ pub(crate) fn merge(log: &mut Log) {
             merged.insert(event, next);
         }
     }
-    merged.iter().for_each(|(&event, &next)| log.retell(next, event));
+    merged.iter().for_each(|(&event, &next)| log.copy_text(next, event));
     let mut event = 0;
     log.events.retain(|_| {
         event += 1;

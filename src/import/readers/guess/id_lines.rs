@@ -47,7 +47,7 @@ fn recognise(text: &Text<'_>) -> bool {
         return false;
     }
     let sample = lines(text, 0).take(LINES_TRIED).collect();
-    read_lines(sample, &Options::default()).is_ok_and(|sources| sources.iter().any(is_tied))
+    read_lines(sample, &Options::default()).is_ok_and(|sources| sources.iter().any(has_causal_edges))
 }
 
 fn read(text: &Text<'_>, options: &Options) -> Result<Vec<Source>, BadLog> {
@@ -62,7 +62,7 @@ fn check_size(lines: usize, bytes: usize) -> Result<(), BadLog> {
 
 /// Jointly parses files that have no causal edges on their own, because sends and receives are in different
 /// files. Each file comes with the number of lines before it. Returns `None` if there are still no edges.
-pub(crate) fn read_sides(
+pub(crate) fn read_jointly(
     files: &[(Text<'_>, u32)],
     options: &Options,
 ) -> Result<Option<Vec<Source>>, BadLog> {
@@ -75,10 +75,10 @@ pub(crate) fn read_sides(
         lines.iter_mut().for_each(|line| line.host = host);
         all.extend(lines);
     }
-    Ok(read_lines(all, options).ok().filter(|sources| sources.iter().any(is_tied)))
+    Ok(read_lines(all, options).ok().filter(|sources| sources.iter().any(has_causal_edges)))
 }
 
-fn is_tied(source: &Source) -> bool {
+fn has_causal_edges(source: &Source) -> bool {
     match source {
         Source::Log(log) => !log.links.is_empty() && !links::connect(log).arrows.is_empty(),
         Source::Run(_) => false,
@@ -101,7 +101,7 @@ fn lines<'a>(text: &'a Text<'_>, before: u32) -> impl Iterator<Item = Line<'a>> 
     // `{:a 1}` is EDN, which has its own readers.
     let is_line = |line: &str| {
         let text = line.trim_start();
-        (1..=vector_clock_lines::LINE_LONGEST).contains(&text.len())
+        (1..=vector_clock_lines::MAX_LINE_LENGTH).contains(&text.len())
             && !text.starts_with("{:")
             && !vector_clock_lines::is_code(line)
     };
@@ -129,14 +129,14 @@ fn objects(mut lines: Vec<Line<'_>>) -> Vec<(u32, String)> {
     if lines.first().is_some_and(is_head) {
         lines.remove(0);
     }
-    if counts_time(&lines) {
+    if starts_with_timestamps(&lines) {
         lines.iter_mut().filter(|line| !line.words.is_empty()).for_each(|line| {
             let time = line.words.remove(0);
             line.fields.push((TIME.to_owned(), time.into()));
         });
     }
-    place::without_lines(&mut lines);
-    place::say_verbs(&mut lines);
+    place::strip_line_numbers(&mut lines);
+    place::expand_direction_markers(&mut lines);
     settle_stamps(&mut lines);
     let named = lines.iter().filter(|line| line.field(rows::names_host).is_some()).count();
     let peers: BTreeSet<String> = lines.iter().flat_map(Line::peers).map(str::to_owned).collect();
@@ -166,20 +166,20 @@ fn objects(mut lines: Vec<Line<'_>>) -> Vec<(u32, String)> {
     let events = host.map(|at| EventFilter::of(&lines, at, &peers, &causes));
     let mut counts = BTreeMap::new();
     let object = |(line, letter): (&mut Line<'_>, Vec<(&str, String)>)| {
-        if events.as_ref().is_some_and(|events| !events.have(line, &peers)) {
+        if events.as_ref().is_some_and(|events| !events.accepts(line, &peers)) {
             return (line.number, String::new());
         }
         let rank = host.and_then(|at| line.words.get(at)).map(|word| (*word).to_owned());
         let mut object: Map<String, Value> =
             letter.into_iter().map(|(name, value)| (name.to_owned(), value.into())).collect();
-        if let Some(name) = rank.and_then(|rank| line.name_by_mpi(&rank, &mut counts)) {
+        if let Some(name) = rank.and_then(|rank| line.mpi_message_id(&rank, &mut counts)) {
             object.insert("messageId".to_owned(), name.into());
         }
         if let Some(host) = line.host.filter(|_| host.is_some()) {
             object.insert("host".to_owned(), host.into());
             line.words.retain(|word| *word != host);
         } else if let Some(at) =
-            host.map(|at| place::own(line, at, &peers)).filter(|&at| at < line.words.len())
+            host.map(|at| place::host_word_index(line, at, &peers)).filter(|&at| at < line.words.len())
         {
             let word = line.words.remove(at);
             object.insert("host".to_owned(), place::peer_in(word, &peers).unwrap_or(word).into());
@@ -209,7 +209,7 @@ fn objects(mut lines: Vec<Line<'_>>) -> Vec<(u32, String)> {
 fn settle_stamps(lines: &mut [Line<'_>]) {
     let stamped = |line: &Line<'_>| {
         let stamp = line.field(|name| name == STAMP)?;
-        let told = phrase::told(&line.words, |_| false)?;
+        let told = phrase::parse_phrase(&line.words, |_| false)?;
         Some((told.role, (told.name.join(" "), stamp.to_owned())))
     };
     let all: Vec<_> = lines.iter().map(stamped).collect();
@@ -247,25 +247,25 @@ impl EventFilter {
                 || value.as_str().is_some_and(|value| causes.contains(value))
         };
         let tells = |line: &&Line<'_>| {
-            phrase::told(&line.words, |_| false).is_some_and(|told| told.is_whole())
+            phrase::parse_phrase(&line.words, |_| false).is_some_and(|told| told.identifies_message())
                 || line.fields.iter().any(|field| names_others(line, field))
                 || line.words.iter().any(|word| causes.contains(*word))
         };
         for line in lines.iter().filter(tells) {
-            let word = line.words.get(place::own(line, at, peers)).copied().unwrap_or_default();
+            let word = line.words.get(place::host_word_index(line, at, peers)).copied().unwrap_or_default();
             hosts.insert(place::peer_in(word, peers).unwrap_or(word).to_owned());
-            looks.insert(line.look(word));
+            looks.insert(line.style_of(word));
         }
         Self { at, hosts, looks }
     }
 
-    fn have(&self, line: &Line<'_>, peers: &BTreeSet<String>) -> bool {
-        let look = |word| line.look(word);
+    fn accepts(&self, line: &Line<'_>, peers: &BTreeSet<String>) -> bool {
+        let look = |word| line.style_of(word);
         let is_timed = |word| self.looks.iter().any(|(is_timed, ..)| *is_timed == look(word).0);
         if line.host.is_some() {
             return is_timed("");
         }
-        let Some(&word) = line.words.get(place::own(line, self.at, peers)) else { return false };
+        let Some(&word) = line.words.get(place::host_word_index(line, self.at, peers)) else { return false };
         let is_alike = || {
             let own = form(word);
             own.contains('0') && self.hosts.iter().any(|host| form(host) == own)
@@ -280,7 +280,7 @@ impl EventFilter {
 
 /// Returns whether the lines start with a non-decreasing timestamp of at least four digits, as in
 /// `002317 S1 sends`.
-fn counts_time(lines: &[Line<'_>]) -> bool {
+fn starts_with_timestamps(lines: &[Line<'_>]) -> bool {
     const MIN_DIGITS: usize = 4;
     let number = |line: &Line<'_>| {
         let word = line.words.first().filter(|word| word.len() >= MIN_DIGITS)?;

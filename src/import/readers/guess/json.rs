@@ -37,11 +37,11 @@ fn recognise(text: &Text<'_>) -> bool {
     let inside = text.strip_prefix('[').map(|rest| rest.trim_start().trim_start_matches('[').trim_start());
     let object = inside.unwrap_or(text).strip_prefix('{');
     object.is_some_and(|rest| rest.trim_start().starts_with(['"', '}']))
-        && !text.lines().next().is_some_and(is_stamp)
+        && !text.lines().next().is_some_and(has_trailing_text)
 }
 
 /// Returns whether a line has non-JSON text after a JSON value, as in `{"a":1} sends`.
-fn is_stamp(line: &str) -> bool {
+fn has_trailing_text(line: &str) -> bool {
     let mut values = serde_json::Deserializer::from_str(line).into_iter::<&RawValue>();
     values.next().is_some_and(|value| value.is_ok()) && values.next().is_some_and(|value| value.is_err())
 }

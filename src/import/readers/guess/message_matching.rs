@@ -60,7 +60,7 @@ pub(crate) struct MessageMentions<'a> {
     /// For each log entry, its send or receive, if it has one.
     pub(crate) all: Vec<Option<MessageMention<'a>>>,
     /// Number of receives that match a send by another host.
-    pub(crate) tied: usize,
+    pub(crate) matched: usize,
     received: usize,
 }
 
@@ -93,7 +93,7 @@ impl<'a> MessageMentions<'a> {
         }
         let told = |sentence: &Sentence<'a>| {
             let is_host = |word: &str| word != sentence.host && hosts.contains_key(word);
-            let mut told = phrase::told(&sentence.words, is_host)?;
+            let mut told = phrase::parse_phrase(&sentence.words, is_host)?;
             for (name, value) in sentence.fields.iter().filter(|(name, _)| rows::names_peer(name)) {
                 let end = if rows::names_sender(name) { &mut told.from } else { &mut told.to };
                 *end = value.as_str().or(*end);
@@ -118,10 +118,10 @@ impl<'a> MessageMentions<'a> {
         {
             let found = Self::read(sentences, &told, &hosts, way);
             // Any match by name takes precedence over matching by sender and receiver.
-            if best.all.is_empty() || found.tied > best.tied && !(matches!(way, NamingStrategy::Ends) && best.tied > 0) {
+            if best.all.is_empty() || found.matched > best.matched && !(matches!(way, NamingStrategy::Ends) && best.matched > 0) {
                 best = found;
             }
-            if best.tied == best.received && best.tied > 0 {
+            if best.matched == best.received && best.matched > 0 {
                 break;
             }
         }
@@ -130,26 +130,26 @@ impl<'a> MessageMentions<'a> {
 
     fn read(
         sentences: &[Sentence<'a>],
-        told: &[Option<MessagePhrase<'a>>],
+        phrases: &[Option<MessagePhrase<'a>>],
         hosts: &BTreeMap<&str, &'a str>,
         way: NamingStrategy<'_>,
     ) -> Self {
         let known = |end: &'a str| hosts.get(end).copied().unwrap_or(end);
-        let letter = |(sentence, told): (&Sentence<'a>, &Option<MessagePhrase<'a>>)| {
-            let told = told.as_ref()?;
-            let host = Some(sentence.host).filter(|host| !host.is_empty()).or(told.own())?;
-            let peer = told.peer().map(known).filter(|peer| *peer != host);
+        let letter = |(sentence, phrases): (&Sentence<'a>, &Option<MessagePhrase<'a>>)| {
+            let phrases = phrases.as_ref()?;
+            let host = Some(sentence.host).filter(|host| !host.is_empty()).or(phrases.own())?;
+            let peer = phrases.peer().map(known).filter(|peer| *peer != host);
             let field = |own: &str| sentence.fields.iter().find(|(name, _)| name == own)?.1.as_str();
             let name = match way {
-                NamingStrategy::Whole => told.name.join(" "),
+                NamingStrategy::Whole => phrases.name.join(" "),
                 NamingStrategy::Numbered => {
                     let is_numbered = |name: &&&str| name.contains(|it: char| it.is_ascii_digit());
-                    told.name.iter().find(is_numbered).or(told.name.first()).map_or("", |it| it).to_owned()
+                    phrases.name.iter().find(is_numbered).or(phrases.name.first()).map_or("", |it| it).to_owned()
                 }
                 NamingStrategy::Field(own) | NamingStrategy::Other(own) => field(own)?.to_owned(),
                 NamingStrategy::Ends => {
-                    let peer = peer.filter(|_| told.name.is_empty())?;
-                    let (from, to) = if told.role == Role::Sends { (host, peer) } else { (peer, host) };
+                    let peer = peer.filter(|_| phrases.name.is_empty())?;
+                    let (from, to) = if phrases.role == Role::Sends { (host, peer) } else { (peer, host) };
                     format!("{from} to {to}")
                 }
             };
@@ -158,17 +158,17 @@ impl<'a> MessageMentions<'a> {
             }
             let is_number = |word: &&str| word.bytes().all(|it| it.is_ascii_digit()) && **word != *name;
             // `m1 (7)`, or `m1 (7, 2)` with the sender's number last.
-            let mut behind = told.name.iter().skip_while(|word| **word != name).copied();
+            let mut behind = phrases.name.iter().skip_while(|word| **word != name).copied();
             // If the line also has the host's clock, this number is the message's timestamp.
             let has_own = || sentence.fields.iter().any(|(name, _)| rows::names_count(name));
             let clock = behind.find(is_number).filter(|_| matches!(way, NamingStrategy::Numbered) && !has_own());
-            Some(MessageMention { role: told.role, name, host, peer, clock })
+            Some(MessageMention { role: phrases.role, name, host, peer, clock })
         };
-        let mut all: Vec<Option<MessageMention<'a>>> = sentences.iter().zip(told).map(letter).collect();
+        let mut all: Vec<Option<MessageMention<'a>>> = sentences.iter().zip(phrases).map(letter).collect();
         // Delivering a message that was already received is a local event.
         let mut received = BTreeSet::new();
-        for (letter, told) in all.iter_mut().zip(told) {
-            let is_delivery = told.as_ref().is_some_and(|told| told.is_delivery);
+        for (letter, phrases) in all.iter_mut().zip(phrases) {
+            let is_delivery = phrases.as_ref().is_some_and(|phrases| phrases.is_delivery);
             let it = letter.as_ref().filter(|letter| letter.role == Role::Receives);
             let Some(it) = it.map(|it| (it.host, it.name.clone())) else { continue };
             if !is_delivery {
@@ -177,24 +177,24 @@ impl<'a> MessageMentions<'a> {
                 *letter = None;
             }
         }
-        if matches!(way, NamingStrategy::Other(_)) && !differ(&all) {
+        if matches!(way, NamingStrategy::Other(_)) && !sends_are_distinct(&all) {
             return Self::default();
         }
-        let own = tied(&all);
+        let own = matched_names(&all);
         let is_received = |letter: &&MessageMention<'_>| letter.role == Role::Receives;
         let received = || all.iter().flatten().filter(is_received);
-        let tied = received().filter(|letter| own.contains(&*letter.name)).count();
+        let matched = received().filter(|letter| own.contains(&*letter.name)).count();
         let received = received().count();
         // A name unlike any matched one may not be a message: `received SIGTERM`.
         let forms: BTreeSet<String> = own.iter().map(|name| form(name)).collect();
-        let is_alike = |letter: &MessageMention<'_>| tied * 2 >= received && forms.contains(&form(&letter.name));
+        let is_alike = |letter: &MessageMention<'_>| matched * 2 >= received && forms.contains(&form(&letter.name));
         let all = all.iter().map(|letter| letter.clone().filter(is_alike)).collect();
-        Self { all, tied, received }
+        Self { all, matched, received }
     }
 }
 
 /// Returns the names of the messages whose receives each match sends by exactly one other host.
-fn tied<'a>(all: &'a [Option<MessageMention<'_>>]) -> BTreeSet<&'a str> {
+fn matched_names<'a>(all: &'a [Option<MessageMention<'_>>]) -> BTreeSet<&'a str> {
     let of = |role: Role| all.iter().flatten().filter(move |letter| letter.role == role);
     let hosts: BTreeSet<&str> = all.iter().flatten().map(|letter| letter.host).collect();
     let mut sent: BTreeMap<&str, BTreeSet<(&str, Option<&str>)>> = BTreeMap::new();
@@ -220,7 +220,7 @@ fn tied<'a>(all: &'a [Option<MessageMention<'_>>]) -> BTreeSet<&'a str> {
 }
 
 /// Returns whether there are several sends and all have distinct message names.
-fn differ(all: &[Option<MessageMention<'_>>]) -> bool {
+fn sends_are_distinct(all: &[Option<MessageMention<'_>>]) -> bool {
     let sent = || all.iter().flatten().filter(|letter| letter.role == Role::Sends);
     let names: BTreeSet<&str> = sent().map(|letter| &*letter.name).collect();
     names.len() > 1 && names.len() == sent().count()
@@ -253,7 +253,7 @@ mod tests {
             let found = MessageMentions::of(&log.iter().map(sentence).collect::<Vec<_>>());
             let mut names: Vec<String> = found.all.into_iter().flatten().map(|it| it.name).collect();
             names.dedup();
-            (found.tied, names.join(","))
+            (found.matched, names.join(","))
         };
         let hello = [("a", "sends hello to b"), ("b", "receives hello from a")];
         assert_eq!(own(&hello), (1, "hello".to_owned()));

@@ -14,15 +14,15 @@ use lightcone_formats::{BadLog, Fields};
 
 use super::vector_clock_lines as plain_lines;
 use crate::graph::links::Role as Said;
-use crate::log::{INSTANCE, Log};
+use crate::log::{INSTANCE_SEPARATOR, Log};
 use crate::readers::spans::{SpanRole, Tag};
 use crate::text::members::{each_element, each_member, scalar};
 use crate::text::phrase;
 use crate::text::time_column::{Style, Survey, duration_with_unit};
 pub(crate) use meaning::FieldRoles;
-use names::{DEPTH_RANK, FROM_PLACES, OWN_NAMES, ROLES, Role, SHARED, SPAN, plain};
+use names::{DEPTH_RANK, FROM_NAME_INDICES, OWN_NAMES, ROLES, Role, CORRELATION_IDS, SPAN, plain};
 pub(crate) use names::{
-    is_usual, name_trip, names_causes, names_clock, names_count, names_event, names_host, names_message,
+    is_usual, describe_whole_message, names_causes, names_clock, names_count, names_event, names_host, names_message,
     names_parents, names_peer, names_sender, names_several, names_span,
 };
 pub(crate) use read::{read, with_host};
@@ -86,8 +86,8 @@ impl<'a> Row<'a> {
                 return Ok(());
             }
             let path = if above.is_empty() { name.clone() } else { Cow::Owned(format!("{above}.{name}")) };
-            let place = names.meaning(&path, &name, before);
-            let meaning = &names.known[place].1;
+            let index = names.meaning(&path, &name, before);
+            let meaning = &names.known[index].1;
             let mut is_taken = false;
             for &(role, rank) in &meaning.roles {
                 let fits = match role {
@@ -183,7 +183,7 @@ impl<'a> Row<'a> {
     /// Returns whether the event is a send or a receive. Uses the verb field, or else the event's text if
     /// there is a dedicated message ID.
     fn verb(&self) -> Option<Said> {
-        let has_own_name = self.record().is_some()
+        let has_own_name = self.kafka_message_id().is_some()
             || self.roles[Role::Message as usize].is_some_and(|(rank, _)| rank % DEPTH_RANK < OWN_NAMES);
         let in_text = || {
             let text = self.text(Role::Event).filter(|_| has_own_name)?;
@@ -221,22 +221,22 @@ impl<'a> Row<'a> {
     }
 
     /// Returns a Kafka message ID built from the topic, partition and offset fields.
-    fn record(&self) -> Option<String> {
+    fn kafka_message_id(&self) -> Option<String> {
         let (topic, offset) = (self.text(Role::Topic)?, self.text(Role::Offset)?);
         Some(format!("{topic}-{}@{offset}", self.text(Role::Partition).unwrap_or_default()))
     }
 
     /// Returns whether the message ID field may cover several messages, as a request or correlation ID does.
-    fn is_shared(&self) -> bool {
-        self.roles[Role::Message as usize].is_some_and(|(rank, _)| SHARED.contains(&(rank % DEPTH_RANK)))
+    fn has_correlation_id(&self) -> bool {
+        self.roles[Role::Message as usize].is_some_and(|(rank, _)| CORRELATION_IDS.contains(&(rank % DEPTH_RANK)))
     }
 
     /// Returns the direction (send or receive) and ID of the event's message, if it has one.
     fn message(&self) -> Option<(Said, Cow<'a, str>)> {
-        if let Some(record) = self.record() {
+        if let Some(record) = self.kafka_message_id() {
             return self.verb().zip(Some(Cow::Owned(record)));
         }
-        if self.raw(Role::Causes).is_some() && self.is_shared() {
+        if self.raw(Role::Causes).is_some() && self.has_correlation_id() {
             return None;
         }
         self.verb().zip(self.text(Role::Message).filter(|text| self.text(Role::Verb).as_ref() != Some(text)))
@@ -254,7 +254,7 @@ impl<'a> Row<'a> {
         };
         let is_source = || self.message().is_some() || self.is_named() && self.raw(Role::To).is_none();
         // `"source"` may be the origin of the event rather than the sender of a message.
-        let is_place = |(rank, _): &(usize, &str)| FROM_PLACES.contains(&(rank % DEPTH_RANK));
+        let is_place = |(rank, _): &(usize, &str)| FROM_NAME_INDICES.contains(&(rank % DEPTH_RANK));
         let place = || {
             let from = self.roles[Role::From as usize].filter(is_place);
             from.filter(|_| self.message().is_some() && self.raw(Role::To).is_none())
@@ -265,7 +265,7 @@ impl<'a> Row<'a> {
 
     /// Returns the host name qualified by its instance or process ID, since several instances may share a
     /// name.
-    fn place(&self) -> Option<String> {
+    fn host_instance(&self) -> Option<String> {
         let host = self.host()?;
         let host = host.trim();
         if host.is_empty() {
@@ -276,7 +276,7 @@ impl<'a> Row<'a> {
             self.raw(role).is_some_and(|instance| own.is_some_and(|own| own != instance.as_ptr()))
         });
         let instance = instance.and_then(|role| self.text(role)).unwrap_or_default();
-        Some(format!("{host}{INSTANCE}{instance}"))
+        Some(format!("{host}{INSTANCE_SEPARATOR}{instance}"))
     }
 }
 
@@ -354,7 +354,7 @@ pub(crate) fn add_by_names(log: &mut Log, objects: &[(u32, String)]) -> Result<(
         Row::read(object, &mut names).iter().for_each(|row| row.show_times(*line, &mut survey));
     }
     names.style = survey.style();
-    survey.doubts().for_each(|(line, why)| log.doubts.add(line, Some(why)));
+    survey.warnings().for_each(|(line, why)| log.warnings.add(line, Some(why)));
     for (line, object) in objects {
         if let Ok(row) = Row::read(object, &mut names) {
             row.add_by_names(log, *line)?;
@@ -365,7 +365,7 @@ pub(crate) fn add_by_names(log: &mut Log, objects: &[(u32, String)]) -> Result<(
 
 /// Converts a JSON object to a plain line of time, host and text, since the text may itself be a line of
 /// another log format.
-pub(crate) fn said(object: &str) -> Option<String> {
+pub(crate) fn to_plain_line(object: &str) -> Option<String> {
     let row = Row::read(object, &mut FieldRoles::of(&Fields::default())).ok()?;
     let text = row.text(Role::Event)?.trim_end().replace('\n', " ");
     Some(match (row.text(Role::Time), row.text(Role::Host)) {

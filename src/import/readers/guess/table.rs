@@ -28,7 +28,7 @@ pub(crate) const ENTRY: Format =
     Format { id: "table", title: "Table", doc: lightcone_engine::module_doc!("table.rs"), recognise, read };
 
 /// The supported column separators.
-const BETWEEN: [char; 5] = [',', ';', '\t', BAR, '│'];
+const SEPARATORS: [char; 5] = [',', ';', '\t', BAR, '│'];
 
 const BAR: char = '|';
 
@@ -53,8 +53,8 @@ fn recognise(text: &Text<'_>) -> bool {
         let hosts = hosts(text);
         head.iter().filter(|name| hosts.contains(*name)).count() > 1 || !numbered(&head).is_empty()
     };
-    let is_log = names_host(&head) && (head.iter().any(is_clock) || names_ends(&head) || counts_hosts());
-    is_log || rows::name_trip(&head) || !by_column(text).is_empty()
+    let is_log = names_host(&head) && (head.iter().any(is_clock) || has_sender_and_receiver(&head) || counts_hosts());
+    is_log || rows::describe_whole_message(&head) || !by_column(text).is_empty()
 }
 
 fn read(text: &Text<'_>, options: &Options) -> Result<Vec<Source>, BadLog> {
@@ -140,11 +140,11 @@ fn open_quote(text: &Text<'_>, line: u32) -> Option<(u32, String)> {
 
 /// Returns whether the header has a host column, or both sender and receiver columns.
 fn names_host(head: &[String]) -> bool {
-    head.iter().any(|name| rows::names_host(name)) || names_ends(head)
+    head.iter().any(|name| rows::names_host(name)) || has_sender_and_receiver(head)
 }
 
 /// Returns whether the header has both sender and receiver columns.
-fn names_ends(head: &[String]) -> bool {
+fn has_sender_and_receiver(head: &[String]) -> bool {
     head.iter().any(|name| rows::names_sender(name))
         && head.iter().any(|name| rows::names_peer(name) && !rows::names_sender(name))
 }
@@ -207,7 +207,7 @@ fn head(text: &Text<'_>) -> Vec<String> {
 
 /// Iterates over the header and the rows after it, skipping any title or date above the header.
 fn rows_from_head<'a>(text: &'a Text<'_>) -> impl Iterator<Item = Row> + 'a {
-    let is_head = |(_, row): Row| row.len() > 1 && (names_host(&row) || rows::name_trip(&row));
+    let is_head = |(_, row): Row| row.len() > 1 && (names_host(&row) || rows::describe_whole_message(&row));
     let above = records(text.whole()).take(MAX_ABOVE).position(is_head);
     records(text.whole()).skip(above.unwrap_or_default())
 }
@@ -229,7 +229,7 @@ fn separator(text: &str) -> char {
         let counts = text.lines().take(MAX_ABOVE).map(|line| line.matches(*sign).count());
         (counts.clone().filter(|count| *count > 0).count(), counts.max())
     };
-    BETWEEN.into_iter().rev().max_by_key(columns).unwrap_or(',')
+    SEPARATORS.into_iter().rev().max_by_key(columns).unwrap_or(',')
 }
 
 /// Iterates over the non-empty rows of a table.

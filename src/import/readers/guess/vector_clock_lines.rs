@@ -43,7 +43,7 @@ const LINES_TRIED: usize = 400;
 const CLOCKS_TRIED: usize = 200;
 
 /// Maximum length of a line that is examined, in bytes.
-pub(crate) const LINE_LONGEST: usize = 1 << 16;
+pub(crate) const MAX_LINE_LENGTH: usize = 1 << 16;
 
 /// Common log level names.
 pub(crate) const LEVELS: [&str; 9] =
@@ -67,7 +67,7 @@ struct SourceLine<'a> {
 fn recognise(text: &Text<'_>) -> bool {
     let files = [(text, 0)];
     let sample = Sample::of(&files);
-    let Some(way) = sample.way() else { return false };
+    let Some(way) = sample.infer_layout() else { return false };
     let has_text = |sighted: &&ClockLine<'_>| {
         let stamped = way.stamped(&sighted.line);
         let event =
@@ -75,7 +75,7 @@ fn recognise(text: &Text<'_>) -> bool {
         event.is_some_and(|event| !event.text.is_empty())
     };
     // Two-line events have their own readers.
-    sample.sighted.iter().filter(has_text).count() * 2 > sample.sighted.len()
+    sample.clock_lines.iter().filter(has_text).count() * 2 > sample.clock_lines.len()
         || Shape::of(Part::whole(text)).is_none()
 }
 
@@ -87,14 +87,14 @@ fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
 /// Parses the files written by the processes of one run. Each file comes with the number of lines before it.
 /// Returns `None` if they contain no consistent vector clocks.
 pub(crate) fn read_files(files: &[(&Text<'_>, u32)]) -> Result<Option<Log>, BadLog> {
-    let Some(way) = Sample::of(files).way() else { return Ok(None) };
+    let Some(way) = Sample::of(files).infer_layout() else { return Ok(None) };
     let mut log = Log::default();
     let mut lines = lines(files).peekable();
     // The number of the last line without a clock, unless an event has used it.
     let mut above = None;
     while let Some((found, line)) = lines.next() {
         let line = match &way.usual {
-            Some(usual) => line.and_then(|line| usual.own(&line)),
+            Some(usual) => line.and_then(|line| usual.filter_clocks(&line)),
             None => line,
         };
         let stamped = line.as_ref().and_then(|line| way.stamped(line));
@@ -126,8 +126,8 @@ pub(crate) fn read_files(files: &[(&Text<'_>, u32)]) -> Result<Option<Log>, BadL
     }
     above.into_iter().for_each(|line| log.unread.add(line, None));
     log.unread.sort();
-    if way.tells_twice {
-        fit::merge(&mut log);
+    if way.has_split_receives {
+        fit::merge_split_receives(&mut log);
     }
     fit::drop_repeated(&mut log);
     if way.name == HostSource::Clock && way.name_owners(&mut log).is_none() {
@@ -151,7 +151,7 @@ fn lines<'a>(files: &'a [(&Text<'_>, u32)]) -> impl Iterator<Item = (SourceLine<
             };
             let found = SourceLine { line: number + before, file, text: own, above, above_at };
             let line = Line::of(own);
-            if line.is_none() && own.len() <= LINE_LONGEST && !own.trim().is_empty() {
+            if line.is_none() && own.len() <= MAX_LINE_LENGTH && !own.trim().is_empty() {
                 above = times::leading(own).map_or(own, |(_, rest)| rest);
                 above_at = number + before;
             }
@@ -163,7 +163,7 @@ fn lines<'a>(files: &'a [(&Text<'_>, u32)]) -> impl Iterator<Item = (SourceLine<
 /// A sample from the start of each file, used to detect the log's layout.
 #[derive(Default)]
 struct Sample<'a> {
-    sighted: Vec<ClockLine<'a>>,
+    clock_lines: Vec<ClockLine<'a>>,
     lines: usize,
     /// Whether the files have more lines than were sampled.
     is_part: bool,
@@ -189,7 +189,7 @@ impl<'a> Sample<'a> {
                 if let Some(line) = line {
                     clocks += 1;
                     sample.ends_with_clock = true;
-                    sample.sighted.push(ClockLine { found, line });
+                    sample.clock_lines.push(ClockLine { found, line });
                 }
             }
             sample.lines += tried;
@@ -200,40 +200,40 @@ impl<'a> Sample<'a> {
     /// Returns whether at least about half of the sampled lines contain a clock. Half is enough because clock
     /// and text lines may alternate.
     fn is_dense(&self) -> bool {
-        self.sighted.len() * 2 + 1 >= self.lines
+        self.clock_lines.len() * 2 + 1 >= self.lines
     }
 
     /// Returns the number of the first line with a matrix, if the log appears to use matrix clocks instead of
     /// vector clocks.
     fn first_matrix(&self) -> Option<u32> {
         let first = *self.matrices.first()?;
-        let squares = self.sighted.iter().filter(|it| it.line.clocks.iter().all(Clock::is_square)).count();
-        (squares * 2 >= self.sighted.len() && self.matrices.len() * 4 >= squares).then_some(first)
+        let squares = self.clock_lines.iter().filter(|it| it.line.clocks.iter().all(Clock::is_square)).count();
+        (squares * 2 >= self.clock_lines.len() && self.matrices.len() * 4 >= squares).then_some(first)
     }
 
     /// Infers the layout of the sampled lines, or returns `None` if they are not a vector clock log.
-    fn way(&self) -> Option<LineLayout> {
+    fn infer_layout(&self) -> Option<LineLayout> {
         // Several clocks in a row cannot be assigned to events.
-        let rows = self.sighted.iter().filter(|sighted| sighted.line.has_more()).count();
-        let is_row = || rows * 2 > self.sighted.len();
+        let rows = self.clock_lines.iter().filter(|sighted| sighted.line.is_row_of_clocks()).count();
+        let is_row = || rows * 2 > self.clock_lines.len();
         // `[Server 1]` need not be a clock.
-        let are_names = || self.sighted.iter().flat_map(|it| &it.line.clocks).all(Clock::is_name);
+        let are_names = || self.clock_lines.iter().flat_map(|it| &it.line.clocks).all(Clock::is_name);
         // `- host: a` followed by `  clock: {a: 1}` is a YAML entry.
         let is_yaml = |it: &ClockLine<'_>| it.found.above.starts_with("- ") && it.found.text.starts_with("  ");
-        let is_log = self.sighted.len() > 1 && !are_names() && !is_row() && !self.sighted.iter().all(is_yaml);
+        let is_log = self.clock_lines.len() > 1 && !are_names() && !is_row() && !self.clock_lines.iter().all(is_yaml);
         if !is_log || self.first_matrix().is_some() {
             return None;
         }
         // Unrelated lists and maps would otherwise count as faulty clocks.
-        let usual = ClockShape::of(&self.sighted);
+        let usual = ClockShape::of(&self.clock_lines);
         let own = usual.is_some().then(|| {
             let own =
-                |it: &ClockLine<'a>| Some(ClockLine { found: it.found, line: usual.as_ref()?.own(&it.line)? });
-            self.sighted.iter().filter_map(own).collect::<Vec<_>>()
+                |it: &ClockLine<'a>| Some(ClockLine { found: it.found, line: usual.as_ref()?.filter_clocks(&it.line)? });
+            self.clock_lines.iter().filter_map(own).collect::<Vec<_>>()
         });
         // Clocks may also grow as hosts join, in which case lists of all lengths are consistent.
-        let all = LineLayout::of(&self.sighted, self.is_part, self.is_dense());
-        let mut way = match own.filter(|_| all.as_ref().is_none_or(|way| way.wrong > 0)) {
+        let all = LineLayout::of(&self.clock_lines, self.is_part, self.is_dense());
+        let mut way = match own.filter(|_| all.as_ref().is_none_or(|way| way.error_count > 0)) {
             Some(own) => match LineLayout::of(&own, self.is_part, self.is_dense()) {
                 Some(mut way) => {
                     way.usual = usual;
@@ -250,30 +250,30 @@ impl<'a> Sample<'a> {
 
 /// Returns whether a line contains a list-style vector clock, such as `[1, 0, 2]`.
 pub(crate) fn holds_list(line: &str) -> bool {
-    Line::of(line).is_some_and(|line| line.clocks.iter().any(|clock| clock.places > 0))
+    Line::of(line).is_some_and(|line| line.clocks.iter().any(|clock| clock.list_len > 0))
 }
 
 /// Explains why a text with apparent vector clocks was rejected. Returns the first relevant line number and
 /// the reason, such as too few clocks or no matching host.
-pub(crate) fn first_refused(text: &Text<'_>) -> Option<(u32, String)> {
+pub(crate) fn rejection_reason(text: &Text<'_>) -> Option<(u32, String)> {
     let files = [(text, 0)];
     let sample = Sample::of(&files);
     if let Some(line) = sample.first_matrix() {
         return Some((line, format!("holds {}", clock::MATRIX)));
     }
-    let clocks = || sample.sighted.iter().flat_map(|sighted| &sighted.line.clocks);
+    let clocks = || sample.clock_lines.iter().flat_map(|sighted| &sighted.line.clocks);
     // `[rank 1]` need not be a clock.
-    let first = sample.sighted.first().filter(|_| clocks().any(|clock| clock.names.len() > 1))?;
-    let why = if sample.sighted.iter().any(|it| it.line.has_more()) {
+    let first = sample.clock_lines.first().filter(|_| clocks().any(|clock| clock.names.len() > 1))?;
+    let why = if sample.clock_lines.iter().any(|it| it.line.is_row_of_clocks()) {
         "holds several clocks instead of one event; put each event on a line of its own, as `P1 (1,0) \
          sends`"
             .to_owned()
-    } else if sample.sighted.len() < 2 || !sample.is_dense() {
+    } else if sample.clock_lines.len() < 2 || !sample.is_dense() {
         "holds what may be a vector clock, but most lines around it hold none; `grep` finds those that do"
             .to_owned()
-    } else if clocks().any(|clock| clock.places > 0) {
+    } else if clocks().any(|clock| clock.list_len > 0) {
         let is_told =
-            sample.sighted.iter().filter(|it| it.speaks_of_events()).count() * 2 > sample.sighted.len();
+            sample.clock_lines.iter().filter(|it| it.speaks_of_events()).count() * 2 > sample.clock_lines.len();
         let advice = match is_told {
             true => {
                 "say which word is the host with `--parser`, and `import` names the clocks that do not fit"

@@ -75,7 +75,7 @@ struct Field {
     of_process: BTreeMap<String, Edn>,
     /// Whether a value recurred after a different one. `varies` is whether any process used several values.
     /// Both are typical of a key.
-    returns: bool,
+    recurs: bool,
     varies: bool,
 }
 
@@ -86,7 +86,7 @@ impl Field {
         if elements > MAX_KEY_ELEMENTS || bytes > MAX_KEY_BYTES {
             return;
         }
-        self.returns |= value != self.last && self.values.contains(&value);
+        self.recurs |= value != self.last && self.values.contains(&value);
         self.varies |= self.of_process.get(process).is_some_and(|first| *first != value);
         if self.values.len() < MAX_VALUES && self.of_process.len() < MAX_VALUES {
             self.values.insert(value.clone());
@@ -123,7 +123,7 @@ impl UnusedFields {
         for (name, field) in &self.fields {
             let is_in_all_calls = field.calls == self.calls && self.calls > 0;
             // Jepsen's `:node` is the server that received the request.
-            let is_like_key = !has_keys && is_in_all_calls && field.returns && field.varies && name != "node";
+            let is_like_key = !has_keys && is_in_all_calls && field.recurs && field.varies && name != "node";
             let is_like_value = self.reads > 0 && field.empty_reads == self.reads && !is_in_all_calls;
             let role = match name.as_str() {
                 name if KEY_NAMES.contains(&name) => "key",

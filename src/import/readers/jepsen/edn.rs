@@ -85,8 +85,8 @@ impl fmt::Display for Edn {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut all = |open, items: &mut dyn Iterator<Item = &Self>, close| {
             f.write_str(open)?;
-            for (place, item) in items.enumerate() {
-                write!(f, "{}{item}", if place > 0 { " " } else { "" })?;
+            for (index, item) in items.enumerate() {
+                write!(f, "{}{item}", if index > 0 { " " } else { "" })?;
             }
             f.write_str(close)
         };

@@ -85,7 +85,7 @@ fn request(step: &Step) -> Edn {
         Some(Function::Read) => Edn::Nil,
         _ => step.value.clone(),
     };
-    Edn::List(vec![Edn::Text(step.does.clone()), step.key.clone(), value])
+    Edn::List(vec![Edn::Text(step.function_name.clone()), step.key.clone(), value])
 }
 
 /// Synthesises invocations for a history that has only responses. Each is placed as early as possible,
@@ -118,10 +118,10 @@ pub(super) fn add_first_calls(steps: &mut Vec<Step>) {
 /// Pairs client invocations with their responses. A response without an invocation is added to `unread`.
 pub(super) fn pair(steps: &[Step], unread: &mut Unread, caveats: &mut Caveats) -> Vec<Call> {
     let (mut calls, mut open): (Vec<Call>, BTreeMap<&str, usize>) = Default::default();
-    for (place, step) in steps.iter().enumerate().filter(|(_, step)| step.is_of_client()) {
+    for (index, step) in steps.iter().enumerate().filter(|(_, step)| step.is_of_client()) {
         if step.kind == Kind::Invoke {
             open.insert(&step.process, calls.len());
-            calls.push(Call { call: place, answer: None });
+            calls.push(Call { call: index, answer: None });
             continue;
         }
         match (open.remove(step.process.as_str()), step.kind) {
@@ -136,7 +136,7 @@ pub(super) fn pair(steps: &[Step], unread: &mut Unread, caveats: &mut Caveats) -
                      process makes one call at a time";
                     caveats.refuse(step.line, why);
                 }
-                calls[nth].answer = Some(place);
+                calls[nth].answer = Some(index);
             }
             (None, kind) => unread.add_by(step.line, || {
                 let (process, kind) = (&step.process, kind.name());

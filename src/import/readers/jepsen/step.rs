@@ -64,7 +64,7 @@ pub(super) struct Step {
     pub(super) process: String,
     pub(super) kind: Kind,
     /// The operation name from the `:f` field. `function` is its parsed form, if supported.
-    pub(super) does: Box<str>,
+    pub(super) function_name: Box<str>,
     pub(super) function: Option<Function>,
     pub(super) key: Edn,
     pub(super) value: Edn,
@@ -96,7 +96,7 @@ impl Step {
             line,
             process: String::new(),
             kind,
-            does: Box::default(),
+            function_name: Box::default(),
             function: None,
             key: Edn::Nil,
             value: Edn::Nil,
@@ -119,11 +119,11 @@ impl Step {
                 (_, Edn::Nil) => {}
                 ("process", value) => step.process = word(&value),
                 ("type", value) => kind = Kind::named(&word(&value)),
-                ("f", value) => step.does = word(&value).into(),
+                ("f", value) => step.function_name = word(&value).into(),
                 ("key", value) => step.key = value,
                 ("error" | "exception", _) => step.has_error = true,
                 ("index", value) if let Ok(index) = value.shown().parse() => step.index = Some(index),
-                ("time", value) if let Some(time @ 0..) = times::reading(&value.shown()) => {
+                ("time", value) if let Some(time @ 0..) = times::parse_timestamp(&value.shown()) => {
                     step.time = Some(time as u64);
                 }
                 (name, value) => unused.push((name.to_owned(), value)),
@@ -131,7 +131,7 @@ impl Step {
         }
         step.kind = kind?;
         step.find_function();
-        (!step.does.is_empty() || !step.is_of_client()).then_some((step, unused))
+        (!step.function_name.is_empty() || !step.is_of_client()).then_some((step, unused))
     }
 
     /// Parses a log line such as `INFO  jepsen.util - 4 :invoke :cas [1 2]` into a step and its unused
@@ -152,7 +152,7 @@ impl Step {
         let mut parser = Parser::new(rest, 0);
         let mut step = Self {
             process: process.trim_start_matches(':').to_owned(),
-            does: does.strip_prefix(':')?.into(),
+            function_name: does.strip_prefix(':')?.into(),
             value: if rest.is_empty() { Edn::Nil } else { parser.value().ok()? },
             has_value: !rest.is_empty(),
             ..Self::new(line, kind)
@@ -168,10 +168,10 @@ impl Step {
     fn find_function(&mut self) {
         let parts = self.value.items();
         let has_parts = !parts.is_empty() && parts.iter().all(|part| micro_operation(part).is_some());
-        if has_parts && matches!(&*self.does, "" | "read" | "write") {
-            self.does = "txn".into();
+        if has_parts && matches!(&*self.function_name, "" | "read" | "write") {
+            self.function_name = "txn".into();
         }
-        self.function = Function::named(&self.does);
+        self.function = Function::named(&self.function_name);
     }
 
     /// Returns whether the step belongs to a client rather than the nemesis, Jepsen's fault injector.
@@ -187,7 +187,7 @@ impl Step {
     pub(super) fn says(&self) -> String {
         let mut says =
             if self.kind == Kind::Invoke { String::new() } else { format!("{}: ", self.kind.name()) };
-        says += &self.does;
+        says += &self.function_name;
         for part in [&self.key, &self.value].into_iter().filter(|it| !it.is_nil()) {
             says.push(' ');
             says += &part.shown();

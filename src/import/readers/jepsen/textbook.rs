@@ -70,11 +70,11 @@ fn recognise(text: &Text<'_>) -> bool {
 
 /// Returns the first syntax error in an unrecognised text, if the text looks like an attempt at a textbook
 /// history.
-pub(crate) fn first_refused(text: &Text<'_>) -> Option<BadLog> {
+pub(crate) fn first_syntax_error(text: &Text<'_>) -> Option<BadLog> {
     let probed = || lines(text).take(MAX_PROBED).map(|(_, line)| line);
     let is_meant = probed().filter(|line| has_operation(line)).count() * 3 >= probed().count()
         && !probed().any(|line| line.contains(['{', '[']));
-    is_meant.then(|| listed(lines(text).take(MAX_PROBED), &mut Caveats::default(), |_, _| Ok(())).err())?
+    is_meant.then(|| for_each_operation(lines(text).take(MAX_PROBED), &mut Caveats::default(), |_, _| Ok(())).err())?
 }
 
 /// A line number, a process name and an operation.
@@ -84,7 +84,7 @@ type Listed<'t> = (u32, &'t str, Operation<'t>);
 type Span = Option<(u32, u32)>;
 
 /// Parses the lines of a history, and calls `take` with each operation and its times.
-fn listed<'t>(
+fn for_each_operation<'t>(
     lines: impl Iterator<Item = (u32, &'t str)>,
     caveats: &mut Caveats,
     mut take: impl FnMut(Listed<'t>, Span) -> Result<(), BadLog>,
@@ -227,14 +227,14 @@ fn check_times(all: &[Listed<'_>], spans: &[Span]) -> Result<(), BadLog> {
 fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
     let (mut placed, mut counts, mut size) = (Vec::new(), BTreeMap::new(), Size::default());
     let (mut all, mut spans, mut caveats) = (Vec::new(), Vec::new(), Caveats::default());
-    listed(lines(text), &mut caveats, |(number, name, operation), span| {
+    for_each_operation(lines(text), &mut caveats, |(number, name, operation), span| {
         let Operation { is_write, key, value, .. } = operation;
         let (count, is_read) = (counts.entry(name).or_insert(0_usize), !is_write);
         *count += 1;
         for kind in [Kind::Invoke, Kind::Ok] {
             let step = Step {
                 process: name.to_owned(),
-                does: if is_read { "read" } else { "write" }.into(),
+                function_name: if is_read { "read" } else { "write" }.into(),
                 function: Some(if is_read { Function::Read } else { Function::Write }),
                 key: Edn::Text(key.into()),
                 value: if is_read && kind == Kind::Invoke { Edn::Nil } else { value_of(value) },

@@ -46,7 +46,7 @@ impl<'a> Versioned<'a> {
 }
 
 /// Copies versions from responses to their invocations, if the history uses versioned registers.
-pub(super) fn settle(steps: &mut [Step], calls: &[Call]) {
+pub(super) fn assign_versions(steps: &mut [Step], calls: &[Call]) {
     let is_read = |it: &Call| steps[it.call].is(Function::Read);
     let asked = |it: &Call| Versioned::of(&steps[it.call]);
     let told = |it: &Call| Some(&steps[it.answer?]).filter(|it| it.kind == Kind::Ok).map(Versioned::of);

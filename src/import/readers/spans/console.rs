@@ -86,10 +86,10 @@ fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
             ("'service.instance.id'" | "service.instance.id", Some(span)) => span.instance = Some(value),
             ("'service.name'" | "service.name", Some(span)) => span.host = value,
             ("Status" | "span kind", Some(span)) => {
-                take(span, name, value);
+                apply_field(span, name, value);
                 is_over = true;
             }
-            (_, Some(span)) if !is_over => take(span, name, value),
+            (_, Some(span)) if !is_over => apply_field(span, name, value),
             _ => {}
         }
     }
@@ -110,7 +110,7 @@ fn untyped(value: &str) -> &str {
 }
 
 /// Applies one `name: value` line to a span.
-fn take<'a>(span: &mut Span<'a>, name: &str, value: &'a str) {
+fn apply_field<'a>(span: &mut Span<'a>, name: &str, value: &'a str) {
     match name {
         "  traceId" | "    Trace ID" | "Activity.TraceId" => span.trace = value,
         "  id" | "    ID" | "Activity.SpanId" => span.id = value,
@@ -139,10 +139,10 @@ fn take<'a>(span: &mut Span<'a>, name: &str, value: &'a str) {
         "  duration" => {
             span.end = span.begin.zip(micros(value)).map(|(begin, lasts)| begin.saturating_add(lasts));
         }
-        "Activity.StartTime" => span.begin = times::reading(value),
+        "Activity.StartTime" => span.begin = times::parse_timestamp(value),
         "Activity.Duration" => {
             span.end =
-                span.begin.zip(times::reading(value)).map(|(begin, lasts)| begin.saturating_add(lasts));
+                span.begin.zip(times::parse_timestamp(value)).map(|(begin, lasts)| begin.saturating_add(lasts));
         }
         "  trace_id" => span.trace = value,
         "  span_id" => span.id = value,
@@ -174,5 +174,5 @@ fn micros(text: &str) -> Option<i64> {
 fn time(text: &str) -> Option<i64> {
     let mut parts = text.split(' ');
     let (day, time, zone) = (parts.next()?, parts.next()?, parts.next().unwrap_or("Z"));
-    times::reading(&format!("{day}T{time}{zone}"))
+    times::parse_timestamp(&format!("{day}T{time}{zone}"))
 }

@@ -18,7 +18,7 @@ use lightcone_formats::{BadLog, Options};
 use serde::Deserialize;
 use serde_json::value::RawValue;
 
-use super::{SpanRole, Reference, Relation, Span, Tag, instance, is_compact, make_room, nanos, or_default};
+use super::{SpanRole, Reference, Relation, Span, Tag, instance, is_compact, reserve_spans, nanos, or_default};
 use crate::log::Log;
 use crate::text::Text;
 use crate::text::members::{self, Lines, borrowed};
@@ -145,7 +145,7 @@ fn log_of<S>(
     mut add: impl FnMut(&S, &Hosts<'_>, &mut Log) -> Result<(), BadLog>,
 ) -> Result<Vec<Source>, BadLog> {
     let mut log = Log::default();
-    make_room(&mut log, traces.iter().map(|trace| trace.spans.len()).sum());
+    reserve_spans(&mut log, traces.iter().map(|trace| trace.spans.len()).sum());
     for trace in traces {
         let hosts = trace.processes.iter().map(|(id, process)| (&**id, process.host())).collect();
         trace.spans.iter().try_for_each(|span| add(span, &hosts, &mut log))?;

@@ -17,7 +17,7 @@ use lightcone_formats::{BadLog, Options, Unread};
 use serde::Deserialize;
 use serde_json::value::RawValue;
 
-use super::{SpanRole, Reference, Relation, Span, Tag, instance, is_compact, make_room, nanos, or_default};
+use super::{SpanRole, Reference, Relation, Span, Tag, instance, is_compact, reserve_spans, nanos, or_default};
 use crate::log::Log;
 use crate::text::Text;
 use crate::text::members::{self, Lines, borrowed};
@@ -129,7 +129,7 @@ fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
     {
         log.unread = unread;
         let spans: usize = resources.iter().flat_map(|it| &it.scopes).map(|scope| scope.spans.len()).sum();
-        make_room(&mut log, spans);
+        reserve_spans(&mut log, spans);
         each_span(&resources, |row, host| row.span(lines.of_text(&row.id), host).add_to(&mut log))?;
         return Ok(vec![Source::Log(Box::new(log))]);
     }

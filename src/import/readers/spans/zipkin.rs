@@ -18,7 +18,7 @@ use lightcone_formats::{BadLog, Options};
 use serde::Deserialize;
 use serde_json::value::RawValue;
 
-use super::{SpanRole, Reference, Span, is_compact, make_room, nanos, or_default};
+use super::{SpanRole, Reference, Span, is_compact, reserve_spans, nanos, or_default};
 use crate::log::Log;
 use crate::text::Text;
 use crate::text::members::{self, Lines, borrowed};
@@ -133,7 +133,7 @@ fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
 
 fn log_of(mut log: Log, mut rows: Vec<(u32, Row<'_>)>) -> Result<Vec<Source>, BadLog> {
     merge_late_data(&mut rows);
-    make_room(&mut log, rows.len());
+    reserve_spans(&mut log, rows.len());
     for (line, row) in &rows {
         row.spans(*line).iter().try_for_each(|span| span.add_to(&mut log))?;
     }
@@ -157,7 +157,7 @@ fn merge_late_data(rows: &mut Vec<(u32, Row<'_>)>) {
             same_id.iter().take(MAX_TRIED).find(|&&it| row.may_be_late() && row.is_part_of(&rows[it].1));
         match whole.and_then(|&whole| rows.get_disjoint_mut([whole, at]).ok()) {
             Some([(_, whole), (_, part)]) => {
-                whole.take_in(part);
+                whole.ingest(part);
                 is_merged[at] = true;
             }
             None => same_id.push(at),
@@ -213,7 +213,7 @@ impl<'a> Row<'a> {
         self.named_tags.is_some_and(|tags| members::member(tags.get(), "error").is_some())
     }
 
-    fn take_in(&mut self, part: &mut Self) {
+    fn ingest(&mut self, part: &mut Self) {
         self.parent = self.parent.take().or(part.parent.take());
         self.name = self.name.take().or(part.name.take());
         self.kind = self.kind.take().or(part.kind.take());

@@ -201,8 +201,8 @@ fn dumped(text: &str) -> Result<Vec<State<'_>>, BadLog> {
             }
             Ok(())
         });
-        if let Ok(place) = states.binary_search_by_key(&number, |state| state.number) {
-            states[place].action =
+        if let Ok(index) = states.binary_search_by_key(&number, |state| state.number) {
+            states[index].action =
                 if process.is_empty() { label.into() } else { format!("{label}({process})").into() };
         }
         Ok(())
@@ -237,7 +237,7 @@ fn itf(text: &str) -> Result<Vec<State<'static>>, BadLog> {
         let variables: serde_json::Map<String, Value> =
             serde_json::from_str(piece.get()).map_err(|error| bad_json(&error))?;
         for (name, value) in variables.into_iter().filter(|(name, _)| name != "#meta") {
-            let value = shown(&value);
+            let value = to_tla(&value);
             // Quint and Apalache do not record actions, but a variable may name them.
             let plain = name.replace(['_', ':'], "").to_lowercase();
             if ["action", "actiontaken", "mbtactiontaken", "lastaction", "step"].contains(&&*plain) {
@@ -254,7 +254,7 @@ fn itf(text: &str) -> Result<Vec<State<'static>>, BadLog> {
 }
 
 /// Formats an ITF value in TLA+ syntax.
-fn shown(value: &Value) -> String {
+fn to_tla(value: &Value) -> String {
     let all = |values: &[Value], between: &str| values.iter().map(shown).collect::<Vec<_>>().join(between);
     match value {
         Value::Array(values) => format!("<<{}>>", all(values, ", ")),
@@ -270,12 +270,12 @@ fn shown(value: &Value) -> String {
                 return format!("{{{}}}", all(values, ", "));
             }
             if let Some(Value::Array(pairs)) = tagged("#map") {
-                let pair = |pair: &Value| Some(format!("{} :> {}", shown(pair.get(0)?), shown(pair.get(1)?)));
+                let pair = |pair: &Value| Some(format!("{} :> {}", to_tla(pair.get(0)?), to_tla(pair.get(1)?)));
                 let pairs: Vec<String> = pairs.iter().filter_map(pair).collect();
                 return format!("({})", pairs.join(" @@ "));
             }
             let fields: Vec<String> =
-                fields.iter().map(|(name, value)| format!("{name} |-> {}", shown(value))).collect();
+                fields.iter().map(|(name, value)| format!("{name} |-> {}", to_tla(value))).collect();
             format!("[{}]", fields.join(", "))
         }
         Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => value.to_string(),

@@ -32,8 +32,8 @@ fn captures(mut inside: Graph<'_>, body: &Ir) -> Vec<(Path, CaptureAccess)> {
             Step::Copy(path, ..) => (path, CaptureAccess::Read),
             Step::Set(path, ..) => (path, CaptureAccess::Change),
             Step::Move(path, ..) => (path, CaptureAccess::Move),
-            Step::Lend(loan, _) if inside.loans[*loan].is_mutable => (&inside.loans[*loan].of, CaptureAccess::Change),
-            Step::Lend(loan, _) => (&inside.loans[*loan].of, CaptureAccess::Read),
+            Step::Lend(loan, _) if inside.loans[*loan].is_mutable => (&inside.loans[*loan].path, CaptureAccess::Change),
+            Step::Lend(loan, _) => (&inside.loans[*loan].path, CaptureAccess::Read),
             _ => continue,
         };
         // Indexing captures the whole list.

@@ -66,11 +66,11 @@ impl Graph<'_> {
                 let end = self.block();
                 for case in cases {
                     let (next, this) = (self.block(), self.block());
-                    self.lead(next);
-                    self.lead(this);
+                    self.add_edge(next);
+                    self.add_edge(this);
                     self.here = this;
                     self.pattern(case, path, spot);
-                    self.lead(end);
+                    self.add_edge(end);
                     self.here = next;
                 }
                 self.here = end;

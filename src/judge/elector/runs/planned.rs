@@ -91,7 +91,7 @@ pub(super) fn judge(program: &Program) -> Result<Option<FailingRun>, Diagnostic>
             if world.is_possible(*act)
                 && let Some(wrong) = world.act(*act)?
             {
-                return Ok(Some(world.bad(wrong, &[], None)));
+                return Ok(Some(world.failing_run(wrong, &[], None)));
             }
         }
     }

@@ -8,10 +8,10 @@ use std::collections::VecDeque;
 use lightcone_interpreter::{Diagnostic, Program};
 
 use super::super::Mail;
-use super::{Act, FailingRun, MAIL, World};
+use super::{Act, FailingRun, MAX_MESSAGES, World};
 
 /// Largest cluster size in the test that partitions the nodes between two candidates.
-pub(super) const PARTED: usize = 7;
+pub(super) const MAX_PARTITIONED_NODES: usize = 7;
 
 /// The tested numbers of times that two competing candidates time out before any of their messages is
 /// delivered.
@@ -25,8 +25,8 @@ pub(super) fn judge(program: &Program, is_well: bool) -> Result<Option<FailingRu
             return Ok(Some(found));
         }
     }
-    for nodes in 5..=PARTED {
-        for long in [parted, anew, bare] {
+    for nodes in 5..=MAX_PARTITIONED_NODES {
+        for long in [check_partition, check_retry, check_bare_majority] {
             if is_well && let Some(found) = long(program, nodes)? {
                 return Ok(Some(found));
             }
@@ -36,8 +36,8 @@ pub(super) fn judge(program: &Program, is_well: bool) -> Result<Option<FailingRu
 }
 
 /// Checks that a bare majority can elect a leader, even when it is less than three fifths of the cluster.
-fn bare(program: &Program, nodes: usize) -> Result<Option<FailingRun>, Diagnostic> {
-    World::new(program, nodes)?.calm(&(0..=nodes / 2).collect::<Vec<_>>(), None)
+fn check_bare_majority(program: &Program, nodes: usize) -> Result<Option<FailingRun>, Diagnostic> {
+    World::new(program, nodes)?.check_liveness(&(0..=nodes / 2).collect::<Vec<_>>(), None)
 }
 
 /// Tests two candidates that time out equally often before any delivery, so that they compete for the same
@@ -48,12 +48,12 @@ fn rivals(program: &Program, nodes: usize) -> Result<Option<FailingRun>, Diagnos
         let mut world = World::new(program, nodes)?;
         let mut acts: Vec<Act> = (0..2 * times).map(|nth| Act::Wakes(nth / times)).collect();
         // Only each candidate's most recent requests are delivered.
-        for place in 0.. {
-            let Some(act) = acts.get(place) else { break };
+        for index in 0.. {
+            let Some(act) = acts.get(index) else { break };
             if let Some(wrong) = world.act(*act)? {
-                return Ok(Some(world.bad(wrong, &[], None)));
+                return Ok(Some(world.failing_run(wrong, &[], None)));
             }
-            if place + 1 == 2 * times {
+            if index + 1 == 2 * times {
                 for (from, to) in (0..2).flat_map(|from| (2..nodes).map(move |to| (from, to))) {
                     let last = world.mail.iter().rfind(|mail| (mail.from, mail.to) == (from, to));
                     acts.extend(last.map(|mail| Act::Arrives(from, to, mail.nth)));
@@ -62,7 +62,7 @@ fn rivals(program: &Program, nodes: usize) -> Result<Option<FailingRun>, Diagnos
         }
         let start = world.mail.iter().position(|mail| mail.from > 1).unwrap_or(world.mail.len());
         if let Some(wrong) = world.deliver(0, &all, start)? {
-            return Ok(Some(world.bad(wrong, &[], None)));
+            return Ok(Some(world.failing_run(wrong, &[], None)));
         }
     }
     Ok(None)
@@ -72,7 +72,7 @@ fn rivals(program: &Program, nodes: usize) -> Result<Option<FailingRun>, Diagnos
 /// three times.
 ///
 /// It takes at least seven nodes for this test to distinguish counting votes from counting distinct voters.
-fn parted(program: &Program, nodes: usize) -> Result<Option<FailingRun>, Diagnostic> {
+fn check_partition(program: &Program, nodes: usize) -> Result<Option<FailingRun>, Diagnostic> {
     let mut world = World::new(program, nodes)?;
     let fewer = (nodes - 1) / 2;
     let mut acts = VecDeque::from([Act::Wakes(0), Act::Wakes(fewer)]);
@@ -80,7 +80,7 @@ fn parted(program: &Program, nodes: usize) -> Result<Option<FailingRun>, Diagnos
         loop {
             while let Some(act) = acts.pop_front() {
                 if let Some(wrong) = world.act(act)? {
-                    return Ok(Some(world.bad(wrong, &[], None)));
+                    return Ok(Some(world.failing_run(wrong, &[], None)));
                 }
             }
             let is_due = |mail: &&Mail| {
@@ -89,7 +89,7 @@ fn parted(program: &Program, nodes: usize) -> Result<Option<FailingRun>, Diagnos
             };
             let due = world.mail.iter().filter(is_due).map(|mail| Act::Arrives(mail.from, mail.to, mail.nth));
             acts.extend(due);
-            if acts.is_empty() || world.mail.len() > MAIL {
+            if acts.is_empty() || world.mail.len() > MAX_MESSAGES {
                 break;
             }
         }
@@ -99,7 +99,7 @@ fn parted(program: &Program, nodes: usize) -> Result<Option<FailingRun>, Diagnos
 
 /// Tests a candidate that receives too few votes and starts a new term, in which the old votes must not
 /// count.
-fn anew(program: &Program, nodes: usize) -> Result<Option<FailingRun>, Diagnostic> {
+fn check_retry(program: &Program, nodes: usize) -> Result<Option<FailingRun>, Diagnostic> {
     for heard in 2..=nodes / 2 {
         let mut world = World::new(program, nodes)?;
         for heard in [heard, nodes] {
@@ -109,7 +109,7 @@ fn anew(program: &Program, nodes: usize) -> Result<Option<FailingRun>, Diagnosti
                 wrong => wrong,
             };
             if let Some(wrong) = wrong {
-                return Ok(Some(world.bad(wrong, &[], None)));
+                return Ok(Some(world.failing_run(wrong, &[], None)));
             }
         }
     }

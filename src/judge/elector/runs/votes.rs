@@ -36,7 +36,7 @@ pub(super) fn judge(program: &Program) -> Result<Option<FailedClaim>, Diagnostic
         }
     }
     let drawn = |seed| {
-        let found = draw(program, seed)?;
+        let found = random_run(program, seed)?;
         found.map(|found| Ok((found.smallest(program, Some(seed))?, ()))).transpose()
     };
     Ok(smallest(program, 0..RUNS, drawn)?.ok().map(|(broken, ())| broken))
@@ -44,7 +44,7 @@ pub(super) fn judge(program: &Program) -> Result<Option<FailedClaim>, Diagnostic
 
 /// Executes a random run in which several candidates request votes at once, and messages are reordered and
 /// duplicated.
-fn draw(program: &Program, seed: u64) -> Result<Option<FailingRun>, Diagnostic> {
+fn random_run(program: &Program, seed: u64) -> Result<Option<FailingRun>, Diagnostic> {
     let mut chance = Chance::new(seed);
     let mut events = 0;
     play(program, RIVALS + (seed % 3) as usize, |world| {
@@ -65,12 +65,12 @@ fn play(
     nodes: usize,
     mut next: impl FnMut(&World<'_>) -> Option<Act>,
 ) -> Result<Option<FailingRun>, Diagnostic> {
-    let mut world = World { counts_votes: true, ..World::new(program, nodes)? };
+    let mut world = World { forbids_double_votes: true, ..World::new(program, nodes)? };
     while let Some(act) = next(&world) {
         if world.is_possible(act)
             && let Some(wrong) = world.act(act)?
         {
-            return Ok(Some(world.bad(wrong, &[], None)));
+            return Ok(Some(world.failing_run(wrong, &[], None)));
         }
     }
     Ok(None)

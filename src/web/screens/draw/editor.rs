@@ -21,7 +21,7 @@ struct Editing {
     editor: State,
     surface: Surface,
     /// The action for which the user is entering text, such as a rename, if any.
-    asking: RwSignal<Option<Action>>,
+    text_action: RwSignal<Option<Action>>,
 }
 
 /// Builds a figure editor that is bound in both directions to `source`, which another view owns. `decorate`
@@ -57,7 +57,7 @@ pub fn stage(
     decorate: Box<dyn Fn(&mut EventDiagram)>,
     controls: &dyn Fn(Surface) -> Vec<El>,
 ) -> El {
-    let asking = RwSignal::new(None);
+    let text_action = RwSignal::new(None);
     let surface = Surface::new(Behaviour {
         figure: Box::new(move || {
             let mut diagram = editor.with(Editor::diagram);
@@ -72,20 +72,20 @@ pub fn stage(
             let selected = editor.with_untracked(Editor::selected);
             let again =
                 selected.filter(|_| matches!(gesture, Gesture::Tap(place) if place.target == selected));
-            asking.set(again.map(|target| {
+            text_action.set(again.map(|target| {
                 if matches!(target, Target::Arrow(_)) { Action::Label } else { Action::Rename }
             }));
             editor.update(|editor| editor.gesture(gesture));
         }),
     });
-    let editing = Editing { editor, surface, asking };
+    let editing = Editing { editor, surface, text_action };
     let mut shown = String::new();
     follow(move || {
         if editor.with(|editor| editor.source() != shown) {
             shown = editor.with(|editor| editor.source().to_owned());
             // A drag's positions are invalid once the figure has changed.
             surface.cancel();
-            asking.set(None);
+            text_action.set(None);
             surface.is_monochrome.set(editor.with(|editor| editor.view().is_monochrome));
         }
     });

@@ -71,12 +71,12 @@ impl DrawScreen {
         ]
     }
 
-    fn as_on(self, surface: Surface) -> Option<lightcone_diagram::Drawing> {
+    fn current_drawing(self, surface: Surface) -> Option<lightcone_diagram::Drawing> {
         surface.layout().map(|layout| self.editor.with(|editor| editor.drawing(layout.room)))
     }
 
     fn save_svg(self, surface: Surface) {
-        let Some(drawing) = self.as_on(surface) else { return };
+        let Some(drawing) = self.current_drawing(surface) else { return };
         let file = match self.is_monochrome() {
             true => svg::write(&drawing, Theme::Light).replace(Theme::Light.colour(Tone::Ink), "#000000"),
             false => svg::write(&drawing, self.host.colours()),
@@ -85,7 +85,7 @@ impl DrawScreen {
     }
 
     fn save_png(self, surface: Surface) {
-        let Some(drawing) = self.as_on(surface) else { return };
+        let Some(drawing) = self.current_drawing(surface) else { return };
         let fits = drawing.width.max(drawing.height) <= MAX_PNG;
         let canvas = fits.then(|| Painter::poster(&drawing, self.is_monochrome())).flatten();
         let failed = move || _ = self.notice.try_set(Some(Notice::Says(say!("figure.too-long"))));

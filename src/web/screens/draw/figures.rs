@@ -52,7 +52,7 @@ impl DrawScreen {
         follow(move || {
             if let Some(text) = self.host.for_draw.get() {
                 self.host.for_draw.set(None);
-                self.take(&text);
+                self.open_text(&text);
             }
         });
         let source = Memo::new(move || self.editor.with(|editor| editor.source().to_owned()));
@@ -78,7 +78,7 @@ impl DrawScreen {
     }
 
     /// Opens pasted or dropped text as a new figure. If it has errors, the source panel opens to show them.
-    fn take(self, text: &str) {
+    fn open_text(self, text: &str) {
         if text != self.source() {
             drafts::open(DRAW, "");
         }
@@ -100,7 +100,7 @@ impl DrawScreen {
 
     /// Switches to another figure by applying `change`. The current figure stays in the menu, and Undo
     /// restores it.
-    pub(super) fn begin(self, change: impl FnOnce(&mut Editor)) {
+    pub(super) fn switch_figure(self, change: impl FnOnce(&mut Editor)) {
         self.editor.update(change);
         drafts::open(DRAW, &self.source());
         self.leave_link();
@@ -108,7 +108,7 @@ impl DrawScreen {
 
     /// Builds the menu of all figures saved in this browser, with its button.
     pub(super) fn figures(self) -> [El; 2] {
-        let open = move |source: String| self.begin(|editor| editor.replace(&source));
+        let open = move |source: String| self.switch_figure(|editor| editor.replace(&source));
         let items = move || drafts::items(DRAW, name, open);
         menu::list_button("", say!("figure.earlier"), say!("figure.none"), Box::new(items))
     }

@@ -61,7 +61,7 @@ fn panel(source: &str) -> El {
     panel.child(kinds.children(Kind::KNOWN.into_iter().filter(|kind| kind.has_figure()).map(tab))).shows(
         move || {
             let kind = chosen.get();
-            untrack(|| of_kind(kind, Rc::clone(&figure)))
+            untrack(|| problem_preview(kind, Rc::clone(&figure)))
         },
     )
 }
@@ -70,7 +70,7 @@ fn refusal(why: &str) -> El {
     el("p").class("make-problem-refusal").attr("role", "status").text(why)
 }
 
-fn of_kind(kind: Kind, figure: Rc<(String, Run)>) -> Vec<El> {
+fn problem_preview(kind: Kind, figure: Rc<(String, Run)>) -> Vec<El> {
     let asks = problem_file::asks(kind, &figure.1);
     let ask = RwSignal::new(asks.first().map(|(value, _)| value.clone()).unwrap_or_default());
     let select = el("select")
@@ -81,7 +81,7 @@ fn of_kind(kind: Kind, figure: Rc<(String, Run)>) -> Vec<El> {
         let ask = ask.get();
         untrack(|| match authored::problem(kind, &figure.0, &ask) {
             Ok(problem) => {
-                let ways = ways(kind, problem_file::write(&problem, &figure.0, &ask));
+                let ways = export_buttons(kind, problem_file::write(&problem, &figure.0, &ask));
                 let embedded = Embedded {
                     problem,
                     answer: None,
@@ -100,7 +100,7 @@ fn of_kind(kind: Kind, figure: Rc<(String, Run)>) -> Vec<El> {
 }
 
 /// Builds the buttons that download or copy the lesson file.
-fn ways(kind: Kind, file: String) -> El {
+fn export_buttons(kind: Kind, file: String) -> El {
     let (says, own) = (RwSignal::new(say!("make-problem.use")), file.clone());
     let copy = move || {
         let file = own.clone();

@@ -23,7 +23,7 @@ use crate::kit::{dom, reading};
 use crate::shell::host::Request;
 
 /// Time allowed for the Lab to lay out a log before scrolling to its results.
-const LAB_SHOWN: Duration = Duration::from_millis(400);
+const LAB_LAYOUT_DELAY: Duration = Duration::from_millis(400);
 
 /// Builds the import report below the figure. It is empty for a source in the native figure notation.
 pub fn view(drawing: DrawScreen) -> El {
@@ -110,7 +110,7 @@ fn judge(drawing: DrawScreen) {
                 let file = LogFile { title, format: read.format, executions: read.executions };
                 drawing.host.start_session().await;
                 drawing.host.request(Request::Log(file, Vec::new()));
-                set_timeout(reveal_verdicts, LAB_SHOWN);
+                set_timeout(reveal_verdicts, LAB_LAYOUT_DELAY);
             }
             Ok(Answer::Log(Err(why))) | Err(why) => drawing.notice.set(Some(Notice::Failure(why))),
             Ok(Answer::Figure(_)) => {}

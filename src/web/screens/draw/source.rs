@@ -29,8 +29,8 @@ pub fn panel(editor: State) -> El {
         mistakes: Box::new(move || mistakes.get().into_iter().map(underlined).collect()),
         marked: Box::new(move || Vec::from_iter(line.get().map(|line| (line, line)))),
         is_read_only: false,
-        typed: Box::new(move |source| editor.update(|editor| editor.type_source(&source))),
-        now: Box::new(|| {}),
+        on_input: Box::new(move |source| editor.update(|editor| editor.type_source(&source))),
+        on_run: Box::new(|| {}),
     }
     .plain(say!("figure.lines"));
     let own = field.clone();

@@ -84,7 +84,7 @@ impl Surface {
     }
 
     /// Clamps the diagram coordinate `x` so that it is at least `margin` pixels inside the visible area.
-    pub fn in_sight(self, x: f64, margin: f64) -> f64 {
+    pub fn clamp_to_visible(self, x: f64, margin: f64) -> f64 {
         let frame = self.frame.get_value();
         let left = f64::from(frame.raw().scroll_left());
         x.min(left + f64::from(frame.raw().client_width()) - margin).max(left + margin)
@@ -123,8 +123,8 @@ impl Surface {
         viewport.scroll = Some(f64::from(if viewport.is_vertical { top } else { left }));
         viewport.axis = self.hold.get_value().map(|hold| hold.layout.axis.clone());
         if viewport.axis.is_none() && crate::kit::frame::is_framed() {
-            let (_, least) = figure.clone().lay_out(&Viewport::new(width.floor(), 0.0)).size();
-            dom::set_style(self.frame.get_value().raw(), "--figure", &format!("{}px", least.ceil() + 1.0));
+            let (_, min) = figure.clone().lay_out(&Viewport::new(width.floor(), 0.0)).size();
+            dom::set_style(self.frame.get_value().raw(), "--figure", &format!("{}px", min.ceil() + 1.0));
         }
         let layout = figure.lay_out(&viewport);
         let drawing = if self.is_monochrome.get() { monochrome(layout.draw()) } else { layout.draw() };

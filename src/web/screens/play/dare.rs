@@ -25,29 +25,29 @@ pub(super) struct Welcome {
     /// The suggested activity, or `None` while the greeting is hidden.
     pub shown: Memo<Option<Next>>,
     /// Whether the user has chosen a dare or changed the simulation, which dismisses the greeting.
-    stays: RwSignal<bool>,
+    is_dismissed: RwSignal<bool>,
 }
 
 pub(super) fn welcome(play: Play, is_touched: Memo<bool>) -> Welcome {
-    let stays = RwSignal::new(false);
+    let is_dismissed = RwSignal::new(false);
     follow(move || {
         if is_touched.get() {
-            stays.set(true);
+            is_dismissed.set(true);
         }
     });
     let next = Memo::new(move || {
         let is_wanted = !play.is_lecture() && next::is_later_visit(play.host);
-        is_wanted.then(|| next::after(play.host, None)).filter(|next| !matches!(next.thing, PathItem::Dare(_)))
+        is_wanted.then(|| next::after(play.host, None)).filter(|next| !matches!(next.item, PathItem::Dare(_)))
     });
     let is_led_here = Dare::ALL.into_iter().any(|dare| next::has_led_to(PathItem::Dare(dare)));
-    let shown = Memo::new(move || next.get().filter(|_| !stays.get() && !is_led_here));
-    Welcome { next, shown, stays }
+    let shown = Memo::new(move || next.get().filter(|_| !is_dismissed.get() && !is_led_here));
+    Welcome { next, shown, is_dismissed }
 }
 
 /// Builds the greeting for returning users and the current dare's card. Only one is visible at a time.
-pub(super) fn headlines(play: Play, Welcome { shown, stays, .. }: Welcome) -> [El; 2] {
+pub(super) fn headlines(play: Play, Welcome { shown, is_dismissed, .. }: Welcome) -> [El; 2] {
     let greeting = move |next: Next| {
-        let [stay, list] = dares(play, stays, button("link", || {}).text(say!("front.stay")));
+        let [stay, list] = dares(play, is_dismissed, button("link", || {}).text(say!("front.stay")));
         vec![
             el("h2").text(say!("front.welcome")),
             el("p").text(&say!("lesson.next-is", what = next.title)),
@@ -60,12 +60,12 @@ pub(super) fn headlines(play: Play, Welcome { shown, stays, .. }: Welcome) -> [E
         .class("play-dare")
         .has_by("hidden", move || shown.with(Option::is_none))
         .shows(move || shown.get().map(greeting).unwrap_or_default());
-    [greeting, card(play, stays).has_by("hidden", move || shown.with(Option::is_some))]
+    [greeting, card(play, is_dismissed).has_by("hidden", move || shown.with(Option::is_some))]
 }
 
 /// Builds the buttons for continuing after a completed dare. While dares remain, only the next dare is
 /// offered in an embedded page, in lecture mode, or if the user has left the learning path.
-fn ways_on(play: Play, dare: Option<Dare>, are_all_met: bool) -> Vec<El> {
+fn continue_buttons(play: Play, dare: Option<Dare>, are_all_met: bool) -> Vec<El> {
     let (host, ended) = (play.host, dare.map(PathItem::Dare));
     let to_dare = |class, msg| {
         let show = move || {
@@ -79,7 +79,7 @@ fn ways_on(play: Play, dare: Option<Dare>, are_all_met: bool) -> Vec<El> {
         return vec![to_dare("primary", PlayMsg::NextDare)];
     }
     match next::after(host, ended) {
-        Next { thing: PathItem::Dare(dare), .. } => vec![to_dare("primary", PlayMsg::ShowDare(dare as usize))],
+        Next { item: PathItem::Dare(dare), .. } => vec![to_dare("primary", PlayMsg::ShowDare(dare as usize))],
         next if are_all_met => vec![next.button(host)],
         next => vec![to_dare("link", PlayMsg::NextDare), next.button(host)],
     }
@@ -149,20 +149,20 @@ fn card(play: Play, stays: RwSignal<bool>) -> El {
             onward,
         ])
         .shows(move || {
-            met.get().map(|(dare, are_all_met)| ways_on(play, dare, are_all_met)).unwrap_or_default()
+            met.get().map(|(dare, are_all_met)| continue_buttons(play, dare, are_all_met)).unwrap_or_default()
         })
 }
 
 /// Attaches the menu of all dares to the button `opener`.
 fn dares(play: Play, stays: RwSignal<bool>, opener: El) -> [El; 2] {
-    let item = move |(place, (text, is_met)): (usize, (String, bool))| {
-        let name = format!("{}. {text}{}", place + 1, if is_met { " ✓" } else { "" });
+    let item = move |(index, (text, is_met)): (usize, (String, bool))| {
+        let name = format!("{}. {text}{}", index + 1, if is_met { " ✓" } else { "" });
         Item::new(name, move || {
-            play.send(PlayMsg::ShowDare(place));
+            play.send(PlayMsg::ShowDare(index));
             stays.set(true);
             stage::focus(LIST);
         })
     };
     let items = move || play.read(|state| state.dares().list()).into_iter().enumerate().map(item).collect();
-    menu::renewed_menu(opener, say!("playground.dares"), Box::new(items))
+    menu::dynamic_menu(opener, say!("playground.dares"), Box::new(items))
 }

@@ -62,12 +62,12 @@ pub(super) fn tiles(play: Play) -> (El, Memo<Tiles>) {
             }))
     };
     let row = row.each(move || tiles.get().tiles, |tile| tile.number, tile);
-    (row.shows(move || flips.with(|flips| flags(flips))), tiles)
+    (row.shows(move || flips.with(|flips| flip_markers(flips))), tiles)
 }
 
 /// Builds a divider before the first order after each switch change, and one row of non-overlapping labels
 /// for the changes.
-fn flags(flips: &[FlipLabel]) -> Vec<El> {
+fn flip_markers(flips: &[FlipLabel]) -> Vec<El> {
     let sized = |part: El, name, slots: usize| {
         dom::set_style(part.raw(), name, &slots.to_string());
         part

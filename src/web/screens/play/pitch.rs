@@ -22,7 +22,7 @@ pub(super) fn pitch(host: Host) -> El {
 }
 
 /// Builds the links to Step, Draw and the course that appear below the playground.
-pub(super) fn ways(host: Host, welcome: Welcome) -> El {
+pub(super) fn navigation(host: Host, welcome: Welcome) -> El {
     let link = move |to: Route, name| link_to(host, &to.to_fragment()).text(name);
     let way = |to, name, says| el("div").child(el("h2").child(link(to, name))).child(el("p").text(says));
     // A teacher's course starts at its map. A returning user already has a button in the headline.

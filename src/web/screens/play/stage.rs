@@ -27,7 +27,7 @@ pub(super) fn stage(play: Play, is_open: Memo<bool>) -> El {
         .child(row)
         .child(
             pictures::lanes(play, is_open)
-                .shows_if(move || !is_open.get(), move || vec![again(play, caption).class("link")]),
+                .shows_if(move || !is_open.get(), move || vec![replay_button(play, caption).class("link")]),
         )
         .shows_if(move || is_open.get(), move || vec![actions(play, caption)])
         .child(bar::bar(play))
@@ -95,28 +95,28 @@ fn actions(play: Play, caption: Memo<Caption>) -> El {
     el("div")
         .class("play-actions")
         .child(button("", move || close(play)).attr("id", BACK).text(say!("playground.back")))
-        .child(again(play, caption))
-        .children(again_with_any(play, caption))
+        .child(replay_button(play, caption))
+        .children(replay_menu(play, caption))
         .shows(move || lesson.get().and_then(to_lesson).into_iter().collect())
 }
 
 /// Builds the button that replays the caption's order with the defence that counters its failure.
-fn again(play: Play, caption: Memo<Caption>) -> El {
-    let cure = move || {
+fn replay_button(play: Play, caption: Memo<Caption>) -> El {
+    let fix = move || {
         if let Caption { order: Some(number), remedy: Some(defence), .. } = caption.get_untracked() {
             replay(play, number, defence);
         }
     };
     let remedy = move || caption.with(|caption| caption.remedy);
     let name = |defence| say!("playground.again", defence = labels::defence(defence).0);
-    button("", cure)
+    button("", fix)
         .has_by("hidden", move || remedy().is_none())
         .text_by(move || remedy().map(name).unwrap_or_default())
 }
 
 /// Builds a menu for replaying the order with any defence. It is shown while the correct defence is not
 /// revealed.
-fn again_with_any(play: Play, caption: Memo<Caption>) -> [El; 2] {
+fn replay_menu(play: Play, caption: Memo<Caption>) -> [El; 2] {
     let used = play.part(|state| state.open_order().map(|order| (order.number, order.switches)));
     let item = |defence: Defence| {
         Item::while_true(

@@ -22,13 +22,13 @@ pub(super) fn panels(play: Play, has_defences: Memo<bool>) -> [El; 3] {
     let is_day = play.part(Playground::is_day);
     follow(move || wants_defences.set(is_day.get()));
     let is_defending = move || wants_defences.get() && has_defences.get();
-    let fault = |place: usize| {
-        let flip = move |is_held: bool| play.send(PlayMsg::Flip(Flip::Fault(place, !is_held)));
-        switch((labels::assumption(place), &shop::effect(place)), move || !switches.get().broken[place], flip)
+    let fault = |index: usize| {
+        let flip = move |is_held: bool| play.send(PlayMsg::Flip(Flip::Fault(index, !is_held)));
+        switch((labels::assumption(index), &shop::effect(index)), move || !switches.get().broken[index], flip)
     };
-    let defence = move |(place, defence): (usize, Defence)| {
+    let defence = move |(index, defence): (usize, Defence)| {
         let flip = move |is_on| play.send(PlayMsg::Flip(Flip::Defence(defence, is_on)));
-        switch(labels::defence(defence), move || switches.get().defences[place], flip)
+        switch(labels::defence(defence), move || switches.get().defences[index], flip)
     };
     let tab = |name: &str, of_defences: bool| {
         let count = move || {

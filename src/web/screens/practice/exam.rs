@@ -122,12 +122,12 @@ impl ExamScreen {
     }
 
     /// Returns the numbered title of a problem, such as "2. Vector clocks".
-    fn label(self, place: usize) -> String {
-        format!("{}. {}", place + 1, self.exam.with_value(|exam| exam.kinds[place].title()))
+    fn label(self, index: usize) -> String {
+        format!("{}. {}", index + 1, self.exam.with_value(|exam| exam.kinds[index].title()))
     }
 
     /// Builds the breadcrumb: a link back to Practice, followed by the exam's name.
-    fn place(self) -> El {
+    fn breadcrumb(self) -> El {
         let practice = super::link(None).text(say!("practise.title"));
         el("p").class("practice-place").child(practice).text(" · ").text(&self.exam.with_value(name))
     }
@@ -135,7 +135,7 @@ impl ExamScreen {
     /// Builds the page for the problem with index `at`, or the finishing page if `at` is past the last
     /// problem.
     fn open(self, at: usize) -> El {
-        let head = el("div").class("practice-head").child(self.place()).child(self.tabs(at));
+        let head = el("div").class("practice-head").child(self.breadcrumb()).child(self.tabs(at));
         let (head, board) = match self.problems.with_value(|all| all.get(at).cloned()) {
             Some(problem) => (
                 head.child(el("p").class("exam-kind").text(&self.label(at)))
@@ -149,17 +149,17 @@ impl ExamScreen {
     }
 
     fn tabs(self, at: usize) -> El {
-        let tab = |place: usize| {
-            button("", move || self.go(place))
-                .attr("aria-current", if place == at { "true" } else { "false" })
+        let tab = |index: usize| {
+            button("", move || self.go(index))
+                .attr("aria-current", if index == at { "true" } else { "false" })
         };
-        let to_problem = |place: usize| {
-            let has_answer = move || self.sitting.with(|sitting| sitting.has_answer(place));
+        let to_problem = |index: usize| {
+            let has_answer = move || self.sitting.with(|sitting| sitting.has_answer(index));
             let says = move || {
-                let problem = self.label(place);
+                let problem = self.label(index);
                 Some(if has_answer() { say!("exam.answered", problem) } else { problem })
             };
-            let tab = tab(place).text(&(place + 1).to_string()).class_by("is-answered", has_answer);
+            let tab = tab(index).text(&(index + 1).to_string()).class_by("is-answered", has_answer);
             tab.attr_by("aria-label", says).attr_by("title", says)
         };
         let all = self.problems.with_value(Vec::len);
@@ -170,18 +170,18 @@ impl ExamScreen {
             .child(tab(all).text(say!("exam.finish")))
     }
 
-    fn board(self, place: usize, problem: &Problem) -> El {
-        let attempt = self.sitting.with_untracked(|sitting| sitting.attempt(place, problem));
+    fn board(self, index: usize, problem: &Problem) -> El {
+        let attempt = self.sitting.with_untracked(|sitting| sitting.attempt(index, problem));
         let (mut known, attempt) = (attempt.answer.clone(), RwSignal::new(attempt));
         follow(move || {
             attempt.with(|attempt| {
                 if attempt.answer != known {
                     known = attempt.answer.clone();
-                    self.change(|sitting| sitting.keep(place, attempt));
+                    self.change(|sitting| sitting.keep(index, attempt));
                 }
             });
         });
-        let next = button("primary", move || self.go(place + 1)).text(say!("practise.next"));
+        let next = button("primary", move || self.go(index + 1)).text(say!("practise.next"));
         problem::board(attempt, false, None, Some(next))
     }
 
@@ -205,8 +205,8 @@ impl ExamScreen {
     fn mark(self) {
         self.change(|sitting| sitting.is_marked = true);
         let (exam, sitting) = (self.exam.get_value(), self.sitting.get_untracked());
-        for (place, (address, problem)) in exam.addresses().zip(self.problems.get_value()).enumerate() {
-            solved::record(address, sitting.mark(place, &problem).0 == Mark::Right);
+        for (index, (address, problem)) in exam.addresses().zip(self.problems.get_value()).enumerate() {
+            solved::record(address, sitting.mark(index, &problem).0 == Mark::Right);
         }
     }
 }

@@ -186,22 +186,22 @@ fn picture(attempt: RwSignal<Attempt>, check: &Rc<dyn Fn()>) -> El {
     let frame = surface.view([
         stamps::fields(attempt, surface, check),
         stamps::working(attempt, surface),
-        spot(attempt, surface),
+        mistake_anchor(attempt, surface),
     ]);
     // Make the container as tall as the figure, so that no event is hidden below its edge.
     let (size, own) = (dom::size_of(&frame), frame.clone());
     follow(move || {
         let (width, _) = size.get();
         if width > 0.0 {
-            let least = attempt.with_untracked(|attempt| attempt.least_height(width.floor()));
-            dom::set_style(own.raw(), "--least", &format!("{}px", least + 1.0));
+            let min = attempt.with_untracked(|attempt| attempt.min_height(width.floor()));
+            dom::set_style(own.raw(), "--least", &format!("{}px", min + 1.0));
         }
     });
     frame
 }
 
 /// Builds an invisible element that scrolls the location of each new mistake into view.
-fn spot(attempt: RwSignal<Attempt>, surface: Surface) -> El {
+fn mistake_anchor(attempt: RwSignal<Attempt>, surface: Surface) -> El {
     let spot = el("div").class("problem-spot");
     let event = Memo::new(move || {
         attempt.with(|attempt| {

@@ -23,8 +23,8 @@ pub fn view(attempt: RwSignal<Attempt>) -> El {
         let ((width, height), (frame, picture, buttons)) = (size.get(), &own);
         let sheet =
             |height: f64| attempt.with(|attempt| attempt.sheet((width, height))).filter(|_| width > 0.0);
-        let Some((least, sheet)) = sheet(0.0).zip(sheet(height)) else { return };
-        dom::set_style(frame.raw(), "--least", &format!("{}px", least.drawing.height.ceil() + 1.0));
+        let Some((min, sheet)) = sheet(0.0).zip(sheet(height)) else { return };
+        dom::set_style(frame.raw(), "--least", &format!("{}px", min.drawing.height.ceil() + 1.0));
         picture.raw().set_inner_html(&svg::write(&sheet.drawing, Theme::Page));
         for ((_, button), (_, name, area)) in buttons.iter().zip(sheet.parts) {
             cover(&button.clone().attr("aria-label", &name), area);

@@ -10,14 +10,14 @@ use web_sys::{Element, Event, HtmlElement};
 use super::GameHandle;
 use crate::kit::dom;
 use crate::kit::el::{El, button, el};
-use crate::kit::icons::{ANEW, BACK, STAR, icon};
+use crate::kit::icons::{RESTART, BACK, STAR, icon};
 use crate::kit::menu::{self, Item};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 
 /// CSS selectors for the control to focus when the learner should choose or write a fix. The first that
 /// matches is used.
-const CURES: [&str; 4] =
+const FIXES: [&str; 4] =
     [".is-empty > button", ".game-cure:not(.is-tried) button", ".game-cures button", ".duel-own"];
 const FLASH: Duration = Duration::from_millis(900);
 
@@ -48,11 +48,11 @@ fn name(game: &Game) -> Option<String> {
 /// Builds the button for the game's next action. It remains during playback, so that it keeps focus and a
 /// second tap does nothing.
 pub(super) fn primary(table: GameHandle, class: &str) -> El {
-    leading(table, class, to_cures)
+    next_action_button(table, class, to_fixes)
 }
 
 /// Builds the button for the game's next action. It calls `choose` when that action is to pick a fix.
-fn leading(table: GameHandle, class: &str, choose: impl Fn(&Element) + 'static) -> El {
+fn next_action_button(table: GameHandle, class: &str, choose: impl Fn(&Element) + 'static) -> El {
     let (own, name) = (button(class, || {}), table.part(name));
     let at = own.raw().clone();
     let go_on = move |_: Event| match table.read(Game::next) {
@@ -68,7 +68,7 @@ fn leading(table: GameHandle, class: &str, choose: impl Fn(&Element) + 'static) 
 
 pub(super) fn view(table: GameHandle, onward: Option<El>) -> El {
     let (bar, next) = (el("div").class("game-bar"), table.part(Game::next));
-    let can_play = table.part(|game| game.phase() == Phase::Playing && game.board().harm().is_none());
+    let can_play = table.part(|game| game.phase() == Phase::Playing && game.board().failed_assertion().is_none());
     let action = |class: &str, name: &str, path: &str, msg: GameMsg| {
         button(class, move || table.send(msg))
             .attrs(&[("aria-label", name), ("title", name)])
@@ -95,29 +95,29 @@ pub(super) fn view(table: GameHandle, onward: Option<El>) -> El {
             .class_by("primary", move || next.get() == Some(Next::Onward))
             .has_by("hidden", move || table.get(|game| game.won().is_none()))
     });
-    let cures = cure_menu(table);
-    let offered = cures.clone();
+    let fixes = fix_menu(table);
+    let offered = fixes.clone();
     let choose = move |at: &Element| match &offered {
-        Some(cures) if !table.read(Game::is_writing) => open_above(cures, at),
-        _ => to_cures(at),
+        Some(fixes) if !table.read(Game::is_writing) => open_above(fixes, at),
+        _ => to_fixes(at),
     };
     bar.child(action("game-undo", say!("puzzles.undo"), BACK, GameMsg::Undo))
-        .child(action("game-again", say!("puzzles.again"), ANEW, GameMsg::Start))
+        .child(action("game-again", say!("puzzles.again"), RESTART, GameMsg::Start))
         .children([hint, stop, finish])
         .children(tools)
         .child(count(table))
         .maybe(onward)
-        .maybe(cures)
-        .child(leading(table, "duel-next", choose))
+        .maybe(fixes)
+        .child(next_action_button(table, "duel-next", choose))
 }
 
 /// Builds the menu of a puzzle's candidate fixes, or returns `None` if it offers no such list.
-fn cure_menu(table: GameHandle) -> Option<El> {
+fn fix_menu(table: GameHandle) -> Option<El> {
     let spec = table.read(|game| game.spec().cloned()).filter(|spec| !spec.has_slots())?;
     let own = menu::menu(say!("puzzles.which-cure"));
-    let offered = spec.cures.iter().enumerate().filter(|(_, cure)| !cure.is_hidden);
-    let items = Vec::from_iter(offered.map(|(nth, cure)| {
-        let name = el("span").html(&cure.sentence).raw().text_content().unwrap_or_default();
+    let offered = spec.fixes.iter().enumerate().filter(|(_, fix)| !fix.is_hidden);
+    let items = Vec::from_iter(offered.map(|(nth, fix)| {
+        let name = el("span").html(&fix.sentence).raw().text_content().unwrap_or_default();
         menu::item(&own, Item::new(name, move || table.send(GameMsg::Cure(nth))))
     }));
     (!items.is_empty()).then(|| own.children(items))
@@ -134,9 +134,9 @@ fn open_above(own: &El, opener: &Element) {
 }
 
 /// Focuses the controls for choosing or writing a fix. They also flash, since they may already be visible.
-fn to_cures(from: &Element) {
+fn to_fixes(from: &Element) {
     let find = |selector: &str| from.closest(".game").ok()??.query_selector(selector).ok()?;
-    CURES.into_iter().find_map(find).iter().for_each(dom::focus);
+    FIXES.into_iter().find_map(find).iter().for_each(dom::focus);
     if let Some(task) = find(".game-cures, .duel-own") {
         let _ = task.set_attribute("data-flash", "");
         dom::reveal(task.clone());
@@ -144,22 +144,22 @@ fn to_cures(from: &Element) {
     }
 }
 
-fn left(game: &Game, verb: MoveKind) -> u8 {
-    game.board().left().count(verb).unwrap_or(0)
+fn left(game: &Game, kind: MoveKind) -> u8 {
+    game.board().remaining_budget().count(kind).unwrap_or(0)
 }
 
-fn tool(table: GameHandle, verb: MoveKind) -> Option<El> {
-    let name = match verb {
+fn tool(table: GameHandle, kind: MoveKind) -> Option<El> {
+    let name = match kind {
         MoveKind::Lose => say!("puzzles.lose"),
         MoveKind::Copy => say!("puzzles.copy"),
         MoveKind::Restart => say!("puzzles.restart"),
         MoveKind::Deliver | MoveKind::Ring | MoveKind::Script => return None,
     };
-    let left = move || table.get(|game| left(game, verb));
-    let tool = button("game-tool", move || table.send(GameMsg::Tool(verb)))
+    let left = move || table.get(|game| left(game, kind));
+    let tool = button("game-tool", move || table.send(GameMsg::Tool(kind)))
         .attr_by("aria-label", move || Some(say!("puzzles.tool", name, left = left())))
-        .flag_by("aria-pressed", move || table.get(Game::tool) == verb)
-        .flag_by("aria-disabled", move || !table.get(|game| game.can_use(verb)));
+        .flag_by("aria-pressed", move || table.get(Game::tool) == kind)
+        .flag_by("aria-disabled", move || !table.get(|game| game.can_use(kind)));
     Some(tool.text(name).text(" ").child(el("b").text_by(move || left().to_string())))
 }
 
@@ -169,7 +169,7 @@ fn count(table: GameHandle) -> El {
         let made =
             if moves == 1 { say!("puzzles.one-move").to_owned() } else { say!("puzzles.moves", moves) };
         let budgets = game.budgets().into_iter().filter_map(|(verb, left)| match verb {
-            _ if game.phase() != Phase::Playing || game.board().harm().is_some() => None,
+            _ if game.phase() != Phase::Playing || game.board().failed_assertion().is_some() => None,
             MoveKind::Ring => Some(say!("puzzles.rings-left", left)),
             MoveKind::Deliver => Some(say!("puzzles.deliveries-left", left)),
             MoveKind::Lose | MoveKind::Copy | MoveKind::Restart | MoveKind::Script => None,

@@ -7,7 +7,7 @@ use lightcone_app::titles;
 use lightcone_diagram::board::outcome_picture;
 use lightcone_diagram::{Theme, svg};
 
-use super::ladder::{marks, rung};
+use super::ladder::{marks, puzzle_link};
 use super::{fragment, heading};
 use crate::kit::el::{El, button, el};
 use crate::kit::words::say;
@@ -67,7 +67,7 @@ pub(super) fn view(host: Host, ladder: &Ladder) -> El {
 }
 
 fn bug(puzzle: &Puzzle) -> El {
-    let item = el("li").child(rung(puzzle));
+    let item = el("li").child(puzzle_link(puzzle));
     if !is_found(puzzle) {
         return item.child(el("b").text(say!("puzzle-ladder.not-found")));
     }

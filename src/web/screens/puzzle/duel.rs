@@ -48,11 +48,11 @@ pub(super) fn text(table: GameHandle, round: Round, is_folded: bool) -> Vec<El> 
     let Some(spec) = table.read(|game| game.spec().cloned()) else { return Vec::new() };
     let has_rounds = !table.read(Game::rounds).is_empty();
     let task = match (round, spec.patch()) {
-        (Round::Patch, Some(nth)) => Some(patch(table, nth, &spec.cures[nth])),
+        (Round::Patch, Some(nth)) => Some(patch(table, nth, &spec.fixes[nth])),
         (Round::Break, _) if has_rounds => None,
         _ => {
             let write = button("duel-write", move || table.send(GameMsg::Write)).text(say!("rounds.write"));
-            let offer = if spec.has_slots() { slots(table, &spec) } else { cures(table, &spec) };
+            let offer = if spec.has_slots() { slots(table, &spec) } else { fixes(table, &spec) };
             Some(offer.maybe((spec.has_guards() && spec.round.is_none()).then_some(write)))
         }
     };
@@ -72,7 +72,7 @@ fn bug(spec: &PuzzleSpec, prose: El) -> El {
 pub(super) fn folded(table: GameHandle, spec: &PuzzleSpec) -> El {
     let has_slots = spec.has_slots();
     let prose = el("div")
-        .has_by("hidden", move || has_slots && !table.get(|game| game.is_bug_known() || game.is_cured()));
+        .has_by("hidden", move || has_slots && !table.get(|game| game.is_bug_known() || game.is_fixed()));
     el("details")
         .class("game-fold")
         .has_by("open", move || table.get(Game::is_bug_known))
@@ -90,15 +90,15 @@ pub(super) fn note(table: GameHandle, class: &str, html: impl Fn(&Game) -> Optio
 /// be off screen.
 pub(super) fn rule(table: GameHandle, class: &str) -> El {
     note(table, class, |game| {
-        let version = game.version().filter(|_| game.is_cure_on_board() && !game.is_defended())?;
+        let version = game.version().filter(|_| game.is_fix_on_board() && !game.is_defended())?;
         Some(&version.rules.get(version.guilty?)?.sentence)
     })
     .attr("data-guilty", say!("rounds.guilty"))
 }
 
-fn patch(table: GameHandle, nth: usize, cure: &OfferedFix) -> El {
-    let why = note(table, "duel-why", move |game| game.reason(nth).filter(|_| game.board().harm().is_some()));
-    el("div").class("duel-patch").children([el("p").html(&cure.patch), why])
+fn patch(table: GameHandle, nth: usize, fix: &OfferedFix) -> El {
+    let why = note(table, "duel-why", move |game| game.reason(nth).filter(|_| game.board().failed_assertion().is_some()));
+    el("div").class("duel-patch").children([el("p").html(&fix.patch), why])
 }
 
 fn slots(table: GameHandle, spec: &PuzzleSpec) -> El {
@@ -124,7 +124,7 @@ fn slots(table: GameHandle, spec: &PuzzleSpec) -> El {
         sentence =
             sentence.maybe(words(before)).child(group.children(options.iter().enumerate().map(option)));
     }
-    let why = note(table, "duel-why", |game| game.defence_reason().or_else(|| game.reason(game.cure()?)));
+    let why = note(table, "duel-why", |game| game.defence_reason().or_else(|| game.reason(game.fix()?)));
     el("div").class("game-cures").children([
         sentence.maybe(words(&spec.slots.end)),
         bar::primary(table, "duel-try").on("click", move |click: MouseEvent| tried.note(&click)),
@@ -161,15 +161,15 @@ pub(super) fn checklist(table: GameHandle) -> El {
         .shows(move || items.get().into_iter().map(item).collect())
 }
 
-fn cures(table: GameHandle, spec: &PuzzleSpec) -> El {
+fn fixes(table: GameHandle, spec: &PuzzleSpec) -> El {
     let all = Vec::from_iter(
-        spec.cures
+        spec.fixes
             .iter()
             .enumerate()
-            .filter(|(nth, cure)| !cure.is_hidden || table.read(Game::cure) == Some(*nth)),
+            .filter(|(nth, fix)| !fix.is_hidden || table.read(Game::fix) == Some(*nth)),
     );
-    let cure = |(nth, cure): (usize, &OfferedFix)| {
-        let status = table.part(move |game| game.cure_status(nth).cloned());
+    let fix = |(nth, fix): (usize, &OfferedFix)| {
+        let status = table.part(move |game| game.fix_status(nth).cloned());
         let verdict = move || match status.get() {
             None => "",
             Some(FixStatus::SameOrder) => say!("puzzles.same-order"),
@@ -180,7 +180,7 @@ fn cures(table: GameHandle, spec: &PuzzleSpec) -> El {
             Some(FixStatus::Unproven(_)) => say!("puzzles.unproven"),
         };
         let reason = table.part(move |game| game.reason(nth).unwrap_or_default().to_owned());
-        let is_current = move || table.get(Game::cure) == Some(nth);
+        let is_current = move || table.get(Game::fix) == Some(nth);
         let choose = button("", move || table.send(GameMsg::Cure(nth))).flag_by("aria-pressed", is_current);
         let told = el("p")
             .child(el("b").text_by(move || verdict().to_owned()))
@@ -192,10 +192,10 @@ fn cures(table: GameHandle, spec: &PuzzleSpec) -> El {
             .class_by("is-tried", move || status.with(Option::is_some))
             .class_by("is-sound", move || status.with(|status| matches!(status, Some(FixStatus::Holds(_)))))
             .children([
-                choose.html(&cure.sentence),
+                choose.html(&fix.sentence),
                 told.has_by("hidden", move || status.with(Option::is_none)),
             ])
     };
     let heading = (!all.is_empty()).then(|| el("h2").text(say!("puzzles.which-cure")));
-    el("div").class("game-cures").maybe(heading).child(el("ul").children(all.into_iter().map(cure)))
+    el("div").class("game-cures").maybe(heading).child(el("ul").children(all.into_iter().map(fix)))
 }

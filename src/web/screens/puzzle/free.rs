@@ -113,7 +113,7 @@ fn board(step: Step, play: &FreePlay) -> El {
     let table = GameHandle::new(game, Hooks::default());
     let address = table.part(move |game| own.address(game));
     follow(move || {
-        step.own.set_value(Some(address.get()));
+        step.current_address.set_value(Some(address.get()));
         step.host.show(Screen::Step(address.get()));
     });
     let origin = ORIGIN.with_borrow(|origin| origin.clone().filter(|(run, _)| *run == start));

@@ -49,7 +49,7 @@ pub fn view(host: Host, table: GameHandle, head: El, text: &str, onward: Option<
     let is_listed = Memo::new(move || has_program.get() && !is_writing.get());
     let is_drafting = table.part(|game| {
         matches!(game.next(), Some(Next::Fill | Next::Try))
-            || game.mistake().is_some() && !game.is_cure_on_board()
+            || game.mistake().is_some() && !game.is_fix_on_board()
     });
 
     let introduction = el("div").class("game-prose").html(text).has_by("hidden", move || {
@@ -72,7 +72,7 @@ pub fn view(host: Host, table: GameHandle, head: El, text: &str, onward: Option<
     // In an iframe or in lecture mode, there is no page to scroll.
     let has_page = !host.is_embedded && !host.is_lecture() && !crate::kit::frame::is_framed();
     let is_ending = table.part(move |game| {
-        has_page && game.won().is_some() && (game.phase() == Phase::Replay || game.board().harm().is_some())
+        has_page && game.won().is_some() && (game.phase() == Phase::Replay || game.board().failed_assertion().is_some())
     });
     follow_ending(table, &stage, is_ending, is_drafting);
     let side = el("div")
@@ -80,7 +80,7 @@ pub fn view(host: Host, table: GameHandle, head: El, text: &str, onward: Option<
         .attr("data-more", say!("puzzles.more-text"))
         .child(head)
         .maybe(duel::rounds(table))
-        .children([text, more(host, table, has_program)]);
+        .children([text, secondary_controls(host, table, has_program)]);
     keeping_focus(table, el("div").class("game"))
         .class_by("has-program", move || is_listed.get())
         .class_by("is-writing", move || is_writing.get())
@@ -98,7 +98,7 @@ pub fn view(host: Host, table: GameHandle, head: El, text: &str, onward: Option<
 /// ends. While a fix is being drafted, it scrolls to the fix instead.
 fn follow_ending(table: GameHandle, stage: &El, is_ending: Memo<bool>, is_drafting: Memo<bool>) {
     let (stage, mut was_ending) = (stage.raw().clone(), false);
-    let state = table.part(|game| (game.cure(), game.is_running(), game.is_writing(), game.mistake()));
+    let state = table.part(|game| (game.fix(), game.is_running(), game.is_writing(), game.mistake()));
     follow(move || {
         state.get();
         let (is_ending, is_drafting) = (is_ending.get(), is_drafting.get());
@@ -165,10 +165,10 @@ fn with_cues(table: GameHandle, text: El, has_program: RwSignal<bool>) -> El {
 fn follow_subject(table: GameHandle, text: &El, has_program: RwSignal<bool>) {
     let text = text.raw().clone();
     let subject = table.part(|game| {
-        let is_over = game.board().harm().is_some();
+        let is_over = game.board().failed_assertion().is_some();
         let has_moves = !game.board().columns().is_empty();
         // Each match is scrolled into view in order, so later ones take priority.
-        let selectors: &[&str] = match game.cure() {
+        let selectors: &[&str] = match game.fix() {
             _ if game.is_writing() && !game.is_bug_known() => &[".duel-own", ".duel-mistake > b"],
             _ if game.is_defending() => match game.next() {
                 Some(Next::Onward) => &[".game-bug", ".duel-why"],
@@ -176,11 +176,11 @@ fn follow_subject(table: GameHandle, text: &El, has_program: RwSignal<bool>) {
             },
             _ if game.round() == Round::Patch && (is_over || !game.can_hint()) => &[".is-lit", ".duel-patch"],
             None if is_over => &[".is-lit", ".game-text > .game-bug, .game-cures"],
-            Some(cure) if game.cure_status(cure).is_some() && !game.can_hint() => &[".game-cure.is-current"],
+            Some(fix) if game.fix_status(fix).is_some() && !game.can_hint() => &[".game-cure.is-current"],
             None if !has_moves => &[".game-prose"],
             _ => &[".game-rules", ".is-changed", ".is-lit"],
         };
-        (selectors, game.next(), game.cure(), game.board().columns().len())
+        (selectors, game.next(), game.fix(), game.board().columns().len())
     });
     let lines = Memo::new(move || table.shown.with(|shown| shown.lines.clone()));
     follow(move || {
@@ -237,7 +237,7 @@ fn program(table: GameHandle) -> El {
 
 /// Builds the secondary controls: show the program, watch the fault-free run, open the Lab, and choose
 /// timestamps. In lessons and on the learning path, the advanced ones share a menu.
-fn more(host: Host, table: GameHandle, has_program: RwSignal<bool>) -> El {
+fn secondary_controls(host: Host, table: GameHandle, has_program: RwSignal<bool>) -> El {
     let is_cure = move || table.get(|game| game.round() != Round::Break && game.rounds().is_empty());
     // Use one button for both actions, so that it keeps focus.
     let back = button("link", move || {
@@ -261,7 +261,7 @@ fn more(host: Host, table: GameHandle, has_program: RwSignal<bool>) -> El {
             items
         };
         let name = say!("puzzles.tools");
-        let tools = menu::renewed_menu(button("link", || {}).text(name), name, Box::new(items));
+        let tools = menu::dynamic_menu(button("link", || {}).text(name), name, Box::new(items));
         return el("div").class("game-more").child(back).children(tools);
     }
     let program = button("link", move || has_program.update(|has| *has = !*has))

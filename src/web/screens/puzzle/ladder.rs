@@ -42,7 +42,7 @@ pub(super) fn is_on_path(id: &str) -> bool {
 }
 
 /// Returns a label with a puzzle's title and its position in the puzzle list.
-pub(super) fn place(ladder: &Ladder, puzzle: &Puzzle) -> String {
+pub(super) fn position_label(ladder: &Ladder, puzzle: &Puzzle) -> String {
     let title = &puzzle.spec.title;
     match ladder.main().position(|it| it.id == puzzle.id).filter(|_| !is_on_path(&puzzle.id)) {
         Some(nth) => say!("puzzles.place", number = nth + 1, all = ladder.main().count(), title),
@@ -54,7 +54,7 @@ pub(super) fn place(ladder: &Ladder, puzzle: &Puzzle) -> String {
 pub(super) fn view(ladder: &Ladder, current: &str) -> El {
     let here = |link: El, id: &str| if id == current { link.attr("aria-current", "true") } else { link };
     let group = |group: &Group| {
-        let rungs = group.puzzles.iter().map(|puzzle| el("li").child(here(rung(puzzle), &puzzle.id)));
+        let rungs = group.puzzles.iter().map(|puzzle| el("li").child(here(puzzle_link(puzzle), &puzzle.id)));
         el("div").class("puzzles-group").children([
             el("span").attr("aria-hidden", "true").text(&group.title),
             el("ol").attr("aria-label", &group.title).children(rungs),
@@ -70,7 +70,7 @@ pub(super) fn view(ladder: &Ladder, current: &str) -> El {
         fold(holder, "puzzles-way", say!("puzzle-ladder.side-levels"), side),
         way(FREE, say!("free-play.title")),
     ]);
-    let name = ladder.find(current).map_or_else(|| say!("puzzles.all").to_owned(), |it| place(ladder, it));
+    let name = ladder.find(current).map_or_else(|| say!("puzzles.all").to_owned(), |it| position_label(ladder, it));
     fold(
         el("nav").class("puzzles-ladder").attr("aria-label", say!("puzzles.all")),
         "puzzles-opener",
@@ -112,7 +112,7 @@ fn fold(holder: El, class: &str, name: &str, list: El) -> El {
 }
 
 /// Builds the link to a puzzle, showing its title and a progress mark for each round.
-pub(super) fn rung(puzzle: &Puzzle) -> El {
+pub(super) fn puzzle_link(puzzle: &Puzzle) -> El {
     let (title, marks) = (puzzle.spec.title.as_str(), marks(puzzle));
     let mut name = title.to_owned();
     for (round, _) in marks.rounds.iter().filter(|(_, is_won)| *is_won) {

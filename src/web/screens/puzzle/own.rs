@@ -15,9 +15,9 @@ use crate::kit::words::say;
 pub(super) fn view(table: GameHandle) -> Vec<El> {
     let Some(spec) = table.read(|game| game.spec().cloned()) else { return Vec::new() };
     let first = table.read(|game| game.own().unwrap_or(&spec.given.text).to_owned());
-    let (guilty, text) = (spec.given.guilty_lines(&first), RwSignal::new(first.clone()));
+    let (guilty, text) = (spec.given.faulty_rule_lines(&first), RwSignal::new(first.clone()));
     let typed = move |typed: String| {
-        drafts::keep(&table.place(), &typed);
+        drafts::keep(&table.editor_id(), &typed);
         table.change(|game| game.set_own(&typed));
         text.set(typed);
     };
@@ -31,20 +31,20 @@ pub(super) fn view(table: GameHandle) -> Vec<El> {
     let mistake = table.part(Game::mistake);
     let is_given = table.part(|game| game.spec().is_some_and(|spec| game.own() == Some(&spec.given.text)));
     let marks =
-        Vec::from_iter(spec.given.guilty_lines(&spec.given.text).into_iter().map(|line| (line, line)));
+        Vec::from_iter(spec.given.faulty_rule_lines(&spec.given.text).into_iter().map(|line| (line, line)));
     let editor = CodeField {
         text,
         mistakes: Box::new(move || mistake.get().into_iter().filter(|it| it.line > 0).collect()),
         marked: Box::new(move || if is_given.get() { marks.clone() } else { Vec::new() }),
         is_read_only: false,
-        typed: Box::new(typed),
-        now: Box::new(move || table.send(GameMsg::Try)),
+        on_input: Box::new(typed),
+        on_run: Box::new(move || table.send(GameMsg::Try)),
     }
     .view();
     let unchanged =
         first.lines().zip(spec.given.text.lines()).take_while(|(own, given)| own == given).count();
     code_field::scroll(&editor, guilty.first().copied().unwrap_or(unchanged as u32 + 1));
-    let ran = Memo::new(move || match table.get(Game::is_cure_on_board) {
+    let ran = Memo::new(move || match table.get(Game::is_fix_on_board) {
         true => table.shown.with(|shown| shown.lines.clone()),
         false => Vec::new(),
     });
@@ -61,9 +61,9 @@ pub(super) fn view(table: GameHandle) -> Vec<El> {
     });
     let given = spec.given.text.clone();
     let reset = move || {
-        let back = drafts::newest(&table.place()).filter(|_| is_given.get_untracked());
+        let back = drafts::newest(&table.editor_id()).filter(|_| is_given.get_untracked());
         let new = back.map_or_else(|| given.clone(), |draft| draft.text);
-        drafts::open(&table.place(), &new);
+        drafts::open(&table.editor_id(), &new);
         table.change(|game| game.set_own(&new));
         text.set(new);
     };
@@ -72,7 +72,7 @@ pub(super) fn view(table: GameHandle) -> Vec<El> {
         .text_by(move || {
             if is_given.get() { say!("rounds.my-text") } else { say!("rounds.reset") }.to_owned()
         })
-        .has_by("hidden", move || is_given.get() && drafts::newest(&table.place()).is_none());
+        .has_by("hidden", move || is_given.get() && drafts::newest(&table.editor_id()).is_none());
     let back = button("link", move || table.send(GameMsg::Round(Round::Fix))).text(say!("rounds.offered"));
     let model = table.read(Game::model).into_iter().map(|sentence| el("li").text(&sentence));
     let model = el("ul").class("duel-model").attr("aria-label", say!("rounds.model")).children(model);

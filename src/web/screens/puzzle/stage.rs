@@ -21,7 +21,7 @@ use crate::kit::words::say;
 /// used.
 const NEXT_FOCUS: [&str; 3] = [".game-bar .primary", ".game-target[aria-disabled=false]", ".game-undo"];
 /// Side length of the button over an event, in pixels.
-const EVENT: f64 = 24.0;
+const EVENT_BUTTON_SIZE: f64 = 24.0;
 
 /// Builds the puzzle board. `onward` is the button for leaving a solved puzzle.
 pub fn view(table: GameHandle, onward: Option<El>) -> El {
@@ -74,7 +74,7 @@ fn picture(table: GameHandle) -> El {
         _ => BoardPicture::default(),
     });
     let own = frame.raw().clone();
-    follow(move || pixels(&own, "--least", shown.with(|shown| shown.view.least_height(size.get().0))));
+    follow(move || pixels(&own, "--least", shown.with(|shown| shown.view.min_height(size.get().0))));
     let scroller = el("div").class("game-history").child(history(table, picture));
     let (own, moves) = (scroller.raw().clone(), table.part(|game| game.board().columns().len()));
     follow(move || {
@@ -84,7 +84,7 @@ fn picture(table: GameHandle) -> El {
     let cards = move || shown.with(|shown| shown.cards.iter().map(|card| el("li").text(card)).collect());
     let room = el("div")
         .class("game-room")
-        .class_by("is-upright", move || picture.with(|picture| picture.is_upright))
+        .class_by("is-upright", move || picture.with(|picture| picture.is_vertical))
         .children([scroller, front(table, picture)]);
     frame
         .child(room)
@@ -103,7 +103,7 @@ fn history(table: GameHandle, picture: Memo<BoardPicture>) -> El {
         let event = button("game-event", move || table.send(GameMsg::Select(nth)))
             .attr_by("aria-label", move || shown.with(|shown| shown.columns.get(nth).cloned()))
             .flag_by("aria-pressed", move || shown.with(|shown| shown.view.selected == Some(nth)));
-        let place = move || picture.with(|it| it.events.get(nth).map(|at| Rect::around(*at, (EVENT, EVENT))));
+        let place = move || picture.with(|it| it.events.get(nth).map(|at| Rect::around(*at, (EVENT_BUTTON_SIZE, EVENT_BUTTON_SIZE))));
         el("li").child(placed(event, place))
     };
     let columns = move || (0..shown.with(|shown| shown.columns.len())).collect();
@@ -122,7 +122,7 @@ fn flying(table: GameHandle, [from, to]: [Point; 2]) -> El {
     {
         pixels(letter.raw(), name, value);
     }
-    let origin = table.shown.with_untracked(|shown| shown.view.columns.last()?.deed.origin());
+    let origin = table.shown.with_untracked(|shown| shown.view.columns.last()?.effect.origin());
     let tone = lane_tone(origin.map_or(0, |origin| origin.lane));
     dom::set_style(letter.raw(), "color", Theme::Page.colour(tone));
     dom::set_style(letter.raw(), "background", Theme::Page.colour(tone.filling()));

@@ -9,7 +9,7 @@ use lightcone_course::board::Move;
 use lightcone_course::lesson::puzzle::PuzzleSpec;
 use wasm_bindgen_futures::spawn_local;
 
-use crate::kit::dom::{self, CALM};
+use crate::kit::dom::{self, REDUCED_MOTION};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
@@ -38,7 +38,7 @@ pub struct Hooks {
     /// one menu.
     pub is_in_lesson: bool,
     /// The editor ID under which drafts of the learner's own fix are saved.
-    pub place: String,
+    pub draft_id: String,
 }
 
 /// A reactive handle to a puzzle game. Copies of this handle share state.
@@ -58,7 +58,7 @@ pub struct GameHandle {
 ///
 /// Returns the reason why a program cannot run, as a sentence without a full stop.
 pub async fn admit(spec: &PuzzleSpec) -> Result<(), String> {
-    for version in spec.cures.iter().map(|cure| &cure.version).chain([&spec.given]) {
+    for version in spec.fixes.iter().map(|fix| &fix.version).chain([&spec.given]) {
         for text in version.noted.iter().chain([&version.text]) {
             interpreter::admit(text).await?;
         }
@@ -67,9 +67,9 @@ pub async fn admit(spec: &PuzzleSpec) -> Result<(), String> {
 }
 
 /// Fills a newly opened fix editor with the latest draft, or else with the puzzle's original program.
-fn load_draft(game: &mut Game, place: &str) {
+fn load_draft(game: &mut Game, editor_id: &str) {
     if let Some(spec) = game.spec().filter(|_| game.is_writing() && game.own().is_none()) {
-        let text = drafts::last(place).unwrap_or_else(|| spec.given.text.clone());
+        let text = drafts::last(editor_id).unwrap_or_else(|| spec.given.text.clone());
         game.set_own(&text);
     }
 }
@@ -82,9 +82,9 @@ fn unadmitted(game: &Game) -> Option<String> {
 impl GameHandle {
     /// Creates a handle to `game`, which lives as long as the calling view.
     pub fn new(mut game: Game, hooks: Hooks) -> Self {
-        game.set_calm(dom::matches(CALM));
-        game.own().into_iter().for_each(|text| drafts::open(&hooks.place, text));
-        load_draft(&mut game, &hooks.place);
+        game.set_calm(dom::matches(REDUCED_MOTION));
+        game.own().into_iter().for_each(|text| drafts::open(&hooks.draft_id, text));
+        load_draft(&mut game, &hooks.draft_id);
         let (game, changes) = (StoredValue::new_local(game), RwSignal::new(0));
         let shown = Memo::new(move || {
             changes.track();
@@ -92,16 +92,16 @@ impl GameHandle {
         });
         let (has_timer, has_slice) = (StoredValue::new(false), StoredValue::new(false));
         let table = Self { game, hooks: StoredValue::new_local(hooks), changes, has_timer, has_slice, shown };
-        table.go_on();
+        table.advance();
         table
     }
 
     /// Applies a message to the game and updates the page.
     pub fn send(self, msg: GameMsg) {
         let won = self.game.try_update_value(|game| {
-            game.set_calm(dom::matches(CALM));
+            game.set_calm(dom::matches(REDUCED_MOTION));
             let won = game.update(msg);
-            load_draft(game, &self.place());
+            load_draft(game, &self.editor_id());
             won
         });
         let Some(won) = won else { return };
@@ -118,8 +118,8 @@ impl GameHandle {
         }
     }
 
-    pub(super) fn place(self) -> String {
-        self.hooks.with_value(|hooks| hooks.place.clone())
+    pub(super) fn editor_id(self) -> String {
+        self.hooks.with_value(|hooks| hooks.draft_id.clone())
     }
 
     /// Gives a hint, or delegates to the `on_hint` hook if there is one.
@@ -135,27 +135,27 @@ impl GameHandle {
     }
 
     /// Reads the game without subscribing to changes.
-    pub fn read<T>(self, of: impl FnOnce(&Game) -> T) -> T {
-        self.game.with_value(of)
+    pub fn read<T>(self, select: impl FnOnce(&Game) -> T) -> T {
+        self.game.with_value(select)
     }
 
     /// Reads the game and subscribes the current effect to every change.
-    pub fn get<T>(self, of: impl FnOnce(&Game) -> T) -> T {
+    pub fn get<T>(self, select: impl FnOnce(&Game) -> T) -> T {
         self.changes.track();
-        self.read(of)
+        self.read(select)
     }
 
     /// Returns a memo of a value derived from the game. It notifies readers only when the value changes.
-    pub fn part<T: PartialEq>(self, of: impl Fn(&Game) -> T + 'static) -> Memo<T> {
-        Memo::new(move || self.get(&of))
+    pub fn part<T: PartialEq>(self, select: impl Fn(&Game) -> T + 'static) -> Memo<T> {
+        Memo::new(move || self.get(&select))
     }
 
     fn changed(self) {
         self.changes.update(|changes| *changes = changes.wrapping_add(1));
-        self.go_on();
+        self.advance();
     }
 
-    fn go_on(self) {
+    fn advance(self) {
         if self.read(Game::is_running) {
             let pace = match self.read(|game| (game.phase(), game.board().columns().len())) {
                 // Give the player time to read the goal first.
@@ -163,7 +163,7 @@ impl GameHandle {
                 (Phase::Healthy, _) => HEALTHY_PACE,
                 (Phase::Playing | Phase::Replay | Phase::Continuation, _) => REPLAY_PACE,
             };
-            self.later(self.has_timer, pace, |game| {
+            self.schedule(self.has_timer, pace, |game| {
                 game.tick();
                 true
             });
@@ -171,7 +171,7 @@ impl GameHandle {
         if let Some(text) = self.read(unadmitted) {
             self.admit_later(text);
         } else if self.read(Game::is_searching) {
-            self.later(self.has_slice, Duration::ZERO, |game| {
+            self.schedule(self.has_slice, Duration::ZERO, |game| {
                 if unadmitted(game).is_some() {
                     return false;
                 }
@@ -202,7 +202,7 @@ impl GameHandle {
 
     /// Schedules `work` after a delay, unless `is_due` shows that it is already scheduled. `work` returns
     /// whether the page needs updating.
-    fn later(self, is_due: StoredValue<bool>, after: Duration, work: fn(&mut Game) -> bool) {
+    fn schedule(self, is_due: StoredValue<bool>, after: Duration, work: fn(&mut Game) -> bool) {
         if is_due.get_value() {
             return;
         }
@@ -213,7 +213,7 @@ impl GameHandle {
                 return;
             };
             is_due.set_value(false);
-            if has_changed { self.changed() } else { self.go_on() }
+            if has_changed { self.changed() } else { self.advance() }
         };
         set_timeout(then, after);
     }

@@ -12,7 +12,7 @@ use crate::session::page::Page;
 /// Returns a function that gives the session's JSON fields for a status message to the host page. It gives
 /// `None` while the lesson is loading, because the step and its height are not yet known.
 pub fn fields(page: Page) -> impl Fn() -> Option<String> {
-    let (of_lesson, has_text) = (page.part(says), page.part(is_loaded));
+    let (of_lesson, has_text) = (page.part(status_fields), page.part(is_loaded));
     move || (has_text.get() || page.lesson_failed.with(Option::is_some)).then(|| of_lesson.get())
 }
 
@@ -26,7 +26,7 @@ fn is_loaded(model: &Model) -> bool {
 }
 
 /// Returns the JSON fields that describe the current screen, lesson and step.
-fn says(model: &Model) -> String {
+fn status_fields(model: &Model) -> String {
     if opening::is_shown(model) {
         return r#""screen":"lab""#.to_owned();
     }

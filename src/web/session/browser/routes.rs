@@ -18,7 +18,7 @@ use crate::shell::address::{base, fragment, parse, write};
 
 /// Returns a URL for opening the current content in a new tab: the lesson step if the guided view is shown,
 /// or else a link to the exact state.
-pub fn elsewhere(page: Page) -> String {
+pub fn new_tab_url(page: Page) -> String {
     let step = page.part(|model| {
         (model.guide().is_shown && Subject::of(model).has_steps())
             .then(|| Route::of_model(model, Form::Guided))
@@ -27,7 +27,7 @@ pub fn elsewhere(page: Page) -> String {
 }
 
 /// Returns the URL fragment of the current run. See [`Route::of_run`].
-pub fn played(page: Page) -> String {
+pub fn run_fragment(page: Page) -> String {
     page.read(Route::of_run).to_fragment()
 }
 
@@ -47,7 +47,7 @@ pub fn go_to_lab(page: Page, link: &str) {
 fn show_in_lab(page: Page, link: &str) {
     // Replace a redirecting history entry, or Back would lead here again.
     write(&Route::Link(link.to_owned()), matches!(parse(&fragment()), Route::LinkInLab(_)));
-    open::go_on_from(page, link);
+    open::continue_from(page, link);
     guided::show(page, false);
     window().scroll_to_with_x_and_y(0.0, 0.0);
 }

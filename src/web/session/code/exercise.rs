@@ -67,7 +67,7 @@ struct OpenExercise {
     before: RwSignal<Option<String>>,
     state: RwSignal<State>,
     /// Whether the code has changed since it was last checked.
-    is_old: RwSignal<bool>,
+    is_stale: RwSignal<bool>,
     /// The number of hints revealed.
     hints: RwSignal<usize>,
     /// An edit counter, used to discard stale results from the judge.
@@ -123,7 +123,7 @@ pub fn exercise(page: Page, id: &str, linked: Option<String>) -> El {
         other: StoredValue::new(None),
         before: RwSignal::new(None),
         state: RwSignal::new(State::Loading),
-        is_old: RwSignal::new(false),
+        is_stale: RwSignal::new(false),
         hints: RwSignal::new(0),
         version: StoredValue::new(0),
     };
@@ -136,7 +136,7 @@ pub fn exercise(page: Page, id: &str, linked: Option<String>) -> El {
         .attr_by("aria-label", move || Some(title()))
         .child(el("h3").text_by(title))
         .child(writing.task().class("task"))
-        .child(el("p").class("muted small").children(in_words(say!("write.known"))))
+        .child(el("p").class("muted small").children(with_inline_code(say!("write.known"))))
         .maybe(has_link.then(|| writing.choice()))
         .child(
             el("div")
@@ -153,13 +153,13 @@ impl OpenExercise {
         spawn_local(async move {
             let asked = Ask { exercise: self.id.get_value(), text: None };
             let answer = judge::ask(&asked).await;
-            if !self.is_there() {
+            if !self.is_mounted() {
                 return;
             }
             match answer {
                 Ok(Answer::Task(task)) => {
-                    let mine = storage::setting(&self.place()).unwrap_or_else(|| task.given.clone());
-                    self.before.set(storage::setting(&self.place_before()).filter(|text| !text.is_empty()));
+                    let mine = storage::setting(&self.storage_key()).unwrap_or_else(|| task.given.clone());
+                    self.before.set(storage::setting(&self.previous_text_key()).filter(|text| !text.is_empty()));
                     self.task.set(Some(task));
                     match linked {
                         Some(linked) => {
@@ -182,18 +182,18 @@ impl OpenExercise {
 
     /// Returns whether the exercise's view still exists. Asynchronous callbacks must check this before using
     /// its signals.
-    fn is_there(self) -> bool {
+    fn is_mounted(self) -> bool {
         self.version.try_get_value().is_some()
     }
 
     /// Returns the name of the setting that stores the learner's code.
-    fn place(self) -> String {
+    fn storage_key(self) -> String {
         format!("write-{}", self.id.get_value())
     }
 
     /// Returns the name of the setting that stores the code replaced by *Start over* or the solution.
-    fn place_before(self) -> String {
-        format!("{}-before", self.place())
+    fn previous_text_key(self) -> String {
+        format!("{}-before", self.storage_key())
     }
 
     /// Backs up the learner's code before it is replaced. Unmodified starter code and the solution need no
@@ -201,7 +201,7 @@ impl OpenExercise {
     fn keep(self, task: &Task) {
         let now = self.text.get_untracked();
         if now != task.given && now != task.solution {
-            storage::set_setting(&self.place_before(), &now);
+            storage::set_setting(&self.previous_text_key(), &now);
             self.before.set(Some(now));
         }
     }
@@ -231,10 +231,10 @@ impl OpenExercise {
     /// Replaces the code, saves it if it is the learner's own, and schedules a check.
     fn set(self, text: String) {
         if self.which.get_untracked() == CodeOrigin::Mine {
-            storage::set_setting(&self.place(), &text);
+            storage::set_setting(&self.storage_key(), &text);
         }
         self.text.set(text);
-        self.is_old.set(true);
+        self.is_stale.set(true);
         self.version.update_value(|version| *version = version.wrapping_add(1));
         let version = self.version.get_value();
         set_timeout(move || self.judge(version), PAUSE);
@@ -259,8 +259,8 @@ impl OpenExercise {
                 Ok(Answer::Task(_) | Answer::Unknown) => return,
                 Err(why) => State::Failed(why),
             });
-            self.is_old.set(false);
-            if untrack(|| self.is_kept()) {
+            self.is_stale.set(false);
+            if untrack(|| self.has_passed()) {
                 self.note_solved();
             }
         });
@@ -286,14 +286,14 @@ impl OpenExercise {
             .child(one(CodeOrigin::Mine, say!("write.mine")))
     }
 
-    fn is_kept(self) -> bool {
+    fn has_passed(self) -> bool {
         self.state.with(|state| matches!(state.verdict(), Some(Verdict::Kept { .. })))
     }
 
     /// Builds the paragraph that describes the exercise's task.
     fn task(self) -> El {
         el("p").shows(move || {
-            self.task.with(|task| task.as_ref().map_or_else(Vec::new, |task| in_words(&task.task)))
+            self.task.with(|task| task.as_ref().map_or_else(Vec::new, |task| with_inline_code(&task.task)))
         })
     }
 
@@ -316,18 +316,18 @@ impl OpenExercise {
             mistakes: Box::new(move || Vec::from_iter(self.mistake())),
             marked: Box::new(Vec::new),
             is_read_only: false,
-            typed: Box::new(move |text| self.set(text)),
-            now: Box::new(now),
+            on_input: Box::new(move |text| self.set(text)),
+            on_run: Box::new(now),
         }
         .view()
     }
 
     /// Builds the list of the hints revealed so far.
     fn hints(self) -> El {
-        let one = |(place, hint): (usize, &String)| {
+        let one = |(index, hint): (usize, &String)| {
             el("p")
-                .child(el("b").text(&say!("write.hint-number", n = place + 1)))
-                .children(in_words(&format!(" {hint}")))
+                .child(el("b").text(&say!("write.hint-number", n = index + 1)))
+                .children(with_inline_code(&format!(" {hint}")))
         };
         let shown = move || {
             let hints =
@@ -379,7 +379,7 @@ impl OpenExercise {
         let undo = move || {
             if let Some(before) = self.before.get_untracked() {
                 self.before.set(None);
-                storage::set_setting(&self.place_before(), "");
+                storage::set_setting(&self.previous_text_key(), "");
                 self.set(before);
             }
         };
@@ -405,7 +405,7 @@ impl OpenExercise {
 }
 
 /// Converts text to elements, rendering the parts between backticks as code.
-pub fn in_words(text: &str) -> Vec<El> {
+pub fn with_inline_code(text: &str) -> Vec<El> {
     let part = |(place, part): (usize, &str)| el(if place % 2 == 1 { "code" } else { "span" }).text(part);
     text.split('`').enumerate().map(part).collect()
 }

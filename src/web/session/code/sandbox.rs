@@ -49,7 +49,7 @@ pub fn open(page: Page, is_guided: bool) {
     // A restored session does not record whether its program came from a lesson.
     let is_of_lesson = address::borrowed().is_some_and(|(_, scene)| scene == ID);
     if is_of_lesson || page.read(|model| Subject::of(model).own_program().is_none()) {
-        own_run::lend();
+        own_run::mark_foreign();
         if drafts::last(ID).is_none() {
             drafts::open(ID, sandbox::DEFAULT);
         }
@@ -80,7 +80,7 @@ pub fn follow_link(page: Page, link: String, text: String, follow: fn(Page, &str
         if !page.is_embedded {
             // The learner owns the program from now on, so a reload must not restore the link's version.
             drafts::open(ID, text);
-            address::forget();
+            address::clear_fragment();
             page.opened_from.set(String::new());
             guided::show(page, is_guided);
         }
@@ -120,7 +120,7 @@ pub fn panel(page: Page) -> El {
             .class("program-tools")
             .child(button("quiet", move || editor.open(SKELETON.to_owned())).text(say!("sandbox.new")))
             .children(examples(editor))
-            .children(earlier(editor))
+            .children(drafts_menu(editor))
             .child(button("quiet", download).text(say!("sandbox.download")))
             .maybe(
                 is_guided
@@ -147,7 +147,7 @@ pub fn panel(page: Page) -> El {
 /// Returns a reactive view of the editor for a lesson step that runs a program, below any lines of code that
 /// the step offers as a fix.
 pub fn of_step(page: Page) -> impl Fn() -> Vec<El> {
-    let place = page.part(move |model| model.has_step_program().then(|| editor::place(page, model)));
+    let place = page.part(move |model| model.has_step_program().then(|| editor::draft_key(page, model)));
     move || place.get().map(|place| untrack(|| beside_step(page, place.is_some()))).unwrap_or_default()
 }
 
@@ -210,14 +210,14 @@ fn examples(editor: Editor) -> [El; 2] {
 }
 
 /// Builds the menu of all program drafts saved in this browser.
-fn earlier(editor: Editor) -> [El; 2] {
+fn drafts_menu(editor: Editor) -> [El; 2] {
     let items = move || drafts::items(ID, name_of_draft, move |text| editor.open(text));
     menu::list_button("quiet", say!("sandbox.earlier"), say!("sandbox.none"), Box::new(items))
 }
 
 fn name_of_draft(draft: &drafts::Draft) -> String {
-    let own_cure = marks::title_at(&draft.place).map(|title| say!("puzzle-ladder.own-cure", title));
-    own_cure.unwrap_or_else(|| name_of(&draft.text, &draft.place))
+    let own_cure = marks::title_at(&draft.editor_id).map(|title| say!("puzzle-ladder.own-cure", title));
+    own_cure.unwrap_or_else(|| name_of(&draft.text, &draft.editor_id))
 }
 
 /// Returns a program's name: its first leading comment that is not a directive such as `nodes:`, or else

@@ -12,7 +12,7 @@ use crate::shell::address;
 pub fn sheet(page: Page, why: &str) -> Vec<El> {
     let link = address::fragment();
     // Otherwise a reload would show the same error again.
-    address::forget();
+    address::clear_fragment();
     let arrived = el("details")
         .child(el("summary").text(say!("broken.the-link-as-it")))
         .child(el("p").class("quote mono").text(&link));

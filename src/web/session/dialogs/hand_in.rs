@@ -101,7 +101,7 @@ fn own_work(page: Page) -> Vec<El> {
     let points = el("div").shows(move || {
         let (n, others) = foreign.get();
         let warning = || el("p").class("field-error").attr("role", "alert").text(&say!("hand-in.foreign", n));
-        let ways = others.into_iter().map(|other| el("p").child(identity::way_back(other, back)));
+        let ways = others.into_iter().map(|other| el("p").child(identity::restore_button(other, back)));
         let points = untrack(|| guided::points_in_hand_in(page));
         (n > 0).then(warning).into_iter().chain(ways).chain([points]).collect()
     });
@@ -173,7 +173,7 @@ fn results(page: Page, book: &Gradebook, other: Option<&(Scope, String)>) -> Vec
 
 fn row(book: &Gradebook, row: &Row, remarks: &[String], shows_total: bool) -> El {
     let problem = Some(book.problem(row)).filter(|why| !why.is_empty());
-    let marks = el("ul").children(row.results_in_words(&|_| true).iter().map(|it| el("li").text(it)));
+    let marks = el("ul").children(row.describe_results(&|_| true).iter().map(|it| el("li").text(it)));
     let file = match row.marks.is_empty() && row.submissions.is_empty() {
         true => el("div").text(&row.file),
         false => el("details").child(el("summary").text(&row.file)).child(marks),
@@ -185,7 +185,7 @@ fn row(book: &Gradebook, row: &Row, remarks: &[String], shows_total: bool) -> El
         .child(file.class("muted small"))
         .maybe(problem.map(|why| el("p").class("field-error").text(&why)))
         .children(remarks.iter().map(|remark| el("p").class("small").text(remark)))
-        .children(row.written_cures().map(|(heading, diff)| written_cure(&heading, diff)));
+        .children(row.written_fixes().map(|(heading, diff)| written_fix(&heading, diff)));
     let (n, all) = (row.points(), row.max_points());
     let points = if shows_total { say!("hand-in.points-of", n, all) } else { n.to_string() };
     let challenges =
@@ -199,7 +199,7 @@ fn row(book: &Gradebook, row: &Row, remarks: &[String], shows_total: bool) -> El
     el("tr").child(learner).child(cell(&points)).children(counts.map(|count| cell(&count.to_string())))
 }
 
-fn written_cure(heading: &str, diff: &[String]) -> El {
+fn written_fix(heading: &str, diff: &[String]) -> El {
     let line = |line: &String| match line.chars().next() {
         Some('+') => el("ins").text(line),
         Some('-') => el("del").text(line),

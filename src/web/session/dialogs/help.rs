@@ -38,8 +38,8 @@ pub fn sheet(page: Page) -> Vec<El> {
     ]
 }
 
-fn table(place: Place, caption: &'static str) -> El {
-    let keys: Vec<&Key> = KEYS.iter().filter(|key| key.place == place).collect();
+fn table(scope: Place, caption: &'static str) -> El {
+    let keys: Vec<&Key> = KEYS.iter().filter(|key| key.scope == scope).collect();
     let rows = keys.chunk_by(|a, b| a.says == b.says).map(|keys| {
         let caps = keys.iter().fold(el("th").attr("scope", "row"), |cell, key| cap(cell, key));
         el("tr").child(caps).child(el("td").text(translate(keys[0].says)))

@@ -15,7 +15,7 @@ use crate::session::page::Page;
 use crate::session::page::logs::ImportStatus;
 
 /// Returns the id, label and example value of each input field for the log parsing options.
-fn ways() -> [(&'static str, &'static str, &'static str); 9] {
+fn option_fields() -> [(&'static str, &'static str, &'static str); 9] {
     [
         ("parser", say!("log.parser"), "(?<host>\\S+) (?<clock>{.*})\\n(?<event>.*)"),
         ("delimiter", say!("log.delimiter"), "^=== (?<trace>.*) ===$"),
@@ -45,7 +45,7 @@ pub fn sheet(page: Page) -> Vec<El> {
     ]);
     let keep = move |event: Event| page.logs.pasted.set_value(event_target_value(&event));
     let text = text.text(&page.logs.pasted.get_value()).on("input", keep);
-    let ways = ways().map(|(id, name, example)| {
+    let ways = option_fields().map(|(id, name, example)| {
         let input = el("input").attrs(&[
             ("id", &format!("log-{id}")),
             ("placeholder", example),
@@ -83,7 +83,7 @@ pub fn sheet(page: Page) -> Vec<El> {
     let body = el("div")
         .class("sheet-body")
         // The status comes first, so that it is also visible on a phone.
-        .child(says(page))
+        .child(status_line(page))
         .child(el("p").text(say!("log.drop-files")))
         .child(field(say!("log.files"), file))
         .child(field(say!("log.text"), text))
@@ -104,7 +104,7 @@ fn field(name: &str, control: El) -> El {
 }
 
 /// Builds the status line, which names the log being parsed or explains why parsing failed.
-fn says(page: Page) -> El {
+fn status_line(page: Page) -> El {
     el("div").attr("aria-live", "polite").shows(move || match page.logs.reading.get() {
         ImportStatus::Nothing => Vec::new(),
         ImportStatus::Under(name) => vec![el("p").text(&say!("log.reading", name))],

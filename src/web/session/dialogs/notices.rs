@@ -14,7 +14,7 @@ use crate::session::page::{Page, saving};
 use crate::shell::notices::notice;
 
 /// Builds the action button of a notice, if it has one.
-fn way_out(page: Page, remark: BrowserNotice) -> Option<El> {
+fn action_button(page: Page, remark: BrowserNotice) -> Option<El> {
     match remark {
         BrowserNotice::SetAside { text, .. } => {
             let save = move || dom::download("lightcone-session.txt", "text/plain", &text);
@@ -46,7 +46,7 @@ pub fn notices(page: Page) -> impl Fn() -> Vec<El> {
                     }
                 });
             };
-            notice(&remark.says(), remark.warns(), way_out(page, remark), dismiss)
+            notice(&remark.says(), remark.warns(), action_button(page, remark), dismiss)
         };
         let note = |(place, says): (usize, String)| {
             notice(&says, true, None, move || page.send(Msg::Dismiss(place)))

@@ -45,7 +45,7 @@ pub fn sheet(page: Page) -> Vec<El> {
 
 fn line(page: Page, command: Command) -> Option<El> {
     match command {
-        Command::Dial(name) => switches::one(page, &name),
+        Command::Dial(name) => switches::named_control(page, &name),
         Command::Send(name, msg) => Some(close_button("quiet", &name).on("click", move |_: Event| {
             match &msg {
                 Msg::Scene(id) => page.change(|model| lightcone_app::lab::choose(model, id)),

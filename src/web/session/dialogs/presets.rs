@@ -11,7 +11,7 @@ use crate::session::page::Page;
 
 /// Builds the content of the presets dialog.
 pub fn sheet(page: Page) -> Vec<El> {
-    let list = el("div").class("presets").children(presets::ALL.iter().map(|preset| one(page, preset)));
+    let list = el("div").class("presets").children(presets::ALL.iter().map(|preset| preset_section(page, preset)));
     let says = say!("presets.each-sets-assumptions-and");
     vec![
         head("presets", say!("presets.real-incidents")),
@@ -20,7 +20,7 @@ pub fn sheet(page: Page) -> Vec<El> {
     ]
 }
 
-fn one(page: Page, preset: &Preset) -> El {
+fn preset_section(page: Page, preset: &Preset) -> El {
     let settings = preset.settings();
     let (id, title, story) = (preset.id, titles::preset(preset), titles::preset_story(preset));
     let (is_set, dials) = page.read(|model| (model.is_set(&settings), model.dials_in_words(&settings)));

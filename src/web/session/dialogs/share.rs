@@ -16,20 +16,20 @@ use crate::shell::address;
 use crate::shell::share::{self, Sharing};
 
 /// The link length, in characters, above which some chat apps truncate a link.
-const LONG: usize = 2_000;
+const MAX_SAFE_LINK_LENGTH: usize = 2_000;
 
 /// Builds the content of the *Share* dialog.
 pub fn sheet(page: Page) -> Vec<El> {
-    let (run, there) = (page.read(screen::share), routes::elsewhere(page));
+    let (run, there) = (page.read(screen::share), routes::new_tab_url(page));
     let (is_guided, is_cluster, id) =
         page.read(|model| (model.guide().is_shown, model.guide().is_cluster(), model.lesson_id()));
     let is_game =
         page.read(|model| is_cluster && model.is_by_hand() || is_guided && screen::score(model).is_some());
-    let link = address::whole(&if is_game { routes::played(page) } else { run.fragment.clone() });
+    let link = address::full_url(&if is_game { routes::run_fragment(page) } else { run.fragment.clone() });
     let own = vec![
         el("p").text(say!("share.whoever-opens-this-link")),
         facts(&run, link.len(), is_guided),
-        el("div").class("row").child(button("", move || export::picture(page)).text(say!("share.download"))),
+        el("div").class("row").child(button("", move || export::download_svg(page)).text(say!("share.download"))),
     ];
     let mut framed = there.find('#').map_or("", |at| &there[at..]).to_owned();
     let mut links = vec![(say!("share.link"), link)];
@@ -40,7 +40,7 @@ pub fn sheet(page: Page) -> Vec<El> {
         );
     }
     if page.read(lightcone_app::lab::opening::is_shown) {
-        links.push((say!("share.lecture"), address::whole(&opening::fragment(true))));
+        links.push((say!("share.lecture"), address::full_url(&opening::fragment(true))));
         links.extend(share::preview("lab-debris", id).map(|address| (say!("share.lab"), address)));
         let spec = page.read(Model::spec);
         let is_unchanged = spec.seed == spec.scene.seed
@@ -72,7 +72,7 @@ fn length(characters: usize) -> String {
     } else {
         format!("{},{:03}", characters / 1_000, characters % 1_000)
     };
-    let says = if characters > LONG {
+    let says = if characters > MAX_SAFE_LINK_LENGTH {
         say!("share.some-chats-cut-links")
     } else {
         say!("share.short-enough-for-any")

@@ -40,7 +40,7 @@ pub async fn learn_start(judge: JsValue) {
 /// Returns the ids of the built-in lessons, challenges, problem sets and puzzle sets.
 #[wasm_bindgen(skip_typescript)]
 pub fn learn_ids() -> Array {
-    syllabus::topics().chain(syllabus::beside_course()).map(|topic| JsValue::from(topic.id)).collect()
+    syllabus::topics().chain(syllabus::standalone_lessons()).map(|topic| JsValue::from(topic.id)).collect()
 }
 
 /// Returns the content of a lesson's page, as the `Lesson` type of `xtask/src/page/learn/lessons.mjs`.

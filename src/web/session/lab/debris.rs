@@ -22,13 +22,13 @@ use crate::shell::{address, next};
 
 /// Builds the caption and the picture of the Lab's opening scene.
 pub fn stage(page: Page, testing: HarnessDialog) -> El {
-    keep_ticks(page);
+    sync_ticks(page);
     el("section").class("debris").children([caption(page, testing), surface::surface(page)])
 }
 
 /// Keeps the model's check marks merged with those in storage, to which another tab or a restored backup may
 /// have added.
-fn keep_ticks(page: Page) {
+fn sync_ticks(page: Page) {
     let ticks = page.part(|model| debris::ticks(model).to_vec());
     follow(move || {
         restores::track();
@@ -47,7 +47,7 @@ fn keep_ticks(page: Page) {
 fn caption(page: Page, testing: HarnessDialog) -> El {
     let caption = page.part(|model| debris::caption(model).unwrap_or_default());
     let text =
-        move |tag, of: fn(&Caption) -> &String| el(tag).text_by(move || caption.with(|it| unbroken(of(it))));
+        move |tag, of: fn(&Caption) -> &String| el(tag).text_by(move || caption.with(|it| with_no_break_spaces(of(it))));
     let headline = text("p", |it| &it.headline)
         .class("debris-headline")
         .class_by("is-good", move || caption.with(|it| it.is_good == Some(true)))
@@ -66,12 +66,12 @@ fn caption(page: Page, testing: HarnessDialog) -> El {
     el("div")
         .class("debris-caption")
         .child(el("div").attr("role", "status").children([headline, task]))
-        .shows_if(move || onward.get().is_some(), move || vec![way_on(page, testing, onward)])
+        .shows_if(move || onward.get().is_some(), move || vec![next_button(page, testing, onward)])
 }
 
 /// Replaces each space after a digit with a no-break space, so that lines do not wrap inside a vector or
 /// before a unit.
-fn unbroken(text: &str) -> String {
+fn with_no_break_spaces(text: &str) -> String {
     let before = std::iter::once(' ').chain(text.chars());
     text.chars()
         .zip(before)
@@ -79,7 +79,7 @@ fn unbroken(text: &str) -> String {
         .collect()
 }
 
-fn way_on(page: Page, testing: HarnessDialog, onward: Memo<Option<CaptionTarget>>) -> El {
+fn next_button(page: Page, testing: HarnessDialog, onward: Memo<Option<CaptionTarget>>) -> El {
     let name = move || match onward.get() {
         Some(CaptionTarget::NextFault) | None => say!("debris.next-fault"),
         Some(CaptionTarget::Inquiry(Inquiry::FIRST)) => say!("debris.next-inquiry"),
@@ -90,7 +90,7 @@ fn way_on(page: Page, testing: HarnessDialog, onward: Memo<Option<CaptionTarget>
     let go = move |click: MouseEvent| {
         // The second click of a double click would skip a picture of the inquiry.
         let Some(to) = onward.get_untracked().filter(|_| !double_tap::is_second(&click)) else { return };
-        page.change(|model| debris::go_on(model, to));
+        page.change(|model| debris::follow_caption_button(model, to));
         match to {
             CaptionTarget::Harness => testing.open(page),
             CaptionTarget::Inquiry(_) => {}

@@ -17,13 +17,13 @@ use crate::kit::prelude::*;
 use crate::session::page::Page;
 
 /// The highest position that a slider can have. Positions start at 0.
-const PLACES: i64 = 240;
+const MAX_POSITION: i64 = 240;
 
 /// The mapping between a dial's values and the positions of its slider.
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct Scale {
-    least: i64,
-    most: i64,
+    min: i64,
+    max: i64,
     is_logarithmic: bool,
     /// The value increment per slider position, if a lesson step specifies one.
     notch: Option<i64>,
@@ -31,20 +31,20 @@ struct Scale {
 
 impl Scale {
     fn of(dial: &DialRow) -> Self {
-        Self { least: dial.least, most: dial.most, is_logarithmic: dial.is_logarithmic, notch: None }
+        Self { min: dial.least, max: dial.most, is_logarithmic: dial.is_logarithmic, notch: None }
     }
 
     /// Returns the slider's last position. The first is 0.
-    fn places(self) -> i64 {
-        let range = (self.most - self.least).max(1);
-        if self.is_logarithmic { range.min(PLACES) } else { (range + self.step() - 1) / self.step() }
+    fn last_position(self) -> i64 {
+        let range = (self.max - self.min).max(1);
+        if self.is_logarithmic { range.min(MAX_POSITION) } else { (range + self.step() - 1) / self.step() }
     }
 
     /// Returns the value increment per position on a linear scale: `notch` if set, or else 1, 2 or 5 times a
     /// power of ten.
     fn step(self) -> i64 {
         let (mut step, mut nth) = (1, 0);
-        while step * PLACES < self.most - self.least {
+        while step * MAX_POSITION < self.max - self.min {
             step = if nth % 3 == 1 { step / 2 * 5 } else { step * 2 };
             nth += 1;
         }
@@ -54,39 +54,39 @@ impl Scale {
     /// Returns the lower end of the logarithmic scale. The only value below it is the dial's minimum, which
     /// may be 0.
     fn floor(self) -> f64 {
-        (self.least.max(1) as f64).max(self.most as f64 / 1e6)
+        (self.min.max(1) as f64).max(self.max as f64 / 1e6)
     }
 
     /// Returns the dial value at a slider position. Values between the two ends are rounded to convenient
     /// numbers.
-    fn value(self, place: i64) -> i64 {
-        if place <= 0 {
-            self.least
-        } else if place >= self.places() {
-            self.most
+    fn value(self, position: i64) -> i64 {
+        if position <= 0 {
+            self.min
+        } else if position >= self.last_position() {
+            self.max
         } else if self.is_logarithmic {
-            let share = place as f64 / self.places() as f64;
-            let value = self.floor() * libm::pow(self.most as f64 / self.floor(), share);
-            round(value).clamp(self.least, self.most)
+            let share = position as f64 / self.last_position() as f64;
+            let value = self.floor() * libm::pow(self.max as f64 / self.floor(), share);
+            round(value).clamp(self.min, self.max)
         } else {
-            let value = self.least + place * self.step();
-            (value.div_euclid(self.step()) * self.step()).clamp(self.least, self.most)
+            let value = self.min + position * self.step();
+            (value.div_euclid(self.step()) * self.step()).clamp(self.min, self.max)
         }
     }
 
     /// Returns the slider position for `value`.
-    fn place(self, value: i64) -> i64 {
-        let places = self.places();
-        if value <= self.least {
+    fn position(self, value: i64) -> i64 {
+        let places = self.last_position();
+        if value <= self.min {
             return 0;
         }
         let place = if self.is_logarithmic {
-            let share = libm::log(value as f64 / self.floor()) / libm::log(self.most as f64 / self.floor());
+            let share = libm::log(value as f64 / self.floor()) / libm::log(self.max as f64 / self.floor());
             (share * places as f64).round() as i64
         } else {
             // The first position whose value is at least `value`. Values between the ends are multiples of
             // the step.
-            (value - self.least + self.step() - 1) / self.step()
+            (value - self.min + self.step() - 1) / self.step()
         };
         place.clamp(1, places)
     }
@@ -109,9 +109,9 @@ pub fn dial(page: Page, first: &DialRow, value: impl Fn() -> Option<i64> + Copy 
     let row = el("div").class("dial").attr("title", first.effect).child(label);
     Some(if first.choices.is_empty() {
         let range = page.read(|model| model.guide().range(&first.name).cloned());
-        let of_step = range.map(|DialRange { least, most, notch, .. }| Scale {
-            least,
-            most,
+        let of_step = range.map(|DialRange { min, max, notch, .. }| Scale {
+            min,
+            max,
             is_logarithmic: false,
             notch,
         });
@@ -162,7 +162,7 @@ fn select(
 /// Builds a slider and its value label. Both the label and the run update immediately during a drag.
 fn slider(
     id: &str,
-    of: &'static Dial,
+    dial: &'static Dial,
     scale: Scale,
     value: impl Fn() -> Option<i64> + Copy + 'static,
     turn: impl Fn(i64) + 'static,
@@ -170,7 +170,7 @@ fn slider(
     let held = RwSignal::new(None::<i64>);
     let at = move |event: &web_sys::Event| scale.value(event_target_value(event).parse().unwrap_or(0));
     let input = el("input")
-        .attrs(&[("type", "range"), ("id", id), ("min", "0"), ("max", &scale.places().to_string())])
+        .attrs(&[("type", "range"), ("id", id), ("min", "0"), ("max", &scale.last_position().to_string())])
         .on("input", move |event| {
             held.set(Some(at(&event)));
             turn(at(&event));
@@ -186,14 +186,14 @@ fn slider(
     follow(move || {
         let in_hand = held.get();
         let Some(value) = in_hand.or_else(value) else { return };
-        let (place, shown) = (scale.place(value), of.show(value));
+        let (place, shown) = (scale.position(value), dial.show(value));
         if let Some(input) = own.raw().dyn_ref::<HtmlInputElement>()
             && in_hand.is_none()
         {
             input.set_value(&place.to_string());
         }
         let _ = own.raw().set_attribute("aria-valuetext", &shown);
-        dom::set_style(own.raw(), "--v", &(place as f64 / scale.places() as f64).to_string());
+        dom::set_style(own.raw(), "--v", &(place as f64 / scale.last_position() as f64).to_string());
         number.raw().set_text_content(Some(&shown));
     });
     [input, output]

@@ -41,7 +41,7 @@ pub fn drawer(page: Page, menus: Menus) -> El {
             let is_history = page.drawer.get() == Drawer::History;
             vec![if is_history { history::history(page) } else { inspector::inspector(page, menus) }]
         });
-    give_focus_back(page, &panel);
+    restore_focus_on_close(page, &panel);
     open_for_selection(page);
     panel
 }
@@ -56,7 +56,7 @@ fn segment(page: Page, shows: Drawer, name: &str) -> El {
 
 /// Arranges that closing `panel` while it has the focus returns the focus to the element that had it when the
 /// panel opened.
-fn give_focus_back(page: Page, panel: &El) {
+fn restore_focus_on_close(page: Page, panel: &El) {
     let panel = panel.clone();
     let mut opener = None;
     follow(move || {

@@ -16,7 +16,7 @@ pub fn opener(page: Page) -> El {
     let can_run = page.part(|model| Subject::of(model).can_run());
     let open = move || match refusal.get() {
         Some(why) => page.change(|model| model.status = why),
-        None => wasm_bindgen_futures::spawn_local(go_on(page)),
+        None => wasm_bindgen_futures::spawn_local(advance(page)),
     };
     button("to-free-play", open)
         .flag_by("aria-disabled", move || refusal.with(Option::is_some))
@@ -25,7 +25,7 @@ pub fn opener(page: Page) -> El {
         .text(say!("free-play.title"))
 }
 
-async fn go_on(page: Page) {
+async fn advance(page: Page) {
     let run = page.read(continued::with_cast);
     // Finding the moves runs the program. Adding the cast changed its source, so it must be admitted again.
     if let Some(text) = run.program() {

@@ -25,7 +25,7 @@ pub fn history(page: Page) -> El {
     let tree = move || {
         let (here, kept) = places.get();
         let here = say!("history.you-are-here-turn", turn = here.turn, kept);
-        rows.with(|rows| level(page, rows, 0, &here).0)
+        rows.with(|rows| subtree(page, rows, 0, &here).0)
     };
     let can_run = page.can_run();
     el("div")
@@ -38,8 +38,8 @@ pub fn history(page: Page) -> El {
             vec![
                 el("p").class("muted small").text(says),
                 el("div").class("history").shows(tree),
-                written(page),
-                el("div").class("row").shows(move || several(page)),
+                compare_form(page),
+                el("div").class("row").shows(move || multi_compare_buttons(page)),
             ]
         })
         .child(refusal(page))
@@ -47,7 +47,7 @@ pub fn history(page: Page) -> El {
 }
 
 /// Builds the form for entering a seed or a link, whose run is then compared with the current one.
-fn written(page: Page) -> El {
+fn compare_form(page: Page) -> El {
     const FIELD: &str = "compare-text";
     let field = el("input").attrs(&[
         ("type", "text"),
@@ -83,7 +83,7 @@ fn refusal(page: Page) -> El {
 
 /// Builds buttons that compare several runs at once: one for the next seeds, and one for each scene dial that
 /// has named choices.
-fn several(page: Page) -> Vec<El> {
+fn multi_compare_buttons(page: Page) -> Vec<El> {
     let with = move |title: &str, target: CompareTarget| {
         button("", move || page.send(Msg::Compare(Comparing::With(target.clone())))).text(title)
     };
@@ -106,7 +106,7 @@ fn choices(model: &Model) -> Vec<(String, String)> {
 fn executions(page: Page) -> Vec<El> {
     let part = page.part(|model| log_view(model).map(|log| (log.executions, log.chosen)));
     let Some((names, chosen)) = part.get() else { return Vec::new() };
-    let beside = beside(page);
+    let beside = compared_runs(page);
     let row = |(place, name): (usize, &String)| {
         let name = if name.is_empty() { say!("history.the-log") } else { name };
         let go = button("branch", move || page.send(Msg::Execution(place))).child(el("span").text(name));
@@ -121,7 +121,7 @@ fn executions(page: Page) -> Vec<El> {
 }
 
 /// Returns a memo of the runs that are being compared with the current run.
-fn beside(page: Page) -> Memo<Vec<Arc<ComparedRunSpec>>> {
+fn compared_runs(page: Page) -> Memo<Vec<Arc<ComparedRunSpec>>> {
     page.part(|model| model.view.beside.rivals.clone())
 }
 
@@ -133,9 +133,9 @@ fn compare_with(
     name: &str,
     is_it: impl Fn(&ComparedRunSpec) -> bool + Copy + 'static,
 ) -> El {
-    let place = move |specs: &Vec<Arc<ComparedRunSpec>>| specs.iter().position(|spec| is_it(spec));
+    let index = move |specs: &Vec<Arc<ComparedRunSpec>>| specs.iter().position(|spec| is_it(spec));
     let flip = move || {
-        let there = beside.with_untracked(place);
+        let there = beside.with_untracked(index);
         page.send(Msg::Compare(there.map_or_else(|| Comparing::With(target.clone()), Comparing::Drop)));
     };
     button("compare-with", flip)
@@ -143,14 +143,14 @@ fn compare_with(
             ("aria-label", &say!("history.compare-with", name)),
             ("title", say!("history.show-it-beside-the")),
         ])
-        .flag_by("aria-pressed", move || beside.with(|specs| place(specs).is_some()))
+        .flag_by("aria-pressed", move || beside.with(|specs| index(specs).is_some()))
         .text(say!("history.compare"))
 }
 
 /// Builds the list of differences between the current run and each compared run.
 fn differences(page: Page) -> El {
     let all = |model: &Model| {
-        (0..model.others().len()).filter_map(|place| screen::comparison(model, place)).collect::<Vec<_>>()
+        (0..model.others().len()).filter_map(|index| screen::comparison(model, index)).collect::<Vec<_>>()
     };
     let part = page.slow_part_while(move || !page.read(Model::is_moving), all);
     el("div").class("differences").shows(move || {
@@ -159,8 +159,8 @@ fn differences(page: Page) -> El {
         let stop =
             button("", move || page.send(Msg::Compare(Comparing::Stop))).text(say!("history.stop-comparing"));
         let mut parts = vec![el("div").class("row").child(stop)];
-        for (place, view) in views.iter().enumerate() {
-            let rows = view.rows.iter().map(|row| difference(page, place, row));
+        for (index, view) in views.iter().enumerate() {
+            let rows = view.rows.iter().map(|row| difference(page, index, row));
             let rest = (view.more > 0)
                 .then(|| el("p").class("muted small").text(&say!("history.and-more", more = view.more)));
             let label = if last == 0 {
@@ -192,11 +192,11 @@ fn counted(view: &ComparisonView) -> String {
     }
 }
 
-fn difference(page: Page, place: usize, row: &DifferenceRow) -> El {
+fn difference(page: Page, index: usize, row: &DifferenceRow) -> El {
     let (side, event) = (row.side, row.event);
     let show = move || {
         if let Some(show) = page.show_difference.get_value() {
-            show(place, side, event);
+            show(index, side, event);
         }
     };
     el("li").child(button("link", show).text(&row.what)).child(el("span").class("muted").text(&row.how))
@@ -204,10 +204,10 @@ fn difference(page: Page, place: usize, row: &DifferenceRow) -> El {
 
 /// Builds the tree for the leading `rows` whose depth is at least `depth`. Returns the elements and the
 /// number of rows consumed.
-fn level(page: Page, rows: &[BranchRow], depth: usize, here: &str) -> (Vec<El>, usize) {
+fn subtree(page: Page, rows: &[BranchRow], depth: usize, here: &str) -> (Vec<El>, usize) {
     let (mut made, mut place) = (Vec::new(), 0);
     while let Some(row) = rows.get(place).filter(|row| row.depth >= depth) {
-        let (children, count) = level(page, &rows[place + 1..], row.depth + 1, here);
+        let (children, count) = subtree(page, &rows[place + 1..], row.depth + 1, here);
         place += 1 + count;
         made.push(branch(page, row, here));
         if count > 0 {
@@ -240,6 +240,6 @@ fn branch(page: Page, row: &BranchRow, here: &str) -> El {
     let is_it = move |spec: &ComparedRunSpec| {
         page.read(|model| model.history().branch(branch).is_some_and(|branch| spec.is_branch(model, branch)))
     };
-    let compare = compare_with(page, beside(page), target, &title, is_it);
+    let compare = compare_with(page, compared_runs(page), target, &title, is_it);
     el("div").class("branch-row").child(go).child(compare)
 }

@@ -50,24 +50,24 @@ fn of_event(page: Page, event: EventId, view_as: ViewAs, part: Memo<Inspector>) 
         (model.trace().kind(event), node, model.shown_name(node).to_owned())
     });
     let until = Until::Event(Some(kind), Some(node));
-    let deeds = el("div").class("row");
-    let deeds = if page.read(|model| !Subject::of(model).can_run()) {
-        deeds.child(button("", move || page.reveal(event)).text(say!("inspector.show-in-the-diagram")))
+    let actions = el("div").class("row");
+    let actions = if page.read(|model| !Subject::of(model).can_run()) {
+        actions.child(button("", move || page.reveal(event)).text(say!("inspector.show-in-the-diagram")))
     } else {
-        deeds.child(button("", move || page.send(Msg::GoTo(event))).text(say!("inspector.go-here"))).child(
+        actions.child(button("", move || page.send(Msg::GoTo(event))).text(say!("inspector.go-here"))).child(
             button("", move || page.send(Msg::Until(until.clone())))
                 .text(say!("inspector.run-until-like-this")),
         )
     };
-    let deeds = deeds.child(
+    let actions = actions.child(
         button("", move || page.send(Msg::Look(ViewMsg::Second(Some(event)))))
             .attr("title", say!("inspector.hold-this-event-and"))
             .text(say!("inspector.compare-with-another")),
     );
     vec![
         title(&first, &name),
-        deeds,
-        second(page),
+        actions,
+        event_comparison(page),
         causes(page, say!("inspector.caused-by"), say!("inspector.nothing-it-is-the"), part, |event| {
             &event.causes
         }),
@@ -96,7 +96,7 @@ fn title(event: &EventView, node: &str) -> El {
 
 /// Builds the section that compares a second event with the selected one, with the chain of events that
 /// proves their relation.
-fn second(page: Page) -> El {
+fn event_comparison(page: Page) -> El {
     let part = page.slow_part(screen::second);
     el("div").shows(move || {
         let Some(second) = part.get() else { return Vec::new() };
@@ -121,9 +121,9 @@ fn causes(
     heading: &str,
     none: &'static str,
     part: Memo<Inspector>,
-    of: fn(&EventView) -> &Vec<Cause>,
+    select: fn(&EventView) -> &Vec<Cause>,
 ) -> El {
-    let all = Memo::new(move || part.with(|part| event_of(part).map(of).cloned().unwrap_or_default()));
+    let all = Memo::new(move || part.with(|part| event_of(part).map(select).cloned().unwrap_or_default()));
     let one = move |cause: RwSignal<Cause>| {
         let event = cause.with_untracked(|cause| cause.event);
         let link = button("link mono", move || page.send(Msg::Select(Selection::Event(event))));

@@ -15,7 +15,7 @@ use crate::session::page::Page;
 
 /// The maximum number of operations in a history that is checked for consistency. A longer one would block
 /// the page.
-const MAX_JUDGED: usize = 60;
+const MAX_CHECKED_OPERATIONS: usize = 60;
 
 /// The consistency levels that are checked for a history in textbook notation. The first one requires
 /// timestamps.
@@ -65,7 +65,7 @@ fn levels(page: Page, levels: &[Level]) -> El {
         places.iter().map(|&place| [who(place), history.says(place)].join(" ")).collect::<Vec<_>>().join(", ")
     };
     let row = |level: Level| {
-        let says = match (history.operations().len() <= MAX_JUDGED).then(|| history.judge(level)) {
+        let says = match (history.operations().len() <= MAX_CHECKED_OPERATIONS).then(|| history.judge(level)) {
             Some(Verdict::Kept(lines)) => match &lines[..] {
                 [line] => say!("log.level-order", operations = listed(&line.order)),
                 _ => say!("log.level-kept").to_owned(),
@@ -165,17 +165,17 @@ fn unread(log: &LogView) -> Option<El> {
         1 => say!("log.one-stray").to_owned(),
         count => say!("log.strays", count),
     };
-    places(&title, log.unread_count, &log.unread)
+    location_list(&title, log.unread_count, &log.unread)
 }
 
 /// Lists the items that the log refers to but does not contain, or returns `None` if there are none.
 fn gaps(log: &LogView) -> Option<El> {
-    places(say!("log.part"), log.gap_count, &log.gaps)
+    location_list(say!("log.part"), log.gap_count, &log.gaps)
 }
 
 /// Builds a collapsible list of file locations, each with an optional explanation. `count` is the total,
 /// including those not listed. Returns `None` if it is 0.
-fn places(title: &str, count: usize, places: &[(String, Option<String>)]) -> Option<El> {
+fn location_list(title: &str, count: usize, locations: &[(String, Option<String>)]) -> Option<El> {
     if count == 0 {
         return None;
     }
@@ -183,8 +183,8 @@ fn places(title: &str, count: usize, places: &[(String, Option<String>)]) -> Opt
         let why = why.as_ref().map_or_else(String::new, |why| format!(": {why}"));
         el("li").child(el("span").class("mono").text(place)).text(&why)
     };
-    let rest = count - places.len().min(count);
-    let list = el("ul").children(places.iter().map(row));
+    let rest = count - locations.len().min(count);
+    let list = el("ul").children(locations.iter().map(row));
     let details = el("details").class("log-errors").child(el("summary").text(title)).child(list);
     Some(details.maybe((rest > 0).then(|| el("p").class("muted small").text(&say!("log.more", rest)))))
 }

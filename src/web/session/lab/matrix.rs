@@ -47,7 +47,7 @@ use count::Counting;
 use pool::{PoolWorker, WorkerEvent};
 
 /// The selectable numbers of runs per matrix cell.
-const CHOICES: [u64; 3] = [100, RUNS, 10_000];
+const RUNS_PER_CELL: [u64; 3] = [100, RUNS, 10_000];
 
 /// A handle to the fault matrix dialog. Copies of this handle share state.
 #[derive(Clone, Copy)]
@@ -56,13 +56,13 @@ pub struct MatrixDialog {
     counting: Counting,
     rows: StoredValue<Vec<Row>, LocalStorage>,
     /// An extra fault that is enabled in every column, in addition to the column's own. Initially `None`.
-    besides: RwSignal<Option<&'static str>>,
+    extra_fault: RwSignal<Option<&'static str>>,
     runs: RwSignal<u64>,
     current: RwSignal<Cell>,
     chosen: RwSignal<Option<Cell>>,
     /// The worker that is searching for the smallest failing run, if any. `finding` holds its status text.
     finder: StoredValue<Option<PoolWorker>, LocalStorage>,
-    finding: RwSignal<String>,
+    finder_status: RwSignal<String>,
 }
 
 impl MatrixDialog {
@@ -73,12 +73,12 @@ impl MatrixDialog {
             page,
             counting: Counting::new(),
             rows: StoredValue::new_local(Vec::new()),
-            besides: RwSignal::new(None),
+            extra_fault: RwSignal::new(None),
             runs: RwSignal::new(RUNS),
             current: RwSignal::new(Cell::default()),
             chosen: RwSignal::new(None),
             finder: StoredValue::new_local(None),
-            finding: RwSignal::new(String::new()),
+            finder_status: RwSignal::new(String::new()),
         }
     }
 
@@ -92,7 +92,7 @@ impl MatrixDialog {
     pub fn stop(self) {
         self.counting.stop();
         self.finder.set_value(None);
-        self.finding.set(String::new());
+        self.finder_status.set(String::new());
     }
 
     /// Builds the content of the matrix dialog and starts the runs, first fetching the row definitions if
@@ -179,7 +179,7 @@ impl MatrixDialog {
     fn begin(self) {
         self.chosen.set(None);
         self.current.set(Cell::default());
-        let columns = match self.besides.get_untracked() {
+        let columns = match self.extra_fault.get_untracked() {
             None => Column::singles(),
             Some(first) => {
                 let others = faults::ALL.iter().filter(|entry| entry.id != first);
@@ -187,7 +187,7 @@ impl MatrixDialog {
             }
         };
         let (rows, seeds) = (self.ordered_rows(), 0..self.runs.get_untracked());
-        self.counting.take_up(Matrix { rows, columns, seeds });
+        self.counting.set_matrix(Matrix { rows, columns, seeds });
         if self.page.is_matrix.get_untracked() {
             self.counting.start();
         }
@@ -197,7 +197,7 @@ impl MatrixDialog {
         let counting = self.counting;
         let runs = el("select")
             .children(
-                CHOICES
+                RUNS_PER_CELL
                     .map(|runs| el("option").attr("value", &runs.to_string()).text(&words::thousands(runs))),
             )
             .prop_by("value", move || self.runs.get().to_string())
@@ -215,10 +215,10 @@ impl MatrixDialog {
                     .attr("value", entry.id)
                     .text(&say!("matrix.and", assumption = titles::fault(entry)))
             }))
-            .prop_by("value", move || self.besides.get().unwrap_or_default().to_owned())
+            .prop_by("value", move || self.extra_fault.get().unwrap_or_default().to_owned())
             .on("change", move |event: web_sys::Event| {
                 let id = event_target_value(&event);
-                self.besides.set(faults::find(&id).map(|entry| entry.id));
+                self.extra_fault.set(faults::find(&id).map(|entry| entry.id));
                 self.begin();
             });
         let field =
@@ -309,7 +309,7 @@ impl MatrixDialog {
                         el("span")
                             .class("muted small")
                             .attr("role", "status")
-                            .text_by(move || self.finding.get()),
+                            .text_by(move || self.finder_status.get()),
                     ),
             ]
         };
@@ -332,7 +332,7 @@ impl MatrixDialog {
             Task::new(board.matrix(), at, seeds)
         });
         let Some(task) = task.map(Rc::new) else { return };
-        self.finding.set(say!("matrix.making-a-failing-run").to_owned());
+        self.finder_status.set(say!("matrix.making-a-failing-run").to_owned());
         let hear = move |said: WorkerEvent| match said {
             WorkerEvent::Ready => self.finder.with_value(|finder| {
                 if let Some(finder) = finder {
@@ -351,12 +351,12 @@ impl MatrixDialog {
         };
         match PoolWorker::start(hear) {
             Some(worker) => self.finder.set_value(Some(worker)),
-            None => self.finding.set(say!("matrix.the-browser-starts-no").to_owned()),
+            None => self.finder_status.set(say!("matrix.the-browser-starts-no").to_owned()),
         }
     }
 
     fn end(self, says: &str) {
-        self.finding.set(says.to_owned());
+        self.finder_status.set(says.to_owned());
         self.finder.set_value(None);
     }
 

@@ -28,7 +28,7 @@ const MAX_EVENTS: usize = 6_000;
 const WIDTH: f64 = 380.0;
 const HEIGHT: f64 = 156.0;
 /// The width and height of a downloaded chart, in pixels.
-const FIGURE: (f64, f64) = (760.0, 320.0);
+const EXPORT_SIZE: (f64, f64) = (760.0, 320.0);
 
 /// Builds the measures panel.
 pub fn measures(page: Page) -> Vec<El> {
@@ -99,13 +99,13 @@ fn frame(page: Page, first: &Plot, now: Rc<dyn Fn() -> Plot>, picture: Vec<El>) 
         .flag_by("aria-pressed", move || is_table.get())
         .text(say!("measures.table"));
     let take_svg = button("chip", move || {
-        let (width, height) = FIGURE;
+        let (width, height) = EXPORT_SIZE;
         let drawing = chart(&untrack(|| as_svg()), ChartView::new(width, height)).draw();
         let theme = if page.theme.get_untracked().is_dark() { Theme::Dark } else { Theme::Light };
-        dom::download(&named(page, id, "svg"), "image/svg+xml", &svg::write(&drawing, theme));
+        dom::download(&file_name(page, id, "svg"), "image/svg+xml", &svg::write(&drawing, theme));
     });
     let take_csv = button("chip", move || {
-        dom::download(&named(page, id, "csv"), "text/csv;charset=utf-8", &untrack(|| as_csv()).csv());
+        dom::download(&file_name(page, id, "csv"), "text/csv;charset=utf-8", &untrack(|| as_csv()).csv());
     });
     let heading = format!("measure-{id}");
     let chips = [
@@ -136,7 +136,7 @@ fn in_words(plot: &Plot) -> String {
 }
 
 /// Returns a download's file name, made from the scene id, the plot's `id` and the current turn.
-fn named(page: Page, id: &str, extension: &str) -> String {
+fn file_name(page: Page, id: &str, extension: &str) -> String {
     page.read(|model| format!("{}-{id}-turn-{}.{extension}", model.scene().id, model.position().turn))
 }
 

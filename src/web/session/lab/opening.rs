@@ -29,7 +29,7 @@ pub fn open(page: Page, is_lecture: bool) {
     }
     if is_of_link {
         // Changes made to the linked run may not be saved yet.
-        saving::keep(page, false);
+        saving::save(page, false);
         page.opened_from.set(String::new());
     }
     page.remarks.update(|all| all.retain(|it| !matches!(it, BrowserNotice::Left(_) | BrowserNotice::Found(_))));
@@ -55,7 +55,7 @@ fn note_earlier(page: Page) {
 fn earlier(model: &Model) -> Option<(String, &str)> {
     let stored = storage::setting(EARLIER)?;
     let (_, scene) = stored.split_once(' ')?;
-    Some((scene.to_owned(), opening::left(model, scene)?))
+    Some((scene.to_owned(), opening::saved_session(model, scene)?))
 }
 
 async fn go_back(page: Page) {
@@ -87,7 +87,7 @@ pub fn watch(page: Page) {
 
 /// Returns a view of the opening scene's exit link, which ends lecture mode, opens the full page from an
 /// iframe, or returns to the previous run.
-pub fn way_out(page: Page) -> impl Fn() -> Vec<El> {
+pub fn exit_link(page: Page) -> impl Fn() -> Vec<El> {
     let is_shown = page.part(opening::is_shown);
     move || {
         let way = if !is_shown.get() {

@@ -5,7 +5,7 @@ use lightcone_app::{Model, Msg};
 use lightcone_engine::sim::Act;
 
 use crate::kit::el::{El, button};
-use crate::kit::menu::{Item, renewed_menu};
+use crate::kit::menu::{Item, dynamic_menu};
 use crate::kit::words::say;
 use crate::session::page::Page;
 use crate::session::pictures::menus::{self, Menus};
@@ -14,7 +14,7 @@ use crate::session::pictures::menus::{self, Menus};
 pub fn partition(page: Page, menus: Menus) -> [El; 2] {
     let name = say!("partition.partition");
     let opener = button("", move || page.send(Msg::Pause)).attr("id", "lab-partition").text(name);
-    renewed_menu(opener, name, Box::new(move || page.read(|model| items(page, menus, model))))
+    dynamic_menu(opener, name, Box::new(move || page.read(|model| items(page, menus, model))))
 }
 
 fn items(page: Page, menus: Menus, model: &Model) -> Vec<Item> {

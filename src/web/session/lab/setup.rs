@@ -7,7 +7,7 @@ use lightcone_app::subject::Subject;
 use lightcone_app::{Msg, PageMsg, Panel, titles};
 
 use crate::kit::el::{El, button, el};
-use crate::kit::icons::{ANEW, icon_button};
+use crate::kit::icons::{RESTART, icon_button};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::lab::switches;
@@ -77,7 +77,7 @@ fn seed(page: Page) -> El {
         .class("field seed")
         .child(el("label").attr("for", "seed").text(say!("header.seed")))
         .child(input)
-        .child(icon_button("icon", say!("header.new-seed"), say!("header.new-seed"), ANEW, anew))
+        .child(icon_button("icon", say!("header.new-seed"), say!("header.new-seed"), RESTART, anew))
         .shows_if(
             move || is_wrong.get(),
             || {

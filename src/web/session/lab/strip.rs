@@ -13,7 +13,7 @@ use crate::kit::prelude::*;
 use crate::session::page::Page;
 
 /// The minimum height at which the strip is drawn, in pixels.
-const MIN: f64 = 16.0;
+const MIN_HEIGHT: f64 = 16.0;
 
 /// Builds the activity strip behind the timeline slider.
 pub fn strip(page: Page) -> El {
@@ -24,7 +24,7 @@ pub fn strip(page: Page) -> El {
         svg("path").class(class).attr_by("d", move || {
             // On a narrow page, the strip has no size until it has been laid out.
             let (width, height) = size.get();
-            if height < MIN {
+            if height < MIN_HEIGHT {
                 return None;
             }
             Some(part.with(|(strip, turns)| draw(strip, *turns as f64, width, height)))
@@ -38,12 +38,12 @@ pub fn strip(page: Page) -> El {
 
 /// Returns the SVG path of a histogram of the number of events in each range of turns.
 fn activity(strip: &Strip, _: f64, width: f64, height: f64) -> String {
-    let most = f64::from(strip.bins.iter().copied().max().unwrap_or(0).max(1));
+    let max = f64::from(strip.bins.iter().copied().max().unwrap_or(0).max(1));
     let step = width / strip.bins.len().max(1) as f64;
     let mut path = format!("M0 {height}");
-    for (place, count) in strip.bins.iter().enumerate() {
-        let (from, to) = (place as f64 * step, (place + 1) as f64 * step);
-        let top = height - f64::from(*count) / most * (height - 6.0);
+    for (index, count) in strip.bins.iter().enumerate() {
+        let (from, to) = (index as f64 * step, (index + 1) as f64 * step);
+        let top = height - f64::from(*count) / max * (height - 6.0);
         let [from, to, top] = [from, to, top].map(tenths);
         let _ = write!(path, "L{from} {top}L{to} {top}");
     }
@@ -53,14 +53,14 @@ fn activity(strip: &Strip, _: f64, width: f64, height: f64) -> String {
 
 /// Returns the SVG path of the flags that mark lost messages and node failures.
 fn lost(strip: &Strip, turns: f64, width: f64, height: f64) -> String {
-    let places = places(strip, turns, width, |kind| kind != MarkKind::Branch);
+    let places = mark_positions(strip, turns, width, |kind| kind != MarkKind::Branch);
     let flag = |x| format!("M{} 1h10l-3.5 5v{}h-3v-{}z", tenths(x - 5.0), height - 6.0, height - 6.0);
     places.map(flag).collect()
 }
 
 /// Returns the SVG path of the diamonds that mark where other branches diverge.
 fn branches(strip: &Strip, turns: f64, width: f64, height: f64) -> String {
-    let places = places(strip, turns, width, |kind| kind == MarkKind::Branch);
+    let places = mark_positions(strip, turns, width, |kind| kind == MarkKind::Branch);
     let diamond = |x| format!("M{x} 0l5 5-3.5 3.5v{}h-3v-{}l-3.5-3.5z", height - 8.5, height - 8.5);
     places.map(tenths).map(diamond).collect()
 }
@@ -72,7 +72,7 @@ fn tenths(value: f64) -> f64 {
 }
 
 /// Returns the x coordinates of the marks whose kind matches `is_it`, skipping marks that would overlap.
-fn places(strip: &Strip, turns: f64, width: f64, is_it: fn(MarkKind) -> bool) -> impl Iterator<Item = f64> {
+fn mark_positions(strip: &Strip, turns: f64, width: f64, is_it: fn(MarkKind) -> bool) -> impl Iterator<Item = f64> {
     let mut last = f64::MIN;
     let marks = strip.marks.iter().filter(move |mark| is_it(mark.kind));
     marks.map(move |mark| mark.turn as f64 / turns.max(1.0) * width).filter(move |x| {

@@ -65,8 +65,8 @@ impl Rows {
         Self { all: page.slow_part(screen::assumptions), exceptions: page.slow_part(screen::exceptions) }
     }
 
-    fn with<T>(self, entry: &FaultEntry, of: impl FnOnce(&Assumption) -> T) -> Option<T> {
-        self.all.with(|all| all.iter().find(|row| row.id == entry.id).map(of))
+    fn with<T>(self, entry: &FaultEntry, select: impl FnOnce(&Assumption) -> T) -> Option<T> {
+        self.all.with(|all| all.iter().find(|row| row.id == entry.id).map(select))
     }
 
     fn is_held(self, entry: &FaultEntry) -> bool {
@@ -170,7 +170,7 @@ pub fn brief(page: Page, entry: &'static FaultEntry) -> El {
 
 /// Builds the control for the assumption or dial called `name`, for use beside a lesson's text. Returns
 /// `None` for an unknown name.
-pub fn one(page: Page, name: &str) -> Option<El> {
+pub fn named_control(page: Page, name: &str) -> Option<El> {
     if let Some(entry) = faults::find(name) {
         return Some(brief(page, entry));
     }
@@ -178,15 +178,15 @@ pub fn one(page: Page, name: &str) -> Option<El> {
         let of_faults = screen::assumptions(model).into_iter().flat_map(|row| row.dials);
         screen::scene_dials(model).into_iter().chain(of_faults).collect::<Vec<_>>()
     });
-    let place = rows.with_untracked(|rows| rows.iter().position(|row| row.name == name))?;
-    let mut first = rows.with_untracked(|rows| rows.get(place).cloned())?;
+    let index = rows.with_untracked(|rows| rows.iter().position(|row| row.name == name))?;
+    let mut first = rows.with_untracked(|rows| rows.get(index).cloned())?;
     // The custom choice `mixed` needs further dials, for which only the Lab has space.
     if let [usual @ .., own] = first.choices
         && own.id == "mixed"
     {
         first.choices = usual;
     }
-    let value = move || rows.with(|rows| rows.get(place).map(|row| row.value));
+    let value = move || rows.with(|rows| rows.get(index).map(|row| row.value));
     let is_in_lesson = page.read(|model| model.guide().is_shown && !model.guide().is_cluster());
     match first.choices.len() {
         2 | 3 if is_in_lesson => Some(crate::session::lab::dial::buttons(page, &first, value)),

@@ -33,7 +33,7 @@ struct Fields {
     path: RwSignal<String>,
     compare: RwSignal<String>,
     value: RwSignal<String>,
-    wrong: RwSignal<String>,
+    error: RwSignal<String>,
 }
 
 /// Builds the *Run until* popover, which is open while the model's dialog is `Dialog::Until`.
@@ -48,15 +48,15 @@ pub fn popover(page: Page) -> El {
         path: text(""),
         compare: text("="),
         value: text(""),
-        wrong: text(""),
+        error: text(""),
     };
     let is_open = page.part(|model| model.dialog == Some(Dialog::Until));
     let run = move || match page.read(|model| fields.read(model)) {
         Ok(until) => {
-            fields.wrong.set(String::new());
+            fields.error.set(String::new());
             page.send(Msg::Until(until));
         }
-        Err(why) => fields.wrong.set(why),
+        Err(why) => fields.error.set(why),
     };
     let form = el("form")
         .class("popover")
@@ -129,7 +129,7 @@ fn content(page: Page, fields: Fields) -> Vec<El> {
         .read(|model| matches!(model.view.selection, Selection::Event(_)))
         .then(|| choice(fields, Kind::Known, say!("until.another-node-knows-of-2"), Vec::new()));
     let wrong = move || {
-        let wrong = fields.wrong.get();
+        let wrong = fields.error.get();
         if wrong.is_empty() {
             Vec::new()
         } else {

@@ -62,13 +62,13 @@ const ONE_COLUMN: &str = "(max-width: 900px)";
 
 /// The media query for an iframe that is wide enough for two columns, but too short for the picture below the
 /// text.
-const LOW: &str = "(height < 560px) and (width >= 640px)";
+const SHORT_FRAME: &str = "(height < 560px) and (width >= 640px)";
 
 /// Returns whether browser storage has no data from any release with a guided form. If so, a stored session
 /// comes from the first release.
 pub fn is_unvisited() -> bool {
     let has_steps = scenes::ALL.iter().any(|scene| {
-        [kept_as, kept_by_place_as].iter().any(|key| storage::setting(&key(scene.id)).is_some())
+        [kept_as, numbered_progress_key].iter().any(|key| storage::setting(&key(scene.id)).is_some())
     });
     !form::is_stored() && !has_steps && !storage::has_record_in_history()
 }
@@ -97,7 +97,7 @@ pub fn stored_progress() -> Progress {
         progress.restore(id, &storage::setting(&kept_as(id)).unwrap_or_default());
     }
     for scene in scenes::ALL.iter().filter(|scene| stored.iter().all(|id| id != scene.id)) {
-        if let Some(line) = storage::setting(&kept_by_place_as(scene.id)) {
+        if let Some(line) = storage::setting(&numbered_progress_key(scene.id)) {
             progress.read(scene.id, &line);
         }
         if let Some(line) = storage::setting(&format!("lesson-{}", scene.id)) {
@@ -114,11 +114,11 @@ pub fn watch(page: Page) {
     page.change(|model| model.remember(stored_progress()));
     crate::session::teach::hand_in::watch(page);
     page.send(Msg::Guide(LessonMsg::Beat(BeatMsg::Enable)));
-    dom::follow_media(dom::CALM, move |is_calm| page.send(Msg::Guide(LessonMsg::Calm(is_calm))));
+    dom::follow_media(dom::REDUCED_MOTION, move |is_calm| page.send(Msg::Guide(LessonMsg::Calm(is_calm))));
     dom::follow_media(PHONE, move |is_phone| page.is_phone.set(is_phone));
     dom::follow_media(ONE_COLUMN, move |is_one_column| page.is_one_column.set(is_one_column));
     let is_framed = crate::kit::frame::is_framed();
-    dom::follow_media(LOW, move |is_low| page.is_compact.set(page.is_embedded || is_framed && is_low));
+    dom::follow_media(SHORT_FRAME, move |is_low| page.is_compact.set(page.is_embedded || is_framed && is_low));
     crate::session::page::gesture::watch(page);
     let way = page.part(|model| {
         let id = model.lesson_id();
@@ -159,7 +159,7 @@ pub fn kept_as(scene: &str) -> String {
 
 /// Returns the legacy storage key for a lesson's progress, from before steps had ids. It is read until the
 /// lesson is opened, and never written.
-fn kept_by_place_as(scene: &str) -> String {
+fn numbered_progress_key(scene: &str) -> String {
     format!("steps-{scene}")
 }
 
@@ -213,8 +213,8 @@ pub fn guided(page: Page, menus: Menus, frame: El) -> Vec<El> {
         .child(picture.shows_if(move || is_in_beats.get(), move || vec![beats::cover(page)]))
         .child(hand::controls(page))
         .child(bar::bar(page))
-        .shows(sandbox::debugger::place(page))
-        .shows_if(move || is_in_beats.get(), move || vec![beats::ways(page)]);
+        .shows(sandbox::debugger::panel_or_invitation(page))
+        .shows_if(move || is_in_beats.get(), move || vec![beats::navigation(page)]);
     let is_cluster = page.part(|model| model.guide().is_cluster());
     // An iframe that shows a shared link has no step until its host page opens a lesson.
     let is_link = Memo::new(move || page.is_embedded && page.opened_from.with(|link| !link.is_empty()));

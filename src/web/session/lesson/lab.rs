@@ -39,7 +39,7 @@ pub fn lesson(page: Page) -> El {
 }
 
 fn of_scene(page: Page, scene: &'static Scene) -> Vec<El> {
-    let trial = el("div").children(trial::asked(page, scene));
+    let trial = el("div").children(trial::card_or_opener(page, scene));
     let worlds = el("div").children(worlds::worlds(page));
     let quiz = super::quiz::quiz(page);
     let lesson = page.part(|model| (model.course(), model.lesson_id()));
@@ -90,12 +90,12 @@ fn steps(page: Page) -> El {
     let has_left = page.part(Model::has_left_lesson);
     el("div")
         .shows_if(move || is_shared.get(), shared)
-        .shows_if(move || !is_shared.get() && has_left.get(), move || vec![left(page)])
+        .shows_if(move || !is_shared.get() && has_left.get(), move || vec![left_lesson_notice(page)])
         .shows_if(move || !is_shared.get() && !has_left.get(), move || vec![guided::beside_scene(page)])
 }
 
 /// Builds the notice that replaces a lesson step when its run is no longer on screen.
-fn left(page: Page) -> El {
+fn left_lesson_notice(page: Page) -> El {
     let back = move || page.send(Msg::Guide(LessonMsg::Step(page.read(|model| model.guide().step))));
     el("div")
         .class("say")
@@ -109,12 +109,12 @@ fn neighbours(page: Page) -> El {
     let (course, id) = page.read(|model| (model.course(), model.lesson_id()));
     let all: Vec<(&'static str, &str)> =
         course.topics().map(|topic| (topic.id, titles::term(topic))).collect();
-    let place = all.iter().position(|(known, _)| *known == id).unwrap_or(all.len());
+    let index = all.iter().position(|(known, _)| *known == id).unwrap_or(all.len());
     let go = |class: &str, &(id, title): &(&'static str, &str), text: &str| {
         button(class, move || page.change(|model| model.open_lesson(id))).attr("title", title).text(text)
     };
-    let before = place.checked_sub(1).and_then(|place| all.get(place));
-    let after = all.get(place + 1);
+    let before = index.checked_sub(1).and_then(|index| all.get(index));
+    let after = all.get(index + 1);
     el("nav")
         .class("lesson-nav")
         .attr("aria-label", say!("lesson.lessons"))

@@ -22,10 +22,10 @@ use crate::session::pictures::menus::Menus;
 use crate::session::pictures::table;
 
 /// The number of arrow key presses that move an event across the whole picture.
-const KEYS: f64 = 50.0;
+const KEY_STEPS: f64 = 50.0;
 
 /// The granularity with which an event is dragged, in nanoseconds.
-const FINE: f64 = 1e6;
+const DRAG_STEP_NANOS: f64 = 1e6;
 
 /// Builds the picture beside a lesson step.
 pub fn of_lesson(page: Page, menus: Menus) -> El {
@@ -39,7 +39,7 @@ pub fn of_lesson(page: Page, menus: Menus) -> El {
         .child(odds(diagram))
         .shows_if(
             move || handles.with(|handles| handles.drag.is_some()),
-            move || vec![dragged(diagram, handles)],
+            move || vec![drag_handle(diagram, handles)],
         )
         .child(diagram.envelope());
     let chart = page.part(screen::charted);
@@ -114,7 +114,7 @@ fn picks(diagram: Diagram, handles: Memo<Handles>) -> Vec<El> {
     let one = |(event, words): (EventId, String)| {
         let pick = button(class, move || diagram.page.send(Msg::Guide(LessonMsg::Pick(event))))
             .attr("aria-label", &words);
-        diagram.keep_at(&pick, move || Some(event));
+        diagram.anchor_to_event(&pick, move || Some(event));
         pick
     };
     handles.with(|handles| handles.picks.clone()).into_iter().map(one).collect()
@@ -128,7 +128,7 @@ fn firsts(diagram: Diagram) -> impl Fn() -> Vec<El> {
         let screen::First { node, act, text, name } = first;
         let hold = move || diagram.page.send(Msg::Act(act.clone()));
         let button = button("first", hold).attr("aria-label", &name).text(&text);
-        diagram.keep_where(&button, move |picture, now| {
+        diagram.anchor_to(&button, move |picture, now| {
             let lane = picture.lanes.iter().find(|lane| lane.node == node)?;
             // The node's card is at the current time. The button goes after it if there is space, and
             // otherwise before it.
@@ -143,7 +143,7 @@ fn firsts(diagram: Diagram) -> impl Fn() -> Vec<El> {
 }
 
 /// Builds the handle for dragging an event along its lane. The run updates during the drag.
-fn dragged(diagram: Diagram, handles: Memo<Handles>) -> El {
+fn drag_handle(diagram: Diagram, handles: Memo<Handles>) -> El {
     let drag = move || handles.with(|handles| handles.drag.clone());
     // The pointer's position on the axis and the dial's value when the drag began.
     let taken = StoredValue::new(None::<(f64, i64)>);
@@ -160,12 +160,12 @@ fn dragged(diagram: Diagram, handles: Memo<Handles>) -> El {
         let Some((_, _, name, _)) = untrack(drag) else { return };
         let range = diagram.page.read(|model| {
             let spec = model.spec();
-            let of_step = model.guide().range(&name).map(|range| (range.least, range.most));
+            let of_step = model.guide().range(&name).map(|range| (range.min, range.max));
             of_step.or_else(|| spec.find_dial(&name).map(|(_, dial)| (dial.least, dial.most)).ok())
         });
-        if let Some((least, most)) = range {
-            let value = ((value / FINE).round() * FINE) as i64;
-            diagram.page.send_soon(Msg::Dial(name, value.clamp(least, most)));
+        if let Some((min, max)) = range {
+            let value = ((value / DRAG_STEP_NANOS).round() * DRAG_STEP_NANOS) as i64;
+            diagram.page.send_soon(Msg::Dial(name, value.clamp(min, max)));
         }
     };
     let by_key = move |event: KeyboardEvent| {
@@ -178,7 +178,7 @@ fn dragged(diagram: Diagram, handles: Memo<Handles>) -> El {
         event.stop_propagation();
         let length = diagram.picture(|picture| picture.frame.window.length()).unwrap_or(0.0);
         if let Some((_, _, _, value)) = untrack(drag) {
-            turn(value as f64 + way * length / KEYS);
+            turn(value as f64 + way * length / KEY_STEPS);
         }
     };
     let handle = el("button").class("pick drag").attrs(&[("type", "button"), ("role", "slider")]);
@@ -204,6 +204,6 @@ fn dragged(diagram: Diagram, handles: Memo<Handles>) -> El {
         .on("pointerup", move |_: PointerEvent| taken.set_value(None))
         .on("pointercancel", move |_: PointerEvent| taken.set_value(None))
         .on("keydown", by_key);
-    diagram.keep_at(&handle, move || drag().map(|(event, _, _, _)| event));
+    diagram.anchor_to_event(&handle, move || drag().map(|(event, _, _, _)| event));
     handle
 }

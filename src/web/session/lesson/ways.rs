@@ -32,7 +32,7 @@ fn row(says: &str, links: Vec<El>) -> Option<El> {
 
 /// Returns the links to the practice problem kinds and to the unsolved puzzles that build on `lessons`. Both
 /// lists are empty in an embedded page or a custom course.
-fn after(page: Page, lessons: &[&str]) -> [Vec<El>; 2] {
+fn follow_up_links(page: Page, lessons: &[&str]) -> [Vec<El>; 2] {
     let lessons = if page.is_embedded || page.read(Model::course).is_listed { &[] } else { lessons };
     let kinds = ways::kinds().filter(|(_, drill)| drill.follows(lessons));
     let is_open = |id| !untrack(|| next::is_done(page.host, PathItem::Puzzle(id)));
@@ -54,7 +54,7 @@ fn ended(page: Page) -> Option<&'static str> {
 
 fn after_step(page: Page) -> [Vec<El>; 2] {
     let ended = ended(page);
-    let [mut kinds, mut puzzles] = after(page, ended.as_slice());
+    let [mut kinds, mut puzzles] = follow_up_links(page, ended.as_slice());
     let has_exercise = page.read(|model| model.guide().present().is_some_and(|step| step.exercise.is_some()));
     let taken = usize::from(has_exercise) + ended.map_or(0, |id| challenges_after(id).len());
     let room = MAX_LINKS.saturating_sub(taken);
@@ -75,7 +75,7 @@ pub fn count_of_step(page: Page) -> usize {
 
 /// Builds the rows of practice and puzzle links for a recap of `lessons`.
 pub fn of_recap(page: Page, lessons: &[&str]) -> Vec<El> {
-    let [mut kinds, puzzles] = after(page, lessons);
+    let [mut kinds, puzzles] = follow_up_links(page, lessons);
     kinds.extend((!kinds.is_empty()).then(to_exam));
     rows([kinds, puzzles])
 }

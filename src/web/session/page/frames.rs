@@ -15,7 +15,7 @@ const BUDGET: f64 = 8.0;
 
 /// The maximum number of turns between two checks of the elapsed time. Each frame starts with a batch of one,
 /// because a single turn may exceed the budget.
-const TURNS: u32 = 64;
+const MAX_BATCH_TURNS: u32 = 64;
 
 /// Starts the playback loop if the run is playing and the loop is not already active.
 pub fn wake(page: Page) {
@@ -46,7 +46,7 @@ fn next(page: Page) {
 
 fn frame(page: Page) {
     let start = dom::now_millis();
-    let passed = (start - page.last_frame.get_value().unwrap_or(start)).clamp(0.0, dom::FRAME_GAP);
+    let passed = (start - page.last_frame.get_value().unwrap_or(start)).clamp(0.0, dom::MAX_FRAME_GAP);
     page.last_frame.set_value(Some(start));
     let tempo = if gesture::is_held(page) { 0.0 } else { page.tempo.get_untracked() };
     let mut passed = Duration::nanos((passed * tempo * 1e6) as u64);
@@ -56,7 +56,7 @@ fn frame(page: Page) {
         if now - start >= BUDGET {
             break;
         }
-        turns = if now - looked < 1.0 { (turns * 2).min(TURNS) } else { (turns / 2).max(1) };
+        turns = if now - looked < 1.0 { (turns * 2).min(MAX_BATCH_TURNS) } else { (turns / 2).max(1) };
         (looked, passed) = (now, Duration::ZERO);
     }
     page.ticked();

@@ -18,10 +18,10 @@ use crate::kit::{dom, double_tap, press};
 use crate::session::page::Page;
 
 /// How long to wait for another tap before the pending taps are applied.
-const MOMENT: Duration = Duration::from_millis(900);
+const TAP_DELAY: Duration = Duration::from_millis(900);
 
 /// The maximum distance at which two taps count as hitting the same spot, in pixels.
-const SPOT: f64 = 20.0;
+const SAME_SPOT_RADIUS: f64 = 20.0;
 
 /// The CSS selector for the pictures' containers.
 const PICTURES: &str = ".stage-sky";
@@ -51,7 +51,7 @@ pub(crate) fn is_held(page: Page) -> bool {
 /// Handles a tap on a message by dropping the message, or by restoring it if it was dropped.
 pub(crate) fn tap(page: Page, name: MessageRef, event: &MouseEvent) {
     let toggle = move || page.send(Msg::Network(NetworkMsg::Toggle(name)));
-    let Some((picture, at)) = place(event) else { return toggle() };
+    let Some((picture, at)) = pointer_position(event) else { return toggle() };
     let step = step(page);
     page.gesture.update_value(|gesture| {
         let is_same_step = std::mem::replace(&mut gesture.step, step) == step;
@@ -73,16 +73,16 @@ pub(crate) fn tap(page: Page, name: MessageRef, event: &MouseEvent) {
         let _ = picture.append_child(&mark);
         gesture.taps.push((name, mark));
     });
-    begin_moment(page);
+    restart_tap_timer(page);
 }
 
 /// Handles a tap that hit no message by restoring a message that was dropped at this spot, since its label
 /// may have moved. Returns whether there was one.
 pub(crate) fn tap_again(page: Page, event: &MouseEvent) -> bool {
-    let Some((_, at)) = place(event) else { return false };
+    let Some((_, at)) = pointer_position(event) else { return false };
     let is_lost = |name| page.read(|model| tap_loses(model) && model.is_dropped(name));
     let name = page.gesture.with_value(|gesture| {
-        let spot = gesture.spots.iter().rfind(|spot| spot.1.distance(at) <= SPOT && is_lost(spot.0));
+        let spot = gesture.spots.iter().rfind(|spot| spot.1.distance(at) <= SAME_SPOT_RADIUS && is_lost(spot.0));
         spot.filter(|_| gesture.step == step(page)).map(|spot| spot.0)
     });
     name.map(|name| tap(page, name, event)).is_some()
@@ -101,7 +101,7 @@ fn has_taps(page: Page) -> bool {
     page.gesture.with_value(|gesture| !gesture.taps.is_empty())
 }
 
-fn begin_moment(page: Page) {
+fn restart_tap_timer(page: Page) {
     page.gesture.update_value(|gesture| gesture.moment = gesture.moment.wrapping_add(1));
     let own = page.gesture.with_value(|gesture| gesture.moment);
     let end = move || {
@@ -109,7 +109,7 @@ fn begin_moment(page: Page) {
             send_taps(page);
         }
     };
-    set_timeout(end, MOMENT);
+    set_timeout(end, TAP_DELAY);
 }
 
 fn step(page: Page) -> (&'static str, usize) {
@@ -118,7 +118,7 @@ fn step(page: Page) -> (&'static str, usize) {
 
 /// Returns the picture's container and the pointer's position in it. Returns `None` for a click made by
 /// keyboard.
-fn place(event: &MouseEvent) -> Option<(Element, Point)> {
+fn pointer_position(event: &MouseEvent) -> Option<(Element, Point)> {
     let picture =
         press::picture_of(event, PICTURES).filter(|_| event.type_() != "click" || event.detail() != 0)?;
     let (x, y) = dom::point_in(&picture, event);
@@ -132,7 +132,7 @@ pub(crate) fn watch(page: Page) {
     end_double_clicks_with_the_beats(page);
     page.press.watch(PICTURES, move || {
         if has_taps(page) {
-            begin_moment(page);
+            restart_tap_timer(page);
         }
     });
 }

@@ -25,9 +25,9 @@ impl Mirrors {
     pub fn add<T: PartialEq + Send + Sync + 'static>(
         &mut self,
         model: &Model,
-        of: fn(&Model) -> T,
+        select: fn(&Model) -> T,
     ) -> RwSignal<T> {
-        self.add_renewed(model, of, |_| false)
+        self.add_renewed(model, select, |_| false)
     }
 
     /// Creates a mirror signal that also notifies its subscribers on each message that matches
@@ -35,11 +35,11 @@ impl Mirrors {
     pub fn add_renewed<T: PartialEq + Send + Sync + 'static>(
         &mut self,
         model: &Model,
-        of: fn(&Model) -> T,
+        select: fn(&Model) -> T,
         is_renewed_by: fn(&PageMsg) -> bool,
     ) -> RwSignal<T> {
-        let signal = RwSignal::new(of(model));
-        self.feed(signal, model, of);
+        let signal = RwSignal::new(select(model));
+        self.feed(signal, model, select);
         self.renewals.push(Box::new(move |msg| {
             if is_renewed_by(msg) {
                 signal.notify();
@@ -53,14 +53,14 @@ impl Mirrors {
         &mut self,
         signal: RwSignal<T>,
         model: &Model,
-        of: fn(&Model) -> T,
+        select: fn(&Model) -> T,
     ) {
-        let mirrored = RefCell::new(of(model));
-        signal.set(of(model));
+        let mirrored = RefCell::new(select(model));
+        signal.set(select(model));
         self.updates.push(Box::new(move |model| {
-            let now = of(model);
+            let now = select(model);
             if *mirrored.borrow() != now {
-                mirrored.replace(of(model));
+                mirrored.replace(select(model));
                 signal.set(now);
             }
         }));

@@ -16,7 +16,7 @@ use crate::session::page::remark::BrowserNotice;
 use crate::shell::address;
 
 /// The delay between a change and saving the session, so that a burst of changes is saved only once.
-const SOON: Duration = Duration::from_millis(500);
+const SAVE_DELAY: Duration = Duration::from_millis(500);
 
 thread_local! {
     static IS_DUE: Cell<bool> = const { Cell::new(false) };
@@ -24,19 +24,19 @@ thread_local! {
 }
 
 /// Schedules a save of the session, unless one is already pending.
-pub fn keep_soon(page: Page) {
+pub fn save_soon(page: Page) {
     if !IS_DUE.replace(true) {
         let then = move || {
             if !panic::is_dead() && IS_DUE.get() {
-                keep(page, false);
+                save(page, false);
             }
         };
-        set_timeout(then, SOON);
+        set_timeout(then, SAVE_DELAY);
     }
 }
 
 /// Saves the session immediately.
-pub fn keep(page: Page, is_closed: bool) {
+pub fn save(page: Page, is_closed: bool) {
     IS_DUE.set(false);
     // Save nothing for a visitor who has not seen a session yet, so that they return to the front page.
     if !untrack(|| page.screen().is_session()) && !WAS_SHOWN.get() {
@@ -67,7 +67,7 @@ pub fn bring_back(page: Page, text: &str) {
     page.remarks.update(|remarks| remarks.retain(|remark| !remark.is_of_link()));
     if let Ok(model) = app::restore(text) {
         page.opened_from.set(String::new());
-        address::forget();
+        address::clear_fragment();
         page.replace(model);
     }
 }
@@ -76,11 +76,11 @@ pub fn bring_back(page: Page, text: &str) {
 pub fn watch(page: Page) {
     // The learner may leave for another screen before the session is first stored.
     follow(move || WAS_SHOWN.set(page.screen().is_session() || WAS_SHOWN.get()));
-    dom::listen::<web_sys::Event>(&window(), "pagehide", move |_| keep(page, true));
-    dom::listen::<web_sys::Event>(&window(), "pageshow", move |_| keep_soon(page));
+    dom::listen::<web_sys::Event>(&window(), "pagehide", move |_| save(page, true));
+    dom::listen::<web_sys::Event>(&window(), "pageshow", move |_| save_soon(page));
     dom::listen::<web_sys::Event>(&document(), "visibilitychange", move |_| {
         if document().hidden() {
-            keep(page, false);
+            save(page, false);
         }
     });
 }

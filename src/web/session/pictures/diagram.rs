@@ -60,13 +60,13 @@ pub(crate) struct Diagram {
     /// A callback that measures the diagram's size immediately.
     measure: StoredValue<Rc<dyn Fn()>, LocalStorage>,
     /// The range of the run that is visible.
-    stretch: RwSignal<VisibleRange>,
+    visible_range: RwSignal<VisibleRange>,
     /// How far the lanes are scrolled, in pixels.
     scroll: RwSignal<f64>,
     /// Whether the visible range scrolls to follow the current time.
     is_following: RwSignal<bool>,
     /// The event that receives the focus when the user tabs into the diagram.
-    stop: RwSignal<Option<EventId>>,
+    tab_stop: RwSignal<Option<EventId>>,
     /// Whether the diagram's tab stop event has the focus and was reached by keyboard.
     is_focused: RwSignal<bool>,
     /// The hovered event. It stays set while its tooltip lingers.
@@ -80,7 +80,7 @@ pub(crate) struct Diagram {
     /// The pictures of the runs that this one is compared with.
     beside: StoredValue<beside::ComparedPictures, LocalStorage>,
     /// A counter that is incremented to force a repaint when the model has not changed.
-    nudges: RwSignal<u32>,
+    repaint_requests: RwSignal<u32>,
 }
 
 /// The range of a run that the diagram shows.
@@ -148,10 +148,10 @@ impl Diagram {
             stage: StoredValue::new_local(stage.clone()),
             size,
             measure: StoredValue::new_local(measure),
-            stretch: RwSignal::new(VisibleRange::default()),
+            visible_range: RwSignal::new(VisibleRange::default()),
             scroll: RwSignal::new(0.0),
             is_following: RwSignal::new(true),
-            stop: RwSignal::new(None),
+            tab_stop: RwSignal::new(None),
             is_focused: RwSignal::new(false),
             hover: RwSignal::new(None),
             pointed: StoredValue::new(None),
@@ -159,9 +159,9 @@ impl Diagram {
             painted: RwSignal::new(0),
             kept: StoredValue::new_local(PaintCache::default()),
             beside: StoredValue::new_local(beside::ComparedPictures::default()),
-            nudges: RwSignal::new(0),
+            repaint_requests: RwSignal::new(0),
         };
-        diagram.begin_anew();
+        diagram.reset_view_on_change();
         diagram.return_to_present();
         diagram.follow_run();
         page.on_screen.set_value(Some(anchors::on_screen(diagram)));
@@ -170,7 +170,7 @@ impl Diagram {
             diagram.picture(events).unwrap_or_default()
         })));
         page.revealer.set_value(Some(Rc::new(move |event| diagram.reveal(event))));
-        let body = el("div").child(diagram.backdrop()).child(canvas).child(diagram.furnish(stage));
+        let body = el("div").child(diagram.backdrop()).child(canvas).child(diagram.set_up_overlay(stage));
         (diagram, body.shows(anchors::marks(diagram)))
     }
 
@@ -185,7 +185,7 @@ impl Diagram {
 
     /// Installs an effect that resets zoom and scroll when the scene, lesson step, axis or observer changes.
     /// Changing the scene's settings keeps them.
-    fn begin_anew(self) {
+    fn reset_view_on_change(self) {
         let what = self
             .page
             .part(|model| (model.scene().id, model.guide().step, model.view.axis, model.view.view_as));
@@ -194,9 +194,9 @@ impl Diagram {
             let now = what.get();
             if before != now {
                 before = now;
-                self.stretch.set(VisibleRange::default());
+                self.visible_range.set(VisibleRange::default());
                 self.scroll.set(0.0);
-                self.stop.set(None);
+                self.tab_stop.set(None);
                 self.is_following.set(true);
             }
         });
@@ -209,7 +209,7 @@ impl Diagram {
         follow(move || {
             position.get();
             if untrack(|| !self.is_guided && !self.page.has_tools.get() && !self.is_following.get()) {
-                self.stretch.set(VisibleRange::default());
+                self.visible_range.set(VisibleRange::default());
                 self.is_following.set(true);
             }
         });
@@ -228,16 +228,16 @@ impl Diagram {
                 model.lesson_overlays(),
                 model.guide().step,
                 model.guide().frame,
-                lightcone_app::beats::view(model).map(|beat| beat.place),
+                lightcone_app::beats::view(model).map(|beat| beat.index),
             );
-            let place = (model.trace().branch(), model.position(), model.shown_now());
-            (run, place, model.view.clone(), others, asked, model.instrument().is_some())
+            let index = (model.trace().branch(), model.position(), model.shown_now());
+            (run, index, model.view.clone(), others, asked, model.instrument().is_some())
         });
         let is_moving = self.page.part(Model::is_moving);
         let colours = self.page.host.colour_changes();
         let mut before = None;
         follow(move || {
-            self.nudges.track();
+            self.repaint_requests.track();
             self.page.is_phone.track();
             self.page.is_true_scale.track();
             self.page.has_heartbeats.track();
@@ -251,13 +251,13 @@ impl Diagram {
                     // By then the page may have switched between the Lab and the guided form, which disposes
                     // of this diagram.
                     if self.measure.try_with_value(|measure| measure()).is_some() {
-                        self.nudge();
+                        self.request_repaint();
                     }
                 });
             }
-            let is_focused = self.is_focused.get().then(|| self.stop.get()).flatten();
+            let is_focused = self.is_focused.get().then(|| self.tab_stop.get()).flatten();
             let (width, height) = self.size.get();
-            let view = (self.stretch.get(), self.scroll.get(), self.is_following.get());
+            let view = (self.visible_range.get(), self.scroll.get(), self.is_following.get());
             // The table and the measures cover the picture, so there is no need to paint it.
             if !self.page.is_table.get() && !self.page.is_measures.get() && width >= 1.0 && height >= 1.0 {
                 self.paint((width, height), view, is_focused, !is_moving.get(), colours.get());
@@ -278,7 +278,7 @@ impl Diagram {
     fn paint(
         self,
         (width, height): (f64, f64),
-        (stretch, scroll, is_following): (VisibleRange, f64, bool),
+        (range, scroll, is_following): (VisibleRange, f64, bool),
         focus: Option<EventId>,
         speaks: bool,
         changes: u32,
@@ -300,11 +300,11 @@ impl Diagram {
                     view.level = shown.and_then(Level::named).unwrap_or(view.level);
                     kept.follow_scale(model);
                 }
-                view.window = match stretch {
+                view.window = match range {
                     VisibleRange::Latest if self.is_guided || view.window.is_some() => view.window,
-                    _ => kept.window(model, &view, stretch, is_following && !self.is_guided),
+                    _ => kept.window(model, &view, range, is_following && !self.is_guided),
                 };
-                if !model.others().is_empty() && self.paint_worlds(kept, model, &view, changes) {
+                if !model.others().is_empty() && self.paint_comparison(kept, model, &view, changes) {
                     return;
                 }
                 kept.half = None;
@@ -320,14 +320,14 @@ impl Diagram {
     }
 
     /// Forces a repaint of the diagram.
-    fn nudge(self) {
-        self.nudges.update(|n| *n = n.wrapping_add(1));
+    fn request_repaint(self) {
+        self.repaint_requests.update(|n| *n = n.wrapping_add(1));
     }
 
     /// Calls `of` with the last painted picture. Returns `None` if nothing has been painted yet.
-    pub(crate) fn picture<T>(self, of: impl FnOnce(&Picture) -> T) -> Option<T> {
+    pub(crate) fn picture<T>(self, select: impl FnOnce(&Picture) -> T) -> Option<T> {
         self.kept.with_value(|kept| {
-            kept.stage.as_ref().map(|stage| &stage.picture).or(kept.picture.as_ref()).map(of)
+            kept.stage.as_ref().map(|stage| &stage.picture).or(kept.picture.as_ref()).map(select)
         })
     }
 }

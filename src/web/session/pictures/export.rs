@@ -16,24 +16,24 @@ use crate::session::page::remark::BrowserNotice;
 /// Returns the items of the export menu.
 pub fn items(page: Page) -> Vec<Item> {
     vec![
-        Item::new(say!("export.diagram-as-svg"), move || picture(page)),
+        Item::new(say!("export.diagram-as-svg"), move || download_svg(page)),
         Item::new(say!("export.diagram-as-png"), move || {
             let failed = move || _ = page.remarks.try_update(|remarks| remarks.push(BrowserNotice::NoPng));
-            painter::download_png(named(page, "png"), Painter::poster(&drawing(page), false), failed);
+            painter::download_png(file_name(page, "png"), Painter::poster(&drawing(page), false), failed);
         }),
         Item::Line,
         Item::new(say!("export.run-as-json"), move || {
-            dom::download(&named(page, "json"), "application/json", &page.read(export::json));
+            dom::download(&file_name(page, "json"), "application/json", &page.read(export::json));
         }),
         Item::new(say!("export.run-as-text"), move || {
             let text = page.read(|model| figure::text(model.engine(), &model.view));
-            dom::download(&named(page, "txt"), "text/plain;charset=utf-8", &text);
+            dom::download(&file_name(page, "txt"), "text/plain;charset=utf-8", &text);
         }),
         Item::new(say!("export.log-for-shiviz"), move || {
-            dom::download(&named(page, "log"), "text/plain;charset=utf-8", &page.read(export::shiviz));
+            dom::download(&file_name(page, "log"), "text/plain;charset=utf-8", &page.read(export::shiviz));
         }),
         Item::new(say!("export.sequence-for-mermaid"), move || {
-            dom::download(&named(page, "mmd"), "text/plain;charset=utf-8", &page.read(export::mermaid));
+            dom::download(&file_name(page, "mmd"), "text/plain;charset=utf-8", &page.read(export::mermaid));
         }),
         Item::Line,
         Item::new(say!("export.print-dialog"), || {
@@ -43,14 +43,14 @@ pub fn items(page: Page) -> Vec<Item> {
 }
 
 /// Downloads the diagram as an SVG file, as it appears on screen.
-pub fn picture(page: Page) {
+pub fn download_svg(page: Page) {
     let text = svg::write(&drawing(page), page.host.colours());
-    dom::download(&named(page, "svg"), "image/svg+xml", &text);
+    dom::download(&file_name(page, "svg"), "image/svg+xml", &text);
 }
 
 /// Returns a download's file name, made from the scene id and the current turn, or from the log's name
 /// without its extension.
-fn named(page: Page, extension: &str) -> String {
+fn file_name(page: Page, extension: &str) -> String {
     page.read(|model| {
         if let Subject::Log { title, .. } = Subject::of(model) {
             let stem = title.rsplit_once('.').map_or(title, |(stem, _)| stem);

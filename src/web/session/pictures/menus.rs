@@ -97,7 +97,7 @@ impl Menus {
     }
 
     /// Returns the window position at which the menu was last opened.
-    fn place(self) -> (f64, f64) {
+    fn last_position(self) -> (f64, f64) {
         self.target.get_untracked().map_or((0.0, 0.0), |(_, x, y)| (x, y))
     }
 
@@ -136,11 +136,11 @@ impl Menus {
         let owner = menu.clone();
         let menu = menu
             .attr_by("aria-label", move || {
-                self.target.get().map(|(target, ..)| items::words(self, target).name)
+                self.target.get().map(|(target, ..)| items::heading(self, target).name)
             })
             .shows(move || {
                 let Some((target, ..)) = self.target.get() else { return Vec::new() };
-                let words = items::words(self, target);
+                let words = items::heading(self, target);
                 let title = el("p").class("menu-title").attr("role", "presentation");
                 let title = title.child(el("b").text(&words.title)).text(&words.what);
                 let items = items::items(self, target).into_iter().map(|item| menu::item(&owner, item));

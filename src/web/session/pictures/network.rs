@@ -33,7 +33,7 @@ struct Network {
     has_names: RwSignal<bool>,
     world: Memo<World>,
     /// The item that receives the focus when the user tabs into the world view.
-    stop: RwSignal<Option<Hit>>,
+    tab_stop: RwSignal<Option<Hit>>,
 }
 
 /// Builds the world view, which replaces the lanes.
@@ -67,7 +67,7 @@ impl Network {
             }
             world
         });
-        Self { page, menus, has_orbits, has_links, has_names, world, stop: RwSignal::new(None) }
+        Self { page, menus, has_orbits, has_links, has_names, world, tab_stop: RwSignal::new(None) }
     }
 
     fn canvas(self) -> El {

@@ -19,7 +19,7 @@ use crate::kit::words::say;
 use crate::session::page::Page;
 
 /// The maximum number of table rows in the document at a time.
-const WINDOW: usize = 100;
+const PAGE_SIZE: usize = 100;
 
 /// A handle to the event table's state. Copies of this handle share state.
 #[derive(Clone, Copy)]
@@ -28,13 +28,13 @@ struct Table {
     /// The index of the first displayed row, or `None` to follow the end of the run.
     first: RwSignal<Option<usize>>,
     /// The event whose button is the table's tab stop.
-    stop: RwSignal<Option<EventId>>,
+    tab_stop: RwSignal<Option<EventId>>,
     part: Memo<screen::Table>,
 }
 
 /// Builds the event table for a picture. `painted` must change whenever that picture is repainted.
 pub fn table(page: Page, painted: RwSignal<u32>) -> El {
-    let (first, stop) = (RwSignal::new(None), RwSignal::new(None));
+    let (first, tab_stop) = (RwSignal::new(None), RwSignal::new(None));
     // While hidden, the table updates only after the picture is on screen, because a hundred rows take longer
     // than everything else.
     let behind = RwSignal::new(0);
@@ -48,7 +48,7 @@ pub fn table(page: Page, painted: RwSignal<u32>) -> El {
         });
     });
     let screen = page.part(|model| {
-        let place = (model.guide().step, beats::view(model).map(|beat| beat.place));
+        let place = (model.guide().step, beats::view(model).map(|beat| beat.index));
         (model.scene().id, model.lesson_id(), model.has_lesson(), place)
     });
     follow(move || {
@@ -58,7 +58,7 @@ pub fn table(page: Page, painted: RwSignal<u32>) -> El {
     let listed = std::cell::Cell::new(None);
     let is_due = move || {
         if page.is_table.get() || page.is_measures.get() {
-            page.follow_beats();
+            page.track_slow_tick();
         } else {
             behind.track();
         }
@@ -67,11 +67,11 @@ pub fn table(page: Page, painted: RwSignal<u32>) -> El {
         listed.replace(screen) != screen || !page.read(Model::is_moving) || page.is_table.get()
     };
     let rows = move |model: &Model| {
-        let first = first.get().unwrap_or_else(|| screen::listed_count(model).saturating_sub(WINDOW));
-        screen::events(model, first, WINDOW)
+        let first = first.get().unwrap_or_else(|| screen::listed_count(model).saturating_sub(PAGE_SIZE));
+        screen::events(model, first, PAGE_SIZE)
     };
     let part = Memo::new_while(is_due, move || page.read(rows));
-    let table = Table { page, first, stop, part };
+    let table = Table { page, first, tab_stop, part };
     table.follow_selection();
     let heading = |class: &str| el("th").attr("scope", "col").class(class);
     let clock = page.slow_part(|model| {
@@ -104,7 +104,7 @@ pub fn table(page: Page, painted: RwSignal<u32>) -> El {
         .class("events")
         .class_by("visually-hidden", move || !page.is_table.get())
         .child(whole)
-        .shows(move || table.more().into_iter().collect())
+        .shows(move || table.pagination().into_iter().collect())
 }
 
 impl Table {
@@ -113,12 +113,12 @@ impl Table {
         let event = first.event;
         let relation = Memo::new(move || row.with(|(_, row)| row.relation));
         let is_selected = move || relation.get() == Some(Relation::Same);
-        let is_stop = move || self.page.is_table.get() && self.stop.get() == Some(event);
+        let is_stop = move || self.page.is_table.get() && self.tab_stop.get() == Some(event);
         let name = button("link mono", move || self.go(event))
             .attr("id", &row_id(event))
             .attr_by("tabindex", move || Some(if is_stop() { "0" } else { "-1" }.to_owned()))
             .attr_by("aria-current", move || is_selected().then(|| "true".to_owned()))
-            .on("focus", move |_: Event| self.stop.set(Some(event)))
+            .on("focus", move |_: Event| self.tab_stop.set(Some(event)))
             .text(&first.name);
         let mut causes = el("td").class("col-causes mono");
         if first.causes.is_empty() {
@@ -141,13 +141,13 @@ impl Table {
 
     /// Builds the pagination controls and the count of events on hidden lanes. Returns `None` if the table
     /// shows every event.
-    fn more(self) -> Option<El> {
+    fn pagination(self) -> Option<El> {
         let (first, shown, all, hidden) =
             self.part.with(|part| (part.first, part.rows.len(), part.all, part.hidden));
         let turn = move |to: usize| {
-            let is_at_end = to + WINDOW >= all;
+            let is_at_end = to + PAGE_SIZE >= all;
             self.first.set((!is_at_end).then_some(to));
-            self.stop.set(None);
+            self.tab_stop.set(None);
         };
         let way = |name: &str, is_closed: bool, to: usize| {
             // Tab must skip these buttons while the table is invisible.
@@ -159,8 +159,8 @@ impl Table {
             let mut more = el("p").class("events-more");
             if shown < all {
                 more = more
-                    .child(way(say!("table.earlier"), first == 0, first.saturating_sub(WINDOW)))
-                    .child(way(say!("table.later"), first + shown == all, first + WINDOW))
+                    .child(way(say!("table.earlier"), first == 0, first.saturating_sub(PAGE_SIZE)))
+                    .child(way(say!("table.later"), first + shown == all, first + PAGE_SIZE))
                     .child(el("span").text(&say!(
                         "table.events-to-of",
                         first = first + 1,
@@ -184,7 +184,7 @@ impl Table {
     /// Focuses the row of `event`, changing page first if necessary.
     fn focus(self, event: EventId) {
         self.reveal(event);
-        self.stop.set(Some(event));
+        self.tab_stop.set(Some(event));
         dom::when_settled(move || {
             if let Some(button) = dom::by_id(&row_id(event)) {
                 dom::focus(&button);
@@ -196,8 +196,8 @@ impl Table {
     fn reveal(self, event: EventId) {
         let is_shown = self.part.with_untracked(|part| part.rows.iter().any(|row| row.event == event));
         if !is_shown {
-            let place = self.page.read(|model| place_of(model, event));
-            self.first.set(Some(place.saturating_sub(WINDOW / 2)));
+            let place = self.page.read(|model| index_of(model, event));
+            self.first.set(Some(place.saturating_sub(PAGE_SIZE / 2)));
         }
     }
 
@@ -215,7 +215,7 @@ impl Table {
             let last = || self.part.with_untracked(|part| part.rows.last().map(|row| row.event));
             let Some(event) = selected.get().or_else(last) else { return };
             self.reveal(event);
-            self.stop.set(Some(event));
+            self.tab_stop.set(Some(event));
             dom::when_settled(move || {
                 if let Some(button) = dom::by_id(&row_id(event)) {
                     dom::reveal(button.into());
@@ -225,11 +225,11 @@ impl Table {
         // If the tab stop is not among the displayed rows, the last row takes over.
         follow(move || {
             let last = self.part.with(|part| part.rows.last().map(|row| row.event));
-            let is_there = self.stop.with_untracked(|stop| {
+            let is_there = self.tab_stop.with_untracked(|stop| {
                 stop.is_some_and(|stop| self.part.with(|part| part.rows.iter().any(|row| row.event == stop)))
             });
             if !is_there {
-                self.stop.set(last);
+                self.tab_stop.set(last);
             }
         });
     }
@@ -240,10 +240,10 @@ impl Table {
         if event.ctrl_key() || event.alt_key() || event.meta_key() || event.shift_key() {
             return;
         }
-        let Some(at) = self.stop.get_untracked() else { return };
+        let Some(at) = self.tab_stop.get_untracked() else { return };
         let neighbour = |by: isize| {
             self.page.read(|model| {
-                let place = place_of(model, at).saturating_add_signed(by);
+                let place = index_of(model, at).saturating_add_signed(by);
                 let last = screen::listed_count(model).saturating_sub(1);
                 screen::listed_events(model).nth(place.min(last))
             })
@@ -271,7 +271,7 @@ fn row_id(event: EventId) -> String {
 }
 
 /// Returns the number of listed events before `event`.
-fn place_of(model: &Model, event: EventId) -> usize {
+fn index_of(model: &Model, event: EventId) -> usize {
     screen::listed_events(model).take_while(|other| *other < event).count()
 }
 

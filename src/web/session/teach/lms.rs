@@ -99,7 +99,7 @@ async fn lesson_ids() -> Vec<&'static str> {
 async fn count_tasks() -> Option<Tasks> {
     let mut all = Tasks::new();
     for id in lesson_ids().await {
-        texts::rest(Duration::from_millis(20)).await;
+        texts::sleep(Duration::from_millis(20)).await;
         let staged = library::load(id).await.ok()?;
         let steps = staged.lesson.steps.iter().zip(staged.ids.all());
         all.push((
@@ -121,7 +121,7 @@ fn scores(course: Course, tasks: &Tasks, progress: &Progress) -> String {
         let (answered, wrong) =
             (way.done.iter().filter(is_task).count(), way.missed.iter().filter(is_task).count());
         let (points, of) =
-            tasks.earlier(progress, true).map_or((points, ids.len()), |earlier| (earlier.points, earlier.of));
+            tasks.earlier(progress, true).map_or((points, ids.len()), |earlier| (earlier.points, earlier.total));
         // A point may have been earned in a step that has since been retired.
         let answered = answered.max(points);
         let line = format!("{lesson} {points} {of} {answered} {} {wrong} {}\n", way.done.len(), way.steps);

@@ -130,7 +130,7 @@ pub async fn start(course: Course, mut panel: El, section: El) {
             .maybe(text.map(|text| el("data").attrs(&[("value", topic.id), ("hidden", "")]).text(&text)));
     }
     if panel.raw().matches(":defined") != Ok(true) {
-        let script = el("script").attr("src", &format!("{SCRIPT}{}", texts::build()));
+        let script = el("script").attr("src", &format!("{SCRIPT}{}", texts::build_query()));
         let element = panel.raw().clone();
         dom::listen(script.raw(), "error", move |_: Event| {
             element.set_text_content(Some(say!("maker.absent")));

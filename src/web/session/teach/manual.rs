@@ -46,7 +46,7 @@ pub fn guide(name: String, section: String, title: El) -> El {
             && let Some(moved) = moved_to(&name, &section).await
             && text.raw().is_connected()
         {
-            let _ = window().location().replace(&address::whole(&moved));
+            let _ = window().location().replace(&address::full_url(&moved));
             return;
         }
         let (first, rest) = markdown.split_once('\n').unwrap_or_default();
@@ -74,7 +74,7 @@ fn opening_picture(markdown: &str) -> Option<(El, &str)> {
     let image = el("img").class("guide-picture").attr("alt", description);
     let (own, place) = (image.clone(), format!("guides/pictures/{name}.webp.txt"));
     spawn_local(async move {
-        if let Some(base64) = texts::if_there(&place).await {
+        if let Some(base64) = texts::fetch_optional(&place).await {
             let _ = own.attr("src", &format!("data:image/webp;base64,{base64}"));
         }
     });
@@ -83,7 +83,7 @@ fn opening_picture(markdown: &str) -> Option<(El, &str)> {
 
 /// Returns the current URL fragment of a guide section that has been moved or renamed.
 async fn moved_to(name: &str, section: &str) -> Option<String> {
-    let (moved, former) = (texts::if_there("guides/moved.txt").await?, format!("{name}/{section} "));
+    let (moved, former) = (texts::fetch_optional("guides/moved.txt").await?, format!("{name}/{section} "));
     moved.lines().find_map(|line| line.strip_prefix(&former)).map(|place| format!("#teach/guide/{place}"))
 }
 

@@ -129,17 +129,17 @@ fn sheet(Sheets { print, has_variants, whole }: Sheets, id: String, variant: usi
                 has_variants.try_set(true);
             }
         }
-        for (place, name) in lesson.ids.all().iter().enumerate() {
+        for (index, name) in lesson.ids.all().iter().enumerate() {
             // A step may be slow to run, so yield to the browser before each. The user may have left by then.
-            texts::rest(Duration::ZERO).await;
+            texts::sleep(Duration::ZERO).await;
             if status.is_disposed() {
                 return;
             }
-            let problem = variants::problem(&lesson, place, print, variant);
+            let problem = variants::problem(&lesson, index, print, variant);
             let printed = match problem {
                 Some(problem) => Ok(Some(problem)),
                 // Loading a lesson does not run a puzzle's programs, so they may still need admitting.
-                None => admitting(|| paper::step(&lesson, place, print)).await,
+                None => admitting(|| paper::step(&lesson, index, print)).await,
             };
             let printed = match printed {
                 Ok(Some(printed)) if !status.is_disposed() => printed,
@@ -148,14 +148,14 @@ fn sheet(Sheets { print, has_variants, whole }: Sheets, id: String, variant: usi
             };
             let counting = owner.with(|| counting(&printed, print));
             let link = printed_address(&format!("#{id}/{name}"));
-            let sections = owner.with(|| sections(&printed, print, place, &link, counting));
+            let sections = owner.with(|| sections(&printed, print, index, &link, counting));
             // Any step may end up at the top of a page.
-            if let Some(letter) = letter.filter(|_| place > 0) {
+            if let Some(letter) = letter.filter(|_| index > 0) {
                 let _ = sections[0].raw().prepend_with_node_1(running_head(letter, print).raw());
             }
             let _ = own.clone().children(sections);
             while counting.is_running.try_get_untracked() == Some(true) {
-                texts::rest(POLL).await;
+                texts::sleep(POLL).await;
             }
         }
         status.try_set(String::new());
@@ -184,7 +184,7 @@ fn running_head(letter: &str, print: Print) -> El {
 
 /// Returns the full URL of `fragment` in a form that is easy to type, with non-ASCII characters unescaped.
 fn printed_address(fragment: &str) -> String {
-    let address = address::whole(fragment);
+    let address = address::full_url(fragment);
     let decoded = js_sys::decode_uri(&address.replace("%25", "%2525"));
     decoded.map_or(address, |decoded| String::from(decoded).replace(' ', "%20"))
 }
@@ -198,7 +198,7 @@ fn counting(step: &PrintedStep, print: Print) -> Counting {
     let counting = Counting::new();
     match step.board.filter(|_| print == Print::Key).map(Matrix::of_board) {
         Some(Ok(matrix)) => {
-            counting.take_up(matrix);
+            counting.set_matrix(matrix);
             counting.start();
         }
         Some(Err(why)) => counting.remark.set(format!("{why}.")),
@@ -208,14 +208,14 @@ fn counting(step: &PrintedStep, print: Print) -> Counting {
 }
 
 /// Builds the printed sections for a step: any program that it introduces, its beats, and the step itself.
-fn sections(printed: &PrintedStep, print: Print, place: usize, link: &str, counting: Counting) -> Vec<El> {
+fn sections(printed: &PrintedStep, print: Print, index: usize, link: &str, counting: Counting) -> Vec<El> {
     let program = program(printed, false, ["section", "h2"], say!("paper.program"));
     let beat =
         |(sentence, picture): &(String, String)| el("li").html(&(with_units_joined(sentence) + picture));
     let beats = (!printed.beats.is_empty())
         .then(|| el("ol").class("paper-beats").children(printed.beats.iter().map(beat)));
     let sections: Vec<El> =
-        program.into_iter().chain(beats).chain([step(printed, print, place, link, counting)]).collect();
+        program.into_iter().chain(beats).chain([step(printed, print, index, link, counting)]).collect();
     if printed.starts_page {
         let _ = sections[0].clone().attr("data-starts-page", "");
     }
@@ -245,9 +245,9 @@ fn listing(lines: &[PrintedLine]) -> Option<El> {
     Some(all)
 }
 
-fn step(step: &PrintedStep, print: Print, place: usize, link: &str, counting: Counting) -> El {
+fn step(step: &PrintedStep, print: Print, index: usize, link: &str, counting: Counting) -> El {
     let prose = |tag, html: &str| (!html.is_empty()).then(|| el(tag).html(&with_units_joined(html)));
-    let heading = el("h2").child(el("b").text(&(place + 1).to_string())).maybe(prose("span", &step.heading));
+    let heading = el("h2").child(el("b").text(&(index + 1).to_string())).maybe(prose("span", &step.heading));
     let counted =
         |(name, value): &(String, String)| el("span").text(name).text(": ").child(el("b").text(value));
     let figure = (!step.picture.is_empty()).then(|| {

@@ -26,9 +26,9 @@ const MARGIN: f64 = 10.0;
 /// Returns the height that the iframe needs, in whole pixels.
 pub fn wanted() -> f64 {
     let Some(root) = first_shown(FRAMED) else { return whole_page().ceil() };
-    let of_picture = PICTURES.into_iter().find_map(first_shown).map(|picture| with(&root, &picture));
+    let of_picture = PICTURES.into_iter().find_map(first_shown).map(|picture| height_to_fit(&root, &picture));
     let of_text = first_shown(".guided-main > .say").filter(is_beside_picture);
-    let of_text = of_text.map(|text| with(&root, &text));
+    let of_text = of_text.map(|text| height_to_fit(&root, &text));
     // Subtracting 0.1 keeps a rounding error from adding a pixel.
     (of_picture.unwrap_or(PAGE).max(of_text.unwrap_or(0.0)) - 0.1).ceil()
 }
@@ -37,22 +37,22 @@ pub fn wanted() -> f64 {
 /// only its text is measured.
 fn whole_page() -> f64 {
     match first_shown(".guided-main > .say").filter(is_beside_picture) {
-        Some(text) => PAGE.max(need(&text) + 10.0 * MARGIN),
-        None => PAGE + all(".say:is(.is-above, .is-below, .sandbox)").iter().map(need).sum::<f64>(),
+        Some(text) => PAGE.max(natural_height(&text) + 10.0 * MARGIN),
+        None => PAGE + all(".say:is(.is-above, .is-below, .sandbox)").iter().map(natural_height).sum::<f64>(),
     }
 }
 
 /// Returns the height that `root` would have if `part` had its natural height and none of its ancestors had
 /// to scroll.
-fn with(root: &Element, part: &Element) -> f64 {
+fn height_to_fit(root: &Element, part: &Element) -> f64 {
     let around = std::iter::successors(part.parent_element(), |it| it.parent_element());
     let scrolling = around.filter(|it| dom::style(it, "overflow-y") == "auto");
     let hidden: i32 = scrolling.map(|it| it.scroll_height() - it.client_height()).sum();
-    height(root) + f64::from(hidden) - height(part) + need(part)
+    height(root) + f64::from(hidden) - height(part) + natural_height(part)
 }
 
 /// Returns the natural height of `element`, regardless of how it is currently stretched or squeezed.
-fn need(element: &Element) -> f64 {
+fn natural_height(element: &Element) -> f64 {
     let wanted = pixels(element, "--wanted");
     let is = |selector| element.matches(selector) == Ok(true);
     if dom::style(element, "display") == "none" {
@@ -60,7 +60,7 @@ fn need(element: &Element) -> f64 {
     } else if wanted > 0.0 {
         wanted
     } else if is(".say, .program") {
-        children(element).map(|child| need(&child)).filter(|need| *need > 0.0).map(|need| need + MARGIN).sum()
+        children(element).map(|child| natural_height(&child)).filter(|need| *need > 0.0).map(|need| need + MARGIN).sum()
     } else if is(".step, .board-place") {
         let boxes = children(element).map(|child| child.get_bounding_client_rect());
         let ends = boxes.filter(|it| it.height() > 0.0).map(|it| (it.top(), it.bottom()));

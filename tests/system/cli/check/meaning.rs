@@ -112,7 +112,7 @@ fn edn_comments_and_discarded_forms_are_ignored() {
         "1 :f :read :value \"two\\nlines\"",
     ]);
     assert_eq!(status("odd.edn", &odd.replace("{:process", "#jepsen.history.Op{:process"), &[]), 0);
-    refused(
+    assert_rejected(
         &["check", &file("slashes.edn", &format!("{first}{}{last}", marked("// ")))],
         &["line 3", "not an operation"],
     );
@@ -126,7 +126,7 @@ fn ambiguous_key_or_value_fields_are_rejected() {
     };
     assert_eq!(status("field.edn", &with_key(":key"), &[]), 1);
     for name in [":k", ":slot"] {
-        refused(&["check", &file("field.edn", &with_key(name))], &["line 1", name, "rename it to :key"]);
+        assert_rejected(&["check", &file("field.edn", &with_key(name))], &["line 1", name, "rename it to :key"]);
         assert_eq!(status("field.edn", &with_key(name), &["--ignore-field", &name[1..]]), 0);
     }
     for (operations, why) in [
@@ -158,7 +158,7 @@ fn ambiguous_key_or_value_fields_are_rejected() {
             "twice",
         ),
     ] {
-        refused(&["check", &file("field.edn", &calls(operations))], &[why]);
+        assert_rejected(&["check", &file("field.edn", &calls(operations))], &[why]);
     }
 }
 
@@ -180,7 +180,7 @@ fn unused_fields_and_text_produce_warnings() {
 #[test]
 fn malformed_entry_is_detected_after_long_unrelated_text() {
     let history = write_and_read("1", "1").repeat(20) + &"text\n".repeat(2_000) + "{:process 0 :type :ok";
-    refused(&["check", &file("late.edn", &history)], &["line 2081", "before the closing `}`"]);
+    assert_rejected(&["check", &file("late.edn", &history)], &["line 2081", "before the closing `}`"]);
 }
 
 #[test]
@@ -219,7 +219,7 @@ fn response_without_a_process_is_paired_with_the_matching_invocation() {
     assert_eq!(status("bare.edn", &(write("invoke") + &read("invoke") + &write("ok") + &read("ok")), &[]), 0);
     assert_eq!(status("bare.edn", &(write("invoke") + &write("ok") + &read("invoke") + &read("ok")), &[]), 1);
     let alike = read("invoke") + &read("invoke") + &read("ok") + &read("ok");
-    refused(&["check", &file("bare.edn", &alike)], &["line 3", "several open calls", ":process"]);
+    assert_rejected(&["check", &file("bare.edn", &alike)], &["line 3", "several open calls", ":process"]);
 }
 
 #[test]
@@ -318,7 +318,7 @@ fn read_of_zero_after_a_failed_write_of_zero_requires_an_initial_value() {
         "1 :f :read :value nil -> :ok :f :read :value 0",
     ];
     let dirty = calls(&[write, read]);
-    refused(&["check", &file("zero.edn", &dirty)], &["--initial 0 or --initial nil"]);
+    assert_rejected(&["check", &file("zero.edn", &dirty)], &["--initial 0 or --initial nil"]);
     assert_eq!(status("zero.edn", &dirty, &["--initial", "nil"]), 1);
     assert_eq!(status("zero.edn", &dirty, &["--initial", "0"]), 0);
     assert_eq!(status("zero.edn", &calls(&[read, write]), &[]), 0);
@@ -361,7 +361,7 @@ fn read_invoked_with_nil_takes_its_key_from_the_response() {
 #[test]
 fn deeply_nested_value_error_names_the_limit() {
     let deep = write_and_read("1", "1").repeat(2) + &edn(&[&format!("0 invoke write {}", "[".repeat(70))]);
-    refused(&["check", &file("deep.edn", &deep)], &["more than 64 deep"]);
+    assert_rejected(&["check", &file("deep.edn", &deep)], &["more than 64 deep"]);
 }
 
 #[test]

@@ -56,13 +56,13 @@ fn operation_times_determine_linearizability() {
         ("A: R(x)1 from 2 to 5", "of its process"),
         ("B: R(x)1 from 5 to 4", "the smaller first"),
     ] {
-        refused(&["check", &file("times.txt", &format!("A: W(x)1 from 0 to 3\n{second}"))], &["line 2", why]);
+        assert_rejected(&["check", &file("times.txt", &format!("A: W(x)1 from 0 to 3\n{second}"))], &["line 2", why]);
     }
 }
 
 #[test]
 fn an_operation_without_its_value_is_refused() {
-    refused(&["check", &file("typo.txt", "A: W(x)1\nB: W(x) R(x)1")], &["line 2", "W(x) R(x)1", "P1: W(x)1"]);
+    assert_rejected(&["check", &file("typo.txt", "A: W(x)1\nB: W(x) R(x)1")], &["line 2", "W(x) R(x)1", "P1: W(x)1"]);
 }
 
 #[test]
@@ -120,6 +120,6 @@ fn ambiguous_lines_are_rejected() {
         ("H: W1(x)1 R2(x)0", "line 1"),
         ("| time | A | B |\n| T1 | W(x)1 | R(x)0 |", "line 1"),
     ] {
-        refused(&["check", &file("unclear.txt", text)], &[line]);
+        assert_rejected(&["check", &file("unclear.txt", text)], &[line]);
     }
 }

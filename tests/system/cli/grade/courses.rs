@@ -57,8 +57,8 @@ fn perfect_hand_ins_of_all_releases_get_full_marks() {
         for (column, cell) in
             wanted.lines().filter(|line| !line.starts_with("//")).filter_map(|line| line.split_once(' '))
         {
-            let place = rows[0].iter().position(|name| *name == column);
-            assert_eq!(place.map(|place| row[place]), Some(cell), "{release}: {column}");
+            let index = rows[0].iter().position(|name| *name == column);
+            assert_eq!(index.map(|index| row[index]), Some(cell), "{release}: {column}");
         }
     }
 }

@@ -5,7 +5,7 @@ use lightcone_engine::base::Duration;
 use lightcone_engine::sim::Act;
 
 use super::timeline::flights;
-use super::{AFTER_TAP, ByHand, stand_where_asked};
+use super::{AFTER_TAP, ByHand, seek_to_question};
 use crate::lesson::Stop;
 use crate::lesson::kinds::Kind;
 use crate::{Model, Msg, screen};
@@ -23,7 +23,7 @@ impl ByHand {
     pub(super) fn attempt(&self, model: &mut Model, moment: &Moment, msg: Msg) {
         if model.engine().actions_done() > moment.run.tape.actions().len() {
             model.stage_own_moment();
-            stand_where_asked(model);
+            seek_to_question(model);
             self.run_changed(model);
             // A button such as *Reconnect* only undoes the previous attempt.
             if screen::tap_action(model).and_then(|button| button.msg).as_ref() != Some(&msg) {

@@ -38,7 +38,7 @@ pub(super) fn frames(model: &Model, narrow: Option<Frame>) -> Option<(Frame, Fra
     let window = model.present_moment().and_then(|moment| moment.look.window).filter(holds_now);
     let (earliest, latest) =
         (TrueTime(now.0.saturating_sub(flights(model, BEHIND).0)), now + flights(model, AHEAD));
-    let (instants, margin) = (instants_in_sight(model, earliest, latest), flights(model, 1).0 / 2);
+    let (instants, margin) = (visible_event_times(model, earliest, latest), flights(model, 1).0 / 2);
     let past = instants.partition_point(|at| *at <= now);
     let around = |(behind, ahead): (usize, usize)| {
         let from =
@@ -52,7 +52,7 @@ pub(super) fn frames(model: &Model, narrow: Option<Frame>) -> Option<(Frame, Fra
 
 /// Returns the time at which the burst of visible events after `instant` ends.
 pub(super) fn quiet_after(model: &Model, instant: TrueTime) -> TrueTime {
-    let later = instants_in_sight(model, instant, instant + flights(model, LONGEST));
+    let later = visible_event_times(model, instant, instant + flights(model, LONGEST));
     let last = later
         .into_iter()
         .fold(instant, |last, at| if at <= last + flights(model, QUIET) { at } else { last });
@@ -61,12 +61,12 @@ pub(super) fn quiet_after(model: &Model, instant: TrueTime) -> TrueTime {
 }
 
 /// Returns the distinct times of the visible events between `from` and `to`, simulating ahead if necessary.
-fn instants_in_sight(model: &Model, from: TrueTime, to: TrueTime) -> Vec<TrueTime> {
+fn visible_event_times(model: &Model, from: TrueTime, to: TrueTime) -> Vec<TrueTime> {
     let mut engine = model.engine().clone();
     while engine.now() <= to && engine.step().is_ok() {}
     let (trace, mut instants) = (engine.trace(), Vec::new());
     for event in trace.events().filter(|event| (from..=to).contains(&trace.at(*event))) {
-        if instants.last() != Some(&trace.at(event)) && !is_left_out(trace, model.left_out(), event) {
+        if instants.last() != Some(&trace.at(event)) && !is_left_out(trace, model.hidden_labels(), event) {
             instants.push(trace.at(event));
         }
     }
@@ -88,7 +88,7 @@ pub(super) fn record_beyond(model: &mut Model, instant: TrueTime) {
 }
 
 /// Seeks to `instant`, with all turns and acts up to that time applied.
-pub(super) fn stand_at_instant(model: &mut Model, instant: TrueTime) {
+pub(super) fn seek_to_time(model: &mut Model, instant: TrueTime) {
     record_beyond(model, instant);
     let (trace, mut turn) = (model.trace(), model.position().turn);
     while turn > 0 && trace.turn_at(turn) > instant {

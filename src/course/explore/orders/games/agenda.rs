@@ -43,10 +43,10 @@ impl Agenda {
     }
 
     /// Applies a move to the `nth` (zero-based) queued occurrence of `item`.
-    pub(super) fn play(&mut self, verb: MoveKind, (item, nth): (Item, usize), is_fifo: bool) {
+    pub(super) fn play(&mut self, kind: MoveKind, (item, nth): (Item, usize), is_fifo: bool) {
         let mut equal = self.entries.iter().enumerate().filter(|(_, it)| it.item == item);
         let (place, &entry) = equal.nth(nth).expect("whatever waits has an entry");
-        match verb {
+        match kind {
             MoveKind::Copy if is_fifo => self.entries.insert(place, entry),
             MoveKind::Copy => {
                 // The engine re-enqueues both the original and the duplicate.
@@ -75,9 +75,9 @@ impl Agenda {
     }
 
     /// Returns the name index of a node's earliest timer, if it has one.
-    pub(super) fn earliest_timer(&self, of: usize) -> Option<u32> {
+    pub(super) fn earliest_timer(&self, owner: usize) -> Option<u32> {
         self.entries.iter().find_map(|it| match it.item {
-            Item::Timer(node, name) if node == of => Some(name),
+            Item::Timer(node, name) if node == owner => Some(name),
             _ => None,
         })
     }

@@ -57,7 +57,7 @@ pub(super) struct Endings {
     moves: usize,
     thorough_moves: usize,
     is_finite: bool,
-    has_lap: bool,
+    has_cycle: bool,
     has_unfinished: bool,
 }
 
@@ -90,7 +90,7 @@ impl Games {
     /// Returns whether any passing run ended in a cycle, and whether any neither ended nor cycled.
     pub(crate) fn endless_runs(&self) -> (bool, bool) {
         let endings = self.endings.borrow();
-        (endings.has_lap, endings.has_unfinished)
+        (endings.has_cycle, endings.has_unfinished)
     }
 
     /// Records that the state space is finite. Every run then ends or cycles, so it is worth following for
@@ -129,11 +129,11 @@ impl Games {
             let before = *seen.entry(digest).or_insert(moves);
             if before < moves && run.is_fair(before, moves) {
                 if self.holds_from(&run, before) {
-                    endings.has_lap = true;
+                    endings.has_cycle = true;
                     break moves;
                 }
                 // The reported cycle must end in a failing state, so closing it may take more moves.
-                if let Some(failure) = self.failing_lap(&run, before) {
+                if let Some(failure) = self.failing_cycle(&run, before) {
                     return failure;
                 }
                 repeats_from = repeats_from.min(before);
@@ -158,13 +158,13 @@ impl Games {
                 if is_long && !is_fair && run.time_since(half) <= moves as u64 * Duration::MICROSECOND.0 {
                     return Ending::Starved;
                 }
-                if let Some(failure) = (is_long && is_fair).then(|| self.failing_lap(&run, half)).flatten() {
+                if let Some(failure) = (is_long && is_fair).then(|| self.failing_cycle(&run, half)).flatten() {
                     return failure;
                 }
                 was_fair |= is_long && is_fair;
                 if is_last {
                     let doubt = if is_fair { Ending::Unsettled(moves) } else { Ending::Slow(moves) };
-                    return self.overdue(&run, half).filter(|_| was_fair).unwrap_or(doubt);
+                    return self.failure_at_time_limit(&run, half).filter(|_| was_fair).unwrap_or(doubt);
                 }
                 look_at *= 2;
             }
@@ -208,12 +208,12 @@ impl Games {
             return Some(halt);
         }
         let is_stuck = last.timeouts.count >= 2 * first.timeouts.count && !self.holds_from(run, moves - 1);
-        is_stuck.then(|| self.overdue(run, moves / 2).unwrap_or(halt))
+        is_stuck.then(|| self.failure_at_time_limit(run, moves / 2).unwrap_or(halt))
     }
 
     /// Reports a failure at the program's time limit if `at_end` fails continuously from move `tail` or
     /// earlier. The reported run extends to that limit, or to the start of the failure if that is later.
-    fn overdue(&self, run: &Run, tail: usize) -> Option<Ending> {
+    fn failure_at_time_limit(&self, run: &Run, tail: usize) -> Option<Ending> {
         let held = run.positions.iter().rposition(|it| self.holds(it));
         let fails_from = Some(held.map_or(0, |last| last + 1)).filter(|first| *first <= tail)?;
         let limit = run.positions[0].times().now.saturating_add(self.source.ends.0);
@@ -224,7 +224,7 @@ impl Games {
     /// Finds the first fair cycle through a state that fails `at_end` and still occurs after move `tail`.
     ///
     /// Times are ignored, because timers of different lengths may take thousands of moves to repeat exactly.
-    fn failing_lap(&self, run: &Run, tail: usize) -> Option<Ending> {
+    fn failing_cycle(&self, run: &Run, tail: usize) -> Option<Ending> {
         let failing = run.positions[tail..].iter().filter(|it| !self.holds(it));
         let failing: BTreeSet<u64> = failing.map(|it| it.digest(Timing::Any)).collect();
         let mut visits: BTreeMap<u64, Vec<usize>> = BTreeMap::new();

@@ -32,7 +32,7 @@ pub(crate) struct Overflow {
 }
 
 impl Timeouts {
-    pub(super) fn and(self, length: Duration) -> Self {
+    pub(super) fn with_timeout(self, length: Duration) -> Self {
         Self { count: self.count + 1, has_long: self.has_long || length >= LONG }
     }
 
@@ -54,7 +54,7 @@ impl Games {
             return;
         }
         let tables = self.orders.tables.borrow();
-        if let Some(line) = isolated::overflow(&tables.nodes[position.places[node] as usize]) {
+        if let Some(line) = isolated::overflow(&tables.nodes[position.indices[node] as usize]) {
             position.has_overflowed = true;
             self.overflow.set(self.overflow().or(Some(Overflow { line, moves: position.moves, timeouts })));
         }

@@ -86,7 +86,7 @@ impl TimeoutSeries {
         let mut from = position.clone();
         from.left.rings = None;
         // The delayed messages matter only if the run is continued after the series.
-        let key = if self.follows() { from.digest(Timing::Any) } else { games.nodes_digest(&from) };
+        let key = if self.can_follow() { from.digest(Timing::Any) } else { games.nodes_digest(&from) };
         if !self.tried.insert(key) {
             return false;
         }
@@ -98,7 +98,7 @@ impl TimeoutSeries {
         self.found.is_some()
     }
 
-    fn follows(&self) -> bool {
+    fn can_follow(&self) -> bool {
         self.followed < MAX_FOLLOWED
     }
 
@@ -133,7 +133,7 @@ impl TimeoutSeries {
                 return Some(way.choices);
             }
         }
-        if states.len() < MIN_CHANGES || !self.follows() {
+        if states.len() < MIN_CHANGES || !self.can_follow() {
             return None;
         }
         let longest = self.failure_after(games, from, &way)?;
@@ -170,7 +170,7 @@ impl TimeoutSeries {
 
 impl Games {
     fn nodes_digest(&self, position: &Position) -> u64 {
-        digest(0, &position.places[..self.nodes()])
+        digest(0, &position.indices[..self.nodes()])
     }
 
     /// Returns the move that delivers `item`, if it is a message that may be delivered now.
@@ -182,7 +182,7 @@ impl Games {
             return None;
         }
         let is_behind =
-            |place: usize| place > self.nodes() && link(position.places[place - 1], &tables) == own;
-        self.choice_of(position, item).filter(|(_, place)| !self.source.is_fifo || !is_behind(*place))
+            |index: usize| index > self.nodes() && link(position.indices[index - 1], &tables) == own;
+        self.choice_of(position, item).filter(|(_, index)| !self.source.is_fifo || !is_behind(*index))
     }
 }

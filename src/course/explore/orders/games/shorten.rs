@@ -9,7 +9,7 @@ const MAX_MOVES: usize = 50_000;
 /// A description of a move that stays valid when earlier moves are removed.
 #[derive(Clone, Copy)]
 struct Step {
-    verb: MoveKind,
+    kind: MoveKind,
     node: usize,
     /// The message or timer that the move acts on, or `None` for a restart.
     item: Option<Item>,
@@ -30,7 +30,7 @@ impl Games {
                 moves += best.len();
                 let steps = best.iter().map(|(step, _)| *step).enumerate();
                 let kept = steps.filter(|(nth, _)| !is_left_out(*nth)).map(|(_, step)| step);
-                if let Some(shorter) = self.breaking(start, kept) {
+                if let Some(shorter) = self.replay_until_failure(start, kept) {
                     *best = shorter;
                 }
             }
@@ -39,7 +39,7 @@ impl Games {
         // and last few of those.
         for kind in (0..self.nodes()).flat_map(|node| [(MoveKind::Deliver, node), (MoveKind::Ring, node)]) {
             for kept in 0..3 {
-                let is_such = |step: Step| (step.verb, step.node) == kind;
+                let is_such = |step: Step| (step.kind, step.node) == kind;
                 let all = Vec::from_iter((0..best.len()).filter(|nth| is_such(best[*nth].0)));
                 if all.len() > 2 * kept {
                     leave_out(&mut best, &|nth| all[kept..all.len() - kept].binary_search(&nth).is_ok());
@@ -52,27 +52,27 @@ impl Games {
         best.into_iter().map(|(_, choice)| choice).collect()
     }
 
-    fn step(&self, position: &Position, (verb, place): Choice) -> Step {
-        let (node, item) = match verb {
-            MoveKind::Ring => (position.timers[place].node, Some(Item::of(position.timers[place]))),
-            MoveKind::Restart | MoveKind::Script => (place, None),
+    fn step(&self, position: &Position, (kind, index): Choice) -> Step {
+        let (node, item) = match kind {
+            MoveKind::Ring => (position.timers[index].node, Some(Item::of(position.timers[index]))),
+            MoveKind::Restart | MoveKind::Script => (index, None),
             MoveKind::Deliver | MoveKind::Lose | MoveKind::Copy => {
-                let message = position.places[place];
+                let message = position.indices[index];
                 (link(message, &self.orders.tables.borrow()).1.index(), Some(Item::Message(message)))
             }
         };
-        Step { verb, node, item }
+        Step { kind, node, item }
     }
 
     /// Replays `steps`, skipping illegal ones, and returns those played up to the first failure. Returns
     /// `None` if nothing fails.
-    fn breaking(&self, start: &Position, steps: impl Iterator<Item = Step>) -> Option<Vec<(Step, Choice)>> {
+    fn replay_until_failure(&self, start: &Position, steps: impl Iterator<Item = Step>) -> Option<Vec<(Step, Choice)>> {
         let (mut position, mut made, mut offered) = (start.clone(), Vec::new(), Vec::new());
         for step in steps {
             let place = step.item.map_or(Some(step.node), |item| Some(self.choice_of(&position, item)?.1));
             offered.clear();
             self.choices(&position, Timing::Exact, &mut offered);
-            let Some(choice) = place.map(|it| (step.verb, it)).filter(|it| offered.contains(it)) else {
+            let Some(choice) = place.map(|it| (step.kind, it)).filter(|it| offered.contains(it)) else {
                 continue;
             };
             position = self.next(&position, choice);

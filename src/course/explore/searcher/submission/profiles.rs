@@ -84,7 +84,7 @@ const GOSSIP: &[Profile] = &[
 
 const REGISTER: &[Profile] = &[
     (13, Load { values: 2, pause: 100, ..SHORT }, &[Bridge]),
-    REPEATS_OWED,
+    REPEATS_WITH_LIVENESS,
     LATE_REPLY,
     READ_BY_WRITER,
     READ_BY_PEER,
@@ -113,7 +113,7 @@ const REGISTER: &[Profile] = &[
 const CAS: &[Profile] = &[
     (15, Load { values: 3, changes: 85, ..SHORT }, &[Copies(60), Lag(300)]),
     (8, Load { values: 2, pause: 100, ..SHORT }, &[Bridge]),
-    REPEATS_OWED,
+    REPEATS_WITH_LIVENESS,
     LATE_REPLY,
     READ_BY_WRITER,
     READ_BY_PEER,
@@ -164,7 +164,7 @@ const LONG_BACKLOG: Fault = Phases(&[
 
 /// A run with repeated values in which calls must be answered. It catches programs that drop a call because
 /// an earlier one had the same value, which violates no safety rule.
-const REPEATS_OWED: Profile = (1, Load { values: 2, changes: 85, has_turns: true, ..SHORT }, &[]);
+const REPEATS_WITH_LIVENESS: Profile = (1, Load { values: 2, changes: 85, has_turns: true, ..SHORT }, &[]);
 
 const LATE_REPLY: Profile = (1, ROUNDS, &[Scripted(LateReply)]);
 const READ_BY_WRITER: Profile = (1, ROUNDS, &[Scripted(ReturningValue { holder: 0, reader: 0 })]);

@@ -6,7 +6,7 @@ use lightcone_engine::base::{Sort, TrueTime};
 use lightcone_engine::sim::Trace;
 use lightcone_words::say;
 
-use super::super::jobs::finish;
+use super::super::jobs::run_to_end;
 use crate::scenes::RunSpec;
 use crate::scenes::sandbox::workload::calls::{self, Call};
 use crate::scenes::sandbox::workload::timetable::WorkloadPlan;
@@ -31,7 +31,7 @@ impl Score {
     pub(super) fn of(runs: &[RunSpec]) -> Self {
         let (mut messages, mut bytes, mut times, mut is_per_change) = (0, 0, Vec::new(), false);
         for (run, timetable) in runs.iter().filter_map(|run| Some((run, WorkloadPlan::of(run)?))) {
-            let (ended, workload) = (finish(run), timetable.workload);
+            let (ended, workload) = (run_to_end(run), timetable.workload);
             let (trace, calls) = (ended.trace(), calls::of(ended.trace(), workload));
             is_per_change = workload.is_gossip();
             // Messages sent after the reply to the last random call are not counted.
@@ -45,9 +45,9 @@ impl Score {
                 messages += 1;
                 bytes += trace.payload(message).len() as u64;
             }
-            for (place, call) in calls.iter().enumerate().filter(|(_, it)| it.is_change() || !is_per_change) {
+            for (index, call) in calls.iter().enumerate().filter(|(_, it)| it.is_change() || !is_per_change) {
                 let end = match is_per_change {
-                    true => read_by_all(trace, workload, &calls, place),
+                    true => read_by_all(trace, workload, &calls, index),
                     false => call.answered.map(|it| trace.at(it)),
                 };
                 times.push(end.unwrap_or(ended.now()).since(call.at).0);
@@ -73,12 +73,12 @@ impl Score {
 
 /// Returns the time by which every client had read the update at the given index, or `None` if one never did.
 /// A counter only grows, so a read includes an addition once it reaches the sum up to that addition.
-fn read_by_all(trace: &Trace, workload: &Workload, calls: &[Call], place: usize) -> Option<TrueTime> {
-    let sum: i128 = calls[..=place].iter().map(|it| it.asked.value(0)).sum();
+fn read_by_all(trace: &Trace, workload: &Workload, calls: &[Call], index: usize) -> Option<TrueTime> {
+    let sum: i128 = calls[..=index].iter().map(|it| it.asked.value(0)).sum();
     let shows = |read: &&Call| match workload.rule {
-        _ if read.is_change() || read.answered < Some(calls[place].called) => false,
-        Rule::Counter => read.found() >= sum,
-        _ => read.posts().iter().any(|post| calls[place].asked.values == [*post]),
+        _ if read.is_change() || read.answered < Some(calls[index].called) => false,
+        Rule::Counter => read.reply_value() >= sum,
+        _ => read.posts().iter().any(|post| calls[index].asked.values == [*post]),
     };
     workload.client_ids().try_fold(TrueTime::ZERO, |latest, client| {
         let first = calls.iter().filter(|it| it.client == client).find(shows)?;

@@ -9,8 +9,8 @@ use lightcone_engine::base::{Duration, NodeId, TrueTime};
 use lightcone_engine::sim::{PlannedFaultKind, PlannedFault};
 
 use super::stress::Links::{self, Blackout, Without};
-use super::stress::{DOWN, after};
-use crate::scenes::sandbox::workload::timetable::{LITERALS, MOST_LAG, PinnedCall, WorkloadPlan};
+use super::stress::{DOWN, node_at_offset};
+use crate::scenes::sandbox::workload::timetable::{LITERALS, MAX_LAG, PinnedCall, WorkloadPlan};
 
 /// A scripted pattern of calls and faults that fills a stress run's fault period.
 #[derive(Clone, Copy, Debug)]
@@ -55,7 +55,7 @@ pub(super) const ROUND: u64 = 2_000;
 
 /// The extra time in milliseconds that each successive round gives a write before interrupting it. It is less
 /// than a message's delay, so no protocol step is skipped.
-const STRIDE: u64 = 12;
+const INTERRUPT_STEP: u64 = 12;
 
 /// The client calls and planned faults of a scripted stress run.
 pub(super) struct Scripted<'a> {
@@ -111,7 +111,7 @@ impl<'a> Scripted<'a> {
         self.cut(start + 500, start + 700, Without(2));
         self.change(0, start + 510, b);
         self.cut(start + 700, start + 900, Without(1 + holder));
-        self.change(0, start + 895 - STRIDE * round, a);
+        self.change(0, start + 895 - INTERRUPT_STEP * round, a);
         // The restart keeps the writer from finishing later, and its client gives up meanwhile.
         self.cut(start + 900, start + 1_400, Blackout);
         let crash = PlannedFaultKind::Crash { node: self.timetable.target(), sends: None, down: Some(DOWN) };
@@ -125,7 +125,7 @@ impl<'a> Scripted<'a> {
     fn late_reply(&mut self, round: u64) {
         let (start, a, b) = (round * ROUND, 2 * round + 1, 2 * round + 2);
         self.read(0, start + 10);
-        self.plan(start + 500, start + 600, PlannedFaultKind::Stragglers { most: MOST_LAG });
+        self.plan(start + 500, start + 600, PlannedFaultKind::Stragglers { most: MAX_LAG });
         [(500, a), (600, b), (700, a)].into_iter().for_each(|(at, value)| self.change(0, start + at, value));
         let node = self.timetable.target();
         self.plan(start + 720, start + 1_300, PlannedFaultKind::Isolate { node, one_way: true });
@@ -134,11 +134,11 @@ impl<'a> Scripted<'a> {
     }
 
     fn read(&mut self, node: u16, at: u64) {
-        self.pin(after(self.timetable.target(), node).index(), at, false, 0);
+        self.pin(node_at_offset(self.timetable.target(), node).index(), at, false, 0);
     }
 
     fn change(&mut self, node: u16, at: u64, value: u64) {
-        self.pin(after(self.timetable.target(), node).index(), at, true, value);
+        self.pin(node_at_offset(self.timetable.target(), node).index(), at, true, value);
     }
 
     fn pin(&mut self, client: usize, at: u64, is_change: bool, value: u64) {

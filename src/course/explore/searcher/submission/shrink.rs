@@ -9,7 +9,7 @@ use lightcone_analysis::ddmin;
 use lightcone_engine::base::{Duration, TrueTime};
 use lightcone_engine::sim::{Act, Action, Engine, Tape};
 
-use super::super::jobs::{ShrunkRun, finish, shrunk_within};
+use super::super::jobs::{ShrunkRun, run_to_end, shrunk_within};
 use crate::scenes::RunSpec;
 use crate::scenes::sandbox::HANDLERS;
 use crate::scenes::sandbox::workload::referee;
@@ -21,7 +21,7 @@ pub(super) const QUICK: (u64, u64) = (60_000, 30_000_000);
 pub(super) const THOROUGH: (u64, u64) = (300_000, 150_000_000);
 
 /// The number of client calls that count as one fault when comparing the sizes of runs.
-const CALLS_A_FAULT: usize = 4;
+const CALLS_PER_FAULT: usize = 4;
 
 /// A stress run's shrinking budget is divided by `1 + calls / CALLS_A_BUDGET`, because the checker rereads
 /// all calls at each reply.
@@ -29,7 +29,7 @@ const CALLS_A_BUDGET: u64 = 25;
 
 /// The size penalty, in faults, for a run that panics or exceeds a limit. That is less informative than a
 /// rule violation, which may be its cause.
-const LIMIT: usize = 5;
+const LIMIT_PENALTY: usize = 5;
 
 /// The time to which shrinking tries to move a run's first call.
 const FIRST_CALL: Duration = Duration::millis(10);
@@ -48,7 +48,7 @@ struct Shrinking {
 /// Removes the faults and client calls that a run's failure does not need. Returns `None` if the run does not
 /// fail.
 pub(super) fn shrunk(budget: (u64, u64), run: &RunSpec) -> Option<ShrunkRun> {
-    let ended = finish(run);
+    let ended = run_to_end(run);
     let timetable = WorkloadPlan::of(run)?;
     let is_stress = timetable.load.is_some();
     let parts = if is_stress { 1 + referee::calls(&ended).len() as u64 / CALLS_A_BUDGET } else { 1 };
@@ -56,7 +56,7 @@ pub(super) fn shrunk(budget: (u64, u64), run: &RunSpec) -> Option<ShrunkRun> {
     let before = Some(timetable.due()).filter(|due| ended.now() < *due).unwrap_or(TrueTime(u64::MAX));
     let mut best = Shrinking { run: run.clone(), before, claim: ended.halt()?.1.claim, left: budget };
     if best.pins().is_none() {
-        best.take(with_pins(run, &pins(run, &ended)?));
+        best.try_adopt(with_pins(run, &pins(run, &ended)?));
     }
     best.drop_kinds_of_fault();
     best.drop_calls();
@@ -67,16 +67,16 @@ pub(super) fn shrunk(budget: (u64, u64), run: &RunSpec) -> Option<ShrunkRun> {
             break small;
         }
     };
-    small.is_least &= !best.is_spent();
+    small.is_minimal &= !best.is_spent();
     best.left = budget;
     best.start_early();
     best.drop_idle_dials();
-    let ended = finish(&best.run);
+    let ended = run_to_end(&best.run);
     let is_limit = best.claim == HANDLERS;
     let calls = best.pins().map_or_else(|| referee::calls(&ended).len(), |pins| pins.len());
     // Ignore a stress run's calls: a bug that only it finds may need many, and no later run would be smaller.
     let calls = if is_stress { 0 } else { calls };
-    let faults = small.faults + calls / CALLS_A_FAULT + LIMIT * usize::from(is_limit);
+    let faults = small.faults + calls / CALLS_PER_FAULT + LIMIT_PENALTY * usize::from(is_limit);
     Some(ShrunkRun { run: Box::new(best.run), faults, turns: ended.turns(), ..small })
 }
 
@@ -102,11 +102,11 @@ impl Shrinking {
 
     /// Adopts `other` as the smallest run if it violates the same claim early enough. Returns whether it was
     /// adopted.
-    fn take(&mut self, other: RunSpec) -> bool {
+    fn try_adopt(&mut self, other: RunSpec) -> bool {
         if self.is_spent() {
             return false;
         }
-        let ended = finish(&other);
+        let ended = run_to_end(&other);
         self.left = (
             self.left.0.saturating_sub(ended.trace().len() as u64),
             self.left.1.saturating_sub(ended.monitored()),
@@ -126,7 +126,7 @@ impl Shrinking {
             if self.run.settings().dials.get(dial).is_some_and(|rate| *rate > 0)
                 && let Ok(other) = self.run.clone().with_dials(&[(dial, "0")])
             {
-                self.take(other);
+                self.try_adopt(other);
             }
         }
         let kind = |action: &Action| match &action.act {
@@ -137,14 +137,14 @@ impl Shrinking {
         while let Some(next) = self.run.tape.actions().iter().map(kind).find(|it| !tried.contains(it)) {
             tried.push(next);
             let others = self.run.tape.actions().iter().filter(|it| kind(it) != next).cloned().collect();
-            self.take(with_actions(&self.run, others));
+            self.try_adopt(with_actions(&self.run, others));
         }
     }
 
     /// Removes as many client calls as possible, and returns whether any was removed.
     fn drop_calls(&mut self) -> bool {
         let Some(pins) = self.pins() else { return false };
-        ddmin(&pins, |some| !self.is_spent() && self.take(with_pins(&self.run, some))).len() < pins.len()
+        ddmin(&pins, |some| !self.is_spent() && self.try_adopt(with_pins(&self.run, some))).len() < pins.len()
     }
 
     /// Tries shifting all calls and faults earlier, so that the run does not begin with a long wait.
@@ -162,7 +162,7 @@ impl Shrinking {
                 moved(&mut planned.until);
             }
         }
-        self.take(with_pins(&with_actions(&self.run, actions), &pins));
+        self.try_adopt(with_pins(&with_actions(&self.run, actions), &pins));
     }
 
     /// Removes the parameters of the `reliable` fault if it is disabled, which keeps the run's URL short.

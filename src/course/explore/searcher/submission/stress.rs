@@ -90,22 +90,22 @@ impl Links {
     pub(super) fn cuts(self, target: NodeId) -> Vec<PlannedFaultKind> {
         let isolate = |node| PlannedFaultKind::Isolate { node, one_way: false };
         match self {
-            Self::Through(places) => vec![bridge(after(target, places))],
-            Self::Without(places) => vec![isolate(after(target, places))],
+            Self::Through(places) => vec![bridge(node_at_offset(target, places))],
+            Self::Without(places) => vec![isolate(node_at_offset(target, places))],
             Self::Blackout => vec![isolate(target), bridge(target)],
         }
     }
 }
 
 /// Writes the message loss, duplication and delay rates from `faults` into `settings`.
-pub(super) fn set_rates(faults: &[Fault], most_lag: Duration, settings: &mut Settings) {
+pub(super) fn set_rates(faults: &[Fault], max_lag: Duration, settings: &mut Settings) {
     let (mut rates, mut lag) = ([0; 3], Duration::millis(1));
     for fault in faults {
         match *fault {
             Fault::Loss(share) => rates[0] = share * PERCENT,
             Fault::Copies(share) => rates[1] = share * PERCENT,
             Fault::Delay(share) => rates[2] = share * PERCENT,
-            Fault::Lag(ms) => lag = Duration::millis(ms).min(most_lag),
+            Fault::Lag(ms) => lag = Duration::millis(ms).min(max_lag),
             _ => {}
         }
     }
@@ -122,7 +122,7 @@ pub(super) fn plans(faults: &[Fault], storm: &Storm<'_>, target: NodeId, seed: S
 }
 
 fn plans_of(fault: Fault, storm: &Storm<'_>, target: NodeId, draw: &mut Draw) -> Vec<PlannedFault> {
-    let lasting = |from, fault| vec![PlannedFault { from, until: storm.stretch.end, fault }];
+    let lasting = |from, fault| vec![PlannedFault { from, until: storm.interval.end, fault }];
     let units = |ms| Duration::millis(ms).0 / storm.unit.0;
     match fault {
         Fault::Loss(_) | Fault::Copies(_) | Fault::Delay(_) | Fault::Lag(_) | Fault::Scripted(_) => {
@@ -131,14 +131,14 @@ fn plans_of(fault: Fault, storm: &Storm<'_>, target: NodeId, draw: &mut Draw) ->
         Fault::Stragglers(ms) => {
             lasting(TrueTime::ZERO, PlannedFaultKind::Stragglers { most: Duration::millis(ms) })
         }
-        Fault::Partitions(ms) => storm.in_stretches(draw, (1, units(ms)), |draw| storm.partition(draw)),
+        Fault::Partitions(ms) => storm.in_intervals(draw, (1, units(ms)), |draw| storm.partition(draw)),
         Fault::LongCut => {
             lasting(TrueTime(draw.below(CUT_BY.0)), PlannedFaultKind::Isolate { node: target, one_way: false })
         }
         Fault::Bridge => lasting(TrueTime::ZERO, bridge(target)),
         Fault::Phases(all) => phases(storm, all, target, draw),
         Fault::Ambush { every, after } => {
-            storm.in_stretches(draw, (units(every / 2), units(every * 3 / 2)), |_| {
+            storm.in_intervals(draw, (units(every / 2), units(every * 3 / 2)), |_| {
                 Some(PlannedFaultKind::Ambush { after: Duration::millis(after) })
             })
         }
@@ -149,20 +149,20 @@ fn plans_of(fault: Fault, storm: &Storm<'_>, target: NodeId, draw: &mut Draw) ->
 }
 
 /// Returns the node at the given offset from `node`, wrapping around.
-pub(super) fn after(node: NodeId, places: u16) -> NodeId {
-    NodeId((node.0 + places) % NODES)
+pub(super) fn node_at_offset(node: NodeId, indices: u16) -> NodeId {
+    NodeId((node.0 + indices) % NODES)
 }
 
 /// Returns the fault that cuts the link between the two nodes other than `node`.
 fn bridge(node: NodeId) -> PlannedFaultKind {
-    let [one, other] = [1, 2].map(|places| after(node, places));
+    let [one, other] = [1, 2].map(|places| node_at_offset(node, places));
     PlannedFaultKind::Cut { from: one.min(other), to: one.max(other) }
 }
 
 fn phases(storm: &Storm<'_>, all: &[(Links, u64, u64)], target: NodeId, draw: &mut Draw) -> Vec<PlannedFault> {
-    let (mut plans, mut from) = (Vec::new(), storm.stretch.start);
-    for &(links, least, most) in all {
-        let until = (from + Duration::millis(draw.between(least, most))).min(storm.stretch.end);
+    let (mut plans, mut from) = (Vec::new(), storm.interval.start);
+    for &(links, min, max) in all {
+        let until = (from + Duration::millis(draw.between(min, max))).min(storm.interval.end);
         plans.extend(links.cuts(target).into_iter().map(|fault| PlannedFault { from, until, fault }));
         from = until;
     }
@@ -176,7 +176,7 @@ fn restarts(
     sends: Option<u16>,
     draw: &mut Draw,
 ) -> Vec<PlannedFault> {
-    let (mut from, until) = (storm.stretch.start, storm.stretch.end);
+    let (mut from, until) = (storm.interval.start, storm.interval.end);
     let next = || {
         from = from + Duration(draw.between(1, Duration::millis(2 * every).0));
         let node = node.unwrap_or_else(|| storm.node(draw));

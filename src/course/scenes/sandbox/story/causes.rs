@@ -27,14 +27,14 @@ struct Causes<'a> {
 }
 
 impl Causes<'_> {
-    fn node(&self, place: usize) -> NodeId {
-        self.replay.steps[place].node
+    fn node(&self, index: usize) -> NodeId {
+        self.replay.steps[index].node
     }
 
     /// Returns the index of the step that sent the message handled by the given step, if it ran on another
     /// node.
-    fn peer(&self, place: usize) -> Option<usize> {
-        self.chain.0.get(&place)?.sender.filter(|sender| self.node(*sender) != self.node(place))
+    fn peer(&self, index: usize) -> Option<usize> {
+        self.chain.0.get(&index)?.sender.filter(|sender| self.node(*sender) != self.node(index))
     }
 
     /// Returns the steps that handle a peer's message and produce an output that the failure depends on.
@@ -47,15 +47,15 @@ impl Causes<'_> {
     /// last writers of the fields that it read, and the steps that triggered them.
     fn last_messages(&self) -> Vec<usize> {
         let mut all = Vec::new();
-        for (&place, need) in self.chain.0.iter().filter(|(_, need)| need.depth == 0) {
-            let call = self.replay.steps[place].call.as_ref();
+        for (&index, need) in self.chain.0.iter().filter(|(_, need)| need.depth == 0) {
+            let call = self.replay.steps[index].call.as_ref();
             if call.is_some_and(|call| call.outcome.mistake().is_some()) {
                 for &(writer, _) in need.writes.iter().take(MAX_WRITERS) {
                     all.push(writer);
                     all.extend(self.peer(writer));
                 }
             }
-            all.extend(self.peer(place));
+            all.extend(self.peer(index));
         }
         all
     }
@@ -70,12 +70,12 @@ impl Causes<'_> {
             let earlier = || (0..writer).rev().filter(|&it| self.node(it) == self.node(writer));
             let setter = earlier().find(|&it| steps[it].written().any(|written| written == field))?;
             let is_old = earlier().any(|it| steps[it].before.get(field) == steps[writer].after.get(field));
-            (is_old && self.replies().any(|(place, _)| place == setter)).then_some([setter, writer, reader])
+            (is_old && self.replies().any(|(index, _)| index == setter)).then_some([setter, writer, reader])
         };
         let all = self
             .replies()
             .flat_map(|(reader, need)| need.writes.iter().filter_map(move |write| triple(reader, write)));
-        let kind = |place: usize| steps[place].input.map(|input| trace.label_word(input));
+        let kind = |index: usize| steps[index].input.map(|input| trace.label_word(input));
         all.min_by_key(|&[setter, _, reader]| kind(setter) != kind(reader))
     }
 

@@ -23,8 +23,8 @@ const MAX_STEPS: u64 = 10_000_000;
 /// The number of writes to a field that are undone without affecting a check before its initial value is
 /// tried. If that has no effect either, the field counts as unread. `HANDLER_PATIENCE` is the equivalent for
 /// handlers.
-const CHECK_PATIENCE: u32 = 40;
-const HANDLER_PATIENCE: u32 = 2;
+const CHECK_UNDO_LIMIT: u32 = 40;
+const HANDLER_UNDO_LIMIT: u32 = 2;
 
 /// The bit flag for one side of a contradiction: the latest of the conflicting events. `EARLIER` stands for
 /// all the others.
@@ -99,7 +99,7 @@ impl Chain {
                 let is_same = |outcome: &Outcome| outcome.mistake() == Some(failed);
                 let end = replay.steps.len();
                 for (step, field) in
-                    experiments.writes(&check.call, (&seen, false), end, CHECK_PATIENCE, &is_same)
+                    experiments.writes(&check.call, (&seen, false), end, CHECK_UNDO_LIMIT, &is_same)
                 {
                     let need = chain.need(step, 0);
                     need.fields.insert(field);
@@ -136,9 +136,9 @@ impl Chain {
     /// a step are known when it is reached.
     fn follow(&mut self, experiments: &mut Experiments<'_>) {
         let (replay, mut end) = (experiments.replay, usize::MAX);
-        while let Some((&place, need)) = self.0.range(..end).next_back().filter(|_| !experiments.is_spent()) {
-            end = place;
-            let (step, mut need) = (&replay.steps[place], need.clone());
+        while let Some((&index, need)) = self.0.range(..end).next_back().filter(|_| !experiments.is_spent()) {
+            end = index;
+            let (step, mut need) = (&replay.steps[index], need.clone());
             let Some(exchange) = &step.call else { continue };
             let sent = step.input.and_then(|input| replay.trace.cause_elsewhere(input));
             if let Some((sent, sender)) = sent.and_then(|sent| Some((sent, replay.step_of(sent)?))) {
@@ -159,11 +159,11 @@ impl Chain {
             let writes = experiments.writes(
                 &exchange.call,
                 (&seen, step.is_second()),
-                place,
-                HANDLER_PATIENCE,
+                index,
+                HANDLER_UNDO_LIMIT,
                 &is_same,
             );
-            need.clock = clock_errors(replay, place).into_iter().find_map(|(error, ms, earlier)| {
+            need.clock = clock_errors(replay, index).into_iter().find_map(|(error, ms, earlier)| {
                 let mut handler = exchange.call.handler()?.clone();
                 handler.wall -= ms;
                 let is_misled = ms != 0 && !is_same(&experiments.call(Call::Handler(handler.clone())));
@@ -179,15 +179,15 @@ impl Chain {
                 written.sides |= need.sides;
                 need.crashes.extend(replay.steps[writer].call.is_none().then_some(writer));
             }
-            self.0.insert(place, Dependency { writes, ..need });
+            self.0.insert(index, Dependency { writes, ..need });
         }
     }
 }
 
 /// Returns the wall-clock errors that faults have caused on a step's node, each with its size in
 /// milliseconds. A jump also includes the node's state before the jump.
-fn clock_errors(replay: &Replay<'_>, place: usize) -> Vec<(ClockError, i64, Option<Bytes>)> {
-    let (trace, step) = (replay.trace, &replay.steps[place]);
+fn clock_errors(replay: &Replay<'_>, index: usize) -> Vec<(ClockError, i64, Option<Bytes>)> {
+    let (trace, step) = (replay.trace, &replay.steps[index]);
     let Some((event, own)) = step.input.zip(trace.clocks(step.node).next()) else { return Vec::new() };
     // A workload's random clock offset is not in the trace; it appears only in the reading passed to the
     // handler.
@@ -196,7 +196,7 @@ fn clock_errors(replay: &Replay<'_>, place: usize) -> Vec<(ClockError, i64, Opti
     let offset = (trace.wall(event).0 - own.wall(trace.at(event)).0) / MS + drawn;
     let jump = replay.clock_changes.iter().rev().find_map(|change| {
         let jump = change.jump.filter(|it| change.node == step.node && *it < event)?;
-        let before = replay.steps[..place]
+        let before = replay.steps[..index]
             .iter()
             .rfind(|it| (it.node, it.face) == (step.node, step.face) && it.input < Some(jump));
         Some((ClockError::Jump, change.moved(trace.at(jump)) / MS, before.map(|step| joined(&step.after))))
@@ -233,7 +233,7 @@ impl<'a> Experiments<'a> {
         call: &Call,
         (seen, is_second): (&[(NodeId, Fields)], bool),
         end: usize,
-        patience: u32,
+        max_misses: u32,
         is_same: &dyn Fn(&Outcome) -> bool,
     ) -> Vec<(usize, usize)> {
         let steps = &self.replay.steps;
@@ -275,7 +275,7 @@ impl<'a> Experiments<'a> {
                     // A value reset by a crash may equal the initial value and still matter.
                     let earlier =
                         || steps[..place].iter().filter(|it| (it.node, it.face) == (node, step.face));
-                    let is_unread = *count == Some(patience)
+                    let is_unread = *count == Some(max_misses)
                         && !earlier().any(|it| it.call.is_none())
                         && earlier().next().is_some_and(|start| tries(&[field], &start.before));
                     *count = count.filter(|_| !is_unread);

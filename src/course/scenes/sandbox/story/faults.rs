@@ -52,21 +52,21 @@ impl Faults {
         // The lost messages that are already explained by an outage or a cut.
         let mut told = BTreeSet::new();
         let spans: Vec<Span> = trace.spans().filter(|span| span.from <= trace.at(end)).collect();
-        for (place, span) in spans.iter().enumerate() {
+        for (index, span) in spans.iter().enumerate() {
             let stopped = trace.fates().filter(|entry| is_stopped_by(trace, span, entry));
             let lost: Vec<MessageId> = stopped.map(|it| it.message).filter(|it| told.insert(*it)).collect();
             let is_twin = |it: &&Span| (it.kind, &it.nodes, it.from) == (span.kind, &span.nodes, span.from);
-            let nth = spans[..place].iter().filter(is_twin).count();
-            faults.sentences.extend(of_span(replay, chain, (span, nth), lost));
+            let nth = spans[..index].iter().filter(is_twin).count();
+            faults.sentences.extend(describe_span(replay, chain, (span, nth), lost));
         }
-        faults.sentences.extend(replay.clock_changes.iter().filter_map(|it| of_clock(trace, it, end)));
+        faults.sentences.extend(replay.clock_changes.iter().filter_map(|it| describe_clock(trace, it, end)));
         faults.add_messages(replay, &told, end);
         faults.sentences.retain(|it| it.event <= end);
         faults.sentences.iter_mut().for_each(|it| it.has_fault = true);
         faults
     }
 
-    fn add_messages(&mut self, replay: &Replay<'_>, told: &BTreeSet<MessageId>, end: EventId) {
+    fn add_messages(&mut self, replay: &Replay<'_>, reported: &BTreeSet<MessageId>, end: EventId) {
         let trace = replay.trace;
         let mut groups: BTreeMap<(Fate<'_>, &str), Vec<(MessageId, EventId)>> = BTreeMap::new();
         for message in trace.message_ids() {
@@ -76,7 +76,7 @@ impl Faults {
                 |fate| groups.entry((fate, trace.label_word(sent))).or_default().push((message, sent));
             let loss = fate.iter().rfind(|it| it.outcome == Outcome::Lost);
             // Still report delays to these messages, since a delay may be why one ran into the crash or cut.
-            let is_stopped = told.contains(&message);
+            let is_stopped = reported.contains(&message);
             if let Some(loss) = loss.filter(|_| !is_stopped && trace.state(message) == MessageState::Lost) {
                 add(Fate::Lost(Some(loss.effect).filter(|it| !["loss", "dropped"].contains(it))));
                 continue;
@@ -94,22 +94,22 @@ impl Faults {
         }
         for ((fate, word), mut all) in groups {
             if all.len() > MAX_SINGLE || fate == Fate::Slow && all.len() > 1 {
-                self.sentences.push(of_many(trace, fate, word, &all));
+                self.sentences.push(describe_many(trace, fate, word, &all));
                 continue;
             }
-            all.retain(|&(message, _)| !self.tells_at_arrival(replay, fate, message));
+            all.retain(|&(message, _)| !self.defer_to_arrival(replay, fate, message));
             let is_one_broadcast = |one: &(MessageId, EventId), next: &(MessageId, EventId)| {
                 matches!(fate, Fate::Lost(_))
                     && replay.step_of(one.1) == replay.step_of(next.1)
                     && trace.payload(one.0) == trace.payload(next.0)
             };
-            self.sentences.extend(all.chunk_by(is_one_broadcast).map(|sends| of_one(replay, fate, sends)));
+            self.sentences.extend(all.chunk_by(is_one_broadcast).map(|sends| describe_one(replay, fate, sends)));
         }
     }
 
     /// Tries to attach a message's delay or duplication to the sentence of its receiving handler. Returns
     /// whether it succeeded.
-    fn tells_at_arrival(&mut self, replay: &Replay<'_>, fate: Fate<'_>, message: MessageId) -> bool {
+    fn defer_to_arrival(&mut self, replay: &Replay<'_>, fate: Fate<'_>, message: MessageId) -> bool {
         let (nth, arrival) = match fate {
             Fate::Lost(_) => return false,
             Fate::Doubled => (1, Arrival::Again),
@@ -151,7 +151,7 @@ fn fault_at(sends: &[(MessageId, EventId)], text: String) -> Sentence {
 }
 
 /// Describes the fault of a single message, or the loss of several messages from one broadcast.
-fn of_one(replay: &Replay<'_>, fate: Fate<'_>, sends: &[(MessageId, EventId)]) -> Sentence {
+fn describe_one(replay: &Replay<'_>, fate: Fate<'_>, sends: &[(MessageId, EventId)]) -> Sentence {
     let (trace, (first, sent)) = (replay.trace, sends[0]);
     let (from, message) = (replay.sender(first), replay.quote(sent));
     let to = names(trace, sends.iter().map(|it| trace.receiver(it.0)));
@@ -164,7 +164,7 @@ fn of_one(replay: &Replay<'_>, fate: Fate<'_>, sends: &[(MessageId, EventId)]) -
     fault_at(sends, text)
 }
 
-fn of_many(trace: &Trace, fate: Fate<'_>, word: &str, sends: &[(MessageId, EventId)]) -> Sentence {
+fn describe_many(trace: &Trace, fate: Fate<'_>, word: &str, sends: &[(MessageId, EventId)]) -> Sentence {
     let (n, from) = (sends.len(), names(trace, sends.iter().map(|it| trace.node(it.1))));
     let text = match fate {
         Fate::Lost(_) => say!("story.many-lost", n, word, from),
@@ -197,7 +197,7 @@ fn is_stopped_by(trace: &Trace, span: &Span, entry: &FateEntry<'_>) -> bool {
 
 /// Describes a crash, pause, partition or cut. The sentence is attached to the crash or pause event, or to
 /// the first blocked message. `nth` is the number of earlier spans with the same kind, nodes and start time.
-fn of_span(
+fn describe_span(
     replay: &Replay<'_>,
     chain: &Chain,
     (span, nth): (&Span, usize),
@@ -234,7 +234,7 @@ fn of_span(
     };
     let crash = replay.step_of(event).filter(|_| span.kind == SpanKind::Outage);
     let changes =
-        crash.and_then(|place| Some((&replay.steps[place], chain.0.get(&place)?))).map(|(step, need)| {
+        crash.and_then(|index| Some((&replay.steps[index], chain.0.get(&index)?))).map(|(step, need)| {
             let mut changes = replay.changes(&step.before, &step.after);
             changes.retain(|it| need.fields.contains(&it.field));
             changes
@@ -259,7 +259,7 @@ pub(super) fn event_at(trace: &Trace, at: TrueTime) -> Option<EventId> {
     trace.events().find(|&it| trace.at(it) >= at)
 }
 
-fn of_clock(trace: &Trace, change: &ClockChange, end: EventId) -> Option<Sentence> {
+fn describe_clock(trace: &Trace, change: &ClockChange, end: EventId) -> Option<Sentence> {
     let ClockChange { node: id, old, new, seen: (first, at), jump } = *change;
     let (node, moved) = (trace.shown_name(id), |at| change.moved(at));
     if let Some(event) = jump {

@@ -31,7 +31,7 @@ const MIN_COPIED: usize = 3;
 
 /// A handler call that the story describes.
 struct NarratedCall<'a> {
-    place: usize,
+    index: usize,
     step: &'a Step,
     need: Dependency,
     arrival: Option<Arrival>,
@@ -42,20 +42,20 @@ struct NarratedCall<'a> {
 
 /// Describes the handlers that the failure depends on, and those that received a late, duplicated or altered
 /// message.
-pub(super) fn tell(replay: &Replay<'_>, chain: &Chain, faults: &Faults, order: &Order) -> Vec<Sentence> {
+pub(super) fn describe(replay: &Replay<'_>, chain: &Chain, faults: &Faults, order: &Order) -> Vec<Sentence> {
     let mut all: Vec<NarratedCall<'_>> = Vec::new();
-    for (place, step) in replay.steps.iter().enumerate().filter(|(_, it)| it.call.is_some()) {
+    for (index, step) in replay.steps.iter().enumerate().filter(|(_, it)| it.call.is_some()) {
         let arrival = step.input.and_then(|input| faults.arrivals.get(&input).copied());
         let unneeded = || arrival.map(|_| Dependency { depth: u32::MAX, ..Dependency::default() });
-        if let Some(need) = chain.0.get(&place).cloned().or_else(unneeded) {
-            let overtaking = order.overtaking.filter(|(early, _)| *early == place);
+        if let Some(need) = chain.0.get(&index).cloned().or_else(unneeded) {
+            let overtaking = order.overtaking.filter(|(early, _)| *early == index);
             all.push(NarratedCall {
-                place,
+                index,
                 step,
                 need,
                 arrival,
                 overtaken: overtaking.and_then(|(_, late)| replay.steps[late].input),
-                is_main: arrival.is_some() || order.main.contains(&place),
+                is_main: arrival.is_some() || order.main.contains(&index),
             });
         }
     }
@@ -104,14 +104,14 @@ fn pick(replay: &Replay<'_>, all: &mut [NarratedCall<'_>], room: usize) {
         told.is_main |= crashes.len() > known || told.need.clock.is_some();
     }
     let watched: BTreeSet<usize> = all.iter().flat_map(|it| it.need.key_fields.iter().copied()).collect();
-    let mut others: Vec<usize> = (0..all.len()).filter(|&place| !all[place].is_main).collect();
-    others.order_by_key(|&place| {
-        let NarratedCall { need, step, .. } = &all[place];
-        (step.input.is_none(), need.fields.is_disjoint(&watched), need.depth, Reverse(place))
+    let mut others: Vec<usize> = (0..all.len()).filter(|&index| !all[index].is_main).collect();
+    others.order_by_key(|&index| {
+        let NarratedCall { need, step, .. } = &all[index];
+        (step.input.is_none(), need.fields.is_disjoint(&watched), need.depth, Reverse(index))
     });
     let room = room.saturating_sub(all.len() - others.len());
     let room = if others.len() <= room + 1 { others.len() } else { room };
-    others.into_iter().take(room).for_each(|place| all[place].is_main = true);
+    others.into_iter().take(room).for_each(|index| all[index].is_main = true);
 }
 
 /// Describes one handler call, or consecutive calls on one node with equal inputs. `read` contains the fields
@@ -169,7 +169,7 @@ fn sentence(replay: &Replay<'_>, repeats: &[NarratedCall<'_>], read: &BTreeSet<u
             sentence.text += &say!("story.sets", name, time = Duration::millis(ms.into()));
         }
     }
-    sentence.turns = repeats.iter().map(|told| told.place).collect();
+    sentence.turns = repeats.iter().map(|told| told.index).collect();
     sentence.events = repeats.iter().filter_map(|it| it.step.input).chain(outputs).collect();
     sentence.messages = sentence.events.iter().filter_map(|it| trace.message(*it)).collect();
     Sentence { is_main: first.is_main, has_fault: first.arrival.is_some(), ..sentence }

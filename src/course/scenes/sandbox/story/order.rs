@@ -16,8 +16,8 @@ const MAX_CALLS: usize = 1_000;
 
 /// The maximum number of handlers used to outline a run. The short story includes the first `MAX_SHORT_WAY`
 /// of them.
-const MAX_WAY: usize = 40;
-const MAX_SHORT_WAY: usize = 8;
+const MAX_OUTLINE: usize = 40;
+const MAX_SHORT_OUTLINE: usize = 8;
 
 /// The indices of the steps that a story includes because of their order.
 #[derive(Default)]
@@ -36,18 +36,18 @@ impl Order {
             return Self::default();
         };
         let overtaking = overtaking(replay, chain, &check.call);
-        let has_handler = chain.0.keys().map(|place| &replay.steps[*place]).any(is_handler);
+        let has_handler = chain.0.keys().map(|index| &replay.steps[*index]).any(is_handler);
         let needs_way =
             matches!(check.call, Call::AtEnd(_)) && (is_endless || !has_handler && overtaking.is_none());
-        let way = if needs_way { way(replay) } else { Vec::new() };
+        let way = if needs_way { outline(replay) } else { Vec::new() };
         let pair = overtaking.into_iter().flat_map(<[usize; 2]>::from);
-        for place in way.iter().copied().chain(pair.clone()) {
-            let step = &replay.steps[place];
+        for index in way.iter().copied().chain(pair.clone()) {
+            let step = &replay.steps[index];
             let sends = step.outputs.iter().copied().filter(|it| replay.trace.kind(*it) == EventKind::Send);
             let (fields, outputs) = (step.written().collect(), sends.collect());
-            chain.0.entry(place).or_insert(Dependency { depth: u32::MAX, fields, outputs, ..Dependency::default() });
+            chain.0.entry(index).or_insert(Dependency { depth: u32::MAX, fields, outputs, ..Dependency::default() });
         }
-        Self { main: way.into_iter().take(MAX_SHORT_WAY).chain(pair).collect(), overtaking }
+        Self { main: way.into_iter().take(MAX_SHORT_OUTLINE).chain(pair).collect(), overtaking }
     }
 }
 
@@ -57,23 +57,23 @@ fn is_handler(step: &Step) -> bool {
 
 /// Outlines a run by returning the first handler call of each kind. For an endless run, these cover the path
 /// into the cycle and one iteration of it.
-fn way(replay: &Replay<'_>) -> Vec<usize> {
+fn outline(replay: &Replay<'_>) -> Vec<usize> {
     let (trace, mut kinds) = (replay.trace, BTreeSet::new());
     let is_new = |(_, step): &(usize, &Step)| {
         let words = Vec::from_iter(step.input.iter().chain(&step.outputs).map(|it| trace.label_word(*it)));
         is_handler(step) && kinds.insert((step.node, words, Vec::from_iter(step.written())))
     };
-    replay.steps.iter().enumerate().filter(is_new).map(|(place, _)| place).take(MAX_WAY).collect()
+    replay.steps.iter().enumerate().filter(is_new).map(|(place, _)| place).take(MAX_OUTLINE).collect()
 }
 
 /// Finds the latest two steps in which a node handled messages out of send order, such that the check would
 /// pass if the first were moved after the second.
 fn overtaking(replay: &Replay<'_>, chain: &Chain, check: &Call) -> Option<(usize, usize)> {
     let (steps, mut calls) = (&replay.steps, 0);
-    let sent = |place: usize| -> Option<EventId> { replay.trace.cause_elsewhere(steps[place].input?) };
+    let sent = |index: usize| -> Option<EventId> { replay.trace.cause_elsewhere(steps[index].input?) };
     for late in (0..steps.len()).rev().filter(|it| steps[*it].face.is_none()) {
         let Some(first_sent) = sent(late) else { continue };
-        let is_own = |place: &usize| steps[*place].node == steps[late].node;
+        let is_own = |index: &usize| steps[*index].node == steps[late].node;
         let meanwhile = (0..late).rev().take_while(|it| steps[*it].input > Some(first_sent)).filter(is_own);
         for early in meanwhile.filter(|it| sent(*it) > Some(first_sent) && !chain.0.contains_key(it)) {
             let swapped = (early + 1..=late).chain([early]).chain(late + 1..steps.len());
@@ -94,8 +94,8 @@ fn overtaking(replay: &Replay<'_>, chain: &Chain, check: &Call) -> Option<(usize
 /// Returns `None` if a step is a crash or a handler fails.
 fn passes(replay: &Replay<'_>, first: &Step, steps: &[usize], check: &Call) -> Option<bool> {
     let mut state = joined(&first.before);
-    for place in steps {
-        let handler = replay.steps[*place].call.as_ref()?.call.handler()?.clone();
+    for index in steps {
+        let handler = replay.steps[*index].call.as_ref()?.call.handler()?.clone();
         state = outcome(&replay.text, Call::Handler(HandlerCall { state, ..handler })).new_state()?.clone();
     }
     let views = NodeId::first(replay.trace.nodes()).zip(check.views());

@@ -89,7 +89,7 @@ impl Step {
     }
 
     /// Returns the node's fields after the step, or at the point of failure if the handler failed.
-    pub fn left(&self, text: &str) -> Fields {
+    pub fn final_fields(&self, text: &str) -> Fields {
         let failed = self.call.as_ref().map(|call| &call.outcome).filter(|outcome| outcome.failure.is_some());
         let state = failed.and_then(|outcome| outcome.state.as_ref());
         state.map_or_else(|| Arc::clone(&self.after), |state| split(text, state))

@@ -6,13 +6,13 @@ use lightcone_engine::sim::{Act, Engine, PlannedFault, Trace};
 use lightcone_words::say;
 
 use super::super::source::Source;
-use super::super::traitors::{ByzantineConfig, faces_in_words};
+use super::super::traitors::{ByzantineConfig, describe_faces};
 use super::faults::event_at;
 use super::{Sentence, names};
 
 /// Describes the Byzantine configuration at the start, and each change to it up to the event `end`. Returns
 /// nothing if the program has no Byzantine nodes.
-pub(super) fn tell(run: &Engine, text: &str, end: EventId) -> Vec<Sentence> {
+pub(super) fn describe(run: &Engine, text: &str, end: EventId) -> Vec<Sentence> {
     let (trace, mut plans) = (run.trace(), Vec::<&PlannedFault>::new());
     for action in run.tape().actions() {
         if let Act::Plan(plan) = &action.act {
@@ -47,7 +47,7 @@ fn talks(trace: &Trace, sides: &ByzantineConfig, nodes: &[NodeId]) -> String {
     let mut clauses = Vec::new();
     for faces in [[true, false], [false, true], [true, true], [false, false]] {
         let own = || nodes.iter().copied().filter(|node| sides.faces(*node) == faces);
-        let (nodes, faces) = (names(trace, own()), faces_in_words(faces));
+        let (nodes, faces) = (names(trace, own()), describe_faces(faces));
         match own().count() {
             0 => {}
             1 => clauses.push(say!("story.talks", node = nodes, faces)),

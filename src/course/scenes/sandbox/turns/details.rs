@@ -146,7 +146,7 @@ impl Turns {
     }
 
     fn fields(&self, step: &Step, is_check: bool) -> Vec<Field> {
-        let new = joined(&step.left(&self.text));
+        let new = joined(&step.final_fields(&self.text));
         let old = if is_check { new.clone() } else { joined(&step.before) };
         let Reply::Fields(fields) = ask(&self.text, &Request::Fields(old, new)) else { return Vec::new() };
         fields

@@ -25,7 +25,7 @@ pub struct Call {
     /// The client's name.
     pub(super) who: &'static str,
     pub(crate) asked: Packet,
-    pub(crate) told: Option<Packet>,
+    pub(crate) answer_packet: Option<Packet>,
 }
 
 impl Call {
@@ -36,7 +36,7 @@ impl Call {
 
     /// Formats the reply in Rust syntax, such as `Value(7)`. Returns `None` if there is no reply.
     pub fn answer(&self) -> Option<String> {
-        self.told.as_ref().map(Packet::to_string)
+        self.answer_packet.as_ref().map(Packet::to_string)
     }
 
     /// Returns whether the call is an update, that is, anything but a read.
@@ -50,9 +50,9 @@ impl Call {
     }
 
     /// Returns a short label for the call and its reply, such as `write 7` or `read 7`.
-    pub fn words(&self) -> String {
+    pub fn label(&self) -> String {
         let (value, new) = (self.asked.value(0), self.asked.value(1));
-        let told = self.told.as_ref().filter(|_| self.has_fitting_answer());
+        let told = self.answer_packet.as_ref().filter(|_| self.has_fitting_answer());
         let found = told.map_or_else(
             || "?".to_owned(),
             |told| told.to_string().trim_start_matches(char::is_alphabetic).replace(['(', ')'], ""),
@@ -63,14 +63,14 @@ impl Call {
             Variant::Post => say!("workload.bar.post", value),
             Variant::Add => say!("workload.bar.add", value),
             Variant::Write => say!("workload.bar.write", value),
-            Variant::Swap if self.is_told(Variant::Refused) => say!("workload.bar.refused", value, new),
+            Variant::Swap if self.has_answer_variant(Variant::Refused) => say!("workload.bar.refused", value, new),
             Variant::Swap => say!("workload.bar.swap", value, new),
             _ => say!("workload.bar.read", found),
         }
     }
 
-    pub(super) fn is_told(&self, variant: Variant) -> bool {
-        self.told.as_ref().is_some_and(|told| told.variant == variant)
+    pub(super) fn has_answer_variant(&self, variant: Variant) -> bool {
+        self.answer_packet.as_ref().is_some_and(|told| told.variant == variant)
     }
 
     /// Returns whether the call has a reply of a kind that is valid for its request.
@@ -82,18 +82,18 @@ impl Call {
             Variant::Swap => &[Variant::Done, Variant::Refused],
             _ => &[Variant::Done],
         };
-        fitting.iter().any(|it| self.is_told(*it))
+        fitting.iter().any(|it| self.has_answer_variant(*it))
     }
 
     /// Returns the number in the call's reply, or 0 if there is none.
-    pub(crate) fn found(&self) -> i128 {
-        self.told.as_ref().map_or(0, |told| told.value(0))
+    pub(crate) fn reply_value(&self) -> i128 {
+        self.answer_packet.as_ref().map_or(0, |told| told.value(0))
     }
 
     /// Returns the posts that this call confirmed to its client: the post that it made, or those that it
     /// read. Empty until there is a reply.
     pub(crate) fn posts(&self) -> &[u64] {
-        self.told
+        self.answer_packet
             .as_ref()
             .map_or(&[], |told| if self.is_change() { &self.asked.values } else { &told.values })
     }
@@ -118,13 +118,13 @@ pub(crate) fn of(trace: &Trace, workload: &Workload) -> Vec<Call> {
                 (EventKind::Send, Some(message)) if !trace.is_retry(message) => {
                     let Some(asked) = read(trace.payload(message)) else { continue };
                     let (node, called, answered, gave_up) = (trace.receiver(message), event, None, None);
-                    all.push(Call { client, node, called, answered, gave_up, at, who, asked, told: None });
+                    all.push(Call { client, node, called, answered, gave_up, at, who, asked, answer_packet: None });
                 }
                 (EventKind::Receive, _) => {
                     let Some(told) = trace.received_payload(event).and_then(read) else { continue };
                     let call = own.iter_mut().rfind(|it| it.asked.number == told.number);
-                    if let Some(call) = call.filter(|it| it.told.is_none()) {
-                        (call.answered, call.told) = (Some(event), Some(told));
+                    if let Some(call) = call.filter(|it| it.answer_packet.is_none()) {
+                        (call.answered, call.answer_packet) = (Some(event), Some(told));
                     }
                 }
                 (EventKind::Timer, _) if TIMEOUT.name == trace.label_word(event) => {

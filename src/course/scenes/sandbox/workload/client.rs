@@ -11,7 +11,7 @@ use lightcone_exercises::workload::{Packet, Variant};
 use serde::{Serialize, Serializer};
 
 use super::Liveness;
-use super::timetable::{BEAT, Kind, LITERALS, PATIENCE, TRIES, WorkloadPlan, stream};
+use super::timetable::{SIEGE_CALL_PAUSE, Kind, LITERALS, CLIENT_TIMEOUT, TRIES, WorkloadPlan, stream};
 
 const CALL: TimerId = TimerId::new("call", 0);
 pub(super) const TIMEOUT: TimerId = TimerId::new("timeout", 0);
@@ -52,7 +52,7 @@ pub(super) enum Phase {
 pub(super) struct Client {
     pub(super) timetable: Arc<WorkloadPlan>,
     /// This client's index among the clients.
-    place: usize,
+    index: usize,
     /// The seed for this client's random choices. Each call derives its own stream from its slot number, so
     /// removing other calls does not change it.
     salt: u64,
@@ -79,10 +79,10 @@ pub(super) struct Client {
 }
 
 impl Client {
-    pub(super) fn new(timetable: Arc<WorkloadPlan>, place: usize) -> Self {
+    pub(super) fn new(timetable: Arc<WorkloadPlan>, index: usize) -> Self {
         Self {
             timetable,
-            place,
+            index,
             salt: 0,
             phase: Phase::Calling,
             has_news: false,
@@ -100,7 +100,7 @@ impl Client {
 
     /// Returns the node that this client calls, unless the run sends calls to random nodes.
     pub(super) fn home(&self) -> NodeId {
-        NodeId((self.place % self.timetable.workload.nodes) as u16)
+        NodeId((self.index % self.timetable.workload.nodes) as u16)
     }
 
     fn draw(&self, purpose: &str, slot: u64) -> Draw {
@@ -112,7 +112,7 @@ impl Client {
     fn next(&self, now: TrueTime) -> Option<(u64, bool, Duration)> {
         let timetable = &*self.timetable;
         if let Some(pins) = &timetable.pins {
-            let pin = pins.iter().filter(|pin| pin.client == self.place).nth(self.calls as usize)?;
+            let pin = pins.iter().filter(|pin| pin.client == self.index).nth(self.calls as usize)?;
             return Some((pin.slot, pin.is_change, pin.at.since(now)));
         }
         let (slot, mut draw) = (self.calls, self.draw("call", self.calls));
@@ -124,10 +124,10 @@ impl Client {
             if waits { pause + solo_left(now + pause) + Duration(draw.below(READING.0)) } else { pause };
         let is_change = match timetable.kind {
             _ if solo > 0 => solo_left(now + pause) > Duration::ZERO,
-            Kind::First => (slot + self.place as u64).is_multiple_of(2),
-            _ => draw.below(100) < timetable.changes && self.changes < timetable.most_changes(),
+            Kind::First => (slot + self.index as u64).is_multiple_of(2),
+            _ => draw.below(100) < timetable.changes && self.changes < timetable.max_changes(),
         };
-        (slot < timetable.most_calls()).then_some((slot, is_change, pause))
+        (slot < timetable.max_calls()).then_some((slot, is_change, pause))
     }
 
     /// Schedules the client's next call, if any remain.
@@ -157,7 +157,7 @@ impl Client {
         let mut left: Vec<u64> = (0..SHUFFLED).collect();
         let taken =
             (0..=slot % SHUFFLED).map(|_| left.swap_remove(draw.below(left.len() as u64) as usize)).last();
-        (block * SHUFFLED + taken.unwrap_or(0)) * 3 + self.place as u64 + 1
+        (block * SHUFFLED + taken.unwrap_or(0)) * 3 + self.index as u64 + 1
     }
 
     fn call(&mut self, slot: u64, is_change: bool, cx: &mut Context<'_>) {
@@ -204,9 +204,9 @@ impl Client {
     fn send(&self, is_again: bool, cx: &mut Context<'_>) {
         let Some((request, node)) = &self.last else { return };
         cx.again(is_again).send_as(Class::Ordinary, *node, request.variant.name(), None, &request.to_bytes());
-        match self.timetable.workload.owed {
+        match self.timetable.workload.liveness {
             Liveness::All => cx.set_timer(REPEAT, REPEAT_EVERY),
-            _ => cx.set_timer(TIMEOUT, PATIENCE),
+            _ => cx.set_timer(TIMEOUT, CLIENT_TIMEOUT),
         }
     }
 
@@ -223,13 +223,13 @@ impl Client {
             Phase::Turn { .. } | Phase::LastRead | Phase::Done => Phase::Done,
         };
         if matches!(self.phase, Phase::Turn { .. }) {
-            cx.set_timer(CALL, BEAT);
+            cx.set_timer(CALL, SIEGE_CALL_PAUSE);
         }
     }
 
     fn reach_deadline(&mut self, cx: &mut Context<'_>) {
         cx.cancel_timer(REPEAT);
-        self.phase = match self.timetable.workload.owed {
+        self.phase = match self.timetable.workload.liveness {
             _ if self.timetable.is_dead(self.home()) => Phase::Done,
             Liveness::Majority if self.timetable.has_turns() => Phase::Waiting,
             Liveness::Local if self.timetable.workload.is_gossip() => Phase::LastRead,
@@ -259,8 +259,8 @@ impl Program for Client {
     fn message(&mut self, _from: NodeId, incoming: &Incoming<'_>, cx: &mut Context<'_>) {
         self.has_news = false;
         let Some(answer) = packet(incoming) else { return };
-        let Some(place) = self.open.iter().position(|(it, _)| it.number == answer.number) else { return };
-        let (request, note) = self.open.remove(place);
+        let Some(index) = self.open.iter().position(|(it, _)| it.number == answer.number) else { return };
+        let (request, note) = self.open.remove(index);
         let found = answer.values.first().copied().filter(|_| answer.variant == Variant::Value);
         match note {
             Some(note) if answer.variant == Variant::Refused => cx.refused(note),
@@ -287,7 +287,7 @@ impl Program for Client {
             _ if timer == DUE => self.reach_deadline(cx),
             // Use slot numbers beyond those of all random calls, however many were made.
             Phase::Turn { is_change, .. } => {
-                self.call(self.timetable.most_calls() + self.changes, is_change, cx);
+                self.call(self.timetable.max_calls() + self.changes, is_change, cx);
             }
             Phase::Calling => self.call(self.planned.0, self.planned.1, cx),
             _ => {}
@@ -299,7 +299,7 @@ impl Program for Client {
         self.has_news = false;
         if self.phase == Phase::Waiting {
             self.phase = Phase::Turn { is_change: false, misses: 0 };
-            cx.set_timer(CALL, BEAT);
+            cx.set_timer(CALL, SIEGE_CALL_PAUSE);
         }
     }
 

@@ -40,8 +40,8 @@ impl Load {
     /// Reads the stress parameters from `settings`, or returns `None` if this is not a stress run.
     pub(super) fn read(settings: &Settings) -> Option<Self> {
         settings.dials.get(DIALS[0].0)?;
-        let [storm, calls, pause, changes, values, solo, turns] = DIALS.map(|(name, least, most)| {
-            settings.dials.get(name).map_or(0, |value| value.unsigned_abs()).clamp(least, most)
+        let [storm, calls, pause, changes, values, solo, turns] = DIALS.map(|(name, min, max)| {
+            settings.dials.get(name).map_or(0, |value| value.unsigned_abs()).clamp(min, max)
         });
         Some(Self { storm, calls, pause, changes, values, solo, has_turns: turns == 1 })
     }

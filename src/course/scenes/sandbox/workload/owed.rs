@@ -6,7 +6,7 @@ use lightcone_engine::sim::{SpanKind, Trace};
 use lightcone_words::{fill_parts, say};
 
 use super::calls::Call;
-use super::rules::{Finding, places, posted};
+use super::rules::{Finding, indices, posted};
 use super::timetable::{Kind, TRIES, WorkloadPlan};
 use super::totals::Totals;
 use super::{Liveness, Rule};
@@ -14,16 +14,16 @@ use super::{Liveness, Rule};
 /// Returns a liveness violation that exists at time `now`, such as an overdue reply.
 pub(super) fn check(timetable: &WorkloadPlan, calls: &[Call], trace: &Trace, now: TrueTime) -> Option<Finding> {
     let due = timetable.due();
-    match timetable.workload.owed {
+    match timetable.workload.liveness {
         Liveness::All => {
-            let open = places(calls, |it| it.answered.is_none() && now >= due).next()?;
+            let open = indices(calls, |it| it.answered.is_none() && now >= due).next()?;
             let (call, time) = (&calls[open], Duration::millis(due.since(calls[open].at).0 / 1_000_000));
             let sentence = say!("workload.unanswered.all", who = call.who, request = call.request(), time);
             Some(Finding::new(say!("workload.unanswered.all.label"), sentence, [open]))
         }
         Liveness::Local => local(calls, trace).or_else(|| last_reads(timetable, calls, due)),
         Liveness::Majority if timetable.kind == Kind::Score => {
-            let late: Vec<usize> = places(calls, |it| it.gave_up.is_some()).collect();
+            let late: Vec<usize> = indices(calls, |it| it.gave_up.is_some()).collect();
             (now >= due && late.len() * 2 > calls.len()).then(|| {
                 let sentence = say!("workload.unanswered.half", late = late.len(), all = calls.len());
                 Finding::new(say!("workload.unanswered.label"), sentence, late)
@@ -61,10 +61,10 @@ fn local(calls: &[Call], trace: &Trace) -> Option<Finding> {
             !outages.any(|span| span.from <= end && span.to.is_none_or(|to| to >= call.at))
         })
     };
-    let place = places(calls, is_owed).next()?;
-    let (call, node) = (&calls[place], trace.shown_name(calls[place].node));
+    let index = indices(calls, is_owed).next()?;
+    let (call, node) = (&calls[index], trace.shown_name(calls[index].node));
     let sentence = say!("workload.unanswered.local", who = call.who, request = call.request(), node);
-    Some(Finding::new(say!("workload.unanswered.label"), sentence, [place]))
+    Some(Finding::new(say!("workload.unanswered.label"), sentence, [index]))
 }
 
 /// Returns whether every surviving node has answered its early read, with results that already meet the
@@ -80,7 +80,7 @@ pub(super) fn agree_early(timetable: &WorkloadPlan, calls: &[Call]) -> bool {
 /// Checks the reads made from `since` onwards. Reports reads that disagree, or that miss an addition
 /// acknowledged by a surviving node.
 fn last_reads(timetable: &WorkloadPlan, calls: &[Call], since: TrueTime) -> Option<Finding> {
-    let reads: Vec<usize> = places(calls, |call| call.at >= since && call.answered.is_some()).collect();
+    let reads: Vec<usize> = indices(calls, |call| call.at >= since && call.answered.is_some()).collect();
     let is_late = timetable.early_reads().is_some();
     let mut pairs = reads.iter().flat_map(|one| reads.iter().map(move |other| (*one, *other)));
     if timetable.workload.rule != Rule::Counter {
@@ -94,10 +94,10 @@ fn last_reads(timetable: &WorkloadPlan, calls: &[Call], since: TrueTime) -> Opti
             Some(Finding::new(fill_parts!(say!("workload.missing"), post), sentence, concerned))
         });
     }
-    let additions = || places(calls, Call::is_change);
+    let additions = || indices(calls, Call::is_change);
     let is_certain = |it: &Call| it.answered.is_some() && !timetable.is_dead(it.node);
     let lacking = reads.iter().find_map(|&read| {
-        let (who, total) = (calls[read].who, calls[read].found());
+        let (who, total) = (calls[read].who, calls[read].reply_value());
         let totals = Totals::without(total, calls, &is_certain)?;
         let sum = totals.certain;
         let sentence = match totals.are_several() {
@@ -109,14 +109,14 @@ fn last_reads(timetable: &WorkloadPlan, calls: &[Call], since: TrueTime) -> Opti
         Some(Finding::new(totals.label(total), sentence, additions().chain([read])))
     });
     lacking.or_else(|| {
-        let (first, second) = pairs.find(|(one, other)| calls[*one].found() != calls[*other].found())?;
-        let (one, other, total) = (&calls[first], &calls[second], calls[first].found());
+        let (first, second) = pairs.find(|(one, other)| calls[*one].reply_value() != calls[*other].reply_value())?;
+        let (one, other, total) = (&calls[first], &calls[second], calls[first].reply_value());
         let sentence = match is_late {
             true => {
-                say!("workload.late.totals", one = one.who, total, other = other.who, own = other.found())
+                say!("workload.late.totals", one = one.who, total, other = other.who, own = other.reply_value())
             }
             false => {
-                say!("workload.last.totals", one = one.who, total, other = other.who, own = other.found())
+                say!("workload.last.totals", one = one.who, total, other = other.who, own = other.reply_value())
             }
         };
         let label = fill_parts!(say!("workload.last.totals.label"), who = one.who, total);

@@ -8,7 +8,7 @@ use lightcone_engine::sim::{Act, Engine, Halt, Monitor, Observed, Trace};
 
 use super::super::monitor::MAX_STEPS;
 use super::super::source::Source;
-use super::super::story::{Ending, own_words};
+use super::super::story::{Ending, strip_assert_boilerplate};
 use super::calls::{self, Call};
 use super::client::{Client, Phase};
 use super::owed;
@@ -19,10 +19,10 @@ use crate::scenes::RunSpec;
 /// The ID of the safety claim: all replies satisfy the workload's rule.
 pub(crate) const RULE: &str = "rule";
 /// The ID of the liveness claim: the clients receive all required replies.
-pub(crate) const OWED: &str = "owed";
+pub(crate) const LIVENESS_CLAIM: &str = "owed";
 
 /// The maximum number of calls that the explanation of a violation traces back.
-const MAX_TOLD: usize = 4;
+const MAX_EXPLAINED_CALLS: usize = 4;
 
 /// The factor by which a stress run's event and step limits exceed the normal ones.
 const STRESS_SCALE: u8 = 5;
@@ -158,7 +158,7 @@ impl Monitor for Referee {
             && let Some(event) = run.trace.last_of(node)
         {
             let calls = calls::of(run.trace, self.timetable.workload);
-            match finding(&self.timetable, &calls, run.trace, event, self.timetable.owes(run.actions)) {
+            match finding(&self.timetable, &calls, run.trace, event, self.timetable.requires_liveness(run.actions)) {
                 Ok(Some((claim, Finding { label, sentence, .. }))) => {
                     return Some(Halt { claim, line: 0, label, sentence });
                 }
@@ -201,7 +201,7 @@ fn finding(
         return Ok(Some((RULE, broken)));
     }
     match owes.then(|| owed::check(timetable, calls, trace, trace.at(event))).flatten() {
-        Some(overdue) => Ok(Some((OWED, overdue))),
+        Some(overdue) => Ok(Some((LIVENESS_CLAIM, overdue))),
         None => checked.map(|_| None),
     }
 }
@@ -224,7 +224,7 @@ pub fn judge(run: &Engine) -> Option<Breach> {
     let ((event, halt), trace) = (run.halt()?, run.trace());
     let kind = match halt.claim {
         RULE => BreachKind::Rule,
-        OWED => BreachKind::Owed,
+        LIVENESS_CLAIM => BreachKind::Owed,
         _ => BreachKind::Program,
     };
     // The halt immediately follows the event that was checked, though it may be recorded at another client.
@@ -232,13 +232,13 @@ pub fn judge(run: &Engine) -> Option<Breach> {
         || finding(&*timetable(run)?, &calls(run), trace, EventId(event.0.checked_sub(1)?), true).ok()?;
     let calls =
         (kind != BreachKind::Program).then(found).flatten().map(|(_, it)| it.calls).unwrap_or_default();
-    Some(Breach { kind, event, sentence: own_words(&halt.sentence), calls })
+    Some(Breach { kind, event, sentence: strip_assert_boilerplate(&halt.sentence), calls })
 }
 
 /// Returns whether liveness is checked as well as safety. A run that the user has modified is checked only
 /// for safety.
 pub fn is_judged_in_full(run: &RunSpec) -> bool {
-    WorkloadPlan::of(run).is_none_or(|timetable| timetable.owes(run.tape.actions()))
+    WorkloadPlan::of(run).is_none_or(|timetable| timetable.requires_liveness(run.tape.actions()))
 }
 
 /// Returns the events that the explanation of a workload violation should lead to: those at which nodes
@@ -246,13 +246,13 @@ pub fn is_judged_in_full(run: &RunSpec) -> bool {
 pub(in crate::scenes::sandbox) fn ending(run: &Engine) -> Option<Ending> {
     let breach = judge(run).filter(|it| it.kind != BreachKind::Program)?;
     let (trace, calls) = (run.trace(), calls(run));
-    let handled = |place: &usize| match calls[*place].answered {
+    let handled = |index: &usize| match calls[*index].answered {
         Some(answered) => trace.cause_elsewhere(answered),
-        None if breach.calls.last() == Some(place) || breach.kind == BreachKind::Rule => {
-            trace.first_arrival(trace.message(calls[*place].called)?)
+        None if breach.calls.last() == Some(index) || breach.kind == BreachKind::Rule => {
+            trace.first_arrival(trace.message(calls[*index].called)?)
         }
         None => None,
     };
-    let events = breach.calls.iter().rev().take(MAX_TOLD).filter_map(handled).chain([breach.event]).collect();
+    let events = breach.calls.iter().rev().take(MAX_EXPLAINED_CALLS).filter_map(handled).chain([breach.event]).collect();
     Some(Ending { events, text: breach.sentence })
 }

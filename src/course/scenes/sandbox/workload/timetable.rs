@@ -39,7 +39,7 @@ pub(crate) static DIAL: Dial = Dial::number("run", say!("workload.dial"), "", Un
 pub(crate) const SCORE_RUNS: u64 = 5;
 
 /// How long a client waits for a reply. The UI strings `workload.…` repeat this value and the next three.
-pub(super) const PATIENCE: Duration = Duration::millis(500);
+pub(super) const CLIENT_TIMEOUT: Duration = Duration::millis(500);
 
 /// The maximum number of attempts that a client makes for each required reply in the final liveness test.
 pub(super) const TRIES: usize = 10;
@@ -57,13 +57,13 @@ const LONG_SPREADING: Duration = Duration::secs(15);
 const FEW_CALLS: u64 = 2;
 
 /// The pause before each call in the final liveness test.
-pub(super) const BEAT: Duration = Duration::millis(10);
+pub(super) const SIEGE_CALL_PAUSE: Duration = Duration::millis(10);
 
 /// The maximum delay that injected faults add to a message.
-pub(crate) const MOST_LAG: Duration = Duration::millis(600);
+pub(crate) const MAX_LAG: Duration = Duration::millis(600);
 
 /// The maximum injected message delay in a stress run that ends with final reads.
-const MOST_STRESS_LAG: Duration = Duration::millis(1_200);
+const MAX_STRESS_LAG: Duration = Duration::millis(1_200);
 
 /// The purpose of a run within a submission.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -144,15 +144,15 @@ impl WorkloadPlan {
             (Duration::millis(load.storm), load.changes, Duration::millis(load.pause))
         });
         let most_lag = match load {
-            None => MOST_LAG,
-            Some(_) if workload.is_gossip() => MOST_STRESS_LAG,
-            Some(_) => storm.max(MOST_STRESS_LAG),
+            None => MAX_LAG,
+            Some(_) if workload.is_gossip() => MAX_STRESS_LAG,
+            Some(_) => storm.max(MAX_STRESS_LAG),
         };
         let may = |ids: [&str; 2]| ids.iter().any(|id| source.faults.contains(id));
         let turn = (number + 7) % 9;
         let victim = match turn / 3 {
-            _ if kind != Kind::Storm || workload.owed == Liveness::All => None,
-            _ if load.is_some() && workload.owed == Liveness::Majority => None,
+            _ if kind != Kind::Storm || workload.liveness == Liveness::All => None,
+            _ if load.is_some() && workload.liveness == Liveness::Majority => None,
             0 if may(["reliable", PARTITIONS]) => Some((NodeId(turn as u16), false)),
             1 if may(["crashes", CRASH_STOP]) => Some((NodeId(turn as u16 - 3), true)),
             _ => None,
@@ -168,12 +168,12 @@ impl WorkloadPlan {
             longest_pause,
             pins: (settings.dials.get(PINNED) == Some(&1)).then(|| pins(settings)),
             is_literal: settings.dials.get(LITERAL) == Some(&1),
-            has_own_settings: are_own(settings, kind, most_lag),
+            has_own_settings: are_submission_settings(settings, kind, most_lag),
         }
     }
 
     /// Returns the maximum number of calls per client, excluding those of the liveness test.
-    pub(super) fn most_calls(&self) -> u64 {
+    pub(super) fn max_calls(&self) -> u64 {
         if let Some(load) = self.load {
             return load.calls;
         }
@@ -187,7 +187,7 @@ impl WorkloadPlan {
 
     /// Returns the maximum number of updates per client. Limiting posts and additions keeps states small and
     /// makes wrong totals detectable.
-    pub(super) fn most_changes(&self) -> u64 {
+    pub(super) fn max_changes(&self) -> u64 {
         if self.kind == Kind::Storm && self.workload.is_gossip() && self.load.is_none() {
             5
         } else {
@@ -204,11 +204,11 @@ impl WorkloadPlan {
     /// final reads are made, or the clients' liveness tests begin.
     pub(crate) fn due(&self) -> TrueTime {
         let siege = if self.has_local_siege() { SIEGE } else { Duration::ZERO };
-        match self.workload.owed {
+        match self.workload.liveness {
             Liveness::All => self.storm + SIEGE,
             Liveness::Local if self.early_reads().is_some() => self.storm + siege + LONG_SPREADING,
             Liveness::Local => self.storm + siege + SPREADING,
-            Liveness::Majority => self.storm + PATIENCE,
+            Liveness::Majority => self.storm + CLIENT_TIMEOUT,
         }
     }
 
@@ -221,7 +221,7 @@ impl WorkloadPlan {
 
     /// Returns whether the clients take turns testing liveness after the faults end.
     pub(super) fn has_turns(&self) -> bool {
-        self.workload.owed == Liveness::Majority
+        self.workload.liveness == Liveness::Majority
             && self.load.map_or(self.kind != Kind::Score, |load| load.has_turns)
     }
 
@@ -233,8 +233,8 @@ impl WorkloadPlan {
 
     /// Returns the latest time at which the clients can finish. The monitor ends the run as soon as they do.
     pub(super) fn horizon(&self) -> TrueTime {
-        let calls = if self.workload.owed == Liveness::Majority { 2 * TRIES * self.workload.clients } else { 1 };
-        self.due() + Duration((PATIENCE + BEAT).0 * calls as u64)
+        let calls = if self.workload.liveness == Liveness::Majority { 2 * TRIES * self.workload.clients } else { 1 };
+        self.due() + Duration((CLIENT_TIMEOUT + SIEGE_CALL_PAUSE).0 * calls as u64)
     }
 
     /// Returns the crash or isolation that is active during the liveness test. In majority workloads, the
@@ -256,7 +256,7 @@ impl WorkloadPlan {
 
     /// Returns whether liveness is required of a run with these `actions`. It is only if all faults are ones
     /// that the workload itself could have planned.
-    pub(crate) fn owes(&self, actions: &[Action]) -> bool {
+    pub(crate) fn requires_liveness(&self, actions: &[Action]) -> bool {
         let is_own = |action: &Action| match &action.act {
             _ if action.after_turn > 0 => false,
             Act::Only { .. } => true,
@@ -275,7 +275,7 @@ impl WorkloadPlan {
     }
 
     fn has_local_siege(&self) -> bool {
-        self.kind == Kind::Storm && self.workload.owed == Liveness::Local
+        self.kind == Kind::Storm && self.workload.liveness == Liveness::Local
     }
 }
 
@@ -290,22 +290,22 @@ fn ends_soon(fault: &PlannedFaultKind, is_stress: bool) -> bool {
     match *fault {
         PlannedFaultKind::Isolate { .. } | PlannedFaultKind::Cut { .. } | PlannedFaultKind::Ambush { .. } => true,
         PlannedFaultKind::Crash { down, .. } => down.is_some(),
-        PlannedFaultKind::Slow { least, most, .. } => least.max(most) <= MOST_LAG,
+        PlannedFaultKind::Slow { least: min, most: max, .. } => min.max(max) <= MAX_LAG,
         PlannedFaultKind::Stragglers { most: lag } | PlannedFaultKind::Late { by: lag, .. } => {
-            is_stress && lag <= MOST_LAG
+            is_stress && lag <= MAX_LAG
         }
         _ => false,
     }
 }
 
-fn are_own(settings: &Settings, kind: Kind, most_lag: Duration) -> bool {
+fn are_submission_settings(settings: &Settings, kind: Kind, max_lag: Duration) -> bool {
     let is_own = |(id, is_held): (&String, &bool)| match id.as_str() {
         "reliable" => *is_held || kind == Kind::Storm,
         id => *is_held != (id == "latency"),
     };
     let is_own_dial = |(name, value): (&String, &i64)| match name.strip_prefix("reliable.") {
         Some("loss" | "duplicate" | "reorder") => true,
-        Some("lag") => value.unsigned_abs() <= most_lag.0,
+        Some("lag") => value.unsigned_abs() <= max_lag.0,
         Some(_) => *value == 0,
         None => name.starts_with(OWNER),
     };

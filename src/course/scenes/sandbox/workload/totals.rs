@@ -11,7 +11,7 @@ const MAX_LISTED: usize = 8;
 pub(super) struct Totals {
     /// The sum of the additions that the read must include.
     pub(super) certain: i128,
-    least: i128,
+    min: i128,
     /// Element `n` is true if `least + n` is a valid total.
     is_sum: Vec<bool>,
 }
@@ -19,7 +19,7 @@ pub(super) struct Totals {
 impl Totals {
     /// Returns the set of valid totals if it does not contain `total`, or `None` if `total` is valid.
     pub(super) fn without(total: i128, calls: &[Call], is_certain: &dyn Fn(&Call) -> bool) -> Option<Self> {
-        let (mut certain, mut least, mut is_sum) = (0, 0, vec![true]);
+        let (mut certain, mut min, mut is_sum) = (0, 0, vec![true]);
         for call in calls.iter().filter(|call| call.is_change()) {
             let amount = call.asked.value(0);
             if is_certain(call) {
@@ -27,13 +27,13 @@ impl Totals {
                 continue;
             }
             let size = amount.unsigned_abs() as usize;
-            least += amount.min(0);
+            min += amount.min(0);
             is_sum.resize(is_sum.len() + size, false);
             (size..is_sum.len()).rev().for_each(|sum| is_sum[sum] |= is_sum[sum - size]);
         }
-        least += certain;
-        let is_possible = usize::try_from(total - least).is_ok_and(|rest| is_sum.get(rest) == Some(&true));
-        (!is_possible).then_some(Self { certain, least, is_sum })
+        min += certain;
+        let is_possible = usize::try_from(total - min).is_ok_and(|rest| is_sum.get(rest) == Some(&true));
+        (!is_possible).then_some(Self { certain, min, is_sum })
     }
 
     pub(super) fn are_several(&self) -> bool {
@@ -53,7 +53,7 @@ impl Totals {
     /// are listed.
     pub(super) fn appended_to(&self, sentence: &str, total: i128) -> String {
         let all: Vec<i128> =
-            (self.least..).zip(&self.is_sum).filter_map(|(sum, is_sum)| is_sum.then_some(sum)).collect();
+            (self.min..).zip(&self.is_sum).filter_map(|(sum, is_sum)| is_sum.then_some(sum)).collect();
         let above = all.partition_point(|sum| *sum < total);
         let count = if all.len() <= MAX_LISTED { all.len() } else { MAX_LISTED / 2 };
         let first = above.saturating_sub(count / 2).min(all.len() - count);

@@ -8,7 +8,7 @@ use crate::theme::{Colour, Tone};
 const DRAWINGS: &str = include_str!("drawings.txt");
 /// Side length of a small object's illustration, in the units of `drawings.txt`. `RADIUS` is a node's radius
 /// in those units.
-pub(super) const THING: f64 = 50.0;
+pub(super) const OBJECT_SIZE: f64 = 50.0;
 pub(super) const RADIUS: f64 = 40.0;
 
 const PAINTS: [(&str, Colour); 13] = [

@@ -1,6 +1,6 @@
 //! Draws a background of hills behind the nodes, at night or at dawn.
 
-use super::drawings::{self, RADIUS, THING};
+use super::drawings::{self, RADIUS, OBJECT_SIZE};
 use super::things;
 use crate::instruments::cluster::board::ClusterBuilder;
 use crate::shape::{Point, Rect, Style};
@@ -21,7 +21,7 @@ fn fill(colour: Colour) -> Style {
 /// Draws the landscape over the top `height` pixels of the picture. The hill rises to the highest node.
 pub(super) fn draw(board: &mut ClusterBuilder<'_>, height: f64, is_night: bool) {
     let (area, radius) = (Rect::new(5.0, 2.0, board.input.view.width - 10.0, height - 4.0), board.radius);
-    let levels = || board.amid.iter().map(|node| board.seats[node.index()].y);
+    let levels = || board.obstacle_nodes.iter().map(|node| board.centres[node.index()].y);
     let horizon = (levels().fold(0.0, f64::max) - 0.6 * radius).min(0.56 * height);
     let peak = levels().fold(horizon, f64::min);
     let ridge = |share: f64| horizon + (peak - horizon) * libm::exp(-9.0 * (share - 0.5) * (share - 0.5));
@@ -45,7 +45,7 @@ pub(super) fn draw(board: &mut ClusterBuilder<'_>, height: f64, is_night: bool) 
             );
             pen.circle(at, 0.8 + 0.45 * (nth % 3.0), fill(Colour::White).faint(0.8));
         }
-        drawings::draw(pen, "moon", point(0.27, 0.3 * horizon), 2.0 * light / THING, None);
+        drawings::draw(pen, "moon", point(0.27, 0.3 * horizon), 2.0 * light / OBJECT_SIZE, None);
     } else {
         let sun = point(if peak < horizon { 0.74 } else { 0.62 }, 0.44 * horizon);
         pen.rect(area, ROUND, fill(Colour::White));
@@ -61,14 +61,14 @@ pub(super) fn draw(board: &mut ClusterBuilder<'_>, height: f64, is_night: bool) 
     if !is_night {
         pen.rect(area, ROUND, fill(Colour::White).faint(0.25));
     }
-    if let Some(name) = things::drawn(board.input, "horizon") {
+    if let Some(name) = things::illustration_for(board.input, "horizon") {
         let size = (0.8 * radius).min(0.42 * horizon);
         drawings::draw(pen, name, point(0.5, horizon - 0.65 * size), size / RADIUS, None);
     }
     for (share, down) in TREES {
         let at = point(share, ridge(share) + down * (height - ridge(share)));
-        if board.seats.iter().all(|seat| seat.distance(at) > 2.0 * radius) {
-            drawings::draw(pen, "tree", at, 0.7 * radius / THING, None);
+        if board.centres.iter().all(|seat| seat.distance(at) > 2.0 * radius) {
+            drawings::draw(pen, "tree", at, 0.7 * radius / OBJECT_SIZE, None);
         }
     }
 }

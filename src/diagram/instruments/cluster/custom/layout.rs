@@ -62,7 +62,7 @@ impl Layout {
         let plan = match sizes[..] {
             [count] if count > 2 => ring(count, rows, size),
             [count] => straight(&vec![1; count], rows, size),
-            _ if is_level => across(&sizes, rows, size),
+            _ if is_level => in_columns(&sizes, rows, size),
             _ => straight(&sizes, rows, size),
         };
         let (mut points, mut sides) = (vec![Point::default(); nodes], vec![Side::Below; nodes]);
@@ -74,22 +74,22 @@ impl Layout {
 }
 
 fn straight(sizes: &[usize], rows: f64, size: (f64, f64)) -> Plan {
-    let (across, down) = (across(sizes, rows, size), down(sizes, rows, size));
+    let (across, down) = (in_columns(sizes, rows, size), in_rows(sizes, rows, size));
     // A wide stage changes height between a beat and its step, and that must not change the orientation.
     if size.0 >= NARROW.max(size.1) || 1.15 * across.radius >= down.radius { across } else { down }
 }
 
 /// Arranges the groups as columns. An outer column with several nodes has their state rows on its outer side.
-fn across(sizes: &[usize], rows: f64, (width, height): (f64, f64)) -> Plan {
+fn in_columns(sizes: &[usize], rows: f64, (width, height): (f64, f64)) -> Plan {
     let last = sizes.len() - 1;
-    let side = |place: usize| match place {
-        _ if sizes[place] == 1 || rows == 0.0 => Side::Below,
+    let side = |index: usize| match index {
+        _ if sizes[index] == 1 || rows == 0.0 => Side::Below,
         0 => Side::Left,
-        _ if place == last => Side::Right,
+        _ if index == last => Side::Right,
         _ => Side::Below,
     };
-    let margin = |place| if side(place) == Side::Below { 2.2 } else { 1.3 + BESIDE };
-    let below = |place| if side(place) == Side::Below { BELOW + rows } else { BELOW };
+    let margin = |index| if side(index) == Side::Below { 2.2 } else { 1.3 + BESIDE };
+    let below = |index| if side(index) == Side::Below { BELOW + rows } else { BELOW };
     let tallest = (0..=last).map(|it| sizes[it] as f64 * (ABOVE + below(it))).fold(0.0, f64::max);
     let gap = if last == 1 { 7.0 } else { 5.2 };
     let radius =
@@ -97,36 +97,36 @@ fn across(sizes: &[usize], rows: f64, (width, height): (f64, f64)) -> Plan {
     let columns: Vec<f64> =
         spread(sizes.len(), (margin(0) * radius, width - margin(last) * radius), 11.0 * radius).collect();
     let (mut points, mut sides) = (Vec::new(), Vec::new());
-    for (place, x) in columns.iter().enumerate() {
-        let ends = (ABOVE * radius, height - below(place) * radius);
+    for (index, x) in columns.iter().enumerate() {
+        let ends = (ABOVE * radius, height - below(index) * radius);
         // Align single nodes with the centre of the other columns, as far as their rows allow.
         let level = if sizes.iter().any(|size| *size > 1) { height / 2.0 } else { (ends.0 + ends.1) / 2.0 };
-        let y = |y: f64| if sizes[place] == 1 { level.min(ends.1) } else { y };
-        points.extend(spread(sizes[place], ends, 6.0 * radius).map(|own| Point::new(*x, y(own))));
-        sides.resize(points.len(), side(place));
+        let y = |y: f64| if sizes[index] == 1 { level.min(ends.1) } else { y };
+        points.extend(spread(sizes[index], ends, 6.0 * radius).map(|own| Point::new(*x, y(own))));
+        sides.resize(points.len(), side(index));
     }
     let pitch = columns.get(1).map_or(width, |second| second - columns[0]);
     Plan { points, sides, radius, width_below: (0.95 * pitch).min(7.0 * radius) }
 }
 
 /// Arranges the groups from top to bottom. A node that is alone in its group has its state rows on its right.
-fn down(sizes: &[usize], rows: f64, (width, height): (f64, f64)) -> Plan {
-    let (last, most) = (sizes.len() - 1, sizes.iter().copied().max().unwrap_or(1) as f64);
-    let below = |place: usize| if sizes[place] == 1 { BELOW.max(rows / 2.0) } else { BELOW + rows };
-    let needed = (0..=last).map(|place| ABOVE + below(place)).sum::<f64>() + 1.3 * last as f64;
-    let radius = (width / (3.3 * most).max(4.0 + BESIDE)).min(height / needed).min(MAX_RADIUS);
+fn in_rows(sizes: &[usize], rows: f64, (width, height): (f64, f64)) -> Plan {
+    let (last, max) = (sizes.len() - 1, sizes.iter().copied().max().unwrap_or(1) as f64);
+    let below = |index: usize| if sizes[index] == 1 { BELOW.max(rows / 2.0) } else { BELOW + rows };
+    let needed = (0..=last).map(|index| ABOVE + below(index)).sum::<f64>() + 1.3 * last as f64;
+    let radius = (width / (3.3 * max).max(4.0 + BESIDE)).min(height / needed).min(MAX_RADIUS);
     let gap = ((height - needed * radius) / last.max(1) as f64).min(4.0 * radius);
     let (mut points, mut sides) = (Vec::new(), Vec::new());
     let mut y = (height - needed * radius - gap * last as f64) / 2.0;
-    let middle = if most == 1.0 && rows > 0.0 { (width - BESIDE * radius) / 2.0 } else { width / 2.0 };
-    for (place, &count) in sizes.iter().enumerate() {
+    let middle = if max == 1.0 && rows > 0.0 { (width - BESIDE * radius) / 2.0 } else { width / 2.0 };
+    for (index, &count) in sizes.iter().enumerate() {
         y += ABOVE * radius;
-        let reach = width / 2.0 - width / (2.0 * most).max(5.0);
+        let reach = width / 2.0 - width / (2.0 * max).max(5.0);
         points.extend(spread(count, (middle - reach, middle + reach), width / 2.0).map(|x| Point::new(x, y)));
         sides.resize(points.len(), if count == 1 { Side::Right } else { Side::Below });
-        y += (below(place) + 1.3) * radius + gap;
+        y += (below(index) + 1.3) * radius + gap;
     }
-    Plan { points, sides, radius, width_below: width / most - 6.0 }
+    Plan { points, sides, radius, width_below: width / max - 6.0 }
 }
 
 /// Arranges the nodes in a ring, starting at the top. State rows go outside the ring if the picture is wide

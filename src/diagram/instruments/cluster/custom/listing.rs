@@ -24,7 +24,7 @@ pub(super) fn draw(board: &mut ClusterBuilder<'_>, node: NodeId, room: Rect) {
         let Some(cell) = input.row(node, row).and_then(|it| rows::cells(it).pop()) else { continue };
         let (code, state) = cell.text.split_at(cell.text.rfind(')').map_or(cell.text.len(), |it| it + 1));
         let line = Rect::new(room.x + 4.0, room.y + 5.0 + pitch * nth as f64, room.width - 8.0, pitch - 2.0);
-        let (at, state) = (|x: f64| Point::new(x, line.middle().y), small.cut(state.trim(), 4.0 * size));
+        let (at, state) = (|x: f64| Point::new(x, line.middle().y), small.truncate(state.trim(), 4.0 * size));
         let badge = small.width(&state) + 0.7 * size;
         if !state.is_empty() {
             let tone = tone(input, &Item::new(&state)).unwrap_or(Tone::Lost);
@@ -36,7 +36,7 @@ pub(super) fn draw(board: &mut ClusterBuilder<'_>, node: NodeId, room: Rect) {
         }
         let number = row.trim_start_matches(|sign: char| !sign.is_ascii_digit());
         board.pen.text(at(line.x + 0.65 * size), number, small, Tone::Dim, Anchor::Middle);
-        let code = font.cut(code, line.width - badge - 1.4 * size);
+        let code = font.truncate(code, line.width - badge - 1.4 * size);
         board.pen.text(at(line.x + 1.4 * size), &code, font, Tone::Ink, Anchor::Start);
     }
 }

@@ -86,9 +86,9 @@ pub(super) fn spread(input: &Input<'_>, seated: &[NodeId], cards: &mut [NodeCard
     let (field, (owner, others)) =
         (input.spec.option("spread").and(input.spec.fields.first())?, seated.split_first()?);
     let rows = &mut cards[owner.index()].rows;
-    let place = rows.iter().position(|row| row.label.as_str() == field)?;
-    let Widget::Keys(slots) = rows[place].widget.clone() else { return None };
-    let mut row = rows.remove(place);
+    let index = rows.iter().position(|row| row.label.as_str() == field)?;
+    let Widget::Keys(slots) = rows[index].widget.clone() else { return None };
+    let mut row = rows.remove(index);
     for (node, slot) in others.iter().zip(slots) {
         row.widget = Widget::Keys(vec![slot]);
         cards[node.index()].rows.push(row.clone());
@@ -136,14 +136,14 @@ impl Line {
         let share = (room - self.label_width()) / all as f64 - self.size - 3.0;
         let are_words = self.cells.iter().all(|cell| cell.text.chars().all(char::is_alphabetic));
         if self.width() > room && are_words && share >= MIN_CUT_TEXT {
-            self.cells.iter_mut().for_each(|cell| cell.text = Font::bold(self.size).cut(&cell.text, share));
+            self.cells.iter_mut().for_each(|cell| cell.text = Font::bold(self.size).truncate(&cell.text, share));
         }
         while self.width() > room && self.cells.len() > 1 {
             self.cells.remove(0);
             self.label = format!("+{}", all - self.cells.len());
         }
         let left = room - self.label_width() - self.size;
-        self.cells.iter_mut().for_each(|cell| cell.text = Font::bold(self.size).cut(&cell.text, left + 2.0));
+        self.cells.iter_mut().for_each(|cell| cell.text = Font::bold(self.size).truncate(&cell.text, left + 2.0));
     }
 }
 
@@ -164,7 +164,7 @@ pub(super) fn draw(board: &mut ClusterBuilder<'_>, card: &NodeCard, layout: &Lay
     }
     for (nth, (id, row)) in labels.iter().zip(rows).enumerate() {
         board.pen.class("cluster-row");
-        let drawing = things::drawn(input, id).filter(|_| listed(input, "cart").all(|row| row != id));
+        let drawing = things::illustration_for(input, id).filter(|_| listed(input, "cart").all(|row| row != id));
         let label = input.spec.option("spread").filter(|_| input.spec.fields.first() == Some(id));
         let mut line = Line {
             label: label.unwrap_or(&row.label).replace('_', " "),
@@ -212,7 +212,7 @@ pub(super) fn draw(board: &mut ClusterBuilder<'_>, card: &NodeCard, layout: &Lay
             let own = Rect::new(x, area.y, line.cell_width(cell), area.height);
             x = own.right() + 3.0;
             if let Some(name) = drawing {
-                drawings::draw(&mut board.pen, name, own.middle(), own.width / drawings::THING, *tone);
+                drawings::draw(&mut board.pen, name, own.middle(), own.width / drawings::OBJECT_SIZE, *tone);
                 continue;
             }
             let (style, ink) = Paint::Filled.styles(tone.unwrap_or(Tone::Lane));

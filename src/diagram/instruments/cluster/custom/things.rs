@@ -3,14 +3,14 @@
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Item, NodeCard, NodeStatus};
 
-use super::drawings::{self, RADIUS, THING};
+use super::drawings::{self, RADIUS, OBJECT_SIZE};
 use super::{listed, rows, tone};
 use crate::hit::Hit;
 use crate::instruments::Input;
 use crate::instruments::cluster::board::{ClusterBuilder, ON_FILL, Paint};
 use crate::instruments::cluster::traffic::Flight;
 use crate::shape::{Anchor, Figure, Font, Point, Rect, Style};
-use crate::stage::chip::{centred, written};
+use crate::stage::chip::{centred, text_shape};
 use crate::theme::{Colour, Tone};
 
 /// Size of the cart, in the units of `drawings.txt`. `PLACES` holds the areas for items inside the cart and
@@ -24,7 +24,7 @@ const PLACES: [Rect; 2] = [
 const MAX_COUNT: u64 = 24;
 
 /// Returns the illustration that the option `draws` assigns to a card row or message label.
-pub(super) fn drawn(input: &Input<'_>, name: &str) -> Option<&'static str> {
+pub(super) fn illustration_for(input: &Input<'_>, name: &str) -> Option<&'static str> {
     let (_, drawing) =
         input.spec.options.iter().find(|(key, _)| key.split_once(' ') == Some(("draws", name)))?;
     drawings::find(drawing)
@@ -35,7 +35,7 @@ fn cells(input: &Input<'_>, node: NodeId, row: &str) -> Vec<Item> {
 }
 
 /// Splits a cell's text into illustration names and the remaining words.
-fn read(cell: &Item) -> (Vec<&'static str>, String) {
+fn split_cell(cell: &Item) -> (Vec<&'static str>, String) {
     let words = || cell.text.split_whitespace();
     let others = Vec::from_iter(words().filter(|word| drawings::find(word).is_none()));
     (words().filter_map(drawings::find).collect(), others.join(" "))
@@ -50,12 +50,12 @@ pub(super) fn look(input: &Input<'_>, card: &NodeCard) -> Option<&'static str> {
 /// Draws a node as an illustration that faces the centre of the picture, with its name below.
 pub(super) fn node(board: &mut ClusterBuilder<'_>, card: &NodeCard, name: &'static str) {
     let (hub, below) = (board.beside(card.node, 0.0, 0.0), board.beside(card.node, 0.0, 0.8));
-    let (side, font) = ((0.6 * board.input.view.width - hub.x).signum(), board.small());
+    let (side, font) = ((0.6 * board.input.view.width - hub.x).signum(), board.small_font());
     drawings::draw(&mut board.pen, name, hub, side * board.radius / RADIUS, None);
     let plate = centred(below, font.width(&card.name) + 14.0, font.size() + 6.0, font.size() / 2.0);
     let shapes = vec![
         (plate, Style::fill(Tone::Panel).edged(Tone::Lane, 1.0)),
-        written(&card.name, font, Tone::Ink, below, Anchor::Middle),
+        text_shape(&card.name, font, Tone::Ink, below, Anchor::Middle),
     ];
     let figure = Figure { shapes, ..Figure::new("node-card", "", Tone::Ink) };
     board.pen.figure(figure.named(card.name.clone(), Some(Hit::Node(card.node))));
@@ -65,10 +65,10 @@ pub(super) fn node(board: &mut ClusterBuilder<'_>, card: &NodeCard, name: &'stat
 /// illustration or is lost, so that it is drawn as a chip.
 pub(super) fn message(board: &mut ClusterBuilder<'_>, flight: &Flight) -> bool {
     let (input, ends) = (board.input, [flight.name.from, flight.name.to]);
-    let is_shown = !flight.is_lost && ends.iter().all(|end| board.amid.contains(end));
+    let is_shown = !flight.is_lost && ends.iter().all(|end| board.obstacle_nodes.contains(end));
     let sent = input.trace().sent(flight.message).filter(|_| is_shown);
-    let Some(name) = sent.and_then(|sent| drawn(input, input.trace().label_word(sent))) else { return false };
-    let pipe = board.way(ends[0], ends[1]);
+    let Some(name) = sent.and_then(|sent| illustration_for(input, input.trace().label_word(sent))) else { return false };
+    let pipe = board.pipe_between(ends[0], ends[1]);
     let length = pipe.point(0.0, 0.0).distance(pipe.point(1.0, 0.0));
     let at = pipe.point(flight.share * (1.0 - 1.2 * board.radius / length).max(0.5), 0.0);
     let side = (pipe.hubs.1.x - pipe.hubs.0.x).signum();
@@ -87,8 +87,8 @@ struct CartItem {
 /// Converts a cell to cart items. A trailing number gives the quantity. Otherwise the cell is one item,
 /// labelled with the words that are not illustration names.
 fn things(input: &Input<'_>, row: &str, cell: &Item) -> Vec<CartItem> {
-    let ((names, tag), tone) = (read(cell), tone(input, cell));
-    let Some(name) = names.first().copied().or_else(|| drawn(input, row)) else { return Vec::new() };
+    let ((names, tag), tone) = (split_cell(cell), tone(input, cell));
+    let Some(name) = names.first().copied().or_else(|| illustration_for(input, row)) else { return Vec::new() };
     match tag.rsplit(' ').next().and_then(|word| word.parse::<u64>().ok()) {
         Some(count @ ..=MAX_COUNT) => vec![CartItem { name, tag: String::new(), tone }; count as usize],
         Some(count) => vec![CartItem { name, tag: count.to_string(), tone }],
@@ -108,21 +108,21 @@ pub(super) fn cart(board: &mut ClusterBuilder<'_>, node: NodeId, room: Rect) {
 }
 
 /// Draws items stacked upwards from the bottom of `room`.
-fn pile(board: &mut ClusterBuilder<'_>, things: &[CartItem], room: Rect) {
+fn pile(board: &mut ClusterBuilder<'_>, items: &[CartItem], room: Rect) {
     let side = |across: usize| room.width / across as f64;
-    let fits = |across: &usize| side(*across) * things.len().div_ceil(*across) as f64 <= room.height + 0.5;
-    let across = (1..things.len().max(2)).find(fits).unwrap_or(things.len().max(2));
+    let fits = |across: &usize| side(*across) * items.len().div_ceil(*across) as f64 <= room.height + 0.5;
+    let across = (1..items.len().max(2)).find(fits).unwrap_or(items.len().max(2));
     let side = side(across);
-    for (level, row) in things.chunks(across).enumerate() {
+    for (level, row) in items.chunks(across).enumerate() {
         for (nth, thing) in row.iter().enumerate() {
             let x = room.middle().x + side * (nth as f64 - (row.len() - 1) as f64 / 2.0);
             let at = Point::new(x, room.bottom() - side * (level as f64 + 0.5));
-            drawings::draw(&mut board.pen, thing.name, at, side / THING, thing.tone);
+            drawings::draw(&mut board.pen, thing.name, at, side / OBJECT_SIZE, thing.tone);
             if !thing.tag.is_empty() {
                 let (font, tone) = (Font::bold(0.22 * side), thing.tone.unwrap_or(Tone::Lane));
                 board.tag(
                     at.moved(-0.06 * side, 0.3 * side),
-                    &font.cut(&thing.tag, side),
+                    &font.truncate(&thing.tag, side),
                     font,
                     Paint::Filled,
                     tone,
@@ -147,7 +147,7 @@ pub(super) fn tiles(board: &mut ClusterBuilder<'_>) {
     for (nth, cell) in all.iter().enumerate() {
         let area =
             Rect::new(5.5 + pitch * nth as f64, input.view.height - height + 2.0, pitch - 3.0, height - 6.0);
-        let ((names, words), at) = (read(cell), area.middle());
+        let ((names, words), at) = (split_cell(cell), area.middle());
         board.pen.class("cluster-tile");
         board.pen.rect(area, 8.0, Style::fill(ON_FILL));
         board.pen.rect(
@@ -156,19 +156,19 @@ pub(super) fn tiles(board: &mut ClusterBuilder<'_>) {
             Style::fill(tone(input, cell).map_or(Tone::Stage(Colour::Slate), Tone::filling)).faint(0.5),
         );
         let small = (0.94 * area.width / (names.len() as f64 - 1.0).max(1.0)).min(0.3 * height);
-        for (place, &name) in names.iter().enumerate() {
-            let (at, side) = match place {
+        for (index, &name) in names.iter().enumerate() {
+            let (at, side) = match index {
                 0 => (at.moved(0.0, -0.23 * height), 0.36 * height),
                 _ => {
-                    (at.moved(small * (place as f64 - names.len() as f64 / 2.0), 0.1 * height), 0.92 * small)
+                    (at.moved(small * (index as f64 - names.len() as f64 / 2.0), 0.1 * height), 0.92 * small)
                 }
             };
-            drawings::draw(&mut board.pen, name, at, side / THING, None);
+            drawings::draw(&mut board.pen, name, at, side / OBJECT_SIZE, None);
         }
         if !words.is_empty() {
             board.text(
                 at.moved(0.0, 0.33 * height),
-                &font.cut(&words, pitch),
+                &font.truncate(&words, pitch),
                 font,
                 Tone::Stage(Colour::White),
             );

@@ -38,5 +38,5 @@ pub(super) fn label(pen: &mut Pen, call: &Call, rect: Rect, is_wrong: bool) {
     }
     let font = if fits(below, &Font::Large) { Font::Large } else { Font::Bold };
     let at = Point::new(middle.x, middle.y + if is_tall { 8.0 } else { 0.0 });
-    pen.text(at, &font.cut(below, rect.width - 2.0), font, Tone::Ink, Anchor::Middle);
+    pen.text(at, &font.truncate(below, rect.width - 2.0), font, Tone::Ink, Anchor::Middle);
 }

@@ -69,7 +69,7 @@ pub(super) fn paint(engine: &Engine, calls: &Calls, traffic: &Traffic, view: &Vi
     unmarked.chain(calls.marked.iter().copied()).for_each(|place| painter.bar(place));
     painter.note();
     painter.labels(traffic);
-    painter.veil();
+    painter.fade_future();
     let targets = painter.arrivals(traffic);
     (painter.pen, targets)
 }
@@ -80,19 +80,19 @@ fn scale(trace: &Trace, calls: &Calls, traffic: &Traffic, view: &View) -> Scale 
     let is_narrow = view.width < NARROW;
     let (left, right) = if is_narrow { (44.0, view.width - 14.0) } else { (92.0, view.width - 28.0) };
     let all = (0..calls.all.len()).filter(|_| calls.marked.is_empty() && calls.all.len() <= MAX_LABELLED);
-    let need = |place: usize| {
-        let call = &calls.all[place];
+    let need = |index: usize| {
+        let call = &calls.all[index];
         let pixels = match (is_narrow, calls.marked.is_empty()) {
             (true, true) => Font::Bold.width(&call.value) + 12.0,
             (true, false) => Font::Large.width(&call.value).max(54.0) + 22.0,
             (false, true) => Font::Bold.width(&call.label()) + 14.0,
             (false, false) => Font::Larger.width(&call.label()).max(100.0) + 50.0,
         };
-        (calls.stretch(trace, place), pixels.min((right - left) / 3.0))
+        (calls.interval(trace, index), pixels.min((right - left) / 3.0))
     };
     let mut needs: Vec<_> = all.chain(calls.marked.iter().copied()).map(need).collect();
     if let Some(Gap { calls: [early, late], .. }) = calls.gap {
-        needs.push(((calls.stretch(trace, early).1, calls.stretch(trace, late).0), (right - left) / 12.0));
+        needs.push(((calls.interval(trace, early).1, calls.interval(trace, late).0), (right - left) / 12.0));
     }
     let mut instants: Vec<TrueTime> = needs.iter().flat_map(|(it, _)| [it.0, it.1]).collect();
     let last = instants.iter().copied().max().filter(|_| !calls.all.is_empty()).unwrap_or(trace.now());
@@ -136,9 +136,9 @@ fn rows(trace: &Trace, calls: &Calls, view: &View, top: f64, first: Option<NodeI
     let unit = (view.height - top - 22.0) / (0..nodes).map(weight).sum::<f64>();
     let (mut rows, mut y) = (vec![(0.0, 0.0); nodes], top);
     for node in order.into_iter().filter(|node| *node < nodes) {
-        let most = if calls.marked.is_empty() { 40.0 } else { 66.0 };
+        let max = if calls.marked.is_empty() { 40.0 } else { 66.0 };
         let share = if servers == 1 && node == 0 && !calls.marked.is_empty() { 0.75 } else { 0.5 };
-        rows[node] = (y + unit * weight(node) * share, (unit * 0.72).clamp(8.0, most));
+        rows[node] = (y + unit * weight(node) * share, (unit * 0.72).clamp(8.0, max));
         y += unit * weight(node);
     }
     rows
@@ -153,29 +153,29 @@ impl Painter<'_> {
         (self.scale.x(self.scale.from()), self.scale.x(self.scale.to()))
     }
 
-    fn is_large(&self, place: usize) -> bool {
-        self.calls.marked.is_empty() || self.calls.marked.contains(&place)
+    fn is_large(&self, index: usize) -> bool {
+        self.calls.marked.is_empty() || self.calls.marked.contains(&index)
     }
 
-    fn tone(&self, place: Option<usize>) -> Tone {
+    fn tone(&self, index: Option<usize>) -> Tone {
         let Calls { all, marked, servers, .. } = self.calls;
-        let nth = place.filter(|&it| self.is_large(it)).map(|place| {
+        let nth = index.filter(|&it| self.is_large(it)).map(|index| {
             let value = |it: usize| all[it].value.trim_matches(['[', ']']);
-            let first = marked.iter().position(|&it| value(it) == value(place));
-            first.unwrap_or(all[place].client.index() - servers)
+            let first = marked.iter().position(|&it| value(it) == value(index));
+            first.unwrap_or(all[index].client.index() - servers)
         });
         nth.map_or(Tone::Dim, |nth| Tone::Stage(COLOURS[nth % COLOURS.len()]))
     }
 
-    fn rect(&self, place: usize) -> Rect {
-        let ((from, to), client) = (self.calls.stretch(self.trace, place), self.calls.all[place].client);
+    fn rect(&self, index: usize) -> Rect {
+        let ((from, to), client) = (self.calls.interval(self.trace, index), self.calls.all[index].client);
         let (y, thick) = self.rows[client.index()];
         let (left, right) = (self.scale.x(from), self.scale.x(to));
         // A client that gave up on a highlighted call makes further calls, which are drawn below it.
         let is_passed = |&it: &usize| {
-            it > place && self.calls.all[it].client == client && self.calls.stretch(self.trace, it).0 < to
+            it > index && self.calls.all[it].client == client && self.calls.interval(self.trace, it).0 < to
         };
-        let (y, thick) = match self.is_large(place) {
+        let (y, thick) = match self.is_large(index) {
             true if self.calls.marked.iter().any(is_passed) => (y - thick * 0.5, thick * 0.45),
             true => (y, thick),
             false => (y, 10.0),
@@ -368,20 +368,20 @@ impl Painter<'_> {
         }
     }
 
-    fn bar(&mut self, place: usize) {
-        let (call, rect, tone) = (&self.calls.all[place], self.rect(place), self.tone(Some(place)));
-        let (from, to) = self.calls.stretch(self.trace, place);
+    fn bar(&mut self, index: usize) {
+        let (call, rect, tone) = (&self.calls.all[index], self.rect(index), self.tone(Some(index)));
+        let (from, to) = self.calls.interval(self.trace, index);
         if to < self.scale.from() || from > self.scale.to() {
             return;
         }
-        if !self.is_large(place) {
+        if !self.is_large(index) {
             self.pen.class("receded");
             return self.pen.rect(rect, 4.0, Style::fill(Tone::Lane).faint(0.25));
         }
         self.pen.class("bar");
         self.taken.push(rect);
         self.pen.pale(rect, 10.0, tone);
-        let is_wrong = self.calls.is_failure && self.calls.marked.last() == Some(&place);
+        let is_wrong = self.calls.is_failure && self.calls.marked.last() == Some(&index);
         let edge = if is_wrong { Style::line(Tone::Lost, 4.0) } else { Style::line(tone, 2.0) };
         self.pen.rect(rect, 10.0, if call.answered.is_some() { edge } else { edge.dashed(DASH) });
         super::bar::label(&mut self.pen, call, rect, is_wrong);
@@ -390,7 +390,7 @@ impl Painter<'_> {
     /// Draws labels in order of priority: each crash and cut once, then messages affected by faults, then the
     /// messages of highlighted calls while space remains.
     fn labels(&mut self, traffic: &Traffic) {
-        let (mut said, most) = (Vec::new(), if self.is_narrow { 5 } else { 8 });
+        let (mut said, max) = (Vec::new(), if self.is_narrow { 5 } else { 8 });
         for span in traffic.spans.iter().rev() {
             let text = span_label(self.trace, span);
             if let Some(band) = self.band(span).filter(|_| !said.contains(&text)) {
@@ -417,7 +417,7 @@ impl Painter<'_> {
             // For a message without a fault, the name alone adds no information.
             let (text, is_telling) = (flight.label(what, alike), is_short || flight.fate != Fate::None);
             if let Some(line) =
-                self.line(flight).filter(|_| is_telling && said.len() < most && !said.contains(&text))
+                self.line(flight).filter(|_| is_telling && said.len() < max && !said.contains(&text))
                 && self.label(line, &text, font, tone, is_needed)
             {
                 said.push(text);
@@ -460,7 +460,7 @@ impl Painter<'_> {
         true
     }
 
-    fn veil(&mut self) {
+    fn fade_future(&mut self) {
         let Some(now) = self.view.now.filter(|now| *now < self.scale.to()) else { return };
         self.pen.class("future");
         let (x, bottom) = (self.scale.x(now), self.view.height - 22.0);

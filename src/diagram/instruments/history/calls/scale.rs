@@ -27,11 +27,11 @@ impl Scale {
         }
         let weight = |pair: &[TrueTime]| (pair[1].since(pair[0]).0 as f64 / 1e6).min(400.0).sqrt();
         let mut weights: Vec<f64> = instants.windows(2).map(weight).collect();
-        let place = |at: TrueTime| instants.partition_point(|it| *it < at).min(instants.len() - 1);
+        let index = |at: TrueTime| instants.partition_point(|it| *it < at).min(instants.len() - 1);
         for _ in 0..ROUNDS {
             let unit = (right - left) / weights.iter().sum::<f64>();
             for &((from, to), pixels) in needs {
-                let own = &mut weights[place(from)..place(to)];
+                let own = &mut weights[index(from)..index(to)];
                 let factor = (pixels / (unit * own.iter().sum::<f64>())).clamp(1.0, 4.0);
                 own.iter_mut().for_each(|it| *it *= factor);
             }

@@ -59,16 +59,16 @@ impl Traffic {
         let trace = engine.trace();
         let flights = flights(trace, calls);
         let mut traffic = Self { flights, labelled: Vec::new(), spans: trace.spans().collect() };
-        traffic.light_faults(trace, calls);
+        traffic.highlight_faults(trace, calls);
         for &call in calls.marked.iter().rev() {
-            traffic.light_way(trace, calls, call);
+            traffic.highlight_call_path(trace, calls, call);
         }
         traffic
     }
 
     /// Highlights a few examples from each group of messages with the same name and fault. Prefers those
     /// caused by a marked call, then the first ones after it.
-    fn light_faults(&mut self, trace: &Trace, calls: &Calls) {
+    fn highlight_faults(&mut self, trace: &Trace, calls: &Calls) {
         let first = calls.marked.iter().map(|&it| calls.all[it].called).min();
         let mut struck: Vec<usize> = (0..self.flights.len()).collect();
         struck.retain(|&it| self.flights[it].fate != Fate::None);
@@ -100,8 +100,8 @@ impl Traffic {
 
     /// Highlights the messages that led to a call's reply. If the node replied on its own or not at all,
     /// highlights the messages that the call caused.
-    fn light_way(&mut self, trace: &Trace, calls: &Calls, place: usize) {
-        let call = &calls.all[place];
+    fn highlight_call_path(&mut self, trace: &Trace, calls: &Calls, index: usize) {
+        let call = &calls.all[index];
         let is_inner = |it: &Flight| {
             let (from, to) = (trace.sender(it.message), trace.receiver(it.message));
             from != to && from.max(to).index() < calls.servers
@@ -112,10 +112,10 @@ impl Traffic {
         way.retain(|&it| self.flights[it].sent >= call.called);
         let mut inner: Vec<usize> = way.iter().copied().filter(|&it| is_inner(&self.flights[it])).collect();
         if inner.is_empty() {
-            let own = self.flights.iter().filter(|it| it.call == Some(place) && is_inner(it));
+            let own = self.flights.iter().filter(|it| it.call == Some(index) && is_inner(it));
             inner = own.map(|it| it.message.index()).collect();
         }
-        if inner.is_empty() && calls.marked.last() == Some(&place) {
+        if inner.is_empty() && calls.marked.last() == Some(&index) {
             // Fall back to the last message that the node received, preferring one that it stored on disk.
             let arrival =
                 |it: &Flight| trace.first_arrival(it.message).filter(|at| Some(*at) < call.answered);
@@ -130,7 +130,7 @@ impl Traffic {
         let free = free.max_by_key(|&&it| trace.payload(self.flights[it].message).len());
         self.labelled.extend(free.map(|&it| (it, 1)));
         way.retain(|&it| !is_inner(&self.flights[it]));
-        let is_request = |it: &&Flight| it.call == Some(place) && trace.sender(it.message) == call.client;
+        let is_request = |it: &&Flight| it.call == Some(index) && trace.sender(it.message) == call.client;
         let requests = self.flights.iter().filter(is_request).map(|it| it.message.index());
         let requests: Vec<usize> = requests.collect();
         if let Some(&again) = requests.get(1).filter(|&&it| self.flights[it].fate == Fate::None) {

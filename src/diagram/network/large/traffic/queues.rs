@@ -9,7 +9,7 @@ use crate::shape::Rect;
 /// Gap between two queued messages, in pixels. `TUCKED` is how far the overflow counter may overlap the last
 /// message.
 const GAP: f64 = 4.0;
-const TUCKED: f64 = 3.0;
+const COUNTER_OVERLAP: f64 = 3.0;
 
 impl NetworkBuilder<'_> {
     /// Positions the queued messages among `trips` in front of their bottleneck. In a decorated scene they
@@ -22,17 +22,17 @@ impl NetworkBuilder<'_> {
         for (way, mut queue) in queues {
             let pipe = self.pipe_of(way);
             let head = 0.75 * pipe.entrance(way.0);
-            if let Some(dressing) = self.dressing {
+            if let Some(decorations) = self.decorations {
                 let front = all.iter().filter(|it| it.way == way).min_by(|a, b| a.share.total_cmp(&b.share));
                 self.row(&mut queue, head, front);
                 for trip in &mut queue {
                     trip.share *=
-                        ratio(dressing.now.since(self.timing(trip.message).sent), dressing.crossing);
+                        ratio(decorations.now.since(self.timing(trip.message).sent), decorations.extra_flight_time);
                 }
             } else {
                 let widest = 3.0 * self.font().size() / pipe.length();
                 let step = widest.min(head / (queue.len() as f64 - 1.0).max(1.0));
-                queue.iter_mut().enumerate().for_each(|(place, it)| it.share = head - step * place as f64);
+                queue.iter_mut().enumerate().for_each(|(index, it)| it.share = head - step * index as f64);
             }
             all.append(&mut queue);
         }
@@ -44,13 +44,13 @@ impl NetworkBuilder<'_> {
     /// removed.
     fn row(&self, queue: &mut Vec<Trip>, head: f64, front: Option<&Trip>) {
         let area = |trip: &Trip| {
-            let cargo = self.load(trip);
+            let cargo = self.trip_style(trip);
             Rect::around(self.spot(trip, trip.share, &cargo), cargo.extent(self.font()))
         };
         let (mut ahead, mut share) = (front.map(area), front.map_or(head, |it| it.share.min(head)));
         let (length, mut seated) = (queue.len(), 0);
         for trip in queue.iter_mut() {
-            let (cargo, pixel) = (self.load(trip), 1.0 / self.pipe_of(trip.way).length());
+            let (cargo, pixel) = (self.trip_style(trip), 1.0 / self.pipe_of(trip.way).length());
             let at = |share| Rect::around(self.spot(trip, share, &cargo), cargo.extent(self.font()));
             while share >= 0.0 && ahead.is_some_and(|it| it.grown(GAP, GAP).overlaps(at(share))) {
                 share -= pixel;
@@ -63,7 +63,7 @@ impl NetworkBuilder<'_> {
         }
         while seated < length {
             (queue[seated].share, queue[seated].counts) = (0.0, (length > 1).then_some(length - seated));
-            let count = area(&queue[seated]).grown(-TUCKED, -TUCKED);
+            let count = area(&queue[seated]).grown(-COUNTER_OVERLAP, -COUNTER_OVERLAP);
             if seated == 0 || !count.overlaps(area(&queue[seated - 1])) {
                 break;
             }

@@ -148,12 +148,12 @@ mod tests {
             let mut body = (start, quarter.map(|x| x / WALKER.radius_km() * speed));
             let mut was_up = [None; STATIONS.len()];
             for second in (0..7_000).step_by(STEP as usize) {
-                for (place, &(latitude, longitude)) in STATIONS.iter().enumerate() {
+                for (index, &(latitude, longitude)) in STATIONS.iter().enumerate() {
                     let up = ground(latitude, longitude);
                     let way = [0, 1, 2].map(|i| body.0[i] - up[i]);
                     let sine = dot(way, up) / (dot(way, way) * dot(up, up)).sqrt();
                     let margin = sine - libm::sin(10.0 * PI / 180.0);
-                    let station = NodeId(48 + place as u16);
+                    let station = NodeId(48 + index as u16);
                     let at = TrueTime(second * 1_000_000_000);
                     let pass =
                         passes.iter().find(|p| (p.station, p.satellite) == (station, NodeId(satellite)));
@@ -161,8 +161,8 @@ mod tests {
                     if margin.abs() > 2e-4 {
                         let is_up = pass.is_some_and(|pass| pass.is_up(at));
                         assert_eq!(is_up, margin > 0.0, "S{satellite} over {station} at {second} s");
-                        changes += usize::from(was_up[place].is_some_and(|was| was != is_up));
-                        was_up[place] = Some(is_up);
+                        changes += usize::from(was_up[index].is_some_and(|was| was != is_up));
+                        was_up[index] = Some(is_up);
                     }
                 }
                 body = fall(body, STEP as f64);
@@ -183,8 +183,8 @@ mod tests {
             let (node, tilt) = (TAU * plane / 6.0, WALKER.inclination * PI / 180.0);
             let pole =
                 [libm::sin(node) * libm::sin(tilt), -libm::cos(node) * libm::sin(tilt), libm::cos(tilt)];
-            let least = libm::asin(dot(ground(latitude, longitude), pole) / EARTH_RADIUS_KM);
-            let expected = period / PI * libm::acos(libm::cos(WALKER.sight()) / libm::cos(least));
+            let min = libm::asin(dot(ground(latitude, longitude), pole) / EARTH_RADIUS_KM);
+            let expected = period / PI * libm::acos(libm::cos(WALKER.sight()) / libm::cos(min));
             let lasts = pass.length().0 as f64;
             assert!((lasts - expected).abs() < 1e3, "{pass:?}: {lasts} ns, expected {expected}");
         }

@@ -105,13 +105,13 @@ impl Index {
             }
             index.threads.entry(pid).or_default().insert(tid);
         }
-        index.tell_namesakes_apart();
+        index.disambiguate_names();
         index
     }
 
     /// Appends the ID to names shared by several processes, or by several threads of one process, such as
     /// `Renderer` or `ThreadPoolWorker`.
-    fn tell_namesakes_apart(&mut self) {
+    fn disambiguate_names(&mut self) {
         let key = |(pid, tid): &Thread, name: &str| (tid.as_ref().map(|_| pid.clone()), name.to_owned());
         let mut counts: BTreeMap<_, usize> = BTreeMap::new();
         self.names.iter().for_each(|(thread, name)| *counts.entry(key(thread, name)).or_default() += 1);

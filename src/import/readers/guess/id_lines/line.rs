@@ -32,10 +32,10 @@ fn arrow(text: &str) -> Option<(&str, bool)> {
 }
 
 /// Maximum number of digits in a timestamp that is treated as a logical clock.
-const SMALL: usize = 4;
+const MAX_LOGICAL_DIGITS: usize = 4;
 
 /// The abbreviated log levels of .NET.
-const CODED: [&str; 6] = ["trce", "dbug", "info", "warn", "fail", "crit"];
+const DOTNET_LEVELS: [&str; 6] = ["trce", "dbug", "info", "warn", "fail", "crit"];
 
 /// Punctuation that is stripped from around fields and words.
 const AROUND: &str = "[](){}<>,;|\"'";
@@ -100,7 +100,7 @@ impl<'a> Line<'a> {
         let logged = logged.and_then(|(_, rest)| rest.split_once(':'));
         // The .NET format: `info: Web[14] calls`.
         let coded =
-            level.filter(|(level, _)| CODED.contains(level)).and_then(|(_, rest)| rest.split_once('['));
+            level.filter(|(level, _)| DOTNET_LEVELS.contains(level)).and_then(|(_, rest)| rest.split_once('['));
         let coded = coded.and_then(|(logger, rest)| Some((logger, rest.split_once(']')?.1)));
         let logged = logged.or(coded.filter(|(logger, _)| !logger.trim().contains(char::is_whitespace)));
         if let Some((logger, _)) = logged.filter(|(logger, _)| *logger != "root") {
@@ -108,7 +108,7 @@ impl<'a> Line<'a> {
         }
         line.take(logged.map_or(text, |(_, rest)| rest), "");
         line.take(&line.text[end], "");
-        line.say_arrows();
+        line.expand_arrows();
         match time {
             Some(time) => line.fields.push((TIME.to_owned(), time.into())),
             None => line.take_time(),
@@ -154,7 +154,7 @@ impl<'a> Line<'a> {
         }
         // In `sends m1 ts=3`, the value is too small to be a wall-clock time.
         let is_small = |value: &Value| {
-            value.as_str().is_some_and(|it| it.len() <= SMALL && it.bytes().all(|it| it.is_ascii_digit()))
+            value.as_str().is_some_and(|it| it.len() <= MAX_LOGICAL_DIGITS && it.bytes().all(|it| it.is_ascii_digit()))
         };
         if self.verb().is_some() {
             let stamps = self.fields.iter_mut().filter(|(name, value)| {
@@ -264,7 +264,7 @@ impl<'a> Line<'a> {
 
     /// Rewrites an arrow between hosts as a send or receive in words. `P1 -> P2 Vote` becomes an event of P1,
     /// and `P1 -> P2 recv Vote` an event of P2.
-    fn say_arrows(&mut self) {
+    fn expand_arrows(&mut self) {
         let Some(at) = self.words.iter().position(|word| arrow(word).is_some()) else { return };
         let is_back = arrow(self.words[at]).is_some_and(|(_, is_back)| is_back);
         let verb = self.words.iter().position(|word| phrase::verb(&word.to_lowercase()).is_some());
@@ -293,7 +293,7 @@ impl<'a> Line<'a> {
 
     /// Returns whether the line has a timestamp, and the non-space characters directly before and after
     /// `word`.
-    pub(super) fn look(&self, word: &str) -> (bool, Option<char>, Option<char>) {
+    pub(super) fn style_of(&self, word: &str) -> (bool, Option<char>, Option<char>) {
         let at = offset(self.text, word);
         let sign = |it: Option<char>| it.filter(|it| !it.is_whitespace());
         let before = sign(self.text.get(..at).and_then(|text| text.chars().next_back()));
@@ -314,13 +314,13 @@ impl<'a> Line<'a> {
     /// Iterates over the senders and receivers that the line names.
     pub(super) fn peers(&self) -> impl Iterator<Item = &str> {
         let fields = self.fields.iter().filter(|(name, _)| rows::names_peer(name));
-        let told = phrase::told(&self.words, |_| false).and_then(|told| told.peer());
+        let told = phrase::parse_phrase(&self.words, |_| false).and_then(|told| told.peer());
         fields.filter_map(|(_, value)| value.as_str()).chain(told)
     }
 
     /// Builds an ID for an MPI message from its ranks, tag and sequence number. Messages with the same ranks
     /// and tag arrive in order (MPI standard, 3.5). `counts` tracks the sends and receives seen so far.
-    pub(super) fn name_by_mpi(
+    pub(super) fn mpi_message_id(
         &self,
         rank: &str,
         counts: &mut BTreeMap<(phrase::Role, String), u32>,
@@ -342,8 +342,8 @@ impl<'a> Line<'a> {
         const FIRST: usize = 3;
         for at in 0..FIRST {
             let found = match self.words.get(at..).unwrap_or_default() {
-                [day, time, ..] if times::reading(&format!("{day} {time}")).is_some() => 2,
-                [time, ..] if time.contains(':') && times::reading(time).is_some() => 1,
+                [day, time, ..] if times::parse_timestamp(&format!("{day} {time}")).is_some() => 2,
+                [time, ..] if time.contains(':') && times::parse_timestamp(time).is_some() => 1,
                 _ => continue,
             };
             let time = self.words.drain(at..at + found).collect::<Vec<_>>().join(" ");

@@ -14,7 +14,7 @@ use crate::readers::guess::rows;
 use crate::text::phrase;
 
 /// Number of leading words that are candidates for the host name.
-const FIRST: usize = 6;
+const HOST_CANDIDATES: usize = 6;
 
 /// Number of send and receive lines sampled to choose the host word.
 const LINES_TRIED: usize = 600;
@@ -27,15 +27,15 @@ pub(super) fn find(lines: &[Line<'_>], peers: &BTreeSet<String>) -> Option<usize
     let verb = sample.iter().filter_map(|line| line.verb()).min().unwrap_or_default();
     let tied = |at: Option<usize>| {
         let sentences: Vec<_> = sample.iter().map(|line| sentence(line, at, peers)).collect();
-        MessageMentions::of(&sentences).tied
+        MessageMentions::of(&sentences).matched
     };
     let likely = |at: usize| {
         let column = column(&sample, at);
         let differs = column.iter().any(|word| Some(word) != column.first());
         let tied = if differs { tied(Some(at)) } else { 0 };
-        (tied, at < verb, is_numbered(&column), if at < verb { at } else { FIRST - at })
+        (tied, at < verb, is_numbered(&column), if at < verb { at } else { HOST_CANDIDATES - at })
     };
-    let (best, place) = (0..FIRST).map(|at| (likely(at), at)).max()?;
+    let (best, place) = (0..HOST_CANDIDATES).map(|at| (likely(at), at)).max()?;
     let by_ends = if best.1 && best.0 > 0 { 0 } else { tied(None) };
     match best.0 {
         tied if by_ends > 0 && by_ends >= tied => None,
@@ -61,7 +61,7 @@ pub(super) fn sentence<'a>(
             fields,
         };
     }
-    let Some(at) = at.map(|at| own(line, at, peers)).filter(|&at| at < line.words.len()) else {
+    let Some(at) = at.map(|at| host_word_index(line, at, peers)).filter(|&at| at < line.words.len()) else {
         return Sentence { host: "", words: line.words.clone(), fields };
     };
     // A word after the verb is its object, except in `sent by ann` and `[SEND] ann`.
@@ -82,7 +82,7 @@ pub(super) fn sentence<'a>(
 
 /// Returns the index of the host word in one line. This is usually `at`, but a known peer name takes
 /// precedence, such as `n1` in `leader (n1) sends`.
-pub(super) fn own(line: &Line<'_>, at: usize, peers: &BTreeSet<String>) -> usize {
+pub(super) fn host_word_index(line: &Line<'_>, at: usize, peers: &BTreeSet<String>) -> usize {
     let is_peer = |word: &&str| peers.contains(*word);
     let known = || line.words[..line.verb().unwrap_or(line.words.len())].iter().position(is_peer);
     match line.words.get(at) {
@@ -111,8 +111,8 @@ pub(super) fn peer_in<'a>(word: &str, peers: &'a BTreeSet<String>) -> Option<&'a
 
 /// Strips line numbers from source locations, so that `node.go:33` and `node.go:39` are not mistaken for two
 /// hosts.
-pub(super) fn without_lines(lines: &mut [Line<'_>]) {
-    for at in 0..FIRST {
+pub(super) fn strip_line_numbers(lines: &mut [Line<'_>]) {
+    for at in 0..HOST_CANDIDATES {
         let mut files: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
         let is_file = |line: &&Line<'_>| line.words.get(at).and_then(|word| file(word)).is_some();
         if lines.iter().filter(is_file).count() * 2 <= lines.len() {
@@ -136,14 +136,14 @@ pub(super) fn without_lines(lines: &mut [Line<'_>]) {
 
 /// Replaces direction markers, as in `ann OUT m1` and `ben IN m1`, with "sends" and "receives". Does nothing
 /// if any line already has such a verb.
-pub(super) fn say_verbs(lines: &mut [Line<'_>]) {
+pub(super) fn expand_direction_markers(lines: &mut [Line<'_>]) {
     const SIGNS: [[&str; 2]; 3] = [["out", "in"], ["s", "r"], ["snd", "rcv"]];
     if lines.iter().any(|line| line.verb().is_some()) {
         return;
     }
     let is_it = |word: Option<&&str>, sign: &str| word.is_some_and(|word| word.eq_ignore_ascii_case(sign));
     let has = |at: usize, sign: &str| lines.iter().any(|line| is_it(line.words.get(at), sign));
-    let places = (0..FIRST).flat_map(|at| SIGNS.map(|signs| (at, signs)));
+    let places = (0..HOST_CANDIDATES).flat_map(|at| SIGNS.map(|signs| (at, signs)));
     if let Some((at, signs)) = places.into_iter().find(|(at, signs)| signs.iter().all(|sign| has(*at, sign)))
     {
         for word in lines.iter_mut().filter_map(|line| line.words.get_mut(at)) {
@@ -184,7 +184,7 @@ fn is_numbered(words: &[&str]) -> bool {
 fn without_messages(lines: &[Line<'_>], peers: &BTreeSet<String>) -> usize {
     // The peer that a line names is not the line's own host.
     let others: Vec<Option<&str>> =
-        lines.iter().map(|line| phrase::told(&line.words, |_| false)?.peer()).collect();
+        lines.iter().map(|line| phrase::parse_phrase(&line.words, |_| false)?.peer()).collect();
     let fits = |at: &usize| {
         let is_peer = |(line, other): &(&Line<'_>, &Option<&str>)| {
             let found = line.words.get(*at).and_then(|word| peer_in(word, peers));
@@ -192,7 +192,7 @@ fn without_messages(lines: &[Line<'_>], peers: &BTreeSet<String>) -> usize {
         };
         lines.iter().zip(&others).filter(is_peer).count()
     };
-    let best = (0..FIRST).rev().max_by_key(fits).filter(|at| fits(at) > 0);
+    let best = (0..HOST_CANDIDATES).rev().max_by_key(fits).filter(|at| fits(at) > 0);
     let differs = |at: &usize| {
         lines.iter().any(|line| line.words.get(*at) != lines.first().and_then(|it| it.words.get(*at)))
     };
@@ -203,7 +203,7 @@ fn without_messages(lines: &[Line<'_>], peers: &BTreeSet<String>) -> usize {
         words.len() == lines.len() && (2..words.len()).contains(&names) && is_numbered(&words)
     };
     // The host comes before the verb, and the message after it.
-    let before = lines.iter().filter_map(Line::verb).min().filter(|&at| at > 0).unwrap_or(FIRST).min(FIRST);
+    let before = lines.iter().filter_map(Line::verb).min().filter(|&at| at > 0).unwrap_or(HOST_CANDIDATES).min(HOST_CANDIDATES);
     // In `3 P2 sends`, prefer the word to the bare number, unless a label such as `node` precedes the number.
     let is_count = |at: &usize| {
         let is_number = |line: &Line<'_>| line.words.get(*at).is_none_or(|word| word.parse::<u64>().is_ok());

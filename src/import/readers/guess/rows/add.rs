@@ -17,7 +17,7 @@ const NO_UNIT: &str = "the duration cannot be added to the time, since their uni
                        end; write the end as `end_time`";
 
 /// Returns whether the text contains a word for sending or receiving.
-fn says_verb(text: &str) -> bool {
+fn has_message_verb(text: &str) -> bool {
     verb(text).is_some() || phrase::words(text).any(|word| phrase::verb(&word.to_lowercase()).is_some())
 }
 
@@ -27,7 +27,7 @@ impl<'a> Row<'a> {
         match self.text(Role::Host).filter(|_| self.has_vector()) {
             Some(host) => self.add_clock_of(&host, log, line),
             None => {
-                log.unread.add_by(line, || self.missing());
+                log.unread.add_by(line, || self.missing_field_message());
                 Ok(())
             }
         }
@@ -39,7 +39,7 @@ impl<'a> Row<'a> {
         if self.has_vector() && self.likely_host().is_none() {
             return self.add_clock_of("?", log, line);
         }
-        log.unread.add_by(line, || self.missing());
+        log.unread.add_by(line, || self.missing_field_message());
         Ok(())
     }
 
@@ -65,7 +65,7 @@ impl<'a> Row<'a> {
 
     /// Adds a send and a receive if the row describes a whole message (`from,to,sent_at,received_at`).
     /// Returns whether it does.
-    fn add_trip(&self, log: &mut Log, line: u32) -> Result<bool, BadLog> {
+    fn add_send_and_receive(&self, log: &mut Log, line: u32) -> Result<bool, BadLog> {
         let ends = self.text(Role::From).zip(self.text(Role::To));
         let times = self.time(Role::Time).zip(self.time(Role::End));
         let (Some((from, to)), Some((sent, received)), None) = (ends, times, self.raw(Role::Host)) else {
@@ -84,11 +84,11 @@ impl<'a> Row<'a> {
 
     /// Adds an event that refers to its causes or messages by ID.
     pub(super) fn add_by_names(&self, log: &mut Log, line: u32) -> Result<(), BadLog> {
-        if self.add_trip(log, line)? {
+        if self.add_send_and_receive(log, line)? {
             return Ok(());
         }
-        let (Some(host), Some(place)) = (self.host(), self.place()) else {
-            log.unread.add_by(line, || self.missing());
+        let (Some(host), Some(place)) = (self.host(), self.host_instance()) else {
+            log.unread.add_by(line, || self.missing_field_message());
             return Ok(());
         };
         let trace = self.text(Role::Trace).unwrap_or_default();
@@ -108,7 +108,7 @@ impl<'a> Row<'a> {
         let parents = self.all(Role::Causes).into_iter().filter(is_span).map(whole).map(in_segment);
         let causes: Vec<_> = parents.map(|id| (Relation::ChildOf, id)).chain(self.references()).collect();
         let message = self.message();
-        let said = self.text(Role::Event).filter(|text| message.is_none() || !says_verb(text));
+        let said = self.text(Role::Event).filter(|text| message.is_none() || !has_message_verb(text));
         let text = said.or_else(|| message.as_ref().map(|(_, message)| message.clone()));
         let text = text.or_else(|| self.text(Role::Verb)).unwrap_or_default();
         let event = log.events.len();
@@ -138,14 +138,14 @@ impl<'a> Row<'a> {
         if log.events.len() == event {
             return Ok(());
         }
-        if begin.is_some() && self.is_span() && self.raw(Role::Duration).is_some() && log.doubts.count == 0 {
-            log.doubts.add(line, Some(NO_UNIT.to_owned()));
+        if begin.is_some() && self.is_span() && self.raw(Role::Duration).is_some() && log.warnings.count == 0 {
+            log.warnings.add(line, Some(NO_UNIT.to_owned()));
         }
         let peer = match message {
             Some((Said::Receives, _)) => Role::From,
             _ => Role::To,
         };
-        let peer = self.text(peer).filter(|peer| *peer != host).map(|peer| log.hosts.place(&peer));
+        let peer = self.text(peer).filter(|peer| *peer != host).map(|peer| log.hosts.intern(&peer));
         log.events[event].lamport = self.lamport().unwrap_or_default();
         log.events[event].peer = peer;
         if !id.is_empty() {
@@ -252,7 +252,7 @@ impl<'a> Row<'a> {
     }
 
     /// Returns a diagnostic that explains which required field is missing and how to specify it.
-    fn missing(&self) -> String {
+    fn missing_field_message(&self) -> String {
         let clock = self.raw(Role::Clock).filter(|_| self.has_vector());
         let mut names = self.names();
         if self.is_host_given && self.host().is_none() {
@@ -273,7 +273,7 @@ impl<'a> Row<'a> {
             (Some(_), _) if self.is_span() || names.iter().any(|name| plain(name) == "traceparent") => {
                 return NO_PARENT.to_owned();
             }
-            (Some(_), _) if self.is_shared() && self.raw(Role::Message) != self.raw(Role::Id) => {
+            (Some(_), _) if self.has_correlation_id() && self.raw(Role::Message) != self.raw(Role::Id) => {
                 return NO_VERB.to_owned();
             }
             (Some(_), _) if self.lamport().is_some() => {

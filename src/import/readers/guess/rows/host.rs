@@ -43,7 +43,7 @@ pub(super) fn fields<'a, 'f>(
         let is_named = logs.iter().any(named);
         let fits: Vec<Fit> = logs.iter_mut().map(|log| Fit::of(log, is_part)).collect();
         let sum = |of: fn(&Fit) -> usize| fits.iter().map(of).sum::<usize>();
-        let wrong = sum(|fit| fit.wrong);
+        let wrong = sum(|fit| fit.error_count);
         ([unread + wrong, sum(|fit| fit.gaps)], wrong * 2 > sum(|fit| fit.events), is_named)
     };
     let (usual, is_none, is_named) = judge(fields);

@@ -3,7 +3,7 @@
 use lightcone_formats::Fields;
 
 use super::MAX_DEPTH;
-use super::names::{DEPTH_RANK, LETTERS, OWN_NAMES, OWNERS, Role, SPAN, SPAN_NAMES, USUAL, WRAPPERS, plain};
+use super::names::{DEPTH_RANK, MESSAGE_OBJECTS, OWN_NAMES, OWNERS, Role, SPAN, SPAN_NAMES, DEFAULT_NAMES, WRAPPERS, plain};
 use crate::text::time_column::Style;
 
 /// The possible interpretations of a field in an event object.
@@ -58,12 +58,12 @@ impl<'a> FieldRoles<'a> {
     /// Looks up or infers the meaning of the field at `path`, and returns its index in `known`. `before` is
     /// the name prefix from the enclosing object.
     pub(super) fn meaning(&mut self, path: &str, name: &str, before: &str) -> usize {
-        let is_it = |place: usize| self.known.get(place).is_some_and(|(known, _)| known == path);
-        let place = match is_it(self.next) {
+        let is_it = |index: usize| self.known.get(index).is_some_and(|(known, _)| known == path);
+        let index = match is_it(self.next) {
             true => Some(self.next),
             false => self.known.iter().position(|(known, _)| known == path),
         };
-        let place = place.unwrap_or_else(|| {
+        let index = index.unwrap_or_else(|| {
             let meaning = self.find(path, name, before);
             for ((_, given), is_seen) in self.given.iter().zip(&mut self.is_seen) {
                 *is_seen |= *given == Some(path);
@@ -73,8 +73,8 @@ impl<'a> FieldRoles<'a> {
             self.known.push((path.to_owned(), meaning));
             self.known.len() - 1
         });
-        self.next = place + 1;
-        place
+        self.next = index + 1;
+        index
     }
 
     fn find(&self, path: &str, name: &str, before: &str) -> Meaning {
@@ -83,7 +83,7 @@ impl<'a> FieldRoles<'a> {
         // The name itself may contain dots.
         let depth = path.strip_suffix(name).unwrap_or_default().matches('.').count();
         let mut roles = Vec::new();
-        for (role, usual) in USUAL {
+        for (role, usual) in DEFAULT_NAMES {
             let given = self.given.iter().find(|(it, given)| *it == role && given.is_some());
             let of_span = role == Role::Host && before == SPAN;
             let of_letter = |known: &str| match role {
@@ -92,7 +92,7 @@ impl<'a> FieldRoles<'a> {
                 _ => false,
             };
             let is_it = |known: &&str| {
-                *known == short || of_span && *known == own || LETTERS.contains(&before) && of_letter(known)
+                *known == short || of_span && *known == own || MESSAGE_OBJECTS.contains(&before) && of_letter(known)
             };
             // A dedicated message ID field at any depth outranks a top-level field that may hold text.
             let rank_of = |rank: usize| match role {

@@ -46,7 +46,7 @@ pub(crate) enum Role {
 pub(super) const ROLES: usize = Role::Pid as usize + 1;
 
 /// The default field names for each role, most likely first, in lower case and without punctuation.
-pub(super) const USUAL: [(Role, &[&str]); ROLES] = [
+pub(super) const DEFAULT_NAMES: [(Role, &[&str]); ROLES] = [
     (
         Role::Host,
         &[
@@ -324,14 +324,14 @@ pub(super) const OWN_NAMES: usize = 6;
 
 /// Indices of the default names for [`Role::Message`] that may cover several messages, such as
 /// `correlationid`. They are not treated as message IDs if the event names its cause.
-pub(super) const SHARED: [usize; 9] = [6, 7, 10, 11, 12, 13, 14, 15, 16];
+pub(super) const CORRELATION_IDS: [usize; 9] = [6, 7, 10, 11, 12, 13, 14, 15, 16];
 
 /// The index of OpenTelemetry's `links` among the default names for [`Role::References`].
 pub(super) const LINKS: usize = 2;
 
 /// The indices of `source` and `origin` among the default names for [`Role::From`]. These may name the
 /// event's host.
-pub(super) const FROM_PLACES: [usize; 2] = [2, 5];
+pub(super) const FROM_NAME_INDICES: [usize; 2] = [2, 5];
 
 /// Keys of nested objects that only wrap the fields of an event.
 pub(super) const WRAPPERS: [&str; 19] = [
@@ -381,7 +381,7 @@ pub(super) const OWNERS: [&str; 16] = [
 pub(super) const SPAN: &str = "span";
 
 /// Keys of nested message objects, whose ID, sender and receiver apply to the event, as in `rpc.to`.
-pub(super) const LETTERS: [&str; 4] = ["rpc", "message", "msg", "packet"];
+pub(super) const MESSAGE_OBJECTS: [&str; 4] = ["rpc", "message", "msg", "packet"];
 
 /// Normalises a name to lower case without punctuation, so `vectorClock`, `vector_clock` and `Vector-Clock`
 /// are equal.
@@ -447,16 +447,16 @@ pub(crate) fn names_message(field: &str) -> bool {
 
 /// Returns whether a field name is a default name for any role.
 pub(crate) fn is_usual(field: &str) -> bool {
-    names_role(field, &USUAL.map(|(role, _)| role))
+    names_role(field, &DEFAULT_NAMES.map(|(role, _)| role))
 }
 
 fn names_role(field: &str, roles: &[Role]) -> bool {
     let plain = plain(field);
-    USUAL.iter().any(|(role, names)| roles.contains(role) && names.contains(&&*plain))
+    DEFAULT_NAMES.iter().any(|(role, names)| roles.contains(role) && names.contains(&&*plain))
 }
 
 /// Returns whether the fields describe a whole message: its sender, receiver, send time and receive time.
-pub(crate) fn name_trip(fields: &[String]) -> bool {
+pub(crate) fn describe_whole_message(fields: &[String]) -> bool {
     let ends = [Role::From, Role::To, Role::Time, Role::End];
     ends.into_iter().all(|role| fields.iter().any(|field| names_role(field, &[role])))
 }

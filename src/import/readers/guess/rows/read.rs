@@ -43,7 +43,7 @@ pub(crate) fn read<'a>(
         false => by_names(objects, &mut names)?.unwrap_or(by_clock),
     };
     let mut sources: Vec<Source> = logs.into_iter().map(|log| Source::Log(Box::new(log))).collect();
-    survey.doubts().for_each(|(line, why)| source::doubt(&mut sources, line, why));
+    survey.warnings().for_each(|(line, why)| source::doubt(&mut sources, line, why));
     for field in names.unseen() {
         source::doubt(&mut sources, first, format!("no event has the field {field:?} that `--fields` names"));
     }
@@ -69,7 +69,7 @@ fn by_names<'a>(
     if objects.clone().count() > MAX_WORDED_LINES || bytes > MAX_WORDED_BYTES {
         return Ok(None);
     }
-    let told = told(objects, names);
+    let told = with_message_fields(objects, names);
     Ok(linked(read_by(told.iter().map(|(line, object)| (*line, &**object)), names, Row::add_by_names)?))
 }
 
@@ -77,7 +77,7 @@ fn by_names<'a>(
 type Field = (String, serde_json::Value);
 
 /// Adds message fields to each object whose text describes a send or receive, such as `sends m1 to P2`.
-fn told<'a>(
+fn with_message_fields<'a>(
     objects: impl Iterator<Item = (u32, &'a str)> + Clone,
     names: &mut FieldRoles<'_>,
 ) -> Vec<(u32, Cow<'a, str>)> {
@@ -158,7 +158,7 @@ fn read_surveyed<'a>(
 #[derive(Debug, Default)]
 struct Executions {
     logs: Vec<Log>,
-    places: BTreeMap<String, usize>,
+    indices: BTreeMap<String, usize>,
     last: usize,
 }
 
@@ -166,7 +166,7 @@ impl Executions {
     /// Returns the execution with this name, creating it if necessary.
     fn of(&mut self, name: &str) -> Result<&mut Log, BadLog> {
         if self.logs.get(self.last).is_none_or(|log| log.name != name) {
-            self.last = *self.places.entry(name.to_owned()).or_insert(self.logs.len());
+            self.last = *self.indices.entry(name.to_owned()).or_insert(self.logs.len());
             if self.last == self.logs.len() {
                 limits::check(self.last + 1, MAX_EXECUTIONS, "executions")?;
                 self.logs.push(Log::named(name));
@@ -178,7 +178,7 @@ impl Executions {
     /// Returns the most recently used execution, creating an unnamed one if there is none.
     fn last(&mut self) -> &mut Log {
         if self.logs.is_empty() {
-            self.places.insert(String::new(), 0);
+            self.indices.insert(String::new(), 0);
             self.logs.push(Log::default());
         }
         &mut self.logs[self.last]

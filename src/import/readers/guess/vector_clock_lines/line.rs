@@ -4,7 +4,7 @@
 
 use std::ops::Range;
 
-use super::{LEVELS, LINE_LONGEST, MAX_BRACKETS};
+use super::{LEVELS, MAX_LINE_LENGTH, MAX_BRACKETS};
 use crate::log::Hosts;
 use crate::readers::guess::rows;
 use crate::text::clock::{self, Square};
@@ -52,7 +52,7 @@ pub(super) struct Clock<'a> {
     /// The clock's byte range in the line, including any type name.
     at: Range<usize>,
     /// Number of positions in a list-style clock, or 0 for a map.
-    pub(super) places: usize,
+    pub(super) list_len: usize,
     /// The host names in the clock, in the same order as `counts`.
     pub(super) names: Vec<String>,
     pub(super) counts: Vec<u32>,
@@ -89,7 +89,7 @@ pub(super) struct Event<'a> {
 impl<'a> Line<'a> {
     /// Parses a line, or returns `None` if it contains no vector clock.
     pub(super) fn of(line: &'a str) -> Option<Self> {
-        if line.len() > LINE_LONGEST || is_code(line) && !is_equation(line) {
+        if line.len() > MAX_LINE_LENGTH || is_code(line) && !is_equation(line) {
             return None;
         }
         let (stated, text) = times::leading(line).map_or((None, line), |(time, rest)| (Some(time), rest));
@@ -105,7 +105,7 @@ impl<'a> Line<'a> {
     /// Selects the line's first or last clock of the given style (list or map). Returns `None` if there is
     /// none, or it is all zeros.
     pub(super) fn stamped(&self, is_list: bool, is_last: bool) -> Option<Stamped<'a>> {
-        let is_alike = |clock: &&Clock<'a>| (clock.places > 0) == is_list;
+        let is_alike = |clock: &&Clock<'a>| (clock.list_len > 0) == is_list;
         let mut alike = self.clocks.iter().filter(is_alike);
         let clock = if is_last { alike.next_back() } else { alike.next() }?.clone();
         if clock.counts.iter().all(|&count| count == 0) {
@@ -116,12 +116,12 @@ impl<'a> Line<'a> {
     }
 
     /// Returns whether the line is a row of adjacent list-style clocks with at most one other word.
-    pub(super) fn has_more(&self) -> bool {
+    pub(super) fn is_row_of_clocks(&self) -> bool {
         let [first, next, ..] = self.clocks.as_slice() else { return false };
         let is_beside = || self.text[first.at.end..next.at.start].trim_matches([' ', ',', ';']).is_empty();
         let words = || words(self.text, &self.clocks.iter().map(|clock| &clock.at).collect::<Vec<_>>());
-        first.places > 0
-            && first.places == next.places
+        first.list_len > 0
+            && first.list_len == next.list_len
             && is_beside()
             && words().iter().filter(|word| word.contains(char::is_alphabetic)).count() < 2
     }
@@ -167,9 +167,9 @@ impl<'a> Clock<'a> {
             let of = |end: usize| Self::of(whole.clone().unwrap_or(from..end), &line[open..end]);
             let found = all_pairs
                 .and_then(of)
-                .filter(|it| it.places == 0)
+                .filter(|it| it.list_len == 0)
                 .inspect(|_| end = all_pairs.unwrap_or(end));
-            match beside(&line[open..open + close]) {
+            match text_before_nested(&line[open..open + close]) {
                 // Look for the clock inside a tuple such as `('P0', 'send', [1, 0])`, or inside a record that
                 // ends a sentence.
                 Some(beside) if !beside.contains([':', '=']) || is_sentence(before, beside) => end = open + 1,
@@ -207,16 +207,16 @@ impl<'a> Clock<'a> {
         clock::read(text, &mut hosts, &mut entries)
             .ok()
             .filter(|()| !entries.is_empty() || hosts.len() > 1)?;
-        let places = hosts.all_numbered().len();
+        let list_len = hosts.all_numbered().len();
         // `[clock=2]` is a labelled number, not a vector clock.
-        let is_number = places == 0 && hosts.len() == 1 && rows::names_count(hosts.name(0));
+        let is_number = list_len == 0 && hosts.len() == 1 && rows::names_count(hosts.name(0));
         if is_number || is_time_of_day(text) {
             return None;
         }
         let names = (0..hosts.len() as u16).map(|host| hosts.name(host).to_owned()).collect();
         let mut counts = vec![0; hosts.len()];
         entries.iter().for_each(|entry| counts[usize::from(entry.host)] = entry.count);
-        (places != 1).then_some(Self { text, at, places, names, counts, is_bare: false })
+        (list_len != 1).then_some(Self { text, at, list_len, names, counts, is_bare: false })
     }
 
     /// Returns whether the clock's (host, count) pairs could also be read as the rows of a square matrix.
@@ -233,14 +233,14 @@ impl<'a> Clock<'a> {
             .strip_prefix(['[', '('])
             .is_some_and(|it| it.starts_with(char::is_alphabetic) || is_address);
         let has_type = self.at.len() > self.text.len();
-        is_bare && !has_type && self.places == 0 && self.names.len() == 1
+        is_bare && !has_type && self.list_len == 0 && self.names.len() == 1
     }
 }
 
 impl<'a> Stamped<'a> {
     /// Finds a word that equals a host name in the clock, or else contains one, as in `pod/a-7f/app`. Returns
     /// the word's index, the host name, and whether the match is exact.
-    pub(super) fn named(&self) -> Option<(usize, &str, bool)> {
+    pub(super) fn find_host_word(&self) -> Option<(usize, &str, bool)> {
         let names = &self.clock.names;
         let same = |word: &str| names.iter().find(|name| *name == word);
         let part = |word: &str| {
@@ -260,8 +260,8 @@ impl<'a> Stamped<'a> {
 
     /// Extracts the event from the line, leaving the host out of its text. The host is the word at index
     /// `place` if given, and otherwise any word equal to `host`.
-    pub(super) fn event(&self, place: Option<usize>, host: &str) -> Event<'a> {
-        let is_host = |at: usize| place.map_or(self.words[at] == host, |place| at == place);
+    pub(super) fn event(&self, index: Option<usize>, host: &str) -> Event<'a> {
+        let is_host = |at: usize| index.map_or(self.words[at] == host, |index| at == index);
         let mut words: Vec<&str> = Vec::new();
         // Iterate backwards, since a label such as `vector clock` can have two words.
         let mut edge = self.clock.at.start;
@@ -274,10 +274,10 @@ impl<'a> Stamped<'a> {
                 || behind.starts_with(['=', ':', '{'])
                 || at + 1 < self.words.len() && is_host(at + 1);
             // Skip logger metadata before the host, as in `[INFO] [main] [alice]`.
-            let is_logged = place.is_some_and(|place| at < place)
+            let is_logged = index.is_some_and(|index| at < index)
                 && self.line[..from].ends_with('[')
                 && behind.starts_with(']')
-                && times::reading(word).is_none();
+                && times::parse_timestamp(word).is_none();
             if is_logged {
                 continue;
             }
@@ -291,7 +291,7 @@ impl<'a> Stamped<'a> {
         let mut stated = self.stated;
         let of_time = |words: &[&str]| {
             let text = words.join(" ");
-            times::reading(&text).filter(|_| text.contains(':') || text.len() >= MIN_TIME)
+            times::parse_timestamp(&text).filter(|_| text.contains(':') || text.len() >= MIN_TIME)
         };
         for length in [2, 1] {
             if let Some(reading) = words.get(..length).and_then(of_time).filter(|_| stated.is_none()) {
@@ -318,7 +318,7 @@ fn is_time_of_day(text: &str) -> bool {
 
 /// Returns the text between an opening bracket and the first nested bracket, unless it is only a name or
 /// type. An example is `'P0', 'send', ` in `('P0', 'send', [1, 0])`.
-fn beside(text: &str) -> Option<&str> {
+fn text_before_nested(text: &str) -> Option<&str> {
     let (inner, _) = text.char_indices().skip(1).find(|(_, it)| "{[(<⟨".contains(*it))?;
     let before = &text[text.chars().next()?.len_utf8()..inner];
     let words = before.split([' ', ',']).filter(|word| !word.is_empty()).count();
@@ -338,7 +338,7 @@ fn square(text: &str) -> Option<Square> {
 /// Returns whether a line contains a matrix of numbers. An ambiguous 2×2 array counts only if the line
 /// contains the word "matrix".
 pub(super) fn has_matrix(line: &str) -> bool {
-    let open = NESTED.into_iter().find_map(|signs| line.find(signs)).filter(|_| line.len() <= LINE_LONGEST);
+    let open = NESTED.into_iter().find_map(|signs| line.find(signs)).filter(|_| line.len() <= MAX_LINE_LENGTH);
     open.and_then(|open| square(&line[open..]))
         .is_some_and(|square| square == Square::Matrix || line.to_lowercase().contains("matrix"))
 }

@@ -15,7 +15,7 @@ use super::way::ClockLine;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct ClockShape {
     /// The length of list-style clocks, or `None` to accept any length.
-    places: Option<usize>,
+    indices: Option<usize>,
     /// A map-style clock must have an entry for one of these hosts. If empty, any map is accepted.
     hosts: BTreeSet<String>,
 }
@@ -28,30 +28,30 @@ impl ClockShape {
         let is_most = |some: usize, all: usize| some < all && some * 3 >= all * 2;
         let mut lengths: BTreeMap<usize, usize> = BTreeMap::new();
         clocks()
-            .filter(|clock| clock.places > 0)
-            .for_each(|clock| *lengths.entry(clock.places).or_default() += 1);
+            .filter(|clock| clock.list_len > 0)
+            .for_each(|clock| *lengths.entry(clock.list_len).or_default() += 1);
         let lists = lengths.values().sum();
         let usual = lengths.into_iter().max_by_key(|(_, count)| *count);
-        let places = usual.filter(|(_, count)| is_most(*count, lists)).map(|(places, _)| places);
+        let indices = usual.filter(|(_, count)| is_most(*count, lists)).map(|(indices, _)| indices);
         let named = |sighted: &ClockLine<'_>| {
             let stamped = sighted.line.stamped(false, true)?;
-            stamped.named().filter(|(.., is_whole)| *is_whole).map(|(_, name, _)| name.to_owned())
+            stamped.find_host_word().filter(|(.., is_whole)| *is_whole).map(|(_, name, _)| name.to_owned())
         };
         let mut hosts: BTreeSet<String> = sample.iter().filter_map(named).collect();
-        let maps = || clocks().filter(|clock| clock.places == 0);
+        let maps = || clocks().filter(|clock| clock.list_len == 0);
         let own = maps().filter(|clock| clock.names.iter().any(|name| hosts.contains(name))).count();
         if !is_most(own, maps().count()) {
             hosts.clear();
         }
-        (places.is_some() || !hosts.is_empty()).then_some(Self { places, hosts })
+        (indices.is_some() || !hosts.is_empty()).then_some(Self { indices, hosts })
     }
 
     /// Returns the line with only the clocks that have this shape, or `None` if none remain.
-    pub(super) fn own<'a>(&self, line: &Line<'a>) -> Option<Line<'a>> {
+    pub(super) fn filter_clocks<'a>(&self, line: &Line<'a>) -> Option<Line<'a>> {
         let mut line = line.clone();
-        line.clocks.retain(|clock| match clock.places {
+        line.clocks.retain(|clock| match clock.list_len {
             0 => self.hosts.is_empty() || clock.names.iter().any(|name| self.hosts.contains(name)),
-            places => self.places.is_none_or(|usual| usual == places),
+            places => self.indices.is_none_or(|usual| usual == places),
         });
         (!line.clocks.is_empty()).then_some(line)
     }

@@ -25,7 +25,7 @@ const WORDS_TRIED: [usize; 3] = [8, 3, 4];
 const MIN_EVENTS: usize = 3;
 
 /// The placeholder name of an unknown host.
-const NOBODY: &str = "?";
+const UNKNOWN_HOST: &str = "?";
 
 /// The source of the host name for a log line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -50,11 +50,11 @@ pub(super) struct LineLayout {
     is_last: bool,
     pub(super) name: HostSource,
     /// Number of sampled events that have clock errors under this layout.
-    pub(super) wrong: usize,
+    pub(super) error_count: usize,
     /// Whether each clock line is preceded by its own line of event text.
     pub(super) has_line_above: bool,
     /// Whether a receive takes two lines: first the message's clock, then the receiver's updated clock.
-    pub(super) tells_twice: bool,
+    pub(super) has_split_receives: bool,
     /// The accepted host names, one per position of the list-style clocks. `None` accepts any name.
     hosts: Option<BTreeSet<String>>,
     /// The shape that identifies real clocks, if the log also contains other lists or maps.
@@ -105,17 +105,17 @@ impl LineLayout {
                     is_list,
                     is_last,
                     name,
-                    wrong: 0,
+                    error_count: 0,
                     has_line_above: false,
-                    tells_twice: false,
+                    has_split_receives: false,
                     hosts: None,
                     usual: None,
                     names: BTreeMap::new(),
                 };
-                way.hosts = way.regulars(&all);
+                way.hosts = way.most_frequent_hosts(&all);
                 let Some((fit, penalty)) = way.judge(&all, is_part) else { continue };
-                let cost = (fit.wrong + penalty, fit.gaps, rank);
-                if best.as_ref().is_none_or(|(least, ..)| cost < *least) {
+                let cost = (fit.error_count + penalty, fit.gaps, rank);
+                if best.as_ref().is_none_or(|(min, ..)| cost < *min) {
                     best = Some((cost, way, fit));
                 }
                 if cost.0 + cost.1 == 0 {
@@ -125,26 +125,26 @@ impl LineLayout {
         }
         let (_, mut way, mut fit) = best?;
         // Sparse clocks are accepted only if they are fully consistent.
-        if !is_dense && (fit.wrong > 0 || fit.backed < fit.events || fit.events < MIN_EVENTS) {
+        if !is_dense && (fit.error_count > 0 || fit.corroborated < fit.events || fit.events < MIN_EVENTS) {
             return None;
         }
         let all: Vec<(&ClockLine<'_>, Stamped<'_>)> = sample
             .iter()
             .filter_map(|sighted| Some((sighted, sighted.line.stamped(way.is_list, way.is_last)?)))
             .collect();
-        if fit.wrong > 0 && way.name != HostSource::Clock {
+        if fit.error_count > 0 && way.name != HostSource::Clock {
             let mut log = way.log(&all)?;
-            fit::merge(&mut log);
+            fit::merge_split_receives(&mut log);
             let merged = Fit::of(&mut log, is_part);
-            way.tells_twice = merged.wrong == 0;
-            fit = if way.tells_twice { merged } else { fit };
+            way.has_split_receives = merged.error_count == 0;
+            fit = if way.has_split_receives { merged } else { fit };
         }
-        way.wrong = fit.wrong;
+        way.error_count = fit.error_count;
         way.is_log(&all, fit).then(|| {
             way.has_line_above =
                 all.windows(2).all(|pair| pair[0].0.found.above_at < pair[1].0.found.above_at)
                     && all.iter().all(|(sighted, _)| sighted.found.above_at > 0);
-            let _unnamed = way.name_places(&all);
+            let _unnamed = way.name_indices(&all);
             way
         })
     }
@@ -159,21 +159,21 @@ impl LineLayout {
         let word = |at: usize| Some((Some(at), (*stamped.words.get(at)?).to_owned()));
         let host = match self.name {
             HostSource::Counted(usual) => {
-                stamped.named().map(|(at, name, _)| (Some(at), name.to_owned())).or_else(|| word(usual))
+                stamped.find_host_word().map(|(at, name, _)| (Some(at), name.to_owned())).or_else(|| word(usual))
             }
             HostSource::Word(at) => word(at),
             HostSource::Back(back) => word(stamped.words_before().checked_sub(back + 1)?),
             HostSource::File => Some((None, found.file?.to_owned())),
             HostSource::Above(at) => Some((None, words_of(found.above).nth(at)?.to_owned())),
-            HostSource::Clock => Some((None, NOBODY.to_owned())),
+            HostSource::Clock => Some((None, UNKNOWN_HOST.to_owned())),
         };
         host.filter(|(_, name)| self.hosts.as_ref().is_none_or(|hosts| hosts.contains(name)))
     }
 
     /// Returns the most frequent host names, one per position of the list-style clocks. Returns `None` if
     /// there are too few, or other names occur on over a quarter of the lines.
-    fn regulars(&self, all: &[(&ClockLine<'_>, Stamped<'_>)]) -> Option<BTreeSet<String>> {
-        let places = all.iter().map(|(_, stamped)| stamped.clock.places).max().filter(|_| self.is_list)?;
+    fn most_frequent_hosts(&self, all: &[(&ClockLine<'_>, Stamped<'_>)]) -> Option<BTreeSet<String>> {
+        let places = all.iter().map(|(_, stamped)| stamped.clock.list_len).max().filter(|_| self.is_list)?;
         let mut hosts: Vec<(usize, String)> = Vec::new();
         for (sighted, stamped) in all {
             let Some((_, host)) = self.host(&sighted.found, stamped) else { continue };
@@ -227,13 +227,13 @@ impl LineLayout {
     fn log(&self, all: &[(&ClockLine<'_>, Stamped<'_>)]) -> Option<Log> {
         let mut log = Log::default();
         let mut hosts = BTreeSet::new();
-        let places = all.iter().map(|(_, stamped)| stamped.clock.places).max().unwrap_or_default();
+        let places = all.iter().map(|(_, stamped)| stamped.clock.list_len).max().unwrap_or_default();
         for (line, (sighted, stamped)) in (1..).zip(all) {
             let Some((_, host)) = self.host(&sighted.found, stamped) else { continue };
             let clock = |hosts: &mut Hosts, out: &mut Vec<Entry>| {
                 let counts = stamped.clock.names.iter().zip(&stamped.clock.counts);
-                for (place, (name, &count)) in counts.enumerate() {
-                    let host = if self.is_list { hosts.numbered(place) } else { hosts.place(name) };
+                for (index, (name, &count)) in counts.enumerate() {
+                    let host = if self.is_list { hosts.numbered(index) } else { hosts.intern(name) };
                     out.extend((count > 0).then_some(Entry { host, count }));
                 }
                 Ok(())
@@ -247,10 +247,10 @@ impl LineLayout {
     /// Returns whether the sample, read with this layout, is plausibly a log rather than other numeric data.
     fn is_log(&self, all: &[(&ClockLine<'_>, Stamped<'_>)], fit: Fit) -> bool {
         let is_named = || {
-            let exact = all.iter().filter(|(_, it)| it.named().is_some_and(|(_, _, is_whole)| is_whole));
+            let exact = all.iter().filter(|(_, it)| it.find_host_word().is_some_and(|(_, _, is_whole)| is_whole));
             exact.count() * 2 > all.len()
         };
-        if self.is_list && self.counts_time(all) {
+        if self.is_list && self.has_lamport_pairs(all) {
             return false;
         }
         // Every host has its own clock entry, so `{"id": 1}` cannot be the clock of two hosts.
@@ -261,12 +261,12 @@ impl LineLayout {
             return false;
         }
         // If half of the events have errors and half have gaps, the numbers are not clocks.
-        if fit.wrong.min(fit.gaps) * 2 >= fit.events {
+        if fit.error_count.min(fit.gaps) * 2 >= fit.events {
             return false;
         }
         // A previous or received clock on the same line cannot exceed the event's clock.
         let is_beside = |(sighted, stamped): &&(&ClockLine<'_>, Stamped<'_>)| {
-            let mut others = sighted.line.clocks.iter().filter(|it| it.places == stamped.clock.places);
+            let mut others = sighted.line.clocks.iter().filter(|it| it.list_len == stamped.clock.list_len);
             others.any(|other| {
                 self.is_list && other.counts.iter().zip(&stamped.clock.counts).any(|(it, own)| it > own)
             })
@@ -280,11 +280,11 @@ impl LineLayout {
             return true;
         }
         let is_told = || all.iter().filter(|(sighted, _)| sighted.speaks_of_events()).count() * 2 > all.len();
-        if is_bare && fit.wrong > 0 || self.counts_rows(all) && fit.gaps > 0 && !is_told() {
+        if is_bare && fit.error_count > 0 || self.counts_rows(all) && fit.gaps > 0 && !is_told() {
             return false;
         }
         // A few rows of arbitrary numbers can fit after one correction, with the rest attributed to gaps.
-        if fit.wrong > 0 && (fit.wrong + fit.gaps) * 2 >= fit.events && !is_told() {
+        if fit.error_count > 0 && (fit.error_count + fit.gaps) * 2 >= fit.events && !is_told() {
             return false;
         }
         // `a {order: 1}` is a style sheet: no host is named, and no clock has a second entry.
@@ -295,7 +295,7 @@ impl LineLayout {
         // A single word next to increasing numbers could be anything.
         let is_name = |host: &String| host.contains(|it: char| it.is_ascii_digit());
         let is_word = hosts.len() == 1 && matches!(self.name, HostSource::Word(_) | HostSource::Back(_));
-        if is_word && !is_told() && (fit.wrong > 0 || !hosts.iter().all(is_name)) {
+        if is_word && !is_told() && (fit.error_count > 0 || !hosts.iter().all(is_name)) {
             return false;
         }
         // In an ordinary table, several columns may increase on every row.
@@ -303,14 +303,14 @@ impl LineLayout {
             let count = |stamped: &Stamped<'_>| stamped.clock.counts.get(place).copied().unwrap_or_default();
             all.windows(2).all(|pair| count(&pair[0].1) < count(&pair[1].1))
         };
-        let is_table = || (0..all[0].1.clock.places).filter(|&place| rises(place)).count() > 1;
-        let backed = if self.name == HostSource::Clock { fit.backed - fit.alone } else { fit.backed };
-        fit.wrong * 2 <= fit.events && (is_told() || backed * 2 > fit.events && !is_table())
+        let is_table = || (0..all[0].1.clock.list_len).filter(|&place| rises(place)).count() > 1;
+        let backed = if self.name == HostSource::Clock { fit.corroborated - fit.alone } else { fit.corroborated };
+        fit.error_count * 2 <= fit.events && (is_told() || backed * 2 > fit.events && !is_table())
     }
 
     /// Returns whether the lists are (Lamport time, process ID) pairs such as `(3, 1)`, in which each host's
     /// second element is constant.
-    fn counts_time(&self, all: &[(&ClockLine<'_>, Stamped<'_>)]) -> bool {
+    fn has_lamport_pairs(&self, all: &[(&ClockLine<'_>, Stamped<'_>)]) -> bool {
         let mut own: BTreeMap<String, Vec<(u32, u32)>> = BTreeMap::new();
         for (sighted, stamped) in all {
             let ([time, who], Some((_, host))) =
@@ -349,7 +349,7 @@ impl LineLayout {
 
     /// Names each clock position after a word that occurs in all of its events and least often in others.
     /// Applies only when hosts are inferred from list-style clocks.
-    fn name_places(&mut self, all: &[(&ClockLine<'_>, Stamped<'_>)]) -> Option<()> {
+    fn name_indices(&mut self, all: &[(&ClockLine<'_>, Stamped<'_>)]) -> Option<()> {
         let log = self.log(all).filter(|_| self.is_list && self.name == HostSource::Clock)?;
         let owners = fit::owners(&log)?;
         let mut names = BTreeMap::new();
@@ -375,13 +375,13 @@ fn names(all: &[(&ClockLine<'_>, Stamped<'_>)], is_list: bool) -> Vec<HostSource
     let mut names = Vec::new();
     if !is_list {
         let exact = |(_, it): &(&ClockLine<'_>, Stamped<'_>)| {
-            it.named().filter(|(.., is_whole)| *is_whole).map(|it| it.0)
+            it.find_host_word().filter(|(.., is_whole)| *is_whole).map(|it| it.0)
         };
         let at = all.iter().find_map(exact);
         if all.iter().filter(|it| exact(it).is_some() && exact(it) == at).count() * 4 > all.len() * 3 {
             return vec![HostSource::Counted(at.unwrap_or_default())];
         }
-        let mut own: Vec<usize> = all.iter().filter_map(|(_, it)| Some(it.named()?.0)).collect();
+        let mut own: Vec<usize> = all.iter().filter_map(|(_, it)| Some(it.find_host_word()?.0)).collect();
         own.sort_unstable();
         let usual = own.chunk_by(|one, other| one == other).max_by_key(|same| same.len());
         names.extend(usual.filter(|_| own.len() * 2 > all.len()).map(|same| HostSource::Counted(same[0])));

@@ -211,7 +211,7 @@ impl<'a> Parser<'a> {
         } else {
             match (self.token(false), self.element(depth + 1)?) {
                 ("uuid", Edn::Text(id)) => format!("#uuid {}", Edn::Text(id.to_lowercase().into())),
-                ("inst", Edn::Text(time)) => match times::reading(&time) {
+                ("inst", Edn::Text(time)) => match times::parse_timestamp(&time) {
                     Some(nanoseconds) => format!("#inst {nanoseconds}"),
                     None => format!("#inst {}", Edn::Text(time)),
                 },

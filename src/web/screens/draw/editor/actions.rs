@@ -29,7 +29,7 @@ impl Editing {
             .class("draw-actions")
             .attrs(&[("role", "group"), ("aria-label", say!("figure.selection"))])
             .has_by("hidden", move || actions.get().is_empty())
-            .shows(move || match self.asking.get() {
+            .shows(move || match self.text_action.get() {
                 Some(action) => vec![self.field(action)],
                 None => actions.get().iter().map(item).collect(),
             });
@@ -53,12 +53,12 @@ impl Editing {
         });
         let margin = 0.3 * DISTANCE;
         let y = if below + margin > layout.size().1 { above.max(margin) } else { below };
-        Some(Point::new(self.surface.in_sight(at.x, 280.0), y))
+        Some(Point::new(self.surface.clamp_to_visible(at.x, 280.0), y))
     }
 
     pub(super) fn begin(self, action: Action) {
         if self.editor.with_untracked(|editor| editor.text(action).is_some()) {
-            self.asking.set(Some(action));
+            self.text_action.set(Some(action));
         } else if let Some(from) = self.editor.try_update(|editor| editor.pick_up(action)).flatten() {
             self.surface.pick_up(from);
         } else {
@@ -86,11 +86,11 @@ impl Editing {
         });
         // The field stays open if the name is rejected.
         let commit = move || {
-            let is_open = self.asking.try_get_untracked().flatten().is_some();
+            let is_open = self.text_action.try_get_untracked().flatten().is_some();
             let is_done =
                 is_open && self.editor.try_update(|editor| editor.act(action, &input.value())) == Some(true);
             if is_done {
-                self.asking.set(None);
+                self.text_action.set(None);
             }
             is_done
         };
@@ -99,7 +99,7 @@ impl Editing {
             event.stop_propagation();
             if !dom::is_composing(&event) && (event.key() == "Escape" || event.key() == "Enter" && commit()) {
                 event.prevent_default();
-                self.asking.set(None);
+                self.text_action.set(None);
                 self.surface.focus();
             }
         })

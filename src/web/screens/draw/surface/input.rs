@@ -13,7 +13,7 @@ use crate::kit::words::say;
 use crate::kit::{dom, frame};
 
 /// Maximum pointer movement that still counts as a tap, in pixels.
-const MAX_TAP: f64 = 8.0;
+const MAX_TAP_DISTANCE: f64 = 8.0;
 
 impl Surface {
     pub(super) fn listen(self, frame: El, picture: &El) -> El {
@@ -79,7 +79,7 @@ impl Surface {
 
     /// Returns the layout to use for hit testing: the one from the start of the current drag, or else the
     /// displayed one.
-    fn pointed(self) -> Option<Rc<Layout>> {
+    fn input_layout(self) -> Option<Rc<Layout>> {
         self.hold.get_value().map(|hold| hold.layout).or_else(|| self.layout.get_untracked())
     }
 
@@ -118,7 +118,7 @@ impl Surface {
     }
 
     fn point(self, at: Point) {
-        let Some(place) = self.pointed().map(|layout| layout.place(at)) else { return };
+        let Some(place) = self.input_layout().map(|layout| layout.place(at)) else { return };
         let Some(hold) = self.hold.get_value() else {
             let cursor = match (place.target, self.can_drag(place)) {
                 (Some(Target::Lane(_)), true) => "crosshair",
@@ -130,7 +130,7 @@ impl Surface {
         };
         let from = hold.from;
         match hold.pressed {
-            Some(start) if start.distance(at) < MAX_TAP => {}
+            Some(start) if start.distance(at) < MAX_TAP_DISTANCE => {}
             Some(_) if !self.can_drag(from) => self.hold.set_value(None),
             _ => {
                 self.hold.set_value(Some(Hold { pressed: None, ..hold }));
@@ -150,7 +150,7 @@ impl Surface {
 
     /// Handles a key, given by its lowercase name. Returns whether it was handled.
     fn key(self, key: &str) -> bool {
-        let Some(layout) = self.pointed().filter(|layout| !layout.figure.lanes.is_empty()) else {
+        let Some(layout) = self.input_layout().filter(|layout| !layout.figure.lanes.is_empty()) else {
             return false;
         };
         let held = self.hold.get_value().map(|hold| hold.from);

@@ -23,7 +23,7 @@ pub(super) fn view(desk: ExamScreen) -> El {
 
 fn sheet(desk: ExamScreen, is_key: bool) -> El {
     let exam = desk.exam.get_value();
-    let address = address::whole(&Route::Exam(exam.path()).to_fragment());
+    let address = address::full_url(&Route::Exam(exam.path()).to_fragment());
     let head = el("header")
         .maybe(is_key.then(|| el("p").class("paper-kind").text(say!("paper.key"))))
         .child(el("p").class("paper-title").text(&name(&exam)))
@@ -41,7 +41,7 @@ fn sheet(desk: ExamScreen, is_key: bool) -> El {
 
 /// Builds the printed section for one problem: either `rule` and blank answer boxes or, if `is_key` is set,
 /// the solution. `notes` are appended to the heading.
-pub fn section(place: usize, problem: &Problem, is_key: bool, rule: Option<&str>, notes: Vec<El>) -> El {
+pub fn section(index: usize, problem: &Problem, is_key: bool, rule: Option<&str>, notes: Vec<El>) -> El {
     let (picture, end) = if is_key {
         let key = [with_remark(problem, &problem.key_text())].into_iter().chain(room::accepted(problem));
         let key = el("div").class("paper-answer").children(key.map(|text| el("p").text(&text)));
@@ -50,7 +50,7 @@ pub fn section(place: usize, problem: &Problem, is_key: bool, rule: Option<&str>
         (paper_without_boxes(problem, WIDTH), answer_form(problem))
     };
     el("section")
-        .child(el("h2").text(&format!("{}. {}", place + 1, problem.kind().title())).children(notes))
+        .child(el("h2").text(&format!("{}. {}", index + 1, problem.kind().title())).children(notes))
         .child(el("p").class("paper-task").text(&problem.paper_instruction()))
         .maybe(rule.filter(|_| !is_key).map(|rule| el("p").text(rule)))
         .child(el("figure").html(&svg::write(&picture, Theme::Light)))
@@ -89,9 +89,9 @@ fn answer_form(problem: &Problem) -> El {
 
 /// Builds the note that shows the learner's grade and mistake for a problem. It is empty until the exam is
 /// graded.
-fn own_mark(desk: ExamScreen, place: usize, problem: Problem) -> El {
+fn own_mark(desk: ExamScreen, index: usize, problem: Problem) -> El {
     el("p").class("paper-note").text_by(move || {
-        let marked = desk.sitting.with(|sitting| sitting.is_marked.then(|| sitting.mark(place, &problem)));
+        let marked = desk.sitting.with(|sitting| sitting.is_marked.then(|| sitting.mark(index, &problem)));
         let Some((mark, attempt)) = marked else { return String::new() };
         let mistake = if mark == Mark::Wrong { attempt.caption() } else { String::new() };
         say!("exam.yours", mark = result::says(mark, Credit::of(&problem, &attempt.answer)), mistake)

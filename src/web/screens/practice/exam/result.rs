@@ -30,13 +30,13 @@ pub fn view(host: Host, desk: ExamScreen) -> El {
     let (exam, sitting) = (desk.exam.get_value(), desk.sitting.get_untracked());
     let [mut marks, mut repeat, mut boards, mut right] = [const { Vec::new() }; 4];
     let mut hundredths = 0;
-    for (place, (address, problem)) in exam.addresses().zip(desk.problems.get_value()).enumerate() {
-        let (mark, attempt) = sitting.mark(place, &problem);
+    for (index, (address, problem)) in exam.addresses().zip(desk.problems.get_value()).enumerate() {
+        let (mark, attempt) = sitting.mark(index, &problem);
         let credit = Credit::of(&problem, &attempt.answer);
         hundredths += credit.hundredths();
         let line = |tag| {
             let verdict = el("b").class(if mark == Mark::Right { "is-right" } else { "is-wrong" });
-            el(tag).text(&desk.label(place)).text(" ").child(verdict.text(&says(mark, credit)))
+            el(tag).text(&desk.label(index)).text(" ").child(verdict.text(&says(mark, credit)))
         };
         marks.push(line("li"));
         if mark == Mark::Right {
@@ -65,7 +65,7 @@ pub fn view(host: Host, desk: ExamScreen) -> El {
         print(),
     ];
     let score = el("div").class("practice-chooser exam-score").children([
-        desk.place(),
+        desk.breadcrumb(),
         el("div").child(title().text(&say!("exam.score", n = right.len(), all))).maybe(partial),
         advice,
         el("ol").children(marks),

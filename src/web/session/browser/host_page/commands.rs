@@ -26,17 +26,17 @@ const POLL: Duration = Duration::from_millis(20);
 /// # Errors
 ///
 /// Returns the reason if the command is rejected.
-pub async fn carry_out(page: Page, command: &JsValue) -> Result<(), String> {
+pub async fn execute(page: Page, command: &JsValue) -> Result<(), String> {
     match entries(command).as_slice() {
         [(name, value)] if name == "open" => open(page, &text(value)).await,
         [(name, value)] if name == "step" => {
-            loaded(page).await?;
-            let step = page.read(|model| place(model, &text(value)))?;
+            wait_until_loaded(page).await?;
+            let step = page.read(|model| step_index(model, &text(value)))?;
             page.send(Msg::Guide(LessonMsg::Step(step)));
             Ok(())
         }
         [(name, value)] if name == "set" => {
-            loaded(page).await?;
+            wait_until_loaded(page).await?;
             set(page, &entries(value))
         }
         _ => Err(say!("host.no-command", example = r#"{"lightcone":{"step":"+1"}}"#)),
@@ -61,7 +61,7 @@ fn text(value: &JsValue) -> String {
 }
 
 /// Waits until the current lesson has loaded. Fails if none is open or loading fails.
-async fn loaded(page: Page) -> Result<(), String> {
+async fn wait_until_loaded(page: Page) -> Result<(), String> {
     loop {
         if !untrack(|| page.screen().without_draw().is_session())
             || !page.read(|model| Subject::of(model).can_run())
@@ -72,7 +72,7 @@ async fn loaded(page: Page) -> Result<(), String> {
             return Ok(());
         }
         // Sleep first: the previous lesson's error is cleared only when this one is requested.
-        texts::rest(POLL).await;
+        texts::sleep(POLL).await;
         if let Some(why) = page.lesson_failed.get_untracked() {
             return Err(say!("lesson.failed", why));
         }
@@ -88,12 +88,12 @@ async fn open(page: Page, name: &str) -> Result<(), String> {
         _ => return Err(say!("host.no-lesson", name)),
     };
     navigation::open(page.host, route);
-    loaded(page).await?;
-    step.map_or(Ok(()), |step| page.read(|model| place(model, &step)).map(drop))
+    wait_until_loaded(page).await?;
+    step.map_or(Ok(()), |step| page.read(|model| step_index(model, &step)).map(drop))
 }
 
 /// Resolves a step ID, a step number, `+1` or `-1` to the index of a lesson step.
-fn place(model: &Model, name: &str) -> Result<usize, String> {
+fn step_index(model: &Model, name: &str) -> Result<usize, String> {
     if opening::is_shown(model) {
         return Err(say!("host.not-open").to_owned());
     }

@@ -20,7 +20,7 @@ use crate::shell::address::{BORROWED, fragment, parse, write, write_screen};
 pub fn keep(page: Page) {
     // Track `can_run` too: a log may open before the scene's lesson has loaded, and neither state has a
     // route.
-    let moved = page.part(move |model| (place(page, model), Subject::of(model).can_run()));
+    let moved = page.part(move |model| (current_route(page, model), Subject::of(model).can_run()));
     // The route to restore when a dialog that has its own URL closes.
     let mut behind_dialog = None;
     follow(move || {
@@ -58,20 +58,20 @@ pub fn keep(page: Page) {
             write(&now, false);
         }
         // Read the model directly, because the memo may lag the screen by one round of effects.
-        let Some((wanted, borrowed)) = page.read(|model| place(page, model)) else { return };
+        let Some((wanted, borrowed)) = page.read(|model| current_route(page, model)) else { return };
         if storage::setting(BORROWED).unwrap_or_default() != borrowed {
             storage::set_setting(BORROWED, &borrowed);
         }
         let is_left_alone = wanted.form() == Some(Form::Lab) && matches!(now, Route::Start | Route::Link(_));
         if now != wanted && !is_left_alone {
-            write(&wanted, page.read(|model| is_same_place(model, &now, &wanted)));
+            write(&wanted, page.read(|model| is_same_location(model, &now, &wanted)));
         }
     });
 }
 
 /// Returns the session's current route and the value for [`BORROWED`], or `None` if the URL should stay
 /// unchanged.
-fn place(page: Page, model: &Model) -> Option<(Route, String)> {
+fn current_route(page: Page, model: &Model) -> Option<(Route, String)> {
     let Screen::Session(form) = page.screen() else { return None };
     // An embedded page shows a link in the guided layout without entering a lesson step.
     let form = if model.guide().is_shown { form } else { Form::Lab };
@@ -101,7 +101,7 @@ fn is_without_step(model: &Model) -> bool {
 
 /// Returns whether `wanted` is just a more explicit form of the route `now`, or the same step in another
 /// layout. A step's number or former ID counts as an alias.
-fn is_same_place(model: &Model, now: &Route, wanted: &Route) -> bool {
+fn is_same_location(model: &Model, now: &Route, wanted: &Route) -> bool {
     let is_id = |name: &str| model.guide().ids().all().iter().any(|id| id == name);
     let is_other_step = now.step_name().is_some_and(is_id) && now.step_name() != wanted.step_name();
     matches!(now, Route::Start | Route::Lab | Route::Switches)

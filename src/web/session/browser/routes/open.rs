@@ -62,14 +62,14 @@ fn open_lesson(page: Page, route: &LessonRoute) {
     let is_of_link = page.opened_from.with_untracked(|link| !link.is_empty());
     if is_guided && is_of_link {
         // Changes made since the link was opened may not be saved yet.
-        saving::keep(page, false);
+        saving::save(page, false);
     }
     if is_guided && page.remarks.with_untracked(|remarks| remarks.iter().any(BrowserNotice::is_of_link)) {
         page.remarks.update(|remarks| remarks.retain(|remark| !remark.is_of_link()));
     }
     let play_from = || route.run.iter().for_each(|run| page.change(|model| model.play_from(run)));
     if page.read(|model| model.guide().lesson(route.id).is_none()) {
-        ask_for(page, route);
+        request_lesson(page, route);
         guided::show(page, is_guided);
         play_from();
     } else {
@@ -90,7 +90,7 @@ fn open_lesson(page: Page, route: &LessonRoute) {
 }
 
 /// Navigates to a lesson that has not loaded yet, remembering the requested step.
-fn ask_for(page: Page, route: &LessonRoute) {
+fn request_lesson(page: Page, route: &LessonRoute) {
     page.step_wanted.set(route.step.clone());
     page.change(|model| model.open_lesson(route.id));
 }
@@ -99,7 +99,7 @@ fn ask_for(page: Page, route: &LessonRoute) {
 pub fn resume(page: Page) {
     let step = borrowed().filter(|(_, scene)| scene == page.read(|model| model.scene().id));
     if let Some(Route::Lesson(route)) = step.map(|(fragment, _)| parse(&fragment)) {
-        ask_for(page, &route);
+        request_lesson(page, &route);
     }
 }
 
@@ -112,7 +112,7 @@ pub fn follow(page: Page, fragment: &str) {
 }
 
 /// Opens a run from another screen. `fragment` is an internal link that the learner has not seen.
-pub fn go_on_from(page: Page, fragment: &str) {
+pub fn continue_from(page: Page, fragment: &str) {
     // Offer to restore the old session only if it has changes from the Lab, which are saved nowhere else.
     let is_own = |model: &Model| {
         !model.is_guided() && model.program().is_none() && model.history().branches().len() > 1
@@ -125,7 +125,7 @@ pub fn go_on_from(page: Page, fragment: &str) {
 }
 
 fn take_over<const OFFERS_WAY_BACK: bool>(page: Page, fragment: &str) {
-    saving::keep(page, false);
+    saving::save(page, false);
     let before = saving::text(page).filter(|_| OFFERS_WAY_BACK);
     page.show_session();
     page.send(Msg::Guide(LessonMsg::Show(false)));
@@ -137,7 +137,7 @@ fn take_over<const OFFERS_WAY_BACK: bool>(page: Page, fragment: &str) {
 
 fn replace_session(page: Page, fragment: &str) {
     // Changes made since the previous link was opened may not be saved yet.
-    saving::keep(page, false);
+    saving::save(page, false);
     let before = saving::text(page);
     let is_opening = Link::parse(fragment).ok().map(|link| link.spec.scene.id == debris::ID);
     if page.is_embedded && is_opening == Some(false) && page.read(app::lab::opening::is_shown) {
@@ -155,7 +155,7 @@ fn replace_session(page: Page, fragment: &str) {
     if page.is_embedded {
         page.host.close_draw();
     }
-    if let Some(model) = left(fragment) {
+    if let Some(model) = modified_session(fragment) {
         page.replace(model);
         page.opened_from.set(fragment.to_owned());
         page.remarks.update(|remarks| {
@@ -177,7 +177,7 @@ fn replace_session(page: Page, fragment: &str) {
 }
 
 /// Returns the saved session of a previously opened link, if the learner changed its run or position.
-fn left(fragment: &str) -> Option<Model> {
+fn modified_session(fragment: &str) -> Option<Model> {
     let (model, link) = (app::restore(&storage::of_link(fragment)?).ok()?, Link::parse(fragment).ok()?);
     let is_as_it_was = model.history().branches().len() == 1
         && model.position() == link.position

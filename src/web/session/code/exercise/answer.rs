@@ -4,7 +4,7 @@
 use lightcone_app::titles;
 use lightcone_exercises::{SourceError, Test, Verdict};
 
-use super::{State, OpenExercise, in_words, open, run};
+use super::{State, OpenExercise, with_inline_code, open, run};
 use crate::kit::el::{El, button, el};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
@@ -16,7 +16,7 @@ impl OpenExercise {
             el("details").class("reminder").child(el("summary").text(say!("write.task"))).child(self.task());
         el("div")
             .class("answer")
-            .flag_by("aria-busy", move || self.is_old.get())
+            .flag_by("aria-busy", move || self.is_stale.get())
             .child(el("div").class("bar").child(self.verdict()).child(reminder))
             .shows(move || self.tests())
             .shows(move || self.run())
@@ -35,17 +35,17 @@ impl OpenExercise {
         let promised = move || {
             self.task.with(|task| task.as_ref().map_or_else(String::new, |task| task.promised.clone()))
         };
-        let says = move || match self.is_kept() && self.is_old.get() {
+        let says = move || match self.has_passed() && self.is_stale.get() {
             // Do not show a stale pass, because the latest edits may be wrong.
-            true => line(&State::Judging, ""),
-            false => self.state.with(|state| line(state, &promised())),
+            true => status_line(&State::Judging, ""),
+            false => self.state.with(|state| status_line(state, &promised())),
         };
         let help = move || self.mistake().map(|mistake| mistake.help).unwrap_or_default();
-        let help_line = move || vec![el("p").class("help").shows(move || in_words(&help()))];
+        let help_line = move || vec![el("p").class("help").shows(move || with_inline_code(&help()))];
         el("div")
             .attr("role", "status")
             .attr_by("class", class)
-            .child(el("p").shows(move || in_words(&says())))
+            .child(el("p").shows(move || with_inline_code(&says())))
             .shows_if(move || !help().is_empty(), help_line)
             .shows(move || self.next())
     }
@@ -62,7 +62,7 @@ impl OpenExercise {
         }
         let id = self.id.get_value();
         let next = lightcone_exercises::TITLES.into_iter().skip_while(|(it, _)| *it != id).nth(1);
-        let (Some((next, title)), true) = (next, self.is_kept() && !self.is_old.get()) else {
+        let (Some((next, title)), true) = (next, self.has_passed() && !self.is_stale.get()) else {
             return Vec::new();
         };
         let (page, title) = (self.page, titles::exercise(next, title));
@@ -90,7 +90,7 @@ impl OpenExercise {
     fn tests(self) -> Vec<El> {
         let one = |test: &Test| {
             let class = test.passed.map_or("", |passed| if passed { "passed" } else { "failed" });
-            el("li").class(class).children(in_words(&test.says)).maybe(run::printed(&test.printed))
+            el("li").class(class).children(with_inline_code(&test.says)).maybe(run::printed(&test.printed))
         };
         let tests: Vec<El> = self
             .state
@@ -101,7 +101,7 @@ impl OpenExercise {
 
 /// Returns a one-line status of the check. `promised` describes the verified properties, and is included if
 /// the code passed.
-fn line(state: &State, promised: &str) -> String {
+fn status_line(state: &State, promised: &str) -> String {
     let located = |mistake: Option<&SourceError>, what: &str| match mistake {
         Some(mistake) if mistake.line > 0 => say!("write.line", n = mistake.line, what),
         _ => what.to_owned(),

@@ -8,7 +8,7 @@ use crate::kit::icons::{CLOSE, icon_button};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
-use crate::session::code::exercise::in_words;
+use crate::session::code::exercise::with_inline_code;
 use crate::session::page::Page;
 
 /// The element ids of the debugger panel and of the button that opens it.
@@ -17,7 +17,7 @@ const OPENER: &str = "debugger-opener";
 
 /// Returns a view of the debugger panel. While the debugger is closed, the view may show a button that opens
 /// it.
-pub fn place(page: Page) -> impl Fn() -> Vec<El> {
+pub fn panel_or_invitation(page: Page) -> impl Fn() -> Vec<El> {
     let view = page.slow_part(debugger::view);
     let is_open = Memo::new(move || view.with(Option::is_some));
     let invitation = page.slow_part(move |model| {
@@ -103,7 +103,7 @@ fn controls(page: Page, view: Memo<DebuggerView>) -> El {
             .flag_by("aria-disabled", move || view.with(|view| !view.steps.contains(&way)))
             .text(text)
     };
-    let place = move || view.with(|view| view.place).map(|(nth, all)| say!("debugger.place", nth, all));
+    let place = move || view.with(|view| view.position).map(|(nth, all)| say!("debugger.place", nth, all));
     let of_run = el("div").class("debugger-steps").children([
         stepper(Step::Back, "‹", ",", |_| say!("debugger.back").to_owned()).class("primary"),
         el("span").text_by(move || place().unwrap_or_default()),
@@ -124,7 +124,7 @@ fn controls(page: Page, view: Memo<DebuggerView>) -> El {
 }
 
 fn content(page: Page, view: &DebuggerView) -> Vec<El> {
-    let failure = el("span").class("debugger-failure").children(in_words(&view.failure));
+    let failure = el("span").class("debugger-failure").children(with_inline_code(&view.failure));
     let input = row(page, el("p").class("debugger-input"), &view.input, say!("debugger.to-send"));
     let fields = view.fields.iter().map(|(node, fields)| {
         let list = el("ul").class("debugger-fields").attr("aria-label", &say!("debugger.fields", node));

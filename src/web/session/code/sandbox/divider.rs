@@ -11,19 +11,19 @@ use crate::kit::{dom, storage};
 const SETTING: &str = "editor-width";
 
 /// The editor's default width, as a percentage of the window width.
-const USUAL: f64 = 38.5;
-const LEAST: f64 = 25.0;
-const MOST: f64 = 70.0;
+const DEFAULT_WIDTH: f64 = 38.5;
+const MIN_PERCENT: f64 = 25.0;
+const MAX_PERCENT: f64 = 70.0;
 /// The change in editor width per arrow key press, as a percentage of the window width.
 const STEP: f64 = 2.0;
 
 /// Builds the divider, which sets the CSS property `--editor-width` on `form`.
 pub fn divider(form: &El) -> El {
     let stored = storage::setting(SETTING).and_then(|it| it.parse::<u8>().ok());
-    let width = RwSignal::new(stored.map_or(USUAL, f64::from).clamp(LEAST, MOST));
+    let width = RwSignal::new(stored.map_or(DEFAULT_WIDTH, f64::from).clamp(MIN_PERCENT, MAX_PERCENT));
     let form = form.raw().clone();
     follow(move || dom::set_style(&form, "--editor-width", &format!("{}vw", width.get())));
-    let set = move |to: f64| width.set(to.clamp(LEAST, MOST));
+    let set = move |to: f64| width.set(to.clamp(MIN_PERCENT, MAX_PERCENT));
     let store = move || {
         let width = width.try_get_untracked().into_iter();
         width.for_each(|width| storage::set_setting(SETTING, &(width as u8).to_string()));
@@ -35,8 +35,8 @@ pub fn divider(form: &El) -> El {
         ("tabindex", "0"),
         ("aria-orientation", "vertical"),
         ("aria-label", say!("sandbox.divider")),
-        ("aria-valuemin", &LEAST.to_string()),
-        ("aria-valuemax", &MOST.to_string()),
+        ("aria-valuemin", &MIN_PERCENT.to_string()),
+        ("aria-valuemax", &MAX_PERCENT.to_string()),
     ]);
     let own = divider.clone();
     divider
@@ -44,11 +44,11 @@ pub fn divider(form: &El) -> El {
         .on("pointerdown", move |event: PointerEvent| {
             event.prevent_default();
             let _ = own.raw().set_pointer_capture(event.pointer_id());
-            offset.set_value(Some(width.get_untracked() - place(&event)));
+            offset.set_value(Some(width.get_untracked() - pointer_percent(&event)));
         })
         .on("pointermove", move |event: PointerEvent| {
             if let Some(offset) = offset.get_value() {
-                set(offset + place(&event));
+                set(offset + pointer_percent(&event));
             }
         })
         .on("lostpointercapture", move |_: Event| {
@@ -56,15 +56,15 @@ pub fn divider(form: &El) -> El {
             store();
         })
         .on("dblclick", move |_: Event| {
-            set(USUAL);
+            set(DEFAULT_WIDTH);
             storage::forget_setting(SETTING);
         })
         .on("keydown", move |event: KeyboardEvent| {
             set(match event.key().as_str() {
                 "ArrowLeft" => width.get_untracked() - STEP,
                 "ArrowRight" => width.get_untracked() + STEP,
-                "Home" => LEAST,
-                "End" => MOST,
+                "Home" => MIN_PERCENT,
+                "End" => MAX_PERCENT,
                 _ => return,
             });
             event.prevent_default();
@@ -73,7 +73,7 @@ pub fn divider(form: &El) -> El {
 }
 
 /// Returns the pointer's distance from the window's left edge, as a percentage of the window width.
-fn place(event: &PointerEvent) -> f64 {
+fn pointer_percent(event: &PointerEvent) -> f64 {
     let window = window().inner_width().ok().and_then(|it| it.as_f64()).unwrap_or(0.0);
     100.0 * f64::from(event.client_x()) / window.max(1.0)
 }

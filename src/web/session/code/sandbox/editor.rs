@@ -18,15 +18,15 @@ use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::kit::{dom, drafts, interpreter, judge};
-use crate::session::code::exercise::in_words;
+use crate::session::code::exercise::with_inline_code;
 use crate::session::page::Page;
 
 /// The delay between the last keystroke and running the program.
-const PAUSE: Duration = Duration::from_millis(120);
+const RUN_DELAY: Duration = Duration::from_millis(120);
 
 /// The delay between the last keystroke and the worker's check of the program. It is short so that the check
 /// finishes before the program runs.
-const PAUSE_TO_READ: Duration = Duration::from_millis(15);
+const CHECK_DELAY: Duration = Duration::from_millis(15);
 
 /// The reason why the program in the editor is not running.
 #[derive(Clone, PartialEq)]
@@ -42,7 +42,7 @@ enum Obstacle {
 pub struct Editor {
     page: Page,
     /// The key under which the editor's drafts are stored, or `None` if the editor is read-only.
-    place: StoredValue<Option<String>>,
+    draft_key: StoredValue<Option<String>>,
     /// The source code shown in the editor.
     pub text: RwSignal<String>,
     /// The source code of the program that is running.
@@ -55,7 +55,7 @@ pub struct Editor {
 }
 
 /// Returns the key under which the current editor's drafts are stored, or `None` if nothing is editable.
-pub fn place(page: Page, model: &Model) -> Option<String> {
+pub fn draft_key(page: Page, model: &Model) -> Option<String> {
     if let Subject::Sandbox { .. } = Subject::of(model) {
         return (!page.is_embedded || page.opened_from.with(String::is_empty)).then(|| super::ID.to_owned());
     }
@@ -65,7 +65,7 @@ pub fn place(page: Page, model: &Model) -> Option<String> {
 impl Editor {
     /// Creates an editor that shows the last saved draft, or the running program if there is no draft.
     pub fn new(page: Page) -> Self {
-        let own = page.read(|model| place(page, model));
+        let own = page.read(|model| draft_key(page, model));
         let running = page.read(|model| model.program().unwrap_or_default().to_owned());
         // Lecture mode shows the faulty program, not the lecturer's saved solution.
         let is_lecture = untrack(|| page.is_lecture());
@@ -79,7 +79,7 @@ impl Editor {
         }
         let editor = Self {
             page,
-            place: StoredValue::new(own.clone()),
+            draft_key: StoredValue::new(own.clone()),
             text: RwSignal::new(text),
             running: RwSignal::new(running),
             obstacle: RwSignal::new(None),
@@ -89,12 +89,12 @@ impl Editor {
         follow(move || {
             let running = editor.running.get();
             if !is_sandbox {
-                own_run::lend();
+                own_run::mark_foreign();
             } else if !own_run::is_foreign() || editor.text.with_untracked(|text| *text == running) {
-                own_run::keep(&running);
+                own_run::record(&running);
             }
         });
-        editor.take_up();
+        editor.run_loaded();
         follow(move || {
             page.is_program_stale
                 .set(editor.obstacle.with(|obstacle| matches!(obstacle, Some(Obstacle::Mistake(_)))));
@@ -102,12 +102,12 @@ impl Editor {
         on_cleanup(move || _ = page.is_program_stale.try_set(false));
         // A link, a lesson step or a revealed solution can load another program.
         let brought =
-            page.part(move |model| model.program().filter(|_| place(page, model) == own).map(str::to_owned));
+            page.part(move |model| model.program().filter(|_| draft_key(page, model) == own).map(str::to_owned));
         follow(move || {
             if let Some(text) = brought.get().filter(|text| editor.running.with_untracked(|it| it != text)) {
                 editor.running.set(text.clone());
                 editor.show(text);
-                editor.take_up();
+                editor.run_loaded();
             }
         });
         // A link may load the program that is already running, while the editor holds one with an error.
@@ -117,7 +117,7 @@ impl Editor {
             if let Some(text) = linked.filter(|text| editor.text.with_untracked(|it| it != text)) {
                 editor.running.set(page.read(|model| model.program().unwrap_or_default().to_owned()));
                 editor.set(text);
-                editor.take_up();
+                editor.run_loaded();
             }
         });
         editor
@@ -130,7 +130,7 @@ impl Editor {
     }
 
     fn show(self, text: String) {
-        self.place.with_value(|place| place.iter().for_each(|place| drafts::open(place, &text)));
+        self.draft_key.with_value(|place| place.iter().for_each(|place| drafts::open(place, &text)));
         self.set(text);
         self.replaced.notify();
     }
@@ -141,7 +141,7 @@ impl Editor {
     }
 
     /// Runs a program that was loaded rather than typed, unless it is already running.
-    fn take_up(self) {
+    fn run_loaded(self) {
         let text = self.text.get_untracked();
         let is_other = self.running.with_untracked(|running| *running != text);
         if is_other || !interpreter::is_admitted(&text) {
@@ -159,7 +159,7 @@ impl Editor {
         spawn_local(async move {
             let is_reopened = super::follow_again(self.page, &text).await;
             match self.version.try_get_value() == version {
-                true if is_reopened => self.take_up(),
+                true if is_reopened => self.run_loaded(),
                 true => self.run(false),
                 false => {}
             }
@@ -167,7 +167,7 @@ impl Editor {
     }
 
     fn typed(self, text: String) {
-        self.place.with_value(|place| place.iter().for_each(|place| drafts::keep(place, &text)));
+        self.draft_key.with_value(|place| place.iter().for_each(|place| drafts::keep(place, &text)));
         self.set(text);
         if self.page.read(|model| model.submitted().is_some()) {
             self.page.change(Model::stop_submission);
@@ -178,9 +178,9 @@ impl Editor {
                 self.run(false);
             }
         };
-        set_timeout(run, PAUSE);
+        set_timeout(run, RUN_DELAY);
         spawn_local(async move {
-            crate::kit::texts::rest(PAUSE_TO_READ).await;
+            crate::kit::texts::sleep(CHECK_DELAY).await;
             judge::when_free().await;
             if self.version.try_get_value() == version {
                 interpreter::read_ahead(&self.text.get_untracked()).await;
@@ -224,7 +224,7 @@ impl Editor {
             }
             let has_mistake = matches!(obstacle, Some(Obstacle::Mistake(_)));
             self.obstacle.set(obstacle);
-            if has_mistake && self.place.with_value(|place| place.as_deref() == Some(super::ID)) {
+            if has_mistake && self.draft_key.with_value(|place| place.as_deref() == Some(super::ID)) {
                 self.restore_own_run().await;
             }
         });
@@ -249,7 +249,7 @@ impl Editor {
             failure.filter(|it| it.line > 0 || model.workload().is_none())
         });
         let of_step = self.page.part(|model| screen::step_lines(model).filter(|_| !debugger::is_open(model)));
-        let is_read_only = self.place.with_value(Option::is_none);
+        let is_read_only = self.draft_key.with_value(Option::is_none);
         let wrong = Memo::new(move || match self.obstacle.get() {
             Some(Obstacle::Mistake(mistake)) => Some(mistake),
             Some(_) => None,
@@ -276,12 +276,12 @@ impl Editor {
             }),
             marked: Box::new(marked),
             is_read_only,
-            typed: Box::new(move |text| self.typed(text)),
-            now: Box::new(move || self.submit()),
+            on_input: Box::new(move |text| self.typed(text)),
+            on_run: Box::new(move || self.submit()),
         }
         .view();
         if !is_read_only {
-            reference::complete_in(&field);
+            reference::enable_completion(&field);
         }
         let frame = el("div")
             .class("program-text")
@@ -347,7 +347,7 @@ impl Editor {
 
     fn verdict(
         self,
-        wrong: Memo<Option<SourceError>>,
+        error: Memo<Option<SourceError>>,
         submitted: Memo<Option<SubmissionView>>,
         field: &El,
         is_folded: RwSignal<bool>,
@@ -358,12 +358,12 @@ impl Editor {
         let review = Memo::new(move || {
             self.running.track();
             let is_own = page.read(|model| Subject::of(model).own_program().is_some())
-                || self.place.with_value(Option::is_some);
+                || self.draft_key.with_value(Option::is_some);
             (is_own && obstacle.with(Option::is_none))
                 .then(|| page.read(|model| sandbox::Review::of(&model.spec())))
         });
         let says = move || {
-            let line = |class: &str, text: &str| el("p").class(class).children(in_words(text));
+            let line = |class: &str, text: &str| el("p").class(class).children(with_inline_code(text));
             let located = |class: &str, SourceError { line: n, what, help, .. }: SourceError| {
                 let field = field.clone();
                 let show = move || {
@@ -374,9 +374,9 @@ impl Editor {
                 };
                 let place = button("link", show).text(&say!("sandbox.line", n));
                 let says = el("p").class(class).maybe((n > 0).then_some(place)).text(" ");
-                vec![says.children(in_words(&what)), line("help", &help)]
+                vec![says.children(with_inline_code(&what)), line("help", &help)]
             };
-            let mut all = match (obstacle.get(), wrong.get()) {
+            let mut all = match (obstacle.get(), error.get()) {
                 (Some(Obstacle::Loading), _) => vec![line("", say!("sandbox.loading"))],
                 (Some(Obstacle::Unloaded(why)), _) => {
                     let says = line("broken", &say!("sandbox.unloaded", why));
@@ -415,12 +415,12 @@ impl Editor {
             .shows(says)
             .shows(super::judging::status(page))
             .shows(move || if obstacle.with(Option::is_some) { Vec::new() } else { survived() })
-            .shows(self.kept_faults())
+            .shows(self.counterexample_notice())
     }
 
     /// Returns a view of the notice that the sandbox is showing a counterexample, with a button that restores
     /// the previous run.
-    fn kept_faults(self) -> impl Fn() -> Vec<El> {
+    fn counterexample_notice(self) -> impl Fn() -> Vec<El> {
         let is_kept = self.page.part(|model| {
             Subject::of(model).own_program().is_some() && model.is_guided() && model.shows_search_result()
         });

@@ -14,12 +14,12 @@ thread_local! {
 }
 
 /// Records that a lesson has used the session, and so may have replaced the sandbox's program.
-pub fn lend() {
+pub fn mark_foreign() {
     IS_FOREIGN.set(true);
 }
 
 /// Records `text` as the last program that ran in the sandbox.
-pub fn keep(text: &str) {
+pub fn record(text: &str) {
     IS_FOREIGN.set(false);
     LAST.set(Some(text.to_owned()));
 }

@@ -15,7 +15,7 @@ const FILE: &str = "reference.md";
 const ID: &str = "reference";
 
 /// Loads the reference into `editor`, which uses its tables for autocompletion after `net.`.
-pub fn complete_in(editor: &El) {
+pub fn enable_completion(editor: &El) {
     let editor = editor.clone();
     spawn_local(async move {
         if let Ok(text) = texts::fetch(FILE).await {

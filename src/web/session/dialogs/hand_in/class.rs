@@ -7,7 +7,7 @@ use crate::kit::el::{El, el};
 use crate::kit::words::say;
 
 /// The number of questions that are listed before the rest are collapsed.
-const HARDEST: usize = 5;
+const VISIBLE_QUESTIONS: usize = 5;
 
 /// Builds the chart of the class's first answers to each question. Returns `None` if there are no tallies.
 pub fn first_answers(book: &Gradebook) -> Option<El> {
@@ -15,15 +15,15 @@ pub fn first_answers(book: &Gradebook) -> Option<El> {
     let mut section =
         el("section").class("class-answers").child(el("h3").text(&say!("hand-in.class", n = class)));
     let whole = section.clone();
-    for (place, tally) in tallies.iter().enumerate() {
-        if place == HARDEST {
-            let summary = el("summary").text(&say!("hand-in.more-questions", n = tallies.len() - HARDEST));
+    for (index, tally) in tallies.iter().enumerate() {
+        if index == VISIBLE_QUESTIONS {
+            let summary = el("summary").text(&say!("hand-in.more-questions", n = tallies.len() - VISIBLE_QUESTIONS));
             let fold = el("details").class("more").child(summary);
             let _ = section.child(fold.clone());
             section = fold;
         }
         let question = question(tally, class);
-        let is_open = place == 0 && tally.count(First::Wrong) > 0;
+        let is_open = index == 0 && tally.count(First::Wrong) > 0;
         section = section.child(if is_open { question.attr("open", "") } else { question });
     }
     (!tallies.is_empty()).then_some(whole)

@@ -22,7 +22,7 @@ pub fn read(value: &JsValue) -> Result<Act, String> {
     let act = Fields { value };
     let kind = act.text("act")?;
     Ok(match kind.as_str() {
-        "assume" => Act::Assume { fault: act.text("fault")?, held: act.truth("held")? },
+        "assume" => Act::Assume { fault: act.text("fault")?, held: act.boolean("held")? },
         "turn" => Act::Turn {
             fault: act.text("fault")?,
             dial: act.text("dial")?,
@@ -44,10 +44,10 @@ pub fn read(value: &JsValue) -> Result<Act, String> {
         "set-clock" => Act::SetClock(act.node("node")?, WallReading(act.number("wall_ns")? as i64)),
         "set-speed" => Act::SetSpeed(act.node("node")?, Duration(act.natural("input_ns", u64::MAX)?)),
         "cut" => {
-            Act::Cut { from: act.node("from")?, to: act.node("to")?, one_way: act.truth_or_not("one_way")? }
+            Act::Cut { from: act.node("from")?, to: act.node("to")?, one_way: act.boolean_or_false("one_way")? }
         }
         "heal" => Act::Heal { from: act.node("from")?, to: act.node("to")? },
-        "partition" => Act::Partition { group: act.group()?, one_way: act.truth_or_not("one_way")? },
+        "partition" => Act::Partition { group: act.group()?, one_way: act.boolean_or_false("one_way")? },
         "join" => Act::Join { group: act.group()? },
         "wait" => Act::Wait(TrueTime(act.natural("until_ns", u64::MAX)?)),
         "idle" => Act::Idle(TrueTime(act.natural("at_ns", u64::MAX)?)),
@@ -57,7 +57,7 @@ pub fn read(value: &JsValue) -> Result<Act, String> {
             number: act.natural("number", u64::MAX)?,
         },
         "timeout" => Act::Timeout(act.node("node")?),
-        "only" => Act::Only { fault: act.text("fault")?, packets: act.messages()?, deeds: act.deeds()? },
+        "only" => Act::Only { fault: act.text("fault")?, packets: act.messages()?, deeds: act.actions()? },
         _ => return Err(format!("there is no act {kind:?}; choose one of {ACTS}")),
     })
 }
@@ -76,12 +76,12 @@ impl Fields<'_> {
         self.field(name).as_string().ok_or_else(|| format!("`{name}` must be a string"))
     }
 
-    fn truth(&self, name: &str) -> Result<bool, String> {
+    fn boolean(&self, name: &str) -> Result<bool, String> {
         self.field(name).as_bool().ok_or_else(|| format!("`{name}` must be true or false"))
     }
 
-    fn truth_or_not(&self, name: &str) -> Result<bool, String> {
-        if self.field(name).is_undefined() { Ok(false) } else { self.truth(name) }
+    fn boolean_or_false(&self, name: &str) -> Result<bool, String> {
+        if self.field(name).is_undefined() { Ok(false) } else { self.boolean(name) }
     }
 
     /// Reads the field `name` as an integer that JavaScript can represent exactly.
@@ -91,10 +91,10 @@ impl Fields<'_> {
         found.ok_or_else(|| format!("`{name}` must be a whole number within ±(2^53 − 1)"))
     }
 
-    fn natural(&self, name: &str, most: u64) -> Result<u64, String> {
+    fn natural(&self, name: &str, max: u64) -> Result<u64, String> {
         let number = self.number(name)?;
-        let is_within = number >= 0.0 && number <= most as f64;
-        is_within.then_some(number as u64).ok_or_else(|| format!("`{name}` must be from 0 to {most}"))
+        let is_within = number >= 0.0 && number <= max as f64;
+        is_within.then_some(number as u64).ok_or_else(|| format!("`{name}` must be from 0 to {max}"))
     }
 
     fn node(&self, name: &str) -> Result<NodeId, String> {
@@ -114,12 +114,12 @@ impl Fields<'_> {
         self.array("messages")?.iter().map(|value| Fields { value: &value }.message_ref()).collect()
     }
 
-    fn deeds(&self) -> Result<Vec<u32>, String> {
-        let deed = |deed: JsValue| {
-            deed.as_f64().filter(|nth| *nth >= 0.0 && nth.fract() == 0.0).map(|nth| nth as u32)
+    fn actions(&self) -> Result<Vec<u32>, String> {
+        let action = |action: JsValue| {
+            action.as_f64().filter(|nth| *nth >= 0.0 && nth.fract() == 0.0).map(|nth| nth as u32)
         };
-        let deeds: Option<Vec<u32>> = self.array("deeds")?.iter().map(deed).collect();
-        deeds.ok_or_else(|| "`deeds` must hold non-negative whole numbers".to_owned())
+        let actions: Option<Vec<u32>> = self.array("deeds")?.iter().map(action).collect();
+        actions.ok_or_else(|| "`deeds` must hold non-negative whole numbers".to_owned())
     }
 
     fn array(&self, name: &str) -> Result<Array, String> {

@@ -107,17 +107,17 @@ impl ScriptedRun {
 
 impl Run for ScriptedRun {
     fn step(&mut self, turns: Option<f64>) -> Result<u32, JsError> {
-        let turns = whole(turns.unwrap_or(1.0))?;
+        let turns = turn_count(turns.unwrap_or(1.0))?;
         Ok((0..turns).take_while(|_| self.run.step().is_ok()).count() as u32)
     }
 
     fn step_back(&mut self, turns: Option<f64>) -> Result<(), JsError> {
-        let turn = self.run.position().turn.saturating_sub(whole(turns.unwrap_or(1.0))?.into());
+        let turn = self.run.position().turn.saturating_sub(turn_count(turns.unwrap_or(1.0))?.into());
         self.go(turn)
     }
 
     fn seek(&mut self, turn: f64) -> Result<(), JsError> {
-        self.go(whole(turn)?.into())
+        self.go(turn_count(turn)?.into())
     }
 
     fn svg(&self) -> String {
@@ -160,20 +160,20 @@ impl Run for ScriptedRun {
     }
 
     fn nodes(&self) -> Result<types::Nodes, JsError> {
-        plain(&trace_json::nodes(self.run.engine().trace()))
+        to_js(&trace_json::nodes(self.run.engine().trace()))
     }
 
     fn events(&self, first: Option<u32>) -> Result<types::Events, JsError> {
-        plain(&trace_json::events(self.run.engine().trace(), first.unwrap_or(0) as usize))
+        to_js(&trace_json::events(self.run.engine().trace(), first.unwrap_or(0) as usize))
     }
 
     fn messages(&self, first: Option<u32>) -> Result<types::Messages, JsError> {
-        plain(&trace_json::messages(self.run.engine().trace(), first.unwrap_or(0) as usize))
+        to_js(&trace_json::messages(self.run.engine().trace(), first.unwrap_or(0) as usize))
     }
 
     fn in_flight(&self) -> Result<types::Refs, JsError> {
         let packets = self.run.engine().in_flight();
-        plain(&packets.iter().map(|packet| packet.name).collect::<Vec<_>>())
+        to_js(&packets.iter().map(|packet| packet.name).collect::<Vec<_>>())
     }
 
     fn claims(&self) -> Result<types::Claims, JsError> {
@@ -194,7 +194,7 @@ impl Run for ScriptedRun {
             };
             Row { id: finding.claim.id, says: finding.claim.says, holds, event }
         });
-        plain(&rows.collect::<Vec<_>>())
+        to_js(&rows.collect::<Vec<_>>())
     }
 }
 
@@ -213,7 +213,7 @@ pub fn scenes() -> Result<types::Scenes, JsError> {
         title: scene.title,
         effect: scene.effect,
     };
-    plain(
+    to_js(
         &scenes::ALL
             .iter()
             .filter(|scene| scene.id != scenes::sandbox::SCENE.id)
@@ -230,13 +230,13 @@ fn refuse_sandbox(spec: &RunSpec) -> Result<(), JsError> {
 }
 
 /// Serialises `value` to a JSON-compatible JavaScript value: no `Map` or `BigInt`, and `null` for `None`.
-fn plain<T: JsCast>(value: &impl Serialize) -> Result<T, JsError> {
+fn to_js<T: JsCast>(value: &impl Serialize) -> Result<T, JsError> {
     let made = value.serialize(&Serializer::json_compatible())?;
     Ok(made.unchecked_into())
 }
 
 /// Converts a turn count from JavaScript to `u32`, or returns an error if it is fractional or out of range.
-fn whole(count: f64) -> Result<u32, JsError> {
+fn turn_count(count: f64) -> Result<u32, JsError> {
     if count.fract() == 0.0 && (0.0..=f64::from(u32::MAX)).contains(&count) {
         return Ok(count as u32);
     }

@@ -44,7 +44,7 @@ impl HarnessDialog {
             self.counts.set(Harness { has_attacker, ..Harness::default() });
         }
         self.is_open.set(true);
-        self.go_on();
+        self.advance();
     }
 
     fn close(self) {
@@ -52,12 +52,12 @@ impl HarnessDialog {
         self.is_open.set(false);
     }
 
-    fn go_on(self) {
+    fn advance(self) {
         self.is_running.set(self.counts.get_untracked().runs < RUNS);
-        set_timeout(move || self.count(), Duration::ZERO);
+        set_timeout(move || self.run_slice(), Duration::ZERO);
     }
 
-    fn count(self) {
+    fn run_slice(self) {
         if panic::is_dead() || self.is_running.try_get_untracked() != Some(true) {
             return;
         }
@@ -66,7 +66,7 @@ impl HarnessDialog {
             counts.count::<Lamport, Vector>(SLICE.1);
         }
         self.counts.set(counts);
-        self.go_on();
+        self.advance();
     }
 
     fn stop_or_start(self) {
@@ -77,7 +77,7 @@ impl HarnessDialog {
         if runs == RUNS {
             self.counts.set(Harness { has_attacker, ..Harness::default() });
         }
-        self.go_on();
+        self.advance();
     }
 
     pub(super) fn dialog(self, page: Page) -> El {

@@ -19,7 +19,7 @@ use crate::session::page::Page;
 const ID: &str = "debris-picture";
 
 /// The duration of the animation from one run to another, in milliseconds.
-const ANIMATION: f64 = 900.0;
+const ANIMATION_MILLIS: f64 = 900.0;
 
 /// The state of the picture's animation from one run to another.
 struct Animation {
@@ -34,9 +34,9 @@ impl Animation {
     /// Returns the picture interpolated for the current time.
     fn frame(&mut self) -> KeyedFigures {
         let now = dom::now_millis();
-        self.start.take_if(|(_, since)| now - *since >= ANIMATION);
+        self.start.take_if(|(_, since)| now - *since >= ANIMATION_MILLIS);
         match &self.start {
-            Some((old, since)) => self.target.since(old, (now - since) / ANIMATION),
+            Some((old, since)) => self.target.interpolated_from(old, (now - since) / ANIMATION_MILLIS),
             None => self.target.clone(),
         }
     }
@@ -86,7 +86,7 @@ pub(super) fn surface(page: Page) -> El {
         let is_other_run = shown.replace(run.clone()).is_some_and(|before| before != run);
         let is_painting = animation.with_value(|it| it.start.is_some());
         animation.update_value(|it| {
-            if is_other_run && !dom::matches(dom::CALM) {
+            if is_other_run && !dom::matches(dom::REDUCED_MOTION) {
                 it.start = Some((it.frame(), dom::now_millis()));
             }
             it.target = target;
@@ -97,7 +97,7 @@ pub(super) fn surface(page: Page) -> El {
     });
     page.on_screen.set_value(Some(Rc::new(move || animation.try_with_value(|it| it.target.drawing()))));
     let handles = Memo::new(move || layout.with(|layout| layout.as_ref()?.handles()));
-    let words = page.part(debris::cursor_words);
+    let words = page.part(debris::cursor_descriptions);
     let spoken = (0..3).map(|nth| {
         let own = Memo::new(move || words.with(|words| words[nth].clone()));
         el("p").class("visually-hidden").attr("aria-live", "polite").text_by(move || own.get())

@@ -14,7 +14,7 @@ use crate::kit::memo::Memo;
 use crate::kit::words::say;
 
 /// The number of bytes per line of the hex dump.
-const LINE: usize = 8;
+const BYTES_PER_LINE: usize = 8;
 
 /// Builds the inspector's view of the selected message.
 pub(super) fn of_message(part: Memo<Inspector>) -> Vec<El> {
@@ -57,7 +57,7 @@ fn parts(message: Memo<Option<MessageView>>) -> El {
         message.with(|message| message.as_ref().map(|message| message.journey.clone()).unwrap_or_default())
     });
     let journey =
-        section(say!("message.its-journey").to_owned(), move || journey.get(), |steps| travelled(&steps));
+        section(say!("message.its-journey").to_owned(), move || journey.get(), |steps| journey_list(&steps));
     let time = Memo::new(move || {
         message.with(|message| message.as_ref().map(|message| message.time.clone()).unwrap_or_default())
     });
@@ -114,15 +114,15 @@ fn payload(message: &Bytes) -> Vec<El> {
         .child(el("h3").text(&heading))
         .child(decoded)
         .maybe(flipped.map(|says| el("p").class("small").text(&says)))
-        .child(lines(hex, &message.bytes, &message.flipped));
+        .child(hex_dump(hex, &message.bytes, &message.flipped));
     vec![part]
 }
 
 /// Appends a hex dump of `bytes` to `hex`, with offsets and ASCII, and highlights the bytes at the `flipped`
 /// indices.
-fn lines(mut hex: El, bytes: &[u8], flipped: &[usize]) -> El {
-    for (number, line) in bytes.chunks(LINE).enumerate() {
-        let start = number * LINE;
+fn hex_dump(mut hex: El, bytes: &[u8], flipped: &[usize]) -> El {
+    for (number, line) in bytes.chunks(BYTES_PER_LINE).enumerate() {
+        let start = number * BYTES_PER_LINE;
         hex = hex.child(el("span").class("at").text(&format!("{start:02x}")));
         let mut plain = String::from("  ");
         for (place, byte) in (start..).zip(line) {
@@ -133,18 +133,18 @@ fn lines(mut hex: El, bytes: &[u8], flipped: &[usize]) -> El {
                 let _ = write!(plain, "{byte:02x} ");
             }
         }
-        let _ = writeln!(plain, "{:width$} {}", "", letters(line), width = (LINE - line.len()) * 3);
+        let _ = writeln!(plain, "{:width$} {}", "", printable_ascii(line), width = (BYTES_PER_LINE - line.len()) * 3);
         hex = hex.text(&plain);
     }
     hex
 }
 
 /// Renders `bytes` as ASCII, with a dot for each unprintable byte.
-fn letters(bytes: &[u8]) -> String {
+fn printable_ascii(bytes: &[u8]) -> String {
     bytes.iter().map(|byte| if matches!(byte, 0x20..0x7f) { char::from(*byte) } else { '·' }).collect()
 }
 
-fn travelled(steps: &[Journey]) -> El {
+fn journey_list(steps: &[Journey]) -> El {
     let row = |(place, step): (usize, &Journey)| {
         let class = match (step.outcome, place) {
             (Outcome::Lost, _) => "lost",

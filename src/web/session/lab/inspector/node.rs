@@ -26,7 +26,7 @@ pub(super) fn of_node(page: Page, menus: Menus, node: NodeId, part: Memo<Inspect
         .text(&format!(" · {}", first.what));
     vec![
         title,
-        deeds(page, menus, node, &first.name, status),
+        action_buttons(page, menus, node, &first.name, status),
         part_of(say!("node.now"), part, |node| node.now.clone(), |now| values(&now)),
         part_of(
             say!("node.what-the-attacker-has"),
@@ -66,11 +66,11 @@ fn node_of(part: &Inspector) -> Option<&NodeView> {
     }
 }
 
-fn part_of<T>(heading: &str, part: Memo<Inspector>, of: fn(&NodeView) -> Vec<T>, show: fn(Vec<T>) -> El) -> El
+fn part_of<T>(heading: &str, part: Memo<Inspector>, select: fn(&NodeView) -> Vec<T>, show: fn(Vec<T>) -> El) -> El
 where
     T: Clone + PartialEq + Send + Sync + 'static,
 {
-    let rows = Memo::new(move || part.with(|part| node_of(part).map(of).unwrap_or_default()));
+    let rows = Memo::new(move || part.with(|part| node_of(part).map(select).unwrap_or_default()));
     section(heading.to_owned(), move || rows.get(), show)
 }
 
@@ -124,7 +124,7 @@ fn lines(log: &[(String, String)]) -> El {
 
 /// Builds the node's action buttons. Opposite actions, such as crash and restart, share a button so that it
 /// keeps the focus.
-fn deeds(page: Page, menus: Menus, node: NodeId, name: &str, status: Memo<Option<NodeStatus>>) -> El {
+fn action_buttons(page: Page, menus: Menus, node: NodeId, name: &str, status: Memo<Option<NodeStatus>>) -> El {
     let is = move |wanted: NodeStatus| status.get() == Some(wanted);
     let either = |is_so: bool, yes: &str, no: &str| if is_so { yes } else { no }.to_owned();
     let crash = button("", move || {

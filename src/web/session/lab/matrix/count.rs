@@ -73,11 +73,11 @@ impl Counting {
     }
 
     /// Stops the workers and switches to `matrix`, discarding all results.
-    pub fn take_up(self, matrix: Matrix) {
+    pub fn set_matrix(self, matrix: Matrix) {
         self.stop();
         self.remark.set(String::new());
         self.state.update_value(|state| state.board = Some(Board::new(matrix)));
-        self.beat();
+        self.refresh();
     }
 
     /// Sets the number of runs per cell.
@@ -89,15 +89,15 @@ impl Counting {
                 board.resize(runs);
             }
         });
-        self.beat();
+        self.refresh();
         if was_running {
             self.start();
         }
     }
 
     /// Calls `of` with the matrix's progress and results. Returns `None` if no matrix has been set.
-    pub fn read<T>(self, of: impl FnOnce(&Board) -> T) -> Option<T> {
-        self.state.with_value(|state| state.board.as_ref().map(of))
+    pub fn read<T>(self, select: impl FnOnce(&Board) -> T) -> Option<T> {
+        self.state.with_value(|state| state.board.as_ref().map(select))
     }
 
     /// Starts the workers, if any work remains.
@@ -113,22 +113,22 @@ impl Counting {
 
     /// Returns whether the computation is still running. Timers check this because the table may have been
     /// removed since they were set.
-    fn goes_on(self) -> bool {
+    fn is_active(self) -> bool {
         !panic::is_dead() && self.is_running.try_get_untracked() == Some(true)
     }
 
     fn begin(self) {
         // The computation may have been stopped, or stopped and restarted, in the meantime.
-        if !self.goes_on() || self.workers() > 0 {
+        if !self.is_active() || self.workers() > 0 {
             return;
         }
-        (0..pool::size()).for_each(|_| self.hire());
+        (0..pool::size()).for_each(|_| self.spawn_worker());
         if self.workers() == 0 {
             self.remark.set(say!("count.the-browser-starts-no").to_owned());
             self.stop();
             return;
         }
-        self.beat_soon();
+        self.schedule_tick();
     }
 
     /// Stops the workers and requeues their unfinished tasks.
@@ -141,7 +141,7 @@ impl Counting {
         });
         self.spend();
         self.is_running.set(false);
-        self.beat();
+        self.refresh();
     }
 
     /// Returns the number of active workers.
@@ -149,19 +149,19 @@ impl Counting {
         self.state.with_value(|state| state.workers.len())
     }
 
-    fn hire(self) {
+    fn spawn_worker(self) {
         let id = self.state.try_update_value(|state| {
             state.next += 1;
             state.next
         });
         let Some(id) = id else { return };
-        let Some(worker) = PoolWorker::start(move |said| self.hear(id, said)) else { return };
+        let Some(worker) = PoolWorker::start(move |said| self.on_worker_event(id, said)) else { return };
         self.state.update_value(|state| state.workers.push(ActiveWorker { id, worker, since: pool::now() }));
     }
 
-    fn hear(self, id: u32, said: WorkerEvent) {
-        match said {
-            WorkerEvent::Ready => self.feed(id),
+    fn on_worker_event(self, id: u32, event: WorkerEvent) {
+        match event {
+            WorkerEvent::Ready => self.assign_task(id),
             WorkerEvent::Counted(tally) => {
                 self.state.update_value(|state| {
                     let now = pool::now();
@@ -173,26 +173,26 @@ impl Counting {
                         board.done(id, &tally);
                     }
                 });
-                self.feed(id);
+                self.assign_task(id);
             }
             WorkerEvent::Refused(why) => {
                 self.remark.set(why);
                 self.stop();
             }
-            WorkerEvent::Gone | WorkerEvent::Found(_) => self.lose(id, say!("count.they-stop-before-they")),
-            WorkerEvent::Absent => self.lose(id, say!("count.their-script-could-not")),
+            WorkerEvent::Gone | WorkerEvent::Found(_) => self.on_worker_failure(id, say!("count.they-stop-before-they")),
+            WorkerEvent::Absent => self.on_worker_failure(id, say!("count.their-script-could-not")),
         }
     }
 
     /// Gives worker `id` its next task, or terminates it if no task remains.
-    fn feed(self, id: u32) {
+    fn assign_task(self, id: u32) {
         self.state.update_value(|state| {
             let Some(board) = &mut state.board else { return };
-            let Some(place) = state.workers.iter().position(|worker| worker.id == id) else { return };
+            let Some(index) = state.workers.iter().position(|worker| worker.id == id) else { return };
             match board.take(id) {
-                None => drop(state.workers.remove(place)),
+                None => drop(state.workers.remove(index)),
                 Some(chunk) => {
-                    let busy = &mut state.workers[place];
+                    let busy = &mut state.workers[index];
                     busy.since = pool::now();
                     busy.worker.count(&Task::new(board.matrix(), chunk.cell, chunk.seeds));
                 }
@@ -205,7 +205,7 @@ impl Counting {
 
     /// Handles a failed worker: reports the failure, requeues its task and starts a replacement. Gives up
     /// after `MAX_FAILURES` consecutive failures.
-    fn lose(self, id: u32, why: &str) {
+    fn on_worker_failure(self, id: u32, why: &str) {
         self.state.update_value(|state| {
             state.workers.retain(|worker| worker.id != id);
             state.lost += 1;
@@ -228,35 +228,35 @@ impl Counting {
             }
         });
         match self.read(Board::is_done) {
-            Some(false) => self.hire(),
+            Some(false) => self.spawn_worker(),
             Some(true) | None => self.stop(),
         }
     }
 
     /// Schedules the periodic tick, which replaces unresponsive workers and refreshes the display.
-    fn beat_soon(self) {
+    fn schedule_tick(self) {
         set_timeout(
             move || {
-                if !self.goes_on() {
+                if !self.is_active() {
                     return;
                 }
                 let silent: Vec<u32> = self.state.with_value(|state| {
-                    let most = SILENCE.max(SILENCE_TASKS * state.slowest);
-                    let is_silent = |worker: &&ActiveWorker| pool::now() - worker.since > most;
+                    let max = SILENCE.max(SILENCE_TASKS * state.slowest);
+                    let is_silent = |worker: &&ActiveWorker| pool::now() - worker.since > max;
                     state.workers.iter().filter(is_silent).map(|worker| worker.id).collect()
                 });
                 for id in silent {
-                    self.lose(id, say!("count.they-have-said-nothing"));
+                    self.on_worker_failure(id, say!("count.they-have-said-nothing"));
                 }
                 self.spend();
-                self.beat();
-                self.beat_soon();
+                self.refresh();
+                self.schedule_tick();
             },
             SLOW_TICK,
         );
     }
 
-    fn beat(self) {
+    fn refresh(self) {
         self.slow_tick.update(|slow_tick| *slow_tick = slow_tick.wrapping_add(1));
     }
 

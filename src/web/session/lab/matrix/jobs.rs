@@ -40,14 +40,14 @@ pub(super) fn serve(asked: &Array) -> Option<Array> {
         JobResult::Tried(first, tried) => {
             let costs =
                 tried.iter().flat_map(|run| [run.turns, run.steps, run.fails.into(), run.detail as u64]);
-            worker::said("tried", &[first].into_iter().chain(costs).map(value).collect::<Vec<_>>())
+            worker::tagged_message("tried", &[first].into_iter().chain(costs).map(value).collect::<Vec<_>>())
         }
-        JobResult::Shrunk(attempt, None) => worker::said("shrunk", &[value(attempt)]),
-        JobResult::Shrunk(attempt, Some(ShrunkRun { run, claim, faults, turns, is_least })) => {
+        JobResult::Shrunk(attempt, None) => worker::tagged_message("shrunk", &[value(attempt)]),
+        JobResult::Shrunk(attempt, Some(ShrunkRun { run, claim, faults, turns, is_minimal })) => {
             let (link, faults) = (screen::run_link(*run).into(), value(faults as u64));
-            worker::said(
+            worker::tagged_message(
                 "shrunk",
-                &[value(attempt), link, claim.id.into(), faults, value(turns), is_least.into()],
+                &[value(attempt), link, claim.id.into(), faults, value(turns), is_minimal.into()],
             )
         }
     })
@@ -102,7 +102,7 @@ impl ParallelSearch {
 
     /// Records a worker's message and gives each idle worker a job. Returns `None` if the search cannot
     /// continue.
-    pub(super) fn hear(&mut self, place: usize, message: &Array) -> Option<()> {
+    pub(super) fn on_message(&mut self, index: usize, message: &Array) -> Option<()> {
         match message.get(0).as_string()?.as_str() {
             "ready" => {}
             "tried" => {
@@ -117,7 +117,7 @@ impl ParallelSearch {
             "shrunk" => self.schedule.record(JobResult::Shrunk(number(message, 1)?, Some(small(message)?))),
             _ => return None,
         }
-        self.workers.get_mut(place)?.is_idle = true;
+        self.workers.get_mut(index)?.is_idle = true;
         for worker in self.workers.iter_mut().filter(|worker| worker.is_idle) {
             let Some(job) = self.schedule.next_job() else { break };
             let setup = match std::mem::replace(&mut worker.has_run, true) {
@@ -130,7 +130,7 @@ impl ParallelSearch {
                 Job::Finish(attempt, run) => ["finish".into(), value(attempt), screen::run_link(*run).into()],
             };
             worker.is_idle = false;
-            worker.client.post(&worker::said("job", &[&setup[..], &job[..]].concat())).ok()?;
+            worker.client.post(&worker::tagged_message("job", &[&setup[..], &job[..]].concat())).ok()?;
         }
         Some(())
     }
@@ -140,15 +140,15 @@ fn small(message: &Array) -> Option<ShrunkRun> {
     let run = Box::new(run(message, 2)?);
     let claim = run.scene.claim(&message.get(3).as_string()?)?;
     let (faults, turns) = (number(message, 4)? as usize, number(message, 5)?);
-    Some(ShrunkRun { run, claim, faults, turns, is_least: message.get(6).is_truthy() })
+    Some(ShrunkRun { run, claim, faults, turns, is_minimal: message.get(6).is_truthy() })
 }
 
-fn run(message: &Array, place: u32) -> Option<RunSpec> {
-    Some(Link::parse(&message.get(place).as_string()?).ok()?.spec)
+fn run(message: &Array, index: u32) -> Option<RunSpec> {
+    Some(Link::parse(&message.get(index).as_string()?).ok()?.spec)
 }
 
-fn number(message: &Array, place: u32) -> Option<u64> {
-    Some(message.get(place).as_f64()? as u64)
+fn number(message: &Array, index: u32) -> Option<u64> {
+    Some(message.get(index).as_f64()? as u64)
 }
 
 fn value(number: u64) -> JsValue {

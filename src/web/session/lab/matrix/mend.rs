@@ -20,7 +20,7 @@ use super::{pool, worker};
 use crate::kit::worker_client::WorkerClient;
 
 /// The index of the first program in a request array.
-const TEXTS: usize = 4;
+const FIRST_PROGRAM_INDEX: usize = 4;
 
 /// Handles a `mend` request in the worker by searching for a counterexample to each program.
 pub(super) fn serve(task: &Array) -> Result<Array, String> {
@@ -29,19 +29,19 @@ pub(super) fn serve(task: &Array) -> Result<Array, String> {
     let link_of = |failure: Failure| screen::run_link(if shrinks { failure.shrunk() } else { failure.run });
     let judge =
         |text: JsValue| search.refute(&text.as_string().unwrap_or_default()).map(link_of).unwrap_or_default();
-    Ok(worker::said("judged", &task.iter().skip(TEXTS).map(|text| judge(text).into()).collect::<Vec<_>>()))
+    Ok(worker::tagged_message("judged", &task.iter().skip(FIRST_PROGRAM_INDEX).map(|text| judge(text).into()).collect::<Vec<_>>()))
 }
 
 /// Handles a request from [`survived`] in the worker.
 pub(super) fn serve_survived(link: &str) -> Array {
     let says = Link::parse(link).ok().and_then(|link| mend::survived(&link.spec));
-    worker::said("survived", &[says.unwrap_or_default().into()])
+    worker::tagged_message("survived", &[says.unwrap_or_default().into()])
 }
 
 /// Starts a worker that counts the faults that the program of `run` survives, and calls `then` with a summary
 /// sentence.
 pub fn survived(run: RunSpec, then: impl Fn(String) + 'static) -> Option<Rc<WorkerClient>> {
-    let task = worker::said("survived", &[screen::run_link(run).into(), crate::kit::interpreter::module()]);
+    let task = worker::tagged_message("survived", &[screen::run_link(run).into(), crate::kit::interpreter::module()]);
     ask(task, move |answer| then(answer.and_then(|it| it.get(1).as_string()).unwrap_or_default()), "survived")
 }
 
@@ -69,7 +69,7 @@ pub fn search(
     then: impl Fn(Refutations) + 'static,
 ) -> Option<Rc<WorkerClient>> {
     let head = [screen::run_link(solution).into(), crate::kit::interpreter::module(), shrinks.into()];
-    let task = worker::said("mend", &head).concat(&texts.iter().map(JsValue::from).collect());
+    let task = worker::tagged_message("mend", &head).concat(&texts.iter().map(JsValue::from).collect());
     ask(
         task,
         move |answer| then(answer.and_then(|it| it.iter().skip(1).map(|it| run_of(&it)).collect())),

@@ -84,9 +84,9 @@ pub(super) fn start_worker(hear: Box<dyn Fn(Result<Array, WorkerFailure>)>) -> O
     Some(client)
 }
 
-fn read(said: &Array) -> WorkerEvent {
-    let number = |place: u32| said.get(place).as_f64().unwrap_or(0.0);
-    let text = |place: u32| said.get(place).as_string().unwrap_or_default();
+fn read(reply: &Array) -> WorkerEvent {
+    let number = |place: u32| reply.get(place).as_f64().unwrap_or(0.0);
+    let text = |place: u32| reply.get(place).as_string().unwrap_or_default();
     match text(0).as_str() {
         "ready" => WorkerEvent::Ready,
         "counted" => WorkerEvent::Counted(Tally {
@@ -100,7 +100,7 @@ fn read(said: &Array) -> WorkerEvent {
             left: number(2) as usize,
             of: number(3) as usize,
             tries: number(4) as u32,
-            is_least: said.get(5).is_truthy(),
+            is_least: reply.get(5).is_truthy(),
         })),
         "none" => WorkerEvent::Found(None),
         _ => WorkerEvent::Refused(text(1)),

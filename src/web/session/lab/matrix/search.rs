@@ -33,7 +33,7 @@ pub(super) fn serve(link: &str, report: &dyn Fn(&Array)) -> Result<Array, String
     let number = |count: usize| JsValue::from(count as f64);
     loop {
         let searched = search.advance(SLICE);
-        let message = worker::said("searching", &[number(search.states()), number(search.cap())]);
+        let message = worker::tagged_message("searching", &[number(search.states()), number(search.cap())]);
         let Some(searched) = searched else {
             report(&message);
             continue;
@@ -111,7 +111,7 @@ impl Search {
                 }
             });
         }
-        let task = worker::said("search", &[link.into()]);
+        let task = worker::tagged_message("search", &[link.into()]);
         let worker = pool::start_worker(Box::new(move |heard| {
             let state = heard.map_or_else(|_| failed(""), |message| self.read(&message, &task));
             if !matches!(state, State::Running) {
@@ -125,16 +125,16 @@ impl Search {
     }
 
     /// Returns whether the search used up its budget without a finding and can be resumed.
-    pub fn can_go_on(self) -> bool {
+    pub fn can_resume(self) -> bool {
         self.state.with(|state| matches!(state, State::Done(..)))
             && self.parallel.with_value(|parallel| {
-                parallel.as_ref().is_some_and(|parallel| parallel.schedule.can_go_on())
+                parallel.as_ref().is_some_and(|parallel| parallel.schedule.can_resume())
             })
     }
 
     /// Resumes the search with twice the budget, and calls `then` when it ends.
-    pub fn go_on(self, then: impl Fn() + 'static) {
-        self.with_parallel(|parallel| parallel.schedule.go_on());
+    pub fn resume(self, then: impl Fn() + 'static) {
+        self.with_parallel(|parallel| parallel.schedule.resume());
         self.start_workers(then);
     }
 
@@ -146,7 +146,7 @@ impl Search {
         let then = std::rc::Rc::new(then);
         let hear = move |place, message: Option<Array>| {
             let heard = self.with_parallel(|parallel| {
-                parallel.hear(place, &message?)?;
+                parallel.on_message(place, &message?)?;
                 Some((parallel.schedule.progress(), state_of(parallel)))
             });
             let (progress, state) = heard.flatten().unwrap_or_else(|| ((0, 0), failed("")));
@@ -187,7 +187,7 @@ impl Search {
     }
 
     /// Formats the search's progress, as in `1,200 of at most 200,000 states`.
-    pub fn so_far(self) -> String {
+    pub fn progress_text(self) -> String {
         match self.progress.get() {
             (_, 0) => say!("orders.starting").to_owned(),
             (seen, cap) => say!("orders.so-far", n = thousands(seen as u64), cap = thousands(cap as u64)),

@@ -45,8 +45,8 @@ impl Submitting {
     }
 }
 
-fn hear(search: &mut ParallelSearch, place: usize, message: Option<Array>) -> Report {
-    let is_heard = message.and_then(|message| search.hear(place, &message)).is_some();
+fn hear(search: &mut ParallelSearch, index: usize, message: Option<Array>) -> Report {
+    let is_heard = message.and_then(|message| search.on_message(index, &message)).is_some();
     let (done, all) = search.schedule.runs();
     let last = match challenge::outcome(&search.run, &search.schedule) {
         _ if !is_heard => Report::Broken,

@@ -50,7 +50,7 @@ pub fn table(counting: Counting, current: RwSignal<Cell>, chosen: RwSignal<Optio
         vec![el("thead").child(head), body]
     };
     let choose = move |event: web_sys::Event| {
-        if let Some(at) = event.target().and_then(|target| place_of(&target.dyn_into().ok()?)) {
+        if let Some(at) = event.target().and_then(|target| cell_of(&target.dyn_into().ok()?)) {
             current.set(at);
             chosen.set(Some(at));
         }
@@ -113,7 +113,7 @@ fn cell(at: Cell) -> El {
 }
 
 /// Returns the matrix cell that contains `element`, if any.
-fn place_of(element: &Element) -> Option<Cell> {
+fn cell_of(element: &Element) -> Option<Cell> {
     let place = element.closest("[data-cell]").ok()??.get_attribute("data-cell")?;
     let (row, column) = place.split_once('-')?;
     Some(Cell { row: row.parse().ok()?, column: column.parse().ok()? })

@@ -57,7 +57,7 @@ fn serve(scope: &DedicatedWorkerGlobalScope) {
     scope.set_onmessage(Some(answer.as_ref().unchecked_ref()));
     // The handler must live as long as the worker.
     answer.forget();
-    let _ = scope.post_message(&said("ready", &[]));
+    let _ = scope.post_message(&tagged_message("ready", &[]));
 }
 
 fn answer(asked: &Array, report: &dyn Fn(&Array)) -> Array {
@@ -69,30 +69,30 @@ fn answer(asked: &Array, report: &dyn Fn(&Array)) -> Array {
             Ok(tally) => {
                 let first = tally.first_broken.map_or(-1.0, |seed| seed.0 as f64);
                 let counts = [tally.held, tally.broken, tally.undecided].map(|count| count as f64);
-                said("counted", &[counts[0].into(), counts[1].into(), counts[2].into(), first.into()])
+                tagged_message("counted", &[counts[0].into(), counts[1].into(), counts[2].into(), first.into()])
             }
-            Err(why) => said("refused", &[format!("{why}.").into()]),
+            Err(why) => tagged_message("refused", &[format!("{why}.").into()]),
         },
         Some("find") => match task.smallest() {
             Ok(Some(found)) => {
                 let counts = [found.left, found.of, found.tries as usize];
                 let [left, of, tries] = counts.map(|count| JsValue::from(count as f64));
-                said("found", &[found.link.into(), left, of, tries, found.is_least.into()])
+                tagged_message("found", &[found.link.into(), left, of, tries, found.is_least.into()])
             }
-            Ok(None) => said("none", &[]),
-            Err(why) => said("refused", &[format!("{why}.").into()]),
+            Ok(None) => tagged_message("none", &[]),
+            Err(why) => tagged_message("refused", &[format!("{why}.").into()]),
         },
-        Some("mend") => super::mend::serve(asked).unwrap_or_else(|why| said("refused", &[why.into()])),
+        Some("mend") => super::mend::serve(asked).unwrap_or_else(|why| tagged_message("refused", &[why.into()])),
         Some("survived") => super::mend::serve_survived(&text(1)),
-        Some("job") => super::jobs::serve(asked).unwrap_or_else(|| said("refused", &[])),
+        Some("job") => super::jobs::serve(asked).unwrap_or_else(|| tagged_message("refused", &[])),
         Some("search") => {
-            super::search::serve(&text(1), report).unwrap_or_else(|why| said("refused", &[why.into()]))
+            super::search::serve(&text(1), report).unwrap_or_else(|why| tagged_message("refused", &[why.into()]))
         }
-        _ => said("refused", &[say!("matrix.no-such-task").into()]),
+        _ => tagged_message("refused", &[say!("matrix.no-such-task").into()]),
     }
 }
 
-pub(super) fn said(what: &str, parts: &[JsValue]) -> Array {
+pub(super) fn tagged_message(what: &str, parts: &[JsValue]) -> Array {
     let said = Array::of1(&what.into());
     for part in parts {
         said.push(part);

@@ -53,7 +53,7 @@ fn controls(scene: &'static str, measured: Measuring, is_working: RwSignal<bool>
             {
                 measured.set(nothing);
             }
-            go_on(measured, is_working);
+            advance(measured, is_working);
         }
     };
     let says = move || {
@@ -69,7 +69,7 @@ fn controls(scene: &'static str, measured: Measuring, is_working: RwSignal<bool>
 }
 
 /// Measures one batch, and schedules the next after yielding to the browser.
-fn go_on(measured: Measuring, is_working: RwSignal<bool>) {
+fn advance(measured: Measuring, is_working: RwSignal<bool>) {
     if !is_working.try_get_untracked().unwrap_or(false) {
         return;
     }
@@ -78,7 +78,7 @@ fn go_on(measured: Measuring, is_working: RwSignal<bool>) {
         measured.is_done()
     });
     match is_done {
-        Some(false) => set_timeout(move || go_on(measured, is_working), std::time::Duration::from_millis(1)),
+        Some(false) => set_timeout(move || advance(measured, is_working), std::time::Duration::from_millis(1)),
         Some(true) | None => drop(is_working.try_set(false)),
     }
 }

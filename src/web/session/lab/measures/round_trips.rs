@@ -20,7 +20,7 @@ use crate::kit::words::say;
 use crate::session::page::Page;
 
 /// The highest position of the timeout slider. Positions start at 0.
-const PLACES: f64 = 400.0;
+const MAX_POSITION: f64 = 400.0;
 
 /// Builds the card with the round-trip histogram and its controls.
 pub(super) fn card(page: Page, part: Memo<Measures>) -> El {
@@ -36,7 +36,7 @@ pub(super) fn card(page: Page, part: Memo<Measures>) -> El {
     follow(move || chart.with(|chart| shown.set_inner_html(&svg::write(&chart.draw(), Theme::Page))));
     let drag = move |event: PointerEvent| {
         if event.buttons() & 1 == 1 {
-            let value = at(&event, chart);
+            let value = value_at_pointer(&event, chart);
             chosen.set(value.map(Duration).or(chosen.get_untracked()));
         }
     };
@@ -50,14 +50,14 @@ pub(super) fn card(page: Page, part: Memo<Measures>) -> El {
     let says = move || word.with(|word| part.with(|part| part.timeout_says(word, timeout())));
     let controls = el("div")
         .class("measure-controls")
-        .child(words(page, word, part))
+        .child(request_selector(page, word, part))
         .child(slider(chart, timeout, chosen));
     let output = el("p").class("measure-says").attr("role", "status").text_by(says);
     frame(page, &plot(), Rc::new(plot), vec![picture, controls, output])
 }
 
 /// Returns the chart's x value under the pointer.
-fn at(event: &PointerEvent, chart: Memo<Chart>) -> Option<u64> {
+fn value_at_pointer(event: &PointerEvent, chart: Memo<Chart>) -> Option<u64> {
     let target: Element = event.current_target()?.dyn_into().ok()?;
     let place = target.get_bounding_client_rect();
     let x = (f64::from(event.client_x()) - place.left()) * WIDTH / place.width().max(1.0);
@@ -65,7 +65,7 @@ fn at(event: &PointerEvent, chart: Memo<Chart>) -> Option<u64> {
 }
 
 /// Builds the drop-down list that selects which kind of request the histogram shows.
-fn words(page: Page, word: RwSignal<String>, part: Memo<Measures>) -> El {
+fn request_selector(page: Page, word: RwSignal<String>, part: Memo<Measures>) -> El {
     let all = Memo::new(move || part.with(|part| part.words.clone()));
     let option = |value: &str, text: &str| el("option").attr("value", value).text(text);
     let select = el("select")
@@ -98,12 +98,12 @@ fn slider(
 ) -> El {
     let ends = move |chart: &Chart| (chart.field.0.x, chart.field.1.x);
     let input = el("input")
-        .attrs(&[("type", "range"), ("id", "measure-timeout"), ("min", "0"), ("max", &PLACES.to_string())])
+        .attrs(&[("type", "range"), ("id", "measure-timeout"), ("min", "0"), ("max", &MAX_POSITION.to_string())])
         .on("input", move |event: web_sys::Event| {
             let place: f64 = event_target_value(&event).parse().unwrap_or(0.0);
             let value = chart.with_untracked(|chart| {
                 let (from, to) = ends(chart);
-                chart.value_at(from + (to - from) * place / PLACES)
+                chart.value_at(from + (to - from) * place / MAX_POSITION)
             });
             chosen.set(Some(Duration(value)));
         });
@@ -114,12 +114,12 @@ fn slider(
         let now = timeout();
         let place = chart.with(|chart| {
             let (from, to) = ends(chart);
-            chart.marker.as_ref().map_or(0.0, |marker| (marker.at - from) / (to - from) * PLACES)
+            chart.marker.as_ref().map_or(0.0, |marker| (marker.at - from) / (to - from) * MAX_POSITION)
         });
         if let Some(input) = own.dyn_ref::<HtmlInputElement>() {
             input.set_value(&(place.round() as i64).to_string());
         }
-        super::dom::set_style(&own, "--v", &(place / PLACES).to_string());
+        super::dom::set_style(&own, "--v", &(place / MAX_POSITION).to_string());
         let _ = own.set_attribute("aria-valuetext", &now.to_string());
         number.set_text_content(Some(&now.to_string()));
     });

@@ -33,7 +33,7 @@ pub fn length(page: Page) -> RwSignal<(u64, bool)> {
         length: RwSignal::new((0, false)),
     };
     follow(move || {
-        page.follow_beats();
+        page.track_slow_tick();
         page.read(|model| {
             if model.is_guided() || !Subject::of(model).can_run() {
                 if counter.forecast.try_update_value(Option::take).flatten().is_some() {
@@ -45,7 +45,7 @@ pub fn length(page: Page) -> RwSignal<(u64, bool)> {
             {
                 counter.forecast.set_value(Some((Forecast::of(model), 0.0)));
                 counter.length.update(|(_, is_exact)| *is_exact = false);
-                counter.go_on();
+                counter.advance();
             }
         });
     });
@@ -53,7 +53,7 @@ pub fn length(page: Page) -> RwSignal<(u64, bool)> {
 }
 
 impl Counter {
-    fn go_on(self) {
+    fn advance(self) {
         if !self.is_due.get_value() {
             self.is_due.set_value(true);
             set_timeout(move || self.slice(), Duration::ZERO);
@@ -72,7 +72,7 @@ impl Counter {
                 let took = dom::now_millis() - start;
                 if took >= SLICE {
                     *spent += took;
-                    return self.go_on();
+                    return self.advance();
                 }
             }
             self.length.set(forecast.turns());

@@ -40,12 +40,12 @@ fn embedded(page: Page) -> Vec<El> {
     let is_by_hand = page.part(Model::is_by_hand);
     let between = el("div").class("spacer");
     let between = between.shows_if(move || is_by_hand.get(), move || vec![transport::timeline(page, part)]);
-    vec![buttons(page, part), between, transport::speed(page), elsewhere(page)]
+    vec![buttons(page, part), between, transport::speed(page), full_page_link(page)]
 }
 
 /// Builds the link that opens the full page from an iframe.
-pub(super) fn elsewhere(page: Page) -> El {
-    let there = move || Some(routes::elsewhere(page));
+pub(super) fn full_page_link(page: Page) -> El {
+    let there = move || Some(routes::new_tab_url(page));
     el("a").attrs(&[("target", "_blank"), ("rel", "noopener")]).attr_by("href", there).text(say!("top.open"))
 }
 

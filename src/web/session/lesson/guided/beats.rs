@@ -47,7 +47,7 @@ pub fn sentence(page: Page) -> El {
         }
     });
     let term = page.part(|model| super::term(model).to_owned());
-    terms::explained(el("div").class("beat")).child(el("p").text_by(move || term.get())).child(heading)
+    terms::with_tooltip(el("div").class("beat")).child(el("p").text_by(move || term.get())).child(heading)
 }
 
 /// Builds an overlay for the picture that advances to the next beat when tapped.
@@ -56,14 +56,14 @@ pub fn cover(page: Page) -> El {
 }
 
 /// Builds the beat navigation: Back, a progress dot for each beat, Skip and Next.
-pub fn ways(page: Page) -> El {
-    let place = page.part(|model| beats::view(model).map_or((0, 0), |view| (view.place, view.count)));
+pub fn navigation(page: Page) -> El {
+    let index = page.part(|model| beats::view(model).map_or((0, 0), |view| (view.index, view.count)));
     let is_first = page.part(|model| model.guide().step == 0 && beats::previous(model).is_none());
-    let name = move || Some(place.with(|(place, count)| say!("lesson.place", n = place + 1, all = count)));
+    let name = move || Some(index.with(|(index, count)| say!("lesson.place", n = index + 1, all = count)));
     let dots =
         el("div").class("beat-dots").attr("role", "img").attr_by("aria-label", name).shows(move || {
-            let (place, count) = place.get();
-            (0..count).map(|nth| el("i").class(if nth <= place { "is-shown" } else { "" })).collect()
+            let (index, count) = index.get();
+            (0..count).map(|nth| el("i").class(if nth <= index { "is-shown" } else { "" })).collect()
         });
     let back = button("beat-back", move || send(page, BeatMsg::Back)).child(onward::back_label());
     let leave = move || {

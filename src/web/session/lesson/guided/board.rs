@@ -29,7 +29,7 @@ pub fn board(page: Page) -> El {
             taken.set_value(Some(id));
             chosen.set(None);
             match board::find(view.scene, view.board).map(Matrix::of_board) {
-                Some(Ok(matrix)) => counting.take_up(matrix),
+                Some(Ok(matrix)) => counting.set_matrix(matrix),
                 Some(Err(why)) => counting.remark.set(format!("{why}.")),
                 None => {}
             }

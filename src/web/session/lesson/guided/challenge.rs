@@ -18,7 +18,7 @@ pub(super) fn links(class: &str, says: &str, topics: &[&Topic]) -> Option<El> {
 
 /// Builds a collapsed section with the current challenge's liveness requirement, faults, client behaviour and
 /// prerequisite lessons.
-pub(super) fn terms(page: Page) -> Option<El> {
+pub(super) fn conditions(page: Page) -> Option<El> {
     let (workload, has_fewer_faults) = page.read(|model| {
         let challenge = model.present_challenge()?;
         Some((challenge.workload, challenge.names_faults()))
@@ -34,7 +34,7 @@ pub(super) fn terms(page: Page) -> Option<El> {
     let fold = el("details")
         .class("challenge-terms")
         .child(el("summary").text(say!("challenge.terms")))
-        .child(term(say!("challenge.owed"), workload.owed()))
+        .child(term(say!("challenge.owed"), workload.liveness_description()))
         .child(if has_fewer_faults { faults.text(" ").text(say!("challenge.faults-fewer")) } else { faults })
         .child(term(say!("challenge.clients"), clients))
         .maybe(links("lesson-links", say!("ladder.prepare"), &before).filter(|_| !page.is_embedded));

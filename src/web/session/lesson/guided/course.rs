@@ -47,7 +47,7 @@ pub fn course(page: Page) -> El {
     });
     let parts = parts.chain(shelf(page, course));
     let map = el("div")
-        .has_by("hidden", move || search.is_asked())
+        .has_by("hidden", move || search.has_query())
         .maybe(super::path::heading(page))
         .child(super::points::of_course(page))
         .maybe((!course.is_listed).then(|| module::view(page)))
@@ -59,7 +59,7 @@ pub fn course(page: Page) -> El {
         .class("course-main")
         .child(head.child(field))
         .child(results)
-        .shows_if(move || search.is_asked(), move || Vec::from_iter(ways::of_search(page)))
+        .shows_if(move || search.has_query(), move || Vec::from_iter(ways::of_search(page)))
         .child(map);
     dom::start_at(title.raw());
     main
@@ -78,7 +78,7 @@ fn summary(page: Page) -> String {
         return say!("map.module", minutes);
     }
     let summary = length(course);
-    match course.topics().filter(|topic| way(page, topic).is_done()).count() {
+    match course.topics().filter(|topic| lesson_progress(page, topic).is_done()).count() {
         // An assignment shows points instead, because a completed lesson may not have earned them all.
         done if done == 0 || course.is_assignment() => summary,
         done => format!("{summary} {}", say!("map.progress", done)),
@@ -100,7 +100,7 @@ pub fn length_of(topics: &[&Topic]) -> String {
     }
 }
 
-fn way(page: Page, topic: &Topic) -> Way {
+fn lesson_progress(page: Page, topic: &Topic) -> Way {
     page.read(|model| model.guide().progress.credited_way(topic.id))
 }
 
@@ -124,7 +124,7 @@ fn state(topic: &Topic, way: &Way) -> El {
 
 /// Builds a lesson's tile, with its number, picture, title, subtitle and progress.
 fn tile(page: Page, nth: usize, topic: &Topic) -> El {
-    let way = way(page, topic);
+    let way = lesson_progress(page, topic);
     let picture = match topic.emblem() {
         Some((icon, mut widget)) => {
             if let lightcone_engine::sim::Widget::Keys(keys) = &mut widget {
@@ -161,8 +161,8 @@ fn nodes(page: Page, id: &str) -> Vec<Icon> {
 fn listed_part(page: Page, nth: usize, part: &Part) -> El {
     let course = page.read(Model::course);
     let numbered = |topic: &Topic| {
-        let place = course.topics().position(|it| it.id == topic.id)?;
-        Some(el("li").child(tile(page, place + 1, topic)))
+        let index = course.topics().position(|it| it.id == topic.id)?;
+        Some(el("li").child(tile(page, index + 1, topic)))
     };
     el("section")
         .attr("data-part", &(nth % PARTS.len()).to_string())
@@ -171,7 +171,7 @@ fn listed_part(page: Page, nth: usize, part: &Part) -> El {
 }
 
 fn row(page: Page, topic: &Topic) -> El {
-    let way = way(page, topic);
+    let way = lesson_progress(page, topic);
     let link = link(topic.id, if topic.is_core { "topic is-core" } else { "topic" }, &way)
         .child(el("span").class("number"))
         .child(el("b").text(titles::term(topic)))

@@ -89,8 +89,8 @@ fn cluster(page: Page, of_server: [El; 2]) -> Vec<El> {
     vec![large, el("div").class("of-server").has_by("hidden", move || !is_open.get()).children(of_server)]
 }
 
-fn buttons(page: Page, of: impl Fn(&Model) -> Vec<HandButton> + 'static) -> impl Fn() -> Vec<El> {
-    let all = page.part(of);
+fn buttons(page: Page, select: impl Fn(&Model) -> Vec<HandButton> + 'static) -> impl Fn() -> Vec<El> {
+    let all = page.part(select);
     let count = Memo::new(move || all.with(Vec::len));
     let one = move |nth: usize| {
         let own = move || all.with(|all| all.get(nth).cloned().unwrap_or_default());

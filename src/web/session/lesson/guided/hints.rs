@@ -35,14 +35,14 @@ pub fn hints(page: Page) -> Option<El> {
     let hints = el("div").class("hints").has_by("hidden", move || is_solved.get());
     let is_next = move || has_solution && given.get() == count;
     let told = el("div").attr("aria-live", "polite").shows(texts);
-    let hints = hints.child(told.shows_if(is_next, move || vec![cost(page)]));
+    let hints = hints.child(told.shows_if(is_next, move || vec![solution_warning(page)]));
     let more = button("link", more).has_by("hidden", move || !has_solution && given.get() == count);
     Some(hints.child(more.text_by(move || label().to_owned())))
 }
 
 /// Builds the warning that *Show a solution* would forfeit the step's point. It is hidden if no point is at
 /// stake, as in an embedded page, which has no hand-in.
-pub(super) fn cost(page: Page) -> El {
+pub(super) fn solution_warning(page: Page) -> El {
     let is_at_stake = page.part(move |model| {
         let guide = model.guide();
         !page.is_embedded && is_at_stake(guide.progress.evidence(model.lesson_id(), guide.step_id()))

@@ -53,7 +53,7 @@ pub fn ladder(page: Page) -> El {
             for task in found.unwrap_or_default() {
                 passed +=
                     usize::from(page.read(|model| model.guide().progress.has_point(topic.id, &task.step)));
-                rungs.extend(rung(page, rungs.len() + 1, topic, &task));
+                rungs.extend(challenge_row(page, rungs.len() + 1, topic, &task));
             }
         }
         let count =
@@ -70,7 +70,7 @@ pub fn ladder(page: Page) -> El {
     main
 }
 
-fn rung(page: Page, number: usize, topic: &Topic, task: &OutlinedChallenge) -> Option<El> {
+fn challenge_row(page: Page, number: usize, topic: &Topic, task: &OutlinedChallenge) -> Option<El> {
     let (workload, place) = (Workload::named(task.workload)?, format!("{}/{}", topic.id, task.step));
     let (best, has_point, is_done, counts) = page.read(|model| {
         let progress = &model.guide().progress;

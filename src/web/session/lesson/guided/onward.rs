@@ -20,10 +20,10 @@ const FALLACIES: usize = 8;
 
 /// The maximum number of step segments that fit between Back and Next on a phone while staying wide enough to
 /// tap.
-const MAX_BETWEEN: usize = 7;
+const MAX_INLINE_STEPS: usize = 7;
 
 /// Builds the navigation footer of a lesson step.
-pub fn onward(page: Page, step: &StepView) -> El {
+pub fn step_footer(page: Page, step: &StepView) -> El {
     let to = page.read(screen::next);
     let on_path = if matches!(to, Next::Step(..)) { None } else { super::path::after_lesson(page) };
     // A step that shows the eight switches itself needs no drawer for them.
@@ -51,7 +51,7 @@ pub fn onward(page: Page, step: &StepView) -> El {
     };
     let place = say!("lesson.place", n = step.step + 1, all = step.steps);
     let ways = el("nav")
-        .class(if step.steps <= MAX_BETWEEN { "step-ways is-short" } else { "step-ways" })
+        .class(if step.steps <= MAX_INLINE_STEPS { "step-ways is-short" } else { "step-ways" })
         .attr("aria-label", say!("lesson.steps"))
         .child(steps(page, step))
         .child(back(page, step.step))
@@ -101,7 +101,7 @@ fn next(page: Page, step: &StepView, to: Next, on_path: Option<shell::next::Next
         let (to, on_path) = (to.clone(), on_path.clone());
         let lead_on = move || match &on_path {
             Some(next) => follow_path(page, next),
-            None => lead_on(page, &to),
+            None => navigate(page, &to),
         };
         if let Some(skip) = page.read(|model| model.guide().skip_to_result()) {
             page.send(skip);
@@ -126,14 +126,14 @@ fn next(page: Page, step: &StepView, to: Next, on_path: Option<shell::next::Next
 }
 
 fn follow_path(page: Page, next: &shell::next::Next) {
-    match next.thing {
+    match next.item {
         // The view is not rebuilt, so the focus must be moved explicitly.
-        PathItem::Lesson(id) => lead_on(page, &Next::Lesson(id, "")),
+        PathItem::Lesson(id) => navigate(page, &Next::Lesson(id, "")),
         _ => next.go(page.host),
     }
 }
 
-fn lead_on(page: Page, to: &Next) {
+fn navigate(page: Page, to: &Next) {
     match to {
         Next::Step(step, _) => go(page, LessonMsg::Visit(*step)),
         Next::Lesson(id, _) => {

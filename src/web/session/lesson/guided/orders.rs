@@ -63,7 +63,7 @@ fn offered(page: Page, offer: SearchOffer) -> Vec<El> {
         State::Idle | State::Failed(_) if is_exhaustive => search.start(&offer.link, || {}),
         State::Idle | State::Failed(_) => search.start(&offer.link, show.clone()),
         State::Running => search.reset(),
-        State::Done(..) if search.can_go_on() => search.go_on(show.clone()),
+        State::Done(..) if search.can_resume() => search.resume(show.clone()),
         State::Done(..) => show(),
     };
     let is_idle = move || search.state.with(|state| matches!(state, State::Idle | State::Failed(_)));
@@ -71,14 +71,14 @@ fn offered(page: Page, offer: SearchOffer) -> Vec<El> {
         (true, _) if is_exhaustive => say!("orders.ask"),
         (true, _) => name,
         (_, true) => say!("orders.stop"),
-        _ if search.can_go_on() => say!("orders.longer"),
+        _ if search.can_resume() => say!("orders.longer"),
         _ => say!("orders.show"),
     };
     // All states share one button, so that it keeps the focus.
     let button = button("", press)
         .class_by("primary", move || is_idle() && page.is_guided.get())
         .has_by("hidden", move || {
-            is_shown.get() || !is_idle() && !search.is_running() && !search.has_found() && !search.can_go_on()
+            is_shown.get() || !is_idle() && !search.is_running() && !search.has_found() && !search.can_resume()
         })
         .text_by(move || name().to_owned());
     let row = el("div")
@@ -94,7 +94,7 @@ pub(super) fn progress(search: Search) -> Vec<El> {
         .attr("aria-label", say!("orders.states"))
         .attr_by("max", move || Some(search.progress.get().1.max(1).to_string()))
         .attr_by("value", move || Some(search.progress.get().0.to_string()));
-    vec![el("span").class("orders-progress").child(el("small").text_by(move || search.so_far())).child(bar)]
+    vec![el("span").class("orders-progress").child(el("small").text_by(move || search.progress_text())).child(bar)]
 }
 
 /// Describes the search's result, or returns an empty string if there is none yet. `are_bounds_known` omits

@@ -46,15 +46,15 @@ pub fn after_lesson(page: Page) -> Option<Next> {
 
 /// Builds the course map's banner with the next item of the learning path and the *Continue* button.
 pub fn heading(page: Page) -> Option<El> {
-    let next = Some(next::after(page.host, None)).filter(|next| next.thing != PathItem::Map)?;
+    let next = Some(next::after(page.host, None)).filter(|next| next.item != PathItem::Map)?;
     let says = el("p").child(el("b").text(&say!("lesson.next-is", what = next.title)));
-    let says = says.children(if super::points::has_teacher(page) { Vec::new() } else { how_far(page) });
+    let says = says.children(if super::points::has_teacher(page) { Vec::new() } else { module_progress(page) });
     Some(el("div").class("up-next").child(says).child(next.continue_button(page.host)))
 }
 
 /// Builds a sentence and a bar that show how much of the module is complete. Returns nothing if no item is
 /// complete yet.
-pub fn how_far(page: Page) -> Vec<El> {
+pub fn module_progress(page: Page) -> Vec<El> {
     let (n, all) = next::how_far(page.host);
     if n == 0 { Vec::new() } else { vec![el("span").text(&say!("next.how-far", n, all)), share_bar(n, all)] }
 }

@@ -23,7 +23,7 @@ const MAX_UNFOLDED: usize = 4;
 #[derive(Clone, Default, PartialEq)]
 struct Points {
     earned: usize,
-    of: usize,
+    total: usize,
     /// The number of lessons that are scored against an earlier edition.
     earlier: usize,
     /// The number of newly added lessons that do not count towards the score yet.
@@ -40,9 +40,9 @@ impl Points {
         let earlier = tasks.earlier(progress, counts_solved);
         let missing = tasks.missing(progress, counts_solved);
         let present = (tasks.max_points() - missing.len(), tasks.max_points());
-        let (earned, of) = earlier.map_or(present, |earlier| (earlier.points, earlier.of));
+        let (earned, of) = earlier.map_or(present, |earlier| (earlier.points, earlier.total));
         self.earned += earned;
-        self.of += of;
+        self.total += of;
         self.earlier += usize::from(earlier.is_some());
         if earned < of {
             self.missing.push((tasks.lesson, title, missing));
@@ -97,7 +97,7 @@ pub fn at_end(page: Page) -> impl Fn() -> Vec<El> {
             let is_stored = RwSignal::new(false);
             // Wait for another effect to save the step as completed.
             dom::when_settled(move || _ = is_stored.try_set(true));
-            let says = move || if is_stored.get() { super::path::how_far(page) } else { Vec::new() };
+            let says = move || if is_stored.get() { super::path::module_progress(page) } else { Vec::new() };
             vec![el("p").class("how-far").shows(says)]
         }
         Some(_) => page.read(of_lesson).map(|it| fill(page, frame(), &it, true, true)).into_iter().collect(),
@@ -110,7 +110,7 @@ fn of_lesson(model: &Model) -> Option<Points> {
     (work.name, work.student_number) = hand_in::identity::get();
     work.progress.clone_from(&guide.progress);
     points.add(&Tasks::new(id, guide.lesson(id)?, guide.ids()), "", &mut problems::counted(&work));
-    (points.of > 0).then_some(points)
+    (points.total > 0).then_some(points)
 }
 
 fn frame() -> El {
@@ -140,7 +140,7 @@ async fn count(page: Page, course: Course) -> Result<Points, String> {
     points.added = uncounted.len();
     for topic in course.topics().filter(|topic| !uncounted.contains(&topic.id)) {
         match tasks::untouched(course, &progress, topic.id) {
-            Some((of, _)) => (points.of, points.not_begun) = (points.of + of, points.not_begun + of),
+            Some((of, _)) => (points.total, points.not_begun) = (points.total + of, points.not_begun + of),
             None => points.add(&tasks::load(topic.id).await?, titles::term(topic), &mut progress),
         }
     }
@@ -156,7 +156,7 @@ pub fn share_bar(n: usize, all: usize) -> El {
 }
 
 fn fill(page: Page, panel: El, points: &Points, has_button: bool, is_lesson: bool) -> El {
-    let (n, all) = (points.earned, points.of);
+    let (n, all) = (points.earned, points.total);
     let says = if is_lesson { say!("points.of-lesson", n, all) } else { say!("points.of-course", n, all) };
     let hand_in =
         has_button.then(|| button("", move || page.open(Dialog::HandIn)).text(say!("hand-in.title")));

@@ -40,7 +40,7 @@ pub fn stage(page: Page) -> El {
         let learner = learner.get();
         untrack(|| {
             if learner.as_ref().is_some_and(|it| Learner::all(&it.name, &it.number).is_empty()) {
-                return vec![who(sent)];
+                return vec![identity_form(sent)];
             }
             let pose = |model: &Model| match &learner {
                 Some(learner) => problem_step::dealt(model, learner),
@@ -66,7 +66,7 @@ pub fn way_back(page: Page) -> El {
     el("div").shows(move || name.get().map(open).into_iter().collect())
 }
 
-fn who(sent: RwSignal<()>) -> El {
+fn identity_form(sent: RwSignal<()>) -> El {
     el("div")
         .class("problem-who")
         .child(el("h2").text(say!("problem-step.who")))
@@ -76,7 +76,7 @@ fn who(sent: RwSignal<()>) -> El {
 
 /// Shows for whom a personalised problem was generated, with a button that restores any other name under
 /// which the step was solved.
-fn whose(page: Page, posed: &ProblemInstance, sent: RwSignal<()>) -> Option<El> {
+fn assignee_note(page: Page, posed: &ProblemInstance, sent: RwSignal<()>) -> Option<El> {
     let says = el("span").text(&say!("problem-step.dealt-to", name = posed.dealt_to.as_ref()?.says()));
     let earlier = page.read(|model| {
         problems::dealt_to(model.guide().progress.evidence(model.lesson_id(), model.guide().step_id()))
@@ -85,7 +85,7 @@ fn whose(page: Page, posed: &ProblemInstance, sent: RwSignal<()>) -> Option<El> 
         el("span")
             .text(say!("problem-step.solved-before"))
             .text(" ")
-            .child(identity::way_back(earlier, move || sent.set(())))
+            .child(identity::restore_button(earlier, move || sent.set(())))
     });
     Some(el("p").class("problem-whose").child(says).text(" ").maybe(back))
 }
@@ -133,7 +133,7 @@ fn board(page: Page, posed: ProblemInstance, sent: RwSignal<()>) -> Vec<El> {
     let spec = page.read(|model| problem_step::spec(model).filter(|spec| spec.is_personal()).cloned());
     let (is_personal, shows_sibling) = (spec.is_some(), RwSignal::new(false));
     let shows_key = Memo::new(move || is_answered.get() && !is_own.replace(false) && !is_dealt);
-    let whose = whose(page, &posed, sent).map(|it| it.has_by("hidden", move || shows_sibling.get()));
+    let whose = assignee_note(page, &posed, sent).map(|it| it.has_by("hidden", move || shows_sibling.get()));
     let view = move || {
         let sibling = spec.as_ref().filter(|_| shows_sibling.get());
         if let Some(sibling) = sibling.and_then(|spec| problems::sibling(spec, &posed.problem)) {
@@ -154,7 +154,7 @@ fn board(page: Page, posed: ProblemInstance, sent: RwSignal<()>) -> Vec<El> {
     let note = if is_personal {
         el("p").has_by("hidden", move || shows_sibling.get()).text(say!("problem-step.free"))
     } else {
-        hints::cost(page)
+        hints::solution_warning(page)
     };
     let solution = el("div")
         .class("problem-solution")

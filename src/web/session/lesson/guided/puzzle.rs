@@ -96,7 +96,7 @@ fn play(page: Page, spec: &Arc<PuzzleSpec>) -> El {
     // A lecture starts a new game, and leaves the learner's saved game untouched.
     let setting = (!page.is_lecture()).then(|| format!("unfinished-{own}"));
     let mut game = match page.read(|model| puzzle_step::earlier_wins(model, setting.is_none())) {
-        Ok(wins) => Game::of_step(spec, &wins, dom::matches(dom::CALM)),
+        Ok(wins) => Game::of_step(spec, &wins, dom::matches(dom::REDUCED_MOTION)),
         Err(place) => return locked(page, place),
     };
     if let Some(setting) = &setting {
@@ -115,7 +115,7 @@ fn play(page: Page, spec: &Arc<PuzzleSpec>) -> El {
     };
     let table = GameHandle::new(
         game,
-        Hooks { on_hint: Some(Rc::new(on_hint)), is_in_lesson: true, place: own.clone(), ..Hooks::default() },
+        Hooks { on_hint: Some(Rc::new(on_hint)), is_in_lesson: true, draft_id: own.clone(), ..Hooks::default() },
     );
     if is_new {
         table.send(GameMsg::Watch);
@@ -130,7 +130,7 @@ fn play(page: Page, spec: &Arc<PuzzleSpec>) -> El {
         known = text;
         is_warning.set(false);
     });
-    follow_phase(page, table, own, spec.asks_for_cure());
+    follow_phase(page, table, own, spec.asks_for_fix());
     let view = game::view(page.host, table, head(page, Some(table)), &text.unwrap_or_default(), None);
     let around = view.raw().clone();
     view.shows_if(move || is_warning.get(), move || vec![warning(page, table, is_warning, &around)])
@@ -138,9 +138,9 @@ fn play(page: Page, spec: &Arc<PuzzleSpec>) -> El {
 }
 
 /// Builds the notice that this round is locked until the round at step index `place` has been won.
-fn locked(page: Page, place: usize) -> El {
+fn locked(page: Page, index: usize) -> El {
     let go = move || {
-        page.send(Msg::Guide(LessonMsg::Visit(place)));
+        page.send(Msg::Guide(LessonMsg::Visit(index)));
         dom::when_settled(step::focus_heading);
     };
     let says = el("p").text(say!("puzzle-step.locked"));
@@ -150,7 +150,7 @@ fn locked(page: Page, place: usize) -> El {
 
 /// Keeps the game and the step in sync: a win completes the step, and a step completed in a lecture shows the
 /// solved game.
-fn follow_phase(page: Page, table: GameHandle, own: String, is_cure: bool) {
+fn follow_phase(page: Page, table: GameHandle, own: String, is_fix: bool) {
     // `None` once another step is showing.
     let is_answered =
         page.part(move |model| (address(model) == own).then(|| model.guide().phase == Phase::Answered));
@@ -161,7 +161,7 @@ fn follow_phase(page: Page, table: GameHandle, own: String, is_cure: bool) {
         let is_ended = !std::mem::replace(&mut was_answered, is_answered) && is_answered;
         untrack(|| {
             // The learner's last valid fix is what gets handed in, so the model solution must not replace it.
-            let is_own_cure = is_cure && !page.is_lecture() && page.read(Model::why_uncounted).is_none();
+            let is_own_cure = is_fix && !page.is_lecture() && page.read(Model::why_uncounted).is_none();
             match won {
                 Some(won) if !is_answered || is_own_cure && page.read(|model| evidence(model) != won) => {
                     page.change(|model| puzzle_step::record(model, &won));
@@ -217,6 +217,6 @@ fn foot(page: Page) -> El {
         .class("puzzle-foot")
         .shows(move || uncounted.get().iter().map(|why| el("p").class("muted small").text(why)).collect())
         .shows(points::at_end(page))
-        .shows(move || view.get().iter().map(|step| onward::onward(page, step)).collect())
-        .maybe(page.is_embedded.then(|| bar::elsewhere(page)))
+        .shows(move || view.get().iter().map(|step| onward::step_footer(page, step)).collect())
+        .maybe(page.is_embedded.then(|| bar::full_page_link(page)))
 }

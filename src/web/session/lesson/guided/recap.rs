@@ -46,7 +46,7 @@ pub fn recap(page: Page, recap: Recap) -> El {
     el("main")
         .class("course-main recap")
         .child(title)
-        .maybe(way_on(page, recap))
+        .maybe(continue_banner(page, recap))
         .child(text)
         .children(ways::of_recap(page, &Vec::from_iter(recap.topics().iter().map(|topic| topic.id))))
         .child(super::points::of_course(page))
@@ -54,12 +54,12 @@ pub fn recap(page: Page, recap: Recap) -> El {
 
 /// Builds the banner with the learner's progress and a button to continue. If the part is finished, it
 /// announces the end of the study session.
-fn way_on(page: Page, recap: Recap) -> Option<El> {
+fn continue_banner(page: Page, recap: Recap) -> Option<El> {
     let (n, part) = (1..).zip(path::module()).find(|(_, part)| part.recap() == Some(recap))?;
-    let is_over = next::is_done(page.host, *part.things.last()?);
+    let is_over = next::is_done(page.host, *part.items.last()?);
     let onward = next::after(page.host, is_over.then_some(PathItem::Recap(recap)));
     let says = el("p").maybe(is_over.then(|| el("b").text(&say!("recap.sitting", n))));
-    let says = says.children(super::path::how_far(page));
+    let says = says.children(super::path::module_progress(page));
     Some(el("div").class("up-next").child(says).child(onward.button(page.host)))
 }
 
@@ -87,7 +87,7 @@ async fn fill(page: Page, recap: Recap, text: El, owner: Owner, is_there: RwSign
                 Err(why) => picture.raw().set_text_content(Some(&say!("lesson.failed", why))),
             }
         }
-        texts::rest(POLL).await;
+        texts::sleep(POLL).await;
     }
 }
 

@@ -34,13 +34,13 @@ pub fn step(page: Page) -> El {
             .child(el("p").class("prose").text_by(move || status.get()));
     }
     let (views, around) = (Views::of(page), around.attr("data-cue", say!("lesson.below")));
-    with_foot(page, views, terms::explained(around), with_inputs(page, views, told(page, views)))
+    with_foot(page, views, terms::with_tooltip(around), with_inputs(page, views, text_section(page, views)))
 }
 
 /// Builds the question and its text, which go above the stage in the one-column layout.
 pub fn above_stage(page: Page) -> El {
     let around = el("section").class("say is-above").attr("aria-label", say!("lesson.name"));
-    terms::explained(around).child(told(page, Views::of(page)))
+    terms::with_tooltip(around).child(text_section(page, Views::of(page)))
 }
 
 /// Builds the answers, controls and navigation, which go below the stage in the one-column layout.
@@ -48,7 +48,7 @@ pub fn below_stage(page: Page) -> El {
     let views = Views::of(page);
     let inputs = with_inputs(page, views, el("div").class("step"));
     let around = el("div").class("say is-below").attr("data-cue", say!("lesson.below"));
-    with_foot(page, views, terms::explained_as(around, "term-meaning-below"), inputs)
+    with_foot(page, views, terms::with_tooltip_id(around, "term-meaning-below"), inputs)
 }
 
 #[derive(Clone, Copy)]
@@ -69,13 +69,13 @@ impl Views {
 }
 
 /// Builds the step's question and text or, once answered, the explanation of the run.
-fn told(page: Page, Views { shown, .. }: Views) -> El {
+fn text_section(page: Page, Views { shown, .. }: Views) -> El {
     // Lectures and embedded pages have no hand-in.
     let uncounted =
         page.part(move |model| model.why_uncounted().filter(|_| !page.is_embedded && !page.is_lecture()));
     let step = el("div")
         .class("step")
-        .shows(move || shown.get().map_or_else(|| waiting(page), |step| said(page, &step)))
+        .shows(move || shown.get().map_or_else(|| waiting(page), |step| heading_and_prose(page, &step)))
         .shows(move || uncounted.get().iter().map(|why| el("p").class("muted small").text(why)).collect());
     scroll_to_what_is_new(page, &step);
     // Answering removes the answer buttons, so a keyboard user would lose the focus.
@@ -103,7 +103,7 @@ fn with_inputs(page: Page, Views { whole: view, shown }: Views, step: El) -> El 
     let hints = move || {
         place.with(|_| ());
         untrack(|| {
-            challenge::terms(page)
+            challenge::conditions(page)
                 .into_iter()
                 .chain(hints::hints(page))
                 .chain(crate::session::lesson::ways::of_step(page))
@@ -114,7 +114,7 @@ fn with_inputs(page: Page, Views { whole: view, shown }: Views, step: El) -> El 
     let has_badges = page.part(lightcone_app::tap_loses);
     step.shows_if(move || has_badges.get(), || vec![badge_key()])
         .child(score(page))
-        .shows(move || controls.get().map(|(_, _, names)| changes(page, &names)).unwrap_or_default())
+        .shows(move || controls.get().map(|(_, _, names)| step_controls(page, &names)).unwrap_or_default())
         .shows(hints)
         // The Lab's lesson panel places the search and the quiz itself.
         .maybe(page.is_guided.get_untracked().then(|| orders::search(page)))
@@ -136,7 +136,7 @@ fn with_foot(page: Page, Views { shown, .. }: Views, around: El, step: El) -> El
     around
         .child(step)
         .shows(sandbox::of_step(page))
-        .shows(move || shown.get().iter().map(|step| onward::onward(page, step)).collect())
+        .shows(move || shown.get().iter().map(|step| onward::step_footer(page, step)).collect())
 }
 
 /// Installs an effect that scrolls new step content to its beginning, wherever the user had scrolled to.
@@ -205,11 +205,11 @@ fn waiting(page: Page) -> Vec<El> {
 }
 
 /// Builds the step's heading and text, with the feedback once it has been answered.
-fn said(page: Page, step: &StepView) -> Vec<El> {
+fn heading_and_prose(page: Page, step: &StepView) -> Vec<El> {
     let crumb = el("p").class("crumb").text(&page.read(|model| super::term(model).to_owned()));
     let heading =
         el("h1").attrs(&[("id", "step-heading"), ("tabindex", "-1")]).html(&with_units_joined(&step.heading));
-    let (text, fold) = parted(step);
+    let (text, fold) = split_at_fold(step);
     let class = if fold.is_empty() { "prose" } else { "prose moral" };
     let text = (!text.is_empty()).then(|| terms::prose(page, class, text.to_owned()));
     let outcome = outcome(page, step).or_else(|| {
@@ -225,7 +225,7 @@ fn said(page: Page, step: &StepView) -> Vec<El> {
 
 /// Splits a step's text into its prose and the collapsed card that ends a lesson. In the one-column layout
 /// the stage goes between them.
-fn parted(step: &StepView) -> (&str, &str) {
+fn split_at_fold(step: &StepView) -> (&str, &str) {
     step.text.split_at(step.text.find(FOLD).unwrap_or(step.text.len()))
 }
 
@@ -254,7 +254,7 @@ fn offers(page: Page, step: &StepView, view: Memo<Option<StepView>>) -> Vec<El> 
         let class = if super::path::is_on_path(page) { "link" } else { "primary" };
         el("div").class("row").child(button(class, open).text(says))
     });
-    let (_, fold) = parted(step);
+    let (_, fold) = split_at_fold(step);
     let fold = (!fold.is_empty()).then(|| terms::prose(page, "prose", fold.to_owned()));
     std::iter::once(answers(page, step, view)).chain(exercise).chain(fold).collect()
 }
@@ -294,8 +294,8 @@ fn answers(page: Page, step: &StepView, view: Memo<Option<StepView>>) -> El {
 
 /// Builds the controls that the step offers: at most two named controls, or the assumption switches that it
 /// teaches.
-fn changes(page: Page, names: &[String]) -> Vec<El> {
-    let rows: Vec<El> = names.iter().filter_map(|name| switches::one(page, name)).collect();
+fn step_controls(page: Page, names: &[String]) -> Vec<El> {
+    let rows: Vec<El> = names.iter().filter_map(|name| switches::named_control(page, name)).collect();
     let controls = (!rows.is_empty()).then(|| el("div").class("controls").children(rows));
     let miss = page.part(screen::miss);
     let says = move || miss.with(|miss| (!miss.is_empty()).then(|| el("p").html(miss)).into_iter().collect());
@@ -321,11 +321,11 @@ fn flips(page: Page) -> Option<El> {
         dom::set_style(part.raw(), "--lost", Theme::Page.colour(tone));
         part
     };
-    let one = |place: usize| {
-        let (id, name) = all.with_untracked(|all| (all[place].id, all[place].name));
-        let is_held = move || all.with(|all| all.get(place).is_none_or(|row| row.is_held));
+    let one = |index: usize| {
+        let (id, name) = all.with_untracked(|all| (all[index].id, all[index].name));
+        let is_held = move || all.with(|all| all.get(index).is_none_or(|row| row.is_held));
         let flip = move || page.send(Msg::Assume(id.to_owned(), !untrack(is_held)));
-        let says = Memo::new(move || all.with(|all| all.get(place).map(|row| row.says.clone())));
+        let says = Memo::new(move || all.with(|all| all.get(index).map(|row| row.says.clone())));
         let says =
             move || says.get().iter().filter(|it| !it.is_empty()).map(|it| el("div").html(it)).collect();
         let told = el("div").class("let-in-told").attr("aria-live", "polite").shows(says);

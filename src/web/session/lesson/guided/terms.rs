@@ -40,13 +40,13 @@ pub fn prose(page: Page, class: &str, html: String) -> El {
 }
 
 /// Adds a tooltip to the glossary terms inside `around`.
-pub fn explained(around: El) -> El {
-    explained_as(around, TOOLTIP)
+pub fn with_tooltip(around: El) -> El {
+    with_tooltip_id(around, TOOLTIP)
 }
 
 /// Adds a tooltip with the element id `id` to the glossary terms inside `around`, for pages that need a
 /// second tooltip.
-pub fn explained_as(around: El, id: &'static str) -> El {
+pub fn with_tooltip_id(around: El, id: &'static str) -> El {
     let shown = RwSignal::new(None::<String>);
     let tooltip = el("div")
         .class("term-meaning")

@@ -20,10 +20,10 @@ use crate::kit::{dom, panic};
 use crate::session::page::Page;
 
 /// How long the run must be paused before its event pairs are counted.
-const REST: Duration = Duration::from_millis(300);
+const COUNT_DELAY: Duration = Duration::from_millis(300);
 
 /// How long the run must be paused before a count that would cause a noticeable delay.
-const LONG_REST: Duration = Duration::from_millis(1_500);
+const LONG_COUNT_DELAY: Duration = Duration::from_millis(1_500);
 
 /// The counting time, in milliseconds, above which the delay is noticeable.
 const QUICK: f64 = 30.0;
@@ -45,7 +45,7 @@ struct Counted {
 }
 
 /// Builds the clock trial card if the scene is about clocks, and otherwise a button that reveals it.
-pub(super) fn asked(page: Page, scene: &Scene) -> Vec<El> {
+pub(super) fn card_or_opener(page: Page, scene: &Scene) -> Vec<El> {
     let is_asked = RwSignal::new(scene.is_about_clocks());
     let ask = move || vec![button("quiet", move || is_asked.set(true)).text(say!("trial.try-the-clocks-on"))];
     let way = el("div").class("trial-foot").shows_if(move || !is_asked.get(), ask);
@@ -73,7 +73,7 @@ fn trial(page: Page) -> El {
         is_stale.set(true);
         let nth = asked.get().wrapping_add(1);
         asked.set(nth);
-        let Some(rest) = untrack(|| rest(page, &counted.read())).filter(|_| !is_moving) else { return };
+        let Some(rest) = untrack(|| count_delay(page, &counted.read())).filter(|_| !is_moving) else { return };
         let asked = Rc::clone(&asked);
         let later = move || {
             if asked.get() == nth && !panic::is_dead() && is_stale.try_get_untracked() == Some(true) {
@@ -89,7 +89,7 @@ fn trial(page: Page) -> El {
             .class_by("chosen", move || clock.with(|clock| clock == id))
             .child(el("th").attr("scope", "row").text(row.with_untracked(|row| row.clock)))
             .child(el("td").text_by(move || row.with(|row| thousands(row.judged))))
-            .child(wrong(page, row))
+            .child(violation_summary(page, row))
             .child(el("td").text_by(move || row.with(|row| thousands(row.untold))))
             .child(el("td").text_by(move || {
                 row.with(|row| row.invented.map_or_else(|| say!("trial.not-tried").to_owned(), thousands))
@@ -115,7 +115,7 @@ fn trial(page: Page) -> El {
     let is_asking = move || {
         place.with(|_| ());
         let is_something = page.read(|model| !model.is_moving() && !model.trace().is_empty());
-        is_stale.get() && is_something && rest(page, &counted.read()).is_none()
+        is_stale.get() && is_something && count_delay(page, &counted.read()).is_none()
     };
     let up_to = move || {
         let (turn, is_none) = counted.with(|counted| (counted.turn, counted.rows.is_empty()));
@@ -140,25 +140,25 @@ fn trial(page: Page) -> El {
 
 /// Returns how long the run must be paused before its pairs are counted, or `None` if they are counted only
 /// on request. The cost is extrapolated from the `last` count, and is quadratic in the number of events.
-fn rest(page: Page, last: &Counted) -> Option<Duration> {
+fn count_delay(page: Page, last: &Counted) -> Option<Duration> {
     let events = page.read(|model| model.trace().len());
     match events {
         0 => return None,
-        1..=FEW => return Some(REST),
+        1..=FEW => return Some(COUNT_DELAY),
         _ => {}
     }
     // Without a large enough earlier count, assume a typical cost.
     let (took, of) = if last.events > FEW / 2 { (last.took, last.events) } else { (4.0, FEW) };
     let ratio = events as f64 / of as f64;
     match took * ratio * ratio {
-        took if took <= QUICK => Some(REST),
-        took if took <= SLOW => Some(LONG_REST),
+        took if took <= QUICK => Some(COUNT_DELAY),
+        took if took <= SLOW => Some(LONG_COUNT_DELAY),
         _ => None,
     }
 }
 
 /// Builds the cell with the number of incorrectly ordered pairs, which links to the first of them.
-fn wrong(page: Page, row: RwSignal<TrialRow>) -> El {
+fn violation_summary(page: Page, row: RwSignal<TrialRow>) -> El {
     let first = move || row.with(|row| row.first);
     let go = move || {
         if let Some((_, effect)) = untrack(first) {

@@ -18,7 +18,7 @@ pub(super) fn marks(diagram: Diagram) -> impl Fn() -> Vec<El> {
     move || {
         let mark = |(event, letter): (EventId, &'static str)| {
             let mark = el("span").class("mark").attr("aria-hidden", "true").text(letter);
-            diagram.keep_at(&mark, move || Some(event));
+            diagram.anchor_to_event(&mark, move || Some(event));
             mark
         };
         marks.get().into_iter().map(mark).collect()
@@ -31,7 +31,7 @@ impl Diagram {
     pub(crate) fn envelope(self) -> El {
         let ring = el("div").class("envelope").attr("aria-hidden", "true");
         let page = self.page;
-        self.keep_where(&ring, move |picture, _| {
+        self.anchor_to(&ring, move |picture, _| {
             let message = page.pointed.get();
             let arrow = picture.arrows.iter().find(|arrow| Some(arrow.message) == message)?;
             Some(picture.frame.turned(arrow.to))
@@ -40,8 +40,8 @@ impl Diagram {
     }
 
     /// Keeps `element` positioned on the event that `event` returns.
-    pub(crate) fn keep_at(self, element: &El, event: impl Fn() -> Option<EventId> + 'static) {
-        self.keep_where(element, move |picture, _| {
+    pub(crate) fn anchor_to_event(self, element: &El, event: impl Fn() -> Option<EventId> + 'static) {
+        self.anchor_to(element, move |picture, _| {
             let event = event();
             let dot = picture.dots.iter().find(|dot| Some(dot.event) == event)?;
             Some(picture.frame.turned(dot.at))
@@ -50,7 +50,7 @@ impl Diagram {
 
     /// Keeps `element` at the position that the callback computes from the picture and the current time. The
     /// element is hidden if there is no position.
-    pub(crate) fn keep_where(self, element: &El, place: impl Fn(&Picture, f64) -> Option<Point> + 'static) {
+    pub(crate) fn anchor_to(self, element: &El, place: impl Fn(&Picture, f64) -> Option<Point> + 'static) {
         let element = element.clone();
         follow(move || {
             self.painted.track();
@@ -69,7 +69,7 @@ impl Diagram {
 pub(super) fn on_screen(diagram: Diagram) -> crate::session::page::OnScreen {
     Rc::new(move || {
         diagram
-            .worlds_on_screen()
+            .comparison_on_screen()
             .or_else(|| diagram.kept.with_value(|kept| Some(kept.stage.as_ref()?.draw())))
     })
 }

@@ -16,7 +16,7 @@ use web_sys::{FocusEvent, HtmlCanvasElement, KeyboardEvent, PointerEvent, WheelE
 
 use super::keys::{across, along, turned};
 use super::pointer::Pointers;
-use super::speech::{names_of, speak};
+use super::speech::{names_of, set_accessible_names};
 use super::{Diagram, PaintCache};
 use crate::kit::dom;
 use crate::kit::el::{El, button, el, follow};
@@ -72,9 +72,9 @@ pub(super) struct ComparedPicture {
 impl Diagram {
     /// Lays out and paints the current run, using `view`, together with the compared runs. Returns whether
     /// the comparison was painted.
-    pub(super) fn paint_worlds(self, kept: &mut PaintCache, model: &Model, view: &View, changes: u32) -> bool {
+    pub(super) fn paint_comparison(self, kept: &mut PaintCache, model: &Model, view: &View, changes: u32) -> bool {
         let others = model.others();
-        if !self.follow_worlds(model, view) {
+        if !self.update_compared_indices(model, view) {
             return false;
         }
         let views: Option<Vec<_>> = (0..others.len()).map(|place| model.other_view(place)).collect();
@@ -126,20 +126,20 @@ impl Diagram {
     }
 
     /// Updates the compared runs' indices, in batches for long runs. Returns whether all are up to date.
-    fn follow_worlds(self, model: &Model, view: &View) -> bool {
+    fn update_compared_indices(self, model: &Model, view: &View) -> bool {
         let is_done = self.beside.try_update_value(|all| {
             let follows =
                 |other: &ComparedRun| all.get_mut(other.name()).is_none_or(|it| it.follow(other, view));
             model.others().iter().all(follows)
         });
         if is_done == Some(false) {
-            request_animation_frame(move || self.nudge());
+            request_animation_frame(move || self.request_repaint());
         }
         is_done == Some(true)
     }
 
     /// Returns one drawing of all runs as they appear on screen, or `None` if no comparison is showing.
-    pub(super) fn worlds_on_screen(self) -> Option<Drawing> {
+    pub(super) fn comparison_on_screen(self) -> Option<Drawing> {
         let (names, is_vertical) = self.page.read(|model| (names(model), model.view.look.is_vertical));
         if names.is_empty() {
             return None;
@@ -197,7 +197,7 @@ impl Diagram {
         let is_wanted = move || page.read(|model| !model.is_moving() || model.are_short());
         let own = Arc::clone(&name);
         let part =
-            page.slow_part_while(is_wanted, move |model| screen::comparison(model, place_of(model, &own)?));
+            page.slow_part_while(is_wanted, move |model| screen::comparison(model, index_of(model, &own)?));
         let is_tight = page.part(|model| model.others().len() > 1 || model.view.look.is_vertical);
         let says = move || {
             part.with(|part| {
@@ -234,16 +234,16 @@ impl Diagram {
     }
 
     /// Selects a differing event in the current run or a compared one, and scrolls it into view.
-    fn show_difference(self, place: usize, side: Side, event: EventId) {
+    fn show_difference(self, index: usize, side: Side, event: EventId) {
         match side {
             Side::Here => {
                 self.page.send(Msg::Select(Selection::Event(event)));
                 self.reveal(event);
             }
             Side::There => {
-                self.page.send(Msg::Compare(Comparing::Select(place, event)));
+                self.page.send(Msg::Compare(Comparing::Select(index, event)));
                 let at = self.page.read(|model| {
-                    let other = model.others().get(place)?;
+                    let other = model.others().get(index)?;
                     self.beside
                         .with_value(|all| Some(all.get(other.name())?.index.place(other.trace(), event)))
                 });
@@ -256,7 +256,7 @@ impl Diagram {
 }
 
 /// Returns the index of the compared run called `name`.
-fn place_of(model: &Model, name: &str) -> Option<usize> {
+fn index_of(model: &Model, name: &str) -> Option<usize> {
     model.others().iter().position(|other| other.name() == name)
 }
 
@@ -275,13 +275,13 @@ pub(super) struct Tile {
 
 impl Tile {
     /// Calls `of` with this picture's cached state, if it still exists.
-    fn with<T>(self, of: impl FnOnce(&ComparedPicture) -> T) -> Option<T> {
+    fn with<T>(self, select: impl FnOnce(&ComparedPicture) -> T) -> Option<T> {
         let name = self.name.try_get_value()?;
-        self.diagram.beside.try_with_value(|all| all.get(&name).map(of)).flatten()
+        self.diagram.beside.try_with_value(|all| all.get(&name).map(select)).flatten()
     }
 
-    fn half<T>(self, of: impl FnOnce(&Half) -> T) -> Option<T> {
-        self.with(|beside| beside.half.as_ref().map(of)).flatten()
+    fn half<T>(self, select: impl FnOnce(&Half) -> T) -> Option<T> {
+        self.with(|beside| beside.half.as_ref().map(select)).flatten()
     }
 
     fn change<T>(self, change: impl FnOnce(&mut ComparedPicture) -> T) -> Option<T> {
@@ -292,18 +292,18 @@ impl Tile {
     /// Calls `what` with this compared run's index, and sends the resulting message, if any.
     fn send(self, what: impl FnOnce(usize) -> Option<Comparing>) {
         let page = self.diagram.page;
-        let place = self.name.with_value(|name| page.read(|model| place_of(model, name)));
+        let place = self.name.with_value(|name| page.read(|model| index_of(model, name)));
         if let Some(change) = place.and_then(what) {
             page.send(Msg::Compare(change));
         }
     }
 
     /// Calls `of` with the model, this compared run's index and its picture's cached state.
-    fn read<T>(self, of: impl FnOnce(&Model, usize, &ComparedPicture) -> Option<T>) -> Option<T> {
+    fn read<T>(self, select: impl FnOnce(&Model, usize, &ComparedPicture) -> Option<T>) -> Option<T> {
         self.name.with_value(|name| {
             self.diagram.page.read(|model| {
-                let place = place_of(model, name)?;
-                self.with(|beside| of(model, place, beside)).flatten()
+                let place = index_of(model, name)?;
+                self.with(|beside| select(model, place, beside)).flatten()
             })
         })
     }
@@ -316,7 +316,7 @@ impl Tile {
         follow(move || {
             let size = size.get();
             self.change(|beside| beside.size = size);
-            self.diagram.nudge();
+            self.diagram.request_repaint();
         });
         let (diagram, name) = (self.diagram, self.name.get_value());
         on_cleanup(move || {
@@ -333,7 +333,7 @@ impl Tile {
         follow(move || {
             diagram.painted.track();
             if !is_moving.get() {
-                self.half(|half| speak(spoken.raw(), &names_of(&half.picture)));
+                self.half(|half| set_accessible_names(spoken.raw(), &names_of(&half.picture)));
             }
         });
         let description = el("p").class("visually-hidden").attr("id", id).text_by(move || {
@@ -437,7 +437,7 @@ impl Tile {
             if let Some(at) = at {
                 self.diagram.reveal_value(at);
             }
-            self.diagram.nudge();
+            self.diagram.request_repaint();
         }
     }
 

@@ -135,7 +135,7 @@ impl Diagram {
 
     /// Moves the cut by `by` events along the focused event's lane, or cuts at that event if `by` is `None`.
     pub(super) fn cut_by_key(self, by: Option<i32>) {
-        let Some(event) = self.stop.get_untracked() else { return };
+        let Some(event) = self.tab_stop.get_untracked() else { return };
         let node = self.page.read(|model| model.trace().node(event));
         self.page.send(Msg::Look(by.map_or(ViewMsg::CutAt(event), |by| ViewMsg::MoveCut(node, by))));
     }

@@ -14,7 +14,7 @@ use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 
 /// The distance of a lane's drag handle from the edge with the lane names, in pixels.
-const INSIDE: f64 = 12.0;
+const INSET: f64 = 12.0;
 
 /// A touch drag handle: whether it belongs to a lane rather than the cut, and the x and y of its centre in
 /// pixels.
@@ -28,21 +28,21 @@ pub(super) fn grips(diagram: Diagram) -> El {
     }
     let part = Memo::new(move || {
         diagram.painted.track();
-        diagram.picture(places).unwrap_or_default()
+        diagram.picture(grip_positions).unwrap_or_default()
     });
     // A handle must keep its element during a drag, or the touch would be lost.
     let placed = move || part.get().into_iter().enumerate().collect::<Vec<_>>();
     layer.each(placed, |(place, grip)| (*place, grip.0), grip)
 }
 
-fn places(picture: &Picture) -> Vec<Grip> {
+fn grip_positions(picture: &Picture) -> Vec<Grip> {
     let at = |is_lane: bool, at: Point| {
         let at = picture.frame.turned(at);
         (is_lane, at.x as i32, at.y as i32)
     };
-    let is_seen = |y: f64| y >= picture.frame.top - INSIDE && y <= picture.frame.bottom + INSIDE;
+    let is_seen = |y: f64| y >= picture.frame.top - INSET && y <= picture.frame.bottom + INSET;
     let lanes = picture.lanes.iter().filter(|lane| is_seen(lane.y));
-    let lanes = lanes.map(|lane| at(true, Point::new(INSIDE, lane.y)));
+    let lanes = lanes.map(|lane| at(true, Point::new(INSET, lane.y)));
     let handles = picture.cut.iter().flat_map(|cut| &cut.handles).filter(|handle| is_seen(handle.at.y));
     lanes.chain(handles.map(|handle| at(false, handle.at))).collect()
 }

@@ -22,9 +22,9 @@ use crate::session::page::gesture;
 const NATURAL: (f64, f64) = (1_040.0, 440.0);
 const NATURAL_TWINS: (f64, f64) = (1_040.0, 680.0);
 const NATURAL_TWIN_LANES: (f64, f64) = (820.0, 520.0);
-const MAX_LARGER: f64 = 2.0;
+const MAX_SCALE: f64 = 2.0;
 /// The minimum width and height of a drag handle or tap target, in pixels.
-const SIDE: f64 = 24.0;
+const MIN_TARGET_SIZE: f64 = 24.0;
 /// The number of arrow key steps by which Page Up and Page Down move a handle.
 const PAGE: i64 = 5;
 
@@ -43,7 +43,7 @@ impl Diagram {
         });
         let larger = move || {
             let natural = natural.get();
-            size.with(|(width, height)| (width / natural.0).min(height / natural.1).clamp(1.0, MAX_LARGER))
+            size.with(|(width, height)| (width / natural.0).min(height / natural.1).clamp(1.0, MAX_SCALE))
         };
         let cache = StoredValue::new_local(PictureCache::default());
         let drawn = page.part(move |model| {
@@ -84,7 +84,7 @@ impl Diagram {
         let is_moving = page.part(Model::is_moving);
         // A screen reader gains nothing from a table that changes with every frame.
         let text = Memo::new(move || {
-            (!is_moving.get()).then(|| part(drawn, |it| (it.drawing.description.clone(), it.twin.clone())))
+            (!is_moving.get()).then(|| part(drawn, |it| (it.drawing.description.clone(), it.text_table.clone())))
         });
         let problem = Memo::new(move || drawn.with(|drawn| drawn.as_ref()?.as_ref().err().cloned()));
         let paper = paper
@@ -106,7 +106,7 @@ impl Diagram {
             .shows(move || {
                 problem.get().map(|why| el("p").attr("role", "status").text(&why)).into_iter().collect()
             })
-            .shows(move || text.get().map(|(says, table)| twin(&says, &table)).into_iter().collect())
+            .shows(move || text.get().map(|(says, table)| text_table(&says, &table)).into_iter().collect())
     }
 
     pub(super) fn handle(self, row: RwSignal<Handle>) -> El {
@@ -133,7 +133,7 @@ impl Diagram {
                 let _ = own.raw().set_pointer_capture(event.pointer_id());
                 own.focus();
                 let handle = row.get_untracked();
-                let larger = own.raw().parent_element().map_or(1.0, |paper| dom::magnified(&paper));
+                let larger = own.raw().parent_element().map_or(1.0, |paper| dom::display_scale(&paper));
                 let along = move |event: &PointerEvent, direction| match direction {
                     Direction::Horizontal => f64::from(event.client_x()) / larger,
                     Direction::Vertical => f64::from(event.client_y()) / larger,
@@ -187,7 +187,7 @@ impl Diagram {
                             return page.send(Msg::Hand(HandMsg::Tap(node)));
                         }
                         let place = own.raw().get_bounding_client_rect();
-                        self.open_card(node, (place.left() + SIDE, place.top() + place.height() / 2.0));
+                        self.open_card(node, (place.left() + MIN_TARGET_SIZE, place.top() + place.height() / 2.0));
                     })
             }
             Action::Lose(name) => {
@@ -254,8 +254,8 @@ impl Diagram {
 }
 
 /// Applies `of` to the last drawn instrument, or returns the default value if there is none.
-fn part<T: Default>(drawn: Memo<Option<Result<Instrument, String>>>, of: impl Fn(&Instrument) -> T) -> T {
-    drawn.with(|drawn| drawn.as_ref().and_then(|drawn| drawn.as_ref().ok()).map(&of).unwrap_or_default())
+fn part<T: Default>(drawn: Memo<Option<Result<Instrument, String>>>, select: impl Fn(&Instrument) -> T) -> T {
+    drawn.with(|drawn| drawn.as_ref().and_then(|drawn| drawn.as_ref().ok()).map(&select).unwrap_or_default())
 }
 
 /// Keeps `element` positioned over an area of the drawing, enlarged to the minimum target size.
@@ -264,14 +264,14 @@ fn place(element: &El, area: impl Fn() -> Rect + 'static) {
     follow(move || {
         let area = area();
         let Rect { x, y, width, height } =
-            Rect::around(area.middle(), (area.width.max(SIDE), area.height.max(SIDE)));
+            Rect::around(area.middle(), (area.width.max(MIN_TARGET_SIZE), area.height.max(MIN_TARGET_SIZE)));
         for (name, value) in [("--x", x), ("--y", y), ("--w", width), ("--h", height)] {
             dom::set_style(element.raw(), name, &format!("{value}px"));
         }
     });
 }
 
-fn twin(description: &str, TextTable { head, rows }: &TextTable) -> El {
+fn text_table(description: &str, TextTable { head, rows }: &TextTable) -> El {
     let heading = |scope, text: &String| el("th").attr("scope", scope).text(text);
     let row = |cells: &Vec<String>| {
         let rest = cells.iter().skip(1).map(|text| el("td").text(text));

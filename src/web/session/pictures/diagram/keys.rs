@@ -48,12 +48,12 @@ impl Diagram {
             Command::LaneAbove => self.walk(|diagram, model, at| diagram.across(model, at, -1)),
             Command::LaneBelow => self.walk(|diagram, model, at| diagram.across(model, at, 1)),
             Command::FollowMessage => self.follow_message(),
-            Command::Select => match self.stop.get_untracked() {
+            Command::Select => match self.tab_stop.get_untracked() {
                 Some(event) => self.select(event),
                 None => self.walk(|_, _, at| Some(at)),
             },
             Command::Second => {
-                let event = self.stop.get_untracked();
+                let event = self.tab_stop.get_untracked();
                 self.page.send(Msg::Look(ViewMsg::Second(event)));
             }
             Command::LaneUp => self.move_lane(-1),
@@ -73,7 +73,7 @@ impl Diagram {
     /// Moves the focus to the event that `next` returns. The first key press focuses the selected event, or
     /// else the last event.
     fn walk(self, next: impl FnOnce(Self, &Model, EventId) -> Option<EventId>) {
-        let to = self.page.read(|model| match self.stop.get_untracked() {
+        let to = self.page.read(|model| match self.tab_stop.get_untracked() {
             Some(at) if is_visible(model, at) => next(self, model, at),
             _ => self.start(model),
         });
@@ -97,7 +97,7 @@ impl Diagram {
 
     /// Focuses `event` and scrolls it into view.
     pub(super) fn focus(self, event: EventId) {
-        self.stop.set(Some(event));
+        self.tab_stop.set(Some(event));
         self.is_focused.set(true);
         self.reveal(event);
         // Wait until the button exists and has got its label from the repainted picture.
@@ -130,7 +130,7 @@ impl Diagram {
     /// Returns the node of the focused event, or else of the selection.
     fn lane_in_focus(self) -> Option<NodeId> {
         self.page.read(|model| {
-            let stop = self.stop.get_untracked().filter(|event| event.index() < model.trace().len());
+            let stop = self.tab_stop.get_untracked().filter(|event| event.index() < model.trace().len());
             stop.map(|event| model.trace().node(event)).or_else(|| super::arrange::selected(model))
         })
     }
@@ -156,7 +156,7 @@ impl Diagram {
     /// Moves the focus to the other end of the focused event's message. If there is none yet, selects the
     /// message so that the inspector explains why.
     fn follow_message(self) {
-        let Some(at) = self.stop.get_untracked() else { return self.walk(|_, _, at| Some(at)) };
+        let Some(at) = self.tab_stop.get_untracked() else { return self.walk(|_, _, at| Some(at)) };
         let (message, other) = self.page.read(|model| {
             let trace = model.trace();
             let message = trace.message(at);

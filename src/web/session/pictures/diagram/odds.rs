@@ -34,14 +34,14 @@ struct ComputedOdds {
 
 /// The height reserved below the lanes for the odds strip and its sentence, and the height of the legend
 /// below those, in pixels.
-const ROOM: f64 = 96.0;
-const OFF: f64 = 18.0;
+const STRIP_HEIGHT: f64 = 96.0;
+const LEGEND_HEIGHT: f64 = 18.0;
 
 /// Returns the height to reserve below the lanes, which is 0 unless odds have been requested.
 pub(super) fn room(page: Page, model: &Model) -> f64 {
     let asked =
         screen::odds_asked(model).or(page.odds.get_untracked()).and_then(|claim| model.scene().claim(claim));
-    asked.map_or(0.0, |_| ROOM)
+    asked.map_or(0.0, |_| STRIP_HEIGHT)
 }
 
 /// Builds the odds strip, which is hidden unless odds have been requested.
@@ -65,14 +65,14 @@ pub(crate) fn odds(diagram: Diagram) -> El {
     let strip = move || {
         diagram.painted.track();
         let known = known.get();
-        bars(diagram, &known).into_iter().chain([scale()]).chain(said(diagram, &known)).collect()
+        bars(diagram, &known).into_iter().chain([scale()]).chain(explanation(diagram, &known)).collect()
     };
     let place = el("div").class("odds").has_by("hidden", move || wanted.with(Option::is_none)).shows(strip);
     let own = place.clone();
     follow(move || {
         diagram.painted.track();
         let below = diagram.picture(|picture| {
-            if picture.frame.is_vertical { None } else { Some(picture.frame.height - ROOM - OFF) }
+            if picture.frame.is_vertical { None } else { Some(picture.frame.height - STRIP_HEIGHT - LEGEND_HEIGHT) }
         });
         if let Some(below) = below.flatten() {
             dom::set_style(own.raw(), "--below", &format!("{below}px"));
@@ -128,10 +128,10 @@ fn bars(diagram: Diagram, known: &ComputedOdds) -> Vec<El> {
     let now = diagram.page.read(Model::shown_now);
     let places = |picture: &Picture| -> Vec<(f64, f64, u32)> {
         let x = |at: TrueTime| picture.frame.x(at.0 as f64).clamp(picture.frame.left, picture.frame.right);
-        let is_upright = !picture.frame.is_vertical && picture.frame.axis == Axis::TrueTime;
+        let is_vertical = !picture.frame.is_vertical && picture.frame.axis == Axis::TrueTime;
         let ends = known.points.iter().skip(1).map(|point| x(point.at)).chain([x(now)]);
         let bars = known.points.iter().zip(ends).map(|(point, end)| (x(point.at), end, point.broken));
-        if is_upright { bars.collect() } else { Vec::new() }
+        if is_vertical { bars.collect() } else { Vec::new() }
     };
     let bar = |(from, to, broken): (f64, f64, u32)| {
         let bar = el("i").attr("aria-hidden", "true");
@@ -144,7 +144,7 @@ fn bars(diagram: Diagram, known: &ComputedOdds) -> Vec<El> {
 }
 
 /// Builds the sentence that names the decisive event, with the odds before and after it.
-fn said(diagram: Diagram, known: &ComputedOdds) -> Vec<El> {
+fn explanation(diagram: Diagram, known: &ComputedOdds) -> Vec<El> {
     if !known.is_done {
         return vec![el("p").class("muted").text(say!("odds.counting"))];
     }

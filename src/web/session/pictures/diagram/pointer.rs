@@ -24,10 +24,10 @@ use crate::session::page::gesture;
 use crate::session::pictures::menus::Target;
 
 /// The maximum distance that a pointer may move during a click, in pixels.
-const CLICK: f64 = 4.0;
+const CLICK_TOLERANCE: f64 = 4.0;
 
 /// The maximum distance from an arrowhead at which a drag grabs that message's arrival, in pixels.
-const ARRIVAL: f64 = 20.0;
+const ARRIVAL_GRAB_RADIUS: f64 = 20.0;
 
 /// A pointer that is pressed.
 #[derive(Clone, Copy, Debug)]
@@ -189,7 +189,7 @@ impl Pointers {
         if let Some(Hit::Node(node)) = self.diagram.hit(self.point(event)) {
             self.open(Target::Lane(node), event);
         } else {
-            self.packet(event);
+            self.open_packet_menu(event);
         }
     }
 
@@ -207,7 +207,7 @@ impl Pointers {
                 self.diagram.open_card(node, (f64::from(event.client_x()), f64::from(event.client_y())));
             }
         } else if self.has_packet_menus() && !event.shift_key() {
-            self.packet(event);
+            self.open_packet_menu(event);
         } else if let Some(name) = self.offered_at(event) {
             self.open(Target::Message(name), event);
         }
@@ -257,7 +257,7 @@ impl Pointers {
     }
 
     /// Opens the menu of the in-flight message under the pointer, if any.
-    fn packet(self, event: &MouseEvent) {
+    fn open_packet_menu(self, event: &MouseEvent) {
         if let Some(name) = self.flight_at(event) {
             self.open(Target::Packet(name), event);
         }
@@ -288,13 +288,13 @@ impl Fingers {
     /// Moves pointer `id` to `at` and returns the resulting pan and zoom. One pointer pans. Two pan by their
     /// midpoint and zoom by their distance.
     fn move_to(&mut self, id: i32, at: Point) -> Option<PanZoom> {
-        let place = self.all.iter().position(|finger| finger.id == id)?;
-        self.has_moved |= at.distance(self.start) > CLICK;
+        let index = self.all.iter().position(|finger| finger.id == id)?;
+        self.has_moved |= at.distance(self.start) > CLICK_TOLERANCE;
         if !self.has_moved {
             return None;
         }
-        let before = self.all[place].at;
-        self.all[place].at = at;
+        let before = self.all[index].at;
+        self.all[index].at = at;
         let (mut x, mut y, mut factor) = (at.x - before.x, at.y - before.y, 1.0);
         if let Some(other) = self.all.iter().find(|finger| finger.id != id) {
             let apart = |from: Point| (from.x - other.at.x).abs().max(24.0);
@@ -324,7 +324,7 @@ impl Diagram {
         let arrow = self.picture(|picture| {
             let at = picture.frame.turned(at);
             let near =
-                picture.arrows.iter().filter(|it| it.received.is_some() && it.to.distance(at) <= ARRIVAL);
+                picture.arrows.iter().filter(|it| it.received.is_some() && it.to.distance(at) <= ARRIVAL_GRAB_RADIUS);
             let away = |arrow: &Arrow| {
                 // If several arrows end at one event, prefer the one that comes from the pointer's side.
                 let head = arrow.to.toward(arrow.from, 1.0 / arrow.to.distance(arrow.from).max(1.0));
@@ -349,8 +349,8 @@ impl Diagram {
         let end = self.page.read(|model| model.guide().frame.filter(|_| self.is_guided));
         let to = self.picture(|picture| {
             let frame = &picture.frame;
-            let most = end.map_or(f64::MAX, |(_, to)| frame.window.to.max(to.0 as f64));
-            frame.value(frame.turned(at).x.min(frame.width)).min(most)
+            let max = end.map_or(f64::MAX, |(_, to)| frame.window.to.max(to.0 as f64));
+            frame.value(frame.turned(at).x.min(frame.width)).min(max)
         });
         let nanos = to.map_or(0.0, |to| (to - due).max(0.0)) as u64;
         // Keep three significant digits, so that later clock readings stay short.
@@ -391,7 +391,7 @@ impl Diagram {
         match self.hit(at) {
             Some(Hit::Event(event)) if is_second => self.page.send(Msg::Look(ViewMsg::Second(Some(event)))),
             Some(Hit::Event(event)) => {
-                self.stop.set(Some(event));
+                self.tab_stop.set(Some(event));
                 self.select(event);
             }
             Some(Hit::Message(message, _)) => {
@@ -407,8 +407,8 @@ impl Diagram {
             Some(Hit::Node(node)) => self.page.send(Msg::Select(Selection::Node(node))),
             // Zooming cannot separate simultaneous events. Select the first; the rest are reachable by
             // keyboard.
-            Some(Hit::Block(from, to)) if self.is_guided || self.place(from) == self.place(to) => {
-                self.stop.set(Some(from));
+            Some(Hit::Block(from, to)) if self.is_guided || self.axis_position(from) == self.axis_position(to) => {
+                self.tab_stop.set(Some(from));
                 self.select(from);
             }
             Some(Hit::Block(from, to)) => self.show(from, to),

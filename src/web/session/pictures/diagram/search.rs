@@ -107,12 +107,12 @@ pub(super) fn popover(diagram: Diagram) -> El {
         .child(says)
         .child(hint)
         .child(shapes)
-        .child(drawn(page))
+        .child(custom_pattern(page))
 }
 
 /// Builds the field for a custom event pattern in the figure notation. The search runs as soon as the pattern
 /// parses.
-fn drawn(page: Page) -> El {
+fn custom_pattern(page: Page) -> El {
     let says = RwSignal::new(String::new());
     let look = move |text: String| {
         spawn_local(async move {

@@ -13,23 +13,23 @@ use super::{Diagram, PaintCache, VisibleRange};
 use crate::kit::prelude::*;
 
 /// The distance that one key press pans, as a fraction of the visible range.
-const STEP: f64 = 0.25;
+const PAN_STEP: f64 = 0.25;
 
 /// The minimum length of the visible range, in axis units. Simultaneous events are at most one nanosecond
 /// apart.
-const MIN: f64 = 4.0;
+const MIN_WINDOW: f64 = 4.0;
 
 /// The minimum space per event on the busiest lane when the visible range is chosen automatically, in pixels.
-const ROOM: f64 = 18.0;
+const MIN_EVENT_SPACING: f64 = 18.0;
 
 /// The number of lanes above which events get more space, because more arrows cross each lane.
 const FEW_LANES: f64 = 8.0;
 
 /// The maximum number of events that are simulated to choose the time scale.
-const MAX_SCALE: usize = 20_000;
+const MAX_SCALE_EVENTS: usize = 20_000;
 
 /// The maximum length of the visible range, as a multiple of the run's length.
-const MAX: f64 = 4.0;
+const MAX_WINDOW_FACTOR: f64 = 4.0;
 
 impl Diagram {
     /// Scales the visible range by `factor` around the focused event, or else the current time if following
@@ -37,8 +37,8 @@ impl Diagram {
     pub(super) fn zoom(self, factor: f64) {
         let Some(frame) = self.picture(|picture| picture.frame) else { return };
         let window = frame.window;
-        let focused = self.stop.get_untracked().filter(|_| self.is_focused.get_untracked());
-        let at = match focused.and_then(|event| self.place(event)) {
+        let focused = self.tab_stop.get_untracked().filter(|_| self.is_focused.get_untracked());
+        let at = match focused.and_then(|event| self.axis_position(event)) {
             Some(at) => at,
             None if self.is_following.get_untracked() => window.to,
             None => (window.from + window.to) / 2.0,
@@ -68,13 +68,13 @@ impl Diagram {
     /// Pans the visible range one step earlier or later.
     pub(super) fn pan(self, is_later: bool) {
         let Some(frame) = self.picture(|picture| picture.frame) else { return };
-        let step = STEP * (frame.right - frame.left);
+        let step = PAN_STEP * (frame.right - frame.left);
         self.drag(if is_later { -step } else { step }, 0.0);
     }
 
     /// Zooms to fit the whole run.
     pub(super) fn fit(self) {
-        self.stretch.set(VisibleRange::Whole);
+        self.visible_range.set(VisibleRange::Whole);
         self.scroll.set(0.0);
         self.is_following.set(false);
     }
@@ -83,11 +83,11 @@ impl Diagram {
     pub(super) fn flip_following(self) {
         let is_following = !self.is_following.get_untracked();
         self.is_following.set(is_following);
-        match (is_following, self.stretch.get_untracked()) {
-            (true, VisibleRange::Whole) => self.stretch.set(VisibleRange::Latest),
+        match (is_following, self.visible_range.get_untracked()) {
+            (true, VisibleRange::Whole) => self.visible_range.set(VisibleRange::Latest),
             (false, VisibleRange::Latest) => {
                 if let Some(frame) = self.picture(|picture| picture.frame) {
-                    self.stretch.set(VisibleRange::Chosen(frame.window));
+                    self.visible_range.set(VisibleRange::Chosen(frame.window));
                 }
             }
             (true, VisibleRange::Latest)
@@ -98,17 +98,17 @@ impl Diagram {
 
     /// Freezes the automatic visible range during a drag, or releases it.
     pub(super) fn hold(self, is_held: bool) {
-        match (is_held, self.stretch.get_untracked(), self.picture(|picture| picture.frame.window)) {
-            (true, VisibleRange::Latest, Some(window)) => self.stretch.set(VisibleRange::Held(window)),
-            (false, VisibleRange::Held(_), _) => self.stretch.set(VisibleRange::Latest),
+        match (is_held, self.visible_range.get_untracked(), self.picture(|picture| picture.frame.window)) {
+            (true, VisibleRange::Latest, Some(window)) => self.visible_range.set(VisibleRange::Held(window)),
+            (false, VisibleRange::Held(_), _) => self.visible_range.set(VisibleRange::Latest),
             _ => {}
         }
     }
 
     /// Zooms to the range between two events, with a small margin at both ends.
     pub(super) fn show(self, from: EventId, to: EventId) {
-        if let (Some(from), Some(to)) = (self.place(from), self.place(to)) {
-            let room = ((to - from) * 0.2).max(MIN);
+        if let (Some(from), Some(to)) = (self.axis_position(from), self.axis_position(to)) {
+            let room = ((to - from) * 0.2).max(MIN_WINDOW);
             self.is_following.set(false);
             self.set_window(Window::new(from - room, to + room));
         }
@@ -116,14 +116,14 @@ impl Diagram {
 
     /// Pans and scrolls so that `event` is visible.
     pub(super) fn reveal(self, event: EventId) {
-        let (Some(frame), Some(at)) = (self.picture(|picture| picture.frame), self.place(event)) else {
+        let (Some(frame), Some(at)) = (self.picture(|picture| picture.frame), self.axis_position(event)) else {
             return;
         };
         self.reveal_value(at);
         let lanes = self.lanes();
         let node = self.page.read(|model| model.trace().node(event));
-        if let Some(place) = lanes.iter().position(|lane| *lane == node) {
-            let y = frame.top + frame.gap * place as f64 - self.scroll.get_untracked();
+        if let Some(index) = lanes.iter().position(|lane| *lane == node) {
+            let y = frame.top + frame.gap * index as f64 - self.scroll.get_untracked();
             if y < frame.top || y > frame.bottom {
                 let middle = (frame.top + frame.bottom) / 2.0;
                 self.scroll_to(&frame, self.scroll.get_untracked() + y - middle);
@@ -148,7 +148,7 @@ impl Diagram {
     }
 
     /// Returns the position of `event` on the axis, or `None` if the event is not in the trace.
-    pub(super) fn place(self, event: EventId) -> Option<f64> {
+    pub(super) fn axis_position(self, event: EventId) -> Option<f64> {
         self.page.read(|model| {
             let is_there = event.index() < model.trace().len();
             is_there.then(|| self.kept.with_value(|kept| kept.cache.index().place(model.trace(), event)))
@@ -158,12 +158,12 @@ impl Diagram {
     fn set_window(self, window: Window) {
         let whole =
             self.page.read(|model| self.kept.with_value(|kept| kept.cache.index().extent(model.trace())));
-        let most = (whole.length() * MAX).max(MIN);
+        let max = (whole.length() * MAX_WINDOW_FACTOR).max(MIN_WINDOW);
         let middle = (window.from + window.to) / 2.0;
-        let half = window.length().clamp(MIN, most) / 2.0;
+        let half = window.length().clamp(MIN_WINDOW, max) / 2.0;
         // Always keep some part of the run visible.
         let middle = middle.clamp(whole.from - half * 0.8, whole.to + half * 0.8);
-        self.stretch.set(VisibleRange::Chosen(Window::new(middle - half, middle + half)));
+        self.visible_range.set(VisibleRange::Chosen(Window::new(middle - half, middle + half)));
     }
 }
 
@@ -173,14 +173,14 @@ impl PaintCache {
         &self,
         model: &Model,
         view: &View,
-        stretch: VisibleRange,
+        range: VisibleRange,
         is_following: bool,
     ) -> Option<Window> {
         let end = || match view.drawn_axis() {
             Axis::TrueTime => view.present(model.trace().now()).0 as f64,
             Axis::Causal | Axis::Lamport | Axis::Wall => self.cache.index().extent(model.trace()).to,
         };
-        match stretch {
+        match range {
             VisibleRange::Whole => None,
             VisibleRange::Chosen(window) if is_following => Some(window.following(end())),
             VisibleRange::Chosen(window) | VisibleRange::Held(window) => Some(window),
@@ -188,9 +188,9 @@ impl PaintCache {
                 let end = end();
                 let length = match &self.scale {
                     Some((_, scale)) if view.drawn_axis() == Axis::TrueTime => Some(
-                        latest(&scale.0, &scale.1, view).unwrap_or_else(|| (scale.0.now().0 as f64).max(end)),
+                        legible_length(&scale.0, &scale.1, view).unwrap_or_else(|| (scale.0.now().0 as f64).max(end)),
                     ),
-                    _ => latest(model.trace(), self.cache.index(), view).filter(|length| *length < end),
+                    _ => legible_length(model.trace(), self.cache.index(), view).filter(|length| *length < end),
                 };
                 // The run so far fills the width until the window reaches its maximum legible length and
                 // starts to slide.
@@ -208,7 +208,7 @@ impl PaintCache {
             self.scale = None;
         } else if self.scale.as_ref().is_none_or(|(of, _)| *of != scene.id) {
             let mut engine = RunSpec::of(scene).start();
-            while engine.trace().len() < MAX_SCALE && engine.step().is_ok() {}
+            while engine.trace().len() < MAX_SCALE_EVENTS && engine.step().is_ok() {}
             let mut index = Index::new();
             index.follow(engine.trace(), Axis::TrueTime);
             self.scale = Some((scene.id, Box::new((engine.trace().clone(), index))));
@@ -218,15 +218,15 @@ impl PaintCache {
 
 /// Returns the length of the final part of the run that fits legibly, or `None` if the whole run fits. The
 /// length is rounded so that it does not jitter during playback.
-fn latest(trace: &Trace, index: &Index, view: &View) -> Option<f64> {
+fn legible_length(trace: &Trace, index: &Index, view: &View) -> Option<f64> {
     let lanes = view.look.lanes(trace, index, &view.lanes);
-    let room = ROOM * (lanes.len() as f64 / FEW_LANES).clamp(1.0, 4.0);
-    let most = (if view.look.is_vertical { view.height } else { view.width } / room) as usize;
+    let room = MIN_EVENT_SPACING * (lanes.len() as f64 / FEW_LANES).clamp(1.0, 4.0);
+    let max = (if view.look.is_vertical { view.height } else { view.width } / room) as usize;
     let starts = lanes.into_iter().filter_map(|node| {
         let lane = index.lane(trace, node);
-        let first = lane.len().checked_sub(most)?;
+        let first = lane.len().checked_sub(max)?;
         Some(index.place(trace, EventId(*lane.get(first)?)))
     });
     let from = starts.reduce(f64::max)?;
-    Some(decimal_step((index.extent(trace).to - from).max(MIN)))
+    Some(decimal_step((index.extent(trace).to - from).max(MIN_WINDOW)))
 }

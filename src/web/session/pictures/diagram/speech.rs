@@ -18,11 +18,11 @@ use crate::kit::words::say;
 
 /// The maximum number of events and messages for which each gets an accessible name. Above this, lost
 /// messages and spans still get one, and the table lists everything.
-const NAMES: usize = 400;
+const MAX_NAMES: usize = 400;
 
 impl Diagram {
     /// Adds the input listeners and the accessible content to `stage`, the overlay on the canvas.
-    pub(super) fn furnish(self, stage: El) -> El {
+    pub(super) fn set_up_overlay(self, stage: El) -> El {
         let pointers = Pointers::new(self);
         let names = el("div").class("visually-hidden");
         let spoken = names.clone();
@@ -30,7 +30,7 @@ impl Diagram {
         follow(move || {
             self.painted.track();
             if !is_moving.get() {
-                self.picture(|picture| speak(spoken.raw(), &names_of(picture)));
+                self.picture(|picture| set_accessible_names(spoken.raw(), &names_of(picture)));
             }
         });
         let description = el("p").class("visually-hidden").attr("id", "picture-says").text_by(move || {
@@ -44,7 +44,7 @@ impl Diagram {
                 ("aria-describedby", "picture-says"),
             ])
             .attr_by("tabindex", move || {
-                Some(if self.stop.with(Option::is_some) { "-1" } else { "0" }.to_owned())
+                Some(if self.tab_stop.with(Option::is_some) { "-1" } else { "0" }.to_owned())
             })
             .on("keydown", move |event: KeyboardEvent| self.on_key(&event))
             .on("pointerdown", move |event: PointerEvent| pointers.down(&event))
@@ -59,7 +59,7 @@ impl Diagram {
             .child(names)
             .child(super::grips::grips(self))
             .child(self.targets())
-            .shows(move || self.stop.get().map(|event| self.stop_button(event)).into_iter().collect())
+            .shows(move || self.tab_stop.get().map(|event| self.stop_button(event)).into_iter().collect())
     }
 
     /// Builds the button over `event` that serves as the diagram's tab stop.
@@ -116,7 +116,7 @@ impl Diagram {
 
 /// Returns the accessible names of the drawn items, in reading order for a screen reader.
 pub(super) fn names_of(picture: &Picture) -> Vec<&str> {
-    let is_little = picture.dots.len() + picture.arrows.len() <= NAMES;
+    let is_little = picture.dots.len() + picture.arrows.len() <= MAX_NAMES;
     let is_lost = |kind: ArrowKind| matches!(kind, ArrowKind::Lost | ArrowKind::Corrupted);
     let bands = picture.bands.iter().map(|band| &band.name);
     let blocks =
@@ -129,11 +129,11 @@ pub(super) fn names_of(picture: &Picture) -> Vec<&str> {
     let folds = picture.folds.iter().map(|fold| &fold.name).chain(wrong);
     let breaches = picture.breaches.iter().map(|breach| &breach.name);
     let all = cut.chain(breaches).chain(dots).chain(arrows).chain(bands).chain(blocks).chain(folds);
-    all.map(String::as_str).filter(|name| !name.is_empty()).take(2 * NAMES).collect()
+    all.map(String::as_str).filter(|name| !name.is_empty()).take(2 * MAX_NAMES).collect()
 }
 
 /// Fills the element `names` with one `role="img"` child per name in `all`, reusing existing children.
-pub(super) fn speak(names: &Element, all: &[&str]) {
+pub(super) fn set_accessible_names(names: &Element, all: &[&str]) {
     let mut next = names.first_element_child();
     for name in all {
         let there = next.take();

@@ -18,8 +18,8 @@ use crate::session::pictures::network;
 const NATURAL: (f64, f64) = (860.0, 540.0);
 const LANE: f64 = 122.0;
 /// The picture's maximum magnification, normally and in lecture mode or beats.
-const MAX_LARGER: f64 = 1.3;
-const MAX_LECTURE: f64 = 2.0;
+const MAX_SCALE: f64 = 1.3;
+const MAX_LECTURE_SCALE: f64 = 2.0;
 
 /// The duration of the animation that opens an event's causal cones in a lesson, in milliseconds.
 const OPENING: f64 = 400.0;
@@ -37,11 +37,11 @@ impl Diagram {
         cones.0 = Some((selection, since));
         let closed = 1.0 - (now - since) / OPENING;
         let is_animated = self.is_guided && matches!(selection, Selection::Event(_));
-        if !is_animated || closed <= 0.0 || dom::matches(dom::CALM) {
+        if !is_animated || closed <= 0.0 || dom::matches(dom::REDUCED_MOTION) {
             return 0.0;
         }
         // The diagram may be gone by then.
-        request_animation_frame(move || _ = self.nudges.try_update(|n| *n = n.wrapping_add(1)));
+        request_animation_frame(move || _ = self.repaint_requests.try_update(|n| *n = n.wrapping_add(1)));
         closed * closed
     }
 
@@ -145,7 +145,7 @@ impl Diagram {
                 .max(if is_large { 400.0 } else { NATURAL.1 });
             let larger = (width / NATURAL.0)
                 .min(height / high)
-                .clamp(1.0, if is_large { MAX_LECTURE } else { MAX_LARGER });
+                .clamp(1.0, if is_large { MAX_LECTURE_SCALE } else { MAX_SCALE });
             dom::set_style(lanes.raw(), "--larger", &fitting.get().unwrap_or(larger).to_string());
         });
     }

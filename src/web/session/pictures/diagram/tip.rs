@@ -22,12 +22,12 @@ use crate::kit::prelude::*;
 const LINGER: Duration = Duration::from_millis(300);
 
 /// The distance between the tooltip and its event, in pixels.
-const ASIDE: f64 = 14.0;
+const OFFSET: f64 = 14.0;
 
 impl Diagram {
     /// Returns the event whose tooltip is showing, if any.
     fn tipped(self) -> Option<EventId> {
-        let event = self.hover.get().or_else(|| self.stop.get().filter(|_| self.is_focused.get()))?;
+        let event = self.hover.get().or_else(|| self.tab_stop.get().filter(|_| self.is_focused.get()))?;
         // The inspector already shows the selected event in full, and the tooltip would cover that event's
         // effects.
         (self.selected.get() != Selection::Event(event)).then_some(event)
@@ -107,8 +107,8 @@ impl Diagram {
         };
         let Some((at, width, height)) = self.picture(dot).flatten() else { return };
         let size = tip.raw().get_bounding_client_rect();
-        let x = if at.x + ASIDE + size.width() < width { at.x + ASIDE } else { at.x - ASIDE - size.width() };
-        let y = if at.y > size.height() + ASIDE { at.y - ASIDE - size.height() } else { at.y + ASIDE };
+        let x = if at.x + OFFSET + size.width() < width { at.x + OFFSET } else { at.x - OFFSET - size.width() };
+        let y = if at.y > size.height() + OFFSET { at.y - OFFSET - size.height() } else { at.y + OFFSET };
         dom::set_style(
             tip.raw(),
             "--x",

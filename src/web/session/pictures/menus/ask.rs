@@ -39,7 +39,7 @@ pub(super) fn delay(menus: Menus) -> El {
     };
     ask(
         menus,
-        DialogSpec { id: "delay", label: say!("ask.hold-it-for"), primary: say!("ask.delay-2"), least: 0.0 },
+        DialogSpec { id: "delay", label: say!("ask.hold-it-for"), primary: say!("ask.delay-2"), min: 0.0 },
         title,
         then,
     )
@@ -63,7 +63,7 @@ pub(super) fn clock(menus: Menus) -> El {
     };
     ask(
         menus,
-        DialogSpec { id: "set-clock", label: say!("ask.off-by"), primary: say!("ask.set"), least: -MAX_SECONDS },
+        DialogSpec { id: "set-clock", label: say!("ask.off-by"), primary: say!("ask.set"), min: -MAX_SECONDS },
         title,
         then,
     )
@@ -76,7 +76,7 @@ struct DialogSpec {
     label: &'static str,
     primary: &'static str,
     /// The minimum accepted value, in seconds.
-    least: f64,
+    min: f64,
 }
 
 /// Builds a dialog that is open while `title` returns a value, and passes the entered duration to `then` in
@@ -110,7 +110,7 @@ fn ask(
     let submit = move || {
         let text = written.cast::<HtmlInputElement>().map(|value| value.value()).unwrap_or_default();
         let unit = chosen.cast::<HtmlSelectElement>().map(|unit| unit.value()).unwrap_or_default();
-        match nanos(&text, &unit, words.least) {
+        match nanos(&text, &unit, words.min) {
             Ok(nanos) => {
                 // Call `then` first, because closing the dialog clears its target.
                 then(nanos);
@@ -161,15 +161,15 @@ fn ask(
 }
 
 /// Parses `text` as a duration in `unit` and returns it in nanoseconds, or returns an error message.
-fn nanos(text: &str, unit: &str, least: f64) -> Result<f64, String> {
+fn nanos(text: &str, unit: &str, min: f64) -> Result<f64, String> {
     let scale = UNITS.iter().find(|(name, _)| *name == unit).map_or(1e9, |(_, scale)| *scale);
-    let range = if least < 0.0 { say!("ask.signed-range") } else { say!("ask.range") };
+    let range = if min < 0.0 { say!("ask.signed-range") } else { say!("ask.range") };
     let written = text.trim().replace(',', ".").replace('−', "-");
     let Ok(number) = written.parse::<f64>() else {
         return Err(say!("ask.is-no-number-write", text = text.trim(), range));
     };
     let nanos = number * scale;
-    if (least * 1e9..=MAX_SECONDS * 1e9).contains(&nanos) {
+    if (min * 1e9..=MAX_SECONDS * 1e9).contains(&nanos) {
         Ok(nanos)
     } else {
         Err(say!("ask.is-too-far-write", text = text.trim(), unit, range))

@@ -24,7 +24,7 @@ pub(super) struct MenuHeading {
 }
 
 /// Returns the accessible name and heading of the menu for `target`.
-pub(super) fn words(menus: Menus, target: Target) -> MenuHeading {
+pub(super) fn heading(menus: Menus, target: Target) -> MenuHeading {
     menus.page.read(|model| match target {
         Target::Packet(name) => {
             let flight = screen::in_flight(model).into_iter().find(|flight| flight.name == name);
@@ -120,9 +120,9 @@ fn of_lane(menus: Menus, node: NodeId) -> Vec<Item> {
         let is_filtered = model.view.look.talks_with.is_some();
         (lanes, is_filtered, has_group, model.shown_name(node).to_owned(), Subject::of(model).can_run())
     });
-    let place = lanes.iter().position(|lane| *lane == node);
-    let above = place.and_then(|place| lanes.get(place.checked_sub(1)?).copied());
-    let below = place.and_then(|place| lanes.get(place + 1).copied());
+    let index = lanes.iter().position(|lane| *lane == node);
+    let above = index.and_then(|index| lanes.get(index.checked_sub(1)?).copied());
+    let below = index.and_then(|index| lanes.get(index + 1).copied());
     let other = |id: NodeId| page.read(|model| model.shown_name(id).to_owned());
     let mut items = vec![
         look(say!("menu.move-up").to_owned(), above.is_some(), ViewMsg::MoveLane(node, -1)),
@@ -145,7 +145,7 @@ fn of_lane(menus: Menus, node: NodeId) -> Vec<Item> {
         select(menus, Selection::Node(node)),
     ]);
     if can_run {
-        let (x, y) = menus.place();
+        let (x, y) = menus.last_position();
         items.push(Item::new(say!("menu.do-something-to", name), move || {
             menus.open(Target::Node(node), x, y);
         }));
@@ -190,7 +190,7 @@ fn of_packet(menus: Menus, name: MessageRef) -> Vec<Item> {
 fn of_node(menus: Menus, node: NodeId) -> Vec<Item> {
     let page = menus.page;
     let name = page.read(|model| model.shown_name(node).to_owned());
-    let (x, y) = menus.place();
+    let (x, y) = menus.last_position();
     let mut items = vec![
         Item::new(say!("menu.step-this-node"), move || page.send(Msg::StepNode(node))),
         Item::Line,
@@ -244,7 +244,7 @@ pub(crate) fn join_name(model: &Model, group: &[NodeId]) -> String {
 }
 
 fn links_of(menus: Menus, node: NodeId) -> Vec<Item> {
-    let (x, y) = menus.place();
+    let (x, y) = menus.last_position();
     let mut others: Vec<(NodeId, String)> = menus.page.read(|model| {
         let topology = model.engine().topology();
         let links = topology.links.iter().zip(&topology.contact).filter(|(_, is_in_contact)| **is_in_contact);

@@ -43,23 +43,23 @@ impl Network {
     /// and sideways components.
     fn walk(self, turn: fn(f64, f64) -> (f64, f64)) {
         let to = self.world.with_untracked(|world| {
-            let here = place_of(world, self.stop.get_untracked()?)?;
+            let here = position_of(world, self.tab_stop.get_untracked()?)?;
             let cost = |(thing, at): (Hit, Point)| {
                 let (ahead, aside) = turn(at.x - here.x, at.y - here.y);
                 // An item that is much further sideways than ahead is left to another arrow key.
                 (ahead > 0.5 && aside.abs() <= ahead * 2.0).then_some((ahead + 2.0 * aside.abs(), thing))
             };
-            things(world).filter_map(cost).min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, thing)| thing)
+            focusable_items(world).filter_map(cost).min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, thing)| thing)
         });
         if let Some(to) = to {
-            self.stop.set(Some(to));
+            self.tab_stop.set(Some(to));
             self.focus_stop();
         }
     }
 
     /// Focuses the item that is the world view's tab stop.
     pub(super) fn focus_stop(self) {
-        let stop = self.stop.try_get_untracked().flatten();
+        let stop = self.tab_stop.try_get_untracked().flatten();
         let element = stop.and_then(|stop| document().get_element_by_id(&id_of(stop)));
         if let Some(element) = element.and_then(|element| element.dyn_into::<SvgElement>().ok()) {
             dom::focus(&element);
@@ -73,17 +73,17 @@ impl Network {
         let mut last = None::<Point>;
         follow(move || {
             let (found, nearest) = self.world.with(|world| {
-                let found = self.stop.get().and_then(|stop| place_of(world, stop));
+                let found = self.tab_stop.get().and_then(|stop| position_of(world, stop));
                 let far = |at: Point| last.map_or(0.0, |last| at.distance(last));
-                let nearest = things(world).min_by(|a, b| far(a.1).total_cmp(&far(b.1)));
+                let nearest = focusable_items(world).min_by(|a, b| far(a.1).total_cmp(&far(b.1)));
                 (found, nearest.map(|(thing, _)| thing))
             });
             if let Some(at) = found {
                 last = Some(at);
                 return;
             }
-            let had_focus = self.stop.get_untracked().is_some_and(is_focus_lost);
-            self.stop.set(nearest);
+            let had_focus = self.tab_stop.get_untracked().is_some_and(is_focus_lost);
+            self.tab_stop.set(nearest);
             if had_focus {
                 dom::when_settled(move || self.focus_stop());
             }
@@ -100,12 +100,12 @@ fn is_focus_lost(gone: Hit) -> bool {
 }
 
 /// Returns all focusable items with their positions.
-fn things(world: &World) -> impl Iterator<Item = (Hit, Point)> + '_ {
+fn focusable_items(world: &World) -> impl Iterator<Item = (Hit, Point)> + '_ {
     let nodes = world.picture.nodes.iter().map(|mark| (Hit::Node(mark.node), mark.at));
     let packets = world.picture.packets.iter().map(|mark| (mark.hit, mark.at));
     nodes.chain(packets).chain(world.losses().map(|(hit, at, _)| (hit, at)))
 }
 
-fn place_of(world: &World, thing: Hit) -> Option<Point> {
-    things(world).find(|(other, _)| *other == thing).map(|(_, at)| at)
+fn position_of(world: &World, hit: Hit) -> Option<Point> {
+    focusable_items(world).find(|(other, _)| *other == hit).map(|(_, at)| at)
 }

@@ -64,7 +64,7 @@ fn all(world: &World, is_choosing: bool) -> Vec<Target> {
 
 /// Returns the accessible names of the non-interactive items: the whole picture, partitions, agencies, queues
 /// and handovers.
-fn remarks(world: &World) -> Vec<String> {
+fn static_labels(world: &World) -> Vec<String> {
     let picture = &world.picture;
     let handovers = picture.links.iter().filter(|link| link.state == LinkState::Coming).map(|it| &it.name);
     let names = picture.regions.iter().map(|it| &it.name).chain(picture.agencies.iter().map(|it| &it.name));
@@ -84,7 +84,7 @@ impl Network {
             .class_by("loses", move || loses.get())
             .attrs(&[("role", "group"), ("aria-label", say!("network.nodes-and-packets"))])
             .attr_by("viewBox", move || Some(format!("0 0 {} {}", size.get().0, size.get().1)))
-            .each(move || self.world.with(remarks).into_iter().enumerate().collect(), |row| row.0, remark)
+            .each(move || self.world.with(static_labels).into_iter().enumerate().collect(), |row| row.0, remark)
             .each(
                 move || self.world.with(|world| all(world, self.menus.group.with(Option::is_some))),
                 |target| target.hit,
@@ -101,7 +101,7 @@ impl Network {
         map.on("keydown", move |event: KeyboardEvent| self.on_key(&event))
             .on("focusin", move |event: FocusEvent| {
                 if let Some((hit, _)) = target_of(&event).filter(|(hit, _)| !matches!(hit, Hit::Link(_))) {
-                    self.stop.set(Some(hit));
+                    self.tab_stop.set(Some(hit));
                 }
             })
             .on("click", move |event: MouseEvent| {
@@ -126,7 +126,7 @@ impl Network {
 
     fn target(self, row: RwSignal<Target>) -> El {
         let hit = row.with_untracked(|target| target.hit);
-        let place = move || Some(if self.stop.get() == Some(hit) { "0" } else { "-1" }.to_owned());
+        let place = move || Some(if self.tab_stop.get() == Some(hit) { "0" } else { "-1" }.to_owned());
         let shape = svg("path").attrs(&[("role", "button"), ("id", &id_of(hit))]).attr_by("tabindex", place);
         let element = shape.raw().clone();
         let mut last: [Option<String>; 5] = Default::default();

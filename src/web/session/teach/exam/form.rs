@@ -18,16 +18,16 @@ use crate::shell::library;
 const ROOM_DRAFT: &str = "room-draft";
 
 /// The problem kinds and points that the exam form selects by default.
-const FIRST_KINDS: [Kind; 4] = [Kind::Vector, Kind::Cut, Kind::History, Kind::RaftLogs];
-const FIRST_POINTS: u32 = 10;
-const FIRST_QUESTION_POINTS: u32 = 2;
+const DEFAULT_KINDS: [Kind; 4] = [Kind::Vector, Kind::Cut, Kind::History, Kind::RaftLogs];
+const DEFAULT_POINTS: u32 = 10;
+const DEFAULT_QUESTION_POINTS: u32 = 2;
 
 /// Builds the form for a new exam. `removed` must fire whenever an exam is removed.
 pub fn view(removed: RwSignal<()>) -> El {
     let first =
         storage::setting(ROOM_DRAFT).and_then(|text| RoomExam::read(&text).ok()).unwrap_or_else(|| {
             RoomExam {
-                problems: FIRST_KINDS.map(|kind| (kind, FIRST_POINTS)).into(),
+                problems: DEFAULT_KINDS.map(|kind| (kind, DEFAULT_POINTS)).into(),
                 seeds: vec![0; 2],
                 ..RoomExam::default()
             }
@@ -108,13 +108,13 @@ fn problem(draft: RwSignal<RoomExam>, kind: Kind) -> El {
         let problems = untrack(|| Vec::from_iter(all));
         draft.update(|it| it.problems = problems);
     };
-    task(kind.title(), FIRST_POINTS, move || points_of(kind), set)
+    task(kind.title(), DEFAULT_POINTS, move || points_of(kind), set)
 }
 
 fn questions(draft: RwSignal<RoomExam>) -> El {
     let set = move |points| draft.update(|it| it.question_points = points);
     let title = say!("room.questions", n = QUESTIONS);
-    task(&title, FIRST_QUESTION_POINTS, move || draft.with(|it| it.question_points), set)
+    task(&title, DEFAULT_QUESTION_POINTS, move || draft.with(|it| it.question_points), set)
 }
 
 /// Builds a checkbox with a points field. `get` and `set` access the points, which are `None` while the box

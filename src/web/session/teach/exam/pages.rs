@@ -9,7 +9,7 @@ use crate::kit::el::{El, el};
 use crate::kit::words::say;
 
 /// The usable page height below the running head, in pixels. It equals 243 mm, which fits both Letter and A4.
-const PAGE: i32 = 918;
+const PAGE_HEIGHT: i32 = 918;
 
 /// Splits `sections` into pages and appends them to `sheet`, which must be rendered so that they can be
 /// measured. `label` names the variant.
@@ -25,7 +25,7 @@ pub(super) fn append(sheet: &El, sections: Vec<El>, label: &str, print: Print) {
             Some(page) if height <= room || page.last().is_some_and(is_title) => page.push(section),
             _ => {
                 pages.push(vec![section]);
-                room = PAGE;
+                room = PAGE_HEIGHT;
             }
         }
         room -= height;

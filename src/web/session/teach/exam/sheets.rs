@@ -94,20 +94,20 @@ async fn fill(exam: &RoomExam, print: Print, sheets: &[El], status: RwSignal<Str
     for ((sheet, &seed), letter) in sheets.iter().zip(&exam.seeds).zip(NAMES) {
         let title = el("p").class("paper-title").text(&exam.title);
         let mut sections = vec![el("header").child(title).child(points(exam.points()))];
-        for place in 0..exam.tasks() {
-            texts::rest(Duration::ZERO).await;
+        for index in 0..exam.tasks() {
+            texts::sleep(Duration::ZERO).await;
             if status.is_disposed() {
                 return Ok(());
             }
-            if let Some(&(kind, worth)) = exam.problems.get(place) {
+            if let Some(&(kind, worth)) = exam.problems.get(index) {
                 let problem = exam.address(kind, seed).problem();
                 let rule = if exam.omits_rules { room::conventions(&problem) } else { Some(problem.rule()) };
-                sections.push(section(place, &problem, print == Print::Key, rule, vec![points(worth)]));
+                sections.push(section(index, &problem, print == Print::Key, rule, vec![points(worth)]));
             } else if let Some((ending, worth)) = &ending {
                 let step =
-                    admitting(|| room::question(ending, place - exam.problems.len(), print, seed)).await?;
+                    admitting(|| room::question(ending, index - exam.problems.len(), print, seed)).await?;
                 let step = step.ok_or_else(|| say!("room.no-questions", n = QUESTIONS))?;
-                sections.push(question(place, &step, *worth));
+                sections.push(question(index, &step, *worth));
             }
         }
         pages::append(sheet, sections, &label(exam, letter, print), print);
@@ -124,9 +124,9 @@ async fn load_ending(edition: EndingEdition) -> Result<StagedLesson, String> {
     library::load_edition(edition.released_file().ok_or(say!("room.unknown-edition"))?).await
 }
 
-fn question(place: usize, step: &PrintedStep, worth: u32) -> El {
+fn question(index: usize, step: &PrintedStep, worth: u32) -> El {
     let prose = |tag, html: &str| el(tag).html(&with_units_joined(html));
-    let heading = prose("span", &format!("{}. {}", place + 1, step.heading));
+    let heading = prose("span", &format!("{}. {}", index + 1, step.heading));
     let key = (!step.told.answer.is_empty()).then(|| prose("div", &step.told.answer).class("paper-answer"));
     el("section")
         .class("room-question")

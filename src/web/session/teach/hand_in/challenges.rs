@@ -15,17 +15,17 @@ use crate::session::page::Page;
 /// without loading the lesson.
 const MARK: &str = "is-challenge-";
 
-fn present_place(model: &lightcone_app::Model) -> Option<String> {
+fn current_editor_id(model: &lightcone_app::Model) -> Option<String> {
     model.present_challenge().map(|_| format!("{}/{}", model.lesson_id(), model.guide().step_id()))
 }
 
-fn mark(place: &str) {
-    storage::set_setting(&format!("{MARK}{place}"), "yes");
+fn mark(editor_id: &str) {
+    storage::set_setting(&format!("{MARK}{editor_id}"), "yes");
 }
 
 /// Installs an effect that records each opened challenge in storage.
 pub(super) fn watch(page: Page) {
-    let place = page.part(present_place);
+    let place = page.part(current_editor_id);
     follow(move || place.get().iter().for_each(|place| mark(place)));
 }
 
@@ -44,7 +44,7 @@ pub(super) fn restore(page: Page, all: &[Draft]) {
     for Draft { lesson, step, at, text } in all {
         let place = format!("{lesson}/{step}");
         mark(&place);
-        if drafts::adopt(&place, *at, text) && page.read(present_place) == Some(place) {
+        if drafts::adopt(&place, *at, text) && page.read(current_editor_id) == Some(place) {
             // The open editor still shows the older program.
             guided::reload(page);
         }

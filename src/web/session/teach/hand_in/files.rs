@@ -20,7 +20,7 @@ type Found = (String, Option<File>);
 
 /// Returns whether any of `files` is a hand-in. The content is checked as well as the name, because email and
 /// learning platforms rename files.
-pub async fn is_among(files: &[File]) -> bool {
+pub async fn contains_hand_in(files: &[File]) -> bool {
     let is_text =
         |file: &&File| [".txt", ".html"].iter().any(|end| file.name().to_ascii_lowercase().ends_with(end));
     for file in files.iter().filter(is_text) {
@@ -61,7 +61,7 @@ pub async fn gather(files: &[File], folders: &[JsValue]) -> Gradebook {
     for (path, file) in found.into_iter().filter(|(path, _)| !is_hidden_below(path)) {
         match file {
             Some(file) if is_zip(&path) => add_zip(&mut book, path, &file).await,
-            file => book.add_found(path, start(file).await.ok_or_else(|| say!("hand-in.unread").to_owned())),
+            file => book.add_found(path, read_prefix(file).await.ok_or_else(|| say!("hand-in.unread").to_owned())),
         }
     }
     book
@@ -78,8 +78,8 @@ async fn add_zip(book: &mut Gradebook, name: String, zip: &File) {
         Ok(entries) => entries,
         Err(why) => return book.add(name, Err(why)),
     };
-    for place in (0..entries.length()).step_by(2) {
-        let (path, content) = (entries.get(place).as_string().unwrap_or_default(), entries.get(place + 1));
+    for index in (0..entries.length()).step_by(2) {
+        let (path, content) = (entries.get(index).as_string().unwrap_or_default(), entries.get(index + 1));
         if !is_hidden(&path) {
             let bytes = content.as_string().map_or_else(|| Ok(Uint8Array::new(&content).to_vec()), Err);
             book.add_found([&name, "/", &path].concat(), bytes);
@@ -95,12 +95,12 @@ async fn walk(folder: &JsValue, found: &mut Vec<Found>) -> Option<()> {
         let Some(entry) = waiting.pop() else { return Some(()) };
         let path = text(&entry, "fullPath").trim_start_matches('/').to_owned();
         if !field(&entry, "isDirectory").is_truthy() {
-            found.push((path, ask(&entry, "file").await.map(JsCast::unchecked_into)));
+            found.push((path, call_async(&entry, "file").await.map(JsCast::unchecked_into)));
         } else if !is_hidden_below(&path) {
             let reader = call(&entry, "createReader", &Array::new()).ok()?;
             // A directory reader returns a hundred entries at a time, and finally an empty batch.
             while let Some(batch) =
-                Some(Array::from(&ask(&reader, "readEntries").await?)).filter(|it| it.length() > 0)
+                Some(Array::from(&call_async(&reader, "readEntries").await?)).filter(|it| it.length() > 0)
             {
                 waiting.extend(batch.iter());
             }
@@ -114,27 +114,27 @@ async fn read(file: &File) -> Option<String> {
 }
 
 /// Reads up to `MAX_BYTES + 1` bytes of `file`, which is enough to detect that it is too large.
-async fn start(file: Option<File>) -> Option<Vec<u8>> {
+async fn read_prefix(file: Option<File>) -> Option<Vec<u8>> {
     let start = file?.slice_with_i32_and_i32(0, MAX_BYTES as i32 + 1).ok()?;
     Some(Uint8Array::new(&JsFuture::from(start.array_buffer()).await.ok()?).to_vec())
 }
 
-fn field(of: &JsValue, name: &str) -> JsValue {
-    Reflect::get(of, &name.into()).unwrap_or_default()
+fn field(value: &JsValue, name: &str) -> JsValue {
+    Reflect::get(value, &name.into()).unwrap_or_default()
 }
 
-fn text(of: &JsValue, name: &str) -> String {
-    field(of, name).as_string().unwrap_or_default()
+fn text(value: &JsValue, name: &str) -> String {
+    field(value, name).as_string().unwrap_or_default()
 }
 
-fn call(of: &JsValue, method: &str, args: &Array) -> Result<JsValue, JsValue> {
-    field(of, method).dyn_into::<Function>()?.apply(of, args)
+fn call(value: &JsValue, method: &str, args: &Array) -> Result<JsValue, JsValue> {
+    field(value, method).dyn_into::<Function>()?.apply(value, args)
 }
 
 /// Calls a JavaScript method that takes success and failure callbacks, and awaits its result.
-async fn ask(of: &JsValue, method: &str) -> Option<JsValue> {
+async fn call_async(value: &JsValue, method: &str) -> Option<JsValue> {
     let promise = Promise::new(&mut |done, failed| {
-        if call(of, method, &Array::of2(&done, &failed)).is_err() {
+        if call(value, method, &Array::of2(&done, &failed)).is_err() {
             let _ = failed.call0(&JsValue::NULL);
         }
     });

@@ -38,7 +38,7 @@ thread_local! {
 /// Grades the dropped files and folders if they include a hand-in, and returns whether they do. An unreadable
 /// zip archive counts as a hand-in.
 pub async fn grade_if_any(page: Page, files: &[File], folders: &[JsValue]) -> bool {
-    let is_among = files::is_among(files).await;
+    let is_among = files::contains_hand_in(files).await;
     if !is_among && folders.is_empty() && !files.iter().any(|file| is_zip(&file.name())) {
         return false;
     }
@@ -92,7 +92,7 @@ async fn check(
         if let Err(why) = grade_in_all_editions(&mut book, id).await {
             return show(Grading::Status(say!("hand-in.no-lesson", why)));
         }
-        texts::rest(Duration::ZERO).await;
+        texts::sleep(Duration::ZERO).await;
     }
     let differs = book.rows().iter().filter_map(Row::named_course).any(|named| named.differs_from(&own));
     let may_be_built_in = scope == Scope::BuiltIn || scope == Scope::Unnamed && differs;
@@ -146,27 +146,27 @@ async fn grade_lesson(book: &mut Gradebook, lesson: &StagedLesson) {
     }
     super::challenges::grade(book, lesson).await;
     let mut passes = search_mends(lesson, book.mends(lesson)).await;
-    for (place, staging) in lesson.staging.iter().enumerate() {
+    for (index, staging) in lesson.staging.iter().enumerate() {
         let Some(spec) = &staging.puzzle else { continue };
-        for text in book.cures(lesson, place) {
-            let holds = search_cure(FixVerifier::new(spec, &text)).await;
-            passes.extend(holds.map(|holds| ((place, text), holds)));
+        for text in book.fixes(lesson, index) {
+            let holds = search_fix(FixVerifier::new(spec, &text)).await;
+            passes.extend(holds.map(|holds| ((index, text), holds)));
         }
     }
-    book.grade_lesson_with(lesson, &|place, text| passes.get(&(place, text.to_owned())).copied());
+    book.grade_lesson_with(lesson, &|index, text| passes.get(&(index, text.to_owned())).copied());
 }
 
 /// Returns whether each fix passes the counterexample search, keyed by step index and source code. Fixes
 /// whose worker failed are omitted.
 async fn search_mends(lesson: &StagedLesson, mends: Vec<(usize, String)>) -> BTreeMap<(usize, String), bool> {
     let mut all = BTreeMap::new();
-    for (place, step) in lesson.lesson.steps.iter().enumerate() {
+    for (index, step) in lesson.lesson.steps.iter().enumerate() {
         let Some(solution) = step.moment.as_ref().and_then(Moment::own_mend) else { continue };
-        let own = mends.iter().filter(|(at, text)| *at == place && interpreter::is_admitted(text));
+        let own = mends.iter().filter(|(at, text)| *at == index && interpreter::is_admitted(text));
         let texts: Vec<String> = own.map(|(_, text)| text.clone()).collect();
         if !texts.is_empty() {
             let passes = mend::passes(solution, &texts).await.unwrap_or_default();
-            all.extend(texts.into_iter().map(|text| (place, text)).zip(passes));
+            all.extend(texts.into_iter().map(|text| (index, text)).zip(passes));
         }
     }
     all
@@ -174,17 +174,17 @@ async fn search_mends(lesson: &StagedLesson, mends: Vec<(usize, String)>) -> BTr
 
 /// Returns whether a puzzle fix holds, or `None` if the search is undecided or one of its programs cannot
 /// run.
-async fn search_cure(mut referee: FixVerifier) -> Option<bool> {
+async fn search_fix(mut verifier: FixVerifier) -> Option<bool> {
     let mut rested = dom::now_millis();
     loop {
-        if let Some(text) = referee.program() {
+        if let Some(text) = verifier.program() {
             interpreter::admit(text).await.ok()?;
         }
-        if let Some(verdict) = referee.advance(STATES) {
+        if let Some(verdict) = verifier.advance(STATES) {
             return verdict.holds();
         }
         if dom::now_millis() > rested + SLICE {
-            texts::rest(Duration::ZERO).await;
+            texts::sleep(Duration::ZERO).await;
             rested = dom::now_millis();
         }
     }

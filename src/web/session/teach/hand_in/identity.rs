@@ -14,8 +14,8 @@ use crate::session::page::Page;
 
 const SETTINGS: [&str; 2] = [NAME, NUMBER];
 
-fn value(place: usize) -> String {
-    storage::setting(SETTINGS[place]).unwrap_or_default()
+fn value(index: usize) -> String {
+    storage::setting(SETTINGS[index]).unwrap_or_default()
 }
 
 /// Returns the learner's stored name and student number. Either may be empty.
@@ -37,7 +37,7 @@ pub fn foreign(page: Page) -> Memo<usize> {
 }
 
 /// Builds a button that restores an earlier name and student number, and then calls `then`.
-pub fn way_back(earlier: Identity, then: impl Fn() + 'static) -> El {
+pub fn restore_button(earlier: Identity, then: impl Fn() + 'static) -> El {
     let label = say!("problem-step.go-on-as", name = earlier.says());
     let back = move || {
         storage::set_setting(NAME, &earlier.name);
@@ -50,9 +50,9 @@ pub fn way_back(earlier: Identity, then: impl Fn() + 'static) -> El {
 /// Builds the form for the name and student number, which are saved as they are typed. Submitting it calls
 /// `then`.
 pub fn form(label: &str, then: impl Fn() + 'static) -> El {
-    let field = |place: usize, label: &str, attributes: &[(&str, &str)]| {
-        let keep = move |event: Event| storage::set_setting(SETTINGS[place], &event_target_value(&event));
-        let input = el("input").attrs(&[("maxlength", &MAX_NAME.to_string()), ("value", &value(place))]);
+    let field = |index: usize, label: &str, attributes: &[(&str, &str)]| {
+        let keep = move |event: Event| storage::set_setting(SETTINGS[index], &event_target_value(&event));
+        let input = el("input").attrs(&[("maxlength", &MAX_NAME.to_string()), ("value", &value(index))]);
         let input = input.attrs(attributes).on("input", keep);
         el("label").class("field stacked").child(el("span").text(label)).child(input)
     };

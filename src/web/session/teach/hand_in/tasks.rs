@@ -37,7 +37,7 @@ pub async fn load(id: &'static str) -> Result<Tasks, String> {
     if let Some(tasks) = CACHE.with_borrow(|all| all.iter().find(is_wanted).map(|(_, tasks)| tasks.clone())) {
         return Ok(tasks);
     }
-    texts::rest(Duration::ZERO).await;
+    texts::sleep(Duration::ZERO).await;
     let staged = library::load(id).await?;
     let tasks = Tasks::new(id, &staged.lesson, &staged.ids);
     CACHE.with_borrow_mut(|all| all.push((text, tasks.clone())));

@@ -6,7 +6,7 @@ use lightcone_exercises::workload::{Packet, Variant};
 
 use super::super::timetable::stream;
 use super::super::{CLIENTS, Liveness, Rule, WORKLOADS, Workload};
-use super::{CHECKING, Call, Undecided, check, witness};
+use super::{CHECKER_BUDGET, Call, Undecided, check, witness};
 
 const HISTORIES: u64 = 1_500;
 const MAX_CALLS: usize = 7;
@@ -36,7 +36,7 @@ fn history(workload: &Workload, draw: &mut Draw) -> Vec<Call> {
     for event in (0..60).map(EventId) {
         let (client, place) = (index(draw, workload.clients), index(draw, calls.len()));
         let is_busy = calls.iter().any(|it| it.client.index() == client && it.answered.is_none());
-        let gives_up = workload.owed != Liveness::All && draw.below(4) == 0;
+        let gives_up = workload.liveness != Liveness::All && draw.below(4) == 0;
         if draw.below(4) == 0 && calls.len() < MAX_CALLS && (!is_busy || gives_up) {
             let (requests, number) = (workload.api.requests, calls.len() as u64 + 1);
             let variant = requests[index(draw, requests.len())];
@@ -58,12 +58,12 @@ fn history(workload: &Workload, draw: &mut Draw) -> Vec<Call> {
                 at: TrueTime::ZERO,
                 who: CLIENTS[client],
                 asked: Packet { number, variant, values },
-                told: None,
+                answer_packet: None,
             });
             ready.push(None);
         } else if let Some(call) = calls.get_mut(place).filter(|it| it.answered.is_none()) {
             if let Some(told) = ready[place].take() {
-                (call.answered, call.told) = (Some(event), Some(told));
+                (call.answered, call.answer_packet) = (Some(event), Some(told));
                 continue;
             }
             let (mut seen, some) = (done.clone(), index(draw, done.len()));
@@ -92,7 +92,7 @@ fn has_order(workload: &Workload, left: &[&Call], done: &[Packet]) -> bool {
             let rest: Vec<&Call> = left.iter().copied().filter(|it| it.called != next.called).collect();
             let change = (next.is_change() && told.variant != Variant::Refused).then(|| next.asked.clone());
             rest.iter().all(|it| it.answered.is_none_or(|at| at > next.called))
-                && next.told.as_ref().is_none_or(|own| *own == told)
+                && next.answer_packet.as_ref().is_none_or(|own| *own == told)
                 && has_order(workload, &rest, &[done, change.as_slice()].concat())
         })
 }
@@ -106,26 +106,26 @@ fn oracle(workload: &Workload, calls: &[Call]) -> bool {
     };
     let known = |call: &Call| -> Vec<u64> {
         let of =
-            |it: &Call| [&it.asked.values[..], &it.told.as_ref().expect("it is answered").values].concat();
+            |it: &Call| [&it.asked.values[..], &it.answer_packet.as_ref().expect("it is answered").values].concat();
         earlier(call).into_iter().flat_map(of).collect()
     };
     let is_right = |read: &Call| {
         let made: Vec<&Call> =
             calls.iter().filter(|it| it.is_change() && Some(it.called) < read.answered).collect();
-        let list = &read.told.as_ref().expect("it is answered").values;
+        let list = &read.answer_packet.as_ref().expect("it is answered").values;
         if workload.rule == Rule::Counter {
             return (0..1_u32 << made.len()).any(|set| {
                 let has = |nth: &usize| set >> nth & 1 == 1;
                 (0..made.len()).all(|nth| has(&nth) || !earlier(read).contains(&made[nth]))
                     && (0..made.len()).filter(has).map(|nth| made[nth].asked.value(0)).sum::<i128>()
-                        == read.found()
+                        == read.reply_value()
             });
         }
-        let place = |post: &u64| list.iter().position(|it| it == post);
+        let index = |post: &u64| list.iter().position(|it| it == post);
         let is_in_place = |(nth, post): (usize, &u64)| {
             let is_after_causes =
-                |call: &Call| known(call).iter().all(|it| place(it).is_some_and(|it| it < nth));
-            place(post) == Some(nth)
+                |call: &Call| known(call).iter().all(|it| index(it).is_some_and(|it| it < nth));
+            index(post) == Some(nth)
                 && made.iter().any(|it| {
                     it.asked.values[0] == *post && (workload.rule != Rule::Chat || is_after_causes(it))
                 })
@@ -136,7 +136,7 @@ fn oracle(workload: &Workload, calls: &[Call]) -> bool {
     match workload.rule {
         Rule::Once | Rule::Linearizable => has_order(workload, &calls.iter().collect::<Vec<_>>(), &[]),
         Rule::Ids => answered().all(|one| {
-            one.found() < 10_000 && answered().filter(|it| it.found() == one.found()).count() == 1
+            one.reply_value() < 10_000 && answered().filter(|it| it.reply_value() == one.reply_value()).count() == 1
         }),
         _ => answered().filter(|it| !it.is_change()).all(is_right),
     }
@@ -145,7 +145,7 @@ fn oracle(workload: &Workload, calls: &[Call]) -> bool {
 /// Returns the history as it was just after `event`, without later calls and replies.
 fn until(calls: &[Call], event: EventId) -> Vec<Call> {
     let then = |call: &Call| match call.answered {
-        Some(answered) if answered > event => Call { answered: None, told: None, ..call.clone() },
+        Some(answered) if answered > event => Call { answered: None, answer_packet: None, ..call.clone() },
         _ => call.clone(),
     };
     calls.iter().filter(|it| it.called < event).map(then).collect()
@@ -160,7 +160,7 @@ fn exhausted_budget_never_gives_a_wrong_verdict() {
             Err(Undecided) => undecided += 1,
             Ok(found) => assert_eq!(found.is_none(), oracle(&WORKLOADS[6], &calls), "seed {seed}"),
         }
-        assert!(witness(&calls, CHECKING).is_ok());
+        assert!(witness(&calls, CHECKER_BUDGET).is_ok());
     }
     assert!(undecided > 0);
 }
@@ -206,7 +206,7 @@ fn impossible_total_lists_all_valid_totals_or_the_nearest_ones() {
         at: TrueTime::ZERO,
         who: CLIENTS[usize::from(client)],
         asked: Packet { number: nth.into(), variant, values },
-        told: Some(Packet { number: nth.into(), variant: answer, values: found }),
+        answer_packet: Some(Packet { number: nth.into(), variant: answer, values: found }),
     };
     let (mut whole, mut partial) = (0, 0);
     for seed in 0..HISTORIES {

@@ -71,7 +71,7 @@ impl Painter<'_> {
             Font::Alarm
         };
         let at = Point::new(x, font.extent("").1 / 2.0 + 3.0);
-        let chip = self.pen.chip(at, &font.cut(note, self.view.width - 28.0), font, tone);
+        let chip = self.pen.chip(at, &font.truncate(note, self.view.width - 28.0), font, tone);
         self.taken.push(chip);
     }
 }

@@ -8,7 +8,7 @@ use lightcone_app::{screen, tiles, titles};
 use lightcone_course::lesson::syllabus;
 use lightcone_diagram::{Theme, svg};
 
-use super::{TILE, link, state, way};
+use super::{TILE, link, state, lesson_progress};
 use crate::kit::dom;
 use crate::kit::el::{El, el};
 use crate::kit::words::say;
@@ -20,7 +20,7 @@ pub(super) fn view(page: Page) -> El {
     let mut parts = path::parts();
     let further = parts.pop().map(|part| {
         let title = el("h2").text(part.title()).text(" ").child(el("small").text(say!("map.further-says")));
-        el("section").class("further").child(title).child(things(page, &part))
+        el("section").class("further").child(title).child(item_list(page, &part))
     });
     let parts = parts.iter().enumerate().map(|(nth, it)| part(page, nth, it));
     el("div").child(el("div").class("module").children(parts)).child(outcomes(page)).maybe(further)
@@ -49,12 +49,12 @@ fn part(page: Page, nth: usize, part: &PathPart) -> El {
         .child(el("span").attr("aria-hidden", "true").html(&picture.unwrap_or_default()))
         .child(el("b").text(name))
         .child(el("small").text(says));
-    let length = match next::done_of(page.host, &part.things) {
+    let length = match next::done_of(page.host, &part.items) {
         0 => say!("map.minutes", n = part.minutes()),
-        done => say!("map.begun", done, all = part.things.len()),
+        done => say!("map.begun", done, all = part.items.len()),
     };
     let summary = el("summary").attr("aria-label", &[part.title(), &length].join(", ")).text(&length);
-    let list = el("details").child(summary).child(things(page, part));
+    let list = el("details").child(summary).child(item_list(page, part));
     // On a phone the lists start collapsed, because they would not fit on the first screen.
     let list = if dom::matches(super::super::PHONE) { list } else { list.attr("open", "") };
     el("section")
@@ -64,27 +64,27 @@ fn part(page: Page, nth: usize, part: &PathPart) -> El {
         .child(list)
 }
 
-fn things(page: Page, part: &PathPart) -> El {
+fn item_list(page: Page, part: &PathPart) -> El {
     let row = |thing: &PathItem| {
         let (link, title, state) = match *thing {
             PathItem::Lesson(id) if let Some(topic) = syllabus::find(id) => {
-                let way = way(page, topic);
+                let way = lesson_progress(page, topic);
                 (link(id, "topic is-core", &way), titles::term(topic).to_owned(), state(topic, &way))
             }
-            PathItem::Dare(dare) => played(page, *thing, say!("map.dare", n = dare as usize + 1)),
-            _ => played(page, *thing, next::title(*thing)),
+            PathItem::Dare(dare) => activity_row(page, *thing, say!("map.dare", n = dare as usize + 1)),
+            _ => activity_row(page, *thing, next::title(*thing)),
         };
         el("li").child(link.child(el("span").class("number")).child(el("b").text(&title)).child(state))
     };
-    el("ol").children(part.things.iter().map(row))
+    el("ol").children(part.items.iter().map(row))
 }
 
 /// Returns the link, title and status label for an item of the learning path that is not a lesson.
-fn played(page: Page, thing: PathItem, title: String) -> (El, String, El) {
-    let (link, state) = (next::link(thing).class("topic is-played"), el("small").class("state"));
-    match next::is_done(page.host, thing) {
+fn activity_row(page: Page, item: PathItem, title: String) -> (El, String, El) {
+    let (link, state) = (next::link(item).class("topic is-played"), el("small").class("state"));
+    match next::is_done(page.host, item) {
         true => (link.attr("data-passed", ""), title, state.text(&format!("✓ {}", say!("map.done")))),
-        false => (link, title, state.text(&say!("map.minutes", n = path::minutes(thing)))),
+        false => (link, title, state.text(&say!("map.minutes", n = path::minutes(item)))),
     }
 }
 

@@ -73,7 +73,7 @@ impl Search {
     }
 
     /// Returns whether there is a query, in which case the results replace the course map.
-    pub(super) fn is_asked(self) -> bool {
+    pub(super) fn has_query(self) -> bool {
         self.query.with(|query| !query.trim().is_empty())
     }
 
@@ -88,7 +88,7 @@ impl Search {
         };
         let element = el("course-search")
             .attr("data-words", &WORDS.map(|name| [name, words::text(name)].join(": ")).join("\n"))
-            .attr_by("data-query", move || self.is_asked().then(|| query.get()))
+            .attr_by("data-query", move || self.has_query().then(|| query.get()))
             .text(say!("search.loading"))
             .on("click", follow);
         let results = Rc::new(Results {
@@ -98,7 +98,7 @@ impl Search {
             awaited: Cell::new(0),
             is_requested: Cell::new(false),
         });
-        if untrack(|| self.is_asked()) {
+        if untrack(|| self.has_query()) {
             results.load();
         }
         let hint = if course.is_listed { say!("map.search") } else { say!("map.search-hint") };
@@ -132,7 +132,7 @@ impl Results {
                 own.texts.borrow_mut().extend(text.ok().map(|text| (name, text)));
                 own.awaited.set(own.awaited.get() - 1);
                 if name == GLOSSARY || own.awaited.get() == 0 {
-                    own.hand_over();
+                    own.set_sources();
                 }
             });
         }
@@ -143,7 +143,7 @@ impl Results {
         if is_defined(&self.element) || self.is_requested.replace(true) {
             return;
         }
-        let script = el("script").attr("src", &format!("{SCRIPT}{}", texts::build()));
+        let script = el("script").attr("src", &format!("{SCRIPT}{}", texts::build_query()));
         let (failed, element) = (Rc::clone(self), self.element.clone());
         dom::listen(script.raw(), "error", move |_: Event| {
             failed.is_requested.set(false);
@@ -158,7 +158,7 @@ impl Results {
     }
 
     /// Passes the searchable texts to the element, as the `Sources` type of `www/search/index.js`.
-    fn hand_over(&self) {
+    fn set_sources(&self) {
         let texts = self.texts.borrow();
         let text = |name: &str| texts.get(name).map_or("", String::as_str);
         let row = |kind: &str, id: &str, title: &str, terms: &str, text: &str| {

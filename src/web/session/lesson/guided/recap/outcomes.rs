@@ -30,7 +30,7 @@ pub(super) fn view(page: Page, title: El, text: El) -> El {
     let main = el("main").class("course-main recap ending");
     if !page.read(has_come) {
         let first = Route::step(ENDING.id, FIRST_STEP, Form::Guided).to_fragment();
-        dom::when_settled(move || _ = window().location().replace(&address::whole(&first)));
+        dom::when_settled(move || _ = window().location().replace(&address::full_url(&first)));
         return main.child(title);
     }
     let marks = RwSignal::new(None);
@@ -45,7 +45,7 @@ pub(super) fn view(page: Page, title: El, text: El) -> El {
         Some(Ok(marks)) => list(marks),
     };
     let onward = next::after(page.host, Some(PathItem::Recap(Recap::ENDING)));
-    let further = path::parts().pop().filter(|part| part.things.contains(&onward.thing));
+    let further = path::parts().pop().filter(|part| part.items.contains(&onward.item));
     let button =
         further.map_or_else(|| onward.button(page.host), |it| onward.named_button(page.host, it.title()));
     main.child(title)
