@@ -178,13 +178,13 @@ fn late_or_doubled(trace: &Trace) -> Vec<Trouble<'_>> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::puppets;
+    use crate::test_traces;
 
     const MS: u64 = 1_000_000;
 
     #[test]
     fn skew_larger_than_the_delay_is_reported_as_backward() {
-        let trace = puppets::trace(2, &[25], "0 a>b, 30 b>a, 60 a>b 30");
+        let trace = test_traces::trace(2, &[25], "0 a>b, 30 b>a, 60 a>b 30");
         let all: Vec<Backward> = backward(&trace).collect();
         assert_eq!(all.len(), 1, "an answer goes the other way, and 30 ms are longer than 25");
         let first = all[0];
@@ -197,13 +197,13 @@ mod tests {
 
     #[test]
     fn skew_equal_to_the_delay_is_not_backward() {
-        assert_eq!(backward(&puppets::trace(2, &[10], "0 a>b")).count(), 0);
-        assert_eq!(backward(&puppets::trace(2, &[11], "0 a>b")).count(), 1);
+        assert_eq!(backward(&test_traces::trace(2, &[10], "0 a>b")).count(), 0);
+        assert_eq!(backward(&test_traces::trace(2, &[11], "0 a>b")).count(), 1);
     }
 
     #[test]
     fn a_log_sorted_by_time_puts_effects_first() {
-        let trace = puppets::trace(2, &[25], "0 a>b, 12 b, 20 b, 26 b");
+        let trace = test_traces::trace(2, &[25], "0 a>b, 12 b, 20 b, 26 b");
         let causality = Causality::of(&trace);
         let before = |max| sorted_before(&trace, &causality, EventId(0), max);
         assert_eq!(before(9), [1, 2, 3].map(EventId));
@@ -216,7 +216,7 @@ mod tests {
 
     #[test]
     fn message_anomalies_are_sorted_by_time() {
-        let trace = puppets::trace(2, &[], "0 a>b 50, 1 a>b, 2 a>b lost, 3 a>b twice");
+        let trace = test_traces::trace(2, &[], "0 a>b 50, 1 a>b, 2 a>b lost, 3 a>b twice");
         // After the sends e0 to e3, the duplicate of message 3 arrives at once, followed by messages 1, 3 and
         // 0.
         let received = |nth: usize| {
@@ -239,6 +239,6 @@ mod tests {
 
     #[test]
     fn fault_free_run_has_no_anomalies() {
-        assert!(troubles(&puppets::trace(2, &[], "0 a>b, 1 b>a, 30 a>b")).is_empty());
+        assert!(troubles(&test_traces::trace(2, &[], "0 a>b, 1 b>a, 30 a>b")).is_empty());
     }
 }

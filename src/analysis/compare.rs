@@ -133,11 +133,11 @@ fn unique(all: &[Standing]) -> impl Iterator<Item = EventId> + '_ {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{Causality, puppets};
+    use crate::{Causality, test_traces};
     use lightcone_engine::sim::EventKind;
 
     fn compared(left: &str, right: &str) -> (Trace, Trace, Comparison) {
-        let (left, right) = (puppets::trace(3, &[], left), puppets::trace(3, &[], right));
+        let (left, right) = (test_traces::trace(3, &[], left), test_traces::trace(3, &[], right));
         let comparison = Comparison::of(&left, &right);
         (left, right, comparison)
     }

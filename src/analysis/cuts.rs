@@ -271,11 +271,11 @@ fn last_matching(max: u32, mut test: impl FnMut(u32) -> bool) -> u32 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::puppets;
+    use crate::test_traces;
 
     /// Builds a trace based on Mattern's figure, in which `a` sends to `b`, which then sends to `c`.
     fn letters() -> (Trace, Causality) {
-        let trace = puppets::trace(3, &[], "0 a>b, 20 b>c, 40 c>a lost, 41 a");
+        let trace = test_traces::trace(3, &[], "0 a>b, 20 b>c, 40 c>a lost, 41 a");
         let causality = Causality::of(&trace);
         (trace, causality)
     }

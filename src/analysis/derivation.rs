@@ -193,7 +193,7 @@ fn hybrid(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::puppets;
+    use crate::test_traces;
 
     const A: NodeId = NodeId(0);
     const B: NodeId = NodeId(1);
@@ -206,7 +206,7 @@ mod tests {
     const TEXT: &str = "0 a>b, 1 c, 2 c, 12 b>c, 400 c";
 
     fn why(event: u32) -> Derivation {
-        let trace = puppets::trace(3, &[100], TEXT);
+        let trace = test_traces::trace(3, &[100], TEXT);
         Derivation::of(&trace, &Causality::of(&trace), &Stamps::of(&trace), EventId(event))
     }
 

@@ -167,10 +167,10 @@ fn one_by_one(trace: &Trace, causality: &Causality, reported: impl Fn(u32, u32) 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::puppets;
+    use crate::test_traces;
 
     fn judge(nodes: usize, ahead_ms: &[i64], text: &str) -> (Trace, Vec<Judgement>) {
-        let trace = puppets::trace(nodes, ahead_ms, text);
+        let trace = test_traces::trace(nodes, ahead_ms, text);
         let judgements = of(&trace, &Causality::of(&trace));
         (trace, judgements)
     }

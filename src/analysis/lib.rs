@@ -43,7 +43,7 @@ pub mod plots;
 #[doc(hidden)]
 pub mod practice;
 #[cfg(test)]
-mod puppets;
+mod test_traces;
 pub mod quiz;
 pub mod search;
 pub mod series;

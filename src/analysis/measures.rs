@@ -301,7 +301,7 @@ fn put(points: &mut Vec<(u64, u64)>, at: TrueTime, value: u64) {
 mod tests {
     use super::*;
     use crate::trips::trips;
-    use crate::{Statistics, puppets};
+    use crate::{Statistics, test_traces};
 
     #[test]
     fn interval_lengths_are_round_and_give_at_most_40_intervals() {
@@ -313,7 +313,7 @@ mod tests {
 
     #[test]
     fn per_interval_counts_sum_to_the_run_totals() {
-        let trace = puppets::trace(3, &[], "0 a>b, 1 a>c lost, 2 b, 3 c>a twice, 4 c, 25 b>a");
+        let trace = test_traces::trace(3, &[], "0 a>b, 1 a>c lost, 2 b, 3 c>a twice, 4 c, 25 b>a");
         let flows = Flows::of(&trace, &trips(&trace));
         let counts = Statistics::of(&trace).messages;
         let sum = |counts: &[u64]| counts.iter().sum::<u64>();

@@ -208,10 +208,10 @@ fn is_clear(trace: &Trace, causality: &Causality, cut: &Frontier, seen: &[EventI
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::puppets;
+    use crate::test_traces;
 
     fn run() -> (Trace, Causality, Vec<EventId>) {
-        let trace = puppets::trace(3, &[], "0 a>b, 1 c>b 30, 5 a, 15 b>c, 20 c>a, 22 b, 50 a>c, 51 b>a");
+        let trace = test_traces::trace(3, &[], "0 a>b, 1 c>b 30, 5 a, 15 b>c, 20 c>a, 22 b, 50 a>c, 51 b>a");
         let causality = Causality::of(&trace);
         let seen = trace.events().collect();
         (trace, causality, seen)
@@ -255,7 +255,7 @@ mod tests {
     /// events.
     #[test]
     fn cut_never_separates_simultaneous_events_on_a_node() {
-        let trace = puppets::trace(3, &[], "0 a>b 20, 5 c>a, 20 b>c, 40 c>b, 45 a>b");
+        let trace = test_traces::trace(3, &[], "0 a>b 20, 5 c>a, 20 b>c, 40 c>b, 45 a>b");
         let causality = Causality::of(&trace);
         let seen: Vec<EventId> = trace.events().collect();
         let at = |event: EventId| trace.at(event);

@@ -62,11 +62,11 @@ pub fn quantile<T: Copy + Ord>(values: &[T], share_ppm: u32) -> Option<T> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::puppets;
+    use crate::test_traces;
 
     #[test]
     fn events_are_counted_per_interval_including_empty_intervals() {
-        let trace = puppets::trace(2, &[], "0 a, 1 a, 2 b, 9 a, 10 b");
+        let trace = test_traces::trace(2, &[], "0 a, 1 a, 2 b, 9 a, 10 b");
         let unit = trace.at(EventId(1)).since(trace.at(EventId(0)));
         let all = counts(&trace, unit.times(2).expect("short"), |_| true);
         assert_eq!(all.iter().sum::<u32>(), 5);
@@ -81,7 +81,7 @@ mod tests {
         // An end before its begin is ignored, as is a repeated begin or end. Each number is timed separately.
         let script =
             "0 a end 1, 1 a begin 1, 2 a begin 1, 3 b end 1, 5 a end 1, 8 a end 1, 9 a begin 2, 10 b begin 1";
-        let trace = puppets::trace(2, &[], script);
+        let trace = test_traces::trace(2, &[], script);
         let found = times(&trace, "begin", "end");
         let took = |millis: u64| Some(Duration::millis(millis));
         let expected = [((NodeId(0), 1), took(4)), ((NodeId(0), 2), None), ((NodeId(1), 1), None)];

@@ -90,11 +90,11 @@ impl Statistics {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::puppets;
+    use crate::test_traces;
 
     #[test]
     fn each_event_and_message_is_counted_once() {
-        let trace = puppets::trace(3, &[], "0 a>b, 1 a>c lost, 2 b, 3 c>a twice, 4 c");
+        let trace = test_traces::trace(3, &[], "0 a>b, 1 a>c lost, 2 b, 3 c>a twice, 4 c");
         let counts = Statistics::of(&trace);
         assert_eq!(counts.events(), trace.len() as u64);
         let events: Vec<u32> = counts.nodes.iter().map(|node| node.events).collect();
@@ -106,7 +106,7 @@ mod tests {
 
     #[test]
     fn message_in_flight_counts_as_neither_arrived_nor_lost() {
-        let mut engine = puppets::engine(2, &[], "0 a>b");
+        let mut engine = test_traces::engine(2, &[], "0 a>b");
         while engine.trace().messages() == 0 {
             engine.step().expect("a sends");
         }

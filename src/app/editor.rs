@@ -7,7 +7,7 @@ mod drag;
 mod picture;
 mod view;
 
-use lightcone_diagram::lettered::{Gesture, Place, Target};
+use lightcone_diagram::event_diagram::{Gesture, Place, Target};
 use lightcone_formats::notation::sequence::Diagram;
 use lightcone_formats::notation::source::{Document, Edit, Naming, Refusal};
 use lightcone_formats::notation::{Figure, Mistake};

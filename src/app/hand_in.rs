@@ -14,7 +14,7 @@ mod class;
 #[doc(hidden)]
 pub mod courses;
 #[doc(hidden)]
-pub mod cures;
+pub mod fixes;
 #[doc(hidden)]
 pub mod derived;
 #[doc(hidden)]

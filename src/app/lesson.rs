@@ -46,7 +46,7 @@ pub(crate) mod replay;
 mod scene;
 pub(crate) mod screen;
 mod state;
-mod telling;
+mod feedback;
 pub(crate) mod tidying;
 
 pub use cell::CellRun;
@@ -66,8 +66,8 @@ pub(crate) use state::LessonState;
 use state::Stop;
 pub use state::{Guide, Phase, Quiz, Told};
 #[doc(hidden)]
-pub use telling::right_answer;
-pub(crate) use telling::{plain, verdict};
+pub use feedback::right_answer;
+pub(crate) use feedback::{plain, verdict};
 
 /// The lesson ID under which the free-play cluster is opened. No progress is recorded for it.
 pub const CLUSTER: &str = "cluster";

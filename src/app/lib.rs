@@ -73,7 +73,7 @@ pub mod lab;
 mod legacy;
 mod lesson;
 pub mod link;
-mod looks;
+mod view_changes;
 pub mod matrix;
 mod model;
 mod network;
@@ -126,7 +126,7 @@ pub use lesson::{
 #[doc(hidden)]
 pub use lesson::{beats, drag, pending_fix, problem_file, problem_step, puzzle_step, recap, right_answer};
 pub use link::{BadLink, Link};
-pub use looks::ViewMsg;
+pub use view_changes::ViewMsg;
 pub use model::{Dialog, Model, Notice};
 pub use network::NetworkMsg;
 #[doc(hidden)]

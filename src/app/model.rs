@@ -17,7 +17,7 @@ use crate::imported_log::ImportedLog;
 use crate::lab::undo::UndoEntry;
 use crate::lesson::LessonState;
 use crate::link::NO_HASH;
-use crate::looks::ViewHistory;
+use crate::view_changes::ViewHistory;
 use crate::page_state::PageState;
 use crate::playback::{Pace, Speed};
 use crate::session::{Session, record};

@@ -9,7 +9,7 @@ mod given;
 mod picture;
 pub mod room;
 mod sheet;
-pub mod ways;
+pub mod entry_points;
 mod working;
 
 use lightcone_analysis::practice::{Answer, Kind, Problem, Property, Size, Task};

@@ -7,7 +7,7 @@ use lightcone_engine::sim::{Item, Widget};
 use lightcone_words::say;
 
 use crate::hand_in::derived::{round_name, source};
-use crate::practice::ways::{Drill, PUZZLES};
+use crate::practice::entry_points::{Drill, PUZZLES};
 use crate::titles;
 
 /// One line per tile: a lesson ID, an icon, and the cells drawn below it. `_` is an empty cell, and equal

@@ -18,7 +18,7 @@ use crate::lab::pacing;
 use crate::lab::undo::{self, UndoEntry};
 use crate::lesson::{LessonMsg, Quizzing, replay};
 use crate::link::Link;
-use crate::looks::ViewMsg;
+use crate::view_changes::ViewMsg;
 use crate::model::{Dialog, Model, view_of};
 use crate::page_state::PageMsg;
 use crate::playback::{Pace, Speed};

@@ -27,9 +27,9 @@ mod lint;
 mod markdown;
 mod matrix;
 mod measure;
-mod moment;
+mod run_block;
 mod names;
-mod nearest;
+mod suggestions;
 mod offer;
 mod outline;
 mod parts;
@@ -43,8 +43,8 @@ mod quantity;
 #[doc(hidden)]
 pub mod range;
 mod reach;
-mod read;
-mod reader;
+mod parser;
+mod expressions;
 mod report;
 #[doc(hidden)]
 pub mod retired;
@@ -143,7 +143,7 @@ impl StagedLesson {
     pub fn parse(name: &str, text: &str, scene: &'static Scene) -> Result<Self, BadLesson> {
         let no_figures =
             |_: &str| Err((0, "a lesson with a figure is read by `StagedLesson::read`".to_owned()));
-        Self::or_first_error(name, read::lesson(name, text, Some(scene), &no_figures))
+        Self::or_first_error(name, parser::lesson(name, text, Some(scene), &no_figures))
     }
 
     /// Parses a lesson that names its own scene or contains figures. [`id_of`] derives its ID from the file
@@ -152,7 +152,7 @@ impl StagedLesson {
     /// # Errors
     /// Fails in the same cases as [`Lesson::parse`].
     pub fn read(name: &str, text: &str, figures: ReadFigure<'_>) -> Result<Self, BadLesson> {
-        Self::or_first_error(name, read::lesson(name, text, None, figures))
+        Self::or_first_error(name, parser::lesson(name, text, None, figures))
     }
 
     fn or_first_error(name: &str, (staged, mistakes): (Self, Vec<Problem>)) -> Result<Self, BadLesson> {

@@ -4,14 +4,14 @@
 pub mod assertions;
 mod guarded;
 mod lint;
-mod referee;
+mod verifier;
 mod replay;
 
 use lightcone_engine::base::NodeId;
 
 pub use self::guarded::describe_variation;
 pub use self::lint::{SearchedProgram, lint_puzzles};
-pub use self::referee::{Attack, FixVerdict, FixVerifier, has_handler_failed};
+pub use self::verifier::{Attack, FixVerdict, FixVerifier, has_handler_failed};
 pub use self::replay::Replay;
 use crate::board::{Board, Column, MoveKind};
 use crate::lesson::puzzle::{Mark, Version, run_of};

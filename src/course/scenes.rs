@@ -70,7 +70,7 @@ mod queue_limit;
 mod raft;
 mod rewritten;
 mod run_spec;
-mod said;
+mod received;
 pub mod sandbox;
 mod scene;
 pub mod scores;

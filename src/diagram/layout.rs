@@ -35,7 +35,7 @@ pub(crate) use self::messages::Course;
 pub(crate) use self::reach::{SelectionCones, KnownEvents};
 use crate::frame::Frame;
 use crate::picture::{ArrowKind, Counts, Label, Picture};
-use crate::place::LabelPlacer;
+use crate::label_placement::LabelPlacer;
 use crate::shape::{Anchor, Font, Point};
 use crate::source::Source;
 use crate::stage::card::Size;

@@ -73,7 +73,7 @@ mod lanes;
 mod layout;
 mod legend;
 #[doc(hidden)]
-pub mod lettered;
+pub mod event_diagram;
 mod look;
 pub mod network;
 mod operations;
@@ -81,7 +81,7 @@ pub mod overlays;
 pub mod parts;
 mod picture;
 #[doc(hidden)]
-pub mod place;
+pub mod label_placement;
 mod scale;
 pub mod shape;
 mod source;
@@ -91,7 +91,7 @@ pub mod svg;
 pub mod text;
 pub mod theme;
 #[doc(hidden)]
-pub mod timetable;
+pub mod debris;
 mod view;
 pub mod words;
 

@@ -25,7 +25,7 @@ pub(crate) use self::walls::zigzag;
 pub use self::world::{World, WorldView};
 use crate::hit::Hit;
 use crate::picture::Label;
-use crate::place::LabelPlacer;
+use crate::label_placement::LabelPlacer;
 use crate::shape::{Anchor, Font, Point};
 use crate::stage::{CardView, Staging};
 use crate::theme::Tone;

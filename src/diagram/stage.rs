@@ -32,7 +32,7 @@ use self::spotlight::Spotlight;
 use crate::fold::Folds;
 use crate::hit::{Hit, HIT_RADIUS};
 use crate::picture::{Arrow, Picture};
-use crate::place::BADGE;
+use crate::label_placement::BADGE;
 use crate::shape::{Drawing, Figure, Point, Rect};
 use crate::theme::Tone;
 

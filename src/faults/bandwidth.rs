@@ -33,7 +33,7 @@ use lightcone_engine::sim::{
 use lightcone_words::say;
 
 use crate::dials::each;
-use crate::lines::{Discipline, Lines, Rule};
+use crate::link_queues::{Discipline, Lines, Rule};
 
 /// The catalogue entry for the `bandwidth` fault.
 pub(crate) const ENTRY: FaultEntry = FaultEntry {

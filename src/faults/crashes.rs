@@ -27,7 +27,7 @@ use lightcone_engine::sim::{Act, Dial, Fault, FaultEntry, FaultKind, NodeStatus,
 use lightcone_words::say;
 
 use crate::dials::{each, nanos, share};
-use crate::stays::Distribution;
+use crate::durations::Distribution;
 
 /// The catalogue entry for the `crashes` fault.
 pub(crate) const ENTRY: FaultEntry = FaultEntry {

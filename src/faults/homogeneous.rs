@@ -37,7 +37,7 @@ use lightcone_engine::sim::{
 use lightcone_words::say;
 
 use crate::dials::{each, nanos, node, share};
-use crate::lines::{Discipline, Lines, Rule};
+use crate::link_queues::{Discipline, Lines, Rule};
 
 /// The catalogue entry for the `homogeneous` fault.
 pub(crate) const ENTRY: FaultEntry = FaultEntry {

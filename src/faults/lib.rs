@@ -19,12 +19,12 @@ mod dials;
 mod homogeneous;
 mod latency;
 mod liars;
-mod lines;
+mod link_queues;
 mod pauses;
 pub mod presets;
 mod reliable;
 mod secure;
-mod stays;
+mod durations;
 mod topology;
 mod transport_cost;
 

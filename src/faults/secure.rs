@@ -39,7 +39,7 @@ use lightcone_engine::sim::{
 use lightcone_words::say;
 
 use crate::dials::{each, nanos, node, share};
-use crate::stays::Distribution;
+use crate::durations::Distribution;
 use attacker::{ALTERED, Attacker, INJECT};
 
 /// The catalogue entry for the `secure` fault.

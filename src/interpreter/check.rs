@@ -8,7 +8,7 @@ mod cast;
 mod closure;
 mod collections;
 mod control;
-mod cover;
+mod exhaustiveness;
 mod expr;
 mod fit;
 mod guesses;
@@ -46,7 +46,7 @@ pub(crate) use method::absent_method;
 /// Compiles source code to a program, with coverage markers if `is_marked` is set.
 pub(crate) fn read(text: &str, is_marked: bool) -> Result<Program, Diagnostic> {
     let read = crate::text::parse(text, crate::text::Build::Run).and_then(|file| {
-        read_file(&file, is_marked).map_err(|first| crate::survey::complete(first, &file, text))
+        read_file(&file, is_marked).map_err(|first| crate::unsupported::complete(first, &file, text))
     });
     // `proc_macro2` retains all parsed source to resolve spans. Free it, since all spans are now line and
     // column numbers.

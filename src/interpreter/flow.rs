@@ -6,9 +6,9 @@
 //! distinguish between the references inside one value, so an error that depends on such a loan is reported
 //! as unsupported.
 
-mod ends;
+mod dangling;
 mod graph;
-mod needed;
+mod liveness;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -39,7 +39,7 @@ fn check_with(
     graph.is_lenient = is_lenient;
     graph.params = function.params.len();
     graph.takers.clone_from(&function.takers);
-    ends::add_parameter_loans(&mut graph, function.borrowed_params);
+    dangling::add_parameter_loans(&mut graph, function.borrowed_params);
     for (slot, pat) in function.params.iter().enumerate() {
         graph.pattern(pat, &Path { root: slot, way: Vec::new() }, SourcePos::default());
     }
@@ -260,7 +260,7 @@ impl Flow<'_, '_> {
                 // Any later use is reported separately. In the next loop iteration, these slots are new
                 // variables.
                 for held in state.held.values_mut() {
-                    held.retain(|loan| !ends::is_ended(&self.graph.loans[*loan], slots));
+                    held.retain(|loan| !dangling::is_ended(&self.graph.loans[*loan], slots));
                 }
                 state.held.retain(|_, held| !held.is_empty());
                 let slots = slots.clone().map(usize::from);
@@ -336,7 +336,7 @@ impl Flow<'_, '_> {
                     self.set_once(state, path.root, *at)?;
                 }
                 if path.way.contains(&Projection::Deref) {
-                    ends::check_stored_references(self, path.root, &state.of(*value), *at)?;
+                    dangling::check_stored_references(self, path.root, &state.of(*value), *at)?;
                 }
                 self.check_access(state, path, (AccessKind::Assign, *at), live, &[*value])
             }
@@ -345,15 +345,15 @@ impl Flow<'_, '_> {
                 let lists = state.of(*list).into_iter().map(|loan| self.loaned(loan));
                 lists
                     .filter(|list| list.is_mutable)
-                    .try_for_each(|list| ends::check_stored_references(self, list.root, &put, *at))
+                    .try_for_each(|list| dangling::check_stored_references(self, list.root, &put, *at))
             }
             Step::Call { args, begins: Some(loan), into, .. } => {
                 let loan = &self.graph.loans[*loan];
                 let needed: BTreeSet<Var> = live.iter().chain(&args[1..]).copied().collect();
                 self.check_access(state, &loan.path, (AccessKind::BorrowMutably, loan.at), &needed, &[args[0], *into])
             }
-            Step::Return(value) => ends::check_return(self, state, *value),
-            Step::End(slots) => ends::check_scope_end(self, state, slots, live),
+            Step::Return(value) => dangling::check_return(self, state, *value),
+            Step::End(slots) => dangling::check_scope_end(self, state, slots, live),
             Step::Call { .. } | Step::Join(..) | Step::Build(..) | Step::Use(_) => Ok(()),
         }
     }

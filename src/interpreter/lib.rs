@@ -46,7 +46,7 @@ mod natives;
 mod outline;
 mod program;
 mod shape;
-mod survey;
+mod unsupported;
 mod text;
 mod types;
 mod value;

@@ -5,7 +5,7 @@ mod figures;
 mod model;
 
 use lightcone_app::editor::{Action, Editor, Stamps};
-use lightcone_diagram::lettered::{Gesture, Position, Viewport};
+use lightcone_diagram::event_diagram::{Gesture, Position, Viewport};
 
 use figures::{Dice, guide};
 

@@ -10,7 +10,7 @@ use lightcone::app::{Link, Model, Msg, restore, save};
 use lightcone::base::{EventId, NodeId};
 use lightcone::clocks::{Lamport, Vector};
 use lightcone::diagram::shape::Point;
-use lightcone::diagram::timetable::Layout;
+use lightcone::diagram::debris::Layout;
 use lightcone::scenes::debris::SCENE;
 use lightcone::scenes::debris::harness::{Clock, Harness, LAWS};
 use lightcone::scenes::debris::plan::{AddedMessage, Partition, Plan, tenths};

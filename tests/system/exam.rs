@@ -6,7 +6,7 @@ use lightcone::scenes::lesson::syllabus::{self, puzzle_sets};
 use lightcone_app::paper::Print;
 use lightcone_app::practice::exam::{Exam, Mark, Sitting};
 use lightcone_app::practice::room::{self, RoomExam};
-use lightcone_app::practice::ways::{self, KINDS, PUZZLES};
+use lightcone_app::practice::entry_points::{self, KINDS, PUZZLES};
 use lightcone_app::practice::{Address, Attempt, authored};
 use lightcone_app::puzzle::Group;
 use lightcone_app::route::Route;
@@ -105,7 +105,7 @@ fn every_kind_and_puzzle_is_reached_from_a_lesson() {
     // `broadcast` replaces `delivery`.
     let kinds = Vec::from_iter(Kind::KNOWN.into_iter().map(Kind::id).filter(|id| *id != "delivery"));
     assert!(kinds.iter().all(|id| KINDS.iter().any(|it| it.id == *id)), "{kinds:?}");
-    assert_eq!([KINDS.len(), ways::kinds().count()], [kinds.len(); 2]);
+    assert_eq!([KINDS.len(), entry_points::kinds().count()], [kinds.len(); 2]);
     let puzzles = puzzle_sets::ALL.iter().flat_map(|set| Group::of(&crate::course::lesson(set.id)).puzzles);
     assert_eq!(
         Vec::from_iter(puzzles.map(|it| format!("{}: {}", it.id, it.spec.title))),

@@ -50,7 +50,7 @@ const MODULE_LAYERS: &[(&str, &[&str])] = &[
     ("engine", &["base", "clocks", "sim"]),
     ("course", &["scenes", "explore"]),
     ("course", &["lesson", "explore"]),
-    ("diagram", &["shape", "lettered", "instruments"]),
+    ("diagram", &["shape", "event_diagram", "instruments"]),
     ("diagram", &["network", "instruments"]),
     ("diagram", &["overlays", "instruments"]),
     ("diagram", &["board", "instruments"]),

@@ -13,7 +13,7 @@ use lightcone::scenes::debris::run::{Run, fallacies};
 use lightcone::scenes::lesson::syllabus::{self, ENDING, List, Recap};
 use lightcone_app::next::path::{self, OUTCOMES};
 use lightcone_app::next::{LAST_LESSON, Learner, PathItem};
-use lightcone_app::practice::ways::{self, PUZZLES};
+use lightcone_app::practice::entry_points::{self, PUZZLES};
 use lightcone_app::puzzle::{Game, GameMsg, Puzzle};
 use lightcone_app::route::Route;
 
@@ -72,7 +72,7 @@ impl Profile {
             }
             (_, Route::Debris { .. }) => (debris::TICKS.to_owned(), self.rescue()),
             (_, Route::Practice(Some(address))) => {
-                assert!(ways::kinds().any(|(kind, _)| kind == address.kind), "{item:?}");
+                assert!(entry_points::kinds().any(|(kind, _)| kind == address.kind), "{item:?}");
                 (format!("practised-{}", address.kind.id()), "1/small".to_owned())
             }
             (_, Route::Lesson(route)) => {

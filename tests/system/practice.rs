@@ -7,7 +7,7 @@ mod given;
 mod later;
 
 use lightcone::analysis::practice::{Answer, Kind, Problem, Size, MistakeKind, log_part};
-use lightcone::diagram::lettered::{End, Gesture, Layout, Viewport};
+use lightcone::diagram::event_diagram::{End, Gesture, Layout, Viewport};
 use lightcone_app::practice::{Address, Attempt, Feedback, working_box};
 use lightcone_app::route::Route;
 use lightcone_formats::notation::source::{from_run, to_run};

@@ -3,7 +3,7 @@
 use lightcone_engine::sim::{Act, MessageRef, Position, Recording};
 
 use super::*;
-use crate::puppets;
+use crate::test_traces;
 
 /// A script in which a sends to b, b to c and c to a, while d only has a local event.
 ///
@@ -17,7 +17,7 @@ fn e(id: u32) -> EventId {
 
 #[test]
 fn ring_of_messages_has_the_expected_vectors_and_cones() {
-    let trace = puppets::trace(4, &[], ROUND);
+    let trace = test_traces::trace(4, &[], ROUND);
     let causality = Causality::of(&trace);
     assert_eq!(causality.len(), 9);
     let vectors: Vec<Vec<u32>> = trace.events().map(|event| causality.vector(event)).collect();
@@ -52,7 +52,7 @@ fn ring_of_messages_has_the_expected_vectors_and_cones() {
 
 #[test]
 fn chain_returns_a_shortest_causal_path() {
-    let trace = puppets::trace(4, &[], ROUND);
+    let trace = test_traces::trace(4, &[], ROUND);
     let causality = Causality::of(&trace);
     let chain = |a, b| causality.chain(&trace, e(a), e(b));
     assert_eq!(chain(0, 8), Some(vec![e(0), e(7), e(8)]), "a waited for the answer");
@@ -63,7 +63,7 @@ fn chain_returns_a_shortest_causal_path() {
 
 #[test]
 fn unknown_event_is_unrelated_to_all_others() {
-    let trace = puppets::trace(2, &[], "1 a>b");
+    let trace = test_traces::trace(2, &[], "1 a>b");
     let causality = Causality::of(&trace);
     let unknown = e(99);
     assert!(!causality.before(e(0), unknown) && !causality.before(unknown, e(0)));
@@ -97,7 +97,7 @@ fn assert_same(one: &Causality, other: &Causality, trace: &Trace) {
 
 #[test]
 fn extended_index_matches_a_fresh_one_after_rewinds_and_branches() {
-    let setup = puppets::engine(4, &[], ROUND).setup().clone();
+    let setup = test_traces::engine(4, &[], ROUND).setup().clone();
     let mut run = Recording::new(setup);
     while run.step().is_ok() {}
     let mut causality = Causality::of(run.engine().trace());

@@ -210,7 +210,7 @@ impl ComparisonTask {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::puppets;
+    use crate::test_traces;
 
     /// Returns two repetitive runs that share a prefix and then diverge.
     fn traces() -> [Trace; 2] {
@@ -221,7 +221,7 @@ mod tests {
         let right: String = (40..80_u32)
             .map(|nth| format!("{} b, {} c>a, {} a>c, ", 20 * nth, 20 * nth + 2, 20 * nth + 4))
             .collect();
-        [left, right].map(|rest| puppets::trace(3, &[], (common.clone() + &rest).trim_end_matches(", ")))
+        [left, right].map(|rest| test_traces::trace(3, &[], (common.clone() + &rest).trim_end_matches(", ")))
     }
 
     #[test]
@@ -265,8 +265,8 @@ mod tests {
     fn equal_events_are_paired_in_order_with_several_buckets() {
         // Use enough events for several buckets, and give the right run one extra event at the front.
         let acts: Vec<String> = (0..3 * BUCKET_SIZE).map(|nth| format!("{} a", nth + 1)).collect();
-        let left = puppets::trace(2, &[], &acts.join(", "));
-        let right = puppets::trace(2, &[], &format!("0 a>b, {}", acts.join(", ")));
+        let left = test_traces::trace(2, &[], &acts.join(", "));
+        let right = test_traces::trace(2, &[], &format!("0 a>b, {}", acts.join(", ")));
         let done = Comparison::of(&left, &right);
         assert_eq!(done.counts()[0], 0);
         let twins: Vec<EventId> = left

@@ -1,7 +1,7 @@
 //! The menu actions for the figure editor's selection.
 
 use lightcone_analysis::lettered::crossing;
-use lightcone_diagram::lettered::{self, Place, Position, Target};
+use lightcone_diagram::event_diagram::{self, Place, Position, Target};
 use lightcone_engine::base::EventId;
 use lightcone_engine::sim::EventKind;
 use lightcone_formats::notation::source::{Arm, Edit, End, Slot};
@@ -86,8 +86,8 @@ impl FigureView {
     pub(super) fn arm(&self, arrow: usize) -> Option<Arm> {
         let arrow = self.diagram.arrows.get(arrow)?;
         match (arrow.from, arrow.to) {
-            (lettered::End::Event(_), lettered::End::Event(receive)) => Some(Arm::To(receive)),
-            (lettered::End::Event(send), _) => Some(Arm::Lost(send, arrow.lost_to?)),
+            (event_diagram::End::Event(_), event_diagram::End::Event(receive)) => Some(Arm::To(receive)),
+            (event_diagram::End::Event(send), _) => Some(Arm::Lost(send, arrow.lost_to?)),
             _ => None,
         }
     }
@@ -97,7 +97,7 @@ impl FigureView {
         match target {
             Target::Event(event) => Some(event),
             Target::Arrow(arrow) => match (self.diagram.arrows[arrow].from, self.diagram.arrows[arrow].to) {
-                (lettered::End::Event(event), _) | (_, lettered::End::Event(event)) => Some(event),
+                (event_diagram::End::Event(event), _) | (_, event_diagram::End::Event(event)) => Some(event),
                 _ => None,
             },
             _ => None,
@@ -188,7 +188,7 @@ impl Editor {
     pub fn title(&self, action: Action) -> &'static str {
         let is_end = |event: usize| {
             let mut ends = self.shown.diagram.arrows.iter().flat_map(|arrow| [arrow.from, arrow.to]);
-            ends.any(|end| end == lettered::End::Event(event))
+            ends.any(|end| end == event_diagram::End::Event(event))
         };
         match (action, self.selected) {
             (Action::Label, Some(Target::Event(event))) if is_end(event) => say!("draw.label-message"),
@@ -249,7 +249,7 @@ impl Editor {
         let (diagram, target) = (&self.shown.diagram, self.selected?);
         let position = match target {
             _ if !matches!(action, Action::Move | Action::Send) => return None,
-            Target::Event(event) | Target::Stamp(event, _) => diagram.position(lettered::End::Event(event)),
+            Target::Event(event) | Target::Stamp(event, _) => diagram.position(event_diagram::End::Event(event)),
             Target::Arrow(arrow) => diagram.position(diagram.arrows[arrow].to),
             Target::Head(lane) | Target::Lane(lane) => Position { lane: lane as f64, at: -1.5 },
             Target::Cut(cut, lane) => {

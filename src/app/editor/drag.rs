@@ -1,6 +1,6 @@
 //! Interprets a drag as an edit, and previews the resulting figure.
 
-use lightcone_diagram::lettered::{self, Arrow, EventDiagram, Place, Position, Span, Target};
+use lightcone_diagram::event_diagram::{self, Arrow, EventDiagram, Place, Position, Span, Target};
 use lightcone_diagram::theme::Tone;
 use lightcone_formats::notation::source::{Edit, End, Slot};
 use lightcone_words::say;
@@ -208,7 +208,7 @@ impl ActiveDrag {
     pub(super) fn follow_pointer(&self, diagram: &mut EventDiagram) {
         let (pointer, subject) =
             (self.to.position, self.preview.as_ref().and_then(|preview| preview.subject));
-        let tip = lettered::End::Free(pointer);
+        let tip = event_diagram::End::Free(pointer);
         let refused = |from, to| Arrow { tone: Tone::Lost, is_dashed: true, ..Arrow::new(from, to) };
         match (&self.edit, subject, self.from.target) {
             (_, _, Some(Target::Cut(cut, Some(lane)))) => diagram.cuts[cut].held = Some((lane, pointer.at)),
@@ -219,12 +219,12 @@ impl ActiveDrag {
             }
             (Some(Edit::Send(_, End::Lost(slot)) | Edit::Head(_, End::Lost(slot))), Some(send), _) => {
                 let is_own = |arrow: &&mut Arrow| {
-                    arrow.from == lettered::End::Event(send) && arrow.lost_to == Some(slot.lane)
+                    arrow.from == event_diagram::End::Event(send) && arrow.lost_to == Some(slot.lane)
                 };
                 diagram.arrows.iter_mut().filter(is_own).for_each(|arrow| arrow.to = tip);
             }
             (Some(Edit::Send(..)), None, _) => {
-                diagram.arrows.push(refused(lettered::End::Free(self.from.position), tip));
+                diagram.arrows.push(refused(event_diagram::End::Free(self.from.position), tip));
             }
             (Some(Edit::Head(..)), None, Some(Target::Arrow(arrow))) => {
                 diagram.arrows.push(refused(diagram.arrows[arrow].from, tip));

@@ -1,7 +1,7 @@
 //! The figure editor's diagram, its caption, and its drawing for export.
 
 use lightcone_analysis::{Causality, Frontier, Relation};
-use lightcone_diagram::lettered::{Arrow, CutLine, End, EventDiagram, Target, Viewport, monochrome};
+use lightcone_diagram::event_diagram::{Arrow, CutLine, End, EventDiagram, Target, Viewport, monochrome};
 use lightcone_diagram::{Drawing, Tone};
 use lightcone_engine::base::EventId;
 use lightcone_engine::sim::Trace;

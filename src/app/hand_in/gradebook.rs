@@ -7,7 +7,7 @@ use lightcone_course::puzzle::FixVerifier;
 use lightcone_words::say;
 
 use super::courses::GradedCourse;
-use super::cures::GradedCure;
+use super::fixes::GradedCure;
 use super::evidence::{self, ANSWER, OTHER, RUN, SHOWN};
 use super::{First, HandIn, Program, Submission, Tally, pasted, problems, puzzles};
 use crate::Progress;

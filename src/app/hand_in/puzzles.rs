@@ -5,7 +5,7 @@ use lightcone_course::explore::solver::Solver;
 use lightcone_course::lesson::puzzle::PuzzleSpec;
 
 use super::evidence::{self, ANSWER, OTHER, RUN, SHOWN};
-use super::{Outcome, cures};
+use super::{Outcome, fixes};
 
 const MOVES: &str = "moves=";
 
@@ -44,7 +44,7 @@ fn fails_later(start: &Board, game: &Board) -> bool {
 pub(super) fn check(spec: &PuzzleSpec, evidence: &str, holds: evidence::Passes<'_>) -> Outcome {
     match evidence::kind(evidence) {
         RUN if spec.asks_for_fix() => {
-            cures::program(spec, evidence).map_or(Outcome::Rejected, |text| evidence::outcome(holds(&text)))
+            fixes::program(spec, evidence).map_or(Outcome::Rejected, |text| evidence::outcome(holds(&text)))
         }
         RUN => moves(evidence).map_or(Outcome::Rejected, |moves| replay(spec, &moves)),
         ANSWER | OTHER => Outcome::Rejected,

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use lightcone_diagram::instruments::{Action, Instrument};
-use lightcone_diagram::{Hit, place};
+use lightcone_diagram::{Hit, label_placement};
 use lightcone_engine::base::MessageId;
 
 use crate::badge::Badge;
@@ -35,5 +35,5 @@ pub(super) fn add(model: &Model, Instrument { drawing, targets, .. }: &mut Instr
             all.push((Hit::Message(message, name.copy), *sign, &mut target.area));
         }
     }
-    place::add_badges(drawing, all);
+    label_placement::add_badges(drawing, all);
 }

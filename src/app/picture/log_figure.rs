@@ -6,7 +6,7 @@ use lightcone_analysis::lettered::is_lettered;
 use lightcone_analysis::{Causality, Stamps};
 use lightcone_course::lesson::Figure;
 use lightcone_diagram as diagram;
-use lightcone_diagram::lettered::{Cell, EventDiagram, Target, Viewport};
+use lightcone_diagram::event_diagram::{Cell, EventDiagram, Target, Viewport};
 use lightcone_diagram::text::{self, TextView};
 use lightcone_diagram::{Axis, Picture, Selection, Source, Theme, Window, svg};
 use lightcone_engine::base::EventId;

@@ -1,7 +1,7 @@
 //! Turns taps, drags and typing into changes to a practice answer, and chooses the feedback.
 
 use lightcone_analysis::practice::{Answer, Mistake, Problem, MistakeKind, Task, is_marker};
-use lightcone_diagram::lettered::{Gesture, Place, Target};
+use lightcone_diagram::event_diagram::{Gesture, Place, Target};
 use lightcone_words::say;
 
 /// Maximum distance from an event at which a dragged arrow snaps to it, as (lanes, columns).

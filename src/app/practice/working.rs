@@ -2,7 +2,7 @@
 
 use lightcone_analysis::practice::Mistake;
 use lightcone_diagram::instruments::Rect;
-use lightcone_diagram::lettered::Layout;
+use lightcone_diagram::event_diagram::Layout;
 use lightcone_diagram::shape::Point;
 
 /// Dimensions of the worked calculation, in pixels: the label column, one cell and the padding.

@@ -9,7 +9,7 @@ use lightcone_words::say;
 
 use super::Round;
 use super::marks::{Marks, Stored};
-use crate::practice::ways::PUZZLES;
+use crate::practice::entry_points::PUZZLES;
 
 /// The IDs of the puzzles on the main path, in two sessions. All other puzzles are side levels.
 const SITTINGS: [&[&str]; 2] =

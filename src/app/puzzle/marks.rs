@@ -4,7 +4,7 @@
 use lightcone_course::lesson::puzzle::PuzzleSpec;
 
 use super::Round;
-use crate::practice::ways::PUZZLES;
+use crate::practice::entry_points::PUZZLES;
 
 /// The suffix appended to the stored move count if a hint was used.
 pub const HELPED: &str = "+hint";

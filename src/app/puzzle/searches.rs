@@ -9,7 +9,7 @@ use lightcone_course::board::{Board, Move};
 use lightcone_course::explore::solver::{Solver, Solving, Verdict};
 use lightcone_course::puzzle::FixVerifier;
 
-use super::cure_status::FixStatus;
+use super::fix_status::FixStatus;
 
 /// The running searches of one game, and their results.
 pub(super) struct Searches {

@@ -6,7 +6,7 @@ use lightcone_course::board::Move;
 use lightcone_course::lesson::puzzle::{PuzzleSpec, StepRound};
 
 use super::{Game, GameMsg, Round};
-use crate::hand_in::{cures, puzzles};
+use crate::hand_in::{fixes, puzzles};
 use crate::lesson::puzzle_step::{solution, sound_fix};
 
 impl Round {
@@ -43,10 +43,10 @@ impl Game {
             Some(StepRound::Patch) => (self.round() == Round::Patch && self.board().failed_assertion().is_some())
                 .then(|| puzzles::evidence_of(&self.own_moves())),
             Some(StepRound::Fix) => {
-                self.assembled().filter(|_| self.is_defended() && !self.is_writing()).map(cures::of_slots)
+                self.assembled().filter(|_| self.is_defended() && !self.is_writing()).map(fixes::of_slots)
             }
             Some(StepRound::Write) => {
-                self.own().filter(|_| self.is_defended() && self.is_writing()).map(cures::of_text)
+                self.own().filter(|_| self.is_defended() && self.is_writing()).map(fixes::of_text)
             }
         }
     }
@@ -54,8 +54,8 @@ impl Game {
     /// Restores a game from grading evidence, by playing its moves or verifying its fix.
     pub fn restore(&mut self, evidence: &str) {
         let Some(spec) = self.spec.clone() else { return };
-        if let Some(text) = cures::program(&spec, evidence) {
-            match cures::assembled(&spec, evidence) {
+        if let Some(text) = fixes::program(&spec, evidence) {
+            match fixes::assembled(&spec, evidence) {
                 Some(fix) => _ = self.fill_with(fix),
                 None => self.set_own(&text),
             }
@@ -68,8 +68,8 @@ impl Game {
     /// Shows a solution of the step's round.
     pub fn solve(&mut self) {
         let evidence = self.spec.as_ref().and_then(|spec| match spec.round {
-            Some(StepRound::Fix) => sound_fix(spec).map(cures::of_slots),
-            Some(StepRound::Write) => Some(cures::of_text(&spec.fixes[sound_fix(spec)?].version.text)),
+            Some(StepRound::Fix) => sound_fix(spec).map(fixes::of_slots),
+            Some(StepRound::Write) => Some(fixes::of_text(&spec.fixes[sound_fix(spec)?].version.text)),
             _ => Some(puzzles::evidence_of(&solution(spec)?)),
         });
         self.restore(&evidence.unwrap_or_default());

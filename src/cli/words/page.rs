@@ -6,7 +6,7 @@
 
 use lightcone_analysis::practice::Kind;
 use lightcone_app::next::{Learner, PathItem};
-use lightcone_app::practice::ways::{KINDS, PUZZLES};
+use lightcone_app::practice::entry_points::{KINDS, PUZZLES};
 use lightcone_course::lesson::{StagedLesson, syllabus};
 
 const ALWAYS: &str = "top. -top.guided lesson.name lesson.step lesson.steps lesson.step-open lesson.step-done lesson.place \

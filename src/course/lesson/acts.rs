@@ -6,7 +6,7 @@ use lightcone_engine::sim::{Act, Action, Engine, NodeStatus};
 
 use super::block::{BlockError, NO_LINE};
 use super::quantity::{parse_duration, time};
-use super::reader::Reader;
+use super::expressions::Reader;
 use super::{Moment, Until, treason};
 use crate::scenes::by_hand::{self, LinkChange};
 use crate::scenes::{RunSpec, Scene};

@@ -13,8 +13,8 @@ pub use self::fuse::{Fuse, FuseSpec};
 pub use self::outcome::{OutcomeSpec, Reading};
 pub use self::twins::Twins;
 use super::block::{BlockError, Line};
-use super::reader::Reader;
-use super::{Along, Moment, Pick, Staging, Until, nearest};
+use super::expressions::Reader;
+use super::{Along, Moment, Pick, Staging, Until, suggestions};
 use crate::scenes::Evidence;
 
 /// The names of the icons that lessons can attach to events and outcomes.
@@ -174,6 +174,6 @@ fn mark(reader: &Reader, text: &str) -> Result<(&'static str, Pick), String> {
 }
 
 fn icon(name: &str) -> Result<&'static str, String> {
-    let unknown = || format!("there is no icon {name:?}; {}", nearest::advice(name, &nearest::plain(&ICONS)));
+    let unknown = || format!("there is no icon {name:?}; {}", suggestions::advice(name, &suggestions::plain(&ICONS)));
     ICONS.into_iter().find(|icon| *icon == name).ok_or_else(unknown)
 }

@@ -7,10 +7,10 @@ use lightcone_engine::base::TrueTime;
 
 use super::block::{BlockError, Line, split_key};
 use super::names::{self, Names};
-use super::reader::Reader;
+use super::expressions::Reader;
 use super::sanitize::{inline, marked};
 use super::source::StatedFact;
-use super::{Moment, Said, StagedStep, Staging, Step, StepKind, Until, moment, nearest};
+use super::{Moment, Said, StagedStep, Staging, Step, StepKind, Until, run_block, suggestions};
 use crate::scenes::RunSpec;
 
 /// The parts of a picture that a lesson can hide, in addition to nodes and the rows of their state panels.
@@ -85,7 +85,7 @@ pub(super) fn read(
         if is_changed || picture.is_none() {
             let (all, known) = ([&lines[..], &[(written.index, "until", "the end")]].concat(), bad.len());
             let read =
-                moment::moment(own.clone(), &all, false, &[], bad).map_err(|mistake| bad.push(mistake));
+                run_block::moment(own.clone(), &all, false, &[], bad).map_err(|mistake| bad.push(mistake));
             // Stop here, because later beats would inherit the line and repeat the error.
             let Some((moment, staging)) = read.ok().filter(|_| bad.len() == known) else { break };
             let mut reader = Reader::new(&moment.run);
@@ -154,7 +154,7 @@ fn replace_lines<'t>(
     let kept = lines.len();
     for &(place, key, value) in beat.lines.iter().filter(|line| !OWN_KEYS.contains(&line.1)) {
         match value {
-            _ if is_of_task(key) || nearest::misspelt(key, &nearest::plain(&["appears"])).is_some() => {
+            _ if is_of_task(key) || suggestions::misspelt(key, &suggestions::plain(&["appears"])).is_some() => {
                 let way_out = "write `to`, `from`, `appears`, `shows`, `set` or a key of the picture";
                 bad.push((place, format!("{key:?} is not a key of a beat; {way_out}")));
             }
@@ -254,7 +254,7 @@ pub(super) fn absent(run: &RunSpec, names: &Names, list: &str) -> Result<Vec<Str
     let id = |word: &str| {
         names.node_id(word).ok().or_else(|| names::row(&known, word).map(str::to_owned)).ok_or_else(|| {
             let all: Vec<&str> = cards.iter().map(|card| card.name.as_str()).chain(known.clone()).collect();
-            let advice = nearest::advice(word, &nearest::plain(&all));
+            let advice = suggestions::advice(word, &suggestions::plain(&all));
             format!("{word:?} is not a node, row or part of the picture; {advice}")
         })
     };

@@ -1,6 +1,6 @@
 //! Splits a block into `key: value` lines, and lists the keys of a `run` block.
 
-use super::nearest::{self, Candidate};
+use super::suggestions::{self, Candidate};
 
 /// An error in a lesson block: the zero-based line offset and a message.
 pub(super) type BlockError = (usize, String);
@@ -17,7 +17,7 @@ pub(super) const KEYS: &str = "scene, set, asked at, before, until, as, along, w
 pub(super) type Line<'t> = (usize, &'t str, &'t str);
 
 pub(super) fn keys() -> Vec<Candidate> {
-    nearest::plain(&KEYS.split(", ").collect::<Vec<_>>())
+    suggestions::plain(&KEYS.split(", ").collect::<Vec<_>>())
 }
 
 /// Splits a block into its `key: value` lines, failing at the first malformed one.

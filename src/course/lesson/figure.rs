@@ -9,7 +9,7 @@ use lightcone_engine::sim::{Engine, Trace};
 
 use super::Said;
 use super::block::{BlockError, Line};
-use super::reader::Reader;
+use super::expressions::Reader;
 use crate::scenes::{self, Evidence, RunSpec};
 
 /// A function that parses a `figure` block into a trace. An error carries its 1-based line number within the

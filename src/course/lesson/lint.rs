@@ -17,12 +17,9 @@ use std::collections::BTreeMap;
 use lightcone_engine::sim::{Act, Engine, Trace};
 
 use super::names::Names;
-use super::nearest::{self, Candidate};
+use super::suggestions::{self, Candidate};
 use super::source::{ParsedExtent, StatedFact, StepSource};
-use super::{
-    Choice, Fact, Measure, Moment, Pick, Problem, ReadFigure, Report, StagedLesson, Step, Until, Value, acts,
-    read,
-};
+use super::{Choice, Fact, Measure, Moment, Pick, Problem, ReadFigure, Report, StagedLesson, Step, Until, Value, acts, parser};
 use crate::scenes::{Evidence, RunSpec};
 
 /// The maximum number of words that a step should display at once.
@@ -59,7 +56,7 @@ pub fn lint_readable(
     is_drawn: &dyn Fn(&StagedLesson, usize) -> bool,
     search: search_task::Search<'_>,
 ) -> (Report, StagedLesson, bool) {
-    let (staged, mistakes) = read::lesson(name, text, None, figures);
+    let (staged, mistakes) = parser::lesson(name, text, None, figures);
     let is_whole = mistakes.is_empty();
     let mut report = Report::new(name);
     let (unknown_labels, problems) = labels::unknown(&staged);
@@ -468,7 +465,7 @@ fn describe_missing_event(pick: &Pick, engine: &Engine, names: &Names) -> String
     let offered: Vec<&str> = known.iter().step_by(2).take(MAX_SUGGESTIONS).map(|it| it.0.as_str()).collect();
     let is_label = trace.events().any(|event| trace.label_word(event) == word);
     let advice = (!is_label).then(|| names.advice_for_chip(engine, &pick.label)).flatten();
-    let advice = advice.or_else(|| nearest::guess(word, &known));
+    let advice = advice.or_else(|| suggestions::guess(word, &known));
     let advice = advice.unwrap_or_else(|| format!("it has: {}", offered.join(", ")));
     format!("has no such event; {advice}")
 }

@@ -15,7 +15,7 @@ use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{EventKind, SpanKind, Trace};
 use lightcone_words::in_english;
 
-use super::nearest::{self, Candidate};
+use super::suggestions::{self, Candidate};
 use crate::scenes::{self, RunSpec};
 
 /// The labels of every scene. Each line has a scene's ID and its labels, separated by `|`. A leading `~`
@@ -83,7 +83,7 @@ impl Names {
         let bare = name.trim_matches(['"', '“', '”']);
         let place = self.index_of(name).or_else(|| self.index_of(bare));
         place.map(|place| NodeId(place as u16)).ok_or_else(|| {
-            format!("there is no node {bare:?} in this run; {}", nearest::advice(bare, &self.nodes))
+            format!("there is no node {bare:?} in this run; {}", suggestions::advice(bare, &self.nodes))
         })
     }
 
@@ -140,7 +140,7 @@ impl Names {
             return None;
         }
         let known = self.known();
-        let near = nearest::misspelt(word, &known)?;
+        let near = suggestions::misspelt(word, &known)?;
         Some(format!("the scene has no label {word:?}, so this hides nothing; perhaps write {near}"))
     }
 

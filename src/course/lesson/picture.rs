@@ -4,8 +4,8 @@ use lightcone_engine::clocks;
 
 use super::block::{BlockError, Line, keys, list};
 use super::quantity::window;
-use super::reader::Reader;
-use super::{Along, Look, Staging, StepCaption, beats, nearest, staging};
+use super::expressions::Reader;
+use super::{Along, Look, Staging, StepCaption, beats, suggestions, staging};
 use crate::scenes::{RunSpec, Scene, plots};
 
 /// Parses one display setting of a `run` block, and fails on an unknown key. Errors in individual list items
@@ -71,7 +71,7 @@ pub(super) fn read_line(
         "strip" if matches!(value, "lanes" | "none") => staging.has_strip = value == "lanes",
         "strip" => return Err(at("write `strip: lanes` or `strip: none`".to_owned())),
         "proof" | "skew" => return Err(at("write `proof: hidden` or `skew: shown`".to_owned())),
-        _ => return Err(at(format!("{key:?} is not a key of a run; {}", nearest::advice(key, &keys())))),
+        _ => return Err(at(format!("{key:?} is not a key of a run; {}", suggestions::advice(key, &keys())))),
     }
     Ok(())
 }

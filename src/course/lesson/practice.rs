@@ -5,7 +5,7 @@
 use lightcone_analysis::practice::{Kind, Size};
 
 use super::block::BlockError;
-use super::{Step, nearest};
+use super::{Step, suggestions};
 
 /// The prefix of a step's `exercise` that marks it as a practice problem. [`Step`] cannot gain a field for
 /// this, because users construct it directly.
@@ -55,7 +55,7 @@ impl ProblemSpec {
                     index,
                     format!(
                         "{word:?} is not a known {what}; {}",
-                        nearest::advice(word, &nearest::plain(known))
+                        suggestions::advice(word, &suggestions::plain(known))
                     ),
                 )
             };

@@ -6,7 +6,7 @@ use lightcone_faults as faults;
 
 use super::acts;
 use super::block::BlockError;
-use super::nearest::{self, Candidate};
+use super::suggestions::{self, Candidate};
 use super::quantity::parse_dial_value;
 use crate::scenes::board::Board;
 use crate::scenes::{self, RunSpec, Scene};
@@ -14,7 +14,7 @@ use crate::scenes::{self, RunSpec, Scene};
 pub(super) fn named_scene(id: &str) -> Result<&'static Scene, String> {
     scenes::find(id).ok_or_else(|| {
         let known = Vec::from_iter(scenes::HEADINGS.iter().map(|it| (it.id.to_owned(), it.title.to_owned())));
-        format!("there is no scene {id:?}; {}", nearest::advice(id, &known))
+        format!("there is no scene {id:?}; {}", suggestions::advice(id, &known))
     })
 }
 
@@ -125,7 +125,7 @@ pub(super) fn run_with(
 
 pub(super) fn assumption(id: &str) -> Result<&'static FaultEntry, String> {
     faults::find(id).ok_or_else(|| {
-        format!("there is no assumption {id:?}; {}", nearest::advice(id, &known_assumptions()))
+        format!("there is no assumption {id:?}; {}", suggestions::advice(id, &known_assumptions()))
     })
 }
 
@@ -148,7 +148,7 @@ fn known_dials(run: &RunSpec) -> Vec<Candidate> {
 
 pub(super) fn find_dial(run: &RunSpec, name: &str) -> Result<&'static Dial, String> {
     run.find_dial(name).map(|it| it.1).map_err(|bad| {
-        nearest::guess(name, &known_dials(run))
+        suggestions::guess(name, &known_dials(run))
             .map_or(bad.0, |guess| format!("there is no dial {name:?}; {guess}"))
     })
 }
@@ -159,7 +159,7 @@ pub(super) fn check_setting(run: &RunSpec, name: &str) -> Result<(), String> {
         return find_dial(run, name).map(drop);
     }
     assumption(name).map(drop).map_err(|why| {
-        let guess = nearest::guess(name, &[known_assumptions(), known_dials(run)].concat());
+        let guess = suggestions::guess(name, &[known_assumptions(), known_dials(run)].concat());
         guess.map_or(why, |guess| format!("there is no dial or assumption {name:?}; {guess}"))
     })
 }

@@ -1,6 +1,6 @@
 //! The source locations of a step's parts and the assertions that it states, for use by the linter.
 
-use super::{Fact, aids, block, nearest};
+use super::{Fact, aids, block, suggestions};
 
 /// The 1-based line numbers of a step's parts in the lesson file.
 #[derive(Clone, Debug, Default)]
@@ -40,7 +40,7 @@ impl ParsedExtent {
         let word = key.split(' ').next().filter(|it| ["shows", "answer", "caption"].contains(it));
         match word
             .or(aids::keyword(key))
-            .or_else(|| nearest::near(key, &keys).first().copied())
+            .or_else(|| suggestions::near(key, &keys).first().copied())
             .unwrap_or("set")
         {
             "scene" | "set" | "before" | "until" | "solved by" | "search" | "finds" | "searches" | "beat" => {

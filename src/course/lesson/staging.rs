@@ -13,7 +13,7 @@ use lightcone_engine::sim::Settings;
 use super::beats::Beat;
 use super::design::DesignLine;
 use super::names::{self, Names};
-use super::nearest;
+use super::suggestions;
 use super::range::DialRange;
 use super::source::{ParsedExtent, StepSource};
 use super::{Figure, Lesson, Pick, StepCaption, StepIds};
@@ -218,7 +218,7 @@ pub(super) fn card(run: &RunSpec, names: &Names, text: &str) -> Result<(String, 
     let labels: Vec<&str> = card.rows.iter().map(|row| row.label.as_str()).collect();
     let label = |row: &str| {
         names::row(&labels, row).map(str::to_owned).ok_or_else(|| {
-            let advice = nearest::advice(row, &names::known_rows(&labels, card.is_verbatim));
+            let advice = suggestions::advice(row, &names::known_rows(&labels, card.is_verbatim));
             format!("the card of {name} has no row {row:?}; {advice}")
         })
     };

@@ -6,7 +6,7 @@ use lightcone_engine::sim::PlannedFaultKind;
 
 use super::block::BlockError;
 use super::quantity::time;
-use super::reader::Reader;
+use super::expressions::Reader;
 use crate::scenes::{RunSpec, sandbox};
 
 const TALKS: [&str; 2] = [" talks with ", " talk with "];

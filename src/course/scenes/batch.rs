@@ -32,7 +32,7 @@ use lightcone_words::say;
 use super::dials::choices;
 use super::extras::Entry;
 use super::harms::harm;
-use super::said::received_message;
+use super::received::received_message;
 use super::{Claim, DialOf, Dials, Evidence, Question, Scene, Scope, Stage, Verdict};
 
 /// The scene about batching requests over a slow link.

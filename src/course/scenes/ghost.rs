@@ -34,7 +34,7 @@ use super::dials::choices;
 use super::extras::board::{Ask, Board, Line};
 use super::extras::every_order::EveryOrder;
 use super::extras::{Entry, breach};
-use super::said::received_message;
+use super::received::received_message;
 use super::{Claim, DialOf, Dials, Question, Scene, Scope, Stage, Verdict};
 
 /// The scene about expired leases and fencing tokens.

@@ -6,7 +6,7 @@ use lightcone_engine::sim::{Act, Dial, ScriptStep, Setup, Tape, Unit};
 use lightcone_words::say;
 
 use super::RunSpec;
-use super::sandbox::workload::{Liveness, timetable};
+use super::sandbox::workload::{Liveness, workload_plan};
 
 /// The name of the hidden dial that marks a run as played move by move, so that the Lab and links can
 /// reproduce the game.
@@ -33,7 +33,7 @@ pub(crate) fn start(run: &RunSpec, has_restarts: bool) -> RunSpec {
     // Select a scoring run: the others have a siege phase, in which the workload issues commands
     // automatically.
     if let Some(workload) = run.workload().filter(|workload| workload.liveness == Liveness::Majority) {
-        settings.dials.insert(timetable::RUN.to_owned(), workload.basic_runs as i64);
+        settings.dials.insert(workload_plan::RUN.to_owned(), workload.basic_runs as i64);
     }
     start.set(settings).expect("every run has these faults and dials");
     start

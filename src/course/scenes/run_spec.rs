@@ -9,7 +9,7 @@ use lightcone_engine::sim::{Act, BadSetting, Dial, Engine, FaultSetting, ScriptS
 use lightcone_faults as faults;
 use lightcone_words::say;
 
-use super::sandbox::workload::timetable;
+use super::sandbox::workload::workload_plan;
 use super::sandbox::{Source, node_count};
 use super::{Dials, Evidence, Finding, Scene, Stage, debris, on_board};
 
@@ -127,8 +127,8 @@ impl RunSpec {
             BadSetting(say!("refused.unknown-dial", name = format_args!("{name:?}"), ids = names.join(", ")))
         };
         let (owner, id) = name.split_once('.').ok_or_else(unknown)?;
-        if self.scene.id == super::sandbox::SCENE.id && timetable::is_dial(name) {
-            return Ok((owner, &timetable::DIAL));
+        if self.scene.id == super::sandbox::SCENE.id && workload_plan::is_dial(name) {
+            return Ok((owner, &workload_plan::DIAL));
         }
         if self.scene.id == super::sandbox::SCENE.id && name == node_count::NAME {
             return Ok((owner, &node_count::DIAL));

@@ -19,7 +19,7 @@ mod checked;
 pub(crate) mod code;
 mod faces;
 mod fault_names;
-mod guest;
+mod sandbox_node;
 mod header;
 mod inputs;
 mod interpreter;
@@ -60,11 +60,11 @@ pub(crate) use traitors::{ByzantineConfig, treason_for, with_treason};
 
 use super::extras::{Entry, breach};
 use super::{Claim, Dials, Evidence, Question, RunSpec, STEADY, Scene, Scope, Stage, Verdict};
-use guest::{SandboxNode, MS};
+use sandbox_node::{SandboxNode, MS};
 pub(crate) use monitor::HANDLERS;
 use monitor::{ALWAYS, AT_END};
 use workload::referee::{LIVENESS_CLAIM, RULE};
-use workload::timetable;
+use workload::workload_plan;
 
 /// The source of the sandbox's default program.
 pub const DEFAULT: &str = include_str!("sandbox/default.txt");
@@ -219,7 +219,7 @@ impl RunSpec {
         run.scene = if source.workload.is_some() { &WITH_WORKLOAD } else { &SCENE };
         // The calls and faults planned for one workload do not apply to a program without that workload.
         let name = |it: &workload::Workload| it.name;
-        let is_submitted = run.settings().dials.keys().any(|dial| timetable::is_dial(dial));
+        let is_submitted = run.settings().dials.keys().any(|dial| workload_plan::is_dial(dial));
         if is_submitted && run.workload().is_some_and(|old| Some(old.name) != source.workload.map(name)) {
             run = run.anew();
         }

@@ -2,7 +2,7 @@
 
 use super::text::{Lines, boxed};
 use super::{Band, Lanes};
-use crate::lettered::lane_tone;
+use crate::event_diagram::lane_tone;
 use crate::shape::{Figure, Font, Rect, Shape, Style};
 use crate::theme::Tone;
 

@@ -5,7 +5,7 @@ use lightcone_engine::sim::Widget;
 
 use super::text::{Lines, boxed};
 use super::{BoardView, Card, Lanes, Row};
-use crate::lettered::lane_tone;
+use crate::event_diagram::lane_tone;
 use crate::shape::{Anchor, Figure, Font, Point, Rect, Style};
 use crate::stage::chip::text_shape;
 use crate::stage::emblems;

@@ -13,7 +13,7 @@ use super::text::Lines;
 use super::{BoardView, MoveEffect, Lanes, Origin, Sent, icons};
 use crate::draw::{burst, head};
 use crate::lanes::{before_end, cross};
-use crate::lettered::lane_tone;
+use crate::event_diagram::lane_tone;
 use crate::shape::{Anchor, Drawing, Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::chip::{centred, text_shape};
 use crate::theme::{Colour, Tone};

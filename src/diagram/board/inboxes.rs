@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use super::bands::BandLayout;
 use super::text::{Lines, boxed};
 use super::{BoardView, Lanes, Waiting, icons};
-use crate::lettered::lane_tone;
+use crate::event_diagram::lane_tone;
 use crate::shape::{Figure, Font, Rect, Shape, Style};
 use crate::theme::{Colour, Tone};
 

@@ -4,7 +4,7 @@
 use super::clocks::Clocks;
 use super::text::{Lines, boxed};
 use super::{BoardView, MoveEffect, Lanes, Origin, bands};
-use crate::lettered::lane_tone;
+use crate::event_diagram::lane_tone;
 use crate::shape::{Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::chip;
 use crate::theme::{Colour, Tone};

@@ -5,7 +5,7 @@ use lightcone_engine::base::{Duration, EventId, NodeId, TrueTime};
 use super::{End, Exchange, Message, SIMULTANEOUS, Viewport};
 use crate::hit::Hit;
 use crate::lanes::{Lanes, before_end};
-use crate::place::{MISLEADING_COST, LabelPlacer, Obstacle, LabelRequest, beside_arrow};
+use crate::label_placement::{MISLEADING_COST, LabelPlacer, Obstacle, LabelRequest, beside_arrow};
 use crate::shape::{Font, Point, Rect};
 use crate::theme::{Colour, Tone};
 

@@ -12,7 +12,7 @@ use self::record::RequestHistory;
 use super::pen::Pen;
 use super::{Input, Instrument, Rect, TextTable};
 use crate::network::coasts;
-use crate::place::LabelPlacer;
+use crate::label_placement::LabelPlacer;
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::stage::icons;
 use crate::theme::{Colour, Tone};

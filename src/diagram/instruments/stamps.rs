@@ -8,7 +8,7 @@ use lightcone_words::say;
 
 use super::pen::Pen;
 use super::{Input, Instrument, Rect, TextTable};
-use crate::lettered::lane_tone;
+use crate::event_diagram::lane_tone;
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::theme::{Colour, Tone};
 

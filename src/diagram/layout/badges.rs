@@ -5,7 +5,7 @@ use super::{LabelPriority, PictureBuilder, Text, LabelAttachment};
 use crate::hit::Hit;
 use crate::overlays::letters::along;
 use crate::picture::{Arrow, ArrowKind};
-use crate::place::BADGE;
+use crate::label_placement::BADGE;
 use crate::shape::{Font, Point};
 use crate::theme::Tone;
 

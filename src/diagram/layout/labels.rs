@@ -5,7 +5,7 @@
 use super::{MAX_TEXTS, Row, LabelPosition, PictureBuilder};
 use crate::hit::Hit;
 use crate::picture::{Label, Leader};
-use crate::place::{AMBIGUOUS_COST, MISLEADING_COST, Obstacle, LabelRequest};
+use crate::label_placement::{AMBIGUOUS_COST, MISLEADING_COST, Obstacle, LabelRequest};
 use crate::shape::{Anchor, Font, Point, Rect};
 use crate::theme::Tone;
 

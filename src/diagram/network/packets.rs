@@ -10,7 +10,7 @@ use super::world::Chip;
 use super::{EndMark, PacketMark, NetworkBuilder};
 use crate::hit::Hit;
 use crate::look::is_left_out;
-use crate::place::LabelPlacer;
+use crate::label_placement::LabelPlacer;
 use crate::shape::{Anchor, Font, Point, Rect};
 use crate::stage::chip;
 use crate::theme::Tone;

@@ -11,7 +11,7 @@ use super::large::{Layers, Pipe};
 use super::place::MAX_LATITUDE;
 use super::{NetworkPicture, NetworkView, NetworkBuilder, coasts};
 use crate::hit::Hit;
-use crate::place::{add_badges, add_clear_badges};
+use crate::label_placement::{add_badges, add_clear_badges};
 use crate::shape::{Drawing, Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::{PlacedCard, backdrop};
 use crate::theme::{Colour, Tone};

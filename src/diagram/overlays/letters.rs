@@ -27,7 +27,7 @@ use super::Overlay;
 use crate::hit::Hit;
 use crate::layout::{LabelPriority, PictureBuilder, Text, LabelAttachment};
 use crate::picture::{Arrow, ArrowKind};
-use crate::place::{BADGE, beside_arrow};
+use crate::label_placement::{BADGE, beside_arrow};
 use crate::shape::{Font, Point};
 use crate::words;
 

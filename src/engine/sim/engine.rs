@@ -11,7 +11,7 @@ mod commands;
 mod digest;
 mod fault_filter;
 mod halts;
-mod look;
+mod inspect;
 mod network_context;
 mod plans;
 mod record;

@@ -6,7 +6,7 @@
 use lightcone_engine::base::{Duration, NodeId, Ratio, Sort};
 use lightcone_engine::sim::{Act, World, WorldActs};
 
-use crate::stays::Distribution;
+use crate::durations::Distribution;
 
 /// The settings and state of all flapping links.
 #[derive(Clone, Debug)]

@@ -6,7 +6,7 @@ use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::sim::{Link, Place, Topology, World, WorldActs};
 
 use super::{Dials, NODE};
-use crate::stays::Distribution;
+use crate::durations::Distribution;
 
 /// The movement state of all nodes.
 #[derive(Clone, Debug, Default)]

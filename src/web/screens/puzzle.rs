@@ -17,7 +17,7 @@ mod table;
 use std::rc::Rc;
 
 use lightcone_app::next::PathItem;
-use lightcone_app::practice::ways::PUZZLES;
+use lightcone_app::practice::entry_points::PUZZLES;
 use lightcone_app::puzzle::free::ID as FREE;
 use lightcone_app::puzzle::ladder::{END, Ladder};
 use lightcone_app::puzzle::marks::{moves_key, fix_storage_key};

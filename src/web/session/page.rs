@@ -13,7 +13,7 @@ pub(crate) mod gesture;
 pub(crate) mod grading;
 pub(crate) mod logs;
 pub(crate) mod mirror;
-pub(crate) mod remark;
+pub(crate) mod browser_notice;
 pub(crate) mod saving;
 pub(crate) mod solved;
 
@@ -34,7 +34,7 @@ use crate::kit::{dom, panic, storage};
 use crate::session::page::grading::Grading;
 use crate::session::page::logs::Logs;
 use crate::session::page::mirror::Mirrors;
-use crate::session::page::remark::BrowserNotice;
+use crate::session::page::browser_notice::BrowserNotice;
 use crate::shell::bug::{self, LastRequest};
 use crate::shell::host::Host;
 use crate::shell::theme::Theme;

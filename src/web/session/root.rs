@@ -19,7 +19,7 @@ use crate::kit::{dom, interpreter, storage};
 use crate::session::browser::routes;
 use crate::session::code::sandbox;
 use crate::session::lesson::guided;
-use crate::session::page::remark::BrowserNotice;
+use crate::session::page::browser_notice::BrowserNotice;
 use crate::session::page::{Drawer, Page, frames, saving};
 use crate::session::teach::own_lessons;
 use crate::shell::host::Host;

@@ -6,7 +6,7 @@
 use std::cell::Cell;
 
 use lightcone_app::next::{LAST_LESSON, Learner, PathItem};
-use lightcone_app::practice::ways::PUZZLES;
+use lightcone_app::practice::entry_points::PUZZLES;
 use lightcone_app::route::Route;
 use lightcone_app::titles;
 use lightcone_course::lesson::syllabus;

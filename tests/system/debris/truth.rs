@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use lightcone::app::Model;
 use lightcone::app::lab::debris;
-use lightcone::diagram::timetable::{Arrow, DebrisDiagram};
+use lightcone::diagram::debris::{Arrow, DebrisDiagram};
 use lightcone::scenes::Verdict;
 use lightcone::scenes::debris::run::{Run, fallacies};
 

@@ -2,7 +2,7 @@
 
 use lightcone_app::editor::{Action, Editor, Stamps, View};
 use lightcone_diagram::Tone;
-use lightcone_diagram::lettered::{Gesture, Place, Position, Target, Viewport};
+use lightcone_diagram::event_diagram::{Gesture, Place, Position, Target, Viewport};
 use lightcone_formats::notation::source::Naming;
 
 use super::guide;

@@ -2,7 +2,7 @@
 
 use lightcone_app::editor::{Editor, Stamps};
 use lightcone_diagram::instruments::Rect;
-use lightcone_diagram::lettered::{Dot, EventDiagram, Target, Viewport};
+use lightcone_diagram::event_diagram::{Dot, EventDiagram, Target, Viewport};
 use lightcone_diagram::shape::{Drawing, Figure, Point, Shape};
 
 use super::Dice;

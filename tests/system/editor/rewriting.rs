@@ -1,6 +1,6 @@
 //! Tests how graphical edits rewrite a figure's hand-typed source.
 
-use lightcone_diagram::lettered::EventDiagram;
+use lightcone_diagram::event_diagram::EventDiagram;
 use lightcone_formats::notation::source::{Arm, Edit, End, Refusal, Slot, from_run, to_run};
 
 use super::{document, guide};

@@ -3,7 +3,7 @@
 
 use lightcone_analysis::{Causality, Relation};
 use lightcone_app::editor::{Editor, Stamps, View};
-use lightcone_diagram::lettered::Target;
+use lightcone_diagram::event_diagram::Target;
 use lightcone_formats::notation::sequence::{self, Diagram};
 use lightcone_formats::{Options, textbook};
 use lightcone_import::import;

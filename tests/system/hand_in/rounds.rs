@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use lightcone::app::paper::{self, Print};
 use lightcone::app::{lesson_file, puzzle_step};
-use lightcone_app::hand_in::{cures, derived};
+use lightcone_app::hand_in::{fixes, derived};
 use lightcone_app::puzzle::{Game, GameMsg, Next};
 use lightcone_course::lesson::puzzle::StepRound;
 use lightcone_course::lesson::syllabus::single_puzzles::SinglePuzzle;
@@ -125,9 +125,9 @@ fn wrong_work_in_a_round_gives_no_point() {
         (String::new(), Outcome::Failed),
         (honest.replace("1000", "net.now + 1"), Outcome::Unverified),
     ] {
-        assert_eq!(claimed(&code, "write", &cures::of_text(&text)), wanted, "{text}");
+        assert_eq!(claimed(&code, "write", &fixes::of_text(&text)), wanted, "{text}");
     }
-    assert_eq!(claimed(&slots, "fix", &cures::of_text(&honest)), Outcome::Rejected);
+    assert_eq!(claimed(&slots, "fix", &fixes::of_text(&honest)), Outcome::Rejected);
     let mut first = Game::new(&spec);
     first.solve();
     for (own, step) in [(&slots, "patch"), (&slots, "fix"), (&code, "write")] {
@@ -145,7 +145,7 @@ fn wrong_work_in_a_round_gives_no_point() {
     let mut model = learner();
     model.begin_lesson(code.clone(), Some(2));
     model.update(Msg::Guide(LessonMsg::Advance));
-    puzzle_step::record(&mut model, &cures::of_text(&honest));
+    puzzle_step::record(&mut model, &fixes::of_text(&honest));
     assert_eq!(graded(work(&model.guide().progress).write(), &[code]).marks[0].outcome, Outcome::Shown);
 }
 
@@ -158,7 +158,7 @@ fn the_command_line_grades_a_listed_puzzle_and_prints_each_written_fix() {
     for (name, text) in
         [("Ada", honest.clone()), ("Bo", honest + "// \u{1b}[2J\n"), ("Cy", fix("deposit-cheat-nothing"))]
     {
-        let lines = format!("lesson puzzle-deposit-write\n- write+ {}", cures::of_text(&text));
+        let lines = format!("lesson puzzle-deposit-write\n- write+ {}", fixes::of_text(&text));
         write(&format!("class/{name}.hand-in.txt"), &file(&lines).replacen("Ada", name, 1));
     }
     let class = format!("{folder}/class");

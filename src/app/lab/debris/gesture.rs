@@ -5,7 +5,7 @@ use lightcone_course::scenes::debris::plan::{
     AddedMessage, DRACO, END, IMPACT, Partition, Plan, TENTH, VEGA, just_after, tenths,
 };
 use lightcone_course::scenes::debris::run::{Run, is_harness_run};
-use lightcone_diagram::timetable::{Grip, Spot};
+use lightcone_diagram::debris::{Grip, Spot};
 use lightcone_engine::base::{EventId, NodeId, TrueTime};
 use lightcone_words::say;
 

@@ -6,7 +6,7 @@ use lightcone_course::scenes::debris::run::{Flight, Run, FailureCause};
 use lightcone_course::scenes::debris::{NODES, SCENE};
 use lightcone_diagram::shape::Drawing;
 use lightcone_diagram::theme::Tone;
-use lightcone_diagram::timetable::{Arrow, Dot, Label, Sign, Stretch, DebrisDiagram};
+use lightcone_diagram::debris::{Arrow, Dot, Label, Sign, Stretch, DebrisDiagram};
 use lightcone_engine::base::{EventId, NodeId, TrueTime};
 use lightcone_words::say;
 

@@ -9,7 +9,7 @@ use lightcone_diagram::{Theme, svg};
 use lightcone_words::say;
 
 use super::{Print, PrintedStep, Task, WIDTH, height};
-use crate::hand_in::cures::diff;
+use crate::hand_in::fixes::diff;
 use crate::lesson::puzzle_step::{solution, sound_fix, feedback};
 use crate::puzzle::Game;
 

@@ -24,9 +24,7 @@ use crate::explore::storm::{self, StormFaultKind, Storm};
 use crate::scenes::RunSpec;
 use crate::scenes::sandbox::workload::calls::Call;
 use crate::scenes::sandbox::workload::referee::{self, Breach};
-use crate::scenes::sandbox::workload::timetable::{
-    Kind, MAX_LAG, RUN, SCORE_RUNS, WorkloadPlan, with_literal_pins,
-};
+use crate::scenes::sandbox::workload::workload_plan::{Kind, MAX_LAG, RUN, SCORE_RUNS, WorkloadPlan, with_literal_pins};
 use crate::scenes::sandbox::workload::{DELAY, Liveness, Workload};
 use crate::scenes::sandbox::{self, CRASH_STOP};
 

@@ -6,7 +6,7 @@ use lightcone_engine::sim::{Engine, EventKind, Unit};
 
 use crate::lesson::Pick;
 use crate::lesson::quantity::parse_duration;
-use crate::lesson::reader::Reader;
+use crate::lesson::expressions::Reader;
 use crate::lesson::settings::find_dial;
 use crate::scenes::RunSpec;
 

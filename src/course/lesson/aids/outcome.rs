@@ -6,8 +6,8 @@ use std::cmp::Ordering;
 use lightcone_engine::base::{Duration, NodeId, TrueTime};
 
 use crate::lesson::measure::Part;
-use crate::lesson::reader::Reader;
-use crate::lesson::{Fact, Measure, Said, Value, caption, nearest};
+use crate::lesson::expressions::Reader;
+use crate::lesson::{Fact, Measure, Said, Value, caption, suggestions};
 use crate::scenes::Evidence;
 
 const OPTIONS: [&str; 7] = ["icon", "should be", "at most", "at least", "good", "bad", "too few"];
@@ -96,7 +96,7 @@ impl OutcomeSpec {
             "bad" => self.bad = Some(reader.template(value)?),
             "too few" => self.too_few = Some(reader.template(value)?),
             _ => {
-                let advice = nearest::advice(name, &nearest::plain(&OPTIONS));
+                let advice = suggestions::advice(name, &suggestions::plain(&OPTIONS));
                 return Err(format!("{name:?} is not an option of an outcome; {advice}"));
             }
         }

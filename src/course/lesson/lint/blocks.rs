@@ -5,7 +5,7 @@ use pulldown_cmark::{CodeBlockKind, Event, Tag};
 
 use crate::lesson::file::with_plain_indents;
 use crate::lesson::sanitize::marked;
-use crate::lesson::{MAX_LENGTH, Problem, nearest, offer};
+use crate::lesson::{MAX_LENGTH, Problem, suggestions, offer};
 
 const BLOCKS: [&str; 16] = [
     "run",
@@ -71,10 +71,10 @@ fn suggest_block_name(name: &str) -> Option<String> {
     {
         return None;
     }
-    let known = nearest::plain(&BLOCKS);
+    let known = suggestions::plain(&BLOCKS);
     let block = match SYNONYMS.iter().find(|(synonym, _)| *synonym == word) {
         Some((_, block)) => *block,
-        None => nearest::misspelt(word, &known).and(nearest::near(word, &known).first().copied())?,
+        None => suggestions::misspelt(word, &known).and(suggestions::near(word, &known).first().copied())?,
     };
     let number = name.split(|it: char| !it.is_ascii_digit()).find(|digits| !digits.is_empty());
     Some(match number {

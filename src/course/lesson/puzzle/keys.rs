@@ -4,7 +4,7 @@ use super::{Card, OfferedFix, ICONS, PICTURES, PuzzleSpec, Rule, Slots, StepRoun
 use crate::board::{Budget, Move};
 use crate::lesson::block::{BlockError, list};
 use crate::lesson::sanitize::{inline, marked};
-use crate::lesson::{nearest, program};
+use crate::lesson::{suggestions, program};
 use crate::scenes::sandbox::Source;
 
 const PUZZLE: [&str; 20] = [
@@ -320,7 +320,7 @@ fn index_of(key: &str, block: &str) -> usize {
 }
 
 fn advice(word: &str, known: &[&str]) -> String {
-    nearest::advice(word, &nearest::plain(known))
+    suggestions::advice(word, &suggestions::plain(known))
 }
 
 pub(super) fn unknown_key(key: &str, known: &[&str]) -> String {

@@ -9,7 +9,7 @@ use lightcone_engine::sim::{EventKind, Trace};
 use lightcone_programs::broadcast::Talk;
 
 use crate::scenes::Evidence;
-use crate::scenes::said::received_message;
+use crate::scenes::received::received_message;
 
 /// Identifies a broadcast by its sender and the sender's sequence number.
 type BroadcastId = (NodeId, u32);

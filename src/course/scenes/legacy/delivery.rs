@@ -33,7 +33,7 @@ use lightcone_words::say;
 use crate::scenes::dials::choices;
 use crate::scenes::extras::{Entry, breach};
 use crate::scenes::harms::harm;
-use crate::scenes::said::received_message;
+use crate::scenes::received::received_message;
 use crate::scenes::{Claim, DialOf, Dials, Evidence, Question, Scene, Scope, Stage, Verdict};
 
 /// The legacy scene about a log broker's delivery guarantees.

@@ -10,7 +10,7 @@ use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Context, Face, Item, TimerId};
 use lightcone_exercises::sandbox::{Bytes, Input, Reply, Request, Traitor};
 
-use super::guest::{DISK, SandboxNode, LastCall, stored};
+use super::sandbox_node::{DISK, SandboxNode, LastCall, stored};
 use super::interpreter::ask;
 use super::source::Source;
 use super::traitors::ByzantineConfig;

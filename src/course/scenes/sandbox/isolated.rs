@@ -7,7 +7,7 @@ use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::IsolatedNode;
 use lightcone_exercises::sandbox::{Call, NodeView};
 
-use super::guest::SandboxNode;
+use super::sandbox_node::SandboxNode;
 use super::interpreter::outcome;
 
 /// Which of a program's checks to run.

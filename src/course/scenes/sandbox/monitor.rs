@@ -6,7 +6,7 @@ use lightcone_exercises::SourceError;
 use lightcone_exercises::sandbox::{Bytes, Call, NodeView, Reply, Request};
 use lightcone_words::{say, translate};
 
-use super::guest::{DISK, SandboxNode, MS};
+use super::sandbox_node::{DISK, SandboxNode, MS};
 use super::interpreter::{ask, outcome};
 use super::source::Source;
 

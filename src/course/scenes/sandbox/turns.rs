@@ -13,7 +13,7 @@ use lightcone_exercises::SourceError;
 pub use lightcone_exercises::sandbox::{Lines, Skipped};
 use lightcone_exercises::sandbox::{Reply, Request};
 
-use super::guest::SandboxNode;
+use super::sandbox_node::SandboxNode;
 use super::interpreter::{Exchange, ask};
 use super::story::replay::{Replay, Step};
 pub use details::{Details, Field, Input, Output, OutputKind};

@@ -13,10 +13,10 @@
 pub(crate) mod calls;
 mod client;
 pub(crate) mod load;
-mod owed;
+mod liveness;
 pub(crate) mod referee;
 mod rules;
-pub(crate) mod timetable;
+pub(crate) mod workload_plan;
 mod totals;
 
 use std::sync::Arc;
@@ -27,12 +27,12 @@ use lightcone_exercises::workload::{APIS, Api};
 use lightcone_words::{say, translate};
 
 use super::fault_names;
-use super::guest::SandboxNode;
+use super::sandbox_node::SandboxNode;
 use super::source::{CRASH_STOP, PARTITIONS, Source};
 use crate::scenes::{Dials, RunSpec, Stage};
 use client::Client;
 use referee::Referee;
-use timetable::{Kind, WorkloadPlan};
+use workload_plan::{Kind, WorkloadPlan};
 
 /// The one-way latency between two server nodes.
 pub(crate) const DELAY: Duration = Duration::millis(20);

@@ -8,7 +8,7 @@ use super::sum::Amounts;
 use crate::hit::Hit;
 use crate::instruments::pen::{Pen, curve};
 use crate::instruments::{Direction, Effect, Handle, Input, Rect};
-use crate::place::{LabelRequest, beside_arrow};
+use crate::label_placement::{LabelRequest, beside_arrow};
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::source::QUEUED;
 use crate::theme::{Colour, Tone};

@@ -11,7 +11,7 @@ use crate::hit::Hit;
 use crate::instruments::pen::{Pen, curve};
 use crate::instruments::timeline::{self, Flight};
 use crate::instruments::{Action, Direction, Effect, Handle, Input, Instrument, Rect, Target};
-use crate::place::{AMBIGUOUS_COST, MISLEADING_COST, LabelPlacer, Obstacle, LabelRequest, beside_arrow};
+use crate::label_placement::{AMBIGUOUS_COST, MISLEADING_COST, LabelPlacer, Obstacle, LabelRequest, beside_arrow};
 use crate::shape::{Font, Point, Style};
 use crate::source::flight_time;
 use crate::theme::{Colour, Tone};

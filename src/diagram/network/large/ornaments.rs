@@ -7,7 +7,7 @@ use super::legible::boxes;
 use super::{Fuse, Glyph, Mover, paint};
 use crate::hit::Hit;
 use crate::network::NetworkBuilder;
-use crate::place::LabelPlacer;
+use crate::label_placement::LabelPlacer;
 use crate::shape::{Anchor, Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::chip::text_shape;
 use crate::stage::icons;

@@ -18,7 +18,7 @@ use crate::hit::Hit;
 use crate::network::packets::{MAX_CHIPS, MAX_LOSS_LABELS, MAX_PACKETS};
 use crate::network::world::Chip;
 use crate::network::{EndMark, NetworkBuilder};
-use crate::place::LabelPlacer;
+use crate::label_placement::LabelPlacer;
 use crate::shape::{Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::card;
 use crate::stage::chip::centred;

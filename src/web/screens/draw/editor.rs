@@ -3,7 +3,7 @@
 mod actions;
 
 use lightcone_app::editor::{Action, Editor};
-use lightcone_diagram::lettered::{Gesture, EventDiagram, Target};
+use lightcone_diagram::event_diagram::{Gesture, EventDiagram, Target};
 use web_sys::KeyboardEvent;
 
 use super::surface::{Behaviour, Surface};

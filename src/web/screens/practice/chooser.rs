@@ -1,7 +1,7 @@
 //! The list of practice problem kinds, each with a thumbnail of a solved problem.
 
 use lightcone_analysis::practice::{Kind, Problem, Size};
-use lightcone_app::practice::{paper, ways};
+use lightcone_app::practice::{paper, entry_points};
 use lightcone_diagram::{Theme, svg};
 
 use super::{Solved, exam, link, solved};
@@ -20,7 +20,7 @@ pub fn view(title: El) -> El {
             .class("to-exam")
             .children([el("b").text(say!("exam.title")), el("span").text(say!("exam.pitch"))]),
         solved::legend(),
-        el("div").class("practice-kinds").children(ways::kinds().map(|(kind, _)| tile(kind))),
+        el("div").class("practice-kinds").children(entry_points::kinds().map(|(kind, _)| tile(kind))),
     ])
 }
 

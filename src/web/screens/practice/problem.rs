@@ -6,7 +6,7 @@ use std::rc::Rc;
 use lightcone_analysis::practice::{Answer, Kind, Problem, Property, Task};
 use lightcone_app::editor::{Editor, Stamps};
 use lightcone_app::practice::{Attempt, Feedback};
-use lightcone_diagram::lettered::{EventDiagram, Target};
+use lightcone_diagram::event_diagram::{EventDiagram, Target};
 use lightcone_formats::notation::source::{from_run, to_run};
 
 use super::{sheet, stamps, unfinished};

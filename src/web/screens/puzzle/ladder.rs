@@ -2,7 +2,7 @@
 //! progress saved in this browser.
 
 use lightcone_app::next::PathItem;
-use lightcone_app::practice::ways::PUZZLES;
+use lightcone_app::practice::entry_points::PUZZLES;
 use lightcone_app::puzzle::ladder::{END, Ladder};
 use lightcone_app::puzzle::marks::{HELPED, Marks, moves_key, round_key};
 use lightcone_app::puzzle::{Group, Puzzle, Round};

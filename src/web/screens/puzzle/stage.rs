@@ -4,7 +4,7 @@
 use lightcone_app::puzzle::{Game, GameMsg, Mood, Spot, Target};
 use lightcone_diagram::board::BoardPicture;
 use lightcone_diagram::instruments::Rect;
-use lightcone_diagram::lettered::lane_tone;
+use lightcone_diagram::event_diagram::lane_tone;
 use lightcone_diagram::shape::{Drawing, Point};
 use lightcone_diagram::{Theme, svg};
 use wasm_bindgen::JsCast;

@@ -28,7 +28,7 @@ use crate::kit::{dom, drafts, interpreter, texts};
 use crate::session::lab::free_play;
 use crate::session::lesson::guided;
 use crate::session::page::Page;
-use crate::session::page::remark::BrowserNotice;
+use crate::session::page::browser_notice::BrowserNotice;
 use crate::shell::address;
 pub use divider::divider;
 use editor::Editor;

@@ -9,7 +9,7 @@ use crate::kit::el::{El, button};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::browser::routes;
-use crate::session::page::remark::BrowserNotice;
+use crate::session::page::browser_notice::BrowserNotice;
 use crate::session::page::{Page, saving};
 use crate::shell::notices::notice;
 

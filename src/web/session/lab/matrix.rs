@@ -42,7 +42,7 @@ use crate::kit::words::say;
 use crate::kit::{dom, texts};
 use crate::session::browser::routes;
 use crate::session::page::Page;
-use crate::session::page::remark::BrowserNotice;
+use crate::session::page::browser_notice::BrowserNotice;
 use count::Counting;
 use pool::{PoolWorker, WorkerEvent};
 

@@ -13,7 +13,7 @@ use crate::kit::words::say;
 use crate::kit::{interpreter, storage};
 use crate::session::browser::routes;
 use crate::session::lesson::guided;
-use crate::session::page::remark::BrowserNotice;
+use crate::session::page::browser_notice::BrowserNotice;
 use crate::session::page::{Page, saving};
 use crate::shell::{address, form};
 

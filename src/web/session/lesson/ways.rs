@@ -2,7 +2,7 @@
 
 use lightcone_app::Model;
 use lightcone_app::next::PathItem;
-use lightcone_app::practice::ways::{self, PUZZLES};
+use lightcone_app::practice::entry_points::{self, PUZZLES};
 use lightcone_app::puzzle::Address;
 use lightcone_app::route::Route;
 use lightcone_course::lesson::syllabus::{self, challenges_after};
@@ -34,7 +34,7 @@ fn row(says: &str, links: Vec<El>) -> Option<El> {
 /// lists are empty in an embedded page or a custom course.
 fn follow_up_links(page: Page, lessons: &[&str]) -> [Vec<El>; 2] {
     let lessons = if page.is_embedded || page.read(Model::course).is_listed { &[] } else { lessons };
-    let kinds = ways::kinds().filter(|(_, drill)| drill.follows(lessons));
+    let kinds = entry_points::kinds().filter(|(_, drill)| drill.follows(lessons));
     let is_open = |id| !untrack(|| next::is_done(page.host, PathItem::Puzzle(id)));
     let puzzles = PUZZLES.iter().filter(|drill| drill.follows(lessons) && is_open(drill.id)).map(|drill| {
         let route = Route::Step(Address { puzzle: drill.id.to_owned(), game: String::new() });

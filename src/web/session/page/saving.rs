@@ -12,7 +12,7 @@ use crate::kit::prelude::*;
 use crate::kit::storage::{self, Record};
 use crate::kit::{dom, panic};
 use crate::session::page::Page;
-use crate::session::page::remark::BrowserNotice;
+use crate::session::page::browser_notice::BrowserNotice;
 use crate::shell::address;
 
 /// The delay between a change and saving the session, so that a burst of changes is saved only once.

@@ -11,7 +11,7 @@ use crate::kit::painter::{self, Painter};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::page::Page;
-use crate::session::page::remark::BrowserNotice;
+use crate::session::page::browser_notice::BrowserNotice;
 
 /// Returns the items of the export menu.
 pub fn items(page: Page) -> Vec<Item> {

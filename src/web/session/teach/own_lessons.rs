@@ -17,7 +17,7 @@ use crate::kit::words::say;
 use crate::session::browser::drops;
 use crate::session::lesson::guided;
 use crate::session::page::Page;
-use crate::session::page::remark::BrowserNotice;
+use crate::session::page::browser_notice::BrowserNotice;
 use crate::shell::library::dropped::{self, Linted};
 use crate::shell::library::{self, made};
 use crate::shell::{address, navigation};

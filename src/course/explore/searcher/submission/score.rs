@@ -9,7 +9,7 @@ use lightcone_words::say;
 use super::super::jobs::run_to_end;
 use crate::scenes::RunSpec;
 use crate::scenes::sandbox::workload::calls::{self, Call};
-use crate::scenes::sandbox::workload::timetable::WorkloadPlan;
+use crate::scenes::sandbox::workload::workload_plan::WorkloadPlan;
 use crate::scenes::sandbox::workload::{Rule, Workload};
 
 /// A program's cost in messages, bytes and latency. Lower is better for every metric.

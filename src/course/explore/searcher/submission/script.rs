@@ -10,7 +10,7 @@ use lightcone_engine::sim::{PlannedFaultKind, PlannedFault};
 
 use super::stress::Links::{self, Blackout, Without};
 use super::stress::{DOWN, node_at_offset};
-use crate::scenes::sandbox::workload::timetable::{LITERALS, MAX_LAG, PinnedCall, WorkloadPlan};
+use crate::scenes::sandbox::workload::workload_plan::{LITERALS, MAX_LAG, PinnedCall, WorkloadPlan};
 
 /// A scripted pattern of calls and faults that fills a stress run's fault period.
 #[derive(Clone, Copy, Debug)]

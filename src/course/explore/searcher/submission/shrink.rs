@@ -13,7 +13,7 @@ use super::super::jobs::{ShrunkRun, run_to_end, shrunk_within};
 use crate::scenes::RunSpec;
 use crate::scenes::sandbox::HANDLERS;
 use crate::scenes::sandbox::workload::referee;
-use crate::scenes::sandbox::workload::timetable::{PinnedCall, WorkloadPlan, with_pins};
+use crate::scenes::sandbox::workload::workload_plan::{PinnedCall, WorkloadPlan, with_pins};
 
 /// The quick budget in (events, interpreter steps), used to compare failing runs. It applies separately to
 /// removing calls and to each pass over the faults. The run that is shown gets the `THOROUGH` budget.

@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_exercises::sandbox::{Bytes, Call, Effect, HandlerCall, Outcome};
 
-use super::super::guest::MS;
+use super::super::sandbox_node::MS;
 use super::super::interpreter::outcome;
 use super::replay::{Fields, Replay, joined};
 

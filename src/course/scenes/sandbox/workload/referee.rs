@@ -11,9 +11,9 @@ use super::super::source::Source;
 use super::super::story::{Ending, strip_assert_boilerplate};
 use super::calls::{self, Call};
 use super::client::{Client, Phase};
-use super::owed;
+use super::liveness;
 use super::rules::{self, Finding, Undecided};
-use super::timetable::WorkloadPlan;
+use super::workload_plan::WorkloadPlan;
 use crate::scenes::RunSpec;
 
 /// The ID of the safety claim: all replies satisfy the workload's rule.
@@ -162,7 +162,7 @@ impl Monitor for Referee {
                 Ok(Some((claim, Finding { label, sentence, .. }))) => {
                     return Some(Halt { claim, line: 0, label, sentence });
                 }
-                Ok(None) => run.is_finished = owed::agree_early(&self.timetable, &calls),
+                Ok(None) => run.is_finished = liveness::agree_early(&self.timetable, &calls),
                 // End a stress run here, or each further reply would exhaust the checker's budget again.
                 Err(Undecided) => run.is_finished = self.timetable.load.is_some(),
             }
@@ -200,7 +200,7 @@ fn finding(
     if let Ok(Some(broken)) = checked {
         return Ok(Some((RULE, broken)));
     }
-    match owes.then(|| owed::check(timetable, calls, trace, trace.at(event))).flatten() {
+    match owes.then(|| liveness::check(timetable, calls, trace, trace.at(event))).flatten() {
         Some(overdue) => Ok(Some((LIVENESS_CLAIM, overdue))),
         None => checked.map(|_| None),
     }

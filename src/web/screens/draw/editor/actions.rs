@@ -1,7 +1,7 @@
 //! The action menu beside the editor's selection, and its text field for a name or label.
 
 use lightcone_app::editor::{Action, Editor};
-use lightcone_diagram::lettered::Target;
+use lightcone_diagram::event_diagram::Target;
 use lightcone_diagram::shape::Point;
 use web_sys::{Event, HtmlInputElement, KeyboardEvent};
 

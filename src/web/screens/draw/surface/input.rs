@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use lightcone_diagram::lettered::{End, Gesture, Layout, Place, Target};
+use lightcone_diagram::event_diagram::{End, Gesture, Layout, Place, Target};
 use lightcone_diagram::shape::Point;
 use web_sys::{Event, KeyboardEvent, PointerEvent};
 

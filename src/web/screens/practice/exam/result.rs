@@ -3,7 +3,7 @@
 
 use lightcone_app::practice::credit::Credit;
 use lightcone_app::practice::exam::{Mark, Sitting};
-use lightcone_app::practice::{Address, Attempt, Feedback, ways};
+use lightcone_app::practice::{Address, Attempt, Feedback, entry_points};
 use lightcone_app::titles;
 use lightcone_course::lesson::FIRST_STEP;
 
@@ -98,7 +98,7 @@ fn marked(host: Host, address: Address, kind: Option<El>, mark: Mark, mut attemp
         el("h2").text(&attempt.problem.heading()),
         el("p").class("practice-rule").text(attempt.problem.rule()),
     ]);
-    let lesson = ways::kinds().find(|(kind, _)| *kind == address.kind && !host.is_embedded);
+    let lesson = entry_points::kinds().find(|(kind, _)| *kind == address.kind && !host.is_embedded);
     let lesson = lesson.and_then(|(_, drill)| host.course.get_untracked().find(drill.lessons.first()?));
     let lesson = lesson.map(|topic| {
         let link = el("a").attr("href", &format!("#{}/{FIRST_STEP}", topic.id));

@@ -2,7 +2,7 @@
 
 use lightcone_analysis::practice::{Kind, Size};
 use lightcone_app::practice::exam::Exam;
-use lightcone_app::practice::ways;
+use lightcone_app::practice::entry_points;
 use lightcone_app::route::Route;
 use web_sys::Event;
 
@@ -22,7 +22,7 @@ pub fn begin(like: Exam) {
 /// Builds the exam setup page. `mistake` is the error to show if the URL was invalid.
 pub fn view(mistake: Option<String>) -> El {
     let latest = storage::setting(LATEST).and_then(|path| Exam::parse(&path).ok());
-    let offered = || ways::kinds().map(|(kind, _)| kind);
+    let offered = || entry_points::kinds().map(|(kind, _)| kind);
     let (kinds, size) = (RwSignal::new(Vec::from_iter(offered())), RwSignal::new(Size::default()));
     let field = |sort: &str, title: &str, is_on: Box<dyn Fn() -> bool>, choose: Box<dyn Fn()>| {
         let input = el("input").attrs(&[("type", sort), ("name", sort)]).prop_if("checked", is_on);

@@ -12,7 +12,7 @@ use crate::session::code::sandbox;
 use crate::session::lab::opening;
 use crate::session::lesson::guided;
 use crate::session::page::grading::Grading;
-use crate::session::page::remark::BrowserNotice;
+use crate::session::page::browser_notice::BrowserNotice;
 use crate::session::page::{Page, saving};
 use crate::shell::address::{borrowed, parse};
 

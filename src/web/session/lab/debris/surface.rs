@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use lightcone_app::lab::debris::{self, Input, Key};
 use lightcone_diagram::shape::Point;
-use lightcone_diagram::timetable::{Grip, Layout, KeyedFigures};
+use lightcone_diagram::debris::{Grip, Layout, KeyedFigures};
 use lightcone_diagram::{Theme, svg};
 use web_sys::{Event, KeyboardEvent, PointerEvent};
 

@@ -3,7 +3,7 @@
 use lightcone_analysis::practice::{Kind, Size};
 use lightcone_app::paper::variants::NAMES;
 use lightcone_app::practice::room::{EndingEdition, MAX_POINTS, QUESTIONS, RoomExam};
-use lightcone_app::practice::ways;
+use lightcone_app::practice::entry_points;
 use lightcone_course::lesson::syllabus::ENDING;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Event, HtmlInputElement};
@@ -80,7 +80,7 @@ pub fn view(removed: RwSignal<()>) -> El {
             .children(fields.map(|(name, field)| el("label").child(el("b").text(name)).child(field))),
         el("fieldset")
             .child(el("legend").text(say!("room.kinds")))
-            .children(ways::kinds().map(|(kind, _)| problem(draft, kind)))
+            .children(entry_points::kinds().map(|(kind, _)| problem(draft, kind)))
             .child(questions(draft)),
         el("label").class("room-keep").child(rules).text(say!("room.rules")),
         el("label")
@@ -104,7 +104,7 @@ fn problem(draft: RwSignal<RoomExam>, kind: Kind) -> El {
         move |kind: Kind| draft.with(|it| it.problems.iter().find(|it| it.0 == kind).map(|it| it.1));
     let set = move |own: Option<u32>| {
         let all =
-            ways::kinds().filter_map(|(it, _)| Some(it).zip(if it == kind { own } else { points_of(it) }));
+            entry_points::kinds().filter_map(|(it, _)| Some(it).zip(if it == kind { own } else { points_of(it) }));
         let problems = untrack(|| Vec::from_iter(all));
         draft.update(|it| it.problems = problems);
     };

@@ -4,7 +4,7 @@
 use lightcone_engine::base::{Draw, EventId, NodeId, TrueTime};
 use lightcone_exercises::workload::{Packet, Variant};
 
-use super::super::timetable::stream;
+use super::super::workload_plan::stream;
 use super::super::{CLIENTS, Liveness, Rule, WORKLOADS, Workload};
 use super::{CHECKER_BUDGET, Call, Undecided, check, witness};
 

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use js_sys::Reflect;
-use lightcone_app::practice::ways;
+use lightcone_app::practice::entry_points;
 use lightcone_app::{tiles, titles};
 use lightcone_course::lesson::syllabus::{self, Course, Topic, puzzle_sets};
 use wasm_bindgen::JsCast;
@@ -173,10 +173,10 @@ impl Results {
             rows.push(row(kind, topic.id, titles::term(topic), &terms, text(topic.id)));
         }
         if !self.course.is_listed {
-            let [of_all, of_exam] = ways::common_terms();
+            let [of_all, of_exam] = entry_points::common_terms();
             let address = |link: El| link.raw().get_attribute("href").unwrap_or_default();
             rows.push(row("practice", &address(exam::link("")), say!("exam.title"), of_exam, of_all));
-            for (kind, drill) in ways::kinds() {
+            for (kind, drill) in entry_points::kinds() {
                 rows.push(row("practice", &address(to_kind(kind)), kind.title(), drill.says(), of_all));
             }
         }

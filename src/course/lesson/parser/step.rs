@@ -10,12 +10,10 @@ use super::{InheritedState, LessonParser};
 use crate::lesson::beats::{self, Beat};
 use crate::lesson::block::{BlockError, Line, NO_LINE, lines_and_mistakes};
 use crate::lesson::markdown::{block_length, is_fenced, items_of, take_block, take_fenced, text_of};
-use crate::lesson::reader::Reader;
+use crate::lesson::expressions::Reader;
 use crate::lesson::sanitize::{Piece, render};
 use crate::lesson::source::{ParsedExtent, StepSource};
-use crate::lesson::{
-    AnswerMatrix, DRAWS, Figure, Moment, Problem, Said, Staging, Step, moment, nearest, summary,
-};
+use crate::lesson::{AnswerMatrix, DRAWS, Figure, Moment, Problem, Said, Staging, Step, run_block, suggestions, summary};
 use crate::scenes::{self, RunSpec};
 
 impl LessonParser<'_> {
@@ -194,7 +192,7 @@ impl LessonParser<'_> {
                     .or_else(|| scene.map(RunSpec::of))
                     .ok_or_else(|| self.no_scene(at))?;
                 let (moment, staging) =
-                    moment::moment(own, lines, program.is_goal(), &program.answers, bad).map_err(in_run)?;
+                    run_block::moment(own, lines, program.is_goal(), &program.answers, bad).map_err(in_run)?;
                 (shown.reader, shown.staging, shown.figure) = (Reader::new(&moment.run), staging, None);
                 shown.reader.twins.clone_from(&shown.staging.aids.twins);
                 return Ok(Some(moment));
@@ -212,7 +210,7 @@ impl LessonParser<'_> {
         let Some((at, id)) = block else { return (None, section) };
         if id != DRAWS && !lightcone_exercises::TITLES.iter().any(|(known, _)| *known == id) {
             let advice =
-                nearest::advice(&id, &nearest::plain(&lightcone_exercises::TITLES.map(|(id, _)| id)));
+                suggestions::advice(&id, &suggestions::plain(&lightcone_exercises::TITLES.map(|(id, _)| id)));
             self.record_error(self.error_at(at, &format!("there is no exercise \"{id}\"; {advice}")));
             return (None, section);
         }

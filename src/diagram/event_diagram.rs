@@ -5,7 +5,7 @@
 
 mod axis;
 mod cones;
-mod course;
+mod arrow_path;
 mod draw;
 mod labels;
 mod layout;

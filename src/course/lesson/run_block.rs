@@ -7,7 +7,7 @@ use super::aids::{self, Aids};
 use super::block::{BlockError, KEYS, Line, NO_LINE, list};
 use super::design::{AnswerProgram, DesignLine};
 use super::range::DialRange;
-use super::reader::Reader;
+use super::expressions::Reader;
 use super::sanitize::{inline, marked};
 use super::settings::{self, check_setting, find_dial, named_scene, run_of_readable, run_with};
 use super::source::ParsedExtent;

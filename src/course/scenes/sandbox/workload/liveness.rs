@@ -7,7 +7,7 @@ use lightcone_words::{fill_parts, say};
 
 use super::calls::Call;
 use super::rules::{Finding, indices, posted};
-use super::timetable::{Kind, TRIES, WorkloadPlan};
+use super::workload_plan::{Kind, TRIES, WorkloadPlan};
 use super::totals::Totals;
 use super::{Liveness, Rule};
 

@@ -15,7 +15,7 @@ use pulldown_cmark::{Event, HeadingLevel, Tag};
 use super::block::{self, BlockError};
 use super::file::{front_matter_end, with_plain_indents};
 use super::markdown::{is_fenced, take_block, take_section, text_of};
-use super::reader::Reader;
+use super::expressions::Reader;
 use super::sanitize::{Piece, inline, marked};
 use super::source::StepSource;
 use super::{

@@ -7,7 +7,7 @@ use super::layout::WALL_THICKNESS;
 use super::{Arrow, Layout, KeyedFigures, Sign, Stretch, labels};
 use crate::draw::{burst, head};
 use crate::lanes;
-use crate::lettered::lane_tone;
+use crate::event_diagram::lane_tone;
 use crate::network::large::outlined_fill;
 use crate::shape::{Anchor, Figure, Font, Point, Rect, Shape, Style, cells};
 use crate::stage::chip::{self, centred, text_shape};

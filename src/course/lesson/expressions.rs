@@ -12,7 +12,7 @@ use super::Until;
 use super::file::straightened;
 use super::measure::{Fact, Measure, Part, Pick, Said};
 use super::names::Names;
-use super::nearest;
+use super::suggestions;
 use super::quantity::{parse_duration, parse_scaled, time};
 use super::sanitize::{inline, marked};
 use super::settings::{assumption, find_dial, run};
@@ -60,7 +60,7 @@ impl Reader {
         let scene = self.scene()?;
         scene.claim(id).map(|claim| claim.id).ok_or_else(|| {
             let known = Vec::from_iter(scene.claims.iter().map(|it| (it.id.to_owned(), it.says.to_owned())));
-            format!("{id:?} is not a claim of the scene; {}", nearest::advice(id, &known))
+            format!("{id:?} is not a claim of the scene; {}", suggestions::advice(id, &known))
         })
     }
 

@@ -2,8 +2,8 @@
 
 use super::draw::RULER;
 use super::{Arrow, Label, Layout, KeyedFigures};
-use crate::lettered::obstacles::ring;
-use crate::place::{MISLEADING_COST, LabelPlacer, Obstacle, LabelRequest};
+use crate::event_diagram::obstacles::ring;
+use crate::label_placement::{MISLEADING_COST, LabelPlacer, Obstacle, LabelRequest};
 use crate::shape::{Anchor, Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::chip::{centred, text_shape};
 use crate::theme::Tone;

@@ -2,8 +2,8 @@
 //! vector timestamps fit on a phone.
 
 use super::{Layout, KeyedFigures, labels};
-use crate::lettered::lane_tone;
-use crate::place::{MISLEADING_COST, LabelRequest};
+use crate::event_diagram::lane_tone;
+use crate::label_placement::{MISLEADING_COST, LabelRequest};
 use crate::shape::{Anchor, Figure, Font, Point, Rect, Shape, Style, cells};
 use crate::stage::chip::{centred, hollow, text_shape};
 use crate::theme::{Colour, Tone};
