@@ -13,7 +13,7 @@ use lightcone_formats::trace_json::Record;
 
 pub(crate) use self::state::ImportedLog;
 use crate::log_figure::axis_of_log;
-use crate::view_changes::ViewHistory;
+use crate::update::view_changes::ViewHistory;
 use crate::model::Model;
 use crate::session::Session;
 use crate::titles;

@@ -51,18 +51,15 @@
 // The tests of this package are native. Those for WebAssembly are in `tests/web`.
 #![cfg(not(all(any(test, doctest), target_arch = "wasm32")))]
 
-mod acting;
 #[doc(hidden)]
 pub mod aids;
 #[doc(hidden)]
 pub mod badge;
 mod card_rows;
 mod comparing;
-mod drive;
 #[doc(hidden)]
 pub mod editor;
 pub mod export;
-mod finder;
 pub mod hand_in;
 mod history;
 mod imported_log;
@@ -73,10 +70,8 @@ pub mod lab;
 mod legacy;
 mod lesson;
 pub mod link;
-mod view_changes;
 pub mod matrix;
 mod model;
-mod network;
 #[doc(hidden)]
 pub mod next;
 mod page_state;
@@ -88,10 +83,8 @@ pub mod play;
 mod playback;
 #[doc(hidden)]
 pub mod practice;
-mod presets;
 #[doc(hidden)]
 pub mod puzzle;
-mod rerun;
 #[doc(hidden)]
 pub mod route;
 mod sandbox;
@@ -113,8 +106,8 @@ mod view;
 pub use comparing::{
     Beside, CompareTarget, ComparedRun, ComparedRunSource, ComparedRunSpec, Comparing, MAX_BESIDE,
 };
-pub use drive::Journey;
-pub use finder::{Find, Found, found};
+pub use update::drive::Journey;
+pub use update::finder::{Find, Found, found};
 pub use history::{Branch, BranchId, History};
 pub use imported_log::{ErrorRow, LogFile, LogView, log_counts, log_view};
 #[expect(deprecated, reason = "this is its released path")]
@@ -126,11 +119,11 @@ pub use lesson::{
 #[doc(hidden)]
 pub use lesson::{beats, drag, pending_fix, problem_file, problem_step, puzzle_step, recap, right_answer};
 pub use link::{BadLink, Link};
-pub use view_changes::ViewMsg;
+pub use update::view_changes::ViewMsg;
 pub use model::{Dialog, Model, Notice};
-pub use network::NetworkMsg;
+pub use update::network::NetworkMsg;
 #[doc(hidden)]
-pub use network::{badge_of, message_named, tap_loses};
+pub use update::network::{badge_of, message_named, tap_loses};
 pub use page_state::{Drawer, PageMsg, PageState, Panel, Tab};
 #[doc(hidden)]
 pub use picture::shop_world;

@@ -13,7 +13,7 @@ use lightcone_engine::sim::Position;
 use lightcone_words::say;
 use serde::{Deserialize, Serialize};
 
-use crate::drive::SeekReason;
+use crate::update::drive::SeekReason;
 use crate::history::{Branch, BranchId, History};
 use crate::link::{BadLink, Fields, Link, apply_first_defaults, pack_with_view, unpack_with_view};
 use crate::session::Session;

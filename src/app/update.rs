@@ -3,22 +3,30 @@
 //! Every message leaves the model in a displayable state, and failures are reported in the status. Must not
 //! depend on where messages come from.
 
+pub(crate) mod acting;
+pub(crate) mod drive;
+pub(crate) mod finder;
+pub(crate) mod network;
+pub(crate) mod presets;
+pub(crate) mod rerun;
+pub(crate) mod view_changes;
+
 use lightcone_analysis::stamps::can_be_told;
 use lightcone_course::scenes;
 use lightcone_engine::base::{Duration, EventId, NodeId, Seed, TrueTime};
 use lightcone_engine::sim::{Act, Choice, MessageRef, Position, Settings, Tape};
 use lightcone_words::say;
 
-use crate::acting::selects_next_turn;
+use crate::update::acting::selects_next_turn;
 use crate::comparing::Comparing;
-use crate::drive::SeekReason;
-use crate::finder::Find;
+use crate::update::drive::SeekReason;
+use crate::update::finder::Find;
 use crate::history::BranchId;
 use crate::lab::pacing;
 use crate::lab::undo::{self, UndoEntry};
 use crate::lesson::{LessonMsg, Quizzing, replay};
 use crate::link::Link;
-use crate::view_changes::ViewMsg;
+use crate::update::view_changes::ViewMsg;
 use crate::model::{Dialog, Model, view_of};
 use crate::page_state::PageMsg;
 use crate::playback::{Pace, Speed};

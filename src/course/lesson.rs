@@ -9,12 +9,10 @@
 //! A lesson is untrusted input: [`sanitize`] escapes HTML, keeps only web links, and replaces images with
 //! their descriptions.
 
-mod acts;
 #[doc(hidden)]
 pub mod aids;
 #[doc(hidden)]
 pub mod beats;
-mod block;
 mod caption;
 mod challenge;
 mod design;
@@ -24,38 +22,31 @@ pub mod glossary;
 mod ids;
 mod kind;
 mod lint;
-mod markdown;
 mod matrix;
 mod measure;
-mod run_block;
 mod names;
-mod suggestions;
 mod offer;
 mod outline;
 mod parts;
-mod picture;
 #[doc(hidden)]
 pub mod practice;
 mod program;
 #[doc(hidden)]
 pub mod puzzle;
-mod quantity;
 #[doc(hidden)]
 pub mod range;
 mod reach;
 mod parser;
-mod expressions;
 mod report;
 #[doc(hidden)]
 pub mod retired;
 pub mod sanitize;
-mod settings;
 mod setups;
 mod source;
 mod staging;
 mod summary;
 pub mod syllabus;
-mod treason;
+mod syntax;
 
 #[doc(hidden)]
 pub use caption::StepCaption;
@@ -89,7 +80,7 @@ pub use program::keeps_checks;
 pub use reach::Reached;
 pub use report::{Problem, Report};
 #[doc(hidden)]
-pub use settings::read_setting;
+pub use syntax::settings::read_setting;
 pub use staging::{StagedLesson, Staging};
 #[doc(hidden)]
 pub use summary::FOLD;

@@ -17,78 +17,35 @@
 //! | [`narration`] | sentences that narrate a run |
 //! | `explore::measured` | plots of many runs |
 
-mod addresses;
-mod answer_first;
-mod antarctica;
-mod audit;
-pub mod batch;
 pub mod board;
 pub mod breaches;
 pub mod by_hand;
-mod calls;
-pub mod cascade;
-mod chaos_day;
-pub mod circuit;
+mod catalogue;
 mod claim;
-mod clock_sync;
-mod code_reading;
-mod code_review;
-mod crossed_letters;
-#[doc(hidden)]
-pub mod debris;
-mod deposed;
 mod dials;
 pub mod every_order;
 pub(crate) mod extras;
-mod failover;
-mod fallacies;
 pub mod figures;
-mod firewall;
 mod former_titles;
-mod ghost;
-mod guards;
 #[doc(hidden)]
 pub mod harms;
-mod heartbeats;
-mod herd;
 pub mod history;
-mod in_doubt;
-mod inquiry;
-mod last_write_wins;
 mod legacy;
 #[doc(hidden)]
 pub mod loaded;
-pub mod local_and_remote;
-mod logical_clocks;
-mod models;
 pub mod narration;
 pub(crate) mod on_board;
-mod phone_call;
 pub mod plots;
-mod promises;
-mod queue_limit;
-mod raft;
 mod rewritten;
 mod run_spec;
 mod received;
 pub mod sandbox;
 mod scene;
 pub mod scores;
-#[doc(hidden)]
-pub mod shop;
-pub mod six_worlds;
-mod stopwatch;
-mod switches;
-mod telemetry;
-mod thruster;
-pub mod timeouts;
-mod traitor;
-mod two_clocks;
-mod two_generals;
-mod two_questions;
-mod undecided;
-mod versions;
 
+pub use catalogue::{batch, cascade, circuit, local_and_remote, six_worlds, timeouts};
+#[doc(hidden)]
+pub use catalogue::{debris, shop};
 pub use claim::{Claim, Evidence, Finding, Scope, Verdict};
 pub use dials::{DialOf, Dials};
 pub use former_titles::parse_dial;
@@ -108,54 +65,54 @@ use scene::STEADY;
 /// its stable tables from it.
 #[doc(hidden)]
 pub static CATALOGUE: &[&Entry] = &[
-    &crossed_letters::ENTRY,
-    &fallacies::ENTRY,
-    &switches::ENTRY,
+    &catalogue::crossed_letters::ENTRY,
+    &catalogue::fallacies::ENTRY,
+    &catalogue::switches::ENTRY,
     &shop::ENTRY,
     &local_and_remote::ENTRY,
-    &telemetry::ENTRY,
+    &catalogue::telemetry::ENTRY,
     &six_worlds::ENTRY,
-    &calls::ENTRY,
-    &firewall::ENTRY,
-    &code_reading::ENTRY,
-    &code_review::ENTRY,
-    &thruster::ENTRY,
+    &catalogue::calls::ENTRY,
+    &catalogue::firewall::ENTRY,
+    &catalogue::code_reading::ENTRY,
+    &catalogue::code_review::ENTRY,
+    &catalogue::thruster::ENTRY,
     &delivery::ENTRY,
-    &two_generals::ENTRY,
+    &catalogue::two_generals::ENTRY,
     &timeouts::ENTRY,
-    &heartbeats::ENTRY,
+    &catalogue::heartbeats::ENTRY,
     &batch::ENTRY,
-    &addresses::ENTRY,
-    &versions::ENTRY,
+    &catalogue::addresses::ENTRY,
+    &catalogue::versions::ENTRY,
     &circuit::ENTRY,
     &real_causes::ENTRY,
-    &failover::ENTRY,
-    &herd::ENTRY,
+    &catalogue::failover::ENTRY,
+    &catalogue::herd::ENTRY,
     &cascade::ENTRY,
-    &queue_limit::ENTRY,
-    &chaos_day::ENTRY,
-    &stopwatch::ENTRY,
-    &last_write_wins::ENTRY,
-    &two_clocks::ENTRY,
-    &inquiry::ENTRY,
-    &phone_call::ENTRY,
-    &clock_sync::ENTRY,
-    &logical_clocks::ENTRY,
+    &catalogue::queue_limit::ENTRY,
+    &catalogue::chaos_day::ENTRY,
+    &catalogue::stopwatch::ENTRY,
+    &catalogue::last_write_wins::ENTRY,
+    &catalogue::two_clocks::ENTRY,
+    &catalogue::inquiry::ENTRY,
+    &catalogue::phone_call::ENTRY,
+    &catalogue::clock_sync::ENTRY,
+    &catalogue::logical_clocks::ENTRY,
     &debris::ENTRY,
-    &answer_first::ENTRY,
-    &audit::ENTRY,
-    &ghost::ENTRY,
-    &antarctica::ENTRY,
-    &raft::ENTRY,
-    &deposed::ENTRY,
-    &undecided::ENTRY,
-    &models::ENTRY,
-    &traitor::ENTRY,
-    &in_doubt::ENTRY,
-    &two_questions::ENTRY,
-    &promises::ENTRY,
+    &catalogue::answer_first::ENTRY,
+    &catalogue::audit::ENTRY,
+    &catalogue::ghost::ENTRY,
+    &catalogue::antarctica::ENTRY,
+    &catalogue::raft::ENTRY,
+    &catalogue::deposed::ENTRY,
+    &catalogue::undecided::ENTRY,
+    &catalogue::models::ENTRY,
+    &catalogue::traitor::ENTRY,
+    &catalogue::in_doubt::ENTRY,
+    &catalogue::two_questions::ENTRY,
+    &catalogue::promises::ENTRY,
     &legacy::vendor::ENTRY,
-    &guards::ENTRY,
+    &catalogue::guards::ENTRY,
     &sandbox::ENTRY,
 ];
 
@@ -204,11 +161,11 @@ pub fn heading(id: &str) -> Option<&'static Heading> {
 }
 
 /// The default scene, opened when the URL names none.
-pub static OPENING: &Scene = &crossed_letters::SCENE;
+pub static OPENING: &Scene = &catalogue::crossed_letters::SCENE;
 
 /// The scene with a switch for each of the eight fallacies. `#home/switches` opens it in the Lab.
 #[doc(hidden)]
-pub static OF_LAB: &Scene = &switches::SCENE;
+pub static OF_LAB: &Scene = &catalogue::switches::SCENE;
 
 /// Looks up a scene by ID.
 pub fn find(id: &str) -> Option<&'static Scene> {

@@ -5,7 +5,7 @@ use lightcone_engine::base::{Duration, TrueTime};
 use lightcone_engine::sim::Position;
 use lightcone_words::say;
 
-use crate::rerun::MAX_SYNC_TURNS;
+use crate::update::rerun::MAX_SYNC_TURNS;
 use crate::session::StableSelection;
 use crate::{Model, Msg, Pace, Until};
 

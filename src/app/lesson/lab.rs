@@ -165,6 +165,6 @@ fn start(model: &mut Model) {
         model.update(Msg::Run);
     } else if model.position().turn == 0 {
         model.run_until(Until::End);
-        model.tick(Duration::ZERO, crate::rerun::MAX_SYNC_TURNS);
+        model.tick(Duration::ZERO, crate::update::rerun::MAX_SYNC_TURNS);
     }
 }

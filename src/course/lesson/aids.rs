@@ -12,9 +12,10 @@ use lightcone_engine::base::TrueTime;
 pub use self::fuse::{Fuse, FuseSpec};
 pub use self::outcome::{OutcomeSpec, Reading};
 pub use self::twins::Twins;
-use super::block::{BlockError, Line};
-use super::expressions::Reader;
-use super::{Along, Moment, Pick, Staging, Until, suggestions};
+use super::syntax::block::{BlockError, Line};
+use super::syntax::expressions::Reader;
+use super::{Along, Moment, Pick, Staging, Until};
+use super::syntax::suggestions;
 use crate::scenes::Evidence;
 
 /// The names of the icons that lessons can attach to events and outcomes.

@@ -5,12 +5,13 @@
 
 use lightcone_engine::base::TrueTime;
 
-use super::block::{BlockError, Line, split_key};
+use super::syntax::block::{BlockError, Line, split_key};
 use super::names::{self, Names};
-use super::expressions::Reader;
+use super::syntax::expressions::Reader;
 use super::sanitize::{inline, marked};
 use super::source::StatedFact;
-use super::{Moment, Said, StagedStep, Staging, Step, StepKind, Until, run_block, suggestions};
+use super::{Moment, Said, StagedStep, Staging, Step, StepKind, Until};
+use super::syntax::{run_block, suggestions};
 use crate::scenes::RunSpec;
 
 /// The parts of a picture that a lesson can hide, in addition to nodes and the rows of their state panels.

@@ -1,7 +1,7 @@
 //! Conditional captions, such as `caption if causes-kept breaks: The later write is lost.`
 
 use super::measure::Part;
-use super::expressions::Reader;
+use super::syntax::expressions::Reader;
 use super::{Fact, Said};
 use crate::scenes::Evidence;
 

@@ -1,7 +1,7 @@
 //! A programming challenge used as a lesson goal, with its starter code, seed and target score (par).
 //! `crate::challenge` judges the submitted programs.
 
-use super::quantity::{parse_duration, parse_scaled};
+use super::syntax::quantity::{parse_duration, parse_scaled};
 use super::{Fact, Moment};
 use crate::challenge::{Score, Workload};
 use crate::scenes::{RunSpec, sandbox};

@@ -2,7 +2,7 @@
 //! `change for answer 2` block, and refined by `answer 2 until` and `answer 2 shows`.
 
 use super::program::Lines;
-use super::expressions::Reader;
+use super::syntax::expressions::Reader;
 use super::{Fact, Moment, Staging, Until};
 use crate::scenes::RunSpec;
 

@@ -8,8 +8,8 @@ use lightcone_engine::clocks::{self, ClockEntry};
 use lightcone_engine::sim::{Engine, Trace};
 
 use super::Said;
-use super::block::{BlockError, Line};
-use super::expressions::Reader;
+use super::syntax::block::{BlockError, Line};
+use super::syntax::expressions::Reader;
 use crate::scenes::{self, Evidence, RunSpec};
 
 /// A function that parses a `figure` block into a trace. An error carries its 1-based line number within the

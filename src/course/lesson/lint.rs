@@ -17,9 +17,10 @@ use std::collections::BTreeMap;
 use lightcone_engine::sim::{Act, Engine, Trace};
 
 use super::names::Names;
-use super::suggestions::{self, Candidate};
+use super::syntax::suggestions::{self, Candidate};
 use super::source::{ParsedExtent, StatedFact, StepSource};
-use super::{Choice, Fact, Measure, Moment, Pick, Problem, ReadFigure, Report, StagedLesson, Step, Until, Value, acts, parser};
+use super::{Choice, Fact, Measure, Moment, Pick, Problem, ReadFigure, Report, StagedLesson, Step, Until, Value, parser};
+use super::syntax::acts;
 use crate::scenes::{Evidence, RunSpec};
 
 /// The maximum number of words that a step should display at once.

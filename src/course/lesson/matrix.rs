@@ -1,6 +1,6 @@
 //! The key `matrix`, which lays a question's answers out as the cells of a table.
 
-use super::block::list;
+use super::syntax::block::list;
 
 /// The plain-text headings of a table whose cells hold a question's answer choices, row by row.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -15,7 +15,7 @@ use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{EventKind, SpanKind, Trace};
 use lightcone_words::in_english;
 
-use super::suggestions::{self, Candidate};
+use super::syntax::suggestions::{self, Candidate};
 use crate::scenes::{self, RunSpec};
 
 /// The labels of every scene. Each line has a scene's ID and its labels, separated by `|`. A leading `~`

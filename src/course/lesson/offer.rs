@@ -1,6 +1,6 @@
 //! The `mend choices` block, which lists lines of code that a learner can pick instead of typing a fix.
 
-use super::block::BlockError;
+use super::syntax::block::BlockError;
 use super::program;
 
 /// The name of the fenced block that lists candidate fixes.

@@ -3,9 +3,10 @@
 use pulldown_cmark::{Event, HeadingLevel, Tag};
 
 use super::file::with_plain_indents;
-use super::markdown::{is_fenced, take_block, take_section, text_of};
+use super::syntax::markdown::{is_fenced, take_block, take_section, text_of};
 use super::sanitize::{Piece, marked};
-use super::{block, challenge};
+use super::syntax::block;
+use super::challenge;
 use crate::challenge::{Score, Workload};
 
 /// Metadata extracted from a lesson's source without running it. Extraction never fails.

@@ -12,16 +12,14 @@ use std::sync::Arc;
 
 use pulldown_cmark::{Event, HeadingLevel, Tag};
 
-use super::block::{self, BlockError};
+use super::syntax::block::{self, BlockError};
 use super::file::{front_matter_end, with_plain_indents};
-use super::markdown::{is_fenced, take_block, take_section, text_of};
-use super::expressions::Reader;
+use super::syntax::markdown::{is_fenced, take_block, take_section, text_of};
+use super::syntax::expressions::Reader;
 use super::sanitize::{Piece, inline, marked};
 use super::source::StepSource;
-use super::{
-    Figure, Lesson, MAX_LENGTH, Problem, ReadFigure, Said, StagedLesson, Staging, StepIds, id_of, ids,
-    settings, setups,
-};
+use super::{Figure, Lesson, MAX_LENGTH, Problem, ReadFigure, Said, StagedLesson, Staging, StepIds, id_of, ids, setups};
+use super::syntax::settings;
 use crate::scenes::{self, RunSpec, Scene, sandbox};
 
 /// Parses as much of a lesson as possible, and returns it with its errors sorted by line. Invalid lines or

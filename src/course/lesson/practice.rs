@@ -4,8 +4,9 @@
 
 use lightcone_analysis::practice::{Kind, Size};
 
-use super::block::BlockError;
-use super::{Step, suggestions};
+use super::syntax::block::BlockError;
+use super::Step;
+use super::syntax::suggestions;
 
 /// The prefix of a step's `exercise` that marks it as a practice problem. [`Step`] cannot gain a field for
 /// this, because users construct it directly.

@@ -3,7 +3,7 @@
 //!
 //! Must not run the program.
 
-use super::block::BlockError;
+use super::syntax::block::BlockError;
 use crate::scenes::sandbox;
 use crate::scenes::sandbox::code::{CHECKS, Code};
 

@@ -1,8 +1,8 @@
 //! The `range` key, which restricts a dial's slider, as in
 //! `range: two-clocks.ahead from 0 ms to 40 ms by 1 ms`.
 
-use super::quantity::parse_dial_value;
-use super::settings::find_dial;
+use super::syntax::quantity::parse_dial_value;
+use super::syntax::settings::find_dial;
 use crate::scenes::RunSpec;
 
 /// The range and step size of a linear slider for a parameter (dial).

@@ -2,7 +2,7 @@
 //! task has been replaced. Correct answers to a replaced goal keep their points.
 
 use super::keeps_checks;
-use super::expressions::Reader;
+use super::syntax::expressions::Reader;
 use crate::scenes::{Evidence, RunSpec, sandbox};
 
 const LIST: &str = include_str!("retired_steps.txt");

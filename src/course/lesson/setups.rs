@@ -5,7 +5,7 @@
 
 use lightcone_words::say;
 
-use super::expressions::Reader;
+use super::syntax::expressions::Reader;
 use super::sanitize::{inline, marked};
 use super::{Fact, Moment, Staging};
 use crate::scenes::Evidence;

@@ -13,7 +13,7 @@ use lightcone_engine::sim::Settings;
 use super::beats::Beat;
 use super::design::DesignLine;
 use super::names::{self, Names};
-use super::suggestions;
+use super::syntax::suggestions;
 use super::range::DialRange;
 use super::source::{ParsedExtent, StepSource};
 use super::{Figure, Lesson, Pick, StepCaption, StepIds};

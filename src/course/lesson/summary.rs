@@ -3,7 +3,7 @@
 
 use lightcone_words::{say, translated};
 
-use super::block::BlockError;
+use super::syntax::block::BlockError;
 use super::sanitize::{inline, marked};
 
 /// The keys of a `summary` block with their labels, in display order.

@@ -7,7 +7,8 @@
 use std::cell::RefCell;
 
 use super::extras::Entry;
-use super::{CATALOGUE, crossed_letters, sandbox, shop};
+use super::{CATALOGUE, sandbox, shop};
+use super::catalogue::crossed_letters;
 
 /// The scenes that the playground needs.
 pub static OF_PLAYGROUND: &[&Entry] = &[&shop::ENTRY];

@@ -19,7 +19,7 @@ use lightcone_words::say;
 
 use self::timeline::{flights, seek_to_time};
 use super::{Entry, Kind, goal};
-use crate::drive::SeekReason;
+use crate::update::drive::SeekReason;
 use crate::lesson::Stop;
 use crate::picture::world::has_landed;
 use crate::subject::Subject;

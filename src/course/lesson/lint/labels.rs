@@ -9,7 +9,7 @@ use super::MAX_SUGGESTIONS;
 use crate::lesson::aids::Aids;
 use crate::lesson::measure::Part;
 use crate::lesson::names::Names;
-use crate::lesson::suggestions::{self, Candidate};
+use crate::lesson::syntax::suggestions::{self, Candidate};
 use crate::lesson::source::{ParsedExtent, StepSource};
 use crate::lesson::{Fact, Measure, Problem, Said, StagedLesson, Step, Until};
 use crate::scenes::RunSpec;

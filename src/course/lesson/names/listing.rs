@@ -7,7 +7,7 @@ use lightcone_faults as faults;
 use lightcone_words::{in_english, numbers_as_placeholders, say, translate};
 
 use super::{Names, chips, known_rows};
-use crate::lesson::quantity::parse_dial_value;
+use crate::lesson::syntax::quantity::parse_dial_value;
 use crate::scenes::RunSpec;
 
 /// The maximum number of engine turns executed to collect a run's event labels.

@@ -7,9 +7,9 @@ use pulldown_cmark::{Event, Tag};
 use super::LessonParser;
 use super::program::Program;
 use crate::challenge::WORKLOADS;
-use crate::lesson::block::Line;
+use crate::lesson::syntax::block::Line;
 use crate::lesson::challenge::{self, Challenge, keeps_header};
-use crate::lesson::markdown::is_fenced;
+use crate::lesson::syntax::markdown::is_fenced;
 use crate::lesson::sanitize::Piece;
 use crate::lesson::{Fact, Moment, Problem};
 

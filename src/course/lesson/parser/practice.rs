@@ -3,7 +3,7 @@
 use pulldown_cmark::{Event, HeadingLevel, Tag};
 
 use super::LessonParser;
-use crate::lesson::markdown::{is_fenced, take_block, take_fenced, text_of};
+use crate::lesson::syntax::markdown::{is_fenced, take_block, take_fenced, text_of};
 use crate::lesson::practice::ProblemSpec;
 use crate::lesson::sanitize::{Piece, inline, render};
 use crate::lesson::source::StepSource;

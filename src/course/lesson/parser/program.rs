@@ -4,9 +4,9 @@ use lightcone_words::say;
 use pulldown_cmark::{CodeBlockKind, Event, Tag};
 
 use super::{InheritedState, LessonParser};
-use crate::lesson::block::{BlockError, Line};
+use crate::lesson::syntax::block::{BlockError, Line};
 use crate::lesson::design::AnswerProgram;
-use crate::lesson::markdown::{is_fenced, take_fenced};
+use crate::lesson::syntax::markdown::{is_fenced, take_fenced};
 use crate::lesson::offer::{self, Offer};
 use crate::lesson::program::{self, Lines};
 use crate::lesson::sanitize::{Piece, inline, marked};

@@ -5,8 +5,8 @@ use std::sync::Arc;
 use pulldown_cmark::{Event, HeadingLevel, Tag};
 
 use super::{InheritedState, LessonParser};
-use crate::lesson::block::BlockError;
-use crate::lesson::markdown::{is_fenced, take_block, take_fenced};
+use crate::lesson::syntax::block::BlockError;
+use crate::lesson::syntax::markdown::{is_fenced, take_block, take_fenced};
 use crate::lesson::puzzle::{PuzzleSpec, StepRound};
 use crate::lesson::sanitize::{Piece, inline, render};
 use crate::lesson::source::StepSource;

@@ -8,12 +8,13 @@ use super::answers::stated;
 use super::program::Program;
 use super::{InheritedState, LessonParser};
 use crate::lesson::beats::{self, Beat};
-use crate::lesson::block::{BlockError, Line, NO_LINE, lines_and_mistakes};
-use crate::lesson::markdown::{block_length, is_fenced, items_of, take_block, take_fenced, text_of};
-use crate::lesson::expressions::Reader;
+use crate::lesson::syntax::block::{BlockError, Line, NO_LINE, lines_and_mistakes};
+use crate::lesson::syntax::markdown::{block_length, is_fenced, items_of, take_block, take_fenced, text_of};
+use crate::lesson::syntax::expressions::Reader;
 use crate::lesson::sanitize::{Piece, render};
 use crate::lesson::source::{ParsedExtent, StepSource};
-use crate::lesson::{AnswerMatrix, DRAWS, Figure, Moment, Problem, Said, Staging, Step, run_block, suggestions, summary};
+use crate::lesson::{AnswerMatrix, DRAWS, Figure, Moment, Problem, Said, Staging, Step, summary};
+use crate::lesson::syntax::{run_block, suggestions};
 use crate::scenes::{self, RunSpec};
 
 impl LessonParser<'_> {

@@ -4,7 +4,7 @@
 use super::PuzzleSpec;
 use super::keys::{keys_and_diff, node, nodes, quotes, split, unknown_key};
 use crate::board::Budget;
-use crate::lesson::block::{BlockError, list};
+use crate::lesson::syntax::block::{BlockError, list};
 
 const GOAL: [&str; 9] = ["say", "else", "reach", "ends", "always ends", "never", "after", "without", "moves"];
 

@@ -2,9 +2,10 @@
 
 use super::{Card, OfferedFix, ICONS, PICTURES, PuzzleSpec, Rule, Slots, StepRound, Version};
 use crate::board::{Budget, Move};
-use crate::lesson::block::{BlockError, list};
+use crate::lesson::syntax::block::{BlockError, list};
 use crate::lesson::sanitize::{inline, marked};
-use crate::lesson::{suggestions, program};
+use crate::lesson::syntax::suggestions;
+use crate::lesson::program;
 use crate::scenes::sandbox::Source;
 
 const PUZZLE: [&str; 20] = [

@@ -2,7 +2,7 @@
 
 use super::PuzzleSpec;
 use super::keys::split;
-use crate::lesson::block::BlockError;
+use crate::lesson::syntax::block::BlockError;
 
 /// The round of a puzzle that a lesson step covers. Variants are in the order of play.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

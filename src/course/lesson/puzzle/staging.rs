@@ -2,7 +2,7 @@
 
 use super::Version;
 use super::keys::node;
-use crate::lesson::block::list;
+use crate::lesson::syntax::block::list;
 
 /// A value from a node's state that is drawn as a band along the node's timeline for as long as it lasts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -1,0 +1,163 @@
+//! Lets the learner act as the network by dropping, restoring or delaying any message of the run.
+//!
+//! The run is recomputed with the changed tape. The previous run is kept as a *ghost*, which is drawn faintly
+//! for comparison.
+
+use lightcone_diagram::is_left_out;
+use lightcone_engine::base::{Duration, EventId, MessageId, TrueTime};
+use lightcone_engine::sim::{Act, Action, MessageRef, MessageState, Position, Trace};
+use lightcone_words::say;
+
+use crate::badge::Badge;
+use crate::session::Change;
+use crate::subject::Subject;
+use crate::{Model, Pace, Phase, Selection, ViewAs, screen};
+
+/// Maximum number of events by which a step's time window grows to show the consequences of a change.
+const MAX_FOLLOWING: usize = 20;
+/// Maximum number of turns simulated to find a change's consequences. Also the maximum event count of a run
+/// kept as a ghost.
+const MAX_TURNS: usize = 4_000;
+
+/// A learner's intervention on a message in the picture.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum NetworkMsg {
+    /// Drops the message, or restores it if the learner had dropped it.
+    Toggle(MessageRef),
+    /// Sets the total manual delay of the message.
+    Delay(MessageRef, Duration),
+}
+
+impl Model {
+    /// Returns whether the learner can drop and delay messages. This is disabled while a question is open,
+    /// since the answer determines the run.
+    pub fn is_network(&self) -> bool {
+        let is_playing = self.guide().is_shown && self.guide().phase == Phase::Playing;
+        Subject::of(self).can_run()
+            && self.view.view_as == ViewAs::Outside
+            && !self.has_open_question()
+            && !is_playing
+            && !self.guide().is_in_beats()
+    }
+
+    /// Returns whether the message was dropped manually.
+    pub fn is_dropped(&self, name: MessageRef) -> bool {
+        self.applied_acts().any(|act| *act == Act::Drop(name))
+    }
+
+    /// Returns the total delay that was added to the message manually.
+    pub fn delay_of(&self, name: MessageRef) -> Duration {
+        let delay = |act: &Act| match act {
+            Act::Delay(own, by) if *own == name => by.0,
+            _ => 0,
+        };
+        Duration(self.applied_acts().map(delay).sum())
+    }
+
+    fn applied_acts(&self) -> impl Iterator<Item = &Act> {
+        self.engine().tape().actions().iter().take(self.position().actions).map(|action| &action.act)
+    }
+
+    pub(crate) fn play_network(&mut self, what: NetworkMsg) {
+        let (NetworkMsg::Toggle(name) | NetworkMsg::Delay(name, _)) = what;
+        let Some(message) = message_named(self.trace(), name).filter(|_| self.is_network()) else { return };
+        let act = match what {
+            NetworkMsg::Toggle(_) if self.is_dropped(name) => None,
+            NetworkMsg::Toggle(_) if self.trace().state(message) == MessageState::Lost => {
+                self.view.selection = Selection::Message(message);
+                self.caveat = say!("network.not-yours").to_owned();
+                return self.status.clone_from(&self.caveat);
+            }
+            NetworkMsg::Toggle(_) => Some(Act::Drop(name)),
+            NetworkMsg::Delay(_, by) => (by > Duration::ZERO).then_some(Act::Delay(name, by)),
+        };
+        let says =
+            act.as_ref().map_or_else(|| say!("network.restored").to_owned(), |act| screen::done(self, act));
+        // All movements of one drag count as a single change.
+        let dial = matches!(what, NetworkMsg::Delay(..)).then(|| name.to_string());
+        let is_drag = dial.is_some();
+        let arrival = self.trace().first_arrival(message).map(|event| self.trace().at(event));
+        let until = match (what, arrival) {
+            (NetworkMsg::Delay(_, by), Some(at)) => TrueTime(at.0.saturating_sub(self.delay_of(name).0)) + by,
+            _ => TrueTime::ZERO,
+        };
+        self.pace = Pace::Still;
+        let change = Change { says, fault: None, dial };
+        self.pass_timed_acts();
+        self.session.begin_rerun(self.session.spec().clone(), self.shown_now().max(until), change);
+        self.session.replace_acts(name, act);
+        self.advance_rerun(crate::update::rerun::MAX_SYNC_TURNS);
+        if !self.session.is_rerunning() {
+            self.show_what_follows(!is_drag);
+        }
+    }
+
+    /// Keeps the recorded future as a ghost (a faint comparison run) before a manual act replaces it.
+    pub(crate) fn keep_future_as_ghost(&mut self) {
+        let (here, kept) = (self.position(), self.trace().kept_turns());
+        if kept > here.turn && self.trace().kept_events() <= MAX_TURNS {
+            let end = Position { turn: kept, actions: self.engine().tape().actions().len() };
+            let future = self.wind(|run| {
+                let future = run.seek(end).ok().map(|()| run.engine().trace().clone());
+                // Cannot fail, because the run has been at this position.
+                let _ = run.seek(here);
+                future
+            });
+            self.session.set_ghost(future.as_ref());
+        }
+    }
+
+    /// Advances an answered step to the end of its time window. With `may_grow`, the window is extended to
+    /// the end of the run if few events remain.
+    pub(crate) fn show_what_follows(&mut self, may_grow: bool) {
+        let is_free = !self.guide().kind().follows_learner();
+        let is_answered = self.guide().is_shown && self.guide().phase == Phase::Answered;
+        let Some((from, mut to)) =
+            self.guide().frame.filter(|_| is_free && is_answered && !self.is_by_hand())
+        else {
+            return;
+        };
+        let without = self.hidden_labels().to_vec();
+        let is_over = self.wind(|run| (0..MAX_TURNS).any(|_| run.step().is_err()));
+        let trace = self.trace();
+        let is_later = |event: &EventId| trace.at(*event) > to && !is_left_out(trace, &without, *event);
+        let later: Vec<EventId> = trace.events().filter(is_later).collect();
+        match later.last().map(|&last| trace.at(last)) {
+            None if is_over => {}
+            Some(last) if is_over && may_grow && later.len() <= MAX_FOLLOWING => {
+                to = last + Duration(last.since(from).0 / 14);
+                self.lesson.set_frame(Some((from, to)));
+            }
+            _ => self.run_up_to(to),
+        }
+    }
+}
+
+/// Returns whether tapping a message drops it instead of selecting it. This is the case in goals that are
+/// solved by dropping messages.
+pub fn tap_loses(model: &Model) -> bool {
+    let is_loss = |action: &&Action| matches!(action.act, Act::Drop(_));
+    let moment = model.present_moment().filter(|it| it.own_mend().is_none() && it.beat.is_none());
+    model.is_network()
+        && model.guide().is_shown
+        && model.others().is_empty()
+        && moment.is_some_and(|moment| moment.solving_actions().iter().any(is_loss))
+}
+
+/// Returns the drop or restore badge to show on a message. A message that the network itself lost has none.
+pub fn badge_of(model: &Model, name: MessageRef) -> Option<Badge> {
+    if !tap_loses(model) {
+        return None;
+    }
+    if model.is_dropped(name) {
+        return Some(Badge::BringBack);
+    }
+    let message = message_named(model.trace(), name)?;
+    (model.trace().state(message) != MessageState::Lost).then_some(Badge::Lose)
+}
+
+/// Returns the most recent message that matches `name`.
+pub fn message_named(trace: &Trace, name: MessageRef) -> Option<MessageId> {
+    trace.message_ids().rev().find(|&message| trace.message_ref(message, name.copy) == name)
+}

@@ -1,0 +1,303 @@
+//! Parses a lesson's interventions (acts), such as `at 2 s crash S1` or `drop send "ack" at B`, and records
+//! them on the run's tape.
+
+use lightcone_engine::base::{Duration, NodeId, TrueTime, WallReading};
+use lightcone_engine::sim::{Act, Action, Engine, NodeStatus};
+
+use super::block::{BlockError, NO_LINE};
+use super::quantity::{parse_duration, time};
+use super::expressions::Reader;
+use crate::lesson::{Moment, Until};
+use super::treason;
+use crate::scenes::by_hand::{self, LinkChange};
+use crate::scenes::{RunSpec, Scene};
+
+/// The manual controls that a lesson's `by hand` key accepts, in addition to the scene's own commands.
+const CONTROLS: [&str; 4] = ["timeout", "crash", "pause", "cut"];
+
+const FORMS: &str = "write `at 1 s` and then `timeout A`, `crash A`, `restart A`, `pause A`, `resume A`, `cut A from B`, \
+ `cut A to B`, `isolate A`, `partition A, B`, `join A, B`, `heal`, `heal A`, `heal A from B`, or a \
+ command such as `write 3 at A`";
+
+/// An intervention or link change to apply at a given time.
+enum Move {
+    Act(Act),
+    Links(LinkChange),
+}
+
+/// A timed intervention, with the line of the lesson block that specifies it.
+struct Timed {
+    index: usize,
+    at: TrueTime,
+    what: Move,
+}
+
+/// Returns whether the value of a `set` line is an intervention rather than a parameter assignment.
+pub(in crate::lesson) fn is_act(set: &str) -> bool {
+    ["at ", "drop ", "delay "].iter().any(|word| set.starts_with(word)) || treason::is_traitor_setting(set)
+}
+
+/// Parses interventions and adds them to `run`. Each is given as its line offset and its text.
+pub(in crate::lesson) fn add(run: &mut RunSpec, acts: &[(usize, &str)]) -> Result<(), BlockError> {
+    add_after_inherited(run, Vec::new(), Vec::new(), acts)
+}
+
+/// Copies the interventions of `own` to `run` where possible, keeping their times and target messages, and
+/// then adds `acts`.
+pub(in crate::lesson) fn repeat(own: &RunSpec, run: &mut RunSpec, acts: &[(usize, &str)]) -> Result<(), BlockError> {
+    let (mut engine, mut timed, mut on_messages) = (own.start(), Vec::new(), Vec::new());
+    for Action { act, after_turn } in own.tape.actions().iter().filter(|action| !action.act.is_treason()) {
+        match act {
+            Act::Idle(_) => {}
+            Act::Drop(_) | Act::Delay(..) | Act::Duplicate(_) => on_messages.push((NO_LINE, act.clone())),
+            _ => {
+                while engine.turns() < *after_turn && engine.step().is_ok() {}
+                timed.push(Timed { index: NO_LINE, at: engine.now(), what: Move::Act(act.clone()) });
+            }
+        }
+    }
+    run.tape = own.tape.treason();
+    add_after_inherited(run, timed, on_messages, acts)
+}
+
+/// Adds `acts` to `run` after the inherited interventions in `timed` and `on_messages`. Inherited ones have
+/// no source line, and may fail silently.
+fn add_after_inherited(
+    run: &mut RunSpec,
+    mut timed: Vec<Timed>,
+    mut on_messages: Vec<(usize, Act)>,
+    acts: &[(usize, &str)],
+) -> Result<(), BlockError> {
+    if acts.is_empty() && timed.is_empty() && on_messages.is_empty() {
+        return Ok(());
+    }
+    let reader = Reader::new(run);
+    let acts = treason::add(run, &reader, acts)?;
+    for &(index, text) in acts.iter().filter(|(_, text)| text.starts_with("at ")) {
+        let (at, what) = read(&reader, text).map_err(|why| (index, why))?;
+        timed.insert(timed.partition_point(|other| other.at <= at), Timed { index, at, what });
+    }
+    let bare = run.clone();
+    // Each message is looked up in the run with the preceding acts applied. A timed act may be impossible
+    // until all acts are known, so its error is deferred.
+    let mut refused = record(run, &bare, &timed, &on_messages);
+    for &(index, text) in acts.iter().filter(|(_, text)| !text.starts_with("at ")) {
+        let act = on_message(run, &reader, text).map_err(|why| refused.take().unwrap_or((index, why)))?;
+        on_messages.push((index, act));
+        refused = record(run, &bare, &timed, &on_messages);
+    }
+    refused.map_or(Ok(()), Err)
+}
+
+/// Parses an intervention of the form `drop SEND` or `delay SEND by LENGTH`.
+fn on_message(run: &RunSpec, reader: &Reader, text: &str) -> Result<Act, String> {
+    let (verb, rest) = text.split_once(' ').unwrap_or_default();
+    let delay: Option<(&str, Duration)> = rest
+        .rsplit_once(" by ")
+        .and_then(|(send, by)| Some((send, parse_duration(by)?)))
+        .filter(|_| verb == "delay");
+    if verb == "delay" && delay.is_none() {
+        return Err(format!("{rest:?} has no duration; end it with `by 300 ms`"));
+    }
+    let send = delay.map_or(rest, |(send, _)| send);
+    let name = Until::Event(reader.pick(send)?).reach(run).and_then(|sent| {
+        let trace = sent.engine.trace();
+        Some(trace.message_ref(trace.message(sent.event?)?, 0))
+    });
+    let name = name
+        .ok_or_else(|| format!("{send:?} sends nothing in this run, so nothing can be dropped or delayed"))?;
+    Ok(delay.map_or(Act::Drop(name), |(_, by)| Act::Delay(name, by)))
+}
+
+/// Splits an intervention's text into tokens. A node's name is one token, even if it contains spaces.
+fn words_of(reader: &Reader, text: &str) -> Vec<String> {
+    let all: Vec<&str> = text.split([' ', ',']).filter(|word| !word.is_empty()).collect();
+    let (mut words, mut rest) = (Vec::new(), &all[..]);
+    while !rest.is_empty() {
+        let (word, after) = rest.split_at(reader.names.length_of_node(rest));
+        words.push(word.join(" "));
+        rest = after;
+    }
+    words
+}
+
+fn read(reader: &Reader, text: &str) -> Result<(TrueTime, Move), String> {
+    let words = words_of(reader, text);
+    let words: Vec<&str> = words.iter().skip(1).map(String::as_str).collect();
+    let no_act = || format!("{text:?} is not an act; {FORMS}");
+    let (at, words) = match &words[..] {
+        [length, rest @ ..] if parse_duration(length).is_some() => (time(length)?, rest),
+        [number, unit, rest @ ..] => (time(&format!("{number} {unit}"))?, rest),
+        _ => return Err(no_act()),
+    };
+    let nodes =
+        |names: &[&str]| names.iter().map(|name| reader.node(name)).collect::<Result<Vec<NodeId>, _>>();
+    let links = |from: &[&str], to: &[&str], cuts: bool, one_way: bool| -> Result<Move, String> {
+        Ok(Move::Links(LinkChange { from: nodes(from)?, to: nodes(to)?, cuts, one_way }))
+    };
+    let act = match *words {
+        ["timeout", node] => Act::Timeout(reader.node(node)?),
+        ["crash", node] => Act::Crash(reader.node(node)?),
+        ["restart", node] => Act::Restart(reader.node(node)?),
+        ["pause", node] => Act::Pause(reader.node(node)?),
+        ["resume", node] => Act::Resume(reader.node(node)?),
+        ["set", "clock", node, "to", ref reading @ ..] => {
+            let reading = i64::try_from(time(&reading.join(" "))?.0).map_err(|_| no_act())?;
+            Act::SetClock(reader.node(node)?, WallReading(reading))
+        }
+        [verb @ ("cut" | "heal"), from, way @ ("from" | "to"), _, ..] => {
+            return Ok((at, links(&[from], &words[3..], verb == "cut", way == "to")?));
+        }
+        ["isolate" | "partition", _, ..] => return Ok((at, links(&words[1..], &[], true, false)?)),
+        ["heal" | "join", ..] => return Ok((at, links(&words[1..], &[], false, false)?)),
+        [what, ref number @ .., "at", node]
+            if number.len() < 2 && !CONTROLS.contains(&what) && !matches!(what, "restart" | "resume") =>
+        {
+            let number = number.first().map_or(Ok(0), |number| number.parse()).map_err(|_| no_act())?;
+            Act::Order { node: reader.node(node)?, what: what.to_owned(), number }
+        }
+        _ => return Err(no_act()),
+    };
+    Ok((at, Move::Act(act)))
+}
+
+/// Executes `bare` with the given interventions, and stores the recorded tape in `run`. Returns the error for
+/// the first one that failed, if any.
+fn record(run: &mut RunSpec, bare: &RunSpec, timed: &[Timed], on_messages: &[(usize, Act)]) -> Option<BlockError> {
+    let mut recorder = Recorder { engine: bare.start(), waiting: on_messages.to_vec() };
+    recorder.act_on_messages();
+    let mut refused = None;
+    for timed in timed {
+        if let Err(why) = recorder.execute(timed)
+            && timed.index != NO_LINE
+        {
+            refused = refused.or(Some((timed.index, format!("at {}: {why}", timed.at.since_epoch()))));
+        }
+    }
+    while !recorder.waiting.is_empty() && recorder.step() {}
+    run.tape = recorder.engine.tape().clone();
+    let lost = "this message is never in flight, so it cannot be dropped or delayed";
+    refused.or_else(|| {
+        recorder
+            .waiting
+            .iter()
+            .find(|(place, _)| *place != NO_LINE)
+            .map(|(place, _)| (*place, lost.to_owned()))
+    })
+}
+
+/// Executes a run, and applies each intervention on a message as soon as that message is sent.
+#[derive(Clone)]
+struct Recorder {
+    engine: Engine,
+    waiting: Vec<(usize, Act)>,
+}
+
+impl Recorder {
+    fn act_on_messages(&mut self) {
+        self.waiting.retain(|(_, act)| self.engine.act(act).is_err());
+    }
+
+    fn step(&mut self) -> bool {
+        let has_stepped = self.engine.step().is_ok();
+        self.act_on_messages();
+        has_stepped
+    }
+
+    /// Executes all turns up to and including the time `at`, as would happen before a learner intervenes at
+    /// that time.
+    fn run_to(&mut self, at: TrueTime) -> Result<(), String> {
+        let end = self.engine.setup().horizon;
+        if at > end {
+            return Err(format!("the run ends at {}; act earlier", end.since_epoch()));
+        }
+        if self.engine.now() < at {
+            self.engine.act(&Act::Idle(at))?;
+        }
+        while self.engine.now() < at && self.step() {}
+        while self.engine.next_at().is_some_and(|next| next <= at) {
+            // The next entry may be a cancelled timer, in which case the next real turn can be later than
+            // `at`.
+            let mut ahead = self.clone();
+            if !ahead.step() || ahead.engine.now() > at {
+                break;
+            }
+            *self = ahead;
+        }
+        Ok(())
+    }
+
+    fn execute(&mut self, timed: &Timed) -> Result<(), String> {
+        self.run_to(timed.at)?;
+        let acts = match &timed.what {
+            Move::Act(act) => vec![act.clone()],
+            Move::Links(change) => change.acts(&self.engine),
+        };
+        if acts.is_empty() {
+            return Err("this act changes no link; check which links are cut at that time".to_owned());
+        }
+        for act in &acts {
+            self.engine.act(act)?;
+            if matches!(act, Act::Order { node, .. } | Act::Timeout(node) if self.engine.status(*node) == NodeStatus::Up)
+            {
+                self.step();
+            }
+            self.act_on_messages();
+        }
+        Ok(())
+    }
+}
+
+/// Validates the control names listed under a lesson's `by hand` key.
+pub(in crate::lesson) fn controls(scene: &Scene, words: Vec<String>) -> Result<Vec<String>, String> {
+    let known: Vec<&str> = by_hand::orders(scene).iter().map(|(word, _)| *word).chain(CONTROLS).collect();
+    match words.iter().find(|word| !known.contains(&word.as_str())) {
+        Some(word) => Err(format!("{word:?} cannot be done by hand here; choose from {}", known.join(", "))),
+        None => Ok(words),
+    }
+}
+
+impl Moment {
+    /// Returns the interventions that the step's solution adds to its initial run.
+    pub fn solving_actions(&self) -> Vec<&Action> {
+        let mut own: Vec<&Action> = self.run.tape.actions().iter().collect();
+        let is_added = |action: &&Action| {
+            own.iter().position(|it| it.act == action.act).map(|place| own.remove(place)).is_none()
+        };
+        self.solution.iter().flat_map(|run| run.tape.actions()).filter(is_added).collect()
+    }
+}
+
+/// Explains why a learner cannot reproduce a goal's solution with the manual controls in `offered`. Returns
+/// `None` if the learner can.
+pub(in crate::lesson) fn why_not_by_hand(moment: &Moment, offered: &[String]) -> Option<String> {
+    let mut is_timed = false;
+    for action in moment.solving_actions() {
+        let word = match &action.act {
+            Act::Order { what, number: 1.., .. } => {
+                return Some(format!("the learner's button cannot pass a number; write `{what} at …`"));
+            }
+            Act::Drop(_) | Act::Delay(..) if !offered.is_empty() => {
+                return Some(
+                    "a goal with `by hand` is solved by settings and timed acts; use `cut`".to_owned(),
+                );
+            }
+            act if act.is_treason() => {
+                return Some("the learner cannot choose traitors or faces; move this to `set`".to_owned());
+            }
+            Act::Order { what, .. } => what,
+            Act::Timeout(_) => "timeout",
+            Act::Crash(_) | Act::Restart(_) => "crash",
+            Act::Pause(_) | Act::Resume(_) => "pause",
+            Act::Cut { .. } | Act::Heal { .. } | Act::Partition { .. } | Act::Join { .. } => "cut",
+            _ => continue,
+        };
+        if !offered.iter().any(|it| it == word) {
+            return Some(format!("the learner cannot do this; add `{word}` to a `by hand:` line"));
+        }
+        is_timed = true;
+    }
+    let is_later = moment.solution.as_ref()?.tape.actions().starts_with(moment.run.tape.actions());
+    (is_timed && !is_later)
+        .then(|| "the learner's act would replace the later acts of `set`; act after them".to_owned())
+}

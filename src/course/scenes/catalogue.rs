@@ -1,0 +1,49 @@
+//! The built-in scenes, one module each. [`super::ALL`] lists them in teaching order.
+
+pub(super) mod addresses;
+pub(super) mod answer_first;
+pub(super) mod antarctica;
+pub(super) mod audit;
+pub mod batch;
+pub(super) mod calls;
+pub mod cascade;
+pub(super) mod chaos_day;
+pub mod circuit;
+pub(super) mod clock_sync;
+pub(super) mod code_reading;
+pub(super) mod code_review;
+pub(super) mod crossed_letters;
+#[doc(hidden)]
+pub mod debris;
+pub(super) mod deposed;
+pub(super) mod failover;
+pub(super) mod fallacies;
+pub(super) mod firewall;
+pub(super) mod ghost;
+pub(super) mod guards;
+pub(super) mod heartbeats;
+pub(super) mod herd;
+pub(super) mod in_doubt;
+pub(super) mod inquiry;
+pub(super) mod last_write_wins;
+pub mod local_and_remote;
+pub(super) mod logical_clocks;
+pub(super) mod models;
+pub(super) mod phone_call;
+pub(super) mod promises;
+pub(super) mod queue_limit;
+pub(super) mod raft;
+#[doc(hidden)]
+pub mod shop;
+pub mod six_worlds;
+pub(super) mod stopwatch;
+pub(super) mod switches;
+pub(super) mod telemetry;
+pub(super) mod thruster;
+pub mod timeouts;
+pub(super) mod traitor;
+pub(super) mod two_clocks;
+pub(super) mod two_generals;
+pub(super) mod two_questions;
+pub(super) mod undecided;
+pub(super) mod versions;

@@ -1,0 +1,312 @@
+//! A Raft cluster in which any one rule of the protocol can be disabled.
+//!
+//! # What it does
+//! Three, five or seven servers elect a leader and replicate a log of writes to `x`. Writes come from
+//! clients, or from a user's command to a server. The scene scripts no failures: a lesson, a learner or the
+//! search injects them. The dials select the protocol's options, the initial logs and a bug.
+//!
+//! # The assumption it breaks
+//! That the rules in Figure 2 of the paper are mere details.
+//!
+//! # What to look for
+//! Partition the leader and write on both sides: only the majority commits. Then choose a bug and search for
+//! a counterexample.
+//!
+//! # Sources
+//! D. Ongaro and J. Ousterhout, *In Search of an Understandable Consensus Algorithm* (extended version,
+//! 2014): the five properties are from Figure 3, and the initial logs from Figures 7 and 8.
+
+mod audit;
+mod claims;
+mod narration;
+mod search;
+
+use std::sync::Arc;
+
+use lightcone_engine::base::{Duration, NodeId, Seed, TrueTime};
+use lightcone_engine::sim::{Dial, Icon, Limits, Member, NodeSpec, Role, Script, Topology, Unit};
+use lightcone_programs::customer::{READ, WRITE};
+use lightcone_programs::raft::client::Client;
+use lightcone_programs::raft::{self, Bug, Config, Persistent, Server, Timeouts};
+use lightcone_words::say;
+
+use crate::scenes::dials::choices;
+use crate::scenes::extras::{Entry, breach};
+use crate::scenes::harms::harm;
+use crate::scenes::{DialOf, Dials, Question, STEADY, Scene, Stage};
+
+/// The scene that runs a Raft cluster.
+pub static SCENE: Scene = Scene {
+    id: "raft",
+    number: "3.9",
+    question: Question::Decides,
+    title: say!("scene.raft"),
+    effect: say!("scene.raft.effect"),
+    doc: lightcone_engine::module_doc!("raft.rs"),
+    epoch: None,
+    seed: Seed(1),
+    breaks: &["latency"],
+    turns: STEADY,
+    dials: &[
+        BUG.dial,
+        NODES.dial,
+        NO_OP.dial,
+        ENTRIES.dial,
+        PRE_VOTE.dial,
+        CHECK_QUORUM.dial,
+        ELECTIONS.dial,
+        LOGS.dial,
+        CLIENTS.dial,
+        OPERATIONS.dial,
+        LENGTH.dial,
+    ],
+    stage,
+    claims: &claims::ALL,
+    clock: "lamport",
+    lanes: &[],
+};
+
+pub(in crate::scenes) static ENTRY: Entry = Entry {
+    cast: &[
+        Member::new("S1", "Vega").labels(&[("alive", "heartbeat ack")]),
+        Member::new("S2", "Lyra"),
+        Member::new("S3", "Orion"),
+        Member::new("S4", "Draco"),
+        Member::new("S5", "Cygnus"),
+        Member::new("S6", "Hydra"),
+        Member::new("S7", "Pavo"),
+        Member::new("C1", "Alice"),
+        Member::new("C2", "Bob").icon(Icon::Man),
+    ],
+    overridden: |dials| (!dials.get(LOGS).is_empty()).then_some("nodes"),
+    orders: &[("write", say!("order.raft.write"))],
+    breaches: &[
+        breach!("raft.election-safety"),
+        breach!("raft.leader-append-only"),
+        breach!("raft.log-matching"),
+        breach!("raft.leader-completeness"),
+        breach!("raft.state-machine-safety"),
+        breach!("raft.linearizable"),
+    ],
+    conversations: Some(&search::PLAN),
+    narration: narration::describe,
+    instruments: &[
+        "logs log; fields = term, prev_index as prevLogIndex, prev_term as prevLogTerm, entries, \
+         commit_index as leaderCommit, last_index as lastLogIndex, last_term as lastLogTerm, \
+         is_granted as voteGranted, is_success as success, index, sequence, write, value",
+    ],
+    harms: &[harm!("harm.raft.answered")],
+    ..Entry::of(&SCENE)
+};
+
+const BUG: DialOf<Option<Bug>> = choices!(
+    "bug",
+    say!("dial.raft.bug"),
+    say!("dial.raft.bug.effect"),
+    [
+        ("none", say!("dial.raft.bug.none"), None),
+        ("old-term-commit", say!("dial.raft.bug.old-term-commit"), Some(Bug::OldTermCommit)),
+        ("no-log-check", say!("dial.raft.bug.no-log-check"), Some(Bug::NoLogCheck)),
+        ("longest-log", say!("dial.raft.bug.longest-log"), Some(Bug::LongestLog)),
+        ("unchecked-heartbeat", say!("dial.raft.bug.unchecked-heartbeat"), Some(Bug::UncheckedHeartbeat)),
+        ("always-truncate", say!("dial.raft.bug.always-truncate"), Some(Bug::AlwaysTruncate)),
+        ("wrong-match-index", say!("dial.raft.bug.wrong-match-index"), Some(Bug::WrongMatchIndex)),
+        ("volatile-vote", say!("dial.raft.bug.volatile-vote"), Some(Bug::VolatileVote)),
+        ("volatile-log", say!("dial.raft.bug.volatile-log"), Some(Bug::VolatileLog)),
+    ],
+    "none",
+);
+
+const NODES: DialOf<usize> = choices!(
+    "nodes",
+    say!("dial.raft.nodes"),
+    say!("dial.raft.nodes.effect"),
+    [
+        ("3", say!("dial.raft.nodes.3"), 3),
+        ("5", say!("dial.raft.nodes.5"), 5),
+        ("7", say!("dial.raft.nodes.7"), 7)
+    ],
+    "5",
+);
+
+/// Defines an on/off dial that is off by default.
+macro_rules! switch {
+    ($id:literal, $title:expr, $effect:expr) => {
+        choices!(
+            $id,
+            $title,
+            $effect,
+            [("off", say!("dial.raft.off"), false), ("on", say!("dial.raft.on"), true)],
+            "off"
+        )
+    };
+}
+
+const NO_OP: DialOf<bool> = switch!("no-op", say!("dial.raft.no-op"), say!("dial.raft.no-op.effect"));
+
+const PRE_VOTE: DialOf<bool> =
+    switch!("pre-vote", say!("dial.raft.pre-vote"), say!("dial.raft.pre-vote.effect"));
+
+const CHECK_QUORUM: DialOf<bool> =
+    switch!("check-quorum", say!("dial.raft.check-quorum"), say!("dial.raft.check-quorum.effect"));
+
+const ENTRIES: DialOf<usize> = choices!(
+    "entries",
+    say!("dial.raft.entries"),
+    say!("dial.raft.entries.effect"),
+    [("all", say!("dial.raft.entries.all"), usize::MAX), ("one", say!("dial.raft.entries.one"), 1)],
+    "all",
+);
+
+/// The dial for the election timeout policy. An early first timeout applies only to the first server.
+const ELECTIONS: DialOf<Timeouts> = choices!(
+    "elections",
+    say!("dial.raft.elections"),
+    say!("dial.raft.elections.effect"),
+    [
+        ("vega-first", say!("dial.raft.elections.vega-first"), Timeouts::First(Duration::millis(100))),
+        ("random", say!("dial.raft.elections.random"), Timeouts::Random),
+        ("by-hand", say!("dial.raft.elections.by-hand"), Timeouts::Forced),
+    ],
+    "vega-first",
+);
+
+/// Each server's initial log, as a string with one term digit per entry, and its commit index. An empty slice
+/// means that all logs start empty.
+type Logs = &'static [(&'static str, u32)];
+
+const UNEVEN: Logs = &[("111", 1), ("12", 2), ("12", 2)];
+
+/// The logs in Figure 8 (b) of the Raft paper.
+const FIGURE_8: Logs = &[("12", 1), ("12", 1), ("1", 1), ("1", 1), ("13", 1)];
+
+/// The logs in Figure 7 of the Raft paper: first the server about to stand for term 8, then followers (a) to
+/// (f).
+const FIGURE_7: Logs = &[
+    ("1114455666", 3),
+    ("111445566", 3),
+    ("1114", 3),
+    ("11144556666", 3),
+    ("111445566677", 3),
+    ("1114444", 3),
+    ("11122233333", 3),
+];
+
+const LOGS: DialOf<Logs> = choices!(
+    "logs",
+    say!("dial.raft.logs"),
+    say!("dial.raft.logs.effect"),
+    [
+        ("empty", say!("dial.raft.logs.empty"), &[] as Logs),
+        ("uneven", say!("dial.raft.logs.uneven"), UNEVEN),
+        ("figure-8", say!("dial.raft.logs.figure-8"), FIGURE_8),
+        ("figure-7", say!("dial.raft.logs.figure-7"), FIGURE_7),
+    ],
+    "empty",
+);
+
+/// The dial for the number of clients, and for whether each keeps waiting for its own fixed server.
+const CLIENTS: DialOf<(usize, bool)> = choices!(
+    "clients",
+    say!("dial.raft.clients"),
+    say!("dial.raft.clients.effect"),
+    [
+        ("none", say!("dial.raft.clients.none"), (0, false)),
+        ("one", say!("dial.raft.clients.one"), (1, false)),
+        ("two", say!("dial.raft.clients.two"), (2, false)),
+        ("patient", say!("dial.raft.clients.patient"), (2, true)),
+    ],
+    "none",
+);
+
+const OPERATIONS: DialOf<u64> = DialOf::count(Dial::number(
+    "operations",
+    say!("dial.raft.operations"),
+    say!("dial.raft.operations.effect"),
+    Unit::Count,
+    (0, 100),
+    100,
+));
+
+const LENGTH: DialOf<Duration> = DialOf::time(Dial::nanos(
+    "length",
+    say!("dial.raft.length"),
+    say!("dial.raft.length.effect"),
+    (1_000_000_000, 120_000_000_000),
+    6_000_000_000,
+));
+
+/// The one-way latency of every link.
+const DELAY: Duration = Duration::millis(20);
+
+/// Creates the Raft servers in their initial states.
+fn servers(dials: Dials<'_>) -> Vec<Server> {
+    let logs = dials.get(LOGS);
+    let count = if logs.is_empty() { dials.get(NODES) } else { logs.len() };
+    let mut config = Config::new(count);
+    config.bug = dials.get(BUG);
+    config.no_op = dials.get(NO_OP);
+    config.max_entries = dials.get(ENTRIES);
+    config.pre_vote = dials.get(PRE_VOTE);
+    config.check_quorum = dials.get(CHECK_QUORUM);
+    config.has_clients = dials.get(CLIENTS).0 > 0;
+    let terms = |log: &'static str| log.bytes().map(|digit| u32::from(digit - b'0'));
+    let term = logs.iter().flat_map(|(log, _)| terms(log)).max().unwrap_or(0);
+    // Infer the latest term's leader from its entries. Each server whose earlier log was not ahead of the
+    // leader's is shown as having voted for it.
+    let leader = logs.iter().position(|(log, _)| terms(log).any(|own| own == term));
+    let end_before = |index: usize| {
+        let earlier = || terms(logs[index].0).filter(|own| *own < term);
+        (earlier().max(), earlier().count())
+    };
+    let server = |me: NodeId| {
+        config.timeouts = match dials.get(ELECTIONS) {
+            Timeouts::First(_) if me.index() > 0 => Timeouts::Random,
+            timeouts => timeouts,
+        };
+        let (log, commit_index) = logs.get(me.index()).copied().unwrap_or_default();
+        // Each entry writes its term, so that entries of different terms can be told apart by their commands.
+        let log = terms(log).map(|term| raft::Entry::write(term, term)).collect();
+        let vote = leader.filter(|leader| end_before(me.index()) <= end_before(*leader));
+        Server::new(me, config, Persistent { term, voted_for: None, log }, commit_index)
+            .showing_vote(vote.map(|leader| NodeId(leader as u16)))
+    };
+    NodeId::first(count).map(server).collect()
+}
+
+fn stage(dials: Dials<'_>) -> Stage {
+    let (servers, (clients, are_patient), length) = (servers(dials), dials.get(CLIENTS), dials.get(LENGTH));
+    let count = servers.len();
+    let mut nodes: Vec<NodeSpec> =
+        (1..=count).map(|nth| NodeSpec::new(format!("S{nth}"), Role::Satellite)).collect();
+    nodes.extend((1..=clients).map(|nth| NodeSpec::new(format!("C{nth}"), Role::Client)));
+    let mut script = Script::default();
+    // The clients take turns. Each writes, reads a second later, and so on. Every write has a unique value.
+    for client in 0..clients as u64 {
+        for nth in 0..dials.get(OPERATIONS) {
+            let at = Duration::millis(500 + 1_000 * nth + 500 * client);
+            let (what, value) =
+                if nth % 2 == 0 { (WRITE, nth / 2 * clients as u64 + client + 1) } else { (READ, 0) };
+            if at < length {
+                script.order(at, NodeId((count as u64 + client) as u16), what, value);
+            }
+        }
+    }
+    Stage {
+        topology: Topology::mesh(nodes.len(), DELAY),
+        nodes,
+        spawn: Arc::new(move |node| match servers.get(node.index()) {
+            Some(server) => Box::new(server.clone()),
+            None if are_patient => {
+                let nth = node.0 - count as u16;
+                Box::new(Client::patient(count as u16, NodeId(nth), u32::from(nth) + 2))
+            }
+            None => Box::new(Client::new(count as u16)),
+        }),
+        script,
+        horizon: TrueTime::ZERO + length,
+        // A server may restart immediately, because two of the bugs depend on state lost in a restart.
+        stay_least: Duration::ZERO,
+        limits: Limits::default(),
+    }
+}
