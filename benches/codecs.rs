@@ -1,7 +1,7 @@
 //! Measures the CPU cost of serialising, deserialising, sending and receiving a message. The default dial
 //! values of the `transport-cost` fault are based on these results.
 //!
-//! Run `cargo bench --bench codecs` in this folder. See `docs/performance.md`.
+//! Run `cargo bench --bench codecs` in this folder. See `docs/development/performance.md`.
 
 use std::hint::black_box;
 use std::net::UdpSocket;

@@ -1,6 +1,6 @@
 //! Compares the engine turns per second of a sandbox program when interpreted and when compiled natively.
 //!
-//! Run `cargo bench --bench sandbox` in this folder. The results are in `docs/performance.md`.
+//! Run `cargo bench --bench sandbox` in this folder. The results are in `docs/development/performance.md`.
 
 mod common {
     pub mod compiled;

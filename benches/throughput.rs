@@ -1,7 +1,7 @@
 //! Measures message deliveries per second, comparing the simulator with a minimal baseline loop, and runs
 //! with faults against runs without.
 //!
-//! Run `cargo bench --bench throughput` in this folder. The results are in `docs/performance.md`.
+//! Run `cargo bench --bench throughput` in this folder. The results are in `docs/development/performance.md`.
 
 mod common {
     pub mod bare;

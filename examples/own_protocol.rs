@@ -2,7 +2,7 @@
 //! first run that violates the claim.
 //!
 //! The protocol is Chang and Roberts' ring election. It never retransmits, so one lost packet can leave the
-//! ring without a leader. `docs/scripting.md` explains how to run this file in your own crate.
+//! ring without a leader. `docs/reference/scripting.md` explains how to run this file in your own crate.
 
 use std::error::Error;
 use std::io::Write as _;

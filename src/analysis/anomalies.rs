@@ -56,7 +56,7 @@ pub fn backward(trace: &Trace) -> impl Iterator<Item = Backward> + '_ {
     trace.events().filter_map(|event| Backward::at(trace, event))
 }
 
-/// Returns up to `most` events that causally follow `event` but have a smaller wall-clock reading, so that a
+/// Returns up to `max` events that causally follow `event` but have a smaller wall-clock reading, so that a
 /// log sorted by time would list them first. They are grouped by node, in each node's order.
 pub fn sorted_before(trace: &Trace, causality: &Causality, event: EventId, max: usize) -> Vec<EventId> {
     let wall = trace.wall(event);

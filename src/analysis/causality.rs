@@ -137,7 +137,7 @@ impl Causality {
         self.read_on(trace, usize::MAX);
     }
 
-    /// Indexes at most `events_most` more events, and returns whether the whole trace is now indexed. The new
+    /// Indexes at most `max_events` more events, and returns whether the whole trace is now indexed. The new
     /// events are not counted until then.
     pub fn read_on(&mut self, trace: &Trace, max_events: usize) -> bool {
         let from = self.places.len();
@@ -341,7 +341,7 @@ impl Causality {
         head.height + (place.own - head.own)
     }
 
-    /// Returns whether `of`, an event on another node, is in the causal past of `event`.
+    /// Returns whether `other`, an event on another node, is in the causal past of `event`.
     #[inline]
     fn knows(&self, event: EventPosition, other: EventPosition) -> bool {
         self.lanes[usize::from(event.node)].rows.reaches(event.rows, other.node.into(), other.own)

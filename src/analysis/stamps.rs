@@ -161,7 +161,7 @@ impl Stamps {
         self.read_on(trace, usize::MAX);
     }
 
-    /// Indexes at most `events_most` more events, and returns whether the whole trace is now indexed.
+    /// Indexes at most `max_events` more events, and returns whether the whole trace is now indexed.
     pub fn read_on(&mut self, trace: &Trace, max_events: usize) -> bool {
         for event in self.length..trace.len().min(self.length.saturating_add(max_events)) {
             self.append(trace, EventId(event as u32));

@@ -1,4 +1,4 @@
-//! The `lightcone` command-line program. `docs/cli.md` is its manual.
+//! The `lightcone` command-line program. `docs/reference/cli.md` is its manual.
 //!
 //! [`main`] runs the program with the process's arguments, [`answer`] runs it with given arguments and
 //! writers, and [`check()`] only parses arguments. The `args` module defines the subcommands. Each is

@@ -4,7 +4,7 @@
 //! its [`Look`] holds the view settings. [`Moment::reach`] executes the run up to that point. Numbers in a
 //! text template ([`Said`]) are [`Measure`]s of the run, so they stay correct when a learner changes a
 //! setting. [`StagedLesson::read`] accepts a file of any name, and [`lint()`] checks a lesson against its
-//! runs. `docs/lesson-reference.md` describes the format and lists the keys.
+//! runs. `docs/reference/lesson-format.md` describes the format and lists the keys.
 //!
 //! A lesson is untrusted input: [`sanitize`] escapes HTML, keeps only web links, and replaces images with
 //! their descriptions.

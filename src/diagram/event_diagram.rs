@@ -1,6 +1,6 @@
 //! A space-time diagram with large, named events, used by the Draw and Practice screens.
 //!
-//! Build a [`Lettered`] from a run or a trace, adjust its colours and timestamps, and lay it out. The
+//! Build a [`EventDiagram`] from a run or a trace, adjust its colours and timestamps, and lay it out. The
 //! resulting [`Layout`] draws the diagram and provides hit testing.
 
 mod axis;

@@ -74,7 +74,7 @@ pub fn stage(source: &Source<'_>, view: &View, staging: &Staging<'_>) -> Stage {
     stage_keeping_labels(source, view, staging, &[], false)
 }
 
-/// Lays out the diagram, keeping labels at their previous positions in `held` where possible.
+/// Lays out the diagram, keeping labels at their previous positions in `previous_labels` where possible.
 fn stage_keeping_labels(source: &Source<'_>, view: &View, staging: &Staging<'_>, previous_labels: &[LabelPosition], is_moving: bool) -> Stage {
     let mut sheet = PictureBuilder { previous_labels, is_moving, ..PictureBuilder::new(source, view, staging) };
     sheet.lay_lanes();

@@ -7,7 +7,7 @@ use lightcone_words::say;
 use crate::frame::Frame;
 use crate::picture::Tick;
 
-/// Minimum spacing of axis ticks, in pixels. `APART_DOWN` applies to a vertical axis, where the labels are
+/// Minimum spacing of axis ticks, in pixels. `VERTICAL_TICK_SPACING` applies to a vertical axis, where the labels are
 /// stacked.
 const TICK_SPACING: f64 = 76.0;
 const VERTICAL_TICK_SPACING: f64 = 38.0;

@@ -225,7 +225,7 @@ fn step(acts: &mut WorldActs, node: NodeId, by: i64) {
     }
 }
 
-/// Maps uniform random bits to the range `-most..=most`. For fixed bits, the result scales with `most`.
+/// Maps uniform random bits to the range `-most..=most`. For fixed bits, the result scales with `max`.
 fn scaled(bits: u64, max: u64) -> i64 {
     let size = ((u128::from(bits >> 1) * (u128::from(max) + 1)) >> 63) as i64;
     if bits & 1 == 0 { size } else { -size }

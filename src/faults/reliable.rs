@@ -237,7 +237,7 @@ impl Fault for Reliable {
     }
 }
 
-/// Samples a uniform delay of up to `most`. The minimum is one microsecond, because no scene can distinguish
+/// Samples a uniform delay of up to `max`. The minimum is one microsecond, because no scene can distinguish
 /// packets that are closer together.
 fn lag(draw: &mut Draw, max: Duration) -> Duration {
     Duration(draw.between(Duration::MICROSECOND.0, max.0.max(Duration::MICROSECOND.0)))

@@ -25,7 +25,7 @@ pub(crate) struct Type {
     pub(crate) written: Vec<ManualImpl>,
 }
 
-/// The value of [`Written::method`] for `Debug::fmt`, which distinguishes it from `Display::fmt`.
+/// The value of [`ManualImpl::method`] for `Debug::fmt`, which distinguishes it from `Display::fmt`.
 pub(crate) const DEBUG: &str = "Debug::fmt";
 
 /// The method of a manual `PartialEq`, `PartialOrd`, `Ord`, `Debug` or `Display` implementation.
@@ -287,7 +287,7 @@ impl Declarations {
         blocks.iter().find_map(|block| library::find(block, name))
     }
 
-    /// Returns whether `ty` implements the trait `of`. `params` lists the bounds of the type parameters in
+    /// Returns whether `ty` implements the trait `trait_name`. `params` lists the bounds of the type parameters in
     /// scope. Types that are not yet inferred are assumed to implement the trait.
     pub(crate) fn has(&self, ty: &Ty, trait_name: &str, params: &[(Name, Name)]) -> bool {
         let each = |parts: &[Ty]| parts.iter().all(|part| self.has(part, trait_name, params));

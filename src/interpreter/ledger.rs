@@ -66,7 +66,7 @@ impl Ledger {
         }
     }
 
-    /// Returns an error if all calls together have taken more than `most` steps.
+    /// Returns an error if all calls together have taken more than `max` steps.
     pub(crate) fn check_budget(&self, max: u64) -> Result<(), Diagnostic> {
         if self.spent <= max {
             return Ok(());

@@ -1,4 +1,4 @@
-//! An interpreter for a beginner's subset of Rust, described in `docs/exercises.md`.
+//! An interpreter for a beginner's subset of Rust, described in `docs/reference/exercises.md`.
 //!
 //! Types, moves and borrows are checked before anything runs, and integer overflow panics. An accepted
 //! program behaves as it would if compiled by `rustc`. Anything unsupported is rejected with a [`Diagnostic`]

@@ -47,12 +47,12 @@ pub(crate) enum Code {
 
 type Block = BTreeMap<&'static str, Signature>;
 
-/// Looks up the standard library function `name` in the `std.txt` block named `of`.
+/// Looks up the standard library function `name` in the `std.txt` block named `owner`.
 pub(crate) fn find(owner: &str, name: &str) -> Option<&'static Signature> {
     LIBRARY.get(owner)?.get(name)
 }
 
-/// Returns the names of all functions in the `std.txt` block named `of`, for spelling suggestions.
+/// Returns the names of all functions in the `std.txt` block named `owner`, for spelling suggestions.
 pub(crate) fn all(owner: &str) -> impl Iterator<Item = &'static str> {
     LIBRARY.get(owner).into_iter().flat_map(|block| block.keys().copied())
 }

@@ -14,7 +14,7 @@ use crate::diagnostic::SourcePos;
 use crate::machine::{Machine, Native, EvalResult};
 use crate::value::{Closure, Place, Value};
 
-/// Returns the native implementation of the function `name` of the type or module `of`.
+/// Returns the native implementation of the function `name` of the type or module `owner`.
 pub(crate) fn find(owner: &str, name: &str) -> Option<Native> {
     match owner {
         "Any" => numbers::any(name),
@@ -78,7 +78,7 @@ fn some(value: Option<Value>) -> EvalResult {
     Ok(Value::option(value))
 }
 
-/// Returns an interpreted `Option` holding a reference to element `index` of the value at `of`, or `None` if
+/// Returns an interpreted `Option` holding a reference to element `index` of the value at `base`, or `None` if
 /// `index` is `None`.
 fn part(m: &Machine<'_>, base: Place, index: Option<usize>) -> EvalResult {
     match index {

@@ -273,7 +273,7 @@ impl Program {
         })
     }
 
-    /// Returns the index of the variant `name` of the enum `of`, as used in [`Value::Variant`].
+    /// Returns the index of the variant `name` of the enum `owner`, as used in [`Value::Variant`].
     #[must_use]
     pub fn variant(&self, owner: &str, name: &str) -> Option<u16> {
         let index = self.declarations.types.get(owner)?.variants.iter().position(|it| &*it.name == name)?;

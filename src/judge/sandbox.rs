@@ -157,7 +157,7 @@ impl Protocol {
         node
     }
 
-    /// Takes the decoded node out of the cache, or decodes it with [`Protocol::node_of`] on a miss.
+    /// Takes the decoded node out of the cache, or decodes it with [`Protocol::decode_node`] on a miss.
     fn take_node(&self, state: &[u8]) -> Value {
         self.cache.take_node(state).unwrap_or_else(|| self.decode_node(state))
     }

@@ -84,7 +84,7 @@ pub struct Asker {
 }
 
 impl Asker {
-    /// Creates a client that sends its request to the node `of`.
+    /// Creates a client that sends its request to the node `target`.
     pub fn new(target: NodeId, timeout: Patience) -> Self {
         Self { of: target, patience: timeout, asked: 0, answers: 0 }
     }

@@ -45,7 +45,7 @@ pub const SLOW: &str = "slow";
 /// The label of a software version's installation, and the disk key under which the version is stored.
 pub const VERSION: &str = "version";
 
-/// The software version with a performance bug, in which every job takes `MISTAKE` times as long.
+/// The software version with a performance bug, in which every job takes `BUG_SLOWDOWN` times as long.
 const BUGGY_VERSION: u16 = 2;
 const BUG_SLOWDOWN: u64 = 40;
 

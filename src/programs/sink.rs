@@ -53,7 +53,7 @@ pub struct Sink {
 }
 
 impl Sink {
-    /// Creates a receiver for the sender `of`, which sends a stream if `is_stream` is true and datagrams
+    /// Creates a receiver for the sender `target`, which sends a stream if `is_stream` is true and datagrams
     /// otherwise.
     pub fn new(target: NodeId, is_stream: bool) -> Self {
         Self { of: target, is_stream, missing: 1, early: BTreeSet::new(), delivered: 0 }

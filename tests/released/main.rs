@@ -1,5 +1,5 @@
 //! Backward-compatibility tests, which check the current code against released interfaces and the data that
-//! users have stored. `docs/compatibility.md` states the guarantees.
+//! users have stored. `docs/reference/compatibility.md` states the guarantees.
 //!
 //! The fixtures in `data/COMMIT` were written by the release at that commit. They are frozen: if a test
 //! fails, fix the product, never the fixture. Each release's folder covers its lessons and steps, and

@@ -61,7 +61,7 @@ fn stormy(seed: u64, bug: &str) -> RunSpec {
     spec.with_dials(&dials).expect("its dials")
 }
 
-/// Runs `spec` with random partitions, forced timeouts and writes until [`CALM`], and without faults
+/// Runs `spec` with random partitions, forced timeouts and writes until [`FAULTS_END`], and without faults
 /// afterwards. Calls `watch` after each turn.
 fn play(spec: &RunSpec, mut watch: impl FnMut(&Engine)) -> Engine {
     let cause = Cause { from: NodeId(0), to: NodeId(0), nth: 0, copy: 0, hop: 0 };

@@ -261,8 +261,8 @@ fn find_read_anomalies(setup: &Setup, [writer, reader]: [NodeId; 2], heir: Optio
     found.get()
 }
 
-/// Searches a leaderless store for non-monotonic and stale reads. `holds` is the write quorum, `of` the read
-/// quorum, and `told` the write-back quorum.
+/// Searches a leaderless store for non-monotonic and stale reads. `holds` is the write quorum, `read_quorum` the read
+/// quorum, and `write_backs` the write-back quorum.
 fn quorum_violations(holds: usize, read_quorum: usize, write_backs: usize) -> [bool; 2] {
     let mut setup = RunSpec::of(scenes::find("promises").expect("a scene")).setup();
     let rules = Rules {

@@ -98,7 +98,7 @@ impl Profile {
     }
 
     /// Completes each Lab task and presses the caption's button, until that button leads to
-    /// `Onward::Harness`. Returns the space-separated IDs of the completed tasks.
+    /// `CaptionTarget::Harness`. Returns the space-separated IDs of the completed tasks.
     fn rescue(&mut self) -> String {
         let mut model = Model::new(&SCENE);
         debris::show_whole(&mut model);

@@ -109,7 +109,7 @@ fn the_search_and_the_engine_agree_on_random_games() {
 }
 
 /// Returns the minimum number of further moves that make the program fail, found by trying every sequence on
-/// the engine. Returns `None` if no sequence of up to `most` moves does.
+/// the engine. Returns `None` if no sequence of up to `max` moves does.
 fn fewest(board: &Board, max: usize) -> Option<usize> {
     if board.failed_assertion().is_some() {
         return Some(0);

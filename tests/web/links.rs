@@ -3,7 +3,7 @@
 //!
 //! Each line of `tests/golden/links.txt` has a trace hash and a link. Lines are only ever added, because a
 //! shared link cannot be withdrawn. A link that no longer reproduces its hash violates the guarantee in
-//! `docs/compatibility.md`.
+//! `docs/reference/compatibility.md`.
 
 #[cfg(not(target_arch = "wasm32"))]
 use lightcone::app::Msg;

@@ -2,7 +2,7 @@
 //!
 //! madsim runs programs as async tasks over a seeded network with loss and delay. It records no trace and no
 //! clocks, and its messages here are raw bytes that need no codec. See `Cargo.toml` for the command and
-//! `docs/performance.md` for the results.
+//! `docs/development/performance.md` for the results.
 
 #[cfg(madsim)]
 #[path = "../../common"]

@@ -92,7 +92,7 @@ impl Rows {
         }
     }
 
-    /// Returns whether the count of `node` in row `number` is at least `least`.
+    /// Returns whether the count of `node` in row `number` is at least `min`.
     #[inline]
     pub(super) fn reaches(&self, number: u32, node: usize, min: u32) -> bool {
         let Some(place) = number.checked_sub(1) else { return false };
@@ -126,7 +126,7 @@ impl Rows {
         self.search(|number| self.head(number).own < own)
     }
 
-    /// Returns the position of the first event in whose row the count of `node` is at least `least`, if any.
+    /// Returns the position of the first event in whose row the count of `node` is at least `min`, if any.
     pub(super) fn first_with(&self, node: usize, min: u32) -> Option<u32> {
         let before = self.search(|number| self.count(number, node) < min);
         (before < self.len()).then(|| self.head(before + 1).own)

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use lightcone_engine::base::{EventId, NodeId, Sort};
 use lightcone_engine::sim::{EventKind, Trace};
 
-/// The key by which events are matched across runs: the event's kind, its label's index in [`Words`], its
+/// The key by which events are matched across runs: the event's kind, its label's index in [`LabelInterner`], its
 /// label's number, and its message's `(sender, receiver, sequence number)`.
 pub(super) type EventKey = (EventKind, u32, Option<u32>, Option<(NodeId, NodeId, u32)>);
 
@@ -25,7 +25,7 @@ pub(super) fn hash_key((kind, word, number, message): &EventKey) -> usize {
     mix(mix(mix(0, head), nth), label) as usize
 }
 
-/// Calls `of` for each pair of events with equal keys, one from each list. The nth occurrence of a key in
+/// Calls `visit` for each pair of events with equal keys, one from each list. The nth occurrence of a key in
 /// `ours` is paired with its nth occurrence in `theirs`.
 pub(super) fn pair(ours: &mut KeyedEvents, theirs: &mut KeyedEvents, mut visit: impl FnMut(EventId, EventId)) {
     ours.order();

@@ -82,7 +82,7 @@ impl ComparisonTask {
         }
     }
 
-    /// Processes about `events_most` events (at least one), and returns the comparison once it is complete.
+    /// Processes about `max_events` events (at least one), and returns the comparison once it is complete.
     pub fn step(&mut self, left: &Trace, right: &Trace, max_events: usize) -> Option<Comparison> {
         let mut room = max_events.max(1);
         while room > 0 {

@@ -188,7 +188,7 @@ impl<'a> Builder<'a> {
     }
 
     /// Adds an item for one operation and returns its index. An excluded operation is optional, and is not
-    /// entered in `places`.
+    /// entered in `indices`.
     fn add_operation(&mut self, index: usize, action: Option<Action>) -> u32 {
         let operation = &self.operations[index];
         let is_optional = !self.kept[index] || (operation.answer.is_none() && !self.is_found[index]);

@@ -94,7 +94,7 @@ fn values(note: &Note<'_>) -> Vec<Json> {
 /// An encoding of JSON values as strings, in which equality is preserved both ways and appending is
 /// concatenation.
 ///
-/// A list is encoded as its elements, each followed by [`ELEMENT`]. A string has no quotes unless it would
+/// A list is encoded as its elements, each followed by [`ELEMENT_TERMINATOR`]. A string has no quotes unless it would
 /// collide with another value.
 #[derive(Default)]
 struct ValueEncoder<'t> {

@@ -281,7 +281,7 @@ fn has_trap(all: &[Operation], size: Size, broken: usize) -> bool {
             && fails(|it| it.end)
             && solve(all).0 == 0;
     };
-    // The cheap `clash` tests avoid most calls to the checker.
+    // The cheap `simple_violation` tests avoid most calls to the checker.
     let Some(reason) = simple_violation(all, level) else { return false };
     let is_plain = level == Level::Causal && reason.len() < if size == Size::Small { 3 } else { 4 };
     if is_plain

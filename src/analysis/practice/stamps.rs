@@ -117,7 +117,7 @@ pub fn lamport_mistake(trace: &Trace, causality: &Causality, event: EventId, giv
 }
 
 /// Explains a common mistake that applies to both Lamport and vector clocks, or returns `None` for other
-/// mistakes. `place` is the phrase that opens the sentence.
+/// mistakes. `event_name` is the phrase that opens the sentence.
 pub fn explain_stamp(kind: MistakeKind, event_name: &str, lane: &str) -> Option<String> {
     match kind {
         MistakeKind::NoTick => Some(say!("practice.stamps.no-tick", place = event_name)),

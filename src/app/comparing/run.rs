@@ -82,7 +82,7 @@ impl ComparedRun {
         self.run.position()
     }
 
-    /// Moves this run towards the current run's time and turn, by at most `turns_most` turns. `held` is the
+    /// Moves this run towards the current run's time and turn, by at most `max_turns` turns. `held` is the
     /// action that the current run is about to apply; if this run has it too, it stays unapplied.
     pub(super) fn keep_up(&mut self, (now, turn): (TrueTime, u64), held: Option<&Action>, max_turns: u32) {
         self.comparison.take();
@@ -110,7 +110,7 @@ impl ComparedRun {
     }
 
     /// Advances the analysis of this run, and then its comparison with the trace `here`, by about
-    /// `events_most` events. Returns whether the comparison is complete.
+    /// `max_events` events. Returns whether the comparison is complete.
     pub(super) fn advance_comparison(&mut self, here: &Trace, max_events: usize) -> bool {
         let Self { comparison, task, run, causality, stamps, .. } = self;
         if comparison.get().is_some() {

@@ -34,7 +34,7 @@ pub(super) struct Written {
     diff: Vec<String>,
 }
 
-/// Returns the evidence string for choosing the offered fix with index `cure`.
+/// Returns the evidence string for choosing the offered fix with index `fix`.
 pub(crate) fn of_slots(fix: usize) -> String {
     format!("{RUN} {FIX}{}", fix + 1)
 }

@@ -246,7 +246,7 @@ impl Model {
     }
 
     /// Loads the run of `moment`, finds its stopping point, and sets the time window and view. `asks` is
-    /// passed to [`Model::look_at`].
+    /// passed to [`Model::apply_look`].
     pub(super) fn set_stage(&mut self, moment: &Moment, asks: bool) {
         self.pace = Pace::Still;
         // A rerun may have left the displayed time of the previous run in place.

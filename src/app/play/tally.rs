@@ -78,7 +78,7 @@ pub(super) fn decided(orders: &[Order]) -> impl DoubleEndedIterator<Item = &Orde
 }
 
 /// Describes how the finished orders in `row` would have ended without the last switch change, if that change
-/// toggled a defence. An identical result is reported only with `tells_same`.
+/// toggled a defence. An identical result is reported only with `has_same_result`.
 pub(super) fn replayed(round: &Round, row: &Tiles, has_same_result: bool) -> Option<String> {
     let flips = round.ledger().flips();
     let &(_, Flip::Defence(defence, is_on)) = flips.last()? else { return None };

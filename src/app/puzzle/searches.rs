@@ -2,7 +2,7 @@
 //! what is shown.
 //!
 //! There are three searches: for a win from the current position, to verify an offered fix, and for a dead
-//! end. A `cure` argument is the index of the fix on the board, or `None` for the original program. The
+//! end. A `fix` argument is the index of the fix on the board, or `None` for the original program. The
 //! verification in round 3 is owned by `Defence` instead, and ends with it.
 
 use lightcone_course::board::{Board, Move};
@@ -112,7 +112,7 @@ impl Searches {
 
 /// The verification of an offered fix.
 impl Searches {
-    /// Creates the solver for a fix if needed, and starts verifying the fix if `referee` is given.
+    /// Creates the solver for a fix if needed, and starts verifying the fix if `verifier` is given.
     pub(super) fn open_fix(&mut self, fix: usize, start: &Board, verifier: Option<FixVerifier>) {
         let solver = &mut self.solvers[fix + 1];
         *solver = solver.take().or_else(|| Solver::new(start).ok());

@@ -85,7 +85,7 @@ enum Input {
     Timer(u16),
     /// The script step at this index.
     Script(u16),
-    /// The unscripted command at this index in `Orders::by_hand`.
+    /// The unscripted command at this index in `Orders::extra_commands`.
     ByHand(u8),
     Crash,
     Restart,
@@ -98,7 +98,7 @@ struct Tables {
     node_indices: BTreeMap<(NodeId, Vec<u8>), u32>,
     messages: Vec<Sent>,
     message_indices: BTreeMap<Sent, u32>,
-    /// The cached transitions from each node state, as pairs of an input and an index into `ends`.
+    /// The cached transitions from each node state, as pairs of an input and an index into `turn_results`.
     turns: Vec<Vec<(Input, u32)>>,
     /// For each node state, the messages checked so far, each with whether it is obsolete in that state.
     past: Vec<Vec<(u32, bool)>>,
@@ -420,7 +420,7 @@ impl Tables {
         end
     }
 
-    /// Interns the result of a node's transition, and returns its index in `ends`.
+    /// Interns the result of a node's transition, and returns its index in `turn_results`.
     fn intern_result(&mut self, turn: Turn) -> u32 {
         self.has_read_clock |= turn.has_read_clock;
         self.has_drawn |= turn.has_drawn;

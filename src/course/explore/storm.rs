@@ -52,7 +52,7 @@ pub(crate) struct Storm<'a> {
     /// The labels of the program's message types.
     pub(crate) kinds: &'a [String],
     /// The interval in which faults occur. By its end, partitions are healed and nodes restarted, except
-    /// after [`Hazard::CrashStop`].
+    /// after [`StormFaultKind::CrashStop`].
     pub(crate) interval: Range<TrueTime>,
     /// The normal one-way latency of a message.
     pub(crate) delay: Duration,

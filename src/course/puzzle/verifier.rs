@@ -48,7 +48,7 @@ struct Search {
 #[derive(Clone)]
 pub enum FixVerdict {
     /// All searches passed. The message gives the number of states and the bounds, starting with any [limit
-    /// that a search imposed itself](Referee::own_limit).
+    /// that a search imposed itself](FixVerifier::own_limit).
     Holds(String),
     /// A search found a run in which the fix fails.
     Broken(Box<Attack>),

@@ -29,7 +29,7 @@ const MIN_STRIP_OUTSIDE: f64 = 8.0;
 pub(super) const GROUPED_LANE_GAP: f64 = 8.0;
 /// Height of the footer that holds the legend and the axis name, in pixels.
 const FOOT: f64 = 18.0;
-/// Space between the current time and the node cards, in pixels. `BEHIND_CARDS` is the space after them.
+/// Space between the current time and the node cards, in pixels. `AFTER_CARDS` is the space after them.
 pub(super) const BEFORE_CARDS: f64 = 16.0;
 const AFTER_CARDS: f64 = 10.0;
 /// Picture width in pixels below which full cards do not fit beside the lanes, and may be docked below them.

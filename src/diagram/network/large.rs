@@ -2,7 +2,7 @@
 //! is drawn as an object on them.
 //!
 //! Faults are read from the engine and from the messages' fates. Scene-specific additions are passed in as
-//! [`Dressing`]. The `cluster` instrument reuses the discs, pipes and messages to show a protocol.
+//! [`Decorations`]. The `cluster` instrument reuses the discs, pipes and messages to show a protocol.
 //!
 //! | Module | Purpose |
 //! |---|---|

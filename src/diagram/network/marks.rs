@@ -183,7 +183,7 @@ impl NetworkBuilder<'_> {
         self.picture.agencies.push(AgencyMark { place: index, outline, is_yours: agency.is_yours, name });
     }
 
-    /// Adds the first of `texts` (ordered longest first) that fits at one of `places` without covering a
+    /// Adds the first of `texts` (ordered longest first) that fits at one of `positions` without covering a
     /// link, falling back to a small font. Covering a link is allowed only as a last resort in a picture with
     /// many links.
     pub(super) fn write_clear(&mut self, texts: &[&str], font: Font, tone: Tone, positions: &[(Point, Anchor)]) {
@@ -198,7 +198,7 @@ impl NetworkBuilder<'_> {
         let _ = tries.iter().any(|(text, font, positions)| self.write(text, *font, tone, positions));
     }
 
-    /// Returns those of `places` at which `text` covers no link. On a map, links are everywhere, so all
+    /// Returns those of `positions` at which `text` covers no link. On a map, links are everywhere, so all
     /// positions are returned.
     pub(super) fn clear_positions(
         &self,

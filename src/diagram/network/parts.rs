@@ -195,7 +195,7 @@ impl NetworkBuilder<'_> {
         let clocks_off = first.iter().filter(|mark| mark.clock_off.is_some()).count();
         let tells_clocks = has_all || clocks_off <= MAX_CLOCK_LABELS;
         for mark in first.into_iter().chain(rest) {
-            // `say_state` has already labelled paused and crashed nodes.
+            // `label_status` has already labelled paused and crashed nodes.
             let is_named = mark.status != NodeStatus::Up;
             let is_wanted = has_all
                 || mark.role != Role::Satellite

@@ -46,7 +46,7 @@ fn radius(sheet: &PictureBuilder<'_>) -> f64 {
     RADIUS.min(0.45 * sheet.frame.gap)
 }
 
-/// Extends the arrow with index `place` to a question mark on its receiver's lane. Returns `None` if that
+/// Extends the arrow with index `index` to a question mark on its receiver's lane. Returns `None` if that
 /// lane is hidden or is the sender's own.
 fn extend_to_question_mark(sheet: &mut PictureBuilder<'_>, index: usize) -> Option<()> {
     let Arrow { message, copy, from, to, tone, .. } = sheet.picture.arrows[index];

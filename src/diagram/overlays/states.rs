@@ -42,7 +42,7 @@ pub(super) const OVERLAY: Overlay = Overlay {
 const MAX_NOTES: usize = 300;
 /// Half the height of a state band, in pixels.
 const HALF: f64 = 10.0;
-/// Distance from a lane to its first row of beliefs, in pixels. `FURTHER` is the spacing of subsequent rows.
+/// Distance from a lane to its first row of beliefs, in pixels. `ROW_SPACING` is the spacing of subsequent rows.
 const FIRST_ROW_OFFSET: f64 = 24.0;
 const ROW_SPACING: f64 = 21.0;
 /// Minimum gap between two beliefs in the same row, in pixels.

@@ -126,9 +126,9 @@ impl Draw {
         (-libm::log(self.unit()) * mean as f64) as u64
     }
 
-    /// Samples the Pareto distribution with minimum `least` and shape `alpha_thousandths / 1000`.
+    /// Samples the Pareto distribution with minimum `min` and shape `alpha_thousandths / 1000`.
     ///
-    /// For a shape of 1 or less the mean is infinite. The result is capped at `most` to avoid absurdly long
+    /// For a shape of 1 or less the mean is infinite. The result is capped at `max` to avoid absurdly long
     /// packet delays.
     pub fn pareto(&mut self, min: u64, alpha_thousandths: u32, max: u64) -> u64 {
         let alpha = f64::from(alpha_thousandths.max(1)) / 1_000.0;

@@ -92,7 +92,7 @@ impl Effects {
     /// Returns the number of effects so far. An increase shows that the last fault did something.
     #[inline]
     pub(crate) fn count(&self) -> usize {
-        // Every other effect adds an entry to `signed`.
+        // Every other effect adds an entry to `fate_entries`.
         let is_other = self.is_held || self.split.is_some();
         self.fate_entries.len() + self.copies.len() + self.wakes.len() + usize::from(is_other)
     }

@@ -93,7 +93,7 @@ const UNSUPPORTED_METHODS: &[(&str, &[&str], &str)] = &[
     ("f", &["trunc"], "write `as i64`"),
 ];
 
-/// Returns the suggested alternative to an unsupported method. `kind` is a receiver kind from [`ABSENT`], or
+/// Returns the suggested alternative to an unsupported method. `kind` is a receiver kind from [`UNSUPPORTED_METHODS`], or
 /// empty for any receiver.
 pub(crate) fn absent_method(kind: &str, name: &str) -> Option<&'static str> {
     UNSUPPORTED_METHODS.iter().find(|(of, names, _)| of.contains(kind) && names.contains(&name)).map(|(.., help)| *help)

@@ -16,7 +16,7 @@ pub(super) fn trait_of(math: Math) -> &'static str {
 }
 
 impl Checker<'_> {
-    /// Returns whether `ty` implements the operator trait `of` through an `impl` or a bound.
+    /// Returns whether `ty` implements the operator trait `trait_name` through an `impl` or a bound.
     pub(super) fn overloads(&self, trait_name: &str, ty: &Ty) -> bool {
         (!matches!(self.look(ty), Ty::Var(_)) || self.infer.is_open_number(ty))
             && !self.candidates(&format!("std::{trait_name}"), std::slice::from_ref(ty)).is_empty()
@@ -27,7 +27,7 @@ impl Checker<'_> {
         matches!(ty, Ty::Int(_) | Ty::Bool | Ty::Var(_)) || ty.is_float() || ty.is(DURATION)
     }
 
-    /// Checks the right operand for the operator trait `of`. Also returns whether the operator is overloaded
+    /// Checks the right operand for the operator trait `trait_name`. Also returns whether the operator is overloaded
     /// rather than built in.
     pub(super) fn right_operand(
         &mut self,
@@ -47,7 +47,7 @@ impl Checker<'_> {
         Ok((value, is_call))
     }
 
-    /// Lowers an overloaded operator to a call of the trait `of` on the type `on`.
+    /// Lowers an overloaded operator to a call of the trait `trait_name` on the type `on`.
     pub(super) fn call_operator(
         &mut self,
         trait_name: &str,

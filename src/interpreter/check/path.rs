@@ -404,7 +404,7 @@ impl Checker<'_> {
         }
     }
 
-    /// Resolves the path `of::name`.
+    /// Resolves the path `owner::name`.
     fn member(
         &mut self,
         owner: &str,

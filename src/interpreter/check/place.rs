@@ -160,7 +160,7 @@ impl Checker<'_> {
         }
     }
 
-    /// Returns the index and type of the field `name` of the type `of`.
+    /// Returns the index and type of the field `name` of the type `ty`.
     fn part(&self, ty: &Ty, name: &str) -> Option<(u16, Ty)> {
         match self.look(ty) {
             Ty::Tuple(parts) => {
@@ -308,7 +308,7 @@ impl Checker<'_> {
         Ok(Ir::List(vec![first, end]))
     }
 
-    /// Converts an evaluated range to slice bounds in the format of [`Checker::stretch`].
+    /// Converts an evaluated range to slice bounds in the format of [`Checker::slice_bounds`].
     pub(super) fn bounds(&mut self, range: Typed, is_closed: bool, at: SourcePos) -> Ir {
         if !is_closed {
             return range.ir;
@@ -331,7 +331,7 @@ impl Checker<'_> {
         self.closures.iter().filter(is_around).for_each(|closure| closure.changes.set(true));
     }
 
-    /// Checks that a place is mutable. `deed` is the verb for the error message: "assign to" or "borrow".
+    /// Checks that a place is mutable. `action` is the verb for the error message: "assign to" or "borrow".
     pub(super) fn check_mutable(&self, placed: &TypedPlace, expr: &syn::Expr, action: &str) -> Result<(), Diagnostic> {
         let at = start(expr);
         let words = describe_place(expr);

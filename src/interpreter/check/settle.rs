@@ -15,7 +15,7 @@ pub(super) enum Answer {
 }
 
 impl Checker<'_> {
-    /// Registers a deferred obligation that `ty` implements the trait `of`.
+    /// Registers a deferred obligation that `ty` implements the trait `trait_name`.
     pub(super) fn require_trait(&mut self, ty: &Ty, trait_name: &str, at: SourcePos) {
         self.pending.push(Obligation { ty: ty.clone(), bound: Ty::named(trait_name, []), at });
     }
@@ -478,7 +478,7 @@ impl Checker<'_> {
         if self.infer.unify(found, item) { Ok(ir) } else { Err(self.mismatch(item, found, at)) }
     }
 
-    /// Converts a value to an iterator like [`Checker::each`], but copies the items if they are references to
+    /// Converts a value to an iterator like [`Checker::coerce_to_iterator`], but copies the items if they are references to
     /// a `Copy` type.
     pub(super) fn copies(&mut self, value: Typed, item: &Ty, at: SourcePos) -> Result<Ir, Diagnostic> {
         let found = self.infer.fresh();
@@ -497,7 +497,7 @@ impl Checker<'_> {
         self.same_items(ir, &found, &item, at)
     }
 
-    /// Converts a value to an iterator of map entries like [`Checker::each`], but copies borrowed keys and
+    /// Converts a value to an iterator of map entries like [`Checker::coerce_to_iterator`], but copies borrowed keys and
     /// values, as in `mine.extend(&theirs)`.
     pub(super) fn copied_pairs(&mut self, value: Typed, pair: &[Ty], at: SourcePos) -> Result<Ir, Diagnostic> {
         let (found, item) = (self.infer.fresh(), Ty::Tuple(pair.to_vec()));

@@ -34,7 +34,7 @@ impl Checker<'_> {
         self.infer.resolve_deep(ty).map(&mut |part| self.infer.is_open_number(part).then(|| Ty::named(INTEGER, [])))
     }
 
-    /// Returns the candidates that may implement the trait `of` for `types`: the matching bounds in scope, or
+    /// Returns the candidates that may implement the trait `trait_name` for `types`: the matching bounds in scope, or
     /// else the matching `impl`s.
     pub(super) fn candidates(&self, trait_name: &str, types: &[Ty]) -> Vec<Impl> {
         let applies = |block: &Impl| {
@@ -102,7 +102,7 @@ impl Checker<'_> {
         }
     }
 
-    /// Selects the unique `impl` of the trait `of` for `types`. If given, `member` names an associated type
+    /// Selects the unique `impl` of the trait `trait_name` for `types`. If given, `member` names an associated type
     /// and the type that it must equal.
     fn select(&mut self, trait_name: &str, types: &[Ty], member: Option<(&str, &Ty)>, at: SourcePos) -> Answer {
         let known: Vec<Ty> = types.iter().map(|ty| self.outlined(ty)).collect();

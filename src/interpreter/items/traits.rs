@@ -42,7 +42,7 @@ impl<'a> Declared<'a> {
         Ok(())
     }
 
-    /// Returns whether the trait `of` has a function with this name.
+    /// Returns whether the trait `trait_name` has a function with this name.
     pub(super) fn may_declare(&self, trait_name: &str, name: &syn::Ident) -> bool {
         let is_it = |part: &syn::TraitItem| matches!(part, syn::TraitItem::Fn(function) if function.sig.ident == *name);
         self.traits.get(trait_name).is_some_and(|own| own.items.iter().any(is_it))

@@ -6,7 +6,7 @@ use crate::types::{Int, Ty};
 use crate::value::Value;
 
 /// Describes how to convert a value into an iterator. `how` is the name of the conversion from
-/// `Declarations::items`, and `of` is the integer type of an unbounded range.
+/// `Declarations::items`, and `int_type` is the integer type of an unbounded range.
 #[derive(Clone, Copy, Debug)]
 #[doc(hidden)]
 pub struct IterConversion {

@@ -37,7 +37,7 @@ impl Heap<'_, '_> {
         Ok(())
     }
 
-    /// Returns the index of the greater child of heap node `of`, considering only indices below `end`.
+    /// Returns the index of the greater child of heap node `parent`, considering only indices below `end`.
     fn child(&mut self, parent: usize, end: usize) -> EvalResult<Option<usize>> {
         let left = 2 * parent + 1;
         let is_right = left + 1 < end && self.is(left, Relation::AtMost, left + 1)?;

@@ -24,7 +24,7 @@ fn items(value: Value) -> Box<Iter> {
     }
 }
 
-/// Moves the iterator out from behind the reference `of`, passes it to `use_it`, and puts it back.
+/// Moves the iterator out from behind the reference `value`, passes it to `use_it`, and puts it back.
 fn with<T>(
     m: &mut Machine<'_>,
     value: &Value,

@@ -289,7 +289,7 @@ fn overflowing(m: &Machine<'_>, a: Vec<Value>, site: &CallSite, math: fn(i128, i
     Ok(Value::List(vec![Value::Int(wrapped), Value::Bool(!int.holds(value))]))
 }
 
-/// Looks up a method of the range type `of`. A range is represented as a list of its bounds.
+/// Looks up a method of the range type `type_name`. A range is represented as a list of its bounds.
 pub(super) fn range(type_name: &str, name: &str) -> Option<Native> {
     Some(match (type_name, name) {
         (_, "contains") => |m, a, site| {

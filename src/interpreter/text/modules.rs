@@ -1,7 +1,7 @@
 //! Flattens inline modules by moving their items to the top level and removing module names from paths.
 //!
 //! This pass works on tokens, so that it also covers macro arguments. An item whose name would clash gets a
-//! prefix, which `names::shown` removes for display. Test modules are left in place for `harness`.
+//! prefix, which `names::demangle` removes for display. Test modules are left in place for `harness`.
 
 mod scopes;
 

@@ -39,7 +39,7 @@ const ISOLATED_TIMEOUTS: [usize; 8] = [1, 2, 3, 4, 5, 6, 8, 12];
 /// Larger numbers of election timeouts for an isolated node, to expose late failures such as a `u8` overflow.
 const LONG_ISOLATED_TIMEOUTS: [usize; 2] = [40, 300];
 
-/// If a counterexample has more events than this, `FEW` random runs are searched for a shorter one.
+/// If a counterexample has more events than this, `EXTRA_SEEDS` random runs are searched for a shorter one.
 const SHORT: usize = 14;
 const EXTRA_SEEDS: u64 = 150;
 

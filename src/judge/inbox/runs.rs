@@ -137,7 +137,7 @@ fn check_overflow(program: &Program, notes: u64) -> Result<Option<FailedClaim>, 
 }
 
 /// Tests counter overflow for a rule that takes `&mut self` and must therefore see every message. This is
-/// done only for 16-bit overflow, and only if the rule fails the quicker `far` test.
+/// done only for 16-bit overflow, and only if the rule fails the quicker `check_overflow` test.
 fn check_stateful_overflow(program: &Program, notes: u64) -> Result<Option<FailedClaim>, Diagnostic> {
     if notes > OVERFLOW_VALUES[1] || check_overflow(program, notes)?.is_none() {
         return Ok(None);

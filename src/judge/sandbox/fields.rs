@@ -165,7 +165,7 @@ fn contrasted(values: [&Value; 2], shape: &Shape, long: usize, write: Writer) ->
     }
 }
 
-/// Formats up to `most` items of a collection, with an ellipsis for any that are omitted before or after
+/// Formats up to `max` items of a collection, with an ellipsis for any that are omitted before or after
 /// them.
 fn collection(
     items: Vec<&Value>,
@@ -208,7 +208,7 @@ fn format_full(value: &Value, shape: &Shape) -> String {
     }
 }
 
-/// Formats a value with its field names, showing at most `most` items of a collection. Struct names are
+/// Formats a value with its field names, showing at most `max` items of a collection. Struct names are
 /// omitted, because `Shape` lacks them.
 fn named(value: &Value, shape: &Shape, write: Writer, max: usize) -> String {
     let parts = value.parts();

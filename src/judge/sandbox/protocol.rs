@@ -35,7 +35,7 @@ enum CheckParameter {
     Honest,
 }
 
-/// Number of variants of `Fact`.
+/// Number of variants of `CheckParameter`.
 const FACTS: usize = 3;
 
 impl CheckParameter {

@@ -14,7 +14,7 @@ const LONG_CHIP: usize = 20;
 /// Maximum number of cells in a row of a node's card. A longer list shows only its last items.
 const MAX_CELLS: usize = 40;
 
-/// Truncates `text` to `most` characters and sanitises terminal and bidirectional control characters.
+/// Truncates `text` to `max` characters and sanitises terminal and bidirectional control characters.
 pub(super) fn sanitise(text: &str, max: usize) -> String {
     // Fast path, because every label and timer name of a run passes through here.
     if text.len() <= max && text.bytes().all(|byte| (b' '..=b'~').contains(&byte)) {

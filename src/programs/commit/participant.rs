@@ -47,7 +47,7 @@ pub struct Participant {
 
 impl Participant {
     /// Creates a participant that votes yes if `can` is true. If no decision arrives within the timeout
-    /// `patience`, it follows the strategy `doubt`.
+    /// `timeout`, it follows the strategy `doubt`.
     pub fn new(
         coordinator: NodeId,
         others: Vec<NodeId>,
@@ -76,7 +76,7 @@ impl Participant {
     }
 
     /// Creates a member of a group that reaches consensus without a coordinator. The member proposes the
-    /// value `proposes` on command, or after a timeout of at least `patience`.
+    /// value `proposes` on command, or after a timeout of at least `timeout`.
     pub fn member(others: Vec<NodeId>, proposes: bool, timeout: Duration, matter: Matter) -> Self {
         let member = Self::new(NodeId(0), others, true, Doubt::Settle, timeout);
         Self { coordinator: None, proposes, matter, ..member }

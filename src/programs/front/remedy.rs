@@ -105,7 +105,7 @@ impl Guards {
     }
 
     /// Returns the clients' new limit on concurrent requests, or `None` if backpressure is disabled or the
-    /// limit is still `told`.
+    /// limit is still `reported`.
     pub(super) fn room(&self, waiting: usize, free: usize, reported: u32) -> Option<u32> {
         let room = backpressure::concurrency_limit(waiting, free);
         (self.remedy == Remedy::Backpressure && room != reported).then_some(room)

@@ -52,7 +52,7 @@ pub struct Producer {
 }
 
 impl Producer {
-    /// Creates a producer for `broker`, with the retry timeout `patience`.
+    /// Creates a producer for `broker`, with the retry timeout `timeout`.
     pub fn new(broker: NodeId, policy: Policy, timeout: Duration) -> Self {
         Self { broker, policy, patience: timeout, outbox: VecDeque::new() }
     }

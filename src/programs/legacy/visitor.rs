@@ -62,7 +62,7 @@ pub struct Visitor {
 
 impl Visitor {
     /// Creates a client that sends a request to one of `servers` at the interval `every`. The timeout
-    /// `patience` must be shorter than that interval.
+    /// `timeout` must be shorter than that interval.
     pub fn new(servers: Vec<NodeId>, every: Duration, timeout: Duration) -> Self {
         Self { servers, every, patience: timeout, visits: 0, open: None, ended: None }
     }

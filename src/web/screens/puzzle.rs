@@ -1,6 +1,6 @@
 //! The Step screen: the ordered list of puzzles (the ladder), and the board on which one of them is played.
 //!
-//! The board is a reusable component. Load the game's programs with [`admit`], create a [`Table`], and
+//! The board is a reusable component. Load the game's programs with [`admit`], create a [`GameHandle`], and
 //! display it with [`game::view`], or with [`stage::view`] to omit the rules.
 
 mod bar;

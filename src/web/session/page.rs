@@ -395,7 +395,7 @@ impl Page {
         }
     }
 
-    /// Advances playback by `passed`, running at most `turns_most` turns, and returns whether there was work
+    /// Advances playback by `passed`, running at most `max_turns` turns, and returns whether there was work
     /// to do. Only the playback loop calls this.
     pub(crate) fn tick(self, passed: Duration, max_turns: u32) -> bool {
         bug::note_asked(Some(LastRequest::Turns(max_turns)));

@@ -51,7 +51,7 @@ pub enum Request {
 
 /// The shell's interface to the session.
 ///
-/// Only [`Self::carry_out`] makes the session start: without a session there is nothing to correct, pause or
+/// Only [`Self::execute`] makes the session start: without a session there is nothing to correct, pause or
 /// close.
 pub trait Session {
     /// Handles a request from the shell or a screen.

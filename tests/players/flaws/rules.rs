@@ -177,7 +177,7 @@ pub fn through_events(drawing: &Drawing, events: &[Point], ends: &[Vec<usize>], 
     found
 }
 
-/// Reports click targets that are smaller than `least` pixels, extend beyond the size `room`, or overlap
+/// Reports click targets that are smaller than `min` pixels, extend beyond the size `room`, or overlap
 /// another target.
 pub fn hard_to_hit(targets: &[Rect], min: f64, room: (f64, f64)) -> Vec<Found> {
     let is_hard = |&(nth, area): &(usize, &Rect)| {

@@ -53,7 +53,7 @@ impl Fates {
     }
 }
 
-/// Sums the delivery outcomes over all seeds, disabling `faults` at time `CALM` in each run.
+/// Sums the delivery outcomes over all seeds, disabling `faults` at time `FAULTS_END` in each run.
 fn fates(spec: &RunSpec, faults: &[&str]) -> Fates {
     let (mut engine, mut fates) = (spec.start(), Fates::default());
     for seed in 0..SEEDS {

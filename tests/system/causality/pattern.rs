@@ -67,7 +67,7 @@ fn parts(shape: &Trace) -> Vec<Part> {
     all
 }
 
-/// Returns every ordered selection of `many` distinct indices from `0..of`.
+/// Returns every ordered selection of `many` distinct indices from `0..total`.
 fn choices(total: usize, many: usize) -> Vec<Vec<usize>> {
     if many == 0 {
         return vec![Vec::new()];

@@ -1,4 +1,4 @@
-//! Checks the faults in each workload's runs against their description in `docs/challenges.md`.
+//! Checks the faults in each workload's runs against their description in `docs/reference/challenges.md`.
 
 use std::collections::BTreeSet;
 
@@ -33,7 +33,7 @@ fn stress_plans(run: &RunSpec) -> impl Iterator<Item = &PlannedFault> {
     plans(run, dial(run, "workload.storm"))
 }
 
-/// Finds the table row for `workload` under `heading` in `docs/challenges.md`, and returns its cells except
+/// Finds the table row for `workload` under `heading` in `docs/reference/challenges.md`, and returns its cells except
 /// the first.
 fn row(heading: &str, workload: &Workload) -> Vec<String> {
     let manual = std::fs::read_to_string("docs/reference/challenges.md").expect("the manual");

@@ -1,4 +1,4 @@
-//! Builds the examples of `docs/scripting.md` in a crate outside this workspace. The crate's manifest,
+//! Builds the examples of `docs/reference/scripting.md` in a crate outside this workspace. The crate's manifest,
 //! configuration and expected output are taken from that page.
 
 use std::fs;

@@ -43,7 +43,7 @@ pub fn is_needed_by(point: &str, file: &str) -> bool {
 /// development, or after a failure, since a newer compiler can break the splitter or its macros.
 ///
 /// # Errors
-/// Returns the error from `split` only for `Form::Checked`. Other builds warn instead.
+/// Returns the error from `split` only for `BuildMode::Checked`. Other builds warn instead.
 pub fn attempt<T>(form: BuildMode, warn: impl FnOnce(&str), split: impl FnOnce() -> TaskResult<T>) -> TaskResult<Option<T>> {
     match (form != BuildMode::Development).then(split).transpose() {
         Err(why) if form != BuildMode::Checked => {

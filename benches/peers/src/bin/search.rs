@@ -2,7 +2,7 @@
 //! and state type.
 //!
 //! Both search breadth-first on one thread, and store a 64-bit digest and the path for each state. See
-//! `docs/performance.md` for the results.
+//! `docs/development/performance.md` for the results.
 
 use std::time::Instant;
 

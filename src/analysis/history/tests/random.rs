@@ -4,7 +4,7 @@ use lightcone_engine::base::{Cause, Chance, Draw, NodeId, Seed};
 
 use super::*;
 
-/// Returns a random number in `0..most`.
+/// Returns a random number in `0..max`.
 pub(super) fn below(draw: &mut Draw, max: u32) -> u32 {
     draw.below(u64::from(max)) as u32
 }

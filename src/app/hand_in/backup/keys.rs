@@ -64,7 +64,7 @@ pub(super) const CARRIED: &[(&str, MergePolicy)] = &[
     ("unforced", MergePolicy::Graded),
 ];
 
-/// The storage key patterns that a hand-in omits. The hand-in dialog and `docs/grading.md` list the same
+/// The storage key patterns that a hand-in omits. The hand-in dialog and `docs/reference/grading.md` list the same
 /// groups.
 const LEFT_OUT: &[&str] = &[
     // Settings.

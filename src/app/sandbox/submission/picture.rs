@@ -11,7 +11,7 @@ use lightcone_words::say;
 use super::CallName;
 use crate::Model;
 
-/// Maximum number of highlighted calls, of which the latest are kept. `MAX_OWED` applies to calls that never
+/// Maximum number of highlighted calls, of which the latest are kept. `MAX_UNANSWERED` applies to calls that never
 /// got a reply.
 const MAX_MARKED: usize = 6;
 const MAX_UNANSWERED: usize = 3;

@@ -97,7 +97,7 @@ pub(crate) enum Timing {
 }
 
 /// A move's kind and target. The target is an index into [`Position::timers`] for a timer, and into
-/// [`Position::places`] for a node or message.
+/// [`Position::indices`] for a node or message.
 pub(crate) type Choice = (MoveKind, usize);
 
 impl Position {

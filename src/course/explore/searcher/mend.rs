@@ -16,7 +16,7 @@ use crate::scenes::{Claim, RunSpec, sandbox};
 
 const SEED: Seed = Seed(1);
 
-/// The search's budget in engine turns over all runs. Starting a run costs an extra `BEGINNING` turns.
+/// The search's budget in engine turns over all runs. Starting a run costs an extra `RUN_START_COST` turns.
 const MAX_TURNS: u64 = 30_000;
 const RUN_START_COST: u64 = 10;
 

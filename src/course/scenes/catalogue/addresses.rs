@@ -199,7 +199,7 @@ fn answered_after(run: &crate::scenes::Evidence<'_>, caller: NodeId, from: Durat
     }
 }
 
-/// Checks that no more than `most` of the caller's calls fail after each move of the service.
+/// Checks that no more than `max` of the caller's calls fail after each move of the service.
 fn at_most(run: &crate::scenes::Evidence<'_>, caller: NodeId, max: usize) -> Verdict {
     let periods = [(MOVES[0], MOVES[1]), (MOVES[1], END)];
     let failed = periods.map(|(from, until)| call_outcomes(run.trace(), caller, FAILED, from, until));

@@ -179,7 +179,7 @@ const TIMEOUT: Duration = Duration::millis(500);
 const BEATS_PER_ORDER: u32 = 5;
 
 /// The time at which the partition starts. It heals at `BACK` if only the last satellite is cut off, and
-/// otherwise at `JOINED`. `CLOSES` is the deadline for electing a new leader.
+/// otherwise at `JOINED`. `ELECTION_DEADLINE` is the deadline for electing a new leader.
 const CUT: Duration = Duration::secs(2);
 const BACK: Duration = Duration::secs(7);
 const ELECTION_DEADLINE: Duration = Duration::secs(12);
@@ -344,7 +344,7 @@ fn labelled<'t>(trace: &'t Trace, word: &'static str) -> impl Iterator<Item = Ev
     trace.events().filter(move |&event| trace.label_word(event) == word)
 }
 
-/// Returns whether a satellite became leader between the start of the partition and the deadline `CLOSES`.
+/// Returns whether a satellite became leader between the start of the partition and the deadline `ELECTION_DEADLINE`.
 fn leads_in_time(trace: &Trace) -> bool {
     labelled(trace, LEADS).any(|event| (CUT..ELECTION_DEADLINE).contains(&trace.at(event).since_epoch()))
 }

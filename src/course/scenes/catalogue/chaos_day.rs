@@ -336,7 +336,7 @@ fn served_at_once_so_far(trace: &Trace) -> Vec<(u64, u64)> {
     (0..).take_while(|second| is_settled(Duration::secs(second + 1))).filter_map(point).collect()
 }
 
-/// Checks that at least `least` per cent of the requests first sent in `from..until` were served within the
+/// Checks that at least `min` per cent of the requests first sent in `from..until` were served within the
 /// time limit `within`.
 fn check_served_percentage(run: &Evidence<'_>, from: Duration, until: Duration, within: Duration, min: usize) -> Verdict {
     let (served, asked) = served_of(run.trace(), from, until, within);

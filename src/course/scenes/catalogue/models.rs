@@ -208,7 +208,7 @@ fn stage(dials: Dials<'_>) -> Stage {
 }
 
 /// Adds the faults that the timing and failure models allow to `script`. A crashing node first sends to
-/// `told` other nodes.
+/// `send_count` other nodes.
 fn inject_faults(script: &mut Script, time: Time, nodes: Nodes, send_count: u16) {
     let turn = |dial: &str, value| Act::Turn { fault: "latency".to_owned(), dial: dial.to_owned(), value };
     match time {

@@ -92,7 +92,7 @@ pub(in crate::scenes) static ENTRY: Entry = Entry {
     ..Entry::of(&SCENE)
 };
 
-/// Returns the rules of a store without elections. `holds`, `of` and `told` are the quorum sizes for writes,
+/// Returns the rules of a store without elections. `holds`, `read_quorum` and `write_backs` are the quorum sizes for writes,
 /// reads and read repair.
 const fn store(leads: Leads, holds: usize, read_quorum: usize, write_backs: usize) -> Rules {
     let in_order = matches!(leads, Leads::First);

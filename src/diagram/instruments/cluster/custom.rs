@@ -170,7 +170,7 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     Ok(board.finish())
 }
 
-/// Returns the node whose point of view is shown, as named by the option `eyes`, or by `eyes asked` during a
+/// Returns the node whose point of view is shown, as named by the option `observer`, or by `eyes asked` during a
 /// question.
 fn observer(input: &Input<'_>) -> Result<Option<NodeId>, String> {
     let name = input.spec.option("eyes").or(input.spec.option("eyes asked").filter(|_| input.is_asking));

@@ -344,7 +344,7 @@ impl NetworkBuilder<'_> {
 
     /// Draws a lost message whose fall has progressed by the fraction `fall`.
     ///
-    /// `told` holds the text boxes to avoid, or is `None` to draw only a cross. Returns a tag with the reason
+    /// `labels` holds the text boxes to avoid, or is `None` to draw only a cross. Returns a tag with the reason
     /// for the loss, if `tags` has space for it.
     fn lay_fall(
         &mut self,

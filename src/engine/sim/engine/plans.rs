@@ -1,4 +1,4 @@
-//! Executes the faults scheduled on the tape: see [`Planned`].
+//! Executes the faults scheduled on the tape: see [`PlannedFault`].
 //!
 //! Cuts and crashes are recorded like those of a script. In the trace, the delay of a whole message type is
 //! attributed to `latency`, and that of a single message to `script`.

@@ -146,7 +146,7 @@ pub(crate) enum Pending {
     /// A fault's wake-up is due. The fields are the fault's index, its generation counter when it asked, and
     /// its token.
     Fault(u16, u32, u32),
-    /// The deferred act with this index in `State::later` is due.
+    /// The deferred act with this index in `State::deferred_acts` is due.
     Later(u32),
     /// Reassembly of a fragmented packet times out. The fields are the message and its copy number.
     Incomplete(MessageId, u16),

@@ -17,7 +17,7 @@ pub struct PlannedFault {
     pub fault: PlannedFaultKind,
 }
 
-/// What a [`Planned`] fault does.
+/// What a [`PlannedFault`] fault does.
 ///
 /// Shared links depend on the order of the variants and their fields, so add new ones only at the end.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

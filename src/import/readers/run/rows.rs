@@ -226,7 +226,7 @@ impl Span<'_> {
         })
     }
 
-    /// Converts a row of kind `stretch`, an activity or state reported by a node, to a trace note.
+    /// Converts a row of kind `interval`, an activity or state reported by a node, to a trace note.
     pub(super) fn interval(&self) -> Option<Note<'_>> {
         let node = self.nodes.first().filter(|_| self.kind == "stretch")?;
         Some(note(NoteKind::Stretch, *node, &self.what, self.from_ns, self.to_ns))

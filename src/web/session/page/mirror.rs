@@ -21,7 +21,7 @@ pub struct Mirrors {
 }
 
 impl Mirrors {
-    /// Creates a signal that mirrors `of(model)` and notifies its subscribers when the value changes.
+    /// Creates a signal that mirrors `select(model)` and notifies its subscribers when the value changes.
     pub fn add<T: PartialEq + Send + Sync + 'static>(
         &mut self,
         model: &Model,
@@ -48,7 +48,7 @@ impl Mirrors {
         signal
     }
 
-    /// Makes an existing `signal` mirror `of(model)`.
+    /// Makes an existing `signal` mirror `select(model)`.
     pub fn feed<T: PartialEq + Send + Sync + 'static>(
         &mut self,
         signal: RwSignal<T>,

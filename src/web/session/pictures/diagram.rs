@@ -324,7 +324,7 @@ impl Diagram {
         self.repaint_requests.update(|n| *n = n.wrapping_add(1));
     }
 
-    /// Calls `of` with the last painted picture. Returns `None` if nothing has been painted yet.
+    /// Calls `select` with the last painted picture. Returns `None` if nothing has been painted yet.
     pub(crate) fn picture<T>(self, select: impl FnOnce(&Picture) -> T) -> Option<T> {
         self.kept.with_value(|kept| {
             kept.stage.as_ref().map(|stage| &stage.picture).or(kept.picture.as_ref()).map(select)

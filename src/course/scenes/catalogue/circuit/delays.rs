@@ -55,7 +55,7 @@ pub(super) fn first_irregular(trace: &Trace) -> Option<EventId> {
     delays(trace).find(|(_, took)| *took != first).map(|(event, _)| event)
 }
 
-/// Returns the first delivery whose delay exceeds `most`.
+/// Returns the first delivery whose delay exceeds `max`.
 pub(super) fn first_late(trace: &Trace, max: Duration) -> Option<EventId> {
     delays(trace).find(|(_, took)| *took > max).map(|(event, _)| event)
 }

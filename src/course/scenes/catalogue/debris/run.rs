@@ -108,7 +108,7 @@ pub fn is_harness_run(spec: &RunSpec) -> bool {
     spec.settings() == harness::spec(spec.seed, has_attacker).settings()
 }
 
-/// Returns whether [`Trouble`] can explain every loss and delay in the run. This is so if only the eight
+/// Returns whether [`FailureCause`] can explain every loss and delay in the run. This is so if only the eight
 /// fallacy switches and the learner's plan differ from the defaults, or if the run belongs to the clock test
 /// harness.
 pub fn is_readable(spec: &RunSpec) -> bool {

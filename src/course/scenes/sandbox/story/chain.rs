@@ -21,7 +21,7 @@ const MAX_CALLS: u32 = 3_000;
 const MAX_STEPS: u64 = 10_000_000;
 
 /// The number of writes to a field that are undone without affecting a check before its initial value is
-/// tried. If that has no effect either, the field counts as unread. `HANDLER_PATIENCE` is the equivalent for
+/// tried. If that has no effect either, the field counts as unread. `HANDLER_UNDO_LIMIT` is the equivalent for
 /// handlers.
 const CHECK_UNDO_LIMIT: u32 = 40;
 const HANDLER_UNDO_LIMIT: u32 = 2;

@@ -14,7 +14,7 @@ use super::replay::{Replay, Step, joined};
 /// The maximum number of handlers to re-run while looking for a message that arrived too early.
 const MAX_CALLS: usize = 1_000;
 
-/// The maximum number of handlers used to outline a run. The short story includes the first `MAX_SHORT_WAY`
+/// The maximum number of handlers used to outline a run. The short story includes the first `MAX_SHORT_OUTLINE`
 /// of them.
 const MAX_OUTLINE: usize = 40;
 const MAX_SHORT_OUTLINE: usize = 8;

@@ -117,7 +117,7 @@ impl Referee {
         let (halt, is_limit) = self.source.check_within(STRESS_SCALE, run)?;
         if is_limit {
             // Record any limit as an exhausted step budget. This marks the run for the remaining checks at
-            // this instant, and for `Detail`.
+            // this instant, and for `RunDetail`.
             (run.spent, run.is_finished) = (STRESS_STEPS + 1, true);
         }
         (!is_limit).then_some(halt)

@@ -12,7 +12,7 @@ pub(super) struct Totals {
     /// The sum of the additions that the read must include.
     pub(super) certain: i128,
     min: i128,
-    /// Element `n` is true if `least + n` is a valid total.
+    /// Element `n` is true if `min + n` is a valid total.
     is_sum: Vec<bool>,
 }
 

@@ -259,7 +259,7 @@ impl<'a> Stamped<'a> {
     }
 
     /// Extracts the event from the line, leaving the host out of its text. The host is the word at index
-    /// `place` if given, and otherwise any word equal to `host`.
+    /// `index` if given, and otherwise any word equal to `host`.
     pub(super) fn event(&self, index: Option<usize>, host: &str) -> Event<'a> {
         let is_host = |at: usize| index.map_or(self.words[at] == host, |index| at == index);
         let mut words: Vec<&str> = Vec::new();

@@ -95,7 +95,7 @@ impl Counting {
         }
     }
 
-    /// Calls `of` with the matrix's progress and results. Returns `None` if no matrix has been set.
+    /// Calls `select` with the matrix's progress and results. Returns `None` if no matrix has been set.
     pub fn read<T>(self, select: impl FnOnce(&Board) -> T) -> Option<T> {
         self.state.with_value(|state| state.board.as_ref().map(select))
     }

@@ -274,7 +274,7 @@ pub(super) struct Tile {
 }
 
 impl Tile {
-    /// Calls `of` with this picture's cached state, if it still exists.
+    /// Calls `select` with this picture's cached state, if it still exists.
     fn with<T>(self, select: impl FnOnce(&ComparedPicture) -> T) -> Option<T> {
         let name = self.name.try_get_value()?;
         self.diagram.beside.try_with_value(|all| all.get(&name).map(select)).flatten()
@@ -298,7 +298,7 @@ impl Tile {
         }
     }
 
-    /// Calls `of` with the model, this compared run's index and its picture's cached state.
+    /// Calls `select` with the model, this compared run's index and its picture's cached state.
     fn read<T>(self, select: impl FnOnce(&Model, usize, &ComparedPicture) -> Option<T>) -> Option<T> {
         self.name.with_value(|name| {
             self.diagram.page.read(|model| {

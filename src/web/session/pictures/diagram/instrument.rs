@@ -253,7 +253,7 @@ impl Diagram {
     }
 }
 
-/// Applies `of` to the last drawn instrument, or returns the default value if there is none.
+/// Applies `select` to the last drawn instrument, or returns the default value if there is none.
 fn part<T: Default>(drawn: Memo<Option<Result<Instrument, String>>>, select: impl Fn(&Instrument) -> T) -> T {
     drawn.with(|drawn| drawn.as_ref().and_then(|drawn| drawn.as_ref().ok()).map(&select).unwrap_or_default())
 }
