@@ -42,14 +42,14 @@ pub mod pattern;
 pub mod plots;
 #[doc(hidden)]
 pub mod practice;
-#[cfg(test)]
-mod test_traces;
 pub mod quiz;
 pub mod search;
 pub mod series;
 pub mod shapes;
 pub mod stamps;
 pub mod statistics;
+#[cfg(test)]
+mod test_traces;
 pub mod trips;
 
 pub use anomalies::{Backward, Trouble, TroubleKind};

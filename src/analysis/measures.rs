@@ -97,7 +97,9 @@ impl Flows {
 
     fn count_events(&mut self, trace: &Trace) {
         for event in trace.events() {
-            let (Some(message), at) = (trace.message(event), self.index_of(trace.at(event))) else { continue };
+            let (Some(message), at) = (trace.message(event), self.index_of(trace.at(event))) else {
+                continue;
+            };
             match trace.kind(event) {
                 EventKind::Send => {
                     self.sent[at] += 1;

@@ -191,7 +191,8 @@ impl Pattern {
         a.lane == b.lane
             && matches!(
                 (a.what, b.what),
-                (EventMatcher::Receive(_), EventMatcher::Receive(_) | EventMatcher::Send(_)) | (EventMatcher::Send(_), EventMatcher::Send(_))
+                (EventMatcher::Receive(_), EventMatcher::Receive(_) | EventMatcher::Send(_))
+                    | (EventMatcher::Send(_), EventMatcher::Send(_))
             )
     }
 
@@ -210,8 +211,10 @@ impl Pattern {
 /// there is none.
 fn parts_of(trace: &Trace, event: EventId) -> Vec<EventMatcher> {
     let received = trace.message(event).filter(|_| trace.kind(event) == EventKind::Receive);
-    let received =
-        received.into_iter().chain(trace.more_received(event)).map(|message| EventMatcher::Receive(message.index()));
+    let received = received
+        .into_iter()
+        .chain(trace.more_received(event))
+        .map(|message| EventMatcher::Receive(message.index()));
     let sent = trace.message_ids().filter(|message| trace.sent(*message) == Some(event));
     let mut parts: Vec<EventMatcher> =
         received.chain(sent.map(|message: MessageId| EventMatcher::Send(message.index()))).collect();

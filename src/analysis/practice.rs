@@ -30,7 +30,7 @@ pub use self::cut::mark_verdict;
 pub use self::delivery::Order;
 use self::figure::Figure;
 pub use self::history::{Operation, Written, has_times, is_sequential_order};
-pub use self::mistake::{GradeResult, Mistake, Row, MistakeKind};
+pub use self::mistake::{GradeResult, Mistake, MistakeKind, Row};
 pub use self::raft_logs::{MAX_SERVERS, log_part};
 pub use self::relation::{Side, explain_concurrent, is_misleading};
 pub use self::snapshot::{is_marker, recorded_cut};

@@ -153,7 +153,12 @@ impl FuseCache {
             (key, aids.fuses.iter().map(|spec| spec.find(run, end)).collect())
         });
         let so_far = |&aids::Fuse { node, from, due, cancelled_at }: &aids::Fuse| {
-            (from <= now).then_some(Fuse { node, from, due, cancelled_at: cancelled_at.filter(|at| *at <= now) })
+            (from <= now).then_some(Fuse {
+                node,
+                from,
+                due,
+                cancelled_at: cancelled_at.filter(|at| *at <= now),
+            })
         };
         let movable =
             |name: &String| Some((name.clone(), model.dial_state(name).filter(|dial| dial.is_movable)?));

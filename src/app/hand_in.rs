@@ -14,14 +14,14 @@ mod class;
 #[doc(hidden)]
 pub mod courses;
 #[doc(hidden)]
-pub mod fixes;
-#[doc(hidden)]
 pub mod derived;
 #[doc(hidden)]
 pub mod earlier;
 #[doc(hidden)]
 pub mod editions;
 pub(crate) mod evidence;
+#[doc(hidden)]
+pub mod fixes;
 #[doc(hidden)]
 pub mod forced;
 #[doc(hidden)]

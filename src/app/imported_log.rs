@@ -13,11 +13,11 @@ use lightcone_formats::trace_json::Record;
 
 pub(crate) use self::state::ImportedLog;
 use crate::log_figure::axis_of_log;
-use crate::update::view_changes::ViewHistory;
 use crate::model::Model;
 use crate::session::Session;
 use crate::titles;
 use crate::update::Msg;
+use crate::update::view_changes::ViewHistory;
 use crate::view::View;
 
 /// A parsed log file.

@@ -159,10 +159,7 @@ impl Model {
             title: titles::dial(owner, dial).to_owned(),
             value,
             shown: titles::dial_value(owner, dial, value),
-            range: self
-                .guide()
-                .range(name)
-                .map_or((dial.least, dial.most), |range| (range.min, range.max)),
+            range: self.guide().range(name).map_or((dial.least, dial.most), |range| (range.min, range.max)),
             is_movable: !self.guide().is_shown || is_control && !self.has_open_question(),
         })
     }

@@ -25,6 +25,7 @@ mod counterexample;
 mod credit;
 #[doc(hidden)]
 pub mod drag;
+mod feedback;
 pub mod file;
 mod flips;
 mod flow;
@@ -46,10 +47,12 @@ pub(crate) mod replay;
 mod scene;
 pub(crate) mod screen;
 mod state;
-mod feedback;
 pub(crate) mod tidying;
 
 pub use cell::CellRun;
+#[doc(hidden)]
+pub use feedback::right_answer;
+pub(crate) use feedback::{plain, verdict};
 pub use flow::LessonMsg;
 pub use frame::Playing;
 pub(crate) use frame::reserved_lanes;
@@ -65,9 +68,6 @@ pub use quizzing::Quizzing;
 pub(crate) use state::LessonState;
 use state::Stop;
 pub use state::{Guide, Phase, Quiz, Told};
-#[doc(hidden)]
-pub use feedback::right_answer;
-pub(crate) use feedback::{plain, verdict};
 
 /// The lesson ID under which the free-play cluster is opened. No progress is recorded for it.
 pub const CLUSTER: &str = "cluster";

@@ -106,8 +106,6 @@ mod view;
 pub use comparing::{
     Beside, CompareTarget, ComparedRun, ComparedRunSource, ComparedRunSpec, Comparing, MAX_BESIDE,
 };
-pub use update::drive::Journey;
-pub use update::finder::{Find, Found, found};
 pub use history::{Branch, BranchId, History};
 pub use imported_log::{ErrorRow, LogFile, LogView, log_counts, log_view};
 #[expect(deprecated, reason = "this is its released path")]
@@ -119,11 +117,7 @@ pub use lesson::{
 #[doc(hidden)]
 pub use lesson::{beats, drag, pending_fix, problem_file, problem_step, puzzle_step, recap, right_answer};
 pub use link::{BadLink, Link};
-pub use update::view_changes::ViewMsg;
 pub use model::{Dialog, Model, Notice};
-pub use update::network::NetworkMsg;
-#[doc(hidden)]
-pub use update::network::{badge_of, message_named, tap_loses};
 pub use page_state::{Drawer, PageMsg, PageState, Panel, Tab};
 #[doc(hidden)]
 pub use picture::shop_world;
@@ -136,6 +130,12 @@ pub use sandbox::{debugger, submission, survived};
 pub use saved::{BadSession, restore, restore_first_release, save};
 pub use until::{Compare, Until};
 pub use update::Msg;
+pub use update::drive::Journey;
+pub use update::finder::{Find, Found, found};
+pub use update::network::NetworkMsg;
+#[doc(hidden)]
+pub use update::network::{badge_of, message_named, tap_loses};
+pub use update::view_changes::ViewMsg;
 pub use view::{Axis, Selection, Sight, View, ViewAs};
 
 /// The UI strings of this package, which `say!` looks up.

@@ -19,7 +19,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use crc::{CRC_32_ISO_HDLC, Crc, NoTable};
 use serde::{Deserialize, Serialize};
 
-use self::dial_value::{DialValue, Named, LinkSettings};
+use self::dial_value::{DialValue, LinkSettings, Named};
 pub(crate) use self::first_defaults::apply_first_defaults;
 pub(crate) use self::tail::{pack_with_view, unpack_with_view};
 use crate::FORMAT;

@@ -11,18 +11,18 @@ use lightcone_words::say;
 
 use crate::comparing::ComparedRuns;
 use crate::debugger::Debugger;
-use crate::update::finder::Finder;
 use crate::history::History;
 use crate::imported_log::ImportedLog;
 use crate::lab::undo::UndoEntry;
 use crate::lesson::LessonState;
 use crate::link::NO_HASH;
-use crate::update::view_changes::ViewHistory;
 use crate::page_state::PageState;
 use crate::playback::{Pace, Speed};
 use crate::session::{Session, record};
 use crate::subject::Subject;
 use crate::submission::Submission;
+use crate::update::finder::Finder;
+use crate::update::view_changes::ViewHistory;
 use crate::view::View;
 use crate::{FORMAT, Link, restore, save, titles};
 

@@ -4,12 +4,12 @@
 mod attempt;
 pub mod authored;
 pub mod credit;
+pub mod entry_points;
 pub mod exam;
 mod given;
 mod picture;
 pub mod room;
 mod sheet;
-pub mod entry_points;
 mod working;
 
 use lightcone_analysis::practice::{Answer, Kind, Problem, Property, Size, Task};

@@ -9,16 +9,16 @@ mod address;
 mod bands;
 mod caption;
 mod continuation;
-mod fix_status;
 mod defence;
 mod duel;
 mod ending;
+mod fix_status;
 pub mod free;
 mod hints;
 pub mod ladder;
-mod offered_fix;
 pub mod marks;
 mod msg;
+mod offered_fix;
 mod pages;
 mod picture;
 mod played;
@@ -40,10 +40,10 @@ use lightcone_words::say;
 pub use self::address::Address;
 pub use self::caption::{Caption, Mood};
 use self::continuation::Continued;
-pub use self::fix_status::{FixStatus, Proof};
 use self::defence::Defence;
 use self::duel::Duel;
 pub use self::duel::{Next, Round};
+pub use self::fix_status::{FixStatus, Proof};
 use self::hints::Hints;
 pub use self::ladder::{Group, Puzzle};
 pub use self::msg::GameMsg;
@@ -262,7 +262,8 @@ impl Game {
         self.searches.forget_position();
         (self.selected, self.tool) = (None, MoveKind::Deliver);
         (self.hints.is_idea_shown, self.hints.is_move_asked) = (false, false);
-        let goes_on = |offer: &Move| matches!(offer.kind(), MoveKind::Deliver | MoveKind::Ring | MoveKind::Script);
+        let goes_on =
+            |offer: &Move| matches!(offer.kind(), MoveKind::Deliver | MoveKind::Ring | MoveKind::Script);
         if self.spec.is_some() && self.can_hint() && !self.board().legal_moves().iter().any(goes_on) {
             self.search_position(false);
         }
@@ -319,7 +320,8 @@ impl Game {
 
     /// Returns the game that broke the original program, while that game or a fix is on the board.
     pub fn won(&self) -> Option<&Board> {
-        let own = (self.phase == Phase::Playing && self.board().failed_assertion().is_some()).then(|| self.board());
+        let own =
+            (self.phase == Phase::Playing && self.board().failed_assertion().is_some()).then(|| self.board());
         self.fix.as_ref().map(|(_, won)| won).or(self.defence.as_ref().map(|defence| &defence.won)).or(own)
     }
 
@@ -364,7 +366,8 @@ impl Game {
     pub fn budgets(&self) -> Vec<(MoveKind, u8)> {
         let (all, left) = (self.board().budget(), self.board().remaining_budget());
         let has_timer = self.played.now().seats.iter().any(|seat| seat.taken_by.kind() == MoveKind::Ring);
-        let verbs = [MoveKind::Lose, MoveKind::Copy, MoveKind::Restart, MoveKind::Ring, MoveKind::Deliver].into_iter();
+        let verbs = [MoveKind::Lose, MoveKind::Copy, MoveKind::Restart, MoveKind::Ring, MoveKind::Deliver]
+            .into_iter();
         verbs
             .filter(|verb| all.count(*verb) != Some(0) && (*verb != MoveKind::Ring || has_timer))
             .filter_map(|verb| Some((verb, left.count(verb)?)))

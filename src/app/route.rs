@@ -163,7 +163,9 @@ impl Route {
             (TEACH, [EXAM]) => Self::Teach(TeachRoute::Exams),
             (TEACH, [EXAM, number, rest @ ..]) if matches!(rest, [] | [KEY]) => {
                 let print = if rest.is_empty() { Print::Worksheet } else { Print::Key };
-                Self::Teach(number.parse().map_or(TeachRoute::Exams, |number| TeachRoute::Exam(number, print)))
+                Self::Teach(
+                    number.parse().map_or(TeachRoute::Exams, |number| TeachRoute::Exam(number, print)),
+                )
             }
             (TEACH, [WORKSHEET, id]) => Self::Teach(TeachRoute::Paper(decoded(id), Print::Worksheet)),
             (TEACH, [KEY, id]) => Self::Teach(TeachRoute::Paper(decoded(id), Print::Key)),

@@ -13,10 +13,10 @@ use lightcone_engine::sim::Position;
 use lightcone_words::say;
 use serde::{Deserialize, Serialize};
 
-use crate::update::drive::SeekReason;
 use crate::history::{Branch, BranchId, History};
 use crate::link::{BadLink, Fields, Link, apply_first_defaults, pack_with_view, unpack_with_view};
 use crate::session::Session;
+use crate::update::drive::SeekReason;
 use crate::{FORMAT, Model, Pace, View};
 
 /// The prefix of every saved session.

@@ -17,22 +17,22 @@ use lightcone_engine::base::{Duration, EventId, NodeId, Seed, TrueTime};
 use lightcone_engine::sim::{Act, Choice, MessageRef, Position, Settings, Tape};
 use lightcone_words::say;
 
-use crate::update::acting::selects_next_turn;
 use crate::comparing::Comparing;
-use crate::update::drive::SeekReason;
-use crate::update::finder::Find;
 use crate::history::BranchId;
 use crate::lab::pacing;
 use crate::lab::undo::{self, UndoEntry};
 use crate::lesson::{LessonMsg, Quizzing, replay};
 use crate::link::Link;
-use crate::update::view_changes::ViewMsg;
 use crate::model::{Dialog, Model, view_of};
 use crate::page_state::PageMsg;
 use crate::playback::{Pace, Speed};
 use crate::session::{Change, Session, after_turn};
 use crate::subject::Subject;
 use crate::until::Until;
+use crate::update::acting::selects_next_turn;
+use crate::update::drive::SeekReason;
+use crate::update::finder::Find;
+use crate::update::view_changes::ViewMsg;
 use crate::view::{Axis, Selection, ViewAs};
 use crate::{debugger, screen, titles};
 

@@ -15,9 +15,9 @@ use lightcone_course::scenes::{RunSpec, sandbox};
 use lightcone_diagram::Theme;
 
 use crate::batch::Batch;
-use crate::run::{RunCommand, Output, Shared, Until};
+use crate::run::{Output, RunCommand, Shared, Until};
 use crate::{
-    Status, CliError, check, claims, draw, grade, help_examples, import, judge, lint, list, matrix, pack,
+    CliError, Status, check, claims, draw, grade, help_examples, import, judge, lint, list, matrix, pack,
     practice, search, serve, sweep, values, words,
 };
 
@@ -103,7 +103,9 @@ impl Command {
 }
 
 /// Parses the command line. The first argument is the program's name.
-pub(crate) fn parse<A: Into<OsString> + Clone>(args: impl IntoIterator<Item = A>) -> Result<Command, CliError> {
+pub(crate) fn parse<A: Into<OsString> + Clone>(
+    args: impl IntoIterator<Item = A>,
+) -> Result<Command, CliError> {
     match Cli::try_parse_from(args) {
         Ok(cli) => cli.command.check(),
         Err(error) => match error.kind() {

@@ -11,7 +11,7 @@ use lightcone_analysis::history::{Budget, Level};
 use lightcone_formats::Execution;
 
 use crate::waiting::Waiting;
-use crate::{Status, CliError};
+use crate::{CliError, Status};
 use report::Report;
 
 /// The arguments of `check`.
@@ -130,7 +130,9 @@ impl CheckCommand {
 fn with_progress(what: &str, limit: u64, err: &mut dyn Write, work: impl FnOnce(&mut Budget<'_>)) {
     let mut waiting = Waiting::new(err);
     let mut tell = |spent: u64| {
-        waiting.report_progress(|_| format!("judging {what}: {} % of the work limit", (spent * 100 / limit).min(100)));
+        waiting.report_progress(|_| {
+            format!("judging {what}: {} % of the work limit", (spent * 100 / limit).min(100))
+        });
     };
     work(&mut Budget::with_progress(limit, &mut tell));
     waiting.end();

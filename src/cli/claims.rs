@@ -12,7 +12,7 @@ use serde::Serialize;
 
 use crate::batch::{Batch, Counts};
 use crate::cancel::Extent;
-use crate::{Status, CliError, say};
+use crate::{CliError, Status, say};
 
 /// Runs the batch and prints the tallies as JSON. Returns `Failed` if a claim is violated or undecided.
 pub(crate) fn execute(batch: &Batch, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, CliError> {

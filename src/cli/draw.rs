@@ -18,7 +18,7 @@ use lightcone_words::controls::printable;
 use crate::files::{self, Files};
 use crate::import::{read_file, report_skew, report_unread};
 use crate::run::write_file;
-use crate::{Status, CliError, say, values};
+use crate::{CliError, Status, say, values};
 
 /// The arguments of `draw`.
 #[derive(Debug, clap::Args)]
@@ -155,7 +155,11 @@ impl DrawCommand {
     }
 
     /// Returns the diagram selected by `--execution`, or the first one by default.
-    fn choose<'d>(&self, diagrams: &'d [Diagram], err: &mut dyn Write) -> Result<Option<&'d Diagram>, CliError> {
+    fn choose<'d>(
+        &self,
+        diagrams: &'d [Diagram],
+        err: &mut dyn Write,
+    ) -> Result<Option<&'d Diagram>, CliError> {
         let (name, numbered) = (self.file.display(), || (1_usize..).zip(diagrams));
         let entry = |(number, it): (usize, &Diagram)| format!("{number} {:?} (line {})", it.name, it.line);
         let all = Vec::from_iter(numbered().map(entry)).join(", ").replace(" \"\"", "");

@@ -14,7 +14,7 @@ use lightcone_course::lesson::{StagedLesson, id_of};
 use lightcone_judge::{Exercise, SEEDS, Verdict};
 use lightcone_words::controls::printable;
 
-use crate::{Status, CliError, lint, say};
+use crate::{CliError, Status, lint, say};
 
 /// The arguments of `grade`.
 #[derive(Debug, clap::Args)]
@@ -63,7 +63,9 @@ impl GradeCommand {
         out.flush()?;
         match book.rows().iter().filter(|row| row.hand_in.is_err()).count() {
             0 => Ok(Status::Done),
-            damaged => Err(CliError::Refused(format!("files not graded: {damaged} of {}", book.rows().len()))),
+            damaged => {
+                Err(CliError::Refused(format!("files not graded: {damaged} of {}", book.rows().len())))
+            }
         }
     }
 }
@@ -135,7 +137,9 @@ fn lesson(id: &str, own: &[PathBuf]) -> Result<StagedLesson, CliError> {
         (None, None) => {
             let list = List::FILE;
             let way_out = lint::puzzle_advice(id).unwrap_or_else(|| format!("add {id}.md"));
-            return Err(CliError::Refused(format!("--lessons: {list} names {id}, which has no file; {way_out}")));
+            return Err(CliError::Refused(format!(
+                "--lessons: {list} names {id}, which has no file; {way_out}"
+            )));
         }
     };
     lesson_file::read(&name, &text).map_err(|bad| CliError::Refused(bad.to_string()))

@@ -11,7 +11,7 @@ use lightcone_import::limits::{self, MAX_BYTES};
 use lightcone_words::controls::printable;
 
 use crate::files::{self, Files};
-use crate::{Status, CliError, say};
+use crate::{CliError, Status, say};
 
 /// Maximum number of skipped lines that are reported individually. The rest are only counted.
 const MAX_LISTED: usize = 20;

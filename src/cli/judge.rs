@@ -8,12 +8,12 @@ use std::path::PathBuf;
 
 use lightcone_app::{figure, judged};
 use lightcone_diagram::Theme;
-use lightcone_judge::{ALL, FailedClaim, Exercise, SourceError, Report, Run, SEEDS, Test, Verdict};
+use lightcone_judge::{ALL, Exercise, FailedClaim, Report, Run, SEEDS, SourceError, Test, Verdict};
 use serde::Serialize;
 
 use crate::import::read_at_most;
 use crate::run::write_file;
-use crate::{Status, CliError, say, values};
+use crate::{CliError, Status, say, values};
 
 /// The arguments of `exercise`.
 #[derive(Debug, clap::Args)]

@@ -13,7 +13,7 @@ use lightcone_course::lesson::syllabus::{self, List};
 use lightcone_course::lesson::{self, Problem, Report};
 
 use crate::import::read_at_most;
-use crate::{Status, CliError};
+use crate::{CliError, Status};
 
 /// Maximum file size in bytes. The lesson parser has its own, lower limit.
 const MAX_FILE: usize = 16 << 20;
@@ -229,7 +229,10 @@ fn is_placeholder(file: &Path) -> bool {
 /// Returns the lesson files in `folder`, sorted by name.
 pub(crate) fn files_in(folder: &Path) -> Result<Vec<PathBuf>, CliError> {
     let entries = std::fs::read_dir(folder).map_err(|error| {
-        CliError::Refused(format!("{} cannot be read ({error}); check that the folder exists", folder.display()))
+        CliError::Refused(format!(
+            "{} cannot be read ({error}); check that the folder exists",
+            folder.display()
+        ))
     })?;
     // Editors and macOS leave files whose names begin with a dot.
     let is_lesson = |name: &str| {

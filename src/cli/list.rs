@@ -13,7 +13,7 @@ use lightcone_faults::presets::{self, Preset};
 use lightcone_programs as programs;
 use serde::Serialize;
 
-use crate::{Status, CliError, values};
+use crate::{CliError, Status, values};
 
 /// Prints all scenes, faults, presets, clocks, programs and exercises.
 pub(crate) fn print(json: bool, out: &mut dyn Write) -> Result<Status, CliError> {

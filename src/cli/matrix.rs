@@ -20,7 +20,7 @@ use serde::Serialize;
 use crate::cancel::{self, Extent};
 use crate::run::write_file;
 use crate::waiting::Waiting;
-use crate::{Status, CliError, values};
+use crate::{CliError, Status, values};
 
 /// The arguments of `matrix`.
 #[derive(Debug, clap::Args)]

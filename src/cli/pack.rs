@@ -15,7 +15,7 @@ use lightcone_words::controls::Escaping;
 
 use crate::files::stream_file;
 use crate::serve::{Base, Page};
-use crate::{Status, CliError, lint, say};
+use crate::{CliError, Status, lint, say};
 
 /// Default title for a course whose `course.txt` has none.
 const UNTITLED: &str = "Lightcone";

@@ -11,7 +11,7 @@ use lightcone_diagram::{Theme, svg};
 use serde_json::{Value, json};
 
 use crate::run::write_file;
-use crate::{Status, CliError, values};
+use crate::{CliError, Status, values};
 
 /// The picture's width, in pixels.
 const WIDTH: f64 = 900.0;

@@ -7,7 +7,7 @@ use lightcone_course::lesson::decode;
 use lightcone_course::scenes::{RunSpec, sandbox};
 use lightcone_judge::SourceError;
 
-use crate::{Status, CliError, say};
+use crate::{CliError, Status, say};
 
 /// Maximum file size in bytes. The sandbox has its own, lower limit.
 const MAX_FILE: usize = 1 << 20;
@@ -31,7 +31,10 @@ pub(crate) fn reviewed(
 ) -> Result<Status, CliError> {
     let (file, review) = (file.unwrap_or(Path::new("program")), sandbox::Review::of(spec));
     for warning in review.missing_assertion().iter().chain(&review.warnings) {
-        say(err, &located(file, &SourceError { what: format!("warning: {}", warning.what), ..warning.clone() }));
+        say(
+            err,
+            &located(file, &SourceError { what: format!("warning: {}", warning.what), ..warning.clone() }),
+        );
     }
     let status = command(err)?;
     review.failed_tests.iter().for_each(|test| say(err, &located(file, test)));

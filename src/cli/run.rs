@@ -13,7 +13,7 @@ use lightcone_engine::base::Duration;
 use lightcone_engine::sim::{Ended, Engine, MessageState, Position};
 use lightcone_formats::{mermaid, shiviz_file};
 
-use crate::{Status, CliError, say};
+use crate::{CliError, Status, say};
 
 /// The validated arguments of `run`.
 #[derive(Debug)]

@@ -22,7 +22,7 @@ use serde::Serialize;
 
 use crate::run::write_file;
 use crate::waiting::Waiting;
-use crate::{Status, CliError, cancel, say, values};
+use crate::{CliError, Status, cancel, say, values};
 use calls::Call;
 
 /// Number of states expanded between checks for Ctrl-C.

@@ -8,7 +8,7 @@ use std::path::PathBuf;
 
 use lightcone_server::{Content, Server, Site};
 
-use crate::{Status, CliError, lint, say};
+use crate::{CliError, Status, lint, say};
 
 /// The site embedded in the program, as each file's path and contents. Empty without the `page` feature.
 pub(crate) type Page = &'static [(&'static str, &'static [u8])];

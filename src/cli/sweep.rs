@@ -14,7 +14,7 @@ use serde::Serialize;
 
 use crate::batch::{Batch, Counted, Counts};
 use crate::cancel::Extent;
-use crate::{Status, CliError};
+use crate::{CliError, Status};
 
 /// Runs the batch and prints the results as JSON or text.
 pub(crate) fn execute(

@@ -33,7 +33,9 @@ pub(crate) fn whole(option: &str, text: &str) -> Result<u64, CliError> {
 /// Parses a non-empty seed range `A..B`, which excludes `B`.
 pub(crate) fn seeds(text: &str) -> Result<Range<u64>, CliError> {
     let refused = |why: String| {
-        Err(CliError::Refused(format!("--seeds: {text:?} {why}; write A..B such as 0..100, which excludes 100")))
+        Err(CliError::Refused(format!(
+            "--seeds: {text:?} {why}; write A..B such as 0..100, which excludes 100"
+        )))
     };
     let Some((first, end)) = text.split_once("..") else { return refused("is not a range".to_owned()) };
     let (Ok(first), Ok(end)) = (first.parse::<u64>(), end.parse::<u64>()) else {

@@ -13,7 +13,7 @@ use lightcone_course::scenes;
 use lightcone_words::{Catalogue, entries};
 
 use crate::lint::{self, text};
-use crate::{Status, CliError};
+use crate::{CliError, Status};
 
 const HEAD: &str = "\
 # Save this as languages/CODE/words.txt, and translate what follows the first \": \" of each line. Keep each {placeholder}, and

@@ -17,7 +17,7 @@ use lightcone_exercises::SourceError;
 use lightcone_words::{say, translated};
 
 pub use self::budget::Budget;
-pub use self::continuation::{FailureEnding, Continuation};
+pub use self::continuation::{Continuation, FailureEnding};
 pub(crate) use self::moves::MoveKey;
 pub use self::moves::{Move, MoveKind};
 pub use self::script::Cue;

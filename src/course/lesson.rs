@@ -27,6 +27,7 @@ mod measure;
 mod names;
 mod offer;
 mod outline;
+mod parser;
 mod parts;
 #[doc(hidden)]
 pub mod practice;
@@ -36,7 +37,6 @@ pub mod puzzle;
 #[doc(hidden)]
 pub mod range;
 mod reach;
-mod parser;
 mod report;
 #[doc(hidden)]
 pub mod retired;
@@ -79,11 +79,11 @@ pub use parts::{Along, BadLesson, Choice, DRAWS, Lesson, Look, Moment, Step, Unt
 pub use program::keeps_checks;
 pub use reach::Reached;
 pub use report::{Problem, Report};
-#[doc(hidden)]
-pub use syntax::settings::read_setting;
 pub use staging::{StagedLesson, Staging};
 #[doc(hidden)]
 pub use summary::FOLD;
+#[doc(hidden)]
+pub use syntax::settings::read_setting;
 
 use crate::scenes::Scene;
 #[cfg(doc)]

@@ -4,15 +4,15 @@
 pub mod assertions;
 mod guarded;
 mod lint;
-mod verifier;
 mod replay;
+mod verifier;
 
 use lightcone_engine::base::NodeId;
 
 pub use self::guarded::describe_variation;
 pub use self::lint::{SearchedProgram, lint_puzzles};
-pub use self::verifier::{Attack, FixVerdict, FixVerifier, has_handler_failed};
 pub use self::replay::Replay;
+pub use self::verifier::{Attack, FixVerdict, FixVerifier, has_handler_failed};
 use crate::board::{Board, Column, MoveKind};
 use crate::lesson::puzzle::{Mark, Version, run_of};
 

@@ -14,7 +14,7 @@ use lightcone_words::say;
 pub use self::fuse::{Fuse, FuseSet};
 use self::pictogram::State;
 pub use self::ribbon::Ribbon;
-use crate::layout::{PictureBuilder, Text, LabelAttachment};
+use crate::layout::{LabelAttachment, PictureBuilder, Text};
 use crate::shape::{Figure, Font, Handle, Point, Shape, Style};
 use crate::source::flight_time;
 use crate::{ArrowKind, Axis, Colour, Stage, Tone};
@@ -76,7 +76,8 @@ pub(crate) fn lay(sheet: &mut PictureBuilder<'_>) {
             }
             _ => continue,
         };
-        let x = time_coordinate(sheet, node, at).filter(|x| (frame.left - 0.5..=frame.right + 0.5).contains(x));
+        let x =
+            time_coordinate(sheet, node, at).filter(|x| (frame.left - 0.5..=frame.right + 0.5).contains(x));
         let Some((row, x)) = sheet.row(node).zip(x) else { continue };
         let middle = Point::new(x, row.y + row.outward * (0.5 * size + 10.0));
         sheet.block(middle, 0.5 * size);

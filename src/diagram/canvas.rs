@@ -207,8 +207,15 @@ mod tests {
         let drawing = Drawing { layers: vec![layer.clone(), layer], ..Drawing::default() };
         let mut count = CountingCanvas::default();
         paint(&drawing, &mut count);
-        let expected =
-            CountingCanvas { lines: 200, circles: 200, texts: 200, styles: 12, fills: 4, strokes: 8, paths: 8 };
+        let expected = CountingCanvas {
+            lines: 200,
+            circles: 200,
+            texts: 200,
+            styles: 12,
+            fills: 4,
+            strokes: 8,
+            paths: 8,
+        };
         assert_eq!(count, expected, "two layers, two tones, two forms, and texts of one tone");
     }
 }

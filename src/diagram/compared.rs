@@ -228,7 +228,11 @@ fn title(name: &str, picture: &Picture) -> Figure {
 /// Draws a box around an event that has no counterpart in the other run.
 fn unique(at: Point, run: Compared<'_>, event: EventId, says: &str) -> Figure {
     let name = say!("compared.happened", event = words::event_name(run.source.trace, event), says);
-    frame(Point::new(at.x - BOX_HALF_SIZE, at.y - BOX_HALF_SIZE), (2.0 * BOX_HALF_SIZE, 2.0 * BOX_HALF_SIZE), name)
+    frame(
+        Point::new(at.x - BOX_HALF_SIZE, at.y - BOX_HALF_SIZE),
+        (2.0 * BOX_HALF_SIZE, 2.0 * BOX_HALF_SIZE),
+        name,
+    )
 }
 
 fn frame(at: Point, (width, height): (f64, f64), name: String) -> Figure {

@@ -66,7 +66,10 @@ pub(crate) fn drawing(picture: &Picture, details: &Details, cards: Vec<Figure>) 
         picture.labels.iter().enumerate().map(owned).partition(|figure| figure.class == "callout");
     layers.extend([labels, picture.legend.iter().map(crate::legend::figure).collect(), callouts]);
     layers.extend(
-        details.badges.iter().map(|&(owner, sign, at)| vec![crate::label_placement::badge(sign, at, Some(owner))]),
+        details
+            .badges
+            .iter()
+            .map(|&(owner, sign, at)| vec![crate::label_placement::badge(sign, at, Some(owner))]),
     );
     let size = frame.turned(Point::new(frame.width, frame.height));
     let (title, description) = (picture.title.clone(), picture.description.clone());

@@ -3,9 +3,9 @@
 //! Build a [`EventDiagram`] from a run or a trace, adjust its colours and timestamps, and lay it out. The
 //! resulting [`Layout`] draws the diagram and provides hit testing.
 
+mod arrow_path;
 mod axis;
 mod cones;
-mod arrow_path;
 mod draw;
 mod labels;
 mod layout;

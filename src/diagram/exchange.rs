@@ -169,7 +169,10 @@ impl Exchange {
 
     /// Returns the given event and its causal past, considering only this exchange's events and messages.
     pub fn past(&self, origin: EventId) -> Vec<&Event> {
-        self.events.iter().filter(|event| self.future(event.id).iter().any(|later| later.id == origin)).collect()
+        self.events
+            .iter()
+            .filter(|event| self.future(event.id).iter().any(|later| later.id == origin))
+            .collect()
     }
 
     fn event(&self, id: EventId) -> &Event {

@@ -51,7 +51,9 @@ impl Picture {
         let line = arrows().map(|arrow| {
             let distance = match arrow.via {
                 None => distance_to_segment(at, arrow.from, arrow.to),
-                Some(via) => distance_to_segment(at, arrow.from, via).min(distance_to_segment(at, via, arrow.to)),
+                Some(via) => {
+                    distance_to_segment(at, arrow.from, via).min(distance_to_segment(at, via, arrow.to))
+                }
             };
             (distance, Hit::Message(arrow.message, arrow.copy))
         });

@@ -189,7 +189,9 @@ impl Index {
         let place = lane.events.len() as u32;
         match trace.kind(event) {
             // There are few enough suspect events to draw each individually.
-            _ if trace.suspects().len() <= MAX_SUSPECTS && trace.is_suspect(event) => lane.always_drawn.push(place),
+            _ if trace.suspects().len() <= MAX_SUSPECTS && trace.is_suspect(event) => {
+                lane.always_drawn.push(place)
+            }
             EventKind::Crash
             | EventKind::Restart
             | EventKind::Pause
@@ -366,7 +368,8 @@ impl Index {
 
     /// Returns whether either node has sent a message to the other, up to the trace's current position.
     pub fn have_talked(&self, trace: &Trace, one: NodeId, other: NodeId) -> bool {
-        let first = |from: NodeId, to: NodeId| self.first_messages.get(from.index() * trace.nodes() + to.index());
+        let first =
+            |from: NodeId, to: NodeId| self.first_messages.get(from.index() * trace.nodes() + to.index());
         let pairs = [first(one, other), first(other, one)];
         pairs.into_iter().flatten().any(|&message| (message as usize) < trace.messages())
     }

@@ -81,7 +81,9 @@ impl LabelPlacer {
             let is_arrow = figure.class == "arrow" || figure.kind == "arrow";
             for (shape, _) in figure.shapes.iter().filter(|(_, style)| style.opacity > 0.5) {
                 match (shape, figure.class) {
-                    (&Shape::Line(from, to), "leader") => field.add(Obstacle::Line(from, to, MISLEADING_COST)),
+                    (&Shape::Line(from, to), "leader") => {
+                        field.add(Obstacle::Line(from, to, MISLEADING_COST))
+                    }
                     (&Shape::Line(from, to), _) if is_arrow => {
                         field.add(Obstacle::Arrow(from, to, figure.hit));
                     }
@@ -92,7 +94,11 @@ impl LabelPlacer {
                         field.block(at, radius - 1.0);
                     }
                     (&Shape::Rect { at, width, height, .. }, "chip" | "label" | "callout" | "grip") => {
-                        field.add(Obstacle::Area(Rect::new(at.x, at.y, width, height), MISLEADING_COST, figure.hit));
+                        field.add(Obstacle::Area(
+                            Rect::new(at.x, at.y, width, height),
+                            MISLEADING_COST,
+                            figure.hit,
+                        ));
                     }
                     _ => Rect::of_text(shape).into_iter().for_each(|text| field.fill(text)),
                 }
@@ -181,7 +187,8 @@ impl LabelPlacer {
         // either side.
         let runs_back = |from: Point, to: Point| {
             let (way, back) = (start.direction(end), from.direction(to));
-            way.x * back.x + way.y * back.y < -0.99 && distance_to_segment(from.toward(to, 0.5), start, end) < 2.5
+            way.x * back.x + way.y * back.y < -0.99
+                && distance_to_segment(from.toward(to, 0.5), start, end) < 2.5
         };
         let (around, [mut own, mut other]) =
             (area.grown(MAX_OFF + MARGIN, MAX_OFF + MARGIN), [f64::INFINITY; 2]);

@@ -26,16 +26,16 @@ use lightcone_engine::base::{EventId, MessageId, NodeId, Sort};
 use lightcone_engine::sim::Item;
 use lightcone_words::say;
 
-pub(crate) use self::labels::{LabelPriority, Text, LabelAttachment};
+pub(crate) use self::labels::{LabelAttachment, LabelPriority, Text};
 pub(crate) use self::marks::PlacedMark;
 pub(crate) use self::measure::MIN_OUTSIDE;
 pub use self::memory::LabelMemory;
 pub(crate) use self::memory::LabelPosition;
 pub(crate) use self::messages::Course;
-pub(crate) use self::reach::{SelectionCones, KnownEvents};
+pub(crate) use self::reach::{KnownEvents, SelectionCones};
 use crate::frame::Frame;
-use crate::picture::{ArrowKind, Counts, Label, Picture};
 use crate::label_placement::LabelPlacer;
+use crate::picture::{ArrowKind, Counts, Label, Picture};
 use crate::shape::{Anchor, Font, Point};
 use crate::source::Source;
 use crate::stage::card::Size;
@@ -75,8 +75,15 @@ pub fn stage(source: &Source<'_>, view: &View, staging: &Staging<'_>) -> Stage {
 }
 
 /// Lays out the diagram, keeping labels at their previous positions in `previous_labels` where possible.
-fn stage_keeping_labels(source: &Source<'_>, view: &View, staging: &Staging<'_>, previous_labels: &[LabelPosition], is_moving: bool) -> Stage {
-    let mut sheet = PictureBuilder { previous_labels, is_moving, ..PictureBuilder::new(source, view, staging) };
+fn stage_keeping_labels(
+    source: &Source<'_>,
+    view: &View,
+    staging: &Staging<'_>,
+    previous_labels: &[LabelPosition],
+    is_moving: bool,
+) -> Stage {
+    let mut sheet =
+        PictureBuilder { previous_labels, is_moving, ..PictureBuilder::new(source, view, staging) };
     sheet.lay_lanes();
     sheet.card_size.or(sheet.dock.map(|(size, _)| size)).into_iter().for_each(|size| sheet.lay_cards(size));
     overlays::bands::lay_explanation(&mut sheet);
@@ -136,7 +143,8 @@ fn ghost(former: &Source<'_>, present: &PictureBuilder<'_>) -> Option<Picture> {
     let mut y = present.y.clone();
     y.resize(former.trace.nodes(), None);
     let (frame, cards_begin, card_size) = (present.frame, present.cards_begin, present.card_size);
-    let mut sheet = PictureBuilder { frame, y, cards_begin, card_size, ..PictureBuilder::new(&former, &view, &staging) };
+    let mut sheet =
+        PictureBuilder { frame, y, cards_begin, card_size, ..PictureBuilder::new(&former, &view, &staging) };
     sheet.lay_lanes();
     sheet.lay_messages();
     overlays::lost::lay_arrows(&mut sheet);
@@ -207,8 +215,9 @@ impl<'a> PictureBuilder<'a> {
         if view.look.folds_idle && frame.axis.is_time() {
             frame.folds = lanes::folds(source, &y, &sight);
         }
-        let reach =
-            selected.filter(|&event| sight.sees(source.trace, event)).map(|event| SelectionCones::of(source, event));
+        let reach = selected
+            .filter(|&event| sight.sees(source.trace, event))
+            .map(|event| SelectionCones::of(source, event));
         let is_detailed = source.index.count_messages(source.trace, frame.window) <= MAX_DETAILED;
         let item = |message| Some((message, staging.engine?.chip(message, source.trace.payload(message))?));
         let items = is_detailed
@@ -329,7 +338,13 @@ impl<'a> PictureBuilder<'a> {
 
     /// Adds a label at the first candidate position that is free and inside the picture. Returns whether
     /// there was one.
-    pub(crate) fn write(&mut self, text: &str, font: Font, tone: Tone, positions: &[(Point, Anchor)]) -> bool {
+    pub(crate) fn write(
+        &mut self,
+        text: &str,
+        font: Font,
+        tone: Tone,
+        positions: &[(Point, Anchor)],
+    ) -> bool {
         self.write_on_screen(text, font, tone, &self.turned(positions))
     }
 

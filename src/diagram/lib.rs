@@ -59,7 +59,11 @@ pub mod board;
 pub mod canvas;
 pub mod chart;
 mod compared;
+#[doc(hidden)]
+pub mod debris;
 mod draw;
+#[doc(hidden)]
+pub mod event_diagram;
 #[doc(hidden)]
 pub mod exchange;
 mod fold;
@@ -69,19 +73,17 @@ mod hit;
 mod index;
 #[doc(hidden)]
 pub mod instruments;
+#[doc(hidden)]
+pub mod label_placement;
 mod lanes;
 mod layout;
 mod legend;
-#[doc(hidden)]
-pub mod event_diagram;
 mod look;
 pub mod network;
 mod operations;
 pub mod overlays;
 pub mod parts;
 mod picture;
-#[doc(hidden)]
-pub mod label_placement;
 mod scale;
 pub mod shape;
 mod source;
@@ -90,8 +92,6 @@ mod strip;
 pub mod svg;
 pub mod text;
 pub mod theme;
-#[doc(hidden)]
-pub mod debris;
 mod view;
 pub mod words;
 

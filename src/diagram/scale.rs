@@ -219,8 +219,7 @@ mod tests {
             let min = libm::pow(10.0, f64::from(nth) / 100.0 - 8.0);
             let power = libm::pow(10.0, libm::floor(libm::log10(min)));
             let all = [1.0, 2.0, 5.0, 10.0, 20.0].map(|factor| factor * power);
-            let expected =
-                all.into_iter().find(|step| *step >= min * 0.999_999).expect("the last is larger");
+            let expected = all.into_iter().find(|step| *step >= min * 0.999_999).expect("the last is larger");
             let step = decimal_step(min);
             assert!((step / expected - 1.0).abs() < 1e-9, "{step} for {min}, and {expected} by logarithms");
         }

@@ -30,9 +30,9 @@ use lightcone_engine::sim::{Engine, Face, Icon, NodeCard, Trace, Widget};
 pub use self::card::{CardView, PlacedCard, RowView};
 use self::spotlight::Spotlight;
 use crate::fold::Folds;
-use crate::hit::{Hit, HIT_RADIUS};
-use crate::picture::{Arrow, Picture};
+use crate::hit::{HIT_RADIUS, Hit};
 use crate::label_placement::BADGE;
+use crate::picture::{Arrow, Picture};
 use crate::shape::{Drawing, Figure, Point, Rect};
 use crate::theme::Tone;
 

@@ -97,7 +97,11 @@ impl Sheet<'_> {
         };
         let mut out = String::new();
         for line in 0..lines {
-            let mut text = if line + 1 == lines { format!("{clock:>TIME_WIDTH$}  ") } else { " ".repeat(TIME_WIDTH + 2) };
+            let mut text = if line + 1 == lines {
+                format!("{clock:>TIME_WIDTH$}  ")
+            } else {
+                " ".repeat(TIME_WIDTH + 2)
+            };
             for (index, &node) in self.lanes.iter().enumerate() {
                 if index % lines == line {
                     // Pad over the columns whose names are on other lines.

@@ -209,7 +209,9 @@ pub fn rough(length: Duration) -> String {
 /// `others`, such as `2.302 s`.
 pub(crate) fn rough_among(length: Duration, others: &[Duration]) -> String {
     let is_told = |max: &u64| {
-        others.iter().all(|other| *other == length || truncate_digits(*other, *max) != truncate_digits(length, *max))
+        others
+            .iter()
+            .all(|other| *other == length || truncate_digits(*other, *max) != truncate_digits(length, *max))
     };
     let max = std::iter::successors(Some(1_000_u64), |max| max.checked_mul(10)).find(is_told);
     match max {

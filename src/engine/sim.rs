@@ -71,7 +71,7 @@ pub use queue::Queue;
 pub use recording::{Position, Recording};
 pub use script::{Script, ScriptStep};
 #[doc(hidden)]
-pub use tape::planned::{PlannedFaultKind, PlannedFault};
+pub use tape::planned::{PlannedFault, PlannedFaultKind};
 pub use tape::{Act, Action, MessageRef, Tape};
 pub use topology::{Link, Place, Topology, orbit};
 pub use trace::{

@@ -20,7 +20,7 @@ use lightcone_words::say;
 
 pub use ask::{Answer, Ask, Task};
 pub use run::{Kind, Line, Partition, Run, Step};
-pub use verdict::{FailedClaim, SourceError, Report, Test, Verdict};
+pub use verdict::{FailedClaim, Report, SourceError, Test, Verdict};
 
 /// This package's catalogue of translatable strings, used by `say!`.
 #[doc(hidden)]

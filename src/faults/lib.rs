@@ -16,6 +16,7 @@ mod bandwidth;
 mod clocks;
 mod crashes;
 mod dials;
+mod durations;
 mod homogeneous;
 mod latency;
 mod liars;
@@ -24,7 +25,6 @@ mod pauses;
 pub mod presets;
 mod reliable;
 mod secure;
-mod durations;
 mod topology;
 mod transport_cost;
 

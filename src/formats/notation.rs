@@ -323,7 +323,15 @@ impl Script {
         let text_of = |word: Option<line::Word>| word.map(|word| word.text).unwrap_or_default();
         let what = match action.what {
             line::ParsedActionKind::Event(kind) => LaneActionKind::Event(kind),
-            line::ParsedActionKind::Message(line::Message { to, readings, name, receives, reached, by, after }) => {
+            line::ParsedActionKind::Message(line::Message {
+                to,
+                readings,
+                name,
+                receives,
+                reached,
+                by,
+                after,
+            }) => {
                 let mut lanes: Vec<(usize, Vec<u32>)> = Vec::new();
                 for (word, copies) in to {
                     let receiver = self.lane(&word)?;
@@ -351,8 +359,13 @@ impl Script {
             line::ParsedActionKind::Named(verb, name) => LaneActionKind::Named(verb, name.text),
         };
         self.events += match &what {
-            LaneActionKind::Message(message) => 1 + message.to.iter().map(|(_, copies)| copies.len()).sum::<usize>(),
-            LaneActionKind::Event(_) | LaneActionKind::FromOutside | LaneActionKind::ToOutside | LaneActionKind::Named(..) => 1,
+            LaneActionKind::Message(message) => {
+                1 + message.to.iter().map(|(_, copies)| copies.len()).sum::<usize>()
+            }
+            LaneActionKind::Event(_)
+            | LaneActionKind::FromOutside
+            | LaneActionKind::ToOutside
+            | LaneActionKind::Named(..) => 1,
         };
         if self.events > MAX_EVENTS {
             return Err((1, format!("there are more than {MAX_EVENTS} events; split it into two figures")));

@@ -223,7 +223,8 @@ impl Log {
     /// consecutive events counts as a new day.
     pub(crate) fn pass_midnight(&mut self) {
         const DAY: i64 = 86_400_000_000_000;
-        let is_time_of_day = |event: &LoggedEvent| event.stated.is_some_and(|stated| (0..DAY).contains(&stated));
+        let is_time_of_day =
+            |event: &LoggedEvent| event.stated.is_some_and(|stated| (0..DAY).contains(&stated));
         if self.links.is_unordered || !self.events.iter().all(is_time_of_day) {
             return;
         }
@@ -253,7 +254,8 @@ impl Log {
                 // Other events may name the host without its instance.
                 [one] => moved[*one] = self.hosts.look_up(host),
                 _ => places.iter().for_each(|&index| {
-                    self.hosts.names[index] = names[index].replace(INSTANCE_SEPARATOR, " ").trim_end().to_owned();
+                    self.hosts.names[index] =
+                        names[index].replace(INSTANCE_SEPARATOR, " ").trim_end().to_owned();
                 }),
             }
         }

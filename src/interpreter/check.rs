@@ -130,7 +130,11 @@ pub(crate) struct ProgramTables {
     learnt: guesses::Learnt,
 }
 
-fn function(declared: &Declared<'_>, made: &mut ProgramTables, body: &Body<'_>) -> Result<Function, Diagnostic> {
+fn function(
+    declared: &Declared<'_>,
+    made: &mut ProgramTables,
+    body: &Body<'_>,
+) -> Result<Function, Diagnostic> {
     let gives = body.signature.return_type.clone();
     made.uses = Uses::default();
     let mut checker = Checker::new(declared, made, body.scope.clone(), gives.clone());
@@ -435,7 +439,9 @@ fn describe_place(syntax: &syn::Expr) -> String {
             syn::Member::Unnamed(index) => format!("{}.{}", describe_place(&field.base), index.index),
         },
         syn::Expr::Index(index) => format!("{}[_]", describe_place(&index.expr)),
-        syn::Expr::Unary(syn::ExprUnary { op: syn::UnOp::Deref(_), expr, .. }) => format!("*{}", describe_place(expr)),
+        syn::Expr::Unary(syn::ExprUnary { op: syn::UnOp::Deref(_), expr, .. }) => {
+            format!("*{}", describe_place(expr))
+        }
         syn::Expr::MethodCall(call) => format!("{}.{}(…)", describe_place(&call.receiver), call.method),
         _ => "this".to_owned(),
     }

@@ -300,7 +300,9 @@ impl Declarations {
         match ty {
             Ty::Int(_) | Ty::Bool | Ty::Never | Ty::Var(_) => true,
             _ if trait_name == "Sized" => true,
-            Ty::Str => matches!(trait_name, "PartialEq" | "Eq" | "PartialOrd" | "Ord" | "Hash" | "Debug" | "Display"),
+            Ty::Str => {
+                matches!(trait_name, "PartialEq" | "Eq" | "PartialOrd" | "Ord" | "Hash" | "Debug" | "Display")
+            }
             Ty::Tuple(_) | Ty::Array(..) | Ty::Slice(_) if trait_name == "Display" => false,
             Ty::Tuple(parts) => each(parts),
             Ty::Array(of_items, _) => self.has(of_items, trait_name, params),
@@ -308,7 +310,9 @@ impl Declarations {
                 !matches!(trait_name, "Copy" | "Clone" | "Default") && self.has(of_items, trait_name, params)
             }
             Ty::Fn(..) => matches!(trait_name, "Copy" | "Clone"),
-            Ty::Ref(true, to) => !matches!(trait_name, "Copy" | "Clone" | "Default") && self.has(to, trait_name, params),
+            Ty::Ref(true, to) => {
+                !matches!(trait_name, "Copy" | "Clone" | "Default") && self.has(to, trait_name, params)
+            }
             Ty::Ref(false, to) => match trait_name {
                 "Copy" | "Clone" => true,
                 "Default" => matches!(**to, Ty::Str | Ty::Slice(_)),
@@ -337,7 +341,9 @@ impl Declarations {
                 }
                 name if trait_name == "Display" && name != "Box" => name == "TryFromIntError",
                 builtin::DURATION => true,
-                builtin::FORMAT_ERROR => matches!(trait_name, "Clone" | "Copy" | "PartialEq" | "Eq" | "Debug"),
+                builtin::FORMAT_ERROR => {
+                    matches!(trait_name, "Clone" | "Copy" | "PartialEq" | "Eq" | "Debug")
+                }
                 REVERSE => each(args),
                 HEAP => trait_name == "Default" || matches!(trait_name, "Clone" | "Debug") && each(args),
                 "Option" => trait_name == "Default" || each(args),
@@ -347,7 +353,8 @@ impl Declarations {
                     trait_name == "Default" || (trait_name != "Copy" && each(args))
                 }
                 "HashSet" | "HashMap" => {
-                    trait_name == "Default" || matches!(trait_name, "Clone" | "PartialEq" | "Eq" | "Debug") && each(args)
+                    trait_name == "Default"
+                        || matches!(trait_name, "Clone" | "PartialEq" | "Eq" | "Debug") && each(args)
                 }
                 "Box" => trait_name != "Copy" && each(args),
                 "Range" if trait_name == "Default" => each(args),
@@ -358,7 +365,8 @@ impl Declarations {
                 "TryFromIntError" => !matches!(trait_name, "Default" | "PartialOrd" | "Ord"),
                 _ => {
                     let own = self.types.get(name);
-                    let has = |own: &Type| own.traits.iter().any(|it| it.trim_start_matches("impl ") == trait_name);
+                    let has =
+                        |own: &Type| own.traits.iter().any(|it| it.trim_start_matches("impl ") == trait_name);
                     own.is_some_and(has) && each(args)
                 }
             },

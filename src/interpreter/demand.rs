@@ -12,8 +12,11 @@ pub(crate) fn demand(world: &Declarations, expected: &str) -> Result<(), Diagnos
     for (name, ty) in demanded.world.types.iter().filter(|(_, ty)| ty.at.line > 0) {
         let Some(own) = world.types.get(name) else {
             let word = if ty.is_enum { "enum" } else { "struct" };
-            return Err(Diagnostic::compile_error(SourcePos::default(), format!("there is no `{word} {name}`"))
-                .help("it was in the starting program: *Start over* brings that back"));
+            return Err(Diagnostic::compile_error(
+                SourcePos::default(),
+                format!("there is no `{word} {name}`"),
+            )
+            .help("it was in the starting program: *Start over* brings that back"));
         };
         if own.generics.len() != ty.generics.len() {
             let fault = Diagnostic::compile_error(
@@ -27,7 +30,8 @@ pub(crate) fn demand(world: &Declarations, expected: &str) -> Result<(), Diagnos
             .iter()
             .find(|field| !ty.is_enum && own.variants.first().is_none_or(|own| !own.fields.contains(field)));
         if let Some((field, of)) = missing {
-            let fault = Diagnostic::compile_error(own.at, format!("`{name}` needs the field `{field}: {of}`"));
+            let fault =
+                Diagnostic::compile_error(own.at, format!("`{name}` needs the field `{field}: {of}`"));
             return Err(fault.help("code outside your program reads and sets this field"));
         }
         let same = |a: &crate::declarations::Type, b: &crate::declarations::Type| {
@@ -74,7 +78,10 @@ pub(crate) fn demand(world: &Declarations, expected: &str) -> Result<(), Diagnos
         let bare = |ty: &Ty| if let Ty::Ref(_, to) = ty { Ty::Ref(false, to.clone()) } else { ty.clone() };
         let receiver = |it: &Signature| it.params.first().filter(|_| it.has_self).map(bare);
         let rest = |it: &Signature| it.params[usize::from(it.has_self)..].to_vec();
-        if receiver(found) != receiver(wanted) || rest(found) != rest(wanted) || found.return_type != wanted.return_type {
+        if receiver(found) != receiver(wanted)
+            || rest(found) != rest(wanted)
+            || found.return_type != wanted.return_type
+        {
             let what = format!("`{path}` must have the signature `{line}`, but here it is `{}`", show(found));
             return Err(Diagnostic::compile_error(found.at, what).help("restore the original signature"));
         }

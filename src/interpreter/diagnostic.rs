@@ -60,7 +60,12 @@ pub struct Diagnostic {
 
 impl Diagnostic {
     pub(crate) fn compile_error(at: impl Into<SourcePos>, what: impl Into<String>) -> Self {
-        Self { at: at.into(), when: DiagnosticKind::Reading, what: demangle(&what.into()), help: String::new() }
+        Self {
+            at: at.into(),
+            when: DiagnosticKind::Reading,
+            what: demangle(&what.into()),
+            help: String::new(),
+        }
     }
 
     /// Creates an error for code that the interpreter does not support, although it may be valid Rust.

@@ -17,7 +17,7 @@ use crate::declarations::Declarations;
 use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::ir::{Function, Ir, Lambda, Slot};
 use crate::types::Ty;
-use graph::{Graph, Path, BorrowsVariable, Step, Var, Projection};
+use graph::{BorrowsVariable, Graph, Path, Projection, Step, Var};
 
 pub(crate) use graph::{ReturnBorrows, named_fields};
 
@@ -133,10 +133,13 @@ impl Flow<'_, '_> {
         let live = self.live();
         let mut states: Vec<Option<State>> = vec![None; blocks.len()];
         let is_own = |slot: usize| self.inside.is_none_or(|lambda| lambda.own.contains(&(slot as u16)));
-        let late =
-            (0..self.graph.slots.len()).filter(|slot| self.graph.slots[*slot].has_deferred_init && is_own(*slot));
-        states[0] =
-            Some(State { unset: late.collect(), held: self.graph.parameter_loans.clone(), ..State::default() });
+        let late = (0..self.graph.slots.len())
+            .filter(|slot| self.graph.slots[*slot].has_deferred_init && is_own(*slot));
+        states[0] = Some(State {
+            unset: late.collect(),
+            held: self.graph.parameter_loans.clone(),
+            ..State::default()
+        });
         let mut due = BTreeSet::from([0]);
         while let Some(block) = due.pop_first() {
             let mut state = states[block].clone().unwrap_or_default();
@@ -320,8 +323,12 @@ impl Flow<'_, '_> {
     /// it.
     fn check_step(&self, state: &State, step: &Step, live: &BTreeSet<Var>) -> Result<(), Diagnostic> {
         match step {
-            Step::Copy(path, into, at) => self.check_access(state, path, (AccessKind::Read, *at), live, &[*into]),
-            Step::Move(path, into, at) => self.check_access(state, path, (AccessKind::Move, *at), live, &[*into]),
+            Step::Copy(path, into, at) => {
+                self.check_access(state, path, (AccessKind::Read, *at), live, &[*into])
+            }
+            Step::Move(path, into, at) => {
+                self.check_access(state, path, (AccessKind::Move, *at), live, &[*into])
+            }
             Step::Lend(loan, into) => {
                 let loan = &self.graph.loans[*loan];
                 // Two-phase borrow: a receiver is only borrowed as shared until the call starts.
@@ -350,7 +357,13 @@ impl Flow<'_, '_> {
             Step::Call { args, begins: Some(loan), into, .. } => {
                 let loan = &self.graph.loans[*loan];
                 let needed: BTreeSet<Var> = live.iter().chain(&args[1..]).copied().collect();
-                self.check_access(state, &loan.path, (AccessKind::BorrowMutably, loan.at), &needed, &[args[0], *into])
+                self.check_access(
+                    state,
+                    &loan.path,
+                    (AccessKind::BorrowMutably, loan.at),
+                    &needed,
+                    &[args[0], *into],
+                )
             }
             Step::Return(value) => dangling::check_return(self, state, *value),
             Step::End(slots) => dangling::check_scope_end(self, state, slots, live),
@@ -385,7 +398,8 @@ impl Flow<'_, '_> {
             && state.unset.contains(&path.root)
             && let Some(slot) = self.slot(path.root)
         {
-            let fault = Diagnostic::compile_error(at, format!("used binding `{}` isn't initialized", slot.name));
+            let fault =
+                Diagnostic::compile_error(at, format!("used binding `{}` isn't initialized", slot.name));
             return Err(fault.help("give it a value on every path that leads here"));
         }
         let empties = |moved: &Path| {
@@ -395,7 +409,11 @@ impl Flow<'_, '_> {
             is_part && (access != AccessKind::Assign || moved.way.len() < path.way.len())
         };
         if let Some((moved, from)) = state.moved.iter().find(|(moved, _)| empties(moved)) {
-            let verb = if matches!(access, AccessKind::Borrow | AccessKind::BorrowMutably) { "borrow" } else { "use" };
+            let verb = if matches!(access, AccessKind::Borrow | AccessKind::BorrowMutably) {
+                "borrow"
+            } else {
+                "use"
+            };
             let what = format!("{verb} of moved value: `{}`", self.name(moved));
             let help = if *from == at {
                 "the next iteration of the loop uses it again: clone it, or borrow it with `&`".to_owned()
@@ -405,8 +423,8 @@ impl Flow<'_, '_> {
             return Err(Diagnostic::compile_error(at, what).help(help));
         }
         for (holder, loans) in &state.held {
-            let is_gone =
-                done.contains(holder) || access == AccessKind::Assign && path.way.is_empty() && *holder == path.root;
+            let is_gone = done.contains(holder)
+                || access == AccessKind::Assign && path.way.is_empty() && *holder == path.root;
             if is_gone || !live.contains(holder) {
                 continue;
             }

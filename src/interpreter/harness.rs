@@ -135,7 +135,8 @@ fn run(file: &syn::File, test: &ItemFn, printed: &mut Vec<String>) -> Outcome {
     };
     let done = program.call(ENTRY, None, &mut []);
     *printed = program.take_printed();
-    let failed = |what| Outcome::Failed(Diagnostic::runtime_error(SourcePos::from(test.sig.ident.span()), what));
+    let failed =
+        |what| Outcome::Failed(Diagnostic::runtime_error(SourcePos::from(test.sig.ident.span()), what));
     match (done, attribute(&test.attrs, "should_panic").map(expected)) {
         (Err(fault), _) if fault.when.is_limit() => Outcome::NotRun(fault),
         (Err(fault), Some(part)) if fault.what.contains(&part) => Outcome::Passed,

@@ -55,7 +55,9 @@ impl Impl {
     /// Returns the built-in implementations of an operator trait for primitive numbers, which satisfy bounds
     /// such as `T: Add`.
     pub(crate) fn of_numbers(trait_name: &str) -> Vec<Self> {
-        let Some(math) = operator(trait_name).filter(|_| short(trait_name) != trait_name) else { return Vec::new() };
+        let Some(math) = operator(trait_name).filter(|_| short(trait_name) != trait_name) else {
+            return Vec::new();
+        };
         let mut numbers = Int::ALL.map(|(_, int)| Ty::Int(int)).to_vec();
         if matches!(math, Math::Add | Math::Sub | Math::Mul | Math::Div | Math::Rem) {
             numbers.extend([Ty::named(FLOAT, []), Ty::named(FLOAT32, [])]);

@@ -229,8 +229,12 @@ impl<'a> Declared<'a> {
                 "write its items in braces: `mod name { … }`",
             )),
             Item::Macro(item) => {
-                let at =
-                    item.mac.path.segments.first().map_or_else(SourcePos::default, |it| it.ident.span().into());
+                let at = item
+                    .mac
+                    .path
+                    .segments
+                    .first()
+                    .map_or_else(SourcePos::default, |it| it.ident.span().into());
                 Err(Diagnostic::compile_error(at, "macros of your own aren't supported here")
                     .help("write a function"))
             }
@@ -238,8 +242,10 @@ impl<'a> Declared<'a> {
                 Err(Diagnostic::compile_error(item.union_token.span, "`union` isn't supported here")
                     .help("use `enum`"))
             }
-            _ => Err(Diagnostic::compile_error(SourcePos::default(), "this declaration isn't supported here")
-                .help("use `struct`, `enum`, `impl`, `fn` and `const`")),
+            _ => {
+                Err(Diagnostic::compile_error(SourcePos::default(), "this declaration isn't supported here")
+                    .help("use `struct`, `enum`, `impl`, `fn` and `const`"))
+            }
         }
     }
 
@@ -262,7 +268,8 @@ impl<'a> Declared<'a> {
                 traits.push(Name::from(name));
                 Ok(())
             });
-            self.mode.recover(read.map_err(|bad| Diagnostic::compile_error(bad.span(), bad.to_string())), || ())?;
+            self.mode
+                .recover(read.map_err(|bad| Diagnostic::compile_error(bad.span(), bad.to_string())), || ())?;
         }
         if let Some(param) = generics.type_params().find(|param| param.default.is_some()) {
             let fault = Diagnostic::compile_error(
@@ -319,7 +326,8 @@ impl<'a> Declared<'a> {
                 }
                 let own = self.own(&item.ident);
                 if default.is_none() && own.traits.iter().any(|it| &**it == "Default") {
-                    let fault = Diagnostic::compile_error(item.ident.span(), "`Default` needs a default variant");
+                    let fault =
+                        Diagnostic::compile_error(item.ident.span(), "`Default` needs a default variant");
                     return Err(fault.help("write `#[default]` above one"));
                 }
                 own.default = default.unwrap_or(0);
@@ -431,8 +439,10 @@ impl<'a> Declared<'a> {
                 syn::FnArg::Receiver(receiver) => {
                     has_self = true;
                     let Some(on) = scope.on.clone() else {
-                        let fault =
-                            Diagnostic::compile_error(receiver.self_token.span, "`self` is only allowed in `impl`");
+                        let fault = Diagnostic::compile_error(
+                            receiver.self_token.span,
+                            "`self` is only allowed in `impl`",
+                        );
                         return Err(fault.help("move the function into `impl`, or give it a parameter"));
                     };
                     if receiver.colon_token.is_some() {

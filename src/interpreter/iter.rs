@@ -4,7 +4,7 @@
 mod way;
 
 use crate::diagnostic::SourcePos;
-use crate::machine::{Machine, EvalResult, MAX_LIST_LEN};
+use crate::machine::{EvalResult, MAX_LIST_LEN, Machine};
 use crate::value::{Closure, Place, Value};
 
 #[doc(hidden)]
@@ -412,7 +412,10 @@ impl Iter {
         while let Some(item) = self.next(m)? {
             items.push(item);
             if items.len() > MAX_LIST_LEN {
-                return m.fail_too_large(SourcePos::default(), format!("a list can have at most {MAX_LIST_LEN} items here"));
+                return m.fail_too_large(
+                    SourcePos::default(),
+                    format!("a list can have at most {MAX_LIST_LEN} items here"),
+                );
             }
         }
         Ok(items)

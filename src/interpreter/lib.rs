@@ -46,13 +46,13 @@ mod natives;
 mod outline;
 mod program;
 mod shape;
-mod unsupported;
 mod text;
 mod types;
+mod unsupported;
 mod value;
 
 pub use coverage::{Coverage, Recorder, Region};
-pub use diagnostic::{Diagnostic, SourcePos, DiagnosticKind};
+pub use diagnostic::{Diagnostic, DiagnosticKind, SourcePos};
 pub use harness::{Outcome, Tested, run_tests};
 pub use machine::{CALLS, STEPS, duration};
 pub use outline::FunctionOutline;

@@ -18,8 +18,8 @@ mod writer;
 use std::cell::Cell;
 
 use crate::coverage::Region;
-use crate::diagnostic::{Diagnostic, SourcePos, DiagnosticKind};
-use crate::ir::{PlaceExpr, Ir, Label, BorrowKind, Pat, CallSite, Style, CaptureMode};
+use crate::diagnostic::{Diagnostic, DiagnosticKind, SourcePos};
+use crate::ir::{BorrowKind, CallSite, CaptureMode, Ir, Label, Pat, PlaceExpr, Style};
 use crate::program::Program;
 use crate::value::{Closure, Place, Value};
 pub use arithmetic::duration;
@@ -162,7 +162,8 @@ impl<'p> Machine<'p> {
     /// Pushes a stack frame with `slots` slots at index `start`, and returns the start of the caller's frame.
     fn push_frame(&mut self, start: usize, slots: usize, name: &str, at: SourcePos) -> EvalResult<usize> {
         if self.calls.len() == usize::from(CALLS) || start + slots > usize::from(u16::MAX) {
-            let fault = Diagnostic::depth_limit(at, format!("`{name}` recurses more than {CALLS} calls deep"));
+            let fault =
+                Diagnostic::depth_limit(at, format!("`{name}` recurses more than {CALLS} calls deep"));
             return Err(Unwind::Diagnostic(Box::new(fault.help("does the recursion come to an end?"))));
         }
         self.stack.resize_with(start + slots, Value::default);
@@ -193,7 +194,11 @@ impl<'p> Machine<'p> {
     ///
     /// If that frame is gone, for example because its function returned an iterator, the closure gets a new
     /// frame. Such a closure has captured everything it needs.
-    pub(crate) fn invoke(&mut self, closure: &mut Closure, args: impl IntoIterator<Item = Value>) -> EvalResult {
+    pub(crate) fn invoke(
+        &mut self,
+        closure: &mut Closure,
+        args: impl IntoIterator<Item = Value>,
+    ) -> EvalResult {
         let program = self.program;
         let lambda = &program.lambdas[closure.id as usize];
         let (depth, call) = closure.made_in;
@@ -462,7 +467,15 @@ impl<'p> Machine<'p> {
     }
 
     #[inline(never)]
-    fn run_for(&mut self, label: Label, pat: &Pat, slot: u16, items: &Ir, body: &Ir, spot: SourcePos) -> EvalResult {
+    fn run_for(
+        &mut self,
+        label: Label,
+        pat: &Pat,
+        slot: u16,
+        items: &Ir,
+        body: &Ir,
+        spot: SourcePos,
+    ) -> EvalResult {
         let Value::Iter(mut items) = self.run(items)? else { return Ok(Value::unit()) };
         let place = Place::slot(self.frame + usize::from(slot));
         while let Some(item) = items.next(self)? {
@@ -524,5 +537,10 @@ impl Unwind {
 
 /// Creates the diagnostic for reaching a placeholder for unwritten code.
 pub(crate) fn unwritten(at: SourcePos) -> Diagnostic {
-    Diagnostic { at, when: DiagnosticKind::Unwritten, what: "not written yet".to_owned(), help: String::new() }
+    Diagnostic {
+        at,
+        when: DiagnosticKind::Unwritten,
+        what: "not written yet".to_owned(),
+        help: String::new(),
+    }
 }

@@ -11,7 +11,7 @@ mod options;
 mod texts;
 
 use crate::diagnostic::SourcePos;
-use crate::machine::{Machine, Native, EvalResult};
+use crate::machine::{EvalResult, Machine, Native};
 use crate::value::{Closure, Place, Value};
 
 /// Returns the native implementation of the function `name` of the type or module `owner`.
@@ -24,9 +24,7 @@ pub(crate) fn find(owner: &str, name: &str) -> Option<Native> {
         "Duration" => measures::of_duration(name),
         "str" | "String" | "Formatter" => texts::find(name),
         "Slice" if name == "join" => texts::find(name),
-        "Subslice" => {
-            Some(|m, a, site| some(m.slice(place(m, &a[0]), &a[1], site.at).ok().map(Value::Ref)))
-        }
+        "Subslice" => Some(|m, a, site| some(m.slice(place(m, &a[0]), &a[1], site.at).ok().map(Value::Ref))),
         "BinaryHeap" => heaps::find(name),
         "Slice" | "Array" | "Vec" | "VecDeque" => lists::find(name),
         "BTreeSet" | "HashSet" => maps::set(name),

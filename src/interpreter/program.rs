@@ -10,7 +10,7 @@ use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::ir::{Function, Lambda, Piece};
 use crate::ledger::{Answer, Ledger};
 use crate::library::Signature;
-use crate::machine::{Machine, EvalResult, MAX_LIST_LEN, STEPS, Unwind};
+use crate::machine::{EvalResult, MAX_LIST_LEN, Machine, STEPS, Unwind};
 use crate::shape::Shape;
 use crate::types::Ty;
 use crate::value::{Place, Value};
@@ -145,7 +145,8 @@ impl Program {
         let (mut machine, mut given) = (Machine::new(self, STEPS), args.iter_mut().collect::<Vec<_>>());
         machine.watched = u16::try_from(machine.stack.len()).ok();
         machine.field_reads = Some(Vec::new().into());
-        let _ = Self::call_uncached(&mut machine, self.declarations.id(signature), &signature.params, &mut given);
+        let _ =
+            Self::call_uncached(&mut machine, self.declarations.id(signature), &signature.params, &mut given);
         machine.field_reads.take().unwrap_or_default().take().into_iter().rev().collect()
     }
 
@@ -199,7 +200,10 @@ impl Program {
         }
         let printed = std::mem::take(&mut machine.printed);
         if done.is_ok() && weight > MAX_LIST_LEN {
-            let fault = Diagnostic::memory_limit(SourcePos::default(), format!("more than {MAX_LIST_LEN} values are stored"));
+            let fault = Diagnostic::memory_limit(
+                SourcePos::default(),
+                format!("more than {MAX_LIST_LEN} values are stored"),
+            );
             return ((Err(fault.help("does something grow with every call?")), printed), steps);
         }
         ((done.map_err(Unwind::into_diagnostic), printed), steps)
@@ -261,7 +265,9 @@ impl Program {
     /// calls.
     #[must_use]
     pub fn changes_self(&self, name: &str) -> bool {
-        self.declarations.function(name).is_some_and(|it| it.has_self && matches!(it.params[0], Ty::Ref(true, _)))
+        self.declarations
+            .function(name)
+            .is_some_and(|it| it.has_self && matches!(it.params[0], Ty::Ref(true, _)))
     }
 
     /// Returns the field names of the struct `name` in storage order, or an empty list if it is not a struct.
@@ -331,10 +337,9 @@ impl Machine<'_> {
                 _ => match program.declarations.types.get(&**name) {
                     Some(own) => {
                         let variant = &own.variants[own.default];
-                        let fields = variant
-                            .fields
-                            .iter()
-                            .map(|(_, ty)| self.default(&program.declarations.normalised(own.with(ty, args)), at));
+                        let fields = variant.fields.iter().map(|(_, ty)| {
+                            self.default(&program.declarations.normalised(own.with(ty, args)), at)
+                        });
                         let fields = fields.collect::<EvalResult<Vec<_>>>()?;
                         if own.is_enum {
                             Value::Variant(own.default as u16, fields)

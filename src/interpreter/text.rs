@@ -39,8 +39,10 @@ pub(crate) fn parse(text: &str, build: Build) -> Result<syn::File, Diagnostic> {
     })?;
     check_token_runs(&tokens)?;
     let tokens = if text.contains("cfg") { build.configure(tokens, Delimiter::Brace) } else { Ok(tokens) };
-    tokens.and_then(modules::flatten).and_then(|tokens| syn::parse2(names::mangle_reserved(tokens, None))).map_err(
-        |bad| {
+    tokens
+        .and_then(modules::flatten)
+        .and_then(|tokens| syn::parse2(names::mangle_reserved(tokens, None)))
+        .map_err(|bad| {
             let what = bad.to_string();
             let what = what.replace("unexpected end of input, ", "something is missing here: ");
             let at = SourcePos::from(bad.span());
@@ -56,8 +58,7 @@ pub(crate) fn parse(text: &str, build: Build) -> Result<syn::File, Diagnostic> {
             let foreign = FOREIGN_WORDS.into_iter().find(|(_, own)| *own == help);
             let what = foreign.map_or(what, |(word, _)| format!("Rust has no `{word}`"));
             Diagnostic::compile_error(at, what).help(help)
-        },
-    )
+        })
 }
 
 /// Python's Boolean operators, each with a help message. The parser's own error for them would be misleading.
@@ -172,7 +173,9 @@ fn check_brackets(text: &str) -> Result<(), Diagnostic> {
                     }
                 }
                 if depth > 0 {
-                    return Err(Diagnostic::compile_error(at, "this comment has no end").help("close it with `*/`"));
+                    return Err(
+                        Diagnostic::compile_error(at, "this comment has no end").help("close it with `*/`")
+                    );
                 }
             }
             // A raw string has no escapes, and ends with as many `#` as it begins with.
@@ -209,7 +212,9 @@ fn check_brackets(text: &str) -> Result<(), Diagnostic> {
                     }
                 }
                 if is_open {
-                    return Err(Diagnostic::compile_error(at, "this string has no end").help("close it with `\"`"));
+                    return Err(
+                        Diagnostic::compile_error(at, "this string has no end").help("close it with `\"`")
+                    );
                 }
             }
             c if !c.is_ascii() && c.is_whitespace() => {
@@ -294,8 +299,11 @@ fn check_token_runs(tokens: &TokenStream) -> Result<(), Diagnostic> {
             _ => {}
         }
         if stretch > MAX_TOKEN_RUN {
-            return Err(Diagnostic::compile_error(token.span(), "this expression is too long to be read here")
-                .help("give parts of it names with `let`"));
+            return Err(Diagnostic::compile_error(
+                token.span(),
+                "this expression is too long to be read here",
+            )
+            .help("give parts of it names with `let`"));
         }
     }
     Ok(())

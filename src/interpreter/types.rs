@@ -12,8 +12,11 @@ pub const MAX_TYPE_PARTS: usize = 500;
 
 /// Returns the error for a type that exceeds `MAX_TYPE_PARTS`.
 pub(crate) fn too_large(at: SourcePos) -> Diagnostic {
-    Diagnostic::compile_error(at, format!("this type has more than {MAX_TYPE_PARTS} parts, which is the maximum"))
-        .help("use a `Vec` or a struct instead of nested tuples; a type that holds itself needs a struct")
+    Diagnostic::compile_error(
+        at,
+        format!("this type has more than {MAX_TYPE_PARTS} parts, which is the maximum"),
+    )
+    .help("use a `Vec` or a struct instead of nested tuples; a type that holds itself needs a struct")
 }
 
 /// The name of a type, function or field.

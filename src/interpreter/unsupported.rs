@@ -135,8 +135,9 @@ impl Scan {
                     let has_arguments = matches!(tokens.get(at + 1), Some(TokenTree::Group(it)) if it.delimiter() == Delimiter::Parenthesis);
                     let is_path = is_sign(at + 1, ':') && is_sign(at + 2, ':');
                     let fault = if is_sign(before, '.') && !is_sign(at.wrapping_sub(2), '.') {
-                        let is_lacking =
-                            (has_arguments || is_path) && name != "into_iter" && !library::has_function_named(&name);
+                        let is_lacking = (has_arguments || is_path)
+                            && name != "into_iter"
+                            && !library::has_function_named(&name);
                         is_lacking.then(|| {
                             unknown(ident.span(), &name).help(absent_method("", &name).unwrap_or_default())
                         })

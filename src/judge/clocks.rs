@@ -6,10 +6,10 @@
 mod example;
 mod runs;
 
-use lightcone_interpreter::{Diagnostic, Program, Value, DiagnosticKind};
+use lightcone_interpreter::{Diagnostic, DiagnosticKind, Program, Value};
 use lightcone_words::{fill, say, translated};
 
-use crate::{FailedClaim, Exercise, Kind, Run, Step};
+use crate::{Exercise, FailedClaim, Kind, Run, Step};
 
 pub(crate) static LAMPORT: Exercise = Exercise {
     id: "lamport",
@@ -255,14 +255,17 @@ impl World {
         }
         for earlier in (0..here).rev() {
             let is_cause = past >> earlier & 1 == 1;
-            if let Some(words) = clock.violation(&self.events[earlier].stamp, &self.events[here].stamp, is_cause)
+            if let Some(words) =
+                clock.violation(&self.events[earlier].stamp, &self.events[here].stamp, is_cause)
             {
                 let (first, second) = self.names(earlier, here);
                 let told = |name: String, index: usize| {
                     say!("judge.clock.stamp", name, stamp = self.events[index].stamp)
                 };
-                let why =
-                    capitalise(&fill(words, &[("first", &told(first, earlier)), ("second", &told(second, here))]));
+                let why = capitalise(&fill(
+                    words,
+                    &[("first", &told(first, earlier)), ("second", &told(second, here))],
+                ));
                 return Ok(Some(Violation { pair: (earlier, here), why, fault: None }));
             }
         }

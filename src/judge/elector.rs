@@ -10,11 +10,11 @@ mod runs;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use lightcone_interpreter::{Diagnostic, Program, Value, DiagnosticKind};
+use lightcone_interpreter::{Diagnostic, DiagnosticKind, Program, Value};
 use lightcone_words::{say, translated};
 
 use crate::inbox::flatten;
-use crate::{FailedClaim, Exercise, Kind, Run, Step};
+use crate::{Exercise, FailedClaim, Kind, Run, Step};
 
 pub(crate) static ELECTOR: Exercise = Exercise {
     id: "elector",
@@ -187,7 +187,10 @@ impl<'p> World<'p> {
             Err(fault) if fault.when == DiagnosticKind::Unwritten => Err(fault),
             // With such high terms, even a correct program may exceed the interpreter's limits.
             Err(fault) if self.has_injected_term && fault.when.is_limit() => Err(fault),
-            Err(fault) if self.acts.len() > LONG && matches!(fault.when, DiagnosticKind::Spent | DiagnosticKind::Full) => {
+            Err(fault)
+                if self.acts.len() > LONG
+                    && matches!(fault.when, DiagnosticKind::Spent | DiagnosticKind::Full) =>
+            {
                 Err(fault)
             }
             Err(fault) => {
@@ -326,7 +329,9 @@ impl<'p> World<'p> {
     }
 
     fn message_label(&self, message: &Value) -> String {
-        let (Value::Variant(tag, parts), true) = (message, self.describes_steps) else { return String::new() };
+        let (Value::Variant(tag, parts), true) = (message, self.describes_steps) else {
+            return String::new();
+        };
         let term = parts.first().map_or_else(String::new, ToString::to_string);
         if *tag == self.asks { say!("judge.elector.ask", term) } else { say!("judge.elector.yes", term) }
     }

@@ -8,10 +8,10 @@
 mod example;
 mod runs;
 
-use lightcone_interpreter::{Diagnostic, Program, Value, DiagnosticKind};
+use lightcone_interpreter::{Diagnostic, DiagnosticKind, Program, Value};
 use lightcone_words::{say, translated};
 
-use crate::{FailedClaim, Exercise, Kind, Run, Step};
+use crate::{Exercise, FailedClaim, Kind, Run, Step};
 
 pub(crate) static CAUSAL: Exercise = Exercise {
     id: "causal",
@@ -197,7 +197,11 @@ impl<'p> World<'p> {
             let note = self.nodes[node].held.remove(place);
             let step = self.steps.len();
             let before = self.nodes[node].held.len();
-            self.step(node, Kind::Does(say!("judge.causal.takes-up", note = self.describe(note))), String::new());
+            self.step(
+                node,
+                Kind::Does(say!("judge.causal.takes-up", note = self.describe(note))),
+                String::new(),
+            );
             let (is_new, wrong) = self.apply_rule(node, note, step)?;
             if wrong.is_some() {
                 return Ok(wrong);
@@ -219,7 +223,12 @@ impl<'p> World<'p> {
 
     /// Calls the learner's rule for a message and applies its decision. Returns whether the message was
     /// delivered, and any violation.
-    fn apply_rule(&mut self, node: usize, note: usize, step: usize) -> Result<(bool, Option<Violation>), Diagnostic> {
+    fn apply_rule(
+        &mut self,
+        node: usize,
+        note: usize,
+        step: usize,
+    ) -> Result<(bool, Option<Violation>), Diagnostic> {
         let Note { author, seen, past, .. } = self.notes[note].clone();
         let counted = self.nodes[node].inbox.parts().get(self.field).cloned();
         let mut args = [Value::Int(author as i128), seen];
@@ -390,7 +399,8 @@ impl<'p> World<'p> {
                 return Some(Violation { claim: ALL, why, fault: None, marks: mark(note) });
             }
             if let Some(note) = state.held.first() {
-                let why = say!("judge.causal.still-holds", node = self.name(node), note = self.describe(*note));
+                let why =
+                    say!("judge.causal.still-holds", node = self.name(node), note = self.describe(*note));
                 return Some(Violation { claim: ALL, why, fault: None, marks: mark(*note) });
             }
         }

@@ -9,12 +9,12 @@ mod example;
 
 use std::ops::Range;
 
-use lightcone_interpreter::{Diagnostic, Program, Value, DiagnosticKind};
+use lightcone_interpreter::{Diagnostic, DiagnosticKind, Program, Value};
 use lightcone_words::{say, translated};
 
 use crate::chance::Chance;
 use crate::shrink::{Played, smaller, smallest};
-use crate::{FailedClaim, Exercise, OVERFLOW_VALUES, JudgeOutcome, Kind, Run, STEPS, Step};
+use crate::{Exercise, FailedClaim, JudgeOutcome, Kind, OVERFLOW_VALUES, Run, STEPS, Step};
 
 pub(crate) static LEASE: Exercise = Exercise {
     id: "lease",
@@ -136,7 +136,11 @@ fn long_writes() -> impl Iterator<Item = Vec<u64>> {
 }
 
 /// Sends writes with the given `tokens` to the learner's storage, in order, and returns the first violation.
-fn check_writes(program: &Program, tokens: &[u64], seed: Option<u64>) -> Result<Played<u64, FailedClaim>, Diagnostic> {
+fn check_writes(
+    program: &Program,
+    tokens: &[u64],
+    seed: Option<u64>,
+) -> Result<Played<u64, FailedClaim>, Diagnostic> {
     let mut storage = program.make_default("Storage")?;
     let printed = program.take_printed();
     let mut answers = Vec::new();
@@ -148,7 +152,10 @@ fn check_writes(program: &Program, tokens: &[u64], seed: Option<u64>) -> Result<
                 Err(fault) if fault.when == DiagnosticKind::Unwritten => return Err(fault),
                 // A solution with one list entry per token may be correct but exceed the interpreter's
                 // limits.
-                Err(fault) if matches!(fault.when, DiagnosticKind::Spent | DiagnosticKind::Full) && *token > HIGHEST => {
+                Err(fault)
+                    if matches!(fault.when, DiagnosticKind::Spent | DiagnosticKind::Full)
+                        && *token > HIGHEST =>
+                {
                     return Ok(None);
                 }
                 Err(fault) => (false, Some(fault)),
@@ -161,7 +168,8 @@ fn check_writes(program: &Program, tokens: &[u64], seed: Option<u64>) -> Result<
             None => continue,
         };
         let run = Run { printed, ..writes(&tokens[..=index], &answers) };
-        let broken = FailedClaim { claim: claim.to_owned(), why, run, seed, fault: fault.map(crate::mistake) };
+        let broken =
+            FailedClaim { claim: claim.to_owned(), why, run, seed, fault: fault.map(crate::mistake) };
         return Ok(Some((tokens[..=index].to_vec(), broken)));
     }
     Ok(None)
@@ -248,7 +256,9 @@ struct LeaseCheck {
 fn small_leases(program: &Program) -> Result<Option<FailedClaim>, Diagnostic> {
     for lease in LEASES {
         // The clock may overflow a narrow integer type in the middle of a lease.
-        for asked in [5_000, 0].into_iter().chain(OVERFLOW_VALUES.map(|full| full - lease.min(OVERFLOW_VALUES[0]) / 2)) {
+        for asked in
+            [5_000, 0].into_iter().chain(OVERFLOW_VALUES.map(|full| full - lease.min(OVERFLOW_VALUES[0]) / 2))
+        {
             // In the last two cases, the grant is in flight for most of the lease, and for longer than the
             // lease.
             for way in [20, 0, lease / 2 - 1, lease - 100, lease + 50] {
@@ -256,8 +266,13 @@ fn small_leases(program: &Program) -> Result<Option<FailedClaim>, Diagnostic> {
                 let late = [3 * lease, lease + way, lease + way / 2, lease + 1, lease];
                 let looks = [way, lease / 2 - 1, lease / 2, lease - 1].into_iter().chain(late);
                 for used in looks {
-                    let look =
-                        LeaseCheck { asked, granted: asked + way, lease, now: asked + used.max(way), before: 0 };
+                    let look = LeaseCheck {
+                        asked,
+                        granted: asked + way,
+                        lease,
+                        now: asked + used.max(way),
+                        before: 0,
+                    };
                     if let Err(broken) = look.ask(program, &mut look.client(program)?, None)? {
                         return Ok(Some(broken));
                     }
@@ -276,7 +291,8 @@ fn small_leases(program: &Program) -> Result<Option<FailedClaim>, Diagnostic> {
     }
     // Pause the client for so long that the elapsed time overflows a narrow integer type.
     for pause in OVERFLOW_VALUES {
-        let look = LeaseCheck { asked: 5_000, granted: 5_020, lease: LEASES[0], now: 5_020 + pause, before: 0 };
+        let look =
+            LeaseCheck { asked: 5_000, granted: 5_020, lease: LEASES[0], now: 5_020 + pause, before: 0 };
         if let Err(broken) = look.ask(program, &mut look.client(program)?, None)? {
             return Ok(Some(broken));
         }
@@ -313,7 +329,8 @@ impl LeaseCheck {
             match program.call("Client::may_write", Some(client), &mut [Value::Int(self.now.into())]) {
                 // A loop over every millisecond may be correct but exceed the step limit.
                 Err(fault)
-                    if fault.when == DiagnosticKind::Spent && self.lease.max(self.asked).max(used) > LEASES[2] / 2 =>
+                    if fault.when == DiagnosticKind::Spent
+                        && self.lease.max(self.asked).max(used) > LEASES[2] / 2 =>
                 {
                     return Ok(Ok(false));
                 }

@@ -28,13 +28,14 @@ mod tests;
 
 use std::ops::Range;
 
-use lightcone_interpreter::{Diagnostic, Outcome, Program, Tested, DiagnosticKind};
+use lightcone_interpreter::{Diagnostic, DiagnosticKind, Outcome, Program, Tested};
 #[doc(hidden)]
 pub use lightcone_interpreter::{MAX_BYTES, MAX_TYPE_PARTS};
 use lightcone_words::{say, translate, translated};
 
 pub use lightcone_exercises::{
-    Answer, Ask, FailedClaim, Kind, Line, SourceError, Partition, Report, Run, Step, TITLES, Task, Test, Verdict,
+    Answer, Ask, FailedClaim, Kind, Line, Partition, Report, Run, SourceError, Step, TITLES, Task, Test,
+    Verdict,
 };
 
 /// This package's catalogue of translatable strings, used by `say!`.

@@ -18,7 +18,7 @@ mod traitor;
 
 use lightcone_exercises::SourceError;
 use lightcone_exercises::sandbox::{Bytes, Call, Entry, Failure, NodeView, Outcome, Reply, Request};
-use lightcone_interpreter::{Diagnostic, Shape, SourcePos, Value, DiagnosticKind};
+use lightcone_interpreter::{Diagnostic, DiagnosticKind, Shape, SourcePos, Value};
 
 use cache::read;
 use codec::{decode, encode};
@@ -73,7 +73,10 @@ fn mistake(fault: &Diagnostic) -> SourceError {
 }
 
 fn failure(fault: &Diagnostic) -> Failure {
-    Failure { mistake: mistake(fault), is_panic: matches!(fault.when, DiagnosticKind::Running | DiagnosticKind::Unwritten) }
+    Failure {
+        mistake: mistake(fault),
+        is_panic: matches!(fault.when, DiagnosticKind::Running | DiagnosticKind::Unwritten),
+    }
 }
 
 impl Protocol {
@@ -102,7 +105,9 @@ impl Protocol {
                 let node = self.decode_node(state);
                 Reply::Show { json: show::json(&node, &self.node), rows: show::rows(&node, self.fields()) }
             }
-            Request::Split(state) => Reply::Split(fields::split(&[WHOLE], &self.decode_node(state), &self.node)),
+            Request::Split(state) => {
+                Reply::Split(fields::split(&[WHOLE], &self.decode_node(state), &self.node))
+            }
             Request::Compare(old, new) => {
                 Reply::Compare(fields::compare(&self.decode_node(old), &self.decode_node(new), &self.node))
             }
@@ -165,7 +170,8 @@ impl Protocol {
     fn put_node(&self, state: Bytes, node: Value) {
         // Also compare the debug output, in which NaN equals itself.
         debug_assert!(
-            node == self.decode_node(&state) || format!("{node:?}") == format!("{:?}", self.decode_node(&state))
+            node == self.decode_node(&state)
+                || format!("{node:?}") == format!("{:?}", self.decode_node(&state))
         );
         self.cache.put_node(state, node);
     }

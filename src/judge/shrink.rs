@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use lightcone_interpreter::{Diagnostic, Program, DiagnosticKind};
+use lightcone_interpreter::{Diagnostic, DiagnosticKind, Program};
 
 use crate::{FailedClaim, STEPS};
 

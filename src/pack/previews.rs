@@ -8,7 +8,7 @@ use std::str::FromStr;
 
 use crate::files::{Files, short_hash};
 use crate::html::escape;
-use crate::{PackResult, INDEX, LESSONS};
+use crate::{INDEX, LESSONS, PackResult};
 
 /// The folder of static lesson pages. It contains `ID/index.html` and `ID/picture.png` for each lesson, the
 /// lesson index `index.html`, and the front page's `picture.png`.

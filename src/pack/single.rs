@@ -12,7 +12,7 @@ use serde_json::json;
 
 use crate::files::Files;
 use crate::kit::Kit;
-use crate::{PackResult, INDEX, archive, html};
+use crate::{INDEX, PackResult, archive, html};
 
 /// The fixed part of the Content Security Policy, without script and style hashes. It allows no external
 /// resources.

@@ -84,8 +84,10 @@ impl Job {
 
     /// Returns the job's coloured display text, including `stamp` if given.
     fn item(self, stamp: Option<HybridStamp>) -> Item {
-        let text =
-            stamp.map_or_else(|| self.word().to_owned(), |it| format!("{} {}", self.word(), truncate_to_micros(it)));
+        let text = stamp.map_or_else(
+            || self.word().to_owned(),
+            |it| format!("{} {}", self.word(), truncate_to_micros(it)),
+        );
         Item::new(text).coloured(self as u32)
     }
 }
@@ -144,7 +146,8 @@ impl Actor for Desk {
 
     fn chip(&self, sent: &Talk) -> Option<Item> {
         let Talk::Order(job, told) = *sent else { return None };
-        let after = |stamp| Item::new(format!("{} > {}", job.word(), truncate_to_micros(stamp))).coloured(job as u32);
+        let after =
+            |stamp| Item::new(format!("{} > {}", job.word(), truncate_to_micros(stamp))).coloured(job as u32);
         Some(told.map_or_else(|| job.item(None), after))
     }
 
@@ -194,7 +197,11 @@ impl Committer {
 
     fn commit(&mut self, (desk, stamp, job): (NodeId, HybridStamp, Job), cx: &mut Context<'_>) {
         cx.reply().send(desk, DONE, &Talk::Done(stamp));
-        cx.send(self.satellite, format!("{} {}", job.word(), truncate_to_micros(stamp)), &Talk::Stamped(stamp, job));
+        cx.send(
+            self.satellite,
+            format!("{} {}", job.word(), truncate_to_micros(stamp)),
+            &Talk::Stamped(stamp, job),
+        );
     }
 
     /// Commits the waiting job if its timestamp has certainly passed. Otherwise sets a timer to check again,

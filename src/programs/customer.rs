@@ -166,7 +166,9 @@ impl Actor for Customer {
 
     fn message(&mut self, _: NodeId, message: Message, cx: &mut Context<'_>) {
         let Message::Done { nth, value, .. } = message else { return };
-        let Some(PendingOperation { key, op, call, .. }) = self.open.take_if(|open| open.nth == nth) else { return };
+        let Some(PendingOperation { key, op, call, .. }) = self.open.take_if(|open| open.nth == nth) else {
+            return;
+        };
         cx.cancel_timer(TIMEOUT_TIMER);
         match op {
             Op::Write(value) => {

@@ -197,7 +197,11 @@ impl Front {
         for (index, backend) in self.plan.backends.iter().enumerate() {
             let has = self.under_way.iter().filter(|it| it.backend == index).count();
             let node = u32::from(backend.0);
-            if 2 * has > self.plan.places { cx.begin(HOLDS_MOST_SLOTS, node) } else { cx.end(HOLDS_MOST_SLOTS, node) }
+            if 2 * has > self.plan.places {
+                cx.begin(HOLDS_MOST_SLOTS, node)
+            } else {
+                cx.end(HOLDS_MOST_SLOTS, node)
+            }
         }
     }
 

@@ -241,7 +241,10 @@ impl Actor for Impulses {
         let (version, unit) = (card.version(), of_version(UNITS, card.version()));
         card.value("version", Item::new(format!("v{version}: {unit}")).coloured(version.into()));
         let size = if version == 1 { POUND } else { 1_000 };
-        card.maybe("fired", self.last_fired.map(|pounds| format!("{} {unit}", div_round(pounds * POUND, size))));
+        card.maybe(
+            "fired",
+            self.last_fired.map(|pounds| format!("{} {unit}", div_round(pounds * POUND, size))),
+        );
         let read = self.last_read.map(|read| match read {
             Ok((amount, version)) => Item::new(format!("{amount} {}", of_version(UNITS, version))),
             Err(version) => Item::new(format!("refused v{version}")).wrong(true),

@@ -398,7 +398,9 @@ impl LayoutChecker<'_> {
         let whole = bounds(pair.chain([area]).flat_map(corners)).unwrap_or(area);
         let is_tied = || {
             let mut leaders = self.lines.iter().filter(|(_, figure, _)| figure.class == "leader");
-            leaders.any(|(.., (from, to))| distance_to(whole, *from) == 0.0 && is_near(Rect::around(*to, (0.0, 0.0))))
+            leaders.any(|(.., (from, to))| {
+                distance_to(whole, *from) == 0.0 && is_near(Rect::around(*to, (0.0, 0.0)))
+            })
         };
         let is_astray = !own.is_empty() && !is_on_other && !is_near(whole) && !is_tied();
         let all = [

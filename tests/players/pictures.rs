@@ -123,7 +123,8 @@ pub fn named(model: &Model, light: &Spotlight) -> Vec<(Hit, String)> {
     let is_deed = |event: &&EventId| {
         matches!(trace.kind(**event), EventKind::Local | EventKind::Decide) && !marked.contains(event)
     };
-    let actions = light.named_events.iter().filter(is_deed).map(|&it| (Hit::Event(it), trace.spoken_label(it)));
+    let actions =
+        light.named_events.iter().filter(is_deed).map(|&it| (Hit::Event(it), trace.spoken_label(it)));
     messages.chain(actions).collect()
 }
 
@@ -163,7 +164,10 @@ pub fn faults(model: &Model) -> Vec<String> {
             !drawing.title.is_empty() && !drawing.description.is_empty(),
             "no title or description".to_owned(),
         );
-        check(text_table.rows.iter().all(|row| row.len() == text_table.head.len()), "the twin is ragged".to_owned());
+        check(
+            text_table.rows.iter().all(|row| row.len() == text_table.head.len()),
+            "the twin is ragged".to_owned(),
+        );
         check(!text_table.head.is_empty(), "no twin".to_owned());
         let is_inside = |it: Rect| {
             it.x >= -1.0

@@ -36,12 +36,14 @@ fn released_games_keep_their_stars_fix_numbers_and_outcomes() {
         let [fragment, released] = split(&line);
         let game = won(fragment);
         let spec = game.spec().expect("a puzzle");
-        let now = match (game.fix().map(|fix| spec.fixes[fix].is_sound), game.board().failed_assertion().is_some()) {
-            (None, _) if game.has_star() => "par",
-            (Some(true), false) => "holds",
-            (Some(false), true) => "fails",
-            _ => "something else",
-        };
+        let now =
+            match (game.fix().map(|fix| spec.fixes[fix].is_sound), game.board().failed_assertion().is_some())
+            {
+                (None, _) if game.has_star() => "par",
+                (Some(true), false) => "holds",
+                (Some(false), true) => "fails",
+                _ => "something else",
+            };
         assert_eq!(now, released, "{fragment}");
     }
 }

@@ -6,7 +6,7 @@ mod shell;
 
 use serde_json::Value;
 
-use shell::{json, lightcone, number, assert_rejected, rows, scenes};
+use shell::{assert_rejected, json, lightcone, number, rows, scenes};
 
 fn file(name: &str, text: &str) -> String {
     let path = format!("{}/commands-{name}", env!("CARGO_TARGET_TMPDIR"));

@@ -7,7 +7,7 @@ mod registers;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lightcone::analysis::practice::{Answer, Kind, Problem, Side, Size, MistakeKind, Task, log_part};
+use lightcone::analysis::practice::{Answer, Kind, MistakeKind, Problem, Side, Size, Task, log_part};
 use oracle::Oracle;
 
 const SEEDS: u64 = 1_000;
@@ -103,7 +103,10 @@ fn check_timestamp_grading(case: &Case, right: &[Vec<u32>]) {
 #[test]
 fn lamport_timestamp_grading_matches_the_oracle() {
     each(Kind::Lamport, |case| {
-        check_timestamp_grading(case, &Vec::from_iter(case.oracle.lamport().into_iter().map(|stamp| vec![stamp])));
+        check_timestamp_grading(
+            case,
+            &Vec::from_iter(case.oracle.lamport().into_iter().map(|stamp| vec![stamp])),
+        );
         for answer in [learner(case, 1, 1, |had, _, _| had), learner(case, 1, 1, |_, brought, _| brought)] {
             // Both mistakes give the same timestamp when the clocks differ by one.
             assert!(
@@ -146,7 +149,10 @@ fn happened_before_grading_matches_the_oracle() {
             Side::Concurrent => oracle.concurrent(event, pivot),
         });
         let slips = case.toggle_each(&right, &oracle.events(|event| event != pivot));
-        assert!(slips.contains(&MistakeKind::FurtherLeft) && slips.contains(&MistakeKind::MissedChain), "{name}");
+        assert!(
+            slips.contains(&MistakeKind::FurtherLeft) && slips.contains(&MistakeKind::MissedChain),
+            "{name}"
+        );
     });
 }
 
@@ -212,7 +218,10 @@ fn snapshot_grading_matches_the_oracle() {
         );
         let ordinary = problem.run.messages.iter().filter(|message| message.label.is_empty());
         let slips = case.toggle_each(&oracle.recorded(), &Vec::from_iter(ordinary.map(|message| message.to)));
-        assert!(slips.contains(&MistakeKind::InState) && slips.contains(&MistakeKind::BehindMarker), "{name}");
+        assert!(
+            slips.contains(&MistakeKind::InState) && slips.contains(&MistakeKind::BehindMarker),
+            "{name}"
+        );
     });
 }
 
@@ -322,7 +331,12 @@ fn consistency_model_grading_matches_the_oracle() {
         let Answer::History { chosen: key, .. } = problem.key() else { panic!("{name}") };
         for holds in (0..8).map(|bits| [1, 2, 4].map(|bit| bits & bit > 0)) {
             let slip = case.expect(&answer(holds, &key), holds == right);
-            let explained = [None, Some(MistakeKind::RealTime), Some(MistakeKind::TwoOrders), Some(MistakeKind::MissedChain)];
+            let explained = [
+                None,
+                Some(MistakeKind::RealTime),
+                Some(MistakeKind::TwoOrders),
+                Some(MistakeKind::MissedChain),
+            ];
             assert!(holds != [true; 3] || slip == explained[broken], "{name}: {slip:?}");
         }
         if broken >= 2 {

@@ -174,7 +174,12 @@ fn random_game(start: &Board, solver: Option<&Solver>, draw: &mut Draw) -> Board
         if let Some(solver) = solver {
             let words = |moves: &[Move]| BTreeSet::from_iter(moves.iter().map(|it| Move::write(&[*it])));
             let view = solver.view(&game).map(|(is_broken, moves)| (is_broken, words(&moves)));
-            assert_eq!(view, Some((game.failed_assertion().is_some(), words(&offers))), "{}", Move::write(&game.moves()));
+            assert_eq!(
+                view,
+                Some((game.failed_assertion().is_some(), words(&offers))),
+                "{}",
+                Move::write(&game.moves())
+            );
         }
         if !offers.is_empty() {
             game.play(pick(draw, &offers)).expect("it is offered");
@@ -198,27 +203,24 @@ fn solver_matches_naive_enumeration_and_its_proofs_survive_random_runs() {
         let mut solving = solver.search(&start);
         let verdict = solving.run();
         random_game(&start, Some(&solver), draw);
-        let kind = match (enumerate(&start, &program), &verdict) {
-            (Some(OracleVerdict::Broken(fewest)), Verdict::Breakable(way)) if way.len() == fewest => "broken",
-            (Some(OracleVerdict::BrokenLater), Verdict::BreakableLater(run)) => {
-                if run.close != FailureEnding::Halt {
-                    "endless"
-                } else {
-                    "broken later"
+        let kind =
+            match (enumerate(&start, &program), &verdict) {
+                (Some(OracleVerdict::Broken(fewest)), Verdict::Breakable(way)) if way.len() == fewest => {
+                    "broken"
                 }
-            }
-            (Some(OracleVerdict::Safe), Verdict::Safe) => {
-                if solving.sentence(&verdict).contains("Endless") {
-                    "proved endless"
-                } else {
-                    "proved"
+                (Some(OracleVerdict::BrokenLater), Verdict::BreakableLater(run)) => {
+                    if run.close != FailureEnding::Halt { "endless" } else { "broken later" }
                 }
-            }
-            // The enumeration only tries the board's own delays.
-            (Some(OracleVerdict::Safe), Verdict::Unproven(why)) if why.contains("other delays") => "other delays",
-            (None, _) => "too large",
-            (opinion, _) => panic!("{opinion:?} against {verdict:?}, {case}"),
-        };
+                (Some(OracleVerdict::Safe), Verdict::Safe) => {
+                    if solving.sentence(&verdict).contains("Endless") { "proved endless" } else { "proved" }
+                }
+                // The enumeration only tries the board's own delays.
+                (Some(OracleVerdict::Safe), Verdict::Unproven(why)) if why.contains("other delays") => {
+                    "other delays"
+                }
+                (None, _) => "too large",
+                (opinion, _) => panic!("{opinion:?} against {verdict:?}, {case}"),
+            };
         *counts.entry(kind).or_default() += 1;
         if verdict == Verdict::Safe {
             let bounded = Board::new(&start.run(), solving.budget());

@@ -51,8 +51,10 @@ struct Found {
 /// cached.
 fn found(name: &str) -> Found {
     static FOUND: Memo<Found> = Memo::new();
-    FOUND.get(name.to_owned(), || match searched(&texts::spec(&programs::known_bug_program(name)), TURNS, 1) {
-        (Searched::Counterexample { run, claim, .. }, states) => Found { run: *run, claim, states },
-        _ => panic!("{name}: nothing was found"),
+    FOUND.get(name.to_owned(), || {
+        match searched(&texts::spec(&programs::known_bug_program(name)), TURNS, 1) {
+            (Searched::Counterexample { run, claim, .. }, states) => Found { run: *run, claim, states },
+            _ => panic!("{name}: nothing was found"),
+        }
     })
 }

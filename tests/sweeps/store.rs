@@ -94,8 +94,11 @@ fn elect(members: usize, votes: usize, keeps_votes: bool, terms: u32, crashes: u
     let pace = Pace { beat: way, shortest: way, patience: way, spread: Duration::ZERO, orders: 0 };
     setup.spawn = Arc::new(move |node| Box::new(Member::new(node, &all, rules, pace)));
     let orders = Orders::new(setup, Powers { losses: 0, crashes });
-    let mut search =
-        Search::new(Elections { orders: &orders, members, last: 1 + terms }, ElectionState::has_two, 5_000_000);
+    let mut search = Search::new(
+        Elections { orders: &orders, members, last: 1 + terms },
+        ElectionState::has_two,
+        5_000_000,
+    );
     let outcome = search.run();
     assert_eq!(orders.doubts(), [""; 0], "nothing is left out");
     match outcome {

@@ -4,13 +4,13 @@
 mod flaws;
 mod truth;
 
-use lightcone::app::lab::debris::{self, Caption, Input, Key, CaptionTarget};
+use lightcone::app::lab::debris::{self, Caption, CaptionTarget, Input, Key};
 use lightcone::app::lab::undo;
 use lightcone::app::{Link, Model, Msg, restore, save};
 use lightcone::base::{EventId, NodeId};
 use lightcone::clocks::{Lamport, Vector};
-use lightcone::diagram::shape::Point;
 use lightcone::diagram::debris::Layout;
+use lightcone::diagram::shape::Point;
 use lightcone::scenes::debris::SCENE;
 use lightcone::scenes::debris::harness::{Clock, Harness, LAWS};
 use lightcone::scenes::debris::plan::{AddedMessage, Partition, Plan, tenths};
@@ -76,8 +76,9 @@ fn rescue_windows_span_24_pixels_and_no_message_solves_three_faults() {
     for fault in fallacies().filter(|it| *it != "secure") {
         let run = Run::of(with(&[fault]).spec()).expect("a readable run");
         let all = (0..3).flat_map(|from| (1..80).map(move |at| message(from, from + 1, at)));
-        let rescues_it =
-            |it: &AddedMessage| run.with(&run.plan_with(*it)).is_some_and(|it| it.rescued_from() == Some(fault));
+        let rescues_it = |it: &AddedMessage| {
+            run.with(&run.plan_with(*it)).is_some_and(|it| it.rescued_from() == Some(fault))
+        };
         let own = Vec::from_iter(all.filter(rescues_it));
         let (lane, mut model) = (own[0].from.index(), with(&[fault]));
         let first = layout(&model).point(lane, own[0].at.0 as f64 / 1e9);

@@ -9,7 +9,7 @@ use lightcone_course::board::Move;
 use lightcone_course::lesson::puzzle::PuzzleSpec;
 use lightcone_course::puzzle::{FixVerdict, FixVerifier};
 
-use crate::cli::shell::{json, lightcone, assert_rejected};
+use crate::cli::shell::{assert_rejected, json, lightcone};
 use crate::endings::{ending_faults, marks};
 use crate::games::{follow_hints, puzzle, puzzles, settle, survey_board};
 use crate::players::flaws::Survey;

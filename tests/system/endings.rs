@@ -115,7 +115,12 @@ pub fn marks(game: &Game) -> Vec<(usize, String)> {
 
 /// Returns the defects in the final picture of a fix. An incorrect fix must highlight the rule at fault, and
 /// a correct fix must show the good outcome.
-pub fn ending_faults(survey: &mut Survey, game: &Game, fix: &OfferedFix, (id, case): (&str, &str)) -> Vec<String> {
+pub fn ending_faults(
+    survey: &mut Survey,
+    game: &Game,
+    fix: &OfferedFix,
+    (id, case): (&str, &str),
+) -> Vec<String> {
     let (shown, spec) = (game.shown(), game.spec().expect("a puzzle"));
     let mut found = omissions(survey, id, case, &shown.view);
     let mut law = |holds: bool, flaw: &str| found.extend((!holds).then(|| format!("{id}, {case}: {flaw}")));

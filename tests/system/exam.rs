@@ -4,9 +4,9 @@
 use lightcone::analysis::practice::{Answer, Kind};
 use lightcone::scenes::lesson::syllabus::{self, puzzle_sets};
 use lightcone_app::paper::Print;
+use lightcone_app::practice::entry_points::{self, KINDS, PUZZLES};
 use lightcone_app::practice::exam::{Exam, Mark, Sitting};
 use lightcone_app::practice::room::{self, RoomExam};
-use lightcone_app::practice::entry_points::{self, KINDS, PUZZLES};
 use lightcone_app::practice::{Address, Attempt, authored};
 use lightcone_app::puzzle::Group;
 use lightcone_app::route::Route;

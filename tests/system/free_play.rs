@@ -187,7 +187,9 @@ fn an_early_timer_breaks_the_default_program_and_hints_lead_to_a_failure() {
 #[test]
 fn full_inbox_is_paginated_and_game_length_is_capped() {
     let mut game = open(free::address(&scene("heartbeats"))).1;
-    while let Some(made) = game.board().legal_moves().into_iter().rfind(|offer| offer.kind() == MoveKind::Ring) {
+    while let Some(made) =
+        game.board().legal_moves().into_iter().rfind(|offer| offer.kind() == MoveKind::Ring)
+    {
         game.update(GameMsg::Play(made));
     }
     assert_eq!(game.board().columns().len(), MAX_MOVES);

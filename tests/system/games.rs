@@ -219,7 +219,9 @@ fn crowded_board_stays_legible_and_tap_targets_keep_their_positions() {
     assert_eq!(game.shown().view.waiting.iter().filter(|it| it.lane == 0).count(), 8);
     let mut survey = Survey::new("#step crowd", 5);
     for nth in 0..30 {
-        let verb = [(3, MoveKind::Copy), (9, MoveKind::Lose), (20, MoveKind::Restart)].into_iter().find(|it| it.0 == nth);
+        let verb = [(3, MoveKind::Copy), (9, MoveKind::Lose), (20, MoveKind::Restart)]
+            .into_iter()
+            .find(|it| it.0 == nth);
         game.update(GameMsg::Tool(verb.map_or(MoveKind::Deliver, |it| it.1)));
         let before = ROOMS.map(|room| seats(&game, room));
         let taps = Vec::from_iter(game.shown().targets.into_iter().filter_map(|target| target.msg));

@@ -77,7 +77,8 @@ fn list_append_supports_all_key_and_element_types() {
                 format!(":f :txn, :value [[:r {key} nil]] -> :f :txn, :value [[:r {key} [{all}]]]")
             };
             let judged = |found: &str| {
-                sequential_history(&[&append(one), &append(other), &read(found)]).judge(Level::StrictlySerializable)
+                sequential_history(&[&append(one), &append(other), &read(found)])
+                    .judge(Level::StrictlySerializable)
             };
             assert!(judged(&format!("{one} {other}")).is_kept(), "{key} {one} {other}");
             assert!(judged(&format!("{other} {one}")).is_broken(), "{key} {one} {other}");

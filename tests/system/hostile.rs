@@ -3,7 +3,7 @@
 use lightcone::app::Model;
 use lightcone::base::{Duration, NodeId, TrueTime};
 use lightcone::scenes::sandbox;
-use lightcone::sim::{Act, PlannedFaultKind, MessageRef, PlannedFault};
+use lightcone::sim::{Act, MessageRef, PlannedFault, PlannedFaultKind};
 
 /// The maximum time allowed in a planned fault, in nanoseconds (50 days).
 const MAX_TIME: u64 = 50 * 24 * 60 * 60 * 1_000_000_000;
@@ -16,7 +16,9 @@ fn invalid_planned_fault_is_rejected_with_a_reason() {
     };
     let ambush = |after| PlannedFaultKind::Ambush { after: Duration(after) };
     assert_eq!(check(0, MAX_TIME, ambush(MAX_TIME)), Ok(()));
-    for (from, until, after) in [(2, 1, 0), (0, MAX_TIME + 1, 0), (u64::MAX, u64::MAX, 0), (0, 1, MAX_TIME + 1)] {
+    for (from, until, after) in
+        [(2, 1, 0), (0, MAX_TIME + 1, 0), (u64::MAX, u64::MAX, 0), (0, 1, MAX_TIME + 1)]
+    {
         assert!(check(from, until, ambush(after)).is_err_and(|why| why.contains("4320000 s")));
     }
     let (known, node) = (NodeId(0), NodeId(77));
@@ -24,8 +26,14 @@ fn invalid_planned_fault_is_rejected_with_a_reason() {
         PlannedFaultKind::Isolate { node, one_way: false },
         PlannedFaultKind::Cut { from: known, to: node },
         PlannedFaultKind::Crash { node, sends: None, down: None },
-        PlannedFaultKind::Late { message: MessageRef { from: node, to: known, nth: 0, copy: 0 }, by: Duration(1) },
-        PlannedFaultKind::Late { message: MessageRef { from: known, to: node, nth: 0, copy: 0 }, by: Duration(1) },
+        PlannedFaultKind::Late {
+            message: MessageRef { from: node, to: known, nth: 0, copy: 0 },
+            by: Duration(1),
+        },
+        PlannedFaultKind::Late {
+            message: MessageRef { from: known, to: node, nth: 0, copy: 0 },
+            by: Duration(1),
+        },
     ] {
         assert!(check(0, 1, fault).is_err_and(|why| why.contains("77")));
     }

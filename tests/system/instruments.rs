@@ -103,6 +103,7 @@ fn instruments_hide_the_answer_until_the_step_is_solved() {
         assert!(has(&solved(lesson, step), part), "{lesson}/{step}");
     }
     let queue = asked("2acc4a78/telemetry", "stale-requests");
-    let abandoned = shown(&queue, DESKTOP).text_table.rows.iter().filter(|row| row[3] == "nobody waits").count();
+    let abandoned =
+        shown(&queue, DESKTOP).text_table.rows.iter().filter(|row| row[3] == "nobody waits").count();
     assert_eq!((abandoned, has(&queue, "wasted")), (21, false));
 }

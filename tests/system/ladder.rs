@@ -294,7 +294,10 @@ fn linter_runs_a_custom_challenge_and_reports_its_errors() {
             "warning: the fix is over par; it meets `par: 0.0 messages, 10 ms`",
         ),
         (custom_lesson(""), "line 5: warning: a challenge should have a `hint:`"),
-        (custom_lesson(&run("par: 8,5 messages, 100 ms")), "is not a valid par; write `par: 8.5 messages, 100 ms`"),
+        (
+            custom_lesson(&run("par: 8,5 messages, 100 ms")),
+            "is not a valid par; write `par: 8.5 messages, 100 ms`",
+        ),
         (custom_lesson(&run("par: 8 messages, 100 ms, 3 kB")), "is not a valid par"),
         (custom_lesson(&run("par: 100 ms, 8 messages")), "is not a valid par"),
         (custom_lesson(&run("seed: one")), "\"one\" is not a valid seed"),

@@ -146,7 +146,11 @@ fn each_switch_has_an_immediate_distinct_and_reversible_visual_effect() {
         ]
     });
     let shapes = |engine: &Engine| -> Vec<_> {
-        shop_world(engine, &Ledger::of(engine), engine.now(), DEFAULT_SIZE, 1).drawing.shapes().cloned().collect()
+        shop_world(engine, &Ledger::of(engine), engine.now(), DEFAULT_SIZE, 1)
+            .drawing
+            .shapes()
+            .cloned()
+            .collect()
     };
     let spec = shop::round(1, Switches::default());
     let mut seen = vec![shapes(&spec.start())];

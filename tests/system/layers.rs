@@ -448,7 +448,12 @@ fn names(tokens: &[Token], package: &str, module: &[String]) -> Vec<Name> {
 
 /// Parses a use tree such as `a::b`, `a::{b, c::d}` or `*`, and appends each of its paths to `paths` with
 /// `prefix` prepended. Returns the index of the next token.
-fn parse_use_tree(tokens: &[Token], mut index: usize, prefix: &[String], paths: &mut Vec<Vec<String>>) -> usize {
+fn parse_use_tree(
+    tokens: &[Token],
+    mut index: usize,
+    prefix: &[String],
+    paths: &mut Vec<Vec<String>>,
+) -> usize {
     let mut path = prefix.to_vec();
     while let Some(token) = tokens.get(index) {
         match token.text.as_str() {

@@ -123,11 +123,21 @@ fn linter_reports_a_marked_answer_that_contradicts_the_run() {
     let moved = RETRIES.replace("- Once", "- **Once**");
     let false_fact = "line 17: error: the marked answer is not what the run shows: `count \"burned 1\" at Vega = 1` is false; the measured value is 2";
     assert_lint_reports(&moved, "**Twice**", "Twice", false_fact);
-    assert_lint_reports(&moved, "**Twice**", "Twice", "line 9: error: the run shows answer 2, but answer 1 is marked");
+    assert_lint_reports(
+        &moved,
+        "**Twice**",
+        "Twice",
+        "line 9: error: the run shows answer 2, but answer 1 is marked",
+    );
     // If the choices are numbers, a `shows` line without an answer number also identifies the correct one.
     let plain = moved.replace("shows 1: count \"burned 1\" at Vega = 1\nshows 2:", "shows:");
     assert_lint_reports(&plain, "**Twice**", "Twice", "line 9: error: the run shows answer 2");
-    assert_lint_reports(&RUMOUR.replace("- Yes", "- **Yes**"), "**No**", "No", "line 13: error: the run shows answer 2");
+    assert_lint_reports(
+        &RUMOUR.replace("- Yes", "- **Yes**"),
+        "**No**",
+        "No",
+        "line 13: error: the run shows answer 2",
+    );
 }
 
 #[test]
@@ -180,9 +190,24 @@ fn linter_reports_run_goal_and_figure_errors_with_line_numbers() {
     ] {
         assert_lint_reports(RETRIES, from, to, wanted);
     }
-    assert_lint_reports(RUMOUR, "alice -> carol", "alice -> carl", "line 9: error: there is no lane \"carl\"");
-    assert_lint_reports(RUMOUR, "select: \"sells\"", "select: \"buys\"", "line 21: error: the figure has no event");
-    assert_lint_reports(RUMOUR, "clock: vector", "shows: calm holds", "line 22: error: a figure has no claims");
+    assert_lint_reports(
+        RUMOUR,
+        "alice -> carol",
+        "alice -> carl",
+        "line 9: error: there is no lane \"carl\"",
+    );
+    assert_lint_reports(
+        RUMOUR,
+        "select: \"sells\"",
+        "select: \"buys\"",
+        "line 21: error: the figure has no event",
+    );
+    assert_lint_reports(
+        RUMOUR,
+        "clock: vector",
+        "shows: calm holds",
+        "line 22: error: a figure has no claims",
+    );
 }
 
 /// Returns a lesson with one question, whose marked answer is correct only if node C has no event with
@@ -201,9 +226,19 @@ fn linter_reports_an_unknown_label_without_suggesting_another_answer() {
     let rightly_marked = lesson_counting_label("failed").replace("**No**", "No").replace("Yes", "**Yes**");
     let report = lesson_file::lint("own.md", &rightly_marked).to_string();
     assert!(report.contains(unknown) && !report.contains("the run shows answer"), "{report}");
-    assert_lint_reports(&lesson_counting_label("failed call"), "", "", "line 7: error: the run shows answer 2");
+    assert_lint_reports(
+        &lesson_counting_label("failed call"),
+        "",
+        "",
+        "line 7: error: the run shows answer 2",
+    );
     // A label that belongs to another scene causes only a warning.
-    assert_lint_reports(&lesson_counting_label("burned 1"), "", "", "line 14: warning: no event of this lesson is labelled");
+    assert_lint_reports(
+        &lesson_counting_label("burned 1"),
+        "",
+        "",
+        "line 14: warning: no event of this lesson is labelled",
+    );
     for (from, to, line) in [
         ("{count \"burned 1\" at Vega}", "{count \"burnt 1\" at Vega}", 21),
         ("hint:", "tally: burns = count \"burnt\"\nbutton:", 33),
@@ -211,9 +246,19 @@ fn linter_reports_an_unknown_label_without_suggesting_another_answer() {
         ("hint:", "cut: burnt\nbutton:", 33),
         ("hint:", "shows: count \"burnt\" = 0 if reliable = held\nbutton:", 33),
     ] {
-        assert_lint_reports(RETRIES, from, to, &format!("line {line}: error: no event of this lesson is labelled \"burnt"));
+        assert_lint_reports(
+            RETRIES,
+            from,
+            to,
+            &format!("line {line}: error: no event of this lesson is labelled \"burnt"),
+        );
     }
-    assert_lint_reports(RUMOUR, "clock: vector", "shows: count \"buys shares\" = 0", "line 22: error: no event of this");
+    assert_lint_reports(
+        RUMOUR,
+        "clock: vector",
+        "shows: count \"buys shares\" = 0",
+        "line 22: error: no event of this",
+    );
 }
 
 #[test]

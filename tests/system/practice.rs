@@ -6,7 +6,7 @@ mod credit;
 mod given;
 mod later;
 
-use lightcone::analysis::practice::{Answer, Kind, Problem, Size, MistakeKind, log_part};
+use lightcone::analysis::practice::{Answer, Kind, MistakeKind, Problem, Size, log_part};
 use lightcone::diagram::event_diagram::{End, Gesture, Layout, Viewport};
 use lightcone_app::practice::{Address, Attempt, Feedback, working_box};
 use lightcone_app::route::Route;
@@ -230,8 +230,9 @@ fn corrupt_answer_is_rejected_or_graded_without_panicking() {
             else {
                 continue;
             };
-            marked +=
-                usize::from(problem.mark(&answer).is_err_and(|mistake| mistake.kind != MistakeKind::Unfinished));
+            marked += usize::from(
+                problem.mark(&answer).is_err_and(|mistake| mistake.kind != MistakeKind::Unfinished),
+            );
         }
     }
     assert!(marked > 300, "{marked}");

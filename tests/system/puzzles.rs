@@ -83,7 +83,11 @@ fn assert_solver_matches_engine(start: &Board, games: usize) -> Vec<&'static str
         loop {
             let (moves, offers) = (Move::write(&game.moves()), game.legal_moves());
             let (is_broken, searched) = solver.view(&game).unwrap_or_else(|| panic!("not followed: {moves}"));
-            assert_eq!((is_broken, sorted(&searched)), (game.failed_assertion().is_some(), sorted(&offers)), "{moves}");
+            assert_eq!(
+                (is_broken, sorted(&searched)),
+                (game.failed_assertion().is_some(), sorted(&offers)),
+                "{moves}"
+            );
             let Some(offer) = offers.get(draw.below(offers.len().max(1) as u64) as usize) else { break };
             game.play(*offer).expect("it is offered");
         }
@@ -95,7 +99,8 @@ fn assert_solver_matches_engine(start: &Board, games: usize) -> Vec<&'static str
 #[test]
 fn the_search_and_the_engine_agree_on_random_games() {
     let [plain, fifo] = awkward_boards();
-    let claims = [assert_solver_matches_engine(&plain, 200), assert_solver_matches_engine(&fifo, 100)].concat();
+    let claims =
+        [assert_solver_matches_engine(&plain, 200), assert_solver_matches_engine(&fifo, 100)].concat();
     for claim in ["always", "at-end", "handlers"] {
         assert!(claims.contains(&claim), "no game breaks {claim}");
     }
@@ -181,7 +186,10 @@ fn board_enforces_its_budget_and_rejected_moves_change_nothing() {
     let before = game.run().tape;
     assert!(game.play(Move::Restart(NodeId(0))).is_err() && game.run().tape == before);
     game.undo();
-    assert_eq!((Move::write(&game.moves()).as_str(), game.remaining_budget().restarts), ("c0.1.0-d0.1.0.1", 1));
+    assert_eq!(
+        (Move::write(&game.moves()).as_str(), game.remaining_budget().restarts),
+        ("c0.1.0-d0.1.0.1", 1)
+    );
     for text in ["d", "d0.1", "x0.1.2", "t", "t0.1", "é1", "t0--t0", "d0.1.99999"] {
         assert_eq!(Move::read(text), None, "{text}");
     }
@@ -219,7 +227,10 @@ fn built_in_puzzles_are_solvable_complete_and_hard_enough() {
             assert_eq!((replay.moves(), fits), (won.moves(), true), "{id}");
             for fix in 0..spec.fixes.len() {
                 let (replay, _) = puzzle::replayed(&won, &spec.board(Some(fix)));
-                assert!(replay.failed_assertion().is_some() || replay.waiting().is_empty(), "{id}: cure {fix}");
+                assert!(
+                    replay.failed_assertion().is_some() || replay.waiting().is_empty(),
+                    "{id}: cure {fix}"
+                );
             }
             ids.push(id);
         }

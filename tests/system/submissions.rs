@@ -129,7 +129,10 @@ fn failing_run_is_kept_and_rechecked_after_each_edit() {
     // A saved session contains the failing run, but not the submission.
     for mut model in [restore(&save(&model)).expect("it was saved"), model] {
         model.run_program(&text("once/right"), false);
-        assert_eq!((view(&model).standing, screen::caption(&model).is_failure), (SubmissionStatus::Survives, false));
+        assert_eq!(
+            (view(&model).standing, screen::caption(&model).is_failure),
+            (SubmissionStatus::Survives, false)
+        );
         assert_eq!((model.spec().tape, model.spec().settings()), (failing.tape.clone(), failing.settings()));
         assert_eq!(drawn(&model, DESKTOP, "bar").len(), blamed.len());
         model.show_first_run();
@@ -145,7 +148,10 @@ fn passed_submission_shows_its_score_until_the_program_changes() {
     let first = model.submitted().cloned().expect("it waits for its result");
     model.judge_submission(first.program().expect("a text"), challenge::submit(&first, None));
     let SubmissionView { standing, figures, remark, .. } = view(&model);
-    assert_eq!((standing, figures[0].value.as_str(), &figures[0].par), (SubmissionStatus::Passed, "0.0", &None));
+    assert_eq!(
+        (standing, figures[0].value.as_str(), &figures[0].par),
+        (SubmissionStatus::Passed, "0.0", &None)
+    );
     assert_eq!((&figures[1].value, remark), (&format!("{} ms", pass.score.ms), pass.tried));
     model.run_program(&(text("once/right") + "\n"), false);
     assert_eq!((view(&model).standing, view(&model).figures), (SubmissionStatus::Open, Vec::new()));
@@ -186,7 +192,10 @@ fn submission_result_is_discarded_after_cancelling_or_editing() {
     assert_eq!(view(&model).standing, SubmissionStatus::Open);
     model.submit();
     model.judge_submission(&wrong, result());
-    assert_eq!((view(&model).standing, model.program()), (SubmissionStatus::Running, Some(&*text("once/right"))));
+    assert_eq!(
+        (view(&model).standing, model.program()),
+        (SubmissionStatus::Running, Some(&*text("once/right")))
+    );
 }
 
 #[test]

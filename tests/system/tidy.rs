@@ -23,7 +23,8 @@ const MAX_LINES: usize = 600;
 const LONG: [(&str, usize, &str); 0] = [];
 
 /// Extensions of the source, documentation and configuration files to check.
-const SOURCE_EXTENSIONS: &[&str] = &["rs", "toml", "md", "html", "css", "js", "mjs", "json", "svg", "lock", ""];
+const SOURCE_EXTENSIONS: &[&str] =
+    &["rs", "toml", "md", "html", "css", "js", "mjs", "json", "svg", "lock", ""];
 
 #[test]
 fn every_rust_file_starts_with_a_module_comment() {

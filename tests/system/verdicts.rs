@@ -96,7 +96,11 @@ fn correct_programs_with_heartbeats_and_retries_are_proved() {
         &["Proved by trying every order", "Endless runs were judged"],
     );
     let answers = replace_existing(RETRY, "if !self.seen {", "{");
-    assert_verdict_contains(&answers, "lose 2", &["Proved", "8 timers, 2 lost messages", "a limit that the search set itself"]);
+    assert_verdict_contains(
+        &answers,
+        "lose 2",
+        &["Proved", "8 timers, 2 lost messages", "a limit that the search set itself"],
+    );
     assert_verdict_contains(DETECTOR, "lose 1, ring 4", &["Proved", "4 timers"]);
     // The timer that ends the exchange eventually fires, even though a message is always pending.
     let until_tick = "if self.n == 0 { net.send(from, Message::Hi); }";
@@ -113,11 +117,20 @@ fn non_repeating_run_is_simulated_to_a_limit_stated_in_the_verdict() {
         program(&format!("self.n = {first}; {TICK}"), &format!("self.now += 1; {TICK}"), "", ENDS_AT_ONE)
     };
     assert_verdict_contains(&counting(1), "ring 2", &["Proved", "followed for at least 200 moves"]);
-    assert_verdict_contains(&counting(0), "ring 2", &["Broken by a run of 30 moves", "fails when its time is up"]);
+    assert_verdict_contains(
+        &counting(0),
+        "ring 2",
+        &["Broken by a run of 30 moves", "fails when its time is up"],
+    );
     let flipping = replace_existing(&counting(0), "self.now += 1;", "self.now += 1; self.n = 1 - self.n;");
-    assert_verdict_contains(&flipping, "ring 2", &["Undecided, because “at_end” holds only at times", "; try "]);
+    assert_verdict_contains(
+        &flipping,
+        "ring 2",
+        &["Undecided, because “at_end” holds only at times", "; try "],
+    );
     // The condition eventually holds, although later than the default run would end.
-    let slow = replace_existing(&counting(0), "self.now += 1;", "self.now += 1; self.n = (self.now > 300) as u8;");
+    let slow =
+        replace_existing(&counting(0), "self.now += 1;", "self.now += 1; self.n = (self.now > 300) as u8;");
     assert_verdict_contains(&slow, "ring 2", &["Proved"]);
     let busy = "net.send(0, Message::Hi);";
     let starving = program(&format!("self.n = 1; {busy} {TICK}"), "self.n = 0;", busy, ENDS_AT_ONE);
@@ -127,13 +140,19 @@ fn non_repeating_run_is_simulated_to_a_limit_stated_in_the_verdict() {
 #[test]
 fn failure_beyond_the_move_limit_is_found_and_replayed() {
     let counting = program(TICK, &format!("self.n += 1; {TICK}"), "", "");
-    assert_verdict_contains(&counting, "", &["Proved only for runs with at most 8 timers", "overflows after 256 timeouts"]);
+    assert_verdict_contains(
+        &counting,
+        "",
+        &["Proved only for runs with at most 8 timers", "overflows after 256 timeouts"],
+    );
     // With `ends: 30 s`, the default run lasts long enough to overflow.
     let start = board(&format!("// ends: 30 s\n{counting}"), "");
     let Verdict::BreakableLater(run) = search(&start).0 else { panic!("no overflow") };
     assert_eq!((run.length(), run.close), (256, FailureEnding::Halt));
     assert!(
-        start.continued(&run).is_ok_and(|end| end.failed_assertion().is_some_and(|harm| harm.what.contains("overflow")))
+        start
+            .continued(&run)
+            .is_ok_and(|end| end.failed_assertion().is_some_and(|harm| harm.what.contains("overflow")))
     );
 }
 
@@ -150,13 +169,18 @@ fn timers_of_one_node_fire_only_in_feasible_orders() {
     let overtaking = "if name == \"long\" && self.now == 1 { self.n = 2; } self.now = 0;";
     let on_answer = replace_existing(on_answer, "else {", "else { self.now = 1;");
     let text = program(&format!("{HI} net.timer(\"long\", 900);"), overtaking, &on_answer, NEVER_TWO);
-    assert_verdict_contains(&text, "", &["Undecided, because a check fails if a node's timers ring in an order", "; try "]);
+    assert_verdict_contains(
+        &text,
+        "",
+        &["Undecided, because a check fails if a node's timers ring in an order", "; try "],
+    );
     assert_verdict_contains(&format!("// delay: 400 ms\n{text}"), "", &["Broken by a run of 3 moves."]);
 }
 
 #[test]
 fn only_values_read_from_net_count_as_clock_or_randomness_use() {
-    let verdict = |timer: &str, parts| assert_verdict_contains(&program(TICK, timer, "", NEVER_TWO), "", parts);
+    let verdict =
+        |timer: &str, parts| assert_verdict_contains(&program(TICK, timer, "", NEVER_TWO), "", parts);
     verdict("let (wall, seed) = (1, 2); self.now = wall + seed; println!(\"now at random\");", &["Proved"]);
     verdict(
         "let other = &*net; self.now = other.now;",
@@ -193,7 +217,10 @@ fn fix_that_loops_forever_gets_a_lint_warning_and_shows_its_cycle() {
     assert!(report.contains("warning") && !report.contains("error:"), "{report}");
     assert!(report.contains("a run breaks this fix") && report.contains("repeats for ever"), "{report}");
     assert_eq!(
-        lesson_file::lint("lamp.md", &replace_existing(LESSON, "holds:", "fails:")).to_string().matches("fix (").count(),
+        lesson_file::lint("lamp.md", &replace_existing(LESSON, "holds:", "fails:"))
+            .to_string()
+            .matches("fix (")
+            .count(),
         0
     );
 

@@ -28,7 +28,7 @@ use crate::page::{Form, module};
 use crate::{TaskResult, say, tools};
 use browser::Page;
 use job::Job;
-use parts::{Prerequisite, Chosen, LONG, Selection, Size};
+use parts::{Chosen, LONG, Prerequisite, Selection, Size};
 use passed::Passed;
 use plan::{Plan, Step};
 use report::Report;
@@ -100,7 +100,9 @@ fn run(selection: &Selection, is_resumed: bool) -> TaskResult {
     };
     let mut built = Ok(());
     for (nth, part) in (1..).zip(parts) {
-        if let Some(Err(why)) = tools.take_if(|_| part.after != Prerequisite::Nothing).map(|job| report.join(job)) {
+        if let Some(Err(why)) =
+            tools.take_if(|_| part.after != Prerequisite::Nothing).map(|job| report.join(job))
+        {
             // Only warn here. The part that needs the tool retries and reports the failure.
             say::warning(&why);
         }

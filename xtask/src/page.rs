@@ -270,7 +270,11 @@ fn build(form: BuildMode, base: Option<&BaseUrl>) -> TaskResult<Page> {
 
 /// Compiles the page's WebAssembly modules and chunks. They are post-processed in parallel, because the
 /// optimiser uses only one core.
-fn modules(form: BuildMode, is_bare: bool, optimiser: Option<&Optimiser>) -> TaskResult<([Module; 4], Vec<Chunk>)> {
+fn modules(
+    form: BuildMode,
+    is_bare: bool,
+    optimiser: Option<&Optimiser>,
+) -> TaskResult<([Module; 4], Vec<Chunk>)> {
     let optimise = |mut module: Module| {
         if let Some(optimiser) = optimiser {
             let (wasm, script) =

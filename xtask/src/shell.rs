@@ -66,7 +66,8 @@ pub fn cargo() -> Command {
 /// # Errors
 /// Fails if the command cannot be started or exits unsuccessfully. The message includes the command line.
 pub fn run(command: &mut Command) -> TaskResult {
-    let status = command.status().map_err(|why| format!("cannot start `{}`: {why}", command_line(command)))?;
+    let status =
+        command.status().map_err(|why| format!("cannot start `{}`: {why}", command_line(command)))?;
     if status.success() { Ok(()) } else { Err(format!("`{}` failed ({status})", command_line(command))) }
 }
 

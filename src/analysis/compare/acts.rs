@@ -27,7 +27,11 @@ pub(super) fn hash_key((kind, word, number, message): &EventKey) -> usize {
 
 /// Calls `visit` for each pair of events with equal keys, one from each list. The nth occurrence of a key in
 /// `ours` is paired with its nth occurrence in `theirs`.
-pub(super) fn pair(ours: &mut KeyedEvents, theirs: &mut KeyedEvents, mut visit: impl FnMut(EventId, EventId)) {
+pub(super) fn pair(
+    ours: &mut KeyedEvents,
+    theirs: &mut KeyedEvents,
+    mut visit: impl FnMut(EventId, EventId),
+) {
     ours.order();
     theirs.order();
     let mut rest = theirs.as_slice();

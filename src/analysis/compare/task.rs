@@ -164,8 +164,7 @@ impl ComparisonTask {
                 heaps[heap][side].push((act, event));
             }
         }
-        let next =
-            if to < max { Stage::Heaps { node, at: to, heaps } } else { Stage::Pairs { node, heaps } };
+        let next = if to < max { Stage::Heaps { node, at: to, heaps } } else { Stage::Pairs { node, heaps } };
         (to - at, next)
     }
 

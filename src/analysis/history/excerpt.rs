@@ -25,7 +25,9 @@ fn visible_writes(
     }
     let elements = |value| whole.history.text(value).split_inclusive(ELEMENT_TERMINATOR);
     let appended = |index| match action(index) {
-        Action::Append(more) if whole.history.text(more).ends_with(ELEMENT_TERMINATOR) => elements(more).next(),
+        Action::Append(more) if whole.history.text(more).ends_with(ELEMENT_TERMINATOR) => {
+            elements(more).next()
+        }
         _ => None,
     };
     if writes.iter().all(|&it| action(it).stored().is_some()) {

@@ -70,7 +70,8 @@ pub(super) fn add_edges(
     for &item in order.iter().rev() {
         let own = &items[item as usize];
         let rank = if own.steps.is_empty() { u32::MAX } else { own.rank };
-        items[item as usize].rank = own.successors.iter().map(|&it| items[it as usize].rank).fold(rank, u32::min);
+        items[item as usize].rank =
+            own.successors.iter().map(|&it| items[it as usize].rank).fold(rank, u32::min);
     }
     Ok(())
 }

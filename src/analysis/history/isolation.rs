@@ -10,8 +10,8 @@ use std::collections::BTreeMap;
 use lightcone_engine::base::Sort;
 
 use super::constraints::Item;
-use super::search::{SearchOutcome, MAX_STEPS, search};
-use super::solver::{BUILD_COST, MAX_SMALL, Outcome, KeyHistory, Subproblem, Solver, few_steps, in_rounds};
+use super::search::{MAX_STEPS, SearchOutcome, search};
+use super::solver::{BUILD_COST, KeyHistory, MAX_SMALL, Outcome, Solver, Subproblem, few_steps, in_rounds};
 use super::transactions::{self, Precedence, Transaction};
 use super::{Budget, Level, Line, Value, anomalies, forced};
 
@@ -173,7 +173,8 @@ impl Solver<'_> {
     fn broken_key(&self, level: Level, kept: &[bool], budget: &mut Budget<'_>) -> Option<Vec<usize>> {
         let is_refuted = |part: &&KeyHistory| {
             let own = transactions::group(&part.operations, &part.kept);
-            self.search(&own, level, Precedence::None, 1, few_steps(own.len()), budget) == SearchOutcome::Nothing
+            self.search(&own, level, Precedence::None, 1, few_steps(own.len()), budget)
+                == SearchOutcome::Nothing
         };
         self.parts(self.operations, kept).iter().find(is_refuted).map(KeyHistory::suspects)
     }

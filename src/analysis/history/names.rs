@@ -129,7 +129,9 @@ impl Solver<'_> {
             Action::Append(more) => {
                 let before = self.history.text(found).strip_suffix(self.history.text(more));
                 before.is_some_and(|it| {
-                    it.is_empty() || it.ends_with(ELEMENT_TERMINATOR) || !self.history.text(more).ends_with(ELEMENT_TERMINATOR)
+                    it.is_empty()
+                        || it.ends_with(ELEMENT_TERMINATOR)
+                        || !self.history.text(more).ends_with(ELEMENT_TERMINATOR)
                 })
             }
             write => write.stored() == Some(found),

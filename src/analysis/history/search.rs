@@ -109,7 +109,9 @@ pub(super) fn search(
     if !budget.spend(setup + initial.len()) {
         return SearchOutcome::Undecided;
     }
-    let Some(demand) = Demand::of(items, initial.len(), texts, budget) else { return SearchOutcome::Undecided };
+    let Some(demand) = Demand::of(items, initial.len(), texts, budget) else {
+        return SearchOutcome::Undecided;
+    };
     let mut search = Search::new(items, texts, initial, demand);
     let found = search.run(max_steps, budget);
     budget.spend(search.work);
@@ -143,7 +145,8 @@ impl<'a> Search<'a> {
             idle: vec![None; initial.len()],
             has_refusal,
             is_read_only: items.iter().map(Item::is_read_only).collect(),
-            open: items.iter().zip(&looks).filter(|(item, looks)| **looks && !item.is_optional).count() as u32,
+            open: items.iter().zip(&looks).filter(|(item, looks)| **looks && !item.is_optional).count()
+                as u32,
             looks,
             waits,
             next: vec![count as u32; count + 1],

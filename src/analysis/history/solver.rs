@@ -132,7 +132,13 @@ impl Solver<'_> {
     }
 
     /// Searches the items of one key, and converts the resulting ordering to the history's operation indices.
-    fn search_key(&self, part: &KeyHistory, items: &[Item], max_steps: usize, budget: &mut Budget<'_>) -> SearchOutcome {
+    fn search_key(
+        &self,
+        part: &KeyHistory,
+        items: &[Item],
+        max_steps: usize,
+        budget: &mut Budget<'_>,
+    ) -> SearchOutcome {
         match search(items, self.texts, &[self.initial], max_steps, budget) {
             SearchOutcome::Order(order) => SearchOutcome::Order(part.in_history(order)),
             other => other,

@@ -43,7 +43,9 @@ impl Solver<'_> {
         if Level::ISOLATION.contains(&level) {
             let excerpt = Excerpt::of(self, some, budget);
             let solver = excerpt.solver(self);
-            return Some(solver.judge(level, &solver.mask(&excerpt.in_excerpt(some)), steps, budget).is_broken());
+            return Some(
+                solver.judge(level, &solver.mask(&excerpt.in_excerpt(some)), steps, budget).is_broken(),
+            );
         }
         Some(self.judge(level, &self.mask(some), steps, budget).is_broken())
     }

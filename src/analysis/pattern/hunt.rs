@@ -7,7 +7,7 @@
 use lightcone_engine::base::{EventId, MessageId, NodeId, Sort};
 use lightcone_engine::sim::{EventKind, MessageState, Trace};
 
-use super::{Matches, Pattern, Role, EventMatcher};
+use super::{EventMatcher, Matches, Pattern, Role};
 use crate::Causality;
 
 /// The state of a backtracking search for a pattern.

@@ -4,7 +4,7 @@ use lightcone_words::{say, translated};
 
 use super::figure::Figure;
 use super::stamps::Clock;
-use super::{GradeResult, Mistake, Row, MistakeKind};
+use super::{GradeResult, Mistake, MistakeKind, Row};
 
 /// Returns whether the figure makes a good problem: every message changes a vector, and one raises several
 /// entries, so that its sender is not obvious.

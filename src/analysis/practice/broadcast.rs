@@ -4,7 +4,7 @@
 use lightcone_words::{say, translated};
 
 use super::figure::Figure;
-use super::{GradeResult, Order, MistakeKind, Task, delivery};
+use super::{GradeResult, MistakeKind, Order, Task, delivery};
 use crate::lettered::Run;
 
 /// Returns the first `(send, lane)` for which the lane does not receive the message exactly once. The

@@ -4,7 +4,7 @@ use lightcone_words::{say, translated};
 
 use super::builder::Builder;
 use super::figure::{Figure, events_on, id};
-use super::{Kind, GradeResult, Mistake, Order, MistakeKind, delivery, is_misleading};
+use super::{GradeResult, Kind, Mistake, MistakeKind, Order, delivery, is_misleading};
 use crate::lettered::Run;
 
 /// A property that the learner's drawn run must have.
@@ -148,9 +148,9 @@ impl Property {
             Self::Relay => pairs
                 .find(|&pair| is_relayed(figure, pair))
                 .map(|(first, second)| figure.chain(first, second)),
-            Self::LowerStamp => {
-                pairs.find(|&pair| is_concurrent_with_different_stamps(figure, pair)).map(|it| vec![it.0, it.1])
-            }
+            Self::LowerStamp => pairs
+                .find(|&pair| is_concurrent_with_different_stamps(figure, pair))
+                .map(|it| vec![it.0, it.1]),
             Self::Vector => {
                 figure.events().find(|&event| figure.causality.vector(id(event)) == VECTOR).map(|it| vec![it])
             }
@@ -234,7 +234,8 @@ fn is_concurrent(figure: &Figure, one: usize, other: usize) -> bool {
 fn bystander(figure: &Figure) -> Option<[usize; 3]> {
     figure.run.messages.iter().find_map(|message| {
         let (from, to) = (message.from, message.to);
-        let event = figure.events().find(|&it| is_concurrent(figure, it, from) && is_concurrent(figure, it, to))?;
+        let event =
+            figure.events().find(|&it| is_concurrent(figure, it, from) && is_concurrent(figure, it, to))?;
         Some([event, from, to])
     })
 }

@@ -5,7 +5,7 @@ use lightcone_engine::sim::Trace;
 use lightcone_words::{say, translated};
 
 use super::figure::{Figure, events_on, id};
-use super::{GradeResult, Mistake, Size, MistakeKind, Task};
+use super::{GradeResult, Mistake, MistakeKind, Size, Task};
 use crate::lettered::Run;
 use crate::{Causality, Frontier};
 
@@ -113,8 +113,18 @@ fn mark_moved(figure: &Figure, given: &[usize], counts: &[usize]) -> GradeResult
     if let Some(breach) = frontier(counts).breach(&figure.trace, &figure.causality) {
         let ends = [breach.sent.index(), breach.received.index()];
         let [send, receive] = ends.map(|event| figure.name(event));
-        return Err(Mistake::new(MistakeKind::Orphan, say!("practice.cut.still-orphan", send, receive), &ends, &[]));
+        return Err(Mistake::new(
+            MistakeKind::Orphan,
+            say!("practice.cut.still-orphan", send, receive),
+            &ends,
+            &[],
+        ));
     }
     let Some(lost) = first_between(counts, &reduced(figure, given)) else { return Ok(()) };
-    Err(Mistake::new(MistakeKind::TooEarly, say!("practice.cut.too-early", event = figure.name(lost)), &[lost], &[]))
+    Err(Mistake::new(
+        MistakeKind::TooEarly,
+        say!("practice.cut.too-early", event = figure.name(lost)),
+        &[lost],
+        &[],
+    ))
 }

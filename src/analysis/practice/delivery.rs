@@ -131,7 +131,9 @@ impl Order {
             (Self::Fifo | Self::Causal, None) => {
                 (MistakeKind::Other, translated!("practice.delivery.in-order").to_owned())
             }
-            (Self::Total, _) => (MistakeKind::Unconstrained, translated!("practice.delivery.is-total").to_owned()),
+            (Self::Total, _) => {
+                (MistakeKind::Unconstrained, translated!("practice.delivery.is-total").to_owned())
+            }
         };
         Mistake::new(slip, says, &[], &tempting.map(Pair::events).unwrap_or_default())
     }
@@ -175,11 +177,17 @@ pub(super) fn mark(figure: &Figure, holds: [Option<bool>; 3], chosen: &[usize]) 
     };
     let (first, second) = (figure.name(first), figure.name(second));
     Err(match pairs(figure).into_iter().find(is_chosen) {
-        Some(pair) => {
-            Mistake::new(MistakeKind::Other, say!("practice.delivery.harmless", first, second), &pair.events(), &[])
-        }
-        None => {
-            Mistake::new(MistakeKind::Unconstrained, say!("practice.delivery.apart", first, second), chosen, &[])
-        }
+        Some(pair) => Mistake::new(
+            MistakeKind::Other,
+            say!("practice.delivery.harmless", first, second),
+            &pair.events(),
+            &[],
+        ),
+        None => Mistake::new(
+            MistakeKind::Unconstrained,
+            say!("practice.delivery.apart", first, second),
+            chosen,
+            &[],
+        ),
     })
 }

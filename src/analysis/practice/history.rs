@@ -7,7 +7,7 @@ use lightcone_engine::base::Sort;
 use lightcone_words::{say, translated};
 
 use super::generate::ProblemRng;
-use super::{Answer, GradeResult, Mistake, Size, MistakeKind, Task};
+use super::{Answer, GradeResult, Mistake, MistakeKind, Size, Task};
 use crate::history::{Action, History, Level, Verdict};
 
 /// The levels that a problem asks about, in the order in which an answer lists them. Each implies the next.
@@ -202,7 +202,10 @@ fn why_broken(all: &[Operation], level: Level) -> Box<Mistake> {
                 it.is_write && it.register() == all[read].register() && it.value != all[read].value
             };
             let write = clash.iter().rfind(|&&nth| replaces(&all[nth])).map_or(read, |nth| *nth);
-            (MistakeKind::MissedChain, say!("practice.history.overwritten", write = name(write), read = name(read)))
+            (
+                MistakeKind::MissedChain,
+                say!("practice.history.overwritten", write = name(write), read = name(read)),
+            )
         }
         _ => return fallback_explanation(all, level),
     };
@@ -329,8 +332,9 @@ pub(super) fn mark(all: &[Operation], holds: [Option<bool>; 3], chosen: &[usize]
     if holds.contains(&None) {
         return Mistake::unfinished(translated!("practice.history.unjudged"));
     }
-    let wrong =
-        |slip: MistakeKind, says: &str, evidence: &[usize]| Err(Mistake::new(slip, says.to_owned(), &[], evidence));
+    let wrong = |slip: MistakeKind, says: &str, evidence: &[usize]| {
+        Err(Mistake::new(slip, says.to_owned(), &[], evidence))
+    };
     if !holds.is_sorted() {
         return wrong(MistakeKind::Other, translated!("practice.history.implied"), &[]);
     }

@@ -6,7 +6,7 @@ use lightcone_words::{say, translated};
 
 use super::figure::Figure;
 use super::wording::stamp;
-use super::{GradeResult, Mistake, Size, MistakeKind, Task, broadcast, delivery};
+use super::{GradeResult, Mistake, MistakeKind, Size, Task, broadcast, delivery};
 
 /// The result of running the causal multicast algorithm on a figure.
 pub(super) struct Replay {
@@ -105,8 +105,11 @@ pub(super) fn mark(figure: &Figure, given: &[(usize, usize)]) -> GradeResult {
         let (slip, says, evidence) = match (until(given, arrival), until(&replay.waits, arrival)) {
             (given, right) if given == right => continue,
             (Some(_), None) => {
-                let slip =
-                    if overtakers(figure).any(|it| it == arrival) { MistakeKind::FurtherLeft } else { MistakeKind::Other };
+                let slip = if overtakers(figure).any(|it| it == arrival) {
+                    MistakeKind::FurtherLeft
+                } else {
+                    MistakeKind::Other
+                };
                 (slip, say!("practice.holdback.at-once", event, brings, lane, had), vec![])
             }
             (Some(given), Some(right)) if given > right => (

@@ -8,7 +8,7 @@
 use lightcone_words::{say, translated};
 
 use super::generate::ProblemRng;
-use super::{Answer, GradeResult, Mistake, Size, MistakeKind, Task};
+use super::{Answer, GradeResult, Mistake, MistakeKind, Size, Task};
 
 /// The number of servers in a generated problem.
 const SERVERS: usize = 5;
@@ -190,10 +190,14 @@ pub(super) fn mark(
             let (server, voters) = (&lanes[winner], names(lanes, &voters(logs, winner)));
             let why = say!("practice.raft-logs.overwrites", server, voters);
             match holders.len() {
-                copies if copies >= majority(logs) => {
-                    (MistakeKind::CountedCopies, say!("practice.raft-logs.majority", index, term, why), vec![winner])
+                copies if copies >= majority(logs) => (
+                    MistakeKind::CountedCopies,
+                    say!("practice.raft-logs.majority", index, term, why),
+                    vec![winner],
+                ),
+                _ => {
+                    (MistakeKind::Other, say!("practice.raft-logs.minority", index, term, why), vec![winner])
                 }
-                _ => (MistakeKind::Other, say!("practice.raft-logs.minority", index, term, why), vec![winner]),
             }
         }
     };

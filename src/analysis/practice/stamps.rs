@@ -5,7 +5,7 @@ use lightcone_engine::sim::Trace;
 use lightcone_words::{say, translated};
 
 use super::figure::{Figure, id};
-use super::{Answer, GradeResult, Mistake, Row, Size, MistakeKind};
+use super::{Answer, GradeResult, Mistake, MistakeKind, Row, Size};
 use crate::Causality;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -107,13 +107,23 @@ impl Update {
 
 /// Classifies the mistake in the Lamport timestamp `given` for an event of any trace. Returns `None` if it is
 /// correct.
-pub fn lamport_mistake(trace: &Trace, causality: &Causality, event: EventId, given: u64) -> Option<MistakeKind> {
+pub fn lamport_mistake(
+    trace: &Trace,
+    causality: &Causality,
+    event: EventId,
+    given: u64,
+) -> Option<MistakeKind> {
     let stamp = |event: Option<EventId>| vec![event.map_or(0, |event| causality.lamport(event) as u32)];
     let send = trace.cause_elsewhere(event);
-    let update =
-        Update { own: 0, sender: send.map(|_| 0), previous: stamp(trace.previous(event)), received: stamp(send) };
+    let update = Update {
+        own: 0,
+        sender: send.map(|_| 0),
+        previous: stamp(trace.previous(event)),
+        received: stamp(send),
+    };
     // An event of an imported log may have more than these two direct causes.
-    (given != causality.lamport(event)).then(|| update.mistake_kind(&[given as u32]).unwrap_or(MistakeKind::Other))
+    (given != causality.lamport(event))
+        .then(|| update.mistake_kind(&[given as u32]).unwrap_or(MistakeKind::Other))
 }
 
 /// Explains a common mistake that applies to both Lamport and vector clocks, or returns `None` for other
@@ -145,7 +155,8 @@ pub(super) fn has_trap(figure: &Figure, clock: Clock, size: Size) -> bool {
     let has_trap = match clock {
         // If the clocks differ by one, a forgotten maximum is indistinguishable from a forgotten increment.
         Clock::Lamport => {
-            any(&|update| update.received[0] > update.previous[0] + 1) && any(&|update| update.previous > update.received)
+            any(&|update| update.received[0] > update.previous[0] + 1)
+                && any(&|update| update.previous > update.received)
         }
         Clock::Vector => any(&|update| update.raised() > 1) && (size == Size::Small || any(&knows_more)),
     };

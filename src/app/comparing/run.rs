@@ -120,8 +120,7 @@ impl ComparedRun {
         if !causality.read_on(there, max_events) || !stamps.read_on(there, max_events) {
             return false;
         }
-        let done =
-            task.get_or_insert_with(|| ComparisonTask::new(here, there)).step(here, there, max_events);
+        let done = task.get_or_insert_with(|| ComparisonTask::new(here, there)).step(here, there, max_events);
         let Some(done) = done else { return false };
         *task = None;
         comparison.set(done).is_ok()

@@ -249,7 +249,9 @@ impl Editor {
         let (diagram, target) = (&self.shown.diagram, self.selected?);
         let position = match target {
             _ if !matches!(action, Action::Move | Action::Send) => return None,
-            Target::Event(event) | Target::Stamp(event, _) => diagram.position(event_diagram::End::Event(event)),
+            Target::Event(event) | Target::Stamp(event, _) => {
+                diagram.position(event_diagram::End::Event(event))
+            }
             Target::Arrow(arrow) => diagram.position(diagram.arrows[arrow].to),
             Target::Head(lane) | Target::Lane(lane) => Position { lane: lane as f64, at: -1.5 },
             Target::Cut(cut, lane) => {

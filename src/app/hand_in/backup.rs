@@ -13,7 +13,7 @@ use lightcone_analysis::practice::Kind;
 use lightcone_course::lesson::syllabus::Course;
 
 use self::draft::{DRAW, Draft};
-use self::keys::{CARRIED, MergePolicy, EARLIER_FIGURE};
+use self::keys::{CARRIED, EARLIER_FIGURE, MergePolicy};
 use super::{HandIn, MAX_BYTES};
 use crate::puzzle::marks;
 
@@ -50,9 +50,10 @@ impl Backup {
         for key in keys {
             let Some(value) = store.get(&key).filter(|value| !value.trim().is_empty()) else { continue };
             items.extend(match keys::item(&key) {
-                _ if key == EARLIER_FIGURE => {
-                    Some((free_key(store, &(key + "-0")), Draft { at: 0, editor: DRAW, text: &value }.write()))
-                }
+                _ if key == EARLIER_FIGURE => Some((
+                    free_key(store, &(key + "-0")),
+                    Draft { at: 0, editor: DRAW, text: &value }.write(),
+                )),
                 Some(MergePolicy::Draft) => Draft::read(&value).map(|draft| {
                     let editor = draft.editor.strip_prefix(&attempt).unwrap_or(draft.editor);
                     (key, Draft { editor, ..draft }.write())

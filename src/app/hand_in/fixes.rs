@@ -93,10 +93,7 @@ impl Row {
     #[doc(hidden)]
     pub fn written_fixes(&self) -> impl Iterator<Item = (String, &[String])> {
         self.fixes.iter().filter_map(|fix| {
-            Some((
-                self.titled(say!("grade.written-cure", task = fix.task)),
-                &fix.written.as_ref()?.diff[..],
-            ))
+            Some((self.titled(say!("grade.written-cure", task = fix.task)), &fix.written.as_ref()?.diff[..]))
         })
     }
 

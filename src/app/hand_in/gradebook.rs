@@ -7,8 +7,8 @@ use lightcone_course::puzzle::FixVerifier;
 use lightcone_words::say;
 
 use super::courses::GradedCourse;
-use super::fixes::GradedCure;
 use super::evidence::{self, ANSWER, OTHER, RUN, SHOWN};
+use super::fixes::GradedCure;
 use super::{First, HandIn, Program, Submission, Tally, pasted, problems, puzzles};
 use crate::Progress;
 
@@ -149,8 +149,9 @@ impl Gradebook {
     pub fn grade_lesson_with(&mut self, lesson: &StagedLesson, passes: &dyn Fn(usize, &str) -> Option<bool>) {
         self.lessons.push(lesson.id);
         self.exercises.extend(lesson.lesson.steps.iter().filter_map(|step| step.exercise.clone()));
-        let work =
-            |row: &Row| if row.is_assigned(lesson.id) { row.progress_in(lesson) } else { Progress::default() };
+        let work = |row: &Row| {
+            if row.is_assigned(lesson.id) { row.progress_in(lesson) } else { Progress::default() }
+        };
         let works: Vec<Progress> = self.rows.iter().map(work).collect();
         self.tally(lesson, &works);
         for (index, (step, id)) in lesson.lesson.steps.iter().zip(lesson.ids.all()).enumerate() {

@@ -28,7 +28,9 @@ pub(crate) fn replay(spec: &PuzzleSpec, moves: &[Move]) -> Outcome {
         return Outcome::Unverified;
     }
     let Ok(game) = start.after(moves) else { return Outcome::Rejected };
-    evidence::outcome(Some(game.failed_assertion().is_some() || spec.attacked().is_some() && fails_later(&start, &game)))
+    evidence::outcome(Some(
+        game.failed_assertion().is_some() || spec.attacked().is_some() && fails_later(&start, &game),
+    ))
 }
 
 /// Returns whether continuing `game` without faults leads to a failure that moves alone cannot reach. The

@@ -112,9 +112,7 @@ impl Row {
             all.extend(content.filter(|content| !all.contains(content)));
         }
         all.extend(
-            self.fixes
-                .iter()
-                .filter_map(|fix| Some((fix.task.clone(), fix.written.as_ref()?.bare.clone()))),
+            self.fixes.iter().filter_map(|fix| Some((fix.task.clone(), fix.written.as_ref()?.bare.clone()))),
         );
         if self.marks.len() >= MIN_MARKS {
             let HandIn { progress, programs, drafts, .. } = work.clone();

@@ -5,8 +5,8 @@ use lightcone_engine::base::{Duration, TrueTime};
 use lightcone_engine::sim::Position;
 use lightcone_words::say;
 
-use crate::update::rerun::MAX_SYNC_TURNS;
 use crate::session::StableSelection;
+use crate::update::rerun::MAX_SYNC_TURNS;
 use crate::{Model, Msg, Pace, Until};
 
 /// Maximum number of changes that can be undone.

@@ -67,7 +67,9 @@ impl Model {
         let trace = self.trace();
         let mut named: Vec<Broken> = Vec::new();
         for (fault, unit, says) in FAULT_LABELS {
-            if !self.should_label_fault(fault) || self.engine().fault(fault).is_none_or(|(is_held, _)| is_held) {
+            if !self.should_label_fault(fault)
+                || self.engine().fault(fault).is_none_or(|(is_held, _)| is_held)
+            {
                 continue;
             }
             let affected = |message: MessageId| {

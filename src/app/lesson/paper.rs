@@ -172,7 +172,12 @@ fn worded_for_paper(
 }
 
 /// Prepares a step for printing with its on-screen wording unchanged.
-fn as_on_screen(lesson: &StagedLesson, index: usize, print: Print, vertical: NotesPictureSize) -> Option<PrintedStep> {
+fn as_on_screen(
+    lesson: &StagedLesson,
+    index: usize,
+    print: Print,
+    vertical: NotesPictureSize,
+) -> Option<PrintedStep> {
     let step = lesson.lesson.steps.get(index)?;
     let mut printed = PrintedStep {
         heading: step.heading.clone(),

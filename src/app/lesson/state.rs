@@ -226,8 +226,18 @@ impl LessonState {
         let guide = if is_same_scene {
             Guide { replay: Replay::None, ..self.guide }
         } else {
-            let Guide { is_shown, reduces_motion, progress, resume_from, course, visits, has_beats, .. } = self.guide;
-            Guide { course, is_shown, progress, resume_from, visits, has_beats, reduces_motion, ..Guide::default() }
+            let Guide { is_shown, reduces_motion, progress, resume_from, course, visits, has_beats, .. } =
+                self.guide;
+            Guide {
+                course,
+                is_shown,
+                progress,
+                resume_from,
+                visits,
+                has_beats,
+                reduces_motion,
+                ..Guide::default()
+            }
         };
         Self::of(guide)
     }

@@ -58,8 +58,8 @@ const LETTERED_GAP: f64 = 170.0;
 
 /// Draws a trace with named events or cuts as the Draw screen does. Returns `None` for any other trace.
 fn lettered(title: &str, trace: &Trace, form: &Form, height: f64) -> Option<diagram::Drawing> {
-    let mut figure =
-        is_lettered(trace).then(|| EventDiagram { title: title.to_owned(), ..EventDiagram::of_trace(trace) })?;
+    let mut figure = is_lettered(trace)
+        .then(|| EventDiagram { title: title.to_owned(), ..EventDiagram::of_trace(trace) })?;
     let (causality, stamps) = (Causality::of(trace), Stamps::of(trace));
     match form.clock {
         None => {}

@@ -4,7 +4,9 @@
 use lightcone_course::scenes::shop::{
     self, ANN, BANK, Defence, Kind, Ledger, MarkKind, Order, Outcome, Parcel, SHOP, THINK,
 };
-use lightcone_diagram::network::large::{self, MessageStyle, Decorations, Fuse, Glyph, Mover, MessageShape, Popup};
+use lightcone_diagram::network::large::{
+    self, Decorations, Fuse, Glyph, MessageShape, MessageStyle, Mover, Popup,
+};
 use lightcone_diagram::network::{NetworkView, PacketMark, World, WorldView};
 use lightcone_diagram::shape::{Point, Shape, Style};
 use lightcone_diagram::{Colour, Drawing, Hit, Tone};

@@ -197,7 +197,8 @@ impl StagingCache {
             let old = self.scale.as_ref().and_then(|(_, old)| *old).filter(|_| !is_stale);
             let scale =
                 scale.flatten().map(|new| old.filter(|old| !squeezes(old, &new, trace)).unwrap_or(new));
-            self.beginning = (scale.is_none() && frame.is_none()).then(|| stretchable_prefix(trace, view)).flatten();
+            self.beginning =
+                (scale.is_none() && frame.is_none()).then(|| stretchable_prefix(trace, view)).flatten();
             self.scale = Some((key, scale));
         }
         self.scale.as_ref().and_then(|(_, scale)| *scale)

@@ -25,7 +25,9 @@ impl Model {
         let chosen = chosen.or_else(|| crate::debugger::ringed(self));
         let tagged = story.iter().filter(|(_, it)| it.is_main && it.event.index() < self.trace().len());
         let mut view = diagram::View {
-            window: frame.map(|it| self.fitted_window(it)).map(|(from, to)| Window::new(from.0 as f64, to.0 as f64)),
+            window: frame
+                .map(|it| self.fitted_window(it))
+                .map(|(from, to)| Window::new(from.0 as f64, to.0 as f64)),
             lanes: self.view.drawn_lanes(),
             look: self.view.drawn_look(),
             cut: self.view.cut.clone(),
@@ -123,7 +125,9 @@ impl Model {
             return Vec::new();
         };
         let (told, shown) = (moment.solution.as_ref().unwrap_or(&moment.run), self.spec());
-        if (told.seed, told.all_settings(), normalised_acts(told)) != (shown.seed, shown.all_settings(), normalised_acts(&shown)) {
+        if (told.seed, told.all_settings(), normalised_acts(told))
+            != (shown.seed, shown.all_settings(), normalised_acts(&shown))
+        {
             return Vec::new();
         }
         let ring = |(pick, says): &(Pick, String)| {

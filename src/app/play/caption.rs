@@ -13,7 +13,7 @@ use lightcone_engine::sim::MessageState;
 use lightcone_words::say;
 
 use super::replay::Effect;
-use super::tally::{compare, comparisons, orders_since_last_flip, decided, is_harmed};
+use super::tally::{compare, comparisons, decided, is_harmed, orders_since_last_flip};
 use super::{Round, find_order, labels, lanes, saved};
 
 /// Number of consecutive successful orders after which the caption reports success.

@@ -3,7 +3,7 @@
 use lightcone_course::scenes::shop::{Dare, Defence, FALLACIES, Ledger, MarkKind, Order, Outcome};
 use lightcone_words::say;
 
-use super::tally::{orders_since_last_flip, is_harmed};
+use super::tally::{is_harmed, orders_since_last_flip};
 use super::{day, labels, saved};
 
 /// The index and ID of the last dare, the scored day, which follows the scene's own dares.
@@ -224,7 +224,9 @@ impl Dares {
         let defences = ledger.switches().defences;
         let is_new = self.failures.len() < 2 && !self.failures.contains(&defences);
         if is_new
-            && orders_since_last_flip(ledger).iter().any(|order| is_harmed(order) || order.is_settled && order.cents > 0)
+            && orders_since_last_flip(ledger)
+                .iter()
+                .any(|order| is_harmed(order) || order.is_settled && order.cents > 0)
         {
             self.failures.push(defences);
         }

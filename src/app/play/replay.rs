@@ -158,6 +158,9 @@ impl Replay {
             && trace.sent(packet.message).is_some_and(|sent| trace.at(sent) == dropped.sent)
             && (packet.held_by.is_some() || now + packet.remaining > dropped.at);
         !can_wait
-            && self.ledger.parcel(packet.message).is_some_and(|parcel| parcel_key(parcel) == parcel_key(&dropped.parcel))
+            && self
+                .ledger
+                .parcel(packet.message)
+                .is_some_and(|parcel| parcel_key(parcel) == parcel_key(&dropped.parcel))
     }
 }

@@ -1,6 +1,6 @@
 //! Turns taps, drags and typing into changes to a practice answer, and chooses the feedback.
 
-use lightcone_analysis::practice::{Answer, Mistake, Problem, MistakeKind, Task, is_marker};
+use lightcone_analysis::practice::{Answer, Mistake, MistakeKind, Problem, Task, is_marker};
 use lightcone_diagram::event_diagram::{Gesture, Place, Target};
 use lightcone_words::say;
 
@@ -339,7 +339,8 @@ impl Attempt {
         let events = &self.problem.run.events;
         let miss = |event: usize| (f64::from(events[event].at) - place.position.at).abs();
         let is_near = |&event: &usize| {
-            (events[event].lane as f64 - place.position.lane).abs() < SNAP_DISTANCE.0 && miss(event) < SNAP_DISTANCE.1
+            (events[event].lane as f64 - place.position.lane).abs() < SNAP_DISTANCE.0
+                && miss(event) < SNAP_DISTANCE.1
         };
         event_at(place).or_else(|| {
             (0..events.len()).filter(is_near).min_by(|&one, &other| miss(one).total_cmp(&miss(other)))

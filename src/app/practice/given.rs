@@ -143,8 +143,10 @@ fn add_process(found: &str, names: &mut Vec<String>, all: &mut Vec<Operation>) -
         let (found, has_times) = (rest, rest.starts_with("from"));
         let span = if has_times { textbook::take_span(&mut rest) } else { Some((0, 0)) };
         let (start, end) = span.ok_or_else(|| say!("practice.given.no-times", found))?;
-        let (register, value) =
-            (check_length(read.key, MAX_WORD)?, if textbook::is_nothing(read.value) { "NIL" } else { read.value });
+        let (register, value) = (
+            check_length(read.key, MAX_WORD)?,
+            if textbook::is_nothing(read.value) { "NIL" } else { read.value },
+        );
         let written =
             Written { process: name.to_owned(), register, value: check_length(value, MAX_WORD)?, has_times };
         all.push(Operation {

@@ -2,9 +2,13 @@
 
 use lightcone_analysis::Causality;
 use lightcone_analysis::lettered::Run;
-use lightcone_analysis::practice::{Answer, Kind, Problem, Property, MistakeKind, Task, is_marker, recorded_cut};
+use lightcone_analysis::practice::{
+    Answer, Kind, MistakeKind, Problem, Property, Task, is_marker, recorded_cut,
+};
+use lightcone_diagram::event_diagram::{
+    Arrow, Cell, CutLine, End, EventDiagram, Layout, Span, Target, Viewport,
+};
 use lightcone_diagram::instruments::{Rect, Sheet};
-use lightcone_diagram::event_diagram::{Arrow, Cell, CutLine, End, Layout, EventDiagram, Span, Target, Viewport};
 use lightcone_diagram::shape::{Drawing, Point};
 use lightcone_diagram::theme::{Colour, Tone};
 use lightcone_words::say;

@@ -1,8 +1,8 @@
 //! Positions the box that shows the worked calculation for a mistake.
 
 use lightcone_analysis::practice::Mistake;
-use lightcone_diagram::instruments::Rect;
 use lightcone_diagram::event_diagram::Layout;
+use lightcone_diagram::instruments::Rect;
 use lightcone_diagram::shape::Point;
 
 /// Dimensions of the worked calculation, in pixels: the label column, one cell and the padding.

@@ -32,7 +32,9 @@ impl Game {
         let is_played = self.phase_before_continuation() == Phase::Playing;
         let moves = if is_played { Move::write(&self.own_moves()) } else { String::new() };
         let parts = match (&self.fix, &self.defence) {
-            (Some((fix, won)), _) => vec![Move::write(&won.moves()), format!("{OFFERED_FIX}{}", fix + 1), moves],
+            (Some((fix, won)), _) => {
+                vec![Move::write(&won.moves()), format!("{OFFERED_FIX}{}", fix + 1), moves]
+            }
             (None, Some(defence)) => {
                 let patch =
                     self.spec.as_ref().and_then(|spec| spec.patch()).zip(self.duel.patch_win.as_ref());
@@ -93,7 +95,8 @@ impl Game {
         let mut parts = text.splitn(3, '/');
         self.take(parts.next().unwrap_or_default())?;
         let Some(name) = parts.next().filter(|name| !name.is_empty()) else { return Ok(()) };
-        let number = name.strip_prefix(OFFERED_FIX).and_then(|number| number.parse::<usize>().ok()?.checked_sub(1));
+        let number =
+            name.strip_prefix(OFFERED_FIX).and_then(|number| number.parse::<usize>().ok()?.checked_sub(1));
         number.into_iter().for_each(|fix| self.try_fix(fix));
         if self.fix.is_none() {
             return Err(say!("puzzle.bad-cure").to_owned());

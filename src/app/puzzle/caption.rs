@@ -118,7 +118,8 @@ impl Game {
 
     fn of_play(&self) -> Caption {
         let board = self.board();
-        if let Some(made) = self.hint().filter(|made| self.tool == MoveKind::Deliver || self.tool == made.kind())
+        if let Some(made) =
+            self.hint().filter(|made| self.tool == MoveKind::Deliver || self.tool == made.kind())
         {
             return plain(say!("puzzle.hint"), say!("puzzle.hint-move", order = self.move_label(made)));
         }

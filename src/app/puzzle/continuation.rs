@@ -1,7 +1,7 @@
 //! Continuations: automatic play up to a failure that the player cannot reach, because the run never ends or
 //! exceeds the move budget.
 
-use lightcone_course::board::{FailureEnding, Continuation, MAX_MOVES, Move, MoveKind};
+use lightcone_course::board::{Continuation, FailureEnding, MAX_MOVES, Move, MoveKind};
 use lightcone_course::explore::solver::Verdict;
 
 use super::played::Played;
@@ -45,11 +45,14 @@ impl Game {
     pub(super) fn continue_fix(&mut self) {
         let is_over = match self.phase {
             Phase::Replay => !self.is_running(),
-            Phase::Playing => self.board().legal_moves().iter().all(|offer| offer.kind() != MoveKind::Deliver),
+            Phase::Playing => {
+                self.board().legal_moves().iter().all(|offer| offer.kind() != MoveKind::Deliver)
+            }
             Phase::Healthy | Phase::Continuation => false,
         };
-        let solver =
-            self.solver().filter(|_| is_over && self.fix.is_some() && self.board().failed_assertion().is_none());
+        let solver = self
+            .solver()
+            .filter(|_| is_over && self.fix.is_some() && self.board().failed_assertion().is_none());
         let run = solver.and_then(|solver| solver.continuation(self.board()));
         // Leave the failure to the player if it can still be reached with legal moves.
         let is_own = |run: &Continuation| {

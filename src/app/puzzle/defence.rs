@@ -72,7 +72,8 @@ impl Game {
         };
         let (verifier, text, verdict, guilty) = Default::default();
         let part = Part::Plain;
-        self.defence = Some(Defence { won, version, is_writing, verifier, text, verdict, part, guilty, down });
+        self.defence =
+            Some(Defence { won, version, is_writing, verifier, text, verdict, part, guilty, down });
         self.fix = None;
         self.searches.stop_fix();
         self.enter(Phase::Replay, Vec::new());
@@ -316,9 +317,7 @@ impl Game {
             (Some(FixVerdict::Broken(attack)), _) if self.board().columns().len() < attack.run.length() => {
                 Next::Harm
             }
-            (_, Part::Replay) if self.authored().is_some_and(|fix| !fix.price_run.is_empty()) => {
-                Next::Price
-            }
+            (_, Part::Replay) if self.authored().is_some_and(|fix| !fix.price_run.is_empty()) => Next::Price,
             (Some(FixVerdict::Holds(_)), _) => Next::Onward,
             (Some(_), _) => Next::Change,
         }

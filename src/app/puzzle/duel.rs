@@ -147,8 +147,7 @@ impl Game {
     /// Returns whether the bug can be named without spoiling the puzzle.
     pub fn is_bug_known(&self) -> bool {
         let fixes = self.spec.as_ref().map_or(0, |spec| spec.fixes.len());
-        let is_judged =
-            || self.rounds().is_empty() && (0..fixes).any(|fix| self.fix_status(fix).is_some());
+        let is_judged = || self.rounds().is_empty() && (0..fixes).any(|fix| self.fix_status(fix).is_some());
         let has_next_round = self.spec.as_ref().is_some_and(|spec| spec.has_next_round);
         self.next() == Some(Next::Onward) && !has_next_round || is_judged()
     }
@@ -160,8 +159,7 @@ impl Game {
         if let Some(defence) = &self.defence {
             return Some(self.next_in(defence));
         }
-        let ends =
-            |fix| matches!(self.fix_status(fix), Some(FixStatus::Holds(_) | FixStatus::Unproven(_)));
+        let ends = |fix| matches!(self.fix_status(fix), Some(FixStatus::Holds(_) | FixStatus::Unproven(_)));
         let is_cured = spec.fixes.iter().all(|fix| fix.is_hidden) || (0..spec.fixes.len()).any(ends);
         let (rounds, is_over) = (self.rounds(), self.board().failed_assertion().is_some());
         Some(match (self.phase, self.fix().map(|fix| self.fix_status(fix))) {

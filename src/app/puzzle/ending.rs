@@ -59,7 +59,10 @@ impl Game {
     pub(super) fn is_victory(&self) -> bool {
         let holds = matches!(self.fix().and_then(|fix| self.fix_status(fix)), Some(FixStatus::Holds(_)));
         let is_replay = self.defence.as_ref().map_or(holds, |it| self.is_defended() && it.shows_replay());
-        is_replay && self.phase == Phase::Replay && !self.is_running() && self.board().failed_assertion().is_none()
+        is_replay
+            && self.phase == Phase::Replay
+            && !self.is_running()
+            && self.board().failed_assertion().is_none()
     }
 
     /// Adds the failure or the good outcome to `view`.
@@ -120,7 +123,9 @@ impl Game {
     /// which have no picture.
     fn is_first_harm(&self) -> bool {
         let first = self.spec().and_then(|spec| spec.given.harms.first()).map(|(_, large)| large.as_str());
-        self.board().failed_assertion().is_some_and(|harm| first == self.version().and_then(|it| it.failure_headline(&harm.what)))
+        self.board()
+            .failed_assertion()
+            .is_some_and(|harm| first == self.version().and_then(|it| it.failure_headline(&harm.what)))
     }
 
     /// Returns whether the puzzle's main failure has occurred and its message mentions `node`.
@@ -131,7 +136,8 @@ impl Game {
 
     /// Describes the messages that are still undelivered after a failure.
     pub fn undelivered(&self) -> Option<String> {
-        let waiting = self.board().failed_assertion().map(|_| self.board().waiting()).filter(|it| !it.is_empty())?;
+        let waiting =
+            self.board().failed_assertion().map(|_| self.board().waiting()).filter(|it| !it.is_empty())?;
         let mut labels = Vec::<String>::new();
         for label in waiting.iter().map(|it| say!("puzzle.quoted", text = self.in_words(&it.text))) {
             labels.extend((!labels.contains(&label)).then_some(label));
@@ -151,7 +157,11 @@ impl Game {
         (view.harm, view.harmed, view.picture, view.is_over) = (end.harm, end.harmed, end.picture, true);
         (view.waiting, view.bands) = (Vec::new(), Vec::new());
         view.cards.iter_mut().for_each(|card| card.rows.clear());
-        Some(view.poster(goal, &won.failed_assertion()?.what, &say!("puzzle.poster", moves = won.columns().len())))
+        Some(view.poster(
+            goal,
+            &won.failed_assertion()?.what,
+            &say!("puzzle.poster", moves = won.columns().len()),
+        ))
     }
 }
 

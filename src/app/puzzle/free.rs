@@ -212,7 +212,8 @@ impl Game {
     /// Returns the free-play caption for a reached goal, a move that violates a claim, or the move limit.
     pub(super) fn of_free_play(&self) -> Option<Caption> {
         let columns = self.board().columns();
-        let nth = self.selected.or(columns.len().checked_sub(1)).filter(|_| self.tool == MoveKind::Deliver)?;
+        let nth =
+            self.selected.or(columns.len().checked_sub(1)).filter(|_| self.tool == MoveKind::Deliver)?;
         let breaches = self.breaches();
         if let Some(listed) = self.reached_goal().filter(|_| self.selected.is_none() && nth + 1 < MAX_MOVES) {
             let (lead, text) = (say!("free.reached").to_owned(), translate(listed.ending).to_owned());
@@ -221,7 +222,10 @@ impl Game {
         let (text, mood) = match breaches.into_iter().find(|(column, _)| *column == nth) {
             Some(_) if let Some(listed) = self.listed() => (translate(listed.ending).to_owned(), Mood::Plain),
             Some((_, claim)) => (say!("free.breaks", claim), Mood::Harm),
-            None if self.selected.is_none() && nth + 1 == MAX_MOVES && self.board().failed_assertion().is_none() => {
+            None if self.selected.is_none()
+                && nth + 1 == MAX_MOVES
+                && self.board().failed_assertion().is_none() =>
+            {
                 (say!("free.full", most = MAX_MOVES), Mood::Plain)
             }
             None => return None,

@@ -58,7 +58,8 @@ impl Game {
         }
         self.continue_hint();
         if let Some(verb) = self.hint().map(Move::kind) {
-            self.tool = if matches!(verb, MoveKind::Ring | MoveKind::Script) { MoveKind::Deliver } else { verb };
+            self.tool =
+                if matches!(verb, MoveKind::Ring | MoveKind::Script) { MoveKind::Deliver } else { verb };
         }
         true
     }
@@ -85,9 +86,14 @@ impl Game {
     fn may_announce(&self) -> bool {
         let can_be_won =
             self.spec.as_ref().is_some_and(|spec| self.fix().is_none_or(|it| !spec.fixes[it].is_sound));
-        let patience =
-            if self.searches.position_verdict().is_some() && self.hint().is_none() { 0 } else { DEAD_END_DELAY };
-        can_be_won && self.can_hint() && self.searches.winnable_moves() + patience < self.board().columns().len()
+        let patience = if self.searches.position_verdict().is_some() && self.hint().is_none() {
+            0
+        } else {
+            DEAD_END_DELAY
+        };
+        can_be_won
+            && self.can_hint()
+            && self.searches.winnable_moves() + patience < self.board().columns().len()
     }
 
     pub(super) fn seeks_dead_end(&self) -> bool {
@@ -100,8 +106,9 @@ impl Game {
             self.fix().and_then(|fix| self.fix_status(fix)),
             Some(FixStatus::Open | FixStatus::OtherOrder)
         );
-        let is_replay =
-            self.phase == Phase::Replay && self.round() == Round::Patch && self.board().failed_assertion().is_none();
+        let is_replay = self.phase == Phase::Replay
+            && self.round() == Round::Patch
+            && self.board().failed_assertion().is_none();
         is_open && is_replay && self.searches.winnable_moves() < self.duel.shared.len()
     }
 

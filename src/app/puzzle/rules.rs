@@ -24,11 +24,14 @@ impl Game {
     pub(super) fn highlights(&self) -> (Vec<usize>, HighlightReason, Vec<u32>) {
         let (board, is_at_rest) = (self.board(), self.selected.is_none() && !self.is_running());
         let light = match is_at_rest {
-            true if board.failed_assertion().is_some() || self.next() == Some(Next::Harm) => HighlightReason::Guilty,
+            true if board.failed_assertion().is_some() || self.next() == Some(Next::Harm) => {
+                HighlightReason::Guilty
+            }
             true if self.is_defended() || self.is_victory() => HighlightReason::Cure,
             _ => HighlightReason::Ran,
         };
-        let guilty = self.version().filter(|_| light != HighlightReason::Ran).and_then(|it| guilty_move(it, board));
+        let guilty =
+            self.version().filter(|_| light != HighlightReason::Ran).and_then(|it| guilty_move(it, board));
         let column = self.selected.or(guilty).or(board.columns().len().checked_sub(1));
         let ran = column.map(|column| board.lines(column)).unwrap_or_default();
         let rules = match self.version() {

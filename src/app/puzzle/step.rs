@@ -40,8 +40,9 @@ impl Game {
     pub fn evidence(&self) -> Option<String> {
         match self.spec.as_ref()?.round {
             None | Some(StepRound::Break) => Some(puzzles::evidence_of(&self.won()?.moves())),
-            Some(StepRound::Patch) => (self.round() == Round::Patch && self.board().failed_assertion().is_some())
-                .then(|| puzzles::evidence_of(&self.own_moves())),
+            Some(StepRound::Patch) => (self.round() == Round::Patch
+                && self.board().failed_assertion().is_some())
+            .then(|| puzzles::evidence_of(&self.own_moves())),
             Some(StepRound::Fix) => {
                 self.assembled().filter(|_| self.is_defended() && !self.is_writing()).map(fixes::of_slots)
             }

@@ -1,7 +1,7 @@
 //! Finds undelivered messages that contributed to a failure: had one been delivered earlier, the same moves
 //! would not have failed.
 
-use lightcone_course::board::{Board, FailureEnding, Column, Message, Move};
+use lightcone_course::board::{Board, Column, FailureEnding, Message, Move};
 
 /// Maximum number of moves replayed in one search, so that drawing a long game does not block the page.
 const MAX_REPLAYED: usize = 600;

@@ -11,7 +11,7 @@ use lightcone_engine::base::EventId;
 use lightcone_engine::sim::Trace;
 use lightcone_words::say;
 
-use self::seen::{ObservedComparison, EventDifference};
+use self::seen::{EventDifference, ObservedComparison};
 use super::sight::Eyes;
 use crate::Model;
 use crate::subject::Subject;
@@ -76,7 +76,9 @@ impl SideBySide<'_> {
         if let [only] = self.0.as_slice() {
             return only.differs(Side::Here, event, true);
         }
-        let framed = |seen: &&ObservedComparison<'_>| matches!(seen.unlike(Side::Here, event), Some(EventDifference::Only));
+        let framed = |seen: &&ObservedComparison<'_>| {
+            matches!(seen.unlike(Side::Here, event), Some(EventDifference::Only))
+        };
         let without: Vec<&str> = self.0.iter().filter(framed).map(|seen| seen.name).collect();
         if without.is_empty() {
             return self.0.iter().find_map(|seen| seen.differs(Side::Here, event, true));

@@ -153,7 +153,8 @@ fn time_spent(trace: &Trace, message: MessageId, arrival: Option<EventId>) -> Ve
         entry.copy == copy && entry.unit == FateUnit::Nanos && entry.at < trace.at(arrival)
     };
     for entry in fate.iter().filter(own) {
-        let name = format!("{} ({})", translate(lightcone_engine::label(entry.effect)), agent_name(entry.fault));
+        let name =
+            format!("{} ({})", translate(lightcone_engine::label(entry.effect)), agent_name(entry.fault));
         match spent.iter_mut().find(|(known, _)| *known == name) {
             Some((_, sum)) => *sum = sum.saturating_add(entry.size),
             None => spent.push((name, entry.size)),

@@ -4,7 +4,7 @@
 
 use lightcone_analysis::Relation;
 use lightcone_engine::base::{EventId, MessageId, TrueTime};
-use lightcone_engine::sim::{Act, PlannedFaultKind, EventKind, MessageRef, MessageState, PlannedFault};
+use lightcone_engine::sim::{Act, EventKind, MessageRef, MessageState, PlannedFault, PlannedFaultKind};
 use lightcone_words::say;
 
 use super::sight::{Eyes, is_visible};
@@ -260,11 +260,15 @@ pub fn done(model: &Model, act: &Act) -> String {
                 PlannedFaultKind::Slow { kind, least: min, most: max } => {
                     say!("said.plan.slow", kind, least = min, most = max, from, until)
                 }
-                PlannedFaultKind::Stragglers { most: max } => say!("said.plan.stragglers", most = max, from, until),
+                PlannedFaultKind::Stragglers { most: max } => {
+                    say!("said.plan.stragglers", most = max, from, until)
+                }
                 PlannedFaultKind::Late { message: m, by } => {
                     say!("said.is-held-back-for", message = message(m), by)
                 }
-                PlannedFaultKind::Crash { node: n, down: None, .. } => say!("said.plan.stop", node = node(n), from),
+                PlannedFaultKind::Crash { node: n, down: None, .. } => {
+                    say!("said.plan.stop", node = node(n), from)
+                }
                 PlannedFaultKind::Crash { node: n, sends: None, .. } => {
                     say!("said.plan.crash", node = node(n), from)
                 }

@@ -58,9 +58,10 @@ impl StableSelection {
             Self::Arrival(name, before) => {
                 message(name).and_then(|message| trace.arrivals(message).get(before).copied())
             }
-            Self::Own((node, kind, word), before) => {
-                trace.events().filter(|event| event_key(trace, *event) == (node, kind, word.as_str())).nth(before)
-            }
+            Self::Own((node, kind, word), before) => trace
+                .events()
+                .filter(|event| event_key(trace, *event) == (node, kind, word.as_str()))
+                .nth(before),
         };
         event.map_or(Selection::Nothing, Selection::Event)
     }

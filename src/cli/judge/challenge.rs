@@ -18,7 +18,7 @@ use super::{JudgeCommand, Row};
 use crate::run::write_file;
 use crate::search::{self, Step};
 use crate::waiting::Waiting;
-use crate::{Status, CliError, cancel, program, say, values};
+use crate::{CliError, Status, cancel, program, say, values};
 
 /// Width and height of the diagram of a failing run, in pixels.
 const PICTURE: (f64, f64) = (960.0, 560.0);

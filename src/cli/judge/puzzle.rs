@@ -15,7 +15,7 @@ use serde::Serialize;
 
 use super::{JudgeCommand, shown};
 use crate::lint::puzzles::write_game;
-use crate::{Status, CliError, lint};
+use crate::{CliError, Status, lint};
 
 /// Returns the puzzles that accept a learner's own fix, from the `lesson` file or else from the built-in
 /// lessons.
@@ -54,7 +54,12 @@ struct Row<'a> {
     moves: Option<String>,
 }
 
-pub(super) fn judge(order: &JudgeCommand, id: &str, text: &str, out: &mut dyn Write) -> Result<Status, CliError> {
+pub(super) fn judge(
+    order: &JudgeCommand,
+    id: &str,
+    text: &str,
+    out: &mut dyn Write,
+) -> Result<Status, CliError> {
     // Normalise line endings, because the interpreter treats a bare carriage return as a space.
     let (text, spec) = (&decode(text.as_bytes()), find(id, order.lesson.as_deref())?.spec);
     let mut verifier = FixVerifier::new(&spec, text);

@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use lightcone_course::board::{Board, Move, MoveKind};
 use lightcone_course::lesson::StagedLesson;
 use lightcone_course::lesson::puzzle::Version;
-use lightcone_course::puzzle::{self, FixVerdict, SearchedProgram, FixVerifier};
+use lightcone_course::puzzle::{self, FixVerdict, FixVerifier, SearchedProgram};
 use lightcone_words::controls::printable;
 
 /// Number of games played with random moves to estimate a puzzle's difficulty.
@@ -24,11 +24,14 @@ pub(super) fn write(lesson: &StagedLesson, out: &mut dyn Write) -> io::Result<()
         )?;
         write_ending(&spec.given, &won, out)?;
         for (nth, fix) in spec.fixes.iter().enumerate() {
-            let Ok((cured, verdict)) = SearchedProgram::with_sentence(spec.board(Some(nth))) else { continue };
+            let Ok((cured, verdict)) = SearchedProgram::with_sentence(spec.board(Some(nth))) else {
+                continue;
+            };
             let (replayed, _) = puzzle::replayed(&won, &cured.start);
             let same = if replayed.failed_assertion().is_some() { " The same order breaks it:" } else { "" };
             writeln!(out, "  fix {}: {verdict}{same}", nth + 1)?;
-            let game = cured.failing_run().filter(|_| replayed.failed_assertion().is_none()).unwrap_or(replayed);
+            let game =
+                cured.failing_run().filter(|_| replayed.failed_assertion().is_none()).unwrap_or(replayed);
             write_ending(&fix.version, &game, out)?;
             if !fix.is_sound && game.failed_assertion().is_none() {
                 match FixVerifier::new(spec, &fix.version.text).run() {

@@ -128,7 +128,8 @@ pub(super) fn patterns(lesson: &StagedLesson) -> Vec<String> {
 
 /// Returns the key patterns for the recap, puzzle or problem that follows `lesson` in the course, if any.
 fn next_item(lesson: &'static str) -> Option<String> {
-    let (learner, own) = (Learner { stored: &|_| None, listed: &[], own: &|_| None }, PathItem::Lesson(lesson));
+    let (learner, own) =
+        (Learner { stored: &|_| None, listed: &[], own: &|_| None }, PathItem::Lesson(lesson));
     match learner.path().contains(&own).then(|| learner.next(Some(own)))? {
         PathItem::Recap(recap) => Some(format!("recap.of recap.ending part.{}", recap.id())),
         PathItem::Puzzle(id) => Some(format!("next.puzzle drill.puzzle.{id}")),

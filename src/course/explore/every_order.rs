@@ -121,9 +121,11 @@ impl Searching {
                 self.bounded.orders.gaps().first().map_or(Found::Nothing, |gap| Found::Unproven(gap))
             }
             Outcome::Stopped => Found::Unproven(""),
-            Outcome::Bad(way) => {
-                Found::Broken { steps: way.len(), run: self.run_of(&way), drawn: self.count_sampled_violations() }
-            }
+            Outcome::Bad(way) => Found::Broken {
+                steps: way.len(),
+                run: self.run_of(&way),
+                drawn: self.count_sampled_violations(),
+            },
         })
     }
 

@@ -14,12 +14,12 @@ use lightcone_engine::base::{Cause, Chance, NodeId, Seed};
 use lightcone_words::translated;
 
 use self::pass::{Limit, Pass, RunningPass, Stage};
-use self::words::UndecidedReason;
 pub(crate) use self::words::Proof;
+use self::words::UndecidedReason;
 pub(crate) use super::orders::games::AtEnd;
 use super::orders::games::{Choice, Ending, Games, Position, TimeoutSeries, Timing};
 use super::search::Outcome;
-use crate::board::{Board, Budget, FailureEnding, Continuation, MAX_MOVES, Move, MoveKind};
+use crate::board::{Board, Budget, Continuation, FailureEnding, MAX_MOVES, Move, MoveKind};
 use crate::scenes::sandbox;
 
 /// The maximum number of states that one pass of the solver visits.
@@ -200,7 +200,10 @@ impl Solving {
         let with_made = |limit: Option<u8>, verb: MoveKind| {
             Some(limit?.saturating_add(moves.iter().filter(|it| it.kind() == verb).count() as u8))
         };
-        Limit { rings: with_made(rings, MoveKind::Ring), deliveries: with_made(deliveries, MoveKind::Deliver) }
+        Limit {
+            rings: with_made(rings, MoveKind::Ring),
+            deliveries: with_made(deliveries, MoveKind::Deliver),
+        }
     }
 
     /// Returns whether the moves in [`Verdict::Breakable`] are known to be a shortest failure within
@@ -247,7 +250,8 @@ impl Solving {
 
     fn begin(&mut self, pass: Pass) -> Option<Verdict> {
         self.pass = pass;
-        self.passing = self.start.as_ref().map(|start| RunningPass::new(&self.games, pass, start, &self.series));
+        self.passing =
+            self.start.as_ref().map(|start| RunningPass::new(&self.games, pass, start, &self.series));
         None
     }
 
@@ -288,7 +292,9 @@ impl Solving {
                 Some(if is_within { Verdict::Breakable(moves) } else { Verdict::BreakableLater(found) })
             }
             // A program that uses a clock or randomness might continue differently.
-            Some(found) if UndecidedReason::of_inputs(&self.games).is_none() => Some(Verdict::BreakableLater(found)),
+            Some(found) if UndecidedReason::of_inputs(&self.games).is_none() => {
+                Some(Verdict::BreakableLater(found))
+            }
             None if self.pass.timing == Timing::Any && self.games.has_many_timers() => {
                 self.has_unplayable = true;
                 self.begin(Pass { timing: Timing::Exact, ..self.pass })

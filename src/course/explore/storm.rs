@@ -8,7 +8,7 @@
 use std::ops::Range;
 
 use lightcone_engine::base::{Cause, Chance, Draw, Duration, NodeId, Seed, TrueTime};
-use lightcone_engine::sim::{Act, Action, PlannedFaultKind, PlannedFault, Settings, Tape};
+use lightcone_engine::sim::{Act, Action, PlannedFault, PlannedFaultKind, Settings, Tape};
 
 use crate::scenes::RunSpec;
 
@@ -152,7 +152,9 @@ impl Storm<'_> {
             // Isolate the node at its broadcast, just after the broadcast arrives, or just after the replies
             // do.
             StormFaultKind::Ambush => self.in_intervals(draw, (10, 35), |draw| {
-                Some(PlannedFaultKind::Ambush { after: Duration(self.delay.0 * pick(draw, &[0, 0, 5, 9]) / 4) })
+                Some(PlannedFaultKind::Ambush {
+                    after: Duration(self.delay.0 * pick(draw, &[0, 0, 5, 9]) / 4),
+                })
             }),
             StormFaultKind::Crashes => self.crashes(draw),
             StormFaultKind::CrashStop => {
@@ -162,7 +164,8 @@ impl Storm<'_> {
                     let node = living.swap_remove(draw.below(living.len() as u64) as usize);
                     // Include time zero: a handler that sends at start-up can be interrupted only by a crash
                     // armed from the start.
-                    let length = self.interval.end.since(self.interval.start).0 * pick(draw, &[0, 1, 4, 4]) / 4;
+                    let length =
+                        self.interval.end.since(self.interval.start).0 * pick(draw, &[0, 1, 4, 4]) / 4;
                     self.crash(node, self.interval.start + Duration(draw.below(length)), None, draw)
                 };
                 (0..victims).map(stop).collect()
@@ -180,8 +183,8 @@ impl Storm<'_> {
     ) -> Vec<PlannedFault> {
         let (mut plans, mut from) = (Vec::new(), self.interval.start);
         while from < self.interval.end && plans.len() < MAX_PLANS {
-            let until = (from + Duration(draw.between(self.units(min).0, self.units(max).0)))
-                .min(self.interval.end);
+            let until =
+                (from + Duration(draw.between(self.units(min).0, self.units(max).0))).min(self.interval.end);
             plans.extend(fault(draw).map(|fault| PlannedFault { from, until, fault }));
             from = until;
         }

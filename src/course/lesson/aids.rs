@@ -14,8 +14,8 @@ pub use self::outcome::{OutcomeSpec, Reading};
 pub use self::twins::Twins;
 use super::syntax::block::{BlockError, Line};
 use super::syntax::expressions::Reader;
-use super::{Along, Moment, Pick, Staging, Until};
 use super::syntax::suggestions;
+use super::{Along, Moment, Pick, Staging, Until};
 use crate::scenes::Evidence;
 
 /// The names of the icons that lessons can attach to events and outcomes.
@@ -175,6 +175,7 @@ fn mark(reader: &Reader, text: &str) -> Result<(&'static str, Pick), String> {
 }
 
 fn icon(name: &str) -> Result<&'static str, String> {
-    let unknown = || format!("there is no icon {name:?}; {}", suggestions::advice(name, &suggestions::plain(&ICONS)));
+    let unknown =
+        || format!("there is no icon {name:?}; {}", suggestions::advice(name, &suggestions::plain(&ICONS)));
     ICONS.into_iter().find(|icon| *icon == name).ok_or_else(unknown)
 }

@@ -5,13 +5,13 @@
 
 use lightcone_engine::base::TrueTime;
 
-use super::syntax::block::{BlockError, Line, split_key};
 use super::names::{self, Names};
-use super::syntax::expressions::Reader;
 use super::sanitize::{inline, marked};
 use super::source::StatedFact;
-use super::{Moment, Said, StagedStep, Staging, Step, StepKind, Until};
+use super::syntax::block::{BlockError, Line, split_key};
+use super::syntax::expressions::Reader;
 use super::syntax::{run_block, suggestions};
+use super::{Moment, Said, StagedStep, Staging, Step, StepKind, Until};
 use crate::scenes::RunSpec;
 
 /// The parts of a picture that a lesson can hide, in addition to nodes and the rows of their state panels.
@@ -155,7 +155,9 @@ fn replace_lines<'t>(
     let kept = lines.len();
     for &(place, key, value) in beat.lines.iter().filter(|line| !OWN_KEYS.contains(&line.1)) {
         match value {
-            _ if is_of_task(key) || suggestions::misspelt(key, &suggestions::plain(&["appears"])).is_some() => {
+            _ if is_of_task(key)
+                || suggestions::misspelt(key, &suggestions::plain(&["appears"])).is_some() =>
+            {
                 let way_out = "write `to`, `from`, `appears`, `shows`, `set` or a key of the picture";
                 bad.push((place, format!("{key:?} is not a key of a beat; {way_out}")));
             }

@@ -75,7 +75,8 @@ pub(super) fn par(workload: &Workload, text: &str) -> Option<Score> {
         None => (time, None),
     };
     let (number, unit) = messages.trim().split_once(char::is_whitespace)?;
-    let tenths = u32::try_from(parse_scaled(number, 10)?).ok().filter(|_| unit.trim().starts_with("message"))?;
+    let tenths =
+        u32::try_from(parse_scaled(number, 10)?).ok().filter(|_| unit.trim().starts_with("message"))?;
     let nanos = parse_duration(time.trim())?.0;
     let ms = u32::try_from(nanos / 1_000_000).ok().filter(|_| nanos % 1_000_000 == 0)?;
     Some(Score { tenths, ms, bytes, is_per_change: workload.is_per_change() })

@@ -42,7 +42,13 @@ impl StepIds {
         let is_gone = |(of, id): Address| of == lesson && own.iter().all(|own| own != id);
         let redirects = retired::steps().chain(retired::moves()).filter(|(from, _)| is_gone(*from));
         let redirects = redirects.map(|((_, id), to)| (id, to)).collect();
-        Self { own, released, retired: retired::of_lesson(lesson).collect(), redirects, lesson: lesson.to_owned() }
+        Self {
+            own,
+            released,
+            retired: retired::of_lesson(lesson).collect(),
+            redirects,
+            lesson: lesson.to_owned(),
+        }
     }
 
     /// Creates the IDs `1`, `2` and so on for `steps` steps that have no explicit IDs.
@@ -152,7 +158,10 @@ mod tests {
     use super::*;
 
     fn thruster(ids: &str) -> StepIds {
-        StepIds { redirects: Vec::new(), ..StepIds::new("thruster", ids.split(' ').map(str::to_owned).collect()) }
+        StepIds {
+            redirects: Vec::new(),
+            ..StepIds::new("thruster", ids.split(' ').map(str::to_owned).collect())
+        }
     }
 
     // The released order is: silence, retry, keys, key-window, write-order, absolute, summary.

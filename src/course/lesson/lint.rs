@@ -17,10 +17,13 @@ use std::collections::BTreeMap;
 use lightcone_engine::sim::{Act, Engine, Trace};
 
 use super::names::Names;
-use super::syntax::suggestions::{self, Candidate};
 use super::source::{ParsedExtent, StatedFact, StepSource};
-use super::{Choice, Fact, Measure, Moment, Pick, Problem, ReadFigure, Report, StagedLesson, Step, Until, Value, parser};
 use super::syntax::acts;
+use super::syntax::suggestions::{self, Candidate};
+use super::{
+    Choice, Fact, Measure, Moment, Pick, Problem, ReadFigure, Report, StagedLesson, Step, Until, Value,
+    parser,
+};
 use crate::scenes::{Evidence, RunSpec};
 
 /// The maximum number of words that a step should display at once.
@@ -225,7 +228,11 @@ impl Check<'_> {
             let line = source.line(&format!("answer {}", nth + 1));
             if *nth >= self.step.choices.len() {
                 self.error(line, format!("the step has no answer {}", nth + 1));
-            } else if self.staging.moment_of_answer(moment, *nth).is_some_and(|own| !satisfies_step(&own, tried)) {
+            } else if self
+                .staging
+                .moment_of_answer(moment, *nth)
+                .is_some_and(|own| !satisfies_step(&own, tried))
+            {
                 self.error(
                     line,
                     "with these settings the run never reaches `until`, or fails a `shows` fact".to_owned(),
@@ -246,14 +253,21 @@ impl Check<'_> {
         }
         let facts = self.source.facts.iter().filter(|it| it.choice.is_none() && self.is_founded(it));
         for missed in facts.filter(|it| !it.fact.is_shown(solved)).collect::<Vec<_>>() {
-            self.error(line, format!("this does not solve the goal: {}", describe_false_fact(missed, solved)));
+            self.error(
+                line,
+                format!("this does not solve the goal: {}", describe_false_fact(missed, solved)),
+            );
         }
         if !has_task {
             return false;
         }
         let text = solution.program().filter(|text| moment.run.program() != Some(text));
         if let Some(text) = text {
-            if moment.run.rewritten(&super::program::with_empty_handlers(text)).is_ok_and(|idle| satisfies_step(moment, &idle)) {
+            if moment
+                .run
+                .rewritten(&super::program::with_empty_handlers(text))
+                .is_ok_and(|idle| satisfies_step(moment, &idle))
+            {
                 let why =
                     "handlers that do nothing solve this goal; add a `shows` fact that demands progress";
                 self.error(line, why.to_owned());
@@ -341,8 +355,9 @@ impl Check<'_> {
             }
         }
         // Do not suggest marking a different answer on the basis of an unknown label.
-        let is_known =
-            |it: &StatedFact| labels::of_fact(&it.fact).iter().all(|it| !self.unknown_labels.contains_key(*it));
+        let is_known = |it: &StatedFact| {
+            labels::of_fact(&it.fact).iter().all(|it| !self.unknown_labels.contains_key(*it))
+        };
         let is_founded = source.legible == ParsedExtent::Task && source.facts.iter().all(is_known);
         let Some(marked) = marked.filter(|_| is_founded) else { return };
         for other in (0..step.choices.len()).filter(|other| *other != marked) {

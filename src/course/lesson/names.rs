@@ -194,7 +194,8 @@ impl Names {
     }
 
     fn written_among(&self, id: &str, has_states: bool) -> String {
-        let shown = self.words(has_states).find(|word| word.id == id).map(|word| without_placeholder(&word.shown));
+        let shown =
+            self.words(has_states).find(|word| word.id == id).map(|word| without_placeholder(&word.shown));
         shown.filter(|shown| self.resolve(shown, has_states) == id).unwrap_or_else(|| id.to_owned())
     }
 

@@ -1,7 +1,7 @@
 //! The `mend choices` block, which lists lines of code that a learner can pick instead of typing a fix.
 
-use super::syntax::block::BlockError;
 use super::program;
+use super::syntax::block::BlockError;
 
 /// The name of the fenced block that lists candidate fixes.
 pub(super) const BLOCK: &str = "mend choices";
@@ -25,7 +25,12 @@ pub struct Offer {
 
 /// Parses a `mend choices` block that starts at `first_line`. `diff` is the step's reference fix, which
 /// applies to the program `given`.
-pub(super) fn read(block: &str, first_line: usize, given: &str, diff: &str) -> Result<Vec<Offer>, BlockError> {
+pub(super) fn read(
+    block: &str,
+    first_line: usize,
+    given: &str,
+    diff: &str,
+) -> Result<Vec<Offer>, BlockError> {
     let new: Vec<&str> = diff.lines().filter(|line| line.starts_with('+')).collect();
     let [new] = new[..] else {
         return Err((

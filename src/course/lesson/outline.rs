@@ -2,11 +2,11 @@
 
 use pulldown_cmark::{Event, HeadingLevel, Tag};
 
+use super::challenge;
 use super::file::with_plain_indents;
-use super::syntax::markdown::{is_fenced, take_block, take_section, text_of};
 use super::sanitize::{Piece, marked};
 use super::syntax::block;
-use super::challenge;
+use super::syntax::markdown::{is_fenced, take_block, take_section, text_of};
 use crate::challenge::{Score, Workload};
 
 /// Metadata extracted from a lesson's source without running it. Extraction never fails.

@@ -12,14 +12,16 @@ use std::sync::Arc;
 
 use pulldown_cmark::{Event, HeadingLevel, Tag};
 
-use super::syntax::block::{self, BlockError};
 use super::file::{front_matter_end, with_plain_indents};
-use super::syntax::markdown::{is_fenced, take_block, take_section, text_of};
-use super::syntax::expressions::Reader;
 use super::sanitize::{Piece, inline, marked};
 use super::source::StepSource;
-use super::{Figure, Lesson, MAX_LENGTH, Problem, ReadFigure, Said, StagedLesson, Staging, StepIds, id_of, ids, setups};
+use super::syntax::block::{self, BlockError};
+use super::syntax::expressions::Reader;
+use super::syntax::markdown::{is_fenced, take_block, take_section, text_of};
 use super::syntax::settings;
+use super::{
+    Figure, Lesson, MAX_LENGTH, Problem, ReadFigure, Said, StagedLesson, Staging, StepIds, id_of, ids, setups,
+};
 use crate::scenes::{self, RunSpec, Scene, sandbox};
 
 /// Parses as much of a lesson as possible, and returns it with its errors sorted by line. Invalid lines or
@@ -95,8 +97,10 @@ impl LessonParser<'_> {
         if let Some(last) = front_matter_end(self.text) {
             let way_out =
                 "delete it, begin with a title such as `# Silence`, and write `scene: ID` below that";
-            return Err(self
-                .error_at(0, &format!("a lesson cannot have front matter (here up to line {last}); {way_out}")));
+            return Err(self.error_at(
+                0,
+                &format!("a lesson cannot have front matter (here up to line {last}); {way_out}"),
+            ));
         }
         let pieces = marked(self.text);
         let mut rest = &pieces[..];
@@ -113,14 +117,18 @@ impl LessonParser<'_> {
                 self.record_error(mistake);
                 String::new()
             }
-            None => return Err(self.error_at(0, "the lesson is empty; put a title such as `# Silence` first")),
+            None => {
+                return Err(self.error_at(0, "the lesson is empty; put a title such as `# Silence` first"));
+            }
         };
         self.find_scene(&mut rest)?;
         staged.scene = self.scene.unwrap_or(scenes::OPENING);
         self.steps(rest, staged);
         let is_whole = self.mistakes.borrow().is_empty();
         if staged.lesson.steps.is_empty() && is_whole {
-            return Err(self.error_at(0, "the lesson has no steps; add a heading such as `## Did it arrive?`"));
+            return Err(
+                self.error_at(0, "the lesson has no steps; add a heading such as `## Did it arrive?`")
+            );
         }
         if self.scene.is_none() && is_whole && staged.staging.iter().all(|staging| staging.problem.is_none())
         {
@@ -178,7 +186,8 @@ impl LessonParser<'_> {
             }
             let heading = inline(&heading[1..heading.len() - 1]);
             let mut source = StepSource { heading: self.line(at), ..StepSource::default() };
-            let split = self.ok_or_record(ids::split(&heading, &own_ids).map_err(|why| self.error_at(at, &why)));
+            let split =
+                self.ok_or_record(ids::split(&heading, &own_ids).map_err(|why| self.error_at(at, &why)));
             // A plain number as the fallback would also trigger the linter's warning about a missing ID.
             let (heading, id) = split.unwrap_or_else(|| (&heading, format!("step-{}", own_ids.len() + 1)));
             if section.iter().any(|piece| is_fenced("problem", piece)) {

@@ -4,8 +4,8 @@
 
 use lightcone_analysis::practice::{Kind, Size};
 
-use super::syntax::block::BlockError;
 use super::Step;
+use super::syntax::block::BlockError;
 use super::syntax::suggestions;
 
 /// The prefix of a step's `exercise` that marks it as a practice problem. [`Step`] cannot gain a field for

@@ -25,7 +25,8 @@ pub(super) fn apply_diff(text: &str, diff: &str) -> Result<(String, Vec<Lines>),
         let is_here = |at: &usize| {
             lines[*at..].iter().take(old.len()).map(|(line, _)| line.trim()).eq(old.iter().copied())
         };
-        let mut at = unique_match((0..lines.len()).filter(is_here), old[0]).map_err(|why| (hunk[0].0, why))?;
+        let mut at =
+            unique_match((0..lines.len()).filter(is_here), old[0]).map_err(|why| (hunk[0].0, why))?;
         for (_, line) in hunk {
             if let Some(new) = line.strip_prefix('+') {
                 lines.insert(at, (new.strip_prefix(' ').unwrap_or(new), true));

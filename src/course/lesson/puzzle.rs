@@ -214,7 +214,9 @@ impl PuzzleSpec {
     pub(super) fn exercise(&self) -> String {
         let Budget { deliveries, rings, losses, copies, restarts, restartable } = self.budget;
         let program: String = self.given.text.split_whitespace().collect();
-        format!("{EXERCISE_PREFIX}{deliveries:?} {rings:?} {losses} {copies} {restarts} {restartable} {program}")
+        format!(
+            "{EXERCISE_PREFIX}{deliveries:?} {rings:?} {losses} {copies} {restarts} {restartable} {program}"
+        )
     }
 }
 

@@ -25,7 +25,8 @@ impl DialRange {
         let (min, rest) = rest.split_once(" to ").ok_or_else(why)?;
         let (max, notch) = rest.split_once(" by ").map_or((rest, None), |(max, notch)| (max, Some(notch)));
         let (dial, owner) = (find_dial(run, name)?, name.split('.').next().unwrap_or(name));
-        let (min, max) = (parse_dial_value(dial, owner, min.trim())?, parse_dial_value(dial, owner, max.trim())?);
+        let (min, max) =
+            (parse_dial_value(dial, owner, min.trim())?, parse_dial_value(dial, owner, max.trim())?);
         if min >= max || !dial.choices.is_empty() {
             return Err(why());
         }

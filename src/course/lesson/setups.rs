@@ -5,8 +5,8 @@
 
 use lightcone_words::say;
 
-use super::syntax::expressions::Reader;
 use super::sanitize::{inline, marked};
+use super::syntax::expressions::Reader;
 use super::{Fact, Moment, Staging};
 use crate::scenes::Evidence;
 use crate::scenes::sandbox::node_count;

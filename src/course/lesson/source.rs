@@ -1,7 +1,7 @@
 //! The source locations of a step's parts and the assertions that it states, for use by the linter.
 
-use super::{Fact, aids};
 use super::syntax::{block, suggestions};
+use super::{Fact, aids};
 
 /// The 1-based line numbers of a step's parts in the lesson file.
 #[derive(Clone, Debug, Default)]

@@ -13,9 +13,9 @@ use lightcone_engine::sim::Settings;
 use super::beats::Beat;
 use super::design::DesignLine;
 use super::names::{self, Names};
-use super::syntax::suggestions;
 use super::range::DialRange;
 use super::source::{ParsedExtent, StepSource};
+use super::syntax::suggestions;
 use super::{Figure, Lesson, Pick, StepCaption, StepIds};
 use crate::scenes::{self, RunSpec, Scene};
 

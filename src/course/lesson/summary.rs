@@ -3,8 +3,8 @@
 
 use lightcone_words::{say, translated};
 
-use super::syntax::block::BlockError;
 use super::sanitize::{inline, marked};
+use super::syntax::block::BlockError;
 
 /// The keys of a `summary` block with their labels, in display order.
 const ROWS: [(&str, &str); 4] = [

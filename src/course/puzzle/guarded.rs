@@ -56,7 +56,8 @@ impl<'s> Guarded<'s> {
     /// Returns an error for the first locked part of the original program that `text` has changed.
     pub(super) fn locked_code_error(&self, text: &str) -> Option<SourceError> {
         let (given, own, guards) = (&self.given, Code::of(text), &self.spec.guards);
-        let mistake = |line: u32, what: String, help: String| Some(SourceError { line, column: 1, what, help });
+        let mistake =
+            |line: u32, what: String, help: String| Some(SourceError { line, column: 1, what, help });
         if !keeps_header(&self.spec.given.text, text) {
             let header = Vec::from_iter(self.spec.given.text.lines().take_while(|it| it.starts_with("//")));
             return mistake(

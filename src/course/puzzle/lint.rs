@@ -231,7 +231,8 @@ impl Check<'_> {
 
     fn fix(&mut self, nth: usize, won: &Board) {
         let fix = &self.spec.fixes[nth];
-        let Ok(DescribedSearch { examined: cured, sentence, is_game_safe }) = DescribedSearch::of(self.spec.board(Some(nth)))
+        let Ok(DescribedSearch { examined: cured, sentence, is_game_safe }) =
+            DescribedSearch::of(self.spec.board(Some(nth)))
         else {
             return;
         };

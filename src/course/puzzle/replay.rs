@@ -72,8 +72,11 @@ impl Replay {
         // The program may never terminate.
         let is_finite = |end: &Board| end.columns().len() < MAX_MOVES;
         let plain = Some(healthy(&board)).filter(is_finite).unwrap_or(board);
-        let late =
-            plain.failed_assertion().is_none().then(|| healthy(&late)).filter(|it| is_finite(it) && it.failed_assertion().is_none());
+        let late = plain
+            .failed_assertion()
+            .is_none()
+            .then(|| healthy(&late))
+            .filter(|it| is_finite(it) && it.failed_assertion().is_none());
         Self { end: late.unwrap_or(plain), fits, order_end }
     }
 }

@@ -9,7 +9,7 @@ use lightcone_exercises::sandbox::own_part;
 use lightcone_words::{say, translated};
 
 use super::guarded::{Guarded, with_goal};
-use crate::board::{Board, Budget, FailureEnding, Continuation};
+use crate::board::{Board, Budget, Continuation, FailureEnding};
 use crate::explore::solver::{AtEnd, Proof, Solver, Solving, Verdict};
 use crate::lesson::puzzle::{Demand, Goal, PuzzleSpec, run_of};
 use crate::scenes::sandbox::code::Code;

@@ -74,8 +74,9 @@ impl LinkChange {
     /// recent to be replaced.
     pub fn acts(&self, engine: &Engine) -> Vec<Act> {
         let was_cut = cut_links(engine);
-        let mut wanted =
-            barrier_acts(engine, &|from, to| if self.covers(from, to) { self.cuts } else { was_cut(from, to) });
+        let mut wanted = barrier_acts(engine, &|from, to| {
+            if self.covers(from, to) { self.cuts } else { was_cut(from, to) }
+        });
         let (mut acts, mut standing) = (Vec::new(), Vec::new());
         for Span { kind, nodes, one_way, from: since, .. } in barriers(engine) {
             let (raise, lower) = match (kind, nodes.as_slice()) {

@@ -6,9 +6,9 @@
 
 use std::cell::RefCell;
 
+use super::catalogue::crossed_letters;
 use super::extras::Entry;
 use super::{CATALOGUE, sandbox, shop};
-use super::catalogue::crossed_letters;
 
 /// The scenes that the playground needs.
 pub static OF_PLAYGROUND: &[&Entry] = &[&shop::ENTRY];

@@ -19,7 +19,6 @@ mod checked;
 pub(crate) mod code;
 mod faces;
 mod fault_names;
-mod sandbox_node;
 mod header;
 mod inputs;
 mod interpreter;
@@ -29,6 +28,7 @@ mod monitor;
 pub mod node_count;
 mod origin;
 mod review;
+mod sandbox_node;
 mod source;
 pub(crate) mod story;
 mod traitors;
@@ -53,16 +53,16 @@ pub use origin::{Origin, origin};
 pub use review::Review;
 pub(crate) use source::{CRASH_STOP, PARTITIONS, Source};
 #[doc(hidden)]
-pub use story::{Ending, Sentence, Story, strip_assert_boilerplate, story};
+pub use story::{Ending, Sentence, Story, story, strip_assert_boilerplate};
 #[doc(hidden)]
 pub use traitors::describe_faces;
 pub(crate) use traitors::{ByzantineConfig, treason_for, with_treason};
 
 use super::extras::{Entry, breach};
 use super::{Claim, Dials, Evidence, Question, RunSpec, STEADY, Scene, Scope, Stage, Verdict};
-use sandbox_node::{SandboxNode, MS};
 pub(crate) use monitor::HANDLERS;
 use monitor::{ALWAYS, AT_END};
+use sandbox_node::{MS, SandboxNode};
 use workload::referee::{LIVENESS_CLAIM, RULE};
 use workload::workload_plan;
 
@@ -128,7 +128,10 @@ pub(super) static WITH_WORKLOAD: Scene = Scene {
             says: say!("claim.sandbox.owed"),
             scope: Scope::ThisRun,
             check: |run| {
-                Verdict::in_the_end(run.is_over && run.engine.halt().is_none(), halted_by(run, LIVENESS_CLAIM))
+                Verdict::in_the_end(
+                    run.is_over && run.engine.halt().is_none(),
+                    halted_by(run, LIVENESS_CLAIM),
+                )
             },
         },
     ],

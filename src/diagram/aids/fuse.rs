@@ -6,7 +6,7 @@ use lightcone_words::say;
 
 use super::time_coordinate;
 use crate::draw::burst;
-use crate::layout::{Row, PictureBuilder};
+use crate::layout::{PictureBuilder, Row};
 use crate::shape::{Anchor, DialState, Direction, Effect, Figure, Font, Handle, Point, Rect, Style};
 use crate::stage::chip::{centred, text_shape};
 use crate::theme::{Colour, Tone};
@@ -48,8 +48,9 @@ pub(super) fn lay(sheet: &mut PictureBuilder<'_>, set: &FuseSet) {
         let is_seen = !matches!(sheet.view.view_as, ViewAs::Node(own, _) if own != fuse.node);
         let Some(row) = sheet.row(fuse.node).filter(|_| is_seen) else { continue };
         // Truncate a restarted timeout, whose remainder would lie under the next bar.
-        let is_renewed =
-            fuses[index + 1..].iter().any(|next| next.node == fuse.node && Some(next.from) == fuse.cancelled_at);
+        let is_renewed = fuses[index + 1..]
+            .iter()
+            .any(|next| next.node == fuse.node && Some(next.from) == fuse.cancelled_at);
         let burnt = fuse.cancelled_at.unwrap_or(now).min(fuse.due);
         let x = |at| time_coordinate(sheet, fuse.node, at).map(|x| x.clamp(frame.left, frame.right));
         let [Some(from), Some(spark), Some(tip)] =

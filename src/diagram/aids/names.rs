@@ -18,7 +18,8 @@ fn texts(drawing: &Drawing) -> impl Iterator<Item = Text<'_>> {
     drawing.shapes().filter_map(|(shape, style)| {
         let Shape::Text { at, text, anchor, font } = shape else { return None };
         let (width, height) = (font.width(text), font.size());
-        let area = Rect::new(anchor.start(at.x, width), at.y - font.baseline_offset() - height / 2.0, width, height);
+        let area =
+            Rect::new(anchor.start(at.x, width), at.y - font.baseline_offset() - height / 2.0, width, height);
         Some(Text { words: text, area, tone: style.fill })
     })
 }
@@ -40,7 +41,10 @@ pub fn tone(drawing: &Drawing, name: &str) -> Option<Tone> {
 pub fn tone_of_chip(drawing: &Drawing, label: &str) -> Option<Tone> {
     let is_label = |(shape, _): &(Shape, Style)| matches!(shape, Shape::Text { text, .. } if text == label);
     let chips = drawing.layers.iter().flatten().filter(|figure| figure.shapes.iter().any(is_label));
-    chips.flat_map(|chip| &chip.shapes).filter_map(|(_, style)| style.stroke).find(|tone| is_distinctive(*tone))
+    chips
+        .flat_map(|chip| &chip.shapes)
+        .filter_map(|(_, style)| style.stroke)
+        .find(|tone| is_distinctive(*tone))
 }
 
 /// Returns whether `tone` is a distinctive colour that identifies a node or message.

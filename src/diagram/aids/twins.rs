@@ -186,7 +186,13 @@ impl Panel {
             let at = room
                 .middle()
                 .moved(0.0, 1.15 * font.size() * (nth as f64 - (lines.len() as f64 - 1.0) / 2.0));
-            figure.shapes.push(text_shape(&font.truncate(line, room.width), font, Tone::Ink, at, Anchor::Middle));
+            figure.shapes.push(text_shape(
+                &font.truncate(line, room.width),
+                font,
+                Tone::Ink,
+                at,
+                Anchor::Middle,
+            ));
         }
         figure
     }

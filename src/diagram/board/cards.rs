@@ -76,14 +76,24 @@ pub(super) fn layers(view: &BoardView, lanes: Lanes, positions: &[Rect]) -> Vec<
             let font =
                 if Font::Bold.width(&card.name) <= place.width - 4.0 { Font::Bold } else { Font::Tiny };
             let (name, at) = (font.truncate(&card.name, place.width - 4.0), head.middle());
-            (at.moved(0.0, -7.0), 24.0, text_shape(&name, font, Tone::Ink, at.moved(0.0, 12.0), Anchor::Middle))
+            (
+                at.moved(0.0, -7.0),
+                24.0,
+                text_shape(&name, font, Tone::Ink, at.moved(0.0, 12.0), Anchor::Middle),
+            )
         } else {
             let (at, room) = (Point::new(place.x + 21.0, head.middle().y), place.width - 44.0);
             let font = Font::bold((18.0 * room / Font::Medium.width(&card.name)).min(18.0));
             (
                 at,
                 34.0,
-                text_shape(&font.truncate(&card.name, room), font, Tone::Ink, at.moved(20.0, 0.0), Anchor::Start),
+                text_shape(
+                    &font.truncate(&card.name, room),
+                    font,
+                    Tone::Ink,
+                    at.moved(20.0, 0.0),
+                    Anchor::Start,
+                ),
             )
         };
         let emblem = emblems::form(card.emblem, card.shows_harm, card.rows.iter().map(|row| &row.widget));

@@ -1,7 +1,7 @@
 //! Positions the stops on the time axis: first the played moves, then the endpoints of the withheld messages.
 
 use super::labels::Label;
-use super::{BoardView, MoveEffect, Lanes, Origin, Sent, Stamps};
+use super::{BoardView, Lanes, MoveEffect, Origin, Sent, Stamps};
 use crate::shape::Point;
 
 /// Minimum distance in pixels between two markers on one lane, so that each can be tapped.
@@ -140,8 +140,9 @@ impl<'v> Columns<'v> {
 
     fn mark(&self, nth: usize, (lane, sent): (usize, Option<Sent>)) -> Point {
         let is_event = self.view.columns.get(nth).is_some_and(|column| column.effect.is_event());
-        let short =
-            sent.filter(|_| !is_event).map_or(0.0, |it| if it.origin.lane < lane { -LANE_OFFSET } else { LANE_OFFSET });
+        let short = sent
+            .filter(|_| !is_event)
+            .map_or(0.0, |it| if it.origin.lane < lane { -LANE_OFFSET } else { LANE_OFFSET });
         let across = match self.copied_from(nth) {
             Some(sender) => self.lanes.across(sender) - short,
             None => self.lanes.across(lane) + short,

@@ -6,14 +6,14 @@ use super::bands::BandLayout;
 use super::clocks::Clocks;
 use super::columns::Columns;
 use super::inboxes::pending_line_style;
-use super::labels::{Obstacles, Label};
+use super::labels::{Label, Obstacles};
 use super::outcome::Outcome;
 use super::routes::route;
 use super::text::Lines;
-use super::{BoardView, MoveEffect, Lanes, Origin, Sent, icons};
+use super::{BoardView, Lanes, MoveEffect, Origin, Sent, icons};
 use crate::draw::{burst, head};
-use crate::lanes::{before_end, cross};
 use crate::event_diagram::lane_tone;
+use crate::lanes::{before_end, cross};
 use crate::shape::{Anchor, Drawing, Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::chip::{centred, text_shape};
 use crate::theme::{Colour, Tone};
@@ -82,11 +82,13 @@ impl<'v> History<'v> {
     /// Returns the colour of the segment between two events, according to its causal relation to the selected
     /// event. Returns `None` if no event is selected.
     fn cone_tone(&self, from: Origin, to: Origin) -> Option<Tone> {
-        self.apex.map(|apex| match (self.clocks.precedes_or_equals(to, apex), self.clocks.precedes_or_equals(apex, from)) {
-            (true, true) => Tone::Accent,
-            (true, false) => Tone::Past,
-            (false, true) => Tone::Future,
-            (false, false) => Tone::Concurrent,
+        self.apex.map(|apex| {
+            match (self.clocks.precedes_or_equals(to, apex), self.clocks.precedes_or_equals(apex, from)) {
+                (true, true) => Tone::Accent,
+                (true, false) => Tone::Past,
+                (false, true) => Tone::Future,
+                (false, false) => Tone::Concurrent,
+            }
         })
     }
 
@@ -99,7 +101,10 @@ impl<'v> History<'v> {
         let threads = view.waiting.iter().zip(waiting).filter_map(|(it, place)| {
             let (sent, end) = (it.sent?, lanes.at(length, lanes.turn(place.middle()).y));
             let line = Shape::Line(self.columns.departure(sent), end);
-            Some(Figure::new("thread", self.fresh(it.is_new), Tone::Ink).with(line, pending_line_style(sent.origin.lane)))
+            Some(
+                Figure::new("thread", self.fresh(it.is_new), Tone::Ink)
+                    .with(line, pending_line_style(sent.origin.lane)),
+            )
         });
         let starts = self.events().filter(|at| at.moves == 0).map(|at| (at, self.columns.point(at)));
         let mut dots = Vec::from_iter(starts.chain(self.columns.later_departures()));
@@ -120,7 +125,8 @@ impl<'v> History<'v> {
         }
         if !view.is_over && view.columns.len() <= MAX_WITH_AXIS {
             let text = if lanes.is_vertical { say!("puzzle.time-down") } else { say!("timetable.time") };
-            let (shape, style) = text_shape(text, Font::Small, Tone::Dim, Point::new(12.0, 10.0), Anchor::Start);
+            let (shape, style) =
+                text_shape(text, Font::Small, Tone::Dim, Point::new(12.0, 10.0), Anchor::Start);
             ground.taken.push(Rect::new(0.0, 0.0, Font::Small.width(text) + 14.0, 20.0));
             // With many vertical lanes, the first lane runs through the hint and must be masked.
             let is_on_lane = lanes.is_vertical && lanes.first < Font::Small.width(text) + 14.0;

@@ -74,8 +74,10 @@ impl Inboxes {
             )
         });
         let lasting = view.bands.iter().filter(|band| band.to.is_none());
-        let band =
-            |band| Figure { class: "band-rest", ..BandLayout::continued(band, lanes, self.length + 8.0).figure() };
+        let band = |band| Figure {
+            class: "band-rest",
+            ..BandLayout::continued(band, lanes, self.length + 8.0).figure()
+        };
         vec![
             (0..lanes.count).map(lane).collect(),
             lasting.map(band).collect(),

@@ -3,7 +3,7 @@
 
 use super::clocks::Clocks;
 use super::text::{Lines, boxed};
-use super::{BoardView, MoveEffect, Lanes, Origin, bands};
+use super::{BoardView, Lanes, MoveEffect, Origin, bands};
 use crate::event_diagram::lane_tone;
 use crate::shape::{Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::chip;
@@ -48,7 +48,9 @@ impl Label {
                 }
                 MoveEffect::Copy(sent) => (chip::hollow(lane_tone(sent.origin.lane)), Tone::Ink),
                 MoveEffect::Loss(_) => (chip::hollow(Tone::Dim).dashed(&[4.0, 3.0]), Tone::Dim),
-                MoveEffect::Timer | MoveEffect::Restart | MoveEffect::Script => (chip::hollow(Tone::Dim), Tone::Ink),
+                MoveEffect::Timer | MoveEffect::Restart | MoveEffect::Script => {
+                    (chip::hollow(Tone::Dim), Tone::Ink)
+                }
             };
             let lines = Lines::new(&column.label, Font::Bold, width, 1);
             all.push(Self { at, content: Content::Boxed("chip", lines, ground, ink) });

@@ -107,7 +107,8 @@ pub(super) fn placed(all: &[Stretch], across: &Scale, now: u64) -> Vec<Placed> {
     let begun = all.iter().filter(|stretch| stretch.from <= now);
     begun
         .map(|stretch| {
-            let (from, to) = (across.position(stretch.from), across.position(stretch.to.unwrap_or(now).min(now)));
+            let (from, to) =
+                (across.position(stretch.from), across.position(stretch.to.unwrap_or(now).min(now)));
             let width = Font::Words.width(&stretch.says);
             let words_at = (from + 5.0).min(across.end() - width);
             let row = taken.iter().position(|end| *end <= words_at).unwrap_or(taken.len());

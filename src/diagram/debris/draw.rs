@@ -4,10 +4,10 @@ use lightcone_engine::sim::Icon;
 use lightcone_words::say;
 
 use super::layout::WALL_THICKNESS;
-use super::{Arrow, Layout, KeyedFigures, Sign, Stretch, labels};
+use super::{Arrow, KeyedFigures, Layout, Sign, Stretch, labels};
 use crate::draw::{burst, head};
-use crate::lanes;
 use crate::event_diagram::lane_tone;
+use crate::lanes;
 use crate::network::large::outlined_fill;
 use crate::shape::{Anchor, Figure, Font, Point, Rect, Shape, Style, cells};
 use crate::stage::chip::{self, centred, text_shape};
@@ -142,8 +142,8 @@ impl Layout {
         } else {
             ("partition", chip::filled(Tone::Lost))
         };
-        let mut figure =
-            Figure::new("wall", kind, Tone::Lost).with(centred(rect.middle(), rect.width, WALL_THICKNESS, 1.0), style);
+        let mut figure = Figure::new("wall", kind, Tone::Lost)
+            .with(centred(rect.middle(), rect.width, WALL_THICKNESS, 1.0), style);
         let line = |from: (f64, f64), to: (f64, f64)| {
             let [from, to] = [from, to].map(|(x, y)| Point::new(rect.x + x, rect.y + y * WALL_THICKNESS));
             (Shape::Line(from, to), Style { fill: None, ..style })
@@ -168,7 +168,8 @@ impl Layout {
     /// Draws a message's arrow. Until the message arrives, the arrow is dashed and a marker shows its
     /// position.
     fn arrow(&self, arrow: &Arrow, parts: &mut KeyedFigures) {
-        let (mut course, now, is_draft) = (self.arrow_points(arrow), self.timetable.now, arrow.sent.1.is_none());
+        let (mut course, now, is_draft) =
+            (self.arrow_points(arrow), self.timetable.now, arrow.sent.1.is_none());
         let (end, mut line) = (course[5], Style::line(arrow.tone, arrow.width));
         let is_over = is_draft
             || arrow

@@ -1,9 +1,9 @@
 //! Places the labels of the debris scene's diagram beside their subjects, avoiding arrows where possible.
 
 use super::draw::RULER;
-use super::{Arrow, Label, Layout, KeyedFigures};
+use super::{Arrow, KeyedFigures, Label, Layout};
 use crate::event_diagram::obstacles::ring;
-use crate::label_placement::{MISLEADING_COST, LabelPlacer, Obstacle, LabelRequest};
+use crate::label_placement::{LabelPlacer, LabelRequest, MISLEADING_COST, Obstacle};
 use crate::shape::{Anchor, Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::chip::{centred, text_shape};
 use crate::theme::Tone;
@@ -122,7 +122,12 @@ impl Placer<'_> {
     }
 
     /// Returns the first unobstructed box of the given size near one of `anchors`, together with that anchor.
-    fn find_clear_box(&self, anchors: &[Point], size: (f64, f64), distances: &[f64]) -> Option<(Rect, Point)> {
+    fn find_clear_box(
+        &self,
+        anchors: &[Point],
+        size: (f64, f64),
+        distances: &[f64],
+    ) -> Option<(Rect, Point)> {
         let is_clear = |rect: &Rect| {
             // On the far side of a lane, the label would seem to belong to another arrow.
             let is_beyond = |lane| {
@@ -152,8 +157,12 @@ impl Placer<'_> {
         let size = (side + words, HEIGHT.max(side));
         let whole = self.find_clear_box(anchors, size, distances).or_else(|| {
             let limit = if is_plain(label) || key.is_empty() { 0.0 } else { MAX_LEADER };
-            let (at, foot, _) =
-                self.field.best_with_leader(&LabelRequest { size, ..LabelRequest::default() }, anchors, &self.boxes, limit)?;
+            let (at, foot, _) = self.field.best_with_leader(
+                &LabelRequest { size, ..LabelRequest::default() },
+                anchors,
+                &self.boxes,
+                limit,
+            )?;
             Some((Rect::around(at, size), foot))
         });
         let Some((rect, anchor)) =

@@ -1,6 +1,6 @@
 //! Positions the events, arrows and walls of the debris scene's diagram, and hit-tests them.
 
-use super::{Arrow, Moment, Stretch, DebrisDiagram};
+use super::{Arrow, DebrisDiagram, Moment, Stretch};
 use crate::lanes::Lanes;
 use crate::shape::{Point, Rect};
 
@@ -143,8 +143,11 @@ impl Layout {
 
     /// Returns the x coordinate at which an arrow departs, after any wait at its sender.
     fn departure(&self, arrow: &Arrow) -> f64 {
-        let x =
-            if arrow.leaves - arrow.sent.0 > MIN_WAIT { self.x(arrow.leaves) } else { self.column(arrow.sent) };
+        let x = if arrow.leaves - arrow.sent.0 > MIN_WAIT {
+            self.x(arrow.leaves)
+        } else {
+            self.column(arrow.sent)
+        };
         x.min(arrow.received.map_or(x, |it| self.column(it)))
     }
 
@@ -160,7 +163,12 @@ impl Layout {
                 _ => left = left.max(x + 3.0),
             }
         }
-        Rect::new(left, self.lanes.across(wall.lane) + (self.lanes.gap - WALL_THICKNESS) / 2.0, right - left, WALL_THICKNESS)
+        Rect::new(
+            left,
+            self.lanes.across(wall.lane) + (self.lanes.gap - WALL_THICKNESS) / 2.0,
+            right - left,
+            WALL_THICKNESS,
+        )
     }
 
     /// Returns the centres of the movable wall's two drag handles, if there is such a wall.
@@ -182,7 +190,8 @@ impl Layout {
         let mut course = match arrow.received {
             Some(received) => {
                 let end = at(self.column(received), 1.0);
-                let (door, is_waiting) = (self.x(arrow.arrives).min(end.x), received.0 - arrow.arrives > MIN_WAIT);
+                let (door, is_waiting) =
+                    (self.x(arrow.arrives).min(end.x), received.0 - arrow.arrives > MIN_WAIT);
                 let mut bands = self.timetable.bands.iter();
                 let (comes, waits) =
                     match bands.any(|it| it.lane == arrow.lanes.1 && it.times.0 == arrow.arrives) {

@@ -1,9 +1,9 @@
 //! Event timestamps in the debris scene's diagram. They are narrower than on the main stage, so that twelve
 //! vector timestamps fit on a phone.
 
-use super::{Layout, KeyedFigures, labels};
+use super::{KeyedFigures, Layout, labels};
 use crate::event_diagram::lane_tone;
-use crate::label_placement::{MISLEADING_COST, LabelRequest};
+use crate::label_placement::{LabelRequest, MISLEADING_COST};
 use crate::shape::{Anchor, Figure, Font, Point, Rect, Shape, Style, cells};
 use crate::stage::chip::{centred, hollow, text_shape};
 use crate::theme::{Colour, Tone};
@@ -34,7 +34,11 @@ impl Layout {
             let wish = LabelRequest { size, ..LabelRequest::default() };
             let (near, cost) = field.best(&wish, &places).unwrap_or((places[0], f64::INFINITY));
             let others = Vec::from_iter(boxes.iter().flatten().copied());
-            let led = if cost < MISLEADING_COST { None } else { field.best_with_leader(&wish, &[at], &others, cost) };
+            let led = if cost < MISLEADING_COST {
+                None
+            } else {
+                field.best_with_leader(&wish, &[at], &others, cost)
+            };
             let rect = Rect::around(led.map_or(near, |(middle, ..)| middle), size);
             field.fill(rect.grown(0.5, 2.0));
             boxes[event] = Some(rect);

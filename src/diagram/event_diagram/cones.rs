@@ -1,7 +1,7 @@
 //! Draws the causal past and future of the selected event as shaded areas that avoid the concurrent events.
 
 use super::draw::END_MARGIN;
-use super::{Layout, EventDiagram};
+use super::{EventDiagram, Layout};
 use crate::shape::{Figure, Point};
 use crate::theme::Tone;
 

@@ -95,7 +95,8 @@ impl Layout {
     }
 
     fn event(&self, event: usize) -> Figure {
-        let (dot, at, radius) = (&self.figure.events[event], self.dot(event), self.end_radius(End::Event(event)));
+        let (dot, at, radius) =
+            (&self.figure.events[event], self.dot(event), self.end_radius(End::Event(event)));
         let (style, ink) = match dot.tone {
             tone if self.figure.is_concurrent(event) => {
                 let style =

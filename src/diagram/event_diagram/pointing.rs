@@ -3,7 +3,7 @@
 use lightcone_words::say;
 
 use super::draw::END_MARGIN;
-use super::{Arrow, CutLine, End, Layout, EventDiagram, Position};
+use super::{Arrow, CutLine, End, EventDiagram, Layout, Position};
 use crate::shape::{Point, Rect};
 
 /// Maximum pointer distance from an arrow or cut that still counts as a hit, in pixels. `MAX_LANE_MISS` is

@@ -4,8 +4,8 @@ use lightcone_engine::base::{Duration, EventId, NodeId, TrueTime};
 
 use super::{End, Exchange, Message, SIMULTANEOUS, Viewport};
 use crate::hit::Hit;
+use crate::label_placement::{LabelPlacer, LabelRequest, MISLEADING_COST, Obstacle, beside_arrow};
 use crate::lanes::{Lanes, before_end};
-use crate::label_placement::{MISLEADING_COST, LabelPlacer, Obstacle, LabelRequest, beside_arrow};
 use crate::shape::{Font, Point, Rect};
 use crate::theme::{Colour, Tone};
 
@@ -282,7 +282,8 @@ impl<'a> Layout<'a> {
             // A chip on another arrow would appear to label that arrow.
             let wish = LabelRequest { size: (width, height), ..LabelRequest::default() };
             let off = width / 2.0 + if message.received().is_some() { 7.0 } else { 12.0 };
-            let is_clear = |at: &Point| self.field.overlap_cost(Rect::around(*at, wish.size), &wish) < MISLEADING_COST;
+            let is_clear =
+                |at: &Point| self.field.overlap_cost(Rect::around(*at, wish.size), &wish) < MISLEADING_COST;
             places.extend([-off, off].map(|x| middle.moved(x, 0.0)).into_iter().filter(is_clear));
             // As a last resort, use the margin beyond an arrow end that is on an outer lane.
             for (lane, side) in [(0, -1.0), (self.lanes.count - 1, 1.0)] {
@@ -298,7 +299,11 @@ impl<'a> Layout<'a> {
             places.extend(off_arrow.into_iter().filter(|at| sends.iter().all(|x| (x - at.x).abs() >= DOT)));
             // If the chip would otherwise hide its arrow, avoid only the send events on the adjacent lanes.
             let own = [Hit::Event(message.sent)];
-            if self.field.best(&LabelRequest { arrows: &own, ..wish }, &places).is_none_or(|(_, cost)| cost >= MISLEADING_COST) {
+            if self
+                .field
+                .best(&LabelRequest { arrows: &own, ..wish }, &places)
+                .is_none_or(|(_, cost)| cost >= MISLEADING_COST)
+            {
                 let dots = Vec::from_iter(self.exchange.messages.iter().map(|other| self.dot(other.sent)));
                 let is_near = |dot: &Point, at: &Point| {
                     *dot != from && (dot.x - at.x).abs() < DOT && (dot.y - at.y).abs() < self.lanes.gap

@@ -104,7 +104,13 @@ impl Flight {
         let at = |x: f64, line: usize| Point::new(x, y + 7.0 + LINE * (line as f64 + 0.5));
         let way = format!("{} → {}", trace.shown_name(name.from), trace.shown_name(name.to));
         let (left, room) = (x + 12.0, width - 24.0);
-        pen.text(at(left, 0), &Font::Title.truncate(&self.title, room), Font::Title, Tone::Ink, Anchor::Start);
+        pen.text(
+            at(left, 0),
+            &Font::Title.truncate(&self.title, room),
+            Font::Title,
+            Tone::Ink,
+            Anchor::Start,
+        );
         pen.text(at(left, 1), &Font::Body.truncate(&way, room), Font::Body, Tone::Dim, Anchor::Start);
         for (line, (name, value)) in (2..).zip(&self.fields) {
             let name = Font::Body.truncate(name, 0.6 * room);
@@ -115,7 +121,13 @@ impl Flight {
         input.is_network.then(|| {
             let (area, text) = (Rect::new(left, card.bottom() - 44.0, room, 34.0), say!("logs.lose"));
             pen.rect(area, 8.0, Style::line(Tone::Accent, 1.5));
-            pen.text(area.middle(), &Font::Bold.truncate(text, room), Font::Bold, Tone::Accent, Anchor::Middle);
+            pen.text(
+                area.middle(),
+                &Font::Bold.truncate(text, room),
+                Font::Bold,
+                Tone::Accent,
+                Anchor::Middle,
+            );
             Target { action: Action::Lose(name), name: text.to_owned(), area }
         })
     }

@@ -11,8 +11,8 @@ use lightcone_words::say;
 use self::record::RequestHistory;
 use super::pen::Pen;
 use super::{Input, Instrument, Rect, TextTable};
-use crate::network::coasts;
 use crate::label_placement::LabelPlacer;
+use crate::network::coasts;
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::stage::icons;
 use crate::theme::{Colour, Tone};
@@ -283,7 +283,9 @@ impl Map<'_> {
         let height = lines.iter().map(|(_, font, _)| font.size() + 3.0).sum::<f64>() + 4.0;
         let texts: Vec<&str> = lines.iter().map(|line| line.0).collect();
         self.rows.push(vec![texts[0].to_owned(), texts[1..].join(", ")]);
-        let Some(at) = self.reserve_near(self.points[node.index()], self.radius, (width, height)) else { return };
+        let Some(at) = self.reserve_near(self.points[node.index()], self.radius, (width, height)) else {
+            return;
+        };
         self.pen.class("map-name");
         self.pen.rect(Rect::around(at, (width, height)), 6.0, Style::fill(Tone::Panel));
         let mut top = at.y - height / 2.0 + 2.0;

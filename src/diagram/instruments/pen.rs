@@ -4,8 +4,8 @@ use lightcone_engine::sim::Icon;
 
 use crate::draw::{burst, head, leader};
 use crate::hit::Hit;
-use crate::picture::Leader;
 use crate::label_placement::LabelPlacer;
+use crate::picture::Leader;
 use crate::shape::{Anchor, Drawing, Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::{chip, icons};
 use crate::theme::{Colour, Tone};

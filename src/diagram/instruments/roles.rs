@@ -46,7 +46,8 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     let mut taken = marks::draw(&mut pen, &rows);
     let labels = messages::draw_arrows(&mut pen, &rows, &walls, &mut taken);
     let crosses: Vec<_> = labels.iter().filter_map(messages::Label::cross).collect();
-    taken.extend(walls.into_iter().filter_map(|wall| marks::label_partition(&mut pen, &rows, wall, &crosses)));
+    taken
+        .extend(walls.into_iter().filter_map(|wall| marks::label_partition(&mut pen, &rows, wall, &crosses)));
     instrument.handles.extend(fuse::draw(&mut pen, &rows)?);
     rows.draw_queue(&mut pen);
     rows.draw_grips(&mut pen, &mut instrument);

@@ -112,7 +112,8 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
         count.zip(input.engine).filter(|_| !phases.is_empty()).ok_or(say!("rounds.usage"))?;
     let (grid, trace, mut pen) = (Grid::new(input, count), input.trace(), Pen::new(input.view));
     let messages = trace.message_ids().filter(|message| grid.columns.contains(&trace.nth(*message)));
-    let mut all: Vec<RoundMessage> = messages.filter_map(|message| RoundMessage::read(input, engine, message)).collect();
+    let mut all: Vec<RoundMessage> =
+        messages.filter_map(|message| RoundMessage::read(input, engine, message)).collect();
     all.retain(|told| grid.nodes.contains(&told.name.from) && grid.nodes.contains(&told.name.to));
     all.order_by_key(|told| told.due);
     let mut text_table = TextTable { head: vec![say!("votes.node").to_owned()], rows: Vec::new() };
@@ -120,7 +121,13 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     for &node in &grid.nodes {
         let (name, at) = (trace.shown_name(node), grid.at(node, grid.columns.start));
         let right = at.x - 1.15 * grid.radius;
-        pen.text(Point::new(right, at.y), &grid.font.truncate(name, right), grid.font, Tone::Ink, Anchor::End);
+        pen.text(
+            Point::new(right, at.y),
+            &grid.font.truncate(name, right),
+            grid.font,
+            Tone::Ink,
+            Anchor::End,
+        );
         text_table.rows.push(vec![name.to_owned()]);
     }
     // If the lesson step annotates some tokens, draw only the arrows into those.
@@ -207,7 +214,13 @@ fn swap(heard: &[&RoundMessage]) -> Option<Action> {
 
 /// Draws the arrows into a node's next value, up to their current progress. The lines from its own previous
 /// value and from the first message to arrive are bold.
-fn arrows(pen: &mut Pen, grid: &Grid, input: &Input<'_>, heard: &[&RoundMessage], own: Option<&RoundMessage>) {
+fn arrows(
+    pen: &mut Pen,
+    grid: &Grid,
+    input: &Input<'_>,
+    heard: &[&RoundMessage],
+    own: Option<&RoundMessage>,
+) {
     let (Some(first), width) = (heard.first(), (0.11 * grid.radius).max(2.5)) else { return };
     let to = grid.at(first.name.to, first.name.nth + 1);
     let way = |sender: NodeId, told: &RoundMessage| {
@@ -245,7 +258,8 @@ fn arrows(pen: &mut Pen, grid: &Grid, input: &Input<'_>, heard: &[&RoundMessage]
 fn token(pen: &mut Pen, grid: &Grid, input: &Input<'_>, message: &RoundMessage, opens_round: bool) -> String {
     let (trace, node, radius) = (input.trace(), message.name.from, grid.radius);
     let (at, ink) = (grid.at(node, message.name.nth), Tone::Stage(Colour::OnFill));
-    let (area, style) = (Rect::around(at, (2.0 * radius, 2.0 * radius)), Style::fill(message.tone().filling()));
+    let (area, style) =
+        (Rect::around(at, (2.0 * radius, 2.0 * radius)), Style::fill(message.tone().filling()));
     pen.class("round-token");
     let round = if opens_round { radius } else { 0.25 * radius };
     pen.rect(area, round, style.edged(message.tone(), 2.0));

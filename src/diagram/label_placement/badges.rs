@@ -1,6 +1,6 @@
 //! Message badges: small discs whose symbol shows what a tap on the message does.
 
-use super::{MISLEADING_COST, LabelPlacer, Obstacle, LabelRequest};
+use super::{LabelPlacer, LabelRequest, MISLEADING_COST, Obstacle};
 use crate::hit::Hit;
 use crate::shape::{Anchor, Drawing, Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::chip::text_shape;
@@ -44,7 +44,12 @@ pub fn add_badges(drawing: &mut Drawing, all: Vec<(Hit, &str, &mut Rect)>) {
         let places =
             Vec::from_iter(offsets.map(|(x, y)| area.middle().moved(x, y).inside((BADGE, BADGE), room)));
         // The badge is round, so its bounding square can be smaller than its diameter.
-        let wish = LabelRequest { size: (14.0, 14.0), owner: Some(owner), arrows: &[owner], ..LabelRequest::default() };
+        let wish = LabelRequest {
+            size: (14.0, 14.0),
+            owner: Some(owner),
+            arrows: &[owner],
+            ..LabelRequest::default()
+        };
         let cost = |at: &Point| {
             let own = Rect::around(*at, wish.size);
             let stray = if has_chip { 0.0 } else { field.distance_cost(own, &wish).min(MISLEADING_COST) };

@@ -1,7 +1,7 @@
 //! Finds the nearest clear position for a label that does not fit beside its subject. A leader line then
 //! connects the two.
 
-use super::{AMBIGUOUS_COST, MISLEADING_COST, LabelPlacer, Obstacle, LabelRequest};
+use super::{AMBIGUOUS_COST, LabelPlacer, LabelRequest, MISLEADING_COST, Obstacle};
 use crate::shape::{Point, Rect};
 
 /// Spacing of the grid of candidate label positions, in pixels.
@@ -28,7 +28,8 @@ impl LabelPlacer {
         // A line that ends under another label or on another arrow would seem to point at that instead.
         let is_bare = |foot: &Point| {
             let spot = Rect::around(*foot, (0.0, 0.0));
-            !labels.iter().any(|label| label.overlaps(spot.grown(2.0, 2.0))) && self.distance_cost(spot, request) < AMBIGUOUS_COST
+            !labels.iter().any(|label| label.overlaps(spot.grown(2.0, 2.0)))
+                && self.distance_cost(spot, request) < AMBIGUOUS_COST
         };
         let bare: Vec<Point> = feet.iter().copied().filter(is_bare).collect();
         let feet = if bare.is_empty() && limit >= MISLEADING_COST { feet } else { &bare };
@@ -49,7 +50,9 @@ impl LabelPlacer {
                     if length >= min || length < MIN_LENGTH {
                         continue;
                     }
-                    let cost = || if self.has_room(area) { self.overlap_cost(area, &request) } else { f64::INFINITY };
+                    let cost = || {
+                        if self.has_room(area) { self.overlap_cost(area, &request) } else { f64::INFINITY }
+                    };
                     let mut cost = length + *covered.get_or_insert_with(cost);
                     if cost < min {
                         let passed =

@@ -1,11 +1,11 @@
 //! Positions the badges that show what tapping a message does. A badge goes on the message's chip, or else on
 //! its arrow.
 
-use super::{LabelPriority, PictureBuilder, Text, LabelAttachment};
+use super::{LabelAttachment, LabelPriority, PictureBuilder, Text};
 use crate::hit::Hit;
+use crate::label_placement::BADGE;
 use crate::overlays::letters::along;
 use crate::picture::{Arrow, ArrowKind};
-use crate::label_placement::BADGE;
 use crate::shape::{Font, Point};
 use crate::theme::Tone;
 
@@ -29,8 +29,18 @@ impl PictureBuilder<'_> {
             let has_none = |_: &&str| self.details.badges.iter().all(|badge| badge.0 != owner);
             let Some(sign) = self.sign_of(arrow).filter(has_none) else { continue };
             let (size, feet) = ((BADGE, BADGE), self.leader_targets_on(index));
-            let tie = LabelAttachment { owner: Some(owner), arrows: &[owner], leader_targets: &feet, need: LabelPriority::Named };
-            let seat = self.choose_label_position(Text(sign, Font::Small, Tone::Ink), size, &along(self, index, size), tie);
+            let tie = LabelAttachment {
+                owner: Some(owner),
+                arrows: &[owner],
+                leader_targets: &feet,
+                need: LabelPriority::Named,
+            };
+            let seat = self.choose_label_position(
+                Text(sign, Font::Small, Tone::Ink),
+                size,
+                &along(self, index, size),
+                tie,
+            );
             // A strip without a ruler has no free label positions, so fall back to the arrow itself.
             self.set_badge(owner, sign, seat.unwrap_or(self.frame.turned(feet[0])));
         }

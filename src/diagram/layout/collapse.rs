@@ -44,7 +44,8 @@ impl PictureBuilder<'_> {
             let ends = (self.frame.value(x(first) - BESIDE), self.frame.value(x(last - 1) + BESIDE));
             self.lay_block(interval.row, (first, last), 0, ends);
             let count = last - first;
-            let name = self.accessible_name(|| say!("block.local-events", name = trace.shown_name(node), count));
+            let name =
+                self.accessible_name(|| say!("block.local-events", name = trace.shown_name(node), count));
             if let Some(block) = self.picture.blocks.last_mut() {
                 block.name = name;
             }

@@ -7,7 +7,7 @@
 use lightcone_engine::base::{Duration, EventId, NodeId, Sort};
 use lightcone_words::say;
 
-use super::{MAX_BLOCKS, MAX_CLUSTERS, MAX_EVENTS, Row, PictureBuilder, reach};
+use super::{MAX_BLOCKS, MAX_CLUSTERS, MAX_EVENTS, PictureBuilder, Row, reach};
 use crate::picture::{Block, BlockForm};
 use crate::shape::Point;
 use crate::theme::Tone;

@@ -2,10 +2,10 @@
 //!
 //! In a lesson, a label must not mislead: if it has no clear position, it gets a leader line or is omitted.
 
-use super::{MAX_TEXTS, Row, LabelPosition, PictureBuilder};
+use super::{LabelPosition, MAX_TEXTS, PictureBuilder, Row};
 use crate::hit::Hit;
+use crate::label_placement::{AMBIGUOUS_COST, LabelRequest, MISLEADING_COST, Obstacle};
 use crate::picture::{Label, Leader};
-use crate::label_placement::{AMBIGUOUS_COST, MISLEADING_COST, Obstacle, LabelRequest};
 use crate::shape::{Anchor, Font, Point, Rect};
 use crate::theme::Tone;
 
@@ -66,7 +66,12 @@ impl PictureBuilder<'_> {
     }
 
     /// Adds a label like [`Self::put`], attached to the message, event or points described by `tie`.
-    pub(crate) fn put_tied(&mut self, text: Text<'_>, middles: &[Point], tie: LabelAttachment<'_>) -> Option<&mut Label> {
+    pub(crate) fn put_tied(
+        &mut self,
+        text: Text<'_>,
+        middles: &[Point],
+        tie: LabelAttachment<'_>,
+    ) -> Option<&mut Label> {
         let middle = self.choose_label_position(text, text.1.extent(text.0), middles, tie)?;
         if let Some(&arrow) = tie.arrows.first() {
             self.details.owners.insert(self.picture.labels.len(), arrow);
@@ -84,11 +89,21 @@ impl PictureBuilder<'_> {
         tie: LabelAttachment<'_>,
     ) -> Option<Point> {
         let frame = self.frame;
-        let origin = frame
-            .turned(*middles.first().or(tie.leader_targets.first()).filter(|_| self.picture.labels.len() < MAX_TEXTS)?);
-        let wish = LabelRequest { size, owner: tie.owner, arrows: tie.arrows, is_passing: tie.need == LabelPriority::Passing };
-        let (middle, foot, cost) =
-            self.previous_position(text.0, &wish, origin).or_else(|| self.chosen_position(&wish, middles, tie))?;
+        let origin = frame.turned(
+            *middles
+                .first()
+                .or(tie.leader_targets.first())
+                .filter(|_| self.picture.labels.len() < MAX_TEXTS)?,
+        );
+        let wish = LabelRequest {
+            size,
+            owner: tie.owner,
+            arrows: tie.arrows,
+            is_passing: tie.need == LabelPriority::Passing,
+        };
+        let (middle, foot, cost) = self
+            .previous_position(text.0, &wish, origin)
+            .or_else(|| self.chosen_position(&wish, middles, tie))?;
         let area = Rect::around(middle, size);
         self.details.misplaced += usize::from(cost >= MISLEADING_COST);
         let is_far = |foot: &Point| !tie.arrows.is_empty() || area.nearest(*foot).distance(*foot) > RIM + 5.0;
@@ -108,14 +123,26 @@ impl PictureBuilder<'_> {
 
     /// Returns a label's position from the previous picture, with its leader's end point and its cost, if
     /// that position is still usable.
-    fn previous_position(&self, text: &str, request: &LabelRequest<'_>, origin: Point) -> Option<(Point, Option<Point>, f64)> {
-        let seat = self.previous_labels.iter().find(|seat| Some(seat.owner) == request.owner && seat.text == text)?;
+    fn previous_position(
+        &self,
+        text: &str,
+        request: &LabelRequest<'_>,
+        origin: Point,
+    ) -> Option<(Point, Option<Point>, f64)> {
+        let seat = self
+            .previous_labels
+            .iter()
+            .find(|seat| Some(seat.owner) == request.owner && seat.text == text)?;
         let moved = |at: Point| at.moved(origin.x - seat.origin.x, origin.y - seat.origin.y);
         let (area, foot) = (Rect::around(moved(seat.area.middle()), request.size), seat.foot.map(moved));
         let pointer = foot.map_or(area, |foot| Rect::around(foot, (0.0, 0.0)));
         let cost = self.field.overlap_cost(area, request) + self.field.distance_cost(pointer, request);
         let limit = if self.is_moving { f64::INFINITY } else { MISLEADING_COST };
-        (!request.is_passing && cost < limit && self.field.has_room(area)).then_some((area.middle(), foot, cost))
+        (!request.is_passing && cost < limit && self.field.has_room(area)).then_some((
+            area.middle(),
+            foot,
+            cost,
+        ))
     }
 
     /// Returns whether labels may get leader lines. They may in lessons and stories, which have few labels.
@@ -162,18 +189,31 @@ impl PictureBuilder<'_> {
 
     /// Adds a multi-line label like [`Self::put_tied`], but never omits it. If no position is free, the label
     /// goes at `otherwise`, or as close as possible without covering another label.
-    pub(crate) fn put_required(&mut self, lines: &[Text<'_>], middles: &[Point], tie: LabelAttachment<'_>, otherwise: Point) {
+    pub(crate) fn put_required(
+        &mut self,
+        lines: &[Text<'_>],
+        middles: &[Point],
+        tie: LabelAttachment<'_>,
+        otherwise: Point,
+    ) {
         let Some(&first) = lines.first() else { return };
         let size = Text::size_of(lines);
-        let middle = self.choose_label_position(first, size, middles, LabelAttachment { need: LabelPriority::Named, ..tie }).unwrap_or_else(|| {
-            let step = self.frame.turned(Point::new(size.0, size.1)).x / 2.0;
-            let place = |by: f64| self.inside(otherwise.moved(by * step, 0.0), size)[1];
-            let places = [0.0, 1.0, -1.0, 2.0, -2.0, 3.0, -3.0, 4.0, 5.0].map(place);
-            places
-                .into_iter()
-                .find(|&middle| !self.covers_label(Rect::around(middle, size)))
-                .unwrap_or(places[0])
-        });
+        let middle = self
+            .choose_label_position(
+                first,
+                size,
+                middles,
+                LabelAttachment { need: LabelPriority::Named, ..tie },
+            )
+            .unwrap_or_else(|| {
+                let step = self.frame.turned(Point::new(size.0, size.1)).x / 2.0;
+                let place = |by: f64| self.inside(otherwise.moved(by * step, 0.0), size)[1];
+                let places = [0.0, 1.0, -1.0, 2.0, -2.0, 3.0, -3.0, 4.0, 5.0].map(place);
+                places
+                    .into_iter()
+                    .find(|&middle| !self.covers_label(Rect::around(middle, size)))
+                    .unwrap_or(places[0])
+            });
         for (nth, &line) in lines.iter().enumerate() {
             self.set(line, middle.moved(0.0, size.1 * ((nth as f64 + 0.5) / lines.len() as f64 - 0.5)));
         }
@@ -202,7 +242,14 @@ impl PictureBuilder<'_> {
     /// Adds a label for the element at `foot`, like [`Self::put`]. If the label does not fit, it is counted
     /// as omitted, because the reader may look for it.
     pub(crate) fn say(&mut self, text: Text<'_>, middles: impl IntoIterator<Item = Point>, foot: Point) {
-        if self.put_tied(text, &Vec::from_iter(middles), LabelAttachment { leader_targets: &[foot], ..LabelAttachment::default() }).is_none() {
+        if self
+            .put_tied(
+                text,
+                &Vec::from_iter(middles),
+                LabelAttachment { leader_targets: &[foot], ..LabelAttachment::default() },
+            )
+            .is_none()
+        {
             self.picture.counts.unsaid += 1;
         }
     }

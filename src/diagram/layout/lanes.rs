@@ -6,7 +6,7 @@ use lightcone_engine::base::{Duration, EventId, NodeId, Sort};
 use lightcone_words::say;
 
 use super::measure::GROUPED_LANE_GAP;
-use super::{Row, PictureBuilder, KnownEvents, Text};
+use super::{KnownEvents, PictureBuilder, Row, Text};
 use crate::fold::Folds;
 use crate::overlays::spans::wires;
 use crate::picture::{Band, BandKind, Counts, FoldMark, Lane};
@@ -103,7 +103,8 @@ impl PictureBuilder<'_> {
                 let events = super::plural(count, say!("word.event"), say!("word.events"));
                 format!("{}, {count} {events}", trace.shown_name(node))
             });
-            let text = shorten_name(names.get(&node).map_or(trace.shown_name(node), String::as_str), trace.names());
+            let text =
+                shorten_name(names.get(&node).map_or(trace.shown_name(node), String::as_str), trace.names());
             let (from, to) =
                 (frame.left, if self.card_size.is_some() { self.cards_begin } else { frame.right });
             if !frame.is_vertical {
@@ -256,7 +257,8 @@ impl PictureBuilder<'_> {
             let font = if frame.is_vertical { Font::Tag } else { Font::Aside };
             if !says.is_empty() {
                 let off = if frame.is_vertical { 0.0 } else { 18.0 };
-                let x = middle.x.max(frame.left + self.label_size(Text(&says, font, Tone::Dim)).x / 2.0 + 8.0);
+                let x =
+                    middle.x.max(frame.left + self.label_size(Text(&says, font, Tone::Dim)).x / 2.0 + 8.0);
                 // Prefer a position before the cards, and otherwise go beyond them.
                 let along =
                     (0..12).map(|nth| frame.left + (frame.right - frame.left) * f64::from(nth) / 12.0);

@@ -6,7 +6,7 @@ use lightcone_engine::base::{EventId, NodeId, Sort};
 use lightcone_engine::sim::EventKind;
 use lightcone_words::say;
 
-use super::{Row, PictureBuilder, reach};
+use super::{PictureBuilder, Row, reach};
 use crate::look::{is_left_out, is_of_conversation};
 use crate::picture::{Block, BlockForm, Dot, Mark};
 use crate::shape::{Font, Point};
@@ -149,7 +149,13 @@ impl PictureBuilder<'_> {
                 && !chosen.contains(&(trace.own_count(event) as usize - 1))
         };
         let x = self.x(events[0]);
-        MarkGroup { events: events.to_vec(), x, end: x, is_mergeable: events.iter().all(is_plain), is_pile: false }
+        MarkGroup {
+            events: events.to_vec(),
+            x,
+            end: x,
+            is_mergeable: events.iter().all(is_plain),
+            is_pile: false,
+        }
     }
 
     /// Groups simultaneous events under one marker, and returns each group with its offset from the lane.
@@ -206,7 +212,9 @@ impl PictureBuilder<'_> {
         let mut placed: Vec<(usize, MarkGroup)> = Vec::new();
         for unit in self.singles(row, events, levels) {
             let is_clear = |other: &MarkGroup| unit.x - other.x >= width(&unit).midpoint(width(other));
-            let takes = |level: usize, other: &MarkGroup| level + 1 >= levels && unit.is_mergeable && other.is_mergeable;
+            let takes = |level: usize, other: &MarkGroup| {
+                level + 1 >= levels && unit.is_mergeable && other.is_mergeable
+            };
             let fits =
                 |&(level, &at): &(usize, &usize)| is_clear(&placed[at].1) || takes(level, &placed[at].1);
             match last.iter().enumerate().find(fits).map(|(level, &at)| (level, at)) {

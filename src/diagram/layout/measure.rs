@@ -91,7 +91,8 @@ pub(super) fn measure(source: &Source<'_>, view: &View, staging: &Staging<'_>) -
         true => space_strip(&mut frame, &bands, view.below),
         false => space_lanes(&mut frame, &bands, (above, below), view.gap_most.max(MIN_GAP)),
     };
-    let name = |band: &Vec<NodeId>| Font::Bold.width(&shorten_name(&look::band_name(trace, band), trace.names()));
+    let name =
+        |band: &Vec<NodeId>| Font::Bold.width(&shorten_name(&look::band_name(trace, band), trace.names()));
     let names: Vec<(f64, f64)> =
         (0..).zip(&bands).map(|(nth, band)| (frame.gap * f64::from(nth), name(band))).collect();
     frame.left = match is_vertical {

@@ -41,7 +41,8 @@ impl LabelMemory {
     ) -> Stage {
         let key = [view.width, view.height, view.present(source.trace.now()).0 as f64];
         let mut keeps = is_moving || self.was_moving || self.kept == Some(key);
-        let mut stage = stage_keeping_labels(source, view, staging, if keeps { &self.seats } else { &[] }, is_moving);
+        let mut stage =
+            stage_keeping_labels(source, view, staging, if keeps { &self.seats } else { &[] }, is_moving);
         if keeps && !is_moving && label_penalty(&stage) > 0 {
             let fresh = stage_keeping_labels(source, view, staging, &[], false);
             if label_penalty(&fresh) < label_penalty(&stage) {

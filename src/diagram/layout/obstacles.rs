@@ -3,8 +3,8 @@
 
 use super::PictureBuilder;
 use crate::hit::Hit;
-use crate::picture::ArrowKind;
 use crate::label_placement::{MISLEADING_COST, Obstacle};
+use crate::picture::ArrowKind;
 use crate::shape::{Point, Rect, Shape};
 
 /// Maximum number of arrows that labels try to avoid, as `(default, in a lesson)`. Lessons have few labels

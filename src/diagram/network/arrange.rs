@@ -68,8 +68,7 @@ pub(super) fn arrange(
         arranged.cards = rows.iter().map(size).collect();
         arranged.icon = if is_map { (room.0 / 32.0).clamp(16.0, 32.0) } else { scale.icon };
         let extents = (0..rows.len()).map(|node| arranged.extent(node));
-        let (width, height) =
-            extents.fold((0.0_f64, 0.0_f64), |max, it| (max.0.max(it.0), max.1.max(it.1)));
+        let (width, height) = extents.fold((0.0_f64, 0.0_f64), |max, it| (max.0.max(it.0), max.1.max(it.1)));
         arranged.margin = (width / 2.0 + EDGE, height / 2.0 + EDGE);
         let own = place(arranged.margin);
         arranged.points.clone_from(&own);

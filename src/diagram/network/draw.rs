@@ -83,8 +83,10 @@ fn loss(at: Point) -> Figure {
 
 fn label(label: &Label) -> Figure {
     let width = label.font.extent(&label.text).0;
-    let middle =
-        Point::new(label.anchor.start(label.at.x, width) + width / 2.0, label.at.y - label.font.baseline_offset());
+    let middle = Point::new(
+        label.anchor.start(label.at.x, width) + width / 2.0,
+        label.at.y - label.font.baseline_offset(),
+    );
     chip::figure(&label.text, label.font, label.tone, middle)
 }
 

@@ -29,7 +29,7 @@ use lightcone_engine::sim::{Engine, Icon, NodeCard};
 pub use self::glyphs::Glyph;
 pub(crate) use self::glyphs::{coins, outlined_fill, snail};
 pub(crate) use self::pipe::Pipe;
-use super::{NetworkState, NetworkBuilder, World, WorldView};
+use super::{NetworkBuilder, NetworkState, World, WorldView};
 use crate::shape::{Figure, Font};
 use crate::stage::{CardView, Staging};
 use crate::theme::Tone;

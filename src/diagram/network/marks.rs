@@ -150,8 +150,11 @@ impl NetworkBuilder<'_> {
         let is_map = self.plan.is_map();
         let points: Vec<Point> = agency.nodes.iter().flat_map(|&node| self.plan.corners(node)).collect();
         let row = self.view.height - 8.0 - f64::from(index) * 15.0;
-        let outline =
-            if is_map { padded_hull(&[Point::new(14.0, row - 4.0)], 6.0) } else { padded_hull(&points, OUTLINE_PADDING) };
+        let outline = if is_map {
+            padded_hull(&[Point::new(14.0, row - 4.0)], 6.0)
+        } else {
+            padded_hull(&points, OUTLINE_PADDING)
+        };
         let tone = if agency.is_yours { Tone::Accent } else { Tone::Dim };
         if is_map {
             // On a map, the name goes in a legend in the corner.
@@ -186,7 +189,13 @@ impl NetworkBuilder<'_> {
     /// Adds the first of `texts` (ordered longest first) that fits at one of `positions` without covering a
     /// link, falling back to a small font. Covering a link is allowed only as a last resort in a picture with
     /// many links.
-    pub(super) fn write_clear(&mut self, texts: &[&str], font: Font, tone: Tone, positions: &[(Point, Anchor)]) {
+    pub(super) fn write_clear(
+        &mut self,
+        texts: &[&str],
+        font: Font,
+        tone: Tone,
+        positions: &[(Point, Anchor)],
+    ) {
         const FEW_LINKS: usize = 15;
         let fonts =
             [font, Font::Small].into_iter().flat_map(|font| texts.iter().map(move |text| (*text, font)));

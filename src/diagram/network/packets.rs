@@ -7,10 +7,10 @@ use lightcone_engine::sim::{EventKind, FateEntry, InFlight, Outcome};
 use lightcone_words::say;
 
 use super::world::Chip;
-use super::{EndMark, PacketMark, NetworkBuilder};
+use super::{EndMark, NetworkBuilder, PacketMark};
 use crate::hit::Hit;
-use crate::look::is_left_out;
 use crate::label_placement::LabelPlacer;
+use crate::look::is_left_out;
 use crate::shape::{Anchor, Font, Point, Rect};
 use crate::stage::chip;
 use crate::theme::Tone;
@@ -205,7 +205,8 @@ impl<'a> NetworkBuilder<'a> {
             let short = say!("topology.chip-lost", chip = chip.text);
             // If every label would cover a link, the cross alone is enough.
             for text in [format!("“{}” {why}", chip.text), short, say!("arrow.lost").to_owned()] {
-                if self.write(&text, Font::Tag, Tone::Lost, &self.clear_positions(&text, Font::Tag, &places)) {
+                if self.write(&text, Font::Tag, Tone::Lost, &self.clear_positions(&text, Font::Tag, &places))
+                {
                     break;
                 }
             }

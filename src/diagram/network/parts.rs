@@ -6,7 +6,7 @@ use lightcone_engine::base::{LinkId, NodeId, Sort};
 use lightcone_engine::sim::{Icon, NodeStatus, Role, Span, SpanKind};
 use lightcone_words::say;
 
-use super::{LinkLine, LinkState, NodeMark, NetworkBuilder};
+use super::{LinkLine, LinkState, NetworkBuilder, NodeMark};
 use crate::layout::plural;
 use crate::look::is_note_left_out;
 use crate::shape::{Anchor, Font, Point, Rect};
@@ -55,7 +55,8 @@ impl NetworkBuilder<'_> {
                 is_ringed: false,
                 agency: None,
                 is_unseen: !is_known,
-                name: name.unwrap_or_else(|| format!("{}, {}", source.trace.shown_name(node), role_name(role))),
+                name: name
+                    .unwrap_or_else(|| format!("{}, {}", source.trace.shown_name(node), role_name(role))),
             });
         }
     }

@@ -58,7 +58,8 @@ impl Plan {
             topology.constellation.is_some() || topology.places.iter().any(|it| fixed(*it).is_none());
         let is_large =
             !is_map && topology.places.len() <= super::MAX_CARDS && rows.iter().any(Option::is_some);
-        let positions = || topology.places.iter().chain(topology.guests.iter().filter(|_| !is_large)).copied();
+        let positions =
+            || topology.places.iter().chain(topology.guests.iter().filter(|_| !is_large)).copied();
         let widen = |(low, high): (Point, Point), at: Point| {
             (Point::new(low.x.min(at.x), low.y.min(at.y)), Point::new(high.x.max(at.x), high.y.max(at.y)))
         };

@@ -7,7 +7,7 @@ use lightcone_engine::sim::Span;
 use lightcone_words::say;
 
 use super::parts::padded_hull;
-use super::{Region, NetworkBuilder};
+use super::{NetworkBuilder, Region};
 use crate::shape::{Anchor, Font, Point};
 use crate::theme::Tone;
 
@@ -101,7 +101,8 @@ impl NetworkBuilder<'_> {
             };
             nodes.flat_map(outline).collect()
         };
-        let between = |has_plates| DividingLine::between(&corners(true, has_plates), &corners(false, has_plates));
+        let between =
+            |has_plates| DividingLine::between(&corners(true, has_plates), &corners(false, has_plates));
         // In the large layout, the wall may pass behind the nodes' plates. A map wraps around, so no line can
         // divide it.
         let wall = between(true)

@@ -9,7 +9,7 @@ use lightcone_engine::sim::{Icon, Place};
 
 use super::large::{Layers, Pipe};
 use super::place::MAX_LATITUDE;
-use super::{NetworkPicture, NetworkView, NetworkBuilder, coasts};
+use super::{NetworkBuilder, NetworkPicture, NetworkView, coasts};
 use crate::hit::Hit;
 use crate::label_placement::{add_badges, add_clear_badges};
 use crate::shape::{Drawing, Figure, Font, Point, Rect, Shape, Style};
@@ -206,7 +206,9 @@ impl World {
             .or_else(|| nearest(&mut self.picture.nodes.iter().map(|mark| (Hit::Node(mark.node), mark.at))))
             .or_else(|| self.picture.hit(at))
             .or_else(|| {
-                let covers = |pipe: &&Pipe| crate::hit::distance_to_segment(at, pipe.hubs.0, pipe.hubs.1) <= pipe.half_width;
+                let covers = |pipe: &&Pipe| {
+                    crate::hit::distance_to_segment(at, pipe.hubs.0, pipe.hubs.1) <= pipe.half_width
+                };
                 self.details.pipes.iter().rfind(covers).map(|pipe| Hit::Link(pipe.link))
             })
     }

@@ -74,7 +74,10 @@ fn band_text(source: &Source<'_>, view: &View) -> Option<WrappedExplanation> {
     }
     let shown = source.index.operations(source.trace);
     let Some(clash) = shown.clash(source, view) else {
-        return Some(WrappedExplanation { lines: lines(&shown.order_says(source.trace, view)?, length), below: 0.0 });
+        return Some(WrappedExplanation {
+            lines: lines(&shown.order_says(source.trace, view)?, length),
+            below: 0.0,
+        });
     };
     // A vertical diagram only has space for a short sentence.
     let is_brief = view.is_brief || view.look.is_vertical;
@@ -84,7 +87,8 @@ fn band_text(source: &Source<'_>, view: &View) -> Option<WrappedExplanation> {
         true => shown.sentence(source.trace, clash, is_brief)?,
         false => shown.describe_clash(source.trace, clash),
     };
-    let below = if view.look.is_vertical || shown.conflicting_bands(clash).is_none() { 0.0 } else { 2.0 * BELOW };
+    let below =
+        if view.look.is_vertical || shown.conflicting_bands(clash).is_none() { 0.0 } else { 2.0 * BELOW };
     Some(WrappedExplanation { lines: lines(&sentence, length), below })
 }
 
@@ -235,7 +239,8 @@ pub(crate) fn lay_explanation(sheet: &mut PictureBuilder<'_>) {
         14.0,
         if frame.is_vertical { frame.width + 14.0 - foot - sheet.view.below } else { TOP + 10.0 },
     );
-    let Some(WrappedExplanation { lines, below }) = band_text(sheet.source, sheet.view).filter(|_| !sheet.staging.is_strip)
+    let Some(WrappedExplanation { lines, below }) =
+        band_text(sheet.source, sheet.view).filter(|_| !sheet.staging.is_strip)
     else {
         return;
     };

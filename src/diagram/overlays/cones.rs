@@ -24,7 +24,7 @@ use lightcone_engine::base::EventId;
 use lightcone_words::{english, say};
 
 use super::Overlay;
-use crate::layout::{Row, PictureBuilder, Text};
+use crate::layout::{PictureBuilder, Row, Text};
 use crate::picture::{Band, BandKind, Wedge};
 use crate::shape::{Font, Point};
 use crate::theme::Tone;

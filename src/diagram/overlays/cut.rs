@@ -25,7 +25,7 @@ use lightcone_words::{english, say};
 
 use super::Overlay;
 use crate::hit::Hit;
-use crate::layout::{Row, PictureBuilder, Text, LabelAttachment, plural};
+use crate::layout::{LabelAttachment, PictureBuilder, Row, Text, plural};
 use crate::picture::{Breaking, CutLine, Handle};
 use crate::shape::{Font, Point};
 use crate::theme::Tone;
@@ -70,7 +70,11 @@ fn draw(sheet: &mut PictureBuilder<'_>) {
     let breaking: Vec<Breaking> = drawn.collect();
     for breaking in &breaking {
         let places = [0.3, 0.7, 0.2, 0.8].map(|share| breaking.from.toward(breaking.to, share));
-        let tie = LabelAttachment { arrows: &[Hit::Message(breaking.message, 0)], leader_targets: &places, ..LabelAttachment::default() };
+        let tie = LabelAttachment {
+            arrows: &[Hit::Message(breaking.message, 0)],
+            leader_targets: &places,
+            ..LabelAttachment::default()
+        };
         let is_said =
             sheet.put_tied(Text(say!("cut.breach"), Font::Badge, Tone::Lost), &places, tie).is_some();
         sheet.picture.counts.unsaid += usize::from(!is_said);
@@ -102,7 +106,9 @@ fn crossing_x(sheet: &PictureBuilder<'_>, cut: &Frontier, node: NodeId) -> f64 {
             last.map_or(next - BEFORE, |last| (next - BEFORE).max((last + next) / 2.0))
         }
         // If the last included event is off screen, draw the line just before the next one.
-        (Some(last), Some(next)) if last < left && next > left => next - ((next - last) / 2.0).min(AFTER_LAST_EVENT),
+        (Some(last), Some(next)) if last < left && next > left => {
+            next - ((next - last) / 2.0).min(AFTER_LAST_EVENT)
+        }
         // `next` can be less than `last` if a clock was set back.
         (Some(last), Some(next)) if next >= last => last + ((next - last) / 2.0).min(AFTER_LAST_EVENT),
         (Some(last), _) => last + AFTER_LAST_EVENT,

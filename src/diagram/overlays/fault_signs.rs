@@ -7,7 +7,7 @@ use lightcone_engine::base::Duration;
 use lightcone_engine::sim::{Codec, FateEntry, FateUnit, Item, Outcome, Widget};
 use lightcone_words::{say, translate};
 
-use crate::layout::{PictureBuilder, Text, LabelAttachment};
+use crate::layout::{LabelAttachment, PictureBuilder, Text};
 use crate::picture::{Arrow, ArrowKind};
 use crate::shape::{Anchor, Figure, Font, Point, Shape, Style};
 use crate::stage::chip::{centred, text_shape};
@@ -70,7 +70,12 @@ fn explain(sheet: &mut PictureBuilder<'_>, says: &str, at: Point) {
     let (along, across) = (size.x / 2.0 + 1.5 * SIGN + 4.0, size.y / 2.0 + 1.5 * SIGN + 4.0);
     let places = [(0.0, across), (0.0, -across), (along, 0.0), (-along, 0.0)];
     let places = places.map(|(x, y)| Point::new(at.x + x, at.y + y));
-    sheet.put_required(&[text], &places, LabelAttachment { leader_targets: &[at], ..LabelAttachment::default() }, places[0]);
+    sheet.put_required(
+        &[text],
+        &places,
+        LabelAttachment { leader_targets: &[at], ..LabelAttachment::default() },
+        places[0],
+    );
 }
 
 /// Draws a dashed border between adjacent lanes that belong to different agencies, labelled with the

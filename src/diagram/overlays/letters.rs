@@ -25,9 +25,9 @@ use lightcone_words::{english, say};
 
 use super::Overlay;
 use crate::hit::Hit;
-use crate::layout::{LabelPriority, PictureBuilder, Text, LabelAttachment};
-use crate::picture::{Arrow, ArrowKind};
 use crate::label_placement::{BADGE, beside_arrow};
+use crate::layout::{LabelAttachment, LabelPriority, PictureBuilder, Text};
+use crate::picture::{Arrow, ArrowKind};
 use crate::shape::{Font, Point};
 use crate::words;
 
@@ -122,7 +122,8 @@ fn candidates(sheet: &PictureBuilder<'_>) -> Vec<Candidate> {
     let (trace, arrows) = (sheet.source.trace, &sheet.picture.arrows);
     let is_heard = |arrow: &&Arrow| arrow.kind == ArrowKind::Stub && arrow.received.is_some();
     let are_all_stubs = arrows.iter().all(|arrow| arrow.kind == ArrowKind::Stub);
-    let names_heard = arrows.iter().filter(is_heard).count() <= MAX_LABELLED_STUBS && !sheet.view.shows("stamps");
+    let names_heard =
+        arrows.iter().filter(is_heard).count() <= MAX_LABELLED_STUBS && !sheet.view.shows("stamps");
     let named = sheet.staging.spotlight.as_ref().map_or(&[][..], |light| &light.named_messages);
     let rank = |(index, arrow): (usize, &Arrow)| {
         let name = named.iter().position(|message| *message == arrow.message);
@@ -188,7 +189,12 @@ fn write_all_lit(sheet: &mut PictureBuilder<'_>) {
 /// space.
 ///
 /// The label belongs to the first arrow. If `need` is `None`, no leader line is used.
-fn put_chip(sheet: &mut PictureBuilder<'_>, group: &[usize], words: &str, need: Option<LabelPriority>) -> bool {
+fn put_chip(
+    sheet: &mut PictureBuilder<'_>,
+    group: &[usize],
+    words: &str,
+    need: Option<LabelPriority>,
+) -> bool {
     let (arrows, index) = (&sheet.picture.arrows, group[0]);
     let (arrow, sign) = (&arrows[index], sheet.sign_of(&arrows[index]));
     let text = Text(words, font(sheet, arrow), arrow.tone);
@@ -202,9 +208,20 @@ fn put_chip(sheet: &mut PictureBuilder<'_>, group: &[usize], words: &str, need: 
             .map(|_| sheet.leader_targets_on(index))
             .unwrap_or_default(),
     );
-    let need = if arrow.kind == ArrowKind::InFlight && sheet.is_moving { Some(LabelPriority::Passing) } else { need };
-    let tie = LabelAttachment { owner: Some(hits[0]), arrows: &hits, leader_targets: &feet, need: need.unwrap_or_default() };
-    let Some(middle) = sheet.choose_label_position(text, size, &positions(sheet, index, size), tie) else { return false };
+    let need = if arrow.kind == ArrowKind::InFlight && sheet.is_moving {
+        Some(LabelPriority::Passing)
+    } else {
+        need
+    };
+    let tie = LabelAttachment {
+        owner: Some(hits[0]),
+        arrows: &hits,
+        leader_targets: &feet,
+        need: need.unwrap_or_default(),
+    };
+    let Some(middle) = sheet.choose_label_position(text, size, &positions(sheet, index, size), tie) else {
+        return false;
+    };
     sheet.set(text, middle.moved(beside / 2.0, 0.0)).hit = Some(hits[0]);
     if let Some(sign) = sign {
         sheet.set_badge(hits[0], sign, middle.moved((BADGE - size.0) / 2.0, 0.0));

@@ -25,7 +25,7 @@ use lightcone_words::{english, say, translate};
 use super::Overlay;
 use crate::hit::Hit;
 use crate::index::Loss;
-use crate::layout::{Course, MAX_LOSSES, Row, PictureBuilder, Text, LabelAttachment, plural};
+use crate::layout::{Course, LabelAttachment, MAX_LOSSES, PictureBuilder, Row, Text, plural};
 use crate::look::is_left_out;
 use crate::picture::{Arrow, ArrowKind, BandKind, Cluster};
 use crate::shape::{Anchor, Font, Point};
@@ -171,8 +171,11 @@ fn end(sheet: &PictureBuilder<'_>, entry: &FateEntry, from: Point, lane: Option<
     // lane, to show where the message was going.
     let is_placeless = (entry.fault == "cut" || entry.effect == "dropped") && whole.abs() > sheet.frame.gap
         || entry.effect == "dropped" && sheet.is_sparse() && lane.is_some();
-    let way =
-        if is_placeless { 1.0 - 0.5 * sheet.frame.gap / whole.abs() } else { sheet.source.fraction_travelled(entry) };
+    let way = if is_placeless {
+        1.0 - 0.5 * sheet.frame.gap / whole.abs()
+    } else {
+        sheet.source.fraction_travelled(entry)
+    };
     let down = if way >= 1.0 { whole - (0.3 * whole.abs()).min(26.0) * whole.signum() } else { whole * way };
     let down = if down.abs() < MIN_LENGTH { MIN_LENGTH * whole.signum() } else { down };
     let walls = walls(sheet, entry)

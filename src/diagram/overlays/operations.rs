@@ -24,7 +24,7 @@ use lightcone_words::{english, say};
 
 use super::Overlay;
 use super::states::extent;
-use crate::layout::{Row, PictureBuilder, Text};
+use crate::layout::{PictureBuilder, Row, Text};
 use crate::picture::{Band, BandKind};
 use crate::shape::{Font, Point};
 use crate::theme::Tone;
@@ -74,7 +74,8 @@ fn draw(sheet: &mut PictureBuilder<'_>) {
             return;
         }
         let operation = of_note.get(&index).copied();
-        let mut words = operation.map_or_else(|| failed_label(&note), |operation| shown.history.says(operation));
+        let mut words =
+            operation.map_or_else(|| failed_label(&note), |operation| shown.history.says(operation));
         if let Some(index) = operation.and_then(|operation| order.get(&operation)) {
             words = format!("{index}: {words}");
         }
@@ -118,7 +119,8 @@ fn draw_one(
         None if note.from < sheet.view.present(trace.now()) => say!("operation.pending"),
         _ => "",
     };
-    let name = sheet.accessible_name(|| format!("{}: {words}{open}", sheet.source.trace.shown_name(note.node)));
+    let name =
+        sheet.accessible_name(|| format!("{}: {words}{open}", sheet.source.trace.shown_name(note.node)));
     let at = Point::new(from, row.y - half);
     sheet.picture.bands.push(Band { kind, at, width: (to - from).max(3.0), height: 2.0 * half, name });
     let colour = note.number.filter(|_| kind == BandKind::Operation && sheet.reach().is_none());

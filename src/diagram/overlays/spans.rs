@@ -26,7 +26,7 @@ use lightcone_engine::sim::{Span, SpanKind};
 use lightcone_words::{english, say};
 
 use super::{Overlay, states};
-use crate::layout::{Row, PictureBuilder, Text};
+use crate::layout::{PictureBuilder, Row, Text};
 use crate::picture::{Band, BandKind};
 use crate::shape::{Font, Point};
 use crate::theme::Tone;

@@ -23,7 +23,7 @@ use lightcone_words::english;
 
 use super::Overlay;
 use crate::hit::Hit;
-use crate::layout::{LabelPriority, PictureBuilder, Text, LabelAttachment};
+use crate::layout::{LabelAttachment, LabelPriority, PictureBuilder, Text};
 use crate::picture::Dot;
 use crate::shape::{Font, Point};
 use crate::theme::Tone;
@@ -101,7 +101,12 @@ fn write(sheet: &mut PictureBuilder<'_>, dots: Vec<usize>) {
         let need = if wanted.len() <= MAX_NEEDED { LabelPriority::Named } else { LabelPriority::Wanted };
         // A leader line could move the timestamp out of order.
         let leader_targets: &[Point] = if sheet.staging.orders_stamps { &[] } else { &[at] };
-        let tie = LabelAttachment { owner: Some(Hit::Event(event)), leader_targets, need, ..LabelAttachment::default() };
+        let tie = LabelAttachment {
+            owner: Some(Hit::Event(event)),
+            leader_targets,
+            need,
+            ..LabelAttachment::default()
+        };
         if let Some(label) = sheet.put_tied(stamp, &Vec::from_iter(places), tie) {
             label.hit = Some(Hit::Event(event));
             sheet.stamped.push((event, text.clone()));

@@ -22,7 +22,7 @@ use lightcone_engine::sim::{EventKind, Note, NoteKind};
 use lightcone_words::{english, say};
 
 use super::Overlay;
-use crate::layout::{Row, PictureBuilder, Text};
+use crate::layout::{PictureBuilder, Row, Text};
 use crate::look::is_note_left_out;
 use crate::picture::{Band, BandKind};
 use crate::shape::{Font, Point};
@@ -120,7 +120,12 @@ pub(super) fn half_height(sheet: &PictureBuilder<'_>) -> f64 {
 }
 
 /// Places a label inside a band on a lane, between the event markers. Returns whether there was space.
-pub(super) fn name_inside(sheet: &mut PictureBuilder<'_>, row: Row, text: Text<'_>, extent: (f64, f64)) -> bool {
+pub(super) fn name_inside(
+    sheet: &mut PictureBuilder<'_>,
+    row: Row,
+    text: Text<'_>,
+    extent: (f64, f64),
+) -> bool {
     if !sheet.frame.has_ruler() {
         let Text(words, _, tone) = text;
         let (room, font) = (extent.1 - extent.0 - 16.0, Font::Small);
@@ -150,9 +155,16 @@ pub(super) fn name_beside(sheet: &mut PictureBuilder<'_>, row: Row, text: Text<'
     sheet.say(text, places, middle);
 }
 
-fn draw_belief(sheet: &mut PictureBuilder<'_>, row: Row, note: &Note, (from, to): (f64, f64), lines: &mut Vec<f64>) {
+fn draw_belief(
+    sheet: &mut PictureBuilder<'_>,
+    row: Row,
+    note: &Note,
+    (from, to): (f64, f64),
+    lines: &mut Vec<f64>,
+) {
     let is_tight = sheet.staging.is_strip && sheet.frame.gap < 2.0 * FIRST_ROW_OFFSET;
-    let max = ((sheet.frame.gap * 0.5 - FIRST_ROW_OFFSET) / ROW_SPACING).max(0.0) as usize + usize::from(!is_tight);
+    let max =
+        ((sheet.frame.gap * 0.5 - FIRST_ROW_OFFSET) / ROW_SPACING).max(0.0) as usize + usize::from(!is_tight);
     let says = note.spoken(sheet.source.trace);
     let length = if sheet.frame.is_vertical { 20.0 } else { Font::Tag.extent(&says).0 };
     let end = to.max(from + length) + APART;
@@ -169,7 +181,9 @@ fn draw_belief(sheet: &mut PictureBuilder<'_>, row: Row, note: &Note, (from, to)
     let side = if is_at_axis { 1.0 } else { -row.outward };
     let y = row.y + side * (FIRST_ROW_OFFSET + ROW_SPACING * line as f64);
     // A strip has no space for many rows of beliefs.
-    if sheet.staging.is_strip && !(FIRST_ROW_OFFSET / 2.0..sheet.frame.height - FIRST_ROW_OFFSET / 2.0).contains(&y) {
+    if sheet.staging.is_strip
+        && !(FIRST_ROW_OFFSET / 2.0..sheet.frame.height - FIRST_ROW_OFFSET / 2.0).contains(&y)
+    {
         return;
     }
     if !is_redundant(sheet, note, &says) {
@@ -177,8 +191,9 @@ fn draw_belief(sheet: &mut PictureBuilder<'_>, row: Row, note: &Note, (from, to)
         let places = sheet.along_band(text, (from, to), y).chain([Point::new(from + length / 2.0, y)]);
         sheet.say(text, places, Point::new(from.midpoint(to), y));
     }
-    let name =
-        sheet.accessible_name(|| say!("overlay.states-belief", node = sheet.source.trace.shown_name(row.node), says));
+    let name = sheet.accessible_name(|| {
+        say!("overlay.states-belief", node = sheet.source.trace.shown_name(row.node), says)
+    });
     let at = Point::new(from, y - 3.0);
     sheet.picture.bands.push(Band {
         kind: BandKind::Belief,

@@ -25,7 +25,7 @@ use lightcone_engine::base::EventId;
 use lightcone_words::{english, say};
 
 use super::Overlay;
-use crate::layout::{Row, PictureBuilder, plural};
+use crate::layout::{PictureBuilder, Row, plural};
 use crate::picture::Cluster;
 use crate::shape::{Anchor, Font, Point};
 use crate::theme::Tone;

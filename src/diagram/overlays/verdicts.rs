@@ -24,7 +24,7 @@ use lightcone_words::{english, translate};
 
 use super::Overlay;
 use crate::hit::Hit;
-use crate::layout::{Row, PictureBuilder, Text, LabelAttachment};
+use crate::layout::{LabelAttachment, PictureBuilder, Row, Text};
 use crate::picture::{ArrowKind, Breach};
 use crate::shape::{Font, Point};
 use crate::source::Broken;
@@ -160,7 +160,11 @@ fn write_callout(
     let (frame, size) = (sheet.frame, Text::size_of(lines));
     let mut places =
         [clear, clear + size.1 + 2.0].map(|clear| sheet.beside_lines(lines, row, at, clear)).concat();
-    let tie = LabelAttachment { owner: Some(Hit::Event(event)), leader_targets: &[at], ..LabelAttachment::default() };
+    let tie = LabelAttachment {
+        owner: Some(Hit::Event(event)),
+        leader_targets: &[at],
+        ..LabelAttachment::default()
+    };
     if sheet.staging.is_strip {
         if let &[line] = lines {
             sheet.put_tied(line, &places, tie);

@@ -27,7 +27,7 @@ use lightcone_words::{english, say};
 use super::Overlay;
 use super::letters;
 use crate::hit::Hit;
-use crate::layout::{LabelPriority, PictureBuilder, PlacedMark, Text, LabelAttachment};
+use crate::layout::{LabelAttachment, LabelPriority, PictureBuilder, PlacedMark, Text};
 use crate::picture::{Arrow, ArrowKind, BlockForm};
 use crate::shape::{Anchor, Font, Point};
 use crate::stage::spotlight::Spotlight;
@@ -91,13 +91,27 @@ fn remark(sheet: &mut PictureBuilder<'_>, index: usize, text: Text<'_>) {
     let (mut places, feet) = (letters::along(sheet, index, text.1.extent(text.0)), sheet.on_arrow(index));
     // Leave the middle of the arrow for its chip.
     places.drain(..3.min(feet.len() - 1));
-    sheet.put_tied(text, &places, LabelAttachment { owner: Some(hit), arrows: &[hit], leader_targets: &feet, need: LabelPriority::Wanted });
+    sheet.put_tied(
+        text,
+        &places,
+        LabelAttachment {
+            owner: Some(hit),
+            arrows: &[hit],
+            leader_targets: &feet,
+            need: LabelPriority::Wanted,
+        },
+    );
 }
 
 /// Places a label beside an event marker. Returns whether there was space.
 fn put_tag(sheet: &mut PictureBuilder<'_>, text: Text<'_>, spot: &PlacedMark, is_named: bool) -> bool {
     let need = if is_named { LabelPriority::Named } else { LabelPriority::Wanted };
-    let tie = LabelAttachment { owner: Some(Hit::Event(spot.events[0])), leader_targets: &[spot.at], need, ..LabelAttachment::default() };
+    let tie = LabelAttachment {
+        owner: Some(Hit::Event(spot.events[0])),
+        leader_targets: &[spot.at],
+        need,
+        ..LabelAttachment::default()
+    };
     sheet.put_tied(text, &sheet.beside(text, spot.row, spot.at, spot.clear), tie).is_some()
 }
 

@@ -96,7 +96,13 @@ pub(crate) fn draw(
         if has_commands {
             let x = start + all.term;
             shapes.push(line(Point::new(x, at.y - half), Point::new(x, at.y + half)));
-            shapes.push(text_shape(&entry.command, Font::Small, ink, Point::new(x + 3.0, at.y), Anchor::Start));
+            shapes.push(text_shape(
+                &entry.command,
+                Font::Small,
+                ink,
+                Point::new(x + 3.0, at.y),
+                Anchor::Start,
+            ));
         }
         if is_gone {
             shapes.push(line(Point::new(start, at.y + half), Point::new(start + cell - 2.0, at.y - half)));

@@ -63,7 +63,12 @@ fn scale(mut asks: Vec<SpaceRequest>, window: Window) -> Option<Folds> {
     let (whole, mut sum) = (shares.iter().sum::<f64>(), 0.0);
     let knot = |(at, share): (f64, f64)| {
         sum += share;
-        (at, window.from + (1.0 - LINEAR_FRACTION) * window.length() * sum / whole + LINEAR_FRACTION * (at - window.from))
+        (
+            at,
+            window.from
+                + (1.0 - LINEAR_FRACTION) * window.length() * sum / whole
+                + LINEAR_FRACTION * (at - window.from),
+        )
     };
     Some(Folds::stretched(instants.into_iter().zip(shares).map(knot)))
 }

@@ -9,11 +9,11 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use super::Codec;
-use super::agent::{SpoofedRoute, Posing};
-use super::note::{Call, NoteKind, NoteCommand};
+use super::agent::{Posing, SpoofedRoute};
+use super::note::{Call, NoteCommand, NoteKind};
 use super::packet::Class;
 use super::tape::MessageRef;
-use super::tape::planned::{PlannedFaultKind, PlannedFault, in_force};
+use super::tape::planned::{PlannedFault, PlannedFaultKind, in_force};
 use super::word::{Label, Word};
 use crate::base::{Cause, Chance, Draw, Duration, MonotonicReading, NodeId, TrueTime, WallReading};
 use crate::clocks::Oscillator;
@@ -265,7 +265,10 @@ impl Context<'_> {
     /// Like [`Self::believe`] and [`Self::call`], this records a note rather than an event, and does not
     /// affect the run.
     pub fn begin(&mut self, words: impl Into<Word>, number: impl Into<Option<u32>>) {
-        self.remark(NoteCommand::Begin(NoteKind::Stretch, Label { word: words.into(), number: number.into() }));
+        self.remark(NoteCommand::Begin(
+            NoteKind::Stretch,
+            Label { word: words.into(), number: number.into() },
+        ));
     }
 
     /// Ends a span started by [`Self::begin`]. If `number` is `None`, ends all spans labelled `words`.
@@ -276,7 +279,10 @@ impl Context<'_> {
     /// Records that the node now holds a belief, which may be false: `cx.believe("leader is", 2)`. The belief
     /// lasts until [`Self::doubt`] or a crash.
     pub fn believe(&mut self, words: impl Into<Word>, number: impl Into<Option<u32>>) {
-        self.remark(NoteCommand::Begin(NoteKind::Belief, Label { word: words.into(), number: number.into() }));
+        self.remark(NoteCommand::Begin(
+            NoteKind::Belief,
+            Label { word: words.into(), number: number.into() },
+        ));
     }
 
     /// Records that the node no longer holds a belief. If `number` is `None`, ends all beliefs labelled

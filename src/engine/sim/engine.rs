@@ -103,7 +103,15 @@ impl Engine {
     #[must_use]
     pub fn start_anew(self, seed: Seed) -> Self {
         let Self {
-            mut setup, state, mut network, mut trace, tape, is_lenient, describes_payloads, scratch, ..
+            mut setup,
+            state,
+            mut network,
+            mut trace,
+            tape,
+            is_lenient,
+            describes_payloads,
+            scratch,
+            ..
         } = self;
         let mut queue = state.queue;
         Arc::make_mut(&mut setup).seed = seed;

@@ -8,8 +8,8 @@ use std::sync::Arc;
 use super::codec::Codec;
 use super::context::{Command, Outbox, TimerId};
 use super::engine::Setup;
-use super::network::{Network, BarrierScope};
-use super::node::{TurnInput, Node, NodeStatus};
+use super::network::{BarrierScope, Network};
+use super::node::{Node, NodeStatus, TurnInput};
 use super::program::{Incoming, Order, Program};
 use super::script::ScriptStep;
 use super::tape::Act;
@@ -225,9 +225,15 @@ impl Setup {
             let ScriptStep::Act(act) = step else { continue };
             match act {
                 Act::Cut { from, to, one_way } => network.raise(BarrierScope::Link(*from, *to), *one_way),
-                Act::Partition { group, one_way } => network.raise(BarrierScope::Group(group.clone()), *one_way),
-                Act::Heal { from, to } => network.barriers.retain(|it| it.what != BarrierScope::Link(*from, *to)),
-                Act::Join { group } => network.barriers.retain(|it| it.what != BarrierScope::Group(group.clone())),
+                Act::Partition { group, one_way } => {
+                    network.raise(BarrierScope::Group(group.clone()), *one_way)
+                }
+                Act::Heal { from, to } => {
+                    network.barriers.retain(|it| it.what != BarrierScope::Link(*from, *to))
+                }
+                Act::Join { group } => {
+                    network.barriers.retain(|it| it.what != BarrierScope::Group(group.clone()))
+                }
                 _ => {}
             }
         }

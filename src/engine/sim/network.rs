@@ -19,7 +19,7 @@ pub use packets::{Choice, InFlight};
 use super::agent::Interception;
 use super::codec::{FRAME_BYTES, checksum};
 use super::effects::Effects;
-use super::packet::{FateEntry, FateUnit, AlteredFrame, Held, Outcome, Packet, Fragment};
+use super::packet::{AlteredFrame, FateEntry, FateUnit, Fragment, Held, Outcome, Packet};
 use super::topology::{Link, Routes, Topology};
 use crate::base::{Duration, MessageId, NodeId, Sort, TrueTime};
 
@@ -208,7 +208,12 @@ impl Network {
 
     /// Passes a packet through its remaining faults, and returns whether it is forwarded, held or dropped.
     #[inline(always)]
-    fn pass_faults(&mut self, hopping: &mut PendingHop, link: &Link, run: &mut impl NetworkContext) -> HopDecision {
+    fn pass_faults(
+        &mut self,
+        hopping: &mut PendingHop,
+        link: &Link,
+        run: &mut impl NetworkContext,
+    ) -> HopDecision {
         while let Some(slot) = run.offer(hopping, link) {
             match self.apply(hopping, slot, run) {
                 HopDecision::Goes => {}
@@ -236,7 +241,13 @@ impl Network {
     }
 
     /// Applies the effects that intercept, modify or duplicate a packet.
-    fn apply_packet_effects(&mut self, hopping: &mut PendingHop, slot: u16, effects: &Effects, run: &mut impl NetworkContext) {
+    fn apply_packet_effects(
+        &mut self,
+        hopping: &mut PendingHop,
+        slot: u16,
+        effects: &Effects,
+        run: &mut impl NetworkContext,
+    ) {
         let (by, now, message) = (run.fault(slot), run.now(), hopping.packet.message);
         for &number in &effects.overheard {
             if let Some(link) = hopping.packet.link {
@@ -349,7 +360,12 @@ impl Network {
     }
 
     /// Adds a fragment to its reassembly buffer, and returns the message once it is complete.
-    fn reassemble(&mut self, packet: Packet, is_down: bool, run: &mut impl NetworkContext) -> Option<Delivery> {
+    fn reassemble(
+        &mut self,
+        packet: Packet,
+        is_down: bool,
+        run: &mut impl NetworkContext,
+    ) -> Option<Delivery> {
         if is_down {
             run.record_fate(packet.fate_at_node(run.now(), "crash", "node down", Outcome::Lost));
             return None;
@@ -394,7 +410,8 @@ impl Network {
     /// Discards the fragments that a crashed node was reassembling.
     pub(crate) fn forget_parts(&mut self, node: NodeId, run: &mut impl NetworkContext) {
         let is_its = |pile: &ReassemblyBuffer| pile.parts.first().is_some_and(|packet| packet.to == node);
-        let keys: Vec<_> = self.reassembly.iter().filter(|(_, pile)| is_its(pile)).map(|(key, _)| *key).collect();
+        let keys: Vec<_> =
+            self.reassembly.iter().filter(|(_, pile)| is_its(pile)).map(|(key, _)| *key).collect();
         for packet in keys.iter().filter_map(|key| self.reassembly.remove(key)).flat_map(|pile| pile.parts) {
             run.record_fate(packet.fate_at_node(run.now(), "crash", "node down", Outcome::Lost));
         }

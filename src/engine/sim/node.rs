@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, VecDeque};
 use serde::Serialize;
 
 use super::Codec;
-use super::agent::{Overheard, Interception};
+use super::agent::{Interception, Overheard};
 use super::context::{Context, LocalClock, Outbox, TimerId};
 use super::packet::AlteredFrame;
 use super::program::{Incoming, Order, Program};

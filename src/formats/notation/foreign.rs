@@ -1,7 +1,7 @@
 //! Error advice for PlantUML and Mermaid syntax in a figure's source. Whole diagrams are translated by
 //! [`super::sequence`].
 
-use super::{MERMAID, Mistake, LineError, mermaid_line};
+use super::{LineError, MERMAID, Mistake, mermaid_line};
 
 /// Groups of PlantUML and Mermaid keywords, each with advice on what to write instead.
 const KEYWORDS: [(&str, &str); 5] = [

@@ -15,7 +15,7 @@ use lightcone_engine::sim::{
 };
 
 use super::line::{Verb, quote_if_needed};
-use super::{LaneAction, Figure, Message, Mistake, Script, LaneActionKind};
+use super::{Figure, LaneAction, LaneActionKind, Message, Mistake, Script};
 
 /// The time from one source line to the next, in nanoseconds. 12 ms divides evenly into thirds and twelfths.
 pub const INSTANT: u64 = lettered::COLUMN;
@@ -250,10 +250,18 @@ impl Scheduler {
             PendingEvent::Arrival { message, copy, .. } => EventContent::receive(message, copy, &action.text),
             PendingEvent::Deed(_) => match &action.what {
                 LaneActionKind::Event(kind) => EventContent { kind: *kind, ..EventContent::of(&action.text) },
-                LaneActionKind::Message(_) => EventContent { kind: EventKind::Send, ..EventContent::of(&action.text) },
-                LaneActionKind::FromOutside => EventContent::receive(self.message_from_outside(lane), 0, &action.text),
-                LaneActionKind::ToOutside => EventContent { kind: EventKind::Send, ..EventContent::of(&action.text) },
-                LaneActionKind::Named(Verb::Receives, name) => self.receive_named(action, lane, name, actions).map_err(wrong)?,
+                LaneActionKind::Message(_) => {
+                    EventContent { kind: EventKind::Send, ..EventContent::of(&action.text) }
+                }
+                LaneActionKind::FromOutside => {
+                    EventContent::receive(self.message_from_outside(lane), 0, &action.text)
+                }
+                LaneActionKind::ToOutside => {
+                    EventContent { kind: EventKind::Send, ..EventContent::of(&action.text) }
+                }
+                LaneActionKind::Named(Verb::Receives, name) => {
+                    self.receive_named(action, lane, name, actions).map_err(wrong)?
+                }
                 LaneActionKind::Named(Verb::Delivers, name) => {
                     self.delivered(action, lane, name, actions).map_err(wrong)?
                 }
@@ -310,7 +318,13 @@ impl Scheduler {
     }
 
     /// Handles a `receives` statement by marking the named message as arrived.
-    fn receive_named(&mut self, action: &LaneAction, lane: usize, name: &str, actions: &[LaneAction]) -> Result<EventContent, String> {
+    fn receive_named(
+        &mut self,
+        action: &LaneAction,
+        lane: usize,
+        name: &str,
+        actions: &[LaneAction],
+    ) -> Result<EventContent, String> {
         let own = self.trace.name(NodeId(lane as u16));
         let is_it = |it: &&mut NamedMessage| it.lane == lane && it.name == name && !it.has_arrived;
         let Some(waiting) = self.waiting.iter_mut().find(is_it) else {
@@ -326,7 +340,13 @@ impl Scheduler {
     }
 
     /// Handles a `delivers` statement, which passes on a named message that has already arrived.
-    fn delivered(&mut self, action: &LaneAction, lane: usize, name: &str, actions: &[LaneAction]) -> Result<EventContent, String> {
+    fn delivered(
+        &mut self,
+        action: &LaneAction,
+        lane: usize,
+        name: &str,
+        actions: &[LaneAction],
+    ) -> Result<EventContent, String> {
         let is_it = |it: &&NamedMessage| it.lane == lane && it.name == name && it.has_arrived;
         let Some(waiting) = self.waiting.iter().find(is_it) else {
             let own = self.trace.name(NodeId(lane as u16));

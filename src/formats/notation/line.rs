@@ -12,7 +12,7 @@ mod tokens;
 use lightcone_engine::sim::EventKind;
 
 pub(super) use self::label::statements_in;
-pub(super) use self::syntax::{ParsedAction, Line, Message, Spelling, Verb, ParsedActionKind, Word};
+pub(super) use self::syntax::{Line, Message, ParsedAction, ParsedActionKind, Spelling, Verb, Word};
 use super::LineError;
 
 /// The maximum length of a message's delay or of a `wait`, in instants.
@@ -115,9 +115,9 @@ impl Reader {
             let advice = match actions.last() {
                 // Only a quoted label can end before its line does.
                 Some(_) if self.has_text => INSIDE_QUOTES,
-                Some(ParsedAction { what: ParsedActionKind::Named(Verb::Begins | Verb::Ends, _), .. }) => {
-                    "put a name of several words in quotes, as in `a begins \"hard work\"`"
-                }
+                Some(ParsedAction {
+                    what: ParsedActionKind::Named(Verb::Begins | Verb::Ends, _), ..
+                }) => "put a name of several words in quotes, as in `a begins \"hard work\"`",
                 Some(ParsedAction { what: ParsedActionKind::Message(_), .. }) => {
                     "put text after a `:`, commas between receivers, and a name of several words in \
                      quotes"
@@ -193,11 +193,16 @@ impl Reader {
             }
             return Ok(ParsedActionKind::Named(*verb, self.name()?));
         }
-        VERBS.iter().find(|(verb, _)| *verb == word).map(|(_, kind)| ParsedActionKind::Event(*kind)).ok_or_else(|| {
-            let verbs: Vec<&str> =
-                VERBS.iter().map(|(verb, _)| *verb).chain(NAMED.iter().map(|(verb, _)| *verb)).collect();
-            let says = format!("a lane must be followed by `->`, `-x`, `:` or one of {}", verbs.join(", "));
-            (column, says)
-        })
+        VERBS
+            .iter()
+            .find(|(verb, _)| *verb == word)
+            .map(|(_, kind)| ParsedActionKind::Event(*kind))
+            .ok_or_else(|| {
+                let verbs: Vec<&str> =
+                    VERBS.iter().map(|(verb, _)| *verb).chain(NAMED.iter().map(|(verb, _)| *verb)).collect();
+                let says =
+                    format!("a lane must be followed by `->`, `-x`, `:` or one of {}", verbs.join(", "));
+                (column, says)
+            })
     }
 }

@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use self::style::Style;
 use super::line::{self, quote_if_needed};
-use super::{LaneAction, Mistake, Script, LaneActionKind, LineError};
+use super::{LaneAction, LaneActionKind, LineError, Mistake, Script};
 
 const CUT: &str = "a cut needs a name, as in `cut C: P 2, Q 1`";
 const LIST: &str = "write each message on a line of its own, from lane to lane, with the names of its events in brackets, as in \
@@ -91,8 +91,9 @@ impl<'s> Lanes<'s> {
             receivers(action).for_each(|lane| bare[lane] = None);
         }
         let mut listed = BTreeMap::new();
-        let is_list =
-            |action: &&LaneAction| bare[action.lane].is_some_and(|count| count == 1 || words(&action.text).count() == 1);
+        let is_list = |action: &&LaneAction| {
+            bare[action.lane].is_some_and(|count| count == 1 || words(&action.text).count() == 1)
+        };
         for action in script.actions.iter().filter(is_list) {
             for word in words(&action.text) {
                 listed.entry(word).or_insert(action.lane);
@@ -102,7 +103,8 @@ impl<'s> Lanes<'s> {
         let alike =
             (0..plain.len()).map(|lane| plain[..lane].iter().position(|it| *it == plain[lane])).collect();
         let names = |action: &'s LaneAction| {
-            let receives = if let LaneActionKind::Message(message) = &action.what { &message.receives[..] } else { &[] };
+            let receives =
+                if let LaneActionKind::Message(message) = &action.what { &message.receives[..] } else { &[] };
             receives.iter().flatten().chain([&action.name]).map(String::as_str)
         };
         let events = script.actions.iter().flat_map(names).collect();
@@ -150,7 +152,9 @@ impl<'s> Lanes<'s> {
     /// Returns a lane in this statement that was probably not meant as one, with advice for the author.
     fn stray(&self, action: &LaneAction) -> Option<(usize, String)> {
         let name = self.names[action.lane].as_str();
-        let alike = |lane: usize| Some((lane, format!("spell it {}", quote_if_needed(&self.names[self.alike[lane]?]))));
+        let alike = |lane: usize| {
+            Some((lane, format!("spell it {}", quote_if_needed(&self.names[self.alike[lane]?]))))
+        };
         let advice = if name.starts_with('\'') && !name.ends_with('\'') {
             Some("a comment begins with `#`")
         } else if action.spelling.is_bare && is_timed_message(name, &action.text) {
@@ -203,7 +207,13 @@ impl<'s> Lanes<'s> {
 
     /// Returns whether `second`, found `before` characters into the label of `first`, is probably an event of
     /// a lane or of a name in the style of a lane.
-    fn is_second_event(&self, first: &LaneAction, before: usize, sign: char, second: &line::ParsedAction) -> bool {
+    fn is_second_event(
+        &self,
+        first: &LaneAction,
+        before: usize,
+        sign: char,
+        second: &line::ParsedAction,
+    ) -> bool {
         // Labels such as `P: up; Q: down`, `votes; Q: 1` and `x=1; y := 2` describe state.
         let is_state = first.text.chars().take(before).any(|it| it == ':')
             || second.text.starts_with(char::is_numeric) && !first.text.starts_with(char::is_numeric)

@@ -7,7 +7,7 @@ use lightcone_engine::sim::Trace;
 
 use super::lay::PendingEvent;
 use super::line::{self, Line, Verb, Word};
-use super::{Mistake, READING, Script, LaneActionKind, LineError};
+use super::{LaneActionKind, LineError, Mistake, READING, Script};
 
 /// The maximum number of cuts in a figure.
 const MAX_CUTS: usize = 26;
@@ -26,7 +26,11 @@ pub(super) struct Names {
 
 impl Script {
     /// Validates and records the names in the next statement, which is on `lane`.
-    pub(super) fn note_names(&mut self, lane: usize, statement: &line::ParsedAction) -> Result<(), LineError> {
+    pub(super) fn note_names(
+        &mut self,
+        lane: usize,
+        statement: &line::ParsedAction,
+    ) -> Result<(), LineError> {
         let mut names = Vec::from_iter(&statement.name);
         match &statement.what {
             line::ParsedActionKind::Message(message) => {

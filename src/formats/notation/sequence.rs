@@ -15,7 +15,7 @@ mod mermaid;
 mod plantuml;
 mod run;
 
-use self::find::{LocatedDiagram, Lines};
+use self::find::{Lines, LocatedDiagram};
 use super::source::Document;
 use super::{Figure, MAX_LINES, MAX_MISTAKES, Mistake, lay};
 

@@ -5,7 +5,7 @@
 //! applied.
 
 use lightcone_engine::base::NodeId;
-use lightcone_engine::sim::{Act, Action, PlannedFaultKind, MessageRef, PlannedFault, Tape};
+use lightcone_engine::sim::{Act, Action, MessageRef, PlannedFault, PlannedFaultKind, Tape};
 use serde::Serialize;
 
 /// The JSON form of an action, such as
@@ -190,7 +190,9 @@ impl<'a> From<&'a Act> for ActRow<'a> {
             Act::Idle(at) => Self::Idle { at_ns: at.0 },
             Act::Order { node, what, number } => Self::Order { node: *node, what, number: *number },
             Act::Timeout(node) => Self::Timeout { node: *node },
-            Act::Only { fault, packets, deeds: actions } => Self::Only { fault, messages: packets, deeds: actions },
+            Act::Only { fault, packets, deeds: actions } => {
+                Self::Only { fault, messages: packets, deeds: actions }
+            }
             Act::Plan(PlannedFault { from, until, fault }) => {
                 Self::Plan { from_ns: from.0, until_ns: until.0, fault: fault.into() }
             }

@@ -140,7 +140,8 @@ impl Links {
 
     /// Returns whether no event refers to another event or to a message.
     pub(crate) fn is_empty(&self) -> bool {
-        self.direct.is_empty() && self.mentions.iter().all(|said| matches!(said.role, Role::Is | Role::Serves))
+        self.direct.is_empty()
+            && self.mentions.iter().all(|said| matches!(said.role, Role::Is | Role::Serves))
     }
 
     /// Groups the indices of ID mentions by the low bits of their hash. Buckets are numbered in file order,

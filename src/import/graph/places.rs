@@ -133,7 +133,8 @@ fn fits(log: &Log, indices: &[u16]) -> Vec<(u16, Vec<Fit>)> {
         let last = Reverse(own.last().map_or(0, known));
         let fit = |(at, &index): (usize, &u16)| {
             let &(count, times) = rises.get(&index)?;
-            let violations = own.len() as u32 - times + u32::from(highest[usize::from(index)] > (count, last));
+            let violations =
+                own.len() as u32 - times + u32::from(highest[usize::from(index)] > (count, last));
             Some(Fit { violations, rank_distance: rank.abs_diff(at) as u32, index })
         };
         let mut fits: Vec<Fit> = indices.iter().enumerate().filter_map(fit).collect();

@@ -157,7 +157,8 @@ impl Lanes {
         let counted = (0..log.events.len()).flat_map(|event| log.clock(event));
         let highest = |entry: &Entry| lanes.highest[usize::from(entry.host)];
         let is_beyond = |entry: &&Entry| {
-            entry.count > highest(entry) && (highest(entry) > 0 || lanes.intended_host(log, entry.host).is_none())
+            entry.count > highest(entry)
+                && (highest(entry) > 0 || lanes.intended_host(log, entry.host).is_none())
         };
         let mut beyond = counted.filter(is_beyond);
         lanes.is_partial |= beyond.next().is_some_and(|first| {
@@ -349,7 +350,8 @@ impl GraphBuilder<'_> {
     fn check_excess_counts(&mut self, event: u32, previous: Option<u32>) {
         let Scratch { beyond, direct, .. } = &mut self.scratch;
         for entry in beyond.drain(..) {
-            let has_it = |&other: &u32| count_for_host(self.log.clock(other as usize), entry.host) >= entry.count;
+            let has_it =
+                |&other: &u32| count_for_host(self.log.clock(other as usize), entry.host) >= entry.count;
             if !direct.iter().chain(&previous).any(has_it) {
                 let (log, lanes) = (self.log, self.lanes);
                 let highest = lanes.highest[usize::from(entry.host)];

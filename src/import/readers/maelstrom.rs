@@ -48,7 +48,8 @@ struct MessageEvent {
 }
 
 fn recognise(text: &Text<'_>) -> bool {
-    is_svg(text) || Part::whole(text).lines().take(LINES_TRIED).any(|(_, line)| MessageEvent::of(line).is_some())
+    is_svg(text)
+        || Part::whole(text).lines().take(LINES_TRIED).any(|(_, line)| MessageEvent::of(line).is_some())
 }
 
 fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
@@ -128,8 +129,9 @@ impl MessageEvent {
         let time =
             before.split_once(":time ").map(|(_, rest)| rest.split([',', ' ']).next().unwrap_or_default());
         let stated = time.and_then(times::parse_timestamp);
-        let logged =
-            || before.split(['[', ']', '{']).filter(|part| part.contains(':')).find_map(times::parse_timestamp);
+        let logged = || {
+            before.split(['[', ']', '{']).filter(|part| part.contains(':')).find_map(times::parse_timestamp)
+        };
         Some(Self {
             role,
             from: text("src")?,

@@ -123,8 +123,9 @@ impl Span<'_> {
     /// Adds the events of the span to a log.
     pub(crate) fn add_to(&self, log: &mut Log) -> Result<(), BadLog> {
         let service = if self.host.is_empty() { NO_SERVICE } else { self.host };
-        let host =
-            self.instance.map_or(Cow::Borrowed(service), |it| format!("{service}{INSTANCE_SEPARATOR}{it}").into());
+        let host = self
+            .instance
+            .map_or(Cow::Borrowed(service), |it| format!("{service}{INSTANCE_SEPARATOR}{it}").into());
         let own = name(self.trace, self.id, self.has_free_ids);
         if self.is_repeated(own, &host, log) {
             return Ok(());

@@ -147,7 +147,10 @@ pub(crate) fn is_end(word: &str) -> bool {
 
 /// Parses words as a send or receive, or returns `None` if they have no such verb. `is_host` identifies host
 /// names, which are not used as message names.
-pub(crate) fn parse_phrase<'a>(words: &[&'a str], is_host: impl Fn(&str) -> bool) -> Option<MessagePhrase<'a>> {
+pub(crate) fn parse_phrase<'a>(
+    words: &[&'a str],
+    is_host: impl Fn(&str) -> bool,
+) -> Option<MessagePhrase<'a>> {
     let (at, role) =
         (0..).zip(words).find_map(|(at, word): (usize, _)| Some((at, verb(&word.to_lowercase())?)))?;
     let is_of = |all: &[&str], word: &str| all.iter().any(|it| it.eq_ignore_ascii_case(word));

@@ -173,7 +173,10 @@ impl<'a> Date<'a> {
             1 => ":00",
             _ => "",
         };
-        times::parse_timestamp(&format!("{year}-{month}-{day} {clock}{filled}{}", rest.trim_end_matches(" UTC")))
+        times::parse_timestamp(&format!(
+            "{year}-{month}-{day} {clock}{filled}{}",
+            rest.trim_end_matches(" UTC")
+        ))
     }
 }
 

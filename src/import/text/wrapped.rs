@@ -22,8 +22,9 @@ pub(crate) fn layers<'a>(text: &Text<'a>) -> impl Iterator<Item = Text<'a>> {
     let fits = move |way: &fn(&str) -> Option<String>| {
         let lines = Part::whole(text).lines().map(|(_, line)| line).filter(|line| !line.trim().is_empty());
         let lines: Vec<&str> = lines.take(LINES_TRIED).collect();
-        let inner =
-            lines.iter().filter(|line| line.len() <= vector_clock_lines::MAX_LINE_LENGTH && way(line).is_some());
+        let inner = lines
+            .iter()
+            .filter(|line| line.len() <= vector_clock_lines::MAX_LINE_LENGTH && way(line).is_some());
         !lines.is_empty() && inner.count() * 2 >= lines.len()
     };
     let of = move |way: fn(&str) -> Option<String>| {

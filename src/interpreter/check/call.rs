@@ -4,12 +4,12 @@ use syn::Expr;
 
 use super::path::Target;
 use super::place::Owner;
-use super::{Checker, Typed, strip_parens, start, describe_place};
+use super::{Checker, Typed, describe_place, start, strip_parens};
 use crate::declarations::substitute;
 use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::flow::{ReturnBorrows, borrows_from_source};
 use crate::impls::FROM;
-use crate::ir::{Ir, CallSite, Slot};
+use crate::ir::{CallSite, Ir, Slot};
 use crate::items::lifetimes;
 use crate::library::{Code, Signature};
 use crate::machine::dispatch::dispatch;
@@ -65,7 +65,12 @@ impl Checker<'_> {
         }
         if let ([arg], true) = (&args[..], is_vec_from(&path.path))
             && self.is_reference_expr(arg)
-            && !self.declared.world.impls.iter().any(|block| block.trait_name == FROM && block.types[0].is("Vec"))
+            && !self
+                .declared
+                .world
+                .impls
+                .iter()
+                .any(|block| block.trait_name == FROM && block.types[0].is("Vec"))
         {
             return self.method_call(&to_vec(arg, &path.path), want);
         }
@@ -83,16 +88,19 @@ impl Checker<'_> {
                 let ty = if let Ty::Never = self.look(&ty) { self.infer.fresh() } else { ty };
                 self.default_of(&ty, at)
             }
-            Target::Constant(_) | Target::Value(..) => {
-                Err(Diagnostic::compile_error(at, format!("expected function, found `{}`", describe_place(&call.func))))
-            }
+            Target::Constant(_) | Target::Value(..) => Err(Diagnostic::compile_error(
+                at,
+                format!("expected function, found `{}`", describe_place(&call.func)),
+            )),
         }
     }
 
     /// Returns whether an expression is evidently a reference (`&x` or a variable of reference type), without
     /// type-checking it.
     pub(super) fn is_reference_expr(&mut self, arg: &Expr) -> bool {
-        let Expr::Path(path) = strip_parens(arg) else { return matches!(strip_parens(arg), Expr::Reference(_)) };
+        let Expr::Path(path) = strip_parens(arg) else {
+            return matches!(strip_parens(arg), Expr::Reference(_));
+        };
         let slot = path.path.get_ident().and_then(|name| self.variable(&name.to_string()));
         slot.is_some_and(|slot| {
             let ty = self.slots[usize::from(slot)].ty.clone();
@@ -144,8 +152,10 @@ impl Checker<'_> {
             );
         }
         let Ty::Fn(params, gives) = ty else {
-            let fault =
-                Diagnostic::compile_error(at, format!("expected function, found `{}`", self.show(&placed.ty)));
+            let fault = Diagnostic::compile_error(
+                at,
+                format!("expected function, found `{}`", self.show(&placed.ty)),
+            );
             if let Ty::Fn(..) = self.infer.resolve_deep(&ty).pointee() {
                 return Err(Diagnostic::unsupported(
                     at,
@@ -160,7 +170,13 @@ impl Checker<'_> {
         Ok(Typed { ir: Ir::CallValue(placed.at, args, at), ty: *gives })
     }
 
-    pub(super) fn check_arity(&self, given: usize, wanted: usize, what: &str, at: SourcePos) -> Result<(), Diagnostic> {
+    pub(super) fn check_arity(
+        &self,
+        given: usize,
+        wanted: usize,
+        what: &str,
+        at: SourcePos,
+    ) -> Result<(), Diagnostic> {
         if given == wanted {
             return Ok(());
         }
@@ -220,7 +236,8 @@ impl Checker<'_> {
             self.require(&ty, &trait_, at);
         }
         let mut instantiated = |ty: &Ty| self.normalised(&substitute(ty, &names, &types), at);
-        let (params, gives) = (signature.params.iter().map(&mut instantiated).collect(), instantiated(&signature.return_type));
+        let (params, gives) =
+            (signature.params.iter().map(&mut instantiated).collect(), instantiated(&signature.return_type));
         Ok(Instance { params, gives, on: this, types, key })
     }
 
@@ -262,10 +279,13 @@ impl Checker<'_> {
         // Check closures last, once the other arguments have determined their parameter types.
         for is_closure in [false, true] {
             for (index, (arg, ty)) in args.iter().zip(rest).enumerate() {
-                let is_late = matches!(strip_parens(arg), Expr::Closure(_)) || matches!(self.look(ty), Ty::Fn(..));
+                let is_late =
+                    matches!(strip_parens(arg), Expr::Closure(_)) || matches!(self.look(ty), Ty::Fn(..));
                 if is_late == is_closure && ready[first + index].is_none() {
                     ready[first + index] = Some(match ty {
-                        Ty::Ref(false, key) if signature.has_self && is_keyed(signature) => self.key(arg, key)?,
+                        Ty::Ref(false, key) if signature.has_self && is_keyed(signature) => {
+                            self.key(arg, key)?
+                        }
                         ty => self.value(arg, ty)?,
                     });
                 }
@@ -275,7 +295,9 @@ impl Checker<'_> {
             && self.declared.bodies[id as usize].sig.constness.is_none()
         {
             let what = format!("cannot call non-const function `{}` in constants", signature.name);
-            return Err(Diagnostic::compile_error(at, what).help(format!("write `const fn {}`", signature.name)));
+            return Err(
+                Diagnostic::compile_error(at, what).help(format!("write `const fn {}`", signature.name))
+            );
         }
         self.resolve_pending()?;
         let gives = self.project(gives, at)?;
@@ -377,7 +399,9 @@ impl Checker<'_> {
 
     /// Determines which arguments a call's result may borrow from, using `rustc`'s lifetime elision rules.
     fn return_borrows(&self, signature: &Signature, gives: &Ty) -> ReturnBorrows {
-        let is_lazy = |ty: &Ty| matches!(ty, Ty::Fn(..)) || matches!(ty, Ty::Named(name, _) if borrows_from_source(name));
+        let is_lazy = |ty: &Ty| {
+            matches!(ty, Ty::Fn(..)) || matches!(ty, Ty::Named(name, _) if borrows_from_source(name))
+        };
         // Outside the string methods, a `&str` may be `'static`.
         let is_of_text = matches!(signature.code, Code::Native(_, name) if name.starts_with("str::") || name.starts_with("String::"));
         let lends = |ty: &Ty| matches!(ty, Ty::Ref(_, to) if is_of_text || **to != Ty::Str) || is_lazy(ty);

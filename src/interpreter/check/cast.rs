@@ -2,7 +2,7 @@
 
 use syn::Expr;
 
-use super::{Checker, Typed, strip_parens, start, describe_place};
+use super::{Checker, Typed, describe_place, start, strip_parens};
 use crate::builtin::CHAR;
 use crate::diagnostic::Diagnostic;
 use crate::ir::Ir;

@@ -5,12 +5,16 @@ use std::cell::Cell;
 use super::{Checker, ClosureScope, Typed, start};
 use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::flow::named_fields;
-use crate::ir::{Ir, Lambda, Pat, Capture, CaptureMode};
+use crate::ir::{Capture, CaptureMode, Ir, Lambda, Pat};
 use crate::items::unknown;
 use crate::types::Ty;
 
 impl Checker<'_> {
-    pub(super) fn closure(&mut self, expr: &syn::ExprClosure, want: Option<&Ty>) -> Result<Typed, Diagnostic> {
+    pub(super) fn closure(
+        &mut self,
+        expr: &syn::ExprClosure,
+        want: Option<&Ty>,
+    ) -> Result<Typed, Diagnostic> {
         let at = SourcePos::from(expr.or1_token.span);
         if expr.asyncness.is_some() {
             return Err(unknown(at, "async"));
@@ -28,11 +32,13 @@ impl Checker<'_> {
                 arguments(wanted.len()),
                 arguments(expr.inputs.len())
             );
-            return Err(Diagnostic::compile_error(at, what).help(if wanted.len() == 1 && expr.inputs.len() > 1 {
-                "write the parts in brackets: `|(a, b)|`"
-            } else {
-                ""
-            }));
+            return Err(Diagnostic::compile_error(at, what).help(
+                if wanted.len() == 1 && expr.inputs.len() > 1 {
+                    "write the parts in brackets: `|(a, b)|`"
+                } else {
+                    ""
+                },
+            ));
         }
         let gives = match &expr.output {
             syn::ReturnType::Default => gives,
@@ -99,8 +105,9 @@ impl Checker<'_> {
                 _ => return None,
             };
         }
-        (!way.is_empty())
-            .then(|| (way.to_vec(), if self.has(&ty, "Copy") { CaptureMode::Copy } else { CaptureMode::Move }))
+        (!way.is_empty()).then(|| {
+            (way.to_vec(), if self.has(&ty, "Copy") { CaptureMode::Copy } else { CaptureMode::Move })
+        })
     }
 
     fn closure_body(

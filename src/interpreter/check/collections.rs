@@ -3,11 +3,11 @@
 
 use syn::Expr;
 
-use super::{Checker, Obligation, Typed, strip_parens, start};
+use super::{Checker, Obligation, Typed, start, strip_parens};
 use crate::builtin::STRING;
 use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::flow::ReturnBorrows;
-use crate::ir::{PlaceExpr, Ir, Math, CallSite};
+use crate::ir::{CallSite, Ir, Math, PlaceExpr};
 use crate::types::Ty;
 use crate::value::Value;
 
@@ -18,7 +18,11 @@ impl Checker<'_> {
         let wanted = key.clone().into_ref(false);
         let value = self.expr(callee, Some(&wanted))?;
         if self.infer.resolve_deep(&value.ty) == Ty::Str.into_ref(false) {
-            self.pending.push(Obligation { ty: key.clone(), bound: Ty::named("Text", []), at: start(callee) });
+            self.pending.push(Obligation {
+                ty: key.clone(),
+                bound: Ty::named("Text", []),
+                at: start(callee),
+            });
             return Ok(value.ir);
         }
         if self.look(key).is("Vec") && matches!(self.infer.resolve_deep(&value.ty).pointee(), Ty::Slice(_)) {

@@ -3,9 +3,9 @@
 use syn::{Expr, Item, Stmt};
 
 use super::place::TypedPlace;
-use super::{Checker, Typed, strip_parens, start};
+use super::{Checker, Typed, start, strip_parens};
 use crate::diagnostic::{Diagnostic, SourcePos};
-use crate::ir::{Arm, PlaceExpr, Binding, ScopeEnd, Ir, Pat};
+use crate::ir::{Arm, Binding, Ir, Pat, PlaceExpr, ScopeEnd};
 use crate::types::Ty;
 
 impl Checker<'_> {
@@ -58,7 +58,10 @@ impl Checker<'_> {
                     never_ends |= is_never;
                     if local.init.is_none() {
                         // In a loop, each iteration declares a new variable.
-                        ends.push(ScopeEnd { after: steps.len(), slots: before as u16..self.slots.len() as u16 });
+                        ends.push(ScopeEnd {
+                            after: steps.len(),
+                            slots: before as u16..self.slots.len() as u16,
+                        });
                     }
                     if drops_temporaries(local) {
                         // The last slot is the variable itself.
@@ -98,8 +101,11 @@ impl Checker<'_> {
                     let unit = Ty::unit();
                     let value = self.expr(of, Some(&unit).filter(|_| semicolon.is_none()))?;
                     never_ends |= self.diverges || self.look(&value.ty) == Ty::Never;
-                    let ir =
-                        if semicolon.is_none() { self.coerce(value, &Ty::unit(), start(of))? } else { value.ir };
+                    let ir = if semicolon.is_none() {
+                        self.coerce(value, &Ty::unit(), start(of))?
+                    } else {
+                        value.ir
+                    };
                     ends.push(ScopeEnd { after: steps.len(), slots: before as u16..self.slots.len() as u16 });
                     steps.push(ir);
                 }
@@ -323,7 +329,11 @@ impl Checker<'_> {
         Ok((ty, a.ir, other))
     }
 
-    pub(super) fn match_arms(&mut self, expr: &syn::ExprMatch, want: Option<&Ty>) -> Result<Typed, Diagnostic> {
+    pub(super) fn match_arms(
+        &mut self,
+        expr: &syn::ExprMatch,
+        want: Option<&Ty>,
+    ) -> Result<Typed, Diagnostic> {
         let at = SourcePos::from(expr.match_token.span);
         let placed = self.scrutinee(&expr.expr, None)?;
         self.inferred(&placed.ty, start(&expr.expr))?;
@@ -367,7 +377,8 @@ impl Checker<'_> {
         let sure: Vec<Pat> =
             arms.iter().filter(|arm| arm.guard.is_none()).map(|arm| arm.pat.clone()).collect();
         if let Some(missing) = self.uncovered(&sure, &placed.ty) {
-            let fault = Diagnostic::compile_error(at, format!("non-exhaustive patterns: `{missing}` not covered"));
+            let fault =
+                Diagnostic::compile_error(at, format!("non-exhaustive patterns: `{missing}` not covered"));
             let help = match (sure.len() < arms.len(), missing.as_str()) {
                 (true, _) => {
                     "an arm with `if` may not match: add `_ => …` for the remaining cases".to_owned()
@@ -377,7 +388,8 @@ impl Checker<'_> {
             };
             return Err(fault.help(help));
         }
-        let arms = arms.into_iter().zip(&expr.arms).map(|(arm, written)| self.mark_arm(arm, written)).collect();
+        let arms =
+            arms.into_iter().zip(&expr.arms).map(|(arm, written)| self.mark_arm(arm, written)).collect();
         Ok(Typed { ir: Ir::Match(placed.at, arms, at), ty })
     }
 
@@ -437,7 +449,12 @@ impl Checker<'_> {
             Arm {
                 pat: Pat::Bind(error, Binding::Move, None),
                 guard: None,
-                body: Ir::Return(Box::new(self.converted_error(Ir::Move(PlaceExpr::Slot(error), at), &ty, &wanted, at))),
+                body: Ir::Return(Box::new(self.converted_error(
+                    Ir::Move(PlaceExpr::Slot(error), at),
+                    &ty,
+                    &wanted,
+                    at,
+                ))),
             },
         ];
         Ok(Typed { ir: Ir::Match(value, arms, at), ty: args[0].clone() })

@@ -127,7 +127,9 @@ impl Checker<'_> {
             (Constructor::List(length, _), Ty::Slice(of) | Ty::Array(of, _)) => vec![(**of).clone(); *length],
             (Constructor::Variant(_), Ty::Tuple(parts)) => parts.clone(),
             (Constructor::Variant(_), Ty::Ref(_, to)) => vec![(**to).clone()],
-            (Constructor::Variant(variant), Ty::Named(name, _)) if self.declared.world.types.contains_key(name) => {
+            (Constructor::Variant(variant), Ty::Named(name, _))
+                if self.declared.world.types.contains_key(name) =>
+            {
                 self.fields(ty, name, usize::from(*variant)).into_iter().map(|(_, ty)| ty).collect()
             }
             _ => Vec::new(),
@@ -139,32 +141,36 @@ impl Checker<'_> {
         match (head, ty) {
             (Constructor::Bool(value), _) => value.to_string(),
             (Constructor::Numbers(low, high), Ty::Int(_)) if low == high => low.to_string(),
-            (Constructor::Numbers(low, high), Ty::Int(int)) => match (*low == int.min(), *high == int.max()) {
-                (true, true) => "_".to_owned(),
-                (_, true) => format!("{low}.."),
-                _ => format!("{low}..={high}"),
-            },
+            (Constructor::Numbers(low, high), Ty::Int(int)) => {
+                match (*low == int.min(), *high == int.max()) {
+                    (true, true) => "_".to_owned(),
+                    (_, true) => format!("{low}.."),
+                    _ => format!("{low}..={high}"),
+                }
+            }
             (Constructor::List(_, true), _) => format!("[{list}, ..]"),
             (Constructor::List(shown, _), Ty::Array(_, length)) if shown < length => "_".to_owned(),
             (Constructor::List(..), _) => format!("[{list}]"),
             (Constructor::Variant(_), Ty::Ref(..)) => format!("&{list}"),
             (Constructor::Variant(_), Ty::Tuple(_)) => format!("({list})"),
-            (Constructor::Variant(variant), Ty::Named(name, _)) => match self.declared.world.types.get(name) {
-                Some(own) => {
-                    let variant = &own.variants[usize::from(*variant)];
-                    let path = if own.is_enum && own.at.line > 0 {
-                        format!("{name}::{}", variant.name)
-                    } else {
-                        variant.name.to_string()
-                    };
-                    match variant.kind {
-                        crate::declarations::Kind::Unit => path,
-                        crate::declarations::Kind::Tuple => format!("{path}({list})"),
-                        crate::declarations::Kind::Named => format!("{path} {{ .. }}"),
+            (Constructor::Variant(variant), Ty::Named(name, _)) => {
+                match self.declared.world.types.get(name) {
+                    Some(own) => {
+                        let variant = &own.variants[usize::from(*variant)];
+                        let path = if own.is_enum && own.at.line > 0 {
+                            format!("{name}::{}", variant.name)
+                        } else {
+                            variant.name.to_string()
+                        };
+                        match variant.kind {
+                            crate::declarations::Kind::Unit => path,
+                            crate::declarations::Kind::Tuple => format!("{path}({list})"),
+                            crate::declarations::Kind::Named => format!("{path} {{ .. }}"),
+                        }
                     }
+                    None => "_".to_owned(),
                 }
-                None => "_".to_owned(),
-            },
+            }
             _ => "_".to_owned(),
         }
     }
@@ -184,7 +190,8 @@ fn spans(rows: &[Vec<Pat>], min: i128, max: i128) -> Vec<Constructor> {
 
 /// Returns the pattern with its bindings removed.
 fn without_bindings(pat: &Pat) -> Pat {
-    let each = |parts: &[(u16, Pat)]| parts.iter().map(|(place, pat)| (*place, without_bindings(pat))).collect();
+    let each =
+        |parts: &[(u16, Pat)]| parts.iter().map(|(place, pat)| (*place, without_bindings(pat))).collect();
     match pat {
         Pat::Any | Pat::Bind(_, _, None) => Pat::Any,
         Pat::Bind(_, _, Some(inner)) => without_bindings(inner),
@@ -246,7 +253,9 @@ fn specialise(row: &[Pat], head: &Constructor, width: usize) -> Option<Vec<Pat>>
             if from <= *low && *high <= to { Vec::new() } else { return None }
         }
         (Pat::Value(Value::Str(text)), Constructor::Text(Some(it))) if text == it => Vec::new(),
-        (Pat::Value(Value::Variant(tag, parts)), Constructor::Variant(it)) if tag == it && parts.len() == width => {
+        (Pat::Value(Value::Variant(tag, parts)), Constructor::Variant(it))
+            if tag == it && parts.len() == width =>
+        {
             parts.iter().cloned().map(Pat::Value).collect()
         }
         (Pat::Variant(tag, parts), Constructor::Variant(it)) if tag == it => fill(parts),

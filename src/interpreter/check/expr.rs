@@ -3,10 +3,10 @@
 use syn::Expr;
 
 use super::place::{Owner, TypedPlace};
-use super::{Checker, Typed, strip_parens, start, describe_place};
+use super::{Checker, Typed, describe_place, start, strip_parens};
 use crate::builtin::{BOUNDS, CHAR, FLOAT, FLOAT32};
 use crate::diagnostic::{Diagnostic, SourcePos};
-use crate::ir::{PlaceExpr, Ir, BorrowKind};
+use crate::ir::{BorrowKind, Ir, PlaceExpr};
 use crate::items::unknown;
 use crate::types::{Int, Ty};
 use crate::value::Value;
@@ -22,7 +22,10 @@ fn assigned(callee: &Expr) -> Option<String> {
     match strip_parens(callee) {
         Expr::Assign(callee) => Some(describe_place(&callee.left)),
         Expr::Binary(callee)
-            if matches!(callee.op, AddAssign(_) | SubAssign(_) | MulAssign(_) | DivAssign(_) | RemAssign(_)) =>
+            if matches!(
+                callee.op,
+                AddAssign(_) | SubAssign(_) | MulAssign(_) | DivAssign(_) | RemAssign(_)
+            ) =>
         {
             Some(describe_place(&callee.left))
         }
@@ -48,7 +51,9 @@ fn is_strict(callee: &Expr) -> bool {
 /// Rejects a destructuring pattern on the left of `=`. Flat tuples are supported, and handled by the caller.
 fn refuse_destructuring(left: &Expr) -> Result<(), Diagnostic> {
     let is_pattern = match strip_parens(left) {
-        Expr::Call(call) => !describe_place(&call.func).starts_with(|letter: char| letter.is_ascii_lowercase()),
+        Expr::Call(call) => {
+            !describe_place(&call.func).starts_with(|letter: char| letter.is_ascii_lowercase())
+        }
         left => matches!(left, Expr::Tuple(_) | Expr::Array(_) | Expr::Struct(_) | Expr::Range(_)),
     };
     if is_pattern {
@@ -166,7 +171,10 @@ impl Checker<'_> {
                 let item = self.wanted_item(want);
                 let value = self.value(&repeat.expr, &item)?;
                 let length = self.declared.length(&repeat.len)?;
-                if length > 1 && !self.has(&item, "Copy") && !matches!(strip_parens(&repeat.expr), Expr::Path(_)) {
+                if length > 1
+                    && !self.has(&item, "Copy")
+                    && !matches!(strip_parens(&repeat.expr), Expr::Path(_))
+                {
                     let fault = Diagnostic::compile_error(
                         start(&repeat.expr),
                         "only a value that is `Copy` can be repeated in an array",
@@ -246,18 +254,18 @@ impl Checker<'_> {
                 || lit.suffix().is_empty() && want.is_some_and(|want| self.look(want).is(FLOAT32));
             let ty = Ty::named(if is_f32 { FLOAT32 } else { FLOAT }, []);
             let size = if is_f32 { digits.parse::<f32>().map(f64::from) } else { digits.parse() };
-            let size = size
-                .ok()
-                .filter(|size| size.is_finite())
-                .ok_or_else(|| Diagnostic::compile_error(lit.span(), format!("literal out of range for `{ty}`")))?;
+            let size = size.ok().filter(|size| size.is_finite()).ok_or_else(|| {
+                Diagnostic::compile_error(lit.span(), format!("literal out of range for `{ty}`"))
+            })?;
             Ok(Typed { ir: Ir::Const(Value::Float(if is_negative { -size } else { size })), ty })
         };
         match lit {
             syn::Lit::Int(lit) if matches!(lit.suffix(), "f32" | "f64") => float(lit.base10_digits()),
             syn::Lit::Float(lit) if matches!(lit.suffix(), "" | "f32" | "f64") => float(lit.base10_digits()),
             syn::Lit::Int(lit) => {
-                let value: i128 =
-                    lit.base10_parse().map_err(|bad| Diagnostic::compile_error(lit.span(), bad.to_string()))?;
+                let value: i128 = lit
+                    .base10_parse()
+                    .map_err(|bad| Diagnostic::compile_error(lit.span(), bad.to_string()))?;
                 let value = if is_negative { -value } else { value };
                 let ty = match lit.suffix() {
                     "" => self.infer.number(),
@@ -345,7 +353,8 @@ impl Checker<'_> {
         refuse_destructuring(&assign.left)?;
         let placed = self.place(&assign.left)?;
         if placed.owner == Owner::Nobody {
-            let fault = Diagnostic::compile_error(start(&assign.left), "invalid left-hand side of assignment");
+            let fault =
+                Diagnostic::compile_error(start(&assign.left), "invalid left-hand side of assignment");
             return Err(fault.help("put a variable or a field before `=`; `==` compares"));
         }
         let value = self.expr(&assign.right, Some(&placed.ty))?;
@@ -420,7 +429,8 @@ impl Checker<'_> {
             strip_parens(&reference.expr),
             Expr::Closure(_) | Expr::Array(_) | Expr::Macro(_) | Expr::Call(_)
         );
-        let placed = if let (Expr::Range(_), Some(Ty::Named(name, of))) = (strip_parens(&reference.expr), &inner)
+        let placed = if let (Expr::Range(_), Some(Ty::Named(name, of))) =
+            (strip_parens(&reference.expr), &inner)
             && &**name == "Iter"
         {
             // A range is an iterator itself.
@@ -439,11 +449,17 @@ impl Checker<'_> {
             if let PlaceExpr::Static(slot) = placed.at {
                 let value = Ir::Const(self.made.statics[usize::from(slot)].clone());
                 let at_temp = PlaceExpr::Temp(self.temp(&placed.ty), Box::new(value));
-                return Ok(Typed { ir: Ir::Borrow(at_temp, BorrowKind::Mutable, at), ty: placed.ty.into_ref(true) });
+                return Ok(Typed {
+                    ir: Ir::Borrow(at_temp, BorrowKind::Mutable, at),
+                    ty: placed.ty.into_ref(true),
+                });
             }
         }
-        let lent =
-            if self.look(&placed.ty) == Ty::Str && !is_mutable { BorrowKind::Text } else { BorrowKind::of(is_mutable) };
+        let lent = if self.look(&placed.ty) == Ty::Str && !is_mutable {
+            BorrowKind::Text
+        } else {
+            BorrowKind::of(is_mutable)
+        };
         let place = if is_mutable { placed.at } else { self.promoted(placed.at) };
         Ok(Typed { ir: Ir::Borrow(place, lent, at), ty: placed.ty.into_ref(is_mutable) })
     }

@@ -3,7 +3,7 @@
 use super::{Checker, Typed};
 use crate::builtin::{FLOAT, FLOAT32, STRING};
 use crate::diagnostic::{Diagnostic, SourcePos};
-use crate::ir::{PlaceExpr, Ir, BorrowKind};
+use crate::ir::{BorrowKind, Ir, PlaceExpr};
 use crate::types::Ty;
 
 impl Checker<'_> {
@@ -20,7 +20,9 @@ impl Checker<'_> {
                     return self.coerce_reference(value, (a, b), (*asked, to), at);
                 }
             }
-            (_, Ty::Named(name, args)) if &**name == "Each" => return self.coerce_to_iterator(value, &args[0], at),
+            (_, Ty::Named(name, args)) if &**name == "Each" => {
+                return self.coerce_to_iterator(value, &args[0], at);
+            }
             (_, Ty::Named(name, args)) if &**name == "Copies" => {
                 return match &args[..] {
                     [item] => self.copies(value, item, at),
@@ -74,7 +76,11 @@ impl Checker<'_> {
                     let outer = self.deref_place(placed).expect("it is a reference");
                     let inner = self.deref_place(outer).expect("it is a reference");
                     a = self.look(&inner.ty);
-                    let lent = if a == Ty::Str && !is_mutable { BorrowKind::Text } else { BorrowKind::of(is_mutable) };
+                    let lent = if a == Ty::Str && !is_mutable {
+                        BorrowKind::Text
+                    } else {
+                        BorrowKind::of(is_mutable)
+                    };
                     value = Typed { ir: Ir::Borrow(inner.at, lent, at), ty: inner.ty.into_ref(is_mutable) };
                 }
                 (Ty::Named(name, args), _)

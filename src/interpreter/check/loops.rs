@@ -42,10 +42,11 @@ impl Checker<'_> {
         if let Some(want) = want.filter(|want| !matches!(self.look(want), Ty::Never | Ty::Ref(..))) {
             self.infer.unify(&ty, want);
         }
-        let (body, around) = self.with_break_scope(expr.label.as_ref(), Some(ty.clone()), true, |checker| {
-            let body = checker.block(&expr.body, Some(&Ty::unit()))?;
-            checker.coerce(body, &Ty::unit(), last_line(&expr.body))
-        })?;
+        let (body, around) =
+            self.with_break_scope(expr.label.as_ref(), Some(ty.clone()), true, |checker| {
+                let body = checker.block(&expr.body, Some(&Ty::unit()))?;
+                checker.coerce(body, &Ty::unit(), last_line(&expr.body))
+            })?;
         let ty = if around.has_break { ty } else { Ty::Never };
         Ok(Typed { ir: Ir::Loop(around.id, Box::new(body), expr.loop_token.span.into()), ty })
     }
@@ -102,8 +103,10 @@ impl Checker<'_> {
         let value = match (&expr.expr, gives) {
             (Some(value), Some(ty)) => self.value(value, &ty)?,
             (Some(value), None) => {
-                let fault =
-                    Diagnostic::compile_error(start(value), "`break` with value from a `while` or `for` loop");
+                let fault = Diagnostic::compile_error(
+                    start(value),
+                    "`break` with value from a `while` or `for` loop",
+                );
                 return Err(fault.help("use `loop`, or keep the value in a variable"));
             }
             (None, Some(ty)) => {

@@ -4,7 +4,7 @@ use syn::Expr;
 
 use super::{Checker, Typed, start};
 use crate::diagnostic::{Diagnostic, SourcePos};
-use crate::ir::{PlaceExpr, Ir, Piece, Relation, Style};
+use crate::ir::{Ir, Piece, PlaceExpr, Relation, Style};
 use crate::machine::difference::stop_unequal;
 use crate::machine::{unwritten, words};
 use crate::types::Ty;
@@ -20,13 +20,19 @@ pub(crate) fn is_macro(name: &str) -> bool {
 }
 
 impl Checker<'_> {
-    pub(super) fn macro_call(&mut self, invocation: &syn::Macro, want: Option<&Ty>) -> Result<Typed, Diagnostic> {
+    pub(super) fn macro_call(
+        &mut self,
+        invocation: &syn::Macro,
+        want: Option<&Ty>,
+    ) -> Result<Typed, Diagnostic> {
         let name = invocation.path.segments.last().map_or_else(String::new, |it| it.ident.to_string());
-        let at = invocation.path.segments.first().map_or_else(SourcePos::default, |it| it.ident.span().into());
+        let at =
+            invocation.path.segments.first().map_or_else(SourcePos::default, |it| it.ident.span().into());
         let parts = |invocation: &syn::Macro| {
             let parse = syn::punctuated::Punctuated::<Expr, syn::Token![,]>::parse_terminated;
-            let parts =
-                invocation.parse_body_with(parse).map_err(|bad| Diagnostic::compile_error(bad.span(), bad.to_string()))?;
+            let parts = invocation
+                .parse_body_with(parse)
+                .map_err(|bad| Diagnostic::compile_error(bad.span(), bad.to_string()))?;
             Ok::<Vec<Expr>, Diagnostic>(parts.into_iter().collect())
         };
         let stop = |fault: Diagnostic| Ok(Typed { ir: Ir::Stop(Box::new(fault)), ty: Ty::Never });
@@ -98,7 +104,12 @@ impl Checker<'_> {
                 values.extend(ends);
                 known.extend(types);
                 let code = if relation == Relation::Equal { stop_unequal } else { words::stop };
-                let told = self.formatted_panic(code, text, Typed { ir: Ir::List(values), ty: Ty::Tuple(known) }, at);
+                let told = self.formatted_panic(
+                    code,
+                    text,
+                    Typed { ir: Ir::List(values), ty: Ty::Tuple(known) },
+                    at,
+                );
                 steps.push(Ir::If(Box::new(test), Box::new(Ir::List(Vec::new())), Box::new(told)));
                 Ok(Typed { ir: Ir::Block(steps, Vec::new()), ty: Ty::unit() })
             }
@@ -136,7 +147,12 @@ impl Checker<'_> {
         }
     }
 
-    pub(super) fn vec(&mut self, invocation: &syn::Macro, want: Option<&Ty>, at: SourcePos) -> Result<Typed, Diagnostic> {
+    pub(super) fn vec(
+        &mut self,
+        invocation: &syn::Macro,
+        want: Option<&Ty>,
+        at: SourcePos,
+    ) -> Result<Typed, Diagnostic> {
         let item = match want.map(|want| self.look(want)) {
             Some(Ty::Named(name, args)) if &*name == "Vec" => args[0].clone(),
             _ => self.infer.fresh(),
@@ -154,8 +170,9 @@ impl Checker<'_> {
             return Ok(Typed { ir: Ir::Repeat(Box::new(value), Box::new(count), at), ty });
         }
         let parse = syn::punctuated::Punctuated::<Expr, syn::Token![,]>::parse_terminated;
-        let parts =
-            invocation.parse_body_with(parse).map_err(|bad| Diagnostic::compile_error(bad.span(), bad.to_string()))?;
+        let parts = invocation
+            .parse_body_with(parse)
+            .map_err(|bad| Diagnostic::compile_error(bad.span(), bad.to_string()))?;
         let mut ir = self.items(parts.iter(), &item)?;
         // A vector is built each time, even if its elements are constants.
         if let Ir::Const(Value::List(values)) = ir {

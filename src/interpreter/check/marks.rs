@@ -109,7 +109,9 @@ fn end(callee: &Expr) -> SourcePos {
         Expr::Assign(callee) => end(&callee.right),
         Expr::Binary(callee) => end(&callee.right),
         Expr::Block(callee) => block_end(&callee.block),
-        Expr::Break(callee) => jump_end(callee.break_token.span, callee.label.as_ref(), callee.expr.as_deref()),
+        Expr::Break(callee) => {
+            jump_end(callee.break_token.span, callee.label.as_ref(), callee.expr.as_deref())
+        }
         Expr::Call(callee) => after(callee.paren_token.span.close()),
         Expr::Cast(callee) => match &*callee.ty {
             syn::Type::Path(ty) => path_end(&ty.path),
@@ -124,9 +126,10 @@ fn end(callee: &Expr) -> SourcePos {
         },
         Expr::ForLoop(callee) => block_end(&callee.body),
         Expr::Group(callee) => end(&callee.expr),
-        Expr::If(callee) => {
-            callee.else_branch.as_ref().map_or_else(|| block_end(&callee.then_branch), |(_, other)| end(other))
-        }
+        Expr::If(callee) => callee
+            .else_branch
+            .as_ref()
+            .map_or_else(|| block_end(&callee.then_branch), |(_, other)| end(other)),
         Expr::Index(callee) => after(callee.bracket_token.span.close()),
         Expr::Let(callee) => end(&callee.expr),
         Expr::Lit(callee) => after(callee.lit.span()),
@@ -136,7 +139,9 @@ fn end(callee: &Expr) -> SourcePos {
         Expr::MethodCall(callee) => after(callee.paren_token.span.close()),
         Expr::Paren(callee) => after(callee.paren_token.span.close()),
         Expr::Path(callee) => path_end(&callee.path),
-        Expr::Range(callee) => callee.end.as_deref().or(callee.start.as_deref()).map_or_else(SourcePos::default, end),
+        Expr::Range(callee) => {
+            callee.end.as_deref().or(callee.start.as_deref()).map_or_else(SourcePos::default, end)
+        }
         Expr::Reference(callee) => end(&callee.expr),
         Expr::Repeat(callee) => after(callee.bracket_token.span.close()),
         Expr::Return(callee) => jump_end(callee.return_token.span, None, callee.expr.as_deref()),

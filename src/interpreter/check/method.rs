@@ -4,10 +4,10 @@ use syn::Expr;
 
 use super::place::{Owner, TypedPlace};
 use super::precedence::Skipped;
-use super::{Checker, LISTS, Typed, nearest, start, describe_place};
+use super::{Checker, LISTS, Typed, describe_place, nearest, start};
 use crate::builtin::{CHAR, FLOAT, FLOAT32, HEAP};
 use crate::diagnostic::{Diagnostic, SourcePos};
-use crate::ir::{PlaceExpr, Ir, BorrowKind};
+use crate::ir::{BorrowKind, Ir, PlaceExpr};
 use crate::library::{self, Signature};
 use crate::types::{Int, Ty};
 
@@ -96,7 +96,10 @@ const UNSUPPORTED_METHODS: &[(&str, &[&str], &str)] = &[
 /// Returns the suggested alternative to an unsupported method. `kind` is a receiver kind from [`UNSUPPORTED_METHODS`], or
 /// empty for any receiver.
 pub(crate) fn absent_method(kind: &str, name: &str) -> Option<&'static str> {
-    UNSUPPORTED_METHODS.iter().find(|(of, names, _)| of.contains(kind) && names.contains(&name)).map(|(.., help)| *help)
+    UNSUPPORTED_METHODS
+        .iter()
+        .find(|(of, names, _)| of.contains(kind) && names.contains(&name))
+        .map(|(.., help)| *help)
 }
 
 impl Checker<'_> {
@@ -277,7 +280,13 @@ impl Checker<'_> {
 
     /// Wraps an iterator method call on a range, so that the range is updated to the iterator's remaining
     /// items afterwards.
-    fn advance_range(&mut self, called: Typed, (range, receiver): (PlaceExpr, &'static str), iter: u16, at: SourcePos) -> Typed {
+    fn advance_range(
+        &mut self,
+        called: Typed,
+        (range, receiver): (PlaceExpr, &'static str),
+        iter: u16,
+        at: SourcePos,
+    ) -> Typed {
         let slot = self.temp(&called.ty);
         let lent = |at_: PlaceExpr, how| Ir::Borrow(at_, how, at);
         let args = vec![lent(range, BorrowKind::Mutable), lent(PlaceExpr::Slot(iter), BorrowKind::Shared)];
@@ -317,7 +326,11 @@ impl Checker<'_> {
                 if asked {
                     self.check_mutable(&inner, callee, "borrow")?;
                 }
-                let ir = Ir::Borrow(inner.at, if asked { BorrowKind::Receiver } else { BorrowKind::Shared }, start(callee));
+                let ir = Ir::Borrow(
+                    inner.at,
+                    if asked { BorrowKind::Receiver } else { BorrowKind::Shared },
+                    start(callee),
+                );
                 return Ok(Some((found, Typed { ir, ty: to.clone().into_ref(asked) }, to)));
             }
         }
@@ -366,7 +379,11 @@ impl Checker<'_> {
             let help = match super::strip_parens(callee) {
                 Expr::Lit(syn::ExprLit { lit: syn::Lit::Int(lit), .. }) => format!("write `{lit}_u64`"),
                 Expr::Path(_) => {
-                    format!("write the type where `{}` gets its value: `let {}: u64`", describe_place(callee), describe_place(callee))
+                    format!(
+                        "write the type where `{}` gets its value: `let {}: u64`",
+                        describe_place(callee),
+                        describe_place(callee)
+                    )
                 }
                 _ => "add a type suffix to its initial value, as in `0_u64`".to_owned(),
             };
@@ -397,8 +414,10 @@ impl Checker<'_> {
             return Diagnostic::compile_error(at, what)
                 .help("add a type suffix to its initial value, as in `0_u64`");
         }
-        let fault =
-            Diagnostic::compile_error(at, format!("no method named `{name}` found for `{}`", self.show(whole)));
+        let fault = Diagnostic::compile_error(
+            at,
+            format!("no method named `{name}` found for `{}`", self.show(whole)),
+        );
         if ty.is_opaque() && !matches!(name, "fmt" | "hash") {
             return fault.help(format!("add a trait bound to `{ty}` that provides this method"));
         }
@@ -450,8 +469,9 @@ impl Checker<'_> {
         };
         let is_on_items =
             matches!(name, "map" | "filter" | "enumerate" | "zip" | "any" | "all" | "sum" | "rev" | "find");
-        let is_mistake =
-            other.is_some() || is_on_items && kind == "l" || self.is_certainly_missing(ty, name) && !whole.is("Box");
+        let is_mistake = other.is_some()
+            || is_on_items && kind == "l"
+            || self.is_certainly_missing(ty, name) && !whole.is("Box");
         let fault = if is_mistake { fault } else { self.absent_member(whole, name, at) };
         match (ty, name) {
             _ if near.is_empty() && self.names.iter().any(|it| has(&it)) => {

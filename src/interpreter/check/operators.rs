@@ -4,10 +4,10 @@ use syn::{BinOp, Expr};
 
 use super::overloads::trait_of;
 use super::place::Owner;
-use super::{Checker, LISTS, Typed, strip_parens, start, describe_place};
+use super::{Checker, LISTS, Typed, describe_place, start, strip_parens};
 use crate::builtin::{DURATION, FLOAT32, STRING};
 use crate::diagnostic::{Diagnostic, SourcePos};
-use crate::ir::{Ir, BorrowKind, Math, Relation};
+use crate::ir::{BorrowKind, Ir, Math, Relation};
 use crate::types::{Int, Ty};
 
 impl Checker<'_> {
@@ -105,7 +105,8 @@ impl Checker<'_> {
                 "binary assignment operation `{sign}=` cannot be applied to type `&{}`",
                 self.show(to)
             );
-            return Err(Diagnostic::compile_error(at, what).help(format!("write `*{} {sign}= …`", describe_place(left))));
+            return Err(Diagnostic::compile_error(at, what)
+                .help(format!("write `*{} {sign}= …`", describe_place(left))));
         }
         if ty.is(STRING) && math == Math::Add {
             self.check_mutable(&placed, left, "borrow")?;
@@ -119,10 +120,16 @@ impl Checker<'_> {
         let (b, is_call) = self.right_operand(&of, &placed.ty, right)?;
         if is_call {
             self.check_mutable(&placed, left, "borrow")?;
-            let a = Typed { ir: Ir::Borrow(placed.at, BorrowKind::Receiver, start(left)), ty: ty.clone().into_ref(true) };
+            let a = Typed {
+                ir: Ir::Borrow(placed.at, BorrowKind::Receiver, start(left)),
+                ty: ty.clone().into_ref(true),
+            };
             return self.call_operator(&of, &ty, vec![a, b], at);
         }
-        if self.float_or_duration_result(math, &placed.ty, &b.ty)?.is_none_or(|gives| gives != self.look(&placed.ty)) {
+        if self
+            .float_or_duration_result(math, &placed.ty, &b.ty)?
+            .is_none_or(|gives| gives != self.look(&placed.ty))
+        {
             self.check_integer_operands(math, &placed.ty, &b.ty, (left, right), at)?;
         }
         self.check_mutable(&placed, left, "assign to")?;

@@ -7,7 +7,7 @@ use super::{Checker, Typed, start};
 use crate::builtin::DURATION;
 use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::impls::OPERATORS;
-use crate::ir::{PlaceExpr, Ir, BorrowKind, Math};
+use crate::ir::{BorrowKind, Ir, Math, PlaceExpr};
 use crate::types::Ty;
 
 /// Returns the name of a binary operator's trait, such as `Add`.
@@ -72,7 +72,11 @@ impl Checker<'_> {
 
     /// Lowers an overloaded `a[i]` using `Index`, or `IndexMut` if an earlier pass found that the element is
     /// mutated.
-    pub(super) fn own_index(&mut self, index: &syn::ExprIndex, base: TypedPlace) -> Result<TypedPlace, Diagnostic> {
+    pub(super) fn own_index(
+        &mut self,
+        index: &syn::ExprIndex,
+        base: TypedPlace,
+    ) -> Result<TypedPlace, Diagnostic> {
         let at = SourcePos::from(index.bracket_token.span.open());
         let is_mutable = self.made.learnt.changed_indices.borrow().contains(&at);
         if is_mutable {
@@ -98,9 +102,10 @@ impl Checker<'_> {
     /// `IndexMut` there.
     pub(super) fn needs_index_mut(&self, place: &PlaceExpr) -> bool {
         match place {
-            PlaceExpr::Part(of, _) | PlaceExpr::Index(of, ..) | PlaceExpr::Stretch(of, ..) | PlaceExpr::Deref(of) => {
-                self.needs_index_mut(of)
-            }
+            PlaceExpr::Part(of, _)
+            | PlaceExpr::Index(of, ..)
+            | PlaceExpr::Stretch(of, ..)
+            | PlaceExpr::Deref(of) => self.needs_index_mut(of),
             PlaceExpr::Temp(_, value)
                 if let Ir::Native(_, _, site) = &**value
                     && site.name == SHARED_INDEX =>

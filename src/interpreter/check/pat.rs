@@ -111,8 +111,9 @@ impl Checker<'_> {
                     match self.resolve_pattern_name(&name.ident.to_string()) {
                         Some(Target::Function(..)) | None => {}
                         Some(target) => {
-                            return self
-                                .with_auto_deref(ty, mode, |checker, ty, _| checker.known_pat(target, ty, at));
+                            return self.with_auto_deref(ty, mode, |checker, ty, _| {
+                                checker.known_pat(target, ty, at)
+                            });
                         }
                     }
                 }
@@ -130,7 +131,8 @@ impl Checker<'_> {
                     let mut bound = names_of(&cases[cases.len() - 1], &self.slots);
                     bound.sort();
                     if expected.get_or_insert_with(|| bound.clone()) != &bound {
-                        let fault = Diagnostic::compile_error(start(case), "a name is not bound in all patterns");
+                        let fault =
+                            Diagnostic::compile_error(start(case), "a name is not bound in all patterns");
                         return Err(fault.help("each side of `|` needs the same names"));
                     }
                     debug_assert!(before >= names);
@@ -183,7 +185,13 @@ impl Checker<'_> {
         Ok((0..depth).fold(pat, |pat, _| Pat::Deref(Box::new(pat))))
     }
 
-    fn bind(&mut self, name: &syn::PatIdent, ty: &Ty, mode: BindingMode, first: usize) -> Result<Pat, Diagnostic> {
+    fn bind(
+        &mut self,
+        name: &syn::PatIdent,
+        ty: &Ty,
+        mode: BindingMode,
+        first: usize,
+    ) -> Result<Pat, Diagnostic> {
         let (at, word) = (SourcePos::from(name.ident.span()), name.ident.to_string());
         let outer = mode;
         let mode = match (&name.by_ref, mode) {
@@ -229,9 +237,8 @@ impl Checker<'_> {
             Target::Constant(name) => {
                 let value = self.constant(&name, at)?;
                 if self.declared.constants[&name].is_static {
-                    return Err(
-                        Diagnostic::compile_error(at, "a `static` cannot be a pattern").help("make it a `const`")
-                    );
+                    return Err(Diagnostic::compile_error(at, "a `static` cannot be a pattern")
+                        .help("make it a `const`"));
                 }
                 if self.declared.world.has_own_equality(&value.ty) {
                     return Err(Diagnostic::unsupported(

@@ -54,7 +54,8 @@ impl Checker<'_> {
         let mut slot = self.names[index].1;
         for depth in 0..self.closures.len() {
             let of = &self.slots[usize::from(slot)];
-            let is_lasting = !of.is_mutable && !of.has_deferred_init && matches!(self.look(&of.ty), Ty::Ref(..));
+            let is_lasting =
+                !of.is_mutable && !of.has_deferred_init && matches!(self.look(&of.ty), Ty::Ref(..));
             if index >= self.closures[depth].names || !(self.closures[depth].is_move || is_lasting) {
                 continue;
             }
@@ -512,14 +513,17 @@ impl Checker<'_> {
             return if self.has(&ty, "Default") {
                 Ok(Target::Default(Some(ty)))
             } else {
-                let fault = Diagnostic::compile_error(last, format!("`{}` has no default value", self.show(&ty)));
+                let fault =
+                    Diagnostic::compile_error(last, format!("`{}` has no default value", self.show(&ty)));
                 Err(fault.help("write `#[derive(Default)]` above it"))
             };
         }
         if matches!(&ty, Ty::Named(of, _) if &**of == "Vec") && library::find("Slice", name).is_some() {
             // `.map(Vec::len)`
-            let fault =
-                Diagnostic::compile_error(last, format!("`Vec::{name}` without its list isn't supported here"));
+            let fault = Diagnostic::compile_error(
+                last,
+                format!("`Vec::{name}` without its list isn't supported here"),
+            );
             return Err(fault.help(format!("write a closure: `|it| it.{name}(…)`")));
         }
         if ty.is_opaque() {

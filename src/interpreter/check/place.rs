@@ -1,10 +1,10 @@
 //! Type checking of place expressions, which can be borrowed, assigned to or moved from.
 
-use super::{Checker, ClosureScope, Typed, strip_parens, start, describe_place};
+use super::{Checker, ClosureScope, Typed, describe_place, start, strip_parens};
 use crate::builtin::STRING;
 use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::flow::ReturnBorrows;
-use crate::ir::{PlaceExpr, Ir, BorrowKind, CallSite};
+use crate::ir::{BorrowKind, CallSite, Ir, PlaceExpr};
 use crate::types::{Int, Ty};
 
 /// A place expression with its type and the owner of its value.
@@ -100,7 +100,9 @@ impl Checker<'_> {
         match at {
             PlaceExpr::Part(of, part) => PlaceExpr::Part(Box::new(self.promoted(*of)), part),
             PlaceExpr::Index(of, index, spot) => PlaceExpr::Index(Box::new(self.promoted(*of)), index, spot),
-            PlaceExpr::Stretch(of, range, spot) => PlaceExpr::Stretch(Box::new(self.promoted(*of)), range, spot),
+            PlaceExpr::Stretch(of, range, spot) => {
+                PlaceExpr::Stretch(Box::new(self.promoted(*of)), range, spot)
+            }
             PlaceExpr::Temp(slot, value)
                 if is_constant(&value)
                     && !self
@@ -128,7 +130,9 @@ impl Checker<'_> {
                     owner: Owner::Lender(is_mutable, slot),
                 })
             }
-            Ty::Named(name, args) if &*name == "Box" => Some(TypedPlace { ty: args.into_iter().next()?, ..base }),
+            Ty::Named(name, args) if &*name == "Box" => {
+                Some(TypedPlace { ty: args.into_iter().next()?, ..base })
+            }
             string if string.is(STRING) => Some(TypedPlace { ty: Ty::Str, ..base }),
             _ => None,
         }
@@ -181,7 +185,8 @@ impl Checker<'_> {
     }
 
     fn no_field(&self, name: &str, whole: &Ty, ty: &Ty, at: SourcePos) -> Diagnostic {
-        let fault = Diagnostic::compile_error(at, format!("no field `{name}` on type `{}`", self.show(whole)));
+        let fault =
+            Diagnostic::compile_error(at, format!("no field `{name}` on type `{}`", self.show(whole)));
         if self.known_names(ty).contains(&name) {
             return fault.help(format!("it is a method: write `{name}()`"));
         }
@@ -254,8 +259,10 @@ impl Checker<'_> {
             }
             let found = self.show(&place.ty);
             if !self.infer.unify(&place.ty, &Ty::Int(Int::Usize)) {
-                let fault =
-                    Diagnostic::compile_error(at, format!("a list is indexed by `usize`, but this is a `{found}`"));
+                let fault = Diagnostic::compile_error(
+                    at,
+                    format!("a list is indexed by `usize`, but this is a `{found}`"),
+                );
                 return Err(fault.help(match self.look(&place.ty) {
                     Ty::Int(_) => "write `as usize` after it",
                     Ty::Ref(..) => "write `*` before it",
@@ -263,20 +270,33 @@ impl Checker<'_> {
                 }));
             }
             let owner = Owner::List(Box::new(list.owner));
-            return Ok(TypedPlace { at: PlaceExpr::Index(Box::new(list.at), Box::new(place.ir), at), ty: of, owner });
+            return Ok(TypedPlace {
+                at: PlaceExpr::Index(Box::new(list.at), Box::new(place.ir), at),
+                ty: of,
+                owner,
+            });
         }
     }
 
     /// Lowers `map[&key]` to a call of `get` that panics if the key is missing.
-    fn index_map(&mut self, index: &syn::ExprIndex, map: TypedPlace, args: &[Ty]) -> Result<TypedPlace, Diagnostic> {
+    fn index_map(
+        &mut self,
+        index: &syn::ExprIndex,
+        map: TypedPlace,
+        args: &[Ty],
+    ) -> Result<TypedPlace, Diagnostic> {
         let at = start(&index.index);
         let key = self.key(&index.index, &args[0])?;
         let ordered = self.look(&map.ty).is("BTreeMap").then(|| self.type_id(&args[0]));
-        let site =
-            CallSite { key: ordered, holds: ReturnBorrows::First, ..self.site(at, &map.ty, &args[1], "BTreeMap::get") };
+        let site = CallSite {
+            key: ordered,
+            holds: ReturnBorrows::First,
+            ..self.site(at, &map.ty, &args[1], "BTreeMap::get")
+        };
         let get = crate::natives::find("BTreeMap", "get").expect("it is there");
         let found = Ir::Native(get, vec![Ir::Borrow(map.at, BorrowKind::Shared, at), key], Box::new(site));
-        let option = self.materialise(Typed { ir: found, ty: Ty::named("Option", [args[1].clone().into_ref(false)]) });
+        let option =
+            self.materialise(Typed { ir: found, ty: Ty::named("Option", [args[1].clone().into_ref(false)]) });
         let site = self.site(at, &option.ty, &args[1], "Option::expect");
         let expect = crate::natives::find("Option", "expect").expect("it is there");
         let words = Ir::Const(crate::value::Value::Str("no entry found for key".into()));
@@ -326,13 +346,19 @@ impl Checker<'_> {
 
     /// Marks the enclosing closures that capture the variable in `slot` as mutating their captures.
     fn note_change(&self, slot: u16) {
-        let is_around =
-            |closure: &&ClosureScope| slot < closure.first || closure.taken.iter().any(|(_, inner)| *inner == slot);
+        let is_around = |closure: &&ClosureScope| {
+            slot < closure.first || closure.taken.iter().any(|(_, inner)| *inner == slot)
+        };
         self.closures.iter().filter(is_around).for_each(|closure| closure.changes.set(true));
     }
 
     /// Checks that a place is mutable. `action` is the verb for the error message: "assign to" or "borrow".
-    pub(super) fn check_mutable(&self, placed: &TypedPlace, expr: &syn::Expr, action: &str) -> Result<(), Diagnostic> {
+    pub(super) fn check_mutable(
+        &self,
+        placed: &TypedPlace,
+        expr: &syn::Expr,
+        action: &str,
+    ) -> Result<(), Diagnostic> {
         let at = start(expr);
         let words = describe_place(expr);
         let tail = if action == "borrow" { " as mutable" } else { "" };
@@ -349,7 +375,9 @@ impl Checker<'_> {
             Owner::Variable(slot) => {
                 self.note_change(*slot);
                 let slot = &self.slots[usize::from(*slot)];
-                if slot.is_mutable || slot.has_deferred_init && matches!(placed.at, PlaceExpr::Slot(_)) && action != "borrow" {
+                if slot.is_mutable
+                    || slot.has_deferred_init && matches!(placed.at, PlaceExpr::Slot(_)) && action != "borrow"
+                {
                     return Ok(());
                 }
                 let what = if words == slot.name && action != "borrow" {
@@ -391,7 +419,9 @@ impl Checker<'_> {
         }
         if matches!(self.look(&placed.ty), Ty::Slice(_) | Ty::Str) {
             let what = format!("a `{}` has no size known at compile time", self.show(&placed.ty));
-            return Err(Diagnostic::compile_error(at, what).help("borrow it with `&`, or copy it with `.to_vec()`"));
+            return Err(
+                Diagnostic::compile_error(at, what).help("borrow it with `&`, or copy it with `.to_vec()`")
+            );
         }
         if let (Owner::Variable(slot), Ty::Ref(true, _)) = (&placed.owner, self.look(&placed.ty)) {
             self.note_change(*slot);
@@ -420,7 +450,9 @@ impl Checker<'_> {
 
 fn is_constant(ir: &Ir) -> bool {
     match ir {
-        Ir::Const(_) | Ir::Borrow(PlaceExpr::Static(_) | PlaceExpr::Promoted(..), BorrowKind::Shared, _) => true,
+        Ir::Const(_) | Ir::Borrow(PlaceExpr::Static(_) | PlaceExpr::Promoted(..), BorrowKind::Shared, _) => {
+            true
+        }
         Ir::List(parts) | Ir::Variant(_, parts) => parts.iter().all(is_constant),
         Ir::Math(_, _, a, b, _) | Ir::Repeat(a, b, _) => is_constant(a) && is_constant(b),
         Ir::Cast(_, value) | Ir::Negate(_, value, _) | Ir::Not(_, value) => is_constant(value),

@@ -43,8 +43,7 @@ impl Checker<'_> {
             (Ty::Ref(_, to), _) if **to != *owner => &**bound != "Clone",
             (Ty::Ref(false, _), _) => rank(own) != 1,
             (Ty::Ref(true, _), _) => {
-                let is_lent_twice =
-                    |arg: &&Expr| matches!(strip_parens(arg), Expr::Reference(to) if self.is_reference_expr(&to.expr));
+                let is_lent_twice = |arg: &&Expr| matches!(strip_parens(arg), Expr::Reference(to) if self.is_reference_expr(&to.expr));
                 rank(own) != 2 && &**bound != "Clone" && args.iter().all(is_lent_twice)
             }
             (_, standard) => rank(own) > standard,

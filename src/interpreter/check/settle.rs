@@ -74,7 +74,8 @@ impl Checker<'_> {
         if let Some(answer) = self.own_conversion(from, to, at) {
             return matches!(answer, Answer::Yes);
         }
-        to.is(STRING) && self.infer.resolve_deep(from) == Ty::Str.into_ref(false) || self.infer.unify(from, to)
+        to.is(STRING) && self.infer.resolve_deep(from) == Ty::Str.into_ref(false)
+            || self.infer.unify(from, to)
     }
 
     /// Resolves the pending trait obligations whose types are now known.
@@ -444,7 +445,12 @@ impl Checker<'_> {
     }
 
     /// Converts a value to an iterator over `item`, like `IntoIterator::into_iter`.
-    pub(super) fn coerce_to_iterator(&mut self, value: Typed, item: &Ty, at: SourcePos) -> Result<Ir, Diagnostic> {
+    pub(super) fn coerce_to_iterator(
+        &mut self,
+        value: Typed,
+        item: &Ty,
+        at: SourcePos,
+    ) -> Result<Ir, Diagnostic> {
         self.inferred(&value.ty, at)?;
         let ty = self.infer.resolve_deep(&value.ty);
         if let Ty::Named(name, args) = &ty
@@ -499,7 +505,12 @@ impl Checker<'_> {
 
     /// Converts a value to an iterator of map entries like [`Checker::coerce_to_iterator`], but copies borrowed keys and
     /// values, as in `mine.extend(&theirs)`.
-    pub(super) fn copied_pairs(&mut self, value: Typed, pair: &[Ty], at: SourcePos) -> Result<Ir, Diagnostic> {
+    pub(super) fn copied_pairs(
+        &mut self,
+        value: Typed,
+        pair: &[Ty],
+        at: SourcePos,
+    ) -> Result<Ir, Diagnostic> {
         let (found, item) = (self.infer.fresh(), Ty::Tuple(pair.to_vec()));
         let ir = self.coerce_to_iterator(value, &found, at)?;
         let is_lent = |ty: &Ty| matches!(self.look(ty), Ty::Ref(..));

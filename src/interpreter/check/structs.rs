@@ -4,17 +4,20 @@ use syn::Expr;
 
 use super::path::Target;
 use super::place::TypedPlace;
-use super::{Checker, Typed, strip_parens, start};
+use super::{Checker, Typed, start, strip_parens};
 use crate::declarations::Kind;
 use crate::diagnostic::{Diagnostic, SourcePos};
-use crate::ir::{PlaceExpr, Ir};
+use crate::ir::{Ir, PlaceExpr};
 use crate::types::{Name, Ty};
 
 impl Checker<'_> {
     /// Like [`Checker::fields`], but defers associated types, since the type arguments may be inferred from
     /// the field values.
     fn open_fields(&mut self, ty: &Ty, type_name: &Name, variant: usize, at: SourcePos) -> Vec<(Name, Ty)> {
-        self.fields(ty, type_name, variant).into_iter().map(|(name, ty)| (name, self.normalised(&ty, at))).collect()
+        self.fields(ty, type_name, variant)
+            .into_iter()
+            .map(|(name, ty)| (name, self.normalised(&ty, at)))
+            .collect()
     }
 
     /// Checks a tuple struct or tuple variant constructor, such as `Some(1)` or `Lamport(0)`.
@@ -80,9 +83,11 @@ impl Checker<'_> {
             let field_at = start(&given.expr);
             let Some(index) = fields.iter().position(|(it, _)| **it == *name) else {
                 let near = super::nearest(&name, fields.iter().map(|(name, _)| &**name));
-                return Err(
-                    Diagnostic::compile_error(field_at, format!("`{of}` has no field named `{name}`")).help(near)
-                );
+                return Err(Diagnostic::compile_error(
+                    field_at,
+                    format!("`{of}` has no field named `{name}`"),
+                )
+                .help(near));
             };
             if parts[index].is_some() {
                 return Err(Diagnostic::compile_error(

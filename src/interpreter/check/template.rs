@@ -93,8 +93,10 @@ impl Reader<'_> {
             self.args.len() - 1
         };
         if index >= self.args.len() {
-            let fault =
-                Diagnostic::compile_error(self.lit.span(), "this string has a `{}` for which there is no value");
+            let fault = Diagnostic::compile_error(
+                self.lit.span(),
+                "this string has a `{}` for which there is no value",
+            );
             return Err(fault.help("write the value after the format string"));
         }
         Ok(index)

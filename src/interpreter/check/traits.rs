@@ -7,7 +7,7 @@ use crate::builtin::short;
 use crate::declarations::substitute;
 use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::impls::{EQUALS, FROM, INTEGER, Impl, OPERATORS};
-use crate::ir::{Ir, CallSite};
+use crate::ir::{CallSite, Ir};
 use crate::library::{self, Code, Signature};
 use crate::types::Ty;
 
@@ -31,7 +31,9 @@ impl Obligation {
 impl Checker<'_> {
     /// Resolves a type as far as it is inferred, with [`INTEGER`] in place of unresolved integer variables.
     pub(super) fn outlined(&self, ty: &Ty) -> Ty {
-        self.infer.resolve_deep(ty).map(&mut |part| self.infer.is_open_number(part).then(|| Ty::named(INTEGER, [])))
+        self.infer
+            .resolve_deep(ty)
+            .map(&mut |part| self.infer.is_open_number(part).then(|| Ty::named(INTEGER, [])))
     }
 
     /// Returns the candidates that may implement the trait `trait_name` for `types`: the matching bounds in scope, or
@@ -42,7 +44,9 @@ impl Checker<'_> {
         };
         let assumed = self.scope.bounds.iter().filter_map(|(subject, bound)| {
             let types = match bound {
-                Ty::Named(_, to) if trait_name == FROM && bound.is("Into") => vec![to[0].clone(), subject.clone()],
+                Ty::Named(_, to) if trait_name == FROM && bound.is("Into") => {
+                    vec![to[0].clone(), subject.clone()]
+                }
                 _ => subject.followed_by(bound.as_bound().filter(|(name, _)| *name == trait_name)?.1),
             };
             Some(Impl { types, ..Impl::default() })
@@ -50,7 +54,12 @@ impl Checker<'_> {
         let mut found: Vec<Impl> = assumed.filter(applies).collect();
         if found.is_empty() {
             found.extend(
-                self.declared.world.impls.iter().filter(|block| block.trait_name == trait_name && applies(block)).cloned(),
+                self.declared
+                    .world
+                    .impls
+                    .iter()
+                    .filter(|block| block.trait_name == trait_name && applies(block))
+                    .cloned(),
             );
         }
         found
@@ -104,13 +113,21 @@ impl Checker<'_> {
 
     /// Selects the unique `impl` of the trait `trait_name` for `types`. If given, `member` names an associated type
     /// and the type that it must equal.
-    fn select(&mut self, trait_name: &str, types: &[Ty], member: Option<(&str, &Ty)>, at: SourcePos) -> Answer {
+    fn select(
+        &mut self,
+        trait_name: &str,
+        types: &[Ty],
+        member: Option<(&str, &Ty)>,
+        at: SourcePos,
+    ) -> Answer {
         let known: Vec<Ty> = types.iter().map(|ty| self.outlined(ty)).collect();
         if matches!(known[0], Ty::Var(_)) && trait_name != FROM {
             return Answer::NotYet;
         }
         let mut candidates = self.candidates(trait_name, types);
-        candidates.extend(Impl::of_numbers(trait_name).into_iter().filter(|block| block.arguments(&known).is_some()));
+        candidates.extend(
+            Impl::of_numbers(trait_name).into_iter().filter(|block| block.arguments(&known).is_some()),
+        );
         let block = match &candidates[..] {
             [] => return self.unsatisfied(trait_name, &known),
             [only] => only,
@@ -167,8 +184,9 @@ impl Checker<'_> {
     /// Defaults integer variables in pending trait bounds to `i32`, to choose between several `impl`s.
     pub(super) fn default_numbers_in_bounds(&mut self) -> Result<(), Diagnostic> {
         let open = self.pending.iter().filter(|question| question.is_of_trait());
-        for ty in
-            open.map(|question| Ty::Tuple(vec![question.ty.clone(), question.bound.clone()])).collect::<Vec<_>>()
+        for ty in open
+            .map(|question| Ty::Tuple(vec![question.ty.clone(), question.bound.clone()]))
+            .collect::<Vec<_>>()
         {
             let done = self.infer.resolve_final(&ty);
             if done != self.infer.resolve_deep(&ty) && self.infer.unify(&ty, &done) {
@@ -214,7 +232,12 @@ impl Checker<'_> {
 
     /// Rejects a call to an inherent method such as `add(&self)` if `rustc` would instead choose `add(self)`
     /// from an imported operator trait.
-    pub(super) fn check_unambiguous(&self, ty: &Ty, method: &Signature, at: SourcePos) -> Result<(), Diagnostic> {
+    pub(super) fn check_unambiguous(
+        &self,
+        ty: &Ty,
+        method: &Signature,
+        at: SourcePos,
+    ) -> Result<(), Diagnostic> {
         let is_imported = |of: &str| {
             [&self.scope.imports, &self.declared.world.imports].iter().any(|imports| {
                 imports.names.contains_key(of) || imports.globs.iter().any(|glob| glob == "ops")

@@ -4,11 +4,11 @@
 use syn::Expr;
 use syn::parse::ParseStream;
 
-use super::{Checker, Typed, strip_parens, start};
+use super::{Checker, Typed, start, strip_parens};
 use crate::builtin::{FORMAT_ERROR, FORMATTER, STRING};
 use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::flow::ReturnBorrows;
-use crate::ir::{Ir, BorrowKind, Piece, CallSite};
+use crate::ir::{BorrowKind, CallSite, Ir, Piece};
 use crate::machine::Native;
 use crate::machine::words::{dbg, format, print, stop};
 use crate::types::{Int, Ty};
@@ -23,7 +23,8 @@ impl Checker<'_> {
         is_value: bool,
         at: SourcePos,
     ) -> Result<(Vec<Piece>, Typed), Diagnostic> {
-        let Some(Expr::Lit(syn::ExprLit { lit: syn::Lit::Str(lit), .. })) = parts.first().map(strip_parens) else {
+        let Some(Expr::Lit(syn::ExprLit { lit: syn::Lit::Str(lit), .. })) = parts.first().map(strip_parens)
+        else {
             if let Some(Expr::Macro(_)) = parts.first() {
                 return Err(Diagnostic::unsupported(
                     at,
@@ -61,7 +62,8 @@ impl Checker<'_> {
 
     /// Stores a parsed format string, and builds a call to the formatting function `code`.
     fn fill(&mut self, code: Native, pieces: Vec<Piece>, values: Typed, gives: Ty, at: SourcePos) -> Typed {
-        let site = CallSite { holds: ReturnBorrows::Nothing, ..self.site(at, &values.ty, &gives, "template") };
+        let site =
+            CallSite { holds: ReturnBorrows::Nothing, ..self.site(at, &values.ty, &gives, "template") };
         let number = Ir::Const(Value::Int(self.made.templates.len() as i128));
         self.made.templates.push(pieces);
         Typed { ir: Ir::Native(code, vec![number, values.ir], Box::new(site)), ty: gives }
@@ -159,8 +161,10 @@ impl Checker<'_> {
         let whole = self.known(&placed.ty, start(to))?;
         while !self.look(&placed.ty).is(FORMATTER) && !self.look(&placed.ty).is(STRING) {
             placed = self.deref_place(placed).ok_or_else(|| {
-                let fault =
-                    Diagnostic::compile_error(start(to), format!("cannot write into `{}`", self.show(&whole)));
+                let fault = Diagnostic::compile_error(
+                    start(to),
+                    format!("cannot write into `{}`", self.show(&whole)),
+                );
                 fault.help("name the `Formatter` or the `String` first")
             })?;
         }
@@ -174,7 +178,12 @@ impl Checker<'_> {
     }
 
     /// Requires that `ty` implements `Debug` if `is_debug` is set, and `Display` otherwise.
-    pub(super) fn require_formattable(&mut self, ty: &Ty, is_debug: bool, at: SourcePos) -> Result<(), Diagnostic> {
+    pub(super) fn require_formattable(
+        &mut self,
+        ty: &Ty,
+        is_debug: bool,
+        at: SourcePos,
+    ) -> Result<(), Diagnostic> {
         if is_debug {
             self.require_trait(ty, "Debug", at);
             return Ok(());
@@ -184,8 +193,10 @@ impl Checker<'_> {
             self.require_trait(ty, "Display", at);
             return Ok(());
         }
-        let what =
-            format!("`{}` doesn't implement `std::fmt::Display`", self.show(self.infer.resolve_deep(ty).pointee()));
+        let what = format!(
+            "`{}` doesn't implement `std::fmt::Display`",
+            self.show(self.infer.resolve_deep(ty).pointee())
+        );
         Err(Diagnostic::compile_error(at, what).help("write `{:?}`"))
     }
 
@@ -196,7 +207,12 @@ impl Checker<'_> {
     }
 
     /// Lowers `dbg!`, which prints each argument with its source text and returns it.
-    pub(super) fn dbg(&mut self, invocation: &syn::Macro, want: Option<&Ty>, at: SourcePos) -> Result<Typed, Diagnostic> {
+    pub(super) fn dbg(
+        &mut self,
+        invocation: &syn::Macro,
+        want: Option<&Ty>,
+        at: SourcePos,
+    ) -> Result<Typed, Diagnostic> {
         let parts = invocation
             .parse_body_with(|input: ParseStream<'_>| input.parse_terminated(with_source, syn::Token![,]))
             .map_err(|bad| Diagnostic::compile_error(bad.span(), bad.to_string()))?;
@@ -221,7 +237,12 @@ impl Checker<'_> {
     }
 
     /// Lowers a panic whose message is `before` followed by the formatted arguments.
-    pub(super) fn stop_with(&mut self, before: &str, parts: &[Expr], at: SourcePos) -> Result<Ir, Diagnostic> {
+    pub(super) fn stop_with(
+        &mut self,
+        before: &str,
+        parts: &[Expr],
+        at: SourcePos,
+    ) -> Result<Ir, Diagnostic> {
         let (mut pieces, values) = self.template(parts, false, at)?;
         if let [] | [Piece::Text(_)] = &pieces[..] {
             let text = if let Some(Piece::Text(text)) = pieces.first() { text } else { "" };
@@ -232,7 +253,13 @@ impl Checker<'_> {
     }
 
     /// Builds a panic whose message is formatted at run time by the native function `code`.
-    pub(super) fn formatted_panic(&mut self, code: Native, pieces: Vec<Piece>, values: Typed, at: SourcePos) -> Ir {
+    pub(super) fn formatted_panic(
+        &mut self,
+        code: Native,
+        pieces: Vec<Piece>,
+        values: Typed,
+        at: SourcePos,
+    ) -> Ir {
         let told = self.fill(code, pieces, values, Ty::Never, at).ir;
         // The trailing `Stop` tells the borrow checker that execution does not continue.
         Ir::Block(vec![told, Ir::Stop(Box::new(Diagnostic::runtime_error(at, "explicit panic")))], Vec::new())

@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use super::graph::{Graph, Loan, Path, BorrowsVariable, Step, Var, Projection};
+use super::graph::{BorrowsVariable, Graph, Loan, Path, Projection, Step, Var};
 use super::{Flow, State};
 use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::ir::Lambda;
@@ -55,7 +55,9 @@ pub(super) fn check_return(flow: &Flow<'_, '_>, state: &State, value: Var) -> Re
         let is_inside = |lambda: &Lambda| lambda.own.contains(&(slot as u16)) && lambda.lent(slot).is_none();
         slot < slots.len() && flow.inside.is_none_or(is_inside)
     };
-    let ends = |loan: &&Loan| is_of(loan, is_own) || loan.closure == Some(BorrowsVariable::Yes) && is_own(loan.path.root);
+    let ends = |loan: &&Loan| {
+        is_of(loan, is_own) || loan.closure == Some(BorrowsVariable::Yes) && is_own(loan.path.root)
+    };
     let held = state.of(value);
     if let Some(slot) =
         held.iter().map(|loan| usize::MAX - flow.graph.loans[*loan].path.root).find(|slot| *slot < PARAMS)
@@ -83,7 +85,12 @@ pub(super) fn check_return(flow: &Flow<'_, '_>, state: &State, value: Var) -> Re
 
 /// Checks that references stored behind the parameter `into` live long enough, since its referent outlives
 /// the function.
-pub(super) fn check_stored_references(flow: &Flow<'_, '_>, into: Var, put: &BTreeSet<usize>, at: SourcePos) -> Result<(), Diagnostic> {
+pub(super) fn check_stored_references(
+    flow: &Flow<'_, '_>,
+    into: Var,
+    put: &BTreeSet<usize>,
+    at: SourcePos,
+) -> Result<(), Diagnostic> {
     let (graph, takers) = (&flow.graph, flow.graph.takers.get(into).copied().unwrap_or(u32::MAX));
     if takers == u32::MAX {
         return Ok(());
@@ -118,7 +125,8 @@ fn parameter_error(flow: &Flow<'_, '_>, slot: usize) -> Diagnostic {
         _ => None,
     });
     let of = &flow.graph.slots[slot];
-    let fault = Diagnostic::compile_error(uses.next_back().unwrap_or(of.at), "lifetime may not live long enough");
+    let fault =
+        Diagnostic::compile_error(uses.next_back().unwrap_or(of.at), "lifetime may not live long enough");
     fault.help(format!(
         "according to the signature, the value does not borrow from `{}`: give both the same lifetime, such as `&'a`",
         of.name

@@ -9,7 +9,7 @@ use std::ops::Range;
 
 use crate::declarations::Declarations;
 use crate::diagnostic::SourcePos;
-use crate::ir::{PlaceExpr, Ir, Label, Lambda, BorrowKind, Slot};
+use crate::ir::{BorrowKind, Ir, Label, Lambda, PlaceExpr, Slot};
 use crate::types::Ty;
 pub(crate) use closures::named_fields;
 
@@ -405,7 +405,8 @@ impl<'a> Graph<'a> {
             }
             Ir::Call(_, args, _, gives, at) => self.call(args, *gives, "", *at),
             Ir::Native(_, args, site) => {
-                let holds = if self.is_lenient && site.may_hold_less { ReturnBorrows::Nothing } else { site.holds };
+                let holds =
+                    if self.is_lenient && site.may_hold_less { ReturnBorrows::Nothing } else { site.holds };
                 self.call(args, holds, site.name.rsplit(':').next().unwrap_or_default(), site.at)
             }
             Ir::CallValue(at, args, spot) => {
@@ -416,7 +417,14 @@ impl<'a> Graph<'a> {
                 args.push(closure);
                 let into = self.var();
                 let what = ReturnBorrows::Nothing;
-                self.add(Step::Call { args, holds: Vec::new(), stored_args: Vec::new(), into, what, begins: None });
+                self.add(Step::Call {
+                    args,
+                    holds: Vec::new(),
+                    stored_args: Vec::new(),
+                    into,
+                    what,
+                    begins: None,
+                });
                 into
             }
             Ir::Closure(id, spot) => self.closure(*id, *spot),
@@ -515,7 +523,8 @@ impl<'a> Graph<'a> {
         } else {
             !LOOKUPS.contains(&name)
         };
-        let stored_args: Vec<Var> = values.into_iter().filter(|var| keeps && Some(var) != ready.first()).collect();
+        let stored_args: Vec<Var> =
+            values.into_iter().filter(|var| keeps && Some(var) != ready.first()).collect();
         if let Some(list) = ready.first().filter(|_| PUTS.contains(&name)) {
             self.add(Step::Put(*list, stored_args.clone(), at));
         }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::Flow;
-use super::graph::{Step, Var, Projection};
+use super::graph::{Projection, Step, Var};
 
 impl Flow<'_, '_> {
     /// Returns the variables that are live at the start of each block.

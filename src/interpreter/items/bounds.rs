@@ -126,9 +126,13 @@ impl<'a> Declared<'a> {
                 GenericArgument::Constraint(bounded) => bounded.ident.to_string(),
                 _ => continue,
             };
-            let member = self.declares_type(trait_name, &name).then(|| subject.member(trait_name, &args, &name));
+            let member =
+                self.declares_type(trait_name, &name).then(|| subject.member(trait_name, &args, &name));
             let member = member.or_else(|| self.associated_type(subject, &name, scope)).ok_or_else(|| {
-                Diagnostic::compile_error(at, format!("associated type `{name}` not found for `{}`", written.ident))
+                Diagnostic::compile_error(
+                    at,
+                    format!("associated type `{name}` not found for `{}`", written.ident),
+                )
             })?;
             if let GenericArgument::AssocType(equated) = arg {
                 let ty = self.ty(&equated.ty, scope)?;
@@ -141,7 +145,13 @@ impl<'a> Declared<'a> {
     }
 
     /// Adds a bound to a scope, along with its supertraits and the bounds on its associated types.
-    fn add_implied(&self, subject: &Ty, trait_name: &str, args: &[Ty], scope: &mut Scope) -> Result<(), Diagnostic> {
+    fn add_implied(
+        &self,
+        subject: &Ty,
+        trait_name: &str,
+        args: &[Ty],
+        scope: &mut Scope,
+    ) -> Result<(), Diagnostic> {
         let (item, bound) = (self.trait_item(trait_name), (subject.clone(), Ty::bound(trait_name, args)));
         if scope.bounds.contains(&bound) {
             return Ok(());

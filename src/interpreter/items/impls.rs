@@ -37,14 +37,17 @@ impl<'a> Declared<'a> {
         }
         let is_only = |name: &str| {
             args.is_empty()
-                || self.trait_impls.iter().filter(|(other, ty)| *other == trait_name && ty == name).count() == 1
+                || self.trait_impls.iter().filter(|(other, ty)| *other == trait_name && ty == name).count()
+                    == 1
         };
         let SourcePos { line, column } = item.impl_token.span.into();
         let owner = match &on {
             // Register these functions with the type's inherent ones, where the host looks for the functions
             // that it calls.
             Ty::Named(name, _)
-                if self.world.is_user_defined(&on) && self.traits.contains_key(&trait_name) && is_only(name) =>
+                if self.world.is_user_defined(&on)
+                    && self.traits.contains_key(&trait_name)
+                    && is_only(name) =>
             {
                 name.clone()
             }
@@ -85,8 +88,13 @@ impl<'a> Declared<'a> {
             return Err(fault.help("wrap it in a struct of your own"));
         }
         let unknown = vec![Ty::Var(0); header.generics.len()];
-        let types: Vec<Ty> = header.types.iter().map(|ty| substitute(ty, &header.generics, &unknown)).collect();
-        match self.world.find_impl(&header.trait_name, &types).filter(|(first, _)| first.owner != header.owner) {
+        let types: Vec<Ty> =
+            header.types.iter().map(|ty| substitute(ty, &header.generics, &unknown)).collect();
+        match self
+            .world
+            .find_impl(&header.trait_name, &types)
+            .filter(|(first, _)| first.owner != header.owner)
+        {
             Some((first, _)) if first.types == header.types => Err(Diagnostic::compile_error(
                 at,
                 format!("conflicting implementations of trait `{of}` for type `{on}`"),
@@ -125,7 +133,8 @@ impl<'a> Declared<'a> {
             && last.arguments.is_none()
             && last.ident != "Self"
         {
-            let fault = Diagnostic::compile_error(last.ident.span(), "implicit elided lifetime not allowed here");
+            let fault =
+                Diagnostic::compile_error(last.ident.span(), "implicit elided lifetime not allowed here");
             return Err(fault.help(format!("write `{name}<'_>`")));
         }
         let of = item.trait_.as_ref().and_then(|(_, path, _)| Some(path.segments.last()?.ident.to_string()));
@@ -160,7 +169,8 @@ impl<'a> Declared<'a> {
                 }
                 of if written::WRITABLE.iter().any(|it| it.0 == of) => {}
                 of => {
-                    let fault = Diagnostic::compile_error(at, format!("`{of}` of your own isn't supported here"));
+                    let fault =
+                        Diagnostic::compile_error(at, format!("`{of}` of your own isn't supported here"));
                     return Err(fault.help(match of {
                         "Into" => "write `impl From<…>` for the other type".to_owned(),
                         "Hash" => {
@@ -189,8 +199,10 @@ impl<'a> Declared<'a> {
                 }
                 syn::ImplItem::Type(own) if scope.associated.iter().any(|(name, _)| own.ident == name) => {}
                 syn::ImplItem::Type(own) => {
-                    let fault =
-                        Diagnostic::compile_error(own.type_token.span, "a type within `impl` isn't supported here");
+                    let fault = Diagnostic::compile_error(
+                        own.type_token.span,
+                        "a type within `impl` isn't supported here",
+                    );
                     return Err(fault.help("write the type itself in place of its name"));
                 }
                 _ => {

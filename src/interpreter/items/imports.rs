@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use syn::UseTree;
 
-use super::{UNSUPPORTED_NAMES, Declared, Scope};
+use super::{Declared, Scope, UNSUPPORTED_NAMES};
 use crate::builtin;
 use crate::check::nearest;
 use crate::declarations::Imports;
@@ -111,7 +111,9 @@ impl Declared<'_> {
     /// Rejects a path that starts with a standard type, such as `HashMap`, that has not been imported.
     pub(crate) fn check_std_import(&self, path: &syn::Path, scope: &Scope) -> Result<(), Diagnostic> {
         let Some(first) = path.segments.first() else { return Ok(()) };
-        let Some((name, module)) = NEEDS_IMPORT.iter().find(|(name, _)| first.ident == name) else { return Ok(()) };
+        let Some((name, module)) = NEEDS_IMPORT.iter().find(|(name, _)| first.ident == name) else {
+            return Ok(());
+        };
         self.check_imported(first, name, module, scope)
     }
 
@@ -195,7 +197,8 @@ impl Declared<'_> {
         let at = SourcePos::from(name.span());
         match known.insert(name.to_string(), at) {
             Some(first) if name != "_" => {
-                let fault = Diagnostic::compile_error(at, format!("the name `{name}` is defined multiple times"));
+                let fault =
+                    Diagnostic::compile_error(at, format!("the name `{name}` is defined multiple times"));
                 Err(fault.help(format!("it is already used in line {}", first.line)))
             }
             _ => Ok(()),

@@ -68,7 +68,11 @@ impl<'a> Declared<'a> {
     }
 
     /// Declares the imports, functions and constants at the top level of a function's body.
-    pub(super) fn declare_local_items(&mut self, index: usize, block: &'a syn::Block) -> Result<(), Diagnostic> {
+    pub(super) fn declare_local_items(
+        &mut self,
+        index: usize,
+        block: &'a syn::Block,
+    ) -> Result<(), Diagnostic> {
         let items =
             || block.stmts.iter().filter_map(|it| if let Stmt::Item(it) = it { Some(it) } else { None });
         let mut imports = self.bodies[index].scope.imports.clone();

@@ -47,7 +47,9 @@ impl<'a> Declared<'a> {
         let is_it = |part: &syn::TraitItem| matches!(part, syn::TraitItem::Fn(function) if function.sig.ident == *name);
         self.traits.get(trait_name).is_some_and(|own| own.items.iter().any(is_it))
             || trait_name == "Default" && name == "default"
-            || super::written::WRITABLE.iter().any(|(known, method, _)| *known == trait_name && name == method)
+            || super::written::WRITABLE
+                .iter()
+                .any(|(known, method, _)| *known == trait_name && name == method)
     }
 
     /// Resolves an `impl`'s definitions of the trait's associated types, and checks their bounds.
@@ -67,7 +69,9 @@ impl<'a> Declared<'a> {
             });
             let Some(own) = own else {
                 let what = format!("not all trait items implemented, missing: `{}`", asked.ident);
-                return Err(Diagnostic::compile_error(item.impl_token.span, what).help("write it in this `impl`"));
+                return Err(
+                    Diagnostic::compile_error(item.impl_token.span, what).help("write it in this `impl`")
+                );
             };
             if !asked.generics.params.is_empty() {
                 let fault = Diagnostic::compile_error(
@@ -120,7 +124,9 @@ impl<'a> Declared<'a> {
                 .help(format!("write it in an `impl` without `{of}`")));
         }
         for (asked, own) in asked.iter().flat_map(|asked| own.iter().map(move |own| (asked, own))) {
-            if asked.ident == own.ident && self.signature_types(asked, of_trait)? != self.signature_types(own, scope)? {
+            if asked.ident == own.ident
+                && self.signature_types(asked, of_trait)? != self.signature_types(own, scope)?
+            {
                 let what = format!("method `{}` has an incompatible type for trait `{of}`", own.ident);
                 let fault = Diagnostic::compile_error(own.ident.span(), what);
                 if !self.traits.contains_key(&of) {
@@ -252,7 +258,9 @@ impl<'a> Declared<'a> {
                      implement it",
                     ty.name
                 );
-                return Err(Diagnostic::compile_error(ty.at, what).help(format!("remove `{bare}` from `derive`")));
+                return Err(
+                    Diagnostic::compile_error(ty.at, what).help(format!("remove `{bare}` from `derive`"))
+                );
             }
         }
         Ok(())

@@ -2,7 +2,7 @@
 
 use syn::{GenericParam, ReturnType, TypeParamBound, WherePredicate};
 
-use super::{UNSUPPORTED_NAMES, Declared, Scope, unknown};
+use super::{Declared, Scope, UNSUPPORTED_NAMES, unknown};
 use crate::builtin::{self, FORMAT_ERROR, UNKNOWN};
 use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::machine::MAX_LIST_LEN;
@@ -114,7 +114,11 @@ impl Declared<'_> {
 
     /// Returns the built-in type that represents a closure or iterator bound, such as `Fn(u64) -> bool` or
     /// `Iterator<Item = u64>`.
-    pub(super) fn trait_type(&self, segment: &syn::PathSegment, scope: &Scope) -> Result<Option<Ty>, Diagnostic> {
+    pub(super) fn trait_type(
+        &self,
+        segment: &syn::PathSegment,
+        scope: &Scope,
+    ) -> Result<Option<Ty>, Diagnostic> {
         match (&segment.arguments, segment.ident.to_string().as_str()) {
             (syn::PathArguments::Parenthesized(args), "Fn" | "FnMut" | "FnOnce") => {
                 let params = args.inputs.iter().map(|it| self.ty(it, scope)).collect::<Result<_, _>>()?;
@@ -222,10 +226,13 @@ impl Declared<'_> {
                 return Err(Diagnostic::unsupported(*span, what, help));
             }
             syn::Type::Ptr(to) => {
-                let fault = Diagnostic::compile_error(to.star_token.span, "a raw pointer isn't supported here");
+                let fault =
+                    Diagnostic::compile_error(to.star_token.span, "a raw pointer isn't supported here");
                 return Err(fault.help("write `&`, or store the value directly in the struct"));
             }
-            _ => return Err(Diagnostic::compile_error(SourcePos::default(), "this type isn't supported here")),
+            _ => {
+                return Err(Diagnostic::compile_error(SourcePos::default(), "this type isn't supported here"));
+            }
         })
     }
 
@@ -319,9 +326,11 @@ impl Declared<'_> {
                     .map(|it| &**it)
                     .chain(["Vec", "u64", "usize", "bool", "String", "BTreeMap"]);
                 let near = crate::check::nearest(&name, known);
-                return Err(
-                    Diagnostic::compile_error(at, format!("cannot find type `{name}` in this scope")).help(near)
-                );
+                return Err(Diagnostic::compile_error(
+                    at,
+                    format!("cannot find type `{name}` in this scope"),
+                )
+                .help(near));
             }
         };
         if args.len() != expected {
@@ -379,7 +388,8 @@ impl Declared<'_> {
     fn find_constant(&self, name: &syn::Ident) -> Option<&super::Constant<'_>> {
         let around = self.bodies.iter().rfind(|body| {
             let braces = body.block.brace_token.span;
-            (SourcePos::from(braces.open())..SourcePos::from(braces.close())).contains(&SourcePos::from(name.span()))
+            (SourcePos::from(braces.open())..SourcePos::from(braces.close()))
+                .contains(&SourcePos::from(name.span()))
         });
         let local = around.and_then(|body| {
             self.constants.get(&body.scope.imports.names.get(&name.to_string())?.join("::"))
@@ -409,8 +419,10 @@ impl Declared<'_> {
         const MAX_TERMS: u32 = 100;
         *terms += 1;
         if *terms > MAX_TERMS {
-            let fault =
-                Diagnostic::compile_error(crate::check::start(length), "this array length can't be evaluated");
+            let fault = Diagnostic::compile_error(
+                crate::check::start(length),
+                "this array length can't be evaluated",
+            );
             return Err(fault.help("does a constant refer to itself?"));
         }
         let mut number = |length: &syn::Expr| self.evaluate_length(length, terms);
@@ -418,7 +430,9 @@ impl Declared<'_> {
             syn::Expr::Lit(syn::ExprLit { lit: syn::Lit::Int(lit), .. }) => {
                 lit.base10_parse().map_err(|bad| Diagnostic::compile_error(lit.span(), bad.to_string()))
             }
-            syn::Expr::Path(path) if path.path.get_ident().is_some_and(|it| self.find_constant(it).is_some()) => {
+            syn::Expr::Path(path)
+                if path.path.get_ident().is_some_and(|it| self.find_constant(it).is_some()) =>
+            {
                 let constant = path.path.get_ident().and_then(|it| self.find_constant(it));
                 constant.map_or(Ok(0), |constant| number(constant.value))
             }
@@ -435,10 +449,11 @@ impl Declared<'_> {
             syn::Expr::Binary(syn::ExprBinary { left, op: syn::BinOp::Mul(_), right, .. }) => {
                 Ok(number(left)?.saturating_mul(number(right)?))
             }
-            other => {
-                Err(Diagnostic::compile_error(crate::check::start(other), "this array length isn't supported here")
-                    .help("write it as a number, or use a `Vec`"))
-            }
+            other => Err(Diagnostic::compile_error(
+                crate::check::start(other),
+                "this array length isn't supported here",
+            )
+            .help("write it as a number, or use a `Vec`")),
         }
     }
 }

@@ -26,8 +26,14 @@ pub(super) fn owner(ty: &str, trait_name: Option<&str>) -> String {
 impl Declared<'_> {
     /// Validates and registers a manual `impl` of a trait in [`WRITABLE`]. Its functions must already be
     /// declared.
-    pub(super) fn add_written(&mut self, item: &syn::ItemImpl, trait_name: &str, on: &Ty) -> Result<(), Diagnostic> {
-        let (Some((_, method, line)), Ty::Named(name, args)) = (WRITABLE.iter().find(|it| it.0 == trait_name), on)
+    pub(super) fn add_written(
+        &mut self,
+        item: &syn::ItemImpl,
+        trait_name: &str,
+        on: &Ty,
+    ) -> Result<(), Diagnostic> {
+        let (Some((_, method, line)), Ty::Named(name, args)) =
+            (WRITABLE.iter().find(|it| it.0 == trait_name), on)
         else {
             return Ok(());
         };
@@ -37,8 +43,10 @@ impl Declared<'_> {
             _ => None,
         });
         if let Some(other) = functions.find(|it| *it != method) {
-            let fault =
-                Diagnostic::compile_error(other.span(), format!("`{other}` of your own isn't supported here"));
+            let fault = Diagnostic::compile_error(
+                other.span(),
+                format!("`{other}` of your own isn't supported here"),
+            );
             return Err(fault.help(format!("remove it: it follows from `{method}`")));
         }
         let Some(found) = self
@@ -59,13 +67,19 @@ impl Declared<'_> {
                 Ty::named("Result", [Ty::unit(), Ty::named(FORMAT_ERROR, [])]),
             ),
         };
-        if !found.has_self || found.params != [on.clone().into_ref(false), second] || found.return_type != gives {
+        if !found.has_self
+            || found.params != [on.clone().into_ref(false), second]
+            || found.return_type != gives
+        {
             let what = format!("method `{method}` has an incompatible type for trait `{trait_name}`");
             return Err(Diagnostic::compile_error(found.at, what).help(format!("write `{line}`")));
         }
         let param = |arg: &Ty| if let Ty::Param(name) = arg { Some(name.clone()) } else { None };
         let Some(generics) = args.iter().map(param).collect() else {
-            let fault = Diagnostic::compile_error(at, format!("`{trait_name}` for `{on}` alone isn't supported here"));
+            let fault = Diagnostic::compile_error(
+                at,
+                format!("`{trait_name}` for `{on}` alone isn't supported here"),
+            );
             return Err(fault.help(format!("write it for every `{name}<T>`")));
         };
         let method = if trait_name == "Debug" { DEBUG } else { method };
@@ -82,7 +96,9 @@ impl Declared<'_> {
         let own = self.world.types.get_mut(name).expect("it is there");
         if own.traits.iter().any(|it| **it == *trait_name) {
             let what = format!("conflicting implementations of trait `{trait_name}` for type `{name}`");
-            return Err(Diagnostic::compile_error(at, what).help(format!("remove `{trait_name}` from `derive`")));
+            return Err(
+                Diagnostic::compile_error(at, what).help(format!("remove `{trait_name}` from `derive`"))
+            );
         }
         // Equal keys could have different hashes, which would make lookups unpredictable.
         if trait_name == "PartialEq" && own.traits.iter().any(|derived| &**derived == "Hash") {
@@ -108,8 +124,10 @@ impl Declared<'_> {
         let number = match &variant.discriminant {
             None => before.last().map_or(0, |last| last.number + 1),
             Some(_) if item.variants.iter().any(|it| !it.fields.is_empty()) => {
-                let fault =
-                    Diagnostic::compile_error(at, "a discriminant in an enum with fields isn't supported here");
+                let fault = Diagnostic::compile_error(
+                    at,
+                    "a discriminant in an enum with fields isn't supported here",
+                );
                 return Err(fault.help("write a function that returns the number"));
             }
             Some((_, number)) => {

@@ -1,7 +1,7 @@
 //! Converts values into iterators, like `IntoIterator`. The parent module advances them.
 
 use super::Iter;
-use crate::machine::{Machine, EvalResult};
+use crate::machine::{EvalResult, Machine};
 use crate::types::{Int, Ty};
 use crate::value::Value;
 

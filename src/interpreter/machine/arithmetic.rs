@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use super::{Machine, EvalResult, Unwind};
+use super::{EvalResult, Machine, Unwind};
 use crate::builtin::{FLOAT, FLOAT32};
 use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::ir::Math;

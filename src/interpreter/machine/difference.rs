@@ -2,7 +2,7 @@
 
 use std::cmp::Ordering;
 
-use super::{ComparisonType, Machine, EvalResult, STEPS, Unwind};
+use super::{ComparisonType, EvalResult, Machine, STEPS, Unwind};
 use crate::declarations::DEBUG;
 use crate::ir::CallSite;
 use crate::types::Ty;
@@ -41,7 +41,10 @@ fn truncate(text: &str, max: usize) -> String {
 }
 
 fn sentence(path: &str, left: &str, right: &str) -> String {
-    format!("the sides first differ at `{}`: {left} on the left, {right} on the right", truncate(path, MAX_PATH))
+    format!(
+        "the sides first differ at `{}`: {left} on the left, {right} on the right",
+        truncate(path, MAX_PATH)
+    )
 }
 
 impl Machine<'_> {
@@ -55,7 +58,8 @@ impl Machine<'_> {
         {
             let same: usize =
                 left.chars().zip(right.chars()).take_while(|(a, b)| a == b).map(|(a, _)| a.len_utf8()).sum();
-            let [left, right] = [left, right].map(|text| truncate(&format!("{:?}", &text[same..]), MAX_VALUE));
+            let [left, right] =
+                [left, right].map(|text| truncate(&format!("{:?}", &text[same..]), MAX_VALUE));
             return Ok(sentence(&format!("{path}[{same}..]"), &left, &right));
         }
         let (a, b) = (left.parts(), right.parts());
@@ -75,7 +79,9 @@ impl Machine<'_> {
                 ("BTreeMap" | "BTreeSet", _) => {
                     return self.key_difference(a, b, args, &self.comparison_for(&args[0]), path);
                 }
-                ("HashMap" | "HashSet", _) => return self.key_difference(a, b, args, &ComparisonType::DERIVED, path),
+                ("HashMap" | "HashSet", _) => {
+                    return self.key_difference(a, b, args, &ComparisonType::DERIVED, path);
+                }
                 ("Option", _) if !a.is_empty() => return self.difference(&a[0], &b[0], &args[0], path),
                 (_, Some(own)) => {
                     let fields = own.variants[usize::from(left.tag())].fields.iter();
@@ -95,7 +101,13 @@ impl Machine<'_> {
         if path.is_empty() { Ok(String::new()) } else { self.both_sides(Some(&left), Some(&right), ty, path) }
     }
 
-    fn list_difference(&mut self, left: &[Value], right: &[Value], item: &Ty, path: &str) -> EvalResult<String> {
+    fn list_difference(
+        &mut self,
+        left: &[Value],
+        right: &[Value],
+        item: &Ty,
+        path: &str,
+    ) -> EvalResult<String> {
         let (by, shorter) = (self.comparison_for(item), left.len().min(right.len()));
         for (nth, (a, b)) in left.iter().zip(right).enumerate() {
             if !self.equal(a, b, &by)? {
@@ -129,8 +141,11 @@ impl Machine<'_> {
                 if side.is_eq() {
                     continue;
                 }
-                let place =
-                    if path.is_empty() { String::new() } else { format!(" in `{}`", truncate(path, MAX_PATH)) };
+                let place = if path.is_empty() {
+                    String::new()
+                } else {
+                    format!(" in `{}`", truncate(path, MAX_PATH))
+                };
                 let side = if side.is_lt() { "left" } else { "right" };
                 return Ok(format!("only the {side} side has {}{place}", self.brief(Some(key), &types[0])?));
             };

@@ -1,7 +1,7 @@
 //! Dispatches trait method calls. A generic function is type-checked only once, so the `impl` is chosen at
 //! run time, when the type arguments are known.
 
-use super::{Machine, EvalResult, calculate, calculate_float};
+use super::{EvalResult, Machine, calculate, calculate_float};
 use crate::diagnostic::SourcePos;
 use crate::impls::{Impl, operator};
 use crate::ir::CallSite;

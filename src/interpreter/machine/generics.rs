@@ -6,7 +6,7 @@
 use std::borrow::Cow;
 use std::sync::Arc;
 
-use super::{Machine, EvalResult};
+use super::{EvalResult, Machine};
 use crate::declarations::ManualImpl;
 use crate::diagnostic::SourcePos;
 use crate::ir::TyId;
@@ -44,7 +44,12 @@ impl Machine<'_> {
 
     /// Calls a user-defined `eq`, `cmp`, `partial_cmp` or `fmt` method. `types` holds the type arguments of
     /// its `Self` type.
-    pub(super) fn call_written(&mut self, written: &ManualImpl, types: &[Ty], args: [Value; 2]) -> EvalResult {
+    pub(super) fn call_written(
+        &mut self,
+        written: &ManualImpl,
+        types: &[Ty],
+        args: [Value; 2],
+    ) -> EvalResult {
         let start = self.stack.len();
         self.stack.extend(args);
         // Use the function's own position as the call site, so that the call is not recorded in `traced`.
@@ -63,7 +68,8 @@ impl Machine<'_> {
         at: SourcePos,
     ) -> EvalResult {
         if arguments.iter().any(|(_, ty)| ty.size(&mut |_| 1) > MAX_TYPE_PARTS) {
-            return self.fail_too_large(at, format!("a type of this call has more than {MAX_TYPE_PARTS} parts"));
+            return self
+                .fail_too_large(at, format!("a type of this call has more than {MAX_TYPE_PARTS} parts"));
         }
         let outer = self.type_arguments.replace(arguments);
         let done = self.call(function, start, at);

@@ -1,6 +1,6 @@
 //! Records the code coverage regions that a call enters.
 
-use super::{Machine, EvalResult};
+use super::{EvalResult, Machine};
 use crate::coverage::Region;
 use crate::ir::Ir;
 

@@ -4,7 +4,7 @@
 //! iterator repeatedly, which `rustc` rejects. Without a limit, that would overflow the host's stack or, with
 //! `cycle`, exhaust its memory.
 
-use super::{Machine, EvalResult};
+use super::{EvalResult, Machine};
 use crate::diagnostic::SourcePos;
 use crate::iter::Iter;
 use crate::value::{Closure, Value};

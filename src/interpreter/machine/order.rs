@@ -3,10 +3,10 @@
 use std::borrow::Cow;
 use std::cmp::Ordering;
 
-use super::{Machine, EvalResult};
+use super::{EvalResult, Machine};
 use crate::builtin::REVERSE;
 use crate::diagnostic::SourcePos;
-use crate::ir::{Relation, CallSite, TyId};
+use crate::ir::{CallSite, Relation, TyId};
 use crate::iter::payload;
 use crate::types::Ty;
 use crate::value::Value;
@@ -59,7 +59,8 @@ impl Machine<'_> {
             (Value::Bool(a), Value::Bool(b)) => Some(a.cmp(b)),
             (Value::Float(a), Value::Float(b)) => a.partial_cmp(b),
             (Value::Str(a), Value::Str(b)) => {
-                self.deferred_steps.set(self.deferred_steps.get().saturating_add(a.len().min(b.len()) / BYTES_PER_STEP));
+                self.deferred_steps
+                    .set(self.deferred_steps.get().saturating_add(a.len().min(b.len()) / BYTES_PER_STEP));
                 // Skip the comparison if it exceeds the step budget: the call will fail before using the
                 // result.
                 (self.deferred_steps.get() <= self.steps as usize).then(|| a.cmp(b))
@@ -100,7 +101,9 @@ impl Machine<'_> {
             self.pay(weight(a).min(weight(b)), SourcePos::default())?;
         }
         let by = match relation {
-            Relation::Equal | Relation::Unequal if self.program.declarations.equated.is_empty() => ComparisonType::DERIVED,
+            Relation::Equal | Relation::Unequal if self.program.declarations.equated.is_empty() => {
+                ComparisonType::DERIVED
+            }
             _ => self.comparison_for(&self.program.types[ty as usize]),
         };
         let holds = self.is(a, relation, b, &by)?;
@@ -125,7 +128,12 @@ impl Machine<'_> {
     }
 
     /// Compares two interpreted values like `PartialOrd::partial_cmp`.
-    pub(crate) fn partial_order(&mut self, a: &Value, b: &Value, by: &ComparisonType) -> EvalResult<Option<Ordering>> {
+    pub(crate) fn partial_order(
+        &mut self,
+        a: &Value,
+        b: &Value,
+        by: &ComparisonType,
+    ) -> EvalResult<Option<Ordering>> {
         let Some(ty) = &by.0 else { return Ok(self.derived(a, b)) };
         self.compare_typed(a, b, ty, "partial_cmp")
     }
@@ -141,7 +149,13 @@ impl Machine<'_> {
     }
 
     /// Returns whether `relation` holds between `a` and `b`, using `PartialEq` or `PartialOrd`.
-    pub(crate) fn is(&mut self, a: &Value, relation: Relation, b: &Value, by: &ComparisonType) -> EvalResult<bool> {
+    pub(crate) fn is(
+        &mut self,
+        a: &Value,
+        relation: Relation,
+        b: &Value,
+        by: &ComparisonType,
+    ) -> EvalResult<bool> {
         if matches!(relation, Relation::Equal | Relation::Unequal) {
             return Ok(self.equal(a, b, by)? == (relation == Relation::Equal));
         }

@@ -1,6 +1,6 @@
 //! Matches patterns and binds their variables at run time.
 
-use super::{Machine, EvalResult};
+use super::{EvalResult, Machine};
 use crate::diagnostic::SourcePos;
 use crate::ir::{Binding, Ir, Pat};
 use crate::value::{Place, Value};

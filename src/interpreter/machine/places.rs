@@ -1,8 +1,8 @@
 //! Resolves place expressions to stack locations, follows references, and reads and mutates the values there.
 
-use super::{Machine, EvalResult, MAX_LIST_LEN};
+use super::{EvalResult, MAX_LIST_LEN, Machine};
 use crate::diagnostic::SourcePos;
-use crate::ir::{PlaceExpr, CaptureMode};
+use crate::ir::{CaptureMode, PlaceExpr};
 use crate::value::{Place, Value};
 
 /// A recorded read: the index of the field, and the index of its subfield if only that was read.
@@ -13,7 +13,10 @@ impl Machine<'_> {
     pub(crate) fn count(&self, value: &Value, at: SourcePos) -> EvalResult<usize> {
         match value.number().and_then(|count| usize::try_from(count).ok()) {
             Some(count) if count <= MAX_LIST_LEN => Ok(count),
-            _ => self.fail_too_large(at, format!("a list can have at most {MAX_LIST_LEN} items here, not {value}")),
+            _ => self.fail_too_large(
+                at,
+                format!("a list can have at most {MAX_LIST_LEN} items here, not {value}"),
+            ),
         }
     }
 

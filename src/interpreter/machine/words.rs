@@ -2,10 +2,10 @@
 //! creates.
 
 use super::writer::Writer;
-use super::{Machine, EvalResult};
+use super::{EvalResult, Machine};
 use crate::declarations::DEBUG;
 use crate::diagnostic::SourcePos;
-use crate::ir::{Count, Piece, CallSite, Style};
+use crate::ir::{CallSite, Count, Piece, Style};
 use crate::types::Ty;
 use crate::value::Value;
 
@@ -102,8 +102,10 @@ impl Machine<'_> {
     /// Fails if `bytes` exceeds the maximum length of a `String`.
     pub(crate) fn check_length(&self, bytes: usize) -> EvalResult<()> {
         if bytes > MAX_STRING {
-            return self
-                .fail_too_large(SourcePos::default(), format!("a `String` can have at most {MAX_STRING} bytes here"));
+            return self.fail_too_large(
+                SourcePos::default(),
+                format!("a `String` can have at most {MAX_STRING} bytes here"),
+            );
         }
         Ok(())
     }
@@ -122,7 +124,11 @@ impl Machine<'_> {
 
     /// Appends the result of `text` to the call's printed output. Once the output is full, `text` is no
     /// longer evaluated.
-    fn print(&mut self, site: &CallSite, text: impl FnOnce(&mut Self) -> EvalResult<String>) -> EvalResult<()> {
+    fn print(
+        &mut self,
+        site: &CallSite,
+        text: impl FnOnce(&mut Self) -> EvalResult<String>,
+    ) -> EvalResult<()> {
         if self.printed.len() <= PRINTED_BYTES {
             let text = text(self)?;
             self.printed += &text;
@@ -134,7 +140,12 @@ impl Machine<'_> {
     }
 
     /// Renders a format string with its arguments.
-    fn render_template(&mut self, args: Vec<Value>, site: &CallSite, mut writer: Writer) -> EvalResult<String> {
+    fn render_template(
+        &mut self,
+        args: Vec<Value>,
+        site: &CallSite,
+        mut writer: Writer,
+    ) -> EvalResult<String> {
         let (program, types) = (self.program, self.resolved(&self.program.types[site.on as usize]));
         let (Ok([Value::Int(template), Value::List(values)]), Ty::Tuple(types)) =
             (<[Value; 2]>::try_from(args), &*types)

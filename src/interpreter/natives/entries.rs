@@ -3,7 +3,7 @@
 
 use super::maps::{insert_at, pay_search};
 use super::{args, closure, index, place};
-use crate::machine::{Machine, Native, EvalResult};
+use crate::machine::{EvalResult, Machine, Native};
 use crate::types::Ty;
 use crate::value::{Place, Value};
 
@@ -38,7 +38,11 @@ fn fill(m: &mut Machine<'_>, mut entry: Value, value: Value) -> EvalResult {
     cell(m, &entry, 1).map(Value::Ref)
 }
 
-fn or_insert_with(m: &mut Machine<'_>, entry: Value, value: impl FnOnce(&mut Machine<'_>) -> EvalResult) -> EvalResult {
+fn or_insert_with(
+    m: &mut Machine<'_>,
+    entry: Value,
+    value: impl FnOnce(&mut Machine<'_>) -> EvalResult,
+) -> EvalResult {
     let Value::Variant(tag, parts) = entry else { unreachable!("an entry is checked before") };
     let [entry] = args(parts);
     pay_search(m, located(m, &entry).0)?;

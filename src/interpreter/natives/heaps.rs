@@ -3,9 +3,9 @@
 
 use super::{args, lists, place, some};
 use crate::diagnostic::SourcePos;
-use crate::ir::{Relation, CallSite};
+use crate::ir::{CallSite, Relation};
 use crate::iter::{self, Iter, is_true};
-use crate::machine::{ComparisonType, Machine, Native, EvalResult};
+use crate::machine::{ComparisonType, EvalResult, Machine, Native};
 use crate::value::{Place, Value};
 
 struct Heap<'m, 'p> {
@@ -87,7 +87,12 @@ impl Heap<'_, '_> {
 }
 
 /// Applies `work` to an owned heap by putting it on the stack temporarily, and returns the resulting list.
-fn with_owned_heap(m: &mut Machine<'_>, list: Value, by: &ComparisonType, work: fn(&mut Heap<'_, '_>) -> EvalResult<()>) -> EvalResult {
+fn with_owned_heap(
+    m: &mut Machine<'_>,
+    list: Value,
+    by: &ComparisonType,
+    work: fn(&mut Heap<'_, '_>) -> EvalResult<()>,
+) -> EvalResult {
     let top = m.stack.len();
     m.stack.push(list);
     let done = work(&mut Heap { m, list: Place::slot(top), by });

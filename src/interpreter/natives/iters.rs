@@ -7,9 +7,9 @@ use super::maps::collect_sorted;
 use super::{amount, args, bool, closure, int, place, some};
 use crate::builtin::{DURATION, HEAP, STRING};
 use crate::diagnostic::{Diagnostic, SourcePos};
-use crate::ir::{Math, Relation, CallSite};
+use crate::ir::{CallSite, Math, Relation};
 use crate::iter::{self, Iter, IterConversion, is_true, payload, with_ref};
-use crate::machine::{ComparisonType, Machine, Native, EvalResult, calculate, calculate_float};
+use crate::machine::{ComparisonType, EvalResult, Machine, Native, calculate, calculate_float};
 use crate::types::{Int, Ty};
 use crate::value::{Closure, Value};
 
@@ -323,7 +323,12 @@ fn best(m: &mut Machine<'_>, a: Vec<Value>, site: &CallSite, takes: fn(Ordering)
     })?)
 }
 
-fn best_by_key(m: &mut Machine<'_>, a: Vec<Value>, site: &CallSite, takes: fn(Ordering) -> bool) -> EvalResult {
+fn best_by_key(
+    m: &mut Machine<'_>,
+    a: Vec<Value>,
+    site: &CallSite,
+    takes: fn(Ordering) -> bool,
+) -> EvalResult {
     let [of, f] = args(a);
     let (mut f, by) = (closure(f), m.comparison_at(site));
     let best = fold(m, *items(of), None, |m, best, item| {
@@ -481,7 +486,9 @@ pub(super) fn free(owner: &str, name: &str) -> Option<Native> {
             let ([f], Ty::Array(_, length)) = (args(a), &m.program.types[site.gives as usize]) else {
                 unreachable!("an array is checked before")
             };
-            Iter::Map(Box::new(Iter::Numbers(0, *length as i128)), closure(f)).collect_remaining(m).map(Value::List)
+            Iter::Map(Box::new(Iter::Numbers(0, *length as i128)), closure(f))
+                .collect_remaining(m)
+                .map(Value::List)
         },
         ("iter", "successors") => |_, a, _| {
             let [first, f] = args(a);

@@ -2,9 +2,9 @@
 
 use super::{args, bool, closure, index, int, part, place, some, sort};
 use crate::diagnostic::SourcePos;
-use crate::ir::{Relation, CallSite};
+use crate::ir::{CallSite, Relation};
 use crate::iter::{self, Iter, is_true, with_ref};
-use crate::machine::{Machine, Native, EvalResult};
+use crate::machine::{EvalResult, Machine, Native};
 use crate::value::{Place, Value};
 
 pub(super) fn find(name: &str) -> Option<Native> {

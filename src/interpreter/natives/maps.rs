@@ -10,7 +10,7 @@ use super::{args, bool, closure, int, part, place, some};
 use crate::diagnostic::SourcePos;
 use crate::ir::CallSite;
 use crate::iter::{self, Iter, hash_order, is_true};
-use crate::machine::{ComparisonType, Machine, Native, EvalResult};
+use crate::machine::{ComparisonType, EvalResult, Machine, Native};
 use crate::value::{Place, Value};
 
 fn is_map(site: &CallSite) -> bool {
@@ -68,7 +68,13 @@ pub(super) fn insert_at(m: &mut Machine<'_>, map: Place, at: usize, item: Value)
 }
 
 /// Inserts a key and value into a map, and returns the key's previous value, if any.
-fn put(m: &mut Machine<'_>, map: Place, key: Value, value: Value, site: &CallSite) -> EvalResult<Option<Value>> {
+fn put(
+    m: &mut Machine<'_>,
+    map: Place,
+    key: Value,
+    value: Value,
+    site: &CallSite,
+) -> EvalResult<Option<Value>> {
     match search(m, map, &key, site)? {
         Ok(at) => Ok(m.list_mut(map)[at].parts_mut().map(|entry| std::mem::replace(&mut entry[1], value))),
         Err(at) => insert_at(m, map, at, Value::List(vec![key, value])).map(|()| None),
@@ -88,7 +94,12 @@ fn walk_refs(m: &mut Machine<'_>, value: &Value, column: Option<usize>, site: &C
 }
 
 /// Collects an iterator into a set or map. Among equal keys, the last one wins.
-pub(super) fn collect_sorted(m: &mut Machine<'_>, mut items: Iter, is_map: bool, by: &ComparisonType) -> EvalResult {
+pub(super) fn collect_sorted(
+    m: &mut Machine<'_>,
+    mut items: Iter,
+    is_map: bool,
+    by: &ComparisonType,
+) -> EvalResult {
     let mut sorted: Vec<Value> = Vec::new();
     let has_own_equality = m.has_own_equality(by);
     while let Some(item) = items.next(m)? {
@@ -257,7 +268,10 @@ fn combined(m: &mut Machine<'_>, sets: &[Value], site: &CallSite) -> EvalResult<
             let own = (0..m.items(list).len()).map(|at| m.part(list, at).map(Value::Ref));
             (own.collect::<EvalResult<Vec<_>>>()?, filter_by_membership(m, second, first, false, site)?)
         }
-        _ => (filter_by_membership(m, first, second, false, site)?, filter_by_membership(m, second, first, false, site)?),
+        _ => (
+            filter_by_membership(m, first, second, false, site)?,
+            filter_by_membership(m, second, first, false, site)?,
+        ),
     };
     let (by, mut merged, mut added) = (m.comparison_at(site), Vec::new(), added.into_iter().peekable());
     for item in own {
@@ -274,7 +288,13 @@ fn combined(m: &mut Machine<'_>, sets: &[Value], site: &CallSite) -> EvalResult<
 
 /// Returns references to the items of set `first` that are in `second` or, if `wanted` is false, that are
 /// not.
-fn filter_by_membership(m: &mut Machine<'_>, first: &Value, second: &Value, wanted: bool, site: &CallSite) -> EvalResult<Vec<Value>> {
+fn filter_by_membership(
+    m: &mut Machine<'_>,
+    first: &Value,
+    second: &Value,
+    wanted: bool,
+    site: &CallSite,
+) -> EvalResult<Vec<Value>> {
     let (first, second) = (place(m, first), place(m, second));
     let mut found = Vec::new();
     for index in 0..m.items(first).len() {

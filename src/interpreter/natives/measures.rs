@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use super::{amount, bool, some};
 use crate::ir::CallSite;
-use crate::machine::{Machine, Native, EvalResult, duration};
+use crate::machine::{EvalResult, Machine, Native, duration};
 use crate::value::Value;
 
 pub(super) fn number(m: &Machine<'_>, value: &Value) -> f64 {

@@ -4,8 +4,8 @@ use super::{args, bool, some};
 use crate::builtin::STRING;
 use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::impls::FROM;
-use crate::ir::{Math, Relation, CallSite};
-use crate::machine::{Machine, Native, EvalResult, calculate};
+use crate::ir::{CallSite, Math, Relation};
+use crate::machine::{EvalResult, Machine, Native, calculate};
 use crate::types::{Int, Ty};
 use crate::value::Value;
 
@@ -210,7 +210,11 @@ pub(super) fn find(name: &str) -> Option<Native> {
         }
         "abs" => |m, a, site| {
             let (int, [value]) = numbers(m, a, site);
-            int_or_panic(Some(value.abs()).filter(|value| int.holds(*value)), "attempt to negate with overflow", site)
+            int_or_panic(
+                Some(value.abs()).filter(|value| int.holds(*value)),
+                "attempt to negate with overflow",
+                site,
+            )
         },
         "unsigned_abs" => |m, a, site| Ok(Value::Int(numbers::<1>(m, a, site).1[0].abs())),
         "signum" => |m, a, site| Ok(Value::Int(numbers::<1>(m, a, site).1[0].signum())),
@@ -233,7 +237,11 @@ pub(super) fn find(name: &str) -> Option<Native> {
             if b == 0 {
                 return m.fail(site.at, "attempt to calculate the remainder with a divisor of zero");
             }
-            int_or_panic(Some((a + b - 1) / b * b).filter(|it| int.holds(*it)), "attempt to add with overflow", site)
+            int_or_panic(
+                Some((a + b - 1) / b * b).filter(|it| int.holds(*it)),
+                "attempt to add with overflow",
+                site,
+            )
         },
         "is_power_of_two" => |m, a, site| bool((numbers::<1>(m, a, site).1[0] as u128).is_power_of_two()),
         _ => return None,

@@ -5,7 +5,7 @@ use crate::builtin::STRING;
 use crate::diagnostic::SourcePos;
 use crate::ir::CallSite;
 use crate::iter::{Iter, is_true, payload, with_ref};
-use crate::machine::{Machine, Native, EvalResult};
+use crate::machine::{EvalResult, Machine, Native};
 use crate::types::Ty;
 use crate::value::Value;
 
@@ -291,7 +291,9 @@ fn ordering(name: &str) -> Option<Native> {
 /// contents.
 pub(super) const AS_DEREF: Native = |m, a, site| {
     let whole = place(m, &a[0]);
-    let (tag, Some(held)) = (m.value_at(whole).tag(), m.value_at(whole).parts().first()) else { return some(None) };
+    let (tag, Some(held)) = (m.value_at(whole).tag(), m.value_at(whole).parts().first()) else {
+        return some(None);
+    };
     let Ty::Named(name, types) = &m.program.types[site.on as usize] else {
         unreachable!("an enum is checked before")
     };

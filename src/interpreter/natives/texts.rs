@@ -10,7 +10,7 @@ use crate::builtin::{FLOAT, FLOAT32};
 use crate::diagnostic::SourcePos;
 use crate::ir::CallSite;
 use crate::iter::Iter;
-use crate::machine::{Machine, Native, EvalResult};
+use crate::machine::{EvalResult, Machine, Native};
 use crate::types::{Int, Ty};
 use crate::value::{Value, letter};
 
@@ -67,7 +67,9 @@ pub(super) fn find(name: &str) -> Option<Native> {
             Ok(Value::unit())
         },
         "contains" => |m, a, _| search_operands(m, &a).and_then(|(whole, it)| bool(whole.contains(&*it))),
-        "starts_with" => |m, a, _| search_operands(m, &a).and_then(|(whole, it)| bool(whole.starts_with(&*it))),
+        "starts_with" => {
+            |m, a, _| search_operands(m, &a).and_then(|(whole, it)| bool(whole.starts_with(&*it)))
+        }
         "ends_with" => |m, a, _| search_operands(m, &a).and_then(|(whole, it)| bool(whole.ends_with(&*it))),
         "strip_prefix" => {
             |m, a, _| search_operands(m, &a).and_then(|(whole, it)| some(whole.strip_prefix(&*it).map(part)))
@@ -75,9 +77,9 @@ pub(super) fn find(name: &str) -> Option<Native> {
         "strip_suffix" => {
             |m, a, _| search_operands(m, &a).and_then(|(whole, it)| some(whole.strip_suffix(&*it).map(part)))
         }
-        "split" => {
-            |m, a, _| search_operands(m, &a).and_then(|(whole, it)| each(m, whole.split(&*it).map(part).collect()))
-        }
+        "split" => |m, a, _| {
+            search_operands(m, &a).and_then(|(whole, it)| each(m, whole.split(&*it).map(part).collect()))
+        },
         "split_once" => |m, a, _| {
             let (whole, pattern) = search_operands(m, &a)?;
             some(

@@ -1,7 +1,7 @@
 //! Tests behaviour that cannot be compared with `rustc`: hash iteration order, limits on strings, and the
 //! report of unsupported features.
 
-use lightcone_interpreter::{Program, Value, DiagnosticKind};
+use lightcone_interpreter::{DiagnosticKind, Program, Value};
 
 fn called(body: &str) -> Result<Value, lightcone_interpreter::Diagnostic> {
     let text = format!("use std::collections::*; fn f() -> String {{ {body} }}");

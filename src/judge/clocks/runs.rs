@@ -6,13 +6,13 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use lightcone_interpreter::{Diagnostic, Value, DiagnosticKind};
+use lightcone_interpreter::{Diagnostic, DiagnosticKind, Value};
 use lightcone_words::say;
 
-use super::{Act, Clock, Event, World, Violation};
+use super::{Act, Clock, Event, Violation, World};
 use crate::chance::Chance;
 use crate::shrink::{Played, smaller, smallest};
-use crate::{FailedClaim, OVERFLOW_VALUES, JudgeOutcome, STEPS};
+use crate::{FailedClaim, JudgeOutcome, OVERFLOW_VALUES, STEPS};
 
 /// Bounds of the exhaustive search, as (number of nodes, maximum number of events).
 const EXHAUSTIVE_BOUNDS: [(usize, usize); 2] = [(2, 5), (3, 4)];
@@ -48,7 +48,12 @@ pub(super) fn judge<C: Clock>(clock: &C, seeds: Range<u64>) -> Result<JudgeOutco
     if let Some(fault) = unwritten {
         return Err(fault);
     }
-    let longs: [fn(&C) -> Result<_, _>; 4] = [|clock| check_large_counters(clock, LONG_RUN_TICKS, STEPS / 4), check_ping_pong, check_large_cluster, check_overflow];
+    let longs: [fn(&C) -> Result<_, _>; 4] = [
+        |clock| check_large_counters(clock, LONG_RUN_TICKS, STEPS / 4),
+        check_ping_pong,
+        check_large_cluster,
+        check_overflow,
+    ];
     for long in longs {
         if let Some((world, wrong)) = long(clock)?
             && is_real(&world, &wrong)
@@ -76,8 +81,9 @@ fn is_real(world: &World, violation: &Violation) -> bool {
     // A clock that adds the two timestamps is correct until its counter overflows.
     let is_huge = |event: &Event| event.stamp.number() > Some(u64::MAX / 2);
     let overflows = violation.fault.as_ref().is_some_and(|fault| fault.what.ends_with("add with overflow"));
-    let is_limit =
-        violation.is(DiagnosticKind::Spent) || violation.is(DiagnosticKind::Full) || overflows && world.events.iter().any(is_huge);
+    let is_limit = violation.is(DiagnosticKind::Spent)
+        || violation.is(DiagnosticKind::Full)
+        || overflows && world.events.iter().any(is_huge);
     !(violation.is(DiagnosticKind::Deep) || is_limit && is_long())
 }
 
@@ -95,7 +101,11 @@ fn check_overflow<C: Clock>(clock: &C) -> Result<Option<(World, Violation)>, Dia
             // A clock that catches up in increments hits a limit in this call, so test it tick by tick
             // instead.
             if wrong.fault.as_ref().is_some_and(|fault| fault.when.is_limit()) {
-                return if ticks < U16_OVERFLOW_TICKS as u64 { check_large_counters(clock, U16_OVERFLOW_TICKS, STEPS) } else { Ok(None) };
+                return if ticks < U16_OVERFLOW_TICKS as u64 {
+                    check_large_counters(clock, U16_OVERFLOW_TICKS, STEPS)
+                } else {
+                    Ok(None)
+                };
             }
             wrong.why = say!("judge.old-peer", node = "S1", why = wrong.why);
             return Ok(Some((world, wrong)));
@@ -111,13 +121,18 @@ fn extrapolate(first: &Value, second: &Value, ticks: u64) -> Option<Value> {
         let count = first + (second - first) * i128::from(ticks);
         return (count < 1 << 56).then_some(Value::Int(count));
     }
-    let counts = first.parts().iter().zip(second.parts()).map(|(first, second)| extrapolate(first, second, ticks));
+    let counts =
+        first.parts().iter().zip(second.parts()).map(|(first, second)| extrapolate(first, second, ticks));
     counts.collect::<Option<_>>().map(Value::List)
 }
 
 /// Tests counters that are far apart: one node performs up to `many` local events, then sends to or receives
 /// from a node that has done nothing.
-fn check_large_counters<C: Clock>(clock: &C, many: usize, steps_left: u64) -> Result<Option<(World, Violation)>, Diagnostic> {
+fn check_large_counters<C: Clock>(
+    clock: &C,
+    many: usize,
+    steps_left: u64,
+) -> Result<Option<(World, Violation)>, Diagnostic> {
     // Try without messages first, because a failure then gives a smaller counterexample.
     let mut high = World::new(clock, 2)?;
     let mut wrong = high.act(clock, Act::Does(0, 1))?;

@@ -3,7 +3,7 @@
 use lightcone_interpreter::{Diagnostic, Program};
 use lightcone_words::translated;
 
-use super::{Act, World, Violation};
+use super::{Act, Violation, World};
 use crate::Example;
 
 const NODES: usize = 3;

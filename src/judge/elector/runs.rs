@@ -18,7 +18,7 @@ use std::ops::Range;
 use lightcone_interpreter::{Diagnostic, Program};
 use lightcone_words::{say, translated};
 
-use super::{Act, SOMEBODY, World, Violation, name};
+use super::{Act, SOMEBODY, Violation, World, name};
 use crate::chance::Chance;
 use crate::shrink::{smaller, smallest};
 use crate::{FailedClaim, JudgeOutcome, STEPS};
@@ -60,7 +60,9 @@ pub(super) fn judge(program: &Program, seeds: Range<u64>) -> Result<JudgeOutcome
         for quiet in [&check_first_election as &dyn Fn(_, _) -> _, &alone, &check_failovers] {
             program.within(STEPS)?;
             match quiet(program, nodes)? {
-                Some(found) if found.is_liveness_failure => return found.smallest(program, None).map(JudgeOutcome::Broken),
+                Some(found) if found.is_liveness_failure => {
+                    return found.smallest(program, None).map(JudgeOutcome::Broken);
+                }
                 Some(found) if late.is_empty() => late.push(found),
                 _ => {}
             }
@@ -293,7 +295,11 @@ impl World<'_> {
     ///
     /// These nodes time out in turn, and all messages between them are delivered. All other nodes, including
     /// the old leader, stay silent.
-    fn check_liveness(&mut self, heard: &[usize], seed: Option<u64>) -> Result<Option<FailingRun>, Diagnostic> {
+    fn check_liveness(
+        &mut self,
+        heard: &[usize],
+        seed: Option<u64>,
+    ) -> Result<Option<FailingRun>, Diagnostic> {
         let (before, acts) = (self.leader(), self.acts.clone());
         let (start, begin) = (self.mail.len(), self.steps.len());
         let mut first = None;
@@ -385,7 +391,12 @@ impl World<'_> {
 
     /// Delivers all pending messages addressed to the nodes in `heard`, beginning at message index `start`
     /// and including any replies.
-    fn deliver(&mut self, woken: usize, heard: &[usize], start: usize) -> Result<Option<Violation>, Diagnostic> {
+    fn deliver(
+        &mut self,
+        woken: usize,
+        heard: &[usize],
+        start: usize,
+    ) -> Result<Option<Violation>, Diagnostic> {
         let end = self.mail.len() + MAX_MESSAGES;
         let mut place = start;
         while let Some(mail) = self.mail.get(place) {

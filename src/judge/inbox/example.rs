@@ -5,7 +5,7 @@
 use lightcone_interpreter::{Diagnostic, Program};
 use lightcone_words::translated;
 
-use super::{Act, World, Violation};
+use super::{Act, Violation, World};
 use crate::{Example, Kind, Partition, Run, SATELLITES};
 
 /// The opening of the example run. During the partition, Vega's message reaches only Lyra. Afterwards Lyra's

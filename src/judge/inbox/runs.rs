@@ -12,7 +12,7 @@ use lightcone_words::say;
 use super::{Act, World};
 use crate::chance::Chance;
 use crate::shrink::{Played, smaller, smallest};
-use crate::{FailedClaim, OVERFLOW_VALUES, JudgeOutcome, Kind, STEPS};
+use crate::{FailedClaim, JudgeOutcome, Kind, OVERFLOW_VALUES, STEPS};
 
 /// Bounds of the exhaustive search, as (nodes, maximum messages, maximum actions).
 const EXHAUSTIVE_BOUNDS: [(usize, usize, usize); 2] = [(2, 3, 7), (3, 3, 6)];
@@ -150,7 +150,11 @@ fn check_stateful_overflow(program: &Program, notes: u64) -> Result<Option<Faile
 
 /// Tests a long stream of messages from one node to another. At each position, also tests swapping two
 /// messages and duplicating one.
-fn check_long_stream(mut world: World<'_>, notes: u64, steps: u64) -> Result<Option<FailedClaim>, Diagnostic> {
+fn check_long_stream(
+    mut world: World<'_>,
+    notes: u64,
+    steps: u64,
+) -> Result<Option<FailedClaim>, Diagnostic> {
     let program = world.program;
     let mut last = world.clone();
     let max = program.spent() + steps;

@@ -22,7 +22,8 @@ pub(super) fn play(program: &Program) -> Result<Example, Diagnostic> {
         let kind = Kind::Sends(vec![STORAGE], translated!("judge.lease.write").to_owned());
         Step::new(node, kind, say!("judge.lease.token", token))
     };
-    let mut steps = vec![check_lease(program, ALICE, 20)?, send(ALICE, 1), check_lease(program, ALICE, 3 * LEASES[0])?];
+    let mut steps =
+        vec![check_lease(program, ALICE, 20)?, send(ALICE, 1), check_lease(program, ALICE, 3 * LEASES[0])?];
     steps.extend([check_lease(program, BOB, 20)?, send(BOB, 2)]);
     for (sent, token) in [(4, 2), (1, 1)] {
         let answer = program.call("Storage::accepts", Some(&mut storage), &mut [Value::Int(token)]);

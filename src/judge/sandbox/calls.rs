@@ -36,7 +36,12 @@ impl Calls {
 
     /// Converts a response into a message to its client. Clients are numbered after the `nodes` nodes.
     /// Returns `None` if the client does not exist.
-    pub(super) fn send(&self, parts: &[Value], nodes: u16, at: SourcePos) -> Result<Option<Effect>, Diagnostic> {
+    pub(super) fn send(
+        &self,
+        parts: &[Value],
+        nodes: u16,
+        at: SourcePos,
+    ) -> Result<Option<Effect>, Diagnostic> {
         let [call, Value::Variant(tag, fields)] = parts else { return Ok(None) };
         let [Value::Int(client), Value::Int(number)] = call.parts() else { return Ok(None) };
         if *client >= self.api.clients as i128 {

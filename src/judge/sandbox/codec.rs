@@ -78,9 +78,10 @@ fn take(bytes: &mut &[u8], shape: &Shape) -> Option<Value> {
         Shape::Bool => Value::Bool(below(2, bytes)? == 1),
         Shape::Float => Value::float(f64::from_le_bytes(bytes.split_off(..8)?.try_into().ok()?)),
         Shape::Char => Value::letter(char::from_u32(read_varint(bytes)?.try_into().ok()?)?),
-        Shape::Duration => {
-            Value::duration(std::time::Duration::new(read_varint(bytes)?, below(1_000_000_000, bytes)? as u32))
-        }
+        Shape::Duration => Value::duration(std::time::Duration::new(
+            read_varint(bytes)?,
+            below(1_000_000_000, bytes)? as u32,
+        )),
         Shape::Reverse(of) => Value::List(vec![take(bytes, of)?]),
         Shape::Str => {
             let length = length(bytes)?;

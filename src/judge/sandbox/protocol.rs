@@ -6,7 +6,8 @@ use std::cell::OnceCell;
 use lightcone_exercises::sandbox::{Entry, LIE, NodeView, own_part};
 use lightcone_exercises::workload::{Api, appended};
 use lightcone_interpreter::{
-    Diagnostic, Fields, FunctionOutline, Program, Recorder, Shape, SourcePos, Value, DiagnosticKind, run_tests,
+    Diagnostic, DiagnosticKind, Fields, FunctionOutline, Program, Recorder, Shape, SourcePos, Value,
+    run_tests,
 };
 use lightcone_words::say;
 
@@ -148,7 +149,8 @@ impl Protocol {
             let is_check = !signature.contains("self");
             let facts = |path: &str| if is_check { facts_of(&outline, path, text) } else { [None; FACTS] };
             let demanded = |path: &str| {
-                let further: String = facts(path).into_iter().flatten().map(CheckParameter::parameter).collect();
+                let further: String =
+                    facts(path).into_iter().flatten().map(CheckParameter::parameter).collect();
                 let signature = signature.replace(')', &format!("{further})"));
                 match path.starts_with("Node") {
                     true => program.demand(&format!("{TYPES} impl Node {{ {signature} {{}} }} {calls}")),

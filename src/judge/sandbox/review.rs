@@ -3,7 +3,7 @@
 //! An unused function that looks like a check or a handler is an error. Other dead code is only a warning, so
 //! the program still runs.
 
-use lightcone_interpreter::{Diagnostic, Outcome, FunctionOutline, SourcePos, Tested, DiagnosticKind};
+use lightcone_interpreter::{Diagnostic, DiagnosticKind, FunctionOutline, Outcome, SourcePos, Tested};
 use lightcone_words::say;
 
 /// Names of the check functions that the simulator calls.
@@ -68,7 +68,8 @@ impl CallGraph {
     fn dead(&self, entries: &[&str]) -> Vec<&FunctionOutline> {
         let live = self.reachable(entries);
         // The interpreter calls these trait methods implicitly.
-        let is_of_trait = |it: &FunctionOutline| matches!(&*it.name, "default" | "cmp" | "partial_cmp" | "fmt");
+        let is_of_trait =
+            |it: &FunctionOutline| matches!(&*it.name, "default" | "cmp" | "partial_cmp" | "fmt");
         let is_dead = |it: &&FunctionOutline| {
             it.at.line <= self.lines && !is_of_trait(it) && live.iter().all(|live| live.path != it.path)
         };
@@ -134,8 +135,9 @@ impl CallGraph {
                 ));
             }
         }
-        let sets_timer =
-            |it: &&FunctionOutline| it.calls.iter().any(|callee| self.functions[*callee].path == "Net::timer");
+        let sets_timer = |it: &&FunctionOutline| {
+            it.calls.iter().any(|callee| self.functions[*callee].path == "Net::timer")
+        };
         if self.lacks_timer_handler(entries)
             && let Some(it) = self.reachable(entries).into_iter().find(sets_timer)
         {
@@ -147,7 +149,10 @@ impl CallGraph {
 
 /// Returns `None` for a test that passed. Otherwise returns a diagnostic, with `true` if the test failed and
 /// `false` if it could not run.
-pub(super) fn test_diagnostic(Tested { name, outcome, .. }: Tested, text: &str) -> Option<(Diagnostic, bool)> {
+pub(super) fn test_diagnostic(
+    Tested { name, outcome, .. }: Tested,
+    text: &str,
+) -> Option<(Diagnostic, bool)> {
     let (fault, has_failed) = match outcome {
         Outcome::Passed => return None,
         Outcome::Failed(fault) => (fault, true),

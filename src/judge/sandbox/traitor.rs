@@ -4,7 +4,7 @@
 //! the second instance's messages are rewritten by `fn lie`.
 
 use lightcone_exercises::sandbox::{LIE, Traitor};
-use lightcone_interpreter::{Diagnostic, Program, Shape, SourcePos, Traced, Value, DiagnosticKind};
+use lightcone_interpreter::{Diagnostic, DiagnosticKind, Program, Shape, SourcePos, Traced, Value};
 use lightcone_words::say;
 
 use super::protocol::Protocol;

@@ -48,13 +48,7 @@ pub struct Participant {
 impl Participant {
     /// Creates a participant that votes yes if `can` is true. If no decision arrives within the timeout
     /// `timeout`, it follows the strategy `doubt`.
-    pub fn new(
-        coordinator: NodeId,
-        others: Vec<NodeId>,
-        can: bool,
-        doubt: Doubt,
-        timeout: Duration,
-    ) -> Self {
+    pub fn new(coordinator: NodeId, others: Vec<NodeId>, can: bool, doubt: Doubt, timeout: Duration) -> Self {
         let notes = PersistentState::default();
         let (votes, kept) = (Round::new(0, usize::MAX), Round::new(0, usize::MAX));
         let coordinator = Some(coordinator);

@@ -26,6 +26,14 @@ mod tests {
 
     #[test]
     fn concurrency_limit_falls_as_load_rises() {
-        assert_eq!([concurrency_limit(0, 3), concurrency_limit(0, 0), concurrency_limit(1, 0), concurrency_limit(50, 0)], [8, 2, 1, 1]);
+        assert_eq!(
+            [
+                concurrency_limit(0, 3),
+                concurrency_limit(0, 0),
+                concurrency_limit(1, 0),
+                concurrency_limit(50, 0)
+            ],
+            [8, 2, 1, 1]
+        );
     }
 }

@@ -91,7 +91,11 @@ mod tests {
         let signs = [4, 5, 6].map(|millis| breaker.record_outcome(false, at(millis)));
         assert_eq!(signs, [None, None, Some(Transition::Opens)]);
         assert!(!breaker.lets_pass(at(6)) && !breaker.lets_pass(at(2_005)));
-        assert_eq!(breaker.record_outcome(false, at(1_000)), None, "one that passed before does not prolong it");
+        assert_eq!(
+            breaker.record_outcome(false, at(1_000)),
+            None,
+            "one that passed before does not prolong it"
+        );
         assert!(breaker.lets_pass(at(2_006)));
         breaker.pass();
         assert!(!breaker.lets_pass(at(9_000)), "one alone");

@@ -84,7 +84,12 @@ impl Guards {
 
     /// Records whether a request to `backend` succeeded. Returns its circuit breaker's transition, if any,
     /// provided that breakers are enabled.
-    pub(super) fn record_outcome(&mut self, backend: usize, is_good: bool, now: MonotonicReading) -> Option<Transition> {
+    pub(super) fn record_outcome(
+        &mut self,
+        backend: usize,
+        is_good: bool,
+        now: MonotonicReading,
+    ) -> Option<Transition> {
         let sign = self.breakers[backend].record_outcome(is_good, now);
         sign.filter(|_| self.remedy == Remedy::Breaker)
     }

@@ -6,7 +6,7 @@ use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Actor, Card, Context, Item, Order, TimerId};
 use serde::Serialize;
 
-use super::{LENT, LEASE_EXPIRY, SHOOT, TOKEN, Word};
+use super::{LEASE_EXPIRY, LENT, SHOOT, TOKEN, Word};
 
 /// The first fencing token issued.
 const FIRST: u32 = 33;

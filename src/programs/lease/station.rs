@@ -4,7 +4,7 @@ use lightcone_engine::base::{Duration, MonotonicReading, NodeId, WallReading};
 use lightcone_engine::sim::{Actor, Card, Context, Item, Order, TimerId};
 use serde::Serialize;
 
-use super::{BORROW, CORRECT, GIVES_UP, KEPT, LENT, LEASE_EXPIRY, TOKEN, Tokens, WRITE, Word};
+use super::{BORROW, CORRECT, GIVES_UP, KEPT, LEASE_EXPIRY, LENT, TOKEN, Tokens, WRITE, Word};
 
 /// How long a station works between its read and its write. The write then takes a further `WRITING`.
 const WORK: Duration = Duration::secs(1);

@@ -124,7 +124,8 @@ impl Gossiper {
 
     /// Creates a satellite with no observations.
     pub fn new(me: NodeId, habits: Habits) -> Self {
-        let clocks = LogicalClocks { lamport: Lamport::default(), vector: Vector::new(me, habits.nodes.into()) };
+        let clocks =
+            LogicalClocks { lamport: Lamport::default(), vector: Vector::new(me, habits.nodes.into()) };
         Self { habits, me, clocks, notes: vec![Vec::new(); habits.nodes.into()] }
     }
 

@@ -107,8 +107,12 @@ impl Seller {
         let step = match body {
             Body::Buy(_) if self.policy.has(Defence::Batch) => Step::CheckAndCharge,
             Body::Buy(_) => Step::Check,
-            Body::Ok(_) => self.take_pending_call(attempt, |call| call.step == Step::Check, cx).map(|_| Step::Charge)?,
-            Body::Paid(_) => self.take_pending_call(attempt, |call| call.step != Step::Check, cx).map(|_| Step::Ship)?,
+            Body::Ok(_) => {
+                self.take_pending_call(attempt, |call| call.step == Step::Check, cx).map(|_| Step::Charge)?
+            }
+            Body::Paid(_) => {
+                self.take_pending_call(attempt, |call| call.step != Step::Check, cx).map(|_| Step::Ship)?
+            }
             Body::Format(_) => {
                 let step = self.take_pending_call(attempt, |call| call.format != format, cx)?;
                 self.format = format;

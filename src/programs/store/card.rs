@@ -3,7 +3,7 @@
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Card, EntryState, Item, LogEntry};
 
-use super::leading::{LEASE, TIMEOUT_TIMER, Role};
+use super::leading::{LEASE, Role, TIMEOUT_TIMER};
 use super::quorum::Task;
 use super::{Held, Leads, Member, Message, Op, RECORDS, Reads};
 

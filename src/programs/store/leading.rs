@@ -212,7 +212,12 @@ impl Member {
         };
         match answer {
             Ok(()) => {
-                cx.reply().send_nth(from, "yes", term, &Message::Holds { round, held: self.held(LEADER_RECORD) });
+                cx.reply().send_nth(
+                    from,
+                    "yes",
+                    term,
+                    &Message::Holds { round, held: self.held(LEADER_RECORD) },
+                );
             }
             Err(refused) => cx.reply().send_nth(from, "no", refused.term, &Message::No(refused)),
         }
@@ -495,7 +500,10 @@ impl Member {
             Some(last) => {
                 leading.since_order = 0;
                 let op = Op::Write(last.saturating_add(1));
-                self.serve_by_leader(ClientRequest { from: me, client: me, nth: 0, op, key: LEADER_RECORD }, cx);
+                self.serve_by_leader(
+                    ClientRequest { from: me, client: me, nth: 0, op, key: LEADER_RECORD },
+                    cx,
+                );
             }
             None => self.beat(cx),
         }

@@ -114,7 +114,13 @@ impl Member {
         );
     }
 
-    pub(super) fn on_query_reply(&mut self, from: NodeId, number: u32, held: Option<Held>, cx: &mut Context<'_>) {
+    pub(super) fn on_query_reply(
+        &mut self,
+        from: NodeId,
+        number: u32,
+        held: Option<Held>,
+        cx: &mut Context<'_>,
+    ) {
         let Some(index) = self.tasks.iter().position(|task| task.round.number == number) else { return };
         if self.tasks[index].round.hear(number, from, held) {
             self.on_quorum(index, cx);

@@ -50,7 +50,11 @@ fn all(editor_id: &str) -> Vec<Draft> {
 
 /// Returns a menu item for each draft of the kind that an editor uses, labelled with `name` and the time.
 /// Identical texts are listed once.
-pub fn items(editor_id: &str, name: fn(&Draft) -> String, open: impl Fn(String) + Copy + 'static) -> Vec<Item> {
+pub fn items(
+    editor_id: &str,
+    name: fn(&Draft) -> String,
+    open: impl Fn(String) + Copy + 'static,
+) -> Vec<Item> {
     let all = all(editor_id);
     let is_first = |(nth, draft): &(usize, &Draft)| all[..*nth].iter().all(|newer| newer.text != draft.text);
     let item = |(_, draft): (usize, &Draft)| {
@@ -82,10 +86,13 @@ pub fn open(editor_id: &str, text: &str) {
 /// Saves an editor's text after an edit.
 pub fn keep(editor_id: &str, text: &str) {
     let now = js_sys::Date::now() as u64;
-    let own =
-        of_tab(editor_id).filter(|(id, before)| Draft::of(editor_id, id).is_some_and(|draft| draft.text == *before));
+    let own = of_tab(editor_id)
+        .filter(|(id, before)| Draft::of(editor_id, id).is_some_and(|draft| draft.text == *before));
     let id = own.map_or_else(|| now.to_string(), |(id, _)| id);
-    storage::set_setting(&[prefix(editor_id), &id].concat(), &format!("{now}\n{}\n{text}", scoped_editor_id(editor_id)));
+    storage::set_setting(
+        &[prefix(editor_id), &id].concat(),
+        &format!("{now}\n{}\n{text}", scoped_editor_id(editor_id)),
+    );
     set_of_tab(editor_id, &id, text);
 }
 

@@ -12,7 +12,10 @@ const FULL_PAGE_FRAME: &str = "lightcone-whole";
 /// Returns whether the page uses the minimal embedded layout, either because the URL has `?embed` or because
 /// its iframe is too short.
 pub fn is_embedded() -> bool {
-    asks_to_embed() || is_framed() && height() < MIN_FULL_HEIGHT && window().name().ok().as_deref() != Some(FULL_PAGE_FRAME)
+    asks_to_embed()
+        || is_framed()
+            && height() < MIN_FULL_HEIGHT
+            && window().name().ok().as_deref() != Some(FULL_PAGE_FRAME)
 }
 
 /// Returns whether the URL has the query parameter `embed`.

@@ -14,7 +14,7 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 
 use crate::kit::prelude::set_timeout;
 use crate::kit::words::say;
-use crate::kit::worker_client::{WorkerFailure, WorkerClient};
+use crate::kit::worker_client::{WorkerClient, WorkerFailure};
 
 /// URL of the worker's script, relative to the page.
 const SCRIPT: &str = "reader.js";
@@ -120,7 +120,8 @@ pub async fn read(asked: &Ask, file: Uint8Array) -> Result<Answer, String> {
 pub async fn read_all(asked: &Ask, parts: Array) -> Result<Answer, Failure> {
     prepare();
     let reader = IDLE.with_borrow_mut(Option::take).ok_or(say!("reader.no-worker"))?;
-    let failure = |why: JsValue| Failure::from(why.as_string().as_deref().unwrap_or(why_lost(WorkerFailure::Stopped)));
+    let failure =
+        |why: JsValue| Failure::from(why.as_string().as_deref().unwrap_or(why_lost(WorkerFailure::Stopped)));
     JsFuture::from(reader.ready.clone()).await.map_err(failure)?;
     let answer = reader.worker.next_message(why_lost);
     parts.unshift(&Uint8Array::from(ask(asked).as_slice()));
@@ -161,7 +162,8 @@ pub async fn read_all(asked: &Ask, parts: Array) -> Result<Answer, Failure> {
 /// If the archive cannot be read, returns the reason as a sentence without a full stop.
 pub async fn unzip(zip: &JsValue, marker: &str, limit: usize) -> Result<Array, String> {
     let reader = start().ok_or(say!("reader.no-worker"))?;
-    let failure = |why: JsValue| why.as_string().unwrap_or_else(|| why_lost(WorkerFailure::Stopped).to_owned());
+    let failure =
+        |why: JsValue| why.as_string().unwrap_or_else(|| why_lost(WorkerFailure::Stopped).to_owned());
     JsFuture::from(reader.ready.clone()).await.map_err(failure)?;
     let answer = reader.worker.next_message(why_lost);
     reader.worker.post(&Array::of3(&marker.into(), &limit.into(), zip)).map_err(failure)?;

@@ -33,7 +33,8 @@ impl WorkerClient {
         let options = WorkerOptions::new();
         options.set_type(WorkerType::Module);
         options.set_name(name);
-        let worker = Worker::new_with_options(&format!("./{script}{}", texts::build_query()), &options).ok()?;
+        let worker =
+            Worker::new_with_options(&format!("./{script}{}", texts::build_query()), &options).ok()?;
         Some(Self { worker, listener: RefCell::new(None) })
     }
 
@@ -46,7 +47,11 @@ impl WorkerClient {
             // The page reports the error itself, so suppress the console message.
             event.prevent_default();
             loader::check_build();
-            hear(Err(if event.is_instance_of::<ErrorEvent>() { WorkerFailure::Stopped } else { WorkerFailure::Absent }));
+            hear(Err(if event.is_instance_of::<ErrorEvent>() {
+                WorkerFailure::Stopped
+            } else {
+                WorkerFailure::Absent
+            }));
         });
         self.worker.set_onmessage(Some(listener.as_ref().unchecked_ref()));
         self.worker.set_onerror(Some(listener.as_ref().unchecked_ref()));

@@ -135,7 +135,8 @@ fn controls(drawing: DrawScreen, surface: Surface) -> Vec<El> {
         Item::new(say!("figure.leave"), move || host.close_draw()),
     ];
     let source = button("", move || shows_source.update(|is_shown| *is_shown = !*is_shown));
-    let mut controls = vec![button("", move || drawing.switch_figure(Editor::clear)).text(say!("figure.empty"))];
+    let mut controls =
+        vec![button("", move || drawing.switch_figure(Editor::clear)).text(say!("figure.empty"))];
     if !host.is_embedded {
         controls.extend(drawing.figures());
     }

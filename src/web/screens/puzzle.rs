@@ -20,14 +20,14 @@ use lightcone_app::next::PathItem;
 use lightcone_app::practice::entry_points::PUZZLES;
 use lightcone_app::puzzle::free::ID as FREE;
 use lightcone_app::puzzle::ladder::{END, Ladder};
-use lightcone_app::puzzle::marks::{moves_key, fix_storage_key};
+use lightcone_app::puzzle::marks::{fix_storage_key, moves_key};
 use lightcone_app::puzzle::{Address, Game, GameMsg, Group, Puzzle, Round};
 use lightcone_app::route::Route;
 use lightcone_app::shell::Screen;
 use lightcone_course::lesson::syllabus::puzzle_sets;
 use wasm_bindgen_futures::spawn_local;
 
-pub(crate) use self::table::{Hooks, GameHandle, admit};
+pub(crate) use self::table::{GameHandle, Hooks, admit};
 use crate::kit::el::{El, button, el, follow};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
@@ -201,7 +201,11 @@ impl Step {
         };
         let table = GameHandle::new(
             game,
-            Hooks { on_win: Some(Rc::new(on_win)), draft_id: fix_storage_key(&puzzle.id), ..Hooks::default() },
+            Hooks {
+                on_win: Some(Rc::new(on_win)),
+                draft_id: fix_storage_key(&puzzle.id),
+                ..Hooks::default()
+            },
         );
         match marks.unfinished().filter(|_| moves.is_empty()) {
             Some(Round::Break) => table.send(GameMsg::Watch),
@@ -227,9 +231,9 @@ impl Step {
         });
         let title = game::goal(el("h1").attr("tabindex", "-1"), table, puzzle.goal.clone());
         dom::start_at(title.raw());
-        let (place, next) = self
-            .ladder
-            .with_untracked(|it| (ladder::position_label(it, puzzle), it.after(&puzzle.id).map(str::to_owned)));
+        let (place, next) = self.ladder.with_untracked(|it| {
+            (ladder::position_label(it, puzzle), it.after(&puzzle.id).map(str::to_owned))
+        });
         let head = el("div")
             .class("game-head")
             .child(el("p").class("game-place").text(&place))

@@ -54,7 +54,9 @@ pub fn lab(page: Page, menus: Menus, frame: El) -> El {
     });
     let side = el("div")
         .class("side")
-        .child(el("div").class("side-head is-tool").child(tab_bar(page, can_run)).child(inspector_toggle(page)))
+        .child(
+            el("div").class("side-head is-tool").child(tab_bar(page, can_run)).child(inspector_toggle(page)),
+        )
         .child(tab_panel(tab, Tab::Switches, switches::switches(page)))
         .child(tab_panel(tab, Tab::Setup, setup::setup(page)))
         .child(tab_panel(tab, Tab::Lesson, lesson::lab::lesson(page)))

@@ -8,12 +8,12 @@
 //! The reactive root owns all of this for the lifetime of the page. This module and its submodules import no
 //! other part of the session.
 
+pub(crate) mod browser_notice;
 pub(crate) mod frames;
 pub(crate) mod gesture;
 pub(crate) mod grading;
 pub(crate) mod logs;
 pub(crate) mod mirror;
-pub(crate) mod browser_notice;
 pub(crate) mod saving;
 pub(crate) mod solved;
 
@@ -31,10 +31,10 @@ use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::press::Press;
 use crate::kit::{dom, panic, storage};
+use crate::session::page::browser_notice::BrowserNotice;
 use crate::session::page::grading::Grading;
 use crate::session::page::logs::Logs;
 use crate::session::page::mirror::Mirrors;
-use crate::session::page::browser_notice::BrowserNotice;
 use crate::shell::bug::{self, LastRequest};
 use crate::shell::host::Host;
 use crate::shell::theme::Theme;
@@ -344,7 +344,8 @@ impl Page {
 
     fn send_now(self, msg: Msg) {
         let asked = replayable(&msg);
-        let is_act = matches!(asked, Some(LastRequest::Act(_))) || matches!(msg, Msg::Network(_) | Msg::Hand(_));
+        let is_act =
+            matches!(asked, Some(LastRequest::Act(_))) || matches!(msg, Msg::Network(_) | Msg::Hand(_));
         // The page sends these at every start, so they do not show that it has recovered from a bug.
         let is_start = matches!(
             msg,

@@ -99,7 +99,8 @@ pub fn open(host: Host, Restored { visit, moment, model, remark, is_new, later }
     crate::session::lab::tools::watch(page);
     page.opened_from.set(opened_from.clone());
     let old = dom::is_old_browser().then_some(BrowserNotice::OldBrowser);
-    page.remarks.set([untranslated.map(BrowserNotice::Untranslated), remark, old].into_iter().flatten().collect());
+    page.remarks
+        .set([untranslated.map(BrowserNotice::Untranslated), remark, old].into_iter().flatten().collect());
     // Wait, because the page that this tab has just left holds its lock a little longer.
     let look = move || wasm_bindgen_futures::spawn_local(check_other_tabs(page));
     set_timeout(look, std::time::Duration::from_secs(1));

@@ -199,8 +199,9 @@ fn lesson_with(course: Course, topic: &Topic, choice: Option<El>) -> El {
     let link = |what: &str, to: &str| {
         el("a").attrs(&[("href", to), ("aria-label", &say!("teach.link", what, lesson = title))]).text(what)
     };
-    let print =
-        |print| link(paper::name(print), &Route::Teach(TeachRoute::Paper(id.to_owned(), print)).to_fragment());
+    let print = |print| {
+        link(paper::name(print), &Route::Teach(TeachRoute::Paper(id.to_owned(), print)).to_fragment())
+    };
     let tick = el("input").attrs(&[("type", "checkbox"), ("value", id), ("data-term", title)]);
     let name = el("span").text(title).text(" ").child(el("small").text(&minutes));
     el("li")

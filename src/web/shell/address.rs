@@ -130,7 +130,8 @@ pub fn full_url(fragment: &str) -> String {
 /// Navigates to `fragment` as a link would. In an iframe, no history entry is added.
 pub fn go(fragment: &str) {
     let location = window().location();
-    let _ = if frame::is_framed() { location.replace(&full_url(fragment)) } else { location.set_hash(fragment) };
+    let _ =
+        if frame::is_framed() { location.replace(&full_url(fragment)) } else { location.set_hash(fragment) };
 }
 
 /// Changes the URL from the route `now` to a screen's route `wanted`, unless a navigation is still waiting to

@@ -136,7 +136,12 @@ fn items(host: Host, section: Section) -> Vec<(Item, &'static str)> {
 
 /// Builds the overflow menu and its button. The menu includes the `folded` sections, and the button is
 /// highlighted if one of them is current.
-fn overflow_menu(host: Host, folded: Memo<Vec<Section>>, current: Memo<Section>, own_items: OwnItems) -> [El; 2] {
+fn overflow_menu(
+    host: Host,
+    folded: Memo<Vec<Section>>,
+    current: Memo<Section>,
+    own_items: OwnItems,
+) -> [El; 2] {
     let opener = button("quiet icon", || {}).attr("aria-label", say!("top.more")).text("⋯");
     let opener = opener.class_by("has-current", move || folded.get().contains(&current.get()));
     let [opener, list] = menu_button(opener, say!("top.more"), Vec::new());

@@ -70,7 +70,9 @@ struct Reporter {
 impl Reporter {
     fn report_changes(self) {
         // A screen's height is valid only once it has replaced the start-up picture.
-        let Some(said) = self.reported.get_untracked().filter(|_| dom::by_id("boot").is_none()) else { return };
+        let Some(said) = self.reported.get_untracked().filter(|_| dom::by_id("boot").is_none()) else {
+            return;
+        };
         // An iframe that its host page has hidden has no layout to measure.
         if document().body().is_none_or(|body| body.client_width() == 0) {
             return;

@@ -3,7 +3,7 @@
 
 use lightcone::diagram::shape::{Drawing, Figure, Point, Rect, Shape};
 
-use super::{Flaw, Found, bounds, corners, figures, distance_to, points_near, shrunk, words};
+use super::{Flaw, Found, bounds, corners, distance_to, figures, points_near, shrunk, words};
 
 /// A list of figure classes. Two are special: `text` matches every line of text, and `arrow` matches an
 /// arrow's head or cross.
@@ -169,8 +169,9 @@ pub fn through_events(drawing: &Drawing, events: &[Point], ends: &[Vec<usize>], 
         let course = Vec::from_iter(line(arrow).iter().copied().chain(tip));
         for (nth, at) in events.iter().enumerate().filter(|(nth, _)| !own.contains(nth)) {
             let spot = Rect::around(*at, (0.0, 0.0));
-            let is_near =
-                legs(&course).flat_map(|leg| points_near(leg, spot, reach)).any(|it| distance_to(spot, it) <= reach);
+            let is_near = legs(&course)
+                .flat_map(|leg| points_near(leg, spot, reach))
+                .any(|it| distance_to(spot, it) <= reach);
             found.extend(is_near.then(|| Found(Flaw::ThroughEvent, format!("{own:?} at {nth}"))));
         }
     }

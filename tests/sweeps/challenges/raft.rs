@@ -87,6 +87,9 @@ fn detects_follower_that_reports_its_whole_log_as_matched() {
         ("let matched = max(index,", "let matched = max(min(index, self.last_index()),"),
     ];
     for base in [changed(SOLUTION, &solution), changed(PAPER, &paper)] {
-        assert_story_contains(&found(&base, 2_500), &[&["Append {", ": [], ", "It sends Append"], &["It sends Done"]]);
+        assert_story_contains(
+            &found(&base, 2_500),
+            &[&["Append {", ": [], ", "It sends Append"], &["It sends Done"]],
+        );
     }
 }

@@ -179,7 +179,11 @@ fn detects_weak_digest_of_counter_state() {
 #[test]
 fn detects_read_that_skips_write_back_when_values_match() {
     let by_values = "stamped.2 == job.best.2";
-    assert_distinguished(|agree| changed(BY_VALUES, &[(by_values, agree)]), "stamped == job.best", &[by_values]);
+    assert_distinguished(
+        |agree| changed(BY_VALUES, &[(by_values, agree)]),
+        "stamped == job.best",
+        &[by_values],
+    );
     let fast = "} else if job.agreed {";
     let stores = format!("{fast} self.disk = self.disk.max(job.best);");
     let storing = |agree: &str| changed(BY_VALUES, &[(by_values, agree), (fast, &stores)]);

@@ -90,7 +90,12 @@ fn lookup_refreshes_only_the_callers_address_for_the_target() {
         let spells = now_and_then.chunks(50).filter(|life| life[49]).count();
         // Expect the probability of a move in the 490 ms between a lookup and the last message before the
         // next one.
-        assert_proportion(spells, now_and_then.len() / 50, 1.0 - libm::exp(-0.49), "look-ups that were outlived");
+        assert_proportion(
+            spells,
+            now_and_then.len() / 50,
+            1.0 - libm::exp(-0.49),
+            "look-ups that were outlived",
+        );
     }
 }
 

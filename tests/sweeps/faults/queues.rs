@@ -3,7 +3,7 @@
 use lightcone::base::Duration;
 use lightcone::sim::Topology;
 
-use super::talker::{Lengths, Talker, mean_of_runs, total_effect, talk};
+use super::talker::{Lengths, Talker, mean_of_runs, talk, total_effect};
 use crate::players::{B, faults_with, run};
 
 /// Returns the mean queueing delay of a frame over several runs, and its statistical tolerance, both in

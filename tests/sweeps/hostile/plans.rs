@@ -4,13 +4,13 @@
 use lightcone::app::{Link, Model, Msg, export, screen};
 use lightcone::base::{Duration, NodeId, TrueTime};
 use lightcone::scenes::{self, Scene, sandbox};
-use lightcone::sim::{Act, Action, PlannedFaultKind, Ended, Engine, MessageRef, PlannedFault, Tape};
+use lightcone::sim::{Act, Action, Ended, Engine, MessageRef, PlannedFault, PlannedFaultKind, Tape};
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;
 use proptest::sample::Index;
 
-use super::{encode_link, follow, decode_link, refuse};
+use super::{decode_link, encode_link, follow, refuse};
 
 /// The maximum time allowed in a planned fault, in nanoseconds (50 days).
 const MAX_TIME: u64 = 50 * 24 * 60 * 60 * 1_000_000_000;
@@ -28,25 +28,24 @@ fn plan() -> impl Strategy<Value = PlannedFault> {
     let time = nanos.clone().prop_map(Duration);
     let message = (node.clone(), node.clone(), 0..3_u32, 0..2_u16)
         .prop_map(|(from, to, nth, copy)| MessageRef { from, to, nth, copy });
-    let fault =
-        prop_oneof![
-            (node.clone(), any::<bool>()).prop_map(|(node, one_way)| PlannedFaultKind::Isolate { node, one_way }),
-            (node.clone(), node.clone()).prop_map(|(from, to)| PlannedFaultKind::Cut { from, to }),
-            time.clone().prop_map(|after| PlannedFaultKind::Ambush { after }),
-            ("(Add|Done|.{0,50})", time.clone(), time.clone())
-                .prop_map(|(kind, min, max)| PlannedFaultKind::Slow { kind, least: min, most: max }),
-            time.clone().prop_map(|max| PlannedFaultKind::Stragglers { most: max }),
-            (message, time.clone()).prop_map(|(message, by)| PlannedFaultKind::Late { message, by }),
-            (prop_oneof![0..2_u16, Just(u16::MAX)], node.clone())
-                .prop_map(|(nth, node)| PlannedFaultKind::Traitor { nth, node }),
-            (node.clone(), any::<[bool; 2]>()).prop_map(|(node, [first, second])| PlannedFaultKind::Faces {
-                node,
-                first,
-                second
-            }),
-            (node, option::of(prop_oneof![0..2_u16, Just(u16::MAX)]), option::of(time))
-                .prop_map(|(node, sends, down)| PlannedFaultKind::Crash { node, sends, down }),
-        ];
+    let fault = prop_oneof![
+        (node.clone(), any::<bool>()).prop_map(|(node, one_way)| PlannedFaultKind::Isolate { node, one_way }),
+        (node.clone(), node.clone()).prop_map(|(from, to)| PlannedFaultKind::Cut { from, to }),
+        time.clone().prop_map(|after| PlannedFaultKind::Ambush { after }),
+        ("(Add|Done|.{0,50})", time.clone(), time.clone())
+            .prop_map(|(kind, min, max)| PlannedFaultKind::Slow { kind, least: min, most: max }),
+        time.clone().prop_map(|max| PlannedFaultKind::Stragglers { most: max }),
+        (message, time.clone()).prop_map(|(message, by)| PlannedFaultKind::Late { message, by }),
+        (prop_oneof![0..2_u16, Just(u16::MAX)], node.clone())
+            .prop_map(|(nth, node)| PlannedFaultKind::Traitor { nth, node }),
+        (node.clone(), any::<[bool; 2]>()).prop_map(|(node, [first, second])| PlannedFaultKind::Faces {
+            node,
+            first,
+            second
+        }),
+        (node, option::of(prop_oneof![0..2_u16, Just(u16::MAX)]), option::of(time))
+            .prop_map(|(node, sends, down)| PlannedFaultKind::Crash { node, sends, down }),
+    ];
     (nanos.clone(), nanos, 0..20_u8, fault).prop_map(|(one, other, order, fault)| {
         let (from, until) = if order == 0 { (one, other) } else { (one.min(other), one.max(other)) };
         PlannedFault { from: TrueTime(from), until: TrueTime(until), fault }
@@ -64,10 +63,16 @@ fn is_possible(PlannedFault { from, until, fault }: &PlannedFault, engine: &Engi
         PlannedFaultKind::Cut { from, to } => {
             exists(from) && exists(to) && (is_linked(from, to) || is_linked(to, from))
         }
-        PlannedFaultKind::Ambush { after: time } | PlannedFaultKind::Stragglers { most: time } => time.0 <= MAX_TIME,
+        PlannedFaultKind::Ambush { after: time } | PlannedFaultKind::Stragglers { most: time } => {
+            time.0 <= MAX_TIME
+        }
         PlannedFaultKind::Slow { least: min, most: max, .. } => min.max(max).0 <= MAX_TIME,
-        PlannedFaultKind::Late { message, by } => exists(message.from) && exists(message.to) && by.0 <= MAX_TIME,
-        PlannedFaultKind::Crash { node, down, .. } => exists(node) && down.is_none_or(|down| down.0 <= MAX_TIME),
+        PlannedFaultKind::Late { message, by } => {
+            exists(message.from) && exists(message.to) && by.0 <= MAX_TIME
+        }
+        PlannedFaultKind::Crash { node, down, .. } => {
+            exists(node) && down.is_none_or(|down| down.0 <= MAX_TIME)
+        }
     };
     fits && from <= until && until.0 <= MAX_TIME
 }

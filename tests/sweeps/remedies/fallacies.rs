@@ -88,7 +88,8 @@ fn rolling_upgrade_corrupts_values_unless_messages_are_versioned() {
         ]
     };
     // Safety: every recorded value is the intended one. Liveness: every report is recorded.
-    let [meant, _] = count_passing_runs("versions", "administrator", &dials(0), &["noted-as-meant", "all-noted"])[..]
+    let [meant, _] =
+        count_passing_runs("versions", "administrator", &dials(0), &["noted-as-meant", "all-noted"])[..]
     else {
         panic!("two claims")
     };

@@ -80,8 +80,9 @@ fn figure_8_counterexample_is_small_and_independent_of_thread_count() {
     assert!(without_each(&run).len() <= 4, "{:?}", run.tape);
     assert!(without_each(&run).iter().all(|less| finish(less).halt().is_none()), "{:?}", run.tape);
     if is_all() {
-        let tape =
-            |threads| search(&spec(&known_bug_program("figure8-bug")), TURNS, threads).0.expect("a counterexample").tape;
+        let tape = |threads| {
+            search(&spec(&known_bug_program("figure8-bug")), TURNS, threads).0.expect("a counterexample").tape
+        };
         assert_eq!([tape(2), tape(7)], [run.tape.clone(), run.tape]);
     }
 }

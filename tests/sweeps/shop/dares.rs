@@ -63,7 +63,11 @@ fn pay_for_nothing_dare_needs_a_loss_after_the_charge() {
 
 #[test]
 fn pay_twice_dare_excludes_packet_loss_and_attacks() {
-    assert_dare(Dare::PayTwice, ("latency retry", 10, 100), &["secure", "reliable retry", "latency retry key"]);
+    assert_dare(
+        Dare::PayTwice,
+        ("latency retry", 10, 100),
+        &["secure", "reliable retry", "latency retry key"],
+    );
 }
 
 #[test]

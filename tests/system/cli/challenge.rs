@@ -1,6 +1,6 @@
 //! Tests the `judge` and `run` commands on programs that declare a workload.
 
-use super::{json, keys, lightcone, assert_rejected, rows, word};
+use super::{assert_rejected, json, keys, lightcone, rows, word};
 
 const RIGHT: &str = "tests/challenges/ids/right.txt";
 const WRONG: &str = "tests/challenges/register/wrong-local-read.txt";
@@ -53,7 +53,10 @@ fn all_steps_flag_prints_every_step_and_its_executed_lines() {
         assert!(step["is_main"] == false || short.contains(word(step, "text")), "{step}\n{short}");
     }
     assert!(all.contains("fn request ran line") && !short.contains(" ran line"), "{all}");
-    assert_rejected(&["judge", "examples/lamport-wrong.txt", "--all-steps"], &["--all-steps", "leave it out"]);
+    assert_rejected(
+        &["judge", "examples/lamport-wrong.txt", "--all-steps"],
+        &["--all-steps", "leave it out"],
+    );
 }
 
 #[test]

@@ -105,7 +105,10 @@ fn invalid_history_is_rejected_with_a_line_number() {
     assert_rejected(&["check", &no_type], &["no-type.edn, line 3", ":type"]);
     let counter =
         file("counter.edn", &edn(&["0 invoke write 1", "0 ok write 1", "0 invoke add 5", "0 ok add 5"]));
-    assert_rejected(&["check", &counter], &["line 3", "add 5", "read, write, cas (with :value [old new]), append"]);
+    assert_rejected(
+        &["check", &counter],
+        &["line 3", "add 5", "read, write, cas (with :value [old new]), append"],
+    );
     let cut = file("cut.edn", &edn(&["0 invoke write 1", "1 ok read 1", "0 ok write 1"]));
     assert_rejected(&["check", &cut], &["line 2", "process 1", ":invoke"]);
     let log = file("log.log", "a {\"a\":1}\nsays\n");

@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use super::{lightcone, assert_rejected};
+use super::{assert_rejected, lightcone};
 
 fn file(name: &str, text: &str) -> String {
     let path = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(format!("draw-{name}"));
@@ -60,11 +60,17 @@ fn figure_shows_all_logical_timestamps_but_no_physical_times() {
         assert_eq!(stamps.len(), 14, "{more:?}: {texts:?}");
         assert!(!texts.iter().any(|text| text.ends_with(" ms")), "{texts:?}");
     }
-    assert_rejected(&["draw", &from, "--svg", &to, "--clock", "sundial"], &["--clock", "\"sundial\"", "vector"]);
+    assert_rejected(
+        &["draw", &from, "--svg", &to, "--clock", "sundial"],
+        &["--clock", "\"sundial\"", "vector"],
+    );
     assert_rejected(&["draw", &from, "--text", "--clock", "vector"], &["--svg"]);
     // A figure has no physical clock readings.
     for clock in ["hybrid", "wall", "monotonic", "interval"] {
-        assert_rejected(&["draw", &from, "--svg", &to, "--clock", clock], &[clock, "own clocks", "lamport, vector"]);
+        assert_rejected(
+            &["draw", &from, "--svg", &to, "--clock", clock],
+            &[clock, "own clocks", "lamport, vector"],
+        );
     }
     // `draw` also strips the wrapper around each log record.
     let log = "Event { node: \"a\", clock: {\"a\": 1}, is: x }\nEvent { node: \"b\", clock: {\"a\": 1, \"b\": 1}, is: y }\n";

@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use serde_json::Value;
 
-use super::{assert_has_fields, json, keys, lightcone, number, assert_rejected, rows, word};
+use super::{assert_has_fields, assert_rejected, json, keys, lightcone, number, rows, word};
 
 /// Writes `text` to a temporary file and returns its path.
 fn file(name: &str, text: &str) -> String {
@@ -97,7 +97,10 @@ fn run_exports_to_mermaid() {
     assert_eq!(lightcone(&["run", "crossed-letters", "--mermaid", &out]).status, 0);
     let text = std::fs::read_to_string(&out).expect("it was written");
     assert!(text.starts_with("sequenceDiagram\n") && text.contains("->>"), "{text}");
-    assert_rejected(&["run", "crossed-letters", "--mermaid", "no/such/folder/x"], &["--mermaid", "no/such/folder/x"]);
+    assert_rejected(
+        &["run", "crossed-letters", "--mermaid", "no/such/folder/x"],
+        &["--mermaid", "no/such/folder/x"],
+    );
     assert_rejected(&["run", "crossed-letters", "--shiviz", "a", "--json"], &["--shiviz"]);
 }
 

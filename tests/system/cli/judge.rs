@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use super::{json, lightcone, assert_rejected};
+use super::{assert_rejected, json, lightcone};
 
 /// A temporary file, which is deleted on drop.
 struct TempFile(PathBuf);

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-use super::{CommandOutput, lightcone, assert_rejected};
+use super::{CommandOutput, assert_rejected, lightcone};
 use crate::languages::{catalogue, pseudo};
 
 /// Writes `files` to a new translation folder and lints it.

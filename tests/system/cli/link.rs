@@ -5,7 +5,7 @@ use lightcone::base::NodeId;
 use lightcone::scenes;
 use lightcone::sim::Act;
 
-use super::{json, lightcone as run, number, assert_rejected, rows, word};
+use super::{assert_rejected, json, lightcone as run, number, rows, word};
 
 /// Returns a session in which the first message was dropped and Bob was paused.
 fn session() -> Model {
@@ -91,7 +91,10 @@ fn link_with_an_impossible_action_is_rejected() {
     let mut actions = link.spec.tape.actions().to_vec();
     actions[1].act = Act::Resume(NodeId(1));
     link.spec.tape = lightcone::sim::Tape::new(actions).expect("the order is the same");
-    assert_rejected(&["run", "--link", &link.write(), "--json"], &["Action 2", "after turn 2", "bob is not paused"]);
+    assert_rejected(
+        &["run", "--link", &link.write(), "--json"],
+        &["Action 2", "after turn 2", "bob is not paused"],
+    );
 }
 
 #[test]

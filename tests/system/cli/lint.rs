@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use super::{lightcone, assert_rejected};
+use super::{assert_rejected, lightcone};
 
 #[test]
 fn lint_accepts_a_file_a_folder_or_a_course_list() {

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::{assert_has_fields, json, lightcone, number, assert_rejected, rows, word};
+use super::{assert_has_fields, assert_rejected, json, lightcone, number, rows, word};
 
 const TWO: [&str; 8] =
     ["--row", "calls-naive", "--row", "replicas", "--column", "reliable", "--column", "topology+crashes"];
@@ -84,5 +84,8 @@ fn invalid_matrix_arguments_are_rejected() {
     }
     let nowhere = std::env::temp_dir().join("no-such-folder-of-lightcone").join("matrix.svg");
     let nowhere = nowhere.to_str().expect("the path is text");
-    assert_rejected(&["matrix", "--seeds", "0..1", "--row", "generals", "--svg", nowhere], &["--svg", nowhere]);
+    assert_rejected(
+        &["matrix", "--seeds", "0..1", "--row", "generals", "--svg", nowhere],
+        &["--svg", nowhere],
+    );
 }

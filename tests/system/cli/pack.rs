@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use base64::Engine as _;
 use serde_json::{Value, json};
 
-use super::{CommandOutput, lightcone, assert_rejected};
+use super::{CommandOutput, assert_rejected, lightcone};
 
 const RETRIES: &str = include_str!("../../../examples/retries.md");
 
@@ -67,8 +67,10 @@ impl Drop for PackFixture {
 #[test]
 fn course_list_selects_the_lessons_and_title() {
     let list = "\u{feff}Title: Week #3 \r\nghost\r\n[C# & more]\r\nÜbung 3.md # ours\r\n";
-    let desk =
-        PackFixture::new("list", &[("course.txt", list), ("lessons/Übung 3.md", RETRIES), ("lessons/exam.md", "")]);
+    let desk = PackFixture::new(
+        "list",
+        &[("course.txt", list), ("lessons/Übung 3.md", RETRIES), ("lessons/exam.md", "")],
+    );
     let answer = desk.pack();
     assert_eq!((answer.status, answer.err.as_str()), (0, ""));
     assert!(answer.out.starts_with("Week #3: 2 lessons\n"), "{}", answer.out);
@@ -139,8 +141,14 @@ fn invalid_pack_input_is_rejected_with_a_hint() {
     refusal("have the same id");
     assert_rejected(&["pack", "--lessons", "examples"], &["--html", "--scorm", "--zip"]);
     assert_rejected(&["pack", "--lessons", "examples", "--zip", "a", "--scorm", "a"], &["its own file"]);
-    assert_rejected(&["pack", "--zip", "a", "--base-url", "example.org"], &["--base-url", "such as https://"]);
-    assert_rejected(&["pack", "--html", "a", "--base-url", "https://example.org"], &["--base-url", "add --zip"]);
+    assert_rejected(
+        &["pack", "--zip", "a", "--base-url", "example.org"],
+        &["--base-url", "such as https://"],
+    );
+    assert_rejected(
+        &["pack", "--html", "a", "--base-url", "https://example.org"],
+        &["--base-url", "add --zip"],
+    );
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::{lightcone, assert_rejected};
+use super::{assert_rejected, lightcone};
 
 #[test]
 fn vector_answers_match_the_events_and_messages_in_the_json() {

@@ -1,6 +1,6 @@
 //! Tests `run`, `sweep` and `search` with a user's own protocol, given as `--program FILE`.
 
-use super::{json, lightcone, assert_rejected, rows, word};
+use super::{assert_rejected, json, lightcone, rows, word};
 
 const LOCK: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/examples/lock.txt");
 

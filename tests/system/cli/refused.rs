@@ -32,16 +32,25 @@ fn argument_errors_name_the_option_value_and_fix() {
     assert_rejected(&["run", scene, "--assume", "gravity=false"], &["\"gravity\"", "reliable"]);
     assert_rejected(&["run", scene, "--assume", "reliable"], &["\"reliable\"", "ID=true"]);
     assert_rejected(&["run", scene, "--assume", "reliable=perhaps"], &["reliable=perhaps", "true", "false"]);
-    assert_rejected(&["run", scene, "--dial", "reliable.gravity=1"], &["\"reliable.gravity\"", "reliable.loss"]);
+    assert_rejected(
+        &["run", scene, "--dial", "reliable.gravity=1"],
+        &["\"reliable.gravity\"", "reliable.loss"],
+    );
     assert_rejected(&["run", scene, "--dial", "gravity=1"], &["\"gravity\"", "reliable.loss"]);
     assert_rejected(&["run", scene, "--dial", "reliable.loss"], &["\"reliable.loss\"", "ID.DIAL=VALUE"]);
     for value in ["1000001", "-1", "much", "", "0.5", "40ms", "%", "99999999999999999999"] {
         let dial = format!("reliable.loss={value}");
-        assert_rejected(&["run", scene, "--dial", &dial], &["reliable.loss", &format!("{value:?}"), "0 to 1000000"]);
+        assert_rejected(
+            &["run", scene, "--dial", &dial],
+            &["reliable.loss", &format!("{value:?}"), "0 to 1000000"],
+        );
     }
     for seeds in ["5", "5..5", "9..3", "a..b", "..", "0..18446744073709551615", "-1..1"] {
         for command in ["claims", "sweep"] {
-            assert_rejected(&[command, scene, "--seeds", seeds], &["--seeds", &format!("{seeds:?}"), "0..100"]);
+            assert_rejected(
+                &[command, scene, "--seeds", seeds],
+                &["--seeds", &format!("{seeds:?}"), "0..100"],
+            );
         }
     }
 }

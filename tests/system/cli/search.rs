@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::{assert_has_fields, json, lightcone, number, assert_rejected, rows, word};
+use super::{assert_has_fields, assert_rejected, json, lightcone, number, rows, word};
 
 fn found(args: &[&str]) -> Value {
     let answer = lightcone(&[&["search", "--json"], args].concat());
@@ -19,7 +19,10 @@ fn the_link_of_a_counterexample_replays_to_the_broken_claim() {
         ("promises", "promises.store=own-member", 6),
     ] {
         let report = found(&[scene, "--dial", dial]);
-        assert_has_fields(&report, "scene settings result proved says states max_states bounds counterexample");
+        assert_has_fields(
+            &report,
+            "scene settings result proved says states max_states bounds counterexample",
+        );
         let example = &report["counterexample"];
         assert_has_fields(example, "claim says turns is_shortest narration story link");
         assert_eq!((word(&report, "result"), number(example, "turns")), ("counterexample", turns), "{scene}");

@@ -120,10 +120,19 @@ fn reload_version_changes_only_with_lessons_or_the_course_list() {
 #[test]
 fn invalid_serve_arguments_are_rejected_with_a_hint() {
     if !cfg!(feature = "page") {
-        assert_rejected(&["serve"], &["--features page", "--site DIR", "lightcone-site.zip", "cargo xtask build"]);
+        assert_rejected(
+            &["serve"],
+            &["--features page", "--site DIR", "lightcone-site.zip", "cargo xtask build"],
+        );
     }
-    assert_rejected(&["serve", "--site", "docs"], &["--site", "\"docs\"", "index.html", "lightcone-site.zip"]);
-    assert_rejected(&["serve", "--site", "www", "--lessons", "README.md"], &["--lessons", "README.md", "folder"]);
+    assert_rejected(
+        &["serve", "--site", "docs"],
+        &["--site", "\"docs\"", "index.html", "lightcone-site.zip"],
+    );
+    assert_rejected(
+        &["serve", "--site", "www", "--lessons", "README.md"],
+        &["--lessons", "README.md", "folder"],
+    );
     assert_rejected(&["serve", "--port", "70000"], &["--port", "70000"]);
 }
 

@@ -24,7 +24,10 @@ fn sweep_counts_match_individual_runs() {
         })
         .collect();
     for (index, claim) in rows(&report, "claims").iter().enumerate() {
-        assert_has_fields(claim, "says scope held broken undecided first_broken_seed kept_ppm low_ppm high_ppm");
+        assert_has_fields(
+            claim,
+            "says scope held broken undecided first_broken_seed kept_ppm low_ppm high_ppm",
+        );
         let found: Vec<&Value> = runs.iter().map(|run| &rows(run, "claims")[index]["holds"]).collect();
         let count = |value: Value| found.iter().filter(|found| ***found == value).count() as i64;
         assert_eq!(number(claim, "held"), count(true.into()), "{claim}");

@@ -1,8 +1,8 @@
 //! Tests the layout of diagrams with named events, as drawn by the figure editor.
 
 use lightcone_app::editor::{Editor, Stamps};
-use lightcone_diagram::instruments::Rect;
 use lightcone_diagram::event_diagram::{Dot, EventDiagram, Target, Viewport};
+use lightcone_diagram::instruments::Rect;
 use lightcone_diagram::shape::{Drawing, Figure, Point, Shape};
 
 use super::Dice;

@@ -8,7 +8,7 @@ use lightcone::sim::{
     Act, Class, Engine, FRAME_BYTES, FateEntry, MessageState, Position, Recording, Setup, Topology,
 };
 
-use crate::faults::talker::{Lengths, Talker, total_effect, talk};
+use crate::faults::talker::{Lengths, Talker, talk, total_effect};
 use crate::players::{A, B, faults_with, finish, run};
 
 /// A link capacity at which each byte takes one microsecond.

@@ -8,7 +8,9 @@ use lightcone::sim::{
     Act, Codec, Engine, EventKind, FaultSetting, MessageState, Outcome, Setup, Span, SpanKind, Topology,
 };
 
-use crate::players::{A, B, NO_PACKET_FAULTS, assert_mean, assert_proportion, beacon, faults_with, finish, names, run};
+use crate::players::{
+    A, B, NO_PACKET_FAULTS, assert_mean, assert_proportion, beacon, faults_with, finish, names, run,
+};
 
 const MILLISECOND: i64 = 1_000_000;
 

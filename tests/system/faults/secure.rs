@@ -226,7 +226,8 @@ fn node_faults_do_not_affect_the_attacker() {
     // Crashes and pauses affect only the scene's own nodes.
     let dials = [("crashes.every", 50 * MILLISECOND), ("pauses.every", 50 * MILLISECOND)];
     let mut setup = pair(2_000, &[]);
-    setup.faults = faults_with(&["secure", "crashes", "pauses", "clocks"], &[&dials[..], &PASSIVE_ATTACKER].concat());
+    setup.faults =
+        faults_with(&["secure", "crashes", "pauses", "clocks"], &[&dials[..], &PASSIVE_ATTACKER].concat());
     let engine = run(setup);
     let trace = engine.trace();
     let troubles = [EventKind::Crash, EventKind::Pause, EventKind::ClockStep];

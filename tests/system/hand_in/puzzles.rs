@@ -78,7 +78,8 @@ fn only_offered_moves_that_break_the_given_program_earn_the_point() {
     assert_eq!(claimed(&broken, "late", &run("")), [Outcome::Unverified]);
 
     let set = lesson("puzzles-data");
-    let wins = set.staging.iter().flat_map(|step| &step.puzzle).map(|it| crate::players::learner::winning_moves(it));
+    let wins =
+        set.staging.iter().flat_map(|step| &step.puzzle).map(|it| crate::players::learner::winning_moves(it));
     for (index, moves) in wins.enumerate() {
         for (other, id) in set.ids.all().iter().enumerate() {
             let is_passed = claimed(&set, id, &run(&Move::write(&moves))) == [Outcome::Passed];

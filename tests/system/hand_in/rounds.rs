@@ -4,13 +4,13 @@ use std::sync::Arc;
 
 use lightcone::app::paper::{self, Print};
 use lightcone::app::{lesson_file, puzzle_step};
-use lightcone_app::hand_in::{fixes, derived};
+use lightcone_app::hand_in::{derived, fixes};
 use lightcone_app::puzzle::{Game, GameMsg, Next};
 use lightcone_course::lesson::puzzle::StepRound;
 use lightcone_course::lesson::syllabus::single_puzzles::SinglePuzzle;
 
 use super::*;
-use crate::cli::shell::{lightcone, assert_rejected};
+use crate::cli::shell::{assert_rejected, lightcone};
 use crate::games::settle;
 
 fn text_of(id: &str) -> String {

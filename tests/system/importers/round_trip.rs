@@ -155,10 +155,7 @@ fn check_json_round_trip(scene: &str, trace: &Trace, found: &Execution) {
 
 /// Checks that duplicates are numbered in arrival order, ignoring eavesdropped messages. Returns the number
 /// of messages overheard before delivery, and the number of duplicate deliveries.
-fn check_duplicate_numbering(
-    scene: &str,
-    found: &Trace,
-) -> [usize; 2] {
+fn check_duplicate_numbering(scene: &str, found: &Trace) -> [usize; 2] {
     let (mut overheard_first, mut again) = (0, 0);
     for message in found.message_ids() {
         let arrivals = found.arrivals(message);

@@ -190,7 +190,10 @@ fn line_order_is_preserved_within_each_host() {
     assert_eq!(events_and_messages(log), ("p1 m1, p2 m1, p2 m2, p1 m2".to_owned(), vec![(0, 1), (2, 3)]));
     // The log files of two hosts are concatenated.
     let log = "10:00:02 a sent m1 to b\n10:00:02 a sent m2 to b\n10:00:01 b starts\n10:00:01 b received m1\n10:00:01 b received m2\n";
-    assert_eq!(events_and_messages(log), ("b starts, a m1, a m2, b m1, b m2".to_owned(), vec![(1, 3), (2, 4)]));
+    assert_eq!(
+        events_and_messages(log),
+        ("b starts, a m1, a m2, b m1, b m2".to_owned(), vec![(1, 3), (2, 4)])
+    );
 }
 
 #[test]

@@ -83,8 +83,10 @@ fn worker_returns_parsed_figures_and_syntax_errors() {
 
 #[test]
 fn truncated_replies_and_invalid_requests_are_rejected() {
-    let bytes =
-        answer(&ask(&Ask::Log(Box::default(), vec![(String::new(), MALFORMED_LOG.len())])), MALFORMED_LOG.as_bytes());
+    let bytes = answer(
+        &ask(&Ask::Log(Box::default(), vec![(String::new(), MALFORMED_LOG.len())])),
+        MALFORMED_LOG.as_bytes(),
+    );
     assert!(unpack(&bytes).is_some());
     assert!((0..bytes.len()).all(|length| unpack(&bytes[..length]).is_none()));
     let Some(Answer::Log(Err(why))) = unpack(&answer(b"\xff", b"")) else { panic!() };

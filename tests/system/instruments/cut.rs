@@ -126,7 +126,10 @@ fn imported_logs_and_crashed_runs_show_consistency_without_amounts() {
     model.update(Msg::Seek(12));
     model.update(Msg::Act(Act::Crash(NodeId(1))));
     show(&mut model);
-    assert!(amounts(&shown(&model, DESKTOP)).is_empty() && shows_summary(&shown(&model, DESKTOP), "consistent cut"));
+    assert!(
+        amounts(&shown(&model, DESKTOP)).is_empty()
+            && shows_summary(&shown(&model, DESKTOP), "consistent cut")
+    );
     let read =
         import(b"a {\"a\":1}\nasks\nb {\"b\":1, \"a\":1}\nhears\n", &Options::default()).expect("a log");
     model.open_log(LogFile { title: "a.log".to_owned(), format: String::new(), executions: read.executions });

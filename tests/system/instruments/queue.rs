@@ -131,7 +131,10 @@ fn link_queue_matches_the_trace_at_every_turn() {
         let (capacity, room) = (15_000 + 6_000 * seed as i64, [9_000, 64_000][seed as usize % 2]);
         let dials = [("fallacies.care", 1), ("bandwidth.capacity", capacity), ("bandwidth.queue", room)];
         let mut model = lab("fallacies", seed, &dials, &["latency", "bandwidth"]);
-        assert!(sum_while_rewinding(&mut model, 1, |model| check_link(model, "shop", "Ann")) > 0, "seed {seed}");
+        assert!(
+            sum_while_rewinding(&mut model, 1, |model| check_link(model, "shop", "Ann")) > 0,
+            "seed {seed}"
+        );
     }
     let mut pipelined = lab("batch", 1, &[("batch.asks", 1)], &[]);
     assert!(sum_while_rewinding(&mut pipelined, 1, |model| check_link(model, "S", "G")) > 0);
@@ -258,7 +261,9 @@ fn an_inbox_is_drawn_with_its_senders_deadlines() {
         let (instrument, trace) = (shown(model, DESKTOP), model.trace());
         let server = model.engine().cards(trace.now()).last().expect("the satellite").node;
         assert_eq!(boxes(&instrument).len(), model.engine().waiting(server));
-        assert!(instrument.text_table.rows.iter().all(|row| row[1].starts_with("burn") && !row[3].is_empty()));
+        assert!(
+            instrument.text_table.rows.iter().all(|row| row[1].starts_with("burn") && !row[3].is_empty())
+        );
         instrument.text_table.rows.len()
     };
     assert!(sum_while_rewinding(&mut lab("herd", 12, &[], &[]), 1, check) > 0);

@@ -90,7 +90,9 @@ fn dragging_the_pause_shorter_than_the_lease_ends_the_overlap() {
 fn open_question_hides_the_overlap_and_handles() {
     let instrument = shown(&asked("deposed", "drift"), DESKTOP);
     assert!(instrument.drawing.layers.iter().flatten().all(|it| !["overlap", "length"].contains(&it.class)));
-    assert!(instrument.handles.is_empty() && instrument.text_table.rows.iter().all(|row| row[0] != "two at once"));
+    assert!(
+        instrument.handles.is_empty() && instrument.text_table.rows.iter().all(|row| row[0] != "two at once")
+    );
 }
 
 fn words(model: &Model, class: &str) -> Vec<String> {

@@ -147,7 +147,12 @@ fn assert_expected_caption(
     Some(due)
 }
 
-fn assert_current_caption(model: &Model, captions: &[StepCaption], success: Option<usize>, when: &str) -> Option<usize> {
+fn assert_current_caption(
+    model: &Model,
+    captions: &[StepCaption],
+    success: Option<usize>,
+    when: &str,
+) -> Option<usize> {
     let screen = Screen::of(model)?;
     assert_expected_caption(&screen, Replay::default().at(&screen), captions, success, when)
 }

@@ -121,7 +121,11 @@ fn on_cards(model: &Model, run: &Run, differences: &mut Differences) {
         });
         let held = (1..).zip(entries.filter(|entry| entry.state != EntryState::Overwritten));
         let solid = held.filter(|(_, entry)| entry.state == EntryState::Committed).map(|(index, _)| index);
-        differences.compare(&format!("{}'s card has solid", card.name), &solid.collect(), &server.indices(true));
+        differences.compare(
+            &format!("{}'s card has solid", card.name),
+            &solid.collect(),
+            &server.indices(true),
+        );
     }
 }
 

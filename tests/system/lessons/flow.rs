@@ -220,10 +220,9 @@ struct SliderSampleCache(BTreeMap<usize, Option<SliderSamples>>);
 /// Samples the slider that solves the step's goal, over the range that the step offers, and caches the
 /// result. Returns `None` if the step has no such slider.
 pub fn slider_samples(sight: &Sight<'_>) -> Option<SliderSamples> {
-    sight
-        .at
-        .lesson
-        .with_state(|SliderSampleCache(tried)| tried.entry(sight.at.index).or_insert_with(|| try_slider(sight)).clone())
+    sight.at.lesson.with_state(|SliderSampleCache(tried)| {
+        tried.entry(sight.at.index).or_insert_with(|| try_slider(sight)).clone()
+    })
 }
 
 fn try_slider(sight: &Sight<'_>) -> Option<SliderSamples> {

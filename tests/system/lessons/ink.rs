@@ -14,7 +14,7 @@ use lightcone::diagram::shape::{Drawing, Point, Shape};
 use lightcone::diagram::{Hit, Theme, svg};
 
 use super::walk::{Sight, Stop, Walked};
-use crate::players::flaws::{Flaw, box_of, figures, flaws, ink, reaches, missing_labels, words};
+use crate::players::flaws::{Flaw, box_of, figures, flaws, ink, missing_labels, reaches, words};
 use crate::players::known_flaws;
 use crate::players::pictures::{SIZES, is_narrow, named, shown, sizes};
 
@@ -84,7 +84,9 @@ fn messages_on_unrelated_nodes(model: &Model, drawing: &Drawing) -> Vec<String> 
 
 pub fn no_message_covers_an_unrelated_node(sight: &Sight<'_>) -> Vec<String> {
     let at_size = |(place, (_, size))| {
-        messages_on_unrelated_nodes(sight.model, sight.painted(place)).into_iter().map(move |what| format!("{size}: {what}"))
+        messages_on_unrelated_nodes(sight.model, sight.painted(place))
+            .into_iter()
+            .map(move |what| format!("{size}: {what}"))
     };
     SIZES.into_iter().enumerate().flat_map(at_size).collect()
 }
@@ -106,7 +108,12 @@ fn messages_between_participants_move_smoothly_around_the_coordinator() {
         while model.is_moving() {
             model.update(Msg::Tick { passed: Duration::millis(16), turns_most: 1_000 });
             let drawing = shown(&model, size).drawing;
-            assert_eq!(messages_on_unrelated_nodes(&model, &drawing), [""; 0], "{name}, at {}", model.shown_now());
+            assert_eq!(
+                messages_on_unrelated_nodes(&model, &drawing),
+                [""; 0],
+                "{name}, at {}",
+                model.shown_now()
+            );
             for chip in figures(&drawing).filter(|figure| figure.class == "chip") {
                 let at = ink(&chip.shapes[0]).expect("its box").middle();
                 let way = before.insert(chip.hit, at).map_or(0.0, |old| old.distance(at));

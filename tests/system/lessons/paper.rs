@@ -6,9 +6,7 @@ use lightcone::app::paper::{self, Print, PrintedStep, Task};
 
 use super::walk::{At, Walked};
 
-pub fn answers_are_in_the_answer_key_and_not_on_the_worksheet(
-    At { lesson, index, step, staging }: At<'_>,
-) {
+pub fn answers_are_in_the_answer_key_and_not_on_the_worksheet(At { lesson, index, step, staging }: At<'_>) {
     let ([sheet, key], steps) = (lesson.printed(index), lesson.staged.lesson.steps.len());
     assert!(paper::step(&lesson.staged, steps, Print::Key).is_none());
     assert_eq!(sheet.told, Told::default());

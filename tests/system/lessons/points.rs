@@ -39,8 +39,7 @@ fn tries(model: &Model, at: At<'_>) -> Vec<Try> {
     for name in moment.controls.iter().chain(moment.drag.iter().map(|(_, dial)| dial)) {
         let Ok((owner, dial)) = moment.run.find_dial(name) else { continue };
         let turn = |value| Msg::Dial(name.clone(), value);
-        let (min, max) =
-            model.guide().range(name).map_or((dial.least, dial.most), |it| (it.min, it.max));
+        let (min, max) = model.guide().range(name).map_or((dial.least, dial.most), |it| (it.min, it.max));
         match dial.choices.is_empty() {
             true => {
                 all.extend([min, max].map(|end| (vec![turn(solved.dial(owner, dial)), turn(end)], true)));

@@ -10,7 +10,7 @@ use lightcone::diagram::{CutLine, Handle, Hit, Index, Source, Tone, View, space_
 use lightcone::formats::notation;
 use lightcone::scenes::lesson::syllabus;
 
-use crate::players::flaws::{Flaw, Found, Rules, flaws, hard_to_hit, through_events, missing_labels};
+use crate::players::flaws::{Flaw, Found, Rules, flaws, hard_to_hit, missing_labels, through_events};
 use crate::players::known_flaws::{counted, differences, listed};
 use crate::players::pictures::is_of_path;
 

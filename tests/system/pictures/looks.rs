@@ -114,7 +114,10 @@ fn arrows_through_hidden_lanes_match_a_graph_search() {
 
 /// Returns the pairs of visible events on different lanes that are connected by a causal path through hidden
 /// events only. Omits pairs that have another visible event causally between them.
-fn expected_indirect_arrows(case: &Case, is_hidden: &dyn Fn(EventId) -> bool) -> BTreeSet<(EventId, EventId)> {
+fn expected_indirect_arrows(
+    case: &Case,
+    is_hidden: &dyn Fn(EventId) -> bool,
+) -> BTreeSet<(EventId, EventId)> {
     let trace = case.trace();
     let mut pairs = BTreeSet::new();
     for last in trace.events().filter(|event| !is_hidden(*event)) {

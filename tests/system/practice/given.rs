@@ -1,7 +1,7 @@
 //! Tests practice problems based on an author's Raft logs or operation history. The expected answers are
 //! derived independently, by reasoning or by trying every interleaving.
 
-use lightcone::analysis::practice::{Answer, Kind, Problem, Size, MistakeKind, Task};
+use lightcone::analysis::practice::{Answer, Kind, MistakeKind, Problem, Size, Task};
 use lightcone::app::lesson_file;
 use lightcone_app::practice::authored;
 

@@ -7,7 +7,7 @@ use lightcone::app::{Link, Model, Msg, export, restore, save, screen};
 use lightcone::base::{Duration, NodeId, TrueTime};
 use lightcone::explore::searcher::random_faults::Attempts;
 use lightcone::scenes::sandbox;
-use lightcone::sim::{Act, Action, PlannedFaultKind, EventKind, MessageRef, PlannedFault, Tape};
+use lightcone::sim::{Act, Action, EventKind, MessageRef, PlannedFault, PlannedFaultKind, Tape};
 use serde_json::{Value, json};
 
 use super::programs::known_bug_program;

@@ -9,7 +9,9 @@ use lightcone::base::{Duration, EventId, NodeId, Seed, TrueTime, WallReading};
 use lightcone::explore::searcher::Searched;
 use lightcone::scenes::RunSpec;
 use lightcone::scenes::sandbox::{self, Ending, Sentence, Story};
-use lightcone::sim::{Act, PlannedFaultKind, Engine, EventKind, MessageRef, MessageState, PlannedFault, Settings};
+use lightcone::sim::{
+    Act, Engine, EventKind, MessageRef, MessageState, PlannedFault, PlannedFaultKind, Settings,
+};
 use serde_json::Value;
 
 use super::texts::{spec, stormy};

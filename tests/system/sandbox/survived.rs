@@ -78,7 +78,9 @@ fn survived_run_is_not_shown_without_faults_for_another_program_or_in_the_lab() 
     let calm = sandbox_with_program(&REDLOCK.replace("reliable, latency, crashes", "none"));
     let (mut lab, run) = (sandbox_with_program(REDLOCK), sandbox_with_program(REDLOCK).spec());
     lab.update(Msg::Guide(LessonMsg::Show(false)));
-    for (searched, mut model) in [(calm.spec(), calm), (run.clone(), sandbox_with_program(sandbox::DEFAULT)), (run, lab)] {
+    for (searched, mut model) in
+        [(calm.spec(), calm), (run.clone(), sandbox_with_program(sandbox::DEFAULT)), (run, lab)]
+    {
         let before = model.trace().hash();
         survived::show(&mut model, &searched, 8);
         assert_eq!((model.trace().hash(), model.shows_search_result()), (before, false));

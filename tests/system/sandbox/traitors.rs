@@ -10,7 +10,7 @@ use lightcone::explore::searcher::random_faults::{Attempts, RandomFaults};
 use lightcone::explore::searcher::{Searched, Searcher};
 use lightcone::scenes::lesson::keeps_checks;
 use lightcone::scenes::{RunSpec, sandbox};
-use lightcone::sim::{Act, Action, PlannedFaultKind, Engine, Face, PlannedFault, Tape};
+use lightcone::sim::{Act, Action, Engine, Face, PlannedFault, PlannedFaultKind, Tape};
 use serde_json::{Value, json};
 
 use super::programs::{folder, pbft, rustc};

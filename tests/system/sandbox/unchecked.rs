@@ -71,7 +71,13 @@ fn uncalled_check_or_handler_is_rejected_with_its_line() {
         (text("", &format!("fn safety(nodes: &Vec<Node>) {FAILING_CHECK_BODY}")), 10),
         (text("", &format!("fn safety(\nnodes: &[Node]) {FAILING_CHECK_BODY} // safety first")), 10),
         (text("fn sane(&self) { panic!() }", "fn safety(nodes: &[Node]) { nodes[0].sane(); }"), 10),
-        (text("", &format!("fn always(nodes: &[Node]) {{ fn inner(nodes: &[Node]) {FAILING_CHECK_BODY} }}")), 10),
+        (
+            text(
+                "",
+                &format!("fn always(nodes: &[Node]) {{ fn inner(nodes: &[Node]) {FAILING_CHECK_BODY} }}"),
+            ),
+            10,
+        ),
     ];
     for (text, line) in cases {
         let mistake = sandbox::check(&text).expect_err(&text);

@@ -35,7 +35,11 @@ fn read(orders: &Orders, moment: &Moment, node: NodeId) -> Vec<u32> {
 
 /// Returns the length of the shortest interleaving that reaches a state satisfying `is_it`, or `None` if no
 /// such state is reachable.
-fn steps_to(rule: Rule, commands: &[(NodeId, u64)], is_it: impl Fn(&Orders, &Moment) -> bool) -> Option<usize> {
+fn steps_to(
+    rule: Rule,
+    commands: &[(NodeId, u64)],
+    is_it: impl Fn(&Orders, &Moment) -> bool,
+) -> Option<usize> {
     let orders = orders(rule, commands);
     let outcome = Search::new(&orders, |moment| is_it(&orders, moment), 1_000_000).run();
     match outcome {

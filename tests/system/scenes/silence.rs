@@ -42,7 +42,8 @@ fn six_causes_of_silence_are_indistinguishable_to_the_ground_station() {
     let word = worlds::first_reply_after_silence(&runs[6]);
     let until_then = local_history(&runs[6], worlds::GROUND, Some(word));
     assert!(ground[0].starts_with(&until_then) && ground[6] != ground[0]);
-    let before_again = local_history(&runs[0], worlds::GROUND, Some(worlds::first_reply_after_silence(&runs[0])));
+    let before_again =
+        local_history(&runs[0], worlds::GROUND, Some(worlds::first_reply_after_silence(&runs[0])));
     assert!(until_then.len() < before_again.len(), "the late answer comes while the others are silent");
     // All seven traces differ globally, and the witness can distinguish three groups of causes.
     let hashes: BTreeSet<_> = runs.iter().map(Trace::hash).collect();
@@ -56,7 +57,8 @@ fn six_causes_of_silence_are_indistinguishable_to_the_ground_station() {
 #[test]
 fn causes_of_silence_stay_indistinguishable_with_jitter_until_a_reply() {
     let runs = worlds::all(&[("latency.jitter", 5_000_000), ("latency.tail", 20_000)]);
-    let until = |trace: &Trace| local_history(trace, worlds::GROUND, Some(worlds::first_reply_after_silence(trace)));
+    let until =
+        |trace: &Trace| local_history(trace, worlds::GROUND, Some(worlds::first_reply_after_silence(trace)));
     assert!(runs[1..6].iter().all(|trace| until(trace) == until(&runs[0])));
 }
 

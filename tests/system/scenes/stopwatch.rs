@@ -57,7 +57,11 @@ fn measured_round_trip_reflects_clock_jumps_drift_and_resolution() {
     assert_eq!(measured_round_trips(right, far, -1), [-970 * MS, 30 * MS]);
     assert_eq!(measured_round_trips(right, far, 5), [5_030 * MS, 30 * MS]);
     assert_eq!(measured_round_trips(drifting(100), far, 0), [30_003_000, 30_003_000]);
-    assert_eq!(measured_round_trips(drifting(500), far, 0), [30_015_000, 30_015_000], "what slews one clock slews both");
+    assert_eq!(
+        measured_round_trips(drifting(500), far, 0),
+        [30_015_000, 30_015_000],
+        "what slews one clock slews both"
+    );
     assert_eq!(measured_round_trips(coarse, far, 0), [31_200_000, 31_200_000]);
     assert_eq!(measured_round_trips(coarse, (16_000, 7_500), 0), [0, 0]);
 }

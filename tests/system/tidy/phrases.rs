@@ -146,7 +146,8 @@ pub const NO_PROSE: &[(&str, &str)] = &[
 /// Reports hard-coded phrases in user-facing code, which cannot be translated. Single words are allowed,
 /// because they look like ids.
 pub fn phrases(file: &File) -> Vec<String> {
-    let is_below = LOWER_LAYERS.iter().any(|it| file.path.starts_with(it)) && !EXEMPT_FILES.contains(&file.path.as_str());
+    let is_below = LOWER_LAYERS.iter().any(|it| file.path.starts_with(it))
+        && !EXEMPT_FILES.contains(&file.path.as_str());
     let is_shown = is_below || PAGE.iter().any(|it| file.path.starts_with(it));
     // The scripting API is exempt, because its messages are for programmers and not for learners.
     let is_shown = is_shown && !EXEMPT_FILES.contains(&file.path.as_str());

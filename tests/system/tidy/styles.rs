@@ -1,6 +1,6 @@
 //! Checks that CSS declarations which Safari 17.5 ignores are preceded by a fallback that it supports.
 
-use super::{check, assert_no_violations};
+use super::{assert_no_violations, check};
 use crate::source::{File, files};
 
 #[test]

@@ -3,7 +3,7 @@
 //!
 //! Keys, ids, block names and Rust items may use the synonyms, so only standalone words are checked.
 
-use super::{check, assert_no_violations};
+use super::{assert_no_violations, check};
 use crate::source::{File, files, lines_like, strings_of};
 
 const REPLACED: [&str; 11] = [

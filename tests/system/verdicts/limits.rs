@@ -4,7 +4,7 @@
 use lightcone::explore::solver::Verdict;
 use lightcone_course::board::FailureEnding;
 
-use super::{board, assert_verdict_contains, search, replace_existing};
+use super::{assert_verdict_contains, board, replace_existing, search};
 
 const BACK_OFF: &str = include_str!("back-off.txt");
 const SILENT_TICKS: &str = include_str!("silent-ticks.txt");
@@ -28,7 +28,8 @@ fn fails(text: &str, moves: &str, words: &str) -> usize {
 
 #[test]
 fn overflow_after_many_timeouts_is_noted_and_hides_no_other_failure() {
-    let narrow = replace_existing(BACK_OFF, "wait: u64", "wait: u32").replace("self.wait);", "self.wait as u64);");
+    let narrow =
+        replace_existing(BACK_OFF, "wait: u64", "wait: u32").replace("self.wait);", "self.wait as u64);");
     for (right, moves, limit, timeouts) in [
         (narrow.clone(), "lose 1", "at most 8 timers", 24),
         (replace_existing(&narrow, "*= 2", "*= 10"), "lose 1", "no overflow in line 13", 8),
@@ -40,10 +41,15 @@ fn overflow_after_many_timeouts_is_noted_and_hides_no_other_failure() {
             if timeouts > 0 { [&*first, &remark] } else { ["Proved by trying every order", "4 timers"] };
         assert_verdict_contains(&right, moves, &parts);
         let once = "Message::Req => if !self.done { self.done = true; net.send(from, Message::Ack) },";
-        fails(&replace_existing(&right, "Message::Req => net.send(from, Message::Ack),", once), moves, "never gets");
+        fails(
+            &replace_existing(&right, "Message::Req => net.send(from, Message::Ack),", once),
+            moves,
+            "never gets",
+        );
     }
     // Other failures in the same handler are not mistaken for the overflow.
-    let giving_up = replace_existing(&narrow, "self.wait *= 2;", "self.wait *= 2; assert!(!self.done, \"too late\");");
+    let giving_up =
+        replace_existing(&narrow, "self.wait *= 2;", "self.wait *= 2; assert!(!self.done, \"too late\");");
     fails(&replace_existing(&giving_up, "net.cancel(\"retry\");", ""), "", "too late");
     assert_eq!(fails(&replace_existing(&narrow, "u32", "u16"), "", "overflow"), 8);
 }
@@ -67,8 +73,8 @@ fn solver_tries_long_sequences_of_timeouts() {
     // Numbering the messages makes even a few timeouts produce too many states. The counterexample must
     // contain no unnecessary delivery.
     let asking = include_str!("../../cures/commit-wrong-asks-10-times.txt").replace("Query }", "Query(u8) }");
-    let asking =
-        replace_existing(&asking, "(Message::Query)", "(Message::Query(self.tries))").replace("Query =>", "Query(_) =>");
+    let asking = replace_existing(&asking, "(Message::Query)", "(Message::Query(self.tries))")
+        .replace("Query =>", "Query(_) =>");
     assert_eq!(fails(&replace_existing(&asking, "== 10", "== 30"), "", "has aborted it"), 36);
     // The node takes over only after thirty of its heartbeats have been answered while one message is
     // delayed.

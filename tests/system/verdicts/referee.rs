@@ -9,7 +9,7 @@ use lightcone_course::lesson::puzzle::PuzzleSpec;
 use lightcone_course::puzzle::{FixVerdict, FixVerifier, describe_variation};
 
 use super::replace_existing;
-use crate::cli::shell::{lightcone, assert_rejected};
+use crate::cli::shell::{assert_rejected, lightcone};
 use crate::games::puzzles;
 
 fn spec(id: &str) -> Arc<PuzzleSpec> {
@@ -28,15 +28,26 @@ fn line_of(text: &str, part: &str) -> Option<u32> {
 fn fixes_relying_on_clocks_randomness_or_expiry_are_rejected_with_a_line() {
     let printing = fix("deposit-honest-prints-time");
     for (id, text, part) in [
-        ("deposit", replace_existing(&printing, "self.version += 1", "self.version = net.now + 1"), "net.now + 1"),
-        ("deposit", replace_existing(&printing, ", net.now)", ", { self.version = net.now; 1 })"), "= net.now"),
-        ("deposit", replace_existing(&printing, "self.adds = 20;", "self.adds = 20; net.random(9);"), "net.random"),
+        (
+            "deposit",
+            replace_existing(&printing, "self.version += 1", "self.version = net.now + 1"),
+            "net.now + 1",
+        ),
+        (
+            "deposit",
+            replace_existing(&printing, ", net.now)", ", { self.version = net.now; 1 })"),
+            "= net.now",
+        ),
+        (
+            "deposit",
+            replace_existing(&printing, "self.adds = 20;", "self.adds = 20; net.random(9);"),
+            "net.random",
+        ),
         ("cache", fix("cache-wrong-expiry-alone"), "net.timer"),
     ] {
-        let (mut verifier, line) = (FixVerifier::new(&spec(id), &text), line_of(&text, part).expect("a line"));
-        let (FixVerdict::Undecided(why) | FixVerdict::Missed(why)) = verifier.run() else {
-            panic!("{part}")
-        };
+        let (mut verifier, line) =
+            (FixVerifier::new(&spec(id), &text), line_of(&text, part).expect("a line"));
+        let (FixVerdict::Undecided(why) | FixVerdict::Missed(why)) = verifier.run() else { panic!("{part}") };
         assert!(verifier.line() == Some(line) && why.contains(&format!("ine {line}")), "{part}: {why}");
     }
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use lightcone::base::Duration;
 use lightcone::scenes::RunSpec;
-use lightcone::sim::{Act, PlannedFaultKind, PlannedFault};
+use lightcone::sim::{Act, PlannedFault, PlannedFaultKind};
 use lightcone_course::challenge::{self, WORKLOADS, Workload, nth_run};
 
 use super::{finish, spec, text};
@@ -58,7 +58,8 @@ fn stress_runs_match_the_table_in_the_manual() {
         assert_eq!(row("## The built-in challenges", workload).last(), Some(&counts), "{name}");
 
         let planned = || stress.iter().flat_map(stress_plans);
-        let cuts = planned().filter(|it| matches!(it.fault, PlannedFaultKind::Isolate { one_way: false, .. }));
+        let cuts =
+            planned().filter(|it| matches!(it.fault, PlannedFaultKind::Isolate { one_way: false, .. }));
         let copying = stress.iter().filter(|run| dial(run, "reliable.duplicate") > 0);
         let outages = planned().filter_map(|it| match it.fault {
             PlannedFaultKind::Crash { down, .. } => down,
@@ -101,7 +102,9 @@ fn basic_runs_have_the_faults_listed_in_the_manual() {
             let storm_ms = [500, 1_500, 3_000][((number - 1) * 5 / basic.len()).min(2)];
             for PlannedFault { from, until, fault } in plans(run, storm_ms) {
                 let (kind, time, max) = match *fault {
-                    PlannedFaultKind::Isolate { .. } | PlannedFaultKind::Cut { .. } => ("cut", until.since(*from), 900),
+                    PlannedFaultKind::Isolate { .. } | PlannedFaultKind::Cut { .. } => {
+                        ("cut", until.since(*from), 900)
+                    }
                     PlannedFaultKind::Ambush { .. } => ("ambush", until.since(*from), 700),
                     PlannedFaultKind::Crash { down: Some(down), .. } => ("crash", down, 300),
                     PlannedFaultKind::Slow { least: min, most: max, .. } if min == Duration::millis(200) => {
@@ -135,9 +138,9 @@ fn stress_runs_use_only_faults_allowed_by_the_header() {
             for run in (1..=workload.runs()).map(|number| nth_run(&base, number)) {
                 let kind = |planned: &PlannedFault| match planned.fault {
                     PlannedFaultKind::Crash { .. } => "crashes",
-                    PlannedFaultKind::Isolate { .. } | PlannedFaultKind::Cut { .. } | PlannedFaultKind::Ambush { .. } => {
-                        "partitions"
-                    }
+                    PlannedFaultKind::Isolate { .. }
+                    | PlannedFaultKind::Cut { .. }
+                    | PlannedFaultKind::Ambush { .. } => "partitions",
                     _ => "delay",
                 };
                 let has_rates = run.settings().assume.get("reliable") == Some(&false);

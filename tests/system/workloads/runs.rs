@@ -4,7 +4,7 @@
 use lightcone::analysis::history::{Action as Operation, History, Level};
 use lightcone::base::{Duration, NodeId};
 use lightcone::explore::searcher::{self, Searched};
-use lightcone::sim::{Act, Action, PlannedFaultKind, EventKind, PlannedFault, Tape};
+use lightcone::sim::{Act, Action, EventKind, PlannedFault, PlannedFaultKind, Tape};
 use lightcone_course::challenge::{self, BreachKind, nth_run};
 
 use super::{failure, finish, spec, text};

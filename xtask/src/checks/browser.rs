@@ -9,7 +9,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 use super::job::Job;
 use super::native;
-use super::parts::{TestScope, Size};
+use super::parts::{Size, TestScope};
 use super::passed::Passed;
 use super::slowest;
 use crate::counts::Counts;
@@ -292,8 +292,9 @@ mod tests {
     #[test]
     fn each_file_runs_in_one_part_and_only_the_lessons_are_divided() {
         let names = names().expect("the test files");
-        let all =
-            |share| [TestGroup::Screens, TestGroup::Lessons, TestGroup::Panels].map(|it| files_of(it, share, &names));
+        let all = |share| {
+            [TestGroup::Screens, TestGroup::Lessons, TestGroup::Panels].map(|it| files_of(it, share, &names))
+        };
         let [screens, lessons, panels] = all(TestScope::Quick).map(|files| files.len());
         assert_eq!([screens, lessons, panels], [QUICK.len(), 1, 0], "QUICK names a file that does not exist");
         let whole = all(TestScope::Whole(Size::Small));

@@ -15,5 +15,8 @@ pub fn tests(site: &Path) -> TaskResult<Counts> {
     Part::Npm.make(site, &downloads)?;
     let mut node = shell::command("node");
     node.args(["--test", "--test-reporter=spec", "tests/browser/install/npm.test.mjs"]);
-    run_and_count(node.env("LIGHTCONE_DOWNLOADS", downloads).env("CHROMIUM", browser.chromium), Counts::read_node)
+    run_and_count(
+        node.env("LIGHTCONE_DOWNLOADS", downloads).env("CHROMIUM", browser.chromium),
+        Counts::read_node,
+    )
 }

@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use super::browser::{self, TestGroup, Page};
+use super::browser::{self, Page, TestGroup};
 use super::{facade, install, lints, native, npm, outside, sweeps, trunk, wasm, webkit};
 use crate::TaskResult;
 use crate::counts::Counts;
@@ -258,7 +258,10 @@ mod tests {
 
     #[test]
     fn test_and_ci_select_the_expected_parts() {
-        assert_eq!(chosen(&[]), Ok((TestScope::Quick, "xtask, cargo-test, wasm, screens, lessons".to_owned())));
+        assert_eq!(
+            chosen(&[]),
+            Ok((TestScope::Quick, "xtask, cargo-test, wasm, screens, lessons".to_owned()))
+        );
         assert_eq!(
             names(Selection::CI.parts()),
             "format, javascript, xtask, clippy, doc-tests, sweeps, wasm, trunk, screens, lessons, panels"

@@ -103,7 +103,10 @@ pub fn run_and_count(command: &mut Command, read: fn(&mut Counts, &str)) -> Task
     let mut counts = Counts::default();
     let succeeded = shell::run_reading(command, |line| read(&mut counts, line))?;
     if !succeeded && counts.failed == 0 {
-        say::problem(&format!("`{}` failed before it reported any test results", shell::command_line(command)));
+        say::problem(&format!(
+            "`{}` failed before it reported any test results",
+            shell::command_line(command)
+        ));
         counts.failed = 1;
     }
     Ok(counts)

@@ -22,5 +22,8 @@ pub fn tests(site: &Path) -> TaskResult<Counts> {
         "--test-reporter=spec",
         "tests/browser/webkit/smoke.test.mjs",
     ]);
-    run_and_count(xvfb.env("LIGHTCONE_DIST", site).env("LIGHTCONE_DOWNLOADS", &downloads.0), Counts::read_node)
+    run_and_count(
+        xvfb.env("LIGHTCONE_DIST", site).env("LIGHTCONE_DOWNLOADS", &downloads.0),
+        Counts::read_node,
+    )
 }

@@ -78,7 +78,13 @@ impl Bundle {
         node::packages(&folder)
     }
 
-    fn script_by(&self, node: &str, form: BuildMode, folder: &Path, warn: impl FnOnce(&str)) -> TaskResult<String> {
+    fn script_by(
+        &self,
+        node: &str,
+        form: BuildMode,
+        folder: &Path,
+        warn: impl FnOnce(&str),
+    ) -> TaskResult<String> {
         let sources = self.sources()?;
         let (stamp, bundle) = (folder.join("bundle.hash"), folder.join("bundle.js"));
         let _lock = lock(folder)?;
@@ -171,7 +177,10 @@ mod tests {
             assert!(said.contains("plain text field") && said.contains("Node 18.19"), "{said}");
         }
         assert!(
-            EDITOR.script_by(NO_NODE, BuildMode::Optimised, &folder.0, |_| ()).unwrap_err().contains("Node 18.19")
+            EDITOR
+                .script_by(NO_NODE, BuildMode::Optimised, &folder.0, |_| ())
+                .unwrap_err()
+                .contains("Node 18.19")
         );
     }
 

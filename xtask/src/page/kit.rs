@@ -33,13 +33,19 @@ pub fn put(files: &mut Files, main: &Program, workers: &[(&str, Program)]) -> Ta
         );
     }
     let launch = Files::read(&shell::root().join("www/scorm"))?;
-    let scorm = launch.0.keys().map(|name| Ok((name.clone(), launch.text(name)?))).collect::<TaskResult<_>>()?;
+    let scorm =
+        launch.0.keys().map(|name| Ok((name.clone(), launch.text(name)?))).collect::<TaskResult<_>>()?;
     let names = files.0.keys().cloned().chain([FILE.to_owned()]).collect();
     files.put(FILE, Kit { files: names, page: files.text("index.html")?, scorm, single }.write());
     Ok(())
 }
 
-fn bundles(mut esbuild: Command, page: &Files, main: &Program, workers: &[(&str, Program)]) -> TaskResult<Bundles> {
+fn bundles(
+    mut esbuild: Command,
+    page: &Files,
+    main: &Program,
+    workers: &[(&str, Program)],
+) -> TaskResult<Bundles> {
     let mut scripts = Files::default();
     for name in page.0.keys().filter(|name| name.ends_with(".js")) {
         scripts.put(name, page.text(name)?);

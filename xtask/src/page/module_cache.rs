@@ -11,7 +11,11 @@ use crate::TaskResult;
 ///
 /// # Errors
 /// Returns any error from `make`. Failures to read or write the cache are ignored.
-pub fn module(name: &'static str, path: &Path, make: impl FnOnce() -> TaskResult<Module>) -> TaskResult<Module> {
+pub fn module(
+    name: &'static str,
+    path: &Path,
+    make: impl FnOnce() -> TaskResult<Module>,
+) -> TaskResult<Module> {
     let Ok(stamp) = fs::metadata(path).and_then(|it| Ok(format!("{} {:?}", it.len(), it.modified()?))) else {
         return make();
     };

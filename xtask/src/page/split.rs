@@ -44,7 +44,11 @@ pub fn is_needed_by(point: &str, file: &str) -> bool {
 ///
 /// # Errors
 /// Returns the error from `split` only for `BuildMode::Checked`. Other builds warn instead.
-pub fn attempt<T>(form: BuildMode, warn: impl FnOnce(&str), split: impl FnOnce() -> TaskResult<T>) -> TaskResult<Option<T>> {
+pub fn attempt<T>(
+    form: BuildMode,
+    warn: impl FnOnce(&str),
+    split: impl FnOnce() -> TaskResult<T>,
+) -> TaskResult<Option<T>> {
     match (form != BuildMode::Development).then(split).transpose() {
         Err(why) if form != BuildMode::Checked => {
             warn(&format!(

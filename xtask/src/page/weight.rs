@@ -34,7 +34,8 @@ pub fn compress_and_check(folder: &Path, files: &Files, loaded: &Loaded, form: B
     // Skip `learn/`: few visitors load those pages, and PNGs are already compressed.
     let names = files.0.keys().filter(|name| !name.starts_with(previews::FOLDER));
     let is_weighed = |name: &String| loaded.iter().any(|names| names.contains(name));
-    let (best, quick): (Vec<_>, Vec<_>) = names.partition(|name| form != BuildMode::Checked || is_weighed(name));
+    let (best, quick): (Vec<_>, Vec<_>) =
+        names.partition(|name| form != BuildMode::Checked || is_weighed(name));
     say::step("Compressing the files");
     shell::run(shell::command("node").arg(script).args(best).arg("--quick").args(quick).current_dir(folder))?;
     let weight = |names: &[String], ending: &str| -> TaskResult<u64> {

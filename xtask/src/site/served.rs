@@ -108,7 +108,8 @@ mod tests {
     fn every_file_has_status_503_until_the_page_is_ready_and_each_state_reloads() {
         let folder = Scratch::new("served").unwrap();
         std::fs::write(folder.0.join("index.html"), "the shop").unwrap();
-        let (server, site) = (Server::bind(0).unwrap(), Served::new(folder.0.clone(), BuildMode::Development));
+        let (server, site) =
+            (Server::bind(0).unwrap(), Served::new(folder.0.clone(), BuildMode::Development));
         let (url, shared) = (server.url(), site.clone());
         std::thread::spawn(move || server.run(shared));
         let get = |path: &str, status: u16| {

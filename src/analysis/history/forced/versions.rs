@@ -66,7 +66,9 @@ impl Kind<'_> {
         let mut list = List::default();
         for own in by_item() {
             let text = |it: &(u32, Action)| match it.1 {
-                Action::Append(more) => Some(history.text(more)).filter(|text| text.ends_with(ELEMENT_TERMINATOR)),
+                Action::Append(more) => {
+                    Some(history.text(more)).filter(|text| text.ends_with(ELEMENT_TERMINATOR))
+                }
                 _ => None,
             };
             let Some(all) = own.iter().map(text).collect::<Option<String>>() else { return Self::Opaque };

@@ -56,7 +56,12 @@ pub(super) struct Demand<'a> {
 
 impl<'a> Demand<'a> {
     /// Indexes the reads and writes of `items`. Returns `None` if the budget runs out.
-    pub(super) fn of(items: &[Item], keys: usize, texts: &'a ValueHashes, budget: &mut Budget<'_>) -> Option<Self> {
+    pub(super) fn of(
+        items: &[Item],
+        keys: usize,
+        texts: &'a ValueHashes,
+        budget: &mut Budget<'_>,
+    ) -> Option<Self> {
         let steps =
             || items.iter().enumerate().flat_map(|(at, it)| it.steps.iter().map(move |step| (at, *step)));
         let read = |Step { key, action }| Some((key, action.found()?));

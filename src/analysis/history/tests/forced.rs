@@ -4,7 +4,7 @@
 use lightcone_engine::base::Draw;
 
 use super::isolation::expected;
-use super::random::{below, apply_action, draws};
+use super::random::{apply_action, below, draws};
 use super::*;
 use crate::history::solver::Outcome;
 
@@ -86,7 +86,8 @@ pub(super) fn assert_serial(history: &History, order: &[usize], is_strict: bool)
         );
         for &index in own {
             let Operation { key, action, call, answer, .. } = all[index];
-            held[key as usize] = apply_action(history, action, &held[key as usize]).expect("it finds what it read");
+            held[key as usize] =
+                apply_action(history, action, &held[key as usize]).expect("it finds what it read");
             latest_call = latest_call.max(call);
             assert!(!is_strict || answer.is_none_or(|it| it >= latest_call), "{order:?} {history:?}");
             is_done[index] = true;

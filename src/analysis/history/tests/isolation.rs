@@ -3,7 +3,7 @@
 
 use lightcone_engine::base::Draw;
 
-use super::random::{below, apply_action, draws};
+use super::random::{apply_action, below, draws};
 use super::*;
 
 /// The value of each key.

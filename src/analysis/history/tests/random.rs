@@ -90,7 +90,8 @@ fn every_order(
                 continue;
             }
             let key = history.operations[operation].key as usize;
-            let after = action.map_or(Some(held[key].clone()), |action| apply_action(history, action, &held[key]));
+            let after =
+                action.map_or(Some(held[key].clone()), |action| apply_action(history, action, &held[key]));
             let Some(after) = after else { continue };
             let former = std::mem::replace(&mut held[key], after);
             left.remove(index);

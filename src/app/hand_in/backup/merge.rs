@@ -25,7 +25,9 @@ impl Backup {
             let merged = match keys::item(key) {
                 Some(MergePolicy::Single) => known.is_empty().then(|| theirs.clone()),
                 Some(MergePolicy::Words) => Some(united(known, theirs, |word| word)),
-                Some(MergePolicy::Tries) => Some(united(known, theirs, |it| it.trim_start_matches(['+', '-']))),
+                Some(MergePolicy::Tries) => {
+                    Some(united(known, theirs, |it| it.trim_start_matches(['+', '-'])))
+                }
                 Some(MergePolicy::Win) => self.has_better_win(&own, key).then(|| theirs.clone()),
                 Some(MergePolicy::Moves) => {
                     self.has_better_win(&own, key.trim_end_matches(MOVES)).then(|| theirs.clone())

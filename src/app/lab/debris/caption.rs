@@ -8,8 +8,8 @@ use lightcone_words::say;
 
 use super::sentences::{self, seconds};
 use super::{
-    LastAction, Inquiry, SECURE, AnalysedRun, asks_for_forgery, card, clock, gesture, is_whole, last_action, next_fault,
-    pair, selected, study,
+    AnalysedRun, Inquiry, LastAction, SECURE, asks_for_forgery, card, clock, gesture, is_whole, last_action,
+    next_fault, pair, selected, study,
 };
 use crate::Model;
 
@@ -101,8 +101,9 @@ fn of_verdict(model: &Model, study: &AnalysedRun) -> Caption {
     let (run, action) = (&study.run, last_action(model));
     let is_found = action == Some(LastAction::FoundForgery);
     let is_lucky = study.is_rescued && !run.flights.iter().any(|it| it.added.is_some() && run.carries(it));
-    let links_retries =
-        action == Some(LastAction::Earned) && study.rescued_from == Some("reliable") && selected(model).is_none();
+    let links_retries = action == Some(LastAction::Earned)
+        && study.rescued_from == Some("reliable")
+        && selected(model).is_none();
     let remark = match selected(model) {
         _ if asks_for_forgery(model, run) => String::new(),
         event if is_found && event == run.first_wrong_vector() => say!("debris.sign-stamps").to_owned(),
@@ -167,7 +168,8 @@ fn moral(fault: &str) -> &'static str {
 /// flight.
 fn outruns_wall(run: &Run, flight: &Flight) -> bool {
     let (link, way) = (flight.from.min(flight.to), flight.leaves..flight.arrives);
-    flight.received.is_some() && run.barriers().any(|(_, wall)| wall.below == link && way.contains(&wall.from))
+    flight.received.is_some()
+        && run.barriers().any(|(_, wall)| wall.below == link && way.contains(&wall.from))
 }
 
 /// Explains why `event` is not the first one with an incorrect vector timestamp.

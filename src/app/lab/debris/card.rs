@@ -108,7 +108,10 @@ fn cells(stamp: &str) -> Vec<String> {
 /// Returns the rows that explain an event's clock update: the node's previous timestamp, the received one,
 /// and the result.
 fn sum(run: &Run, event: EventId, clock: Clock) -> Vec<(&'static str, Vec<String>)> {
-    let before = [(say!("debris.row-had"), Some(run.stamp_before(event))), (say!("debris.row-got"), run.received_stamp(event))];
+    let before = [
+        (say!("debris.row-had"), Some(run.stamp_before(event))),
+        (say!("debris.row-got"), run.received_stamp(event)),
+    ];
     let before = before.into_iter().filter(|_| clock != Clock::Wall);
     let now = (say!("debris.row-now"), cells(&sentences::stamp(&run.events[event.index()], clock)));
     before

@@ -154,13 +154,15 @@ fn moved(partition: Partition, grip: Grip, (later, down): (i64, i64)) -> Partiti
 fn drag(gesture: &mut Gesture, run: &Run, to: Spot) {
     let Some((from, was_dragged)) = gesture.press else { return };
     let (along, across) = (to.at - from.at, to.lane - from.lane);
-    gesture.press = Some((from, was_dragged || across.abs() >= MIN_DRAG_ACROSS || along.abs() >= MIN_DRAG_ALONG));
+    gesture.press =
+        Some((from, was_dragged || across.abs() >= MIN_DRAG_ACROSS || along.abs() >= MIN_DRAG_ALONG));
     if let Some((grip, partition)) = from.grip.zip(run.plan.partition) {
         gesture.partition =
             Some(moved(partition, grip, ((10.0 * along).round() as i64, across.round() as i64)));
     } else {
-        gesture.draft = message_to_neighbour(run, start(run, drag_origin(run, from, across)), across.signum() as i64)
-            .filter(|_| across.abs() >= MIN_DRAG_ACROSS);
+        gesture.draft =
+            message_to_neighbour(run, start(run, drag_origin(run, from, across)), across.signum() as i64)
+                .filter(|_| across.abs() >= MIN_DRAG_ACROSS);
         gesture.is_beyond =
             gesture.draft.is_some_and(|it| lane(to.lane.round() as i64).0.abs_diff(it.from.0) > 1);
         if let Some(draft) = gesture.draft {
@@ -225,7 +227,9 @@ fn press_key(model: &mut Model, run: &Run, key: Key) {
                 at = instant(in_tenths(just_after(run.trace().at(event))));
             }
         }
-        (Key::Enter, None) => draft = message_to_neighbour(run, (node, at), 1).or(message_to_neighbour(run, (node, at), -1)),
+        (Key::Enter, None) => {
+            draft = message_to_neighbour(run, (node, at), 1).or(message_to_neighbour(run, (node, at), -1))
+        }
         (Key::Enter, Some(added)) => {
             draft = None;
             add(model, added);
@@ -259,8 +263,11 @@ pub fn cursor_descriptions(model: &Model) -> [String; 3] {
         sentences::joined(&[&sentences::timed_event(run, event), &stamp.unwrap_or_default()])
     });
     let cursor = model.debris.gesture.cursor.map(|(node, at)| {
-        let (has_heard, node, at) =
-            (run.first_warned(node).is_some_and(|it| trace.at(it) <= at), trace.shown_name(node), seconds(at.0));
+        let (has_heard, node, at) = (
+            run.first_warned(node).is_some_and(|it| trace.at(it) <= at),
+            trace.shown_name(node),
+            seconds(at.0),
+        );
         if has_heard {
             say!("debris.cursor-warned", node, at)
         } else {

@@ -7,7 +7,7 @@ use lightcone_course::scenes::debris::run::Run;
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_words::say;
 
-use super::{Caption, LastAction, CaptionTarget, card, clock, last_action, selected, sentences};
+use super::{Caption, CaptionTarget, LastAction, card, clock, last_action, selected, sentences};
 use crate::Model;
 use crate::lab::undo;
 
@@ -62,7 +62,8 @@ impl Inquiry {
         let pair = [run.sighting, run.meeting].map(|it| &run.events[it.index()]);
         let [a, b] = pair.map(|it| sentences::stamp(it, self.clock));
         let [n, known] = pair.map(|it| it.stamp.vector[VEGA.index()]);
-        let sum = self.example(run).map(|it| sentences::explain_timestamp(run, it, self.clock)).unwrap_or_default();
+        let sum =
+            self.example(run).map(|it| sentences::explain_timestamp(run, it, self.clock)).unwrap_or_default();
         let reading = card(model).unwrap_or_default().reading;
         let (headline, remark) = match (self.clock, self.has_arrows) {
             (Clock::Wall, true) => {

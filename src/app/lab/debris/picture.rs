@@ -2,11 +2,11 @@
 
 use lightcone_course::scenes::debris::harness::{Clock, Stamped};
 use lightcone_course::scenes::debris::plan::{END, Plan};
-use lightcone_course::scenes::debris::run::{Flight, Run, FailureCause};
+use lightcone_course::scenes::debris::run::{FailureCause, Flight, Run};
 use lightcone_course::scenes::debris::{NODES, SCENE};
+use lightcone_diagram::debris::{Arrow, DebrisDiagram, Dot, Label, Sign, Stretch};
 use lightcone_diagram::shape::Drawing;
 use lightcone_diagram::theme::Tone;
-use lightcone_diagram::debris::{Arrow, Dot, Label, Sign, Stretch, DebrisDiagram};
 use lightcone_engine::base::{EventId, NodeId, TrueTime};
 use lightcone_words::say;
 
@@ -212,7 +212,10 @@ impl View<'_> {
         };
         Arrow {
             key: key(flight),
-            name: joined(&[&sentences::timed_event(run, flight.sent), &sentences::describe_failure(run, flight)]),
+            name: joined(&[
+                &sentences::timed_event(run, flight.sent),
+                &sentences::describe_failure(run, flight),
+            ]),
             lanes: (flight.from.index(), flight.to.index()),
             sent: (secs(trace.at(flight.sent)), Some(flight.sent.index())),
             leaves: secs(flight.leaves),

@@ -3,7 +3,7 @@
 use lightcone_course::scenes::debris::harness::{Clock, Stamped};
 use lightcone_course::scenes::debris::plan::{DRACO, TENTH};
 use lightcone_course::scenes::debris::rescue::MissReason;
-use lightcone_course::scenes::debris::run::{Flight, Run, FailureCause};
+use lightcone_course::scenes::debris::run::{FailureCause, Flight, Run};
 use lightcone_course::scenes::debris::{NEGLIGIBLE, Stamp};
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_words::say;
@@ -71,15 +71,20 @@ pub(super) fn describe_failure(run: &Run, flight: &Flight) -> String {
 
 /// Explains why a message fails to warn the satellite Draco in time.
 pub(super) fn miss(run: &Run, flight: &Flight, miss: MissReason) -> String {
-    let (from, to, why) = (node(run, flight.sent), run.trace().shown_name(flight.to), describe_failure(run, flight));
+    let (from, to, why) =
+        (node(run, flight.sent), run.trace().shown_name(flight.to), describe_failure(run, flight));
     let what = if why.is_empty() { subject(run, flight) } else { say!("debris.it").to_owned() };
     match (miss, flight.received.map(|it| time(run, it))) {
         (MissReason::Uninformed, _) => say!("debris.miss-uninformed", from),
         (MissReason::Backwards, _) => say!("debris.miss-backwards", to),
         (MissReason::Lost, _) => why,
         (MissReason::Known, _) => say!("debris.miss-known", to),
-        (MissReason::AfterReport, Some(at)) => joined(&[&why, &say!("debris.miss-after-report", what, to, at)]),
-        (MissReason::AfterImpact, Some(at)) => joined(&[&why, &say!("debris.miss-after-impact", what, to, at)]),
+        (MissReason::AfterReport, Some(at)) => {
+            joined(&[&why, &say!("debris.miss-after-report", what, to, at)])
+        }
+        (MissReason::AfterImpact, Some(at)) => {
+            joined(&[&why, &say!("debris.miss-after-impact", what, to, at)])
+        }
         (_, None) => joined(&[&why, &say!("debris.miss-never", to)]),
     }
 }
@@ -159,7 +164,8 @@ pub(super) fn step(run: &Run, event: EventId) -> String {
 /// Returns the first entry of a message's vector clock that was altered in transit, as (node, value sent,
 /// value received).
 pub(super) fn altered_entry(run: &Run, flight: &Flight) -> Option<(NodeId, u8, u8)> {
-    let (sent, got) = (run.events[flight.sent.index()].stamp.vector, run.received_stamp(flight.received?)?.vector);
+    let (sent, got) =
+        (run.events[flight.sent.index()].stamp.vector, run.received_stamp(flight.received?)?.vector);
     NodeId::first(sent.len())
         .map(|it| (it, sent[it.index()], got[it.index()]))
         .find(|(_, sent, got)| sent != got)

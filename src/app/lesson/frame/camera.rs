@@ -167,7 +167,9 @@ impl Model {
             self.is_step_pictured() && self.present_moment().is_some() && self.instrument().is_none();
         let count = lanes.len();
         if let Some(frame) = self.guide().frame.filter(|_| is_own && crate::aids::twins(self).is_none()) {
-            lanes.retain(|node| !idle.contains(node) || is_busy(self.trace(), *node, frame, self.hidden_labels()));
+            lanes.retain(|node| {
+                !idle.contains(node) || is_busy(self.trace(), *node, frame, self.hidden_labels())
+            });
         }
         if lanes.len() < 2 {
             lanes = self.all_lanes();

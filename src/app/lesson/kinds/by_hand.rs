@@ -19,10 +19,10 @@ use lightcone_words::say;
 
 use self::timeline::{flights, seek_to_time};
 use super::{Entry, Kind, goal};
-use crate::update::drive::SeekReason;
 use crate::lesson::Stop;
 use crate::picture::world::has_landed;
 use crate::subject::Subject;
+use crate::update::drive::SeekReason;
 use crate::{Model, Msg, Pace, Phase, Speed, screen};
 
 /// Playback speeds in message latencies per second: `SLOW` while a visible message is in flight, and `FAST`

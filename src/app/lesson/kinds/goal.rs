@@ -71,8 +71,9 @@ impl Attempt {
         let found = reached
             .map(|reached| (Stop::exact(&moment.until, &reached), deciding_time(&reached)))
             .filter(|(found, _)| model.guide().is_shown || found.at.turn <= model.position().turn);
-        let reach =
-            |until: &Until| known_stop(model, until).or_else(|| Some(Stop::exact(until, &until.reach(&run)?)));
+        let reach = |until: &Until| {
+            known_stop(model, until).or_else(|| Some(Stop::exact(until, &until.reach(&run)?)))
+        };
         let end = match (moment.asked_at.as_ref().and_then(reach), found.map(|(found, _)| found)) {
             (Some(asked), Some(found)) => Some(if asked.now > found.now { asked } else { found }),
             (_, None) if plays_to_end(model, &moment, &run) => {

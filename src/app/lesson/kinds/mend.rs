@@ -115,7 +115,12 @@ impl Mend {
             let without =
                 moment.look.without.iter().filter(|word| ["timer", "write"].contains(&word.as_str()));
             let look = Look { without: without.cloned().collect(), ..Look::default() };
-            model.lesson.override_moment(Moment { run: run.clone(), until: Until::End, look, ..moment.clone() });
+            model.lesson.override_moment(Moment {
+                run: run.clone(),
+                until: Until::End,
+                look,
+                ..moment.clone()
+            });
             let end =
                 model.trace().events().next_back().map_or(TrueTime::ZERO, |last| model.trace().at(last));
             model.lesson.set_frame(Some((TrueTime::ZERO, end + Duration((end.0 / 14).max(1)))));

@@ -99,9 +99,12 @@ pub fn posed(model: &Model, learners: &[Learner]) -> Option<Result<ProblemInstan
         Some(model.present_evidence()).filter(|own| !problems::is_foreign(own, learners)).unwrap_or("");
     let learner = problems::owner(evidence, learners).or(learners.first().copied()).unwrap_or_default();
     Some(match problems::pose(spec(model)?, (model.lesson_id(), model.guide().step_id()), learner) {
-        Ok(problem) => {
-            Ok(ProblemInstance { answer: problems::answer(&problem, evidence), problem, dealt_to: None, learner })
-        }
+        Ok(problem) => Ok(ProblemInstance {
+            answer: problems::answer(&problem, evidence),
+            problem,
+            dealt_to: None,
+            learner,
+        }),
         Err((_, why)) => Err(why),
     })
 }

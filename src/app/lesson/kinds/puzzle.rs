@@ -123,8 +123,7 @@ pub fn note_hint(model: &mut Model) {
 
 /// Completes the step if `moves` make the puzzle's program fail.
 pub fn submit(model: &mut Model, moves: &[Move]) {
-    if spec(model)
-        .is_some_and(|spec| !spec.asks_for_fix() && puzzles::replay(spec, moves) == Outcome::Passed)
+    if spec(model).is_some_and(|spec| !spec.asks_for_fix() && puzzles::replay(spec, moves) == Outcome::Passed)
     {
         record(model, &puzzles::evidence_of(moves));
     }

@@ -10,7 +10,7 @@ use lightcone_words::say;
 
 use super::{Print, PrintedStep, Task, WIDTH, height};
 use crate::hand_in::fixes::diff;
-use crate::lesson::puzzle_step::{solution, sound_fix, feedback};
+use crate::lesson::puzzle_step::{feedback, solution, sound_fix};
 use crate::puzzle::Game;
 
 /// Adds a puzzle to a printed step whose heading and text are already set.
@@ -49,7 +49,11 @@ pub(super) fn complete(mut printed: PrintedStep, spec: &Arc<PuzzleSpec>, print: 
 
 /// Adds a puzzle to a step of a lesson's notes: the rules, a picture of a shortest solution, the bug and the
 /// correct fixes.
-pub(super) fn complete_for_notes(mut printed: PrintedStep, spec: &Arc<PuzzleSpec>, size: (f64, f64)) -> PrintedStep {
+pub(super) fn complete_for_notes(
+    mut printed: PrintedStep,
+    spec: &Arc<PuzzleSpec>,
+    size: (f64, f64),
+) -> PrintedStep {
     printed.text += &list(say!("paper.puzzle.rules"), spec.given.rules.iter().map(|it| it.sentence.clone()));
     (printed.picture, printed.told) = (won_picture(spec, size), feedback(spec));
     with_fixes(printed, spec)

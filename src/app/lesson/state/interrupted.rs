@@ -34,7 +34,8 @@ impl LessonState {
         let guide = &mut self.guide;
         let (feedback, tried) = (guide.told.clone(), guide.moment_override.clone());
         let (frame, decides, target) = (guide.frame, guide.decides, guide.target);
-        let kept = Interrupted { run, at, view, by, solves_task: false, feedback, frame, decides, tried, target };
+        let kept =
+            Interrupted { run, at, view, by, solves_task: false, feedback, frame, decides, tried, target };
         guide.interrupted = Some(Box::new(kept));
     }
 

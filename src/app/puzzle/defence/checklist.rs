@@ -1,7 +1,7 @@
 //! The side panel of round 3: the checklist, the explanation of the verdict, and the system model for a
 //! written fix.
 
-use lightcone_course::puzzle::{FixVerdict, FixVerifier, has_handler_failed, describe_variation};
+use lightcone_course::puzzle::{FixVerdict, FixVerifier, describe_variation, has_handler_failed};
 use lightcone_exercises::SourceError;
 use lightcone_words::say;
 
@@ -32,7 +32,8 @@ impl Game {
         // One search checks all assertions. Attribute its failure to the one whose text appears in the
         // message.
         if spec.check_words.len() > 1 && spec.check_words.iter().all(|words| !words.is_empty()) {
-            let (all, harm) = (items[0].1, self.board().failed_assertion().map(|harm| harm.what).unwrap_or_default());
+            let (all, harm) =
+                (items[0].1, self.board().failed_assertion().map(|harm| harm.what).unwrap_or_default());
             let own = |(check, words): (&String, &String)| {
                 (check.clone(), all.filter(|has_passed| *has_passed || harm.contains(words)))
             };
@@ -72,8 +73,12 @@ impl Game {
     /// Returns an error that points to a line of the player's own fix, if there is one.
     pub fn mistake(&self) -> Option<SourceError> {
         let defence = self.defence.as_ref()?;
-        let at =
-            |line: u32, what: &str| SourceError { line, column: 1, what: what.to_owned(), help: String::new() };
+        let at = |line: u32, what: &str| SourceError {
+            line,
+            column: 1,
+            what: what.to_owned(),
+            help: String::new(),
+        };
         let line = defence.verifier.as_ref().and_then(FixVerifier::line);
         match defence.verdict.as_ref()? {
             FixVerdict::Refused(mistake) => Some(mistake.clone()),

@@ -117,7 +117,9 @@ impl<'a> ObservedComparison<'a> {
         if is_told || trace.node(event) != own.nodes[index] || !trace.kind(event).is_noticed() {
             return None;
         }
-        let (Standing::Same(other) | Standing::Alike(other)) = standing else { return Some(EventDifference::Only) };
+        let (Standing::Same(other) | Standing::Alike(other)) = standing else {
+            return Some(EventDifference::Only);
+        };
         let [one, another] = [(trace, event), (self.side(side.other()).0, other)];
         if payload_of(one) != payload_of(another) {
             Some(EventDifference::Words(other))
@@ -242,14 +244,21 @@ impl NodeHistories {
         let [here, there] = runs.map(noticed);
         let is_same = |pair: &(&EventId, &EventId)| {
             let (one, other) = ((runs[0].0, *pair.0), (runs[1].0, *pair.1));
-            acts(one) == acts(other) && payload_of(one) == payload_of(other) && readings(one) == readings(other)
+            acts(one) == acts(other)
+                && payload_of(one) == payload_of(other)
+                && readings(one) == readings(other)
         };
         let common_events = here.iter().zip(&there).take_while(is_same).count();
         let count = |(trace, _): (&Trace, NodeId), all: &[EventId]| {
             common_events.checked_sub(1).map_or(0, |last| trace.own_count(all[last]))
         };
         let same = [count(runs[0], &here), count(runs[1], &there)];
-        Self { nodes: runs.map(|run| run.1), common_events, same, is_all: common_events == here.len() && common_events == there.len() }
+        Self {
+            nodes: runs.map(|run| run.1),
+            common_events,
+            same,
+            is_all: common_events == here.len() && common_events == there.len(),
+        }
     }
 }
 

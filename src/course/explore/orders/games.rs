@@ -239,8 +239,9 @@ impl Games {
         let Position { indices, timers, left, .. } = position;
         let (tables, nodes) = (self.orders.tables.borrow(), self.nodes());
         let link = |index: usize| link(indices[index], &tables);
-        let is_own =
-            |index: &usize| timing == Timing::Exact || *index == nodes || indices[index - 1] != indices[*index];
+        let is_own = |index: &usize| {
+            timing == Timing::Exact || *index == nodes || indices[index - 1] != indices[*index]
+        };
         let is_first =
             |index: &usize| !self.source.is_fifo || *index == nodes || link(index - 1) != link(*index);
         let messages = || (nodes..indices.len()).filter(is_own);

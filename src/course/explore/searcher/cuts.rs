@@ -5,7 +5,7 @@
 //! row.
 
 use lightcone_engine::base::Sort;
-use lightcone_engine::sim::{Act, Action, PlannedFaultKind, Engine, PlannedFault, Span, SpanKind, Tape};
+use lightcone_engine::sim::{Act, Action, Engine, PlannedFault, PlannedFaultKind, Span, SpanKind, Tape};
 
 use crate::scenes::RunSpec;
 
@@ -88,7 +88,9 @@ fn cuts(actions: &[Action]) -> Vec<(usize, &PlannedFault)> {
         if let Act::Plan(cut) = &action.act
             && matches!(
                 cut.fault,
-                PlannedFaultKind::Isolate { .. } | PlannedFaultKind::Cut { .. } | PlannedFaultKind::Ambush { .. }
+                PlannedFaultKind::Isolate { .. }
+                    | PlannedFaultKind::Cut { .. }
+                    | PlannedFaultKind::Ambush { .. }
             )
         {
             all.push((index, cut));

@@ -6,7 +6,7 @@
 use std::ops::Range;
 
 use lightcone_engine::base::Duration;
-use lightcone_engine::sim::{Act, Action, PlannedFaultKind, Engine, PlannedFault, Tape};
+use lightcone_engine::sim::{Act, Action, Engine, PlannedFault, PlannedFaultKind, Tape};
 
 use super::cuts;
 use crate::explore::shrink::{Shrunk, shrink_within};
@@ -144,11 +144,13 @@ pub(super) fn run_to_end(run: &RunSpec) -> Engine {
 /// after its end.
 fn itemised(run: &RunSpec, ended: &Engine) -> RunSpec {
     let trace = ended.trace();
-    let stragglers: Vec<PlannedFaultKind> = (trace
-        .fates()
-        .filter(|fate| (fate.fault, fate.effect) == ("script", "held back")))
-    .map(|fate| PlannedFaultKind::Late { message: trace.message_ref(fate.message, 0), by: Duration(fate.size) })
-    .collect();
+    let stragglers: Vec<PlannedFaultKind> =
+        (trace.fates().filter(|fate| (fate.fault, fate.effect) == ("script", "held back")))
+            .map(|fate| PlannedFaultKind::Late {
+                message: trace.message_ref(fate.message, 0),
+                by: Duration(fate.size),
+            })
+            .collect();
     let mut actions = Vec::new();
     for action in run.tape.actions() {
         match action.act {
@@ -156,7 +158,8 @@ fn itemised(run: &RunSpec, ended: &Engine) -> RunSpec {
             Act::Plan(PlannedFault { from, until, fault: PlannedFaultKind::Stragglers { .. } })
                 if stragglers.len() <= MAX_STRAGGLERS =>
             {
-                let plan = |fault: &PlannedFaultKind| Act::Plan(PlannedFault { from, until, fault: fault.clone() });
+                let plan =
+                    |fault: &PlannedFaultKind| Act::Plan(PlannedFault { from, until, fault: fault.clone() });
                 actions.extend(
                     stragglers.iter().map(|late| Action { after_turn: action.after_turn, act: plan(late) }),
                 );

@@ -10,12 +10,12 @@ use lightcone_engine::base::{Duration, TrueTime};
 use lightcone_engine::sim::Tape;
 use lightcone_words::translated;
 
-use super::jobs::{self, JobResult, Job};
+use super::jobs::{self, Job, JobResult};
 use super::schedule::{Budget, Schedule};
 use super::submission::Runs;
 use super::threads::ThreadPool;
 use super::{Searched, Searcher, mixture, treason};
-use crate::explore::storm::{self, StormFaultKind, Storm};
+use crate::explore::storm::{self, Storm, StormFaultKind};
 use crate::scenes::RunSpec;
 use crate::scenes::sandbox::{self, CRASH_STOP, PARTITIONS, Source};
 
@@ -116,7 +116,8 @@ impl Attempts {
         let storm = self.storm(draw.below(3) == 0);
         let has_mixture = mixed.faults.iter().any(|id| lightcone_faults::find(id).is_some());
         if nth % 4 == 1 && has_mixture || nth % 4 == 3 && !others.faults.is_empty() {
-            let crashes = Some(StormFaultKind::Crashes).filter(|it| allowed.contains(it) && draw.below(2) == 0);
+            let crashes =
+                Some(StormFaultKind::Crashes).filter(|it| allowed.contains(it) && draw.below(2) == 0);
             return storm.draw(&mixture::attempt(run, mixed, nth), seed, crashes.as_slice());
         }
         let base = mixture::attempt(run, others, nth);
@@ -188,7 +189,10 @@ impl RandomFaults {
     /// result does not depend on the thread count.
     pub fn new(run: &RunSpec, turns: u64, threads: Option<usize>) -> Self {
         let attempts = Attempts::new(run);
-        Self { schedule: schedule(run, turns), threads: ThreadPool::new(threads, move |job| attempts.work(job)) }
+        Self {
+            schedule: schedule(run, turns),
+            threads: ThreadPool::new(threads, move |job| attempts.work(job)),
+        }
     }
 }
 

@@ -8,11 +8,11 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, VecDeque};
 
-use lightcone_engine::sim::{Act, PlannedFaultKind, PlannedFault};
+use lightcone_engine::sim::{Act, PlannedFault, PlannedFaultKind};
 use lightcone_words::translated;
 
 use super::Searched;
-use super::jobs::{JobResult, Job, ShrunkRun, AttemptResult};
+use super::jobs::{AttemptResult, Job, JobResult, ShrunkRun};
 use crate::scenes::sandbox::workload::referee::RunDetail;
 
 /// The cost of starting a run, expressed in engine turns.

@@ -10,21 +10,23 @@ mod shrink;
 mod stress;
 
 use lightcone_engine::base::{Duration, NodeId, TrueTime};
-use lightcone_engine::sim::{Act, Action, PlannedFaultKind, PlannedFault, Tape};
+use lightcone_engine::sim::{Act, Action, PlannedFault, PlannedFaultKind, Tape};
 use lightcone_words::{say, translate};
 
 pub use score::Score;
 
 use super::Searched;
-use super::jobs::{self, JobResult, Job};
+use super::jobs::{self, Job, JobResult};
 use super::random_faults::allowed;
 use super::schedule::{Budget, Schedule};
 use super::threads::ThreadPool;
-use crate::explore::storm::{self, StormFaultKind, Storm};
+use crate::explore::storm::{self, Storm, StormFaultKind};
 use crate::scenes::RunSpec;
 use crate::scenes::sandbox::workload::calls::Call;
 use crate::scenes::sandbox::workload::referee::{self, Breach};
-use crate::scenes::sandbox::workload::workload_plan::{Kind, MAX_LAG, RUN, SCORE_RUNS, WorkloadPlan, with_literal_pins};
+use crate::scenes::sandbox::workload::workload_plan::{
+    Kind, MAX_LAG, RUN, SCORE_RUNS, WorkloadPlan, with_literal_pins,
+};
 use crate::scenes::sandbox::workload::{DELAY, Liveness, Workload};
 use crate::scenes::sandbox::{self, CRASH_STOP};
 
@@ -179,8 +181,9 @@ impl Runs {
             (StormFaultKind::Partitions, say!("workload.tried.partitions")),
             (StormFaultKind::Crashes, say!("workload.tried.crashes")),
         ];
-        let is_tried =
-            |hazard: &StormFaultKind| self.hazards.contains(hazard) || *hazard == StormFaultKind::Crashes && has_stops;
+        let is_tried = |hazard: &StormFaultKind| {
+            self.hazards.contains(hazard) || *hazard == StormFaultKind::Crashes && has_stops
+        };
         let faults: Vec<&str> = names.iter().filter(|it| is_tried(&it.0)).map(|it| translate(it.1)).collect();
         let tried = match faults.split_last() {
             None => say!("workload.tried.none", runs),

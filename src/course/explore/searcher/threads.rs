@@ -27,7 +27,8 @@ pub(crate) struct ThreadPool<J, D> {
 impl<J: Send + 'static, D: Send + 'static> ThreadPool<J, D> {
     /// Creates a pool of `count` threads, or of one per core if `count` is `None`.
     pub(crate) fn new(count: Option<usize>, work: impl Fn(J) -> D + Send + Sync + 'static) -> Self {
-        let mut threads = Self { work: Arc::new(work), channels: None, local_job: None, capacity: 1, busy: 0 };
+        let mut threads =
+            Self { work: Arc::new(work), channels: None, local_job: None, capacity: 1, busy: 0 };
         if cfg!(not(target_arch = "wasm32")) {
             threads.spawn(count.unwrap_or_else(|| thread::available_parallelism().map_or(1, NonZero::get)));
         }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::{Solver, choices, board_move};
+use super::{Solver, board_move, choices};
 use crate::board::Board;
 use crate::explore::orders::games::{Position, Timing};
 
@@ -23,7 +23,8 @@ impl Solver {
                 let next = self.0.next(&position, choice);
                 if self.breaks_within(&next.clone().untimed(), left - 1, &mut known) {
                     let mut ahead = board.clone();
-                    if board_move(&self.0, &position, choice, &board).is_some_and(|made| ahead.play(made).is_ok())
+                    if board_move(&self.0, &position, choice, &board)
+                        .is_some_and(|made| ahead.play(made).is_ok())
                     {
                         open.push((ahead, next, left - 1));
                     }

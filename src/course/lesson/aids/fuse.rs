@@ -5,8 +5,8 @@ use lightcone_engine::base::{Duration, NodeId, TrueTime};
 use lightcone_engine::sim::{Engine, EventKind, Unit};
 
 use crate::lesson::Pick;
-use crate::lesson::syntax::quantity::parse_duration;
 use crate::lesson::syntax::expressions::Reader;
+use crate::lesson::syntax::quantity::parse_duration;
 use crate::lesson::syntax::settings::find_dial;
 use crate::scenes::RunSpec;
 

@@ -7,8 +7,8 @@ use lightcone_engine::base::{Duration, NodeId, TrueTime};
 
 use crate::lesson::measure::Part;
 use crate::lesson::syntax::expressions::Reader;
-use crate::lesson::{Fact, Measure, Said, Value, caption};
 use crate::lesson::syntax::suggestions;
+use crate::lesson::{Fact, Measure, Said, Value, caption};
 use crate::scenes::Evidence;
 
 const OPTIONS: [&str; 7] = ["icon", "should be", "at most", "at least", "good", "bad", "too few"];

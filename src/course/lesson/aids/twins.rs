@@ -1,10 +1,10 @@
 //! The two `twin` lines that define a step's comparison run. It is derived from the run on screen, so an
 //! intervention or dial change affects both.
 
+use crate::lesson::syntax::acts;
 use crate::lesson::syntax::block::{BlockError, Line};
 use crate::lesson::syntax::settings;
 use crate::lesson::{Fact, Moment, Until};
-use crate::lesson::syntax::acts;
 use crate::scenes::{Evidence, RunSpec};
 
 /// The definition of a comparison run that a lesson step shows alongside its own.

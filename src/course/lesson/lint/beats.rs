@@ -1,7 +1,7 @@
 //! Checks that each of a step's introductory beats can be played, and that its sentence is short and agrees
 //! with its run.
 
-use super::{Check, why_unreached, describe_false_fact};
+use super::{Check, describe_false_fact, why_unreached};
 use crate::lesson::Until;
 use crate::lesson::beats::Beat;
 
@@ -24,7 +24,9 @@ impl Check<'_> {
     fn beat(&mut self, beat: &Beat) -> Result<(), String> {
         let Some(moment) = beat.moment() else { return Ok(()) };
         let reach = |until: &Until| {
-            until.reach(&moment.run).ok_or_else(|| format!("this beat's run {}", why_unreached(until, &moment.run)))
+            until
+                .reach(&moment.run)
+                .ok_or_else(|| format!("this beat's run {}", why_unreached(until, &moment.run)))
         };
         let start = moment.asked_at.as_ref().unwrap_or(&moment.until);
         let (from, reached) = (start.instant(&reach(start)?), reach(&moment.until)?);

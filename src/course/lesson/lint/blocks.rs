@@ -5,8 +5,8 @@ use pulldown_cmark::{CodeBlockKind, Event, Tag};
 
 use crate::lesson::file::with_plain_indents;
 use crate::lesson::sanitize::marked;
-use crate::lesson::{MAX_LENGTH, Problem, offer};
 use crate::lesson::syntax::suggestions;
+use crate::lesson::{MAX_LENGTH, Problem, offer};
 
 const BLOCKS: [&str; 16] = [
     "run",

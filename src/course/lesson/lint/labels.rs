@@ -9,8 +9,8 @@ use super::MAX_SUGGESTIONS;
 use crate::lesson::aids::Aids;
 use crate::lesson::measure::Part;
 use crate::lesson::names::Names;
-use crate::lesson::syntax::suggestions::{self, Candidate};
 use crate::lesson::source::{ParsedExtent, StepSource};
+use crate::lesson::syntax::suggestions::{self, Candidate};
 use crate::lesson::{Fact, Measure, Problem, Said, StagedLesson, Step, Until};
 use crate::scenes::RunSpec;
 
@@ -254,12 +254,11 @@ fn as_chip(step: &Step, text: &str) -> Option<String> {
 fn advice(label: &str, seen: &BTreeMap<String, String>) -> String {
     let words = seen.iter().filter(|(word, _)| !word.is_empty());
     let known: Vec<Candidate> = words.map(|(word, written)| (format!("{written:?}"), word.clone())).collect();
-    suggestions::guess(label.trim_end_matches(|it: char| it.is_ascii_digit()).trim_end(), &known).unwrap_or_else(
-        || {
+    suggestions::guess(label.trim_end_matches(|it: char| it.is_ascii_digit()).trim_end(), &known)
+        .unwrap_or_else(|| {
             format!(
                 "it has {}",
                 Vec::from_iter(known.iter().take(MAX_SUGGESTIONS).map(|it| it.0.as_str())).join(", ")
             )
-        },
-    )
+        })
 }

@@ -36,7 +36,8 @@ fn mistake(moment: &Moment, offer: &Offer, survives: &dyn Fn(&RunSpec) -> bool) 
     if let Err(mistake) = sandbox::check(&offer.program) {
         return Some(format!("with this line the program does not run: {}", mistake.what));
     }
-    let passes = moment.run.rewritten(&offer.program).is_ok_and(|run| satisfies_step(moment, &run) && survives(&run));
+    let passes =
+        moment.run.rewritten(&offer.program).is_ok_and(|run| satisfies_step(moment, &run) && survives(&run));
     let why = if passes {
         "this line passes; mark it with `[x]`, or add a `shows` fact that it fails"
     } else {

@@ -20,7 +20,10 @@ impl Check<'_> {
             );
         }
         if moment.reach().is_none() {
-            self.error(self.source.line("until"), format!("the run {}", why_unreached(&moment.until, &moment.run)));
+            self.error(
+                self.source.line("until"),
+                format!("the run {}", why_unreached(&moment.until, &moment.run)),
+            );
         }
         let own = moment.run.all_settings();
         for (dial, value) in &settings.dials {

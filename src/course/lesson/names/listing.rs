@@ -131,5 +131,9 @@ fn events(names: &Names, engine: &Engine) -> Vec<(Name, Option<String>)> {
 /// Formats a parameter value with its unit if that parses back exactly, and in raw form otherwise.
 fn value(dial: &Dial, value: i64) -> String {
     let shown = dial.show(value);
-    if dial.choices.is_empty() && parse_dial_value(dial, "", &shown) == Ok(value) { shown } else { dial.write(value) }
+    if dial.choices.is_empty() && parse_dial_value(dial, "", &shown) == Ok(value) {
+        shown
+    } else {
+        dial.write(value)
+    }
 }

@@ -3,10 +3,10 @@
 use pulldown_cmark::{Event, Tag, TagEnd};
 
 use super::LessonParser;
-use crate::lesson::syntax::markdown::take_block;
-use crate::lesson::syntax::expressions::Reader;
 use crate::lesson::sanitize::{Piece, inline, render};
 use crate::lesson::source::{ParsedExtent, StatedFact, StepSource};
+use crate::lesson::syntax::expressions::Reader;
+use crate::lesson::syntax::markdown::take_block;
 use crate::lesson::{Choice, Problem, Said};
 
 impl LessonParser<'_> {

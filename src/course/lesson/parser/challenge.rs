@@ -7,10 +7,10 @@ use pulldown_cmark::{Event, Tag};
 use super::LessonParser;
 use super::program::Program;
 use crate::challenge::WORKLOADS;
-use crate::lesson::syntax::block::Line;
 use crate::lesson::challenge::{self, Challenge, keeps_header};
-use crate::lesson::syntax::markdown::is_fenced;
 use crate::lesson::sanitize::Piece;
+use crate::lesson::syntax::block::Line;
+use crate::lesson::syntax::markdown::is_fenced;
 use crate::lesson::{Fact, Moment, Problem};
 
 /// The `run` block keys that only a challenge step accepts.
@@ -28,9 +28,8 @@ impl LessonParser<'_> {
         }
         let is_program = |piece: &&Piece<'_>| is_fenced("program", piece) || is_fenced("change", piece);
         if let Some((_, at)) = section.iter().find(is_program) {
-            return Err(
-                self.error_at(*at, "the `challenge` block holds this step's whole program; remove this block")
-            );
+            return Err(self
+                .error_at(*at, "the `challenge` block holds this step's whole program; remove this block"));
         }
         let mut task = section.iter().take_while(|piece| !is_fenced("run", piece));
         task.find(|(event, _)| matches!(event, Event::Start(Tag::List(_)))).map_or(Ok(()), |(_, at)| {

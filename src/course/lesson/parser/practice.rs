@@ -3,10 +3,10 @@
 use pulldown_cmark::{Event, HeadingLevel, Tag};
 
 use super::LessonParser;
-use crate::lesson::syntax::markdown::{is_fenced, take_block, take_fenced, text_of};
 use crate::lesson::practice::ProblemSpec;
 use crate::lesson::sanitize::{Piece, inline, render};
 use crate::lesson::source::StepSource;
+use crate::lesson::syntax::markdown::{is_fenced, take_block, take_fenced, text_of};
 use crate::lesson::{Problem, Said, Step};
 
 /// The blocks not allowed next to a `problem` block, because they would add a second task or picture.

@@ -4,12 +4,12 @@ use lightcone_words::say;
 use pulldown_cmark::{CodeBlockKind, Event, Tag};
 
 use super::{InheritedState, LessonParser};
-use crate::lesson::syntax::block::{BlockError, Line};
 use crate::lesson::design::AnswerProgram;
-use crate::lesson::syntax::markdown::{is_fenced, take_fenced};
 use crate::lesson::offer::{self, Offer};
 use crate::lesson::program::{self, Lines};
 use crate::lesson::sanitize::{Piece, inline, marked};
+use crate::lesson::syntax::block::{BlockError, Line};
+use crate::lesson::syntax::markdown::{is_fenced, take_fenced};
 use crate::lesson::{Fact, Moment, Problem, Staging};
 use crate::scenes::{RunSpec, sandbox};
 
@@ -67,8 +67,10 @@ impl LessonParser<'_> {
         for name in BLOCKS {
             let (Some((at, block)), rest) = take_fenced(name, &section) else { continue };
             if let Some((_, at)) = rest.iter().find(|piece| is_fenced(name, piece)) {
-                return Err(self
-                    .error_at(*at, &format!("a step can have only one `{name}` block; split it into two steps")));
+                return Err(self.error_at(
+                    *at,
+                    &format!("a step can have only one `{name}` block; split it into two steps"),
+                ));
             }
             let (run, changed) = self.apply(name, (at, block.clone()), shown.program.as_ref())?;
             let text = run.program().map(str::to_owned);
@@ -84,9 +86,10 @@ impl LessonParser<'_> {
             }
         }
         if let Some((_, at)) = section.iter().find(|piece| is_fenced(offer::BLOCK, piece)) {
-            return Err(
-                self.error_at(*at, "a step can have only one `mend choices` block, and only with a `mend` block")
-            );
+            return Err(self.error_at(
+                *at,
+                "a step can have only one `mend choices` block, and only with a `mend` block",
+            ));
         }
         while let Some(name) = section.iter().find_map(answer_block)
             && let (Some((at, block)), rest) = take_fenced(&name, &section)
@@ -94,7 +97,10 @@ impl LessonParser<'_> {
             let answer =
                 name[FOR_ANSWER.len()..].trim().parse::<usize>().ok().and_then(|nth| nth.checked_sub(1));
             let answer = answer.ok_or_else(|| {
-                self.error_at(at, "this block names no answer; write `change for answer 2` for the second one")
+                self.error_at(
+                    at,
+                    "this block names no answer; write `change for answer 2` for the second one",
+                )
             })?;
             if program.answers.iter().any(|known| known.answer == answer) {
                 return Err(self.error_at(at, "this answer already has a change; merge the two blocks"));
@@ -163,9 +169,9 @@ impl LessonParser<'_> {
             });
         };
         for (place, _, words) in named {
-            staging
-                .lines
-                .push(program::quoted_lines(text, words).map_err(|why| self.in_block(run_at, (*place, why)))?);
+            staging.lines.push(
+                program::quoted_lines(text, words).map_err(|why| self.in_block(run_at, (*place, why)))?,
+            );
         }
         if staging.lines.is_empty() {
             staging.lines.clone_from(&program.changed);
@@ -176,9 +182,8 @@ impl LessonParser<'_> {
         }
         let (Some(mended), Some(at)) = (&program.mended, program.at) else { return Ok(()) };
         if moment.solution.is_some() || !moment.controls.is_empty() {
-            return Err(
-                self.error_at(at, "this goal is solved in the editor alone; remove `solved by` and `controls`")
-            );
+            return Err(self
+                .error_at(at, "this goal is solved in the editor alone; remove `solved by` and `controls`"));
         }
         if !program::keeps_checks(text, mended) {
             return Err(self.error_at(

@@ -5,11 +5,11 @@ use std::sync::Arc;
 use pulldown_cmark::{Event, HeadingLevel, Tag};
 
 use super::{InheritedState, LessonParser};
-use crate::lesson::syntax::block::BlockError;
-use crate::lesson::syntax::markdown::{is_fenced, take_block, take_fenced};
 use crate::lesson::puzzle::{PuzzleSpec, StepRound};
 use crate::lesson::sanitize::{Piece, inline, render};
 use crate::lesson::source::StepSource;
+use crate::lesson::syntax::block::BlockError;
+use crate::lesson::syntax::markdown::{is_fenced, take_block, take_fenced};
 use crate::lesson::{Problem, Said, StagedLesson, Step, program};
 
 /// The blocks not allowed next to a `puzzle` block, because they would add a second task or picture.
@@ -54,7 +54,8 @@ impl LessonParser<'_> {
         }
         let (program, mut section) = self.program(&section, shown)?;
         let text = program.run.as_ref().and_then(|run| run.program());
-        let text = text.ok_or_else(|| self.error_at(own, "the puzzle has no program; add a `program` block"))?;
+        let text =
+            text.ok_or_else(|| self.error_at(own, "the puzzle has no program; add a `program` block"))?;
         let mut parts = Vec::new();
         for (name, add) in PARTS {
             while let (Some((at, block)), rest) = take_fenced(name, &section) {
@@ -71,7 +72,8 @@ impl LessonParser<'_> {
         }
         spec.check_slots(&block).map_err(|bad| self.in_block(own, bad))?;
         if let Some((at, diff)) = &cause {
-            spec.given.noted = Some(program::apply_diff(text, diff).map_err(|bad| self.in_block(*at, bad))?.0);
+            spec.given.noted =
+                Some(program::apply_diff(text, diff).map_err(|bad| self.in_block(*at, bad))?.0);
             for version in spec.fixes.iter_mut().map(|fix| &mut fix.version) {
                 version.noted = program::apply_diff(&version.text, diff).ok().map(|(noted, _)| noted);
             }

@@ -8,13 +8,13 @@ use super::answers::stated;
 use super::program::Program;
 use super::{InheritedState, LessonParser};
 use crate::lesson::beats::{self, Beat};
-use crate::lesson::syntax::block::{BlockError, Line, NO_LINE, lines_and_mistakes};
-use crate::lesson::syntax::markdown::{block_length, is_fenced, items_of, take_block, take_fenced, text_of};
-use crate::lesson::syntax::expressions::Reader;
 use crate::lesson::sanitize::{Piece, render};
 use crate::lesson::source::{ParsedExtent, StepSource};
-use crate::lesson::{AnswerMatrix, DRAWS, Figure, Moment, Problem, Said, Staging, Step, summary};
+use crate::lesson::syntax::block::{BlockError, Line, NO_LINE, lines_and_mistakes};
+use crate::lesson::syntax::expressions::Reader;
+use crate::lesson::syntax::markdown::{block_length, is_fenced, items_of, take_block, take_fenced, text_of};
 use crate::lesson::syntax::{run_block, suggestions};
+use crate::lesson::{AnswerMatrix, DRAWS, Figure, Moment, Problem, Said, Staging, Step, summary};
 use crate::scenes::{self, RunSpec};
 
 impl LessonParser<'_> {
@@ -99,9 +99,8 @@ impl LessonParser<'_> {
             ));
         }
         if !choices.is_empty() && moment.is_none() && shown.figure.is_none() {
-            return Err(
-                self.error_at(list_at, "a question needs a run that answers it; add a code block marked `run`")
-            );
+            return Err(self
+                .error_at(list_at, "a question needs a run that answers it; add a code block marked `run`"));
         }
         for &(index, key, value) in &lines {
             let line = self.line(run_at) + 1 + index;
@@ -148,7 +147,9 @@ impl LessonParser<'_> {
         lines: &[Line<'_>],
     ) -> Arc<[Beat]> {
         let Some(scene) = moment.map(|moment| moment.run.scene) else {
-            self.record_error(self.error_at(*at, "beats need a run; add a `run` block with `until`, and no figure"));
+            self.record_error(
+                self.error_at(*at, "beats need a run; add a `run` block with `until`, and no figure"),
+            );
             return Arc::default();
         };
         let own =
@@ -193,7 +194,8 @@ impl LessonParser<'_> {
                     .or_else(|| scene.map(RunSpec::of))
                     .ok_or_else(|| self.no_scene(at))?;
                 let (moment, staging) =
-                    run_block::moment(own, lines, program.is_goal(), &program.answers, bad).map_err(in_run)?;
+                    run_block::moment(own, lines, program.is_goal(), &program.answers, bad)
+                        .map_err(in_run)?;
                 (shown.reader, shown.staging, shown.figure) = (Reader::new(&moment.run), staging, None);
                 shown.reader.twins.clone_from(&shown.staging.aids.twins);
                 return Ok(Some(moment));

@@ -1,11 +1,11 @@
 //! Parses the lines of `puzzle` and `cure` blocks.
 
-use super::{Card, OfferedFix, ICONS, PICTURES, PuzzleSpec, Rule, Slots, StepRound, Version};
+use super::{Card, ICONS, OfferedFix, PICTURES, PuzzleSpec, Rule, Slots, StepRound, Version};
 use crate::board::{Budget, Move};
-use crate::lesson::syntax::block::{BlockError, list};
-use crate::lesson::sanitize::{inline, marked};
-use crate::lesson::syntax::suggestions;
 use crate::lesson::program;
+use crate::lesson::sanitize::{inline, marked};
+use crate::lesson::syntax::block::{BlockError, list};
+use crate::lesson::syntax::suggestions;
 use crate::scenes::sandbox::Source;
 
 const PUZZLE: [&str; 20] = [
@@ -126,8 +126,7 @@ impl PuzzleSpec {
         if fix.sentence.is_empty() && !fix.choice.is_empty() {
             fix.sentence = html(&self.slots.sentence(&fix.choice));
         }
-        if fix.sentence.is_empty() || !keys.iter().any(|line| ["holds", "fails"].contains(&&*split(line).0))
-        {
+        if fix.sentence.is_empty() || !keys.iter().any(|line| ["holds", "fails"].contains(&&*split(line).0)) {
             return Err((
                 0,
                 "a fix must begin with `say:` and its sentence, and `holds:` or `fails:` with the reason"
@@ -239,7 +238,13 @@ impl Version {
 
     /// Parses a presentation key that both puzzles and their fixes accept. `known` lists the block's valid
     /// keys, for error messages.
-    fn set_presentation_key(&mut self, key: &str, value: &str, nodes: &[String], known: &[&str]) -> Result<(), String> {
+    fn set_presentation_key(
+        &mut self,
+        key: &str,
+        value: &str,
+        nodes: &[String],
+        known: &[&str],
+    ) -> Result<(), String> {
         match key {
             "idea" => self.idea = html(value),
             "good" => value.clone_into(&mut self.good),

@@ -100,7 +100,8 @@ impl Topic {
             return single.half_minutes();
         }
         let per_step = if problem_sets::has(self.id) { 2 * problem_sets::MINUTES } else { 3 };
-        let minutes = self.challenge_entry().map(|rung| rung.minutes).or_else(|| puzzle_sets::minutes(self.id));
+        let minutes =
+            self.challenge_entry().map(|rung| rung.minutes).or_else(|| puzzle_sets::minutes(self.id));
         minutes.map_or_else(|| per_step * self.steps(), |minutes| 2 * minutes)
     }
 }

@@ -5,10 +5,10 @@ use lightcone_engine::base::{Duration, NodeId, TrueTime, WallReading};
 use lightcone_engine::sim::{Act, Action, Engine, NodeStatus};
 
 use super::block::{BlockError, NO_LINE};
-use super::quantity::{parse_duration, time};
 use super::expressions::Reader;
-use crate::lesson::{Moment, Until};
+use super::quantity::{parse_duration, time};
 use super::treason;
+use crate::lesson::{Moment, Until};
 use crate::scenes::by_hand::{self, LinkChange};
 use crate::scenes::{RunSpec, Scene};
 
@@ -44,7 +44,11 @@ pub(in crate::lesson) fn add(run: &mut RunSpec, acts: &[(usize, &str)]) -> Resul
 
 /// Copies the interventions of `own` to `run` where possible, keeping their times and target messages, and
 /// then adds `acts`.
-pub(in crate::lesson) fn repeat(own: &RunSpec, run: &mut RunSpec, acts: &[(usize, &str)]) -> Result<(), BlockError> {
+pub(in crate::lesson) fn repeat(
+    own: &RunSpec,
+    run: &mut RunSpec,
+    acts: &[(usize, &str)],
+) -> Result<(), BlockError> {
     let (mut engine, mut timed, mut on_messages) = (own.start(), Vec::new(), Vec::new());
     for Action { act, after_turn } in own.tape.actions().iter().filter(|action| !action.act.is_treason()) {
         match act {
@@ -163,7 +167,12 @@ fn read(reader: &Reader, text: &str) -> Result<(TrueTime, Move), String> {
 
 /// Executes `bare` with the given interventions, and stores the recorded tape in `run`. Returns the error for
 /// the first one that failed, if any.
-fn record(run: &mut RunSpec, bare: &RunSpec, timed: &[Timed], on_messages: &[(usize, Act)]) -> Option<BlockError> {
+fn record(
+    run: &mut RunSpec,
+    bare: &RunSpec,
+    timed: &[Timed],
+    on_messages: &[(usize, Act)],
+) -> Option<BlockError> {
     let mut recorder = Recorder { engine: bare.start(), waiting: on_messages.to_vec() };
     recorder.act_on_messages();
     let mut refused = None;

@@ -8,14 +8,14 @@ use std::cmp::Ordering;
 use lightcone_engine::base::{NodeId, TrueTime};
 use lightcone_engine::sim::{EventKind, Trace};
 
+use super::quantity::{parse_duration, parse_scaled, time};
+use super::settings::{assumption, find_dial, run};
+use super::suggestions;
 use crate::lesson::Until;
 use crate::lesson::file::straightened;
 use crate::lesson::measure::{Fact, Measure, Part, Pick, Said};
 use crate::lesson::names::Names;
-use super::suggestions;
-use super::quantity::{parse_duration, parse_scaled, time};
 use crate::lesson::sanitize::{inline, marked};
-use super::settings::{assumption, find_dial, run};
 use crate::scenes::{RunSpec, Scene, figures};
 
 /// A parser for event selectors, measures and assertions, which resolves names against one run.

@@ -3,10 +3,10 @@
 use lightcone_engine::clocks;
 
 use super::block::{BlockError, Line, keys, list};
-use super::quantity::window;
 use super::expressions::Reader;
-use crate::lesson::{Along, Look, Staging, StepCaption, beats, staging};
+use super::quantity::window;
 use super::suggestions;
+use crate::lesson::{Along, Look, Staging, StepCaption, beats, staging};
 use crate::scenes::{RunSpec, Scene, plots};
 
 /// Parses one display setting of a `run` block, and fails on an unknown key. Errors in individual list items

@@ -3,16 +3,16 @@
 use lightcone_analysis::quiz::Kind;
 use lightcone_engine::sim::Act;
 
-use crate::lesson::aids::{self, Aids};
 use super::block::{BlockError, KEYS, Line, NO_LINE, list};
+use super::expressions::Reader;
+use super::settings::{self, check_setting, find_dial, named_scene, run_of_readable, run_with};
+use super::{acts, picture};
+use crate::lesson::aids::{self, Aids};
 use crate::lesson::design::{AnswerProgram, DesignLine};
 use crate::lesson::range::DialRange;
-use super::expressions::Reader;
 use crate::lesson::sanitize::{inline, marked};
-use super::settings::{self, check_setting, find_dial, named_scene, run_of_readable, run_with};
 use crate::lesson::source::ParsedExtent;
 use crate::lesson::{AnswerMatrix, Look, Moment, Said, Staging, Until};
-use super::{acts, picture};
 use crate::scenes::{RunSpec, board, every_order};
 
 /// The maximum number of controls displayed next to a step's text.
@@ -36,8 +36,9 @@ pub(in crate::lesson) fn moment(
     // Do not report a missing key if some line has no key or an unknown one, because that line may be the
     // intended one.
     let has_keyless = !bad.is_empty();
-    let is_unknown =
-        |key: &str| !KEYS.split(", ").any(|it| it == key) && ParsedExtent::without(key) == ParsedExtent::Labels;
+    let is_unknown = |key: &str| {
+        !KEYS.split(", ").any(|it| it == key) && ParsedExtent::without(key) == ParsedExtent::Labels
+    };
     let is_unsure = || has_keyless || lines.iter().any(|line| is_unknown(line.1));
     // Apply the `set` lines first, because all other lines are resolved against the resulting run.
     let mut sets: Vec<(usize, &str)> = lines

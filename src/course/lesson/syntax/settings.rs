@@ -6,8 +6,8 @@ use lightcone_faults as faults;
 
 use super::acts;
 use super::block::BlockError;
-use super::suggestions::{self, Candidate};
 use super::quantity::parse_dial_value;
+use super::suggestions::{self, Candidate};
 use crate::scenes::board::Board;
 use crate::scenes::{self, RunSpec, Scene};
 
@@ -39,7 +39,11 @@ impl Board {
 
 /// Builds a run from the valid settings in `sets`. Invalid ones are removed from `sets`, and their errors are
 /// appended to `bad`.
-pub(in crate::lesson) fn run_of_readable(own: &RunSpec, sets: &mut Vec<(usize, &str)>, bad: &mut Vec<BlockError>) -> RunSpec {
+pub(in crate::lesson) fn run_of_readable(
+    own: &RunSpec,
+    sets: &mut Vec<(usize, &str)>,
+    bad: &mut Vec<BlockError>,
+) -> RunSpec {
     sets.retain(|set| acts::is_act(set.1) || run(own, &[*set]).map_err(|it| bad.push(it)).is_ok());
     // An intervention may depend on the others, so they are validated together.
     while !sets.is_empty() {

@@ -64,7 +64,8 @@ fn distance(misspelt: &str, known: &str) -> Option<usize> {
     let has_word_of = |text: &str, other: &str| {
         other.split(|it: char| !it.is_alphanumeric()).any(|word| word.len() > 2 && text.contains(word))
     };
-    (has_word_of(&known, &misspelt) || known.len() > 2 && misspelt.contains(&known)).then_some(MAX_LENGTH + edits)
+    (has_word_of(&known, &misspelt) || known.len() > 2 && misspelt.contains(&known))
+        .then_some(MAX_LENGTH + edits)
 }
 
 #[cfg(test)]

@@ -5,8 +5,8 @@ use lightcone_engine::base::{Sort, TrueTime};
 use lightcone_engine::sim::PlannedFaultKind;
 
 use super::block::BlockError;
-use super::quantity::time;
 use super::expressions::Reader;
+use super::quantity::time;
 use crate::scenes::{RunSpec, sandbox};
 
 const TALKS: [&str; 2] = [" talks with ", " talk with "];

@@ -188,7 +188,12 @@ fn call_outcomes(trace: &Trace, caller: NodeId, word: &str, from: Duration, unti
 
 /// Checks that `caller` gets a reply between `from` and `until`. Replies to calls already in flight at `from`
 /// do not count.
-fn answered_after(run: &crate::scenes::Evidence<'_>, caller: NodeId, from: Duration, until: Duration) -> Verdict {
+fn answered_after(
+    run: &crate::scenes::Evidence<'_>,
+    caller: NodeId,
+    from: Duration,
+    until: Duration,
+) -> Verdict {
     let trace = run.trace();
     let from = from + RHYTHM.patience;
     let is_past = run.is_over || trace.now().since_epoch() > until;

@@ -195,7 +195,13 @@ fn stage(dials: Dials<'_>) -> Stage {
     let (keeps_votes, asks_first) = (dials.get(VOTES), dials.get(ASKS_FIRST));
     let rules = Rules { leads, holds, reads: Reads::Leader, keeps_votes, asks_first, in_order: false };
     let spread = dials.get(SPREAD);
-    let pace = Pace { beat: HEARTBEAT_INTERVAL, shortest: TIMEOUT, patience: TIMEOUT, spread, orders: BEATS_PER_ORDER };
+    let pace = Pace {
+        beat: HEARTBEAT_INTERVAL,
+        shortest: TIMEOUT,
+        patience: TIMEOUT,
+        spread,
+        orders: BEATS_PER_ORDER,
+    };
     let (group, until) = match dials.get(LOST) {
         Lost::One => (all[..1].to_vec(), JOINED),
         Lost::Two => (all[..2].to_vec(), JOINED),

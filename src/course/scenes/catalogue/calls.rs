@@ -330,8 +330,9 @@ fn misnamed(trace: &Trace, node: NodeId) -> Option<EventId> {
         let is_own = |begin: &EventId| *begin < end && trace.label_number(*begin) == Some(number);
         let Some(begin) = calls(trace, node).filter(is_own).last() else { return true };
         let heard = |said: Call| {
-            of(trace, node, EventKind::Receive)
-                .any(|(.., event)| begin < event && event < end && received_message(trace, event) == Some(said))
+            of(trace, node, EventKind::Receive).any(|(.., event)| {
+                begin < event && event < end && received_message(trace, event) == Some(said)
+            })
         };
         let is_accepted = heard(Call::Accepted { call: number });
         match trace.label_word(end) {

@@ -226,7 +226,8 @@ static CLAIMS: [Claim; 5] = [
         scope: Scope::ThisRun,
         check: |run| {
             let trace = run.trace();
-            let (asked, attempts) = (asked(trace, SLOWS_AT, RECOVERS_AT), attempts(trace, SLOWS_AT, RECOVERS_AT));
+            let (asked, attempts) =
+                (asked(trace, SLOWS_AT, RECOVERS_AT), attempts(trace, SLOWS_AT, RECOVERS_AT));
             let is_over = run.is_over || trace.now().since_epoch() >= RECOVERS_AT;
             match attempts > 20 && (attempts - asked) * 5 > attempts {
                 true => Verdict::Holds,
@@ -269,9 +270,8 @@ static CLAIMS: [Claim; 5] = [
         scope: Scope::Rate(Ratio::percent(90)),
         check: |run| {
             at_the_end(run, |run| {
-                let slowest = |remedy| {
-                    run.twin(&[("cascade.load", LOW), ("cascade.remedy", remedy)], p99_latency)
-                };
+                let slowest =
+                    |remedy| run.twin(&[("cascade.load", LOW), ("cascade.remedy", remedy)], p99_latency);
                 slowest(HEDGE) < slowest(NONE)
             })
         },

@@ -338,7 +338,13 @@ fn served_at_once_so_far(trace: &Trace) -> Vec<(u64, u64)> {
 
 /// Checks that at least `min` per cent of the requests first sent in `from..until` were served within the
 /// time limit `within`.
-fn check_served_percentage(run: &Evidence<'_>, from: Duration, until: Duration, within: Duration, min: usize) -> Verdict {
+fn check_served_percentage(
+    run: &Evidence<'_>,
+    from: Duration,
+    until: Duration,
+    within: Duration,
+    min: usize,
+) -> Verdict {
     let (served, asked) = served_of(run.trace(), from, until, within);
     // After five more seconds, even the last request has been served or abandoned.
     let is_past = run.is_over || run.trace().now().since_epoch() > until + Duration::secs(5);

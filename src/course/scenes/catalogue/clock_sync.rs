@@ -151,7 +151,9 @@ static CLAIMS: [Claim; 5] = [
             }
             let are_right = |pair: &Pair<'_>| lamport_is_right(pair) && vector_is_right(pair);
             let torn = first_torn(run).into_iter().chain(run.first_forged()).min();
-            Verdict::unless(first_violation(run, are_right).filter(|&wrong| torn.is_none_or(|torn| wrong < torn)))
+            Verdict::unless(
+                first_violation(run, are_right).filter(|&wrong| torn.is_none_or(|torn| wrong < torn)),
+            )
         },
     },
 ];

@@ -19,10 +19,10 @@
 use lightcone_engine::base::Seed;
 use lightcone_words::say;
 
+use super::calls;
 use crate::scenes::extras::Entry;
 use crate::scenes::harms::harm;
 use crate::scenes::{Question, STEADY, Scene};
-use super::calls;
 
 /// The scene that shows how each line of a naive client can fail.
 pub static SCENE: Scene = Scene {

@@ -23,10 +23,10 @@ use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::Program;
 use lightcone_words::say;
 
+use super::fallacies;
 use crate::scenes::dials::choices;
 use crate::scenes::extras::{Entry, breach};
 use crate::scenes::{DialOf, Dials, Question, Scene, Stage};
-use super::fallacies;
 use handler::{Call, Handler, Kind};
 
 /// The scene about spotting fallacies in code snippets.

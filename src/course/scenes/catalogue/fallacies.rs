@@ -276,7 +276,9 @@ fn copies_ahead(run: &Evidence<'_>) -> Option<u32> {
             |effect| trace.fate(message).iter().any(|it| it.fault == "bandwidth" && it.effect == effect);
         match trace.state(message) {
             MessageState::Lost => {}
-            MessageState::InFlight if delivery_event(run, nth).is_none() && met("queue") => return Some(copies),
+            MessageState::InFlight if delivery_event(run, nth).is_none() && met("queue") => {
+                return Some(copies);
+            }
             _ => copies += u32::from(!delivered.insert(nth) && met("transmission")),
         }
     }

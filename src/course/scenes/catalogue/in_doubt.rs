@@ -162,7 +162,8 @@ const PARTICIPANTS: [NodeId; 3] = [NodeId(1), NodeId(2), NodeId(3)];
 
 /// The one-way latency from the coordinator to each participant. `BETWEEN` is the latency between
 /// participants.
-const COORDINATOR_LATENCIES: [Duration; 3] = [Duration::millis(60), Duration::millis(70), Duration::millis(80)];
+const COORDINATOR_LATENCIES: [Duration; 3] =
+    [Duration::millis(60), Duration::millis(70), Duration::millis(80)];
 const BETWEEN: Duration = Duration::millis(50);
 
 /// The time of P3's proposal. By then, P2 has accepted the value that P1 proposed at [`BEGINS`].
@@ -211,7 +212,8 @@ fn script(crash: Crash, returns: bool, doubt: Doubt) -> Script {
     // The last vote arrives one round trip after *prepare*. If a majority must store the decision, that adds
     // a round trip to the second-nearest participant.
     let last_vote = BEGINS + Duration(2 * COORDINATOR_LATENCIES[2].0);
-    let decision = if doubt == Doubt::Settle { last_vote + Duration(2 * COORDINATOR_LATENCIES[1].0) } else { last_vote };
+    let decision =
+        if doubt == Doubt::Settle { last_vote + Duration(2 * COORDINATOR_LATENCIES[1].0) } else { last_vote };
     let right_before = |at: Duration| Duration(at.0 - Duration::millis(5).0);
     let crashes = match crash {
         Crash::Never => None,
@@ -287,7 +289,8 @@ static CLAIMS: [Claim; 3] = [
             Doubt::Settle => {
                 let forged = run.first_forged();
                 Verdict::unless(
-                    first_disagreement(run.trace()).filter(|event| forged.is_none_or(|forged| *event < forged)),
+                    first_disagreement(run.trace())
+                        .filter(|event| forged.is_none_or(|forged| *event < forged)),
                 )
             }
             Doubt::Wait | Doubt::AskOthers | Doubt::GiveUp => Verdict::Holds,

@@ -254,7 +254,12 @@ fn stamped(run: &Evidence<'_>) -> Vec<Stamped> {
         let station = trace.node(event);
         let Some(message) = trace.message(event) else { continue };
         match trace.kind(event) {
-            EventKind::Receive if matches!(crate::scenes::received::received_message(trace, event), Some(Talk::Order(..))) => {
+            EventKind::Receive
+                if matches!(
+                    crate::scenes::received::received_message(trace, event),
+                    Some(Talk::Order(..))
+                ) =>
+            {
                 ordered.insert(station, event);
             }
             EventKind::Send if trace.label_word(event) == DONE => {

@@ -96,7 +96,14 @@ pub(in crate::scenes) static ENTRY: Entry = Entry {
 /// reads and read repair.
 const fn store(leads: Leads, holds: usize, read_quorum: usize, write_backs: usize) -> Rules {
     let in_order = matches!(leads, Leads::First);
-    Rules { leads, holds, reads: Reads::Newest { of: read_quorum, told: write_backs }, keeps_votes: true, asks_first: false, in_order }
+    Rules {
+        leads,
+        holds,
+        reads: Reads::Newest { of: read_quorum, told: write_backs },
+        keeps_votes: true,
+        asks_first: false,
+        in_order,
+    }
 }
 
 pub(in crate::scenes) const STORE: DialOf<Rules> = choices!(

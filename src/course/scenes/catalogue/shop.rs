@@ -32,9 +32,9 @@ use lightcone_engine::sim::{
 use lightcone_programs::shop::{Bank, Buyer, Policy, Seller, label};
 use lightcone_words::{say, translated};
 
+use super::fallacies;
 use crate::scenes::extras::{Entry, breach};
 use crate::scenes::{Claim, DialOf, Dials, Evidence, Question, RunSpec, Scene, Scope, Stage, Verdict};
-use super::fallacies;
 pub use dares::Dare;
 pub use explanation::{Explanation, explain, explain_crediting};
 pub use ledger::Ledger;

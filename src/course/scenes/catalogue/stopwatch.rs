@@ -308,7 +308,9 @@ static CLAIMS: [Claim; 6] = [
             Midnight::Nothing | Midnight::Forward => Verdict::Broken(None),
             Midnight::Leap if run.dial(JUMP) >= 0 => Verdict::Broken(None),
             Midnight::Leap | Midnight::Slowed => {
-                let is_off = |noted: &Measurement| measurement_error(run, noted).is_none_or(|(off, _)| off >= 1_000_000);
+                let is_off = |noted: &Measurement| {
+                    measurement_error(run, noted).is_none_or(|(off, _)| off >= 1_000_000)
+                };
                 Verdict::unless(noted(run).find(is_off).map(|noted| noted.at))
             }
         },

@@ -18,9 +18,9 @@
 use lightcone_engine::sim::FateUnit;
 use lightcone_words::say;
 
+use super::fallacies;
 use crate::scenes::extras::{Entry, breach};
 use crate::scenes::{Evidence, Scene};
-use super::fallacies;
 
 /// The shop scene in which each of the eight fallacies causes a distinct failure.
 pub static SCENE: Scene = Scene {

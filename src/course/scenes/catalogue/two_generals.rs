@@ -153,7 +153,11 @@ static CLAIMS: [Claim; 4] = [
         scope: Scope::EveryRun,
         check: |run| {
             let (acknowledgements, rule) = (run.dial(ACKNOWLEDGEMENTS) as u32, run.dial(RULE));
-            if disagreeing_patterns(acknowledgements, rule).is_empty() { Verdict::Broken(None) } else { Verdict::Holds }
+            if disagreeing_patterns(acknowledgements, rule).is_empty() {
+                Verdict::Broken(None)
+            } else {
+                Verdict::Holds
+            }
         },
     },
     Claim {

@@ -32,10 +32,10 @@ use lightcone_programs::customer::{Customer, READ, WRITE};
 use lightcone_programs::store::{LEAD, Leads, Member, Pace, Reads, Rules, UNDONE};
 use lightcone_words::{say, translated};
 
+use super::promises::{LEADS, MIXED, QUERY, READS, WRITE_BACK_COUNT, WRITES, check_level};
 use crate::scenes::dials::choices;
 use crate::scenes::extras::board::{Ask, Board, Counted, Line};
 use crate::scenes::extras::{Entry, breach};
-use super::promises::{LEADS, MIXED, QUERY, READS, WRITE_BACK_COUNT, WRITES, check_level};
 use crate::scenes::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stage, Verdict};
 
 /// The scene about CAP and PACELC.

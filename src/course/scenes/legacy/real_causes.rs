@@ -255,6 +255,7 @@ fn is_power_off(trace: &Trace, event: EventId) -> bool {
 
 /// Returns the first event at which both servers of a pair have been powered off.
 fn both_off(trace: &Trace) -> Option<EventId> {
-    let off = |server: NodeId| first(trace, |event| trace.node(event) == server && is_power_off(trace, event));
+    let off =
+        |server: NodeId| first(trace, |event| trace.node(event) == server && is_power_off(trace, event));
     PAIRS.into_iter().filter_map(|(a, b)| Some(off(a)?.max(off(b)?))).min()
 }

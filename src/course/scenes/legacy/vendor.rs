@@ -20,10 +20,10 @@
 
 use lightcone_words::say;
 
+use crate::scenes::catalogue::{deposed, promises};
 use crate::scenes::dials::choices;
 use crate::scenes::extras::{Entry, breach};
 use crate::scenes::{DialOf, Dials, Question, Scene, Stage};
-use crate::scenes::catalogue::{deposed, promises};
 
 /// The legacy scene about a vendor's consistency claims.
 pub static SCENE: Scene = Scene {

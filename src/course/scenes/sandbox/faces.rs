@@ -10,8 +10,8 @@ use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Context, Face, Item, TimerId};
 use lightcone_exercises::sandbox::{Bytes, Input, Reply, Request, Traitor};
 
-use super::sandbox_node::{DISK, SandboxNode, LastCall, stored};
 use super::interpreter::ask;
+use super::sandbox_node::{DISK, LastCall, SandboxNode, stored};
 use super::source::Source;
 use super::traitors::ByzantineConfig;
 

@@ -7,8 +7,8 @@ use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::IsolatedNode;
 use lightcone_exercises::sandbox::{Call, NodeView};
 
-use super::sandbox_node::SandboxNode;
 use super::interpreter::outcome;
+use super::sandbox_node::SandboxNode;
 
 /// Which of a program's checks to run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -6,8 +6,8 @@ use lightcone_exercises::SourceError;
 use lightcone_exercises::sandbox::{Bytes, Call, NodeView, Reply, Request};
 use lightcone_words::{say, translate};
 
-use super::sandbox_node::{DISK, SandboxNode, MS};
 use super::interpreter::{ask, outcome};
+use super::sandbox_node::{DISK, MS, SandboxNode};
 use super::source::Source;
 
 /// The ID of the claim that the program's `always` check passes.

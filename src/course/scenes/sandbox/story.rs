@@ -126,7 +126,9 @@ pub fn story(run: &Engine, ending: Option<&Ending>) -> Story {
             .iter()
             .max()
             .map(|&last| Sentence { events: events.clone(), ..Sentence::new(last, ending.text.clone()) }),
-        None => run.halt().map(|(event, halt)| Sentence::new(event, strip_assert_boilerplate(&halt.sentence))),
+        None => {
+            run.halt().map(|(event, halt)| Sentence::new(event, strip_assert_boilerplate(&halt.sentence)))
+        }
     };
     let Some(end) = last.as_ref().map(|it| it.event).or(trace.events().next_back()) else {
         return Story::default();

@@ -6,7 +6,7 @@
 //! 2021).
 
 use lightcone_engine::base::{Duration, NodeId, TrueTime};
-use lightcone_engine::sim::{Act, Action, PlannedFaultKind, Face, PlannedFault, Tape};
+use lightcone_engine::sim::{Act, Action, Face, PlannedFault, PlannedFaultKind, Tape};
 use lightcone_exercises::SourceError;
 use lightcone_words::{say, translated};
 
@@ -65,7 +65,10 @@ pub(super) fn refusal(source: &Source, lines: &[Line<'_>]) -> Option<SourceError
 impl Source {
     /// Returns the Byzantine configuration after applying the active `plans`, or `None` if the program has no
     /// Byzantine nodes.
-    pub(crate) fn sides(&self, plans: &mut dyn Iterator<Item = &PlannedFaultKind>) -> Option<ByzantineConfig> {
+    pub(crate) fn sides(
+        &self,
+        plans: &mut dyn Iterator<Item = &PlannedFaultKind>,
+    ) -> Option<ByzantineConfig> {
         let plain = &self.traitors.as_ref()?.nodes;
         let mut sides = ByzantineConfig {
             traitors: std::array::from_fn(|nth| plain.get(nth).copied()),
@@ -121,7 +124,8 @@ pub fn describe_faces(faces: [bool; 2]) -> &'static str {
 /// of the run.
 pub(crate) fn with_treason(plans: Vec<(TrueTime, PlannedFaultKind)>, tape: &Tape) -> Tape {
     let until = TrueTime::ZERO + FOR_EVER;
-    let action = |(from, fault)| Action { after_turn: 0, act: Act::Plan(PlannedFault { from, until, fault }) };
+    let action =
+        |(from, fault)| Action { after_turn: 0, act: Act::Plan(PlannedFault { from, until, fault }) };
     let actions = plans.into_iter().map(action).chain(tape.actions().iter().cloned());
     Tape::new(actions.collect()).expect("no action comes before turn 0")
 }

@@ -13,8 +13,8 @@ use lightcone_exercises::SourceError;
 pub use lightcone_exercises::sandbox::{Lines, Skipped};
 use lightcone_exercises::sandbox::{Reply, Request};
 
-use super::sandbox_node::SandboxNode;
 use super::interpreter::{Exchange, ask};
+use super::sandbox_node::SandboxNode;
 use super::story::replay::{Replay, Step};
 pub use details::{Details, Field, Input, Output, OutputKind};
 

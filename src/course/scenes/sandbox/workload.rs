@@ -12,12 +12,12 @@
 
 pub(crate) mod calls;
 mod client;
-pub(crate) mod load;
 mod liveness;
+pub(crate) mod load;
 pub(crate) mod referee;
 mod rules;
-pub(crate) mod workload_plan;
 mod totals;
+pub(crate) mod workload_plan;
 
 use std::sync::Arc;
 
@@ -104,7 +104,13 @@ pub static WORKLOADS: [Workload; 7] = [
 ];
 
 impl Workload {
-    const fn new(api: &'static Api, basic_runs: u64, rule: Rule, liveness: Liveness, says: &'static str) -> Self {
+    const fn new(
+        api: &'static Api,
+        basic_runs: u64,
+        rule: Rule,
+        liveness: Liveness,
+        says: &'static str,
+    ) -> Self {
         let nodes = if matches!(liveness, Liveness::All) { 1 } else { api.clients };
         Self {
             name: api.name,

@@ -6,7 +6,7 @@ use lightcone_words::say;
 use super::super::pen::Pen;
 use super::super::{Direction, Effect, Handle, Input, Rect};
 use super::marks::Mark;
-use super::ruler::{Ruler, Scale, boxed, annotation, round_up, signed_duration};
+use super::ruler::{Ruler, Scale, annotation, boxed, round_up, signed_duration};
 use crate::shape::{Font, Point, Style};
 use crate::theme::Tone;
 
@@ -34,9 +34,16 @@ pub(super) fn draw_band(pen: &mut Pen, input: &Input<'_>, (scale, ruler): (&Scal
     // Keep the label clear of the messages: the first event's reply is on its right, and the second event's
     // cause is on its left.
     let font = scale.wide_or_narrow(Font::Title, Font::Small);
-    let aside =
-        (font.width(&text) / 2.0 + scale.wide_or_narrow(22.0, 12.0)) * if mark.lane == 0 { -1.0 } else { 1.0 };
-    annotation(pen, scale, Point::new(x + aside, ruler.y_on_far_side(scale.wide_or_narrow(14.0, 9.0))), &text, font, tone);
+    let aside = (font.width(&text) / 2.0 + scale.wide_or_narrow(22.0, 12.0))
+        * if mark.lane == 0 { -1.0 } else { 1.0 };
+    annotation(
+        pen,
+        scale,
+        Point::new(x + aside, ruler.y_on_far_side(scale.wide_or_narrow(14.0, 9.0))),
+        &text,
+        font,
+        tone,
+    );
     if (end - x).abs() >= 1.0 {
         pen.class("error-bar");
         let [from, to] = [x, end].map(|x| Point::new(x, ruler.y(0.0)));
@@ -61,7 +68,8 @@ pub(super) fn draw_wait(
     let word = input.spec.option("wait")?;
     let mut notes = input.trace().notes().filter(|note| note.node == ruler.node && note.words == word);
     let end = notes.find(|note| note.from.0 as f64 == mark.at)?.to.unwrap_or(input.now()).0 as f64;
-    let (left, (height, font)) = (scale.x(mark.at), scale.wide_or_narrow((28.0, Font::Title), (22.0, Font::Bold)));
+    let (left, (height, font)) =
+        (scale.x(mark.at), scale.wide_or_narrow((28.0, Font::Title), (22.0, Font::Bold)));
     let y = ruler.y_on_event_side(height / 2.0);
     let area = Rect::new(left, y - height / 2.0, scale.x_within(end) - left, height);
     let handle = handle(pen, input, scale, Point::new(area.right().min(scale.right - 2.0 * KNOB) + KNOB, y));

@@ -11,7 +11,7 @@ use lightcone_words::say;
 use super::super::pen::Pen;
 use super::super::{Direction, Effect, Handle, Input, Instrument, Rect, TextTable};
 use super::marks::draw_flight;
-use super::ruler::{Ruler, Scale, boxed, dot, annotation, round_up, signed_duration};
+use super::ruler::{Ruler, Scale, annotation, boxed, dot, round_up, signed_duration};
 use super::settings::{self, MILLISECOND, Settings};
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::stage::chip;
@@ -95,8 +95,11 @@ impl<'a> Exchange<'a> {
         let thickness = (height * 0.1).clamp(34.0, 70.0);
         let band = area(scale.wide_or_narrow(76.0, 56.0) + height * 0.02, thickness * 0.85);
         let top = if input.spec.fields.is_empty() { height * 0.16 } else { band.bottom() + 62.0 };
-        let client =
-            Ruler::new(trace, nodes[0], area(height - thickness - scale.wide_or_narrow(44.0, 34.0), thickness));
+        let client = Ruler::new(
+            trace,
+            nodes[0],
+            area(height - thickness - scale.wide_or_narrow(44.0, 34.0), thickness),
+        );
         let mut server = Ruler::new(trace, nodes[1], area(top, thickness));
         server.is_flipped = true;
         let pivot = times.get(1).map_or(f64::midpoint(scale.from, scale.to), |t2| {
@@ -174,7 +177,8 @@ impl<'a> Exchange<'a> {
         pen.class("band");
         pen.rect(band, 0.0, Style::line(Tone::Lane, 1.0).faint(0.5));
         if !scale.is_narrow {
-            let name = Font::Value.truncate(self.input.trace().shown_name(self.rulers[1].node), scale.left - 10.0);
+            let name =
+                Font::Value.truncate(self.input.trace().shown_name(self.rulers[1].node), scale.left - 10.0);
             for (text, by) in [(name.as_str(), -10.0), (say!("clocks.ahead-by"), 10.0)] {
                 pen.text(Point::new(scale.left / 2.0, y + by), text, Font::Value, Tone::Ink, Anchor::Middle);
             }
@@ -211,7 +215,14 @@ impl<'a> Exchange<'a> {
         for offset in (around - 20..=around + 20).map(|nth| nth * step) {
             let at = Point::new(self.x(offset), self.band.middle().y);
             if (scale.left + 24.0..scale.right - 24.0).contains(&at.x) {
-                annotation(pen, scale, at, &signed_duration(offset), scale.wide_or_narrow(Font::Body, Font::Small), Tone::Dim);
+                annotation(
+                    pen,
+                    scale,
+                    at,
+                    &signed_duration(offset),
+                    scale.wide_or_narrow(Font::Body, Font::Small),
+                    Tone::Dim,
+                );
             }
         }
     }
@@ -220,7 +231,8 @@ impl<'a> Exchange<'a> {
     /// for the estimate's.
     fn draw_limits(&self, pen: &mut Pen, (low, high): (i64, i64)) {
         let (scale, top) = (&self.scale, self.band.y);
-        let (small, rows) = (scale.wide_or_narrow(Font::Body, Font::Small), scale.wide_or_narrow([30.0, 60.0], [20.0, 40.0]));
+        let (small, rows) =
+            (scale.wide_or_narrow(Font::Body, Font::Small), scale.wide_or_narrow([30.0, 60.0], [20.0, 40.0]));
         let mut flag = |x: f64, aside: f64, [value, name]: [&str; 2], font: Font, tone: Tone| {
             let foot = Point::new(x.clamp(scale.left, scale.right), top);
             let corners = [(foot.x, 10.0), (foot.x, -6.0), (aside, -6.0), (aside, -12.0)];
@@ -275,7 +287,12 @@ impl<'a> Exchange<'a> {
         let scale = &self.scale;
         for (ruler, own) in self.rulers.iter().zip([[0, 3], [1, 2]]) {
             let stamp = |nth: usize| {
-                Some(ruler.stamp(scale, self.time(nth)?, scale.format_reading(self.stamp(nth)?), tone(nth / 2)))
+                Some(ruler.stamp(
+                    scale,
+                    self.time(nth)?,
+                    scale.format_reading(self.stamp(nth)?),
+                    tone(nth / 2),
+                ))
             };
             ruler.draw_name(pen, self.input, ruler.y(0.0) + if ruler.is_flipped { 12.0 } else { -12.0 });
             ruler.draw_tape(pen, scale);
@@ -287,7 +304,14 @@ impl<'a> Exchange<'a> {
                     ruler.x(scale, at),
                     ruler.y(1.0) + if ruler.is_flipped { -11.0 } else { 14.0 },
                 );
-                annotation(pen, scale, at, NAMES[nth], scale.wide_or_narrow(Font::Title, Font::Bold), tone(nth / 2));
+                annotation(
+                    pen,
+                    scale,
+                    at,
+                    NAMES[nth],
+                    scale.wide_or_narrow(Font::Title, Font::Bold),
+                    tone(nth / 2),
+                );
             }
         }
     }
@@ -323,9 +347,9 @@ impl<'a> Exchange<'a> {
 
     fn description(&self) -> String {
         let node = self.input.trace().shown_name(self.rulers[1].node);
-        let limits = self
-            .limits()
-            .map(|(low, high)| say!("clocks.says-limits", node, low = signed_duration(low), high = signed_duration(high)));
+        let limits = self.limits().map(|(low, high)| {
+            say!("clocks.says-limits", node, low = signed_duration(low), high = signed_duration(high))
+        });
         let request = self.latency(0).map(|time| say!("clocks.request", time = signed_duration(time)) + ".");
         let reply = self.latency(1).map(|time| say!("clocks.reply", time = signed_duration(time)) + ".");
         let all = [Some(say!("clocks.says").to_owned()), limits, request, reply];
@@ -334,12 +358,17 @@ impl<'a> Exchange<'a> {
 
     fn text_table(&self) -> TextTable {
         let name = |nth: usize| self.input.trace().shown_name(self.ruler(nth).node).to_owned();
-        let row =
-            |nth: usize| Some(vec![NAMES[nth].to_owned(), name(nth), self.scale.format_reading(self.stamp(nth)?)]);
+        let row = |nth: usize| {
+            Some(vec![NAMES[nth].to_owned(), name(nth), self.scale.format_reading(self.stamp(nth)?)])
+        };
         let guess = self.limits().and(self.estimate());
-        let guess = guess.map(|guess| vec![say!("clocks.guess", node = name(0)), name(0), signed_duration(guess)]);
+        let guess =
+            guess.map(|guess| vec![say!("clocks.guess", node = name(0)), name(0), signed_duration(guess)]);
         let head = [say!("clocks.head.event"), say!("clocks.head.node"), say!("clocks.head.stamp")];
-        TextTable { head: head.map(str::to_owned).to_vec(), rows: (0..4).filter_map(row).chain(guess).collect() }
+        TextTable {
+            head: head.map(str::to_owned).to_vec(),
+            rows: (0..4).filter_map(row).chain(guess).collect(),
+        }
     }
 }
 

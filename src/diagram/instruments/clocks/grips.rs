@@ -122,7 +122,12 @@ pub(super) fn draw(
         Some(Handle {
             effect: Effect::Dial(name.to_owned()),
             name: dial.title,
-            area: Rect::new(left, ruler.area.y.min(ruler.y_on_event_side(ROW)), right - left, ruler.area.height + ROW),
+            area: Rect::new(
+                left,
+                ruler.area.y.min(ruler.y_on_event_side(ROW)),
+                right - left,
+                ruler.area.height + ROW,
+            ),
             direction: Direction::Horizontal,
             value: dial.value,
             shown: dial.shown,

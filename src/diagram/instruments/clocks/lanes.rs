@@ -7,7 +7,7 @@ use lightcone_words::say;
 use super::super::pen::Pen;
 use super::super::{Handle, Input, Instrument, Rect, TextTable};
 use super::marks::{self, Mark, Outcome};
-use super::ruler::{NAME_LIFT, Ruler, Scale, boxed, brace, dot, annotation, signed_duration};
+use super::ruler::{NAME_LIFT, Ruler, Scale, annotation, boxed, brace, dot, signed_duration};
 use super::settings::Settings;
 use super::{bound, device, grips, news, order, people};
 use crate::shape::{Anchor, Font, Point, Style};
@@ -72,7 +72,8 @@ impl<'a> Lanes<'a> {
         let first = if settings.nodes.len() == 1 { top + (bottom - top) * 0.24 } else { top };
         let slot = (bottom - first) / settings.nodes.len() as f64;
         let height = (slot * if has_monotonic { 0.18 } else { 0.25 }).clamp(26.0, 84.0);
-        let (lift, below) = ((slot * 0.32).min(scale.wide_or_narrow(70.0, 50.0)), scale.wide_or_narrow(44.0, 34.0));
+        let (lift, below) =
+            ((slot * 0.32).min(scale.wide_or_narrow(70.0, 50.0)), scale.wide_or_narrow(44.0, 34.0));
         let block = lift + 16.0 + (height + below) * if has_monotonic { 2.0 } else { 1.0 };
         let (mut rulers, mut monotonic) = (Vec::new(), Vec::new());
         for (nth, &node) in settings.nodes.iter().enumerate() {
@@ -286,12 +287,15 @@ impl<'a> Lanes<'a> {
     fn draw_durations(&self, pen: &mut Pen, lane: usize, own: &[&Mark]) {
         let (scale, monotonic) = (&self.scale, self.monotonic.get(lane));
         if let Some(ruler) = monotonic {
-            let stamp =
-                |mark: &&Mark| ruler.stamp(scale, mark.at, scale.format_reading(ruler.read(mark.at)), mark.tone);
+            let stamp = |mark: &&Mark| {
+                ruler.stamp(scale, mark.at, scale.format_reading(ruler.read(mark.at)), mark.tone)
+            };
             ruler.draw_tape(pen, scale);
             ruler.draw_ticks(pen, scale, &own.iter().map(stamp).collect::<Vec<_>>());
-            let at = scale
-                .wide_or_narrow(Point::new(10.0, ruler.area.middle().y), Point::new(scale.left, ruler.area.y - 8.0));
+            let at = scale.wide_or_narrow(
+                Point::new(10.0, ruler.area.middle().y),
+                Point::new(scale.left, ruler.area.y - 8.0),
+            );
             pen.class("name");
             pen.text(
                 at,
@@ -309,7 +313,11 @@ impl<'a> Lanes<'a> {
         pen.class("duration");
         let text = match monotonic {
             Some(_) => say!("clocks.by-wall", time = signed_duration(by_wall)),
-            None => say!("clocks.passed", passed = signed_duration(passed as i64), time = signed_duration(by_wall)),
+            None => say!(
+                "clocks.passed",
+                passed = signed_duration(passed as i64),
+                time = signed_duration(by_wall)
+            ),
         };
         brace(pen, scale, stretch(&self.rulers[lane]), &text, tone);
         if let Some(ruler) = monotonic {

@@ -8,7 +8,7 @@ use lightcone_words::say;
 use super::super::pen::Pen;
 use super::super::{Action, Input, Rect, Target, timeline};
 use super::marks::Mark;
-use super::ruler::{Ruler, Scale, boxed, annotation};
+use super::ruler::{Ruler, Scale, annotation, boxed};
 use crate::shape::{Font, Point, Style};
 use crate::source::flight_time;
 use crate::theme::Tone;
@@ -56,8 +56,10 @@ pub(super) fn draw(
     if let Some(text) = input.spec.option("carried") {
         let font = scale.wide_or_narrow(Font::Title, Font::Bold);
         let size = (font.width(text) + 16.0, font.size() * 1.85);
-        let area =
-            Rect::around(from.toward(to, 0.3).moved(scale.wide_or_narrow(24.0, 8.0) - size.0 / 2.0, 0.0), size);
+        let area = Rect::around(
+            from.toward(to, 0.3).moved(scale.wide_or_narrow(24.0, 8.0) - size.0 / 2.0, 0.0),
+            size,
+        );
         boxed(pen, area, text, font, first.tone);
         let name = say!("roles.lose", message = words::message(trace, message));
         return input.is_network.then(|| Target {

@@ -118,7 +118,11 @@ fn check_row(input: &Input<'_>, nodes: &[NodeId]) -> Result<(), String> {
     if labels.is_empty() || labels.contains(&label) {
         return Ok(());
     }
-    Err(format!("{label:?} is not a row of {}; use one of {}", input.trace().name(nodes[0]), labels.join(", ")))
+    Err(format!(
+        "{label:?} is not a row of {}; use one of {}",
+        input.trace().name(nodes[0]),
+        labels.join(", ")
+    ))
 }
 
 /// Returns the visible time range from the option `window`, or else from the lesson step. The option `every`

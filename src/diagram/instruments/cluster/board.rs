@@ -171,7 +171,8 @@ impl<'a> ClusterBuilder<'a> {
     /// Returns the signed arc height for a link that passes other nodes when all nodes are in a line. The
     /// arcs are high enough for a message label, and alternate sides.
     fn arch(&self, pipe: &Pipe) -> Option<f64> {
-        let ((from, to), seats) = (pipe.hubs, || self.obstacle_nodes.iter().map(|node| self.centres[node.index()]));
+        let ((from, to), seats) =
+            (pipe.hubs, || self.obstacle_nodes.iter().map(|node| self.centres[node.index()]));
         let is_line = seats().all(|at| at.x == from.x) || seats().all(|at| at.y == from.y);
         if pipe.bow == 0.0 || self.obstacle_nodes.len() < 3 || !is_line {
             return None;
@@ -281,8 +282,13 @@ impl<'a> ClusterBuilder<'a> {
         let mut area = Rect::around(self.centres[card.node.index()], (2.0 * self.radius, 2.0 * self.radius));
         if let Some((_, verb)) = self.input.taps.iter().find(|(node, _)| *node == card.node) {
             self.pen.class("grip");
-            let grip =
-                self.tag(self.beside(card.node, 0.0, button), verb, self.small_font(), Paint::Solid, Tone::Accent);
+            let grip = self.tag(
+                self.beside(card.node, 0.0, button),
+                verb,
+                self.small_font(),
+                Paint::Solid,
+                Tone::Accent,
+            );
             let top = area.y.min(grip.y);
             area = Rect::new(area.x, top, area.width, area.bottom().max(grip.bottom()) - top);
             name = format!("{verb}: {}, {state}", card.name);
@@ -302,7 +308,8 @@ impl<'a> ClusterBuilder<'a> {
                 // In a custom layout, use the position of the node's own tag if it is free.
                 let low = self.beside(card.node, 0.0, -1.25);
                 let is_plain = input.spec.option("seats").is_some() && input.spec.option("crown").is_none();
-                let is_free = is_plain && !self.pen.overlaps_text(Rect::around(low, self.small_font().extent(&text)));
+                let is_free =
+                    is_plain && !self.pen.overlaps_text(Rect::around(low, self.small_font().extent(&text)));
                 let at = if is_free { low } else { self.beside(card.node, 0.0, -1.7) };
                 self.tag(at, &text, self.small_font(), Paint::Solid, Tone::Ink);
             }

@@ -4,7 +4,7 @@
 use super::board::{ClusterBuilder, ON_FILL};
 use crate::hit::Hit;
 use crate::instruments::Rect;
-use crate::network::large::{MessageStyle, MessageShape};
+use crate::network::large::{MessageShape, MessageStyle};
 use crate::shape::{Figure, Font, Point, Style};
 use crate::stage::chip::hollow;
 use crate::stage::icons::arc;

@@ -14,7 +14,7 @@ use lightcone_words::say;
 use super::board::{ClusterBuilder, GOOD, ON_FILL, Paint, WAITING};
 use super::traffic;
 use crate::instruments::{Input, Instrument, Rect};
-use crate::network::large::{MessageStyle, MessageShape};
+use crate::network::large::{MessageShape, MessageStyle};
 use crate::shape::{Point, Style};
 use crate::stage::icons::arc;
 use crate::theme::{Colour, Tone};
@@ -43,7 +43,9 @@ impl Orbit {
     /// from it, as a fraction of the way.
     fn short_of(&self, position: f64, distance: f64) -> f64 {
         let mut shares = (0..100).map(|percent| f64::from(percent) / 100.0);
-        shares.rfind(|share| self.at(position + share).distance(self.at(position + 1.0)) >= distance).unwrap_or(0.0)
+        shares
+            .rfind(|share| self.at(position + share).distance(self.at(position + 1.0)) >= distance)
+            .unwrap_or(0.0)
     }
 }
 
@@ -125,8 +127,11 @@ pub(super) fn draw(input: &Input<'_>, coordinator: NodeId) -> Instrument {
     }
     for card in cards {
         board.pen.class("cluster-node");
-        let mut states =
-            if card.node == coordinator { draw_coordinator(&mut board, card) } else { participant(&mut board, card) };
+        let mut states = if card.node == coordinator {
+            draw_coordinator(&mut board, card)
+        } else {
+            participant(&mut board, card)
+        };
         if card.status == NodeStatus::Down {
             states.push(say!("logs.crashed").to_owned());
         }

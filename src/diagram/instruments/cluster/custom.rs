@@ -17,7 +17,7 @@ use super::board::{ClusterBuilder, LIAR, ON_FILL, Paint};
 use super::traffic::{self, Flight};
 use crate::View;
 use crate::instruments::{Input, Instrument};
-use crate::network::large::{MessageStyle, MessageShape};
+use crate::network::large::{MessageShape, MessageStyle};
 use crate::shape::{Font, Style};
 use crate::stage::emblems;
 use crate::theme::{Colour, Tone};
@@ -124,7 +124,8 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     let (mut cards, mut flights) = (board.cards(), flights(input));
     if let Some(node) = eyes {
         flights.retain(|it| {
-            it.name.from == node && it.share < VISIBLE_FRACTION || it.name.to == node && it.share > 1.0 - VISIBLE_FRACTION
+            it.name.from == node && it.share < VISIBLE_FRACTION
+                || it.name.to == node && it.share > 1.0 - VISIBLE_FRACTION
         });
         flights.iter_mut().for_each(|flight| flight.is_lost = false);
     }
@@ -226,7 +227,8 @@ fn listed_events<'a>(input: &'a Input<'_>, option: &'a str) -> impl Iterator<Ite
 /// since.
 fn latest(input: &Input<'_>, node: NodeId, option: &str) -> Option<EventId> {
     let trace = input.trace();
-    let event = listed_events(input, option).find(|it| trace.node(*it) == node && trace.message(*it).is_none())?;
+    let event =
+        listed_events(input, option).find(|it| trace.node(*it) == node && trace.message(*it).is_none())?;
     let mut later = trace.events_from(event.index());
     (!later.any(|it| (trace.node(it), trace.kind(it)) == (node, EventKind::Crash))).then_some(event)
 }

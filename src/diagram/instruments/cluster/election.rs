@@ -6,7 +6,7 @@ use lightcone_engine::sim::{EventKind, NodeCard, NodeStatus, Note, NoteKind};
 use lightcone_words::say;
 
 use super::board::{ClusterBuilder, Paint, WAITING};
-use super::shelf::{shows_whole_logs, log};
+use super::shelf::{log, shows_whole_logs};
 use crate::instruments::Input;
 use crate::shape::{Font, Point};
 use crate::source::lost_at;

@@ -67,7 +67,13 @@ impl ChipPlacer {
             let line = [pipe.hubs.0].into_iter().chain(inner).chain([pipe.hubs.1]);
             lines.push((pipe.nodes.into(), line.collect()));
         }
-        Self { taken: board.pen.text_boxes().collect(), stopped: Vec::new(), avoided, lines, parked: Vec::new() }
+        Self {
+            taken: board.pen.text_boxes().collect(),
+            stopped: Vec::new(),
+            avoided,
+            lines,
+            parked: Vec::new(),
+        }
     }
 
     /// Returns the areas that a chip on the link `pipe` must not cover.
@@ -162,7 +168,10 @@ impl ChipPlacer {
             }
         }
         let is_nearest = own.0 + margin < other.0;
-        (is_nearest && (own.1 < pipe.half_width - 0.6 * margin || 2.5 * own.0 < other.0), other.1 < pipe.half_width)
+        (
+            is_nearest && (own.1 < pipe.half_width - 0.6 * margin || 2.5 * own.0 < other.0),
+            other.1 < pipe.half_width,
+        )
     }
 }
 

@@ -5,12 +5,12 @@ use lightcone_engine::sim::{EntryState, Item, NodeCard, NodeStatus, NoteKind};
 use lightcone_words::say;
 
 use super::board::{ClusterBuilder, GOOD, Paint, WAITING};
-use super::election::{self, VOTE_REQUESTS, GRANTS, REFUSES, led_term, leader_intervals};
+use super::election::{self, GRANTS, REFUSES, VOTE_REQUESTS, leader_intervals, led_term};
 use super::seats::{RaftLayout, Side};
-use super::shelf::{self, shows_whole_logs, is_write, log};
+use super::shelf::{self, is_write, log, shows_whole_logs};
 use super::{pass, traffic};
 use crate::instruments::{Input, Instrument};
-use crate::network::large::{MessageStyle, MessageShape};
+use crate::network::large::{MessageShape, MessageStyle};
 use crate::network::{wall, zigzag};
 use crate::shape::Point;
 use crate::stage::widgets;
@@ -78,7 +78,9 @@ pub(super) fn draw(input: &Input<'_>, count: usize, pass_ends: Option<Duration>)
             (flight.name.from, trace.sent(flight.message).map_or("", |it| trace.label_word(it)));
         !board.blocks(from, flight.name.to)
             || label == "AppendEntries"
-            || seats.is_ring && VOTE_REQUESTS.contains(&label) && 2 * shelf::reachable_count(&board, from, &servers) <= count
+            || seats.is_ring
+                && VOTE_REQUESTS.contains(&label)
+                && 2 * shelf::reachable_count(&board, from, &servers) <= count
     });
     let has_writes = servers.iter().flat_map(|card| log(input, card.node)).any(|it| is_write(&it.command));
     let is_refusal = |label: &str| REFUSES.contains(&label) || label == "rejected";
@@ -90,7 +92,9 @@ pub(super) fn draw(input: &Input<'_>, count: usize, pass_ends: Option<Duration>)
     traffic::draw(&mut board, &flights, |label, chip| match chip.text.as_str() {
         _ if are_dots && is_refusal(label) => MessageStyle::plain("", MessageShape::Reply, Tone::Ink),
         // No-op entries before the first write are shown as heartbeats.
-        "no-op" if !has_writes && !shows_whole_logs(input) => message_style(label, &Item::new("heartbeat"), seats.is_ring),
+        "no-op" if !has_writes && !shows_whole_logs(input) => {
+            message_style(label, &Item::new("heartbeat"), seats.is_ring)
+        }
         _ => message_style(label, chip, seats.is_ring),
     });
     if seats.is_ring {

@@ -6,7 +6,7 @@ use lightcone_engine::sim::{EntryState, LogEntry, NodeCard, NodeStatus, Widget};
 use lightcone_words::say;
 
 use super::board::{ClusterBuilder, GOOD, Paint, WAITING};
-use super::election::{self, led_term, leader_intervals};
+use super::election::{self, leader_intervals, led_term};
 use super::seats::{GAP, RaftLayout, Side};
 use crate::instruments::{Input, Rect, commits};
 use crate::shape::{Font, Point, Style};
@@ -135,7 +135,11 @@ fn status_text(board: &ClusterBuilder<'_>, card: &NodeCard, servers: &[&NodeCard
         _ if servers.len() < total => None,
         _ if is_stranded && !is_pending => Some((say!("protocol.reaches", reached, total), Tone::Lost)),
         // Below a log, election votes would be misread as votes for an entry.
-        Some(_) if !shows_whole_logs(board.input) && servers.iter().any(|server| last(server.node).is_some()) => None,
+        Some(_)
+            if !shows_whole_logs(board.input) && servers.iter().any(|server| last(server.node).is_some()) =>
+        {
+            None
+        }
         Some((votes, total)) if is_pre_vote => Some((say!("protocol.pre-votes", votes, total), tone(votes))),
         Some((votes, total)) => Some((say!("logs.votes", votes, total), tone(votes))),
         None if acknowledged == 0 || copies == total && !is_pending => {
@@ -150,11 +154,16 @@ fn status_text(board: &ClusterBuilder<'_>, card: &NodeCard, servers: &[&NodeCard
 
 /// Draws a server's log, with each overwritten entry below its index. Returns the log's right edge, or `None`
 /// if no server has entries to show.
-fn cells(board: &mut ClusterBuilder<'_>, card: &NodeCard, servers: &[&NodeCard], seats: &RaftLayout) -> Option<f64> {
+fn cells(
+    board: &mut ClusterBuilder<'_>,
+    card: &NodeCard,
+    servers: &[&NodeCard],
+    seats: &RaftLayout,
+) -> Option<f64> {
     let (input, node, radius) = (board.input, card.node, board.radius);
     let entries = || servers.iter().flat_map(|server| LogEntry::with_indices(log(input, server.node)));
-    let shown =
-        entries().filter(|(_, entry)| (shows_whole_logs(input) || is_write(&entry.command)) && board.shows("log"));
+    let shown = entries()
+        .filter(|(_, entry)| (shows_whole_logs(input) || is_write(&entry.command)) && board.shows("log"));
     let start = shown.map(|(index, _)| index).min()?;
     let length = entries().map(|(index, _)| index + 1).max().unwrap_or(0);
     let has_stripes = shows_whole_logs(input) && length > seats.cells;
@@ -175,7 +184,9 @@ fn cells(board: &mut ClusterBuilder<'_>, card: &NodeCard, servers: &[&NodeCard],
     (first..length)
         .for_each(|index| board.pen.rect(cell(index, 0.0), 8.0, Style::fill(Tone::Lane).faint(0.12)));
     let font = if radius >= 62.0 { Font::Huge } else { Font::bold(0.55 * radius) };
-    for (index, entry) in LogEntry::with_indices(log(input, node)).filter(|(index, _)| *index >= first - stripes) {
+    for (index, entry) in
+        LogEntry::with_indices(log(input, node)).filter(|(index, _)| *index >= first - stripes)
+    {
         let (class, paint, lower) = match entry.state {
             EntryState::Committed => ("cluster-committed", Paint::Filled, 0.0),
             EntryState::Stored => ("cluster-stored", Paint::Dashed, 0.0),
@@ -221,7 +232,8 @@ fn confirmed(board: &mut ClusterBuilder<'_>, node: NodeId, side: Side) -> Option
     for event in trace.events().filter(|event| trace.node(*event) == node) {
         match trace.label_word(event) {
             CONFIRMS => {
-                let reign = leader_intervals(input).filter(|it| it.node == node && it.from <= trace.at(event)).last();
+                let reign =
+                    leader_intervals(input).filter(|it| it.node == node && it.from <= trace.at(event)).last();
                 all.push((reign.and_then(|it| it.number).unwrap_or(0), false));
             }
             UNDOES => {

@@ -12,7 +12,7 @@ use crate::hit::Hit;
 use crate::instruments::flight;
 use crate::instruments::{Action, Input, Rect, Target};
 use crate::is_left_out;
-use crate::network::large::{MessageStyle, MessageShape, Pipe};
+use crate::network::large::{MessageShape, MessageStyle, Pipe};
 use crate::shape::{Figure, Point};
 use crate::source::lost_at;
 use crate::theme::Tone;
@@ -87,7 +87,11 @@ fn has_fields(input: &Input<'_>) -> bool {
 ///
 /// `look` chooses a message's style from its label (without the number) and its chip. A style with empty text
 /// means a heartbeat or a heartbeat reply.
-pub(super) fn draw(board: &mut ClusterBuilder<'_>, flights: &[Flight], look: impl Fn(&str, &Item) -> MessageStyle) {
+pub(super) fn draw(
+    board: &mut ClusterBuilder<'_>,
+    flights: &[Flight],
+    look: impl Fn(&str, &Item) -> MessageStyle,
+) {
     let (input, cards) = (board.input, board.cards());
     let (trace, font) = (input.trace(), if input.is_narrow() { board.small_font() } else { board.font() });
     let status = |node| cards.iter().find(|card| card.node == node).map(|card| card.status);
@@ -118,7 +122,8 @@ pub(super) fn draw(board: &mut ClusterBuilder<'_>, flights: &[Flight], look: imp
         let (pipe, text) = (board.pipe_between(name.from, name.to), style.text.clone());
         let is_tappable =
             input.is_network && input.taps.is_empty() && !has_fields(input) && state != State::Arrived;
-        let chip = Chip { style, font, state, is_tappable, at: Point::default(), direction: pipe.heading(share) };
+        let chip =
+            Chip { style, font, state, is_tappable, at: Point::default(), direction: pipe.heading(share) };
         let meets_other =
             flights.iter().any(|other| (other.name.to, other.name.from) == (name.from, name.to));
         let above = if meets_other { passing_offset(board, &pipe, &chip) } else { 0.0 };
@@ -166,7 +171,13 @@ fn passing_offset(board: &ClusterBuilder<'_>, pipe: &Pipe, chip: &Chip) -> f64 {
 }
 
 /// Positions a message chip, draws its trail, and returns the positioned chip.
-fn place(board: &mut ClusterBuilder<'_>, parking: &mut ChipPlacer, pipe: &Pipe, chip: &Chip, wanted: PreferredPosition) -> Chip {
+fn place(
+    board: &mut ClusterBuilder<'_>,
+    parking: &mut ChipPlacer,
+    pipe: &Pipe,
+    chip: &Chip,
+    wanted: PreferredPosition,
+) -> Chip {
     let is_under_way = chip.state == State::UnderWay;
     let moves = chip.style.text.is_empty() || is_under_way && !board.input.view.speaks;
     // The detour around a coordinator is wide, so a chip would jump if it left the detour when the run stops.
@@ -182,7 +193,13 @@ fn place(board: &mut ClusterBuilder<'_>, parking: &mut ChipPlacer, pipe: &Pipe, 
 }
 
 /// Positions a chip that is stationary or shown in a still picture, and draws its trail.
-fn resting(board: &mut ClusterBuilder<'_>, parking: &mut ChipPlacer, pipe: &Pipe, chip: &Chip, wanted: PreferredPosition) -> Chip {
+fn resting(
+    board: &mut ClusterBuilder<'_>,
+    parking: &mut ChipPlacer,
+    pipe: &Pipe,
+    chip: &Chip,
+    wanted: PreferredPosition,
+) -> Chip {
     let share = match chip.state {
         // The end of a curved link is too close to the straight link.
         State::Arrived if pipe.bow != 0.0 => 0.75,
@@ -197,7 +214,8 @@ fn resting(board: &mut ClusterBuilder<'_>, parking: &mut ChipPlacer, pipe: &Pipe
             pipe.point(own, 0.0).moved(part * (chip.at.x - foot.x), part * (chip.at.y - foot.y))
         };
         // Start the trail after the last text that it would cross.
-        let is_clear = |own: &f64| *own > 0.0 && !board.pen.overlaps_text(Rect::around(spot(*own), (side, side)));
+        let is_clear =
+            |own: &f64| *own > 0.0 && !board.pen.overlaps_text(Rect::around(spot(*own), (side, side)));
         let start =
             (0..10).map(|nth| share - 0.05 * f64::from(nth)).take_while(is_clear).last().unwrap_or(share);
         board.pen.figure(chip.style.trail(share, chip.font, |own| spot(own.max(start))));
@@ -206,7 +224,13 @@ fn resting(board: &mut ClusterBuilder<'_>, parking: &mut ChipPlacer, pipe: &Pipe
 }
 
 /// Returns a moving chip positioned on its detour, and its trail.
-fn moving(board: &ClusterBuilder<'_>, parking: &ChipPlacer, pipe: &Pipe, chip: Chip, wanted: PreferredPosition) -> (Chip, Figure) {
+fn moving(
+    board: &ClusterBuilder<'_>,
+    parking: &ChipPlacer,
+    pipe: &Pipe,
+    chip: Chip,
+    wanted: PreferredPosition,
+) -> (Chip, Figure) {
     let extent = chip.extent();
     let beside =
         |share, aside: f64| board.inside(pipe.point(pipe.inset(share, extent), wanted.above + aside), extent);

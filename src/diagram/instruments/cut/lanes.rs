@@ -125,8 +125,9 @@ impl Cut {
             cut.lanes.push(Lane { named, ..cut.lane(input, nth, node, &start) });
         }
         for flight in &mut cut.flights {
-            let is_inside =
-                |lane: &Lane, event| lane.marks[..lane.marks_before_cut()].last() >= Some(&axis_position(input, event));
+            let is_inside = |lane: &Lane, event| {
+                lane.marks[..lane.marks_before_cut()].last() >= Some(&axis_position(input, event))
+            };
             flight.is_sent = is_inside(&cut.lanes[flight.from], flight.sent);
             flight.is_received = flight.received.is_some_and(|it| is_inside(&cut.lanes[flight.to], it));
             flight.crossing = match (flight.is_sent, flight.is_received) {
@@ -160,7 +161,10 @@ impl Cut {
         let (from, to) = self.span();
         let (first, last) = (marks.partition_point(|&it| it <= from), marks.partition_point(|&it| it < to));
         let stops = (first..last).map(|it| (UNITS_PER_MARK * (it as i64 + 1), self.x(marks[it])));
-        let ends = [(UNITS_PER_MARK * first as i64, self.x(from)), (UNITS_PER_MARK * (last as i64 + 1) - 1, self.x(to))];
+        let ends = [
+            (UNITS_PER_MARK * first as i64, self.x(from)),
+            (UNITS_PER_MARK * (last as i64 + 1) - 1, self.x(to)),
+        ];
         let track: Vec<(i64, f64)> = [ends[0]].into_iter().chain(stops).chain([ends[1]]).collect();
         let mut lane = Lane { node, marks, track, value: 0, x: 0.0, named: None };
         let moved = input.positions.get(&lane.handle_name()).copied();
@@ -189,7 +193,8 @@ impl Cut {
         let x = if is_moved { before.midpoint(after) } else { self.x(at(count).unwrap_or(to)) };
         let x = x.min(after - clear).max(before + clear);
         let share = (x - before) / (after - before).max(1e-9);
-        UNITS_PER_MARK * inside as i64 + ((share * UNITS_PER_MARK as f64).round() as i64).clamp(0, UNITS_PER_MARK - 1)
+        UNITS_PER_MARK * inside as i64
+            + ((share * UNITS_PER_MARK as f64).round() as i64).clamp(0, UNITS_PER_MARK - 1)
     }
 }
 
@@ -224,10 +229,13 @@ fn scale(input: &Input<'_>, flights: &[Flight], now: f64) -> Vec<(f64, f64)> {
             vec![window.from, to + (to - window.from) * 0.1]
         }
         None => {
-            let first =
-                flights.len().checked_sub(MAX_MESSAGES).map_or(f64::MIN, |it| axis_position(input, flights[it].sent));
+            let first = flights
+                .len()
+                .checked_sub(MAX_MESSAGES)
+                .map_or(f64::MIN, |it| axis_position(input, flights[it].sent));
             let ends = flights.iter().flat_map(|it| [Some(it.sent), it.received]).flatten();
-            let mut places: Vec<f64> = ends.map(|it| axis_position(input, it)).filter(|&it| it >= first).collect();
+            let mut places: Vec<f64> =
+                ends.map(|it| axis_position(input, it)).filter(|&it| it >= first).collect();
             places.order_by(f64::total_cmp);
             places.dedup();
             let (from, to) =

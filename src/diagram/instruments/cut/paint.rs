@@ -235,7 +235,14 @@ impl Painter<'_> {
     /// Draws boxed text at the best free candidate position. `tones` holds the fill, border and text colours.
     ///
     /// If no position is free, the text is omitted unless `is_needed`, in which case it takes the first.
-    fn tag(&mut self, positions: &[Point], text: &str, font: Font, tones: (Tone, Tone, Tone), is_needed: bool) {
+    fn tag(
+        &mut self,
+        positions: &[Point],
+        text: &str,
+        font: Font,
+        tones: (Tone, Tone, Tone),
+        is_needed: bool,
+    ) {
         let (width, height) = tag_extent(text, font);
         let inside = |at: &Point| {
             let x = at.x.min(self.input.view.width - width / 2.0 - 2.5).max(width / 2.0 + 2.5);
@@ -244,9 +251,12 @@ impl Painter<'_> {
         let mut field = self.pen.field();
         self.taken.iter().for_each(|area| field.fill(*area));
         let positions = Vec::from_iter(positions.iter().map(|at| inside(at).middle()));
-        let wish = LabelRequest { size: (width, height), arrows: self.owner.as_slice(), ..LabelRequest::default() };
-        let free =
-            field.best(&wish, &positions).map(|(at, _)| at).or(positions.first().copied().filter(|_| is_needed));
+        let wish =
+            LabelRequest { size: (width, height), arrows: self.owner.as_slice(), ..LabelRequest::default() };
+        let free = field
+            .best(&wish, &positions)
+            .map(|(at, _)| at)
+            .or(positions.first().copied().filter(|_| is_needed));
         let Some(rect) = free.map(|at| Rect::around(at, wish.size)) else { return };
         let round = if tones.0 == Tone::Panel { height / 2.0 } else { 6.0 };
         self.pen.rect(rect, round, Style::fill(tones.0).edged(tones.1, 1.5));
@@ -322,7 +332,10 @@ impl Painter<'_> {
         {
             let rect = Rect::new(left, 3.0, Font::Aside.width(text), 18.0);
             let is_on_its_side = if text == before { rect.right() < x } else { x < left };
-            if is_on_its_side && !self.is_undetermined() && !self.taken.iter().any(|other| other.overlaps(rect)) {
+            if is_on_its_side
+                && !self.is_undetermined()
+                && !self.taken.iter().any(|other| other.overlaps(rect))
+            {
                 let (x, anchor) =
                     if text == before { (left, Anchor::Start) } else { (rect.right(), Anchor::End) };
                 self.pen.text(Point::new(x, rect.middle().y), text, Font::Aside, Tone::Ink, anchor);

@@ -7,7 +7,7 @@ use lightcone_words::say;
 
 use super::excerpt::{Bar, Excerpt, Gap, SLOT};
 use super::points::{Replay, handle_name};
-use super::{label, format_value};
+use super::{format_value, label};
 use crate::instruments::pen::Pen;
 use crate::instruments::{Direction, Effect, Handle, Input, Rect};
 use crate::shape::{Anchor, Font, Point, Style};
@@ -140,7 +140,9 @@ impl Painter<'_> {
                 Some(&client) => {
                     let line = Style::line(Tone::Lane, 1.0).faint(0.6);
                     self.pen.line(Point::new(left, at.y), Point::new(right, at.y), line);
-                    if let Some(card) = self.input.cards.get(client.index()).filter(|_| self.bar_height > 36.0) {
+                    if let Some(card) =
+                        self.input.cards.get(client.index()).filter(|_| self.bar_height > 36.0)
+                    {
                         self.pen.icon(card.icon, Point::new(at.x, at.y - 10.0), self.bar_height * 0.8);
                         at.y += self.bar_height * 0.4;
                     }
@@ -262,8 +264,10 @@ impl Painter<'_> {
             for (nth, (from, value)) in values.iter().enumerate() {
                 let (left, right) =
                     (self.x(*from), self.x(values.get(nth + 1).map_or(self.excerpt.end, |it| it.0)));
-                let (tone, rect) =
-                    (tone(value.as_deref()), Rect::new(left, y - self.bar_height / 2.0, right - left, self.bar_height));
+                let (tone, rect) = (
+                    tone(value.as_deref()),
+                    Rect::new(left, y - self.bar_height / 2.0, right - left, self.bar_height),
+                );
                 self.pen.rect(rect, 0.0, Style::fill(tone.filling()).edged(tone, 1.5));
                 // Draw the value in the widest gap between the vertical lines.
                 let points =
@@ -317,8 +321,10 @@ impl Painter<'_> {
         let read = bar.action.and_then(Action::found).map(|value| self.excerpt.history.text(value));
         let [read, held] =
             [read, self.replay.found[nth].as_deref()].map(|it| Font::Bold.truncate(&format_value(it), 70.0));
-        let text = say!("register.contradicts", read, key = Font::Bold.truncate(self.key(bar.key), 60.0), held);
-        let font = if self.is_narrow || self.pitch - self.bar_height < 36.0 { Font::Badge } else { Font::Alarm };
+        let text =
+            say!("register.contradicts", read, key = Font::Bold.truncate(self.key(bar.key), 60.0), held);
+        let font =
+            if self.is_narrow || self.pitch - self.bar_height < 36.0 { Font::Badge } else { Font::Alarm };
         let (width, height) = font.extent(&text);
         let x = mark.x.min(self.input.view.width - width / 2.0 - 2.0).max(width / 2.0 + 2.0);
         let at = Point::new(x, mark.y + (self.bar_height + height) / 2.0 + 4.0);

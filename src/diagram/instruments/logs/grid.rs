@@ -37,7 +37,8 @@ impl Grid {
             true => (30.0, 124.0, 24.0, 15.5, 76.0),
             false => ((0.14 * width).min(128.0), (0.28 * width).clamp(200.0, 270.0), 36.0, 35.0, 200.0),
         };
-        let shares = (cluster.servers.len() as f64 + CLIENT_ROW_RATIO * cluster.clients.len() as f64).max(1.0);
+        let shares =
+            (cluster.servers.len() as f64 + CLIENT_ROW_RATIO * cluster.clients.len() as f64).max(1.0);
         let has_legend = (height - top - 60.0) / shares >= 48.0;
         let room = height - top - if has_legend { 60.0 } else { 36.0 };
         let (step, gap) = (
@@ -48,7 +49,8 @@ impl Grid {
             (width - gutter - if is_narrow { 4.0 } else { 14.0 }, top + (room - step * shares) / 2.0);
         let area = Rect::new(gutter, y, wide, step * shares - gap);
         let servers = cluster.servers.iter().map(|it| (it.card.node, step));
-        let all: Vec<_> = servers.chain(cluster.clients.iter().map(|it| (it.node, CLIENT_ROW_RATIO * step))).collect();
+        let all: Vec<_> =
+            servers.chain(cluster.clients.iter().map(|it| (it.node, CLIENT_ROW_RATIO * step))).collect();
         let nodes = input.nodes().into_iter().filter_map(|node| all.iter().copied().find(|it| it.0 == node));
         let rows = nodes.map(|(node, step)| {
             y += step;

@@ -74,8 +74,11 @@ fn term_circle(grid: &Grid, head: Rect) -> (Point, f64) {
 fn headings(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, term: &str) {
     pen.class("log-heading");
     let small = if grid.is_narrow { Font::Small } else { Font::Body };
-    let font =
-        largest_fitting_font(&grid.visible_indices().end.to_string(), grid.pitch - 2.0, if grid.is_narrow { 15.0 } else { 20.0 });
+    let font = largest_fitting_font(
+        &grid.visible_indices().end.to_string(),
+        grid.pitch - 2.0,
+        if grid.is_narrow { 15.0 } else { 20.0 },
+    );
     let word = small.width(say!("logs.index")) + 4.0;
     let has_room = |place: usize| word + font.width(&(place + 1).to_string()) <= grid.pitch;
     let (y, lower) = match (cluster.single.is_some() || has_room(grid.first), grid.is_narrow) {
@@ -173,7 +176,13 @@ fn head(pen: &mut Pen, grid: &Grid, head: Rect, server: &Server<'_>, shows_vote:
         pen.class("log-term");
         let (tone, text) = (Tone::conversation(term), term.to_string());
         pen.circle(circle, size, Style::fill(tone.filling()).edged(tone, 1.5));
-        pen.text(circle, &text, largest_fitting_font(&text, 1.7 * size, 1.25 * size), ON_FILL, Anchor::Middle);
+        pen.text(
+            circle,
+            &text,
+            largest_fitting_font(&text, 1.7 * size, 1.25 * size),
+            ON_FILL,
+            Anchor::Middle,
+        );
     }
 }
 
@@ -251,8 +260,10 @@ fn log(pen: &mut Pen, grid: &Grid, row: Rect, server: &Server<'_>, term: &str) {
             pen.class("log-stamp");
             let (long, room) = (say!("logs.stamp", stamp), cell.width - 4.0);
             let text = if Font::Small.width(&long) <= room { &long } else { stamp };
-            let (font, at) =
-                (largest_fitting_font(text, room, STAMP - 2.0), Point::new(cell.middle().x, rest.bottom() + 3.0));
+            let (font, at) = (
+                largest_fitting_font(text, room, STAMP - 2.0),
+                Point::new(cell.middle().x, rest.bottom() + 3.0),
+            );
             pen.text(at, &font.truncate(text, room), font, ink, Anchor::Middle);
         }
     }
@@ -265,7 +276,8 @@ fn log(pen: &mut Pen, grid: &Grid, row: Rect, server: &Server<'_>, term: &str) {
     }
     pen.class("log-value");
     if let Some(value) = server.value.as_ref().filter(|it| !it.is_empty()) {
-        let (font, at) = (largest_fitting_font(value, grid.value - 8.0, 24.0), row.right() - grid.value / 2.0);
+        let (font, at) =
+            (largest_fitting_font(value, grid.value - 8.0, 24.0), row.right() - grid.value / 2.0);
         pen.text(
             Point::new(at, row.middle().y),
             &font.truncate(value, grid.value - 8.0),
@@ -283,10 +295,17 @@ fn entry_text(pen: &mut Pen, cell: Rect, entry: &LogEntry, word: Option<&str>, i
         pen.text(Point::new(x, y), &font.truncate(text, room + 3.0), font, ink, anchor);
     };
     if word.is_none() {
-        put(at.x, at.y, &entry.command, largest_fitting_font(&entry.command, room, 0.6 * cell.height), Anchor::Middle);
+        put(
+            at.x,
+            at.y,
+            &entry.command,
+            largest_fitting_font(&entry.command, room, 0.6 * cell.height),
+            Anchor::Middle,
+        );
     } else if cell.width >= Font::Huge.width(&term) + Font::Large.width(&entry.command) + 44.0 {
         let (has_word, x) = (cell.height >= 54.0, cell.x + 16.0);
-        let (font, y) = (largest_fitting_font(&term, room, cell.height - 6.0), if has_word { at.y + 8.0 } else { at.y });
+        let (font, y) =
+            (largest_fitting_font(&term, room, cell.height - 6.0), if has_word { at.y + 8.0 } else { at.y });
         if has_word {
             put(x, y - 23.0, word.unwrap_or_default(), Font::Small, Anchor::Start);
         }
@@ -375,7 +394,13 @@ fn client(pen: &mut Pen, grid: &Grid, row: Rect, card: &NodeCard, absent: &[Stri
     let x = row.x + if grid.is_narrow { 19.0 } else { 42.0 };
     pen.icon(card.icon, Point::new(x, y), side);
     let font = if grid.is_narrow { Font::Bold } else { Font::Title };
-    pen.text(Point::new(2.0 * x - row.x, y), &font.truncate(&card.name, 84.0), font, Tone::Ink, Anchor::Start);
+    pen.text(
+        Point::new(2.0 * x - row.x, y),
+        &font.truncate(&card.name, 84.0),
+        font,
+        Tone::Ink,
+        Anchor::Start,
+    );
     let rows = card.rows.iter().filter(|row| absent.iter().all(|label| label != row.label.as_str()));
     let values = rows.filter(|it| matches!(&it.widget, Widget::Value(item) if !item.text.is_empty()));
     let label = |label: &str| translate_formatted(lightcone_engine::label(label)).into_owned();

@@ -121,8 +121,10 @@ fn message(
     let moved = |by: f64| Rect::around(Point::new(x, at.y + by), size);
     let mut nearby = (0..20).flat_map(|nth| [-2.0, 2.0].map(|step| moved(step * f64::from(nth))));
     let rests_on_log = input.view.speaks && flight.index.is_some();
-    let label =
-        rests_on_log.then(|| nearby.find(|area| !pen.overlaps_text(*area))).flatten().unwrap_or_else(|| moved(0.0));
+    let label = rests_on_log
+        .then(|| nearby.find(|area| !pen.overlaps_text(*area)))
+        .flatten()
+        .unwrap_or_else(|| moved(0.0));
     if is_quiet || labels.iter().any(|other| other.area.overlaps(label)) {
         let fill = if is_reply { Tone::Panel } else { flight.tone.filling() };
         at.x = at.x.max(8.0);

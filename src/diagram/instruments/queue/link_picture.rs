@@ -149,7 +149,13 @@ impl Picture<'_> {
         }
         self.pen.icon(card.icon, Point::new(middle.x, y - 12.0 - size / 2.0), size);
         let tone = if is_harmed { Tone::Lost } else { Tone::Ink };
-        self.pen.text(Point::new(middle.x, y), &font.truncate(&card.name, area.width), font, tone, Anchor::Middle);
+        self.pen.text(
+            Point::new(middle.x, y),
+            &font.truncate(&card.name, area.width),
+            font,
+            tone,
+            Anchor::Middle,
+        );
         self.targets.push(card_target(card, area));
     }
 

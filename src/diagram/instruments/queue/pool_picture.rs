@@ -125,7 +125,13 @@ fn draw_backend(pen: &mut Pen, backend: &Backend<'_>, area: Rect, font: Font) {
     }
     for (text, tone, side) in [(backend.card.name.as_str(), Tone::Ink, -0.62), (backend.state(), tone, 0.62)]
     {
-        pen.text(Point::new(x, y + side * font.size()), &font.truncate(text, free), font, tone, Anchor::Middle);
+        pen.text(
+            Point::new(x, y + side * font.size()),
+            &font.truncate(text, free),
+            font,
+            tone,
+            Anchor::Middle,
+        );
     }
 }
 
@@ -161,7 +167,13 @@ fn draw_front(pen: &mut Pen, name: &str, pool: &Pool<'_>, area: Rect, font: Font
     for (text, tone, y) in
         [(name, Tone::Ink, grid.y - font.size()), (&free, tone, grid.bottom() + font.size())]
     {
-        pen.text(Point::new(area.middle().x, y), &font.truncate(text, area.width), font, tone, Anchor::Middle);
+        pen.text(
+            Point::new(area.middle().x, y),
+            &font.truncate(text, area.width),
+            font,
+            tone,
+            Anchor::Middle,
+        );
     }
 }
 

@@ -238,7 +238,13 @@ impl<'a> Picture<'a> {
         };
         let font = if self.is_narrow { Font::Bold } else { Font::Larger };
         let above_senders = self.room.middle().y - if self.is_narrow { 34.0 } else { 62.0 };
-        self.pen.text(Point::new(x, above_senders), &font.truncate(text, 2.0 * x), font, tone, Anchor::Middle);
+        self.pen.text(
+            Point::new(x, above_senders),
+            &font.truncate(text, 2.0 * x),
+            font,
+            tone,
+            Anchor::Middle,
+        );
     }
 
     /// Returns the point towards which rejected requests fall.
@@ -266,7 +272,13 @@ impl<'a> Picture<'a> {
             (width - 1.3 * slot, if self.is_narrow { 34.0 } else { (0.4 * room.height).min(64.0) });
         let (x, y, font) = (area.right() - free / 2.0, room.middle().y + 4.0, self.font());
         self.pen.icon(server.card.icon, Point::new(x, y - 12.0 - size / 2.0), size);
-        self.pen.text(Point::new(x, y), &font.truncate(&server.card.name, free), font, Tone::Ink, Anchor::Middle);
+        self.pen.text(
+            Point::new(x, y),
+            &font.truncate(&server.card.name, free),
+            font,
+            Tone::Ink,
+            Anchor::Middle,
+        );
         let (state, tone) = match (server.card.status, server.capacity) {
             (NodeStatus::Down, _) => (say!("queue.down").to_owned(), Tone::Lost),
             (_, None) => return area,

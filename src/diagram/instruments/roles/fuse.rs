@@ -129,7 +129,13 @@ fn draw_bar(
         pen.rect(whole, height / 2.0, Style::fill(Tone::Stage(Colour::White)));
         pen.rect(burnt, height / 2.0, Style::fill(TONE.filling()));
         pen.rect(whole, height / 2.0, Style::line(TONE, 1.5));
-        draw_fitted_text(pen, whole, &say!("roles.timeout", time = length), Font::Title, Tone::Stage(Colour::OnFill));
+        draw_fitted_text(
+            pen,
+            whole,
+            &say!("roles.timeout", time = length),
+            Font::Title,
+            Tone::Stage(Colour::OnFill),
+        );
         if time.now < due {
             for (shape, style) in icons::flame(Point::new(burnt.right(), burnt.y - 4.0), height / 28.0) {
                 pen.shape(shape, style);

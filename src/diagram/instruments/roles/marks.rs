@@ -76,7 +76,8 @@ pub(super) fn partitions(pen: &mut Pen, rows: &Rows<'_>) -> Vec<Rect> {
             let is_parted = span.nodes.contains(&pair[0].0) != span.nodes.contains(&pair[1].0);
             let Some(gap) = rows.gap(index).filter(|_| is_parted) else { continue };
             // The middle of a wide gap is reserved for the overlap's duration.
-            let lift = if rows.roles.shows_overlap_total { (gap.height / 2.0).min(14.0) } else { gap.height / 2.0 };
+            let lift =
+                if rows.roles.shows_overlap_total { (gap.height / 2.0).min(14.0) } else { gap.height / 2.0 };
             let wall = Rect::new(left, gap.bottom() - lift - 6.0, right - left, 12.0);
             pen.rect(wall, 3.0, Style::fill(Tone::Panel).edged(Tone::Lost, 1.2));
             pen.hatch(wall, Tone::Lost);

@@ -11,7 +11,9 @@ use crate::hit::Hit;
 use crate::instruments::pen::{Pen, curve};
 use crate::instruments::timeline::{self, Flight};
 use crate::instruments::{Action, Direction, Effect, Handle, Input, Instrument, Rect, Target};
-use crate::label_placement::{AMBIGUOUS_COST, MISLEADING_COST, LabelPlacer, Obstacle, LabelRequest, beside_arrow};
+use crate::label_placement::{
+    AMBIGUOUS_COST, LabelPlacer, LabelRequest, MISLEADING_COST, Obstacle, beside_arrow,
+};
 use crate::shape::{Font, Point, Style};
 use crate::source::flight_time;
 use crate::theme::{Colour, Tone};
@@ -229,8 +231,11 @@ impl Label {
                 let size = (Font::Value.width(&self.text) + 42.0, 30.0);
                 let (field, places) =
                     (self.field(pen, rows, taken), GRIPS.map(|share| from.toward(to, share)));
-                let wish = LabelRequest { size, arrows: &[Hit::Message(message, 0)], ..LabelRequest::default() };
-                let at = self.place(pen, (rows, &field), &wish, &places, taken, MISLEADING_COST).unwrap_or(places[0]);
+                let wish =
+                    LabelRequest { size, arrows: &[Hit::Message(message, 0)], ..LabelRequest::default() };
+                let at = self
+                    .place(pen, (rows, &field), &wish, &places, taken, MISLEADING_COST)
+                    .unwrap_or(places[0]);
                 // The handle moves with the nearest point of its arrow.
                 let away = |share: &f64| from.toward(to, *share).distance(at);
                 let share = GRIPS.into_iter().min_by(|a, b| away(a).total_cmp(&away(b))).unwrap_or(GRIPS[0]);
@@ -295,16 +300,21 @@ impl Label {
     ) -> Option<Point> {
         let (from, to) = self.line;
         let beside = self.message.map(|_| beside_arrow(from, to, request.size)).unwrap_or_default();
-        let near = field.best(request, &[positions, &beside].concat()).filter(|(_, cost)| *cost < MISLEADING_COST);
+        let near =
+            field.best(request, &[positions, &beside].concat()).filter(|(_, cost)| *cost < MISLEADING_COST);
         let led = || {
             let feet = [0.5, 0.35, 0.65, 0.2, 0.8].map(|share| from.toward(to, share));
             let tracks = rows.tracks.iter().map(|(_, track)| track.grown(0.0, -3.0));
             let labels = Vec::from_iter(pen.text_boxes().chain(taken.iter().copied()).chain(tracks));
-            let (at, foot, _) = field.best_with_leader(request, &feet, &labels, limit).filter(|_| self.message.is_some())?;
+            let (at, foot, _) =
+                field.best_with_leader(request, &feet, &labels, limit).filter(|_| self.message.is_some())?;
             pen.leader(Rect::around(at, request.size), foot);
             Some(at)
         };
-        near.filter(|near| near.1 < AMBIGUOUS_COST).map(|near| near.0).or_else(led).or(near.map(|near| near.0))
+        near.filter(|near| near.1 < AMBIGUOUS_COST)
+            .map(|near| near.0)
+            .or_else(led)
+            .or(near.map(|near| near.0))
     }
 
     /// Draws the label as a chip with `text`. Returns its tap area, or `None` if it does not fit.

@@ -88,7 +88,8 @@ impl<'a> Roles<'a> {
         let tenures: Vec<Tenure> = notes.map(tenure).collect();
         let is_shared = spec.option("shared") == Some("yes");
         let overlaps = overlaps(&tenures, &|one, other| one != other && !is_shared);
-        let shows_overlap_total = stores.is_empty() && !is_shared && !input.absent.iter().any(|word| word == "figure");
+        let shows_overlap_total =
+            stores.is_empty() && !is_shared && !input.absent.iter().any(|word| word == "figure");
         Ok(Self {
             shows_overlap_total,
             threads: timeline::nodes(input, "threads")?.first().copied(),

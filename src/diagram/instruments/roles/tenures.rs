@@ -45,7 +45,10 @@ impl Rows<'_> {
         }
         if let Some(gap) = largest.filter(|_| self.roles.shows_overlap_total) {
             let has_wall = self.input.trace().spans().any(|span| span.kind == SpanKind::Partition);
-            self.draw_overlap_total(pen, Rect { height: gap.height - if has_wall { 24.0 } else { 0.0 }, ..gap });
+            self.draw_overlap_total(
+                pen,
+                Rect { height: gap.height - if has_wall { 24.0 } else { 0.0 }, ..gap },
+            );
         }
     }
 

@@ -64,8 +64,11 @@ impl Rows<'_> {
         pen.class("queued");
         for event in trace.events().filter(is_queued) {
             let sender = trace.sender(trace.message(event)?);
-            let y =
-                if self.index_of(sender) < self.index_of(node) { area.y + 2.0 } else { area.bottom() - side - 2.0 };
+            let y = if self.index_of(sender) < self.index_of(node) {
+                area.y + 2.0
+            } else {
+                area.bottom() - side - 2.0
+            };
             let style = Style::fill(self.tone(sender).unwrap_or(Tone::Lane).filling());
             pen.rect(Rect::new(self.time.x(trace.at(event)) - side / 2.0, y, side, side), 3.0, style);
         }

@@ -3,7 +3,7 @@
 
 use lightcone_words::say;
 
-use super::paint::{LINE, ON_FILL, fitted, draw_vote_box, vacant};
+use super::paint::{LINE, ON_FILL, draw_vote_box, fitted, vacant};
 use super::read::{Column, Poll, Vote, Voter};
 use crate::instruments::pen::Pen;
 use crate::instruments::{Input, Rect};

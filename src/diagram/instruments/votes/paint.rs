@@ -95,8 +95,7 @@ pub(super) fn all(pen: &mut Pen, poll: &Poll<'_>, input: &Input<'_>) -> Vec<Targ
                 brief::draw(pen, (poll, voter), column, area, input);
             } else {
                 // Without a tally, a short slot can extend into the tally's line.
-                let min =
-                    if column.tally(voter).is_none() { LOW_SEAT.min(area.height + LINE) } else { 0.0 };
+                let min = if column.tally(voter).is_none() { LOW_SEAT.min(area.height + LINE) } else { 0.0 };
                 let area = Rect { height: area.height.max(min), ..area };
                 seats(pen, (poll, voter), column, area, input, &mut targets);
             }
@@ -351,7 +350,13 @@ fn vote(pen: &mut Pen, vote: &Vote, seat: Rect, is_counted: bool, input: &Input<
     if let Some(note) = vote.note.as_ref().filter(|note| body.height >= 34.0 || is_long(note)) {
         let (font, up, rise) =
             if body.height >= 34.0 { (Font::Bold, 10.0, 8.0) } else { (Font::Small, 7.5, 6.0) };
-        pen.text(Point::new(middle.x, body.bottom() - up), &font.truncate(note, room), font, ink, Anchor::Middle);
+        pen.text(
+            Point::new(middle.x, body.bottom() - up),
+            &font.truncate(note, room),
+            font,
+            ink,
+            Anchor::Middle,
+        );
         middle.y -= rise;
     } else if let Some(note) = &vote.note {
         let note = Font::Small.truncate(note, 0.65 * room);

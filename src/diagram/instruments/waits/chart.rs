@@ -46,7 +46,8 @@ impl<'a> Chart<'a> {
         let first = waits.all.partition_point(|wait| wait.from < time.from);
         let shown = &waits.all[first.max(waits.all.len().saturating_sub(MAX_BARS))..];
         let common_timeout = waits.all.first().map_or(settings.timeout, |wait| wait.timeout);
-        let common_timeout = common_timeout.filter(|_| waits.all.iter().all(|wait| wait.timeout == common_timeout));
+        let common_timeout =
+            common_timeout.filter(|_| waits.all.iter().all(|wait| wait.timeout == common_timeout));
         let needs = |wait: &Wait| match wait.state {
             State::Answered | State::UnderWay => wait.timeout.max(Some(wait.length)),
             // A timeout that keeps doubling for a crashed node would flatten all other bars.
@@ -54,7 +55,8 @@ impl<'a> Chart<'a> {
             State::Endless | State::Unanswered => wait.timeout,
         };
         let longest = shown.iter().filter_map(needs).max().max(common_timeout).unwrap_or(Duration::secs(1));
-        let axis_max = (HEADROOM * longest.0.max(1_000) as f64).max(settings.top.map_or(0.0, |it| it.0 as f64));
+        let axis_max =
+            (HEADROOM * longest.0.max(1_000) as f64).max(settings.top.map_or(0.0, |it| it.0 as f64));
         let bar_width =
             (0.72 * (time.x(time.now) - time.left) / shown.len().max(1) as f64).clamp(1.0, MAX_BAR);
         // Spread simultaneous requests so that their bars are side by side.
@@ -89,8 +91,9 @@ impl<'a> Chart<'a> {
                 None
             }
         };
-        let is_first =
-            |wait: &Wait| self.waits.crash.is_some_and(|it| it.noticed.is_some()) && self.is_first_after_crash(wait);
+        let is_first = |wait: &Wait| {
+            self.waits.crash.is_some_and(|it| it.noticed.is_some()) && self.is_first_after_crash(wait)
+        };
         if let Some(&(&Wait { timeout: Some(timeout), .. }, x)) = self.bars.iter().find(|it| is_first(it.0)) {
             let radius = if self.input.is_narrow() { 5.0 } else { 9.0 };
             pen.circle(

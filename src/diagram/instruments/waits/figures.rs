@@ -80,7 +80,9 @@ pub(super) fn zones(pen: &mut Pen, chart: &Chart<'_>) {
     let Some(safe) = alive.map(|wait| wait.length).max() else { return };
     let fast = chart.waits.crash.and_then(|it| Some((it.at + goal).since(it.asked?)));
     // Overlapping zones would reveal the solution, so hide them until the timeout lies in both.
-    if fast.is_some_and(|fast| safe < fast) && !(Some(safe) < chart.common_timeout && chart.common_timeout <= fast) {
+    if fast.is_some_and(|fast| safe < fast)
+        && !(Some(safe) < chart.common_timeout && chart.common_timeout <= fast)
+    {
         return;
     }
     pen.class("zone");
@@ -118,7 +120,13 @@ fn zone(pen: &mut Pen, chart: &Chart<'_>, (top, bottom): (f64, f64), [name, rema
         pen.text(Point::new(left + 4.0, y), name, Font::Bold, GOOD, Anchor::Start);
     } else {
         let (x, y) = (chart.time.right + 26.0, (top + bottom) / 2.0);
-        pen.text(Point::new(x, y - 8.0), &Font::Value.truncate(name, right - x), Font::Value, GOOD, Anchor::Start);
+        pen.text(
+            Point::new(x, y - 8.0),
+            &Font::Value.truncate(name, right - x),
+            Font::Value,
+            GOOD,
+            Anchor::Start,
+        );
         pen.text(
             Point::new(x, y + 10.0),
             &Font::Small.truncate(remark, right - x),

@@ -49,7 +49,8 @@ impl<'a> Settings<'a> {
     }
 
     fn is_shown(&self, by: NodeId, target: NodeId) -> bool {
-        (self.by.is_empty() || self.by.contains(&by)) && (self.targets.is_empty() || self.targets.contains(&target))
+        (self.by.is_empty() || self.by.contains(&by))
+            && (self.targets.is_empty() || self.targets.contains(&target))
     }
 }
 
@@ -223,7 +224,12 @@ fn request_status(
 }
 
 /// Returns the status and end time of the wait from one heartbeat's arrival to the next.
-fn heartbeat_status(trace: &Trace, outages: &[Span], event: EventId, beat: MessageId) -> (State, Option<TrueTime>) {
+fn heartbeat_status(
+    trace: &Trace,
+    outages: &[Span],
+    event: EventId,
+    beat: MessageId,
+) -> (State, Option<TrueTime>) {
     let (from, to, word) = (trace.sender(beat), trace.receiver(beat), trace.label_word(event));
     let is_beat = |other: EventId, kind| {
         let is_along = |it| (trace.sender(it), trace.receiver(it)) == (from, to);
@@ -246,7 +252,8 @@ fn heartbeat_status(trace: &Trace, outages: &[Span], event: EventId, beat: Messa
 }
 
 fn crash(outage: &Span, all: &[Wait]) -> Crash {
-    let is_own = |wait: &&Wait| outage.nodes.contains(&wait.target) && outage.to.is_none_or(|to| wait.from < to);
+    let is_own =
+        |wait: &&Wait| outage.nodes.contains(&wait.target) && outage.to.is_none_or(|to| wait.from < to);
     let own: Vec<&Wait> = all.iter().filter(is_own).collect();
     // A reply clears the suspicion raised by earlier waits.
     let first = own.iter().rposition(|wait| wait.state == State::Answered).map_or(0, |last| last + 1);

@@ -89,7 +89,8 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
         vec![trace.shown_name(sender.node).to_owned(), sender.attempts.len().to_string(), answered]
     };
     let head = [say!("waves.sender"), say!("waves.attempts"), say!("waves.answered")];
-    let text_table = TextTable { head: head.map(str::to_owned).to_vec(), rows: senders.iter().map(row).collect() };
+    let text_table =
+        TextTable { head: head.map(str::to_owned).to_vec(), rows: senders.iter().map(row).collect() };
     Ok(Instrument {
         drawing: pen.finish(say!("instrument.waits"), says),
         handles,

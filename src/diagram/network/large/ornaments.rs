@@ -6,8 +6,8 @@ use lightcone_words::say;
 use super::legible::boxes;
 use super::{Fuse, Glyph, Mover, paint};
 use crate::hit::Hit;
-use crate::network::NetworkBuilder;
 use crate::label_placement::LabelPlacer;
+use crate::network::NetworkBuilder;
 use crate::shape::{Anchor, Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::chip::text_shape;
 use crate::stage::icons;
@@ -32,7 +32,8 @@ impl NetworkBuilder<'_> {
 
     /// Returns the position at which the neighbours of `node` believe it to be.
     pub(super) fn address(&self, node: NodeId) -> Point {
-        let mover = self.decorations.and_then(|decorations| decorations.mover).filter(|mover| mover.node == node);
+        let mover =
+            self.decorations.and_then(|decorations| decorations.mover).filter(|mover| mover.node == node);
         mover.map_or_else(|| self.plan.point(node), |mover| self.mover_point(mover, mover.believed))
     }
 

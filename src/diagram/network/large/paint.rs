@@ -1,7 +1,7 @@
 //! Draws the message chips and popup tags of the large World layout.
 
 use super::glyphs::outlined_fill;
-use super::{MessageStyle, Glyph, MessageShape};
+use super::{Glyph, MessageShape, MessageStyle};
 use crate::shape::{Anchor, Figure, Font, Point, Shape, Style};
 use crate::stage::chip::{centred, hollow, text_shape};
 use crate::theme::{Colour, Tone};

@@ -153,7 +153,10 @@ impl Pipe {
             WALL_SEGMENTS => 1.0 + beyond,
             _ => f64::from(nth) / f64::from(WALL_SEGMENTS),
         };
-        (0..=WALL_SEGMENTS).map(share).map(|share| self.point(share, side * self.half_width_at(share))).collect()
+        (0..=WALL_SEGMENTS)
+            .map(share)
+            .map(|share| self.point(share, side * self.half_width_at(share)))
+            .collect()
     }
 
     /// Draws the pipe for a link in `state`. `seconds` is the animation time for the drops of a leaky pipe.
@@ -170,7 +173,8 @@ impl Pipe {
         let points = walls[0].iter().chain(walls[1].iter().rev()).copied().collect();
         let mut figure = Figure::new("pipe", kind, Tone::Message)
             .with(Shape::Path { points, closed: true }, Style::fill(Tone::Panel));
-        let reach = (0.3 * self.half_width / self.length() * f64::from(WALL_SEGMENTS)).round().clamp(1.0, 3.0) as u32;
+        let reach =
+            (0.3 * self.half_width / self.length() * f64::from(WALL_SEGMENTS)).round().clamp(1.0, 3.0) as u32;
         for ((wall, holes), side) in walls.iter().zip(HOLES).zip([-1.0, 1.0]) {
             let mut start = 0;
             for &hole in holes.iter().filter(|_| self.is_leaky) {

@@ -99,7 +99,13 @@ impl SeatingInput<'_> {
 
     /// Scales the node positions to fill the available space. State panels go above or below their discs, or
     /// also beside them if `may_flank` is set.
-    fn at(&self, positions: &[Point], radius: f64, (plate, rows): (f64, usize), may_flank: bool) -> Arrangement {
+    fn at(
+        &self,
+        positions: &[Point],
+        radius: f64,
+        (plate, rows): (f64, usize),
+        may_flank: bool,
+    ) -> Arrangement {
         let radius = radius.clamp(RADII.0, RADII.1).floor();
         let size = |node: usize| {
             let own = self.rows.get(node).copied().flatten().unwrap_or(0);

@@ -118,8 +118,9 @@ impl NetworkBuilder<'_> {
         };
         let (line, off) = (Pipe { swing: 0.0, ..pipe.clone() }, clearance(pipe) + 0.25 * pipe.swing + 4.0);
         let is_free = |at: &Point| {
-            let is_off =
-                |other: &Pipe| crate::hit::distance_to_segment(*at, other.hubs.0, other.hubs.1) >= clearance(other);
+            let is_off = |other: &Pipe| {
+                crate::hit::distance_to_segment(*at, other.hubs.0, other.hubs.1) >= clearance(other)
+            };
             self.field.has_room(Rect::around(*at, extent)) && self.details.pipes.iter().all(is_off)
         };
         let spots = [side, -side].map(|side| [0.5, 0.3, 0.7, 0.1].map(|share| line.point(share, side * off)));
@@ -142,7 +143,13 @@ impl NetworkBuilder<'_> {
         let width = snail + 4.0 + font.width(&text);
         let Some(at) = self.spot_beside(pipe, (width, 0.72 * snail), 1.0) else { return false };
         let mut figure = glyphs::snail(at.moved((snail - width) / 2.0, 0.0), snail);
-        figure.shapes.push(text_shape(&text, font, Tone::Dim, at.moved(width / 2.0, 0.1 * snail), Anchor::End));
+        figure.shapes.push(text_shape(
+            &text,
+            font,
+            Tone::Dim,
+            at.moved(width / 2.0, 0.1 * snail),
+            Anchor::End,
+        ));
         self.layers.below_nodes.push(figure);
         true
     }
@@ -192,7 +199,9 @@ impl NetworkBuilder<'_> {
         let parts = |span: &Span| span.nodes.contains(&pipe.nodes.0) != span.nodes.contains(&pipe.nodes.1);
         let opening = |span: Span| match (span.to, self.decorations) {
             (None, _) => 0.0,
-            (Some(to), Some(decorations)) => (decorations.now.since(to).0 + 1) as f64 / FIREWALL_OPENING.0 as f64,
+            (Some(to), Some(decorations)) => {
+                (decorations.now.since(to).0 + 1) as f64 / FIREWALL_OPENING.0 as f64
+            }
             (Some(_), None) => 1.0,
         };
         let closures = self.source.trace.spans().filter(|span| parts(span) && self.is_closed_border(span));

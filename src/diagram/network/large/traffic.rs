@@ -13,12 +13,12 @@ use lightcone_engine::sim::{EventKind, FateEntry, FateUnit, InFlight, Outcome};
 use lightcone_words::say;
 
 use super::pipe::upward_normal;
-use super::{MessageStyle, Decorations, Glyph, MessageShape, Pipe, paint};
+use super::{Decorations, Glyph, MessageShape, MessageStyle, Pipe, paint};
 use crate::hit::Hit;
+use crate::label_placement::LabelPlacer;
 use crate::network::packets::{MAX_CHIPS, MAX_LOSS_LABELS, MAX_PACKETS};
 use crate::network::world::Chip;
 use crate::network::{EndMark, NetworkBuilder};
-use crate::label_placement::LabelPlacer;
 use crate::shape::{Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::card;
 use crate::stage::chip::centred;
@@ -68,7 +68,8 @@ impl NetworkBuilder<'_> {
         let (mut losses, written) = (Vec::new(), self.text_boxes());
         if let Some(decorations) = self.decorations {
             trips.extend(self.landings(decorations));
-            let recent = self.source.trace.fates().rev().take_while(|entry| entry.at + LINGER > decorations.now);
+            let recent =
+                self.source.trace.fates().rev().take_while(|entry| entry.at + LINGER > decorations.now);
             for entry in recent.filter(|entry| entry.outcome == Outcome::Lost && self.is_shown(entry.message))
             {
                 let (trip, fall) = self.lost_trip(&entry, decorations);
@@ -77,8 +78,11 @@ impl NetworkBuilder<'_> {
         } else {
             self.lay_arrivals();
             for (entry, way) in self.last_losses() {
-                let trip =
-                    Trip { way, share: self.loss_fraction(&entry, way), ..self.trip(entry.message, entry.copy) };
+                let trip = Trip {
+                    way,
+                    share: self.loss_fraction(&entry, way),
+                    ..self.trip(entry.message, entry.copy)
+                };
                 // A lost message must not fall through a wall or onto another pipe.
                 let has_room = self.has_few_pipes() && self.walls.is_empty() && entry.fault != "cut";
                 losses.push((entry, trip, if has_room { 0.8 } else { 0.0 }));
@@ -185,9 +189,12 @@ impl NetworkBuilder<'_> {
             }
             (trip.remaining, trip.is_queued) = (packet.remaining, packet.held_by.is_some());
             trip.share = match self.decorations {
-                Some(decorations) => {
-                    self.share_at(&trip, decorations.now, self.at + packet.remaining, decorations.extra_flight_time)
-                }
+                Some(decorations) => self.share_at(
+                    &trip,
+                    decorations.now,
+                    self.at + packet.remaining,
+                    decorations.extra_flight_time,
+                ),
                 None => f64::from(packet.progress) / 1_000.0,
             };
             trip
@@ -200,8 +207,10 @@ impl NetworkBuilder<'_> {
     /// processes them.
     fn landings(&self, decorations: &Decorations<'_>) -> Vec<Trip> {
         let trace = self.source.trace;
-        let recent =
-            trace.events().rev().take_while(|event| trace.at(*event) + decorations.extra_flight_time > decorations.now);
+        let recent = trace
+            .events()
+            .rev()
+            .take_while(|event| trace.at(*event) + decorations.extra_flight_time > decorations.now);
         let landing = |event| {
             let trip = self.trip(trace.message(event)?, trace.received_copy(event));
             let share = self.share_at(&trip, decorations.now, trace.at(event), decorations.extra_flight_time);
@@ -239,14 +248,17 @@ impl NetworkBuilder<'_> {
         let was_queued = self.source.trace.fate(entry.message).iter().any(|line| line.effect == "queue");
         let reached = match was_queued && timing.start == timing.sent {
             true => 0.0,
-            false => self.share_at(&trip, entry.at, timing.start + timing.flight, decorations.extra_flight_time).min(0.9),
+            false => self
+                .share_at(&trip, entry.at, timing.start + timing.flight, decorations.extra_flight_time)
+                .min(0.9),
         };
         let stop = if entry.fault == "hand" && reached > 0.1 {
             reached
         } else {
             self.loss_fraction(entry, trip.way).max(reached)
         };
-        let pace = (timing.flight.0 - timing.transmission.0 + decorations.extra_flight_time.0).min(LINGER.0 / 2);
+        let pace =
+            (timing.flight.0 - timing.transmission.0 + decorations.extra_flight_time.0).min(LINGER.0 / 2);
         let journey = Duration(((stop - reached) * pace as f64) as u64);
         trip.share = reached + (stop - reached) * ratio(decorations.now.since(entry.at), journey);
         (trip, ratio(decorations.now.since(entry.at + journey), FALL))
@@ -317,8 +329,9 @@ impl NetworkBuilder<'_> {
             self.layers.below_nodes.push(trail);
         }
         if self.decorations.is_none() {
-            let aside =
-                |nth: f64| at.moved(0.0, nth * (extent.1 + 1.0)).inside(cargo.outer_extent(font), self.room());
+            let aside = |nth: f64| {
+                at.moved(0.0, nth * (extent.1 + 1.0)).inside(cargo.outer_extent(font), self.room())
+            };
             let is_free =
                 |at: &Point| has_label && (trip.is_queued || chips.has_room(Rect::around(*at, extent)));
             let free = [0.0, -0.5, 0.5, -1.0, 1.0].map(aside).into_iter().find(is_free);

@@ -9,7 +9,7 @@ use lightcone_engine::sim::{Span, SpanKind};
 use lightcone_words::say;
 
 use crate::frame::Frame;
-use crate::layout::{Row, PictureBuilder, Text};
+use crate::layout::{PictureBuilder, Row, Text};
 use crate::picture::{Band, BandKind};
 use crate::shape::{Font, Point};
 use crate::source::Source;

@@ -1,7 +1,7 @@
 //! Adjustments to a clock by operators, NTP, leap seconds and reboots. Must not depend on when or why they
 //! happen.
 
-use super::{BILLION, MAX_TIME_NS, MAX_DRIFT_PPB, MAX_SLEW_PPM, Oscillator, SLEW_PPM_NTP, STEP_THRESHOLD_NS};
+use super::{BILLION, MAX_DRIFT_PPB, MAX_SLEW_PPM, MAX_TIME_NS, Oscillator, SLEW_PPM_NTP, STEP_THRESHOLD_NS};
 use crate::base::{TrueTime, WallReading};
 
 /// The method by which a wall-clock error was corrected.
@@ -28,7 +28,8 @@ impl Oscillator {
     /// Linux does.
     pub fn step(&mut self, at: TrueTime, by_ns: i64) {
         self.end_slew(at);
-        self.0.offset = (self.0.offset + by_ns.clamp(-MAX_TIME_NS, MAX_TIME_NS)).clamp(-8 * MAX_TIME_NS, 8 * MAX_TIME_NS);
+        self.0.offset =
+            (self.0.offset + by_ns.clamp(-MAX_TIME_NS, MAX_TIME_NS)).clamp(-8 * MAX_TIME_NS, 8 * MAX_TIME_NS);
     }
 
     /// Sets the wall clock to `reading`, and stops any slew in progress.

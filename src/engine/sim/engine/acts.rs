@@ -3,7 +3,7 @@
 use lightcone_words::{say, translated};
 
 use super::super::network::{Barrier, BarrierScope};
-use super::super::node::{TurnInput, Input, Node, NodeStatus};
+use super::super::node::{Input, Node, NodeStatus, TurnInput};
 use super::super::packet::{FateEntry, FateUnit, Outcome, Packet};
 use super::super::program::Order;
 use super::super::tape::{Act, MessageRef};

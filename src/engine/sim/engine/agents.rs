@@ -3,9 +3,9 @@
 //!
 //! Must not depend on what any agent does.
 
-use super::super::agent::{Overheard, SpoofedRoute, Interception};
+use super::super::agent::{Interception, Overheard, SpoofedRoute};
 use super::super::fault::Agent;
-use super::super::node::{TurnInput, Node, NodeSpec, NodeStatus};
+use super::super::node::{Node, NodeSpec, NodeStatus, TurnInput};
 use super::super::packet::{FateEntry, FateUnit, Outcome, Packet};
 use super::super::tape::MessageRef;
 use super::super::trace::{EventKind, NewEvent};
@@ -107,7 +107,13 @@ impl Engine {
         let bytes = bytes.unwrap_or_else(|| self.trace.payload(message));
         let overheard = Overheard { from, to, at, bytes, meaning, number, label };
         let node = &mut self.state.nodes[id.index()];
-        node.run_handler(id, &TurnInput::Overheard(&overheard), self.state.now, self.chance, &mut self.scratch.outbox);
+        node.run_handler(
+            id,
+            &TurnInput::Overheard(&overheard),
+            self.state.now,
+            self.chance,
+            &mut self.scratch.outbox,
+        );
         self.execute_commands(id);
     }
 

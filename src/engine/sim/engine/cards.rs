@@ -12,7 +12,7 @@ use crate::sim::EventKind;
 use crate::sim::card::{Card, Item, Row, Widget};
 use crate::sim::cast::Icon;
 use crate::sim::context::{Command, Outbox};
-use crate::sim::node::{TurnInput, Input, NodeStatus, Role};
+use crate::sim::node::{Input, NodeStatus, Role, TurnInput};
 use crate::sim::program::Incoming;
 
 /// The maximum number of empty slots drawn for skipped effect numbers. A corrupted number could be

@@ -50,7 +50,13 @@ impl Engine {
         let ahead = clock.wall(now).0 - now.0 as i64;
         numbers(
             hasher,
-            &[ahead, clock.drift_ppb(), clock.slew_left_ns(now), clock.slew_ppb(now), node.time_source_offset],
+            &[
+                ahead,
+                clock.drift_ppb(),
+                clock.slew_left_ns(now),
+                clock.slew_ppb(now),
+                node.time_source_offset,
+            ],
         );
         let (busy, cost) = (node.busy_until.since(now).0, node.cost.0);
         let crash_after = node.crash_after.map_or(-1, i64::from);
@@ -178,7 +184,14 @@ impl Engine {
         let held = packet.held.as_ref().map(|held| (held.slot, held.delay));
         let link = packet.link.map(|link| link.0);
         Codec::Compact.encode(
-            &(self.apparent_sender(packet.message, packet.from), packet.to, packet.next, link, remaining, held),
+            &(
+                self.apparent_sender(packet.message, packet.from),
+                packet.to,
+                packet.next,
+                link,
+                remaining,
+                held,
+            ),
             &mut row,
         );
         row.push(packet.class as u8);

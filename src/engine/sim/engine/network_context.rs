@@ -5,7 +5,7 @@ use super::super::agent::Interception;
 use super::super::codec::FRAME_BYTES;
 use super::super::effects::Effects;
 use super::super::fault::Hop;
-use super::super::network::{PendingHop, Network, NetworkContext};
+use super::super::network::{Network, NetworkContext, PendingHop};
 use super::super::node::Input;
 use super::super::packet::{FateEntry, Packet};
 use super::super::topology::Link;
@@ -143,7 +143,11 @@ impl EngineContext<'_> {
             let done = effects.count();
             if done != before {
                 before = done;
-                touched.push(Touched { slot, signed: effects.fate_entries.len(), wakes: effects.wakes.len() });
+                touched.push(Touched {
+                    slot,
+                    signed: effects.fate_entries.len(),
+                    wakes: effects.wakes.len(),
+                });
                 if effects.must_be_applied() {
                     return;
                 }

@@ -10,7 +10,7 @@ use super::super::network::{Barrier, BarrierScope};
 use super::super::node::NodeStatus;
 use super::super::packet::{FateEntry, FateUnit, Outcome, Packet};
 use super::super::tape::Act;
-use super::super::tape::planned::{PlannedFaultKind, PlannedFault};
+use super::super::tape::planned::{PlannedFault, PlannedFaultKind};
 use super::super::trace::{SpanKind, Trace};
 use super::acts::MAX_DELAY;
 use super::{Engine, Pending, State};
@@ -57,13 +57,18 @@ impl Plan {
 
 impl Engine {
     /// Checks that a planned fault has valid nodes and times, and that the run has room for another.
-    pub(super) fn check_plan(&self, PlannedFault { from, until, fault }: &PlannedFault) -> Result<(), String> {
+    pub(super) fn check_plan(
+        &self,
+        PlannedFault { from, until, fault }: &PlannedFault,
+    ) -> Result<(), String> {
         let (nodes, longest) = match *fault {
             PlannedFaultKind::Isolate { node, .. }
             | PlannedFaultKind::Traitor { node, .. }
             | PlannedFaultKind::Faces { node, .. } => ([Some(node), None], Duration::ZERO),
             PlannedFaultKind::Cut { from, to } => ([Some(from), Some(to)], Duration::ZERO),
-            PlannedFaultKind::Ambush { after: time } | PlannedFaultKind::Stragglers { most: time } => ([None; 2], time),
+            PlannedFaultKind::Ambush { after: time } | PlannedFaultKind::Stragglers { most: time } => {
+                ([None; 2], time)
+            }
             PlannedFaultKind::Late { message, by } => ([Some(message.from), Some(message.to)], by),
             PlannedFaultKind::Slow { least: min, most: max, .. } => ([None; 2], min.max(max)),
             PlannedFaultKind::Crash { node, down, .. } => ([Some(node), None], down.unwrap_or_default()),
@@ -93,7 +98,9 @@ impl Engine {
             PlannedFaultKind::Isolate { .. } | PlannedFaultKind::Cut { .. } if planned.from <= now => {
                 self.plan_is_due(place);
             }
-            PlannedFaultKind::Isolate { .. } | PlannedFaultKind::Cut { .. } | PlannedFaultKind::Crash { sends: None, .. } => {
+            PlannedFaultKind::Isolate { .. }
+            | PlannedFaultKind::Cut { .. }
+            | PlannedFaultKind::Crash { sends: None, .. } => {
                 self.wake_plan(place, planned.from);
             }
             PlannedFaultKind::Traitor { .. } | PlannedFaultKind::Faces { .. } => {
@@ -113,7 +120,9 @@ impl Engine {
         let Plan { planned: PlannedFault { until, fault, .. }, progress } = self.state.plans[index].clone();
         self.state.plans[index].progress = Progress::Over;
         match (progress, fault) {
-            (Progress::Lasting(span), PlannedFaultKind::Crash { node, .. }) if self.outage(node) == Some(span) => {
+            (Progress::Lasting(span), PlannedFaultKind::Crash { node, .. })
+                if self.outage(node) == Some(span) =>
+            {
                 _ = self.execute(&Act::Restart(node), "script");
             }
             (Progress::Lasting(span), _) => {
@@ -128,7 +137,9 @@ impl Engine {
             (_, PlannedFaultKind::Isolate { node, one_way }) => {
                 self.cut_as_planned(index, BarrierScope::Group(vec![node]), one_way);
             }
-            (_, PlannedFaultKind::Cut { from, to }) => self.cut_as_planned(index, BarrierScope::Link(from, to), false),
+            (_, PlannedFaultKind::Cut { from, to }) => {
+                self.cut_as_planned(index, BarrierScope::Link(from, to), false)
+            }
             (_, PlannedFaultKind::Crash { node, down, .. }) => self.crash_as_planned(index, node, down),
             _ => {}
         }

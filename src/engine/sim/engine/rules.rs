@@ -136,7 +136,8 @@ impl Engine {
                 WorldAct::Disconnect(from, to) => self.network.topology_mut().disconnect(from, to),
                 WorldAct::Step(node, by) => self.step_clock(node, by),
                 WorldAct::Source(node, ahead) => {
-                    let before = std::mem::replace(&mut self.state.nodes[node.index()].time_source_offset, ahead);
+                    let before =
+                        std::mem::replace(&mut self.state.nodes[node.index()].time_source_offset, ahead);
                     self.step_clock(node, ahead.saturating_sub(before));
                 }
                 WorldAct::Slew(node, by, ppm) => {
@@ -161,7 +162,9 @@ impl Engine {
                     self.state.queue.push(at.max(now), Pending::Fault(slot as u16, times, token));
                 }
                 WorldAct::Sleep => self.state.faults[slot].generation += 1,
-                WorldAct::Ask(order) => self.split().1.schedule_for_agent(slot, Input::Asked(order), Duration::ZERO),
+                WorldAct::Ask(order) => {
+                    self.split().1.schedule_for_agent(slot, Input::Asked(order), Duration::ZERO)
+                }
                 WorldAct::Install(node, version) => self.state.nodes[node.index()].version = version,
                 WorldAct::Spare(node) => self.state.nodes[node.index()].crash_after = None,
                 WorldAct::Release(name, release) => self.release(slot, name, by, &release),

@@ -4,7 +4,7 @@
 use lightcone_words::{say, translated};
 
 use super::super::network::Delivery;
-use super::super::node::{TurnInput, Input, NodeStatus};
+use super::super::node::{Input, NodeStatus, TurnInput};
 use super::super::packet::{FateEntry, FateUnit, Outcome, Packet};
 use super::super::program::Incoming;
 use super::super::script::ScriptStep;
@@ -395,7 +395,13 @@ impl Engine {
 
     /// Records how long a message waits for the node's processor. All faults that slow processors contribute
     /// to the wait, so it is attributed to the first of them.
-    pub(super) fn record_processor_wait(&mut self, id: NodeId, message: MessageId, copy: u16, since: TrueTime) {
+    pub(super) fn record_processor_wait(
+        &mut self,
+        id: NodeId,
+        message: MessageId,
+        copy: u16,
+        since: TrueTime,
+    ) {
         let begins = self.state.nodes[id.index()].busy_until.max(self.state.now);
         let waited = begins.since(since);
         if waited > Duration::ZERO

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use serde::Serialize;
 
-use super::{Barrier, Network, BarrierScope};
+use super::{Barrier, BarrierScope, Network};
 use crate::base::{Duration, LinkId, MessageId, NodeId, Sort, SpanId, TrueTime};
 use crate::sim::packet::Packet;
 use crate::sim::script::Script;

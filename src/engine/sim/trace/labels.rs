@@ -55,7 +55,12 @@ impl Trace {
 
     /// Formats a label by appending `number`, or by substituting the number or that node's name for a
     /// placeholder.
-    pub(super) fn format_label(&self, words: &str, number: Option<u32>, name: fn(&Self, NodeId) -> &str) -> String {
+    pub(super) fn format_label(
+        &self,
+        words: &str,
+        number: Option<u32>,
+        name: fn(&Self, NodeId) -> &str,
+    ) -> String {
         match number {
             None => words.to_owned(),
             Some(node) if words.contains("{}") && (node as usize) < self.nodes() => {

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{NONE, Trace};
 use crate::base::{EventId, NodeId, TrueTime};
-use crate::sim::note::{Call, Note, NoteKind, NoteCommand};
+use crate::sim::note::{Call, Note, NoteCommand, NoteKind};
 use crate::sim::word::Label;
 
 /// All notes in order of their start (`rows`), and the indices of the finished ones in order of their end

@@ -3,8 +3,8 @@
 
 use super::table::{EventRow, EventTable, FateRow, FateTable, MessageRow, MessageTable, TurnRow, TurnTable};
 use super::{
-    EventKind, LastEvent, LogLine, Mark, NONE, NewEvent, Notes, TracePosition, Readings, ReceivedCopy, Span, Trace,
-    StringTable, link_number, some,
+    EventKind, LastEvent, LogLine, Mark, NONE, NewEvent, Notes, Readings, ReceivedCopy, Span, StringTable,
+    Trace, TracePosition, link_number, some,
 };
 use crate::base::{EventId, MessageId, NodeId, SpanId, TrueTime};
 use crate::clocks::Oscillator;

@@ -1,6 +1,6 @@
 //! Parses labels and titles, and finds text inside a label that looks like a statement.
 
-use super::{ParsedAction, INSIDE_QUOTES, Reader, ParsedActionKind, LineError};
+use super::{INSIDE_QUOTES, LineError, ParsedAction, ParsedActionKind, Reader};
 
 /// The maximum number of separators, and of spaces, in a label after which a statement is looked for.
 const MAX_SIGNS: usize = 8;

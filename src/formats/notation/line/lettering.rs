@@ -1,6 +1,6 @@
 //! Parses event names and `cut` lines.
 
-use super::{Line, Reader, Word, LineError};
+use super::{Line, LineError, Reader, Word};
 
 impl Reader {
     /// Parses an optional event name in brackets. Empty brackets give `None`.

@@ -1,6 +1,6 @@
 //! Parses the part of a message statement after the arrow.
 
-use super::{Message, Reader, ParsedActionKind, LineError};
+use super::{LineError, Message, ParsedActionKind, Reader};
 
 /// The maximum number of copies of a message that one receiver can get.
 const MAX_COPIES: usize = 8;

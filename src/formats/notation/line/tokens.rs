@@ -1,6 +1,6 @@
 //! Parses punctuation, keywords, names and numbers.
 
-use super::{MAX_INSTANTS, Reader, Word, LineError};
+use super::{LineError, MAX_INSTANTS, Reader, Word};
 
 impl Reader {
     pub(super) fn column(&self) -> usize {

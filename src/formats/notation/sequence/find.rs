@@ -110,7 +110,8 @@ pub(super) fn all(text: &str) -> Vec<LocatedDiagram<'_>> {
         } else if found.is_some() {
             until = None;
             // A comment or directive above `@startuml` is not a separate diagram.
-            let is_above = |it: &mut LocatedDiagram<'_>| is_open && it.language == Language::PlantUml && !it.is_framed;
+            let is_above =
+                |it: &mut LocatedDiagram<'_>| is_open && it.language == Language::PlantUml && !it.is_framed;
             is_first |= all.pop_if(is_above).is_some();
         } else if let Some(open) = all.last_mut().filter(|_| is_open) {
             is_open = !open.ends_at(line);

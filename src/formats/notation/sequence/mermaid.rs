@@ -161,7 +161,8 @@ fn message(line: &str) -> Option<Vec<Statement>> {
     let mut arrows = ARROWS.iter().flat_map(|(signs, way)| signs.split(' ').map(move |sign| (sign, *way)));
     let ((left, right), way) = arrows.find_map(|(sign, way)| Some((ends.split_once(sign)?, way)))?;
     let right =
-        if way == ArrowDirection::Backward { right.strip_prefix('-').unwrap_or(right) } else { right }.trim_start();
+        if way == ArrowDirection::Backward { right.strip_prefix('-').unwrap_or(right) } else { right }
+            .trim_start();
     let bare = right.trim_start_matches(['+', '-']);
     // `()` joins an arrow to the middle of a lifeline.
     let left = id(left.trim_end_matches(['-', ' ']).trim_end_matches("()"))?;
@@ -172,6 +173,8 @@ fn message(line: &str) -> Option<Vec<Statement>> {
     let arrow = Arrow { from: Some(left), to: vec![receiver], label, is_lost, is_parallel: false };
     let back = Arrow { is_parallel: way == ArrowDirection::Both, ..arrow.reversed() };
     all.extend((way != ArrowDirection::Backward).then_some(Statement::Arrow(arrow)));
-    all.extend(matches!(way, ArrowDirection::Backward | ArrowDirection::Both).then_some(Statement::Arrow(back)));
+    all.extend(
+        matches!(way, ArrowDirection::Backward | ArrowDirection::Both).then_some(Statement::Arrow(back)),
+    );
     Some(all)
 }

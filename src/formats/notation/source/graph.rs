@@ -5,7 +5,7 @@ use lightcone_engine::sim::{EventKind, Trace};
 
 use crate::notation::lay::PendingEvent;
 use crate::notation::line::Verb;
-use crate::notation::{Message, Script, LaneActionKind};
+use crate::notation::{LaneActionKind, Message, Script};
 
 /// An editable figure. Its nodes are the events in trace order, then the endpoints of time intervals, then
 /// any nodes that an edit adds.
@@ -121,7 +121,9 @@ impl Graph {
         for (event, &origin) in trace.events().zip(origins) {
             let send = trace.cause_elsewhere(event).map_or(0, |send| send.0 as usize);
             let node = match origin {
-                PendingEvent::Deed(index) => Node::of_statement(script, index, role(script, index, send, &nodes)),
+                PendingEvent::Deed(index) => {
+                    Node::of_statement(script, index, role(script, index, send, &nodes))
+                }
                 PendingEvent::Arrival { action, lane, copy, .. } => {
                     let LaneActionKind::Message(message) = &script.actions[action].what else {
                         unreachable!("only messages arrive")

@@ -105,7 +105,11 @@ fn subject(graph: &Graph, nodes: &[&Node]) -> String {
     let mut words = name(&graph.lanes[nodes[0].lane]);
     let named = nodes.iter().rposition(|node| !node.name.is_empty()).map_or(0, |last| last + 1);
     for node in &nodes[..named] {
-        let _ = write!(words, " [{}]", if node.name.is_empty() { String::new() } else { quote_if_needed(&node.name) });
+        let _ = write!(
+            words,
+            " [{}]",
+            if node.name.is_empty() { String::new() } else { quote_if_needed(&node.name) }
+        );
     }
     if nodes[0].reading.is_empty() { words } else { format!("{words} @{}", nodes[0].reading) }
 }

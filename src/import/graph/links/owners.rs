@@ -45,7 +45,12 @@ impl Arrows<'_> {
 
     /// Adds edges from the events that have an ID to the servers that share the ID, and to the events that
     /// list it as a cause.
-    pub(super) fn add_causes(&mut self, others: &[NameMention], servers: &[NameMention], effects: &[NameMention]) {
+    pub(super) fn add_causes(
+        &mut self,
+        others: &[NameMention],
+        servers: &[NameMention],
+        effects: &[NameMention],
+    ) {
         let (others, serving) = (Owners::of(others, self), Owners::of(servers, self));
         for server in servers {
             if let Some(client) = others.first(server.event) {
@@ -55,7 +60,9 @@ impl Arrows<'_> {
         }
         for said in effects {
             let event = said.event;
-            let cause = serving.nearest_on_same_host(event, self).or_else(|| others.nearest_on_same_host(event, self));
+            let cause = serving
+                .nearest_on_same_host(event, self)
+                .or_else(|| others.nearest_on_same_host(event, self));
             // With several servers on other hosts, only their client is known to be a cause.
             let cause = cause.or_else(|| serving.first(event).filter(|_| servers.len() == 1));
             match cause.or_else(|| others.first(event)).or_else(|| serving.first(event)) {
@@ -72,7 +79,10 @@ impl Arrows<'_> {
         let (log, clients) = (self.log, Owners::of(clients, self));
         let stated = |event: u32| log.events[event as usize].stated;
         for end in servers.iter().map(|said| said.event) {
-            let Some(answered) = clients.nearest_on_same_host(end, self).or_else(|| clients.first(end)) else { continue };
+            let Some(answered) = clients.nearest_on_same_host(end, self).or_else(|| clients.first(end))
+            else {
+                continue;
+            };
             // A client need not wait for all of several servers, and a failed client may have timed out. In
             // those cases a late server does not indicate clock skew.
             let may_not_wait = servers.len() > 1 || log.links.failed.binary_search(&answered).is_ok();

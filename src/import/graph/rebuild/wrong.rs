@@ -15,7 +15,8 @@ pub(super) fn mend(log: &mut Log, errors: &mut Errors) {
     for (event, logged) in (0_u32..).zip(&log.events) {
         lanes[usize::from(logged.host)].push(event);
     }
-    let own = |(event, logged): (u32, &LoggedEvent)| (usize::from(logged.host), log.count(event, logged.host));
+    let own =
+        |(event, logged): (u32, &LoggedEvent)| (usize::from(logged.host), log.count(event, logged.host));
     let mut highest = vec![0; log.hosts.len()];
     (0_u32..).zip(&log.events).map(own).for_each(|(host, count)| highest[host] = count.max(highest[host]));
     for (host, events) in (0..).zip(&mut lanes) {
@@ -50,7 +51,13 @@ fn mend_own(log: &mut Log, errors: &mut Errors, host: u16, events: &[u32]) {
             None => is_twice(counts[at]),
         };
         if fits && sorted.binary_search(&expected).is_err() {
-            errors.report_own_count(log, events[at], counts[at], expected, log.events[events[before] as usize].line);
+            errors.report_own_count(
+                log,
+                events[at],
+                counts[at],
+                expected,
+                log.events[events[before] as usize].line,
+            );
             log.correct(events[at], host, expected);
         }
     }

@@ -67,7 +67,11 @@ const CONTAINER_FORMATS: [ContainerFormat; 4] = [
         marks: &["{\"metadata\"", "\"service\""],
         read: |out, it| out.agent(it),
     },
-    ContainerFormat { title: "a Chrome trace", marks: &["\"ph\"", "\"pid\"", "\"ts\""], read: |out, it| out.chrome(it) },
+    ContainerFormat {
+        title: "a Chrome trace",
+        marks: &["\"ph\"", "\"pid\"", "\"ts\""],
+        read: |out, it| out.chrome(it),
+    },
 ];
 
 impl ContainerFormat {

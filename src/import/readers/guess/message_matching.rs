@@ -13,7 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::Value;
 
 use super::rows;
-use crate::text::phrase::{self, Role, MessagePhrase};
+use crate::text::phrase::{self, MessagePhrase, Role};
 
 /// One log entry, split into its host, words and fields.
 #[derive(Clone, Debug, Default)]
@@ -118,7 +118,9 @@ impl<'a> MessageMentions<'a> {
         {
             let found = Self::read(sentences, &told, &hosts, way);
             // Any match by name takes precedence over matching by sender and receiver.
-            if best.all.is_empty() || found.matched > best.matched && !(matches!(way, NamingStrategy::Ends) && best.matched > 0) {
+            if best.all.is_empty()
+                || found.matched > best.matched && !(matches!(way, NamingStrategy::Ends) && best.matched > 0)
+            {
                 best = found;
             }
             if best.matched == best.received && best.matched > 0 {
@@ -144,7 +146,13 @@ impl<'a> MessageMentions<'a> {
                 NamingStrategy::Whole => phrases.name.join(" "),
                 NamingStrategy::Numbered => {
                     let is_numbered = |name: &&&str| name.contains(|it: char| it.is_ascii_digit());
-                    phrases.name.iter().find(is_numbered).or(phrases.name.first()).map_or("", |it| it).to_owned()
+                    phrases
+                        .name
+                        .iter()
+                        .find(is_numbered)
+                        .or(phrases.name.first())
+                        .map_or("", |it| it)
+                        .to_owned()
                 }
                 NamingStrategy::Field(own) | NamingStrategy::Other(own) => field(own)?.to_owned(),
                 NamingStrategy::Ends => {
@@ -161,7 +169,8 @@ impl<'a> MessageMentions<'a> {
             let mut behind = phrases.name.iter().skip_while(|word| **word != name).copied();
             // If the line also has the host's clock, this number is the message's timestamp.
             let has_own = || sentence.fields.iter().any(|(name, _)| rows::names_count(name));
-            let clock = behind.find(is_number).filter(|_| matches!(way, NamingStrategy::Numbered) && !has_own());
+            let clock =
+                behind.find(is_number).filter(|_| matches!(way, NamingStrategy::Numbered) && !has_own());
             Some(MessageMention { role: phrases.role, name, host, peer, clock })
         };
         let mut all: Vec<Option<MessageMention<'a>>> = sentences.iter().zip(phrases).map(letter).collect();
@@ -187,7 +196,8 @@ impl<'a> MessageMentions<'a> {
         let received = received().count();
         // A name unlike any matched one may not be a message: `received SIGTERM`.
         let forms: BTreeSet<String> = own.iter().map(|name| form(name)).collect();
-        let is_alike = |letter: &MessageMention<'_>| matched * 2 >= received && forms.contains(&form(&letter.name));
+        let is_alike =
+            |letter: &MessageMention<'_>| matched * 2 >= received && forms.contains(&form(&letter.name));
         let all = all.iter().map(|letter| letter.clone().filter(is_alike)).collect();
         Self { all, matched, received }
     }

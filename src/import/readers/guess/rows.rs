@@ -20,10 +20,10 @@ use crate::text::members::{each_element, each_member, scalar};
 use crate::text::phrase;
 use crate::text::time_column::{Style, Survey, duration_with_unit};
 pub(crate) use meaning::FieldRoles;
-use names::{DEPTH_RANK, FROM_NAME_INDICES, OWN_NAMES, ROLES, Role, CORRELATION_IDS, SPAN, plain};
+use names::{CORRELATION_IDS, DEPTH_RANK, FROM_NAME_INDICES, OWN_NAMES, ROLES, Role, SPAN, plain};
 pub(crate) use names::{
-    is_usual, describe_whole_message, names_causes, names_clock, names_count, names_event, names_host, names_message,
-    names_parents, names_peer, names_sender, names_several, names_span,
+    describe_whole_message, is_usual, names_causes, names_clock, names_count, names_event, names_host,
+    names_message, names_parents, names_peer, names_sender, names_several, names_span,
 };
 pub(crate) use read::{read, with_host};
 
@@ -228,7 +228,8 @@ impl<'a> Row<'a> {
 
     /// Returns whether the message ID field may cover several messages, as a request or correlation ID does.
     fn has_correlation_id(&self) -> bool {
-        self.roles[Role::Message as usize].is_some_and(|(rank, _)| CORRELATION_IDS.contains(&(rank % DEPTH_RANK)))
+        self.roles[Role::Message as usize]
+            .is_some_and(|(rank, _)| CORRELATION_IDS.contains(&(rank % DEPTH_RANK)))
     }
 
     /// Returns the direction (send or receive) and ID of the event's message, if it has one.

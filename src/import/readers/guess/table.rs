@@ -53,7 +53,8 @@ fn recognise(text: &Text<'_>) -> bool {
         let hosts = hosts(text);
         head.iter().filter(|name| hosts.contains(*name)).count() > 1 || !numbered(&head).is_empty()
     };
-    let is_log = names_host(&head) && (head.iter().any(is_clock) || has_sender_and_receiver(&head) || counts_hosts());
+    let is_log =
+        names_host(&head) && (head.iter().any(is_clock) || has_sender_and_receiver(&head) || counts_hosts());
     is_log || rows::describe_whole_message(&head) || !by_column(text).is_empty()
 }
 

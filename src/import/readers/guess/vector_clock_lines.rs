@@ -27,7 +27,7 @@ use crate::{Format, Source};
 use line::{Clock, Line};
 pub(crate) use line::{closing, is_code};
 use usual::ClockShape;
-use way::{HostSource, ClockLine, LineLayout};
+use way::{ClockLine, HostSource, LineLayout};
 
 pub(crate) const ENTRY: Format = Format {
     id: "lines",
@@ -109,7 +109,8 @@ pub(crate) fn read_files(files: &[(&Text<'_>, u32)]) -> Result<Option<Log>, BadL
             continue;
         };
         let event = stamped.event(at, &host);
-        let is_above = way.has_line_above && (event.text.is_empty() || matches!(way.name, HostSource::Above(_)));
+        let is_above =
+            way.has_line_above && (event.text.is_empty() || matches!(way.name, HostSource::Above(_)));
         let text = if is_above {
             above = None;
             way.text_above(&found, &host)
@@ -207,7 +208,8 @@ impl<'a> Sample<'a> {
     /// vector clocks.
     fn first_matrix(&self) -> Option<u32> {
         let first = *self.matrices.first()?;
-        let squares = self.clock_lines.iter().filter(|it| it.line.clocks.iter().all(Clock::is_square)).count();
+        let squares =
+            self.clock_lines.iter().filter(|it| it.line.clocks.iter().all(Clock::is_square)).count();
         (squares * 2 >= self.clock_lines.len() && self.matrices.len() * 4 >= squares).then_some(first)
     }
 
@@ -219,16 +221,19 @@ impl<'a> Sample<'a> {
         // `[Server 1]` need not be a clock.
         let are_names = || self.clock_lines.iter().flat_map(|it| &it.line.clocks).all(Clock::is_name);
         // `- host: a` followed by `  clock: {a: 1}` is a YAML entry.
-        let is_yaml = |it: &ClockLine<'_>| it.found.above.starts_with("- ") && it.found.text.starts_with("  ");
-        let is_log = self.clock_lines.len() > 1 && !are_names() && !is_row() && !self.clock_lines.iter().all(is_yaml);
+        let is_yaml =
+            |it: &ClockLine<'_>| it.found.above.starts_with("- ") && it.found.text.starts_with("  ");
+        let is_log =
+            self.clock_lines.len() > 1 && !are_names() && !is_row() && !self.clock_lines.iter().all(is_yaml);
         if !is_log || self.first_matrix().is_some() {
             return None;
         }
         // Unrelated lists and maps would otherwise count as faulty clocks.
         let usual = ClockShape::of(&self.clock_lines);
         let own = usual.is_some().then(|| {
-            let own =
-                |it: &ClockLine<'a>| Some(ClockLine { found: it.found, line: usual.as_ref()?.filter_clocks(&it.line)? });
+            let own = |it: &ClockLine<'a>| {
+                Some(ClockLine { found: it.found, line: usual.as_ref()?.filter_clocks(&it.line)? })
+            };
             self.clock_lines.iter().filter_map(own).collect::<Vec<_>>()
         });
         // Clocks may also grow as hosts join, in which case lists of all lengths are consistent.
@@ -272,8 +277,8 @@ pub(crate) fn rejection_reason(text: &Text<'_>) -> Option<(u32, String)> {
         "holds what may be a vector clock, but most lines around it hold none; `grep` finds those that do"
             .to_owned()
     } else if clocks().any(|clock| clock.list_len > 0) {
-        let is_told =
-            sample.clock_lines.iter().filter(|it| it.speaks_of_events()).count() * 2 > sample.clock_lines.len();
+        let is_told = sample.clock_lines.iter().filter(|it| it.speaks_of_events()).count() * 2
+            > sample.clock_lines.len();
         let advice = match is_told {
             true => {
                 "say which word is the host with `--parser`, and `import` names the clocks that do not fit"

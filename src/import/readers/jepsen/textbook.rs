@@ -74,7 +74,9 @@ pub(crate) fn first_syntax_error(text: &Text<'_>) -> Option<BadLog> {
     let probed = || lines(text).take(MAX_PROBED).map(|(_, line)| line);
     let is_meant = probed().filter(|line| has_operation(line)).count() * 3 >= probed().count()
         && !probed().any(|line| line.contains(['{', '[']));
-    is_meant.then(|| for_each_operation(lines(text).take(MAX_PROBED), &mut Caveats::default(), |_, _| Ok(())).err())?
+    is_meant.then(|| {
+        for_each_operation(lines(text).take(MAX_PROBED), &mut Caveats::default(), |_, _| Ok(())).err()
+    })?
 }
 
 /// A line number, a process name and an operation.

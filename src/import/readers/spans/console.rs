@@ -14,7 +14,7 @@
 
 use lightcone_formats::{BadLog, Options};
 
-use super::{SpanRole, Reference, Span};
+use super::{Reference, Span, SpanRole};
 use crate::limits::{self, MAX_EVENTS};
 use crate::log::Log;
 use crate::text::{self, Text, times};
@@ -141,8 +141,10 @@ fn apply_field<'a>(span: &mut Span<'a>, name: &str, value: &'a str) {
         }
         "Activity.StartTime" => span.begin = times::parse_timestamp(value),
         "Activity.Duration" => {
-            span.end =
-                span.begin.zip(times::parse_timestamp(value)).map(|(begin, lasts)| begin.saturating_add(lasts));
+            span.end = span
+                .begin
+                .zip(times::parse_timestamp(value))
+                .map(|(begin, lasts)| begin.saturating_add(lasts));
         }
         "  trace_id" => span.trace = value,
         "  span_id" => span.id = value,

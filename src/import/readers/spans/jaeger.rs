@@ -18,7 +18,9 @@ use lightcone_formats::{BadLog, Options};
 use serde::Deserialize;
 use serde_json::value::RawValue;
 
-use super::{SpanRole, Reference, Relation, Span, Tag, instance, is_compact, reserve_spans, nanos, or_default};
+use super::{
+    Reference, Relation, Span, SpanRole, Tag, instance, is_compact, nanos, or_default, reserve_spans,
+};
 use crate::log::Log;
 use crate::text::Text;
 use crate::text::members::{self, Lines, borrowed};

@@ -15,7 +15,7 @@ use lightcone_formats::{BadLog, Options};
 use serde::Deserialize;
 use serde_json::value::RawValue;
 
-use super::{SpanRole, Reference, Span};
+use super::{Reference, Span, SpanRole};
 use crate::log::Log;
 use crate::text::Text;
 use crate::text::members::{self, Lines};

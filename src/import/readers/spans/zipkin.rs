@@ -18,7 +18,7 @@ use lightcone_formats::{BadLog, Options};
 use serde::Deserialize;
 use serde_json::value::RawValue;
 
-use super::{SpanRole, Reference, Span, is_compact, reserve_spans, nanos, or_default};
+use super::{Reference, Span, SpanRole, is_compact, nanos, or_default, reserve_spans};
 use crate::log::Log;
 use crate::text::Text;
 use crate::text::members::{self, Lines, borrowed};
@@ -86,7 +86,8 @@ struct Annotation<'a> {
 }
 
 /// The Zipkin v1 annotations that mark the start and end of the client and server sides.
-const SIDES: [(SpanRole, [&str; 2]); 2] = [(SpanRole::Client, ["cs", "cr"]), (SpanRole::Server, ["sr", "ss"])];
+const SIDES: [(SpanRole, [&str; 2]); 2] =
+    [(SpanRole::Client, ["cs", "cr"]), (SpanRole::Server, ["sr", "ss"])];
 
 #[derive(Deserialize)]
 struct Endpoint<'a> {

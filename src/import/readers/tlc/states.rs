@@ -270,7 +270,8 @@ fn to_tla(value: &Value) -> String {
                 return format!("{{{}}}", all(values, ", "));
             }
             if let Some(Value::Array(pairs)) = tagged("#map") {
-                let pair = |pair: &Value| Some(format!("{} :> {}", to_tla(pair.get(0)?), to_tla(pair.get(1)?)));
+                let pair =
+                    |pair: &Value| Some(format!("{} :> {}", to_tla(pair.get(0)?), to_tla(pair.get(1)?)));
                 let pairs: Vec<String> = pairs.iter().filter_map(pair).collect();
                 return format!("({})", pairs.join(" @@ "));
             }

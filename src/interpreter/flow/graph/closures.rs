@@ -1,15 +1,16 @@
 //! Determines what a closure borrows and moves by analysing its body.
 
-use super::{Graph, Path, BorrowsVariable, Step, Var, Projection};
+use super::{BorrowsVariable, Graph, Path, Projection, Step, Var};
 use crate::declarations::Declarations;
 use crate::diagnostic::SourcePos;
 use crate::flow::can_lend;
-use crate::ir::{Ir, Lambda, Slot, CaptureMode};
+use crate::ir::{CaptureMode, Ir, Lambda, Slot};
 
 impl Lambda {
     /// If `slot` is the closure's copy of a captured reference, returns the slot of the original variable.
     pub(in crate::flow) fn lent(&self, slot: usize) -> Option<usize> {
-        let taken = self.taken.iter().find(|it| it.how == CaptureMode::Lend && usize::from(it.inner) == slot)?;
+        let taken =
+            self.taken.iter().find(|it| it.how == CaptureMode::Lend && usize::from(it.inner) == slot)?;
         Some(usize::from(taken.outer))
     }
 }
@@ -32,7 +33,9 @@ fn captures(mut inside: Graph<'_>, body: &Ir) -> Vec<(Path, CaptureAccess)> {
             Step::Copy(path, ..) => (path, CaptureAccess::Read),
             Step::Set(path, ..) => (path, CaptureAccess::Change),
             Step::Move(path, ..) => (path, CaptureAccess::Move),
-            Step::Lend(loan, _) if inside.loans[*loan].is_mutable => (&inside.loans[*loan].path, CaptureAccess::Change),
+            Step::Lend(loan, _) if inside.loans[*loan].is_mutable => {
+                (&inside.loans[*loan].path, CaptureAccess::Change)
+            }
             Step::Lend(loan, _) => (&inside.loans[*loan].path, CaptureAccess::Read),
             _ => continue,
         };

@@ -1,8 +1,8 @@
 //! Lowers place expressions and pattern bindings to the borrow checker's paths and steps.
 
-use super::{Graph, Path, Step, Projection};
+use super::{Graph, Path, Projection, Step};
 use crate::diagnostic::SourcePos;
-use crate::ir::{PlaceExpr, Binding, Pat};
+use crate::ir::{Binding, Pat, PlaceExpr};
 
 impl Graph<'_> {
     pub(super) fn path(&mut self, at: &PlaceExpr) -> Path {

@@ -5,11 +5,11 @@
 
 use std::rc::Rc;
 
-use lightcone_interpreter::{Diagnostic, Program, Value, DiagnosticKind};
+use lightcone_interpreter::{Diagnostic, DiagnosticKind, Program, Value};
 use lightcone_words::say;
 
-use super::{Act, World, Violation};
-use crate::{FailedClaim, OVERFLOW_VALUES, Kind};
+use super::{Act, Violation, World};
+use crate::{FailedClaim, Kind, OVERFLOW_VALUES};
 
 pub(super) fn judge(program: &Program) -> Result<Option<FailedClaim>, Diagnostic> {
     let terms = [1 << 7, 1 << 8].into_iter().chain(OVERFLOW_VALUES);
@@ -29,7 +29,11 @@ pub(super) fn judge(program: &Program) -> Result<Option<FailedClaim>, Diagnostic
 /// After a first election, the second node requests votes for the highest term that it can reach up to
 /// `last`. The other two receive the request and must then elect a leader on their own. If `is_late` is set,
 /// the first node instead starts the next term and then receives the second node's very first request.
-fn check_term_overflow(program: &Program, last: i128, is_late: bool) -> Result<Option<FailedClaim>, Diagnostic> {
+fn check_term_overflow(
+    program: &Program,
+    last: i128,
+    is_late: bool,
+) -> Result<Option<FailedClaim>, Diagnostic> {
     let mut world = World::new(program, 3)?;
     world.forbids_double_votes = is_late;
     if is_late && world.act(Act::Wakes(1))?.is_some() || world.check_liveness(&[2, 0, 1], None)?.is_some() {
@@ -37,7 +41,9 @@ fn check_term_overflow(program: &Program, last: i128, is_late: bool) -> Result<O
     }
     let mut real = world.clone();
     let (first, mut net) = (real.call_wake(1)?, real.call_wake(1)?);
-    let (Some(first), Some(second)) = (world.last_sent_term(&first), world.last_sent_term(&net)) else { return Ok(None) };
+    let (Some(first), Some(second)) = (world.last_sent_term(&first), world.last_sent_term(&net)) else {
+        return Ok(None);
+    };
     // The peer uses the learner's own term increment, because a term may encode its candidate.
     let step = second - first;
     if step <= 0 || first > last {

@@ -3,7 +3,7 @@
 mod actions;
 
 use lightcone_app::editor::{Action, Editor};
-use lightcone_diagram::event_diagram::{Gesture, EventDiagram, Target};
+use lightcone_diagram::event_diagram::{EventDiagram, Gesture, Target};
 use web_sys::KeyboardEvent;
 
 use super::surface::{Behaviour, Surface};
@@ -26,7 +26,11 @@ struct Editing {
 
 /// Builds a figure editor that is bound in both directions to `source`, which another view owns. `decorate`
 /// may modify the diagram before it is drawn.
-pub fn embedded(source: RwSignal<String>, editor: Editor, decorate: impl Fn(&mut EventDiagram) + 'static) -> El {
+pub fn embedded(
+    source: RwSignal<String>,
+    editor: Editor,
+    decorate: impl Fn(&mut EventDiagram) + 'static,
+) -> El {
     let editor = RwSignal::new_local(editor);
     let differs =
         move || source.with_untracked(|source| editor.with_untracked(|editor| editor.source() != source));

@@ -6,7 +6,7 @@ mod input;
 use std::rc::Rc;
 
 use lightcone_diagram::Theme;
-use lightcone_diagram::event_diagram::{Gesture, Layout, EventDiagram, Place, Viewport, monochrome};
+use lightcone_diagram::event_diagram::{EventDiagram, Gesture, Layout, Place, Viewport, monochrome};
 use lightcone_diagram::shape::Point;
 use web_sys::Event;
 

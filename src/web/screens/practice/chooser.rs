@@ -1,7 +1,7 @@
 //! The list of practice problem kinds, each with a thumbnail of a solved problem.
 
 use lightcone_analysis::practice::{Kind, Problem, Size};
-use lightcone_app::practice::{paper, entry_points};
+use lightcone_app::practice::{entry_points, paper};
 use lightcone_diagram::{Theme, svg};
 
 use super::{Solved, exam, link, solved};

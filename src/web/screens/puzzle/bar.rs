@@ -10,7 +10,7 @@ use web_sys::{Element, Event, HtmlElement};
 use super::GameHandle;
 use crate::kit::dom;
 use crate::kit::el::{El, button, el};
-use crate::kit::icons::{RESTART, BACK, STAR, icon};
+use crate::kit::icons::{BACK, RESTART, STAR, icon};
 use crate::kit::menu::{self, Item};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
@@ -68,7 +68,8 @@ fn next_action_button(table: GameHandle, class: &str, choose: impl Fn(&Element) 
 
 pub(super) fn view(table: GameHandle, onward: Option<El>) -> El {
     let (bar, next) = (el("div").class("game-bar"), table.part(Game::next));
-    let can_play = table.part(|game| game.phase() == Phase::Playing && game.board().failed_assertion().is_none());
+    let can_play =
+        table.part(|game| game.phase() == Phase::Playing && game.board().failed_assertion().is_none());
     let action = |class: &str, name: &str, path: &str, msg: GameMsg| {
         button(class, move || table.send(msg))
             .attrs(&[("aria-label", name), ("title", name)])

@@ -97,7 +97,9 @@ pub(super) fn rule(table: GameHandle, class: &str) -> El {
 }
 
 fn patch(table: GameHandle, nth: usize, fix: &OfferedFix) -> El {
-    let why = note(table, "duel-why", move |game| game.reason(nth).filter(|_| game.board().failed_assertion().is_some()));
+    let why = note(table, "duel-why", move |game| {
+        game.reason(nth).filter(|_| game.board().failed_assertion().is_some())
+    });
     el("div").class("duel-patch").children([el("p").html(&fix.patch), why])
 }
 

@@ -13,7 +13,7 @@ use lightcone_course::puzzle::assertions;
 use lightcone_course::scenes::{self, RunSpec, sandbox};
 use lightcone_words::translate;
 
-use super::{Hooks, Step, GameHandle, alert, fragment, game, heading};
+use super::{GameHandle, Hooks, Step, alert, fragment, game, heading};
 use crate::kit::el::{El, button, el, follow};
 use crate::kit::prelude::*;
 use crate::kit::split::SplitPoint;

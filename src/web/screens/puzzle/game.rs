@@ -72,7 +72,9 @@ pub fn view(host: Host, table: GameHandle, head: El, text: &str, onward: Option<
     // In an iframe or in lecture mode, there is no page to scroll.
     let has_page = !host.is_embedded && !host.is_lecture() && !crate::kit::frame::is_framed();
     let is_ending = table.part(move |game| {
-        has_page && game.won().is_some() && (game.phase() == Phase::Replay || game.board().failed_assertion().is_some())
+        has_page
+            && game.won().is_some()
+            && (game.phase() == Phase::Replay || game.board().failed_assertion().is_some())
     });
     follow_ending(table, &stage, is_ending, is_drafting);
     let side = el("div")

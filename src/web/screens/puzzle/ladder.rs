@@ -70,7 +70,8 @@ pub(super) fn view(ladder: &Ladder, current: &str) -> El {
         fold(holder, "puzzles-way", say!("puzzle-ladder.side-levels"), side),
         way(FREE, say!("free-play.title")),
     ]);
-    let name = ladder.find(current).map_or_else(|| say!("puzzles.all").to_owned(), |it| position_label(ladder, it));
+    let name =
+        ladder.find(current).map_or_else(|| say!("puzzles.all").to_owned(), |it| position_label(ladder, it));
     fold(
         el("nav").class("puzzles-ladder").attr("aria-label", say!("puzzles.all")),
         "puzzles-opener",

@@ -3,8 +3,8 @@
 
 use lightcone_app::puzzle::{Game, GameMsg, Mood, Spot, Target};
 use lightcone_diagram::board::BoardPicture;
-use lightcone_diagram::instruments::Rect;
 use lightcone_diagram::event_diagram::lane_tone;
+use lightcone_diagram::instruments::Rect;
 use lightcone_diagram::shape::{Drawing, Point};
 use lightcone_diagram::{Theme, svg};
 use wasm_bindgen::JsCast;
@@ -103,7 +103,11 @@ fn history(table: GameHandle, picture: Memo<BoardPicture>) -> El {
         let event = button("game-event", move || table.send(GameMsg::Select(nth)))
             .attr_by("aria-label", move || shown.with(|shown| shown.columns.get(nth).cloned()))
             .flag_by("aria-pressed", move || shown.with(|shown| shown.view.selected == Some(nth)));
-        let place = move || picture.with(|it| it.events.get(nth).map(|at| Rect::around(*at, (EVENT_BUTTON_SIZE, EVENT_BUTTON_SIZE))));
+        let place = move || {
+            picture.with(|it| {
+                it.events.get(nth).map(|at| Rect::around(*at, (EVENT_BUTTON_SIZE, EVENT_BUTTON_SIZE)))
+            })
+        };
         el("li").child(placed(event, place))
     };
     let columns = move || (0..shown.with(|shown| shown.columns.len())).collect();

@@ -4,7 +4,7 @@
 use std::rc::Rc;
 use std::time::Duration;
 
-use lightcone_app::puzzle::{Game, GameMsg, Phase, GameView};
+use lightcone_app::puzzle::{Game, GameMsg, GameView, Phase};
 use lightcone_course::board::Move;
 use lightcone_course::lesson::puzzle::PuzzleSpec;
 use wasm_bindgen_futures::spawn_local;

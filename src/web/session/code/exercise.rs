@@ -9,7 +9,7 @@ mod run;
 use std::time::Duration;
 
 use lightcone_app::{PageMsg, judged, titles};
-use lightcone_exercises::{Answer, Ask, SourceError, Report, Task, Verdict};
+use lightcone_exercises::{Answer, Ask, Report, SourceError, Task, Verdict};
 use wasm_bindgen_futures::spawn_local;
 
 use crate::kit::code_field::CodeField;
@@ -159,7 +159,8 @@ impl OpenExercise {
             match answer {
                 Ok(Answer::Task(task)) => {
                     let mine = storage::setting(&self.storage_key()).unwrap_or_else(|| task.given.clone());
-                    self.before.set(storage::setting(&self.previous_text_key()).filter(|text| !text.is_empty()));
+                    self.before
+                        .set(storage::setting(&self.previous_text_key()).filter(|text| !text.is_empty()));
                     self.task.set(Some(task));
                     match linked {
                         Some(linked) => {

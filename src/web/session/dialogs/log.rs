@@ -77,7 +77,9 @@ pub fn sheet(page: Page) -> Vec<El> {
         } else if !before.is_empty() {
             logs::open_files(page, before, options);
         } else {
-            page.logs.reading.set(ImportStatus::Refused(String::new(), say!("log.nothing-chosen").to_owned()));
+            page.logs
+                .reading
+                .set(ImportStatus::Refused(String::new(), say!("log.nothing-chosen").to_owned()));
         }
     };
     let body = el("div")

@@ -26,7 +26,9 @@ fn action_button(page: Page, remark: BrowserNotice) -> Option<El> {
         | BrowserNotice::Dropped(_)
         | BrowserNotice::OldBrowser
         | BrowserNotice::NoPng => None,
-        BrowserNotice::Left(link) => Some(button("", move || routes::begin(page, &link)).text(say!("link.begin"))),
+        BrowserNotice::Left(link) => {
+            Some(button("", move || routes::begin(page, &link)).text(say!("link.begin")))
+        }
         BrowserNotice::Replaced(text) | BrowserNotice::Displaced(text) => {
             Some(button("", move || saving::bring_back(page, &text)).text(say!("notices.bring-it-back")))
         }

@@ -11,7 +11,8 @@ use crate::session::page::Page;
 
 /// Builds the content of the presets dialog.
 pub fn sheet(page: Page) -> Vec<El> {
-    let list = el("div").class("presets").children(presets::ALL.iter().map(|preset| preset_section(page, preset)));
+    let list =
+        el("div").class("presets").children(presets::ALL.iter().map(|preset| preset_section(page, preset)));
     let says = say!("presets.each-sets-assumptions-and");
     vec![
         head("presets", say!("presets.real-incidents")),

@@ -29,7 +29,9 @@ pub fn sheet(page: Page) -> Vec<El> {
     let own = vec![
         el("p").text(say!("share.whoever-opens-this-link")),
         facts(&run, link.len(), is_guided),
-        el("div").class("row").child(button("", move || export::download_svg(page)).text(say!("share.download"))),
+        el("div")
+            .class("row")
+            .child(button("", move || export::download_svg(page)).text(say!("share.download"))),
     ];
     let mut framed = there.find('#').map_or("", |at| &there[at..]).to_owned();
     let mut links = vec![(say!("share.link"), link)];

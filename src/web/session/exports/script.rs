@@ -20,7 +20,7 @@ mod types;
 
 use wasm_bindgen::prelude::*;
 
-use self::run::{ScriptedRun, Run};
+use self::run::{Run, ScriptedRun};
 use crate::kit::split::{SplitPoint, provide_all_scenes, split};
 
 split! { session:

@@ -5,7 +5,7 @@ mod card;
 mod harness;
 mod surface;
 
-use lightcone_app::lab::debris::{self, Caption, Inquiry, CaptionTarget, TICKS};
+use lightcone_app::lab::debris::{self, Caption, CaptionTarget, Inquiry, TICKS};
 use lightcone_app::lab::opening;
 use lightcone_app::next::PathItem;
 use web_sys::MouseEvent;
@@ -46,8 +46,9 @@ fn sync_ticks(page: Page) {
 
 fn caption(page: Page, testing: HarnessDialog) -> El {
     let caption = page.part(|model| debris::caption(model).unwrap_or_default());
-    let text =
-        move |tag, of: fn(&Caption) -> &String| el(tag).text_by(move || caption.with(|it| with_no_break_spaces(of(it))));
+    let text = move |tag, of: fn(&Caption) -> &String| {
+        el(tag).text_by(move || caption.with(|it| with_no_break_spaces(of(it))))
+    };
     let headline = text("p", |it| &it.headline)
         .class("debris-headline")
         .class_by("is-good", move || caption.with(|it| it.is_good == Some(true)))

@@ -109,12 +109,8 @@ pub fn dial(page: Page, first: &DialRow, value: impl Fn() -> Option<i64> + Copy 
     let row = el("div").class("dial").attr("title", first.effect).child(label);
     Some(if first.choices.is_empty() {
         let range = page.read(|model| model.guide().range(&first.name).cloned());
-        let of_step = range.map(|DialRange { min, max, notch, .. }| Scale {
-            min,
-            max,
-            is_logarithmic: false,
-            notch,
-        });
+        let of_step =
+            range.map(|DialRange { min, max, notch, .. }| Scale { min, max, is_logarithmic: false, notch });
         row.children(slider(&id, of, of_step.unwrap_or(Scale::of(first)), value, turn))
     } else {
         row.child(select(&id, first, value, turn))

@@ -65,7 +65,8 @@ fn levels(page: Page, levels: &[Level]) -> El {
         places.iter().map(|&place| [who(place), history.says(place)].join(" ")).collect::<Vec<_>>().join(", ")
     };
     let row = |level: Level| {
-        let says = match (history.operations().len() <= MAX_CHECKED_OPERATIONS).then(|| history.judge(level)) {
+        let says = match (history.operations().len() <= MAX_CHECKED_OPERATIONS).then(|| history.judge(level))
+        {
             Some(Verdict::Kept(lines)) => match &lines[..] {
                 [line] => say!("log.level-order", operations = listed(&line.order)),
                 _ => say!("log.level-kept").to_owned(),

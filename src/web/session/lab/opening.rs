@@ -32,7 +32,8 @@ pub fn open(page: Page, is_lecture: bool) {
         saving::save(page, false);
         page.opened_from.set(String::new());
     }
-    page.remarks.update(|all| all.retain(|it| !matches!(it, BrowserNotice::Left(_) | BrowserNotice::Found(_))));
+    page.remarks
+        .update(|all| all.retain(|it| !matches!(it, BrowserNotice::Left(_) | BrowserNotice::Found(_))));
     page.step_wanted.set(None);
     page.change(opening::open);
     guided::show(page, false);

@@ -72,7 +72,12 @@ fn tenths(value: f64) -> f64 {
 }
 
 /// Returns the x coordinates of the marks whose kind matches `is_it`, skipping marks that would overlap.
-fn mark_positions(strip: &Strip, turns: f64, width: f64, is_it: fn(MarkKind) -> bool) -> impl Iterator<Item = f64> {
+fn mark_positions(
+    strip: &Strip,
+    turns: f64,
+    width: f64,
+    is_it: fn(MarkKind) -> bool,
+) -> impl Iterator<Item = f64> {
     let mut last = f64::MIN;
     let marks = strip.marks.iter().filter(move |mark| is_it(mark.kind));
     marks.map(move |mark| mark.turn as f64 / turns.max(1.0) * width).filter(move |x| {

@@ -12,7 +12,7 @@ use web_sys::HtmlInputElement;
 
 use crate::kit::dom;
 use crate::kit::el::{El, button, el, follow};
-use crate::kit::icons::{RESTART, BACK, END, PAUSE, RUN, START, STEP, icon, icon_button};
+use crate::kit::icons::{BACK, END, PAUSE, RESTART, RUN, START, STEP, icon, icon_button};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
@@ -44,12 +44,19 @@ pub fn transport(page: Page, partition: impl Fn() -> Vec<El> + 'static) -> [El; 
         .has_by("disabled", move || !can_run.get())
         .attr_by("title", move || (!can_run.get()).then(|| say!("transport.a-log-is-what").to_owned()))
         .child(icon_button("icon", say!("transport.step-back"), say!("transport.step-back-key"), BACK, back))
-        .child(labelled_icon_button("primary worded", say!("transport.step"), say!("transport.step-key"), STEP, step))
+        .child(labelled_icon_button(
+            "primary worded",
+            say!("transport.step"),
+            say!("transport.step-key"),
+            STEP,
+            step,
+        ))
         .child(run(page, part).class("icon"));
     let can_undo = page.part(undo::is_possible);
-    let take_back = labelled_icon_button("worded to-undo", say!("lab.undo"), say!("lab.undo-hint"), RESTART, move || {
-        page.change(undo::undo);
-    });
+    let take_back =
+        labelled_icon_button("worded to-undo", say!("lab.undo"), say!("lab.undo-hint"), RESTART, move || {
+            page.change(undo::undo);
+        });
     let reset = button("", move || page.send(Msg::Reset)).attr("title", say!("switches.reset-key"));
     let changes = el("fieldset")
         .class("buttons")

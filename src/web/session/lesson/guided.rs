@@ -118,7 +118,9 @@ pub fn watch(page: Page) {
     dom::follow_media(PHONE, move |is_phone| page.is_phone.set(is_phone));
     dom::follow_media(ONE_COLUMN, move |is_one_column| page.is_one_column.set(is_one_column));
     let is_framed = crate::kit::frame::is_framed();
-    dom::follow_media(SHORT_FRAME, move |is_low| page.is_compact.set(page.is_embedded || is_framed && is_low));
+    dom::follow_media(SHORT_FRAME, move |is_low| {
+        page.is_compact.set(page.is_embedded || is_framed && is_low)
+    });
     crate::session::page::gesture::watch(page);
     let way = page.part(|model| {
         let id = model.lesson_id();

@@ -82,7 +82,8 @@ pub(crate) fn tap_again(page: Page, event: &MouseEvent) -> bool {
     let Some((_, at)) = pointer_position(event) else { return false };
     let is_lost = |name| page.read(|model| tap_loses(model) && model.is_dropped(name));
     let name = page.gesture.with_value(|gesture| {
-        let spot = gesture.spots.iter().rfind(|spot| spot.1.distance(at) <= SAME_SPOT_RADIUS && is_lost(spot.0));
+        let spot =
+            gesture.spots.iter().rfind(|spot| spot.1.distance(at) <= SAME_SPOT_RADIUS && is_lost(spot.0));
         spot.filter(|_| gesture.step == step(page)).map(|spot| spot.0)
     });
     name.map(|name| tap(page, name, event)).is_some()

@@ -152,7 +152,8 @@ fn row(number: u32, exam: &RoomExam, removed: RwSignal<()>) -> El {
         .child(el("b").text(&format!("{number}. {}", exam.title)))
         .child(el("small").text(&summary(exam)))
         .children(
-            [Print::Worksheet, Print::Key].map(|print| link(TeachRoute::Exam(number, print)).text(name(print))),
+            [Print::Worksheet, Print::Key]
+                .map(|print| link(TeachRoute::Exam(number, print)).text(name(print))),
         )
         .children([save(number, exam), button("link", remove).text(say!("own.remove"))])
 }

@@ -120,8 +120,9 @@ fn scores(course: Course, tasks: &Tasks, progress: &Progress) -> String {
         let is_task = |place: &&usize| steps.get(**place).is_some_and(|id| ids.contains(id));
         let (answered, wrong) =
             (way.done.iter().filter(is_task).count(), way.missed.iter().filter(is_task).count());
-        let (points, of) =
-            tasks.earlier(progress, true).map_or((points, ids.len()), |earlier| (earlier.points, earlier.total));
+        let (points, of) = tasks
+            .earlier(progress, true)
+            .map_or((points, ids.len()), |earlier| (earlier.points, earlier.total));
         // A point may have been earned in a step that has since been retired.
         let answered = answered.max(points);
         let line = format!("{lesson} {points} {of} {answered} {} {wrong} {}\n", way.done.len(), way.steps);

@@ -49,7 +49,8 @@ pub async fn take(page: Page, files: Vec<File>) {
         if let [(report, Some(_))] = &all[..]
             && report.problems.is_empty()
         {
-            page.remarks.update(|remarks| remarks.push(BrowserNotice::Dropped(format!("{}.", report.summary()))));
+            page.remarks
+                .update(|remarks| remarks.push(BrowserNotice::Dropped(format!("{}.", report.summary()))));
         }
         all.retain(|(report, _)| !report.problems.is_empty());
     } else if let [(report, Some(id))] = &all[..] {

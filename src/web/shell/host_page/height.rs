@@ -60,7 +60,11 @@ fn natural_height(element: &Element) -> f64 {
     } else if wanted > 0.0 {
         wanted
     } else if is(".say, .program") {
-        children(element).map(|child| natural_height(&child)).filter(|need| *need > 0.0).map(|need| need + MARGIN).sum()
+        children(element)
+            .map(|child| natural_height(&child))
+            .filter(|need| *need > 0.0)
+            .map(|need| need + MARGIN)
+            .sum()
     } else if is(".step, .board-place") {
         let boxes = children(element).map(|child| child.get_bounding_client_rect());
         let ends = boxes.filter(|it| it.height() > 0.0).map(|it| (it.top(), it.bottom()));

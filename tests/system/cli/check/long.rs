@@ -72,5 +72,8 @@ fn history_excerpt_gets_a_working_hint_about_initial_values() {
         assert!(answer.out.contains("never written") && !answer.out.contains("--initial"), "{}", answer.out);
     }
     let open = edn(&["0 invoke read nil", "1 ok write 5", "0 ok read 4"]);
-    assert_rejected(&["check", &file("open.edn", &open)], &["line 2", "put that :invoke in front", "--initial"]);
+    assert_rejected(
+        &["check", &file("open.edn", &open)],
+        &["line 2", "put that :invoke in front", "--initial"],
+    );
 }

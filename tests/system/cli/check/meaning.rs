@@ -126,7 +126,10 @@ fn ambiguous_key_or_value_fields_are_rejected() {
     };
     assert_eq!(status("field.edn", &with_key(":key"), &[]), 1);
     for name in [":k", ":slot"] {
-        assert_rejected(&["check", &file("field.edn", &with_key(name))], &["line 1", name, "rename it to :key"]);
+        assert_rejected(
+            &["check", &file("field.edn", &with_key(name))],
+            &["line 1", name, "rename it to :key"],
+        );
         assert_eq!(status("field.edn", &with_key(name), &["--ignore-field", &name[1..]]), 0);
     }
     for (operations, why) in [

@@ -56,13 +56,19 @@ fn operation_times_determine_linearizability() {
         ("A: R(x)1 from 2 to 5", "of its process"),
         ("B: R(x)1 from 5 to 4", "the smaller first"),
     ] {
-        assert_rejected(&["check", &file("times.txt", &format!("A: W(x)1 from 0 to 3\n{second}"))], &["line 2", why]);
+        assert_rejected(
+            &["check", &file("times.txt", &format!("A: W(x)1 from 0 to 3\n{second}"))],
+            &["line 2", why],
+        );
     }
 }
 
 #[test]
 fn an_operation_without_its_value_is_refused() {
-    assert_rejected(&["check", &file("typo.txt", "A: W(x)1\nB: W(x) R(x)1")], &["line 2", "W(x) R(x)1", "P1: W(x)1"]);
+    assert_rejected(
+        &["check", &file("typo.txt", "A: W(x)1\nB: W(x) R(x)1")],
+        &["line 2", "W(x) R(x)1", "P1: W(x)1"],
+    );
 }
 
 #[test]

@@ -158,7 +158,8 @@ impl Games {
                 if is_long && !is_fair && run.time_since(half) <= moves as u64 * Duration::MICROSECOND.0 {
                     return Ending::Starved;
                 }
-                if let Some(failure) = (is_long && is_fair).then(|| self.failing_cycle(&run, half)).flatten() {
+                if let Some(failure) = (is_long && is_fair).then(|| self.failing_cycle(&run, half)).flatten()
+                {
                     return failure;
                 }
                 was_fair |= is_long && is_fair;

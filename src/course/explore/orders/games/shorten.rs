@@ -66,7 +66,11 @@ impl Games {
 
     /// Replays `steps`, skipping illegal ones, and returns those played up to the first failure. Returns
     /// `None` if nothing fails.
-    fn replay_until_failure(&self, start: &Position, steps: impl Iterator<Item = Step>) -> Option<Vec<(Step, Choice)>> {
+    fn replay_until_failure(
+        &self,
+        start: &Position,
+        steps: impl Iterator<Item = Step>,
+    ) -> Option<Vec<(Step, Choice)>> {
         let (mut position, mut made, mut offered) = (start.clone(), Vec::new(), Vec::new());
         for step in steps {
             let place = step.item.map_or(Some(step.node), |item| Some(self.choice_of(&position, item)?.1));

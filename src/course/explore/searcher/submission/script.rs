@@ -6,7 +6,7 @@
 //! node.
 
 use lightcone_engine::base::{Duration, NodeId, TrueTime};
-use lightcone_engine::sim::{PlannedFaultKind, PlannedFault};
+use lightcone_engine::sim::{PlannedFault, PlannedFaultKind};
 
 use super::stress::Links::{self, Blackout, Without};
 use super::stress::{DOWN, node_at_offset};

@@ -149,7 +149,9 @@ impl Shrinking {
 
     /// Tries shifting all calls and faults earlier, so that the run does not begin with a long wait.
     fn start_early(&mut self) {
-        let Some(WorkloadPlan { pins: Some(mut pins), storm, .. }) = WorkloadPlan::of(&self.run) else { return };
+        let Some(WorkloadPlan { pins: Some(mut pins), storm, .. }) = WorkloadPlan::of(&self.run) else {
+            return;
+        };
         let wait = pins.first().map_or(Duration::ZERO, |first| first.at.since(TrueTime::ZERO + FIRST_CALL));
         let moved = |at: &mut TrueTime| at.0 = at.0.saturating_sub(wait.0);
         pins.iter_mut().for_each(|pin| moved(&mut pin.at));

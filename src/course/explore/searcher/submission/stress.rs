@@ -2,10 +2,10 @@
 //! `reliable` dials and planned faults.
 
 use lightcone_engine::base::{Draw, Duration, NodeId, Seed, TrueTime};
-use lightcone_engine::sim::{PlannedFaultKind, PlannedFault, Settings};
+use lightcone_engine::sim::{PlannedFault, PlannedFaultKind, Settings};
 
 use super::script::Script;
-use crate::explore::storm::{self, StormFaultKind, PERCENT, Storm};
+use crate::explore::storm::{self, PERCENT, Storm, StormFaultKind};
 
 /// The number of nodes that stress faults affect. In the `once` workload, these are the single server and its
 /// two clients.
@@ -132,9 +132,10 @@ fn plans_of(fault: Fault, storm: &Storm<'_>, target: NodeId, draw: &mut Draw) ->
             lasting(TrueTime::ZERO, PlannedFaultKind::Stragglers { most: Duration::millis(ms) })
         }
         Fault::Partitions(ms) => storm.in_intervals(draw, (1, units(ms)), |draw| storm.partition(draw)),
-        Fault::LongCut => {
-            lasting(TrueTime(draw.below(CUT_BY.0)), PlannedFaultKind::Isolate { node: target, one_way: false })
-        }
+        Fault::LongCut => lasting(
+            TrueTime(draw.below(CUT_BY.0)),
+            PlannedFaultKind::Isolate { node: target, one_way: false },
+        ),
         Fault::Bridge => lasting(TrueTime::ZERO, bridge(target)),
         Fault::Phases(all) => phases(storm, all, target, draw),
         Fault::Ambush { every, after } => {
@@ -159,7 +160,12 @@ fn bridge(node: NodeId) -> PlannedFaultKind {
     PlannedFaultKind::Cut { from: one.min(other), to: one.max(other) }
 }
 
-fn phases(storm: &Storm<'_>, all: &[(Links, u64, u64)], target: NodeId, draw: &mut Draw) -> Vec<PlannedFault> {
+fn phases(
+    storm: &Storm<'_>,
+    all: &[(Links, u64, u64)],
+    target: NodeId,
+    draw: &mut Draw,
+) -> Vec<PlannedFault> {
     let (mut plans, mut from) = (Vec::new(), storm.interval.start);
     for &(links, min, max) in all {
         let until = (from + Duration::millis(draw.between(min, max))).min(storm.interval.end);
@@ -181,7 +187,11 @@ fn restarts(
         from = from + Duration(draw.between(1, Duration::millis(2 * every).0));
         let node = node.unwrap_or_else(|| storm.node(draw));
         let down = Some(Duration(draw.between(DOWN.0 / 4, DOWN.0)));
-        (from < until).then_some(PlannedFault { from, until, fault: PlannedFaultKind::Crash { node, sends, down } })
+        (from < until).then_some(PlannedFault {
+            from,
+            until,
+            fault: PlannedFaultKind::Crash { node, sends, down },
+        })
     };
     std::iter::from_fn(next).collect()
 }

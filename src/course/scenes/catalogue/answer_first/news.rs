@@ -23,7 +23,10 @@ struct Known {
 
 /// Scans the trace for broadcasts that were read before their causes, and stops at the first whose reader
 /// satisfies `is_enough`. Returns the state collected so far, and that event.
-fn scan_broadcasts(run: &Evidence<'_>, mut is_enough: impl FnMut(NodeId) -> bool) -> (Known, Option<EventId>) {
+fn scan_broadcasts(
+    run: &Evidence<'_>,
+    mut is_enough: impl FnMut(NodeId) -> bool,
+) -> (Known, Option<EventId>) {
     let trace = run.trace();
     let mut known = Known::default();
     for event in trace.events() {

@@ -65,8 +65,9 @@ pub struct SharedLine {
 impl SharedLine {
     /// Creates an empty measurement that will use `runs` runs per data point.
     pub fn new(runs: u64) -> Self {
-        let of_load =
-            |load| (0..STRATEGIES.len()).map(move |way| Cell { way, load, runs: 0, took: Vec::new(), made: 0 });
+        let of_load = |load| {
+            (0..STRATEGIES.len()).map(move |way| Cell { way, load, runs: 0, took: Vec::new(), made: 0 })
+        };
         let others = LOADS.into_iter().filter(|&load| load != BUSY);
         Self { runs, cells: std::iter::once(BUSY).chain(others).flat_map(of_load).collect() }
     }

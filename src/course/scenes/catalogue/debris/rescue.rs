@@ -77,7 +77,9 @@ impl Run {
         match flight.received.filter(|event| *event < self.meeting) {
             _ if flight.to < flight.from => Some(MissReason::Backwards),
             _ if !flight.is_warning => Some(MissReason::Uninformed),
-            _ if self.first_warned(flight.to).is_some_and(|heard| heard < flight.sent) => Some(MissReason::Known),
+            _ if self.first_warned(flight.to).is_some_and(|heard| heard < flight.sent) => {
+                Some(MissReason::Known)
+            }
             _ if flight.loss.is_some() => Some(MissReason::Lost),
             None => Some(MissReason::AfterImpact),
             received if received != self.first_warned(flight.to) => Some(MissReason::Known),
@@ -119,10 +121,11 @@ impl Run {
             self.stale_until().map(|it| it.1),
             self.plan.partition.map(|it| it.until),
         ];
-        let hears = |run: &Self| run.first_warned(to).map_or(TrueTime(u64::MAX), |event| run.trace().at(event));
+        let hears =
+            |run: &Self| run.first_warned(to).map_or(TrueTime(u64::MAX), |event| run.trace().at(event));
         let instants = instants.into_iter().flatten().filter(|at| (heard..IMPACT).contains(at));
-        let runs =
-            instants.filter_map(|at| self.with(&self.plan_with(AddedMessage { at: just_after(at), from, to })));
+        let runs = instants
+            .filter_map(|at| self.with(&self.plan_with(AddedMessage { at: just_after(at), from, to })));
         runs.min_by_key(hears).filter(|run| hears(run) < hears(self))?.rescue_from(to)
     }
 }

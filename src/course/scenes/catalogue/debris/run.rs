@@ -13,7 +13,7 @@ use lightcone_programs::lookout::{MEETS, PHOTO, Report, SEES, Stamp, WARNING};
 
 use super::NEGLIGIBLE;
 use super::harness::{self, Stamped};
-use super::plan::{END, ScheduledCommand, Partition, Plan, tenths};
+use super::plan::{END, Partition, Plan, ScheduledCommand, tenths};
 use crate::scenes::RunSpec;
 
 /// The time up to which the simulation continues past the scene's end, to find the outcome of messages still
@@ -256,7 +256,12 @@ impl Run {
     }
 }
 
-fn flight(trace: &Trace, (message, copy): (MessageId, u16), sent: EventId, order: ScheduledCommand) -> Flight {
+fn flight(
+    trace: &Trace,
+    (message, copy): (MessageId, u16),
+    sent: EventId,
+    order: ScheduledCommand,
+) -> Flight {
     let fates = trace.fate(message);
     let sum = |effects: &[&str]| {
         let delays =

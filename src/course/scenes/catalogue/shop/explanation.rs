@@ -208,11 +208,13 @@ impl Case<'_> {
     }
 
     fn lateness(&self) -> Cause {
-        let Some(Cause { text, remedies, lesson }) = self.attempt_failure(0).filter(|_| self.last_attempt() > 0)
+        let Some(Cause { text, remedies, lesson }) =
+            self.attempt_failure(0).filter(|_| self.last_attempt() > 0)
         else {
             return self.slowness(0);
         };
-        let failed = (0..self.last_attempt()).take_while(|&attempt| self.attempt_failure(attempt).is_some()).count();
+        let failed =
+            (0..self.last_attempt()).take_while(|&attempt| self.attempt_failure(attempt).is_some()).count();
         let text = match failed {
             1 => say!("shop.cause.retried", cause = text),
             _ => say!("shop.cause.retried-often", cause = text, failed),

@@ -57,10 +57,7 @@ pub(super) fn truth(trace: &Trace, [observer, target, witness]: [NodeId; 3], tim
 }
 
 /// Returns each event at which a world's server executed its client's request.
-pub(super) fn executions(
-    trace: &Trace,
-    [observer, target, _]: [NodeId; 3],
-) -> impl Iterator<Item = EventId> {
+pub(super) fn executions(trace: &Trace, [observer, target, _]: [NodeId; 3]) -> impl Iterator<Item = EventId> {
     let is_done = move |&event: &EventId| {
         let cause = trace.previous(event).and_then(|before| trace.message(before));
         trace.node(event) == target

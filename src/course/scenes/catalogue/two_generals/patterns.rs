@@ -16,7 +16,8 @@ use crate::scenes::Stage;
 /// messengers. No other faults are enabled.
 pub(super) fn disagreeing_patterns(acknowledgements: u32, rule: Rule) -> Vec<u32> {
     let all = (acknowledgements + 1).min(20);
-    let Stage { nodes, topology, spawn, script, horizon, stay_least, limits } = stage_with(acknowledgements, rule);
+    let Stage { nodes, topology, spawn, script, horizon, stay_least, limits } =
+        stage_with(acknowledgements, rule);
     let (seed, faults) = (Seed(0), Vec::new());
     let setup = Arc::new(Setup { nodes, topology, spawn, script, seed, faults, horizon, stay_least, limits });
     let parts = |pattern: &u32| {
@@ -68,7 +69,11 @@ mod tests {
         for acknowledgements in 0..=9 {
             let all = acknowledgements + 1;
             // Generals who require all messengers disagree only if exactly the last one is lost.
-            assert_eq!(disagreeing_patterns(acknowledgements, Rule::All), [1 << (all - 1)], "{acknowledgements}");
+            assert_eq!(
+                disagreeing_patterns(acknowledgements, Rule::All),
+                [1 << (all - 1)],
+                "{acknowledgements}"
+            );
             // Generals who require one messenger disagree if the first arrives and the second does not,
             // regardless of the rest. With only one messenger, they disagree if it is lost.
             let one = disagreeing_patterns(acknowledgements, Rule::One);

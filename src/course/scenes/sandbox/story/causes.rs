@@ -6,7 +6,7 @@
 
 use lightcone_engine::base::NodeId;
 
-use super::chain::{Chain, EARLIER, LATEST, Dependency};
+use super::chain::{Chain, Dependency, EARLIER, LATEST};
 use super::replay::Replay;
 
 /// The maximum number of earlier writes that the story includes as causes of a panic.

@@ -11,8 +11,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_exercises::sandbox::{Bytes, Call, Effect, HandlerCall, Outcome};
 
-use super::super::sandbox_node::MS;
 use super::super::interpreter::outcome;
+use super::super::sandbox_node::MS;
 use super::replay::{Fields, Replay, joined};
 
 /// The maximum number of interpreter calls that the dependency analysis may make. `MAX_STEPS` limits their
@@ -106,7 +106,9 @@ impl Chain {
                     need.key_fields.insert(field);
                 }
             }
-            None => chain.0.extend(replay.steps.len().checked_sub(1).map(|last| (last, Dependency::default()))),
+            None => {
+                chain.0.extend(replay.steps.len().checked_sub(1).map(|last| (last, Dependency::default())))
+            }
         }
         chain.follow(&mut experiments);
         chain

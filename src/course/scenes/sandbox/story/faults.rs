@@ -103,7 +103,8 @@ impl Faults {
                     && replay.step_of(one.1) == replay.step_of(next.1)
                     && trace.payload(one.0) == trace.payload(next.0)
             };
-            self.sentences.extend(all.chunk_by(is_one_broadcast).map(|sends| describe_one(replay, fate, sends)));
+            self.sentences
+                .extend(all.chunk_by(is_one_broadcast).map(|sends| describe_one(replay, fate, sends)));
         }
     }
 

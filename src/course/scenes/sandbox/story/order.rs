@@ -45,7 +45,12 @@ impl Order {
             let step = &replay.steps[index];
             let sends = step.outputs.iter().copied().filter(|it| replay.trace.kind(*it) == EventKind::Send);
             let (fields, outputs) = (step.written().collect(), sends.collect());
-            chain.0.entry(index).or_insert(Dependency { depth: u32::MAX, fields, outputs, ..Dependency::default() });
+            chain.0.entry(index).or_insert(Dependency {
+                depth: u32::MAX,
+                fields,
+                outputs,
+                ..Dependency::default()
+            });
         }
         Self { main: way.into_iter().take(MAX_SHORT_OUTLINE).chain(pair).collect(), overtaking }
     }

@@ -63,7 +63,9 @@ impl Call {
             Variant::Post => say!("workload.bar.post", value),
             Variant::Add => say!("workload.bar.add", value),
             Variant::Write => say!("workload.bar.write", value),
-            Variant::Swap if self.has_answer_variant(Variant::Refused) => say!("workload.bar.refused", value, new),
+            Variant::Swap if self.has_answer_variant(Variant::Refused) => {
+                say!("workload.bar.refused", value, new)
+            }
             Variant::Swap => say!("workload.bar.swap", value, new),
             _ => say!("workload.bar.read", found),
         }
@@ -118,7 +120,17 @@ pub(crate) fn of(trace: &Trace, workload: &Workload) -> Vec<Call> {
                 (EventKind::Send, Some(message)) if !trace.is_retry(message) => {
                     let Some(asked) = read(trace.payload(message)) else { continue };
                     let (node, called, answered, gave_up) = (trace.receiver(message), event, None, None);
-                    all.push(Call { client, node, called, answered, gave_up, at, who, asked, answer_packet: None });
+                    all.push(Call {
+                        client,
+                        node,
+                        called,
+                        answered,
+                        gave_up,
+                        at,
+                        who,
+                        asked,
+                        answer_packet: None,
+                    });
                 }
                 (EventKind::Receive, _) => {
                     let Some(told) = trace.received_payload(event).and_then(read) else { continue };

@@ -11,7 +11,7 @@ use lightcone_exercises::workload::{Packet, Variant};
 use serde::{Serialize, Serializer};
 
 use super::Liveness;
-use super::workload_plan::{SIEGE_CALL_PAUSE, Kind, LITERALS, CLIENT_TIMEOUT, TRIES, WorkloadPlan, stream};
+use super::workload_plan::{CLIENT_TIMEOUT, Kind, LITERALS, SIEGE_CALL_PAUSE, TRIES, WorkloadPlan, stream};
 
 const CALL: TimerId = TimerId::new("call", 0);
 pub(super) const TIMEOUT: TimerId = TimerId::new("timeout", 0);

@@ -7,12 +7,17 @@ use lightcone_words::{fill_parts, say};
 
 use super::calls::Call;
 use super::rules::{Finding, indices, posted};
-use super::workload_plan::{Kind, TRIES, WorkloadPlan};
 use super::totals::Totals;
+use super::workload_plan::{Kind, TRIES, WorkloadPlan};
 use super::{Liveness, Rule};
 
 /// Returns a liveness violation that exists at time `now`, such as an overdue reply.
-pub(super) fn check(timetable: &WorkloadPlan, calls: &[Call], trace: &Trace, now: TrueTime) -> Option<Finding> {
+pub(super) fn check(
+    timetable: &WorkloadPlan,
+    calls: &[Call],
+    trace: &Trace,
+    now: TrueTime,
+) -> Option<Finding> {
     let due = timetable.due();
     match timetable.workload.liveness {
         Liveness::All => {
@@ -109,14 +114,27 @@ fn last_reads(timetable: &WorkloadPlan, calls: &[Call], since: TrueTime) -> Opti
         Some(Finding::new(totals.label(total), sentence, additions().chain([read])))
     });
     lacking.or_else(|| {
-        let (first, second) = pairs.find(|(one, other)| calls[*one].reply_value() != calls[*other].reply_value())?;
+        let (first, second) =
+            pairs.find(|(one, other)| calls[*one].reply_value() != calls[*other].reply_value())?;
         let (one, other, total) = (&calls[first], &calls[second], calls[first].reply_value());
         let sentence = match is_late {
             true => {
-                say!("workload.late.totals", one = one.who, total, other = other.who, own = other.reply_value())
+                say!(
+                    "workload.late.totals",
+                    one = one.who,
+                    total,
+                    other = other.who,
+                    own = other.reply_value()
+                )
             }
             false => {
-                say!("workload.last.totals", one = one.who, total, other = other.who, own = other.reply_value())
+                say!(
+                    "workload.last.totals",
+                    one = one.who,
+                    total,
+                    other = other.who,
+                    own = other.reply_value()
+                )
             }
         };
         let label = fill_parts!(say!("workload.last.totals.label"), who = one.who, total);

@@ -158,7 +158,13 @@ impl Monitor for Referee {
             && let Some(event) = run.trace.last_of(node)
         {
             let calls = calls::of(run.trace, self.timetable.workload);
-            match finding(&self.timetable, &calls, run.trace, event, self.timetable.requires_liveness(run.actions)) {
+            match finding(
+                &self.timetable,
+                &calls,
+                run.trace,
+                event,
+                self.timetable.requires_liveness(run.actions),
+            ) {
                 Ok(Some((claim, Finding { label, sentence, .. }))) => {
                     return Some(Halt { claim, line: 0, label, sentence });
                 }
@@ -253,6 +259,13 @@ pub(in crate::scenes::sandbox) fn ending(run: &Engine) -> Option<Ending> {
         }
         None => None,
     };
-    let events = breach.calls.iter().rev().take(MAX_EXPLAINED_CALLS).filter_map(handled).chain([breach.event]).collect();
+    let events = breach
+        .calls
+        .iter()
+        .rev()
+        .take(MAX_EXPLAINED_CALLS)
+        .filter_map(handled)
+        .chain([breach.event])
+        .collect();
     Some(Ending { events, text: breach.sentence })
 }

@@ -93,7 +93,8 @@ fn once(calls: &[Call], new: usize) -> Option<Finding> {
     let before: i128 = order[..index].iter().map(|it| calls[*it].asked.value(0)).sum();
     let (call, amount) = (&calls[new], calls[new].asked.value(0));
     let sum = before + amount;
-    let sentence = say!("workload.once.balance", who = call.who, amount, before, told = call.reply_value(), sum);
+    let sentence =
+        say!("workload.once.balance", who = call.who, amount, before, told = call.reply_value(), sum);
     let neighbours = order[..index].last().into_iter().chain(order.get(index + 1)).copied();
     Some(Finding::new(fill_parts!(say!("workload.should-be"), sum), sentence, neighbours.chain([new])))
 }
@@ -235,7 +236,9 @@ fn witness(calls: &[Call], budget: u64) -> Result<Option<Vec<usize>>, Undecided>
         let mut value = |number: i128| history.value(&(number as u64).to_string());
         let action = match call.asked.variant {
             Variant::Write => Action::Write(value(call.asked.value(0))),
-            Variant::Swap if call.has_answer_variant(Variant::Refused) => Action::Refused(value(call.asked.value(0))),
+            Variant::Swap if call.has_answer_variant(Variant::Refused) => {
+                Action::Refused(value(call.asked.value(0)))
+            }
             Variant::Swap => Action::Swap(value(call.asked.value(0)), value(call.asked.value(1))),
             _ => Action::Read(value(call.reply_value())),
         };
@@ -265,8 +268,10 @@ fn contradiction(calls: &[Call], witness: &[usize], new: usize) -> Finding {
     }
     // The witness omits writes that may count as unanswered. Add them, so that the learner sees where each
     // value came from.
-    let sources =
-        witness.iter().filter(|it| !calls[**it].is_change()).filter_map(|it| writer(calls[*it].reply_value()));
+    let sources = witness
+        .iter()
+        .filter(|it| !calls[**it].is_change())
+        .filter_map(|it| writer(calls[*it].reply_value()));
     let with_sources: Vec<usize> = sources.chain(witness.iter().copied()).chain([new]).collect();
     let among =
         |some: &[usize]| (0..calls.len()).filter(|it| some.contains(it) || *it == new).collect::<Vec<_>>();
@@ -304,7 +309,9 @@ fn describe_action(call: &Call) -> String {
     let (who, value, new) = (call.who, call.asked.value(0), call.asked.value(1));
     match call.asked.variant {
         Variant::Write => say!("workload.register.writes", who, value),
-        Variant::Swap if call.has_answer_variant(Variant::Refused) => say!("workload.register.refused", who, value, new),
+        Variant::Swap if call.has_answer_variant(Variant::Refused) => {
+            say!("workload.register.refused", who, value, new)
+        }
         Variant::Swap => say!("workload.register.swaps", who, value, new),
         _ => say!("workload.register.reads", who, value = call.reply_value()),
     }

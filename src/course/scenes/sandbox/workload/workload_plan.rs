@@ -15,7 +15,7 @@
 //! of existing links.
 
 use lightcone_engine::base::{Cause, Chance, Draw, Duration, NodeId, Seed, Sort, TrueTime};
-use lightcone_engine::sim::{Act, Action, Dial, PlannedFaultKind, PlannedFault, Settings, Unit};
+use lightcone_engine::sim::{Act, Action, Dial, PlannedFault, PlannedFaultKind, Settings, Unit};
 use lightcone_words::say;
 
 use super::super::source::{CRASH_STOP, PARTITIONS, Source};
@@ -233,7 +233,8 @@ impl WorkloadPlan {
 
     /// Returns the latest time at which the clients can finish. The monitor ends the run as soon as they do.
     pub(super) fn horizon(&self) -> TrueTime {
-        let calls = if self.workload.liveness == Liveness::Majority { 2 * TRIES * self.workload.clients } else { 1 };
+        let calls =
+            if self.workload.liveness == Liveness::Majority { 2 * TRIES * self.workload.clients } else { 1 };
         self.due() + Duration((CLIENT_TIMEOUT + SIEGE_CALL_PAUSE).0 * calls as u64)
     }
 
@@ -288,7 +289,9 @@ pub(super) fn stream(seed: u64, purpose: &str, nth: u64) -> Draw {
 /// Returns whether a fault's effects end with its time window, or within the maximum message delay after it.
 fn ends_soon(fault: &PlannedFaultKind, is_stress: bool) -> bool {
     match *fault {
-        PlannedFaultKind::Isolate { .. } | PlannedFaultKind::Cut { .. } | PlannedFaultKind::Ambush { .. } => true,
+        PlannedFaultKind::Isolate { .. } | PlannedFaultKind::Cut { .. } | PlannedFaultKind::Ambush { .. } => {
+            true
+        }
         PlannedFaultKind::Crash { down, .. } => down.is_some(),
         PlannedFaultKind::Slow { least: min, most: max, .. } => min.max(max) <= MAX_LAG,
         PlannedFaultKind::Stragglers { most: lag } | PlannedFaultKind::Late { by: lag, .. } => {

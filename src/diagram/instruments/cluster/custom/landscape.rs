@@ -1,6 +1,6 @@
 //! Draws a background of hills behind the nodes, at night or at dawn.
 
-use super::drawings::{self, RADIUS, OBJECT_SIZE};
+use super::drawings::{self, OBJECT_SIZE, RADIUS};
 use super::things;
 use crate::instruments::cluster::board::ClusterBuilder;
 use crate::shape::{Point, Rect, Style};

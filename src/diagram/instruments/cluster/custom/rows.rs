@@ -136,14 +136,18 @@ impl Line {
         let share = (room - self.label_width()) / all as f64 - self.size - 3.0;
         let are_words = self.cells.iter().all(|cell| cell.text.chars().all(char::is_alphabetic));
         if self.width() > room && are_words && share >= MIN_CUT_TEXT {
-            self.cells.iter_mut().for_each(|cell| cell.text = Font::bold(self.size).truncate(&cell.text, share));
+            self.cells
+                .iter_mut()
+                .for_each(|cell| cell.text = Font::bold(self.size).truncate(&cell.text, share));
         }
         while self.width() > room && self.cells.len() > 1 {
             self.cells.remove(0);
             self.label = format!("+{}", all - self.cells.len());
         }
         let left = room - self.label_width() - self.size;
-        self.cells.iter_mut().for_each(|cell| cell.text = Font::bold(self.size).truncate(&cell.text, left + 2.0));
+        self.cells
+            .iter_mut()
+            .for_each(|cell| cell.text = Font::bold(self.size).truncate(&cell.text, left + 2.0));
     }
 }
 
@@ -164,7 +168,8 @@ pub(super) fn draw(board: &mut ClusterBuilder<'_>, card: &NodeCard, layout: &Lay
     }
     for (nth, (id, row)) in labels.iter().zip(rows).enumerate() {
         board.pen.class("cluster-row");
-        let drawing = things::illustration_for(input, id).filter(|_| listed(input, "cart").all(|row| row != id));
+        let drawing =
+            things::illustration_for(input, id).filter(|_| listed(input, "cart").all(|row| row != id));
         let label = input.spec.option("spread").filter(|_| input.spec.fields.first() == Some(id));
         let mut line = Line {
             label: label.unwrap_or(&row.label).replace('_', " "),

@@ -3,7 +3,7 @@
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Item, NodeCard, NodeStatus};
 
-use super::drawings::{self, RADIUS, OBJECT_SIZE};
+use super::drawings::{self, OBJECT_SIZE, RADIUS};
 use super::{listed, rows, tone};
 use crate::hit::Hit;
 use crate::instruments::Input;
@@ -67,7 +67,9 @@ pub(super) fn message(board: &mut ClusterBuilder<'_>, flight: &Flight) -> bool {
     let (input, ends) = (board.input, [flight.name.from, flight.name.to]);
     let is_shown = !flight.is_lost && ends.iter().all(|end| board.obstacle_nodes.contains(end));
     let sent = input.trace().sent(flight.message).filter(|_| is_shown);
-    let Some(name) = sent.and_then(|sent| illustration_for(input, input.trace().label_word(sent))) else { return false };
+    let Some(name) = sent.and_then(|sent| illustration_for(input, input.trace().label_word(sent))) else {
+        return false;
+    };
     let pipe = board.pipe_between(ends[0], ends[1]);
     let length = pipe.point(0.0, 0.0).distance(pipe.point(1.0, 0.0));
     let at = pipe.point(flight.share * (1.0 - 1.2 * board.radius / length).max(0.5), 0.0);
@@ -88,7 +90,9 @@ struct CartItem {
 /// labelled with the words that are not illustration names.
 fn things(input: &Input<'_>, row: &str, cell: &Item) -> Vec<CartItem> {
     let ((names, tag), tone) = (split_cell(cell), tone(input, cell));
-    let Some(name) = names.first().copied().or_else(|| illustration_for(input, row)) else { return Vec::new() };
+    let Some(name) = names.first().copied().or_else(|| illustration_for(input, row)) else {
+        return Vec::new();
+    };
     match tag.rsplit(' ').next().and_then(|word| word.parse::<u64>().ok()) {
         Some(count @ ..=MAX_COUNT) => vec![CartItem { name, tag: String::new(), tone }; count as usize],
         Some(count) => vec![CartItem { name, tag: count.to_string(), tone }],

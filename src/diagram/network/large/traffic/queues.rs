@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::{Trip, Endpoints, ratio};
+use super::{Endpoints, Trip, ratio};
 use crate::network::NetworkBuilder;
 use crate::shape::Rect;
 
@@ -26,8 +26,10 @@ impl NetworkBuilder<'_> {
                 let front = all.iter().filter(|it| it.way == way).min_by(|a, b| a.share.total_cmp(&b.share));
                 self.row(&mut queue, head, front);
                 for trip in &mut queue {
-                    trip.share *=
-                        ratio(decorations.now.since(self.timing(trip.message).sent), decorations.extra_flight_time);
+                    trip.share *= ratio(
+                        decorations.now.since(self.timing(trip.message).sent),
+                        decorations.extra_flight_time,
+                    );
                 }
             } else {
                 let widest = 3.0 * self.font().size() / pipe.length();

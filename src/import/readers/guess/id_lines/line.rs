@@ -99,8 +99,9 @@ impl<'a> Line<'a> {
         let logged = level.filter(|(level, _)| vector_clock_lines::LEVELS.contains(level));
         let logged = logged.and_then(|(_, rest)| rest.split_once(':'));
         // The .NET format: `info: Web[14] calls`.
-        let coded =
-            level.filter(|(level, _)| DOTNET_LEVELS.contains(level)).and_then(|(_, rest)| rest.split_once('['));
+        let coded = level
+            .filter(|(level, _)| DOTNET_LEVELS.contains(level))
+            .and_then(|(_, rest)| rest.split_once('['));
         let coded = coded.and_then(|(logger, rest)| Some((logger, rest.split_once(']')?.1)));
         let logged = logged.or(coded.filter(|(logger, _)| !logger.trim().contains(char::is_whitespace)));
         if let Some((logger, _)) = logged.filter(|(logger, _)| *logger != "root") {
@@ -154,7 +155,9 @@ impl<'a> Line<'a> {
         }
         // In `sends m1 ts=3`, the value is too small to be a wall-clock time.
         let is_small = |value: &Value| {
-            value.as_str().is_some_and(|it| it.len() <= MAX_LOGICAL_DIGITS && it.bytes().all(|it| it.is_ascii_digit()))
+            value
+                .as_str()
+                .is_some_and(|it| it.len() <= MAX_LOGICAL_DIGITS && it.bytes().all(|it| it.is_ascii_digit()))
         };
         if self.verb().is_some() {
             let stamps = self.fields.iter_mut().filter(|(name, value)| {

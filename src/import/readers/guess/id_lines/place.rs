@@ -203,7 +203,13 @@ fn without_messages(lines: &[Line<'_>], peers: &BTreeSet<String>) -> usize {
         words.len() == lines.len() && (2..words.len()).contains(&names) && is_numbered(&words)
     };
     // The host comes before the verb, and the message after it.
-    let before = lines.iter().filter_map(Line::verb).min().filter(|&at| at > 0).unwrap_or(HOST_CANDIDATES).min(HOST_CANDIDATES);
+    let before = lines
+        .iter()
+        .filter_map(Line::verb)
+        .min()
+        .filter(|&at| at > 0)
+        .unwrap_or(HOST_CANDIDATES)
+        .min(HOST_CANDIDATES);
     // In `3 P2 sends`, prefer the word to the bare number, unless a label such as `node` precedes the number.
     let is_count = |at: &usize| {
         let is_number = |line: &Line<'_>| line.words.get(*at).is_none_or(|word| word.parse::<u64>().is_ok());

@@ -8,7 +8,7 @@ use super::names::{DEPTH_RANK, LINKS, Role, plain};
 use super::{MAX_NAMED, NO_PARENT, NO_SPAN, NO_VERB, Row, verb};
 use crate::graph::links::Role as Said;
 use crate::log::Log;
-use crate::readers::spans::{self, SpanRole, Reference, Relation, Span, whole};
+use crate::readers::spans::{self, Reference, Relation, Span, SpanRole, whole};
 use crate::text::members::{each_element, each_member, scalar, string};
 use crate::text::{clock, phrase};
 
@@ -138,7 +138,8 @@ impl<'a> Row<'a> {
         if log.events.len() == event {
             return Ok(());
         }
-        if begin.is_some() && self.is_span() && self.raw(Role::Duration).is_some() && log.warnings.count == 0 {
+        if begin.is_some() && self.is_span() && self.raw(Role::Duration).is_some() && log.warnings.count == 0
+        {
             log.warnings.add(line, Some(NO_UNIT.to_owned()));
         }
         let peer = match message {

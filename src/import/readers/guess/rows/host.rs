@@ -32,8 +32,8 @@ pub(super) fn fields<'a, 'f>(
     // Returns the cost `[unparsed or faulty events, gaps]`, whether most clocks are inconsistent, and whether
     // the clocks name these hosts.
     let judge = |fields: &Fields| {
-        let mut logs =
-            read_by(sample.iter().copied(), &mut FieldRoles::of(fields), Row::add_by_clock).unwrap_or_default();
+        let mut logs = read_by(sample.iter().copied(), &mut FieldRoles::of(fields), Row::add_by_clock)
+            .unwrap_or_default();
         let unread: usize = logs.iter().map(|log| log.unread.count as usize).sum();
         let named = |log: &Log| {
             let own = (0_u32..).zip(&log.events).filter(|(event, logged)| log.count(*event, logged.host) > 0);

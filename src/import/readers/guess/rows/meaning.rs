@@ -3,7 +3,9 @@
 use lightcone_formats::Fields;
 
 use super::MAX_DEPTH;
-use super::names::{DEPTH_RANK, MESSAGE_OBJECTS, OWN_NAMES, OWNERS, Role, SPAN, SPAN_NAMES, DEFAULT_NAMES, WRAPPERS, plain};
+use super::names::{
+    DEFAULT_NAMES, DEPTH_RANK, MESSAGE_OBJECTS, OWN_NAMES, OWNERS, Role, SPAN, SPAN_NAMES, WRAPPERS, plain,
+};
 use crate::text::time_column::Style;
 
 /// The possible interpretations of a field in an event object.
@@ -92,7 +94,9 @@ impl<'a> FieldRoles<'a> {
                 _ => false,
             };
             let is_it = |known: &&str| {
-                *known == short || of_span && *known == own || MESSAGE_OBJECTS.contains(&before) && of_letter(known)
+                *known == short
+                    || of_span && *known == own
+                    || MESSAGE_OBJECTS.contains(&before) && of_letter(known)
             };
             // A dedicated message ID field at any depth outranks a top-level field that may hold text.
             let rank_of = |rank: usize| match role {

@@ -4,7 +4,7 @@
 
 use std::ops::Range;
 
-use super::{LEVELS, MAX_LINE_LENGTH, MAX_BRACKETS};
+use super::{LEVELS, MAX_BRACKETS, MAX_LINE_LENGTH};
 use crate::log::Hosts;
 use crate::readers::guess::rows;
 use crate::text::clock::{self, Square};
@@ -338,7 +338,8 @@ fn square(text: &str) -> Option<Square> {
 /// Returns whether a line contains a matrix of numbers. An ambiguous 2×2 array counts only if the line
 /// contains the word "matrix".
 pub(super) fn has_matrix(line: &str) -> bool {
-    let open = NESTED.into_iter().find_map(|signs| line.find(signs)).filter(|_| line.len() <= MAX_LINE_LENGTH);
+    let open =
+        NESTED.into_iter().find_map(|signs| line.find(signs)).filter(|_| line.len() <= MAX_LINE_LENGTH);
     open.and_then(|open| square(&line[open..]))
         .is_some_and(|square| square == Square::Matrix || line.to_lowercase().contains("matrix"))
 }

@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::line::{Line, Stamped, words_of};
 use super::usual::ClockShape;
-use super::{SourceLine, LEVELS};
+use super::{LEVELS, SourceLine};
 use crate::log::{Entry, Hosts, Log};
 use crate::readers::guess::fit::{self, Fit};
 use crate::readers::guess::rows;
@@ -155,12 +155,17 @@ impl LineLayout {
     }
 
     /// Returns the index of the line's host word, if the host is one of its words, and the host name.
-    pub(super) fn host(&self, found: &SourceLine<'_>, stamped: &Stamped<'_>) -> Option<(Option<usize>, String)> {
+    pub(super) fn host(
+        &self,
+        found: &SourceLine<'_>,
+        stamped: &Stamped<'_>,
+    ) -> Option<(Option<usize>, String)> {
         let word = |at: usize| Some((Some(at), (*stamped.words.get(at)?).to_owned()));
         let host = match self.name {
-            HostSource::Counted(usual) => {
-                stamped.find_host_word().map(|(at, name, _)| (Some(at), name.to_owned())).or_else(|| word(usual))
-            }
+            HostSource::Counted(usual) => stamped
+                .find_host_word()
+                .map(|(at, name, _)| (Some(at), name.to_owned()))
+                .or_else(|| word(usual)),
             HostSource::Word(at) => word(at),
             HostSource::Back(back) => word(stamped.words_before().checked_sub(back + 1)?),
             HostSource::File => Some((None, found.file?.to_owned())),
@@ -247,7 +252,8 @@ impl LineLayout {
     /// Returns whether the sample, read with this layout, is plausibly a log rather than other numeric data.
     fn is_log(&self, all: &[(&ClockLine<'_>, Stamped<'_>)], fit: Fit) -> bool {
         let is_named = || {
-            let exact = all.iter().filter(|(_, it)| it.find_host_word().is_some_and(|(_, _, is_whole)| is_whole));
+            let exact =
+                all.iter().filter(|(_, it)| it.find_host_word().is_some_and(|(_, _, is_whole)| is_whole));
             exact.count() * 2 > all.len()
         };
         if self.is_list && self.has_lamport_pairs(all) {
@@ -304,7 +310,8 @@ impl LineLayout {
             all.windows(2).all(|pair| count(&pair[0].1) < count(&pair[1].1))
         };
         let is_table = || (0..all[0].1.clock.list_len).filter(|&place| rises(place)).count() > 1;
-        let backed = if self.name == HostSource::Clock { fit.corroborated - fit.alone } else { fit.corroborated };
+        let backed =
+            if self.name == HostSource::Clock { fit.corroborated - fit.alone } else { fit.corroborated };
         fit.error_count * 2 <= fit.events && (is_told() || backed * 2 > fit.events && !is_table())
     }
 

@@ -1,8 +1,8 @@
 //! The mock exam's setup page, for choosing problem kinds and size or returning to the previous exam.
 
 use lightcone_analysis::practice::{Kind, Size};
-use lightcone_app::practice::exam::Exam;
 use lightcone_app::practice::entry_points;
+use lightcone_app::practice::exam::Exam;
 use lightcone_app::route::Route;
 use web_sys::Event;
 

@@ -11,8 +11,8 @@ use crate::kit::{frame, storage};
 use crate::session::code::sandbox;
 use crate::session::lab::opening;
 use crate::session::lesson::guided;
-use crate::session::page::grading::Grading;
 use crate::session::page::browser_notice::BrowserNotice;
+use crate::session::page::grading::Grading;
 use crate::session::page::{Page, saving};
 use crate::shell::address::{borrowed, parse};
 

@@ -4,7 +4,7 @@
 use lightcone_app::titles;
 use lightcone_exercises::{SourceError, Test, Verdict};
 
-use super::{State, OpenExercise, with_inline_code, open, run};
+use super::{OpenExercise, State, open, run, with_inline_code};
 use crate::kit::el::{El, button, el};
 use crate::kit::prelude::*;
 use crate::kit::words::say;

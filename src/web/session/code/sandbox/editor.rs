@@ -101,8 +101,8 @@ impl Editor {
         });
         on_cleanup(move || _ = page.is_program_stale.try_set(false));
         // A link, a lesson step or a revealed solution can load another program.
-        let brought =
-            page.part(move |model| model.program().filter(|_| draft_key(page, model) == own).map(str::to_owned));
+        let brought = page
+            .part(move |model| model.program().filter(|_| draft_key(page, model) == own).map(str::to_owned));
         follow(move || {
             if let Some(text) = brought.get().filter(|text| editor.running.with_untracked(|it| it != text)) {
                 editor.running.set(text.clone());

@@ -85,8 +85,12 @@ pub(super) fn controls(page: Page, editor: Editor, view: Memo<Option<SubmissionV
     // *Submit* and *Stop* share one button, so that it keeps the focus.
     let submit = button("", press)
         .attr("title", say!("submit.key"))
-        .class_by("primary", move || !matches!(standing.get(), Some(SubmissionStatus::Running | SubmissionStatus::Passed)))
-        .flag_by("aria-disabled", move || standing.get() == Some(SubmissionStatus::Refused) || editor.has_obstacle())
+        .class_by("primary", move || {
+            !matches!(standing.get(), Some(SubmissionStatus::Running | SubmissionStatus::Passed))
+        })
+        .flag_by("aria-disabled", move || {
+            standing.get() == Some(SubmissionStatus::Refused) || editor.has_obstacle()
+        })
         .text_by(move || {
             if is_running.get() { say!("orders.stop") } else { say!("submit.button") }.to_owned()
         });

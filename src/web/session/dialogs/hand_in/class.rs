@@ -17,7 +17,8 @@ pub fn first_answers(book: &Gradebook) -> Option<El> {
     let whole = section.clone();
     for (index, tally) in tallies.iter().enumerate() {
         if index == VISIBLE_QUESTIONS {
-            let summary = el("summary").text(&say!("hand-in.more-questions", n = tallies.len() - VISIBLE_QUESTIONS));
+            let summary =
+                el("summary").text(&say!("hand-in.more-questions", n = tallies.len() - VISIBLE_QUESTIONS));
             let fold = el("details").class("more").child(summary);
             let _ = section.child(fold.clone());
             section = fold;

@@ -43,9 +43,11 @@ pub fn read(value: &JsValue) -> Result<Act, String> {
         "resume" => Act::Resume(act.node("node")?),
         "set-clock" => Act::SetClock(act.node("node")?, WallReading(act.number("wall_ns")? as i64)),
         "set-speed" => Act::SetSpeed(act.node("node")?, Duration(act.natural("input_ns", u64::MAX)?)),
-        "cut" => {
-            Act::Cut { from: act.node("from")?, to: act.node("to")?, one_way: act.boolean_or_false("one_way")? }
-        }
+        "cut" => Act::Cut {
+            from: act.node("from")?,
+            to: act.node("to")?,
+            one_way: act.boolean_or_false("one_way")?,
+        },
         "heal" => Act::Heal { from: act.node("from")?, to: act.node("to")? },
         "partition" => Act::Partition { group: act.group()?, one_way: act.boolean_or_false("one_way")? },
         "join" => Act::Join { group: act.group()? },

@@ -4,8 +4,8 @@
 use std::rc::Rc;
 
 use lightcone_app::lab::debris::{self, Input, Key};
+use lightcone_diagram::debris::{Grip, KeyedFigures, Layout};
 use lightcone_diagram::shape::Point;
-use lightcone_diagram::debris::{Grip, Layout, KeyedFigures};
 use lightcone_diagram::{Theme, svg};
 use web_sys::{Event, KeyboardEvent, PointerEvent};
 
@@ -77,8 +77,11 @@ pub(super) fn surface(page: Page) -> El {
         let (width, height) = size.get();
         Some(debris::picture(model).filter(|_| width > 0.0)?.lay_out((width.floor(), height.floor())))
     });
-    let animation =
-        StoredValue::new_local(Animation { sheet: sheet.clone(), target: KeyedFigures::default(), start: None });
+    let animation = StoredValue::new_local(Animation {
+        sheet: sheet.clone(),
+        target: KeyedFigures::default(),
+        start: None,
+    });
     let mut shown = None;
     follow(move || {
         let Some(target) = layout.with(|layout| layout.as_ref().map(Layout::draw)) else { return };

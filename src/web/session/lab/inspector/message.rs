@@ -133,7 +133,13 @@ fn hex_dump(mut hex: El, bytes: &[u8], flipped: &[usize]) -> El {
                 let _ = write!(plain, "{byte:02x} ");
             }
         }
-        let _ = writeln!(plain, "{:width$} {}", "", printable_ascii(line), width = (BYTES_PER_LINE - line.len()) * 3);
+        let _ = writeln!(
+            plain,
+            "{:width$} {}",
+            "",
+            printable_ascii(line),
+            width = (BYTES_PER_LINE - line.len()) * 3
+        );
         hex = hex.text(&plain);
     }
     hex

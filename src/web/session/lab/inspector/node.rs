@@ -14,7 +14,7 @@ use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::page::Page;
-use crate::session::pictures::menus::{Prompt, Menus};
+use crate::session::pictures::menus::{Menus, Prompt};
 
 /// Builds the inspector's view of the selected node.
 pub(super) fn of_node(page: Page, menus: Menus, node: NodeId, part: Memo<Inspector>) -> Vec<El> {
@@ -66,7 +66,12 @@ fn node_of(part: &Inspector) -> Option<&NodeView> {
     }
 }
 
-fn part_of<T>(heading: &str, part: Memo<Inspector>, select: fn(&NodeView) -> Vec<T>, show: fn(Vec<T>) -> El) -> El
+fn part_of<T>(
+    heading: &str,
+    part: Memo<Inspector>,
+    select: fn(&NodeView) -> Vec<T>,
+    show: fn(Vec<T>) -> El,
+) -> El
 where
     T: Clone + PartialEq + Send + Sync + 'static,
 {
@@ -124,7 +129,13 @@ fn lines(log: &[(String, String)]) -> El {
 
 /// Builds the node's action buttons. Opposite actions, such as crash and restart, share a button so that it
 /// keeps the focus.
-fn action_buttons(page: Page, menus: Menus, node: NodeId, name: &str, status: Memo<Option<NodeStatus>>) -> El {
+fn action_buttons(
+    page: Page,
+    menus: Menus,
+    node: NodeId,
+    name: &str,
+    status: Memo<Option<NodeStatus>>,
+) -> El {
     let is = move |wanted: NodeStatus| status.get() == Some(wanted);
     let either = |is_so: bool, yes: &str, no: &str| if is_so { yes } else { no }.to_owned();
     let crash = button("", move || {

@@ -179,7 +179,9 @@ impl Counting {
                 self.remark.set(why);
                 self.stop();
             }
-            WorkerEvent::Gone | WorkerEvent::Found(_) => self.on_worker_failure(id, say!("count.they-stop-before-they")),
+            WorkerEvent::Gone | WorkerEvent::Found(_) => {
+                self.on_worker_failure(id, say!("count.they-stop-before-they"))
+            }
             WorkerEvent::Absent => self.on_worker_failure(id, say!("count.their-script-could-not")),
         }
     }

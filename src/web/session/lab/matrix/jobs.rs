@@ -9,7 +9,7 @@ use std::cell::OnceCell;
 use js_sys::Array;
 use lightcone_app::{Link, screen};
 use lightcone_course::challenge::RunDetail;
-use lightcone_course::explore::searcher::jobs::{JobResult, Job, ShrunkRun, AttemptResult};
+use lightcone_course::explore::searcher::jobs::{AttemptResult, Job, JobResult, ShrunkRun};
 use lightcone_course::explore::searcher::random_faults::{self, Attempts, TURNS};
 use lightcone_course::explore::searcher::schedule::Schedule;
 use lightcone_course::scenes::RunSpec;

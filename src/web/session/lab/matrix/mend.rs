@@ -29,7 +29,10 @@ pub(super) fn serve(task: &Array) -> Result<Array, String> {
     let link_of = |failure: Failure| screen::run_link(if shrinks { failure.shrunk() } else { failure.run });
     let judge =
         |text: JsValue| search.refute(&text.as_string().unwrap_or_default()).map(link_of).unwrap_or_default();
-    Ok(worker::tagged_message("judged", &task.iter().skip(FIRST_PROGRAM_INDEX).map(|text| judge(text).into()).collect::<Vec<_>>()))
+    Ok(worker::tagged_message(
+        "judged",
+        &task.iter().skip(FIRST_PROGRAM_INDEX).map(|text| judge(text).into()).collect::<Vec<_>>(),
+    ))
 }
 
 /// Handles a request from [`survived`] in the worker.
@@ -41,7 +44,10 @@ pub(super) fn serve_survived(link: &str) -> Array {
 /// Starts a worker that counts the faults that the program of `run` survives, and calls `then` with a summary
 /// sentence.
 pub fn survived(run: RunSpec, then: impl Fn(String) + 'static) -> Option<Rc<WorkerClient>> {
-    let task = worker::tagged_message("survived", &[screen::run_link(run).into(), crate::kit::interpreter::module()]);
+    let task = worker::tagged_message(
+        "survived",
+        &[screen::run_link(run).into(), crate::kit::interpreter::module()],
+    );
     ask(task, move |answer| then(answer.and_then(|it| it.get(1).as_string()).unwrap_or_default()), "survived")
 }
 

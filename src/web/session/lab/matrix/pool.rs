@@ -13,7 +13,7 @@ use wasm_bindgen::JsCast;
 use super::worker;
 use crate::kit::prelude::*;
 use crate::kit::split::SplitPoint;
-use crate::kit::worker_client::{WorkerFailure, WorkerClient};
+use crate::kit::worker_client::{WorkerClient, WorkerFailure};
 use crate::kit::{dom, loader, panic};
 
 /// The path of the worker's start-up script, relative to the page.

@@ -69,7 +69,10 @@ fn answer(asked: &Array, report: &dyn Fn(&Array)) -> Array {
             Ok(tally) => {
                 let first = tally.first_broken.map_or(-1.0, |seed| seed.0 as f64);
                 let counts = [tally.held, tally.broken, tally.undecided].map(|count| count as f64);
-                tagged_message("counted", &[counts[0].into(), counts[1].into(), counts[2].into(), first.into()])
+                tagged_message(
+                    "counted",
+                    &[counts[0].into(), counts[1].into(), counts[2].into(), first.into()],
+                )
             }
             Err(why) => tagged_message("refused", &[format!("{why}.").into()]),
         },
@@ -82,12 +85,13 @@ fn answer(asked: &Array, report: &dyn Fn(&Array)) -> Array {
             Ok(None) => tagged_message("none", &[]),
             Err(why) => tagged_message("refused", &[format!("{why}.").into()]),
         },
-        Some("mend") => super::mend::serve(asked).unwrap_or_else(|why| tagged_message("refused", &[why.into()])),
+        Some("mend") => {
+            super::mend::serve(asked).unwrap_or_else(|why| tagged_message("refused", &[why.into()]))
+        }
         Some("survived") => super::mend::serve_survived(&text(1)),
         Some("job") => super::jobs::serve(asked).unwrap_or_else(|| tagged_message("refused", &[])),
-        Some("search") => {
-            super::search::serve(&text(1), report).unwrap_or_else(|why| tagged_message("refused", &[why.into()]))
-        }
+        Some("search") => super::search::serve(&text(1), report)
+            .unwrap_or_else(|why| tagged_message("refused", &[why.into()])),
         _ => tagged_message("refused", &[say!("matrix.no-such-task").into()]),
     }
 }

@@ -78,7 +78,9 @@ fn advance(measured: Measuring, is_working: RwSignal<bool>) {
         measured.is_done()
     });
     match is_done {
-        Some(false) => set_timeout(move || advance(measured, is_working), std::time::Duration::from_millis(1)),
+        Some(false) => {
+            set_timeout(move || advance(measured, is_working), std::time::Duration::from_millis(1))
+        }
         Some(true) | None => drop(is_working.try_set(false)),
     }
 }

@@ -98,7 +98,12 @@ fn slider(
 ) -> El {
     let ends = move |chart: &Chart| (chart.field.0.x, chart.field.1.x);
     let input = el("input")
-        .attrs(&[("type", "range"), ("id", "measure-timeout"), ("min", "0"), ("max", &MAX_POSITION.to_string())])
+        .attrs(&[
+            ("type", "range"),
+            ("id", "measure-timeout"),
+            ("min", "0"),
+            ("max", &MAX_POSITION.to_string()),
+        ])
         .on("input", move |event: web_sys::Event| {
             let place: f64 = event_target_value(&event).parse().unwrap_or(0.0);
             let value = chart.with_untracked(|chart| {

@@ -46,7 +46,9 @@ pub fn step_footer(page: Page, step: &StepView) -> El {
         _ if page.read(|model| model.guide().is_right_run_due()) => None,
         _ if let Some(next) = &on_path => Some(say!("lesson.next-is", what = next.title)),
         Next::Lesson(_, term) => Some(say!("lesson.next-is", what = term)),
-        Next::Recap(recap) => Some(say!("lesson.next-is", what = shell::next::title(PathItem::Recap(*recap)))),
+        Next::Recap(recap) => {
+            Some(say!("lesson.next-is", what = shell::next::title(PathItem::Recap(*recap))))
+        }
         Next::All => Some(say!("lesson.next-is", what = say!("map.title"))),
     };
     let place = say!("lesson.place", n = step.step + 1, all = step.steps);

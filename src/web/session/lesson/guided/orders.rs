@@ -78,7 +78,8 @@ fn offered(page: Page, offer: SearchOffer) -> Vec<El> {
     let button = button("", press)
         .class_by("primary", move || is_idle() && page.is_guided.get())
         .has_by("hidden", move || {
-            is_shown.get() || !is_idle() && !search.is_running() && !search.has_found() && !search.can_resume()
+            is_shown.get()
+                || !is_idle() && !search.is_running() && !search.has_found() && !search.can_resume()
         })
         .text_by(move || name().to_owned());
     let row = el("div")
@@ -94,7 +95,12 @@ pub(super) fn progress(search: Search) -> Vec<El> {
         .attr("aria-label", say!("orders.states"))
         .attr_by("max", move || Some(search.progress.get().1.max(1).to_string()))
         .attr_by("value", move || Some(search.progress.get().0.to_string()));
-    vec![el("span").class("orders-progress").child(el("small").text_by(move || search.progress_text())).child(bar)]
+    vec![
+        el("span")
+            .class("orders-progress")
+            .child(el("small").text_by(move || search.progress_text()))
+            .child(bar),
+    ]
 }
 
 /// Describes the search's result, or returns an empty string if there is none yet. `are_bounds_known` omits

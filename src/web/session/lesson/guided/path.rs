@@ -48,7 +48,8 @@ pub fn after_lesson(page: Page) -> Option<Next> {
 pub fn heading(page: Page) -> Option<El> {
     let next = Some(next::after(page.host, None)).filter(|next| next.item != PathItem::Map)?;
     let says = el("p").child(el("b").text(&say!("lesson.next-is", what = next.title)));
-    let says = says.children(if super::points::has_teacher(page) { Vec::new() } else { module_progress(page) });
+    let says =
+        says.children(if super::points::has_teacher(page) { Vec::new() } else { module_progress(page) });
     Some(el("div").class("up-next").child(says).child(next.continue_button(page.host)))
 }
 

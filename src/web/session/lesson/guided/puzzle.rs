@@ -17,7 +17,7 @@ use crate::kit::el::{El, button, el, follow};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::kit::{dom, interpreter, storage};
-use crate::screens::puzzle::{self, Hooks, GameHandle, game};
+use crate::screens::puzzle::{self, GameHandle, Hooks, game};
 use crate::session::page::Page;
 
 /// Builds the current puzzle step. It is rebuilt for each puzzle, and on entering or leaving lecture mode.
@@ -115,7 +115,12 @@ fn play(page: Page, spec: &Arc<PuzzleSpec>) -> El {
     };
     let table = GameHandle::new(
         game,
-        Hooks { on_hint: Some(Rc::new(on_hint)), is_in_lesson: true, draft_id: own.clone(), ..Hooks::default() },
+        Hooks {
+            on_hint: Some(Rc::new(on_hint)),
+            is_in_lesson: true,
+            draft_id: own.clone(),
+            ..Hooks::default()
+        },
     );
     if is_new {
         table.send(GameMsg::Watch);

@@ -73,7 +73,9 @@ fn trial(page: Page) -> El {
         is_stale.set(true);
         let nth = asked.get().wrapping_add(1);
         asked.set(nth);
-        let Some(rest) = untrack(|| count_delay(page, &counted.read())).filter(|_| !is_moving) else { return };
+        let Some(rest) = untrack(|| count_delay(page, &counted.read())).filter(|_| !is_moving) else {
+            return;
+        };
         let asked = Rc::clone(&asked);
         let later = move || {
             if asked.get() == nth && !panic::is_dead() && is_stale.try_get_untracked() == Some(true) {

@@ -72,7 +72,13 @@ pub(super) struct ComparedPicture {
 impl Diagram {
     /// Lays out and paints the current run, using `view`, together with the compared runs. Returns whether
     /// the comparison was painted.
-    pub(super) fn paint_comparison(self, kept: &mut PaintCache, model: &Model, view: &View, changes: u32) -> bool {
+    pub(super) fn paint_comparison(
+        self,
+        kept: &mut PaintCache,
+        model: &Model,
+        view: &View,
+        changes: u32,
+    ) -> bool {
         let others = model.others();
         if !self.update_compared_indices(model, view) {
             return false;

@@ -6,7 +6,9 @@ use std::rc::Rc;
 use lightcone_app::instrument::{self, InstrumentMsg};
 use lightcone_app::picture::PictureCache;
 use lightcone_app::{HandMsg, Model, Msg, badge_of, debugger};
-use lightcone_diagram::instruments::{Action, Direction, Effect, Handle, Instrument, Rect, Target, TextTable};
+use lightcone_diagram::instruments::{
+    Action, Direction, Effect, Handle, Instrument, Rect, Target, TextTable,
+};
 use wasm_bindgen::JsCast;
 use web_sys::{FocusEvent, HtmlCanvasElement, KeyboardEvent, MouseEvent, PointerEvent};
 
@@ -84,7 +86,8 @@ impl Diagram {
         let is_moving = page.part(Model::is_moving);
         // A screen reader gains nothing from a table that changes with every frame.
         let text = Memo::new(move || {
-            (!is_moving.get()).then(|| part(drawn, |it| (it.drawing.description.clone(), it.text_table.clone())))
+            (!is_moving.get())
+                .then(|| part(drawn, |it| (it.drawing.description.clone(), it.text_table.clone())))
         });
         let problem = Memo::new(move || drawn.with(|drawn| drawn.as_ref()?.as_ref().err().cloned()));
         let paper = paper
@@ -187,7 +190,10 @@ impl Diagram {
                             return page.send(Msg::Hand(HandMsg::Tap(node)));
                         }
                         let place = own.raw().get_bounding_client_rect();
-                        self.open_card(node, (place.left() + MIN_TARGET_SIZE, place.top() + place.height() / 2.0));
+                        self.open_card(
+                            node,
+                            (place.left() + MIN_TARGET_SIZE, place.top() + place.height() / 2.0),
+                        );
                     })
             }
             Action::Lose(name) => {

@@ -72,7 +72,11 @@ pub(crate) fn odds(diagram: Diagram) -> El {
     follow(move || {
         diagram.painted.track();
         let below = diagram.picture(|picture| {
-            if picture.frame.is_vertical { None } else { Some(picture.frame.height - STRIP_HEIGHT - LEGEND_HEIGHT) }
+            if picture.frame.is_vertical {
+                None
+            } else {
+                Some(picture.frame.height - STRIP_HEIGHT - LEGEND_HEIGHT)
+            }
         });
         if let Some(below) = below.flatten() {
             dom::set_style(own.raw(), "--below", &format!("{below}px"));
@@ -97,7 +101,13 @@ fn asked(diagram: Diagram) -> Memo<Option<(&'static str, u64)>> {
 }
 
 /// Computes the odds one turn at a time, yielding to the browser in between, until done or cancelled.
-fn work(mut odds: Odds, claim: &'static str, known: RwSignal<ComputedOdds>, question: StoredValue<u32>, own: u32) {
+fn work(
+    mut odds: Odds,
+    claim: &'static str,
+    known: RwSignal<ComputedOdds>,
+    question: StoredValue<u32>,
+    own: u32,
+) {
     let next = move || {
         if question.try_get_value() != Some(own) {
             return;

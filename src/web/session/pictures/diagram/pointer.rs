@@ -323,8 +323,10 @@ impl Diagram {
     fn arrival_at(self, at: Point) -> Option<(MessageRef, f64)> {
         let arrow = self.picture(|picture| {
             let at = picture.frame.turned(at);
-            let near =
-                picture.arrows.iter().filter(|it| it.received.is_some() && it.to.distance(at) <= ARRIVAL_GRAB_RADIUS);
+            let near = picture
+                .arrows
+                .iter()
+                .filter(|it| it.received.is_some() && it.to.distance(at) <= ARRIVAL_GRAB_RADIUS);
             let away = |arrow: &Arrow| {
                 // If several arrows end at one event, prefer the one that comes from the pointer's side.
                 let head = arrow.to.toward(arrow.from, 1.0 / arrow.to.distance(arrow.from).max(1.0));
@@ -407,7 +409,9 @@ impl Diagram {
             Some(Hit::Node(node)) => self.page.send(Msg::Select(Selection::Node(node))),
             // Zooming cannot separate simultaneous events. Select the first; the rest are reachable by
             // keyboard.
-            Some(Hit::Block(from, to)) if self.is_guided || self.axis_position(from) == self.axis_position(to) => {
+            Some(Hit::Block(from, to))
+                if self.is_guided || self.axis_position(from) == self.axis_position(to) =>
+            {
                 self.tab_stop.set(Some(from));
                 self.select(from);
             }

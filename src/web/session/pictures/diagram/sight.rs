@@ -116,7 +116,8 @@ impl Diagram {
 
     /// Pans and scrolls so that `event` is visible.
     pub(super) fn reveal(self, event: EventId) {
-        let (Some(frame), Some(at)) = (self.picture(|picture| picture.frame), self.axis_position(event)) else {
+        let (Some(frame), Some(at)) = (self.picture(|picture| picture.frame), self.axis_position(event))
+        else {
             return;
         };
         self.reveal_value(at);
@@ -188,9 +189,12 @@ impl PaintCache {
                 let end = end();
                 let length = match &self.scale {
                     Some((_, scale)) if view.drawn_axis() == Axis::TrueTime => Some(
-                        legible_length(&scale.0, &scale.1, view).unwrap_or_else(|| (scale.0.now().0 as f64).max(end)),
+                        legible_length(&scale.0, &scale.1, view)
+                            .unwrap_or_else(|| (scale.0.now().0 as f64).max(end)),
                     ),
-                    _ => legible_length(model.trace(), self.cache.index(), view).filter(|length| *length < end),
+                    _ => {
+                        legible_length(model.trace(), self.cache.index(), view).filter(|length| *length < end)
+                    }
                 };
                 // The run so far fills the width until the window reaches its maximum legible length and
                 // starts to slide.

@@ -107,7 +107,8 @@ impl Diagram {
         };
         let Some((at, width, height)) = self.picture(dot).flatten() else { return };
         let size = tip.raw().get_bounding_client_rect();
-        let x = if at.x + OFFSET + size.width() < width { at.x + OFFSET } else { at.x - OFFSET - size.width() };
+        let x =
+            if at.x + OFFSET + size.width() < width { at.x + OFFSET } else { at.x - OFFSET - size.width() };
         let y = if at.y > size.height() + OFFSET { at.y - OFFSET - size.height() } else { at.y + OFFSET };
         dom::set_style(
             tip.raw(),

@@ -7,7 +7,7 @@ use lightcone_engine::base::{Duration, WallReading};
 use lightcone_engine::sim::Act;
 use web_sys::{Event, HtmlDialogElement, HtmlInputElement, HtmlSelectElement};
 
-use super::{Prompt, Menus};
+use super::{Menus, Prompt};
 use crate::kit::el::{El, button, el, follow};
 use crate::kit::icons::{CLOSE, icon_button};
 use crate::kit::memo::Memo;
@@ -63,7 +63,12 @@ pub(super) fn clock(menus: Menus) -> El {
     };
     ask(
         menus,
-        DialogSpec { id: "set-clock", label: say!("ask.off-by"), primary: say!("ask.set"), min: -MAX_SECONDS },
+        DialogSpec {
+            id: "set-clock",
+            label: say!("ask.off-by"),
+            primary: say!("ask.set"),
+            min: -MAX_SECONDS,
+        },
         title,
         then,
     )

@@ -8,7 +8,7 @@ use lightcone_app::{Model, Msg, NetworkMsg, Selection, Sight, ViewAs, ViewMsg, m
 use lightcone_engine::base::{Duration, NodeId, Sort};
 use lightcone_engine::sim::{Act, MessageRef, MessageState, NodeStatus, SpanKind};
 
-use super::{Prompt, Menus, Target};
+use super::{Menus, Prompt, Target};
 use crate::kit::menu::Item;
 use crate::kit::words::say;
 

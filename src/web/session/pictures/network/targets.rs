@@ -84,7 +84,11 @@ impl Network {
             .class_by("loses", move || loses.get())
             .attrs(&[("role", "group"), ("aria-label", say!("network.nodes-and-packets"))])
             .attr_by("viewBox", move || Some(format!("0 0 {} {}", size.get().0, size.get().1)))
-            .each(move || self.world.with(static_labels).into_iter().enumerate().collect(), |row| row.0, remark)
+            .each(
+                move || self.world.with(static_labels).into_iter().enumerate().collect(),
+                |row| row.0,
+                remark,
+            )
             .each(
                 move || self.world.with(|world| all(world, self.menus.group.with(Option::is_some))),
                 |target| target.hit,

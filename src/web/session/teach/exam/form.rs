@@ -2,8 +2,8 @@
 
 use lightcone_analysis::practice::{Kind, Size};
 use lightcone_app::paper::variants::NAMES;
-use lightcone_app::practice::room::{EndingEdition, MAX_POINTS, QUESTIONS, RoomExam};
 use lightcone_app::practice::entry_points;
+use lightcone_app::practice::room::{EndingEdition, MAX_POINTS, QUESTIONS, RoomExam};
 use lightcone_course::lesson::syllabus::ENDING;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Event, HtmlInputElement};
@@ -103,8 +103,8 @@ fn problem(draft: RwSignal<RoomExam>, kind: Kind) -> El {
     let points_of =
         move |kind: Kind| draft.with(|it| it.problems.iter().find(|it| it.0 == kind).map(|it| it.1));
     let set = move |own: Option<u32>| {
-        let all =
-            entry_points::kinds().filter_map(|(it, _)| Some(it).zip(if it == kind { own } else { points_of(it) }));
+        let all = entry_points::kinds()
+            .filter_map(|(it, _)| Some(it).zip(if it == kind { own } else { points_of(it) }));
         let problems = untrack(|| Vec::from_iter(all));
         draft.update(|it| it.problems = problems);
     };

@@ -61,7 +61,9 @@ pub async fn gather(files: &[File], folders: &[JsValue]) -> Gradebook {
     for (path, file) in found.into_iter().filter(|(path, _)| !is_hidden_below(path)) {
         match file {
             Some(file) if is_zip(&path) => add_zip(&mut book, path, &file).await,
-            file => book.add_found(path, read_prefix(file).await.ok_or_else(|| say!("hand-in.unread").to_owned())),
+            file => {
+                book.add_found(path, read_prefix(file).await.ok_or_else(|| say!("hand-in.unread").to_owned()))
+            }
         }
     }
     book

@@ -105,8 +105,9 @@ fn oracle(workload: &Workload, calls: &[Call]) -> bool {
             .collect()
     };
     let known = |call: &Call| -> Vec<u64> {
-        let of =
-            |it: &Call| [&it.asked.values[..], &it.answer_packet.as_ref().expect("it is answered").values].concat();
+        let of = |it: &Call| {
+            [&it.asked.values[..], &it.answer_packet.as_ref().expect("it is answered").values].concat()
+        };
         earlier(call).into_iter().flat_map(of).collect()
     };
     let is_right = |read: &Call| {
@@ -136,7 +137,8 @@ fn oracle(workload: &Workload, calls: &[Call]) -> bool {
     match workload.rule {
         Rule::Once | Rule::Linearizable => has_order(workload, &calls.iter().collect::<Vec<_>>(), &[]),
         Rule::Ids => answered().all(|one| {
-            one.reply_value() < 10_000 && answered().filter(|it| it.reply_value() == one.reply_value()).count() == 1
+            one.reply_value() < 10_000
+                && answered().filter(|it| it.reply_value() == one.reply_value()).count() == 1
         }),
         _ => answered().filter(|it| !it.is_change()).all(is_right),
     }

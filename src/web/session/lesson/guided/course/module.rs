@@ -8,7 +8,7 @@ use lightcone_app::{screen, tiles, titles};
 use lightcone_course::lesson::syllabus;
 use lightcone_diagram::{Theme, svg};
 
-use super::{TILE, link, state, lesson_progress};
+use super::{TILE, lesson_progress, link, state};
 use crate::kit::dom;
 use crate::kit::el::{El, el};
 use crate::kit::words::say;
