@@ -24,7 +24,7 @@ mod wasm;
 mod webkit;
 mod workspace;
 
-use crate::page::{Form, module};
+use crate::page::{BuildMode, module};
 use crate::{TaskResult, say, tools};
 use browser::Page;
 use job::Job;
@@ -48,7 +48,7 @@ const COMPILE_PAGE: &str = "compile-page";
 ///
 /// # Errors
 /// When the WebAssembly target cannot be installed, or the job cannot start.
-pub fn precompile_page() -> Done {
+pub fn precompile_page() -> TaskResult {
     tools::rust::wasm_target()?;
     job::detach(COMPILE_PAGE)
 }
@@ -206,7 +206,7 @@ pub fn job(name: &str) -> TaskResult {
     use tools::{browser, cargo_tools};
     // `and` is eager, so every tool is tried even after a failure. Different parts need different tools.
     match name {
-        COMPILE_PAGE => module::build(Form::Checked, true),
+        COMPILE_PAGE => module::build(BuildMode::Checked, true),
         TEST_TOOLS => browser::install().and(cargo_tools::install_wasm_bindgen()).map(drop),
         ALL_TOOLS => {
             job(TEST_TOOLS).and(browser::install_firefox()).and(cargo_tools::install_trunk()).map(drop)

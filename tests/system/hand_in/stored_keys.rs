@@ -14,9 +14,9 @@ const WRITERS: [&str; 3] = ["set_setting(", "set_if_absent(", "store_result("];
 /// the key expression without its module path, its number of occurrences, and a sample of each kind of key
 /// that it produces.
 const COMPUTED: &[(&str, usize, &str)] = &[
-    ("[prefix(place),&id].concat()", 2, "figure-1 program-1"),
-    ("self.place()", 1, "write-lamport"),
-    ("self.place_before()", 2, "write-lamport-before"),
+    ("[prefix(editor_id),&id].concat()", 2, "figure-1 program-1"),
+    ("self.storage_key()", 1, "write-lamport"),
+    ("self.previous_text_key()", 2, "write-lamport-before"),
     ("\"{name}-before\"", 1, "write-lamport-before"),
     ("\"{kind}-{id}\"", 1, "write-lamport passed-lamport solved-lamport shown-lamport"),
     ("name", 2, "write-lamport"),
@@ -24,7 +24,7 @@ const COMPUTED: &[(&str, usize, &str)] = &[
     ("evidence_key(lesson,step)", 1, "evidence-a/b"),
     ("kept_as(lesson)", 2, "progress-a"),
     ("kept_as(scene)", 1, "progress-a"),
-    ("SETTINGS[place]", 1, "name student-number"),
+    ("SETTINGS[index]", 1, "name student-number"),
     ("LAST_LESSON", 1, "last-lesson"),
     ("TICKS", 1, lightcone::app::lab::debris::TICKS),
     ("new", 1, "own-lesson-a"),

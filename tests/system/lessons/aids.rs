@@ -292,7 +292,7 @@ pub fn the_twins_and_outcomes_of_every_step_fit_a_phone(sight: &Sight<'_>) -> Ve
     }
 }
 
-pub fn every_step_s_instrument_fits_the_stage(sight: &Sight<'_>) -> Vec<String> {
+pub fn instrument_fits_the_stage(sight: &Sight<'_>) -> Vec<String> {
     let is_kept_back = sight.stop == Stop::Asked && sight.model.instrument().is_none();
     if sight.at.staging.instrument.is_none() || is_kept_back {
         return Vec::new();

@@ -28,7 +28,7 @@ fn lanes_end(model: &Model, stage: &Stage) -> TrueTime {
     model.shown_now().min(TrueTime(end))
 }
 
-pub fn at_an_answer_the_run_reaches_the_cards(sight: &Sight<'_>) -> Vec<String> {
+pub fn answered_diagram_extends_to_the_node_cards(sight: &Sight<'_>) -> Vec<String> {
     let model = sight.model;
     sight.at_each_size(|Layout { stage, .. }| {
         let (frame, guide) = (&stage.picture.frame, model.guide());
@@ -86,7 +86,7 @@ fn dragged_message_stays_in_view_without_rescaling() {
     assert_eq!(model.guide().phase, Phase::Answered);
 }
 
-pub fn one_cut_has_one_mark_and_a_cause_is_said_once(sight: &Sight<'_>) -> Vec<String> {
+pub fn link_cuts_and_loss_causes_are_marked_only_once(sight: &Sight<'_>) -> Vec<String> {
     let model = sight.model;
     sight.at_each_size(|Layout { stage, .. }| {
         let (picture, end) = (&stage.picture, lanes_end(model, stage));

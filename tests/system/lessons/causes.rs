@@ -37,7 +37,7 @@ pub fn the_prose_names_no_node_without_a_card(sight: &Sight<'_>) -> Vec<String> 
     names.filter(|name| is_named(name)).map(|name| format!("{name} is named and has no card")).collect()
 }
 
-pub fn no_row_on_show_changes_by_a_message_that_is_not_drawn(sight: &Sight<'_>) -> Vec<String> {
+pub fn messages_that_change_visible_card_rows_are_drawn(sight: &Sight<'_>) -> Vec<String> {
     // A step with an instrument shows no node cards, and hides messages to simplify its compact diagram.
     let Some(stage) = lanes(sight).filter(|_| sight.at.staging.instrument.is_none()) else {
         return Vec::new();

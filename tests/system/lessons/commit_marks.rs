@@ -84,7 +84,7 @@ impl Differences {
     }
 }
 
-pub fn every_commit_mark_is_that_of_the_run(sight: &Sight<'_>) -> Vec<String> {
+pub fn commit_marks_match_the_run(sight: &Sight<'_>) -> Vec<String> {
     let (model, mut wrong) = (sight.model, Differences::default());
     let spec = model.instrument();
     if let Some(label) = spec.as_ref().and_then(|spec| spec.option("committed")) {

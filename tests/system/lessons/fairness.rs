@@ -41,7 +41,7 @@ impl Faults {
 
 /// Reports the faults that differ between the runs of a wrong answer and the correct answer. Faults that
 /// start after the wrong answer's run has ended are ignored.
-pub fn a_wrong_answer_faces_the_faults_of_the_right_one(sight: &Sight<'_>) -> Vec<String> {
+pub fn wrong_and_right_answers_run_under_the_same_faults(sight: &Sight<'_>) -> Vec<String> {
     let (at, now) = (sight.at, sight.model.shown_now());
     let address = format!("{}/{}", at.lesson.topic.id, at.id());
     if at.moment().tried.is_empty() || FAULT_IS_THE_ANSWER.iter().any(|it| address.starts_with(it)) {

@@ -39,7 +39,7 @@ fn watch(model: &mut Model) -> Option<String> {
     model.is_moving().then(|| "it plays for more than ten seconds".to_owned())
 }
 
-pub fn a_reveal_begins_at_the_question_and_its_axis_holds_still(visit: &mut Visit<'_>) -> Option<String> {
+pub fn answer_playback_starts_at_the_question_with_a_fixed_axis(visit: &mut Visit<'_>) -> Option<String> {
     let (right, moment) = (visit.at.choice(true)?, visit.at.moment());
     let model = visit.in_motion();
     let (asked, frame) = (model.shown_now(), model.lesson_view(SIZES[0].0, false).window);
@@ -125,7 +125,7 @@ fn next_earns_the_point_while_the_run_still_plays(visit: &mut Visit<'_>, wrong: 
     at.lesson.count();
 }
 
-pub fn a_step_that_is_visited_again_is_as_it_was_left(visit: &mut Visit<'_>) {
+pub fn revisited_step_keeps_its_state(visit: &mut Visit<'_>) {
     let (at, wrong, staged) = (visit.at, visit.at.choice(false), &visit.at.lesson.staged);
     // Skip code-fixing steps, whose program is stored by the page's editor.
     if staged.kind(at.index) == StepKind::Mend {
@@ -148,7 +148,7 @@ pub fn a_step_that_is_visited_again_is_as_it_was_left(visit: &mut Visit<'_>) {
     }
 }
 
-pub fn a_strip_is_asked_for(sight: &Sight<'_>) -> Option<String> {
+pub fn diagram_strip_appears_only_when_requested(sight: &Sight<'_>) -> Option<String> {
     if sight.at.staging.has_strip {
         return None;
     }
@@ -156,7 +156,7 @@ pub fn a_strip_is_asked_for(sight: &Sight<'_>) -> Option<String> {
     (drawn.strip > 0.0).then(|| "it has a strip".to_owned())
 }
 
-pub fn beats_play_on_a_still_axis(visit: &mut Visit<'_>) -> Option<String> {
+pub fn time_axis_stays_fixed_while_beats_play(visit: &mut Visit<'_>) -> Option<String> {
     let beats = visit.at.staging.beats.len();
     let model = (beats > 0).then(|| visit.in_motion())?;
     (0..beats).find_map(|index| {
@@ -195,7 +195,7 @@ pub fn a_tap_or_a_choice_plays_before_its_verdict_and_a_drag_does_not(
     (model.guide().phase != Phase::Answered).then(|| "the goal is not reached".to_owned())
 }
 
-pub fn a_goal_by_hand_preselects_no_node_and_a_tap_acts(visit: &mut Visit<'_>) -> Option<String> {
+pub fn manual_goal_preselects_no_node_and_responds_to_taps(visit: &mut Visit<'_>) -> Option<String> {
     let (moment, model) = (goal(visit.at)?, visit.look());
     if screen::hand_actions(model).iter().any(|button| button.msg.is_some()) {
         return Some("a node is preselected".to_owned());

@@ -35,7 +35,7 @@ impl Job {
 }
 
 /// Starts a job that continues after this process has ended. Nobody reads its result.
-pub fn detach(name: &str) -> Done {
+pub fn detach(name: &str) -> TaskResult {
     say::step(&format!("In the background: {name} (output in {})", log(name).display()));
     spawn(name).map(drop)
 }
@@ -45,7 +45,7 @@ fn run(name: &str) -> TaskResult {
     if status.success() { Ok(()) } else { Err(format!("the job {name} failed; its output is above")) }
 }
 
-fn spawn(name: &str) -> Done<Child> {
+fn spawn(name: &str) -> TaskResult<Child> {
     let failed = |why| format!("cannot start the job {name}: {why}");
     fs::create_dir_all(shell::target_dir()).map_err(failed)?;
     let output = File::create(log(name)).map_err(failed)?;

@@ -179,7 +179,7 @@ impl<'a> Selection<'a> {
         let (share, chosen) = match *options {
             [] => (TestScope::Quick, Chosen::Test),
             ["--all"] => (TestScope::Whole(Size::All), Chosen::All),
-            ["--only", EXTENDED] => (Share::Whole(Size::Extended), Chosen::Only(EXTENDED)),
+            ["--only", EXTENDED] => (TestScope::Whole(Size::Extended), Chosen::Only(EXTENDED)),
             ["--only", name] => (TestScope::Whole(Size::Small), Chosen::Only(name)),
             ["--all", "--only", name] | ["--only", name, "--all"] => {
                 (TestScope::Whole(Size::All), Chosen::Only(name))

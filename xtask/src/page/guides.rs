@@ -45,7 +45,7 @@ pub fn guides() -> TaskResult<BTreeMap<String, String>> {
 }
 
 /// Converts the `listed` files and everything that they link to. Paths are relative to the repository.
-fn build(listed: &[&str]) -> Done<BTreeMap<String, String>> {
+fn build(listed: &[&str]) -> TaskResult<BTreeMap<String, String>> {
     let (mut all, mut sources) = (BTreeMap::new(), BTreeMap::new());
     let mut wanted = Vec::from_iter(listed.iter().map(|&path| path.to_owned()));
     while let Some(path) = wanted.pop() {
