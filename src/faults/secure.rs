@@ -1,9 +1,9 @@
 //! Adds an attacker who reads, replays, delays, alters and forges packets.
 //!
 //! # What it does
-//! The attacker is an extra node. It taps a number of randomly chosen links, counting each direction
-//! separately (`taps`), or all the links of one node (`at`). It attacks either all packets on those links or
-//! only the urgent ones (`targets`), in five ways:
+//! The attacker is an extra node. It taps a number of links chosen by the run's random seed, counting each
+//! direction separately (`taps`), or all the links of one node (`at`). It attacks either all packets on those
+//! links or only the urgent ones (`targets`), in five ways:
 //!
 //! - **Eavesdropping.** It reads a fraction of the packets (`eavesdrop`).
 //! - **Replay.** It resends a fraction of the packets that it has read (`replay`) after a delay (`again`). In

@@ -47,7 +47,7 @@ impl Band {
 /// A reason why a register's history is not linearizable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Contradiction {
-    /// The read with this index returned a value whose write had not yet been called.
+    /// The read with this index returned a value that no client had begun to write.
     Early(usize),
     /// The register would have held two values at once. The fields are the indices of their bands, the second
     /// of which is whole.

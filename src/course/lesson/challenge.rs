@@ -13,7 +13,7 @@ pub struct Challenge {
     pub given: RunSpec,
     /// The workload named in the starter code.
     pub workload: &'static Workload,
-    /// The score to beat, if any. It does not affect whether a program passes.
+    /// The target score (par) to match or beat, if any. It does not affect whether a program passes.
     pub par: Option<Score>,
 }
 

@@ -41,7 +41,7 @@ pub struct OutlinedChallenge {
     pub step: String,
     /// The name of the challenge's workload.
     pub workload: &'static str,
-    /// The score to beat, if the challenge sets one.
+    /// The target score (par) to match or beat, if the challenge sets one.
     pub par: Option<Score>,
 }
 

@@ -166,8 +166,8 @@ pub struct Look {
     pub cut: Option<String>,
     /// The ID of the clock whose timestamps are shown next to events, or `None` for no timestamps.
     pub clock: Option<&'static str>,
-    /// The ID of the claim whose probability of violation is plotted below the diagram once the step is
-    /// answered.
+    /// The ID of the claim whose probability of not being violated is plotted below the diagram once the
+    /// step is answered.
     pub odds: Option<&'static str>,
     /// The ID of a chart to use as the main picture, for a step about a rate. The nodes' current messages are
     /// shown below it.

@@ -24,7 +24,7 @@ pub struct RunSpec {
     settings: Settings,
     /// The user's interventions, each with the turn at which it applies.
     pub tape: Tape,
-    /// The learner's program in a sandbox run. `None` for the default program and for other scenes.
+    /// The learner's program in a sandbox run. `None` if no program was set, and for other scenes.
     pub(super) program: Option<Arc<Source>>,
 }
 
@@ -74,8 +74,8 @@ impl RunSpec {
         (super::entry(self.scene.id)?.overridden)(self.dials())
     }
 
-    /// Sets dials from `(name, value)` pairs in the textual form that users write, as in
-    /// `[("cascade.load", "3")]`.
+    /// Sets dials from `(name, value)` pairs, as in `[("cascade.load", "3")]`. A value is the ID of a choice,
+    /// or an integer without a unit. Probabilities are in millionths.
     ///
     /// # Errors
     /// Fails if a dial does not exist or its value is invalid.

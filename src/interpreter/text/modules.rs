@@ -79,7 +79,8 @@ fn inside(group: &Group) -> Vec<TokenTree> {
     group.stream().into_iter().collect()
 }
 
-/// Splits tokens into statements, each ending at a `;` or at a closing brace that no `;` follows.
+/// Splits tokens into statements, each ending at a `;` or at a closing brace that no `;` follows, so that
+/// `use a::{b, c};` stays whole.
 fn statements(tokens: &[TokenTree]) -> impl Iterator<Item = &[TokenTree]> {
     tokens.chunk_by(|last, next| match last {
         TokenTree::Group(group) if group.delimiter() == Delimiter::Brace => is_punct(next, ';'),

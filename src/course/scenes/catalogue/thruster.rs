@@ -7,7 +7,7 @@
 //! `crash`, S crashes after the first step of handling the second command.
 //!
 //! # The assumption it breaks
-//! The network is reliable, and hence that an unacknowledged command was not executed.
+//! The network is reliable, so an unacknowledged command was not executed.
 //!
 //! # What to look for
 //! What counts is the satellite's burns, not the station's records. To G, the first command looks as if it
