@@ -124,23 +124,27 @@ impl Iter {
             Self::Values(values) => values.len() as u64,
             Self::Refs(_, at, end, _) | Self::Pairs(_, at, end) => (end - at) as u64,
             Self::Numbers(at, end) => u64::try_from((end - at).max(0)).ok()?,
-            Self::Map(inner, _) | Self::Inspect(inner, _) | Self::Enumerate(inner, _) => inner.left()?,
-            Self::Reversed(inner) | Self::Cloned(inner) => inner.left()?,
-            Self::Zip(a, b) => match (a.left(), b.left()) {
+            Self::Map(inner, _) | Self::Inspect(inner, _) | Self::Enumerate(inner, _) => {
+                inner.remaining_len()?
+            }
+            Self::Reversed(inner) | Self::Cloned(inner) => inner.remaining_len()?,
+            Self::Zip(a, b) => match (a.remaining_len(), b.remaining_len()) {
                 (Some(a), Some(b)) => a.min(b),
                 (a, b) => a.or(b)?,
             },
-            Self::Chain(a, b) => a.as_ref().map_or(Some(0), |a| a.left())?.checked_add(b.left()?)?,
-            Self::Take(inner, count) => inner.left().map_or(*count, |left| left.min(*count)),
-            Self::Skip(inner, count) => inner.left()?.saturating_sub(*count),
+            Self::Chain(a, b) => {
+                a.as_ref().map_or(Some(0), |a| a.remaining_len())?.checked_add(b.remaining_len()?)?
+            }
+            Self::Take(inner, count) => inner.remaining_len().map_or(*count, |left| left.min(*count)),
+            Self::Skip(inner, count) => inner.remaining_len()?.saturating_sub(*count),
             Self::StepBy(inner, between, started) => {
-                let left = inner.left()?;
+                let left = inner.remaining_len()?;
                 if *started { left / (between + 1) } else { left.div_ceil(between + 1) }
             }
             Self::Peekable(inner, peeked) => match peeked {
-                None => inner.left()?,
+                None => inner.remaining_len()?,
                 Some(None) => 0,
-                Some(Some(_)) => inner.left()?.checked_add(1)?,
+                Some(Some(_)) => inner.remaining_len()?.checked_add(1)?,
             },
             Self::Stretches { at, end, length, step, .. } if length == step => {
                 end.saturating_sub(*at).div_ceil(*step) as u64

@@ -175,11 +175,11 @@ impl Value {
             Self::Bool(value) => into.push((*value).into()),
             Self::List(parts) => {
                 into.push(parts.len() as i128);
-                return parts.iter().all(|part| part.spell(into));
+                return parts.iter().all(|part| part.encode_key(into));
             }
             Self::Variant(tag, parts) => {
                 into.push((*tag).into());
-                return parts.iter().all(|part| part.spell(into));
+                return parts.iter().all(|part| part.encode_key(into));
             }
             _ => return false,
         }

@@ -198,9 +198,9 @@ impl Front {
             let has = self.under_way.iter().filter(|it| it.backend == index).count();
             let node = u32::from(backend.0);
             if 2 * has > self.plan.places {
-                cx.begin(HOLDS_MOST_SLOTS, node)
+                cx.begin(HOLDS_MOST_SLOTS, node);
             } else {
-                cx.end(HOLDS_MOST_SLOTS, node)
+                cx.end(HOLDS_MOST_SLOTS, node);
             }
         }
     }

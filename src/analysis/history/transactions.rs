@@ -179,7 +179,7 @@ pub(super) fn items(
     extents.order_by_key(|(extent, _)| extent.call);
     match order {
         Precedence::RealTime => {
-            add_real_time_edges(&mut items, extents.into_iter().map(|(extent, _)| extent))
+            add_real_time_edges(&mut items, extents.into_iter().map(|(extent, _)| extent));
         }
         Precedence::Session => {
             let mut latest: BTreeMap<u16, u32> = BTreeMap::new();

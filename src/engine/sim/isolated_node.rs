@@ -226,13 +226,13 @@ impl Setup {
             match act {
                 Act::Cut { from, to, one_way } => network.raise(BarrierScope::Link(*from, *to), *one_way),
                 Act::Partition { group, one_way } => {
-                    network.raise(BarrierScope::Group(group.clone()), *one_way)
+                    network.raise(BarrierScope::Group(group.clone()), *one_way);
                 }
                 Act::Heal { from, to } => {
-                    network.barriers.retain(|it| it.what != BarrierScope::Link(*from, *to))
+                    network.barriers.retain(|it| it.what != BarrierScope::Link(*from, *to));
                 }
                 Act::Join { group } => {
-                    network.barriers.retain(|it| it.what != BarrierScope::Group(group.clone()))
+                    network.barriers.retain(|it| it.what != BarrierScope::Group(group.clone()));
                 }
                 _ => {}
             }

@@ -199,11 +199,11 @@ fn without_bindings(pat: &Pat) -> Pat {
         Pat::Parts(parts) => Pat::Parts(each(parts)),
         Pat::Variant(tag, parts) => Pat::Variant(*tag, each(parts)),
         Pat::Deref(inner) => Pat::Deref(Box::new(without_bindings(inner))),
-        Pat::Either(cases) => Pat::Either(cases.iter().map(plain).collect()),
+        Pat::Either(cases) => Pat::Either(cases.iter().map(without_bindings).collect()),
         Pat::List(front, between, back) => Pat::List(
-            front.iter().map(plain).collect(),
+            front.iter().map(without_bindings).collect(),
             between.as_ref().map(|_| Box::new(Pat::Any)),
-            back.iter().map(plain).collect(),
+            back.iter().map(without_bindings).collect(),
         ),
     }
 }

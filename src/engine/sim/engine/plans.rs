@@ -138,7 +138,7 @@ impl Engine {
                 self.cut_as_planned(index, BarrierScope::Group(vec![node]), one_way);
             }
             (_, PlannedFaultKind::Cut { from, to }) => {
-                self.cut_as_planned(index, BarrierScope::Link(from, to), false)
+                self.cut_as_planned(index, BarrierScope::Link(from, to), false);
             }
             (_, PlannedFaultKind::Crash { node, down, .. }) => self.crash_as_planned(index, node, down),
             _ => {}

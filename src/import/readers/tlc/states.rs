@@ -255,7 +255,7 @@ fn itf(text: &str) -> Result<Vec<State<'static>>, BadLog> {
 
 /// Formats an ITF value in TLA+ syntax.
 fn to_tla(value: &Value) -> String {
-    let all = |values: &[Value], between: &str| values.iter().map(shown).collect::<Vec<_>>().join(between);
+    let all = |values: &[Value], between: &str| values.iter().map(to_tla).collect::<Vec<_>>().join(between);
     match value {
         Value::Array(values) => format!("<<{}>>", all(values, ", ")),
         Value::Object(fields) => {
