@@ -26,7 +26,8 @@ const SOUGHT: usize = 100_000;
 /// Number of events in the run used for the memory and query benchmarks.
 const LONG: usize = 1_000_000;
 
-/// Number of seeks to time. `ASKED` is the number of queries of each kind.
+/// Number of seeks (jumps to a random position in the run) to time. `ASKED` below sets how many queries of
+/// each kind are timed.
 const SEEKS: usize = 2_000;
 const ASKED: usize = 100_000;
 

@@ -19,7 +19,8 @@ use lightcone::sim::{Settings, Tape};
 /// Number of runs per cell of the fault matrix, the same as in the web page.
 const RUNS: u64 = 1_000;
 
-/// A claim that takes ten packet losses to violate, so that shrinking must keep ten of them.
+/// The property that fewer than ten packets are lost. Shrinking a run that violates it must therefore keep
+/// ten losses.
 static FEW_ARE_LOST: Claim = Claim {
     id: "few-are-lost",
     says: "Fewer than ten packets are lost.",

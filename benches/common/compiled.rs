@@ -24,8 +24,8 @@ enum Call<'a> {
 
 /// The interface of the `Node` type in a natively compiled sandbox program.
 trait Protocol: Default + Send + 'static {
-    /// Runs a handler and executes its commands. `disk` holds the output of [`Protocol::write_disk`] from
-    /// before the call.
+    /// Runs the handler that `call` selects, and executes the commands that it issues. `disk` holds the
+    /// node's persistent state from before the call, as serialised by [`Protocol::write_disk`].
     fn handle(&mut self, disk: &mut Vec<u8>, call: Call<'_>, nodes: usize, cx: &mut Context<'_>);
 
     fn check(nodes: &[Self]);
@@ -46,7 +46,8 @@ fn compile<P: Protocol>(mut setup: Setup) -> Setup {
     setup
 }
 
-/// The states of all nodes in one vector, so that the `always` check can borrow them without copying.
+/// The states of all nodes. They share one vector so that the program's invariant check (`always`) can borrow
+/// them without copying.
 struct Nodes<P>(Mutex<Vec<P>>);
 
 impl<P: Protocol> Nodes<P> {
@@ -119,8 +120,9 @@ impl<P: Protocol> Serialize for Compiled<P> {
     }
 }
 
-/// Compiles the sandbox program in `$file` natively, together with `Net`. `write_disk` and `read_disk` must
-/// be in scope, and `Message` must be serialisable.
+/// Includes the sandbox program in `$file` as native Rust code, together with `Net`, the network API that it
+/// calls. The functions `write_disk` and `read_disk` must be in scope, and the program's `Message` type must
+/// be serialisable.
 macro_rules! protocol {
     ($file:literal) => {
         include!($file);
@@ -190,8 +192,9 @@ macro_rules! protocol {
     };
 }
 
-/// Implements serde's traits for a sandbox program's type through a `#[serde(remote)]` mirror. Postcard then
-/// produces the same bytes as the interpreter.
+/// Implements `Serialize` and `Deserialize` for `$own`, a type from a sandbox program. Both delegate to
+/// `$mirror`, a `#[serde(remote)]` copy of the type's definition. Postcard then produces the same bytes as
+/// the interpreter.
 macro_rules! codec {
     ($own:ty, $mirror:ty) => {
         impl serde::Serialize for $own {

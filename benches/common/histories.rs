@@ -21,8 +21,8 @@ pub struct Shape {
     pub keys: usize,
 }
 
-/// An operation in progress. It takes effect the next time its client is scheduled, and returns the time
-/// after that.
+/// A client operation in progress. It takes effect when the generator next picks its client, and returns when
+/// that client is picked again.
 #[derive(Clone)]
 struct Call {
     function: &'static str,
@@ -32,8 +32,8 @@ struct Call {
 }
 
 impl Shape {
-    /// Generates the history as EDN. It ends with a write to the last key and a read of that key, which
-    /// returns the old value if `is_stale` is set.
+    /// Generates the history in EDN format. The final two operations write to the last key and read it back.
+    /// If `is_stale` is set, that read returns the old value.
     pub fn history(self, is_stale: bool) -> String {
         let mut seed = 7_u64;
         let mut below = |limit: usize| {

@@ -22,7 +22,7 @@ pub fn time<T>(work: impl FnOnce() -> T) -> Duration {
     start.elapsed()
 }
 
-/// Prints the ratio of the run time of `it` to that of `base` as a Markdown table row.
+/// Times two workloads and prints the ratio `it / base` as a Markdown table row.
 ///
 /// Uses the fastest round of each. On a shared machine, the mean and even the median mostly reflect other
 /// load, whereas an undisturbed round is reproducible.

@@ -188,7 +188,8 @@ fn gossip(nodes: usize) -> lightcone::sim::Spawn {
     Arc::new(move |node: NodeId| Box::new(Gossip { state: u64::from(node.0), seen: 0, nodes: nodes as u64 }))
 }
 
-/// Settings of the `reliable` fault for workload W2: independent packet loss and nothing else.
+/// Fault settings that give workload W2 independent packet loss and nothing else. They configure the fault
+/// with ID `reliable`, which breaks the assumption that the network is reliable.
 const ONLY_LOSS: &[(&str, i64)] =
     &[("loss", W2_LOSS_PPM), ("burst", 0), ("duplicate", 0), ("reorder", 0), ("corrupt", 0), ("flap", 0)];
 

@@ -16,8 +16,8 @@ use lightcone::diagram::Theme;
 use lightcone::scenes;
 use lightcone::sim::Act;
 
-/// Number of engine turns to run per link: enough to apply its recorded actions, without running every scene
-/// to its end.
+/// Maximum number of simulation steps to run for each fuzzed link. This is enough to apply the actions
+/// recorded in the link, without running every scene to its end.
 const TURNS: u64 = 40;
 
 /// The prefix of the current link format.

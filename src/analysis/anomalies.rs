@@ -71,8 +71,8 @@ pub fn sorted_before(trace: &Trace, causality: &Causality, event: EventId, max: 
 pub struct Trouble<'a> {
     /// The affected message.
     pub message: MessageId,
-    /// The simulated time at which the message was received, or else at which it was corrupted or its last
-    /// copy was lost.
+    /// The simulated time of the anomaly, normally when the message was received. For a message that was not
+    /// received, this is when it was corrupted or its last copy was lost.
     pub at: TrueTime,
     /// The kind of anomaly, with its details.
     pub kind: TroubleKind<'a>,
@@ -86,7 +86,7 @@ pub enum TroubleKind<'a> {
         /// The cause of the loss: a fault's ID, `network`, `crash`, `cut`, `partition`, `script` or `hand`
         /// (the user).
         fault: &'a str,
-        /// The name of the effect that lost the message, such as `dropped`.
+        /// The trace's name for the way in which the message was lost, such as `dropped`.
         effect: &'a str,
     },
     /// The message was received more than once.

@@ -80,7 +80,8 @@ pub struct Causality {
     latest: Vec<u32>,
     /// The number of events up to the trace's current position. More may be indexed if the trace was rewound.
     length: usize,
-    /// The value of `Trace::branch` at the last update.
+    /// The value of `Trace::branch` at the last update. It is used to find the indexed events that the trace
+    /// has since discarded.
     branch: u32,
     /// A reusable buffer for one vector timestamp.
     scratch: Vec<u32>,
@@ -91,7 +92,7 @@ pub struct Causality {
 struct EventPosition {
     /// The one-based position of the event among those of its node.
     own: u32,
-    /// The number of vector rows stored for the node, up to and including this event.
+    /// The number of vector timestamps (rows) stored for the event's node, up to and including this event.
     rows: u32,
     node: u16,
 }
@@ -122,7 +123,8 @@ impl Causality {
         causality
     }
 
-    /// Updates the index from the same trace, adding new events and dropping those of discarded branches.
+    /// Brings the index up to date with the trace that it was built from. Adds new events, and drops events
+    /// that the trace discarded when it branched.
     ///
     /// If the trace was only rewound, the later events stay indexed but are not counted.
     pub fn extend(&mut self, trace: &Trace) {
@@ -225,10 +227,11 @@ impl Causality {
         self.length.saturating_sub(with_causes)
     }
 
-    /// Returns the number of causally ordered pairs of events, up to the trace's current position.
+    /// Returns the number of event pairs in which one event happened before the other, up to the trace's
+    /// current position.
     ///
-    /// This is the sum of the sizes of all causal pasts, computed in closed form for each run of events
-    /// between two stored rows.
+    /// This is the sum of the sizes of all causal pasts. Between two stored vector timestamps of a node, the
+    /// sizes form an arithmetic series, which is summed in closed form.
     pub fn ordered_pairs(&self) -> u64 {
         let of_lane = |lane: &Lane| -> u64 {
             let rows = lane.rows.before(lane.length + 1);
@@ -331,7 +334,8 @@ impl Causality {
         }
     }
 
-    /// Returns the metadata of the latest row at or before an event, or all zeros if there is none.
+    /// Returns the metadata of the last vector timestamp stored for a node at or before the event at `place`.
+    /// Returns all zeros if there is none.
     fn head(&self, place: EventPosition) -> Head {
         self.lanes[usize::from(place.node)].rows.head(place.rows)
     }
@@ -369,8 +373,9 @@ impl Causality {
         self.places.push(EventPosition { own, rows: lane.rows.len(), node: node.0 });
     }
 
-    /// Merges the vector of the send `sent` into event `own` of node `n`, and stores a new row if that adds
-    /// information.
+    /// Merges the vector timestamp of the send event `sent` into the clock of the receiving node `n`. `own`
+    /// is the receive event's position on that node. Stores the result, unless the send was already in the
+    /// node's causal past.
     fn merge_receive(&mut self, n: usize, own: u32, sent: EventPosition) {
         let nodes = self.nodes();
         // A node that already knows of the send also knows of all its causes.

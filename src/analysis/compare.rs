@@ -24,9 +24,9 @@ use crate::Frontier;
 /// Whether an event has an identical, a similar or no counterpart in another run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Standing {
-    /// The given event of the other run is the same action with the same causal past.
+    /// The other run has an event with the same action and the same causal past. Holds that event's ID.
     Same(EventId),
-    /// The given event of the other run is the same action with a different causal past.
+    /// The other run has an event with the same action but a different causal past. Holds that event's ID.
     Alike(EventId),
     /// The event has no counterpart in the other run.
     #[default]
@@ -86,7 +86,8 @@ impl Comparison {
         self.right.get(event.index()).copied().unwrap_or_default()
     }
 
-    /// Returns the events that are identical in both runs, as a cut of the left run.
+    /// Returns the events that are identical in both runs. The result is a cut of the left run, that is, a
+    /// prefix of each node's events.
     pub fn common(&self, causality: &crate::Causality) -> Frontier {
         Frontier::new(causality, &self.common)
     }
@@ -97,8 +98,8 @@ impl Comparison {
         (left.is_some() || right.is_some()).then_some(self.first)
     }
 
-    /// Returns the numbers of events that are
-    /// `[only in the left run, only in the right run, in both but with different pasts]`.
+    /// Counts the events that differ between the runs. Returns
+    /// `[only in the left run, only in the right run, in both but with different causal pasts]`.
     pub fn counts(&self) -> [usize; 3] {
         let in_both = self.same + self.alike;
         [self.left.len() - in_both, self.right.len() - in_both, self.alike]
@@ -114,7 +115,8 @@ impl Comparison {
         unique(&self.right)
     }
 
-    /// Returns whether the direct causes of `one` and `other` pair up as identical events.
+    /// Returns whether event `one` of the left run and event `other` of the right run have identical direct
+    /// causes.
     fn have_same_causes(&self, (left, one): (&Trace, EventId), (right, other): (&Trace, EventId)) -> bool {
         let is_there = |cause: EventId| match self.left(cause) {
             Standing::Same(there) => right.causes(other).any(|expected| expected == there),

@@ -47,7 +47,7 @@ pub struct Frontier {
 /// A message that makes a cut inconsistent, because it is received inside the cut but sent outside.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Breach {
-    /// The offending message.
+    /// The message that makes the cut inconsistent.
     pub message: MessageId,
     /// The send event, which is outside the cut.
     pub sent: EventId,
@@ -69,15 +69,17 @@ pub struct Transit {
 }
 
 impl Frontier {
-    /// Creates a cut from per-node event counts. Missing counts are 0, and each count is clamped to the
-    /// node's number of events, because a shared link can contain any values.
+    /// Creates a cut that contains the first `counts[i]` events of each node `i`. The counts may come from a
+    /// shared URL, so they are not trusted. Missing counts become 0, and each count is clamped to the node's
+    /// number of events.
     pub fn new(causality: &Causality, counts: &[u32]) -> Self {
         let count =
             |node: NodeId| counts.get(node.index()).copied().unwrap_or(0).min(causality.lane_len(node));
         Self { counts: NodeId::first(causality.nodes()).map(count).collect() }
     }
 
-    /// Creates a cut without checking its counts against a run. [`new`](Self::new) clamps them to one.
+    /// Creates a cut from unchecked per-node event counts. Use [`new`](Self::new) to clamp the counts to the
+    /// events of a run.
     pub fn of_counts(counts: Vec<u32>) -> Self {
         Self { counts }
     }
@@ -99,8 +101,9 @@ impl Frontier {
         Self { counts: causality.vector(event) }
     }
 
-    /// Returns the cut just before each node's first turn with an event that satisfies `is_like`. A node
-    /// without such an event is entirely inside.
+    /// Returns the cut that stops before each node's first event that satisfies `is_like`. The whole turn
+    /// (simulation step) that contains this event is excluded. If a node has no such event, all its events
+    /// are included.
     pub fn before(trace: &Trace, causality: &Causality, is_like: impl Fn(EventId) -> bool) -> Self {
         let mut counts: Vec<u32> =
             NodeId::first(causality.nodes()).map(|node| causality.lane_len(node)).collect();
@@ -232,8 +235,8 @@ impl Frontier {
         })
     }
 
-    /// Returns how many of a node's events inside the cut have all their causes inside. They form a prefix,
-    /// because a node's causal past only grows.
+    /// Counts the events of `node` that lie inside the cut together with their whole causal past. These are a
+    /// prefix of the node's events, because its causal past only grows.
     fn consistent_prefix_len(&self, causality: &Causality, node: NodeId) -> u32 {
         let mut known = vec![0; causality.nodes()];
         last_matching(self.count(node), |own| {
@@ -253,8 +256,8 @@ impl Frontier {
     }
 }
 
-/// Returns the largest number in `1..=most` that passes `test`, or 0 if none does. Once `test` fails, it must
-/// fail for all larger numbers.
+/// Returns the largest number in `1..=max` that passes `test`, or 0 if none does. This is a binary search:
+/// once `test` fails, it must fail for all larger numbers.
 fn last_matching(max: u32, mut test: impl FnMut(u32) -> bool) -> u32 {
     let (mut low, mut high) = (0, max);
     while low < high {

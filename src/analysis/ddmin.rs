@@ -65,7 +65,8 @@ pub(crate) fn ddmin_while<T: Clone>(all: &[T], mut fails: impl FnMut(&[T]) -> Op
 mod tests {
     use super::*;
 
-    /// Returns whether `left` fails, and stops failing when any single item is removed.
+    /// Returns whether `left` is a minimal failing input: it fails, but passes once any single item is
+    /// removed.
     fn is_minimal(left: &[u32], fails: impl Fn(&[u32]) -> bool) -> bool {
         let without = |place: usize| [&left[..place], &left[place + 1..]].concat();
         fails(left) && (0..left.len()).all(|place| !fails(&without(place)))

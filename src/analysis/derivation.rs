@@ -35,9 +35,9 @@ pub struct Derivation {
     pub stamps: EventStamps,
     /// The previous event on the same node, or `None` for the node's first event.
     pub before: Option<Cause>,
-    /// The send of the message that the event receives, or `None` if there is no such send.
+    /// For a receive event, the corresponding send event. `None` if the event has no such cause.
     pub received: Option<Cause>,
-    /// Whether the previous event or the received message determined the Lamport timestamp.
+    /// Which cause determined the Lamport timestamp: the node's previous event or the received message.
     pub lamport: Decided,
     /// The origin of each non-zero entry of the vector timestamp.
     pub vector: Vec<Entry>,
@@ -70,13 +70,13 @@ pub enum Decided {
 pub struct Entry {
     /// The node whose events this entry counts.
     pub node: NodeId,
-    /// The number of that node's events in the causal past. For the event's own node, it includes the event
-    /// itself.
+    /// The value of the vector timestamp's entry: the number of events of `node` in the causal past. The
+    /// event being explained counts too, if it is on `node`.
     pub count: u32,
     /// The latest event that this entry counts.
     pub last: EventId,
-    /// The event at which the entry reached its current value: a receive or, for the node's own entry, the
-    /// explained event itself.
+    /// The receive event at which this vector timestamp entry reached its current value. For a node's own
+    /// entry, this is instead the event being explained.
     pub since: EventId,
     /// The send event of the message that carried this value, or `None` for the node's own entry.
     pub told_by: Option<EventId>,
@@ -87,8 +87,8 @@ pub struct Entry {
 pub struct HybridWhy {
     /// The case of the hybrid clock's update rule that applied.
     pub rule: HybridRule,
-    /// The event whose wall-clock reading is the timestamp's wall part. It has the highest reading in the
-    /// causal past, including the event itself.
+    /// The event that supplied the wall-clock part of the hybrid timestamp. It has the highest clock reading
+    /// among the explained event and its causal past.
     pub source: EventId,
     /// The hybrid timestamp of the previous event on the same node, if any.
     pub before: Option<HybridStamp>,
@@ -104,9 +104,10 @@ pub enum HybridRule {
     /// The node's wall clock is ahead of every timestamp seen, so its reading is used and the counter
     /// restarts at 0.
     OwnClock,
-    /// The node's previous timestamp is at least as high as the message's, so its counter is incremented.
+    /// The event takes the node's previous timestamp and increments the counter. No received message has a
+    /// higher timestamp.
     Before,
-    /// The message's timestamp is the highest, so its counter is incremented.
+    /// The event takes the received message's timestamp, which is the highest, and increments the counter.
     Message,
 }
 
@@ -199,10 +200,10 @@ mod tests {
     const B: NodeId = NodeId(1);
     const C: NodeId = NodeId(2);
 
-    /// A script in which a, whose clock is 100 ms ahead, sends to b, and b sends to c.
+    /// A test script in which node a sends to b, and b sends to c. The clock of a is 100 ms ahead.
     ///
-    /// Its events are: e0 a1 send, e1 c1, e2 c2, e3 b1 receive, e4 b2 send, e5 c3 receive, and much later e6
-    /// c4.
+    /// The events by ID are: 0 a sends, 1 and 2 local on c, 3 b receives, 4 b sends, 5 c receives, and much
+    /// later 6 local on c.
     const TEXT: &str = "0 a>b, 1 c, 2 c, 12 b>c, 400 c";
 
     fn why(event: u32) -> Derivation {

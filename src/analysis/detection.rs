@@ -92,7 +92,7 @@ pub fn deaths(trace: &Trace, watchman: Watchman) -> Vec<Death> {
 /// A failure detector's results, accumulated over many runs with one setting of its parameter.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Point {
-    /// The value of the detector's parameter.
+    /// The value of the failure detector's tuning parameter, such as its timeout.
     pub dial: i64,
     /// The number of runs accumulated.
     pub runs: u32,
@@ -107,7 +107,7 @@ pub struct Point {
 }
 
 impl Point {
-    /// Creates an empty result for the parameter value `dial`.
+    /// Creates empty statistics for a failure detector whose tuning parameter is set to `dial`.
     pub fn new(dial: i64) -> Self {
         Self { dial, ..Self::default() }
     }
@@ -137,10 +137,10 @@ impl Point {
     }
 }
 
-/// Returns the false alarms per run at the given mean detection time, by linear interpolation, or `None`
-/// outside the curve's range.
+/// Estimates the number of false alarms per run when the mean detection time is `delay`. Interpolates
+/// linearly between the points of `curve`, and returns `None` outside their range.
 ///
-/// A longer timeout delays detection, so varying it traces a curve of detection time against false alarms.
+/// Such a curve is measured by varying the detector's timeout, since a longer timeout delays detection.
 pub fn alarms_at(curve: &[Point], delay: Duration) -> Option<f64> {
     let mut sorted: Vec<&Point> = curve.iter().collect();
     sorted.order_by_key(|point| point.delay_mean());

@@ -13,24 +13,27 @@
 
 use lightcone_engine::sim::Column;
 
-/// The number of rows that share one full-width base row. With more, the differences would outgrow a byte.
+/// The number of rows (vector timestamps) per block. Each row is stored as differences from its block's first
+/// row. In larger blocks, the differences would outgrow a byte.
 const BLOCK: usize = 32;
 
-/// The number of rows per allocation, large enough that the table of allocations fits in the L1 cache.
+/// The number of rows (vector timestamps) per allocated chunk. Chunks are large so that the list of chunks
+/// fits in the L1 cache.
 const CHUNK: usize = 1_024;
 
-/// The padding limit: at most one in this many rows may be padding. Beyond that, the rows are widened.
+/// Limits padding to one in `COPIES` rows. Padding ends a block early, which keeps the stored differences
+/// small. Beyond this limit, the differences get more bytes instead.
 const COPIES: usize = 8;
 
-/// The metadata of one stored vector timestamp. Rows are numbered from 1, and row 0 stands for the state
-/// before the first.
+/// The metadata of one stored vector timestamp (row). Rows are numbered from 1. Row 0 stands for the initial,
+/// all-zero timestamp.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Head {
     /// The one-based position of the row's receive event on its node.
     pub(super) own: u32,
-    /// The sum of the row's counts.
+    /// The sum of the vector timestamp's entries.
     pub(super) sum: u32,
-    /// The number of events in the longest causal chain that ends at the row's event.
+    /// The number of events in the longest causal chain that ends at the receive event with this timestamp.
     pub(super) height: u32,
 }
 
@@ -40,7 +43,7 @@ pub(super) struct Rows {
     nodes: usize,
     /// The number of bytes per stored difference: 1, 2 or 4.
     width: usize,
-    /// The number of padding rows that were added to end blocks early.
+    /// The number of padding rows. Padding repeats a block's last row so that a new block can start early.
     copies: usize,
     heads: Column<Head>,
     chunks: Vec<Chunk>,
@@ -48,9 +51,9 @@ pub(super) struct Rows {
 
 #[derive(Clone, Debug, Default)]
 struct Chunk {
-    /// The first row of each block.
+    /// The first vector timestamp of each block, in full. The rest of the block is stored relative to it.
     bases: Vec<u32>,
-    /// Each row's differences from the first of its block, little-endian.
+    /// The vector timestamps, stored as little-endian differences from the first timestamp of their block.
     differences: Vec<u8>,
 }
 
@@ -74,7 +77,7 @@ impl Rows {
         }
     }
 
-    /// Returns the count of `node` in row `number`.
+    /// Returns the entry for `node` in the vector timestamp stored as row `number`.
     #[inline]
     pub(super) fn count(&self, number: u32, node: usize) -> u32 {
         let Some(place) = number.checked_sub(1) else { return 0 };
@@ -82,7 +85,8 @@ impl Rows {
         chunk.bases[row / BLOCK * self.nodes + node] + self.difference(chunk, row, node)
     }
 
-    /// Returns the count of `node` in `row` minus its count in the block's first row.
+    /// Returns the stored difference for `node` in the vector timestamp `row`. It is relative to the first
+    /// timestamp of the same block.
     #[inline]
     fn difference(&self, chunk: &Chunk, row: usize, node: usize) -> u32 {
         let at = row * self.nodes + node;
@@ -92,7 +96,7 @@ impl Rows {
         }
     }
 
-    /// Returns whether the count of `node` in row `number` is at least `min`.
+    /// Returns whether the vector timestamp stored as row `number` has an entry of at least `min` for `node`.
     #[inline]
     pub(super) fn reaches(&self, number: u32, node: usize, min: u32) -> bool {
         let Some(place) = number.checked_sub(1) else { return false };
@@ -102,7 +106,7 @@ impl Rows {
         base >= min || self.difference(chunk, row, node) >= min - base
     }
 
-    /// Writes row `number` into `counts`.
+    /// Decompresses the vector timestamp stored as row `number` into `counts`.
     pub(super) fn fill(&self, number: u32, counts: &mut [u32]) {
         let Some(place) = number.checked_sub(1) else { return counts.fill(0) };
         let (chunk, row) = (&self.chunks[place as usize / CHUNK], place as usize % CHUNK);
@@ -121,12 +125,13 @@ impl Rows {
         }
     }
 
-    /// Returns the number of rows whose events precede position `own` on the node.
+    /// Returns how many vector timestamps were stored before the node's event at position `own`.
     pub(super) fn before(&self, own: u32) -> u32 {
         self.search(|number| self.head(number).own < own)
     }
 
-    /// Returns the position of the first event in whose row the count of `node` is at least `min`, if any.
+    /// Finds the first vector timestamp whose entry for `node` is at least `min`. Returns the position of its
+    /// receive event, or `None` if there is no such timestamp.
     pub(super) fn first_with(&self, node: usize, min: u32) -> Option<u32> {
         let before = self.search(|number| self.count(number, node) < min);
         (before < self.len()).then(|| self.head(before + 1).own)
@@ -160,7 +165,8 @@ impl Rows {
         self.append(counts, head);
     }
 
-    /// Returns the bytes per difference needed to store `counts` in the current block.
+    /// Returns how many bytes per entry (1, 2 or 4) are needed to store `counts` as differences from the
+    /// current block's first row.
     fn width_for(&self, counts: &[u32]) -> usize {
         let Some(chunk) = self.chunks.last() else { return 1 };
         let bases = &chunk.bases[chunk.bases.len() - self.nodes..];
@@ -258,8 +264,8 @@ fn read(bytes: &[u8]) -> u32 {
 mod tests {
     use super::*;
 
-    /// Checks storage and queries on rows whose first count grows by `step`, plus `jump` every 90 rows, and
-    /// whose second count is constant.
+    /// Stores 2,000 two-entry vector timestamps and checks queries on them. The first entry grows by `step`
+    /// each time, and by an extra `jump` every 90th time. The second entry is constant.
     fn check(step: u32, jump: u32) {
         let mut rows = Rows::new(2);
         let count = |n: u32| 7 + n * step + n / 90 * jump;

@@ -5,10 +5,10 @@ use lightcone_engine::sim::{Act, MessageRef, Position, Recording};
 use super::*;
 use crate::test_traces;
 
-/// A script in which a sends to b, b to c and c to a, while d only has a local event.
+/// A test script in which node a sends to b, b to c and c to a. Node d only has a local event.
 ///
-/// Its events are: e0 a1 send, e1 d1, e2 b1 receive, e3 b2 send, e4 c1, e5 c2 receive, e6 c3 send, e7 a2, e8
-/// a3 receive.
+/// The events by ID are: 0 a sends, 1 local on d, 2 b receives, 3 b sends, 4 local on c, 5 c receives, 6 c
+/// sends, 7 local on a, 8 a receives.
 const ROUND: &str = "1 a>b, 5 d, 12 b>c, 20 c, 23 c>a, 25 a";
 
 fn e(id: u32) -> EventId {

@@ -7,14 +7,14 @@ use std::collections::BTreeMap;
 use lightcone_engine::base::{EventId, NodeId, Sort};
 use lightcone_engine::sim::{EventKind, Trace};
 
-/// The key by which events are matched across runs: the event's kind, its label's index in [`LabelInterner`], its
-/// label's number, and its message's `(sender, receiver, sequence number)`.
+/// The key by which events are matched across runs: `(kind, label text, number in the label, message)`. The
+/// text is an index in [`LabelInterner`]. The message is given as `(sender, receiver, sequence number)`.
 pub(super) type EventKey = (EventKind, u32, Option<u32>, Option<(NodeId, NodeId, u32)>);
 
 /// Events of one node, each with its matching key.
 pub(super) type KeyedEvents = Vec<(EventKey, EventId)>;
 
-/// Hashes an event's matching key.
+/// Hashes the key by which an event is matched across runs.
 pub(super) fn hash_key((kind, word, number, message): &EventKey) -> usize {
     // Multiplying by 2^64 divided by the golden ratio spreads nearby values (Knuth 1973, section 6.4).
     let mix = |hash: u64, part: u64| (hash ^ part).wrapping_mul(0x9E37_79B9_7F4A_7C15).rotate_left(29);
@@ -44,13 +44,14 @@ pub(super) fn pair(
     }
 }
 
-/// An interner that numbers the label texts of two runs.
+/// A string interner for the event labels of two compared runs. Equal texts get the same integer ID.
 #[derive(Clone, Debug, Default)]
 pub(super) struct LabelInterner {
     numbers: BTreeMap<String, u32>,
     /// The most recently interned text and its number, cached because consecutive events often share a label.
     last: Option<(String, u32)>,
-    /// Whether labels are compared as whole strings, because imported logs do not separate text and number.
+    /// Whether to compare each label as one string, rather than as a text and a number. Set if either run is
+    /// an imported log, where the two parts are not separate.
     is_whole: bool,
 }
 
@@ -59,7 +60,8 @@ impl LabelInterner {
         Self { is_whole: left.is_of_log() || right.is_of_log(), ..Self::default() }
     }
 
-    /// Returns the matching key of `event`. `place` maps the trace's node IDs to those of the left run.
+    /// Returns the key by which `event` is matched across runs. `place` maps the node IDs of `trace` to those
+    /// of the left run.
     pub(super) fn act(&mut self, trace: &Trace, event: EventId, place: &[NodeId]) -> EventKey {
         let message = trace.message(event).map(|message| {
             let at = |node: NodeId| place[node.index()];

@@ -10,7 +10,8 @@ use lightcone_engine::sim::Trace;
 use super::acts::{KeyedEvents, LabelInterner, hash_key, pair};
 use super::{Comparison, Divergence, Standing};
 
-/// The approximate number of events per bucket, which are sorted in one step.
+/// The approximate number of events per hash bucket. Each bucket is sorted in a single step of the
+/// comparison.
 const BUCKET_SIZE: usize = 4_096;
 
 /// An incremental comparison of two traces, up to their current positions.
@@ -37,8 +38,8 @@ const BUCKET_SIZE: usize = 4_096;
 /// ```
 #[derive(Clone, Debug)]
 pub struct ComparisonTask {
-    /// Maps each run's node IDs to those of the left run: `own` for the left, and `there` for the right.
-    /// Nodes that only the right run has get IDs after the left's last.
+    /// The identity mapping of the left run's node IDs. Its counterpart `there` maps the right run's node IDs
+    /// to the left run's. Nodes that exist only in the right run get IDs above those of the left.
     own: Vec<NodeId>,
     there: Vec<NodeId>,
     words: LabelInterner,
@@ -51,13 +52,16 @@ pub struct ComparisonTask {
 /// The current phase of an incremental comparison.
 #[derive(Clone, Debug)]
 enum Stage {
-    /// Grouping the events of both runs by node, starting at this event index.
+    /// Groups the events of both runs by node. Holds the index of the next event to process.
     Lanes(usize),
-    /// Pairing the common prefix of a node's events, from position `at`. `node` is an index in the right run.
+    /// Pairs a node's leading events for as long as they match in both runs. `node` is the node's index in
+    /// the right run, and `at` is the position of the next event.
     Prefix { node: usize, at: usize },
-    /// Hashing a node's remaining events into buckets, from position `at`.
+    /// Distributes a node's unpaired events into hash buckets (`heaps`). `at` is the position of the next
+    /// event.
     Heaps { node: usize, at: usize, heaps: Vec<[KeyedEvents; 2]> },
-    /// Pairing the events in a node's buckets, last bucket first.
+    /// Pairs matching events of the two runs within each of a node's hash buckets (`heaps`), last bucket
+    /// first.
     Pairs { node: usize, heaps: Vec<[KeyedEvents; 2]> },
     /// Comparing the causes of paired events, starting at this event of the left run.
     Causes(usize),
@@ -112,7 +116,8 @@ impl ComparisonTask {
         (to - at, if to < max { Stage::Lanes(to) } else { Stage::Prefix { node: 0, at: 0 } })
     }
 
-    /// Returns the `[left, right]` event lists of the node that has the index `node` in the right run.
+    /// Returns one node's events in both runs, as `[left, right]`. `node` is its index in the right run.
+    /// Returns `None` if the index is out of range.
     fn lanes(&self, node: usize) -> Option<[&[EventId]; 2]> {
         let place = self.there.get(node)?.index();
         Some([self.lanes[0].get(place).map_or(&[][..], Vec::as_slice), self.lanes[1][node].as_slice()])
