@@ -183,7 +183,7 @@ mod tests {
     const MS: u64 = 1_000_000;
 
     #[test]
-    fn skew_larger_than_the_delay_is_reported_as_backward() {
+    fn message_appears_to_arrive_before_it_was_sent_when_skew_exceeds_delay() {
         let trace = test_traces::trace(2, &[25], "0 a>b, 30 b>a, 60 a>b 30");
         let all: Vec<Backward> = backward(&trace).collect();
         assert_eq!(all.len(), 1, "an answer goes the other way, and 30 ms are longer than 25");
@@ -196,13 +196,13 @@ mod tests {
     }
 
     #[test]
-    fn skew_equal_to_the_delay_is_not_backward() {
+    fn clock_skew_equal_to_the_message_delay_is_not_an_anomaly() {
         assert_eq!(backward(&test_traces::trace(2, &[10], "0 a>b")).count(), 0);
         assert_eq!(backward(&test_traces::trace(2, &[11], "0 a>b")).count(), 1);
     }
 
     #[test]
-    fn a_log_sorted_by_time_puts_effects_first() {
+    fn sorting_by_skewed_wall_clocks_puts_effects_before_their_cause() {
         let trace = test_traces::trace(2, &[25], "0 a>b, 12 b, 20 b, 26 b");
         let causality = Causality::of(&trace);
         let before = |max| sorted_before(&trace, &causality, EventId(0), max);

@@ -154,7 +154,7 @@ mod tests {
     }
 
     #[test]
-    fn only_events_caused_by_a_difference_become_alike() {
+    fn events_causally_after_a_difference_are_similar_and_others_stay_identical() {
         // In the right run, the message to b is lost. b still sends, but with a smaller past. c's local event
         // is unaffected.
         let (left, right, comparison) = compared("0 a>b, 5 c, 20 b>c", "0 a>b lost, 5 c, 20 b>c");

@@ -225,7 +225,7 @@ mod tests {
     }
 
     #[test]
-    fn receive_derives_its_timestamps_from_a_newer_message() {
+    fn receive_event_derives_its_timestamps_from_a_message_with_higher_ones() {
         let why = why(5);
         // c's counter is 2, and the message carries 3.
         assert_eq!((why.lamport, why.lamport_before().0, why.stamps.lamport.0), (Decided::Message, 3, 4));
@@ -244,7 +244,7 @@ mod tests {
     }
 
     #[test]
-    fn later_vector_entries_are_attributed_to_the_earlier_receive() {
+    fn vector_clock_entry_is_traced_to_the_receive_event_that_set_it() {
         let last = why(6);
         assert_eq!((last.lamport, last.stamps.lamport.0), (Decided::Before, 5));
         assert_eq!(

@@ -180,7 +180,7 @@ mod tests {
     }
 
     #[test]
-    fn skew_larger_than_the_delay_reverses_a_causal_edge() {
+    fn wall_clock_orders_receive_before_send_when_skew_exceeds_delay() {
         // a's clock is 25 ms ahead and the message takes 10 ms. b's local event comes 20 ms after the send.
         let (_, all) = judge(2, &[25], "0 a>b, 20 b, 40 a");
         let wall = find(&all, "wall");
@@ -202,13 +202,13 @@ mod tests {
     }
 
     #[test]
-    fn no_clock_has_violations_without_skew() {
+    fn no_clock_contradicts_causal_order_when_skew_is_zero() {
         let (_, all) = judge(3, &[], "0 a>b, 1 b>c, 15 b>c, 16 c>a, 40 a, 41 a>b twice");
         assert!(all.iter().all(|it| it.violations() == 0 && it.first.is_none()));
     }
 
     #[test]
-    fn equal_readings_are_no_violation_of_a_wall_clock() {
+    fn equal_wall_clock_readings_do_not_count_as_a_causality_violation() {
         // Both of a's events happen at one instant.
         let (_, all) = judge(2, &[], "5 a, 5 a");
         let wall = find(&all, "wall");

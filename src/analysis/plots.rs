@@ -231,7 +231,7 @@ mod tests {
     }
 
     #[test]
-    fn table_fills_in_step_values_but_not_curve_values() {
+    fn table_carries_values_forward_for_step_plots_but_not_for_curves() {
         let values = |form| plot(form).rows().rows;
         let steps = [(0, vec![Some(10), None]), (10, vec![Some(10), Some(7)]), (20, vec![Some(0), Some(8)])];
         assert_eq!(values(Form::Steps), steps);

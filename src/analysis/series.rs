@@ -77,7 +77,7 @@ mod tests {
     }
 
     #[test]
-    fn duration_runs_from_the_first_begin_to_the_next_end() {
+    fn duration_is_measured_from_the_first_begin_event_to_the_next_end_event() {
         // An end before its begin is ignored, as is a repeated begin or end. Each number is timed separately.
         let script =
             "0 a end 1, 1 a begin 1, 2 a begin 1, 3 b end 1, 5 a end 1, 8 a end 1, 9 a begin 2, 10 b begin 1";

@@ -227,7 +227,7 @@ mod tests {
     }
 
     #[test]
-    fn acting_at_the_end_extends_and_acting_earlier_creates_a_branch() {
+    fn action_at_the_end_extends_the_branch_and_an_earlier_action_forks_it() {
         let mut history = History::new(Settings::default(), Tape::default());
         assert_eq!(history.act(at(5, 0), at(5, 0), &crash(1)), None);
         assert_eq!(history.act(at(3, 0), at(9, 1), &crash(2)), Some(BranchId(1)));
@@ -251,7 +251,7 @@ mod tests {
     }
 
     #[test]
-    fn new_settings_create_a_root_branch_that_is_reused() {
+    fn each_distinct_set_of_settings_gets_one_root_branch() {
         let mut history = History::new(Settings::default(), Tape::default());
         let mut settings = Settings::default();
         settings.assume.insert("latency".to_owned(), false);

@@ -169,7 +169,7 @@ mod tests {
     }
 
     #[test]
-    fn level_depends_on_the_fraction_of_passing_runs() {
+    fn cell_rating_depends_on_the_fraction_of_passing_runs() {
         let counts = [(0, 0), (5, 0), (99, 1), (90, 10), (89, 11), (1, 99), (0, 5)];
         let levels = counts.map(|(held, broken)| level(&tally(held, broken)));
         use Level::{All, Most, None, Part, Unknown};

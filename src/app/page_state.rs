@@ -212,7 +212,7 @@ mod tests {
     }
 
     #[test]
-    fn opening_a_panel_changes_nothing_of_the_session() {
+    fn opening_a_panel_does_not_affect_playback_or_the_saved_session() {
         let mut model = model_after([]);
         model.update(Msg::Run);
         model.caveat = "It has no effect.".to_owned();
@@ -229,7 +229,7 @@ mod tests {
     }
 
     #[test]
-    fn panels_and_a_dialog_are_open_together() {
+    fn panels_and_dialogs_open_and_close_independently() {
         let mut model = model_after([PageMsg::Open(Panel::Matrix), PageMsg::Drawer(Drawer::History)]);
         model.update(Msg::Dialog(Dialog::Help));
         model.update(Msg::Page(PageMsg::Close(Panel::Matrix)));
@@ -239,7 +239,7 @@ mod tests {
     }
 
     #[test]
-    fn the_table_and_the_measures_close_the_world_view() {
+    fn opening_the_table_or_metrics_panel_closes_the_world_panel() {
         for panel in [Panel::Table, Panel::Measures] {
             let model = model_after([PageMsg::Open(Panel::World), PageMsg::Toggle(panel)]);
             assert!(model.page().is_open(panel) && !model.page().is_open(Panel::World));
@@ -272,7 +272,7 @@ mod tests {
     }
 
     #[test]
-    fn an_embedded_page_is_guided_until_the_lab_is_chosen() {
+    fn embedded_page_stays_in_guided_mode_until_the_user_switches_to_lab_mode() {
         let mut model = model_after([PageMsg::Embed]);
         assert!(model.is_guided() && !model.guide().is_shown);
         model.update(Msg::Guide(LessonMsg::Show(false)));

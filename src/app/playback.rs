@@ -76,13 +76,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_speed_is_simulated_time_per_second() {
+    fn playback_advances_simulated_time_by_speed_times_elapsed_time() {
         let shown = Pace::after(TrueTime(5), Duration::millis(500), Speed(Duration::millis(10)));
         assert_eq!(shown, TrueTime(5) + Duration::millis(5));
     }
 
     #[test]
-    fn fitting_speed_plays_a_run_in_30_to_75_seconds() {
+    fn automatically_chosen_speed_plays_a_run_in_30_to_75_seconds() {
         for length in 1..=200 {
             let seconds = Duration::secs(length).0 / Speed::fitting(Duration::secs(length)).0.0;
             assert!((30..=75).contains(&seconds), "{length} s: {seconds} s");

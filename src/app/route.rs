@@ -471,7 +471,7 @@ mod tests {
     }
 
     #[test]
-    fn a_lesson_is_found_by_an_encoded_id_and_by_its_scenes() {
+    fn percent_encoded_lesson_ids_and_scene_ids_resolve_to_lessons() {
         assert_eq!(Route::parse("#%C3%BCbung/2", &own), lesson("übung", Some("2"), None, Form::Guided));
         for scene in scenes::ALL.iter().filter(|scene| ![SANDBOX, "shop", "debris"].contains(&scene.id)) {
             let id = Route::parse(&format!("#{}", scene.id), &own).lesson_id();

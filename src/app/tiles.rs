@@ -55,7 +55,7 @@ mod tests {
     use lightcone_diagram::{Theme, svg};
 
     #[test]
-    fn lessons_without_a_scene_have_tiles_of_their_own() {
+    fn each_lesson_without_a_scene_has_a_distinct_tile_image() {
         let topics = syllabus::topics().chain(syllabus::standalone_lessons());
         let bare =
             topics.filter(|it| it.emblem().is_none() && lightcone_course::scenes::find(it.id).is_none());

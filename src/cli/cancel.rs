@@ -75,7 +75,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn status_is_cancelled_only_if_runs_are_missing() {
+    fn exit_status_is_cancelled_only_if_some_runs_did_not_finish() {
         let mut err = Vec::new();
         assert_eq!(Extent::new(7, 7).conclude(Status::Failed, &mut err), Status::Failed);
         assert!(err.is_empty());

@@ -302,7 +302,7 @@ mod tests {
     }
 
     #[test]
-    fn drawing_stops_at_current_time_and_intervals_get_separate_rows() {
+    fn chart_stops_at_the_current_time_and_stacks_overlapping_interval_labels() {
         let stretch = |says: &str, from, to| Stretch { says: says.to_owned(), from, to };
         let all = [
             stretch("one is slow", 1_000, Some(20_000)),

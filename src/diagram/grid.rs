@@ -194,7 +194,7 @@ mod tests {
     }
 
     #[test]
-    fn levels_differ_without_colour() {
+    fn cell_hatching_gets_denser_as_the_success_rate_falls() {
         let drawing = grid().draw();
         let lines = |word: &str| {
             let figure = drawing.layers[0].iter().find(|figure| figure.kind == word).expect("a cell");

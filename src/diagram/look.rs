@@ -177,7 +177,7 @@ mod tests {
     }
 
     #[test]
-    fn bands_group_lanes_at_first_member_without_duplicates() {
+    fn lane_group_is_placed_at_its_first_member_and_has_no_duplicates() {
         let trace = trace(&["a", "b", "c", "d"]);
         let mut index = Index::new();
         index.follow(&trace, crate::Axis::TrueTime);
@@ -190,7 +190,7 @@ mod tests {
     }
 
     #[test]
-    fn bands_have_short_names() {
+    fn name_of_a_group_of_three_lanes_is_abbreviated_to_a_range() {
         let trace = trace(&["G1", "G2", "G3"]);
         let all = [NodeId(0), NodeId(1), NodeId(2)];
         assert_eq!(band_name(&trace, &all), "G1 … G3");

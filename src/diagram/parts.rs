@@ -163,7 +163,7 @@ mod tests {
     }
 
     #[test]
-    fn parts_report_when_they_are_outside_or_covered() {
+    fn element_list_flags_covered_and_out_of_bounds_elements() {
         let disc = Shape::Circle { at: Point::new(50.0, 50.0), radius: 5.0 };
         let mark = Figure::new("event", "send", Tone::Ink).with(disc, Style::fill(Tone::Ink));
         let layers = vec![

@@ -297,7 +297,7 @@ mod tests {
     }
 
     #[test]
-    fn a_node_never_sees_true_time() {
+    fn viewing_as_a_node_replaces_the_true_time_axis_with_wall_clock_time() {
         let mut view = View::new(100.0, 100.0);
         view.view_as = ViewAs::Node(NodeId(0), Sight::Saw);
         assert_eq!(view.drawn_axis(), Axis::Wall);

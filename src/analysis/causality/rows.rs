@@ -306,7 +306,7 @@ mod tests {
     }
 
     #[test]
-    fn rare_jumps_pad_a_block_and_frequent_jumps_widen_the_rows() {
+    fn delta_encoding_widens_only_when_large_deltas_are_frequent() {
         let width_after = |jumps_every: u32| {
             let mut rows = Rows::new(1);
             (0..5_000).for_each(|n: u32| rows.push(&[n + n / jumps_every * 1_000], Head::default()));

@@ -266,7 +266,7 @@ mod tests {
     }
 
     #[test]
-    fn equal_events_are_paired_in_order_with_several_buckets() {
+    fn equal_events_are_paired_in_order_when_there_are_several_hash_buckets() {
         // Use enough events for several buckets, and give the right run one extra event at the front.
         let acts: Vec<String> = (0..3 * BUCKET_SIZE).map(|nth| format!("{} a", nth + 1)).collect();
         let left = test_traces::trace(2, &[], &acts.join(", "));

@@ -76,7 +76,7 @@ fn many_unread_writes_do_not_exhaust_the_search() {
 }
 
 #[test]
-fn non_monotonic_reads_leave_monotonic_writes_undecided() {
+fn monotonic_writes_verdict_is_undecided_when_only_reads_are_out_of_order() {
     let told = |text: &str| {
         let verdicts = history(text).judge_all();
         let of =
@@ -132,7 +132,7 @@ fn brief_explanation_names_the_stale_read_and_the_newer_value() {
 }
 
 #[test]
-fn bands_explain_why_a_register_is_not_linearizable() {
+fn linearizability_violation_is_explained_by_conflicting_time_intervals() {
     let explained = |text: &str| {
         let history = history(text);
         let bands = history.bands(0).expect("each value is written once");

@@ -68,7 +68,7 @@ mod tests {
     }
 
     #[test]
-    fn scores_rank_by_par_then_by_messages_times_latency() {
+    fn scores_that_meet_the_target_rank_first_then_by_message_count_times_latency() {
         let ranked =
             [evidence("a", 60, 70), evidence("b", 85, 100), evidence("c", 0, 101), evidence("d", 86, 20)];
         for (index, one) in ranked.iter().enumerate() {
@@ -79,7 +79,7 @@ mod tests {
     }
 
     #[test]
-    fn stored_score_does_not_beat_the_same_program_or_a_changed_task() {
+    fn stored_best_score_is_superseded_if_the_program_is_rerun_or_the_task_changes() {
         assert!(!Best::beats(&evidence("a", 1, 1), &evidence("a", 80, 90)));
         let other_task =
             Best::write("// workload: cas\n", Score { tenths: 99, ms: 999, ..Score::default() }, None);

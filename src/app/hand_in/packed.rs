@@ -151,7 +151,7 @@ mod tests {
     }
 
     #[test]
-    fn complete_from_restores_omitted_work_without_changing_results() {
+    fn details_omitted_from_a_record_are_restored_from_the_browser_without_changing_results() {
         let browser = work(
             "lesson a\n- >one+ answer 1\n- two+ run x=held\n- three+ run y=held\n\
              program lamport solved\npassed\n| a\ndraft\n| b\nprogram vector solved\npassed\n| c",
@@ -163,7 +163,7 @@ mod tests {
     }
 
     #[test]
-    fn beyond_returns_only_work_missing_from_the_record() {
+    fn comparison_returns_only_local_work_missing_from_the_platform_record() {
         let record = work(
             "lesson a\n- >one+ answer 1\n- two\nlesson b\n- >one! answer 2\nprogram lamport\ndraft\n| a",
         );

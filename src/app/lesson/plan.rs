@@ -158,7 +158,7 @@ mod tests {
     }
 
     #[test]
-    fn long_run_starts_late_to_fit_the_maximum_duration() {
+    fn playback_skips_the_start_of_a_long_run_to_fit_the_maximum_duration() {
         // An event with the pause before it takes at most 600 ms, and the pause at the end 250 ms: 19 fit into 12 s.
         for count in [1, 2, 19, 20, 5_000] {
             let events: Vec<TrueTime> = (1..=count).map(|nth| at(nth * nth)).collect();
@@ -171,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn a_whole_plan_skips_nothing_and_is_slowest_before_the_last_event() {
+    fn full_playback_skips_nothing_and_is_slowest_before_the_last_event() {
         for count in [1, 2, 19, 5_000] {
             let events: Vec<TrueTime> = (1..=count).map(|nth| at(900 + nth)).collect();
             let plan = Plan::whole(&events, at(5), at(9_000), (Duration::secs(1), MAX));
@@ -183,7 +183,7 @@ mod tests {
     }
 
     #[test]
-    fn even_plan_plays_at_constant_speed() {
+    fn evenly_paced_playback_maps_elapsed_time_linearly_to_simulated_time() {
         let plan = Plan::even(at(2_000), at(10_000), Duration::secs(4));
         assert_eq!((plan.start(), plan.length()), (at(2_000), Duration::secs(4)));
         assert_eq!(plan.instant(Duration::secs(2)), at(6_000));

@@ -204,7 +204,7 @@ mod tests {
     }
 
     #[test]
-    fn new_learner_starts_at_the_first_step_regardless_of_released_order() {
+    fn new_learner_starts_at_the_first_step_after_steps_are_reordered() {
         let mut progress = Progress::default();
         progress.migrate("thruster", &thruster("tap silence"));
         assert_eq!(progress.store("thruster").as_deref(), Some(">tap silence"));

@@ -198,7 +198,7 @@ mod tests {
     }
 
     #[test]
-    fn lost_and_stopped_work_is_done_by_others_and_counted_once() {
+    fn chunks_of_dead_or_stopped_workers_are_reassigned_and_counted_once() {
         let mut board = Board::new(matrix(50));
         let first = board.take(1).expect("work");
         board.take(2).expect("work");
@@ -235,7 +235,7 @@ mod tests {
     }
 
     #[test]
-    fn adding_runs_keeps_results_and_removing_runs_restarts() {
+    fn raising_the_run_count_keeps_results_and_lowering_it_discards_them() {
         let mut board = Board::new(matrix(30));
         finish(&mut board);
         board.resize(200);

@@ -112,7 +112,7 @@ mod tests {
     use lightcone_course::scenes::board;
 
     #[test]
-    fn tick_means_success_and_counts_refer_to_failures() {
+    fn cell_text_marks_success_with_a_tick_and_counts_only_failing_runs() {
         for (words, is_bad, broken, said, count) in [
             ("", true, 0, "✓ yes", ""),
             ("", false, 0, "✓ yes", ""),
@@ -130,7 +130,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cross_shows_at_once_and_a_tick_after_the_last_run() {
+    fn cell_shows_failure_immediately_but_success_only_after_all_runs() {
         let board = board::find("ghost", "troubles").expect("a board");
         let mut count = Count::new(Matrix::of_board(board).expect("settings that fit"));
         assert_eq!(measured(board, &count, 0, 0), Measured::default());

@@ -145,7 +145,7 @@ mod tests {
     }
 
     #[test]
-    fn task_gives_the_same_tally_as_its_chunk() {
+    fn serialised_task_gives_the_same_results_as_running_its_seeds_directly() {
         let matrix = matrix();
         let (mut counter, mut worker) = (Counter::default(), Worker::default());
         for chunk in matrix.chunks() {
@@ -156,7 +156,7 @@ mod tests {
     }
 
     #[test]
-    fn the_smallest_failing_run_opens_where_its_claim_is_broken() {
+    fn link_to_the_smallest_failing_run_reproduces_the_failure() {
         let matrix = matrix();
         let task = Task::new(&matrix, Cell::default(), 0..30);
         let smallest = task.smallest().expect("a task").expect("letters are lost");

@@ -68,7 +68,7 @@ mod tests {
     use lightcone_engine::base::Duration;
 
     #[test]
-    fn acting_on_a_foreign_node_is_rejected_naming_both_agencies() {
+    fn action_on_another_owners_node_is_rejected_with_both_owner_names() {
         let mut model = Model::new(scenes::find("last-write-wins").expect("a scene"));
         let nodes: Vec<NodeId> = NodeId::first(model.trace().nodes()).collect();
         let touch = |node: NodeId| Act::SetSpeed(node, Duration::ZERO);

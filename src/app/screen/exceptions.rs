@@ -85,7 +85,7 @@ mod tests {
     }
 
     #[test]
-    fn traitor_is_reported_as_an_exception_until_removed() {
+    fn no_liars_assumption_is_flagged_as_violated_until_the_traitor_is_removed() {
         let mut model = Model::new(scenes::find("traitor").expect("a scene"));
         assert!(of(&model, "liars").is_some_and(|says| says.contains("lies")));
         model.update(Msg::Dial("traitor.liar".to_owned(), 0));
@@ -107,7 +107,7 @@ mod tests {
     }
 
     #[test]
-    fn an_open_question_hides_only_what_its_picture_hides() {
+    fn unanswered_question_hides_only_violations_that_its_diagram_hides() {
         assert!(of(&asked("two-questions", "asked at: 3 s"), "reliable").is_some());
         assert_eq!(of(&asked("two-questions", "asked at: 3 s\nas: B"), "reliable"), None);
         let says = of(&asked("traitor", "as: L1"), "liars").expect("somebody lies");
@@ -115,7 +115,7 @@ mod tests {
     }
 
     #[test]
-    fn partition_is_an_exception_once_applied_while_reliability_is_assumed() {
+    fn active_partition_is_flagged_only_while_the_network_is_assumed_reliable() {
         let mut model = Model::new(scenes::OPENING);
         model.update(Msg::Step);
         assert_eq!(of(&model, "reliable"), None);

@@ -119,7 +119,7 @@ mod tests {
     use lightcone_engine::base::NodeId;
 
     #[test]
-    fn metrics_need_messages_and_the_outside_view() {
+    fn metrics_are_hidden_before_the_first_message_and_when_viewing_as_a_node() {
         let mut model = Model::new(scenes::find("telemetry").expect("a scene"));
         assert!(measures(&model).hidden.is_some_and(|why| why.contains("No message")));
         (0..200).for_each(|_| model.update(Msg::Step));

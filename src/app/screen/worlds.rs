@@ -90,7 +90,7 @@ mod tests {
     }
 
     #[test]
-    fn worlds_are_revealed_individually_and_only_in_the_outside_view() {
+    fn true_outcomes_are_revealed_row_by_row_and_hidden_when_viewing_as_a_node() {
         let mut model = model("six-worlds", 80);
         let found = worlds(&model).expect("it has worlds");
         assert!(found.says.contains("all 7 records are equal"), "{}", found.says);
@@ -107,7 +107,7 @@ mod tests {
     }
 
     #[test]
-    fn no_comparison_before_all_timeouts_or_in_other_scenes() {
+    fn comparison_table_is_empty_before_the_timeouts_and_absent_in_other_scenes() {
         let found = worlds(&model("six-worlds", 3)).expect("it has worlds");
         assert!(found.rows.is_empty() && found.says.starts_with("Run until"));
         assert_eq!(worlds(&model("telemetry", 3)), None);

@@ -193,7 +193,7 @@ mod tests {
     }
 
     #[test]
-    fn act_between_turns_applies_at_that_time_and_undoes_in_one_step() {
+    fn action_between_events_applies_at_the_displayed_time_and_is_undone_in_one_step() {
         let mut model = model();
         (0..2).for_each(|_| model.update(Msg::Step));
         let (was, now) = (model.position(), model.engine().now());
@@ -216,7 +216,7 @@ mod tests {
     }
 
     #[test]
-    fn every_preset_applies_and_undoes_in_one_step() {
+    fn every_preset_can_be_applied_and_then_undone_in_one_step() {
         for preset in presets::ALL {
             for turns in [0, 3] {
                 let mut model = model();
@@ -300,7 +300,7 @@ mod tests {
     }
 
     #[test]
-    fn status_reports_ineffective_and_invalid_dial_values() {
+    fn status_line_reports_parameter_values_that_are_invalid_or_have_no_effect() {
         for turns in [0, 2] {
             let mut model = model();
             (0..turns).for_each(|_| model.update(Msg::Step));

@@ -262,7 +262,7 @@ mod tests {
     }
 
     #[test]
-    fn the_order_of_the_chunks_makes_no_difference() {
+    fn results_do_not_depend_on_chunk_processing_order() {
         let matrix = small(10..130);
         let chunks = matrix.chunks();
         let figures = count(&matrix, &chunks);
@@ -298,7 +298,7 @@ mod tests {
     }
 
     #[test]
-    fn chunks_cover_each_seed_once_and_the_first_round_covers_all_cells() {
+    fn chunks_cover_each_seed_once_and_start_with_one_small_chunk_per_cell() {
         for seeds in [0..1, 0..4, 7..1_007, 0..333] {
             let matrix = small(seeds.clone());
             let chunks = matrix.chunks();
@@ -314,7 +314,7 @@ mod tests {
     }
 
     #[test]
-    fn columns_are_all_faults_and_their_pairs() {
+    fn there_is_one_column_per_fault_and_per_pair_of_faults() {
         let singles: Vec<String> = Column::singles().iter().map(Column::id).collect();
         let all: Vec<&str> = faults::ALL.iter().map(|fault| fault.id).collect();
         assert_eq!(singles, all);

@@ -160,7 +160,7 @@ mod tests {
     }
 
     #[test]
-    fn odds_at_the_last_turn_match_the_actual_verdict() {
+    fn violation_probability_at_the_end_of_a_run_matches_the_actual_verdict() {
         for (scene, claim, breaks) in [("thruster", "burns-once", true), ("thruster", "all-done", false)] {
             let last = odds(scene, claim).points().next_back().expect("a point");
             assert_eq!(last.broken, if breaks { FUTURES } else { 0 }, "{claim}");
@@ -168,7 +168,7 @@ mod tests {
     }
 
     #[test]
-    fn letters_cross_with_probability_one_half_until_the_second_is_sent() {
+    fn two_sends_are_concurrent_with_probability_one_half_until_the_second_happens() {
         // Once Alice has written, either her letter arrives next or Bob writes, so the letters cross in half
         // of the continuations.
         let odds = odds("crossed-letters", "concurrent");

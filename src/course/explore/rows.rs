@@ -221,7 +221,7 @@ mod tests {
     }
 
     #[test]
-    fn column_enables_only_its_faults_and_ignores_scene_overrides() {
+    fn column_enables_only_its_own_faults_and_ignores_the_scenes_fault_settings() {
         let row = &Row::read(LINE).expect("a row")[0];
         let broken = |faults: &[&'static str]| -> Vec<String> {
             let all = row.spec(faults).expect("a run").all_settings();

@@ -171,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn rate_claims_use_their_threshold_and_other_claims_the_worst_run() {
+    fn rate_claims_are_judged_by_threshold_and_other_claims_by_the_worst_run() {
         let rate = Scope::Rate(Ratio::percent(90));
         for (counts, of_all, of_rate) in [
             (tally(10, 0, 0), Judgement::Holds, Judgement::Holds),

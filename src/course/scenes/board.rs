@@ -33,7 +33,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn no_board_needs_more_than_a_thousand_runs() {
+    fn no_results_table_needs_more_than_a_thousand_runs() {
         for board in crate::scenes::CATALOGUE.iter().flat_map(|entry| entry.boards) {
             let claims = |(_, column): (usize, usize)| {
                 board.asks(column).iter().filter_map(|ask| ask.claim(board)).count() as u64

@@ -49,7 +49,7 @@ mod tests {
     use crate::scenes::{CATALOGUE, RunSpec, find};
 
     #[test]
-    fn every_breach_caption_names_an_existing_claim() {
+    fn every_violation_caption_refers_to_an_existing_claim() {
         for entry in CATALOGUE {
             for breach in entry.breaches {
                 let (scene, claim) = breach.name.split_once('.').expect("a scene and its claim");
@@ -60,7 +60,7 @@ mod tests {
     }
 
     #[test]
-    fn duplicate_burn_is_linked_to_the_first_burn() {
+    fn duplicate_execution_caption_points_to_the_first_execution() {
         let spec = RunSpec::of(find("thruster").expect("a scene"));
         let mut engine = spec.start();
         while engine.step().is_ok() {}

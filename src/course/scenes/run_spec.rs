@@ -192,7 +192,7 @@ mod tests {
     use crate::scenes::ALL;
 
     #[test]
-    fn setup_matches_the_effective_settings() {
+    fn engine_setup_uses_the_scene_defaults_merged_with_overrides() {
         let mut over = Settings::default();
         over.assume.insert("reliable".to_owned(), false);
         over.dials.insert("latency.tail".to_owned(), 123_456);

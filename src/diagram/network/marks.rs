@@ -281,7 +281,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn crosses_detects_only_lines_through_the_text() {
+    fn line_intersects_a_label_only_if_it_passes_through_the_text() {
         let place = (Point::new(100.0, 50.0), Anchor::Start);
         let through = |a: (f64, f64), b: (f64, f64)| {
             crosses((Point::new(a.0, a.1), Point::new(b.0, b.1)), "S23", Font::Words, place)

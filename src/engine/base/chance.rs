@@ -207,7 +207,7 @@ mod tests {
     }
 
     #[test]
-    fn any_part_of_the_cause_changes_the_draw() {
+    fn random_value_depends_on_the_seed_and_every_part_of_the_stream_key() {
         let first = |owner, effect, cause| Chance::new(Seed(7), owner).draw(effect, cause).bits();
         let base = first("reliable", "loss", CAUSE);
         let others = [
@@ -243,7 +243,7 @@ mod tests {
     }
 
     #[test]
-    fn exponential_draws_have_their_mean() {
+    fn exponential_samples_have_the_requested_mean() {
         let (runs, mean) = (100_000_u64, 1_000_000_u64);
         let chance = Chance::new(Seed(1), "test");
         let sum: u64 =

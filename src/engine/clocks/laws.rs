@@ -191,7 +191,7 @@ fn hybrid_law<C: LogicalClock<Stamp = HybridStamp>>(run: &Run) -> Result<(), Tes
 
 proptest! {
     #[test]
-    fn lamports_clock_puts_causes_first(run in runs()) {
+    fn lamport_clock_orders_causes_before_effects(run in runs()) {
         causes_come_first::<Lamport>(&run)?;
         let stamps = run.stamps::<Lamport>();
         // A Lamport timestamp is the length of the longest causal chain that ends at the event.

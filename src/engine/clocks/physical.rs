@@ -307,7 +307,7 @@ mod tests {
     }
 
     #[test]
-    fn a_large_error_is_stepped() {
+    fn large_wall_clock_error_is_corrected_in_a_single_jump() {
         let mut clock = Oscillator::new(ClockSpec { offset_ns: 2_000_000_000, ..ClockSpec::default() });
         assert_eq!(clock.correct(secs(10), -2_000_000_000), Correction::Stepped);
         assert_eq!(clock.ahead_ns(secs(10)), 0);

@@ -98,7 +98,7 @@ pub(super) fn assert_serial(history: &History, order: &[usize], is_strict: bool)
 
 #[test]
 #[ignore = "a sweep: slow, so CI runs it after the plain tests"]
-fn verdicts_orders_and_suspects_agree_with_the_oracle() {
+fn isolation_verdicts_and_their_evidence_match_brute_force() {
     // For each level, the numbers of histories that satisfy it, violate it, and are refuted without any
     // search step.
     let mut counts = [[0; 3]; 4];
@@ -181,7 +181,7 @@ fn concurrent(text: &str) -> History {
 }
 
 #[test]
-fn textbook_anomalies_are_named_and_others_are_not() {
+fn only_read_skew_write_skew_and_lost_update_get_an_anomaly_name() {
     use Anomaly::{LostUpdate, ReadSkew, WriteSkew};
     use Level::{ReadCommitted, Serializable, SnapshotIsolation};
     for (text, level, anomaly) in [

@@ -182,27 +182,27 @@ fn assert_named(steps: &str, level: Level, name: Anomaly) {
 
 #[test]
 #[ignore = "a sweep: slow, so CI runs it after the plain tests"]
-fn one_read_skew_is_found_and_named() {
+fn single_read_skew_is_identified_in_a_long_history() {
     let steps = "0( 0wx 0wy 0) 1( 1rx 2( 2wx 2wy 2) 1ry 1)";
     assert_named(steps, Level::SnapshotIsolation, Anomaly::ReadSkew);
 }
 
 #[test]
 #[ignore = "a sweep: slow, so CI runs it after the plain tests"]
-fn one_write_skew_is_found_and_named() {
+fn single_write_skew_is_identified_in_a_long_history() {
     let steps = "0( 0wx 0wy 0) 1( 2( 1ry 2rx 1wx 2wy 1) 2)";
     assert_named(steps, Level::Serializable, Anomaly::WriteSkew);
 }
 
 #[test]
 #[ignore = "a sweep: slow, so CI runs it after the plain tests"]
-fn one_lost_update_is_found_and_named() {
+fn single_lost_update_is_identified_in_a_long_history() {
     assert_named("1( 2( 1rx 2rx 1wx 2wx 1) 2)", Level::SnapshotIsolation, Anomaly::LostUpdate);
 }
 
 #[test]
 #[ignore = "a sweep: slow, so CI runs it after the plain tests"]
-fn store_satisfies_its_own_level_and_the_next_stronger_is_decided() {
+fn store_passes_its_isolation_level_and_gets_a_verdict_for_the_next_stronger_level() {
     for workload in WORKLOADS {
         let history = simulated(Level::Serializable, workload, None);
         let Verdict::Kept(lines) = history.judge(Level::StrictlySerializable) else { panic!("{workload:?}") };

@@ -258,7 +258,7 @@ fn serializability_matches_brute_force() {
 }
 
 #[test]
-fn band_test_agrees_with_the_linearizability_search() {
+fn interval_based_linearizability_check_agrees_with_the_search() {
     let (mut whole, mut broken) = (0, 0);
     for mut draw in draws("bands", 30_000) {
         let history = random(&mut draw, 7, false);

@@ -49,7 +49,7 @@ fn strokes() -> impl Iterator<Item = Stroke> {
 }
 
 #[test]
-fn no_stroke_moves_or_renames_an_event() {
+fn drawing_never_moves_or_renames_existing_events() {
     for start in [EMPTY, TYPED] {
         let mut text = start.to_owned();
         for stroke in strokes() {
@@ -102,7 +102,7 @@ fn events_appear_under_the_pointer_and_do_not_move() {
 }
 
 #[test]
-fn a_message_is_lost_in_the_direction_of_its_drag() {
+fn drag_ending_between_lanes_draws_a_lost_message_in_that_direction() {
     for viewport in [WIDE, TALL] {
         let figure = read(EMPTY);
         let picture = viewport.stage(&figure).picture;
@@ -137,14 +137,14 @@ fn reply_drawn_from_a_receive_event_is_sent_after_it() {
 }
 
 #[test]
-fn impossible_strokes_are_refused() {
+fn drawing_rejects_backward_messages_self_messages_and_overlapping_events() {
     assert_eq!(pin(Stroke::Message(spot(0, 3), spot(1, 2)), EMPTY), Err(say!("sketch.not-back")));
     assert_eq!(pin(Stroke::Message(spot(0, 3), spot(0, 5)), EMPTY), Err(say!("sketch.two-lanes")));
     assert_eq!(pin(Stroke::Event(spot(0, 0)), "a does"), Err(say!("sketch.taken")));
 }
 
 #[test]
-fn strokes_work_on_lanes_with_awkward_names() {
+fn drawing_works_when_lane_names_resemble_syntax_or_contain_spaces() {
     for name in ["wait", "Title", "pinned", "1.", "ground station", "m1"] {
         let text = empty(&[name.to_owned(), "b".to_owned()]);
         let text = pin(Stroke::Event(spot(0, 0)), &text).expect("it is drawn");

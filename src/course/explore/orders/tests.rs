@@ -67,7 +67,7 @@ fn search_visits_as_many_states_as_the_full_engine_reaches() {
 }
 
 #[test]
-fn shortest_double_burn_replays_as_a_run_that_violates_the_claim() {
+fn shortest_duplicate_execution_counterexample_replays_in_the_engine() {
     let one = [("thruster.commands", 1), ("thruster.lost", 1)];
     let burns_twice = |orders: &Orders, moment: &Moment| {
         orders.node(moment, NodeId(1)).program::<Thruster>().is_some_and(|satellite| satellite.burns() > 1)

@@ -425,7 +425,7 @@ mod tests {
     }
 
     #[test]
-    fn the_critical_step_is_the_last_of_the_three_first_arrivals() {
+    fn decision_becomes_fixed_when_the_last_node_receives_its_first_message() {
         // Until S3 has heard S1, it could hear S2 first and back 1.
         let (spec, engine) = run(35, &[]);
         let found = critical_ms(&Evidence::new(&engine, &spec, true));
@@ -434,7 +434,7 @@ mod tests {
     }
 
     #[test]
-    fn random_coin_terminates_despite_the_adversary() {
+    fn randomised_consensus_terminates_despite_an_adversarial_network() {
         let mut taken: Vec<usize> = (0..200)
             .map(|seed| {
                 let (_, engine) = run(seed, &[("network", 1), ("coin", 1)]);

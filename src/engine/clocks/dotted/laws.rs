@@ -153,7 +153,7 @@ proptest! {
 }
 
 #[test]
-fn the_check_catches_version_vectors_without_dots() {
+fn property_test_fails_for_plain_version_vectors() {
     let mut runner = TestRunner::new_with_rng(
         Config { failure_persistence: None, ..Config::default() },
         proptest::test_runner::TestRng::deterministic_rng(proptest::test_runner::RngAlgorithm::ChaCha),

@@ -80,7 +80,7 @@ mod tests {
     use crate::scenes::extras::measured::measure_all;
 
     #[test]
-    fn incremental_points_match_the_complete_curve() {
+    fn curve_measured_point_by_point_equals_the_curve_measured_at_once() {
         let mut curves = Curves::new(1);
         measure_all(&mut curves);
         let fixed = curve("fixed", LADDERS[0], 0..1).expect("its ladder");

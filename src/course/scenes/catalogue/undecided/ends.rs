@@ -148,7 +148,7 @@ mod tests {
     }
 
     #[test]
-    fn both_decisions_are_possible_exactly_when_two_nodes_have_1() {
+    fn both_decisions_are_reachable_exactly_when_two_nodes_start_with_value_1() {
         for bits in 0..8_u8 {
             let values = [bits >> 2 & 1, bits >> 1 & 1, bits & 1];
             let ends = search(round_of(values, false));

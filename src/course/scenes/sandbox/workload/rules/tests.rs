@@ -198,7 +198,7 @@ fn each_rule_agrees_with_the_brute_force_oracle() {
 }
 
 #[test]
-fn impossible_total_lists_all_valid_totals_or_the_nearest_ones() {
+fn impossible_counter_read_is_reported_with_all_valid_totals_or_the_nearest() {
     let call = |client: u16, nth: u32, (variant, values), (answer, found)| Call {
         client: NodeId(client),
         node: NodeId(0),
