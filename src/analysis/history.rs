@@ -115,7 +115,8 @@ pub struct Operation {
     pub answer: Option<u32>,
     /// The ID of the multi-operation transaction that contains this operation, if any.
     pub transaction: Option<u32>,
-    /// The index of the operation among the trace's notes, for a history taken from a trace.
+    /// The index of the trace annotation (note) that records this operation. Only meaningful if the history
+    /// was built from a trace.
     pub note: usize,
 }
 
@@ -162,8 +163,8 @@ impl History {
 
     /// Sets the initial value of every key.
     ///
-    /// By default keys start empty. They start at 0 instead if 0 was read before it was written, no read
-    /// returned an empty value, and there are no appends.
+    /// Without this call, keys start empty, with one exception. They start at 0 if a read returned 0 before
+    /// it was written, and the history has neither empty reads nor appends.
     pub fn begin_with(&mut self, value: &str) {
         self.initial = Some(self.value(value));
     }

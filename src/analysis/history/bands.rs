@@ -49,8 +49,8 @@ impl Band {
 pub enum Contradiction {
     /// The read with this index returned a value that no client had begun to write.
     Early(usize),
-    /// The register would have held two values at once. The fields are the indices of their bands, the second
-    /// of which is whole.
+    /// The register would have held two values at once. The fields are the indices of the values' time
+    /// intervals (bands). The second value must have been held throughout its interval.
     Both(usize, usize),
 }
 
@@ -59,10 +59,10 @@ pub enum Contradiction {
 pub struct Bands {
     /// The index of the register's key.
     pub key: u32,
-    /// All bands, sorted by start time.
+    /// The time interval (band) in which the register held each value, sorted by start time.
     pub all: Vec<Band>,
-    /// The evidence that the register is not linearizable: the first premature read, then overlaps in time
-    /// order. Empty if it is linearizable.
+    /// The evidence that the register is not linearizable, or empty if it is. Starts with the first read of a
+    /// value not yet written, if any. Then come the conflicts between values' intervals, in time order.
     pub contradictions: Vec<Contradiction>,
 }
 
@@ -112,7 +112,8 @@ impl History {
         Some(Bands { key, all, contradictions })
     }
 
-    /// Computes the band of one value, or returns `None` if no client can have observed the value.
+    /// Computes the time interval (band) in which the register must have held `value`. Returns `None` if no
+    /// client can have observed the value.
     fn band(&self, value: Value, write: Option<usize>, reads: Vec<usize>) -> Option<Band> {
         let operations = || write.iter().chain(&reads).copied();
         let answers = operations().filter_map(|it| Some((self.operations[it].answer?, it)));
@@ -188,7 +189,8 @@ impl History {
 }
 
 impl History {
-    /// Describes a contradiction in one line, as a stale read. Returns `None` unless two bands conflict.
+    /// Describes a linearizability violation in one line, phrased as a stale read. Returns `None` unless
+    /// `contradiction` is a conflict between the time intervals (bands) of two values.
     pub fn explain_briefly(
         &self,
         bands: &Bands,
@@ -218,8 +220,11 @@ impl History {
     }
 }
 
-/// Pairs each band with the latest earlier whole band that contradicts it, if any. A whole band conflicts by
-/// overlapping, and any other by being enclosed.
+/// Finds pairs of time intervals (bands) that would make the register hold two values at once.
+///
+/// A band is *whole* if its value was held throughout. It conflicts with a whole band that it overlaps, and
+/// with any other band that it encloses. Each band is paired only with the latest earlier whole band that
+/// conflicts with it.
 fn overlaps(all: &[Band]) -> impl Iterator<Item = Contradiction> + '_ {
     all.iter().enumerate().filter_map(|(index, band)| {
         let end = Some(band.to.0);

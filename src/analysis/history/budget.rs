@@ -18,7 +18,8 @@ impl<'p> Budget<'p> {
     /// The work limit for one verdict, which corresponds to a few seconds.
     pub const MAX_VERDICT: u64 = 2_000_000_000;
 
-    /// The work limit for everything after the first verdict: the other levels and the witnesses.
+    /// The work limit for checking further consistency levels and finding counterexamples, once the first
+    /// level has been checked.
     pub const MAX_DETAILS: u64 = 600_000_000;
 
     /// Creates a budget of `limit` work units.

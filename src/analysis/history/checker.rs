@@ -132,8 +132,8 @@ impl<'h> Checker<'h> {
         verdict
     }
 
-    /// Returns the verdict on `level` if earlier results imply it: a level at least as strong is satisfied,
-    /// or one at most as strong is violated.
+    /// Returns the verdict on `level` if it follows from cached verdicts. A satisfied level also decides all
+    /// weaker levels, and a violated level all stronger ones.
     pub fn known(&self, level: Level) -> Option<Arc<Verdict>> {
         let decides = |(other, verdict): &(&Level, &Arc<Verdict>)| {
             verdict.is_kept() && other.implies(level) || verdict.is_broken() && level.implies(**other)
@@ -189,8 +189,8 @@ impl<'h> Checker<'h> {
         values.into_iter().all(is_broken)
     }
 
-    /// Returns whether a level about write order is violated only through non-monotonic reads, which say
-    /// nothing about the writes.
+    /// Returns whether a violation of `level` is due only to non-monotonic reads, and so says nothing about
+    /// write order. Always `false` unless `level` is monotonic writes or writes-follow-reads.
     fn is_only_by_reads(&mut self, level: Level, budget: &mut Budget<'_>) -> bool {
         if !matches!(level, Level::WritesFollowReads | Level::MonotonicWrites)
             || !budget.share(2, |budget| self.decide(Level::MonotonicReads, budget)).is_broken()
@@ -235,8 +235,8 @@ impl History {
         levels.iter().map(judged).collect()
     }
 
-    /// Returns whether a level about write order is violated only through non-monotonic reads, which say
-    /// nothing about the writes.
+    /// Returns whether a violation of `level` is due only to non-monotonic reads, and so says nothing about
+    /// write order. Always `false` unless `level` is monotonic writes or writes-follow-reads.
     pub fn is_only_by_reads(&self, level: Level) -> bool {
         let mut checker = Checker::new(self);
         if !matches!(level, Level::WritesFollowReads | Level::MonotonicWrites) {
@@ -254,7 +254,8 @@ impl History {
         checker.witness(level, &mut one_verdict()).operations
     }
 
-    /// Returns whether the given operations violate `level` regardless of their key's initial value.
+    /// Returns whether the counterexample `min`, a list of operation indices, violates `level` for every
+    /// initial value of its key.
     pub fn is_broken_from_anywhere(&self, level: Level, min: &[usize]) -> bool {
         Checker::new(self).is_broken_from_anywhere(level, min, &mut one_verdict())
     }

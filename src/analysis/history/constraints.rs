@@ -8,8 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Action, Level, Operation, Value};
 
-/// The maximum number of items that get direct edges to the same successors. More are merged into a join
-/// item, to keep the number of edges linear.
+/// The maximum number of direct predecessors that real-time order gives an operation or transaction. Any more
+/// are routed through one empty join node, which keeps the number of edges linear.
 const MAX_PREDECESSORS: usize = 64;
 
 /// One access to a key, such as a read or a write.
@@ -35,7 +35,8 @@ pub(super) struct Item {
 }
 
 impl Item {
-    /// Returns whether the item observes a value, so that an ordering can contradict it.
+    /// Returns whether this operation or transaction observes a key's value, as a read or compare-and-swap
+    /// does.
     pub(super) fn looks(&self) -> bool {
         self.steps.iter().any(|step| step.action.looks())
     }
@@ -67,7 +68,7 @@ pub(super) struct Extent {
     pub(super) answer: Option<u32>,
 }
 
-/// Adds real-time edges, so that whatever completed before another's call precedes it. `extents` must be
+/// Adds the edges of real-time order: A must precede B if A completed before B was called. `extents` must be
 /// sorted by call time.
 pub(super) fn add_real_time_edges(items: &mut Vec<Item>, extents: impl Iterator<Item = Extent>) {
     // The extents in progress, as `(reply time, last item, call time)`.
@@ -98,8 +99,8 @@ pub(super) struct Builder<'a> {
     operations: &'a [Operation],
     /// Whether each operation is in the subset being checked. An excluded write is treated as unanswered.
     kept: &'a [bool],
-    /// For each operation, the write whose value it observed, if known. `is_found` marks the writes that were
-    /// observed.
+    /// For each operation, the index of the write that it read from, if known. The companion field `is_found`
+    /// flags those writes.
     sources: Vec<Option<usize>>,
     is_found: Vec<bool>,
     /// For each key, whether an included operation observes it. Excluded writes to other keys can be omitted.
@@ -187,8 +188,8 @@ impl<'a> Builder<'a> {
         self.items.len() as u32 - 1
     }
 
-    /// Adds an item for one operation and returns its index. An excluded operation is optional, and is not
-    /// entered in `indices`.
+    /// Adds operation `index` to the items to be ordered, and returns the new item's index. An operation
+    /// outside the subset being checked may be left out of the ordering, and is not recorded in `indices`.
     fn add_operation(&mut self, index: usize, action: Option<Action>) -> u32 {
         let operation = &self.operations[index];
         let is_optional = !self.kept[index] || (operation.answer.is_none() && !self.is_found[index]);
@@ -209,8 +210,8 @@ impl<'a> Builder<'a> {
         }
     }
 
-    /// Returns whether an operation needs an item: it is included, or writes a key that an included operation
-    /// observes.
+    /// Returns whether the search must consider operation `index`. It must if the operation is in the subset
+    /// being checked, or writes a key that this subset reads.
     fn counts(&self, index: usize) -> bool {
         let operation = &self.operations[index];
         self.kept[index] || (operation.action.writes() && self.is_looked_at[operation.key as usize])

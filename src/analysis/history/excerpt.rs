@@ -9,8 +9,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::solver::{BUILD_COST, Solver};
 use super::{Action, Budget, ELEMENT_TERMINATOR, Operation, Value};
 
-/// Returns the writes to `key` that reads of the values in `found` may have observed. A `None` in `found` is
-/// a failed compare-and-swap, which any other value explains.
+/// Returns the writes to `key` that could have produced the read results in `found`. A `None` result stands
+/// for a failed compare-and-swap, and makes every write a candidate.
 fn visible_writes(
     whole: &Solver<'_>,
     key: u32,

@@ -24,8 +24,8 @@ use versions::Versions;
 /// bound memory.
 const WORDS: usize = 16;
 
-/// A limit on the edges that one gap adds per block of writers in one pass. Most further edges would follow
-/// by transitivity.
+/// Limits the edges inferred from one gap (a write and a read of its value), per pass and per batch of
+/// writers. Most further edges would follow by transitivity.
 const MAX_ADDED: usize = 3;
 
 /// The work units charged per operation on a [`Row`]. `NEW_EDGE_COST` is charged per new edge, which bounds
@@ -33,18 +33,20 @@ const MAX_ADDED: usize = 3;
 const ROW_COST: usize = 3;
 const NEW_EDGE_COST: usize = 100;
 
-/// A bit set over the writers of one block.
+/// A bit set with one bit for each writer in the current batch (block) of writers.
 type Row = [u64; WORDS];
 
-/// A pair of items between which no other item may write a particular key.
+/// Two nodes of the precedence graph with no other write of a particular key between them. Typically, `from`
+/// writes a value and `to` reads it.
 #[derive(Clone, Copy, Debug)]
 struct Gap {
     from: u32,
     to: u32,
 }
 
-/// Adds the inferred precedence edges to `items`, as far as the budget allows. An optional item becomes
-/// mandatory if a mandatory one reads from it. Key indices from `keys` on denote locks.
+/// Infers precedence edges that every valid ordering must respect, and adds them to `items` as far as the
+/// budget allows. An optional item becomes mandatory if a mandatory item reads its write. Key indices of
+/// `keys` and above denote locks.
 ///
 /// # Errors
 /// Returns a set of items that contradict each other, regardless of what the other items read.
@@ -76,8 +78,8 @@ pub(super) fn add_edges(
     Ok(())
 }
 
-/// Applies the two inference rules alternately until they add no edges or the budget runs out. Returns a
-/// topological order, or the nodes responsible for a cycle.
+/// Adds inferred edges to `graph` until no more follow or the budget runs out. Passes alternate between the
+/// graph and its reverse. Returns a topological order or, as the error, the nodes responsible for a cycle.
 fn saturate(
     graph: &mut Graph,
     gaps: &[Vec<Gap>],
@@ -100,14 +102,15 @@ fn saturate(
     Ok(order)
 }
 
-/// One pass of the rule that a write before the end of a gap also precedes its start. On the reversed graph,
-/// it applies the symmetric rule.
+/// One pass of edge inference. If R reads from W, any other write of that key that precedes R must also
+/// precede W. A mirrored pass applies the converse: a write that follows W must also follow R.
 struct Pass<'a> {
     graph: &'a mut Graph,
     is_mirrored: bool,
     order: Vec<u32>,
     incoming: Adjacency,
-    /// For each node, the writers of the current block that can reach it, including the node itself.
+    /// For each graph node, the set of writers that have a path to it. Covers only the current batch (block)
+    /// of writers. A writer counts as reaching itself.
     rows: Vec<Row>,
 }
 
@@ -140,7 +143,8 @@ impl<'a> Pass<'a> {
         }
     }
 
-    /// Computes which writers of `block` reach each node, and returns the number of bit set operations used.
+    /// Computes, for each graph node, which of the writers in `block` have a path to it. Returns the work
+    /// done, as a number of bit set operations.
     fn reach(&mut self, block: &[u32]) -> usize {
         let (mut column, mut work) = (0, self.rows.len());
         for &node in &self.order {
@@ -159,8 +163,9 @@ impl<'a> Pass<'a> {
         work
     }
 
-    /// Adds edges so that writers which precede the gap's end also precede its start (reversed in a mirrored
-    /// pass). Returns the number of writers examined.
+    /// Adds edges that keep `writers` out of `gap`, a span in which their key must not be written. A writer
+    /// that precedes the gap's end is ordered before its start. A mirrored pass does the reverse. Returns the
+    /// number of writers examined.
     fn close(&mut self, gap: Gap, block: &[u32], writers: &Row) -> usize {
         let (near, far) = if self.is_mirrored { (gap.to, gap.from) } else { (gap.from, gap.to) };
         let mut writers = *writers;

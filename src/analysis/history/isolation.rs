@@ -149,8 +149,9 @@ impl Solver<'_> {
         }
     }
 
-    /// Merges the components' orderings into one. Each transaction is placed at the latest call time of
-    /// itself and its predecessors, which preserves real-time order if every input does.
+    /// Merges the orderings of independent groups of transactions into one. A transaction's sort key is the
+    /// maximum call time up to that point in its own ordering. The result respects real-time order if every
+    /// input does.
     fn interleaved(&self, lines: &[Line], components: &[Component]) -> Vec<usize> {
         let mut calls = vec![0; self.operations.len()];
         for transaction in components.iter().flat_map(|it| &it.transactions) {
@@ -179,7 +180,8 @@ impl Solver<'_> {
         self.parts(self.operations, kept).iter().find(is_refuted).map(KeyHistory::suspects)
     }
 
-    /// Looks for a stale read, treating each operation as lasting for its whole transaction.
+    /// Looks for a stale read among transactions, and returns the operations involved. Each operation is
+    /// given the call and reply times of its enclosing transaction.
     fn stale_transaction(
         &self,
         all: &[Transaction],

@@ -161,8 +161,9 @@ pub enum Doubt {
     Limit,
     /// This value was read, but was written more than once, so the read's source is ambiguous.
     Twice(Value),
-    /// Monotonic reads are already violated, and the counterexample says nothing about write order: no client
-    /// in it writes after another of its operations.
+    /// The only evidence against a write-order guarantee is a violation of monotonic reads. The
+    /// counterexample says nothing about write order, because each of its writes is the client's first
+    /// operation in it.
     OnlyReads,
 }
 

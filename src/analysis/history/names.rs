@@ -68,8 +68,8 @@ impl Solver<'_> {
         })
     }
 
-    /// Returns whether it is provably impossible to order the transactions so that `reader` is atomic and the
-    /// others are read committed.
+    /// Returns whether the reads of transaction `reader` provably cannot all have happened at its commit. The
+    /// other transactions only have to satisfy read committed.
     fn cannot_read_at_commit(
         &self,
         reader: &Transaction,
@@ -95,8 +95,8 @@ impl Solver<'_> {
             || self.search_items(&items, keys, MAX_STEPS, budget) == SearchOutcome::Nothing
     }
 
-    /// Returns whether two reads of a list diverge, with one of the diverging elements missing from the other
-    /// read entirely.
+    /// Returns whether the operations in `witness` show that an append to a list was lost. Two reads must
+    /// diverge, and one must lack the other's diverging element entirely, as with `[1, 2]` and `[1, 3]`.
     fn has_lost_append(&self, witness: &[usize]) -> bool {
         let elements = |value| self.history.text(value).split_inclusive(ELEMENT_TERMINATOR);
         let is_lost = |key: u32, one: Value, other: Value| {

@@ -65,7 +65,8 @@ impl History {
         })
     }
 
-    /// Groups the operations that a client called during a span labelled `transaction` into one transaction.
+    /// Assigns operations to transactions. The trace records each transaction as a time span labelled
+    /// `transaction`. All operations that the client called during the span belong to it.
     fn find_transactions(&mut self, notes: &[Note<'_>]) {
         let mut last: BTreeMap<NodeId, u32> = BTreeMap::new();
         let mut of_note = vec![None; notes.len()];
@@ -91,20 +92,21 @@ fn values(note: &Note<'_>) -> Vec<Json> {
     }
 }
 
-/// An encoding of JSON values as strings, in which equality is preserved both ways and appending is
-/// concatenation.
+/// Encodes JSON values as strings. Two values are equal exactly when their encodings are, and appending to a
+/// value is string concatenation.
 ///
-/// A list is encoded as its elements, each followed by [`ELEMENT_TERMINATOR`]. A string has no quotes unless it would
-/// collide with another value.
+/// A list is encoded as its elements, each followed by [`ELEMENT_TERMINATOR`]. A string has no quotes unless
+/// it would collide with another value.
 #[derive(Default)]
 struct ValueEncoder<'t> {
     wholes: Names,
     elements: Names,
-    /// The keys that are appended to. `lists` has the keys that ever hold a list.
+    /// The keys that are the target of an append. The next field, `lists`, has the keys whose value is a list
+    /// at any point.
     appended: BTreeSet<&'t str>,
     lists: BTreeSet<&'t str>,
-    /// Whether `""` and `[]` are distinct from a missing value, for keys without appends. Many stores return
-    /// them for a missing key.
+    /// Whether `""` and `[]` count as real values rather than "key not found", which is what many stores mean
+    /// by them. Applies only to keys that are never appended to.
     is_empty_a_value: bool,
 }
 

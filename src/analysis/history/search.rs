@@ -29,8 +29,8 @@ pub(super) const MAX_STEPS: usize = 2_000_000;
 /// The maximum number of pending alternatives on the backtracking stack.
 const MAX_CHOICES: usize = 1 << 25;
 
-/// The number of optional items that the memo tracks as a bit set. Further ones are hashed like mandatory
-/// items.
+/// The size of the bit set that records which optional items (such as unanswered writes) a search state has
+/// applied. Any further optional items go into the state's hash, like mandatory ones.
 const MAX_FREE: u32 = 128;
 
 /// The work units charged to set up one item. Trying an item costs `STEP_COST`, and inspecting a ready one
@@ -52,7 +52,7 @@ pub(super) enum SearchOutcome {
 
 #[derive(Clone, Copy, Debug)]
 struct Frame {
-    /// The number of items that had been applied when this frame was created.
+    /// The length of the partial ordering at this backtracking point.
     done: usize,
     /// The index in the choice stack at which this frame's alternatives begin.
     choices: usize,
@@ -64,14 +64,16 @@ struct Search<'a> {
     /// The current value of each key.
     held: Vec<Content>,
     demand: Demand<'a>,
-    /// The items that were ready at the last choice point. `asked` marks the values that they read, and
-    /// `is_refused` the keys on which they have a failed compare-and-swap.
+    /// The operations or transactions that were ready to apply when the search last branched. `asked` flags
+    /// the values that they read. `is_refused` flags the keys of their failed compare-and-swaps.
     noted: Vec<u32>,
     asked: Vec<bool>,
     is_refused: Vec<bool>,
-    /// For each key, a ready write whose value is never read, if there is one.
+    /// For each key, a write that can be applied now and whose value no remaining operation reads, if there
+    /// is one.
     idle: Vec<Option<u32>>,
-    /// For each key, whether it has a failed compare-and-swap, which any value but one explains.
+    /// For each key, whether any compare-and-swap on it failed. Such a failure is consistent with every value
+    /// except the expected one.
     has_refusal: Vec<bool>,
     is_read_only: Vec<bool>,
     looks: Vec<bool>,
@@ -81,14 +83,15 @@ struct Search<'a> {
     /// sentinel.
     next: Vec<u32>,
     before: Vec<u32>,
-    /// The applied items, in order. `former` holds the value before each of their steps, for undoing them.
+    /// The ordering built so far, as item indices. For backtracking, `former` records the key's previous
+    /// value for each of their reads and writes.
     done: Vec<u32>,
     former: Vec<Content>,
-    /// The number of mandatory reading items that have not been applied.
+    /// The number of operations or transactions that read a value and must still be placed in the ordering.
     open: u32,
     done_hash: u64,
     held_hash: u64,
-    /// The applied optional items, as a bit set.
+    /// A bit set of the optional items, such as unanswered writes, in the ordering built so far.
     free: u128,
     free_bits: Vec<u32>,
     seen: BTreeMap<(u64, u64), Vec<u128>>,
@@ -221,8 +224,8 @@ impl<'a> Search<'a> {
         self.take_all(|search, item| search.is_read_only[item]);
     }
 
-    /// Applies all mandatory items that are or become ready, satisfy `is_selected`, and match the current
-    /// values.
+    /// Extends the ordering with as many mandatory items as possible, among those that satisfy `is_selected`.
+    /// An item can be added once its predecessors are placed, if its reads match the current values.
     fn take_all(&mut self, is_selected: impl Fn(&Self, usize) -> bool) {
         let end = self.items.len();
         let mut last = end;
@@ -256,8 +259,8 @@ impl<'a> Search<'a> {
         Frame { done: self.done.len(), choices: first }
     }
 
-    /// Recomputes the list of ready items, the values that they read, and which of them are writes that are
-    /// never read.
+    /// Recomputes which items are ready, meaning that all their predecessors have been applied. Also records
+    /// the values that they read, and any ready writes whose values are never read.
     fn note_ready(&mut self) {
         let (items, end) = (self.items, self.items.len());
         for item in self.noted.drain(..) {
@@ -286,10 +289,10 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Returns whether an optional item is worth trying: it could explain a read, and differs from the
-    /// candidates in `others`.
+    /// Returns whether to try an optional item, such as an unanswered write, next in the ordering. It must be
+    /// able to explain some read, and must not duplicate a candidate in `others`.
     ///
-    /// A single write can wait until its reader is ready, but appends and transactions cannot.
+    /// A single write can be postponed until its reader is ready, but appends and transactions cannot.
     fn is_useful(&mut self, item: u32, others: &[u32]) -> bool {
         let (own, makes) = (&self.items[item as usize], &self.demand.ties[item as usize].makes);
         self.work += makes.len() + own.steps.iter().map(|step| self.demand.cost(step.key)).sum::<usize>();
@@ -322,8 +325,8 @@ impl<'a> Search<'a> {
         })
     }
 
-    /// Adds the current state to the memo. Returns `false` if it was already reached with a subset of the
-    /// current optional items.
+    /// Marks the current search state as visited, and returns whether it is worth exploring. It is not if an
+    /// earlier visit got there using a subset of the same optional items (such as unanswered writes).
     fn is_new(&mut self) -> bool {
         let before =
             self.seen.entry((self.done_hash, self.held_hash)).or_insert_with(|| Vec::with_capacity(1));

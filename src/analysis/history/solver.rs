@@ -53,7 +53,7 @@ pub(super) trait Subproblem {
     /// Returns the approximate number of items to order.
     fn size(&self) -> usize;
 
-    /// Returns the operations to blame if this part has no valid ordering.
+    /// Returns the indices of the operations to report if this subproblem has no valid ordering.
     fn suspects(&self) -> Vec<usize>;
 }
 
@@ -160,8 +160,8 @@ impl Solver<'_> {
         }
     }
 
-    /// Merges per-key orderings into one. Each operation is placed at the latest call time of itself and its
-    /// predecessors.
+    /// Merges per-key orderings into one. An operation's sort key is the maximum call time up to that point
+    /// in its own key's ordering.
     fn merged(&self, lines: &[Line]) -> Vec<usize> {
         let mut all = Vec::new();
         for line in lines {
@@ -228,8 +228,9 @@ impl Solver<'_> {
         Outcome::Kept(lines)
     }
 
-    /// Decides a causal level from stronger and weaker levels, which is the only way when a read's source is
-    /// ambiguous.
+    /// Decides `level` indirectly: it holds if a stronger level holds, and fails if a weaker one fails. This
+    /// is the fallback for causal levels when a read's source is ambiguous, because the value `twice` was
+    /// written more than once.
     fn decide_from_other_levels(
         &self,
         level: Level,

@@ -80,8 +80,8 @@ impl Register<'_> {
         None
     }
 
-    /// Adds a completed operation to `recent`, which keeps the latest call of each distinct action, newest
-    /// first.
+    /// Adds the completed operation `ended` to `recent`, a short list sorted newest first. Of operations with
+    /// equal actions, the list keeps only the one called last.
     fn remember(&self, recent: &mut Vec<usize>, ended: usize) {
         match recent.iter_mut().find(|it| self.operations[**it].action == self.operations[ended].action) {
             Some(same) => *same = ended.max(*same),

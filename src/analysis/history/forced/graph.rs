@@ -20,7 +20,8 @@ const MAX_STARTS: usize = 16;
 pub(super) struct Edge {
     pub(super) from: u32,
     pub(super) to: u32,
-    /// The item whose read of a list reveals this ordering, if any.
+    /// If this edge was inferred from the contents of a list, the operation or transaction that read the
+    /// list.
     pub(super) reader: Option<u32>,
     /// The endpoints of a path of earlier edges from which this edge was inferred, if any.
     pub(super) path: Option<(u32, u32)>,
@@ -45,7 +46,8 @@ impl Adjacency {
 }
 
 pub(super) struct Graph {
-    /// For each node, whether it reads or writes. The other nodes are only junctions of edges.
+    /// For each graph node, whether it performs any reads or writes. Nodes that perform none exist only to
+    /// connect edges.
     has_steps: Vec<bool>,
     pub(super) edges: Vec<Edge>,
 }
@@ -115,8 +117,8 @@ impl Graph {
         Err(self.proof(cycle, &outgoing, budget).unwrap_or_else(|| nodes.collect()))
     }
 
-    /// Returns the edges of some cycle among the unsorted nodes. Each has an unsorted predecessor, so walking
-    /// backward must find one.
+    /// Returns the edges of a cycle among the nodes left over by a topological sort. Each such node has a
+    /// left-over predecessor, so walking backward always finds a cycle.
     fn any_cycle(&self, waits: &[u32]) -> Vec<u32> {
         let incoming = self.adjacency(false);
         let (mut walked, mut visits) = (Vec::new(), BTreeMap::new());

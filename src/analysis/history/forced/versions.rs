@@ -28,11 +28,13 @@ enum Kind<'a> {
 
 #[derive(Default)]
 struct List<'a> {
-    /// Each appending item and all the text that it appends, keyed by the first element of that text.
+    /// The appends to this list, as `(writer, all text that the writer appends)`. The map's key is the first
+    /// appended element.
     appends: BTreeMap<String, (u32, String)>,
     /// The longest version of the list that was read (without the initial value), and the item that read it.
     longest: (&'a str, u32),
-    /// The appends that make up `longest`, in order, as `(length of the list afterwards, item)`.
+    /// The appends that built the longest observed version of the list, in order. Each is
+    /// `(length of the list afterwards, writer)`.
     chain: Vec<(usize, u32)>,
     /// The reads of the list, as `(length observed, reading item)`.
     reads: Vec<(usize, u32)>,
@@ -45,7 +47,8 @@ pub(super) struct Versions<'a> {
     kinds: Vec<Kind<'a>>,
     /// For each key, the items that write it, in ascending order.
     writers: Vec<Vec<u32>>,
-    /// For each optional item that must have taken effect, the item whose read proves it.
+    /// Maps a writer that might not have taken effect, such as an unanswered write, to the reader that proves
+    /// it did.
     promoters: BTreeMap<u32, u32>,
     /// The readers of each register version, keyed by `(key, writing item)`. A writer of `None` stands for
     /// the initial value.
@@ -152,8 +155,8 @@ impl<'a> Versions<'a> {
         written
     }
 
-    /// Returns the items among `nodes`, together with the readers that prove that the optional ones took
-    /// effect.
+    /// Returns the operations or transactions to blame for a contradiction among the graph's `nodes`. For
+    /// each one that might not have taken effect, also includes the reader that proves it did.
     pub(super) fn with_readers(&self, nodes: Vec<u32>) -> Blamed {
         let mut all = BTreeSet::new();
         for node in nodes.into_iter().filter(|&node| (node as usize) < self.items.len()) {
@@ -165,7 +168,8 @@ impl<'a> Versions<'a> {
         all.into_iter().collect()
     }
 
-    /// Finds the writer behind each read of a mandatory item, and makes that writer mandatory too.
+    /// Traces the reads of each mandatory item back to their writers, which then become mandatory too. A
+    /// mandatory item is an operation or transaction that must appear in every valid ordering.
     pub(super) fn follow_reads(&mut self, budget: &mut Budget<'_>) -> Result<(), Blamed> {
         let mut open: Vec<u32> =
             (0..self.items.len() as u32).rev().filter(|&it| self.is_needed(it)).collect();
@@ -191,8 +195,8 @@ impl<'a> Versions<'a> {
         Ok(())
     }
 
-    /// Records a read that follows the reader's own writes `own` to the same key. Returns the items that must
-    /// have taken effect to explain it.
+    /// Records that `reader` read the value `found` from `key`. `own` lists the reader's earlier writes to
+    /// that key. Returns the other writers that must have taken effect to produce this value.
     fn read(&mut self, reader: u32, key: u32, found: Value, own: &[Action]) -> Result<Vec<u32>, Blamed> {
         let history = self.history;
         match (self.kinds.get_mut(key as usize), own.last()) {
@@ -246,8 +250,8 @@ impl<'a> Versions<'a> {
         gaps
     }
 
-    /// Adds the edges that the reads of a list imply. Returns the gap after its longest version, if that was
-    /// read.
+    /// Adds the precedence edges implied by the reads of a list. Returns the span (gap) from the last
+    /// observed append to its readers, if there is one. No other write of the list may fall in that span.
     fn add_list(&self, key: usize, list: &List<'_>, graph: &mut Graph) -> Option<Gap> {
         let mut reads = list.reads.clone();
         reads.sort_unstable();
@@ -268,8 +272,9 @@ impl<'a> Versions<'a> {
         self.add_version(key, source, &take_readers(&mut later, length), None, graph)
     }
 
-    /// Orders a version's readers after its writer `source` and before the next write, to which the edge
-    /// `next` leads if it is known. Returns any gap that is left for the inference rules.
+    /// Orders the `readers` of one version of `key` after its writer `source` and before the next write.
+    /// `next` is an edge to that next write, if known. Otherwise, this may return a span (gap) from which
+    /// later inference must exclude other writes.
     fn add_version(
         &self,
         key: usize,
@@ -300,8 +305,8 @@ impl<'a> Versions<'a> {
     }
 }
 
-/// Removes the leading entries of the sorted `reads` that observed at most `length` bytes, and returns their
-/// readers.
+/// Removes the reads that saw at most `length` bytes of a list, and returns their readers. `reads` holds
+/// sorted `(length seen, reader)` pairs.
 fn take_readers(reads: &mut &[(usize, u32)], length: usize) -> Vec<u32> {
     let (own, later) = reads.split_at(reads.partition_point(|it| it.0 <= length));
     *reads = later;

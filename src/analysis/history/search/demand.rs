@@ -7,7 +7,8 @@ use crate::history::constraints::{Item, Step};
 use crate::history::texts::{Content, ValueHashes};
 use crate::history::{Budget, Value};
 
-/// The work units charged per stored pair of a write and a value, which bounds the memory that the pairs use.
+/// The work charged to the budget for recording that a write could produce a value. The charge bounds the
+/// memory used by these records.
 const TIE_COST: usize = 100;
 
 /// A value of a key that some item reads, with the numbers of its remaining readers and writers.
@@ -15,9 +16,9 @@ const TIE_COST: usize = 100;
 struct Wanted {
     key: u32,
     value: Value,
-    /// The number of mandatory items that have yet to read this value.
+    /// The number of this value's readers that the search must still place in the ordering.
     readers: u32,
-    /// Whether an optional item reads this value.
+    /// Whether the value is read by an operation or transaction that may be left out of the ordering.
     has_optional_reader: bool,
     /// The number of remaining writes that could produce this value.
     writers: u32,
@@ -28,8 +29,8 @@ impl Wanted {
         self.readers > 0 || self.has_optional_reader
     }
 
-    /// Returns whether the value must still be read but has no writer left, so it can come only from the
-    /// key's current content.
+    /// Returns whether this value still has to be read, but no remaining write can produce it. It can then
+    /// come only from the key's current content.
     fn is_orphan(&self) -> bool {
         self.readers > 0 && self.writers == 0
     }
@@ -48,8 +49,8 @@ pub(super) struct Demand<'a> {
     wanted: Vec<Wanted>,
     /// The index in `wanted` at which each key's values begin.
     starts: Vec<usize>,
-    /// For each key, the number of needed values with no writer left, and the XOR of their indices. If there
-    /// is only one, the XOR is its index.
+    /// For each key, the `(count, XOR of indices)` of its orphans: values that must still be read but have no
+    /// writer left. When the count is 1, the XOR is that orphan's index.
     orphans: Vec<(u32, u32)>,
     pub(super) ties: Vec<ItemValues>,
 }

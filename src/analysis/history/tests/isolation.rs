@@ -50,8 +50,8 @@ fn random(draw: &mut Draw, has_lists: bool) -> History {
     history
 }
 
-/// Returns the state after the transaction `own` commits on top of `states`, or `None` if `level` forbids
-/// that. `writes` lists the keys written by each earlier commit.
+/// Commits the transaction `own` and returns the new store state, or `None` if `level` forbids the commit.
+/// `states` holds all store states so far, and `writes` the keys written by each earlier commit.
 fn commit(
     history: &History,
     level: Level,

@@ -107,8 +107,8 @@ impl Store {
         }
     }
 
-    /// Executes a script such as `0( 0rx 0wy 0)` without conflict checks, on two keys that the other
-    /// transactions also use.
+    /// Executes scripted transactions without conflict checks. For example, `0( 0rx 0wy 0)` makes client 0
+    /// begin, read `x`, write `y` and commit. `x` and `y` are two keys that the random transactions also use.
     fn play(&mut self, steps: &str) {
         let level = std::mem::replace(&mut self.level, Level::ReadCommitted);
         for step in steps.split(' ').map(str::as_bytes) {
