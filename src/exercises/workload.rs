@@ -186,7 +186,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn answer_variant_is_appended_with_lf_and_crlf() {
+    fn command_enum_gains_an_answer_variant_with_either_line_ending() {
         for line_end in ["\n", "\r\n"] {
             let net = with_answers(&Vec::from_iter(NET.lines()).join(line_end));
             let lines = net.lines().skip_while(|line| *line != "enum NetCommand {");

@@ -81,7 +81,7 @@ mod tests {
     }
 
     #[test]
-    fn every_fault_accepts_minimum_and_maximum_dial_values() {
+    fn every_fault_accepts_its_minimum_and_maximum_parameter_values() {
         for entry in ALL {
             let at = |pick: fn(&lightcone_engine::sim::Dial) -> i64| {
                 entry.dials.iter().map(pick).collect::<Vec<_>>()

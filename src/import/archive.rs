@@ -213,7 +213,7 @@ mod tests {
     }
 
     #[test]
-    fn only_marked_files_are_inflated_and_only_up_to_the_limit() {
+    fn only_files_containing_the_marker_are_extracted_up_to_the_size_limit() {
         let long = [b"MARK".as_slice(), &[b' '; 100_000]].concat();
         let inner = zip(&[("a", b"M\0A\0R\0K\0"), ("deep.zip", &zip(&[("a", b"MARK")]))]);
         let all = zip(&[("same", b"MARK 1"), ("same", &long), ("other", &long[1..]), ("in.ZIP", &inner)]);

@@ -286,7 +286,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn line_endings_margins_and_colours_are_normalised() {
+    fn line_endings_indentation_and_ansi_colour_codes_are_normalised() {
         for text in [
             "> a\n> b\n",
             "  a\n  b",
@@ -303,7 +303,7 @@ mod tests {
     }
 
     #[test]
-    fn a_decoded_text_is_normalised_too() {
+    fn utf_16_input_has_its_bom_removed_and_line_endings_normalised() {
         for text in ["\u{feff}a\u{e9}\r\nb", "\u{feff}a\u{e9}\nb"] {
             let bytes: Vec<u8> = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
             assert_eq!(Text::of_bytes(&bytes).expect("a text").whole(), "a\u{e9}\nb");

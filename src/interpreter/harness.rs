@@ -215,7 +215,7 @@ mod tests {
     }
 
     #[test]
-    fn a_test_in_a_module_sees_that_module_s_items() {
+    fn test_in_a_nested_module_can_use_items_of_its_parent_module() {
         let text = "fn f() -> u8 { 1 }
             mod a {
                 fn f() -> u8 { 2 }

@@ -49,7 +49,7 @@ fn run_in_lines(run: &crate::Run) -> String {
 
 /// Compares the model solution's decisions on fencing tokens with explicit expected values.
 #[test]
-fn model_storage_rejects_only_stale_tokens() {
+fn reference_solution_rejects_only_stale_fencing_tokens() {
     let program = Program::read(crate::lease::LEASE.solution).expect("the solution can be read");
     let cases: [(&[u64], &[bool]); 6] = [
         (&[33, 34], &[true, true]),
@@ -74,7 +74,7 @@ fn model_storage_rejects_only_stale_tokens() {
 /// step count and the limit.
 #[test]
 #[ignore = "a sweep: slow, so CI runs it after the plain tests"]
-fn slow_solutions_pass_or_report_the_step_budget() {
+fn slow_solutions_either_pass_or_get_a_step_limit_error() {
     let long = "{ let mut sum = 0_u64; for i in 0..9_000 { sum += i; }";
     for (id, name) in [
         ("lamport", "tick(&mut self) -> u64"),

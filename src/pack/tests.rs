@@ -59,7 +59,7 @@ fn names(files: &Files) -> String {
 }
 
 #[test]
-fn packing_keeps_added_files_and_precompressed_code_only() {
+fn zip_keeps_added_files_and_has_precompressed_copies_only_of_code() {
     let zip = unzip(pack(site(None), None, Format::Zip, MODIFIED, None));
     let all = "a.css a.wasm a.wasm.br course.txt icon.svg index.html languages/de/course.txt languages/de/words.txt \
                lessons/Exam ü.md lessons/ghost.md pack.json";
@@ -143,7 +143,7 @@ fn hosted(site: Files, course: Option<&Course>, base: Option<&str>) -> Files {
 }
 
 #[test]
-fn base_url_adds_absolute_tags_and_a_sitemap_reversibly() {
+fn base_url_adds_absolute_urls_and_a_sitemap_and_repacking_without_it_removes_them() {
     let site = hosted(site_with_pages(), None, Some("https://a.example/q&a"));
     let base = "https://a.example/q&amp;a/";
     for (folder, picture) in

@@ -279,7 +279,7 @@ mod tests {
     }
 
     #[test]
-    fn only_bare_numbers_are_misread_across_versions() {
+    fn only_numbers_sent_without_a_unit_are_misread_across_versions() {
         let of = |custom, known| {
             [(1, 1), (1, 2), (2, 1), (2, 2)].map(|(writer, reader)| understood(custom, writer, reader, known))
         };

@@ -260,7 +260,7 @@ mod tests {
     }
 
     #[test]
-    fn valid_frames_open_forgeries_fail_and_a_window_stops_replays() {
+    fn channel_accepts_valid_frames_rejects_forgeries_and_needs_a_window_to_stop_replays() {
         for guard in [Guard::Tag, Guard::Window, Guard::Encryption] {
             let (mut from, mut to) = ends(guard);
             let frame = from.wrap(b"fire for three seconds");

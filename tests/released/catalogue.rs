@@ -15,7 +15,7 @@ fn text(value: &Value) -> &str {
 }
 
 #[test]
-fn ids_are_still_listed() {
+fn every_released_id_is_still_in_the_catalogue() {
     let catalogue = run("list --json").json();
     let mut listed = BTreeSet::new();
     for (list, entries) in catalogue.as_object().expect("an object") {
@@ -35,7 +35,7 @@ fn ids_are_still_listed() {
 /// Links and sessions omit dials that have their default value, so changing a default would change their
 /// meaning.
 #[test]
-fn dials_keep_their_unit_and_default_and_at_least_their_range() {
+fn parameters_keep_their_unit_and_default_and_their_ranges_never_shrink() {
     let catalogue = run("list --json").json();
     let owners = rows(&catalogue["scenes"]).iter().chain(rows(&catalogue["faults"]));
     let dials: BTreeMap<&str, &Value> =

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::fixture::{lines, lines_since, run, run_with, since, split};
 
 #[test]
-fn commands_and_flags_work_with_their_exit_status() {
+fn released_command_lines_still_return_the_same_exit_status() {
     for line in lines_since("a87a7fd8", "commands.txt") {
         let [status, command] = split(&line);
         let output = run(command);
@@ -24,7 +24,7 @@ fn flags_of_serve_pack_and_words_still_parse() {
 }
 
 #[test]
-fn scenes_and_presets_keep_their_hashes() {
+fn released_scenes_and_presets_still_produce_the_same_trace_hashes() {
     let has_changed = |line: &String| {
         let [hash, command] = split(line);
         !run(command).text.contains(hash)
@@ -35,7 +35,7 @@ fn scenes_and_presets_keep_their_hashes() {
 }
 
 #[test]
-fn choice_dial_accepts_number_id_or_title() {
+fn enum_parameter_can_be_set_by_number_id_or_title() {
     for line in lines_since("a87a7fd8", "choices.txt") {
         let [scene, dial, number, id, title] = split(&line);
         for value in BTreeSet::from([number, id, title]) {

@@ -19,7 +19,7 @@ fn released_ending(edition: EndingEdition) -> StagedLesson {
 }
 
 #[test]
-fn a_file_without_an_edition_keeps_its_printed_key() {
+fn exam_file_without_a_lesson_version_still_matches_its_printed_answer_key() {
     let exam = RoomExam::read(&text("60d23731/room.exam.txt")).expect("an exam");
     assert!(exam.omits_rules && exam.edition.is_none());
     let ending = released_ending(exam.ending_edition().expect("questions"));
@@ -34,7 +34,7 @@ fn a_file_without_an_edition_keeps_its_printed_key() {
 }
 
 #[test]
-fn the_ending_of_every_release_is_found_by_its_edition() {
+fn final_lesson_of_every_release_can_be_looked_up_by_its_version_id() {
     for release in since("60d23731") {
         let named = EndingEdition::of(edition(release, ENDING.id));
         assert_eq!(EndingEdition::of(&released_ending(named)), named, "{release}");
@@ -42,7 +42,7 @@ fn the_ending_of_every_release_is_found_by_its_edition() {
 }
 
 #[test]
-fn the_edition_changes_with_the_key_but_not_with_the_wording() {
+fn lesson_version_id_depends_on_the_answer_key_but_not_on_the_wording() {
     let source = text("60d23731/lessons/five-outcomes.md");
     let exam = RoomExam::read(&text("60d23731/room.exam.txt")).expect("an exam");
     for (old, new, is_same) in [

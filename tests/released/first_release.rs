@@ -7,7 +7,7 @@ use crate::commands::dial_value;
 use crate::fixture::{lines, run, run_with, split};
 
 #[test]
-fn former_titles_of_choices_are_accepted() {
+fn renamed_parameter_values_are_still_accepted_by_their_old_titles() {
     for line in lines("a3efe764/choices.txt") {
         let [scene, dial, number, title] = split(&line);
         assert_eq!(dial_value(scene, dial, title), number, "{dial}={title}");
@@ -27,7 +27,7 @@ fn link_warns_when_its_run_has_changed() {
 }
 
 #[test]
-fn json_omits_link_differs_when_the_run_is_unchanged() {
+fn json_output_reports_no_mismatch_when_a_link_reproduces_its_run() {
     for line in lines("a3efe764/links.txt") {
         let [link, _] = split(&line);
         assert_eq!(run(&format!("run --link {link} --json")).json().get("link_differs"), None, "{link}");
@@ -42,7 +42,7 @@ fn link_position_past_the_end_is_reported_as_a_changed_run() {
 }
 
 #[test]
-fn correct_predictions_migrate_to_correct_answers() {
+fn correct_answers_in_the_old_progress_format_stay_correct_after_migration() {
     let steps = lines("a87a7fd8/steps.txt");
     let mut carried = 0;
     for line in lines("a3efe764/progress.txt") {

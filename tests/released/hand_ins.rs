@@ -81,13 +81,13 @@ fn right_answers_earn_every_point_of_the_released_lessons() {
 
 /// Half of the problems were solved under the learner's name, before a student number was added.
 #[test]
-fn personal_problems_of_every_kind_and_size_keep_their_points() {
+fn grades_of_per_student_problems_of_every_kind_and_size_are_unchanged() {
     check_grades("d223fa9d", "problems", None);
 }
 
 /// The problems were generated from a name whose spelling the learner later changed.
 #[test]
-fn problems_of_later_kinds_and_sets_keep_their_points() {
+fn grades_of_problem_kinds_and_sets_added_in_a_later_release_are_unchanged() {
     check_grades("9f7210a0", "problems", None);
 }
 
@@ -102,7 +102,7 @@ fn released_puzzle_rounds_keep_their_points() {
 }
 
 #[test]
-fn browser_hand_in_keeps_its_grades_in_a_custom_course() {
+fn browser_submission_for_a_custom_course_still_gets_the_same_grades() {
     for release in since("9f2a4489") {
         check_grades(release, "page", Some("course"));
     }
@@ -141,7 +141,7 @@ fn is_done(progress: &Progress, lesson: &str, id: &str) -> bool {
 }
 
 #[test]
-fn steps_that_still_exist_keep_their_progress_and_evidence() {
+fn lesson_steps_that_still_exist_keep_their_saved_progress_and_answers() {
     for (release, progress) in &*OPENED {
         let (hand_in, mut kept) = (whole_course(release), 0);
         for [lesson, id, evidence, first] in steps(&hand_in) {
@@ -158,7 +158,7 @@ fn steps_that_still_exist_keep_their_progress_and_evidence() {
 
 /// The longest solutions exceeded the size limit of `suspend_data`, so those steps are only marked as solved.
 #[test]
-fn suspend_data_of_the_whole_course_keeps_every_step_and_point() {
+fn scorm_suspend_data_restores_every_completed_step_and_point_of_the_course() {
     for (release, too_long) in [("9f2a4489", 20), ("448f7403", 27), ("d223fa9d", 38), ("9f7210a0", 28)] {
         let work =
             HandIn::unpack(&text(&format!("{release}/whole-course.suspend-data.txt"))).expect("it unpacks");

@@ -47,7 +47,7 @@ pub fn edition(release: &str, id: &str) -> &'static StagedLesson {
 
 /// An unrecognised address parses as `Route::Link`, and is only rejected when opened.
 #[test]
-fn released_addresses_are_recognised_and_round_trip() {
+fn released_url_fragments_are_recognised_and_round_trip() {
     for address in lines_since("448f7403", "addresses.txt") {
         let route = Route::parse(&address, &|_| None);
         assert!(!matches!(route, Route::Link(_)), "{address} is unknown");
@@ -56,7 +56,7 @@ fn released_addresses_are_recognised_and_round_trip() {
 }
 
 #[test]
-fn released_step_number_resolves_to_the_same_kind_or_a_nearby_step() {
+fn released_step_number_resolves_to_a_step_of_the_same_kind_or_to_a_replacement() {
     let (steps, mut kept) = (lines("a87a7fd8/steps.txt"), 0);
     for line in &steps {
         let [address, released] = split(line);
@@ -140,7 +140,7 @@ fn released_lesson_files_parse_to_the_same_steps() {
 
 /// `UPDATE_EXPECT=1` regenerates the index of editions. It is part of the product, not a frozen fixture.
 #[test]
-fn the_index_of_editions_lists_their_tasks() {
+fn task_index_of_earlier_lesson_versions_is_up_to_date() {
     let mut index = String::new();
     for (file, _) in EDITIONS {
         let name = file.trim_start_matches("editions/").trim_end_matches(".md");
@@ -162,7 +162,7 @@ fn a_teachers_course_lints_without_errors() {
 }
 
 #[test]
-fn a_course_list_keeps_its_title_lessons_files_and_parts() {
+fn released_course_file_parses_to_the_same_title_and_lesson_entries() {
     assert_eq!(List::parse(&text("448f7403/course/course.txt")).title, "Week 3: Q&A, größer");
     let list = List::parse(&text("9f2a4489/course/course.txt"));
     let entries: Vec<_> = list.entries.iter().map(|it| (it.id, it.file.as_str(), it.part.as_str())).collect();

@@ -9,7 +9,7 @@ use crate::fixture::{lines_since, split};
 
 /// The playground rejects a link whose run has changed, or whose settings its switches cannot represent.
 #[test]
-fn playground_links_restore_their_switches_and_selected_order() {
+fn playground_links_restore_their_settings_and_the_selected_shop_order() {
     for line in lines_since("d223fa9d", "play-links.txt") {
         let [address, order, hash] = split(&line);
         let Route::Play(PlayRoute { run: Some(run), .. }) = Route::parse(address, &|_| None) else {
@@ -23,7 +23,7 @@ fn playground_links_restore_their_switches_and_selected_order() {
 }
 
 #[test]
-fn dares_keep_their_ids() {
+fn released_playground_challenge_ids_still_exist() {
     for id in lines_since("d223fa9d", "dares.txt") {
         let met = Dares::restore(&id).list().iter().filter(|(_, is_met)| *is_met).count();
         assert_eq!(met, 1, "{id} is gone");
@@ -31,7 +31,7 @@ fn dares_keep_their_ids() {
 }
 
 #[test]
-fn day_scores_are_unchanged_for_each_choice_of_defences() {
+fn released_shop_games_get_the_same_score_with_the_same_defences() {
     for line in lines_since("9f7210a0", "days.txt") {
         let [address, chosen] = split(&line);
         let Route::Play(PlayRoute { run: Some(stored), .. }) = Route::parse(address, &|_| None) else {

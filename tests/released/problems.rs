@@ -14,7 +14,7 @@ use crate::fixture::{assert_contains, lines, lines_since, path, run, split, text
 use crate::lessons::edition;
 
 #[test]
-fn address_generates_the_same_problem_and_answer_key() {
+fn released_url_generates_the_same_problem_and_answer_key() {
     for line in lines_since("d223fa9d", "problems.txt") {
         let [address, released] = split(&line);
         let Route::Practice(Some(problem)) = Route::parse(address, &|_| None) else {

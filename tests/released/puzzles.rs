@@ -31,7 +31,7 @@ fn won(fragment: &str) -> Game {
 }
 
 #[test]
-fn released_games_keep_their_stars_fix_numbers_and_outcomes() {
+fn released_puzzle_links_still_earn_their_star_or_give_the_same_fix_outcome() {
     for line in lines_since("9f7210a0", "games.txt") {
         let [fragment, released] = split(&line);
         let game = won(fragment);
@@ -49,7 +49,7 @@ fn released_games_keep_their_stars_fix_numbers_and_outcomes() {
 }
 
 #[test]
-fn fix_link_restores_its_chosen_options_or_program() {
+fn link_to_a_puzzle_fix_restores_the_chosen_options_or_program() {
     for line in lines_since("2acc4a78", "fixes.txt") {
         let [fragment, released] = split(&line);
         let game = won(fragment);

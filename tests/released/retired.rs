@@ -61,7 +61,7 @@ fn moved_step_redirects_to_its_new_lesson_by_id_or_number() {
 }
 
 #[test]
-fn opening_current_lessons_preserves_released_hand_in_answers() {
+fn answers_in_old_submissions_survive_opening_the_current_lessons() {
     for (release, opened) in &*OPENED {
         let before = whole_course(release);
         let after = HandIn::read(&handed_in_again(opened)).expect("a hand-in").progress;
@@ -76,7 +76,7 @@ fn opening_current_lessons_preserves_released_hand_in_answers() {
 }
 
 #[test]
-fn released_work_earns_its_points_or_is_reported_as_retired() {
+fn old_submissions_still_pass_each_step_unless_it_is_reported_as_removed() {
     let mut book = Gradebook::default();
     for (release, opened) in &*OPENED {
         book.add("again".to_owned(), Ok(handed_in_again(opened)));

@@ -19,7 +19,7 @@ fn program(release: &str, name: &str) -> String {
 }
 
 #[test]
-fn programs_keep_their_hashes() {
+fn released_programs_still_produce_the_same_trace_hashes() {
     for release in since("9f2a4489") {
         let file = temporary();
         let has_changed = |line: &String| {

@@ -28,7 +28,7 @@ fn golden_links_reproduce_their_hash() {
 }
 
 #[test]
-fn links_open_with_their_settings_tape_and_view() {
+fn released_links_restore_their_settings_recorded_actions_and_view() {
     for line in lines_since("a3efe764", "links.txt") {
         let [link, state] = split(&line);
         assert_eq!(describe(&open(link)), state, "{link}");
@@ -36,7 +36,7 @@ fn links_open_with_their_settings_tape_and_view() {
 }
 
 #[test]
-fn acts_in_released_links_decode_unchanged() {
+fn actions_in_released_links_decode_unchanged() {
     for release in WITH_TAPE_AND_RUN {
         let lines = lines(&format!("{release}/tape.txt"));
         let now = run(&format!("run --link {} --turns 0 --json", lines[0])).json();
@@ -47,7 +47,7 @@ fn acts_in_released_links_decode_unchanged() {
 }
 
 #[test]
-fn sessions_open_where_they_were_left() {
+fn sessions_saved_by_earlier_releases_are_restored() {
     for release in since("a87a7fd8") {
         check_sessions(&format!("{release}/sessions.txt"), app::restore);
     }
@@ -85,7 +85,7 @@ fn exported_run_imports_without_loss() {
 }
 
 #[test]
-fn progress_keeps_the_step_and_the_answers() {
+fn stored_progress_restores_the_current_completed_and_missed_steps() {
     let mut progress = Progress::default();
     progress.read("thruster", "3/7 0 1! 2 5!");
     let way = progress.way("thruster");
@@ -106,7 +106,7 @@ fn released_exercise_solutions_load_and_still_pass() {
 }
 
 #[test]
-fn figures_open_and_draw_the_same_run() {
+fn released_figure_links_decode_and_give_the_same_event_and_message_counts() {
     for release in ["a87a7fd8", "d223fa9d"] {
         for line in lines(&format!("{release}/figure-links.txt")) {
             let [file, link, counts] = split(&line);
@@ -121,7 +121,7 @@ fn figures_open_and_draw_the_same_run() {
 }
 
 #[test]
-fn figures_keep_the_names_of_their_events_and_their_cuts() {
+fn released_figures_parse_to_the_same_event_names_messages_and_cuts() {
     for line in lines("d223fa9d/figure-names.txt") {
         let [file, released] = split(&line);
         let figure = to_run(&text(&format!("d223fa9d/{file}"))).expect("a figure");

@@ -7,7 +7,7 @@ use crate::fixture::{path, run_with, since, temporary};
 /// Unknown string keys and changed placeholders are errors. Strings added after the release only cause
 /// warnings.
 #[test]
-fn a_released_catalogue_lints_without_errors() {
+fn translations_of_earlier_releases_lint_without_errors() {
     for release in since("9f2a4489") {
         let folder = temporary();
         fs::create_dir(&folder).expect("a temporary folder");

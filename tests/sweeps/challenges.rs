@@ -129,7 +129,7 @@ fn every_stress_run_is_judged_in_full() {
 }
 
 #[test]
-fn a_shrunk_stress_run_replays_from_its_link_and_the_solution_survives_it() {
+fn minimised_failure_replays_from_its_link_and_passes_with_a_correct_program() {
     for (workload, name) in
         [("once", "wrong-last-16"), ("broadcast", "wrong-first-20"), ("register", "wrong-old-reply")]
     {

@@ -63,7 +63,7 @@ fn layout_violations(model: &mut Model, dice: &mut Dice) -> Vec<String> {
 }
 
 #[test]
-fn labels_and_instruments_stay_valid_after_random_changes() {
+fn layout_invariants_hold_after_random_changes_to_lesson_runs() {
     let (mut failed, mut runs) = (Vec::new(), 0);
     for topic in syllabus::topics() {
         let (staged, mut model) = (lesson(topic.id), learner(topic.id));

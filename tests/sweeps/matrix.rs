@@ -13,7 +13,7 @@ fn rows() -> Vec<Row> {
 }
 
 #[test]
-fn every_row_satisfies_its_claim_without_faults() {
+fn every_protocol_in_the_matrix_satisfies_its_property_without_faults() {
     for row in rows() {
         let spec = row.spec(&[]).expect("settings that fit");
         let mut sweep = Sweep::of_claim(spec, row.claim, row.until);
@@ -23,7 +23,7 @@ fn every_row_satisfies_its_claim_without_faults() {
 }
 
 #[test]
-fn every_fault_breaks_some_row_and_mitigations_beat_naive_versions() {
+fn every_fault_breaks_some_protocol_and_mitigated_versions_fail_less_often() {
     let matrix = Matrix { rows: rows(), columns: Column::singles(), seeds: 0..12 };
     let (mut figures, mut worker) = (Figures::new(&matrix), Worker::default());
     for chunk in matrix.chunks() {

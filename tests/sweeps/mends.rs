@@ -48,14 +48,14 @@ fn assert_graded(name: &str, answers: &Answers, right: &[&str], wrong: &[&str]) 
 }
 
 #[test]
-fn right_answers_earn_the_point_and_wrong_ones_do_not() {
+fn correct_program_fixes_pass_grading_and_incorrect_ones_fail() {
     for answers in &answers::ALL {
         assert_graded(answers.lesson, answers, answers.right, answers.wrong);
     }
 }
 
 #[test]
-fn answers_get_the_same_grades_in_an_earlier_edition() {
+fn program_fixes_get_the_same_grades_in_an_earlier_lesson_version() {
     let lessons = ["d223fa9d/chain", "d223fa9d/crdts", "ntp", "d223fa9d/paxos", "zab"];
     for answers in answers::ALL.iter().filter(|it| lessons.contains(&it.lesson)) {
         assert_graded(
@@ -68,7 +68,7 @@ fn answers_get_the_same_grades_in_an_earlier_edition() {
 }
 
 #[test]
-fn a_fix_that_fails_only_on_more_nodes_keeps_its_point() {
+fn fix_that_fails_only_in_a_larger_cluster_still_passes_grading() {
     for (step, fix, _) in answers::FOR_FEW_NODES {
         let answers = answers::ALL.iter().find(|answers| answers.step == step).expect("a goal");
         assert_graded(answers.lesson, answers, &[fix], &[]);
@@ -78,7 +78,7 @@ fn a_fix_that_fails_only_on_more_nodes_keeps_its_point() {
 /// Learners' grades depend on these exact runs. If this test fails, give the search that needs the change its
 /// own fault mix or budget.
 #[test]
-fn runs_of_the_grading_search_are_pinned() {
+fn runs_used_for_grading_match_their_recorded_count_and_hash() {
     const PINGS: &str = "
         #[derive(Clone)]
         enum Message { Ping }

@@ -131,7 +131,7 @@ pub fn report(title: &str, mutants: &[Mutant], passes: impl Fn(&str) -> bool) ->
 }
 
 #[test]
-fn each_variant_of_a_line_has_one_change() {
+fn each_mutant_of_a_line_has_exactly_one_change() {
     let expected = [
         "if t1 == 5 && b { f(); }",
         "if t1 != 5 || b { f(); }",

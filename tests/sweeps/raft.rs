@@ -219,7 +219,7 @@ fn replayed_counterexample(dials: &[(&str, &str)]) -> (&'static str, usize, Vec<
 
 /// The expected counterexample lengths come from a breadth-first search of a separate model of Raft.
 #[test]
-fn the_search_finds_each_bug() {
+fn search_finds_a_counterexample_for_each_planted_bug() {
     let bugs = [
         ("old-term-commit", "leader-completeness", 22),
         ("no-log-check", "leader-completeness", 9),
@@ -291,7 +291,7 @@ fn read_of_a_preloaded_log_value_is_linearizable() {
 }
 
 #[test]
-fn no_bug_shows_in_a_run_without_failures() {
+fn planted_bugs_cause_no_violation_in_a_fault_free_run() {
     for bug in raft(&[]).find_dial("raft.bug").expect("a dial").1.choices {
         let spec = raft(&[("raft.bug", bug.id), ("raft.clients", "two")]);
         let mut engine = spec.start();

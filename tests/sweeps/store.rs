@@ -293,7 +293,7 @@ fn quorum_violations(holds: usize, read_quorum: usize, write_backs: usize) -> [b
 /// Server M1 leads and M2 may take over. Client B writes to M3 while client A reads from M1. With
 /// `LIGHTCONE_ALL_ORDERS` set, A reads twice, which takes minutes.
 #[test]
-fn reads_that_a_majority_confirms_are_never_stale_in_any_order() {
+fn majority_confirmed_reads_are_never_stale_in_any_interleaving() {
     for (reads, expected) in [("memory", [false, true]), ("majority", [false, false])] {
         let spec = RunSpec::of(scenes::find("deposed").expect("a scene"))
             .with_dials(&[("deposed.reads", reads)])

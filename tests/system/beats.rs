@@ -41,7 +41,7 @@ fn burns(model: &Model) -> usize {
 }
 
 #[test]
-fn elements_are_hidden_until_the_beat_that_introduces_them() {
+fn diagram_elements_are_hidden_until_the_narration_introduces_them() {
     let mut model = opened(0, true);
     for (lanes, rows, burned) in [(1, 1, 0), (2, 1, 0), (2, 2, 1)] {
         let stage = staged(&model, SIZE);
@@ -59,7 +59,7 @@ fn elements_are_hidden_until_the_beat_that_introduces_them() {
 }
 
 #[test]
-fn beat_text_uses_values_and_colours_from_the_end_of_the_beat() {
+fn narration_uses_values_and_colours_from_the_end_of_its_segment() {
     let mut model = opened(0, true);
     send(&mut model, BeatMsg::Go(3));
     let sentence = beats::view(&model).expect("a beat").sentence;
@@ -69,7 +69,7 @@ fn beat_text_uses_values_and_colours_from_the_end_of_the_beat() {
 }
 
 #[test]
-fn question_follows_the_last_beat_and_back_returns_to_it() {
+fn question_follows_the_narration_and_back_returns_to_the_last_segment() {
     let (mut model, end) = (opened(0, true), TrueTime::ZERO + Duration::millis(2_500));
     send(&mut model, BeatMsg::Go(4));
     wait(&mut model);
@@ -86,7 +86,7 @@ fn question_follows_the_last_beat_and_back_returns_to_it() {
 }
 
 #[test]
-fn leaving_the_beats_restores_the_run_of_the_step() {
+fn leaving_the_narration_restores_the_settings_and_position_of_the_lesson_step() {
     let own = opened(0, false);
     assert_eq!(place(&own), (0, None));
     let guide =
@@ -103,7 +103,7 @@ fn leaving_the_beats_restores_the_run_of_the_step() {
 }
 
 #[test]
-fn wrong_design_is_simulated_and_recorded_only_as_the_first_answer() {
+fn wrong_design_choice_is_simulated_and_recorded_without_failing_the_step() {
     let mut model = opened(0, false);
     for (answer, burned, heading) in [(0, 2, "How should"), (1, 1, "Asked twice")] {
         model.update(Msg::Guide(LessonMsg::Choose(answer)));
@@ -121,7 +121,7 @@ fn wrong_design_is_simulated_and_recorded_only_as_the_first_answer() {
 }
 
 #[test]
-fn next_plays_the_correct_design_after_a_wrong_answer() {
+fn next_button_plays_the_correct_design_after_a_wrong_answer() {
     let mut model = opened(0, false);
     model.update(Msg::Guide(LessonMsg::Choose(0)));
     model.update(Msg::Guide(LessonMsg::Commit));
@@ -153,7 +153,7 @@ fn lecture_mode_shows_the_correct_design_without_awarding_a_point() {
 }
 
 #[test]
-fn solving_tap_counts_even_if_the_learner_leaves_during_playback() {
+fn solved_goal_stays_solved_if_the_learner_leaves_during_playback() {
     let mut model = opened(1, false);
     let tap = network_msg(&model.present_moment().expect("a goal").solving_actions()[0].act).expect("a tap");
     model.update(tap);
@@ -164,7 +164,7 @@ fn solving_tap_counts_even_if_the_learner_leaves_during_playback() {
 }
 
 #[test]
-fn printed_worksheet_has_a_picture_for_each_beat() {
+fn printed_worksheet_has_a_picture_for_each_narration_segment() {
     let printed = paper::step(&lesson(), 0, Print::Worksheet).expect("a step");
     let has_vega: Vec<bool> = printed.beats.iter().map(|(_, picture)| picture.contains(">Vega<")).collect();
     assert_eq!(has_vega, [false, true, true, true, true]);
@@ -196,7 +196,7 @@ fn the_linter_names_the_line_of_a_mistake() {
 }
 
 #[test]
-fn a_nodes_name_has_the_colour_of_its_row() {
+fn node_names_in_the_narration_have_the_colours_of_their_diagram_rows() {
     let beats = "```beats\nServer A leads, and Server B waits.\n  to: 3 s\n```";
     let text = format!(
         "# Own\n\nscene: failover\n\n## Look\n\n{beats}\n\n```run\npicture: roles\nuntil: 3 s\n```\n"
@@ -211,7 +211,7 @@ fn a_nodes_name_has_the_colour_of_its_row() {
 }
 
 #[test]
-fn program_change_of_an_answer_does_not_affect_later_steps() {
+fn code_change_made_by_choosing_an_answer_does_not_affect_later_steps() {
     let mut model = crate::instruments::asked("d223fa9d/paxos", "adopt");
     let given = model.program().expect("a program").to_owned();
     for (answer, is_broken, marked) in
@@ -230,7 +230,7 @@ fn program_change_of_an_answer_does_not_affect_later_steps() {
 }
 
 #[test]
-fn a_mistake_in_an_answers_program_is_reported_at_its_block() {
+fn linter_reports_an_invalid_per_answer_code_change_at_its_code_block() {
     let paxos = std::fs::read_to_string(crate::course::lesson_path("d223fa9d/paxos")).expect("a lesson");
     let text = paxos.split("\n## ").take(3).collect::<Vec<_>>().join("\n## ");
     let line = text.lines().position(|line| line.ends_with("change for answer 2")).expect("the block") + 1;
@@ -250,7 +250,7 @@ fn a_mistake_in_an_answers_program_is_reported_at_its_block() {
 }
 
 #[test]
-fn next_during_a_playback_shows_its_result() {
+fn pressing_next_during_playback_skips_to_the_result() {
     let answer = [LessonMsg::Choose(1), LessonMsg::Commit].map(Msg::Guide).to_vec();
     let goal = crate::instruments::asked("d223fa9d/chain", "lose-write");
     let tap = network_msg(&goal.present_moment().expect("a run").solving_actions()[0].act);

@@ -73,7 +73,7 @@ fn size(widget: &Widget) -> usize {
 }
 
 #[test]
-fn every_program_of_the_catalogue_declares_a_card() {
+fn every_built_in_program_defines_a_state_panel() {
     let sources = files(&["rs"]);
     let programs: Vec<_> = sources.iter().filter(|file| file.path.starts_with("src/programs/")).collect();
     let is_of_program = |head: &str| head.contains(" Actor for") || head.contains(" Program for");
@@ -91,7 +91,7 @@ fn every_program_of_the_catalogue_declares_a_card() {
 }
 
 #[test]
-fn every_node_has_rows_with_distinct_labels() {
+fn every_state_panel_is_non_empty_and_has_distinct_row_labels() {
     for spec in scenes::ALL.iter().flat_map(|scene| variants(scene)) {
         for card in spec.start().cards(TrueTime::ZERO) {
             let place = format!("{} in {}", card.name, spec.scene.id);
@@ -108,7 +108,7 @@ fn every_node_has_rows_with_distinct_labels() {
 }
 
 #[test]
-fn a_card_keeps_its_rows_through_a_run() {
+fn state_panel_row_labels_never_change_during_a_run() {
     let labels = |card: &NodeCard| card.rows.iter().map(|row| row.label.to_string()).collect::<Vec<_>>();
     for scene in scenes::ALL {
         let spec = RunSpec::of(scene);
@@ -122,7 +122,7 @@ fn a_card_keeps_its_rows_through_a_run() {
 }
 
 #[test]
-fn seeking_back_restores_the_node_cards_of_that_turn() {
+fn seeking_back_restores_the_earlier_contents_of_state_panels() {
     for scene in scenes::ALL {
         let mut recording = Recording::new(RunSpec::of(scene).setup().into());
         let mut seen = Vec::new();
@@ -140,7 +140,7 @@ fn seeking_back_restores_the_node_cards_of_that_turn() {
 }
 
 #[test]
-fn reading_cards_and_chips_does_not_affect_the_run() {
+fn reading_state_panels_and_message_labels_does_not_affect_the_run() {
     for scene in scenes::ALL {
         let spec = RunSpec::of(scene);
         let read = watch(&spec, |engine, _| {
@@ -173,7 +173,7 @@ fn display_names_are_unique_short_and_refer_to_existing_nodes() {
 }
 
 #[test]
-fn a_clock_shows_the_reading_that_the_trace_records() {
+fn clock_widget_matches_the_wall_clock_reading_in_the_trace() {
     let mut compared = 0;
     for scene in scenes::ALL {
         watch(&RunSpec::of(scene), |engine, cards| {
@@ -302,7 +302,7 @@ fn queue_widget_of_a_paused_or_busy_node_shows_its_inbox() {
 }
 
 #[test]
-fn an_alarm_shows_the_name_of_its_satellite() {
+fn alarm_label_shows_the_satellite_name_instead_of_its_number() {
     let engine = watch(&spec("telemetry", &[]), |_, _| {});
     let (trace, hawaii) = (engine.trace(), node(&engine, "G2"));
     let alarm = trace.events().find(|&it| trace.node(it) == hawaii && trace.label_word(it) == "alarm");

@@ -71,7 +71,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn default_agencies_split_the_nodes_in_half() {
+    fn nodes_are_split_evenly_between_two_owners_by_default() {
         let halves = Agencies::default().or_halves(5).into_owned();
         let of = |place| halves.nodes(place).map(|node| node.0).collect::<Vec<_>>();
         assert_eq!((of(0), of(1)), (vec![0, 1, 2], vec![3, 4]));

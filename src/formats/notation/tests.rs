@@ -42,7 +42,7 @@ fn mistake(text: &str, line: u32, column: u32, says: &str) {
 }
 
 #[test]
-fn a_message_arrives_before_the_next_line() {
+fn message_arrives_before_the_next_statement_by_default() {
     check(
         "a -> b: ask\nb -> a: answer",
         "0 a send ask\n8 b receive from a ask\n12 b send answer\n20 a receive from b answer",
@@ -88,7 +88,7 @@ fn copies_of_a_broadcast_arrive_at_different_times() {
 }
 
 #[test]
-fn slower_of_two_messages_due_together_arrives_last() {
+fn slower_message_arrives_last_when_two_are_due_at_the_same_time() {
     check(
         "a -> b +2: slow\na -> b: fast",
         "0 a send slow\n12 a send fast\n19 b receive from a fast\n22 b receive from a slow",
@@ -96,7 +96,7 @@ fn slower_of_two_messages_due_together_arrives_last() {
 }
 
 #[test]
-fn named_message_arrives_at_its_receives_line() {
+fn named_message_arrives_at_the_statement_that_receives_it() {
     check(
         "a -> b as m: slow\na -> b: fast\nb: works\nb receives m\nb delivers m",
         "0 a send slow\n12 a send fast\n20 b receive from a fast\n24 b local works\n36 b receive from a slow\n\
@@ -208,7 +208,7 @@ fn textbook_style_receiver_clocks_and_message_names_are_parsed() {
 }
 
 #[test]
-fn pinned_events_are_not_moved_off_crossing_arrows() {
+fn pinned_keyword_stops_events_from_being_moved_to_avoid_arrows() {
     let lines = "lanes a, b, c\na -> c as m\nb does\nc receives m";
     check(lines, "0 a send m\n15 b local\n24 c receive from a m");
     for pinned in ["pinned", "Pinned # by hand"] {

@@ -63,7 +63,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn groups_keep_their_order() {
+    fn grouping_preserves_input_order_within_each_group() {
         let groups = Groups::of(3, [(2, 'b'), (0, 'c'), (2, 'a')].into_iter());
         assert_eq!([0, 1, 2].map(|group| String::from_iter(groups.get(group))), ["c", "", "ba"]);
     }

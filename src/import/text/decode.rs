@@ -129,7 +129,7 @@ mod tests {
     }
 
     #[test]
-    fn all_members_of_gzip_are_read() {
+    fn concatenated_gzip_streams_are_all_decompressed() {
         assert_eq!(decode(&[A, B, A].concat()).expect("three members"), "a\nb\na\n");
         assert_eq!(decode(&[A, B, &[0; 9]].concat()).expect("padding"), "a\nb\n");
     }

@@ -451,7 +451,7 @@ mod tests {
     }
 
     #[test]
-    fn newline_bound_of_a_match_is_computed_where_possible() {
+    fn maximum_newline_count_of_a_regex_match_is_computed_if_bounded() {
         let lines = |written: &str| Expression::new("", written).expect("fine").line_feeds;
         assert_eq!(lines("(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)"), Some(1));
         assert_eq!(lines("a\\nb\\n?"), Some(2));

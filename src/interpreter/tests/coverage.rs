@@ -36,7 +36,7 @@ pub(super) fn assert_same_call(program: &Program, recorder: &Recorder, name: &st
 }
 
 #[test]
-fn recorded_coverage_matches_the_executed_probes() {
+fn recorded_coverage_matches_the_lines_reported_by_an_instrumented_program() {
     let lines = || (1_u32..).zip(include_str!("coverage/branches.rs").lines());
     let probes: BTreeSet<u32> =
         lines().skip(1).filter(|(_, line)| line.contains("ran!()")).map(|(number, _)| number).collect();

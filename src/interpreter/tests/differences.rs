@@ -18,7 +18,7 @@ fn asserting(sides: &str) -> Program {
 }
 
 #[test]
-fn the_help_names_the_first_index_key_or_field_that_differs() {
+fn failed_assert_eq_reports_the_first_index_key_or_field_that_differs() {
     let at = |path: &str, left: &str, right: &str| {
         format!("the sides first differ at `{path}`: {left} on the left, {right} on the right")
     };

@@ -53,7 +53,7 @@ fn detects_cached_answers_that_expire() {
 }
 
 #[test]
-fn detects_generational_eviction_of_cached_answers() {
+fn detects_cached_replies_evicted_too_early_by_a_periodic_sweep() {
     let program = |period: &str| {
         let (first, next) = (format!("\"sweep\", {period}"), format!("name, {period}"));
         changed(EXPIRES, &[("\"sweep\", 1000", &first), ("name, 1000", &next), ("<= 30", "<= 1")])
@@ -125,7 +125,7 @@ fn detects_local_reads_after_a_long_silence() {
 }
 
 #[test]
-fn detects_weak_digest_of_posts() {
+fn detects_broadcast_sync_that_relies_on_a_collision_prone_digest() {
     let parts = [
         "all.len() as u64",
         "all.iter().sum::<u64>()",
@@ -162,7 +162,7 @@ fn detects_weak_digest_of_posts() {
 }
 
 #[test]
-fn detects_weak_digest_of_counter_state() {
+fn detects_counter_merge_that_relies_on_a_collision_prone_digest() {
     let merge = "for (mine, theirs) in";
     let program = |digest: &str| {
         let function = format!("fn digest(all: Sums) -> Vec<i64> {{ {digest} }}\nimpl Node {{");
@@ -220,7 +220,7 @@ fn detects_timestamp_not_updated_for_an_equal_value() {
 }
 
 #[test]
-fn detects_replies_matched_by_value() {
+fn detects_acks_matched_to_requests_by_value_without_the_timestamp() {
     let program = |fits: &str| {
         let matched = format!(
             "Message::Stored(stamped) => {{

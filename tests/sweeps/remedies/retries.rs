@@ -114,7 +114,7 @@ fn retry_outcomes_match_closed_form_probabilities() {
 }
 
 #[test]
-fn compare_and_set_applies_commands_in_their_order_where_a_plain_set_does_not() {
+fn compare_and_set_keeps_retried_commands_in_order_but_plain_set_does_not() {
     let in_order = |remedy, seed| {
         let engine =
             commands(remedy, Duration::millis(100), RETRY, &["reliable"], &[("reliable.loss", LOSS)], seed);
@@ -187,7 +187,7 @@ fn count_unsafe_runs(remedy: Remedy) -> (usize, usize) {
 }
 
 #[test]
-fn only_atomic_keys_and_conditional_writes_are_always_safe() {
+fn only_atomic_idempotency_keys_and_conditional_writes_are_always_safe() {
     let (twice, never) = count_unsafe_runs(Remedy::None);
     assert!(twice > 500 && never == 0, "without a remedy: {twice} runs with two burns, {never} with none");
     assert_eq!(count_unsafe_runs(Remedy::KeysInOneStep), (0, 0));

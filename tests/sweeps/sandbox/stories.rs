@@ -44,7 +44,7 @@ fn unlabelled(model: &Model, stage: &Stage, chosen: usize) -> Vec<String> {
 }
 
 #[test]
-fn every_message_of_a_story_is_labelled_at_each_sentence() {
+fn diagram_labels_every_message_mentioned_in_a_counterexample_narration() {
     let mut missing = Vec::new();
     for name in bugs() {
         let (mut model, mut cache) = (Model::new(&sandbox::SCENE), PictureCache::default());

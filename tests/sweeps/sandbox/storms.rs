@@ -103,7 +103,7 @@ fn a_bug_that_needs_a_fault_is_not_found_without_faults() {
 }
 
 #[test]
-fn the_search_finds_the_bug_of_each_broken_draft() {
+fn search_finds_a_violation_in_each_buggy_sample_program() {
     let rare = ["kafka", "paxos", "redlock"].into_iter().filter(|_| is_all());
     for name in ["backup", "broadcast", "mutex", "snapshot"].into_iter().chain(rare) {
         let text =

@@ -38,7 +38,7 @@ fn assert_dare(dare: Dare, (solution, seconds, min_percent): (&str, u64, u64), w
 }
 
 #[test]
-fn pay_for_nothing_dare_needs_a_loss_after_the_charge() {
+fn pay_for_nothing_challenge_requires_a_message_loss_after_payment() {
     assert_dare(Dare::PayForNothing, ("reliable", 45, 90), &["latency", "topology", "secure"]);
     for (kind, sentence) in [
         (Kind::Charge, "Order 1 failed: you dropped “charge”."),
@@ -62,7 +62,7 @@ fn pay_for_nothing_dare_needs_a_loss_after_the_charge() {
 }
 
 #[test]
-fn pay_twice_dare_excludes_packet_loss_and_attacks() {
+fn pay_twice_challenge_is_met_by_latency_with_retries_but_not_by_loss_or_attacks() {
     assert_dare(
         Dare::PayTwice,
         ("latency retry", 10, 100),
@@ -71,7 +71,7 @@ fn pay_twice_dare_excludes_packet_loss_and_attacks() {
 }
 
 #[test]
-fn survive_loss_dare_needs_retries_and_an_idempotency_key() {
+fn surviving_packet_loss_requires_retries_and_an_idempotency_key() {
     assert_dare(
         Dare::SurviveLoss,
         ("reliable retry key", 45, 80),
@@ -80,7 +80,7 @@ fn survive_loss_dare_needs_retries_and_an_idempotency_key() {
 }
 
 #[test]
-fn end_storm_dare_needs_bandwidth_limited_throughout() {
+fn ending_a_retry_storm_counts_only_if_bandwidth_stays_limited() {
     let wrong = [
         "bandwidth retry key",
         "bandwidth, compress",
@@ -94,12 +94,12 @@ fn end_storm_dare_needs_bandwidth_limited_throughout() {
 }
 
 #[test]
-fn one_defence_does_not_beat_the_attacker() {
+fn beating_the_attacker_requires_both_idempotency_keys_and_signatures() {
     assert_dare(Dare::BeatAttacker, ("secure key sign", 25, 100), &["secure", "secure key", "secure sign"]);
 }
 
 #[test]
-fn halve_bill_dare_needs_both_batching_and_compression() {
+fn halving_the_transport_cost_requires_both_batching_and_compression() {
     let wrong = [
         "transport-cost batch",
         "transport-cost compress",

@@ -43,7 +43,7 @@ fn orders_are_on_time_without_faults() {
 }
 
 #[test]
-fn loss_needs_retries_and_retries_need_a_key() {
+fn retries_mitigate_packet_loss_but_double_charge_without_an_idempotency_key() {
     // One of six messages is lost: 1 - 0.88^6 = 54 %. One of the two after the charge is lost: 1 - 0.88^2 =
     // 23 %. All five attempts fail: 0.54^5 is about 4 %.
     assert_outcome_rates("reliable", &[NONE, 47..=61, NONE]);
@@ -78,14 +78,14 @@ fn stopping_the_attacker_needs_idempotency_keys_and_signatures() {
 }
 
 #[test]
-fn a_lookup_saves_all_but_the_first_order_after_a_move() {
+fn with_address_lookup_only_the_first_order_after_an_address_change_fails() {
     assert_outcome_rates("topology", &[NONE, 60..=80, NONE]);
     assert_outcome_rates("topology lookup", &[NONE, 10..=17, NONE]);
     assert_outcome_rates("topology lookup retry key", &[10..=17, NONE, NONE]);
 }
 
 #[test]
-fn only_backoff_outlasts_the_firewall() {
+fn retries_need_backoff_to_outlast_a_temporary_firewall_block() {
     assert_outcome_rates("administrator", &[NONE, 30..=45, NONE]);
     assert_outcome_rates("administrator retry key", &[20..=30, 7..=15, NONE]);
     assert_outcome_rates("administrator retry key backoff", &[30..=45, NONE, NONE]);
@@ -102,14 +102,14 @@ fn transport_cost_depends_on_message_count_and_size() {
 }
 
 #[test]
-fn only_negotiation_helps_against_a_new_format() {
+fn message_format_change_is_handled_by_negotiation_but_not_by_retries() {
     assert_outcome_rates("homogeneous", &[NONE, ALL, NONE]);
     assert_outcome_rates("homogeneous retry key", &[NONE, ALL, NONE]);
     assert_outcome_rates("homogeneous negotiate", &[NONE, NONE, NONE]);
 }
 
 #[test]
-fn orders_are_still_late_or_fail_with_all_faults_and_defences() {
+fn some_orders_are_late_or_fail_under_all_faults_despite_all_defences() {
     assert_outcome_rates(&format!("{ALL_FAULTS} {ALL_DEFENCES}"), &[40..=70, 3..=15, NONE]);
 }
 
@@ -178,7 +178,7 @@ fn first_trouble(game: &Game, order: &Order) -> Option<(Option<Loss>, Option<sho
 }
 
 #[test]
-fn order_replayed_with_its_defence_hits_the_same_fault() {
+fn order_replayed_with_the_suggested_defence_encounters_the_same_fault() {
     for names in [
         "reliable",
         "reliable retry",

@@ -225,7 +225,7 @@ fn explanation_says_why_a_defence_was_not_enough() {
 }
 
 #[test]
-fn pending_order_explanation_keeps_its_cause_during_retries() {
+fn explanation_of_a_pending_order_still_gives_the_cause_during_retries() {
     let told = |game: &Game, index: usize| game.explain(&game.ledger.orders()[index]).sentence;
     let mut game = Game::new(0, "administrator retry");
     let closed = "Ann is waiting for order 1: the bank's firewall was closed";
@@ -252,7 +252,7 @@ fn rounding_never_makes_a_late_order_look_on_time() {
 }
 
 #[test]
-fn call_is_lost_exactly_when_the_address_is_shown_as_stale() {
+fn bank_address_is_shown_as_stale_exactly_when_requests_go_to_the_old_address() {
     let mut seen = BTreeSet::new();
     for seed in seeds() {
         let Game { mut engine, mut ledger } =

@@ -47,7 +47,7 @@ fn press(model: &mut Model, node: u16, text: &str) {
 }
 
 #[test]
-fn timed_acts_run_in_time_order_regardless_of_source_order() {
+fn scheduled_actions_run_in_time_order_regardless_of_source_order() {
     let trace =
         run("at 1.013 s crash S2; at 0.777 s write 3 at S1; at 100 ms timeout S1; at 1.5s restart S2")
             .unwrap();
@@ -60,20 +60,20 @@ fn timed_acts_run_in_time_order_regardless_of_source_order() {
 }
 
 #[test]
-fn run_includes_acts_at_its_end_time() {
+fn actions_scheduled_exactly_at_the_end_time_are_executed() {
     let trace = run("at 2 s crash S2; at 2 s timeout S1").unwrap();
     assert_eq!((trace.now(), trace.messages(), trace.spans().count()), (millis(2_000), 2, 1));
 }
 
 #[test]
-fn message_drops_can_be_combined_with_timed_acts() {
+fn message_drops_can_be_combined_with_scheduled_actions() {
     let drops = "drop 1st send \"RequestVote 1\" at S1; drop 2nd send \"RequestVote 1\" at S1";
     let trace = run(&format!("at 0.1 s timeout S1; at 1 s timeout S1; {drops}")).unwrap();
     assert_eq!((find(&trace, "leads 1"), find(&trace, "leads 2")), (vec![], vec![(millis(1_040), 0)]));
 }
 
 #[test]
-fn invalid_act_is_reported_with_its_line_and_a_hint() {
+fn invalid_action_is_reported_with_its_line_and_a_hint() {
     for (set, why) in [
         ("at 1 s explode", "is not an act; write `at 1 s` and then"),
         ("at 1 s crash at S1", "is not an act"),
@@ -118,7 +118,7 @@ fn link_changes_affect_only_the_specified_directions() {
 }
 
 #[test]
-fn opposite_one_way_cuts_both_persist_at_any_interval() {
+fn cutting_each_direction_of_a_link_separately_leaves_both_cut() {
     for (first, second) in [("R1 to C", "C to R1"), ("C to R1", "R1 to C"), ("R1 to C", "R1 from C")] {
         for at in ["1 s", "1.1 s", "2 s"] {
             let sets = format!("set: at 1 s cut {first}; at {at} cut {second}; at {at} cut R3 to D");
@@ -138,7 +138,7 @@ const GOAL: &str = "set: at 0.1 s timeout S1\nasked at: 0.5 s\nuntil: \"overwrit
 const SOLUTION: &str = "solved by: at 0.5 s isolate S1; at 0.5 s write at S1; at 1 s timeout S2; at 1.1 s write at S2; at 1.2 s heal";
 
 #[test]
-fn a_goal_is_solved_with_the_buttons_at_the_learners_own_pace() {
+fn lesson_goal_can_be_solved_with_the_manual_control_buttons() {
     let mut model = open("t.md", &text(&format!("{GOAL}\n{SOLUTION}\nby hand: write, timeout, cut")));
     assert_eq!(model.shown_now(), millis(500));
     for (node, button) in [(0, "Isolate"), (0, "Write"), (2, "Time out"), (2, "Write"), (0, "Reconnect")] {
@@ -174,7 +174,7 @@ fn linter_flags_solutions_that_manual_controls_cannot_perform() {
 }
 
 #[test]
-fn changing_a_dial_preserves_future_timed_acts() {
+fn changing_a_parameter_preserves_actions_scheduled_for_later() {
     let mut model = open("t.md", &text("set: at 0.1 s timeout S1; at 1.013 s crash S2\nuntil: 0.5 s"));
     watch(&mut model);
     model.update(Msg::Dial("raft.no-op".to_owned(), 1));
@@ -211,7 +211,7 @@ fn free_play_cluster_accepts_live_actions_and_saves_no_progress() {
 }
 
 #[test]
-fn changing_initial_logs_resets_the_cluster_but_changing_the_bug_does_not() {
+fn changing_initial_logs_resets_the_cluster_but_selecting_a_planted_bug_does_not() {
     let mut model = open("cluster.md", CLUSTER_LESSON);
     let mut choose = |dial: &str, choice: &str| {
         press(&mut model, 0, "Write");

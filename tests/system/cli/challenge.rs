@@ -17,7 +17,7 @@ fn passing_submission_reports_a_score_and_the_exercise_fields() {
 }
 
 #[test]
-fn a_failure_has_a_story_a_picture_and_a_link_that_replays_it() {
+fn failure_report_includes_an_explanation_a_diagram_and_a_replay_link() {
     let svg = format!("{}/challenge.svg", env!("CARGO_TARGET_TMPDIR"));
     let answer = lightcone(&["judge", WRONG, "--json", "--svg", &svg]);
     let row: serde_json::Value = serde_json::from_str(&answer.out).expect("JSON");
@@ -60,7 +60,7 @@ fn all_steps_flag_prints_every_step_and_its_executed_lines() {
 }
 
 #[test]
-fn previously_released_run_count_gives_a_full_submission() {
+fn runs_flag_with_the_count_of_an_older_release_still_selects_all_runs() {
     let told = lightcone(&["judge", "tests/challenges/cas/wrong-register-only.txt", "--runs", "750"]).out;
     assert!(told.starts_with("Failed in run 1 of 850."), "{told}");
 }

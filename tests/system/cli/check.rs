@@ -198,7 +198,7 @@ fn explanation_lists_all_relevant_operations() {
 }
 
 #[test]
-fn history_missing_its_start_is_decided_where_possible() {
+fn history_with_a_truncated_start_gets_a_verdict_where_possible() {
     let linearizable = |last: &str| {
         let steps = ["0 ok write 1", "1 invoke write 2", "1 ok write 2", "1 invoke read nil", last];
         let answer = lightcone(&["check", &file("tail.edn", &edn(&steps))]);

@@ -213,7 +213,7 @@ fn long_figure_grows_to_fit_every_timestamp() {
 }
 
 #[test]
-fn a_card_with_a_long_name_has_no_stray_ellipsis() {
+fn long_node_name_does_not_produce_a_label_that_is_only_an_ellipsis() {
     let host = |port: u32| format!("worker@10.0.0.1:{port}");
     let log: String = (6001..6004).map(host).map(|it| format!("{it} {{\"{it}\":1}}\nidles\n")).collect();
     let figure = "\"a lane with a very long name\" begins \"a long stretch\"\n\"a lane with a very long name\" -> b: x\n";

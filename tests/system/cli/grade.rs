@@ -210,7 +210,7 @@ fn class_zip() -> Vec<u8> {
 }
 
 #[test]
-fn a_zip_is_graded_with_student_numbers_and_first_answers() {
+fn grading_a_zip_reports_student_numbers_and_first_attempt_results() {
     let folder = Folder::new("zip", &[THRUSTER, ("c.zip", &class_zip())]);
     let csv = folder.grade(&["c.zip", "--lessons", "lessons", "--csv"]);
     assert_eq!(csv.err, "lightcone: c.zip/Bob Smith_105/essay.pdf: skipped, as it is not a hand-in\n");

@@ -52,7 +52,7 @@ fn errors_and_skipped_lines_are_reported() {
 }
 
 #[test]
-fn executions_are_listed_or_chosen() {
+fn log_with_several_executions_lists_them_all_unless_one_is_selected() {
     let log =
         file("executions", "== one ==\na|{\"a\":1}|x\n== two ==\na|{\"a\":1}|x\nb|{\"b\":1,\"a\":1}|y\n");
     let parser = r"(?<host>\w)\|(?<clock>{.*})\|(?<event>.*)";

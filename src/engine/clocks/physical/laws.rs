@@ -127,7 +127,7 @@ proptest! {
     }
 
     #[test]
-    fn monotonic_never_goes_back_and_wall_only_by_steps(
+    fn monotonic_clock_never_decreases_and_wall_clock_does_only_when_set_or_stepped(
         spec in specs(), life in vec((gaps(), changes()), 0..12), fine in vec(0..5_u64, 0..40),
     ) {
         let mut clock = Oscillator::new(spec);
@@ -177,7 +177,7 @@ proptest! {
     }
 
     #[test]
-    fn true_when_wall_returns_the_earliest_matching_instant(
+    fn wall_clock_reading_maps_to_the_earliest_true_time_that_reaches_it(
         spec in specs(), now in gaps(), by in -(1_i64 << 30)..(1 << 30), ahead in -(1_i64 << 40)..(1 << 45),
     ) {
         let mut clock = Oscillator::new(spec);

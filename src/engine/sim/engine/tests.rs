@@ -103,7 +103,7 @@ fn kinds_of(engine: &Engine, node: NodeId) -> Vec<EventKind> {
 }
 
 #[test]
-fn trace_hash_is_reproducible_and_depends_on_the_horizon() {
+fn trace_hash_is_reproducible_and_depends_on_the_time_limit() {
     let hash = |setup: Setup| {
         let mut engine = Engine::new(Arc::new(setup));
         assert_eq!(finish(&mut engine), Ended::Horizon);
@@ -168,7 +168,7 @@ fn a_duplicate_is_a_second_receive_of_the_same_message() {
 }
 
 #[test]
-fn delay_and_deliver_move_an_arrival() {
+fn delay_and_deliver_actions_change_the_arrival_time_of_a_message() {
     let mut engine = served();
     let sent = engine.now();
     engine.act(&Act::Delay(ball(0), Duration::micros(10))).expect("it is in flight");
@@ -207,7 +207,7 @@ fn a_crash_loses_memory_and_keeps_the_disk() {
 }
 
 #[test]
-fn a_crash_may_fall_between_two_commands_of_one_turn() {
+fn node_can_crash_partway_through_handling_a_message() {
     let mut engine = served();
     engine.act(&Act::CrashAfter(B, 1)).expect("it is up");
     engine.step().expect("the ball arrives");
@@ -231,7 +231,7 @@ fn paused_node_handles_queued_messages_on_resume() {
 }
 
 #[test]
-fn a_slow_processor_takes_its_time_for_each_input() {
+fn slow_processor_adds_its_processing_delay_to_each_input() {
     let mut engine = served();
     engine.act(&Act::SetSpeed(B, Duration::micros(7))).expect("there is such a node");
     engine.act(&Act::Duplicate(ball(0))).expect("it is in flight");
@@ -261,7 +261,7 @@ fn partition_drops_crossing_messages_for_its_minimum_duration() {
 }
 
 #[test]
-fn the_adversary_may_let_a_timer_come_before_a_message() {
+fn timer_can_be_forced_to_fire_before_an_earlier_message_arrives() {
     let mut engine = served();
     let sent = engine.now();
     assert_eq!(engine.choices(), [Choice::Message(ball(0)), Choice::Timer(A)]);
@@ -314,7 +314,7 @@ fn acting_after_a_rewind_discards_the_later_trace() {
 }
 
 #[test]
-fn invalid_act_changes_nothing_and_is_skipped_in_lenient_runs() {
+fn invalid_action_changes_nothing_and_is_skipped_in_lenient_replay() {
     let mut engine = served();
     let before = (engine.trace().hash(), engine.tape().clone());
     assert!(engine.act(&Act::Restart(B)).is_err());

@@ -229,7 +229,7 @@ mod tests {
     }
 
     #[test]
-    fn neighbours_in_a_plane_are_a_chord_apart() {
+    fn distance_between_adjacent_satellites_matches_the_chord_formula() {
         let (a, b) = (WALKER.satellite(2, 0, TrueTime(5)), WALKER.satellite(2, 1, TrueTime(5)));
         let chord = 2.0 * WALKER.radius_km() * libm::sin(PI / f64::from(WALKER.per_plane));
         assert!((distance_km(a, b) - chord).abs() < 1e-6);

@@ -439,7 +439,7 @@ mod tests {
     }
 
     #[test]
-    fn span_is_open_until_the_mark_passes_its_end() {
+    fn span_has_no_end_time_until_the_read_position_passes_its_end() {
         let mut trace = Trace::new(vec!["a".to_owned()], vec![Oscillator::new(ClockSpec::default())]);
         // The spans begin in the order 0, 1, 2, 3 and end in the order 2, 0, 3, two of them simultaneously.
         // Span 1 stays open.

@@ -41,7 +41,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn typos_are_distinguished_from_names_in_a_series() {
+    fn typos_are_detected_but_names_like_node_1_and_node_2_are_distinct() {
         for (name, right) in [
             ("gaet", "gate"),
             ("Gate", "gate"),

@@ -270,7 +270,7 @@ fn requested_level_is_printed_first_with_its_anomaly() {
 }
 
 #[test]
-fn the_verdict_is_flushed_before_the_other_levels_are_printed() {
+fn main_verdict_is_flushed_before_other_consistency_levels_are_printed() {
     #[derive(Default)]
     struct Flushes(Vec<u8>, Vec<String>);
     impl std::io::Write for Flushes {

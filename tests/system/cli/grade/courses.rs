@@ -74,7 +74,7 @@ fn hand_in_without_a_course_is_matched_to_an_older_release() {
 }
 
 #[test]
-fn work_on_an_earlier_edition_is_checked_against_that_edition() {
+fn submission_for_an_earlier_lesson_version_is_graded_against_that_version() {
     let named =
         format!("course Week 1\n{}lesson fallacies\n- delay+ answer 3", released("9f2a4489", "fallacies"));
     let cases = [

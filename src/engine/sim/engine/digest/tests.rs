@@ -62,7 +62,7 @@ fn different_user_acts_give_different_digests() {
 }
 
 #[test]
-fn independent_acts_give_the_same_digest_in_either_order() {
+fn independent_actions_give_the_same_state_digest_in_either_order() {
     let acts = [
         Act::SetSpeed(A, Duration::micros(3)),
         Act::CrashAfter(B, 2),
@@ -145,7 +145,7 @@ impl Fault for Keeper {
 }
 
 #[test]
-fn digest_covers_fault_switches_dials_wake_ups_and_state() {
+fn digest_depends_on_each_faults_enabled_flag_parameters_timers_and_state() {
     let fault = |is_held, wake| FaultSetting { entry: &KEEPER, is_held, dials: vec![wake] };
     let start = |is_held, wake| {
         let faults = vec![fault(is_held, wake)];

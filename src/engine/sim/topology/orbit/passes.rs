@@ -133,7 +133,7 @@ mod tests {
     }
 
     #[test]
-    fn passes_match_numerically_integrated_orbits() {
+    fn satellite_visibility_matches_numerically_integrated_orbits() {
         const STEP: u64 = 10;
         let topology = Topology::orbiting(WALKER, &STATIONS);
         let passes = topology.passes();
@@ -172,7 +172,7 @@ mod tests {
     }
 
     #[test]
-    fn pass_durations_match_the_closed_form() {
+    fn satellite_visibility_durations_match_the_analytic_formula() {
         let topology = Topology::orbiting(WALKER, &STATIONS);
         let period = WALKER.period().0 as f64;
         let passes = topology.passes();
@@ -194,7 +194,7 @@ mod tests {
     }
 
     #[test]
-    fn rises_and_sets_follow_each_other() {
+    fn satellite_rise_and_set_times_alternate() {
         let topology = Topology::orbiting(WALKER, &STATIONS);
         for pass in topology.passes() {
             let mut at = TrueTime::ZERO;
