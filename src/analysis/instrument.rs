@@ -30,7 +30,7 @@ pub enum InstrumentKind {
     Rounds,
     /// Logical timestamps, stacked in columns.
     Stamps,
-    /// A constellation over the Earth, with some nodes marked.
+    /// A map of satellites over the Earth, with some nodes marked.
     Map,
 }
 
@@ -70,12 +70,15 @@ impl InstrumentKind {
     }
 }
 
-/// A specialised view with its settings, parsed from `KIND field, field; name = value; name = value`.
+/// The configuration of an instrument: a specialised visualisation, such as of logs or queues. It is parsed
+/// from text like `waits ping; timeout = timeouts.timeout`. The syntax is
+/// `KIND field, field; name = value; name = value`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct InstrumentSpec {
     /// The kind of instrument to show.
     pub kind: InstrumentKind,
-    /// The data to draw: names of card rows or event labels, depending on the instrument.
+    /// The names of the data to draw. Depending on the kind of view, these are event labels or rows of a
+    /// node's state panel (card).
     pub fields: Vec<String>,
     /// The `(name, value)` options, in source order.
     pub options: Vec<(String, String)>,

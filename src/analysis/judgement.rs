@@ -42,11 +42,11 @@ impl Tally {
         self.causal - self.reversed - self.tied - self.untold
     }
 
-    /// Returns the number of pairs that count as errors for a clock with the given guarantee.
+    /// Returns the number of event pairs that count as errors for a clock with the given guarantee.
     ///
-    /// For a physical clock, only reversed pairs count: equal readings or overlapping intervals make no
-    /// claim. A clock that puts causes first must always do so. An exact clock must also leave concurrent
-    /// events unordered.
+    /// An effect ordered before its cause always counts. Nothing else counts for a physical clock. A clock
+    /// that promises to put causes first must not leave them tied or unordered either. A clock that captures
+    /// causality exactly must also leave concurrent events unordered.
     pub const fn violations(&self, guarantee: Guarantee) -> u64 {
         match guarantee {
             Guarantee::Nothing | Guarantee::WithinBounds => self.reversed,
@@ -88,7 +88,8 @@ pub struct Judgement {
     /// For a totally ordered clock, the limit is about a million events with 4 nodes, or 60,000 with 60.
     /// Other clocks are compared pair by pair, up to 3,000 events.
     pub pairs: Option<Tally>,
-    /// The wrongly ordered edge with the earliest effect, as `(cause, effect)`, or `None` if there is none.
+    /// The first direct `(cause, effect)` pair that the clock orders wrongly, or `None` if there is none.
+    /// Pairs are examined in the order of their effects.
     pub first: Option<(EventId, EventId)>,
 }
 

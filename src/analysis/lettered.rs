@@ -10,9 +10,11 @@ pub const COLUMN: u64 = 12_000_000;
 
 /// The trace field that holds an event's name. The space prevents a clash with the fields of imported logs.
 pub const NAME: &str = "event name";
-/// The trace field that marks each lane's last event inside a cut. Its value is the cut's name.
+/// The name of the event field that stores a cut in a trace. It is set on each node's last event inside the
+/// cut, and its value is the cut's name.
 pub const INSIDE_CUT: &str = "last inside cut";
-/// The trace field, set on the first event, that names a cut with no events inside.
+/// The name of the event field that stores an empty cut in a trace. It is set on the trace's first event, and
+/// its value is the cut's name.
 pub const EMPTY_CUT: &str = "empty cut";
 
 /// A small space-time diagram as plain lists of lanes (one per node), events and messages.
@@ -20,7 +22,7 @@ pub const EMPTY_CUT: &str = "empty cut";
 pub struct Run {
     /// The name of each lane's node.
     pub lanes: Vec<String>,
-    /// The events, sorted by column.
+    /// The events, sorted by their column (position in time) in the diagram.
     pub events: Vec<Event>,
     /// The messages. An event receives at most one message, and never both receives and sends.
     pub messages: Vec<Message>,
@@ -140,7 +142,7 @@ pub fn name(trace: &Trace, event: EventId) -> &str {
     trace.fields(event).find(|(field, _)| *field == NAME).map_or("", |(_, name)| name)
 }
 
-/// Returns whether `trace` comes from a figure with a named event or a cut.
+/// Returns whether `trace` was built from a textbook-style diagram that has at least one named event or cut.
 pub fn is_lettered(trace: &Trace) -> bool {
     let mut fields = trace.events().flat_map(|event| trace.fields(event));
     !trace.states_walls() && fields.any(|(field, _)| [NAME, INSIDE_CUT, EMPTY_CUT].contains(&field))
@@ -164,8 +166,8 @@ pub fn cuts(trace: &Trace) -> Vec<Cut> {
     cuts
 }
 
-/// Returns the column at which a cut crosses a lane, given the `columns` of the lane's events and the `count`
-/// of them inside the cut.
+/// Returns the column at which to draw a cut across one node's timeline. `columns` holds the positions of the
+/// node's events, of which the first `count` are inside the cut.
 pub fn crossing(columns: &[f64], count: usize) -> f64 {
     const CLEARANCE: f64 = 0.6;
     match (columns[..count.min(columns.len())].last(), columns.get(count)) {

@@ -13,10 +13,10 @@ use lightcone_words::say;
 use crate::plots::{Axis, Form, Line, Plot, Quantity};
 use crate::trips::Trip;
 
-/// The effect names under which the trace records a queue's depth in bytes.
+/// The names of the trace entries that record a queue's depth in bytes.
 const QUEUE: [&str; 2] = ["queue", "left in queue"];
 
-/// The effect name under which the trace records processor time.
+/// The name of the trace entries that record processor time.
 const PROCESSOR: &str = "processor";
 
 /// The maximum number of time intervals into which a run is divided.

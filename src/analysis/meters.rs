@@ -27,9 +27,10 @@ pub struct Meters<'a> {
 }
 
 impl<'a> Meters<'a> {
-    /// Sums the amounts that one fault recorded, by location and effect name.
+    /// Sums the resource usage that `fault` recorded in the trace, per node or link and per kind of
+    /// measurement.
     ///
-    /// The sum is meaningless for effects that report a level, such as queue depth, rather than consumption.
+    /// The sum is meaningless for gauges such as queue depth, which do not measure consumption.
     pub fn of(trace: &'a Trace, fault: &str) -> Self {
         let mut totals = BTreeMap::new();
         for entry in trace.fates().filter(|entry| entry.fault == fault && entry.unit != FateUnit::None) {
@@ -57,10 +58,10 @@ impl<'a> Meters<'a> {
     }
 }
 
-/// Returns the link or node at which a fate entry was recorded.
+/// Returns the link or node responsible for `entry`, a record of something that happened to a message.
 ///
-/// An entry without a link belongs to the sender if it has the time of the send, and otherwise to the
-/// receiver, because every hop takes time.
+/// If the entry names no link, its time decides, since every hop takes time. An entry made at the instant of
+/// the send belongs to the sender, and any other to the receiver.
 pub fn holder(trace: &Trace, entry: &FateEntry<'_>) -> Holder {
     if let Some(link) = entry.link {
         return Holder::Link(link);

@@ -47,14 +47,16 @@ pub struct Pattern {
     roles: Vec<Role>,
     /// The pattern's messages, as `(sender's lane, receiver's lane, is lost)`.
     messages: Vec<(usize, usize, bool)>,
-    /// The causal relation between each pair of roles, or `None` if both belong to the same pattern event.
+    /// The required causal relation between each pair of pattern elements (roles). `None` if both are parts
+    /// of the same pattern event.
     relations: Vec<Vec<Option<Relation>>>,
-    /// The order in which roles are matched: the pattern's first, followed by those connected to earlier
-    /// ones.
+    /// The order in which the search matches the pattern's elements (roles). It starts with element 0, and
+    /// then prefers elements connected to those already matched.
     order: Vec<usize>,
 }
 
-/// One element of a pattern to be matched: an event, or an event's part in one message.
+/// One element of a pattern, to be matched by a trace event. A pattern event that sends or receives several
+/// messages has one element per message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Role {
     lane: usize,
@@ -163,8 +165,8 @@ impl Pattern {
         PatternSearch::new(self, trace, causality).run(MAX_STEPS)
     }
 
-    /// Chooses the order in which roles are matched. It prefers the other ends of matched messages, then
-    /// roles on matched lanes, then the rest.
+    /// Chooses the order in which to match the pattern's elements (roles). The best next element is the other
+    /// end of a message already matched. Second best is an element on a node already matched.
     fn order(&self) -> Vec<usize> {
         let mut order = vec![0];
         while order.len() < self.roles.len() {
@@ -184,8 +186,8 @@ impl Pattern {
         order
     }
 
-    /// Returns whether one event may match both of two roles, of which `first` precedes `second` in the
-    /// pattern.
+    /// Returns whether a single trace event may match both pattern elements `first` and `second`. `first`
+    /// must be the earlier one in the pattern.
     fn may_share(&self, first: usize, second: usize) -> bool {
         let (a, b) = (&self.roles[first], &self.roles[second]);
         a.lane == b.lane
@@ -196,7 +198,8 @@ impl Pattern {
             )
     }
 
-    /// Returns whether two events with the causal relation `relation` can match the roles `one` and `other`.
+    /// Returns whether two trace events with the causal relation `relation` can match the pattern elements
+    /// `one` and `other`.
     fn fits(&self, one: usize, other: usize, relation: Relation) -> bool {
         match self.relations[one][other] {
             None => true,

@@ -71,7 +71,7 @@ pub struct Plot {
     pub form: Form,
     /// The data series, most important first.
     pub lines: Vec<Line>,
-    /// The value that the horizontal axis must at least extend to.
+    /// The minimum upper limit of the horizontal axis, which applies even if the data ends earlier.
     pub end: u64,
 }
 

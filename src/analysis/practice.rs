@@ -38,7 +38,7 @@ use self::stamps::Clock;
 pub use self::stamps::{explain_stamp, lamport_mistake};
 use crate::lettered::Run;
 
-/// The maximum number of events in an author's figure.
+/// The maximum number of events in a problem's diagram, when the diagram is supplied rather than generated.
 const MAX_EVENTS: usize = 100;
 
 /// The topic of a practice problem.
@@ -71,7 +71,7 @@ pub enum Kind {
 }
 
 impl Kind {
-    /// The problem kinds that existed in release 0.5. [`Self::KNOWN`] also includes the later ones.
+    /// Only the eight problem kinds of release 0.5, despite the name. [`Self::KNOWN`] is the complete list.
     pub const ALL: [Self; 8] = [
         Self::Lamport,
         Self::Vector,
@@ -99,7 +99,8 @@ impl Kind {
         Self::RaftLogs,
     ];
 
-    /// Returns whether problems of this kind show a space-time diagram. If not, their [`Run`] has only lanes.
+    /// Returns whether problems of this kind show a space-time diagram. If not, their [`Run`] holds only node
+    /// names.
     pub fn has_figure(self) -> bool {
         !matches!(self, Self::History | Self::RaftLogs)
     }
@@ -243,18 +244,20 @@ impl Problem {
         Ok(Self { run, task })
     }
 
-    /// Creates a problem from an author's history and the names of its processes.
+    /// Creates a consistency problem from the given operations and process names.
     ///
     /// # Errors
-    /// Fails if the history is not sequentially consistent and no single read is the reason.
+    /// Fails if the operations violate sequential consistency but the violation cannot be blamed on a single
+    /// read.
     pub fn on_history(names: Vec<String>, all: Vec<Operation>) -> Result<Self, String> {
         Ok(Self::on_lanes(names.into_iter(), history::task(all)?))
     }
 
-    /// Creates a problem from an author's Raft logs, for one to [`MAX_SERVERS`] named servers.
+    /// Creates a problem from the given Raft logs, each a list of terms. There must be one to [`MAX_SERVERS`]
+    /// named servers.
     ///
     /// # Errors
-    /// Fails if the next election alone does not determine which entries are safe.
+    /// Fails if looking only at the next election is not enough to tell which entries can no longer be lost.
     pub fn on_logs(names: Vec<String>, logs: Vec<Vec<u32>>) -> Result<Self, String> {
         Ok(Self::on_lanes(names.into_iter(), raft_logs::task(logs)?))
     }
@@ -332,8 +335,8 @@ impl Problem {
         }
     }
 
-    /// Returns each event's vector timestamp. In a `holdback` problem, it counts the multicasts that the
-    /// event's process has sent or delivered so far.
+    /// Returns each event's vector timestamp. In a causal multicast (`holdback`) problem, the entries count
+    /// multicasts rather than events: those that the process has sent or delivered so far.
     pub fn vectors(&self) -> Vec<Vec<u32>> {
         let figure = Figure::of(&self.run);
         if self.task == Task::Holdback {
@@ -342,7 +345,7 @@ impl Problem {
         figure.events().map(|event| Clock::Vector.stamp(&figure, event)).collect()
     }
 
-    /// Grades an answer. Any correct answer passes, even if it differs from the key.
+    /// Grades a learner's answer. Any correct answer passes, even if it differs from the model solution.
     ///
     /// # Errors
     /// Returns the first mistake.

@@ -23,8 +23,8 @@ pub(super) struct Content {
 }
 
 impl Content {
-    /// A placeholder for any text that is not a prefix of a value that is read. It is longer than every real
-    /// value.
+    /// A sentinel for a value that no read can match, even after further appends. Its length exceeds that of
+    /// every real value.
     pub(super) const UNREAD: Self = Self { hash: 0, length: 1 << 31 };
 
     /// Hashes this value together with its key, as one term of the hash of a whole state.
@@ -37,10 +37,11 @@ impl Content {
 #[derive(Clone, Debug)]
 pub(super) struct ValueHashes {
     contents: Vec<Content>,
-    /// `BASE` to the power of each value's length.
+    /// The rolling hash's `BASE`, raised to the length of each value. Used to compute the hash of a
+    /// concatenation.
     powers: Vec<u64>,
-    /// The hash of each prefix of each value, or `None` if the history has no appends. 32 bits are enough,
-    /// because a false match only weakens pruning.
+    /// For each value, the hashes of all its prefixes, or `None` if the history has no appends. 32 bits are
+    /// enough, because a collision only makes the search prune less.
     prefix_hashes: Option<Vec<Vec<u32>>>,
 }
 

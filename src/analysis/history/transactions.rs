@@ -30,8 +30,8 @@ pub(super) struct Transaction {
     pub(super) steps: Vec<(usize, Step)>,
     pub(super) client: u16,
     pub(super) call: u32,
-    /// The reply time, or `None` if the transaction is optional: it is unanswered, or entirely outside the
-    /// subset being checked.
+    /// The time of the transaction's last reply, or `None` if the transaction need not have taken effect.
+    /// That is the case if a reply is missing, or if none of its operations is being checked.
     pub(super) answer: Option<u32>,
     is_kept: bool,
     /// Whether the transaction is exempt from all [`Precedence`] constraints.
@@ -50,8 +50,8 @@ pub(super) enum Precedence {
     None,
 }
 
-/// Groups operations into transactions. A transaction with no operation selected by `kept` is dropped, unless
-/// it writes a key that a selected operation reads.
+/// Groups operations into transactions. `kept` flags the operations being checked. Returns only the
+/// transactions that contain such an operation, or write a key that such an operation reads.
 pub(super) fn group(operations: &[Operation], kept: &[bool]) -> Vec<Transaction> {
     let looks = operations.iter().zip(kept).filter(|(it, kept)| **kept && it.action.looks());
     let read_keys: BTreeSet<u32> = looks.map(|(it, _)| it.key).collect();
@@ -87,8 +87,8 @@ impl Transaction {
         self.steps.iter().filter(|(_, step)| step.action.writes()).map(|(_, step)| step.key).collect()
     }
 
-    /// Iterates over the steps up to and including the first write of each key. These observe other
-    /// transactions' values.
+    /// Iterates over the accesses that see other transactions' values rather than this transaction's own. For
+    /// each key, these are the accesses up to and including the first write.
     pub(super) fn external(&self) -> impl Iterator<Item = (usize, Step)> {
         let mut written = BTreeSet::new();
         self.steps.iter().copied().filter(move |(_, step)| match step.action.writes() {
@@ -107,7 +107,8 @@ impl Transaction {
         }
     }
 
-    /// Splits the steps into the reads that may precede the commit at `level`, and the rest.
+    /// Splits the transaction's accesses into `[early reads, rest]`. Early reads are those that the isolation
+    /// `level` allows to take effect before the commit.
     fn split(&self, level: Level) -> [Vec<(usize, Step)>; 2] {
         let written = self.written_keys();
         let early: BTreeSet<usize> = match level {
@@ -126,8 +127,8 @@ impl Transaction {
     }
 }
 
-/// Builds the search items for an isolation level. The lock of key `k` is key `keys + k`, whose value is
-/// empty or `locked`.
+/// Converts transactions into the items that the search must order to check an isolation level. Locks are
+/// modelled as extra keys: key `keys + k` holds `locked` while key `k` is locked, and is empty otherwise.
 pub(super) fn items(
     all: &[Transaction],
     level: Level,

@@ -10,18 +10,18 @@ use super::solver::{MAX_SMALL, Solver};
 use super::{Budget, Level};
 use crate::ddmin::ddmin_while;
 
-/// The minimum step limit of a search that tests whether a subset still violates the level.
+/// The minimum number of search steps allowed for testing each candidate while a counterexample is shrunk.
 const MIN_SHRINK_STEPS: usize = 5_000;
 
-/// A small counterexample: operations that violate a level even if all other writes are treated as
-/// unanswered.
+/// A small set of operations that proves that a consistency level is violated. The proof holds even if every
+/// other write is treated as having received no reply.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Witness {
     /// The indices of the operations, in ascending order. Includes all writes of their transactions.
     pub operations: Vec<usize>,
-    /// Whether shrinking ran to completion, so that a short search no longer refutes the level if any one
-    /// operation is removed.
+    /// Whether the counterexample was fully shrunk before the budget ran out. If so, removing any one
+    /// operation leaves no violation that a short search can find.
     pub is_minimal: bool,
 }
 
@@ -50,8 +50,8 @@ impl Solver<'_> {
         Some(self.judge(level, &self.mask(some), steps, budget).is_broken())
     }
 
-    /// Computes a small counterexample to a violated level. `suspects` is known to violate it unless empty,
-    /// and `hint` is a guess that might.
+    /// Computes a small set of operations that violates `level`. There are two possible starting points,
+    /// either of which may be empty: `suspects` is known to violate the level, while `hint` is only a guess.
     pub(super) fn shrink(
         &self,
         level: Level,
@@ -102,8 +102,8 @@ impl Solver<'_> {
         operations
     }
 
-    /// Narrows a non-linearizable set to the operations on one key up to the first impossible reply, latest
-    /// first.
+    /// Narrows down operations that are not linearizable. Keeps those on a single key, up to the first reply
+    /// that no valid ordering explains. Returns them latest first.
     fn first_failure(&self, all: Vec<usize>, tries_keys: bool, budget: &mut Budget<'_>) -> Vec<usize> {
         let mut fails = |some: &[usize]| {
             budget.share(4, |budget| {
@@ -121,7 +121,8 @@ impl Solver<'_> {
         own[..wrong].iter().rev().copied().collect()
     }
 
-    /// Returns one write from each transaction outside `witness` whose atomicity the violation depends on.
+    /// Finds the transactions outside the counterexample `witness` that must be atomic for it to violate
+    /// `level`. Returns one write from each.
     fn required_atomic_writes(&self, witness: &[usize], level: Level, budget: &mut Budget<'_>) -> Vec<usize> {
         let own: BTreeSet<u32> = witness.iter().filter_map(|&it| self.operations[it].transaction).collect();
         let keys: BTreeSet<u32> = witness.iter().map(|&it| self.operations[it].key).collect();

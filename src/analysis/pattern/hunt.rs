@@ -23,7 +23,8 @@ pub(super) struct PatternSearch<'a> {
     steps: u64,
 }
 
-/// A trace event that might match a role, with the message involved, if any.
+/// A trace event that might match a pattern element. If the element is a send or receive, the pair also holds
+/// the message.
 type Candidate = (EventId, Option<MessageId>);
 
 impl<'a> PatternSearch<'a> {
@@ -43,7 +44,8 @@ impl<'a> PatternSearch<'a> {
         }
     }
 
-    /// Collects the matches by trying every event as the pattern's first.
+    /// Finds the pattern's matches by trying to start one at every event of the trace. Gives up after
+    /// `max_steps` steps.
     pub(super) fn run(mut self, max_steps: u64) -> Matches {
         let mut matches = Matches::default();
         self.steps = max_steps;
@@ -67,8 +69,8 @@ impl<'a> PatternSearch<'a> {
         self.messages.fill(None);
     }
 
-    /// Tries `candidate` for the role at the given position in the matching order, and then matches the
-    /// remaining roles. Keeps the assignments on success, and undoes them otherwise.
+    /// Assigns `candidate` to the `index`th pattern element in search order, then recursively matches the
+    /// rest. Returns whether that succeeded. On failure, the assignments are undone.
     fn take(&mut self, index: usize, candidate: Candidate) -> bool {
         self.steps = self.steps.saturating_sub(1);
         let pattern = self.pattern;
@@ -110,8 +112,8 @@ impl<'a> PatternSearch<'a> {
         }
     }
 
-    /// Binds a pattern message to a trace message, and its lanes to that message's nodes. Returns `false` on
-    /// a conflict.
+    /// Binds the pattern message in `what` to the trace's `message`, and likewise binds its sender and
+    /// receiver. Returns `false` on a conflict.
     fn bind_message(&mut self, what: EventMatcher, message: Option<MessageId>) -> bool {
         let (EventMatcher::Send(own) | EventMatcher::Receive(own), Some(message)) = (what, message) else {
             return !matches!(what, EventMatcher::Send(_) | EventMatcher::Receive(_));
@@ -131,8 +133,8 @@ impl<'a> PatternSearch<'a> {
         fits
     }
 
-    /// Returns whether `event` has the role's kind and text, and the right causal relation to all events
-    /// matched so far.
+    /// Returns whether `event` can match the pattern element `role`. It needs the right kind and label text,
+    /// and the right causal relation to every event matched so far.
     fn matches_role(&self, role: usize, event: EventId) -> bool {
         let Role { what, text, .. } = &self.pattern.roles[role];
         let is_kind = match what {
@@ -147,7 +149,8 @@ impl<'a> PatternSearch<'a> {
             && (text.is_empty() || self.trace.spoken_label(event).to_lowercase().contains(text.as_str()))
     }
 
-    /// Returns the events that could match `role`, given the current bindings.
+    /// Returns the trace events that could match the pattern element `role`, given what has been matched so
+    /// far.
     fn candidates(&self, role: usize) -> Vec<Candidate> {
         let Role { lane, what, .. } = &self.pattern.roles[role];
         let known = match what {
@@ -172,8 +175,8 @@ impl<'a> PatternSearch<'a> {
         }
     }
 
-    /// Iterates over the events of `node` that lie between the events matched by the role's neighbours on its
-    /// lane.
+    /// Iterates over the events of `node` that are in the right position to match the pattern element `role`.
+    /// The range is bounded by the earlier and later elements already matched on that node.
     fn between(&self, role: usize, node: NodeId) -> impl Iterator<Item = EventId> + '_ {
         let lane = self.pattern.roles[role].lane;
         let own = |other: usize| {
@@ -191,8 +194,8 @@ impl<'a> PatternSearch<'a> {
         (from..=to).filter_map(move |own| self.causality.event_at(node, own))
     }
 
-    /// Returns the ways in which `event` can match `role`: one per message for a send or receive, and
-    /// otherwise the event alone.
+    /// Returns the candidates that `event` offers for the pattern element `role`. A send or receive element
+    /// gets one candidate per message. Any other element gets just the event.
     fn by_message(&self, event: EventId, role: &Role) -> Vec<Candidate> {
         match role.what {
             EventMatcher::Any | EventMatcher::Kind(_) => vec![(event, None)],

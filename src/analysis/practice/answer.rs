@@ -8,8 +8,8 @@ use super::figure::events_on;
 use super::{Problem, Task, has_times, is_marker, raft_logs};
 use crate::lettered::Run;
 
-/// The maximum number of lanes in a run that a learner draws. This and the following limits keep grading
-/// fast.
+/// The maximum number of nodes (lanes) in a diagram that a learner draws. This and the following limits keep
+/// grading fast.
 const MAX_LANES: usize = 64;
 const MAX_EVENTS: usize = 200;
 const MAX_COLUMN: u32 = 1_000_000;
@@ -41,16 +41,17 @@ pub enum Answer {
     },
     /// A run that the learner drew. Its serialised form omits names and labels.
     Run(Run),
-    /// The held-back messages, each as its arrival and the later arrival on that lane at which it is
-    /// delivered.
+    /// The messages that causal multicast holds back, as pairs of event indices. The first is the message's
+    /// arrival. The second is the later arrival on the same node that allows its delivery.
     Waits(Vec<(usize, usize)>),
     /// An answer about a history's consistency.
     History {
         /// Whether the learner considers the history linearizable, sequentially consistent and causally
         /// consistent. `None` is unanswered.
         holds: [Option<bool>; 3],
-        /// A valid ordering of the operations or, if the history is not sequentially consistent, a read that
-        /// proves this.
+        /// The indices of the operations that the learner chose as evidence. They should form a valid
+        /// ordering if the history is sequentially consistent, and otherwise name a read that rules out any
+        /// such ordering.
         chosen: Vec<usize>,
     },
     /// An answer about Raft's logs.

@@ -6,8 +6,8 @@ use super::figure::Figure;
 use super::stamps::Clock;
 use super::{GradeResult, Mistake, MistakeKind, Row};
 
-/// Returns whether the figure makes a good problem: every message changes a vector, and one raises several
-/// entries, so that its sender is not obvious.
+/// Returns whether the diagram makes an instructive problem. Every message must change its receiver's vector
+/// timestamp. At least one must raise several entries, so that its sender is not obvious.
 pub(super) fn has_trap(figure: &Figure) -> bool {
     let mut raised = figure
         .run
@@ -17,8 +17,9 @@ pub(super) fn has_trap(figure: &Figure) -> bool {
     raised.clone().all(|entries| entries > 0) && raised.any(|entries| entries > 1)
 }
 
-/// Grades the drawn messages. If each vector follows from the given vectors of its direct causes, then by
-/// induction the messages explain them all.
+/// Grades the messages that the learner drew, given as `(send, receive)` event indices. Checks that each
+/// event's vector timestamp follows from those of its direct causes. By induction, the messages then explain
+/// all the timestamps.
 pub(super) fn mark(figure: &Figure, drawn: &[(usize, usize)]) -> GradeResult {
     if drawn.is_empty() {
         return Mistake::unfinished(translated!("practice.arrows.unfinished"));

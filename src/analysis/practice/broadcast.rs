@@ -7,8 +7,9 @@ use super::figure::Figure;
 use super::{GradeResult, MistakeKind, Order, Task, delivery};
 use crate::lettered::Run;
 
-/// Returns the first `(send, lane)` for which the lane does not receive the message exactly once. The
-/// sender's own lane must instead receive it `own_copies` times.
+/// Finds the first send that is not a proper broadcast, as
+/// `(send event, node with the wrong number of copies)`. A proper broadcast reaches its sender `own_copies`
+/// times, and every other node exactly once.
 pub(super) fn first_irregular_send(figure: &Figure, own_copies: usize) -> Option<(usize, usize)> {
     let messages = &figure.run.messages;
     let is_stray = |&(send, lane): &(usize, usize)| {

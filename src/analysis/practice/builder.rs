@@ -7,8 +7,8 @@ use crate::lettered::{Event, Message, Run};
 /// The maximum number of columns by which an event is shifted to avoid a collision.
 const MAX_SHIFT: u32 = 4;
 
-/// The maximum number of columns that an arrow may span per lane crossed. A flatter arrow would graze
-/// neighbouring events.
+/// The maximum number of columns that a message arrow may span for each step from one node's timeline to the
+/// next. A flatter arrow would graze neighbouring events.
 const MAX_SLOPE: u32 = 5;
 
 /// The maximum number of columns spanned by a message to its own sender, whose arc must clear the events in
@@ -26,8 +26,9 @@ impl Builder {
         Self { run: Run { lanes, events: Vec::new(), messages: Vec::new(), cuts: Vec::new() } }
     }
 
-    /// Adds an event at least `delay` columns after its earliest possible one, and returns its index.
-    /// `receives` is the send and label of the message that it receives, if any.
+    /// Adds an event to the timeline `lane`, and returns its index. The event is placed at least `delay`
+    /// columns later than its causes require. For a receive event, `receives` is
+    /// `(send event, message label)`.
     pub fn add(&mut self, lane: usize, receives: Option<(usize, &str)>, delay: u32) -> usize {
         let events = &self.run.events;
         let causes =
@@ -48,8 +49,8 @@ impl Builder {
         to
     }
 
-    /// Returns whether an arrow crosses a lane less than one column from an event, or half a column for a
-    /// steep arrow.
+    /// Returns whether any message arrow passes too close to an event on a timeline that it crosses. The
+    /// required clearance is one column, or half a column for a steep arrow.
     fn has_collision(&self) -> bool {
         self.run.messages.iter().any(|message| {
             let (from, to) = (&self.run.events[message.from], &self.run.events[message.to]);
@@ -64,8 +65,8 @@ impl Builder {
         })
     }
 
-    /// Returns the finished run if it is legible, has a message on every lane, and fits into `columns`
-    /// columns without gaps.
+    /// Returns the finished diagram, or `None` if it is unsuitable. It must be legible and fit into `columns`
+    /// columns without gaps, and every node must send or receive a message.
     pub fn finish_within(self, columns: u32) -> Option<Run> {
         let Run { lanes, events, messages, .. } = &self.run;
         let ends = || messages.iter().map(|message| (&events[message.from], &events[message.to]));

@@ -12,7 +12,7 @@ use crate::lettered::Run;
 pub enum Property {
     /// An event is concurrent with both ends of a message.
     Concurrent,
-    /// Two events are ordered only through two or more messages.
+    /// One event happened before another, but every causal path between them takes at least two messages.
     Relay,
     /// An event has a lower Lamport timestamp than another, but did not happen before it.
     LowerStamp,

@@ -37,10 +37,11 @@ fn in_flight(trace: &Trace, cut: &Frontier) -> Option<[EventId; 2]> {
     cut.in_flight(trace).find_map(|transit| Some([transit.sent, transit.received?]))
 }
 
-/// Returns whether the given cut makes a good problem with the wanted verdict `is_consistent`.
+/// Returns whether the cut `given` makes an instructive problem whose answer is `is_consistent`.
 ///
-/// A message in flight must cross the correct cut. Except in a small figure, removing an inconsistent cut's
-/// orphans (receives whose send is outside) must also create a new orphan.
+/// The solution, which is the largest consistent cut within `given`, must have a message in flight. Unless
+/// `size` is small, repairing an inconsistent cut must also take several rounds: removing the receives whose
+/// sends lie outside must expose another such receive.
 pub(super) fn has_trap(figure: &Figure, given: &[usize], is_consistent: bool, size: Size) -> bool {
     let right = reduced(figure, given);
     let mut without_orphans = given.to_vec();
@@ -65,11 +66,11 @@ pub(super) fn mark(figure: &Figure, given: &[usize], verdict: Option<bool>, coun
     mark_moved(figure, given, counts)
 }
 
-/// Grades a learner's claim that a cut through any trace is or is not consistent. `name` describes a message,
-/// given its send and receive.
+/// Grades `is_consistent`, the learner's answer to whether `cut` is consistent. Works on any trace. `name`
+/// describes a message, given its send and receive events.
 ///
 /// # Errors
-/// Returns a mistake that points to the message which disproves the claim, or which probably misled the
+/// Returns a mistake that points to the message which disproves the answer, or which probably misled the
 /// learner.
 pub fn mark_verdict(
     trace: &Trace,

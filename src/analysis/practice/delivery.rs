@@ -40,7 +40,8 @@ pub(super) fn pairs(figure: &Figure) -> Vec<Pair> {
 }
 
 impl Pair {
-    /// Finds another process that receives the same two messages in the opposite order.
+    /// Finds a pair in `all` that has the same two messages, received by another process in the opposite
+    /// order.
     fn reversed(self, figure: &Figure, all: &[Self]) -> Option<Self> {
         all.iter().copied().find(|other| {
             other.sends == [self.sends[1], self.sends[0]]
@@ -48,7 +49,8 @@ impl Pair {
         })
     }
 
-    /// Returns whether the message whose send is in the later column arrives first.
+    /// Returns whether the first message to arrive was sent later, judging by the sends' positions in the
+    /// diagram.
     pub fn overtakes(self, figure: &Figure) -> bool {
         figure.run.events[self.sends[0]].at > figure.run.events[self.sends[1]].at
     }
@@ -147,8 +149,8 @@ pub(super) fn task(figure: &Figure) -> Result<Task, String> {
     }
 }
 
-/// Returns whether exactly the guarantees marked in `holds` are satisfied, and some message visibly overtakes
-/// another.
+/// Returns whether the diagram makes an instructive problem with the answer `holds`, which says whether FIFO,
+/// causal and total order hold. Some message must also visibly overtake another.
 pub(super) fn has_trap(figure: &Figure, holds: [bool; 3]) -> bool {
     Order::ALL.iter().zip(holds).all(|(order, holds)| order.violations(figure).is_empty() == holds)
         && pairs(figure).iter().any(|pair| pair.overtakes(figure))
