@@ -57,7 +57,7 @@ pub fn italics(text: &str) -> Vec<String> {
 
 /// `UPDATE_EXPECT=1` regenerates the syllabus file `contents.txt`.
 #[test]
-fn the_syllabus_has_the_steps_and_terms_of_every_lesson() {
+fn syllabus_lists_the_step_count_and_key_terms_of_every_lesson() {
     let mut ids: Vec<&str> = syllabus::topics().map(|topic| topic.id).collect();
     let mut all: Vec<&str> = lightcone_www::LESSONS.iter().map(|(id, _)| *id).collect();
     let line = |id: &&str| {
@@ -160,7 +160,7 @@ fn front_page_demo_plays_and_only_marked_events_are_selectable() {
 }
 
 #[test]
-fn advance_key_completes_every_path_lesson_in_lecture_mode() {
+fn lecture_mode_can_advance_to_the_end_of_every_lesson_on_the_core_path() {
     for topic in syllabus::path_lessons() {
         let mut model = crate::players::learner::learner(topic.id);
         for _ in 0..2 * topic.steps() {

@@ -71,7 +71,7 @@ fn each_fault_has_its_own_outcome_caption() {
 }
 
 #[test]
-fn rescue_windows_span_24_pixels_and_no_message_solves_three_faults() {
+fn solutions_tolerate_a_24_pixel_offset_and_none_overcomes_more_than_two_faults() {
     let mut rescues = Vec::new();
     for fault in fallacies().filter(|it| *it != "secure") {
         let run = Run::of(with(&[fault]).spec()).expect("a readable run");
@@ -95,7 +95,7 @@ fn rescue_windows_span_24_pixels_and_no_message_solves_three_faults() {
 }
 
 #[test]
-fn check_mark_requires_a_new_message_that_overcomes_a_single_fault() {
+fn task_is_completed_only_by_a_newly_drawn_message_with_a_single_fault_enabled() {
     let mut model = with(&["reliable"]);
     debris::add(&mut model, message(2, 3, 50));
     assert!(caption(&model).headline.contains("Orion had not heard yet"));
@@ -193,7 +193,7 @@ fn user_edits_survive_stepping_fault_toggles_reload_and_sharing() {
 }
 
 #[test]
-fn clock_card_concludes_only_what_timestamps_imply() {
+fn clock_explanation_states_only_what_the_timestamps_imply() {
     let read = |faults: &[&str], clock| {
         let mut model = with(faults);
         debris::choose_clock(&mut model, Some(clock));

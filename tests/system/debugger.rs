@@ -244,7 +244,7 @@ fn every_event_of_a_failed_submission_can_be_selected() {
 }
 
 #[test]
-fn selecting_a_story_sentence_opens_the_debugger() {
+fn selecting_a_sentence_of_the_failure_explanation_opens_the_debugger() {
     let mut model = lesson(1);
     let late = "if self.count == 0 || net.now > 600 { self.count += 1; }";
     let program = model.text_to_mend().expect("a goal").replace("self.count += 1;", late);
@@ -278,7 +278,7 @@ fn a_failed_comparison_says_where_its_sides_differ() {
 }
 
 #[test]
-fn the_run_follows_a_tapped_event_and_returns_on_closing() {
+fn debugger_rewinds_to_the_selected_event_and_restores_the_position_on_close() {
     let mut model = sandbox(PROGRAM);
     let send = model.trace().message_ids().find_map(|message| model.trace().sent(message)).expect("a send");
     model.update(Msg::Select(Selection::Event(send)));
@@ -300,7 +300,7 @@ fn debugger_keeps_its_position_after_an_edit_and_closes_once_fixed() {
 }
 
 #[test]
-fn node_cards_highlight_the_changes_of_the_selected_turn() {
+fn state_panels_highlight_the_fields_changed_by_the_selected_step() {
     let (mut model, mut cache) = (sandbox(PROGRAM), StagingCache::default());
     for (turn, changed) in [(7, &["Bo sum"][..]), (2, &["Ada sent"]), (5, &[])] {
         debugger::go_to(&mut model, turn);

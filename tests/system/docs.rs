@@ -77,7 +77,7 @@ fn the_performance_page_names_every_benchmark_and_no_other() {
 }
 
 #[test]
-fn a_wrong_status_or_output_is_caught() {
+fn doc_example_checker_detects_a_wrong_exit_status_or_output() {
     let folder = folder_with_examples("canaries");
     let run = |block: &str| examples(&format!("```console\n{block}\n```"))[0].run(&folder).is_ok();
     assert!(run("$ lightcone run nowhere  # status 2") && run("$ lightcone list\nScenes\n…"));

@@ -44,7 +44,7 @@ fn in_words(verdict: FixVerdict) -> String {
 }
 
 #[test]
-fn every_duel_can_be_completed_and_each_fix_gets_the_right_verdict() {
+fn every_multi_round_puzzle_can_be_completed_and_each_fix_is_judged_correctly() {
     let (mut duels, mut patches, mut found) = (0, 0, std::collections::BTreeSet::new());
     let (mut survey, mut forks) = (Survey::new("#step duel", 5), Vec::new());
     for Puzzle { id, spec, .. } in puzzles().into_iter().filter(|puzzle| puzzle.spec.has_slots()) {
@@ -139,7 +139,7 @@ fn genuine_fixes_pass_and_cheats_are_rejected() {
 }
 
 #[test]
-fn fix_may_change_anything_except_header_checks_and_inputs() {
+fn user_fix_must_not_modify_the_header_the_assertions_or_the_inputs() {
     let spec = example();
     let right = &spec.fixes[2].version.text;
     let cases = [
@@ -216,7 +216,7 @@ fn url_restores_each_round_without_awarding_credit() {
 }
 
 #[test]
-fn dead_end_is_announced_after_two_moves_and_a_hint_offers_undo() {
+fn unwinnable_position_is_reported_two_moves_later_and_a_hint_offers_undo() {
     let mut game = puzzle("handshake");
     // The fourth move delivers *Pay* before it has been duplicated.
     let moves = Move::read("c0.1.0-d0.1.0-d1.0.0-d0.1.1-d1.0.1-d0.1.2").expect("moves");
@@ -234,7 +234,7 @@ fn dead_end_is_announced_after_two_moves_and_a_hint_offers_undo() {
 }
 
 #[test]
-fn the_linter_checks_patch_slots_and_guards() {
+fn linter_reports_invalid_puzzle_and_fix_definitions_at_their_line() {
     let text = text_of(EXAMPLE);
     assert_eq!(lesson_file::lint("p.md", &text).problems, []);
     // Columns: old text, new text, part of the reported source line, and part of the error message.
@@ -324,7 +324,7 @@ fn predefined_fixes_are_verified_like_user_written_ones() {
 }
 
 #[test]
-fn fix_that_exceeds_the_stated_model_is_reported_at_its_line() {
+fn fix_that_uses_features_outside_the_system_model_is_reported_at_its_line() {
     let mut game = puzzle("vote");
     follow_hints(&mut game, &mut |_| {});
     game.update(GameMsg::Write);

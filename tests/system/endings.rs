@@ -199,7 +199,7 @@ fn undelivered_message_is_drawn_if_it_would_have_prevented_the_failure() {
 }
 
 #[test]
-fn reordered_arrows_cross_and_the_poster_hides_the_solution() {
+fn reordered_messages_are_drawn_crossing_and_the_result_poster_omits_the_solution() {
     let game = won(&puzzle("oven"));
     let history = game.shown().view.picture(ROOMS[0].0, ROOMS[0].1).history;
     let tail = |arrow: &Figure| match &arrow.shapes[0].0 {
@@ -214,7 +214,7 @@ fn reordered_arrows_cross_and_the_poster_hides_the_solution() {
 }
 
 #[test]
-fn path_puzzles_and_duels_illustrate_their_failure() {
+fn core_and_multi_round_puzzles_all_define_an_outcome_illustration() {
     for (id, spec) in puzzles() {
         let is_on_path =
             include_str!("../../src/app/next.txt").lines().any(|it| it == format!("puzzle {id}"));
@@ -226,7 +226,7 @@ fn path_puzzles_and_duels_illustrate_their_failure() {
 }
 
 #[test]
-fn state_band_ends_at_the_move_that_caused_the_failure() {
+fn node_state_bar_ends_at_the_move_that_caused_the_failure() {
     let cases = [
         ("twice", 4, "Bank", "keys: a"),
         ("vote", 3, "Lyra", "vote for Vega"),
@@ -245,7 +245,7 @@ fn state_band_ends_at_the_move_that_caused_the_failure() {
 }
 
 #[test]
-fn patch_replay_shows_recovery_before_the_delayed_message_arrives() {
+fn replay_on_the_patched_program_recovers_before_the_delayed_message_arrives() {
     let mut game = Game::new(&puzzle("commit"));
     game.resume("d1.0.0-d1.2.0-d0.1.0-d2.1.0-d1.0.1-t2/cure-3").expect("a patch");
     let senders = game.board().columns()[6..].iter().filter_map(|it| Some(it.made.message()?.from.0));
@@ -257,7 +257,7 @@ fn patch_replay_shows_recovery_before_the_delayed_message_arrives() {
 }
 
 #[test]
-fn only_the_cause_is_circled_and_cards_use_plain_words() {
+fn only_the_event_causing_the_failure_is_circled_and_node_state_uses_plain_words() {
     let mut chat = Game::new(&puzzle("chat"));
     chat.resume("d0.1.0-d1.2.0-d0.2.0-d1.0.0").expect("moves");
     let history = chat.shown().view.picture(ROOMS[0].0, ROOMS[0].1).history;

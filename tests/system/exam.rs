@@ -101,7 +101,7 @@ fn graded_exam_explains_mistakes_and_is_read_only() {
 }
 
 #[test]
-fn every_kind_and_puzzle_is_reached_from_a_lesson() {
+fn every_practice_problem_kind_and_puzzle_is_linked_from_a_lesson() {
     // `broadcast` replaces `delivery`.
     let kinds = Vec::from_iter(Kind::KNOWN.into_iter().map(Kind::id).filter(|id| *id != "delivery"));
     assert!(kinds.iter().all(|id| KINDS.iter().any(|it| it.id == *id)), "{kinds:?}");

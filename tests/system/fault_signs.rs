@@ -31,7 +31,7 @@ fn signs(drawing: &Drawing, kind: &str) -> usize {
 }
 
 #[test]
-fn lab_opens_a_completed_demo_run_unless_the_learner_has_a_run() {
+fn lab_starts_with_a_finished_demo_unless_the_user_has_customised_the_run() {
     let mut fresh = Model::new(scenes::OPENING);
     fill_lab(&mut fresh);
     fresh.begin_lesson(crate::course::lesson(fresh.lesson_id()), None);
@@ -98,7 +98,7 @@ fn one_fault_icon_is_drawn_per_affected_message() {
 }
 
 #[test]
-fn the_bill_is_the_price_of_the_bytes_and_frames_that_a_node_sent() {
+fn displayed_cost_equals_the_price_of_the_bytes_and_frames_a_node_sent() {
     let model = lab_without(&["transport-cost"]);
     let trace = model.trace();
     for card in stage(&model).cards {
@@ -115,7 +115,7 @@ fn the_bill_is_the_price_of_the_bytes_and_frames_that_a_node_sent() {
 }
 
 #[test]
-fn queue_view_closes_when_any_switch_changes() {
+fn queue_view_closes_when_any_fault_is_toggled() {
     let mut model = lab_without(&["bandwidth"]);
     assert_eq!(model.instrument().map(|spec| spec.kind), Some(InstrumentKind::Queue));
     model.update(Msg::Assume("bandwidth".to_owned(), true));

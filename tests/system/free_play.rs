@@ -157,7 +157,7 @@ fn moves_in_small_scenes_have_no_side_effects_and_replay_in_the_lab() {
 }
 
 #[test]
-fn free_play_supports_calm_periods_traitors_and_workloads() {
+fn free_play_supports_programs_with_fault_free_periods_byzantine_nodes_or_workloads() {
     let calm = program(&format!("// calm: 300 ms\n{}", sandbox::DEFAULT));
     check_game(&with_all_faults(calm.clone()), "calm", 30);
     for name in ["pbft", "pbft-named-fifo", "once", "broadcast", "register"] {
@@ -171,7 +171,7 @@ fn free_play_supports_calm_periods_traitors_and_workloads() {
 }
 
 #[test]
-fn an_early_timer_breaks_the_default_program_and_hints_lead_to_a_failure() {
+fn default_program_fails_if_a_timer_fires_early_or_the_player_follows_the_hints() {
     let (game, problem) = FreePlay::read("sandbox/t0-d0.1.0-d0.1.1").expect("a scene").game();
     assert!(problem.is_none() && game.shown().view.harm.is_some());
     let mut game = FreePlay::read("sandbox").expect("a scene").game().0;
@@ -271,7 +271,7 @@ fn a_programs_assertions_are_found_outside_comments_and_strings() {
 }
 
 #[test]
-fn a_bad_address_says_what_is_wrong() {
+fn invalid_game_url_gives_a_descriptive_error() {
     let why = |game: &str| FreePlay::read(game).expect_err("it is refused");
     assert!(why("telemetry").contains("up to 5 nodes, but this one has 60"));
     assert!(why("nowhere/s").contains("“nowhere”"));

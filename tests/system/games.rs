@@ -127,7 +127,7 @@ fn seats(game: &Game, (width, height): (f64, f64)) -> Vec<(String, Point)> {
 }
 
 #[test]
-fn hints_solve_every_puzzle_optimally_and_each_fix_gets_its_verdict() {
+fn following_hints_solves_every_puzzle_optimally_and_each_fix_is_judged_correctly() {
     let mut survey = Survey::new("#step", 5);
     let mut endings = Vec::new();
     for Puzzle { id, spec, .. } in puzzles() {
@@ -211,7 +211,7 @@ fn hints_solve_every_puzzle_optimally_and_each_fix_gets_its_verdict() {
 }
 
 #[test]
-fn crowded_board_stays_legible_and_tap_targets_keep_their_positions() {
+fn game_with_many_pending_messages_stays_legible_and_tap_targets_do_not_move() {
     let budget = Budget { losses: 2, copies: 2, restarts: 1, ..Budget::default() };
     let mut spec = PuzzleSpec { budget, ..PuzzleSpec::default() };
     spec.given.text = CROWD.to_owned();
@@ -261,7 +261,7 @@ fn timestamps_and_causal_cones_treat_each_move_as_one_event() {
 }
 
 #[test]
-fn a_scene_is_played_without_a_puzzle_or_a_search() {
+fn plain_scene_is_playable_without_hints_rules_or_a_target_move_count() {
     let scene = scenes::find("thruster").expect("a scene");
     let mut game = Game::bare(&Board::new(&RunSpec::of(scene), Budget::default()));
     for _ in 0..6 {
@@ -274,7 +274,7 @@ fn a_scene_is_played_without_a_puzzle_or_a_search() {
 }
 
 #[test]
-fn dead_end_is_announced_on_a_hint_or_when_no_moves_remain() {
+fn unwinnable_position_is_reported_on_a_hint_or_when_no_moves_remain() {
     let mut game = puzzle("oven");
     let is_said = |game: &mut Game| {
         settle(game);
@@ -333,7 +333,7 @@ fn failed_node_is_highlighted_regardless_of_the_last_move() {
 }
 
 #[test]
-fn replay_on_a_fix_reports_whether_the_attack_still_works() {
+fn replaying_an_attack_on_a_fixed_program_reports_whether_it_still_works() {
     for (id, fix, lead) in [
         ("oven", 0, "The fix survives your run"),
         ("chat", 1, "The same run"),
@@ -348,7 +348,7 @@ fn replay_on_a_fix_reports_whether_the_attack_still_works() {
 }
 
 #[test]
-fn a_card_on_a_phone_shows_the_whole_of_a_short_list() {
+fn state_panel_does_not_truncate_a_short_list_on_a_phone() {
     for (id, moves, list) in [("chat", "d0.1.0", "Lunch?, Yes!"), ("vans", "", "A → B, B → C, C → –")]
     {
         let mut game = puzzle(id);

@@ -81,7 +81,7 @@ fn answer_and_leave(model: &mut Model, name: &str) {
 }
 
 #[test]
-fn every_lesson_is_played_to_its_end_through_its_steps() {
+fn every_lesson_can_be_completed_with_the_controls_its_steps_offer() {
     let mut played = 0;
     for topic in scenes::lesson::syllabus::topics() {
         let staged = crate::course::lesson(topic.id);
@@ -167,7 +167,7 @@ fn turn_based_step_shows_feedback_when_the_goal_is_missed() {
 }
 
 #[test]
-fn lost_game_restarts_on_the_next_press() {
+fn pressing_the_main_button_after_losing_restarts_the_game() {
     let mut model = learner("released/undecided");
     model.update(Msg::Guide(LessonMsg::Step(crate::course::step_index("released/undecided", "adversary"))));
     watch(&mut model);
@@ -201,7 +201,7 @@ fn shared_game_resumes_at_its_saved_position() {
 }
 
 #[test]
-fn step_without_a_run_inherits_the_previous_cut() {
+fn text_only_step_keeps_showing_the_snapshot_cut_of_the_previous_step() {
     let mut model = begun(scenes::find("audit").expect("a scene")).expect("a lesson");
     let mut lesson = lesson(model.scene()).expect("a lesson");
     lesson.steps.retain(|step| step.moment.as_ref().is_none_or(|moment| moment.look.cut.is_some()));
@@ -212,7 +212,7 @@ fn step_without_a_run_inherits_the_previous_cut() {
 }
 
 #[test]
-fn picking_an_event_selects_it() {
+fn event_chosen_as_an_answer_becomes_the_diagram_selection() {
     for nth in 0..2 {
         let mut model = begun(scenes::find("crossed-letters").expect("a scene")).expect("a lesson");
         watch(&mut model);
@@ -267,7 +267,7 @@ fn dragging_a_message_updates_whether_the_goal_is_met() {
 }
 
 #[test]
-fn only_the_final_value_of_a_drag_can_earn_the_point() {
+fn dragged_parameter_is_graded_only_on_its_value_at_release() {
     let mut model = learner("cascade");
     model.update(Msg::Guide(LessonMsg::Step(crate::course::step_index("cascade", "bulkhead"))));
     let mut drag_through = |limits: &[i64]| {
@@ -288,7 +288,7 @@ fn only_the_final_value_of_a_drag_can_earn_the_point() {
 }
 
 #[test]
-fn a_crash_at_the_end_of_a_goal_applies_from_its_start() {
+fn crashing_a_node_after_a_task_run_ends_applies_the_crash_from_the_start() {
     use lightcone::sim::{Act, NodeStatus};
     for backend in ["W2", "W3"] {
         let mut model = learner("chaos-day");
@@ -392,7 +392,7 @@ fn quiz_points_out_a_forgotten_clock_increment() {
 }
 
 #[test]
-fn a_quiz_explains_wrong_answers_as_practice_does() {
+fn quiz_feedback_names_the_specific_mistake_in_a_wrong_answer() {
     for (id, given, right, says) in [
         ("audit", 0, 1, "is received inside, but sent outside"),
         ("audit", 1, 0, "is only in flight"),
@@ -438,7 +438,7 @@ fn in_released_promises(step: &str) -> Model {
 }
 
 #[test]
-fn changing_a_dial_during_playback_still_completes_the_step() {
+fn changing_a_parameter_during_playback_still_completes_the_step() {
     let mut model = in_released_promises("every-order");
     model.update(Msg::Tick { passed: FRAME, turns_most: 64 });
     assert_eq!(model.guide().phase, Phase::Playing, "it has only begun");

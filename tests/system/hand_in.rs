@@ -91,7 +91,7 @@ fn outcomes_of(model: &Model) -> Vec<Outcome> {
 }
 
 #[test]
-fn the_whole_course_earns_every_point_and_fits_into_suspend_data() {
+fn completed_course_gets_full_marks_and_fits_into_scorm_suspend_data() {
     let (lessons, mut model, mut tasks) = (&*COURSE, learner(), 0);
     for staged in lessons {
         model.begin_lesson(staged.clone(), Some(0));
@@ -180,7 +180,7 @@ fn the_whole_course_earns_every_point_and_fits_into_suspend_data() {
 }
 
 #[test]
-fn solution_dropped_for_size_counts_on_the_page_but_grades_as_unverified() {
+fn solution_too_large_to_store_keeps_its_point_in_the_ui_but_grades_as_unverified() {
     let noise: String = (0..400_u32).map(|nth| (nth * nth * 7_919 % 997).to_string()).collect();
     let long = HandIn::read(&file(&format!("lesson herd\n- jitter+ run acts={noise}"))).expect("a hand-in");
     let short = HandIn::unpack(&long.pack(200).expect("it fits")).expect("it unpacks");
@@ -200,7 +200,7 @@ fn revealed_solution_earns_no_point_even_if_repeated() {
 }
 
 #[test]
-fn a_solved_goal_keeps_its_point_when_its_solution_is_shown_or_the_step_is_played_again() {
+fn solved_step_stays_passed_after_revealing_the_solution_or_replaying_it() {
     let mut model = learner_at("herd", "jitter");
     solve_present(&mut model);
     send(&mut model, &[LessonMsg::Again, LessonMsg::Step(step_index("herd", "jitter")), LessonMsg::Advance]);
@@ -208,7 +208,7 @@ fn a_solved_goal_keeps_its_point_when_its_solution_is_shown_or_the_step_is_playe
 }
 
 #[test]
-fn last_answer_counts_and_lecture_mode_records_none() {
+fn latest_answer_is_graded_and_advancing_in_lecture_mode_is_not_an_answer() {
     let mut model = learner_at("thruster", "silence");
     send(&mut model, &[LessonMsg::Advance]);
     assert_eq!(outcomes_of(&model), [Outcome::Shown]);
@@ -282,7 +282,7 @@ fn goal_reached_with_a_disallowed_setting_is_flagged_and_can_be_retried() {
 }
 
 #[test]
-fn progress_without_evidence_carries_over_as_unverified() {
+fn old_progress_without_recorded_answers_is_graded_as_unverified() {
     let mut old = Progress::default();
     old.read("thruster", "3/7 0! 1 2");
     let text = work(&old).write();
@@ -310,7 +310,7 @@ fn merging_keeps_the_better_result_of_each_step() {
 }
 
 #[test]
-fn text_after_the_end_is_ignored_unless_it_is_more_work() {
+fn text_after_the_end_marker_is_ignored_unless_it_looks_like_submission_data() {
     let text = file("lesson herd\n- >jitter+ run\nprogram lease\ndraft\n| a\n| b");
     let whole = HandIn::read(&text).expect("a hand-in");
     for signature in [

@@ -41,7 +41,7 @@ fn etcd_verdicts_match_porcupine() {
 }
 
 #[test]
-fn key_value_verdicts_match_their_file_names() {
+fn key_value_fixtures_are_linearizable_exactly_when_their_path_contains_ok() {
     let files = files("kv");
     assert_eq!(files.len(), 3);
     for file in files {

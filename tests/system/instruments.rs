@@ -57,7 +57,7 @@ fn labs() -> impl Iterator<Item = (String, Model)> {
 }
 
 #[test]
-fn lab_instruments_are_unchanged_by_rewinding_and_handles_set_their_values() {
+fn state_views_match_after_seeking_either_way_and_drag_handles_set_their_values() {
     let mut count = 0;
     for (name, mut model) in labs() {
         count += 1;
@@ -93,7 +93,7 @@ fn lab_instruments_are_unchanged_by_rewinding_and_handles_set_their_values() {
 }
 
 #[test]
-fn instruments_hide_the_answer_until_the_step_is_solved() {
+fn state_views_hide_the_answer_until_the_lesson_step_is_solved() {
     let has =
         |model: &Model, part| texts(&shown(model, DESKTOP).drawing, "").iter().any(|it| it.0.contains(part));
     for (lesson, step, part) in

@@ -29,7 +29,7 @@ fn assert_says(answer: &CommandOutput, parts: &[&str]) {
 }
 
 #[test]
-fn a_complete_catalogue_has_no_problems_and_missing_files_are_warnings() {
+fn complete_string_translation_passes_lint_and_missing_files_are_only_warnings() {
     let words = pseudo(&catalogue());
     let lines: BTreeSet<&str> = words.lines().collect();
     let answer = lint("complete", &[("words.txt", &Vec::from_iter(lines).join("\n"))]);
@@ -120,6 +120,6 @@ fn words_lists_the_strings_of_a_lesson_and_lint_reports_missing_ones() {
 }
 
 #[test]
-fn strings_of_a_duel_lesson_include_its_button_labels() {
+fn translatable_strings_of_a_puzzle_lesson_include_its_button_labels() {
     assert_says(&lightcone(&["words", "examples/duel.md"]), &[": Let the network try"]);
 }

@@ -3,7 +3,7 @@
 use super::{assert_has_fields, json, lightcone, number, rows, word};
 
 #[test]
-fn the_list_has_every_catalogue_and_every_dial() {
+fn list_prints_every_scene_fault_preset_clock_program_and_parameter() {
     let list = json(&["list", "--json"]);
     let text = lightcone(&["list"]);
     assert_eq!((text.status, text.err.as_str()), (0, ""));

@@ -82,7 +82,7 @@ fn solution_arrows_appear_only_with_the_key_flag() {
 }
 
 #[test]
-fn bad_arguments_are_refused_with_the_choices() {
+fn invalid_arguments_are_rejected_with_a_list_of_valid_values() {
     assert_rejected(&["practice", "vectors"], &["\"vectors\"", "lamport, vector"]);
     assert_rejected(&["practice", "cut", "--size", "huge"], &["--size", "small, medium, large"]);
     assert_rejected(&["practice", "cut", "--seed", "-1"], &["--seed"]);

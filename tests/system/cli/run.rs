@@ -25,7 +25,7 @@ fn largest_seed_is_exported_without_precision_loss() {
 }
 
 #[test]
-fn a_dial_takes_a_unit_and_a_bare_number_is_not_scaled() {
+fn parameter_values_are_converted_from_their_unit_and_bare_numbers_are_not_scaled() {
     for (name, written, value) in [
         ("latency.jitter", "40ms", 40_000_000),
         ("latency.jitter", "0.25 s", 250_000_000),
@@ -39,7 +39,7 @@ fn a_dial_takes_a_unit_and_a_bare_number_is_not_scaled() {
 }
 
 #[test]
-fn assume_and_dial_options_are_applied() {
+fn fault_and_parameter_flags_are_applied_to_the_run_settings() {
     let list = json(&["list", "--json"]);
     let scene = &rows(&list, "scenes")[0];
     let (id, mut names) = (word(scene, "id"), Vec::new());
@@ -89,7 +89,7 @@ fn preset_applies_its_settings_unless_overridden() {
 }
 
 #[test]
-fn enabled_fault_is_recorded_in_message_fates() {
+fn lost_message_records_the_fault_that_dropped_it() {
     let run = |held: &str| {
         let assume = format!("reliable={held}");
         json(&["run", "crossed-letters", "--assume", &assume, "--dial", "reliable.loss=1000000", "--json"])

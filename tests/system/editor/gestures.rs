@@ -222,7 +222,7 @@ fn label_action_on_a_send_or_receive_labels_the_message() {
 }
 
 #[test]
-fn a_tap_after_the_last_crash_restarts_the_lane_there() {
+fn tapping_a_lane_after_its_last_crash_inserts_a_restart_event() {
     let source = "lanes P, Q\npinned\nQ [a] crashes";
     let mut editor = Editor::new(source, Stamps::None);
     for (column, wait) in [(1.0, ""), (2.0, "wait; "), (4.0, "wait 3; ")] {

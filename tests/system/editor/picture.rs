@@ -50,7 +50,7 @@ fn an_outage_without_a_restart_lasts_to_the_end_of_its_lane() {
 }
 
 #[test]
-fn a_message_to_a_lane_that_is_down_ends_at_its_dotted_line() {
+fn arrow_to_a_crashed_node_ends_at_the_dotted_part_of_its_timeline() {
     let source = "lanes P, Q\nP -x Q\nwait 3\nQ crashes\nwait 3\nP -x Q\nwait 5\nQ restarts";
     let layout = Editor::new(source, Stamps::None).diagram().lay_out(&Viewport::new(1_400.0, 400.0));
     let [crash, restart] = [1, 3].map(|event| layout.dot(event));
@@ -201,7 +201,7 @@ fn screen_and_file(editor: &Editor, room: (f64, f64)) -> [Drawing; 2] {
 }
 
 #[test]
-fn a_concurrent_event_is_dashed_and_clear_of_both_cones() {
+fn concurrent_events_are_dashed_and_outside_the_shaded_causal_past_and_future() {
     let mut concurrent = 0;
     for seed in 0..150 {
         let mut dice = Dice::new(seed);

@@ -42,7 +42,7 @@ fn refused(engine: &Engine, effect: &str) -> Vec<bool> {
 }
 
 #[test]
-fn neutral_dials_and_traffic_within_one_agency_cause_no_effects() {
+fn fault_has_no_effect_with_neutral_parameters_or_a_single_organisation() {
     assert_eq!(run(border(500, &[])).trace().fates().count(), 0);
     let mut setup = border(500, &[("administrator.rate", 1), ("administrator.filter", 1_000_000)]);
     assert!(refused(&run(setup.clone()), "filtered").into_iter().all(|refused| refused));
@@ -68,7 +68,7 @@ fn border_rate_limit_behaves_as_a_token_bucket() {
 }
 
 #[test]
-fn rate_limit_shrinks_by_a_fixed_factor_for_each_agency() {
+fn rate_limit_shrinks_by_a_fixed_factor_from_one_organisation_to_the_next() {
     let dials =
         [("administrator.rate", 240), ("administrator.burst", 5), ("administrator.stricter", 250_000)];
     let taken = |from: u16, to: u16| {
@@ -108,7 +108,7 @@ fn filter_blocks_all_or_none_of_a_message_kind() {
 }
 
 #[test]
-fn each_agency_has_its_own_maintenance_windows() {
+fn each_organisation_is_partitioned_during_its_own_maintenance_windows() {
     let dials = [("administrator.window", SECOND), ("administrator.maintenance", 150 * MILLISECOND)];
     let mut setup = beacon(Topology::mesh(6, Duration::millis(1)), Duration::millis(10), 350, only(&dials));
     setup.topology.agencies = Agencies::new(&["one", "two", "three"], 6, |node| node.index() / 2);
@@ -136,7 +136,7 @@ fn each_agency_has_its_own_maintenance_windows() {
 }
 
 #[test]
-fn agency_clock_offsets_reset_when_the_fault_is_disabled() {
+fn per_organisation_clock_offsets_reset_when_the_fault_is_disabled() {
     let mut setup = border(2_000, &[("administrator.gap", 18 * SECOND)]);
     setup.script.act(Duration::millis(1_000), Act::Assume { fault: "administrator".into(), held: true });
     let mut engine = Engine::new(Arc::new(setup));
@@ -202,7 +202,7 @@ impl Program for Clerk {
 }
 
 #[test]
-fn rollout_proceeds_by_agency_and_survives_a_crash() {
+fn version_upgrade_reaches_one_organisation_at_a_time_and_survives_a_crash() {
     let dials = [("administrator.rollout", 250 * MILLISECOND), ("administrator.lag", 400 * MILLISECOND)];
     let setup = beacon(Topology::mesh(4, Duration::millis(1)), Duration::millis(100), 14, only(&dials));
     let mut setup = Setup { spawn: Arc::new(|_| Box::new(Clerk)), ..setup };
@@ -228,7 +228,7 @@ fn rollout_proceeds_by_agency_and_survives_a_crash() {
 }
 
 #[test]
-fn user_can_only_act_on_nodes_of_their_own_agency() {
+fn user_can_control_only_the_nodes_of_their_own_organisation() {
     let mut setup = border(50, &[]);
     setup.script.act(Duration::millis(5), Act::Pause(B)).act(Duration::millis(9), Act::Resume(B));
     let mut engine = Engine::new(Arc::new(setup.clone()));

@@ -114,7 +114,7 @@ fn naive(frames: &[(u64, u64)], room: u64) -> Vec<Option<u64>> {
 }
 
 #[test]
-fn a_finite_queue_agrees_with_a_naive_one_to_the_nanosecond() {
+fn bounded_queue_delays_and_drops_exactly_match_a_reference_model() {
     let mut lost = 0;
     for seed in 0..20 {
         let (every, lengths) = (Duration::micros(210), Lengths::Exponential(200));

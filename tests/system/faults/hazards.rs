@@ -46,7 +46,7 @@ fn clock_offset_and_drift_are_uniform_within_their_bounds() {
 }
 
 #[test]
-fn a_time_service_steps_large_errors_and_slews_small_ones() {
+fn clock_sync_corrects_large_offsets_at_once_and_small_offsets_gradually() {
     let run_with = |offset, method| {
         let dials = [
             ("clocks.offset", offset),
@@ -81,7 +81,7 @@ fn a_time_service_steps_large_errors_and_slews_small_ones() {
 }
 
 #[test]
-fn clocks_follow_dial_changes_and_reset_when_the_fault_is_disabled() {
+fn clocks_follow_parameter_changes_and_reset_when_the_fault_is_disabled() {
     let dials = [("clocks.offset", SECOND), ("clocks.sync", SECOND), ("clocks.method", 2)];
     let mut engine = many(faults_with(&["clocks"], &dials), Duration::secs(60));
     let before = engine.clock(B).ahead_ns(engine.now());
@@ -119,7 +119,7 @@ fn span_durations_and_gaps(trace: &Trace, kind: SpanKind) -> (Vec<f64>, Vec<f64>
 }
 
 #[test]
-fn pause_frequency_and_duration_match_the_dials() {
+fn pauses_have_the_configured_frequency_and_duration() {
     let dials = [("pauses.every", SECOND), ("pauses.length", 250 * MILLISECOND)];
     let mut engine = many(faults_with(&["pauses"], &dials), Duration::secs(80));
     finish(&mut engine);
@@ -156,7 +156,7 @@ fn messages_to_a_paused_process_are_delivered_on_resume() {
 }
 
 #[test]
-fn crash_timing_matches_the_dials_and_disk_state_survives() {
+fn crashes_have_the_configured_frequency_and_downtime_and_preserve_the_disk() {
     let dials = [("crashes.every", SECOND), ("crashes.down", 250 * MILLISECOND)];
     let mut engine = many(faults_with(&["crashes"], &dials), Duration::secs(80));
     finish(&mut engine);
@@ -190,7 +190,7 @@ fn configured_fraction_of_crashes_is_permanent() {
 }
 
 #[test]
-fn torn_crash_interrupts_a_turn_between_two_commands() {
+fn crash_can_interrupt_a_handler_between_two_of_its_effects() {
     let dials = [("crashes.every", 50 * MILLISECOND), ("crashes.torn", 1_000_000)];
     let setup = gossip(
         Topology::mesh(4, Duration::millis(1)),

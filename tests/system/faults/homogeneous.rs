@@ -234,7 +234,7 @@ fn two_versions_understand_each_other_if_each_reads_both_codecs() {
 }
 
 #[test]
-fn two_versions_that_read_their_own_codec_only_cannot_talk() {
+fn messages_between_versions_with_incompatible_codecs_fail_to_decode() {
     let engine = run(versions(1));
     let trace = engine.trace();
     let mut across = 0;

@@ -172,7 +172,7 @@ fn pause_and_crash_times_are_independent_of_network_faults() {
 }
 
 #[test]
-fn changing_one_dial_does_not_change_the_randomness_of_others() {
+fn changing_one_parameter_does_not_change_the_random_values_of_other_effects() {
     let effects = |dial: (&str, i64)| {
         let mut dials = WILD.to_vec();
         dials.push(dial);

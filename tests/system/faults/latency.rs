@@ -31,7 +31,7 @@ fn sizes(engine: &Engine, effect: &str) -> Vec<f64> {
 }
 
 #[test]
-fn hop_takes_a_microsecond_when_disabled_and_propagation_time_when_enabled() {
+fn hop_delay_is_the_propagation_time_or_one_microsecond_if_the_fault_is_disabled() {
     let held =
         beacon(Topology::grid(4, 1, Duration::micros(1_234)), Duration::millis(1), 50, faults_with(&[], &[]));
     assert!(delays(&run(held)).iter().all(|&delay| delay == 3_000));

@@ -32,7 +32,7 @@ fn lies(engine: &Engine) -> Vec<(NodeId, NodeId, [u8; 8])> {
 }
 
 #[test]
-fn liar_count_matches_the_dial_and_raising_it_keeps_existing_liars() {
+fn configured_number_of_nodes_lie_and_raising_it_keeps_the_existing_liars() {
     let mut before = BTreeSet::new();
     for count in 1..=4 {
         let liars: BTreeSet<NodeId> =
@@ -44,7 +44,7 @@ fn liar_count_matches_the_dial_and_raising_it_keeps_existing_liars() {
 }
 
 #[test]
-fn lie_frequency_matches_the_dial() {
+fn nodes_lie_with_the_configured_probability() {
     let engine = talk(&[("liars.liars", 64), ("liars.lies", 300_000)], &["liars"]);
     let trace = engine.trace();
     let to_others = |&message: &_| trace.sender(message) != trace.receiver(message);
@@ -92,7 +92,7 @@ fn lies_pass_the_checksum_unless_also_corrupted() {
 }
 
 #[test]
-fn who_lies_depends_on_the_seed() {
+fn choice_of_lying_node_depends_on_the_seed() {
     let faults = faults_with(&["liars"], &[]);
     let mut engine = Engine::new(Arc::new(gossip(
         Topology::mesh(NODES, Duration::millis(1)),

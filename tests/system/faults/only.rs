@@ -79,7 +79,7 @@ fn restriction_added_mid_run_applies_from_then_on() {
 }
 
 #[test]
-fn initial_restriction_survives_rewinding_but_not_replacing_the_tape() {
+fn initial_fault_restriction_survives_a_rewind_but_not_replacing_the_action_log() {
     let (held, free) = (spec(vec![only("crashes", &[], &[])]), spec(Vec::new()));
     let hash = |spec: &RunSpec| run(spec).trace().hash();
     let mut recording = Recording::with_tape(Arc::new(held.setup()), held.tape.clone());

@@ -117,7 +117,7 @@ fn replay_originates_at_the_attacker_and_spoofs_the_sender() {
 }
 
 #[test]
-fn delay_and_tamper_rates_match_the_dials() {
+fn attacker_delays_and_modifies_messages_at_the_configured_rates() {
     let dials = [("secure.delay", 200_000), ("secure.hold", 40 * MILLISECOND), ("secure.tamper", 100_000)];
     let engine = run(pair(5_000, &dials));
     let trace = engine.trace();
@@ -161,7 +161,7 @@ fn forgeries_match_the_configured_rate_and_resemble_overheard_messages() {
 }
 
 #[test]
-fn only_the_tapped_links_are_touched() {
+fn attacker_affects_only_wiretapped_links() {
     let chain = || Topology::grid(6, 1, Duration::millis(1));
     let tapped = |dials: &[(&str, i64)]| {
         let engine = run(beacon(chain(), Duration::millis(10), 50, only(dials)));

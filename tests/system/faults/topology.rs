@@ -77,7 +77,7 @@ fn single_antenna_tracks_one_satellite_until_it_sets() {
 }
 
 #[test]
-fn a_contact_cannot_be_used_until_the_handover_is_over() {
+fn satellite_link_is_unavailable_until_the_handover_completes() {
     let gap = |handover: i64| -> f64 {
         let dials = [("topology.antennas", 1), ("topology.handover", handover), SELDOM];
         let mut engine = Engine::new(std::sync::Arc::new(sky(100, &dials)));
@@ -139,7 +139,7 @@ fn lost(engine: &Engine, effect: &str) -> usize {
 }
 
 #[test]
-fn move_frequency_and_downtime_match_the_dials() {
+fn mobile_nodes_are_offline_for_the_configured_fraction_of_time() {
     let dials = [
         ("topology.movers", 1_000_000),
         ("topology.every", SECOND),
@@ -161,7 +161,7 @@ fn move_frequency_and_downtime_match_the_dials() {
 }
 
 #[test]
-fn moves_change_link_delays_and_routes() {
+fn node_movement_changes_link_delays_and_routes() {
     let dials = [
         ("topology.movers", 1_000_000),
         ("topology.every", SECOND),

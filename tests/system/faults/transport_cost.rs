@@ -160,7 +160,7 @@ fn row<'t>(text: &'t str, begins: &str) -> Vec<&'t str> {
 }
 
 #[test]
-fn dial_defaults_match_the_documented_benchmarks() {
+fn default_processing_costs_match_the_documented_benchmarks() {
     let text = include_str!("../../../docs/development/performance.md");
     let nanos = |cell: &str| {
         let (number, unit) = cell.split_once(' ').expect("a number and its unit");

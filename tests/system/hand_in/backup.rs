@@ -237,7 +237,7 @@ fn assignment_backup_omits_unassigned_lessons_and_exercises() {
 }
 
 #[test]
-fn restored_dares_merge_into_the_open_playground() {
+fn restored_challenge_progress_is_merged_into_the_open_playground() {
     let mut playground = Playground::new(Dares::restore("day:12"), false);
     playground.merge_dares("pay-for-nothing day:12 day:20");
     assert_eq!(playground.dares().store(), "day:12 pay-for-nothing day:20");

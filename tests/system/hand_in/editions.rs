@@ -102,7 +102,7 @@ fn a_lesson_of_the_last_release_stays_finished_when_it_gains_a_step() {
 }
 
 #[test]
-fn newly_added_lesson_counts_only_after_its_first_answer() {
+fn lesson_added_in_a_later_release_counts_towards_the_grade_only_once_attempted() {
     let stored = HandIn::read(&perfect("9f2a4489")).expect("a hand-in").progress;
     let mut new: Vec<&str> =
         COURSE.iter().map(|lesson| lesson.id).filter(|id| !stored.has_work(id)).collect();
@@ -119,7 +119,7 @@ fn newly_added_lesson_counts_only_after_its_first_answer() {
 }
 
 #[test]
-fn wrong_answer_forced_by_an_old_release_is_credited() {
+fn wrong_answer_gets_credit_if_an_old_release_made_it_unavoidable() {
     let lessons = [lesson(forced::LESSON)];
     for release in ["9f2a4489", "448f7403"] {
         for (version, answer, wanted) in [(1, 1, 4), (2, 2, 4), (2, 4, 3), (3, 1, 3)] {
@@ -151,7 +151,7 @@ fn a_new_learner_cannot_skip_a_step_that_was_added() {
 }
 
 #[test]
-fn score_from_an_earlier_edition_counts_until_matched() {
+fn score_from_an_older_lesson_version_is_used_until_the_new_score_reaches_it() {
     let lessons = [lesson("fallacies")];
     let begun = "lesson fallacies\n- working+\n- break\n- delay+ answer 3\n- pay-twice\n- retries+ answer 3\n\
         - break-again\n- remedy! answer 1\n- >summary";

@@ -38,7 +38,7 @@ fn last_answer_is_graded_and_first_answer_is_preserved() {
 }
 
 #[test]
-fn next_after_a_wrong_answer_is_recorded_as_a_correction() {
+fn continuing_after_a_wrong_answer_is_recorded_as_a_correct_second_attempt() {
     let handed_in = |messages: &[LessonMsg]| {
         let mut model = learner_at("thruster", "silence");
         send(&mut model, &[LessonMsg::Correct]);
@@ -90,7 +90,7 @@ fn first_answer_is_recorded_before_playback_ends() {
 }
 
 #[test]
-fn answer_is_not_counted_as_first_after_earlier_work_or_a_reveal() {
+fn answer_is_not_a_first_attempt_if_the_step_was_already_tried_or_revealed() {
     for (step, first) in [
         ("silence! answer 1", First::Unknown),
         ("silence+ answer 3", First::Unknown),
@@ -124,7 +124,7 @@ fn conflicting_first_answers_merge_to_unknown() {
 }
 
 #[test]
-fn first_answers_are_dropped_for_size_and_recovered_from_local_storage() {
+fn first_attempts_dropped_to_fit_the_size_limit_are_recovered_from_local_storage() {
     let steps: String =
         (0..60).map(|nth| format!("\n- s{nth}+ answer 1 first {}", 1 + nth * nth * 7 % 11)).collect();
     let whole = HandIn::read(&file(&format!("lesson l{steps}"))).expect("a hand-in");
@@ -151,7 +151,7 @@ fn format_version_2_is_used_only_for_student_numbers_or_first_answers() {
 }
 
 #[test]
-fn page_and_grader_agree_on_points_and_reasons() {
+fn ui_and_grader_agree_on_the_score_and_on_why_points_are_missing() {
     let staged = released("herd");
     let tasks = Tasks::new(staged.id, &staged.lesson, &staged.ids);
     let mut model = learner_at("herd", "jitter");

@@ -81,7 +81,7 @@ fn copied_answers_do_not_solve_personalised_problems() {
 }
 
 #[test]
-fn the_page_and_the_grader_agree_on_a_changed_name() {
+fn ui_and_grader_give_the_same_score_after_the_student_name_changes() {
     let set = lesson("practice-vector");
     let (by_name, by_number) = (solved(&set, "Ada Lovelace", ""), solved(&set, "Ada", "s-1815"));
     for (model, name, number, wanted) in [
@@ -115,7 +115,7 @@ fn problems_generated_from_name_and_student_number_are_pinned() {
 }
 
 #[test]
-fn a_shown_solution_costs_the_point_unless_the_problem_is_personal() {
+fn revealing_the_solution_forfeits_the_point_except_for_per_student_problems() {
     for (seed, wanted) in [("seed: 3\n", Outcome::Shown), ("", Outcome::Passed)] {
         let text = format!("# T\n\n## A {{#a}}\n\n```problem\nkind: cut\n{seed}```\n");
         let (own, mut model) = (lesson_file::read("own.md", &text).expect("a lesson"), learner());
@@ -260,7 +260,7 @@ fn the_linter_names_the_line_of_a_mistake_in_a_problem() {
 }
 
 #[test]
-fn each_variant_of_a_sheet_has_its_own_figure_and_key() {
+fn each_worksheet_variant_has_its_own_figure_and_answer_key() {
     let (set, mut pictures) = (lesson("practice-vector"), BTreeSet::new());
     let spec = set.staging[1].problem.as_ref().expect("a problem");
     for variant in 0..variants::NAMES.len() {

@@ -39,7 +39,7 @@ fn claimed(lesson: &StagedLesson, step: &str, evidence: &str) -> Vec<Outcome> {
 }
 
 #[test]
-fn only_offered_moves_that_break_the_given_program_earn_the_point() {
+fn puzzle_passes_only_with_legal_moves_that_make_the_original_program_fail() {
     let run = |moves: &str| format!("run moves={moves}");
     let cases = [
         (run(WIN), Outcome::Passed),
@@ -89,7 +89,7 @@ fn only_offered_moves_that_break_the_given_program_earn_the_point() {
 }
 
 #[test]
-fn a_win_is_recorded_and_a_later_hint_costs_nothing() {
+fn hint_used_after_solving_a_puzzle_does_not_reduce_the_grade() {
     let own = example();
     let mut model = at_start(&own);
     submit(&mut model, "d0.1.0-d0.1.1");

@@ -96,7 +96,7 @@ fn each_round_earns_a_point_that_survives_reload_and_scorm_storage() {
 }
 
 #[test]
-fn wrong_work_in_a_round_gives_no_point() {
+fn incorrect_or_cheating_solution_to_a_puzzle_round_earns_no_point() {
     let (slots, code) = (single("puzzle-deposit-fix"), single("puzzle-deposit-write"));
     let spec = Arc::clone(slots.staging[0].puzzle.as_ref().expect("a puzzle"));
     let claimed = |own: &StagedLesson, step: &str, evidence: &str| {

@@ -32,7 +32,7 @@ fn stale_read_costs_no_more_to_check_than_a_valid_history() {
 }
 
 #[test]
-fn the_work_on_registers_grows_linearly() {
+fn cost_of_checking_register_histories_grows_linearly() {
     for (workload, keys_per_thousand) in
         [(Workload::Unique, 0), (Workload::FewValues, 0), (Workload::Unique, 300)]
     {
@@ -73,7 +73,7 @@ fn expensive_key_does_not_delay_finding_a_violation_on_another() {
 }
 
 #[test]
-fn all_levels_and_witnesses_stay_within_one_budget_and_report_progress() {
+fn checking_all_consistency_levels_shares_one_work_budget_and_reports_progress() {
     const LIMIT: u64 = 20_000_000;
     let history =
         read(&Shape { workload: Workload::FewValues, operations: 3_000, clients: 5, keys: 1 }.history(true));
@@ -92,7 +92,7 @@ fn all_levels_and_witnesses_stay_within_one_budget_and_report_progress() {
 }
 
 #[test]
-fn the_witness_of_a_stale_read_among_many_operations_is_short() {
+fn stale_read_in_a_long_history_has_a_three_operation_counterexample() {
     let history =
         read(&Shape { workload: Workload::Unique, operations: 10_000, clients: 5, keys: 1 }.history(true));
     let (mut checker, mut budget) = (Checker::new(&history), Budget::new(Budget::MAX_DETAILS / 10));

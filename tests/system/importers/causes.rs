@@ -187,7 +187,7 @@ fn skewed_wall_clocks_are_preserved() {
 }
 
 #[test]
-fn a_server_may_share_its_clients_span() {
+fn client_and_server_spans_with_the_same_id_are_causally_linked() {
     let log = r#"[[{"traceId":"1","id":"a","kind":"CLIENT","name":"get","timestamp":10,"duration":9,"localEndpoint":{"serviceName":"f"}},
                    {"traceId":"1","id":"a","kind":"SERVER","shared":true,"name":"post","timestamp":12,"duration":5,
                     "localEndpoint":{"serviceName":"b"}},

@@ -182,7 +182,7 @@ fn pair_counts_exclude_invalid_events() {
 }
 
 #[test]
-fn a_number_that_contradicts_several_clocks_is_one_error() {
+fn clock_entry_that_contradicts_several_other_clocks_is_reported_once() {
     check("a a1; b b1 a1; b b2 a9; a a2 b2; c c1", &[(3, "too-much", "with \"a\":1 here")]);
     check("a a2; a a2; a a3", &[(1, "non-monotone", "with \"a\":1 here")]);
     // The previous event is correct, because its cause confirms the value.

@@ -125,7 +125,7 @@ fn trace_node(trace: &Trace, name: &str) -> NodeId {
 }
 
 #[test]
-fn other_fields_are_kept_for_the_search() {
+fn extra_log_fields_are_preserved_on_imported_events() {
     let last = |trace: &Trace, name| trace.last_of(trace_node(trace, name)).expect("an event");
     let fields = |trace: &Trace, event: EventId| -> Vec<(String, String)> {
         trace.fields(event).map(|(name, text)| (name.to_owned(), text.to_owned())).collect()
@@ -370,7 +370,7 @@ fn logger_metadata_is_stripped_from_event_labels() {
 }
 
 #[test]
-fn tables_are_read_as_spreadsheets_save_them() {
+fn csv_variants_exported_by_spreadsheets_are_imported() {
     let table = include_str!("../../logs/table.csv");
     for changed in [
         format!("sep=,\n{table}"),

@@ -43,7 +43,7 @@ fn every_format_has_a_sample_log_to_mutate() {
 const LETTERS: &[u8] = b"{}[]()\"\\:,.0123456789 -=<>|@&#+\n\r\tabz_\xff\xc3\0";
 
 #[test]
-fn a_segment_with_an_impossible_time_is_read() {
+fn xray_segment_with_an_out_of_range_timestamp_is_still_imported() {
     let log = include_str!("../../logs/xray.json").replace("1700000000.0009", "17000000000009");
     let found = read(log.as_bytes(), &Options::default());
     assert!(found.is_ok());
@@ -51,7 +51,7 @@ fn a_segment_with_an_impossible_time_is_read() {
 }
 
 #[test]
-fn a_lost_message_of_the_first_node_to_itself_is_drawn_as_text() {
+fn text_renderer_handles_a_lost_self_message_on_the_first_node() {
     let run =
         include_str!("../../logs/run.json").replace(r#""id":2,"from":0,"to":1"#, r#""id":2,"from":0,"to":0"#);
     let found = read(run.as_bytes(), &Options::default()).expect("a run");

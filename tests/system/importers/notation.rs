@@ -64,7 +64,7 @@ fn every_example_figure_has_the_documented_events() {
 }
 
 #[test]
-fn every_figure_of_the_page_is_drawn() {
+fn every_example_in_the_notation_guide_renders_as_svg() {
     let figures = figures();
     assert_eq!(figures.len(), EXPECTED_EVENTS.len());
     for Figure { title, trace } in &figures {

@@ -132,7 +132,7 @@ fn causes(event: &Value) -> Vec<usize> {
 }
 
 #[test]
-fn export_includes_the_scene_seed_settings_and_tape() {
+fn export_includes_the_scene_seed_settings_and_recorded_actions() {
     let engine = run(&acts());
     let object = export(&engine);
     assert_eq!(object["format"], 1);
@@ -196,7 +196,7 @@ fn exported_timestamps_match_a_traversal_of_the_causes() {
 }
 
 #[test]
-fn exported_messages_include_their_events_state_and_fate() {
+fn exported_messages_include_their_events_delivery_state_and_fault_effects() {
     let engine = run(&acts());
     let object = export(&engine);
     let events = rows(&object, "events");

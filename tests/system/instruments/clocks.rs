@@ -45,7 +45,7 @@ fn assert_ordered(instrument: &Instrument, is_phone: bool) {
 }
 
 #[test]
-fn timestamps_match_the_clock_readings_and_align_with_their_rulers() {
+fn drawn_timestamps_match_the_clock_readings_and_align_with_the_time_axes() {
     let writes = &[("G1", "write 11"), ("G2", "write 12")][..];
     let commands = &[("G1", "wheels off"), ("G2", "turn")][..];
     let exchange =
@@ -108,7 +108,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 40, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn rulers_timestamps_and_verdicts_match_the_dials_even_after_rewinding(
+    fn clock_view_matches_the_configured_offset_drift_and_jump_even_after_rewinding(
         seed: u32, ahead in 0..=60_i64, drift in -30..=20_i64, jump in -60..=60_i64,
     ) {
         let mut model = lab(seed, [ahead, drift, jump]);
@@ -161,7 +161,7 @@ fn assert_follows(mut model: Model, nth: usize, share: f64, by: f64) {
 }
 
 #[test]
-fn ruler_moves_by_the_dragged_distance() {
+fn clock_time_axis_moves_by_the_dragged_distance() {
     for by in [-50.0, -130.0] {
         for (lesson, step) in [
             ("frozen/last-write-wins", "drag-clock"),
@@ -234,7 +234,7 @@ fn offset_outside_the_ntp_bounds_shows_a_negative_latency() {
 }
 
 #[test]
-fn clocks_do_not_reveal_the_answer_to_an_open_question() {
+fn clock_view_does_not_reveal_the_answer_to_an_unanswered_question() {
     for (lesson, step, class, answer) in [
         ("frozen/last-write-wins", "lost-write", "verdict", "✕ lost"),
         ("frozen/stopwatch", "ping", "result", "−970"),
@@ -255,7 +255,7 @@ fn clocks_do_not_reveal_the_answer_to_an_open_question() {
 }
 
 #[test]
-fn phone_call_is_drawn_between_the_callers_and_between_their_commands() {
+fn phone_call_label_is_placed_between_the_two_callers_and_their_two_events() {
     let drawing = shown(&solved("phone-call", "clock-ahead"), DESKTOP).drawing;
     let at = |class, words: &str| {
         texts(&drawing, class).into_iter().find(|(text, _)| text == words).expect("it is drawn").1.middle()

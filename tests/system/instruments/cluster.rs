@@ -32,7 +32,7 @@ fn tap(model: &mut Model, name: &str) {
 }
 
 #[test]
-fn drawn_leaders_and_log_entries_match_the_servers_at_every_turn() {
+fn drawn_leaders_and_log_entries_match_the_server_state_throughout_the_run() {
     for step in ["commit", "lose-write", "crown-orion"] {
         let mut model = solved("raft", step);
         for _ in 0..model.position().turn {
@@ -52,7 +52,7 @@ fn drawn_leaders_and_log_entries_match_the_servers_at_every_turn() {
 }
 
 #[test]
-fn goals_are_reached_only_after_the_last_tap_of_the_solution() {
+fn lesson_goals_are_solvable_by_tapping_and_complete_only_on_the_last_tap() {
     let commits = ["Vega", "Lyra", "Orion"].map(|name| format!("“commit” from Coordinator to {name}"));
     let cases: [(&str, &str, &[&str]); 9] = [
         ("antarctica", "elect-in-time", &["Time out: Lyra", "Time out: Draco"]),
@@ -100,7 +100,7 @@ fn satellites_collide_only_when_their_decisions_differ() {
 }
 
 #[test]
-fn satellites_do_not_move_while_one_asks_for_the_decision() {
+fn node_positions_stay_fixed_while_a_participant_asks_for_the_commit_decision() {
     let mut model = asked("in-doubt", "trap");
     let places = |model: &Model| Vec::from_iter(shown(model, DESKTOP).targets[..4].iter().map(|it| it.area));
     let before = places(&model);

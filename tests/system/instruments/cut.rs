@@ -90,7 +90,7 @@ fn only_the_correct_drag_makes_the_recorded_cut_consistent() {
 }
 
 #[test]
-fn each_step_starts_with_the_recorded_cut_and_sum() {
+fn each_lesson_step_initially_shows_the_snapshot_amounts_and_total_from_the_trace() {
     assert!(shows_summary(&shown(&asked("frozen/audit", "noon"), DESKTOP), "Sum = ?"), "it is the question");
     for step in ["noon", "marker", "slow-marker", "mend-the-cut", "when"] {
         let model = solved("frozen/audit", step);
@@ -121,7 +121,7 @@ fn cut_line_is_hidden_until_the_markers_arrive() {
 }
 
 #[test]
-fn imported_logs_and_crashed_runs_show_consistency_without_amounts() {
+fn cut_view_shows_consistency_but_no_totals_for_imported_logs_and_runs_with_crashes() {
     let mut model = Model::new(scenes::find("audit").expect("a scene"));
     model.update(Msg::Seek(12));
     model.update(Msg::Act(Act::Crash(NodeId(1))));
@@ -146,7 +146,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 60, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn random_cuts_show_correct_sums_and_orphans_even_after_rewinding(
+    fn random_cuts_show_correct_totals_and_orphan_messages_even_after_rewinding(
         seed in 0..1_000_u32,
         markers in 0..2_i64,
         back in 0..20_u64,
@@ -170,7 +170,7 @@ proptest! {
     }
 
     #[test]
-    fn random_cuts_in_lesson_steps_show_correct_sums_and_orphans(pixels in vec(-900.0..900.0_f64, 3), step in 0..4_usize) {
+    fn random_cuts_in_lesson_steps_show_correct_totals_and_orphan_messages(pixels in vec(-900.0..900.0_f64, 3), step in 0..4_usize) {
         let mut model = solved("frozen/audit", ["marker", "slow-marker", "mend-the-cut", "when"][step]);
         drag(&mut model, &pixels);
         check(&model, if step < 2 { &["report"] } else { &["marker", "report"] });

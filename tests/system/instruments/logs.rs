@@ -196,7 +196,7 @@ fn check_all_turns(model: &mut Model, name: &str) -> (usize, usize) {
 }
 
 #[test]
-fn logs_match_the_server_state_at_every_turn_of_the_lessons() {
+fn drawn_raft_logs_match_the_server_state_throughout_lesson_runs() {
     let (mut steps, mut overwritten) = (0, 0);
     let present = crate::lessons::staged_lessons().map(|(topic, lesson)| (topic.id, lesson));
     // Teachers keep copies of these released lessons, which show elections with the `logs` instrument.
@@ -214,7 +214,7 @@ fn logs_match_the_server_state_at_every_turn_of_the_lessons() {
 }
 
 #[test]
-fn logs_match_the_server_state_at_every_turn_of_random_runs() {
+fn drawn_raft_logs_match_the_server_state_throughout_random_runs() {
     let mut seen = (0, 0);
     for seed in 1..=2_u64 {
         let (mut model, mut bits) = (open_cluster_with_logs(true), seed);
@@ -280,7 +280,7 @@ fn index_heading_precedes_the_first_column_at_any_width() {
 }
 
 #[test]
-fn the_overwrite_of_a_committed_entry_is_red() {
+fn overwritten_log_entry_is_drawn_red_only_if_it_was_committed() {
     let cases = [
         ("raft-commit", "overwrite", false),
         ("raft-commit", "counted", true),
@@ -382,7 +382,7 @@ fn errors_for_invalid_settings_suggest_a_fix() {
 }
 
 #[test]
-fn new_leader_card_counts_votes_and_replicas_separately() {
+fn state_panel_of_a_new_leader_counts_votes_and_replicas_separately() {
     let model = solved("448f7403/raft-partial", "check-quorum");
     let cards = model.engine().cards(model.shown_now());
     let leads = |node| model.engine().program::<Server>(node).is_some_and(|it| it.role() == Role::Leader);

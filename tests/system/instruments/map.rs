@@ -26,7 +26,7 @@ fn map_labels_all_stations_on_desktop_and_only_marked_nodes_on_phones() {
 }
 
 #[test]
-fn all_causes_show_the_same_silence_and_are_revealed_only_after_answering() {
+fn crash_pause_and_message_loss_look_the_same_until_the_question_is_answered() {
     let record = words(&asked("telemetry", "mss-23"), DESKTOP, "map-silence");
     assert_eq!(record, ["48 s of silence", "03:47:01", "03:47:49"]);
     for (answer, state) in ["crashed", "paused", "running"].into_iter().enumerate() {
@@ -60,7 +60,7 @@ fn locator_map_labels_the_region_and_the_satellites_above_it() {
 }
 
 #[test]
-fn partition_is_drawn_once_and_the_pass_window_closes() {
+fn partition_is_drawn_once_and_the_satellite_contact_window_counts_down_to_closed() {
     let (open, closed) = (asked("antarctica", "pass-window"), solved("antarctica", "pass-window"));
     assert_eq!(count(&open, "partition"), 1);
     assert_eq!(words(&open, DESKTOP, "cluster-window"), ["Pass window", "9.8 s left"]);

@@ -124,7 +124,7 @@ fn check_link(model: &Model, from: &str, to: &str) -> usize {
 }
 
 #[test]
-fn link_queue_matches_the_trace_at_every_turn() {
+fn drawn_link_queue_matches_the_trace_throughout_the_run() {
     let mut step = solved("frozen/fallacies", "break-again");
     assert!(sum_while_rewinding(&mut step, 1, |model| check_link(model, "shop", "Ann")) > 0);
     for seed in 0..6_u64 {
@@ -195,7 +195,7 @@ fn check_single_server(model: &Model) -> usize {
 }
 
 #[test]
-fn server_queue_matches_its_events_at_every_turn() {
+fn drawn_server_queue_matches_the_trace_throughout_the_run() {
     assert!(sum_while_rewinding(&mut asked("cascade", "limit"), 1, check_single_server) > 0);
     for seed in 0..5 {
         let mut model = lab("queue-limit", seed, &[("queue-limit.limit", 1 + (seed as i64 * 19) / 4)], &[]);
@@ -256,7 +256,7 @@ fn retries_arrive_in_synchronised_waves_only_without_jitter() {
 }
 
 #[test]
-fn an_inbox_is_drawn_with_its_senders_deadlines() {
+fn inbox_view_shows_each_waiting_request_with_its_deadline() {
     let check = |model: &Model| {
         let (instrument, trace) = (shown(model, DESKTOP), model.trace());
         let server = model.engine().cards(trace.now()).last().expect("the satellite").node;
