@@ -44,8 +44,8 @@ pub enum Question {
     Cut(Frontier),
 }
 
-/// The maximum number of random cuts to try for one question. A usable cut passes only between events that
-/// are at least `1 / ROOM` of the visible time range apart.
+/// The maximum number of random cuts to try when generating one question. A cut is rejected if it passes
+/// between two events closer than `1 / ROOM` of the visible time range.
 const MAX_CUTS: usize = 40;
 const ROOM: u64 = 50;
 
@@ -125,8 +125,8 @@ fn traps<T: Copy>(all: &[T], is_trap: impl Fn(T) -> bool) -> Vec<T> {
     if traps.is_empty() { all.to_vec() } else { traps }
 }
 
-/// Generates a Lamport timestamp question with four consecutive choices, preferring an event at which taking
-/// the maximum matters.
+/// Generates a question that asks for an event's Lamport timestamp, offering four consecutive numbers.
+/// Prefers a receive event at which forgetting to take the maximum of the two clocks gives a wrong answer.
 fn number(trace: &Trace, causality: &Causality, seen: &[EventId], draw: &mut Draw) -> Option<Question> {
     let is_trap = |event: EventId| {
         let causes = [trace.previous(event), trace.cause_elsewhere(event)];
@@ -164,7 +164,8 @@ fn relation(trace: &Trace, causality: &Causality, seen: &[EventId], draw: &mut D
     Some(if is_turned { Question::Relation(other, one) } else { Question::Relation(one, other) })
 }
 
-/// Generates a question about a cut that a message crosses, either in flight or as received but not yet sent.
+/// Generates a question that asks whether a cut is consistent. The cut always separates some message's send
+/// from its receive, in either direction.
 fn cut(trace: &Trace, causality: &Causality, seen: &[EventId], draw: &mut Draw) -> Option<Question> {
     let ends = |&received: &EventId| {
         let sent = trace.cause_elsewhere(received).filter(|sent| seen.contains(sent))?;
@@ -251,8 +252,8 @@ mod tests {
         }
     }
 
-    /// A message is sent at the same instant as another arrives, so no cut can be drawn between the two
-    /// events.
+    /// In this run, a node sends one message at the instant that it receives another. The diagram has no room
+    /// to draw a cut between those two events.
     #[test]
     fn cut_never_separates_simultaneous_events_on_a_node() {
         let trace = test_traces::trace(3, &[], "0 a>b 20, 5 c>a, 20 b>c, 40 c>b, 45 a>b");

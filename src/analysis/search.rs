@@ -90,8 +90,8 @@ impl Query {
         Ok(Self { words })
     }
 
-    /// Creates a query for the first event of each match of a drawn pattern. The matches must be
-    /// [found](crate::Pattern::find) beforehand.
+    /// Creates a query for a pattern that the user drew. It selects the first event of each occurrence. The
+    /// occurrences must be [found](crate::Pattern::find) beforehand.
     pub fn drawn() -> Self {
         Self { words: vec![Term { test: Test::Drawn, is_negated: false }] }
     }
@@ -101,8 +101,8 @@ impl Query {
         self.words.is_empty()
     }
 
-    /// Returns whether the query has a `shape:` term, for which the trace's shapes must be
-    /// [computed](Shapes::of) first.
+    /// Returns whether the query searches for a message pattern, as in `shape:lost-reply`. If so, the trace's
+    /// patterns must be [computed](Shapes::of) first.
     pub fn needs_shapes(&self) -> bool {
         self.words.iter().any(|word| matches!(word.test, Test::Shape(_)))
     }

@@ -26,8 +26,9 @@ pub fn counts(trace: &Trace, interval: Duration, is_it: impl Fn(EventId) -> bool
     counts
 }
 
-/// Measures the time from the first event labelled `begins` to the next labelled `ends`, for each pair of
-/// node and label number. A value is `None` if the end never came.
+/// Measures the time from an event labelled `begins` to the next labelled `ends`, such as from `request 3` to
+/// `done 3`. Results are keyed by `(node, number in the label)`, and only the first start counts. A value is
+/// `None` if no end event followed.
 pub fn times(trace: &Trace, begins: &str, ends: &str) -> BTreeMap<(NodeId, u32), Option<Duration>> {
     let mut times: BTreeMap<(NodeId, u32), Option<Duration>> = BTreeMap::new();
     let mut begun: BTreeMap<(NodeId, u32), EventId> = BTreeMap::new();

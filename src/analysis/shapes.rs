@@ -14,7 +14,7 @@ use crate::Causality;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[repr(u8)]
 pub enum Shape {
-    /// A request and its delivered reply. Marks both sends and both receives.
+    /// A request whose reply was delivered. The pattern covers the send and receive events of both messages.
     RequestReply,
     /// A node sends to at least three others with no receive in between. Marks the sends.
     Broadcast,
@@ -23,14 +23,15 @@ pub enum Shape {
     /// Two nodes send to each other concurrently, so that the messages cross. Marks both sends and both
     /// receives.
     Crossing,
-    /// Every copy of a request was lost. Marks the send.
+    /// A request that was lost, along with any duplicates. The pattern covers its send event.
     LostRequest,
-    /// Every copy of a reply was lost. Marks its send, and the request's send and receive.
+    /// A reply that was lost, along with any duplicates. The pattern covers the reply's send event, and the
+    /// request's send and receive events.
     LostReply,
     /// A message was received more than once. Marks the receives.
     Duplicate,
-    /// A message arrived after one that causally depends on its send. Marks its receive, and that of the
-    /// first message to overtake it.
+    /// A message was overtaken by a causally later message. The pattern covers the receive events of the
+    /// overtaken message and of the first one to overtake it.
     CausalViolation,
 }
 

@@ -23,7 +23,8 @@ use lightcone_engine::sim::{Column, Trace};
 
 use crate::Causality;
 
-/// The maximum number of a node's events from one stored hybrid timestamp to the next.
+/// The maximum distance, in events, between a node's stored hybrid timestamps. Those in between are
+/// recomputed on demand.
 const SPACING: usize = 16;
 
 /// An index that provides every clock's timestamp for any event of a trace.
@@ -50,7 +51,8 @@ pub struct Stamps {
     lanes: Vec<Lane>,
     /// The number of events indexed so far.
     length: usize,
-    /// The value of `Trace::branch` at the last update.
+    /// The value of `Trace::branch` at the last update. It is used to find the indexed events that the trace
+    /// has since discarded.
     branch: u32,
     own: CustomClocks,
 }
@@ -141,13 +143,14 @@ impl Stamps {
         Self { lanes, length: 0, branch: trace.branch(), own: CustomClocks::default() }
     }
 
-    /// Returns whether a clock's timestamps depend on the whole past, so that the trace must be indexed up to
-    /// an event first. Those of other clocks are available immediately.
+    /// Returns whether the trace must be indexed up to an event before `clock` can give its timestamp. This
+    /// is true of hybrid and custom clocks, which depend on the whole past.
     pub fn must_read_for(clock: &ClockEntry) -> bool {
         clock.id == "hybrid" || clock.rule.is_some()
     }
 
-    /// Updates the index from the same trace, adding new events and dropping those of discarded branches.
+    /// Brings the index up to date with the trace that it was built from. Adds new events, and drops events
+    /// that the trace discarded when it branched.
     pub fn extend(&mut self, trace: &Trace) {
         if self.lanes.len() != trace.nodes() {
             *self = Self::of(trace);

@@ -50,7 +50,8 @@ pub struct Outcomes {
     pub false_alarms: u64,
     /// The number of requests that timed out and have no reply.
     pub noticed: u64,
-    /// The number of unanswered requests whose timeout has not yet expired.
+    /// The number of requests that have no reply, but that the timeout has not caught because it has yet to
+    /// expire.
     pub missed: u64,
 }
 
@@ -90,7 +91,8 @@ fn number(trace: &Trace, event: EventId) -> Option<u32> {
 
 /// An index of possible replies, by sender and receiver.
 struct Answers {
-    /// The numbered messages by `(sender, receiver, label number)`, in sending order.
+    /// The messages whose labels have a number, such as `ack 3`, keyed by `(sender, receiver, number)`. Each
+    /// list holds `(send event, message)` in sending order.
     numbered: BTreeMap<(NodeId, NodeId, u32), Vec<(EventId, MessageId)>>,
     all: BTreeMap<(NodeId, NodeId), Vec<(EventId, MessageId)>>,
 }

@@ -15,29 +15,32 @@ use lightcone_engine::sim::{Engine, EventKind, MessageState, Setup, Tape, Trace}
 use crate::subject::Subject;
 use crate::{Model, Panel, ViewAs};
 
-/// The height of the outcome summary above a printed diagram, in pixels.
+/// The height in pixels of the banner that summarises a run's results above a printed diagram.
 const BAND: f64 = 84.0;
 
-/// Returns the visual aids of the current lesson step, if that step's own diagram is being shown.
+/// Returns the annotations, such as timeout indicators, that the current lesson step adds to its diagram.
+/// Returns `None` unless that diagram is on screen.
 pub(crate) fn of(model: &Model) -> Option<&Aids> {
     let is_own = model.guide().is_shown && Subject::of(model).can_run() && !model.shows_search_result();
     model.pictured_moment().filter(|moment| is_own && moment.run.scene.id == model.scene().id)?;
     Some(&model.guide().staging()?.aids)
 }
 
-/// Returns the step's side-by-side comparison runs, if they are visible. They are hidden in a node's view,
-/// since a node cannot know which run it is in.
+/// Returns the alternative runs (twins) that the lesson step shows side by side, if they are visible. They
+/// are hidden while the user views the run as one node, since a node cannot know which run it is in.
 pub fn twins(model: &Model) -> Option<&Twins> {
     let is_covered = [Panel::World, Panel::Table].iter().any(|panel| model.page().is_open(*panel));
     of(model)?.twins.as_deref().filter(|_| model.view.view_as == ViewAs::Outside && !is_covered)
 }
 
-/// Returns whether the current step's aids require its whole time window to be drawn to scale.
+/// Returns whether the lesson step's whole time range must be drawn to scale. Timeout indicators,
+/// transmission intervals and side-by-side runs all require this.
 pub fn fixes_scale(model: &Model) -> bool {
     of(model).is_some_and(|aids| !aids.fuses.is_empty() || aids.has_ribbons || aids.twins.is_some())
 }
 
-/// Adds the step's outcome summary above `picture`, for printing and export.
+/// Returns `picture` placed below a banner with the results that the lesson step measures, if there are any.
+/// Used for printing and export.
 pub(crate) fn below_outcomes(model: &Model, picture: Drawing) -> Drawing {
     let Some(outcomes) = RestCache::default().band(model) else { return picture };
     let mut band = outcome::band(&outcomes, (picture.width, BAND));
@@ -46,17 +49,17 @@ pub(crate) fn below_outcomes(model: &Model, picture: Drawing) -> Drawing {
     instruments::stacked(band, picture)
 }
 
-/// Caches the turn at which the displayed run stops in the current lesson step. A count that is too low is
-/// judged a failure only from that turn on.
+/// Caches the simulation turn at which the current lesson step stops its run. Until that turn, a measured
+/// count may still grow, so a low value is not yet shown as a failure.
 #[derive(Default)]
 pub struct RestCache {
-    /// The cached run, its stop conditions, and the turn at which it first meets one.
+    /// The cache entry, as `(run, stop conditions, first simulation turn that meets a condition)`.
     known: Option<(RunSpec, Vec<Until>, u64)>,
 }
 
 impl RestCache {
-    /// Returns the outcomes to show above the diagram. Returns `None` if the step has none, or shows them
-    /// beside its comparison runs.
+    /// Returns the run's results for the banner (band) above the diagram. Returns `None` if the lesson step
+    /// measures none, or shows them next to its side-by-side runs instead.
     pub fn band(&mut self, model: &Model) -> Option<Vec<Outcome>> {
         of(model).filter(|aids| !aids.outcomes.is_empty() && twins(model).is_none())?;
         let run = model.spec();
@@ -96,8 +99,8 @@ impl RestCache {
     }
 }
 
-/// Evaluates the step's outcomes on `run`. In a node's view, values that the node cannot know are shown as a
-/// question mark.
+/// Measures the results of `run` that the current lesson step displays. If the user is viewing the run as one
+/// node, values that this node cannot know become `?`.
 pub(crate) fn outcomes(model: &Model, run: &Evidence<'_>, is_final: bool) -> Vec<Outcome> {
     let now = model.shown_now().max(run.trace().now());
     let readings = of(model).map(|aids| aids.readings(run, now, is_final)).unwrap_or_default();
@@ -113,20 +116,23 @@ pub(crate) fn outcomes(model: &Model, run: &Evidence<'_>, is_final: bool) -> Vec
     shown.collect()
 }
 
-/// The cache key for a run's timeout indicators: its setup, its tape, the indicator definitions and the end
-/// time.
+/// The cache key for a run's timeout indicators (fuses):
+/// `(setup, recorded actions, indicator definitions, end time)`.
 type FuseKey = (Arc<Setup>, Tape, Vec<aids::FuseSpec>, TrueTime);
 
-/// Caches a run's timeout indicators (fuses) and transmission intervals (ribbons).
+/// Caches two kinds of diagram annotation for a run: indicators of running timeouts (fuses), and the
+/// intervals in which messages are being transmitted (ribbons).
 #[derive(Default)]
 pub(crate) struct FuseCache {
     known: Option<(FuseKey, Vec<Vec<aids::Fuse>>)>,
-    /// The transmission intervals, computed on first use and invalidated together with `known`.
+    /// The intervals in which messages are being transmitted, drawn as ribbons. `None` until first needed,
+    /// and reset whenever `known` is.
     ribbons: Option<Vec<Ribbon>>,
 }
 
 impl FuseCache {
-    /// Returns the timeout indicators, marks and other aids to draw for `run` at time `now`.
+    /// Returns the annotations, such as timeout indicators and event marks, to draw on the node timelines of
+    /// `run` at time `now`.
     pub(crate) fn lane_aids(
         &mut self,
         model: &Model,
@@ -178,8 +184,8 @@ impl FuseCache {
     }
 }
 
-/// Returns the events that match `pick`. If it selects receives, matching messages that were lost are
-/// included too.
+/// Returns the events that match the filter `pick`. A filter for receive events also yields the matching
+/// messages that were lost on the way.
 fn marked<'a>(trace: &'a Trace, pick: &'a Pick) -> impl Iterator<Item = Marked> + 'a {
     let send = Pick { kind: None, node: None, ..pick.clone() };
     let is_lost = move |&message: &MessageId| {

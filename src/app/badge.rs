@@ -2,7 +2,7 @@
 
 use lightcone_course::board::Move;
 
-/// The effect of tapping a message, when the tap does more than select it.
+/// An icon on a message that shows what tapping it will do. A message that a tap merely selects has none.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Badge {
     /// A tap delivers the message.
@@ -14,7 +14,8 @@ pub enum Badge {
 }
 
 impl Badge {
-    /// Returns the badge for a tap that plays the move `made`, if that kind of move has one.
+    /// Returns the icon for a message whose tap performs the move `made`. Only delivering and dropping have
+    /// an icon.
     pub fn of_move(made: Move) -> Option<Self> {
         match made {
             Move::Deliver(_) => Some(Self::Deliver),

@@ -6,16 +6,17 @@ use lightcone_course::scenes::sandbox::{self, Sentence};
 use lightcone_engine::base::Sort;
 use lightcone_engine::sim::{Engine, NodeCard, Position};
 
-/// The default number of rows on a node's card. It grows to at most `MAX_ROWS` if the program's checks read
-/// more fields.
+/// The default number of fields shown in a node's state panel (card). Up to `MAX_ROWS` are shown if the
+/// program's correctness checks read more fields.
 const USUAL_ROWS: usize = 3;
 const MAX_ROWS: usize = 6;
 
-/// Each node's name, with the labels of the rows to show on its card.
+/// The fields to show in each node's state panel (card), as `(node name, field names)` pairs.
 pub(crate) type CardRows = Vec<(String, Vec<String>)>;
 
-/// Selects the rows of each node's card, most relevant first, because a small card omits its last rows.
-/// `engine` may be at any position in the run.
+/// Selects the fields to show in each node's state panel (card). The most relevant come first, because a
+/// small panel omits the last ones. `story` is the narration of the run's failure. `engine` may be at any
+/// position in the run.
 pub(crate) fn of(run: &RunSpec, engine: &Engine, story: &[(Position, Sentence)]) -> CardRows {
     let read = sandbox::checked_rows(run);
     let tags = story.iter().rev().filter(|(_, sentence)| sentence.is_main).map(|(_, sentence)| &sentence.tag);

@@ -22,7 +22,7 @@ use lightcone_diagram::Look;
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_words::say;
 
-/// A message that changes the comparison with other runs.
+/// A UI action that controls the side-by-side comparison of runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Comparing {
     /// Adds one or more runs to the side-by-side comparison.
@@ -35,8 +35,8 @@ pub enum Comparing {
     Stop,
 }
 
-/// Returns the time axis to use for a comparison. The causal axis aligns equal events across runs, but a
-/// node's view can use only that node's clock.
+/// Returns the time axis for showing runs side by side. An outside observer gets the causal axis, which
+/// aligns equal events across runs. From a single node's perspective, only its wall clock is available.
 const fn axis_beside(view_as: ViewAs) -> Axis {
     match view_as {
         ViewAs::Outside => Axis::Causal,
@@ -45,8 +45,8 @@ const fn axis_beside(view_as: ViewAs) -> Axis {
 }
 
 impl Model {
-    /// Switches to a different observer. During a comparison, the default axis changes to suit the new
-    /// observer.
+    /// Switches the perspective to that of an outside observer or a single node. If runs are being compared
+    /// on the default time axis, also switches to the new perspective's default axis.
     pub(crate) fn view_as(&mut self, view_as: ViewAs) {
         let before = std::mem::replace(&mut self.view.view_as, view_as);
         if !self.others().is_empty() && self.view.axis == axis_beside(before) {
@@ -95,8 +95,8 @@ impl Model {
         if self.is_comparing() { self.comparing_status() } else { screen::compared(self) }
     }
 
-    /// Translates the current view to the compared run with this index. Nodes are matched by name, and events
-    /// by their counterparts.
+    /// Returns the view settings, such as the selection, for drawing the compared run `index`. They are
+    /// derived from the main run's settings by mapping nodes by name and events to their counterparts.
     pub fn other_view(&self, index: usize) -> Option<View> {
         let (other, comparison) = (self.others().get(index)?, self.comparison(index)?);
         let names = other.trace().names();

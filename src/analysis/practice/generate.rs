@@ -29,8 +29,8 @@ const VERDICTS: [[bool; 3]; 6] = [
     [true, false, false],
 ];
 
-/// The possible `[FIFO, causal, total]` answers to a broadcast problem, in which FIFO and total order
-/// together imply causal order.
+/// The possible answers to a broadcast problem: whether `[FIFO, causal, total]` order holds. For broadcasts,
+/// FIFO and total order together imply causal order, which rules out one combination.
 const BROADCAST_VERDICTS: [[bool; 3]; 5] = [VERDICTS[0], VERDICTS[2], VERDICTS[3], VERDICTS[4], VERDICTS[5]];
 
 /// The parameters of a random run, such as its numbers of lanes and events.
@@ -42,8 +42,8 @@ struct Shape {
     multicasts: usize,
     locals: usize,
     columns: u32,
-    /// For a run of broadcasts, whether `[FIFO, causal, total]` order should hold. Senders then also receive
-    /// their own messages. `None` for other runs.
+    /// Set to generate broadcasts, which reach every node including the sender. The flags say whether
+    /// `[FIFO, causal, total]` order should hold. `None` generates ordinary messages.
     broadcast: Option<[bool; 3]>,
 }
 
@@ -167,10 +167,10 @@ fn random_cut(run: &Run, dice: &mut ProblemRng) -> Vec<usize> {
     (0..run.lanes.len()).map(|lane| 1 + dice.below(events_on(run, lane).count())).collect()
 }
 
-/// Generates a run whose messages arrive in random order, or returns `None` if it is not legible.
+/// Generates a run whose messages arrive in random order. Returns `None` if its diagram would not be legible.
 ///
-/// If `is_chained`, the latest receiver sends next and the newest message tends to arrive first. Runs that
-/// violate only causal order are rare otherwise.
+/// `is_chained` encourages causal chains: the node that last received sends next, and the newest message
+/// tends to arrive first. Without this bias, few runs violate causal order alone.
 fn random_run(shape: Shape, is_chained: bool, dice: &mut ProblemRng) -> Option<Run> {
     let mut builder = Builder::new(shape.lanes);
     // The number of receivers of each remaining event (0 for a local event).

@@ -21,18 +21,19 @@ pub struct Operation {
     pub process: usize,
     /// Whether the operation is a write rather than a read.
     pub is_write: bool,
-    /// The value written or returned. In an author's history, this is the number of the write, or 0 for the
-    /// initial value.
+    /// The value written or read. In a history supplied by a problem's author, each value is replaced by the
+    /// number of the write that stored it. The initial value is 0.
     pub value: u32,
     /// The time at which the operation is called.
     pub start: u32,
     /// The time at which the operation returns.
     pub end: u32,
-    /// The author's original names and value, or `None` for a generated operation.
+    /// How the problem's author spelt this operation's process, register and value. `None` if the problem was
+    /// generated.
     pub written: Option<Box<Written>>,
 }
 
-/// The names and value of an operation as its author wrote them.
+/// An operation's process name, register name and value, as spelt by the problem's author.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Written {
     /// The name of the calling process.
@@ -41,7 +42,8 @@ pub struct Written {
     pub register: String,
     /// The value written or read, as text.
     pub value: String,
-    /// Whether the author gave times. If not, the operation's start and end only position it in the picture.
+    /// Whether the problem's author specified start and end times. If not, the operation's times serve only
+    /// to lay out the diagram.
     pub has_times: bool,
 }
 
@@ -51,8 +53,8 @@ pub fn has_times(all: &[Operation]) -> bool {
     all.iter().flat_map(|it| &it.written).all(|it| it.has_times)
 }
 
-/// Creates the task for an author's history. Fails if it is not sequentially consistent and no single read is
-/// the reason.
+/// Creates a consistency task from the given operations. Fails if they violate sequential consistency but the
+/// violation cannot be blamed on a single read.
 pub(super) fn task(all: Vec<Operation>) -> Result<Task, String> {
     let (broken, _) = solve(&all);
     if broken >= 2 && !(0..all.len()).any(|read| refutes(&all, LEVELS[broken - 1], read)) {
@@ -146,11 +148,14 @@ fn chain(all: &[Operation], from: usize, to: usize) -> Option<Vec<usize>> {
     None
 }
 
-/// Finds operations that violate `level` in a way that one sentence can explain. The last of them is a read.
+/// Finds a violation of `level` that is simple enough to explain in one sentence. Returns the indices of its
+/// operations, ending with a read.
 ///
-/// For causal consistency, they form a chain from a write, through a later write, to a read of the old value.
-/// All textbook definitions agree on that case. For other levels, they are two pairs that order two values in
-/// opposite ways, or one pair that ends in a read of the initial 0.
+/// For causal consistency, the violation is a causal chain: a write, a later write, then a read of the old
+/// value. All textbook definitions forbid this.
+///
+/// For other levels, one pair of operations puts value A before B, and another puts B before A. A single pair
+/// is enough if it ends in a read of the initial 0.
 fn simple_violation(all: &[Operation], level: Level) -> Option<Vec<usize>> {
     let every = || (0..all.len()).flat_map(|one| (0..all.len()).map(move |other| [one, other]));
     let differ = || {
@@ -268,10 +273,11 @@ pub(super) fn generate(size: Size, broken: usize, dice: &mut ProblemRng) -> Opti
     (all.iter().all(|it| copies(it) == 1 && is_read(it)) && has_trap(&all, size, broken)).then_some(all)
 }
 
-/// Returns whether a history makes a good problem with `broken` violated levels.
+/// Returns whether a history makes an instructive problem. `broken` is the number of consistency levels that
+/// it must violate.
 ///
-/// If it is linearizable, sorting by start or end time must not give a valid order. Otherwise, it must have a
-/// single, easily explained violation.
+/// A linearizable history must not be solvable by just sorting on start or end time. Any other history must
+/// have a single, easily explained violation.
 fn has_trap(all: &[Operation], size: Size, broken: usize) -> bool {
     let Some(level) = broken.checked_sub(1).map(|weakest| LEVELS[weakest]) else {
         let fails = |key: fn(&Operation) -> u32| {

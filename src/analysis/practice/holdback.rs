@@ -12,7 +12,8 @@ use super::{GradeResult, Mistake, MistakeKind, Size, Task, broadcast, delivery};
 pub(super) struct Replay {
     /// For each event, its process's vector after the event. A message carries the vector of its send.
     pub vectors: Vec<Vec<u32>>,
-    /// The held-back messages as `(own arrival, arrival that releases it)`, in ascending order.
+    /// The messages whose delivery is delayed, as sorted pairs of event indices. The first is the message's
+    /// arrival, and the second is the later arrival that allows its delivery.
     pub waits: Vec<(usize, usize)>,
 }
 
@@ -41,8 +42,8 @@ impl Replay {
         figure.previous(event).map_or_else(|| vec![0; figure.lanes().len()], |it| self.vectors[it].clone())
     }
 
-    /// Returns the first send that the message from `send` depends on and that a process with `vector` has
-    /// not yet delivered.
+    /// Finds the first undelivered dependency of the message sent at event `send`, and returns that
+    /// dependency's send event. `vector` is the receiver's vector clock.
     fn missing(&self, figure: &Figure, send: usize, vector: &[u32]) -> Option<usize> {
         (0..send).filter(|&other| is_send(figure, other)).find(|&other| {
             let lane = figure.lane(other);
@@ -59,7 +60,8 @@ fn until(waits: &[(usize, usize)], arrival: usize) -> Option<usize> {
     waits.iter().find(|wait| wait.0 == arrival).map(|wait| wait.1)
 }
 
-/// Iterates over the arrivals that overtake a message sent in an earlier column.
+/// Iterates over the receive events of messages that overtake another: they are sent later in the diagram,
+/// but arrive first.
 fn overtakers(figure: &Figure) -> impl Iterator<Item = usize> {
     delivery::pairs(figure).into_iter().filter(|pair| pair.overtakes(figure)).map(|pair| pair.receives[0])
 }
@@ -75,8 +77,9 @@ pub(super) fn task(figure: &Figure) -> Result<Task, String> {
     }
 }
 
-/// Returns whether the figure makes a good problem: one message overtakes without having to wait, and another
-/// waits for a different sender's message. Above the small size, one must also wait beyond the next arrival.
+/// Returns whether the diagram makes an instructive problem. One message must overtake another and still be
+/// delivered at once. A second must be held back for a different sender's message. Unless `size` is small,
+/// some message must also stay held back past its node's next arrival.
 pub(super) fn has_trap(figure: &Figure, size: Size) -> bool {
     let waits = Replay::of(figure).waits;
     let sender = |arrival: usize| figure.send_of(arrival).map(|send| figure.lane(send));

@@ -89,11 +89,13 @@ pub struct Mistake {
     pub kind: MistakeKind,
     /// The explanation shown to the learner.
     pub says: String,
-    /// The events at which the mistake occurs. A message is included if both its ends are.
+    /// The indices of the events at which the mistake occurs. To refer to a message, the list holds both its
+    /// send and its receive.
     pub events: Vec<usize>,
     /// The events that support the explanation, such as a causal chain.
     pub evidence: Vec<usize>,
-    /// The worked calculation of the timestamp of the first of `events`. The last row is the result.
+    /// The steps that calculate the timestamp of `events[0]`, shown to the learner as a table. The last row
+    /// is the result.
     pub working: Vec<Row>,
     /// The indices of the timestamp's wrong entries.
     pub entries: Vec<usize>,

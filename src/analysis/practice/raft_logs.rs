@@ -20,8 +20,8 @@ fn majority(logs: &[Vec<u32>]) -> usize {
     logs.len() / 2 + 1
 }
 
-/// Returns the number that identifies a server's log entry in the picture. An `index` of 0 identifies the
-/// server itself.
+/// Returns a unique ID for the drawn log entry `index` of `server`. Entries are numbered from 1, and index 0
+/// stands for the server itself.
 pub const fn log_part(server: usize, index: usize) -> usize {
     index * MAX_SERVERS + server
 }
@@ -77,10 +77,10 @@ fn safe(logs: &[Vec<u32>]) -> Vec<(usize, u32)> {
         .collect()
 }
 
-/// Returns whether `entry` is also safe in all later elections.
+/// Returns whether `entry`, an `(index, term)` that survives the next election, also survives all later ones.
 ///
-/// An interrupted log repair can lower a follower's last term, after which it may vote for a server that
-/// lacks the entry.
+/// It might not, because an interrupted log repair can lower a follower's last term. That follower may then
+/// vote for a server that lacks the entry.
 fn is_settled(logs: &[Vec<u32>], entry: (usize, u32)) -> bool {
     let holders = holders(logs, entry);
     let best_without = servers(logs, |it| !holders.contains(&it)).into_iter().map(|it| rank(&logs[it])).max();
@@ -92,8 +92,8 @@ fn is_settled(logs: &[Vec<u32>], entry: (usize, u32)) -> bool {
     )
 }
 
-/// Creates the task for an author's logs. Fails if an entry that survives the next election could still be
-/// lost later.
+/// Creates a task from the given Raft logs, each a list of terms. Fails if an entry that survives the next
+/// election could still be lost in a later one.
 pub(super) fn task(logs: Vec<Vec<u32>>) -> Result<Task, String> {
     match safe(&logs).pop().filter(|&last| !is_settled(&logs, last)) {
         Some((index, term)) => Err(say!("practice.given.unsettled", index, term)),

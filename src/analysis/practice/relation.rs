@@ -75,8 +75,8 @@ fn misleading(figure: &Figure, pivot: usize) -> impl Iterator<Item = usize> {
         .filter(move |&event| is_misleading(&figure.trace, &figure.causality, id(event), id(pivot)))
 }
 
-/// Parses `ask` as `before e`, `after e` or `concurrent e`. If it is empty, picks the event with the most
-/// misleading relations.
+/// Creates the task described by `ask`: `before e`, `after e` or `concurrent e`, where `e` names an event. If
+/// `ask` is empty, chooses the event whose causal relations are easiest to misjudge.
 pub(super) fn task(figure: &Figure, ask: &str) -> Result<Task, String> {
     if ask.is_empty() {
         let pivot = figure.events().max_by_key(|&pivot| misleading(figure, pivot).count()).unwrap_or(0);
@@ -96,8 +96,8 @@ pub(super) fn key(figure: &Figure, side: Side, pivot: usize) -> Vec<usize> {
     figure.events().filter(|&event| Side::of(figure, event, pivot) == Some(side)).collect()
 }
 
-/// Returns whether two naive strategies both give a wrong answer: going by position, and following only
-/// single messages.
+/// Returns whether the diagram makes an instructive problem about the event `pivot`. Two shortcuts must both
+/// fail: judging causality by position in the diagram, and ignoring chains of several messages.
 pub(super) fn has_trap(figure: &Figure, side: Side, pivot: usize) -> bool {
     let matters = |&event: &usize| side == Side::Concurrent || Side::as_drawn(figure, event, pivot) == side;
     let (concurrent, chained): (Vec<_>, Vec<_>) = misleading(figure, pivot)
@@ -106,8 +106,8 @@ pub(super) fn has_trap(figure: &Figure, side: Side, pivot: usize) -> bool {
     !concurrent.is_empty() && !chained.is_empty() && key(figure, side, pivot).len() > 1
 }
 
-/// Explains why `event` is concurrent with `pivot`, to a learner who answered the question about `side`
-/// wrongly. `drawn` compares their positions on the time axis.
+/// Explains why `event` is concurrent with `pivot`, and classifies the learner's mistake. `side` is the
+/// causal relation that the question asked for. `drawn` compares the two events' positions on the time axis.
 pub fn explain_concurrent(event: &str, pivot: &str, drawn: Ordering, side: Side) -> (MistakeKind, String) {
     match drawn {
         Ordering::Less if side != Side::After => {

@@ -26,7 +26,8 @@ pub fn recorded_cut(run: &Run) -> Vec<usize> {
         .collect()
 }
 
-/// Returns the event at which a process records its state, given one of its marker sends or receives.
+/// Returns the event at which a process records its state for the snapshot. `end` is any event at which that
+/// process sends or receives a marker.
 fn recording(figure: &Figure, end: usize) -> usize {
     events_on(figure.run, figure.lane(end)).find(|&event| handles_marker(figure.run, event)).unwrap_or(end)
 }
@@ -50,7 +51,8 @@ enum Arrival {
     BehindMarker,
 }
 
-/// Returns each application message with its channel's marker and the phase in which it arrives.
+/// Returns `(message, marker on the same channel, timing)` for each application message. The timing says
+/// whether it arrives before, while or after the receiver records that channel.
 fn arrivals<'a>(figure: &Figure<'a>) -> Vec<(&'a Message, &'a Message, Arrival)> {
     let arrival = |message: &'a Message| {
         let marker = *markers(figure, message).first()?;

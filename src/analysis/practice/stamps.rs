@@ -143,8 +143,9 @@ pub(super) fn key(figure: &Figure, clock: Clock) -> Answer {
     )
 }
 
-/// Returns whether the figure makes a good problem, in which neither the receiver's clock nor the message's
-/// alone gives the right results. All numbers must have one digit, so that one key press fills a box.
+/// Returns whether the diagram makes an instructive problem: a learner must get it wrong by always using the
+/// receiver's clock, or always the message's. All timestamp entries must also be single digits, so that each
+/// takes one key press.
 pub(super) fn has_trap(figure: &Figure, clock: Clock, size: Size) -> bool {
     let any = |test: &dyn Fn(Update) -> bool| {
         figure.run.messages.iter().any(|message| test(clock.update(figure, message.to, Some(message.from))))

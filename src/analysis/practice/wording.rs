@@ -24,7 +24,8 @@ impl Kind {
         }
     }
 
-    /// Returns the labels of this kind's three yes-or-no questions, or `None` if it has another form.
+    /// Returns the labels of the three yes-or-no questions in this kind of problem, such as FIFO, causal and
+    /// total order. Returns `None` for kinds without such questions.
     pub fn questions(self) -> Option<[&'static str; 3]> {
         match self {
             Self::Delivery | Self::Broadcast => Some(Order::ALL.map(Order::title)),

@@ -23,7 +23,8 @@ pub struct ComparedRun {
     pub(super) comparison: OnceCell<Comparison>,
     /// The incremental comparison in progress, used for long runs.
     task: Option<ComparisonTask>,
-    /// The selected event, if it has no counterpart in the current run.
+    /// The event that the user selected in this compared run. Set only if the main run has no corresponding
+    /// event.
     pub(super) chosen: Option<EventId>,
     /// Whether this run has yet to catch up with the current run's time.
     pub(super) is_behind: bool,
@@ -72,7 +73,8 @@ impl ComparedRun {
         lightcone_engine::clocks::find(clock).map_or_else(String::new, |clock| (clock.label)(&at.as_clocks()))
     }
 
-    /// Returns the selected event, if it has no counterpart in the current run.
+    /// Returns the event that the user selected in this compared run, but only if the main run has no
+    /// corresponding event.
     pub fn chosen(&self) -> Option<EventId> {
         self.chosen.filter(|event| event.index() < self.trace().len())
     }
@@ -82,8 +84,9 @@ impl ComparedRun {
         self.run.position()
     }
 
-    /// Moves this run towards the current run's time and turn, by at most `max_turns` turns. `held` is the
-    /// action that the current run is about to apply; if this run has it too, it stays unapplied.
+    /// Moves this compared run towards the main run's position `(now, turn)`, advancing at most `max_turns`
+    /// simulation turns. `held` is the recorded action that the main run is about to apply. This run stops
+    /// before applying the same action.
     pub(super) fn keep_up(&mut self, (now, turn): (TrueTime, u64), held: Option<&Action>, max_turns: u32) {
         self.comparison.take();
         self.task = None;
@@ -133,7 +136,7 @@ impl ComparedRun {
     }
 }
 
-/// Rewinds `run` to the last turn that is either earlier than `now`, or at `now` and no later than `turn`.
+/// Rewinds `run` to its last simulation turn whose `(time, turn number)` is at most `(now, turn)`.
 pub(crate) fn rewind(run: &mut Recording, now: TrueTime, turn: u64) {
     let trace = run.engine().trace();
     let (mut low, mut high) = (0, trace.kept_turns());
