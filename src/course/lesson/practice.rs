@@ -8,8 +8,8 @@ use super::Step;
 use super::syntax::block::BlockError;
 use super::syntax::suggestions;
 
-/// The prefix of a step's `exercise` that marks it as a practice problem. [`Step`] cannot gain a field for
-/// this, because users construct it directly.
+/// The prefix of `Step::exercise` that marks a lesson step as a practice problem. A new field in [`Step`]
+/// would be a breaking change, because users construct that struct directly.
 const EXERCISE_PREFIX: &str = "problem ";
 
 const KEYS: [&str; 4] = ["kind", "size", "seed", "ask"];

@@ -75,8 +75,9 @@ pub(super) fn first_difference(one: &str, other: &str) -> u32 {
     one.lines().zip(other.lines()).take_while(|(one, other)| one == other).count() as u32 + 1
 }
 
-/// Returns whether the learner's program `text` preserves the locked parts of the lesson's program: its
-/// header, and everything from its first check function or a traitor's `lie` function onwards.
+/// Returns whether the learner's program `text` preserves the locked parts of the original program, `lesson`.
+/// The header is locked, as is everything from the first check function onwards. If the program has Byzantine
+/// nodes (traitors), its `lie` function counts as a check function.
 pub fn keeps_checks(lesson: &str, text: &str) -> bool {
     let (given, own) = (Code::of(lesson), Code::of(text));
     let has_traitors = sandbox::header(lesson).iter().flatten().any(|(key, _)| key == "traitors");

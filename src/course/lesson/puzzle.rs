@@ -18,8 +18,8 @@ use crate::board::{Board, Budget, Move};
 use crate::scenes::sandbox::turns::Lines;
 use crate::scenes::{RunSpec, sandbox};
 
-/// The prefix of a step's `exercise` that marks it as a puzzle. [`Step`] cannot gain a field for this,
-/// because users construct it directly.
+/// The prefix of `Step::exercise` that marks a lesson step as a puzzle. A new field in [`Step`] would be a
+/// breaking change, because users construct that struct directly.
 const EXERCISE_PREFIX: &str = "puzzle ";
 
 /// The names of the icons available for a puzzle's nodes.
@@ -76,21 +76,23 @@ pub struct PuzzleSpec {
     pub slots: Slots,
     /// The requirements that a fix must meet in addition to passing the program's assertions.
     pub guards: Guards,
-    /// The single round of the puzzle that this step covers. With `None`, the step covers all rounds, and
-    /// only the first is graded.
+    /// The puzzle round that this lesson step plays, such as breaking the program or fixing it. `None` means
+    /// that the step plays all rounds and grades only the first.
     pub round: Option<StepRound>,
     /// Whether the next lesson step is a later round of this puzzle.
     pub has_next_round: bool,
     /// Pairs of a message label pattern and the plain text to display for it. A word in braces matches any
     /// word.
     pub messages: Vec<(String, String)>,
-    /// The outcome's illustration, from [`PICTURES`], or `None` to derive it from the nodes' icons.
+    /// The name of the illustration shown with a game's outcome, from [`PICTURES`]. If `None`, it is chosen
+    /// from the nodes' icons.
     pub picture: Option<&'static str>,
-    /// For each entry of [`Guards::checks`], a part of its assertion's message that identifies it. May be
-    /// empty.
+    /// Fragments of assertion messages, one per entry of [`Guards::checks`]. Each identifies the assertion
+    /// that the entry describes. May be empty.
     pub check_words: Vec<String>,
-    /// Assumptions that a learner's own fix must not make. Each pairs the code fragments that suggest the
-    /// assumption with a plain-text explanation.
+    /// The assumptions that a fix written by the learner must not make, as
+    /// `(code fragments, plain-text explanation)`. Finding the fragments in a fix suggests that it makes the
+    /// assumption.
     pub model: Vec<(Vec<String>, String)>,
 }
 
@@ -99,14 +101,15 @@ pub struct PuzzleSpec {
 pub struct Version {
     /// The program's source code.
     pub text: String,
-    /// The source code with the puzzle's `cause` diff applied, if there is one and it applies.
+    /// A copy of the source that also prints notes about the failure's cause. It is made by applying the
+    /// puzzle's `cause` diff. `None` if that diff is missing or does not apply.
     pub noted: Option<String>,
     /// The sentences that describe the program's behaviour to the player.
     pub rules: Vec<Rule>,
     /// The settings of each node's state panel.
     pub cards: Vec<Card>,
-    /// Pairs of a fragment of an assertion's message and the plain-text headline to show when it fails. An
-    /// empty fragment matches any assertion.
+    /// The headlines to show when an assertion fails, as
+    /// `(fragment of the assertion's message, plain-text headline)`. An empty fragment matches any assertion.
     pub harms: Vec<(String, String)>,
     /// The index in `rules` of the rule responsible for the bug.
     pub guilty: Option<usize>,
@@ -149,28 +152,29 @@ pub struct Card {
 pub struct OfferedFix {
     /// A sentence that describes the fix, as HTML.
     pub sentence: String,
-    /// Whether the author declares that no move sequence makes the fixed program fail. The linter verifies
-    /// this, and the page runs its own search.
+    /// Whether the author declares this fix correct, meaning that no sequence of moves makes it fail. The
+    /// linter verifies the declaration. The web page runs its own search for a failure.
     pub is_sound: bool,
     /// The explanation of why the fix works or fails.
     pub why: String,
-    /// The text that replaces the step's heading while the player attacks this fix. May be empty.
+    /// The heading shown while the player tries to make this fix fail. It replaces the lesson step's heading.
+    /// May be empty.
     pub goal: String,
-    /// The program with this fix applied. `sentence` is appended to its rules, unless the fix adds or rewords
-    /// rules itself.
+    /// The program with this fix applied. Its `rules` describe its behaviour to the player. They gain the
+    /// fix's `sentence`, unless the fix specifies its own new or reworded rules.
     pub version: Version,
     /// The line number of the fix's block in the lesson file.
     pub line: usize,
-    /// The option in each blank of the puzzle's sentence that selects this fix. Empty if the sentence cannot
-    /// produce it.
+    /// The answers that select this fix in the puzzle's fill-in-the-blanks sentence, as one option index per
+    /// blank. Empty if no answers select it.
     pub choice: Vec<usize>,
     /// Whether the fix is unlisted, and reachable only by URL.
     pub is_hidden: bool,
-    /// If not empty, this is the incomplete fix that the player attacks in round 2, and this text introduces
-    /// it.
+    /// The introduction to the puzzle's second round, in which the player makes an incomplete fix (the patch)
+    /// fail. Empty unless this fix is the patch.
     pub patch: String,
-    /// A sentence about what the node that ran the faulty rule could not know. `{node}` stands for its name.
-    /// May be empty.
+    /// A sentence that explains what a node could not have known when it ran the buggy code. `{node}` stands
+    /// for the node's name. May be empty.
     pub unknown: String,
     /// A description of the drawback that this fix has despite being correct. May be empty.
     pub price: String,
@@ -189,7 +193,8 @@ impl PuzzleSpec {
         fix.and_then(|fix| self.fixes.get(fix)).map_or(&self.given, |fix| &fix.version)
     }
 
-    /// Returns the index of the incomplete fix that the player attacks in round 2, if there is one.
+    /// Returns the index in `fixes` of the patch, if there is one. The patch is an incomplete fix, which the
+    /// player must break in the puzzle's second round.
     pub fn patch(&self) -> Option<usize> {
         self.fixes.iter().position(|fix| !fix.patch.is_empty())
     }
@@ -226,8 +231,8 @@ impl Version {
         (0..self.rules.len()).filter(|rule| self.has_run(&self.rules[*rule].quotes, lines)).collect()
     }
 
-    /// Returns whether the code quoted by `mark` was executed. If it quotes none, checks the code of the
-    /// faulty rule instead.
+    /// Returns whether the executed `lines` include code that the annotation `mark` quotes. If `mark` quotes
+    /// no code, looks for the code responsible for the bug instead.
     pub(crate) fn has_run_marked(&self, mark: &Mark, lines: &Lines) -> bool {
         let of_rule = self.guilty.map_or(&[][..], |rule| &self.rules[rule].quotes);
         self.has_run(if mark.quotes.is_empty() { of_rule } else { &mark.quotes }, lines)
@@ -246,8 +251,9 @@ impl Version {
         })
     }
 
-    /// Returns this version with the learner's program `text` substituted. It has a single unnamed rule,
-    /// which covers the new lines and those of the faulty rule.
+    /// Returns a copy of this version whose source is the learner's program `text`. The copy's `rules` hold a
+    /// single entry without a description. That entry covers the learner's new lines and the lines
+    /// responsible for the original bug.
     #[must_use]
     pub fn rewritten(&self, text: &str) -> Self {
         let is_new = |line: &&str| line.contains(char::is_alphanumeric) && !self.text.contains(line);
@@ -265,7 +271,8 @@ impl Version {
         lines.map(|(number, _)| number).collect()
     }
 
-    /// Returns the rules' code fragments that occur on several lines, any of which would highlight the rule.
+    /// Returns the code fragments in `rules` that match more than one source line. They are ambiguous,
+    /// because running any of those lines would highlight the rule's description.
     pub(crate) fn ambiguous_quotes(&self) -> impl Iterator<Item = &String> {
         let quotes = self.rules.iter().flat_map(|rule| &rule.quotes);
         quotes.filter(|quote| self.text.lines().filter(|line| line.contains(quote.as_str())).count() > 1)

@@ -19,7 +19,7 @@ pub struct Reached {
 }
 
 impl Reached {
-    /// Returns the run in the form on which claims and measures are evaluated.
+    /// Returns a view of the run so far, for checking claims and taking measurements.
     pub fn evidence<'a>(&'a self, moment: &'a Moment) -> Evidence<'a> {
         Evidence::new(&self.engine, &moment.run, self.is_over)
     }
@@ -42,8 +42,8 @@ impl Moment {
         self.solution.as_ref().filter(|_| self.shows.iter().any(|fact| matches!(fact, Fact::Mended(_))))
     }
 
-    /// Finds the first conditional (`if`) assertion that the program `text` fails. Returns its index among
-    /// the conditional assertions, and the failing run.
+    /// Tests the program `text` against the step's `if` assertions, each of which specifies its own test run.
+    /// Returns the index of the first that fails, counting only `if` assertions, and its run.
     #[doc(hidden)]
     pub fn refuting_fact(&self, text: &str) -> Option<(usize, RunSpec)> {
         let of_other_runs = self.shows.iter().filter_map(|fact| match fact {
@@ -68,8 +68,8 @@ impl Moment {
 }
 
 impl Until {
-    /// Returns the time of this stopping point in a run that has reached it. For `Until::Time`, it may lie
-    /// between two turns.
+    /// Returns the simulated time at which `reached` met this stopping condition. For `Until::Time`, this is
+    /// the requested time, which may lie between two simulation steps.
     pub(super) fn instant(&self, reached: &Reached) -> TrueTime {
         if let Self::Time(time) = self { *time } else { reached.engine.now() }
     }
@@ -103,8 +103,8 @@ impl Until {
     }
 }
 
-/// Applies the timed interventions that are due, and returns whether anything else is scheduled by the time
-/// `by`.
+/// Returns whether the engine has anything scheduled at or before the time `by`. First applies any recorded
+/// interventions, such as link cuts, that are already due.
 pub(super) fn is_due(engine: &mut Engine, by: TrueTime) -> bool {
     while has_act_due(engine) && engine.follow_tape().is_ok() {}
     engine.next_at().is_some_and(|at| at <= by)
@@ -134,8 +134,9 @@ fn to_event(mut engine: Engine, pick: &Pick) -> Option<Reached> {
     }
 }
 
-/// Runs until `claim` gets the wanted verdict. A check reads the whole trace, so the claim is checked in
-/// large strides, and turn by turn only within the deciding stride.
+/// Runs the simulation until `claim` holds or, if `holds` is false, until it is violated. Checking a claim
+/// reads the whole trace, so this checks once per batch of turns. Only the batch that decides the claim is
+/// repeated turn by turn.
 fn to_verdict(mut engine: Engine, run: &RunSpec, claim: &str, holds: bool) -> Option<Reached> {
     const STRIDE: usize = 64;
     // Checkpoint rarely, because cloning a long run costs as much as several strides.

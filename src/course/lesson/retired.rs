@@ -31,8 +31,8 @@ pub fn moves() -> impl Iterator<Item = (Address, Address)> {
     listed(" => ")
 }
 
-/// Returns the address under which earlier work on a step is stored, if the step has moved or replaces a
-/// retired goal.
+/// Returns the old lesson and step IDs under which a learner's work on this step may be saved. Returns `None`
+/// unless the step has moved or replaces a removed coding task.
 #[doc(hidden)]
 pub fn former_address(lesson: &str, step: &str) -> Option<Address> {
     let moved = || moves().find(|(_, to)| *to == (lesson, step)).map(|(from, _)| from);
@@ -51,15 +51,16 @@ pub struct Retired {
     lesson: &'static str,
     /// The retired step's ID.
     pub id: &'static str,
-    /// The ID of the step that replaces this goal. If that step is also retired, the newest edition of the
-    /// lessons that contains it grades both.
+    /// The ID of the lesson step that replaces this removed task. The replacement may itself have been
+    /// removed. Both are then graded with the newest version (edition) of the lessons that still has the
+    /// replacement.
     pub(super) successor: &'static str,
     /// The header and check functions that an answer's program must keep.
     kept: &'static str,
     /// The assertions that a correct answer must all satisfy.
     facts: &'static [&'static str],
-    /// A text replacement, as (old, new), after which a correct answer must still satisfy one of
-    /// `edited_facts`.
+    /// An `(old, new)` text replacement that grading applies to a copy of the learner's program. The copy
+    /// must satisfy at least one assertion in `edited_facts`.
     edit: (&'static str, &'static str),
     edited_facts: &'static [&'static str],
 }
@@ -103,7 +104,8 @@ impl Retired {
         keeps_checks(self.kept, text)
     }
 
-    /// Returns the modified copy of the program `text` that is also run during grading.
+    /// Returns the learner's program `text` with the replacement `self.edit` applied. Grading runs this copy
+    /// as an extra test.
     pub fn edited(&self, text: &str) -> String {
         text.replace(self.edit.0, self.edit.1)
     }
@@ -116,8 +118,8 @@ impl Retired {
     }
 }
 
-/// Returns whether the conditional assertion `fact` holds for the program `text`. It does not hold if one of
-/// its interventions is impossible.
+/// Returns whether the program `text` satisfies `fact`, an assertion whose `if` clause sets up a test run.
+/// Returns `false` if an intervention in that clause, such as dropping a message, cannot be applied.
 fn shows(text: &str, fact: &str) -> bool {
     RunSpec::of(&sandbox::SCENE).with_program(text).is_ok_and(|run| {
         let fact = Reader::new(&run).fact(fact);

@@ -20,8 +20,9 @@ pub fn marked_with(text: &str, options: Options) -> Vec<Piece<'_>> {
     sanitised(Parser::new_ext(text, options).into_offset_iter().map(|(event, range)| (event, range.start)))
 }
 
-/// Replaces raw HTML with text, images with their descriptions, and links with their text unless they start
-/// with `http://`, `https://` or `#`. `render` checks the `#` links further.
+/// Removes unsafe content from Markdown events. Raw HTML becomes text, and an image becomes its description.
+/// A link becomes plain text unless its target starts with `http://`, `https://` or `#`. `render` checks the
+/// `#` links further.
 fn sanitised<'t>(pieces: impl Iterator<Item = Piece<'t>>) -> Vec<Piece<'t>> {
     let mut links = Vec::new();
     pieces

@@ -13,14 +13,15 @@ use crate::scenes::sandbox::node_count;
 
 const LIST: &str = include_str!("setups.txt");
 
-/// The setting that denotes a fault-free run in [`LIST`].
+/// The setting with which [`LIST`] specifies a fault-free run. It says that the assumption of a reliable
+/// network holds.
 const NO_FAULTS: &str = "reliable = held";
 
-/// Adds the extra test configurations for the goal at `address`, such as `ntp/filter`, as conditional
-/// assertions. Those in `stated` are already in the lesson file, and are skipped.
+/// Adds extra test runs to the coding task at `address`, such as `ntp/filter`. Each is added as an `if`
+/// assertion. Assertions in `stated` are already in the lesson file, and are skipped.
 ///
-/// A teacher's file may use the same IDs with a different program, so a configuration is added only if the
-/// lesson's reference fix passes it.
+/// A teacher's file may use the same IDs with a different program, so a test is added only if the lesson's
+/// reference fix passes it.
 pub(super) fn add(address: &str, stated: &[&str], moment: &mut Moment, staging: &mut Staging) {
     let (Some(solution), Some(demand)) = (moment.own_mend().cloned(), demand(address)) else { return };
     let (reader, engine) = (Reader::new(&solution), solution.start());
@@ -39,7 +40,8 @@ pub(super) fn add(address: &str, stated: &[&str], moment: &mut Moment, staging: 
     }
 }
 
-/// Returns a description of what the goal at `address` requires in all its test configurations.
+/// Describes what the learner's program must achieve in every test run of the coding task at `address`, such
+/// as `ntp/filter`. Used in the feedback for a failed test.
 fn demand(address: &str) -> Option<&'static str> {
     Some(match address {
         "chain/confirm-last" => say!("fix.chain"),

@@ -13,9 +13,11 @@ pub(super) struct StepSource {
     /// The keys of the `run` block, each with its line number.
     pub keys: Vec<(usize, String)>,
     pub facts: Vec<StatedFact>,
-    /// The line number and step ID of the summary's `ends on` key, if present.
+    /// The earlier step whose picture the lesson's summary shows, if any, as
+    /// `(line number of the key, step ID)`.
     pub ends_on: Option<(usize, String)>,
-    /// The line number and table ID of the summary's `board` key, if present.
+    /// The results table (board) that the lesson's summary shows, if any, as
+    /// `(line number of the key, table ID)`.
     pub board: Option<(usize, String)>,
     pub legible: ParsedExtent,
 }
@@ -24,18 +26,20 @@ pub(super) struct StepSource {
 /// reported once.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum ParsedExtent {
-    /// Only the step's event labels can be checked.
+    /// The step's simulation run was not fully parsed, so the linter can check only the step's event labels.
     Labels,
-    /// The step's run and stopping point were parsed, but not the learner's whole task.
+    /// The step's simulation run and stopping point were parsed, but a line that defines the learner's task
+    /// is invalid.
     Run,
-    /// The learner's whole task was parsed. Only lines about the picture and the text may be missing.
+    /// The simulation run and the learner's task were fully parsed. Any invalid lines affect only the step's
+    /// picture or text.
     #[default]
     Task,
 }
 
 impl ParsedExtent {
-    /// Returns how much of a step can still be checked if its `key` line is invalid. A misspelt key counts as
-    /// the most similar valid one.
+    /// Returns how much of a lesson step the linter can still check after discarding an invalid line with
+    /// this `key`. A misspelt key is treated as the most similar valid key.
     pub(super) fn without(key: &str) -> Self {
         let keys = block::keys();
         let word = key.split(' ').next().filter(|it| ["shows", "answer", "caption"].contains(it));
@@ -54,18 +58,21 @@ impl ParsedExtent {
     }
 }
 
-/// An assertion from a `shows` line, with its source text and line number.
+/// An assertion about a step's run, written in the lesson file as `shows: …`. Includes its source text and
+/// line number.
 #[derive(Clone, Debug)]
 pub(super) struct StatedFact {
     pub line: usize,
-    /// For `shows N`, the zero-based index of the answer that is correct if this assertion holds.
+    /// The zero-based index of the multiple-choice answer that is correct if this assertion holds. `None`
+    /// unless the key has an answer number, as in `shows 2`.
     pub choice: Option<usize>,
     pub text: String,
     pub fact: Fact,
 }
 
 impl StepSource {
-    /// Removes an invalid line of the `run` block, and reduces how much of the step counts as parsed.
+    /// Forgets an invalid line of the step's `run` block. Lowers `legible` as needed, so that the linter
+    /// skips the checks that depend on that line.
     pub(super) fn discard_line(&mut self, line: usize) {
         let index = self.keys.iter().position(|it| it.0 == line);
         let key = index.map(|index| self.keys.remove(index).1);
@@ -77,7 +84,7 @@ impl StepSource {
         self.lines(key).next().unwrap_or(self.heading)
     }
 
-    /// Returns the numbers of the visual-aid lines whose key starts with `word`.
+    /// Returns the line numbers at which the step declares a visual aid with the keyword `word`.
     pub(super) fn lines_of_aid(&self, word: &str) -> impl Iterator<Item = usize> {
         self.keys.iter().filter(move |(_, key)| aids::keyword(key) == Some(word)).map(|(line, _)| *line)
     }

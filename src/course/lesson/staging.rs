@@ -31,8 +31,8 @@ pub struct Staging {
     pub cards: Vec<(String, Vec<String>)>,
     /// The highlighted ranges of the step's program, as inclusive 1-based line numbers.
     pub lines: Vec<(u32, u32)>,
-    /// For each answer choice with its own program, the choice's index and the changed lines to highlight
-    /// instead of `lines`.
+    /// The code to highlight for multiple-choice answers that change the program, as
+    /// `(answer index, ranges of changed lines)`. For such an answer, these ranges replace `lines`.
     #[doc(hidden)]
     pub answer_lines: Vec<(usize, Vec<(u32, u32)>)>,
     /// The 1-based line to which the code editor scrolls, if any.
@@ -64,8 +64,8 @@ pub struct Staging {
     pub aids: super::aids::Aids,
     /// The hints for the step's goal, as HTML, in the order in which they are revealed.
     pub hints: Vec<String>,
-    /// For each conditional assertion of a code-fixing goal, the HTML feedback shown if it fails: its
-    /// `otherwise` line, or else the assertion itself.
+    /// The HTML feedback for each test (`if` assertion) of a coding task, shown when that test fails. It
+    /// comes from the test's `otherwise` line, and defaults to the assertion's own text.
     #[doc(hidden)]
     pub otherwise: Vec<String>,
     /// The lines of code that the learner can pick instead of typing a fix.
@@ -81,12 +81,14 @@ pub struct Staging {
     pub has_search: bool,
     /// For a search task, the settings with which the search finds the requested counterexample.
     pub finds: Option<Settings>,
-    /// The name of a multiple-choice parameter (dial) for which a table offers one search per choice.
+    /// The name of a multiple-choice parameter (dial) to compare. If set, the step shows a table that offers
+    /// a counterexample search for each of the parameter's values.
     pub searches: Option<String>,
     /// The manual controls that the step offers: the scene's command names, `timeout`, `crash`, `pause` or
     /// `cut`.
     pub by_hand: Vec<String>,
-    /// The manual control that tapping a node triggers, if the step offers several.
+    /// The manual action, such as `crash`, that the learner triggers by tapping a node. Used when the step
+    /// offers several actions.
     #[doc(hidden)]
     pub tap: Option<String>,
     /// The restricted ranges of the step's sliders and drag handles.
@@ -105,7 +107,8 @@ pub struct Staging {
     #[doc(hidden)]
     pub matrix: Option<super::AnswerMatrix>,
     pub(super) designs: Vec<DesignLine>,
-    /// For a closing summary, the index of the earlier step whose picture it shows in its answered state.
+    /// The index of the earlier step whose picture this step reuses. Set only for a lesson's closing summary.
+    /// The picture appears as it does after that step's question is answered.
     #[doc(hidden)]
     pub ends_on: Option<usize>,
     /// The ID of the results table that a closing summary shows above its picture, if any.
@@ -117,8 +120,9 @@ pub struct Staging {
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct StagedLesson {
-    /// The lesson's ID in URLs, saved progress and messages to a host page. Empty if converted from a bare
-    /// [`Lesson`], which is assumed to belong to the scene on screen.
+    /// The lesson's ID, used in URLs, in saved progress and in messages to an embedding web page. Empty if
+    /// this value was converted from a plain [`Lesson`]. Such a lesson is assumed to belong to the scene on
+    /// screen.
     pub id: &'static str,
     /// The scene that the lesson's steps run unless they name another.
     pub scene: &'static Scene,
@@ -166,8 +170,8 @@ impl StagedLesson {
         self.lesson.steps[index].moment.is_some() || self.figures[index].is_some()
     }
 
-    /// Returns the display settings for a closing summary that reuses the given step's picture, without its
-    /// interactive controls.
+    /// Returns the display settings for a lesson's closing summary, which reuses the picture of step `index`.
+    /// That step's interactive controls are left out.
     pub(super) fn ending_on(&self, index: usize) -> Staging {
         let Staging { cards, is_world, instrument, spotlight, captions, is_true_scale, .. } =
             self.staging[index].clone();
@@ -231,8 +235,8 @@ pub(super) fn card(run: &RunSpec, names: &Names, text: &str) -> Result<(String, 
     Ok((ids[index].clone(), rows))
 }
 
-/// Parses the specification of an instrument (a specialised view). If it has no settings, those that the
-/// scene declares for that kind are used.
+/// Parses the specification of an instrument (a specialised view, such as a log or queue view). If `text`
+/// names only the kind of view, the scene's own settings for that kind are used.
 pub(super) fn instrument(run: &RunSpec, names: &Names, text: &str) -> Result<InstrumentSpec, String> {
     let mut spec: InstrumentSpec = text.parse()?;
     names.resolve_instrument(run, &mut spec);

@@ -17,22 +17,26 @@ const ROWS: [(&str, &str); 4] = [
 /// The `summary` key that names the earlier step whose picture is shown.
 const ENDS_ON: &str = "ends on";
 
-/// The tag that starts the collapsed summary in a step's HTML. Splitting there is safe, because the summary
-/// comes last and authors' HTML is escaped.
+/// The opening tag of the collapsible lesson summary in a step's HTML. Callers can split the HTML at this tag
+/// to separate the summary from the prose. This is safe because the summary comes last and HTML written by
+/// authors is escaped.
 #[doc(hidden)]
 pub const FOLD: &str = "<details";
 
 /// A parsed `summary` block.
 pub(super) struct Summary {
     card: String,
-    /// The zero-based line offset and step ID of the `ends on` key, if present.
+    /// The earlier step whose picture is shown with the summary, if any, as
+    /// `(zero-based line within the block, step ID)`.
     pub ends_on: Option<(usize, String)>,
-    /// The zero-based line offset and table ID of the `board` key, if present.
+    /// The results table (board) shown with the summary, if any, as
+    /// `(zero-based line within the block, table ID)`.
     pub board: Option<(usize, String)>,
 }
 
 impl Summary {
-    /// Returns the step's HTML: `prose` followed by the summary, which is collapsed if `ends on` is set.
+    /// Returns the HTML of `prose` with this summary below it. The summary starts collapsed if it is shown
+    /// with an earlier step's picture (`ends_on`).
     pub(super) fn below(&self, prose: &str) -> String {
         if self.ends_on.is_none() {
             return [prose, &self.card].concat();

@@ -152,8 +152,8 @@ pub fn topics() -> impl Iterator<Item = &'static Topic> {
     PARTS.iter().flat_map(|part| part.topics)
 }
 
-/// The IDs of the core module's lessons, in teaching order. [`PARTS`] has a different order, which determines
-/// the columns of a report.
+/// The IDs of the lessons in the course's core sequence (the module), in teaching order. The columns of a
+/// report follow the order of [`PARTS`] instead.
 const MODULE: &str = "fallacies telemetry thruster code-review stopwatch crossed-letters clock-sync last-write-wins \
                       antarctica two-questions vendor constellation";
 
@@ -267,8 +267,8 @@ impl Topic {
         path_lessons().any(|topic| topic == self)
     }
 
-    /// Returns the recap to show after this lesson. Only the last lesson that a recap covers and the core
-    /// module's closing lesson have one.
+    /// Returns the summary page (recap) to show after this lesson, if any. Each recap follows the last lesson
+    /// that it covers. The final recap follows the lesson `ENDING`.
     pub fn recap(&self) -> Option<Recap> {
         let of_part = || Recap::all().find(|recap| recap.topics().last() == Some(&self));
         if *self == ENDING { Some(Recap::ENDING) } else { of_part() }
@@ -284,8 +284,9 @@ impl Topic {
         self.contents().skip(1)
     }
 
-    /// Returns the icon and widget that illustrate the lesson's tile. Challenges and some lessons have them.
-    /// They show an early state, so as not to give away the lesson's outcome.
+    /// Returns the illustration for the lesson's tile, as a node icon and a small display of node state. Only
+    /// challenges and some other lessons have one. The state is from early in the run, so that it does not
+    /// reveal the outcome.
     pub fn emblem(&self) -> Option<(Icon, Widget)> {
         let key = |text: &str, colour| Some(Item::new(text).coloured(colour));
         Some(match self.id {

@@ -35,7 +35,8 @@ pub struct Goal {
     pub demand: Demand,
     /// The goal's condition, as a Rust expression over the variable `nodes`.
     pub condition: String,
-    /// For [`Demand::Never`], an expression that must have been true before `condition` is checked.
+    /// An optional trigger expression for a [`Demand::Never`] goal. `condition` is checked only once this
+    /// expression has been true.
     pub after: Option<String>,
     /// The indices of the nodes whose handlers are disabled while this goal is checked.
     pub without: Vec<usize>,
@@ -66,7 +67,8 @@ pub enum Demand {
 }
 
 impl Demand {
-    /// Returns whether a single run can satisfy this requirement. Otherwise a single run can refute it.
+    /// Returns `true` if one example run proves this requirement. Returns `false` if the requirement applies
+    /// to all runs, so that one counterexample refutes it.
     pub fn needs_one_run(self) -> bool {
         matches!(self, Self::Reach | Self::End)
     }
@@ -164,8 +166,8 @@ impl PuzzleSpec {
         Ok(())
     }
 
-    /// Parses a `cheat` block, which holds a bogus fix that must be rejected. Its `say` line is only a
-    /// comment.
+    /// Parses a `cheat` block, which holds a bogus fix that the puzzle must reject. The block may have a
+    /// `say:` line as a comment, which is ignored.
     pub(in crate::lesson) fn add_cheat(&mut self, block: &str, line: usize) -> Result<(), BlockError> {
         let (keys, text, _) = keys_and_diff(block, &self.given.text)?;
         each_key(&keys.join("\n"), &mut |key, _| {

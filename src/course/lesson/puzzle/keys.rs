@@ -158,8 +158,8 @@ impl PuzzleSpec {
         })
     }
 
-    /// Checks that every way to fill in the puzzle's `slots` sentence has a fix. `block` is the text of the
-    /// `puzzle` block.
+    /// Checks that a fix is defined for every way to complete the puzzle's fill-in-the-blanks sentence
+    /// (`slots`). `block` is the text of the `puzzle` block, used to locate the error.
     pub(in crate::lesson) fn check_slots(&self, block: &str) -> Result<(), BlockError> {
         let is_open =
             |choice: &Vec<usize>| self.has_slots() && self.fixes.iter().all(|fix| fix.choice != *choice);
@@ -292,8 +292,8 @@ impl Version {
     }
 }
 
-/// Parses a block of keys followed by a diff. Returns the key lines, the program `given` with the diff
-/// applied, and the positions of the added lines.
+/// Parses a block that consists of `key: value` lines, a blank line and a diff against the program `given`.
+/// Returns `(key lines, patched program, ranges of added lines)`.
 pub(super) fn keys_and_diff<'b>(
     block: &'b str,
     given: &str,

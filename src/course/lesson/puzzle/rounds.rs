@@ -60,7 +60,9 @@ impl PuzzleSpec {
         self.patch().filter(|_| self.round == Some(StepRound::Patch))
     }
 
-    /// Derives the puzzle for the next step, which covers `round`. `goal` is the current step's heading.
+    /// Returns a copy of this puzzle for the next lesson step, which plays `round`, and sets
+    /// `self.has_next_round`. `goal` is the current step's heading. It is reused if the next round asks the
+    /// player to break a fix that has no heading.
     pub(in crate::lesson) fn continued(
         &mut self,
         round: StepRound,

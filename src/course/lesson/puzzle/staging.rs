@@ -11,27 +11,28 @@ pub struct Band {
     pub node: usize,
     /// The label of the state row that supplies the value.
     pub row: String,
-    /// The band's text template, in which the row's label in braces stands for the value.
+    /// The template for the text drawn along the node's timeline, such as `vote for {voted}`. The braces
+    /// contain the label in `row`, and are replaced by the current value.
     words: String,
-    /// A value for which no band is drawn. May be empty.
+    /// A state value, such as `nobody`, for which nothing is drawn along the node's timeline. May be empty.
     except: String,
 }
 
-/// An annotation on one move of a game in which a fix fails. By default it is on the last move that ran the
-/// faulty rule.
+/// An annotation on one of the moves that made a fix fail. By default, it is attached to the last move that
+/// ran the code responsible for the bug.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Mark {
     /// The index of the node that must have made the annotated move, or `None` for any node.
     pub node: Option<usize>,
     /// The annotation's plain text. May be empty.
     pub words: String,
-    /// Code fragments, at least one of which the annotated move must have executed.
+    /// Code fragments that select the move to annotate. The move must have executed at least one of them.
     pub(super) quotes: Vec<String>,
 }
 
 impl Band {
-    /// Returns the band's text for `value`, or `None` if the value is empty, false, zero or excluded. For
-    /// `true`, the text is the row's label.
+    /// Returns the text to draw along the node's timeline for the state value `value`. For `true`, this is
+    /// the value's label (`row`). Returns `None` if `value` is empty, `false`, `0` or equal to `except`.
     pub fn text(&self, value: &str) -> Option<String> {
         match value {
             "" | "false" | "0" => None,
@@ -49,8 +50,9 @@ fn braces(text: &str) -> Option<(&str, &str, &str)> {
 }
 
 impl Version {
-    /// Parses a `band` value such as `Vega, Lyra = vote for {voted} except nobody`. If nothing follows the
-    /// `=`, the nodes' bands are removed.
+    /// Parses a `band` line, which chooses a state value to draw along some nodes' timelines. An example is
+    /// `Vega, Lyra = vote for {voted} except nobody`. If nothing follows the `=`, nothing is drawn for those
+    /// nodes.
     pub(super) fn set_bands(&mut self, value: &str, nodes: &[String]) -> Result<(), String> {
         const FORM: &str =
             "write node names, `=` and a text template with a card row in braces, as in `Bank = key {keys}`";
@@ -76,8 +78,9 @@ impl Version {
         Ok(Mark { node, words: words.to_owned(), quotes })
     }
 
-    /// Chooses the values to draw for a learner's own fix. Each node's band shows the first state row in
-    /// `added` whose value changes on that node.
+    /// Chooses the state value to draw along each node's timeline, for a fix written by the learner. `added`
+    /// lists the labels of the candidate values. Each node gets the first label for which
+    /// `has_changed(node, label)` is true.
     pub fn band_first_change(&mut self, added: &[String], has_changed: &dyn Fn(usize, &str) -> bool) {
         for node in 0..self.cards.len() {
             if let Some(row) = added.iter().find(|row| has_changed(node, row)) {
