@@ -99,7 +99,7 @@ pub struct Playground {
     speed: u64,
     opened: Option<OpenOrder>,
     topic: Topic,
-    /// How long the caption has shown its current topic with the same outcome, in real time.
+    /// Real time since the caption last changed its topic, or since the order it describes changed outcome.
     topic_age: Duration,
     is_touched: bool,
     /// The remaining real-time budget for fast-forwarding.
@@ -262,8 +262,8 @@ impl Playground {
         self.renew_topic();
     }
 
-    /// Handles a switch change during the scored day. Defences apply to the whole day, so changing one
-    /// restarts it.
+    /// Handles a switch change during the final, scored challenge (the "day"). Changing a defence restarts
+    /// the challenge, because defences apply to the whole run.
     fn choose(&mut self, flip: Flip) {
         let mut switches = self.ledger().switches();
         switches.apply(flip);

@@ -55,7 +55,7 @@ pub enum Pace {
     Playing(TrueTime),
     /// Running as fast as possible until a condition is met.
     Until(Until),
-    /// Playing according to an event-paced plan, as lessons do.
+    /// Playing at a pace that follows the run's events instead of a fixed speed. Used by lessons.
     Planned(Playing),
     /// Seeking as fast as possible to a distant position.
     Towards(Journey),

@@ -19,8 +19,8 @@ pub use self::attempt::{Attempt, Feedback};
 pub use self::picture::{paper, paper_without_boxes};
 pub use self::working::working_box;
 
-/// Appends to `text` an explanation of why FIFO and total order do not imply causal order, if the problem's
-/// answer is such a case.
+/// Returns `text`, with an extra remark if the problem's solution has FIFO and total order but not causal
+/// order. The remark explains how that is possible.
 pub fn with_remark(problem: &Problem, text: &str) -> String {
     let is_needed = match problem.task {
         Task::Construct(property) => property == Property::TotalNotCausal,
@@ -32,8 +32,8 @@ pub fn with_remark(problem: &Problem, text: &str) -> String {
     if is_needed { format!("{text} {}", say!("practice.delivery.no-broadcast")) } else { text.to_owned() }
 }
 
-/// Returns the seed for a graded problem. A construction problem's seed selects its task, so it is mapped to
-/// tasks whose difficulty matches `size`.
+/// Returns the seed to use for a graded problem. For `Kind::Construct`, the seed selects the task, so it is
+/// mapped to a task whose difficulty matches `size`. Other kinds use `seed` unchanged.
 pub(crate) fn graded_seed(kind: Kind, size: Size, seed: u64) -> u64 {
     match (kind, size) {
         (Kind::Construct, Size::Small) => 1 + seed % 3,

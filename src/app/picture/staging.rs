@@ -14,10 +14,11 @@ use crate::{Axis, Model, Panel, Phase};
 
 /// Maximum number of events simulated ahead for layout. A longer run is drawn with a linear time axis.
 pub(crate) const MAX_PREVIEWED: usize = 4_000;
-/// Maximum number of times a run is halved to find a prefix with few enough events for a stretched time
-/// scale.
+/// Maximum number of attempts to fit a non-linear (stretched) time axis to the start of a long run. Each
+/// attempt uses half as many events as the previous one.
 const MAX_HALVINGS: usize = 5;
-/// Fraction of the time window over which the highlight on a changed card row fades.
+/// How long a changed value in a node's state panel stays highlighted, as a fraction of the visible time
+/// window.
 const FADE: f64 = 0.12;
 
 impl Model {
@@ -41,8 +42,8 @@ impl Model {
     }
 }
 
-/// Returns the node cards of `engine` at time `at`, with the rows that the step selects and without the parts
-/// that it hides.
+/// Returns the nodes' state panels (cards) for `engine` at time `at`. The current lesson step determines
+/// which rows are shown and which parts are hidden.
 pub(crate) fn picking<'a>(model: &Model, engine: &'a Engine, at: TrueTime) -> Staging<'a> {
     let cards = cast::of(model);
     let own = cast::rows(&cards, engine.trace());
@@ -56,25 +57,29 @@ pub(crate) fn picking<'a>(model: &Model, engine: &'a Engine, at: TrueTime) -> St
     staging
 }
 
-/// The cache key of the stretched time scale.
+/// The cache key of the diagram's non-linear (stretched) time scale.
 ///
-/// It omits the tape, so dropping a message keeps the scale unless the consequences would be too cramped.
-/// With manual controls and in beats, it includes the tape's length.
+/// The learner's recorded actions are not part of the key, so dropping a message keeps the scale unless the
+/// result would be too cramped. Their count is included if the run is controlled manually or narrated tap by
+/// tap (in beats).
 type ScaleKey = (String, Seed, Settings, Vec<NodeId>, Vec<String>, Option<(Window, usize, usize)>);
 
-/// The cache key for node cards: the time, the step index, and whether the step selects the rows.
+/// The cache key for the nodes' state panels: (time, index of the lesson step, whether that step chooses
+/// which rows are shown).
 type CardsKey = (TrueTime, usize, bool);
 
 /// Caches a model's time scale and card state between frames.
 #[derive(Default)]
 pub struct StagingCache {
     scale: Option<(ScaleKey, Option<Folds>)>,
-    /// The tape for which the cached time scale was last checked.
+    /// The run's recorded actions when the cached time scale was last checked. Used to detect that the
+    /// learner has changed the run.
     tape: Tape,
-    /// If the run has too many events for a stretched scale, the end time of a prefix that can be stretched,
-    /// and its scale.
+    /// A fallback time scale that covers only the start of the run, as (end time, scale). Set if the whole
+    /// run has too many events for a non-linear scale.
     beginning: Option<(f64, Folds)>,
-    /// A run, and each node and time at which a flame counter increased in it.
+    /// The cached positions of flame icons, with the run they were computed for. Each position is a node and
+    /// a time at which that node's flame counter increased.
     flames: Option<(RunSpec, Vec<(NodeId, TrueTime)>)>,
     /// Each card's rows as last shown, as (label, widget, time of the last change).
     rows: Vec<Vec<(String, Widget, Option<TrueTime>)>>,
@@ -149,7 +154,8 @@ impl StagingCache {
         self.earlier.as_ref().map(|(_, _, cards)| cards.clone()).unwrap_or_default()
     }
 
-    /// Returns the stretched time scale for the step's window, or for the whole run in the Lab.
+    /// Returns the non-linear (stretched) scale for the diagram's time axis. It covers the lesson step's time
+    /// window or, in the Lab, the whole run.
     fn scale(&mut self, model: &Model, view: &View) -> Option<Folds> {
         let frame =
             model.frame().or_else(|| camera::frame(model).filter(|_| view.window == camera::window(model)));
@@ -221,7 +227,8 @@ impl StagingCache {
         self.flames.as_ref().map(|(_, found)| found.clone()).unwrap_or_default()
     }
 
-    /// Highlights card rows that changed as the run advanced. The highlights fade as simulation time passes.
+    /// Highlights recently changed rows in the nodes' state panels. The highlights fade as simulation time
+    /// passes.
     fn light(&mut self, staging: &mut Staging<'_>, now: TrueTime, view: &View) {
         if now < std::mem::replace(&mut self.shown, now) {
             self.rows.clear();
@@ -260,8 +267,8 @@ fn squeezes(scale: &Folds, better: &Folds, trace: &Trace) -> bool {
     trace.message_ids().filter_map(flight).any(|it| 3.0 * scale.length(it) < better.length(it))
 }
 
-/// Finds a prefix of the trace that can be stretched, trying half of the events, then a quarter and so on.
-/// Returns its end time and scale.
+/// Fits a non-linear (stretched) time scale to the start of a long trace. Tries the first half of the events,
+/// then the first quarter and so on. Returns the end time of that prefix and its scale.
 fn stretchable_prefix(trace: &Trace, view: &View) -> Option<(f64, Folds)> {
     (1..=MAX_HALVINGS).find_map(|halvings| {
         let end = trace.at(trace.events().nth(trace.len() >> halvings)?).0 as f64;

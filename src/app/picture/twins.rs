@@ -128,8 +128,10 @@ impl PictureCache {
     }
 }
 
-/// Returns the failures to mark in the comparison run: the step's `harm` events, or else claim violations
-/// once the step is answered.
+/// Returns the failures to mark in the run that a lesson step shows for comparison.
+///
+/// These are the events named by the step's `harm` directives. If there are none, violated correctness claims
+/// are marked once the learner has answered.
 fn breaches(model: &Model, run: &Evidence<'_>) -> Vec<Broken> {
     let harms = super::view::harms(model, run.trace());
     if !harms.is_empty() || model.is_asking() || model.is_advancing() {

@@ -85,10 +85,11 @@ impl Model {
         view
     }
 
-    /// Returns the claim violations and other events to mark in the picture.
+    /// Returns the events to mark in the picture, such as violations of the scene's correctness claims.
     ///
-    /// While a lesson plays, only its `harm` events are marked. Violations are hidden while a question is
-    /// open, since they would reveal the answer, except for a claim that the step asks the learner to fix.
+    /// While a lesson plays, only events named by its `harm` directives are marked. Violations are hidden
+    /// while a question is open, since they would reveal the answer. The exception is a claim that the
+    /// learner is asked to fix.
     pub fn broken(&self) -> Vec<Broken> {
         if !Subject::of(self).can_run() || self.is_advancing() && !claims::is_playing(self) {
             return harms(self, self.trace());
@@ -117,8 +118,8 @@ impl Model {
         all
     }
 
-    /// Returns the events that an answered step marks with rings. Empty if the run differs from the one that
-    /// their labels were written for.
+    /// Returns the events to circle and label once the learner has answered the lesson step. The labels were
+    /// written for one particular run, so the result is empty for any other run.
     fn ringed(&self) -> Vec<Broken> {
         let is_told = continued::pictures_step(self) && !is_unanswered(self);
         let Some(moment) = self.pictured_moment().filter(|it| is_told && !it.look.rings.is_empty()) else {
@@ -212,7 +213,8 @@ pub(crate) fn hides_line_numbers(model: &Model) -> bool {
         || super::cast::is_in_lab(model)
 }
 
-/// Returns failure marks for the events in the step's `harm` lines that have happened so far.
+/// Returns a failure mark for each event that the lesson step names in a `harm` directive. Events that have
+/// not happened yet are skipped.
 pub(super) fn harms(model: &Model, trace: &lightcone_engine::sim::Trace) -> Vec<Broken> {
     let guide = model.guide();
     let is_open = guide.asks() && guide.phase == Phase::Asked;
@@ -233,8 +235,8 @@ pub(super) fn harms(model: &Model, trace: &lightcone_engine::sim::Trace) -> Vec<
         .collect()
 }
 
-/// Returns a run's acts for comparison, ignoring their timing and the length of delays, which a drag never
-/// matches exactly.
+/// Returns the actions taken in `run`, normalised so that two runs can be compared. Timing and delay lengths
+/// are removed, because a learner cannot reproduce them exactly by dragging.
 fn normalised_acts(run: &RunSpec) -> Vec<Act> {
     let plain = |action: &Action| match &action.act {
         Act::Delay(name, _) => Act::Delay(*name, Duration::ZERO),

@@ -9,7 +9,8 @@ use crate::lab::{claims, continued};
 use crate::subject::Subject;
 use crate::{Model, Pace, Selection, ViewAs, screen, shop_world};
 
-/// A picture narrower than `NARROW` pixels has space for the rows of at most `MAX_NARROW_CARDS` cards.
+/// Width in pixels below which a picture counts as narrow. A narrow picture can show the state of at most
+/// `MAX_NARROW_CARDS` nodes.
 const NARROW: f64 = 480.0;
 const MAX_NARROW_CARDS: usize = 5;
 
@@ -111,7 +112,8 @@ pub(crate) fn has_landed(packet: &InFlight, ahead: Duration) -> bool {
     packet.is_last_hop && packet.held_by.is_none() && packet.remaining < ahead
 }
 
-/// Advances a packet's drawn position by `ahead`, the time since the last turn.
+/// Moves a packet along its link, so that it is animated smoothly between engine steps. `ahead` is the time
+/// since the last step.
 fn glide(packet: &mut InFlight, ahead: Duration) {
     let (left, passed) = (packet.remaining.0, ahead.0.min(packet.remaining.0));
     let rest = u128::from(1_000_u16.saturating_sub(packet.progress));

@@ -23,7 +23,7 @@ const READING_TIME: Duration = Duration::secs(5);
 
 /// Maximum caption length, in characters, that fits on a phone.
 const MAX_CHARS: usize = 105;
-/// Simulation time after which a lost message is seen to fall, measured from its send.
+/// Simulation time between sending a lost message and showing its loss on screen.
 pub(super) const FALL: Duration = Duration::millis(400);
 
 /// How well the shop is doing, from best to worst. Sets the caption's colour and the customer's face.
@@ -67,13 +67,14 @@ pub(super) enum Topic {
     Order(u32),
     /// The order and event that the visitor has just stepped to.
     Event(u32, EventId),
-    /// A streak of served orders that completed a dare: the first, the last, and optionally one that the
-    /// idempotency key saved.
+    /// A series of successful orders that completed a challenge (dare). Holds the numbers of the first order,
+    /// the last order and, if there is one, an order in which the idempotency key prevented a double charge.
     Streak(u32, u32, Option<u32>),
 }
 
 impl Topic {
-    /// Chooses the earliest recent order with the worst outcome, or the summary if no order is notable.
+    /// Chooses the recent order with the worst outcome as the caption's topic, preferring the earliest in a
+    /// tie. Falls back to a summary if no order is notable.
     pub(super) fn latest(round: &Round) -> Self {
         let ledger = round.ledger();
         let orders = orders_since_last_flip(ledger);
@@ -94,14 +95,15 @@ impl Topic {
         worst.map_or(Self::Summary, |order| Self::Order(order.number))
     }
 
-    /// Returns whether the idempotency key will save this topic's order. Looks ahead, so that the order is
-    /// focused before its retry reaches the bank.
+    /// Returns whether the idempotency key will prevent a double charge for this topic's customer order.
+    /// Looks ahead in the simulation, so that the order can be highlighted before its retry reaches the bank.
     fn ends_saved(self, round: &Round) -> bool {
         let ledger = round.preview().1;
         self.order().and_then(|number| saved::cause(ledger, find_order(ledger, number)?)).is_some()
     }
 
-    /// Returns a topic for the orders that have just completed `dare`.
+    /// Returns a caption topic that points out the customer orders with which the challenge `dare` was just
+    /// completed.
     pub(super) fn proof(dare: Dare, ledger: &Ledger) -> Option<Self> {
         let outcome = match dare {
             Dare::PayForNothing => Outcome::NoGoods,
@@ -219,7 +221,8 @@ fn newly_enabled_defence(ledger: &Ledger) -> Option<&'static str> {
     }
 }
 
-/// Adds the effect of the newly enabled defence to the explanation of a failed or costly order.
+/// Returns the explanation `why` as caption text. For a failed or costly order, it may add whether the newly
+/// enabled defence helped.
 fn with_verdict(round: &Round, order: &Order, why: &Explanation) -> String {
     let verdict = || {
         let name = newly_enabled_defence(round.ledger()).filter(|_| mood(round, order) > Mood::Neutral)?;
@@ -240,7 +243,8 @@ fn with_verdict(round: &Round, order: &Order, why: &Explanation) -> String {
     verdict().filter(|text| text.chars().count() <= MAX_CHARS).unwrap_or_else(|| why.sentence.clone())
 }
 
-/// Describes whether a series of on-time orders is due to the newly enabled defence.
+/// Returns a caption that says whether the newly enabled defence helped the recent orders or was unnecessary.
+/// Returns `None` if there is no such defence or its effect is unclear.
 fn verdict_on_all(round: &Round, sentence: &str) -> Option<String> {
     let name = newly_enabled_defence(round.ledger())?;
     let compared: Vec<_> = comparisons(round).collect();

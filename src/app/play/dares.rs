@@ -6,7 +6,8 @@ use lightcone_words::say;
 use super::tally::{is_harmed, orders_since_last_flip};
 use super::{day, labels, saved};
 
-/// The index and ID of the last dare, the scored day, which follows the scene's own dares.
+/// The index and ID of the final challenge (dare), in which a day of orders is scored. It comes after those
+/// in `Dare::ALL`.
 const DAY: (usize, &str) = (Dare::ALL.len(), "best-day");
 
 /// The visitor's progress in the dares, the playground's short tasks.
@@ -70,7 +71,8 @@ impl Dares {
         self.met.join(" ")
     }
 
-    /// Merges in another browser's dares and scores, and advances if that completes the current dare.
+    /// Merges in the completed challenges (dares) and scores saved by another browser. Moves on to the next
+    /// challenge if the merge completes the current one.
     pub(super) fn merge(&mut self, stored: &str) {
         let was_open = !self.is_met(self.shown);
         for id in stored.split_whitespace() {
@@ -108,8 +110,9 @@ impl Dares {
 
     /// Returns whether the caption may suggest a defence against `outcome`.
     ///
-    /// It may once two combinations of defences have failed, or when no dare is left to spoil. It never does
-    /// if the selected dare asks for or accepts that outcome.
+    /// A suggestion could spoil a challenge (dare). It is therefore withheld until two combinations of
+    /// defences have failed or no challenge is left to spoil. It is always withheld if the selected challenge
+    /// asks for or accepts `outcome`.
     pub(super) fn names_fix_for(&self, outcome: Option<Outcome>) -> bool {
         let leads_away = match self.pursued() {
             Some(Dare::PayTwice) => true,
@@ -148,8 +151,8 @@ impl Dares {
         })
     }
 
-    /// Explains why a dare that needs consecutive orders is stuck one short, or what it counts after a retry
-    /// storm.
+    /// Returns a hint about what the current challenge (dare) still needs when its streak of orders is one
+    /// short. For the retry storm challenge, the hint explains what is counted.
     pub(super) fn last_step(&self, ledger: &Ledger) -> Option<String> {
         let dare = self.open()?;
         let (fault, lack) = match dare {
@@ -177,8 +180,8 @@ impl Dares {
         Some(say!("playground.dare-waits", number))
     }
 
-    /// Describes the progress in the message loss dare, if the switches are right and the visitor only has to
-    /// wait.
+    /// Returns a progress message for the challenge of surviving message loss. Returns `None` unless the
+    /// switches are already correct, so that the visitor only has to wait.
     pub(super) fn under_way(&self, ledger: &Ledger) -> Option<String> {
         let (dare, switches) = (self.open().filter(|&dare| dare == Dare::SurviveLoss)?, ledger.switches());
         let is_only_lossy = FALLACIES.iter().all(|&fault| switches.is_broken(fault) == (fault == "reliable"));
@@ -219,7 +222,8 @@ impl Dares {
         self.show(DAY.0);
     }
 
-    /// Checks the current dare against `ledger`, and returns it if it has just been completed.
+    /// Checks whether the orders in `ledger` complete the current challenge (dare). Returns the challenge if
+    /// it is newly completed.
     pub(super) fn judge(&mut self, ledger: &Ledger) -> Option<Dare> {
         let defences = ledger.switches().defences;
         let is_new = self.failures.len() < 2 && !self.failures.contains(&defences);

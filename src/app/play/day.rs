@@ -72,8 +72,8 @@ pub(super) fn score(ledger: &Ledger) -> i32 {
 }
 
 impl Day {
-    /// Returns the text that asks to beat a friend's score, unless the final `score` has already met that
-    /// challenge.
+    /// Returns the prompt to beat the score from a friend's link. Returns `None` if there is no such score,
+    /// or if the visitor's final `score` is already high enough.
     pub(super) fn challenge(self, score: Option<i32>) -> Option<String> {
         Some(match self.to_beat.filter(|&friend| score < Some(BEST.min(friend + 1)))? {
             BEST => say!("playground.day.match", friend = BEST),

@@ -7,13 +7,15 @@ use lightcone_engine::base::Duration;
 use super::round::PREVIEW;
 use super::{PACE, Playground};
 
-/// Real time after a switch change within which fast-forwarding reaches the order that completes the dare.
+/// Maximum real time spent fast-forwarding after a switch change. Fast-forwarding skips ahead to the customer
+/// order that completes the current challenge.
 pub(super) const FAST_FORWARD_BUDGET: Duration = Duration::secs(8);
-/// Duration of the final part of the awaited order that plays at normal speed. It covers a whole order on
-/// which the customer gives up.
+/// How long before the end of the target order fast-forwarding stops, so that the visitor can watch it. This
+/// is long enough to show a whole order in which the customer gives up.
 const WATCHED: Duration = Duration::secs(4);
 
-/// Returns whether, with these switches, a single order will eventually complete `dare`.
+/// Returns whether the visitor only has to wait to complete the challenge `dare` with these switches. Applies
+/// only to challenges that need a single suitable order.
 fn will_complete(dare: Dare, switches: Switches) -> bool {
     let breaks = |faults: &[&str]| faults.iter().any(|fault| switches.is_broken(fault));
     let retries = switches.has(Defence::Retry) && !switches.has(Defence::Key);
@@ -46,7 +48,8 @@ impl Playground {
         Duration(real.0 * PACE / 100 * self.speed / 100)
     }
 
-    /// Converts elapsed real time to simulation time, and deducts it from the fast-forward budget.
+    /// Returns how much simulation time passes during the real time `real`, including any fast-forwarding.
+    /// Deducts `real` from the time left for fast-forwarding.
     pub(super) fn spend(&mut self, real: Duration) -> Duration {
         let hurried = real.min(self.hurry);
         let passed = match self.to_skip() {

@@ -74,10 +74,11 @@ fn latest_loss(round: &Round, number: u32) -> Option<MessageId> {
     round.ledger().parcels(order).rfind(|(_, parcel)| parcel.loss.is_some()).map(|(id, _)| id)
 }
 
-/// Chooses the attempts that explain an order's outcome.
+/// Chooses which attempts at an order to draw, so that the diagram explains its outcome.
 ///
-/// In order of priority, these are the attempt of the `named` message, those with a repeated or wrongful
-/// charge, the one that ended the order, one that the idempotency key stopped, and the first.
+/// The attempt that contains the `named` message has the highest priority. Next come attempts with a repeated
+/// or wrongful charge, the attempt that ended the order, an attempt blocked by the idempotency key, and the
+/// first attempt.
 fn decisive_tries(trace: &Trace, ledger: &Ledger, order: &Order, named: Option<MessageId>) -> Vec<u8> {
     let stopped = saved::stopped_charge(ledger, order);
     let charge =
@@ -107,7 +108,8 @@ fn buys<'a>(trace: &'a Trace, order: &'a Order) -> impl Iterator<Item = MessageI
     order.messages.iter().copied().filter(|&id| trace.sender(id) == ANN)
 }
 
-/// Returns a note for each sequence of hidden attempts, which counts those made so far.
+/// Returns notes that stand in for the attempts omitted from an order's diagram. Consecutive omitted attempts
+/// share a note, which says how many have been made so far.
 fn folds(round: &Round, order: &Order, is_drawn: &dyn Fn(MessageId) -> bool) -> Vec<Note> {
     let trace = round.preview().0;
     let fold = |row: &[MessageId]| {
@@ -150,8 +152,8 @@ fn message(trace: &Trace, ledger: &Ledger, id: MessageId) -> Option<Message> {
     Some(Message { sent, to: trace.receiver(id), end, label: label(parcel), tone })
 }
 
-/// Returns arrows for the attacker's eavesdropping on an order's charges, so that the attack has a visible
-/// cause.
+/// Returns arrows that show the attacker overhearing an order's payment messages. Without them, the attack
+/// would have no visible cause.
 fn overheard(trace: &Trace, order: &Order) -> Vec<Message> {
     let mut sends = order.messages.iter().filter_map(|&message| trace.sent(message));
     let attack = sends.find(|&sent| trace.node(sent) > BANK).map(|sent| trace.label_word(sent));

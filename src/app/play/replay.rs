@@ -16,7 +16,7 @@ pub(super) enum Effect {
     Better,
     Same,
     Worse,
-    /// The outcome differed, but by chance or in an equally bad way.
+    /// The outcome changed, but either chance could explain the change or both outcomes are equally bad.
     Unclear,
 }
 
@@ -26,7 +26,8 @@ pub(super) struct Comparison {
     pub outcomes: [Outcome; 2],
     pub cents: [u64; 2],
     pub effect: Effect,
-    /// Whether the result differed but the order also suffered different random losses or attacks.
+    /// Whether chance could explain a difference between the two runs, because the order met different random
+    /// losses or attacks in each.
     pub is_luck: bool,
 }
 
@@ -59,8 +60,8 @@ impl Comparison {
 
 /// Returns whether an order suffers the same losses and attacks in both runs.
 ///
-/// Random draws depend on a message's index on its link, so a switch that adds or removes messages shifts
-/// them to other orders.
+/// Random faults depend on a message's index on its link. If one run sends more or fewer messages, the faults
+/// can therefore hit different orders.
 fn has_same_luck(both: [(&Ledger, &Order); 2]) -> bool {
     let [tries, other_tries] = both
         .map(|(ledger, order)| ledger.parcels(order).filter(|(_, parcel)| parcel.kind == Kind::Buy).count());
@@ -150,8 +151,9 @@ impl Replay {
         self.engine.step().is_ok()
     }
 
-    /// Returns whether `packet` should be dropped now. It is dropped at the original time if the runs still
-    /// agree on it, and otherwise immediately.
+    /// Returns whether to drop `packet` now, to repeat a drop that the visitor made in the original run. The
+    /// drop waits for its original time if the packet was sent at the same time in both runs and will still
+    /// be in flight.
     fn is_due(&self, dropped: &Dropped, packet: &InFlight) -> bool {
         let (trace, now) = (self.engine.trace(), self.engine.now());
         let can_wait = now < dropped.at

@@ -17,13 +17,13 @@ use super::find_order;
 use super::replay::{Comparison, Replay};
 use crate::{FORMAT, Link};
 
-/// How far ahead the run is simulated. This exceeds the duration of an order with backoff at the default
-/// timeout.
+/// How far the run is simulated beyond the displayed time. This is long enough for an order to finish, even
+/// with backoff at the default timeout.
 pub(super) const PREVIEW: Duration = Duration::secs(30);
 /// Maximum number of cached replays: one per defence, and one for the last switch change.
 const MAX_REPLAYS: usize = Defence::ALL.len() + 1;
 
-/// The change that a comparison replay omits.
+/// The switch change or setting to leave out when replaying the run, to find out what difference it made.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Without {
     /// The switch change with this index in the ledger.
@@ -155,7 +155,8 @@ impl Round {
         Some(Comparison::of([actual, replay.order(number)?]))
     }
 
-    /// Returns the change to omit so that `order` is replayed without `defence`.
+    /// Finds what enabled `defence` for `order`: a switch change or the initial settings. A replay can then
+    /// leave that out.
     pub(super) fn without(&self, defence: Defence, order: &Order) -> Without {
         let mut flips = self.ledger().flips().iter().take(order.flips_before);
         flips
@@ -336,7 +337,8 @@ impl Round {
         self.act(acts)
     }
 
-    /// Applies `acts`, discarding the rest of the tape. Returns whether the engine accepted all of them.
+    /// Applies `acts` to the run, discarding any actions recorded for later times. Returns whether the engine
+    /// accepted all of `acts`.
     fn act(&mut self, acts: &[Act]) -> bool {
         let is_done = acts.iter().all(|act| self.shown.recording.act(act).is_ok());
         self.preview.recording.take_up(self.engine().tape().clone());

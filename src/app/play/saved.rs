@@ -23,10 +23,11 @@ pub(super) fn stopped_charge(ledger: &Ledger, order: &Order) -> Option<MessageId
         .filter(|_| matches!(order.outcome, Outcome::OnTime | Outcome::Late))
 }
 
-/// Returns the cause of the retry, if the caption should credit the idempotency key for `order`.
+/// Returns why the customer retried `order`, or `None` if the caption should not credit the idempotency key
+/// with preventing a double charge.
 ///
-/// A slow network has its own fix, so a timeout counts only while enabling the key is the most recent switch
-/// change.
+/// A timeout counts as a cause only if the most recent switch change enabled the key, because a slow network
+/// has its own fix.
 pub(super) fn cause(ledger: &Ledger, order: &Order) -> Option<Cause> {
     stopped_charge(ledger, order)?;
     let charged = ledger.parcel(order.mark(MarkKind::Charged)?.about?)?.attempt;

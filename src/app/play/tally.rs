@@ -32,9 +32,10 @@ pub struct Tile {
 /// A label for the switch changes made between two orders.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FlipLabel {
-    /// The slot of the first order after the switch changes.
+    /// The label's position in the row of order tiles: the index of the first tile after the labelled
+    /// changes.
     pub slot: usize,
-    /// The number of slots up to the next label.
+    /// The width available to this label, in order tiles. It extends to the next label or the end of the row.
     pub span: usize,
     /// The label's text, such as "+ Retry".
     pub text: String,
@@ -77,8 +78,10 @@ pub(super) fn decided(orders: &[Order]) -> impl DoubleEndedIterator<Item = &Orde
     orders.iter().filter(|order| order.outcome != Outcome::Open)
 }
 
-/// Describes how the finished orders in `row` would have ended without the last switch change, if that change
-/// toggled a defence. An identical result is reported only with `has_same_result`.
+/// Describes how the finished orders in `row` would have ended without the last switch change.
+///
+/// Returns `None` unless that change toggled a defence. If the change made no difference, this is reported
+/// only when `has_same_result` is set.
 pub(super) fn replayed(round: &Round, row: &Tiles, has_same_result: bool) -> Option<String> {
     let flips = round.ledger().flips();
     let &(_, Flip::Defence(defence, is_on)) = flips.last()? else { return None };
@@ -120,8 +123,8 @@ pub(super) fn replayed(round: &Round, row: &Tiles, has_same_result: bool) -> Opt
     })
 }
 
-/// Returns the number of orders that precede a switch change's label. A fault's label also precedes an order
-/// already in progress that the fault harmed.
+/// Returns where to label a switch change in the row of orders, as the number of orders before the label. If
+/// a newly enabled fault harmed an order already in progress, the label goes before that order.
 fn orders_before(orders: &[Order], at: TrueTime, flip: Flip) -> usize {
     let begun = orders.partition_point(|order| order.begun <= at);
     let is_victim =
@@ -132,8 +135,8 @@ fn orders_before(orders: &[Order], at: TrueTime, flip: Flip) -> usize {
     }
 }
 
-/// Builds the row of order tiles. `drawn` is the time shown in the World view: a tile stays unfinished while
-/// its goods are still drawn in transit.
+/// Builds the row of tiles that shows one customer order per tile. `drawn` is the time shown in the
+/// animation, so that no tile shows an outcome before its goods are seen to arrive.
 pub(super) fn tiles(ledger: &Ledger, slots: usize, focus: Option<&Order>, drawn: Option<TrueTime>) -> Tiles {
     let orders = ledger.orders();
     // Scroll by several slots at once, so that a tile rarely moves just as it is tapped.

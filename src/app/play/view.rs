@@ -18,8 +18,8 @@ impl Playground {
         self.opened.map(|opened| opened.number).or(self.topic.order().filter(|_| self.ending().is_none()))
     }
 
-    /// Returns the order that the badges, highlighted tile and diagram refer to: the caption's, or else the
-    /// oldest in progress.
+    /// Returns the customer order shown by the badges, the highlighted tile and the diagram. This is the
+    /// order that the caption describes, or else the oldest order in progress.
     pub fn focus(&self) -> Option<&Order> {
         let (ledger, now) = (self.ledger(), self.round.now());
         let is_recent = |order: &&Order| !order.is_settled || now < order.changed + LINGER;
@@ -60,8 +60,8 @@ impl Playground {
         tally::tiles(self.ledger(), slots, self.focus(), is_drawn.then(|| self.round.now()))
     }
 
-    /// Returns the note that follows the caption: the day's scoring rules, what blocks the dare, or how the
-    /// orders would have ended without the last defence.
+    /// Returns an extra note to show after the caption. It may give the scoring rules, say what blocks the
+    /// current challenge, or say how the orders would have ended without the last defence.
     pub fn remark(&self, row: &Tiles) -> Option<String> {
         if self.is_day() {
             return Some(say!("playground.day.scoring", time = labels::seconds(shop::PUNCTUAL)));

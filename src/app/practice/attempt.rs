@@ -35,7 +35,8 @@ pub struct Attempt {
     pub typing_at: Option<usize>,
     /// The start and current positions of the drag in progress.
     pub(super) drag: Option<(Place, Place)>,
-    /// The first event of a two-tap gesture: the send of a new arrow, or the arrival at which a wait starts.
+    /// The event tapped first in an unfinished two-tap gesture. This is the start of a new message arrow, or
+    /// the arrival of a message to hold back.
     pub(super) tail: Option<usize>,
     /// The undo stack of earlier answers, oldest first.
     pub(super) history: Vec<Answer>,
@@ -151,8 +152,8 @@ impl Attempt {
         }
     }
 
-    /// Sets one entry of an event's timestamp. The worked calculation for a mistake stays visible until all
-    /// wrong entries are retyped.
+    /// Sets one entry of an event's timestamp in the learner's answer. Feedback on a mistake in that
+    /// timestamp stays visible until all its wrong entries are retyped.
     pub fn type_entry(&mut self, event: usize, entry: usize, number: Option<u32>) {
         let Answer::Stamps(stamps) = &mut self.answer else { return };
         stamps[event][entry] = number;
@@ -281,7 +282,8 @@ impl Attempt {
         }
     }
 
-    /// Handles a tap on an arrival in a hold-back problem by starting, ending or removing a wait.
+    /// Handles a tap in a problem that asks which messages must be held back before delivery. Tapping an
+    /// arrival starts, ends or removes a message's waiting period.
     fn tap_arrival(&mut self, event: usize) {
         let (Answer::Waits(waits), run) = (&mut self.answer, &self.problem.run) else { return };
         let (name, lane) = (&run.events[event].name, run.events[event].lane);
@@ -321,7 +323,8 @@ impl Attempt {
         });
     }
 
-    /// Moves the cut on one lane, which also answers that the given cut is inconsistent.
+    /// Moves the cut so that it includes `count` events of `lane`. Moving it implies that the original cut
+    /// was wrong, so the learner's verdict is set to "inconsistent".
     fn move_cut(&mut self, lane: usize, count: usize) {
         if let Answer::Cut { is_consistent, counts } = &mut self.answer
             && counts[lane] != count

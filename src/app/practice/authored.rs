@@ -58,8 +58,8 @@ pub fn problem(kind: Kind, source: &str, ask: &str) -> Result<Problem, (usize, S
     })
 }
 
-/// Rewrites an error that names a message by its event letters to use the author's name for it. Also returns
-/// the message's line.
+/// Rewrites the error `why` to name a message as the figure's author did, instead of by generated letters
+/// such as `a → b`. Returns the message's line number and the new text.
 fn as_written(run: &Run, trace: &Trace, why: String) -> (usize, String) {
     let arrow = |from: &str, to: &str| format!("{from}\u{a0}→\u{a0}{to}");
     let path = |message: &Message| arrow(&run.events[message.from].name, &run.events[message.to].name);

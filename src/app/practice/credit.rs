@@ -19,8 +19,8 @@ pub struct Credit {
     pub follow_on: usize,
 }
 
-/// Credit for a part derived correctly from an earlier mistake (`CARRIED`), and for one merely implied by a
-/// mistake (`IMPLIED`).
+/// Full credit for a part of an answer that is derived correctly from an earlier mistake. In contrast,
+/// `IMPLIED` is for a part that a mistake merely implies.
 const CARRIED: Credit = Credit { earned: 1, parts: 1, follow_on: 1 };
 const IMPLIED: Credit = Credit { earned: 0, parts: 0, follow_on: 1 };
 
@@ -98,8 +98,8 @@ fn part(is_earned: bool) -> Credit {
     Credit { earned: usize::from(is_earned), parts: 1, follow_on: 0 }
 }
 
-/// Grades a selection with one part per item of the solution `key`. Each missing, extra or substituted item
-/// costs one part.
+/// Grades the `chosen` items against the correct items, `key`. Each item of `key` is worth one mark, and each
+/// missing, extra or substituted item loses one.
 fn selection<T: PartialEq>(chosen: &[T], key: &[T]) -> Credit {
     let hits = key.iter().filter(|it| chosen.contains(it)).count();
     Credit {
@@ -109,8 +109,8 @@ fn selection<T: PartialEq>(chosen: &[T], key: &[T]) -> Credit {
     }
 }
 
-/// Grades yes/no verdicts in which each property implies the next. Wrong verdicts that respect these
-/// implications count as one mistake.
+/// Grades yes/no answers about a chain of properties, each of which implies the next. Several wrong answers
+/// count as one mistake if they are consistent with that chain.
 fn verdicts(given: &[Option<bool>], key: &[Option<bool>]) -> Credit {
     let earned = given.iter().zip(key).filter(|(given, key)| given == key).count();
     let is_coherent = given.is_sorted() && !given.contains(&None);
@@ -146,8 +146,8 @@ fn stamps(run: &Run, typed: &[Vec<Option<u32>>], key: &[Vec<Option<u32>>]) -> Cr
     credit
 }
 
-/// Grades a causal relation problem. Events connected to `pivot` only through an overlooked event count as
-/// follow-on errors.
+/// Grades a selection of the events that are before, after or concurrent with `pivot`. If the learner
+/// overlooks a causally related event, events connected to `pivot` only through it are not penalised again.
 fn relation(problem: &Problem, side: Side, pivot: usize, chosen: &[usize], key: &[usize]) -> Credit {
     let (run, vectors) = (&problem.run, problem.vectors());
     let events = || 0..run.events.len();
@@ -177,8 +177,8 @@ fn is_at_most(one: &[u32], other: &[u32]) -> bool {
     one.iter().zip(other).all(|(one, other)| one <= other)
 }
 
-/// Grades a hold-back problem. If a message waits for another held message, inheriting that one's wrong
-/// release point is a follow-on error.
+/// Grades an answer that says how long each message is held back before delivery. A wrong release point is
+/// not penalised again for messages that wait for the wrongly released message.
 fn waits(problem: &Problem, chosen: &[(usize, usize)], key: &[(usize, usize)]) -> Credit {
     let vectors = problem.vectors();
     let carries = |arrival: usize| &vectors[send_of(&problem.run, arrival).unwrap_or(arrival)];
@@ -199,8 +199,9 @@ fn waits(problem: &Problem, chosen: &[(usize, usize)], key: &[(usize, usize)]) -
     }
 }
 
-/// Grades the safe log entries. They earn full credit if they are exactly the entries shared by all servers
-/// that the learner chose as election `winners`.
+/// Grades the learner's choice of log entries that survive any election. `winners` are the servers that the
+/// learner thinks can be elected. Choosing exactly the entries they share earns full credit, even if
+/// `winners` is wrong.
 fn entries(logs: &[Vec<u32>], winners: &[usize], chosen: &[(usize, u32)], key: &[(usize, u32)]) -> Credit {
     let credit = selection(chosen, key);
     let is_shared =
