@@ -18,8 +18,8 @@ use super::{Input, Instrument, TextTable};
 
 /// Maximum number of lanes that the instrument can draw.
 const MAX_LANES: usize = 8;
-/// Maximum number of lanes for which the Lab offers this instrument. `MAX_MESSAGES` likewise limits the
-/// messages; a longer run shows only its last ones.
+/// Maximum number of nodes (lanes) in a run for which the Lab page offers the cut view. `MAX_MESSAGES` is the
+/// same limit for messages. If a longer run is drawn, only its last messages are shown.
 const FITTING_LANES: usize = 6;
 const MAX_MESSAGES: usize = 40;
 

@@ -72,7 +72,8 @@ impl Flight {
         input.pointed == Some(Hit::Message(self.message, name.copy))
     }
 
-    /// Returns the message's pointer target. Its accessible name includes the fields while they are shown.
+    /// Returns the interactive region that lets the learner point at this message. While the message's fields
+    /// are shown, the region's screen reader name lists them too.
     pub(super) fn target(&self, input: &Input<'_>, name: MessageRef, area: Rect) -> Target {
         let [from, to] = [name.from, name.to].map(|node| input.trace().shown_name(node));
         let mut spoken = say!("logs.message", what = self.text, from, to);

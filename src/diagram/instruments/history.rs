@@ -19,7 +19,7 @@ use self::excerpt::{Bar, Excerpt};
 use self::points::Replay;
 use super::{Input, Instrument, TextTable};
 
-/// The fraction of the stage's height given to the strip of lanes below the instrument.
+/// The fraction of the drawing area's height given to the small space-time diagram below the history.
 const STRIP: f64 = 0.24;
 
 pub(super) fn fits(trace: &Trace, _: &[NodeCard]) -> bool {

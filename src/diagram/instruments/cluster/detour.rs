@@ -10,10 +10,12 @@ const SAMPLES: usize = 33;
 /// points.
 const MAX_OFFSET: usize = 40;
 const SWERVE: usize = 5;
-/// Cost of covering one square pixel of an obstacle, relative to one step of sideways offset.
+/// Cost of each square pixel of an obstacle that a moving message covers, when its route is planned. For
+/// comparison, one step of sideways offset costs 1.
 const OVERLAP_COST: f64 = 50.0;
 
-/// A chip's sideways offset from its link at each sample point, in pixels.
+/// The route of a moving message's label (chip) around obstacles. Holds the sideways offset from the link at
+/// each sample point, in pixels.
 pub(super) struct Detour([f64; SAMPLES]);
 
 impl Detour {

@@ -16,7 +16,8 @@ pub(super) const VOTE_REQUESTS: [&str; 2] = ["RequestVote", "vote?"];
 pub(super) const GRANTS: [&str; 2] = ["granted", "yes"];
 pub(super) const REFUSES: [&str; 2] = ["refused", "no"];
 
-/// Returns a note for each interval in which a server was leader. The note's number is the term.
+/// Returns the trace annotations (notes) that record when a server was leader. Each covers one interval, and
+/// its `number` is the election term.
 pub(super) fn leader_intervals<'a>(input: &'a Input<'_>) -> impl Iterator<Item = Note<'a>> {
     input.trace().notes().filter(|note| note.kind == NoteKind::Stretch && note.words.starts_with("lead"))
 }
@@ -30,7 +31,8 @@ pub(super) fn term(board: &ClusterBuilder<'_>, node: NodeId) -> Option<u32> {
     board.value(node, "term")?.colour
 }
 
-/// Returns the role of a running server, which follows the term on its card.
+/// Returns a server's role, such as leader, or `None` if it is not running. The role is the last word of the
+/// `term` row in its displayed state.
 pub(super) fn role<'a>(board: &ClusterBuilder<'a>, card: &NodeCard) -> Option<&'a str> {
     let term = board.value(card.node, "term").filter(|_| card.status == NodeStatus::Up)?;
     term.text.rsplit(' ').next()
@@ -48,7 +50,8 @@ pub(super) fn count_replies(board: &ClusterBuilder<'_>, node: NodeId, labels: [&
     own.filter(|&it| trace.label_number(it) == term && labels.contains(&trace.label_word(it))).count()
 }
 
-/// Returns `(votes, total)` for a candidate, or for a new leader until the next write, link cut or crash.
+/// Returns the vote count to display beside a server, as `(received, possible)`. Candidates have a count. A
+/// new leader keeps its count until the next write, link cut or crash.
 pub(super) fn votes(board: &ClusterBuilder<'_>, node: NodeId) -> Option<(usize, usize)> {
     let (input, (count, total)) = (board.input, tally(board, node));
     if count == 0 || !board.shows("votes") {

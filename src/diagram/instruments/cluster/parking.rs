@@ -36,8 +36,8 @@ pub(super) struct PreferredPosition {
 pub(super) struct ChipPlacer {
     /// The areas of text and chips, which must not be covered.
     taken: Vec<Rect>,
-    /// The areas of chips that stopped part-way along a detour. Other detours ignore them, as they do while
-    /// the chips move.
+    /// The areas of message labels (chips) that stopped part-way along their route. They are not obstacles
+    /// when other chips are routed, just as moving chips are not.
     stopped: Vec<Rect>,
     /// The areas of discs, tags and barriers, which a chip may partly cover if space is short.
     avoided: Vec<Rect>,
@@ -83,8 +83,8 @@ impl ChipPlacer {
         discs.chain(self.taken.iter().copied()).collect()
     }
 
-    /// Reserves a chip's current position if it is on its link and covers nothing. Returns whether it was
-    /// reserved.
+    /// Reserves the current position of a message's label (chip), provided that the chip lies on its own link
+    /// and covers nothing. Returns `true` on success.
     pub(super) fn try_keep_position(&mut self, pipe: &Pipe, chip: &Chip) -> bool {
         let area = Rect::around(chip.at, chip.extent());
         let is_free = !self.taken.iter().chain(&self.stopped).any(|other| other.overlaps(area));
@@ -152,8 +152,9 @@ impl ChipPlacer {
         (chip, share)
     }
 
-    /// Returns two flags: whether `area` clearly belongs to the link `pipe`, by `margin` pixels, and whether
-    /// it touches another link.
+    /// Checks how close `area` is to the drawn links. The first flag is set if it clearly belongs to the link
+    /// `pipe`, being nearer to it than to any other by `margin` pixels. The second is set if it touches
+    /// another link.
     fn pipe_proximity(&self, pipe: &Pipe, area: Rect, margin: f64) -> (bool, bool) {
         let at = area.middle();
         // For the chip's own link and for the others: the minimum distance from the box's centre and from its

@@ -50,8 +50,8 @@ pub(super) fn partition_line(board: &ClusterBuilder<'_>) -> Option<(Point, Point
     Some((from.toward(to, -more), to.toward(from, -more)))
 }
 
-/// Draws a countdown bar for the satellite pass. The bar turns red if the pass ends before a new leader has
-/// taken over.
+/// Draws a bar that counts down to `end`, when the satellites' pass over Antarctica ends. The bar turns red
+/// if no new leader has taken over by then.
 pub(super) fn countdown(board: &mut ClusterBuilder<'_>, end: Duration) {
     let (input, font) = (board.input, board.font());
     let left = end.0.saturating_sub(input.now().0);

@@ -18,8 +18,8 @@ use crate::theme::{Colour, Tone};
 
 /// Height of the row that lists all leaders so far, in pixels.
 const LEADERS_HEIGHT: f64 = 48.0;
-/// Maximum number of refusal messages drawn with labels; more are drawn as dots. A ring also uses dots while
-/// vote requests are in flight.
+/// Maximum number of refusal messages drawn with labels. If there are more, they are all drawn as dots. When
+/// the servers are laid out in a ring, dots are also used while vote requests are in flight.
 const MAX_REFUSALS: usize = 6;
 
 /// Draws a Raft cluster whose first `count` nodes are servers. With `pass_ends`, they are satellites that are

@@ -2,8 +2,8 @@
 
 use crate::shape::Point;
 
-/// Width and height of a log entry's cell, in disc radii. Whole logs use `SMALL_CELL`, and `GAP` separates
-/// the cells.
+/// Width and height of a log entry's box, as multiples of a node's radius. `SMALL_CELL` is used instead when
+/// logs are shown in full. `GAP` is the space between boxes.
 const CELL: (f64, f64) = (1.55, 0.9);
 const SMALL_CELL: (f64, f64) = (1.22, 0.85);
 pub(super) const GAP: f64 = 0.1;
@@ -23,7 +23,8 @@ pub(super) struct RaftLayout {
     pub points: Vec<Point>,
     pub radius: f64,
     pub sides: Vec<Side>,
-    /// The size of a log entry's cell, in disc radii. `cells` is the number of cells that fit in a log.
+    /// The width and height of a log entry's box, as multiples of a node's radius. `cells` is the number of
+    /// boxes that fit in a log.
     pub cell: (f64, f64),
     pub cells: usize,
     pub is_ring: bool,

@@ -18,8 +18,8 @@ const STRIPES: usize = 10;
 /// Number of squares in each of the two rows of confirmed commands. `SQUARE` is their spacing in disc radii.
 const SQUARES: usize = 7;
 const SQUARE: f64 = 0.48;
-/// The label of the event in which a store's leader confirms a command. `UNDOES` labels the event that undoes
-/// commands.
+/// The trace label of the event in which a replicated store's leader confirms a command. `UNDOES` is the
+/// label of the event that undoes commands.
 const CONFIRMS: &str = "order";
 const UNDOES: &str = "orders undone";
 
@@ -35,8 +35,8 @@ pub(super) fn is_write(command: &str) -> bool {
     command.contains('=')
 }
 
-/// Returns whether logs are shown from their first index. Otherwise only their last entries are shown,
-/// starting no earlier than the first write.
+/// Returns `true` if logs are shown from their first index. If `false`, only the last entries of each log are
+/// shown, and none from before the first write.
 pub(super) fn shows_whole_logs(input: &Input<'_>) -> bool {
     input.spec.option("logs") == Some("whole")
 }
@@ -49,8 +49,8 @@ pub(super) fn reachable_count(board: &ClusterBuilder<'_>, node: NodeId, servers:
     servers.iter().filter(is_reached).count()
 }
 
-/// Returns the centre of an element on the given side of a server. Its `width` and downward shift `lower` are
-/// in disc radii.
+/// Returns the point at which to centre a log or text on the given side of a server. `width` is the element's
+/// width and `lower` shifts it down. Both are multiples of a node's radius.
 pub(super) fn middle(board: &ClusterBuilder<'_>, node: NodeId, side: Side, width: f64, lower: f64) -> Point {
     let (x, y) = match side {
         Side::Left => (-1.35 - width / 2.0, 0.0),
@@ -62,7 +62,8 @@ pub(super) fn middle(board: &ClusterBuilder<'_>, node: NodeId, side: Side, width
     Point::new(at.inside((width * board.radius, 0.0), (view.width, view.height)).x, at.y)
 }
 
-/// Draws the log or commands and the count beside a server, and returns them as text.
+/// Draws a server's log or confirmed commands beside it, with a status such as its vote count. Returns the
+/// same information as text.
 pub(super) fn draw(
     board: &mut ClusterBuilder<'_>,
     card: &NodeCard,
@@ -112,8 +113,9 @@ pub(super) fn draw(
     states
 }
 
-/// Returns the text and colour of a server's most relevant status: votes received or cast, replicas of its
-/// last entry, or how few servers it can reach.
+/// Returns the text and colour of the status shown beside a server, if any. Picks the most relevant of: its
+/// vote count, whom it voted for, the number of copies of its last entry, and the number of servers that it
+/// can reach.
 fn status_text(board: &ClusterBuilder<'_>, card: &NodeCard, servers: &[&NodeCard]) -> Option<(String, Tone)> {
     // Only a leader has this tally. It counts acknowledgements, which lag behind the copies in the picture.
     let (node, (acknowledged, total)) = (card.node, board.tally(card.node, "copies"));
@@ -223,8 +225,8 @@ fn cells(
     Some(cell(length - 1, 0.0).right())
 }
 
-/// Draws a square for each recent command that a server without a log has confirmed, crossing out undone
-/// ones. Returns a summary and its colour.
+/// Draws a server's recently confirmed commands as squares, crossing out those later undone. This is for
+/// servers that keep no log. Returns a text summary and its colour.
 fn confirmed(board: &mut ClusterBuilder<'_>, node: NodeId, side: Side) -> Option<(String, Tone)> {
     let (input, trace, radius) = (board.input, board.input.trace(), board.radius);
     input.row(node, "command").filter(|_| board.shows("log"))?;

@@ -22,8 +22,8 @@ const MAX_MESSAGES: usize = 60;
 /// The fraction of a cut link at which a message stops, in front of the barrier.
 const BEFORE_WALL: f64 = 0.3;
 
-/// The part of a link, as minimum and maximum fractions, within which messages are drawn after stepping a
-/// single turn.
+/// The range of positions at which messages are drawn after the user single-steps the simulation, as
+/// fractions of the link. At the very ends, a message would be hidden inside a node.
 const STEPPED_RANGE: (f64, f64) = (0.15, 0.85);
 
 /// A message and its progress along its link.
@@ -41,8 +41,8 @@ impl Flight {
     }
 }
 
-/// Returns the in-flight and lost messages to draw. A message lost at a cut stays for one link delay, and one
-/// dropped manually stays permanently.
+/// Returns the in-flight and lost messages to draw. A message lost on a cut link stays visible for as long as
+/// delivery would have taken. A message that the learner dropped stays visible permanently.
 pub(super) fn flights(input: &Input<'_>) -> Vec<Flight> {
     let (trace, now) = (input.trace(), input.now());
     let sent_at = |message| {
@@ -76,17 +76,17 @@ pub(super) fn flights(input: &Input<'_>) -> Vec<Flight> {
     flights.filter(|flight| flight.share > 0.0 && flight.share < 1.0).collect()
 }
 
-/// Returns whether pointing at a message shows its fields. Otherwise tapping a message drops it, and it stays
-/// visible.
+/// Returns `true` if pointing at a message shows its fields. If `false`, tapping a message drops it instead,
+/// and the dropped message stays visible.
 fn has_fields(input: &Input<'_>) -> bool {
     input.spec.option("fields").is_some()
 }
 
-/// Draws the messages between visible nodes. Without the option `seats`, messages to a crashed node are
-/// omitted.
+/// Draws the messages between visible nodes. Messages to a crashed node are omitted, unless the scene has a
+/// custom layout (the `seats` option).
 ///
-/// `look` chooses a message's style from its label (without the number) and its chip. A style with empty text
-/// means a heartbeat or a heartbeat reply.
+/// `look` chooses each message's style. It receives the message's label, without its number, and the content
+/// to display. It returns a style with empty text for a heartbeat or a heartbeat reply.
 pub(super) fn draw(
     board: &mut ClusterBuilder<'_>,
     flights: &[Flight],
@@ -192,7 +192,8 @@ fn place(
     resting(board, parking, pipe, chip, wanted)
 }
 
-/// Positions a chip that is stationary or shown in a still picture, and draws its trail.
+/// Positions the label (chip) of a message that is stationary or shown in a still picture. Draws a trail
+/// behind the message if it is in flight, and returns the positioned chip.
 fn resting(
     board: &mut ClusterBuilder<'_>,
     parking: &mut ChipPlacer,
@@ -223,7 +224,8 @@ fn resting(
     chip
 }
 
-/// Returns a moving chip positioned on its detour, and its trail.
+/// Positions the label (chip) of a moving message on its route around obstacles. Returns the chip and the
+/// trail to draw behind it.
 fn moving(
     board: &ClusterBuilder<'_>,
     parking: &ChipPlacer,

@@ -12,8 +12,9 @@ use crate::instruments::Input;
 use crate::look::is_left_out;
 use crate::words::carried;
 
-/// Number of handle units per send or receive on a lane. A handle's value is this constant times the number
-/// of such events before the cut, including a fraction for the distance to the next.
+/// Fixed-point scale of the drag handle that moves the cut along a node's timeline. Each send or receive
+/// before the cut adds this much to the handle's value. For example, 2,500 is midway between the second and
+/// third such events.
 pub(super) const UNITS_PER_MARK: i64 = 1_000;
 
 /// How a message crosses the cut. The variants are in descending order of importance.
@@ -25,7 +26,7 @@ pub(super) enum Crossing {
     None,
 }
 
-/// A message of the computation, with its relation to the cut.
+/// A message, and whether it is sent and received before or after the cut (the snapshot line).
 pub(super) struct Flight {
     pub(super) message: MessageId,
     /// The index of the sender's lane; `to` is the receiver's.
@@ -55,11 +56,13 @@ pub(super) struct Lane {
     pub(super) node: NodeId,
     /// The axis positions of the node's sends and receives, in ascending order.
     pub(super) marks: Vec<f64>,
-    /// The track of the lane's drag handle, as `(value, x coordinate)` pairs.
+    /// The mapping from the value of this lane's drag handle to its position, as `(value, x coordinate)`
+    /// control points.
     pub(super) track: Vec<(i64, f64)>,
     pub(super) value: i64,
     pub(super) x: f64,
-    /// The node's first event whose label matches the option `at`, if any.
+    /// The event at which the scene initially places the cut on this node, if any. It is the node's first
+    /// event whose label matches the `at` option.
     pub(super) named: Option<EventId>,
 }
 
@@ -174,8 +177,9 @@ impl Cut {
         Lane { x: interpolate(&track, lane.value as f64), ..lane }
     }
 
-    /// Returns a handle's initial value. The handle starts at the lane's first event after the cut `start`,
-    /// or just before it to avoid covering an arrow's end.
+    /// Returns the initial value of the drag handle that moves the cut along `lane`. `start` is the initial
+    /// cut. The handle sits at the first event after that cut, or slightly earlier to avoid covering an
+    /// arrow's end.
     fn first_value(&self, input: &Input<'_>, lane: &Lane, start: &Frontier) -> i64 {
         let events = input.source.index.lane(input.trace(), lane.node);
         let at = |nth: usize| events.get(nth).map(|&event| axis_position(input, EventId(event)));
@@ -219,8 +223,9 @@ fn flight(input: &Input<'_>, nodes: &[NodeId], message: MessageId) -> Option<Fli
     })
 }
 
-/// Builds the axis scale. A lesson step's window is drawn to scale up to the current time. Without a window,
-/// the endpoints of the last messages are evenly spaced.
+/// Builds the time axis, as `(axis value, x coordinate)` control points. If the lesson step sets a time
+/// window, the axis is linear over that window, up to the current time. Otherwise the sends and receives of
+/// the last messages are evenly spaced.
 fn scale(input: &Input<'_>, flights: &[Flight], now: f64) -> Vec<(f64, f64)> {
     let (left, right) = if input.is_narrow() { (16.0, 16.0) } else { (124.0, 24.0) };
     let places = match input.view.window.filter(|window| window.from < now) {

@@ -141,8 +141,8 @@ impl Painter<'_> {
         }
     }
 
-    /// Returns whether a message's arrival triggered the event at which the cut initially lies, as the first
-    /// snapshot marker does.
+    /// Returns whether this message triggered the event at which the cut initially crosses the receiver's
+    /// timeline. An example is the first snapshot marker that a node receives.
     fn is_trigger(&self, flight: &Flight) -> bool {
         let turn = |event| self.input.trace().turn_of(event);
         flight.received.is_some_and(|it| self.cut.lanes[flight.to].named.map(turn) == Some(turn(it)))
@@ -232,9 +232,11 @@ impl Painter<'_> {
         }
     }
 
-    /// Draws boxed text at the best free candidate position. `tones` holds the fill, border and text colours.
+    /// Draws boxed text at the best unoccupied point in `positions`. `tones` holds the fill, border and text
+    /// colours.
     ///
-    /// If no position is free, the text is omitted unless `is_needed`, in which case it takes the first.
+    /// If all points are occupied, the text is omitted. Set `is_needed` to draw it at the first point in that
+    /// case.
     fn tag(
         &mut self,
         positions: &[Point],

@@ -14,8 +14,8 @@ use crate::theme::{Colour, Tone};
 /// The amount that a node holds at the cut.
 struct Share {
     held: i64,
-    /// The amount that the node received before the cut in messages sent after it. `sent_late` is the amount
-    /// that it sends in such messages.
+    /// The amount that the node received in orphan messages, which arrive before the cut but are sent after
+    /// it. `sent_late` is the amount that the node sends in orphan messages.
     arrived_early: i64,
     sent_late: i64,
 }
@@ -33,7 +33,8 @@ pub(super) struct Amounts {
     unit: String,
 }
 
-/// Parses a card row into its leading number and the unit that follows.
+/// Parses a value of a node's displayed state into its leading number and the unit that follows. Returns
+/// `None` if it does not start with a number.
 fn number(widget: &Widget) -> Option<(i64, &str)> {
     match widget {
         Widget::Count { count, .. } => Some((i64::from(u32::try_from(*count).ok()?), "")),
@@ -60,8 +61,9 @@ fn is_accountable(input: &Input<'_>, cut: &Cut) -> bool {
 }
 
 impl Amounts {
-    /// Computes the amounts at the cut by taking the current card values and undoing the transfers after the
-    /// cut.
+    /// Computes the amount that each node holds at the cut, by undoing the later transfers from its current
+    /// amount. Returns `None` if no state row is summed or if transfers alone do not explain the amounts.
+    /// Fails if no node has a number in that row.
     pub(super) fn of(input: &Input<'_>, cut: &Cut) -> Result<Option<Self>, String> {
         let Some(row) = input.spec.fields.first().filter(|_| is_accountable(input, cut)) else {
             return Ok(None);

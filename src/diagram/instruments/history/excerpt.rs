@@ -8,10 +8,11 @@ use crate::instruments::Input;
 use crate::operations::{Clash, Operations};
 use crate::view::View;
 
-/// Distance between two consecutive calls or replies, in the position units of the history axis.
+/// Distance between two consecutive events (calls or replies) on the history's axis. The unit is abstract,
+/// because the axis shows order rather than time.
 pub(super) const SLOT: i64 = 100;
-/// Maximum number of operations to which an excerpt is extended, halved on a phone. `MAX_CLIENTS` and
-/// `MAX_KEYS` also limit it.
+/// Maximum number of operations when the displayed part of a history is extended with nearby ones. The limit
+/// is halved on a phone. `MAX_CLIENTS` and `MAX_KEYS` limit the clients and keys.
 const MAX_BARS: usize = 10;
 const MAX_CLIENTS: usize = 4;
 const MAX_KEYS: usize = 2;
@@ -40,14 +41,15 @@ pub(super) struct Bar {
     pub(super) is_blamed: bool,
 }
 
-/// An interval that rules out linearizability: the write of `new` must take effect by `from`, but also after
-/// `to`, where `old` is still read.
+/// An interval that proves a history non-linearizable. The write of `new` must have taken effect by `from`,
+/// yet `old` is still read at the later position `to`.
 pub(super) struct Gap {
     pub(super) from: i64,
     pub(super) to: i64,
     pub(super) new: Value,
     pub(super) old: Value,
-    /// Whether the bound `from` comes from a read's reply, rather than from the write's own reply.
+    /// Whether `from` is the reply to a read that returned `new`. If `false`, it is the reply to the write of
+    /// `new` itself.
     pub(super) is_read: bool,
 }
 
@@ -58,7 +60,8 @@ pub(super) struct Excerpt<'a> {
     pub(super) keys: Vec<&'a str>,
     /// The axis position of the excerpt's right edge.
     pub(super) end: i64,
-    /// For each key, the omitted writes that may precede the displayed operations.
+    /// For each key, the writes that are not displayed but may have taken effect before the displayed
+    /// operations.
     pub(super) hidden: Vec<Vec<Action>>,
     /// Whether some operations in the visible time range were omitted for lack of space.
     pub(super) is_truncated: bool,
@@ -140,8 +143,8 @@ fn gap(operations: &Operations, clash: &Clash, position: &dyn Fn(u32) -> Option<
     })
 }
 
-/// Returns the registers' initial value. A simulated register starts at 0, but the history knows this only
-/// once a client has read it.
+/// Returns the registers' initial value. Simulated registers start at 0, but `history` records that only if a
+/// client has read the initial value, so this fills it in.
 fn initial<'a>(input: &Input<'_>, history: &'a History) -> &'a str {
     let mut found = history.operations().iter().filter_map(|it| it.action.found());
     let is_unread = !input.trace().is_of_log() && found.all(|it| !matches!(history.text(it), "" | "0"));

@@ -119,7 +119,8 @@ impl Painter<'_> {
         tone(value.map(|value| self.excerpt.history.text(value)))
     }
 
-    /// Returns whether an operation is unanswered and its call violates one of the scene's claims.
+    /// Returns whether an operation got no reply and a checked property (claim) is reported as violated at
+    /// its call.
     fn has_failed(&self, bar: &Bar) -> bool {
         let call = self.excerpt.history.moment(bar.call).and_then(|moment| moment.event);
         bar.to.is_none()

@@ -12,8 +12,8 @@ pub(super) fn handle_name(bar: &Bar) -> String {
     format!("point-{}", bar.call)
 }
 
-/// Positions each linearization point where the learner dragged it. Unmoved points start in a valid order,
-/// unless that would answer an open question.
+/// Positions each linearization point where the learner dragged it. The other points start in a valid order,
+/// unless that would reveal the answer to the lesson's current question.
 pub(super) fn place(excerpt: &mut Excerpt<'_>, input: &Input<'_>) {
     set_default_points(excerpt);
     let has_order = excerpt.bars.iter().any(|bar| bar.rank.is_some());

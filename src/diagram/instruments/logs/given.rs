@@ -15,7 +15,8 @@ use crate::theme::{Colour, Tone};
 /// Height of the heading row with the log indices, in pixels.
 const HEADINGS: f64 = 30.0;
 
-/// Draws replicated logs, with a tappable part for each server and each entry, numbered by [`log_part`].
+/// Draws the replicated logs of a practice problem. Each server and each entry is a tappable region, whose
+/// index is given by [`log_part`].
 pub fn given_logs(
     names: &[String],
     logs: &[Vec<u32>],

@@ -24,7 +24,8 @@ pub(super) struct Grid {
     columns: usize,
     /// The width of a column, in pixels.
     pub pitch: f64,
-    /// The width reserved at the right end of each row for the option `value`, in pixels.
+    /// The width in pixels reserved at the right end of each row for an extra state value, which the `value`
+    /// option selects.
     pub value: f64,
     /// The y coordinate of the legend's centre, or `None` if the legend does not fit.
     pub legend: Option<f64>,

@@ -78,8 +78,10 @@ fn overwritten(cluster: &Cluster<'_>, is_narrow: bool) -> Option<(String, Tone)>
     Some((text?, if is_harm { Tone::Lost } else { Tone::Dim }))
 }
 
-/// Draws the footer: the key for the commit markers and a note on overwritten entries. Without such a note,
-/// and if all nodes are visible, shows each uncommitted entry's replica count.
+/// Draws the footer below the logs: a legend for the commit markers, and a note on any overwritten entries.
+///
+/// If there is no such note and all nodes are visible, also shows how many servers hold each uncommitted
+/// entry.
 fn footer(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, shows_all: bool) {
     let Some(committed) = cluster.committed else { return };
     let y = grid.area.bottom() + 21.0;
@@ -119,7 +121,8 @@ fn footer(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, shows_all: bool) {
     }
 }
 
-/// Draws claim violations and lesson annotations on the rows of their nodes.
+/// Draws violations of checked properties (claims) and the lesson's annotations, each on the row of the node
+/// concerned.
 fn breaches(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, input: &Input<'_>) {
     let (trace, mut marked) = (input.trace(), Vec::new());
     pen.class("log-breach");

@@ -288,7 +288,8 @@ fn log(pen: &mut Pen, grid: &Grid, row: Rect, server: &Server<'_>, term: &str) {
     }
 }
 
-/// Draws the text of a log entry. `word` is the label used for terms, or `None` if entries have no term.
+/// Draws the text of a log entry. `word` is the caption above the entry's term number, or `None` if entries
+/// have no term.
 fn entry_text(pen: &mut Pen, cell: Rect, entry: &LogEntry, word: Option<&str>, ink: Tone) {
     let (term, at, room) = (entry.term.to_string(), cell.middle(), cell.width - 4.0);
     let mut put = |x: f64, y: f64, text: &str, font: Font, anchor| {

@@ -37,9 +37,10 @@ pub(super) struct Server<'a> {
     pub timer: Option<f64>,
     /// The matchIndex and nextIndex that the newest leader holds for this server.
     pub progress: Option<(usize, usize)>,
-    /// The text of the card row named by the option `value`.
+    /// An extra value from the server's state to show beside its log, if the `value` option selects one.
     pub value: Option<String>,
-    /// The timestamps from the row named by the option `stamps`, each with the index of its log entry.
+    /// The timestamps to show in the log entries, as `(entry index, text)`. They come from the state row that
+    /// the `stamps` option selects.
     pub stamps: Vec<(usize, String)>,
 }
 
@@ -52,11 +53,12 @@ pub(super) struct Cluster<'a> {
     pub committed: Option<usize>,
     /// The index in `servers` of the leader with the highest term.
     pub leader: Option<usize>,
-    /// The label of the displayed card row, if it holds a single value rather than a list.
+    /// The name of the state field that is drawn in place of a log, if it holds a single value. `None` if it
+    /// holds a list.
     pub single: Option<String>,
 }
 
-/// Returns the label of the first card row that holds a log.
+/// Returns the label of the first row that holds a log in the nodes' state panels (cards).
 pub(super) fn first_log(cards: &[NodeCard]) -> Option<&str> {
     let mut rows = cards.iter().flat_map(|card| &card.rows);
     rows.find(|row| matches!(row.widget, Widget::Log(_))).map(|row| row.label.as_str())
@@ -162,7 +164,8 @@ fn texts(widget: &Widget) -> Vec<String> {
     }
 }
 
-/// Returns the number of leading items that a card omits from a list in the user's program.
+/// Returns how many items at the start of a list are left out of the node's state panel. `label` names the
+/// list in the user's program, and `shown` is the number of items displayed.
 fn omitted(input: &Input<'_>, node: NodeId, label: &str, shown: usize) -> usize {
     let memory = input.engine.filter(|_| shown > 0).and_then(|engine| engine.memory(node));
     let length = memory
@@ -170,8 +173,10 @@ fn omitted(input: &Input<'_>, node: NodeId, label: &str, shown: usize) -> usize 
     length.unwrap_or(0).saturating_sub(shown)
 }
 
-/// Converts a list row to log entries. The row named by the option `committed` holds either the commit index
-/// or a list of the committed entries.
+/// Converts the list named `label` in a node's state to `(index, log entry)` pairs.
+///
+/// The `committed` option names the state field that says which entries are committed. That field holds
+/// either the commit index or a list of those entries.
 fn entries(input: &Input<'_>, node: NodeId, label: &str, per_term: Option<u64>) -> Vec<(usize, LogEntry)> {
     let commands = input.row(node, label).map(texts).unwrap_or_default();
     let is_single = matches!(input.row(node, label), Some(Widget::Value(_)));

@@ -59,7 +59,8 @@ fn block(board: &mut ClusterBuilder<'_>, card: &NodeCard, layout: &Layout) -> Op
     Some(area)
 }
 
-/// Returns the items of a card row, omitting empty values such as `false`, `None` and `[]`.
+/// Returns the items in one row of a node's state panel (card). Empty values such as `false`, `None` and `[]`
+/// are omitted.
 pub(super) fn cells(widget: &Widget) -> Vec<Item> {
     let mut cells = match widget {
         Widget::Value(item) => vec![item.clone()],
@@ -80,8 +81,8 @@ pub(super) fn cells(widget: &Widget) -> Vec<Item> {
     cells
 }
 
-/// Applies the option `spread`, which distributes the slots of the first node's first row to the cards of the
-/// nodes that they describe.
+/// Moves the first node's per-peer values to the state panels (cards) of those peers, if the `spread` option
+/// is set. The values come from its first displayed row. Returns `None` if there is nothing to move.
 pub(super) fn spread(input: &Input<'_>, seated: &[NodeId], cards: &mut [NodeCard]) -> Option<()> {
     let (field, (owner, others)) =
         (input.spec.option("spread").and(input.spec.fields.first())?, seated.split_first()?);
@@ -151,8 +152,8 @@ impl Line {
     }
 }
 
-/// Draws a node's non-empty state rows, each at a fixed position, and returns them as text. A traitor's rows
-/// are hidden.
+/// Draws a node's non-empty state rows, each at a fixed position, and returns them as text. The rows of a
+/// node shown as a Byzantine traitor are hidden.
 pub(super) fn draw(board: &mut ClusterBuilder<'_>, card: &NodeCard, layout: &Layout) -> Vec<String> {
     let (input, radius, side) = (board.input, board.radius, layout.sides[card.node.index()]);
     let (hub, size) = (board.beside(card.node, 0.0, 0.0), board.font().size());

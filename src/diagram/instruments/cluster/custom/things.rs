@@ -13,8 +13,8 @@ use crate::shape::{Anchor, Figure, Font, Point, Rect, Style};
 use crate::stage::chip::{centred, text_shape};
 use crate::theme::{Colour, Tone};
 
-/// Size of the cart, in the units of `drawings.txt`. `PLACES` holds the areas for items inside the cart and
-/// beside its wheels.
+/// Width and height of the shopping cart illustration, in the coordinates of `drawings.txt`. `PLACES` holds
+/// the areas for items inside the cart and beside its wheels.
 const CART: (f64, f64) = (200.0, 150.0);
 const PLACES: [Rect; 2] = [
     Rect { x: -45.0, y: -68.0, width: 130.0, height: 95.0 },
@@ -23,7 +23,8 @@ const PLACES: [Rect; 2] = [
 /// Maximum number of identical items drawn individually. More are drawn as one item with a count.
 const MAX_COUNT: u64 = 24;
 
-/// Returns the illustration that the option `draws` assigns to a card row or message label.
+/// Returns the illustration to draw for `name`, which is the label of a state row or of a message. The scene
+/// assigns illustrations with the `draws` option.
 pub(super) fn illustration_for(input: &Input<'_>, name: &str) -> Option<&'static str> {
     let (_, drawing) =
         input.spec.options.iter().find(|(key, _)| key.split_once(' ') == Some(("draws", name)))?;
@@ -34,14 +35,15 @@ fn cells(input: &Input<'_>, node: NodeId, row: &str) -> Vec<Item> {
     input.row(node, row).map(rows::cells).unwrap_or_default()
 }
 
-/// Splits a cell's text into illustration names and the remaining words.
+/// Splits a displayed value's text into the words that name an illustration and the remaining text.
 fn split_cell(cell: &Item) -> (Vec<&'static str>, String) {
     let words = || cell.text.split_whitespace();
     let others = Vec::from_iter(words().filter(|word| drawings::find(word).is_none()));
     (words().filter_map(drawings::find).collect(), others.join(" "))
 }
 
-/// Returns the illustration that represents a running node, according to the option `looks`.
+/// Returns the name of the illustration to draw for a node, or `None` if it has none or is not running. The
+/// name is read from the state row that the `looks` option selects.
 pub(super) fn look(input: &Input<'_>, card: &NodeCard) -> Option<&'static str> {
     let cell = cells(input, card.node, input.spec.option("looks")?).pop()?;
     drawings::find(&cell.text).filter(|_| card.status == NodeStatus::Up)
@@ -86,8 +88,9 @@ struct CartItem {
     tone: Option<Tone>,
 }
 
-/// Converts a cell to cart items. A trailing number gives the quantity. Otherwise the cell is one item,
-/// labelled with the words that are not illustration names.
+/// Converts one value of a node's state to items to draw in a shopping cart. A trailing number in its text
+/// gives the quantity. Without a number there is one item, labelled with the words that do not name an
+/// illustration.
 fn things(input: &Input<'_>, row: &str, cell: &Item) -> Vec<CartItem> {
     let ((names, tag), tone) = (split_cell(cell), tone(input, cell));
     let Some(name) = names.first().copied().or_else(|| illustration_for(input, row)) else {
@@ -136,13 +139,15 @@ fn pile(board: &mut ClusterBuilder<'_>, items: &[CartItem], room: Rect) {
     }
 }
 
-/// Returns the height of the strip of tiles in pixels, or 0 if there is none.
+/// Returns the height in pixels of the row of illustrated tiles at the bottom of the picture, or 0 if there
+/// is no such row.
 pub(super) fn tiles_height(input: &Input<'_>) -> f64 {
     input.spec.option("tiles").map_or(0.0, |_| (0.19 * input.view.height).min(0.18 * input.view.width))
 }
 
-/// Draws a tile for each cell of the row named by the option `tiles`. A tile shows its first illustration
-/// large, the others in a line below, and then its text.
+/// Draws a row of illustrated tiles at the bottom of the picture, one per value in the state row that the
+/// `tiles` option selects. Each tile shows one large illustration, any others in a line below, and then its
+/// text.
 pub(super) fn tiles(board: &mut ClusterBuilder<'_>) {
     let (input, height) = (board.input, tiles_height(board.input));
     let Some(row) = input.spec.option("tiles") else { return };

@@ -23,7 +23,8 @@ const DASH: &[f64] = &[7.0, 5.0];
 const COLOURS: [Colour; 5] = [Colour::Violet, Colour::Azure, Colour::Lime, Colour::Magenta, Colour::Green];
 /// Maximum number of calls for which the axis reserves label space when no call is highlighted.
 const MAX_LABELLED: usize = 18;
-/// Number of visible background messages above which their lines are drawn fainter.
+/// Maximum number of unhighlighted messages drawn at their usual strength. If more are visible, their lines
+/// are drawn fainter.
 const MAX_HAIRLINES: usize = 40;
 /// Side length of the tap target on an arrowhead, in pixels.
 const TARGET: f64 = 24.0;
@@ -106,7 +107,7 @@ fn scale(trace: &Trace, calls: &Calls, traffic: &Traffic, view: &View) -> Scale 
     Scale::new(instants, &needs, (left, right))
 }
 
-/// Computes each node's row centre and bar height.
+/// Lays out one row per node. Returns each row's centre y coordinate and the height of its call bars.
 ///
 /// If calls are highlighted, all clients are above the servers, with `first` on top. Otherwise each client is
 /// next to its server.
@@ -292,8 +293,8 @@ impl Painter<'_> {
         }
     }
 
-    /// Returns tap targets on the heads of the highlighted arrows that reach a server. If two overlap, only
-    /// the earlier message gets one.
+    /// Returns a tappable region on the arrowhead of each highlighted message that reaches a server. If two
+    /// regions overlap, only that of the earlier message is kept.
     fn arrivals(&self, traffic: &Traffic) -> Vec<Target> {
         let target = |flight: &Flight| {
             let (event, (_, head)) = (self.trace.arrivals(flight.message).pop()?, self.line(flight)?);

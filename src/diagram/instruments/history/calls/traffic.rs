@@ -7,8 +7,8 @@ use lightcone_words::say;
 use super::Calls;
 use crate::words::rough;
 
-/// Maximum number of server-to-server messages highlighted per call. `MAX_ALIKE` is the limit for messages
-/// with the same name and fault.
+/// Maximum number of server-to-server messages highlighted per client call. `MAX_ALIKE` limits the
+/// highlighted messages that have the same name and suffered the same fault.
 const MAX_OF_CALL: usize = 6;
 const MAX_ALIKE: usize = 2;
 
@@ -66,8 +66,9 @@ impl Traffic {
         traffic
     }
 
-    /// Highlights a few examples from each group of messages with the same name and fault. Prefers those
-    /// caused by a marked call, then the first ones after it.
+    /// Highlights examples of the messages that a fault affected, a few for each combination of message name
+    /// and fault. Prefers messages caused by a highlighted call, then the earliest ones sent after such a
+    /// call.
     fn highlight_faults(&mut self, trace: &Trace, calls: &Calls) {
         let first = calls.marked.iter().map(|&it| calls.all[it].called).min();
         let mut struck: Vec<usize> = (0..self.flights.len()).collect();
@@ -98,8 +99,8 @@ impl Traffic {
         }
     }
 
-    /// Highlights the messages that led to a call's reply. If the node replied on its own or not at all,
-    /// highlights the messages that the call caused.
+    /// Highlights the chain of messages that led to the reply to call `index`. If there was no reply, or it
+    /// involved no other server, highlights the messages that the call caused.
     fn highlight_call_path(&mut self, trace: &Trace, calls: &Calls, index: usize) {
         let call = &calls.all[index];
         let is_inner = |it: &Flight| {

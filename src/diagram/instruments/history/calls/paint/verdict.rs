@@ -22,8 +22,9 @@ impl Painter<'_> {
         self.calls.gap.is_none() && !self.calls.note.is_empty()
     }
 
-    /// Returns an x coordinate at which the verdict's line can reach its target without crossing another
-    /// highlighted bar. Prefers the target's centre, then the centre of the widest gap.
+    /// Returns the x coordinate for the line from the verdict text down to its target, such as a failed call.
+    /// The line must cross no other highlighted call; returns `None` if that is impossible. Prefers the
+    /// target's centre, then the centre of the widest gap.
     pub(super) fn free_above(&self) -> Option<f64> {
         let subject = self.subject().0;
         let above = self.calls.marked.iter().map(|&it| self.rect(it)).filter(|it| it.y < subject.y);
