@@ -4,7 +4,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::Report;
 
-/// A request from the page to the judge, either to fetch an exercise or to check a solution.
+/// A request from the web page to the exercise checker (judge). It either fetches an exercise or submits a
+/// solution for checking.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Ask {
     /// The exercise's id.
@@ -13,7 +14,7 @@ pub struct Ask {
     pub text: Option<String>,
 }
 
-/// The judge worker's response to an `Ask` request.
+/// The exercise checker's response to an `Ask` request from the web page.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Answer {
     /// The description of the requested exercise.

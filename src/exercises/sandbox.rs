@@ -26,7 +26,8 @@ pub const LIE: &str = "lie";
 /// Maximum size of a sandbox program's source code, in bytes.
 pub const MAX_TEXT: usize = 32_000;
 
-/// Returns the learner's own code, without the [`NET`] code that a downloaded program has appended.
+/// Returns the part of `text` that the learner wrote. This strips the [`NET`] support code, which is appended
+/// to a program when it is downloaded.
 pub fn own_part(text: &str) -> &str {
     let mark = NET.lines().next().unwrap_or(NET);
     text.find(mark).map_or(text, |end| &text[..end])

@@ -18,7 +18,8 @@ use super::tape::MessageRef;
 use super::word::Word;
 use crate::base::{Draw, NodeId};
 
-/// A command given to a node from outside the network, such as an operator's key press. Not an ordering.
+/// A command given to a node from outside the network, such as an operator's key press. "Order" here means an
+/// instruction, not a sequence.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Order {
     /// The command's name, which the program interprets.
@@ -153,8 +154,8 @@ pub trait Program: ProgramObject {
     /// Handles a message from the node `from`.
     fn message(&mut self, from: NodeId, incoming: &Incoming<'_>, cx: &mut Context<'_>);
 
-    /// Handles an intercepted message between other nodes. Called only for a fault's agent, such as an
-    /// attacker.
+    /// Handles an intercepted message between other nodes. Called only on a node that a fault has added to
+    /// the run, such as an attacker.
     fn overhear(&mut self, _overheard: &Overheard<'_>, _cx: &mut Context<'_>) {}
 
     /// Handles an expired timer.
@@ -167,14 +168,15 @@ pub trait Program: ProgramObject {
     /// nor searches.
     fn card(&self, _card: &mut Card) {}
 
-    /// Returns a short summary, such as `x=10`, to show on the arrow of a sent message whose label does not
-    /// reveal its content. The result must depend only on the message.
+    /// Returns a short summary of a sent message, such as `x=10`, to show on its arrow in the diagram. This
+    /// is for messages whose label does not reveal their content. The result must depend only on the message.
     fn chip(&self, _sent: &Incoming<'_>) -> Option<Item> {
         None
     }
 
     /// Returns a well-formed but false version of a sent payload, as a Byzantine node would send, or `None`
-    /// if there is nothing to falsify. The same random stream must give the same result.
+    /// if there is nothing to falsify. `_lie` is a stream of random numbers, and the same stream must give
+    /// the same result.
     fn forge(&self, _sent: &Incoming<'_>, _lie: &mut Draw) -> Option<Vec<u8>> {
         None
     }

@@ -109,12 +109,14 @@ impl<T> Queue<T> {
         next.map(|entry| (entry.at, entry.seq, entry.item))
     }
 
-    /// Returns the time of the earliest entry, which may be stale.
+    /// Returns the time of the earliest entry. That entry may belong to an item that has since been cancelled
+    /// or rescheduled.
     pub fn next_at(&self) -> Option<TrueTime> {
         self.soon.front().or_else(|| self.heap.peek().map(|Reverse(entry)| entry)).map(|entry| entry.at)
     }
 
-    /// Iterates over all `(time, sequence number, item)` entries in arbitrary order, including stale ones.
+    /// Iterates over all `(time, sequence number, item)` entries in arbitrary order. This includes the
+    /// entries left behind by cancelled or rescheduled items.
     pub fn iter(&self) -> impl Iterator<Item = (TrueTime, u64, &T)> {
         let all = self.soon.iter().chain(self.heap.iter().map(|Reverse(entry)| entry));
         all.map(|entry| (entry.at, entry.seq, &entry.item))

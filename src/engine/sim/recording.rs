@@ -9,12 +9,13 @@ use super::engine::{Ended, Engine, Setup, Snapshot, Turn};
 use super::tape::{Act, Action, Tape};
 use super::trace::Trace;
 
-/// A position in a run, given by the numbers of turns taken and interventions applied.
+/// A position in a run: how many engine steps (turns) have been taken, and how many interventions, such as
+/// crashing a node, have been applied.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Position {
     /// The number of turns (engine steps) taken.
     pub turn: u64,
-    /// The number of the tape's actions that have been applied.
+    /// The number of recorded interventions, such as crashing a node, that have been applied so far.
     pub actions: usize,
 }
 
@@ -87,15 +88,15 @@ impl Recording {
         Ok(turn)
     }
 
-    /// Applies the tape's next action if it is due, and returns whether there was one.
+    /// Applies the next recorded intervention if it is due. Returns whether one was applied.
     ///
     /// # Errors
-    /// Fails if the action cannot be applied.
+    /// Fails if the intervention cannot be applied.
     pub fn follow_tape(&mut self) -> Result<bool, Ended> {
         self.engine.follow_tape()
     }
 
-    /// Returns whether an action on the tape is due before the next turn.
+    /// Returns whether a recorded intervention is due before the next engine step.
     pub fn has_action_here(&self) -> bool {
         self.engine.has_action_here()
     }
@@ -115,7 +116,8 @@ impl Recording {
         Ok(())
     }
 
-    /// Switches to another tape, which must start with the actions already applied.
+    /// Replaces the list of interventions to replay. `tape` must start with the interventions that have
+    /// already been applied.
     pub fn follow(&mut self, tape: Tape) {
         if *self.engine.tape() != tape {
             let here = self.position();
@@ -124,8 +126,9 @@ impl Recording {
         self.engine.follow(tape);
     }
 
-    /// Switches to another tape for the same setup. If the run is past the point where the tapes diverge, it
-    /// rewinds to that point. The trace up to there is kept.
+    /// Replaces the list of interventions to replay with `tape`, which is for the same setup. If the run is
+    /// already past the first difference between the two lists, it rewinds to that point. The trace up to
+    /// there is kept.
     pub fn take_up(&mut self, tape: Tape) {
         let (ours, others) = (self.engine.tape().actions(), tape.actions());
         let common = ours.iter().zip(others).take_while(|(one, other)| one == other).count();
@@ -181,8 +184,8 @@ impl Recording {
     }
 }
 
-/// Returns whether the first of `actions` is a fault filter or planned fault at turn 0, which may take effect
-/// before the programs start.
+/// Returns whether the first of `actions` may take effect before the node programs start. That is true of an
+/// `Act::Only` or `Act::Plan` that precedes the first engine step.
 fn begins_before_start(actions: &[Action]) -> bool {
     actions.first().is_some_and(|first| first.after_turn == 0 && first.act.can_apply_before_start())
 }

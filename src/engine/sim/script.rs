@@ -18,7 +18,8 @@ pub enum ScriptStep {
     Act(Act),
 }
 
-/// A schedule of commands and interventions at fixed simulated times. Each step takes one turn.
+/// A schedule of node commands and interventions, such as crashes, at fixed simulated times. Running each
+/// entry takes one engine step.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Script {
     pub(crate) steps: Vec<(TrueTime, ScriptStep)>,
@@ -42,8 +43,8 @@ impl Script {
         self
     }
 
-    /// Shows labels, cards and chips exactly as written, without rewording or translation. Intended for a
-    /// user's own programs.
+    /// Disables rewording and translation, so that event labels, state panels and message summaries are shown
+    /// exactly as written. Intended for a user's own programs.
     pub fn verbatim(&mut self) -> &mut Self {
         self.is_verbatim = true;
         self
@@ -56,8 +57,8 @@ impl Script {
         self
     }
 
-    /// Exempts the links of `node` and of all nodes with higher IDs from faults, and from cuts that do not
-    /// name such a node.
+    /// Protects the links of `node`, and of every node with a higher ID, from faults. A cut affects those
+    /// links only if it explicitly names a protected node.
     #[doc(hidden)]
     pub fn exempt_from(&mut self, node: NodeId) -> &mut Self {
         self.first_exempt = Some(node);

@@ -13,7 +13,8 @@ use serde::{Deserialize, Serialize};
 use self::planned::PlannedFault;
 use crate::base::{Duration, NodeId, TrueTime, WallReading};
 
-/// An identifier for one copy of a message that is stable under changes elsewhere in the run.
+/// Identifies one copy of a message by its sender, receiver and sequence number. The identifier stays valid
+/// when other parts of the run change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct MessageRef {
     /// The message's sender.
@@ -40,23 +41,24 @@ impl fmt::Display for MessageRef {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Act {
-    /// Enables or disables a fault.
+    /// Enables or disables a fault. Each fault breaks an assumption, such as "the network is reliable".
     Assume {
         /// The fault's id.
         fault: String,
-        /// Whether the fault's assumption holds. `true` disables the fault.
+        /// `true` disables the fault, so that an assumption such as "the network is reliable" holds. `false`
+        /// enables the fault.
         held: bool,
     },
-    /// Sets one of a fault's dials.
+    /// Sets one of a fault's parameters ("turns a dial"), such as the packet loss rate.
     Turn {
         /// The fault's id.
         fault: String,
-        /// The dial's id.
+        /// The id of the fault parameter to set, such as `loss`.
         dial: String,
         /// The new value.
         value: i64,
     },
-    /// Delivers a message in flight immediately, as the next turn.
+    /// Delivers an in-flight message immediately, in the next engine step.
     Deliver(MessageRef),
     /// Drops a message in flight.
     Drop(MessageRef),
@@ -73,7 +75,8 @@ pub enum Act {
     /// The machine keeps running, so the disk is preserved and the monotonic clock does not go backward. Only
     /// a reboot would reset that clock, and no scene has one.
     Crash(NodeId),
-    /// Crashes a node during its next turn, after it has executed the given number of commands.
+    /// Crashes a node partway through handling its next input. The number says how many of the handler's
+    /// commands, such as sends, are executed first.
     CrashAfter(NodeId, u16),
     /// Restarts a crashed node.
     Restart(NodeId),
@@ -113,19 +116,22 @@ pub enum Act {
         /// The nodes on one side of the partition, in ascending order.
         group: Vec<NodeId>,
     },
-    /// Restricts a fault to the listed packets and actions from now on. At the very beginning of a tape, it
-    /// applies before the programs start.
+    /// Restricts a fault from now on: it may affect only the listed packets and take only the listed actions.
+    /// At the very beginning of a run's list of interventions, this applies before the node programs start.
     Only {
         /// The fault's id.
         fault: String,
         /// The packets that the fault may affect.
         packets: Vec<MessageRef>,
-        /// The zero-based sequence numbers of the fault's actions, such as crashes, that are allowed.
+        /// The actions, such as crashing a node, that the fault may still take. They are numbered from 0 in
+        /// the order in which the fault attempts them.
         deeds: Vec<u32>,
     },
-    /// Makes the script's next step the next event.
+    /// Runs the next entry of the scene's script (its schedule of commands and interventions) ahead of any
+    /// other pending event.
     ChooseScript,
-    /// Advances time to the given instant, but not past the next queue entry or the end of the run.
+    /// Advances time to the given instant. Stops earlier at the next entry in the simulator's event queue, or
+    /// at the end of the run.
     Wait(TrueTime),
     /// Gives a node a command, as a script does. The node handles it in the next turn, at the current time.
     Order {
@@ -136,13 +142,15 @@ pub enum Act {
         /// The command's argument.
         number: u64,
     },
-    /// Fires a node's earliest timer ahead of its deadline: in the next turn, at the current time.
+    /// Fires a node's earliest timer ahead of its deadline. The timer fires in the next engine step, without
+    /// time advancing.
     Timeout(NodeId),
-    /// Schedules an empty turn at the given instant, so that an act can be applied at exactly that time.
-    /// [`Act::Wait`] may stop earlier, at a cancelled timer or a packet's next hop.
+    /// Schedules an empty engine step at the given instant, so that an intervention can be applied at exactly
+    /// that time. [`Act::Wait`] cannot guarantee this, because it may stop earlier, at a cancelled timer or a
+    /// packet's next hop.
     Idle(TrueTime),
-    /// Schedules a fault for a window of simulated time. At the very beginning of a tape, it applies before
-    /// the programs start.
+    /// Schedules a fault for a window of simulated time. At the very beginning of a run's list of
+    /// interventions, this applies before the node programs start.
     #[doc(hidden)]
     Plan(PlannedFault),
     /// Ends the run now, as if its time were up, so that its final state is checked.
@@ -150,24 +158,27 @@ pub enum Act {
 }
 
 impl Act {
-    /// Returns whether this kind of act takes effect before the programs start, provided that it is at turn 0
-    /// and only such acts precede it.
+    /// Returns whether this kind of intervention can take effect before the node programs start. To do so, it
+    /// must precede the first engine step, and follow only interventions for which this is also true.
     pub(crate) const fn can_apply_before_start(&self) -> bool {
         matches!(self, Self::Only { .. } | Self::Plan(_))
     }
 
-    /// Returns whether this act marks a node as Byzantine, or assigns peers to its two program instances.
-    /// Programs need this information at start-up.
+    /// Returns whether this intervention configures Byzantine nodes, which programs need to know at start-up.
+    /// It either makes a node Byzantine, or chooses which of a Byzantine node's two program instances a peer
+    /// talks to.
     #[doc(hidden)]
     pub const fn is_treason(&self) -> bool {
         matches!(self, Self::Plan(planned) if planned.fault.is_treason())
     }
 }
 
-/// An `Act` with the turn after which it is applied. Actions after the same turn are applied in tape order.
+/// An intervention, together with the engine step (turn) after which it is applied. Several interventions
+/// after the same step are applied in the order in which they are listed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Action {
-    /// The turn after which the act is applied. 0 means before the first turn.
+    /// The number of engine steps (turns) taken before the intervention is applied. 0 means before the first
+    /// step.
     pub after_turn: u64,
     /// The intervention to apply.
     pub act: Act,
@@ -207,8 +218,8 @@ impl Tape {
         Self { actions: self.actions[..length.min(self.actions.len())].to_vec() }
     }
 
-    /// Returns a tape of only the acts that configure Byzantine nodes (see [`Act::is_treason`]), all moved to
-    /// turn 0.
+    /// Returns a copy that keeps only the interventions that configure Byzantine nodes (see
+    /// [`Act::is_treason`]). They are all moved to the start of the run.
     #[doc(hidden)]
     #[must_use]
     pub fn treason(&self) -> Self {

@@ -18,7 +18,7 @@ pub struct Link {
     pub from: NodeId,
     /// The receiving end of the link.
     pub to: NodeId,
-    /// The base propagation delay. It applies only when latency is not assumed to be zero.
+    /// The link's base propagation delay. It applies only while the `latency` fault is enabled.
     pub delay: Duration,
 }
 
@@ -60,7 +60,8 @@ impl Place {
 pub struct Topology {
     /// The position of each node, indexed by node ID.
     pub places: Vec<Place>,
-    /// The positions of the nodes that faults have added. These nodes have no links or routes.
+    /// The positions of the extra nodes that faults have added to the run, such as an attacker. These nodes
+    /// have no links or routes.
     pub guests: Vec<Place>,
     /// The directed links, indexed by ID. A link that goes down keeps its ID.
     pub links: Vec<Link>,
@@ -175,7 +176,8 @@ impl Topology {
         }
     }
 
-    /// Returns the position of a node, whether it belongs to the scene or was added by a fault.
+    /// Returns the position of a node. This also works for extra nodes that a fault has added, such as an
+    /// attacker.
     pub fn place(&self, node: NodeId) -> Place {
         let places = self.places.iter().chain(&self.guests);
         places.copied().nth(node.index()).unwrap_or(Place::Fixed { x: 0.5, y: 0.5 })
@@ -197,8 +199,8 @@ impl Topology {
         ids.zip(&self.links).filter(|(id, _)| self.contact[id.index()])
     }
 
-    /// Returns the owners of the nodes: those that the scene declares, or by default two agencies that each
-    /// own half.
+    /// Returns the organisations (agencies) that own the nodes. If the scene declares none, there are two
+    /// that each own half of the nodes.
     pub fn agencies(&self) -> std::borrow::Cow<'_, Agencies> {
         self.agencies.or_halves(self.places.len())
     }

@@ -184,7 +184,8 @@ pub struct LogLine {
     pub text: String,
 }
 
-/// A cursor into a trace: the length of each of its tables.
+/// A position in a trace. A trace consists of append-only tables, so a position is the number of rows that
+/// each table had at that point.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Mark {
     /// The number of events recorded.
@@ -193,7 +194,7 @@ pub struct Mark {
     pub messages: u32,
     /// The number of entries recorded in the messages' hop-by-hop histories.
     pub fates: u32,
-    /// The number of turns recorded.
+    /// The number of engine steps (turns) recorded.
     pub turns: u32,
     /// The number of spans that have begun.
     pub spans: u32,
@@ -264,18 +265,19 @@ pub struct Trace {
     pub(crate) end_failure: Option<EndFailure>,
 }
 
-/// The event at which a monitor rejected the last state of a run.
+/// The event that records that a run's last state failed an invariant check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct EndFailure {
     pub(crate) event: EventId,
-    /// The node to which the trace hash attributes the event, whichever node is blamed: the node that just
-    /// ran, or else the first that is up.
+    /// The node that is used for this event when hashing the trace, so that the hash does not depend on which
+    /// node is blamed. It is the node that just ran, or else the first node that is up.
     pub(crate) hashed_at: NodeId,
     /// Whether the failure concerns all nodes rather than a single one.
     pub(crate) is_of_all: bool,
 }
 
-/// Extra data for a receive event of a duplicate message or an altered payload.
+/// Records exactly what arrived at a receive event. Stored only if a duplicate arrived or the payload was
+/// altered in transit.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct ReceivedCopy {
     event: EventId,
@@ -296,7 +298,7 @@ pub(crate) struct NewEvent<'a> {
 }
 
 impl<'a> NewEvent<'a> {
-    /// Creates an event with the text and number of a program's label.
+    /// Creates an event whose text and optional number are taken from `label`.
     pub(crate) fn of(
         kind: EventKind,
         node: NodeId,

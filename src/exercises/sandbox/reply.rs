@@ -31,8 +31,8 @@ pub enum Reply {
     Kinds {
         /// The label of each variant of `Message`.
         labels: Vec<String>,
-        /// The values that a traitor can lie about: the variant names of the first fieldless enum that is the
-        /// first field of a message.
+        /// The values that a Byzantine node can lie about. They are the variant names of a fieldless enum
+        /// that a message has as its first field. If there are several such enums, the first is used.
         values: Vec<String>,
     },
     /// The outcome of running a handler or check.
@@ -41,7 +41,8 @@ pub enum Reply {
     Lines(Lines),
     /// Index of the node responsible for a failed `at_end` check.
     Culprit(u16),
-    /// The card row labels of the node fields that a check read, most recently read first.
+    /// The node fields that the learner's `always` or `at_end` check read, most recently read first. Each is
+    /// given by its label in the node's state panel.
     RowsRead(Vec<String>),
     /// A node's state, formatted for display.
     Show {
@@ -55,7 +56,7 @@ pub enum Reply {
     Split(Vec<Vec<u8>>),
     /// The differences between two node states.
     Compare(Vec<Change>),
-    /// Every field of a node as text, in the same order as the pieces of `Split` after the header.
+    /// Every field of a node's state as text, in the order in which `Reply::Split` lists the fields.
     Fields(Vec<FieldText>),
     /// A message, formatted for display.
     Describe {
@@ -80,8 +81,8 @@ pub enum Reply {
 /// The result of running a handler or check: the new state, side effects, cost and any failure.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Outcome {
-    /// The function that ran, with its first and last source lines. `None` if the program does not define it
-    /// or the message was rejected.
+    /// The learner's function that ran, with its first and last source lines. `None` if the program does not
+    /// define that function, or the incoming message could not be decoded.
     pub function: Option<(Entry, (u32, u32))>,
     /// The cost of the call: its interpreter steps, plus one for each byte of input.
     pub steps: u64,
@@ -128,7 +129,8 @@ pub struct Failure {
 /// A side effect of a call, such as sending a message or setting a timer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Effect {
-    /// Source line of the command that caused the effect, or 0 for printing and disk writes.
+    /// The source line of the call that caused this side effect, such as a send. It is 0 for printing and
+    /// disk writes.
     pub line: u32,
     /// The kind of side effect, with its data.
     pub kind: EffectKind,
@@ -190,14 +192,15 @@ pub enum RowKind {
     Vector,
     /// A set or a map.
     Keys,
-    /// A list of anything other than unsigned integers.
+    /// A list whose elements are not unsigned integers. Lists of unsigned integers use `Vector`.
     Queue,
 }
 
 /// A change to one field between two states of a node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Change {
-    /// Index of the changed field's piece in [`Reply::Split`].
+    /// Identifies the changed field by its index in [`Reply::Split`], which divides a serialised node state
+    /// into its fields.
     pub field: usize,
     /// A description of the change, such as `log [] → [7]`.
     pub text: String,

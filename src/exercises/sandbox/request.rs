@@ -13,8 +13,8 @@ use super::Bytes;
 pub enum Request {
     /// Compiles the program without running any handler.
     Read {
-        /// Whether the program's header declares Byzantine nodes. Errors in `fn lie` are reported only if it
-        /// does.
+        /// Whether the program's header comments declare Byzantine nodes. If not, errors in `fn lie`, which
+        /// falsifies those nodes' messages, are not reported.
         has_traitors: bool,
     },
     /// Lints the program for unused functions and missing assertions, and runs its tests.
@@ -30,7 +30,8 @@ pub enum Request {
     Lines(Call),
     /// Finds the node responsible for a failed `at_end` check.
     Culprit(Vec<NodeView>),
-    /// Finds the node fields that a check reads, as labels of card rows.
+    /// Finds the node fields that an `always` or `at_end` check reads. The reply gives their labels in the
+    /// node's state panel.
     RowsRead(Call),
     /// Formats a node's serialised state for display.
     Show(Bytes),
@@ -60,7 +61,8 @@ pub enum Request {
     Inputs,
 }
 
-/// A call to a learner's handler or check, with all the inputs that determine its outcome.
+/// A call to one of the learner's functions: an event handler or a correctness check. It includes all the
+/// inputs that determine the outcome.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Call {
     /// A call to one of a node's handlers.
@@ -112,7 +114,8 @@ pub enum Input {
 /// the second lies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Traitor {
-    /// Whether this is the second of a Byzantine node's two program instances, which lies.
+    /// Whether the call runs on the lying instance. A Byzantine node runs two instances of its program, and
+    /// only the second lies.
     pub is_second: bool,
     /// Bitmask of the nodes to which this program instance sends nothing.
     pub muted: u64,
@@ -135,12 +138,12 @@ pub struct NodeView {
 }
 
 impl Call {
-    /// Returns the handler's inputs, or `None` if this is a call to a check.
+    /// Returns the inputs of an event handler call, or `None` for a call to `always` or `at_end`.
     pub fn handler(&self) -> Option<&HandlerCall> {
         if let Self::Handler(call) = self { Some(call) } else { None }
     }
 
-    /// Returns the node states passed to a check, or an empty slice for a handler call.
+    /// Returns the node states passed to `always` or `at_end`, or an empty slice for an event handler call.
     pub fn views(&self) -> &[NodeView] {
         match self {
             Self::Handler(_) => &[],

@@ -17,9 +17,10 @@ pub struct PlannedFault {
     pub fault: PlannedFaultKind,
 }
 
-/// What a [`PlannedFault`] fault does.
+/// The effect of a [`PlannedFault`], such as isolating a node.
 ///
-/// Shared links depend on the order of the variants and their fields, so add new ones only at the end.
+/// URLs that users have shared depend on the order of the variants and their fields, so add new ones only at
+/// the end.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum PlannedFaultKind {
@@ -37,8 +38,8 @@ pub enum PlannedFaultKind {
         /// The other end of the cut link.
         to: NodeId,
     },
-    /// The first node that sends to at least two others in one turn is isolated for the rest of the fault's
-    /// window.
+    /// Isolates the first node that broadcasts, until the fault's time window ends. A node broadcasts when it
+    /// sends to at least two others in one engine step.
     Ambush {
         /// The delay between the node's broadcast and its isolation. If it is zero, the broadcast itself is
         /// lost.
@@ -53,7 +54,8 @@ pub enum PlannedFaultKind {
         /// The maximum extra delay.
         most: Duration,
     },
-    /// Whenever a node sends to at least two others in one turn, one of those messages is delayed at random.
+    /// Delays one message of every broadcast at random. A node broadcasts when it sends to at least two
+    /// others in one engine step.
     Stragglers {
         /// The maximum extra delay.
         most: Duration,
@@ -69,29 +71,31 @@ pub enum PlannedFaultKind {
     Crash {
         /// The node to crash.
         node: NodeId,
-        /// The number of sends after which the node crashes, in its first turn with more sends than that. If
-        /// `None`, it crashes at the start of the window.
+        /// When the node crashes. `Some(n)` waits until the node tries to send more than `n` messages in one
+        /// engine step, and crashes it after `n` of them. `None` crashes it at the start of the fault's time
+        /// window.
         sends: Option<u16>,
-        /// The downtime before the node restarts, cut short by the end of the window. If `None`, the node
-        /// stays down unless the user restarts it.
+        /// How long the node stays down. It restarts earlier if the fault's time window ends first. If
+        /// `None`, the node stays down unless the user restarts it.
         down: Option<Duration>,
     },
-    /// A different node takes the role of one of the traitors (Byzantine nodes). The programs implement this,
-    /// not the engine.
+    /// Makes `node` Byzantine in place of one of the existing Byzantine nodes. The node programs implement
+    /// this, not the engine.
     Traitor {
-        /// The zero-based index of the traitor to replace.
+        /// Which of the run's Byzantine nodes to replace, counted from 0.
         nth: u16,
-        /// The node that becomes a traitor.
+        /// The node that becomes Byzantine.
         node: NodeId,
     },
-    /// Selects which of each Byzantine node's two program instances (*faces*) a node communicates with. The
-    /// programs implement this, and a later plan overrides an earlier one.
+    /// Selects how the Byzantine nodes appear to `node`. Each of them runs two instances of its program
+    /// (*faces*), and `node` may talk to either, both or neither. The node programs implement this, and a
+    /// later setting overrides an earlier one.
     Faces {
-        /// The node whose communication with the traitors is configured.
+        /// The node whose communication with the Byzantine nodes is being configured.
         node: NodeId,
-        /// Whether the node communicates with each traitor's first program instance.
+        /// Whether `node` talks to the first of the two program instances that each Byzantine node runs.
         first: bool,
-        /// Whether the node communicates with each traitor's second program instance.
+        /// Whether `node` talks to the second of the two program instances that each Byzantine node runs.
         second: bool,
     },
 }

@@ -42,7 +42,7 @@ pub struct ForeignMessage<'a> {
     pub to: NodeId,
     /// The zero-based number of the message among those sent from `from` to `to`.
     pub nth: u32,
-    /// Whether the next event appended is this message's send. If `false`, the message has no send event.
+    /// Whether the message has a send event. If so, that must be the next event appended to the trace.
     pub is_sent: bool,
     /// The message's content, or an empty slice if the log does not include it.
     pub payload: &'a [u8],
@@ -63,13 +63,14 @@ pub(super) struct LogData {
     lines: Column<u32>,
     /// The wall-clock reading of each event. Empty if the log records none.
     walls: Column<i64>,
-    /// The messages that events received in addition to their first, in event order. `more_up_to` holds each
-    /// event's end index in this list.
+    /// The extra messages of events that received several at once, in event order. Each event's first message
+    /// is stored elsewhere. `more_up_to` holds the index at which each event's entries end.
     more: Vec<MessageId>,
     more_up_to: Column<u32>,
     suspects: Vec<EventId>,
-    /// The logged timestamps as `(event, Lamport timestamp or 0, range in counts)`, sorted by event. Empty if
-    /// they match those implied by the messages.
+    /// The logical timestamps given in the log, sorted by event. Each entry holds the event, its Lamport
+    /// timestamp (0 if absent), and the range of `counts` that holds its vector timestamp. Empty if computing
+    /// the timestamps from the messages gives the same result.
     clocks: Vec<(EventId, u32, (u32, u32))>,
     counts: Vec<(NodeId, u32)>,
     /// The names of the log's extra fields.
@@ -99,7 +100,8 @@ impl LogData {
         Some(Self { lines, walls, more, more_up_to, suspects, clocks, counts, fields, values })
     }
 
-    /// Returns the messages that `event` received in addition to its first.
+    /// Returns all but the first of the messages that `event` received. An event in an imported log can
+    /// receive several at once.
     #[inline]
     pub(super) fn more(&self, event: EventId) -> &[MessageId] {
         let up_to = |event: usize| self.more_up_to.get(event) as usize;
@@ -117,8 +119,8 @@ impl LogData {
 }
 
 impl Trace {
-    /// Creates an empty trace with the given node names, to be filled from a log. Clocks show true time
-    /// unless the log records readings.
+    /// Creates an empty trace with the given node names, to be filled from an imported log. The nodes' clocks
+    /// are treated as exact unless the log records their readings.
     pub fn of_log(names: Vec<String>) -> Self {
         let clocks = vec![Oscillator::new(ClockSpec::default()); names.len()];
         let mut trace = Self::new(names, clocks);
@@ -166,10 +168,11 @@ impl Trace {
         foreign.clocks.push((EventId(last), lamport.unwrap_or(0), (from, foreign.counts.len() as u32)));
     }
 
-    /// Returns the logical timestamps that the log records for `event`.
+    /// Returns the Lamport and vector timestamps that an imported log gives for `event`, or `None` if none
+    /// are stored.
     ///
-    /// They are stored only if they may differ from those implied by the messages, because events are missing
-    /// or the log is inconsistent.
+    /// Timestamps can normally be computed from the messages. They are stored only if that may give a
+    /// different result, because events are missing or the log is inconsistent.
     pub fn stated_clocks(&self, event: EventId) -> Option<StatedClocks<'_>> {
         let foreign = self.foreign.as_ref()?;
         let index = foreign.clocks.binary_search_by_key(&event, |(event, ..)| *event).ok()?;
@@ -204,8 +207,8 @@ impl Trace {
         self.foreign.as_ref().is_some_and(|foreign| !foreign.walls.is_empty())
     }
 
-    /// Returns whether this is a log without timestamps, so that positions on the time axis give only an
-    /// order.
+    /// Returns whether the trace was imported from a log without wall-clock times. Event times then indicate
+    /// only the order of the events.
     pub fn is_timeless(&self) -> bool {
         self.is_of_log() && !self.states_walls()
     }

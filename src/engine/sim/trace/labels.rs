@@ -28,16 +28,16 @@ impl Trace {
         self.format_label(self.label_word(event), self.label_number(event), Self::name)
     }
 
-    /// Returns an event's label for display, using display texts and display names. A timer's number is
-    /// omitted if it is 0.
+    /// Returns an event's label as the user sees it, with reader-friendly wording and node names such as
+    /// `Vega`. A timer's number is omitted if it is 0.
     pub fn spoken_label(&self, event: EventId) -> String {
         let word = self.label_word(event);
         let counts = |number: &u32| *number > 0 || self.kind(event) != EventKind::Timer || word.is_empty();
         self.format_label(self.spoken(word), self.label_number(event).filter(counts), Self::shown_name)
     }
 
-    /// Returns whether `event` is a failed end-of-run check that concerns all nodes, so that its own node is
-    /// not to blame.
+    /// Returns whether `event` records a failed end-of-run check that concerns all nodes. Such an event is
+    /// recorded at one node, but that node is not to blame.
     #[doc(hidden)]
     pub fn is_of_all_nodes(&self, event: EventId) -> bool {
         self.end_failure.is_some_and(|failure| failure.event == event && failure.is_of_all)
@@ -53,8 +53,9 @@ impl Trace {
         translate(own.map_or_else(|| crate::label(word), |it| it.1))
     }
 
-    /// Formats a label by appending `number`, or by substituting the number or that node's name for a
-    /// placeholder.
+    /// Combines a label's text with its optional `number`. `{n}` in the text becomes the number. `{}` becomes
+    /// the name of the node with that index, and `{nth}` does the same but counts from 1. Without a
+    /// placeholder, the number is appended.
     pub(super) fn format_label(
         &self,
         words: &str,

@@ -10,8 +10,9 @@ use crate::base::{EventId, NodeId, TrueTime};
 use crate::sim::note::{Call, Note, NoteCommand, NoteKind};
 use crate::sim::word::Label;
 
-/// All notes in order of their start (`rows`), and the indices of the finished ones in order of their end
-/// (`ends`).
+/// The storage for notes: labelled time intervals on a node, such as being the leader. `rows` holds all notes
+/// in the order in which they began. `ends` holds the indices of the finished notes in the order in which
+/// they ended.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(super) struct Notes {
     rows: Vec<Row>,
@@ -22,26 +23,29 @@ pub(super) struct Notes {
 struct Row {
     kind: NoteKind,
     node: NodeId,
-    /// The string table index of the note's label.
+    /// The label's text, as an index into the trace's table of interned strings.
     words: u32,
     number: Option<u32>,
-    /// The string table index of the operation's JSON value, or `NONE`.
+    /// The JSON value of a client operation, as an index into the trace's table of interned strings. `NONE`
+    /// if there is no value.
     value: u32,
     is_refused: bool,
     from: TrueTime,
     began: EventId,
-    /// The operation's handle, if the note is an operation started by a program.
+    /// The handle with which a simulated program refers to this client operation. `None` if the row was
+    /// imported from a log or is not an operation.
     call: Option<Call>,
     end: Option<End>,
 }
 
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 struct End {
-    /// The index of this end in `Notes::ends`.
+    /// The number of notes (labelled time intervals) that ended before this one, which is also its index in
+    /// `Notes::ends`.
     nth: u32,
     at: TrueTime,
     event: EventId,
-    /// The result that the operation returned, if any.
+    /// The value returned by a client operation such as a read, if any.
     value: Option<u32>,
 }
 
@@ -50,7 +54,8 @@ impl Notes {
         self.rows.len() * size_of::<Row>() + self.ends.len() * size_of::<u32>()
     }
 
-    /// Keeps only the first `notes` notes and the first `ends` ends.
+    /// Rolls back to the point at which `notes` intervals had begun and `ends` had ended. Those that began
+    /// later are removed, and those that ended later are reopened.
     pub(super) fn truncate(&mut self, notes: u32, ends: u32) {
         self.ends.drain(ends as usize..).for_each(|index| self.rows[index as usize].end = None);
         self.rows.truncate(notes as usize);
@@ -58,7 +63,8 @@ impl Notes {
 }
 
 impl Note<'_> {
-    /// Returns the note's raw label, with its number appended or substituted as in [`Trace::label`].
+    /// Returns the note's label as the program wrote it, without translation. If the label has a number, it
+    /// is inserted as in [`Trace::label`].
     pub fn says(&self, trace: &Trace) -> String {
         trace.format_label(self.words, self.number, Trace::name)
     }
@@ -70,8 +76,8 @@ impl Note<'_> {
 }
 
 impl Trace {
-    /// Iterates over the notes in order of their start. A note that ends after the trace's current position
-    /// is reported as open.
+    /// Iterates over the notes (labelled time intervals, such as being the leader) in the order in which they
+    /// began. A note that ends after the trace's current position is reported as unfinished.
     pub fn notes(&self) -> impl DoubleEndedIterator<Item = Note<'_>> + '_ {
         self.notes.rows[..self.mark.notes as usize].iter().map(|row| {
             let &Row { kind, node, words, number, value, is_refused, from, began, end, .. } = row;
@@ -93,7 +99,8 @@ impl Trace {
         })
     }
 
-    /// Returns the numbers of notes that have begun and ended. If neither number has changed, no note has.
+    /// Returns how many notes (labelled time intervals) have begun and how many have ended. Callers can use
+    /// this to detect changes: while both counts stay the same, so do the notes.
     pub fn noted(&self) -> (u32, u32) {
         (self.mark.notes, self.mark.note_ends)
     }
@@ -103,14 +110,16 @@ impl Trace {
         event < EventId(self.mark.events) && (self.node(event), self.at(event)) == (node, at)
     }
 
-    /// Returns the event to attach a note to: the node's latest event if it is at the time `at`, or else the
-    /// ID that the next event will get.
+    /// Returns the event to associate with a note (labelled time interval) that starts or ends at the time
+    /// `at`. This is the node's latest event if that happened at `at`, and otherwise the next event to be
+    /// recorded.
     fn event_of_note(&self, node: NodeId, at: TrueTime) -> EventId {
         let last = self.last_of(node).filter(|&last| self.at(last) == at);
         last.unwrap_or(EventId(self.mark.events))
     }
 
-    /// Records the start or end of a program's span, belief or client operation.
+    /// Records the start or end of a labelled time interval (note) on `node`. A note describes a role such as
+    /// being the leader, something that the node believes, or a client operation.
     pub(crate) fn record_note(&mut self, node: NodeId, at: TrueTime, remark: &NoteCommand) {
         match remark {
             NoteCommand::Begin(kind, label) if self.open_note(node, *kind, label).is_some() => {}
@@ -159,7 +168,8 @@ impl Trace {
         }
     }
 
-    /// Ends all spans and beliefs of a node that has crashed. Its pending operations stay open.
+    /// Ends the labelled time intervals (notes) of a node that has crashed, such as being the leader. Notes
+    /// for pending client operations stay open.
     pub(crate) fn end_notes_of(&mut self, node: NodeId, at: TrueTime) {
         let rows = &self.notes.rows;
         let is_over = |index: &u32| {
@@ -170,7 +180,8 @@ impl Trace {
         over.into_iter().for_each(|index| self.end_note(index, at, None));
     }
 
-    /// Returns the index of a matching open span or belief. A label without a number matches any number.
+    /// Returns the index of an unfinished note (labelled time interval) with the given node, kind and label.
+    /// If `label` has no number, only its text is compared.
     fn open_note(&self, node: NodeId, kind: NoteKind, label: &Label) -> Option<u32> {
         self.open_notes.iter().copied().find(|&index| {
             let row = &self.notes.rows[index as usize];
@@ -179,7 +190,7 @@ impl Trace {
         })
     }
 
-    /// Appends a note from an imported log.
+    /// Appends a labelled time interval (note), such as a client operation, from an imported log.
     pub fn add_note(&mut self, note: &Note<'_>) {
         let &Note { kind, node, number, is_refused, from, to, began, ended, .. } = note;
         let [began, ended] = [began, ended].map(|event| event.unwrap_or(EventId(NONE)));

@@ -54,14 +54,15 @@ impl Trace {
         self.mark.now
     }
 
-    /// Returns how many times the trace has discarded its future to start a new branch. When this changes,
-    /// results computed from the stored events are stale.
+    /// Returns how many times the run has branched, discarding the events stored after its current position.
+    /// When this count changes, results computed from the stored events are stale.
     pub fn branch(&self) -> u32 {
         self.branches.len() as u32
     }
 
-    /// Returns how many leading events are certainly unchanged since `self.branch()` had the value `branch`.
-    /// Returns `usize::MAX` if there has been no new branch.
+    /// Returns how many events at the start of the trace are certainly unchanged since `self.branch()`
+    /// returned `branch`. A run replaces its later events when it is rewound and continues differently.
+    /// Returns `usize::MAX` if that has not happened since.
     pub fn same_since(&self, branch: u32) -> usize {
         let left = self.branches.get(branch as usize..).unwrap_or_default().iter().min();
         left.map_or(usize::MAX, |&events| events as usize)
@@ -77,17 +78,20 @@ impl Trace {
         self.turns.len() as u64
     }
 
-    /// Returns the simulated time of a stored turn. Turns are numbered from 1, and 0 is the start of the run.
+    /// Returns the simulated time of a recorded engine step (turn). Steps are numbered from 1, and 0 means
+    /// the start of the run.
     pub fn turn_at(&self, turn: u64) -> TrueTime {
         if turn == 0 { TrueTime::ZERO } else { TrueTime(self.turns.at(turn as usize - 1)) }
     }
 
-    /// Returns the first event in or after a stored turn. Turns are numbered from 1.
+    /// Returns the first event of a recorded engine step (turn), or the next event if that step has none.
+    /// Steps are numbered from 1.
     pub fn turn_first(&self, turn: u64) -> EventId {
         if turn == 0 { EventId(0) } else { EventId(self.turns.first(turn as usize - 1)) }
     }
 
-    /// Returns the turn in which a stored event occurred or, for an event between turns, the preceding turn.
+    /// Returns the number of the engine step (turn) in which `event` occurred. For an event between two
+    /// steps, returns the earlier step.
     pub fn turn_of(&self, event: EventId) -> u64 {
         let (mut low, mut high) = (0, self.turns.len());
         while low < high {
@@ -158,15 +162,16 @@ impl Trace {
             .and_then(|message| self.sent(message))
     }
 
-    /// Returns the send events other than [`cause_elsewhere`](Self::cause_elsewhere), for a log event that
-    /// received several messages at once.
+    /// Returns the send events of the extra messages that `event` received. An event in an imported log can
+    /// receive several messages at once, and [`cause_elsewhere`](Self::cause_elsewhere) covers only the
+    /// first.
     #[inline]
     pub fn more_causes(&self, event: EventId) -> impl Iterator<Item = EventId> + '_ {
         self.more_received(event).filter_map(|message| self.sent(message))
     }
 
-    /// Returns the messages other than [`message`](Self::message), for a log event that received several at
-    /// once.
+    /// Returns the extra messages that `event` received. An event in an imported log can receive several at
+    /// once, and [`message`](Self::message) returns only the first.
     #[inline]
     pub fn more_received(&self, event: EventId) -> impl Iterator<Item = MessageId> + '_ {
         let more = self.foreign.as_ref().map_or(&[][..], |foreign| foreign.more(event));
@@ -250,7 +255,8 @@ impl Trace {
         self.messages.nth(message.index())
     }
 
-    /// Returns the stable identifier by which interventions refer to one copy of a message.
+    /// Returns a stable identifier for one copy of a message, where copy 0 is the original. Interventions
+    /// such as dropping a message use it to name their target.
     pub fn message_ref(&self, message: MessageId, copy: u16) -> MessageRef {
         let (from, to) = (self.sender(message), self.receiver(message));
         MessageRef { from, to, nth: self.nth(message), copy }
@@ -373,8 +379,8 @@ impl Trace {
         if copies > 0 { MessageState::InFlight } else { MessageState::Lost }
     }
 
-    /// Iterates over the spans that have begun. A span that ends after the trace's current position is
-    /// reported as open.
+    /// Iterates over the pauses, outages, partitions and link cuts that have begun. One that ends after the
+    /// trace's current position is reported as unfinished.
     pub fn spans(&self) -> impl Iterator<Item = Span> + '_ {
         self.spans[..self.mark.spans as usize].iter().zip(&self.ended_as).map(|(span, &end)| {
             let to = span.to.filter(|_| end < self.mark.span_ends);

@@ -140,7 +140,8 @@ table! {
 }
 
 table! {
-    /// A table with one row per turn, holding its time and the first event in or after it.
+    /// A table with one row per engine step (turn). A row holds the step's time and its first event, or the
+    /// next event if the step has none.
     TurnTable, TurnChunk, TurnRow {
         at: u64 = 0,
         first: u32 = 0,
@@ -148,7 +149,8 @@ table! {
 }
 
 table! {
-    /// A table with one row per fate entry. `before` is the index of the same message's previous entry.
+    /// A table of what happened to messages in transit, with one row per delay, loss or other effect.
+    /// `before` is the index of the previous row for the same message.
     FateTable, FateChunk, FateRow {
         at: u64 = 0,
         size: u64 = 0,
@@ -183,13 +185,15 @@ impl MessageTable {
         self.chunks[row / ROWS].is_reply[row % ROWS] = true;
     }
 
-    /// Sets the index of a message's latest fate entry, and returns the previous value.
+    /// Makes `fate` the index of the latest entry in a message's transit history (delays, losses and so on).
+    /// Returns the previous index.
     #[inline]
     pub(super) fn add_fate(&mut self, row: usize, fate: u32) -> u32 {
         std::mem::replace(&mut self.chunks[row / ROWS].last_fate[row % ROWS], fate)
     }
 
-    /// Resets a message's latest fate entry to an earlier one.
+    /// Rolls back a message's transit history (delays, losses and so on), so that the entry with the index
+    /// `fate` is its latest again.
     #[inline]
     pub(super) fn set_last_fate(&mut self, row: usize, fate: u32) {
         self.chunks[row / ROWS].last_fate[row % ROWS] = fate;

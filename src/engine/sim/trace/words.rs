@@ -15,12 +15,14 @@ pub(super) struct StringTable {
     words: Vec<Text>,
     /// The bytes of the strings that were created at run time.
     texts: ByteArena,
-    /// The index of each string that is deduplicated.
+    /// A map from string to table index, used to avoid storing a string twice. Not every stored string is in
+    /// it.
     indices: BTreeMap<Word, u32>,
     /// A cache of the indices of static strings, keyed by address. Programs and faults use the same few
     /// strings repeatedly, and addresses are cheap to compare. It never affects which index a string gets.
     recent: [Recent; RECENT],
-    /// A cache of the indices of run-time strings, keyed by hash.
+    /// A cache that speeds up interning strings built at run time. A string's hash selects a slot, which
+    /// holds a candidate index into the table.
     recent_texts: [u32; RECENT],
 }
 

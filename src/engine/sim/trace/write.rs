@@ -57,7 +57,7 @@ impl Trace {
         self.clock_changes(id, clock);
     }
 
-    /// Records the start of a turn.
+    /// Records the start of an engine step (turn) at the time `at`.
     #[inline]
     pub(crate) fn begin_turn(&mut self, at: TrueTime) {
         if self.mark.turns as usize == self.turns.len() {
@@ -220,13 +220,15 @@ impl Trace {
         self.mark.copies += 1;
     }
 
-    /// Appends a fate entry whose fault and effect names are static strings.
+    /// Records something that happened to a message in transit, such as a delay or a loss. The names in
+    /// `entry` are interned as static strings.
     pub(crate) fn record_fate(&mut self, entry: FateEntry<'static>) {
         let words = [entry.fault, entry.effect].map(|word| self.words.intern_static(word));
         self.record_interned_fate(entry, words);
     }
 
-    /// Appends a fate entry, given the string table indices of its fault and effect names.
+    /// Records something that happened to a message in transit, such as a delay or a loss. `fault` and
+    /// `effect` are the indices of the entry's two names, which are already interned.
     #[inline]
     pub(super) fn record_interned_fate(&mut self, entry: FateEntry<'_>, [fault, effect]: [u32; 2]) {
         let place = self.mark.fates;
@@ -251,7 +253,7 @@ impl Trace {
         self.mark.fates += 1;
     }
 
-    /// Records the start of a span and returns its ID.
+    /// Records the start of a pause, outage, partition or link cut, and returns its ID.
     pub(crate) fn begin_span(&mut self, span: Span) -> SpanId {
         let id = SpanId(self.mark.spans);
         if id.index() == self.spans.len() {
@@ -262,7 +264,7 @@ impl Trace {
         id
     }
 
-    /// Records the end of a span.
+    /// Records the end of a pause, outage, partition or link cut.
     pub(crate) fn end_span(&mut self, id: SpanId, at: TrueTime) {
         if self.mark.span_ends as usize == self.span_ends.len() {
             self.ended_as[id.index()] = self.mark.span_ends;
