@@ -155,8 +155,8 @@ impl Editor {
         self.is_typing = true;
     }
 
-    /// Shows the log importer's interpretation of the source, if it differs from the current figure. The
-    /// source is then an external tool's output, so the figure is read-only.
+    /// Shows `figure`, which the log importer parsed from the source text, unless it equals the current
+    /// figure. A difference means that the text is another tool's output, so the figure becomes read-only.
     pub fn show_foreign(&mut self, figure: Figure) {
         if self.figure().is_none_or(|own| own.trace.hash() != figure.trace.hash()) {
             (self.document, self.mistakes, self.selected, self.draft) = (None, Vec::new(), None, None);

@@ -113,7 +113,7 @@ pub struct HandIn {
     /// The course in which the hand-in was saved, if recorded.
     #[doc(hidden)]
     pub course: Option<NamedCourse>,
-    /// The learner names on other hand-ins from which work was restored.
+    /// The learner names in any other hand-in files from which this learner restored work.
     #[doc(hidden)]
     pub restored_from: Vec<String>,
     /// A backup of the learner's ungraded work.
@@ -129,7 +129,8 @@ pub struct Program {
     pub exercise: String,
     /// The last source code that passed before the solution was revealed. Empty if there is none.
     pub passed: String,
-    /// The source code in the editor. Empty if it equals `passed`.
+    /// The source code currently in the editor. Left empty if it is the same as the passing version in
+    /// `passed`.
     pub draft: String,
     /// Whether the page marked the exercise as solved.
     pub is_solved: bool,
@@ -210,8 +211,8 @@ impl HandIn {
         [HEAD, " ", VERSIONS[version], "\n", &text, &self.backup.write()].concat()
     }
 
-    /// Removes the work that is not part of `course`, if the course is an assignment. Otherwise, keeps
-    /// everything.
+    /// Removes the work that is not part of `course`. Does nothing unless the course is a teacher's
+    /// assignment.
     #[doc(hidden)]
     pub fn keep_only(&mut self, course: Course) {
         let is_kept = |lesson: &str| !course.is_assignment() || course.find(lesson).is_some();

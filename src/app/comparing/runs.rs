@@ -10,7 +10,8 @@ use super::{ComparedRun, ComparedRunSource, ComparedRunSpec};
 use crate::imported_log::ImportedLog;
 use crate::session::{Session, record};
 
-/// The maximum number of turns per catch-up step, shared among all compared runs.
+/// The maximum number of simulation turns executed at a time while the compared runs catch up with the main
+/// run. It is divided equally among them.
 const MAX_TURNS: u32 = 2_048;
 
 /// If the runs have fewer events than this in total, they are compared immediately, which takes a few
@@ -51,8 +52,8 @@ impl ComparedRuns {
         self.runs.iter().any(|run| run.comparison.get().is_none()) && !self.are_short(here)
     }
 
-    /// Advances the first unfinished comparison by one slice. Returns whether that comparison is now
-    /// complete.
+    /// Does a bounded amount of work on the first unfinished comparison with the main trace `here`. Returns
+    /// whether that comparison is now complete.
     pub(crate) fn compare_slice(&mut self, here: &Trace) -> bool {
         let pending = self.runs.iter_mut().find(|run| run.comparison.get().is_none());
         pending.is_none_or(|run| run.advance_comparison(here, SLICE))
@@ -87,7 +88,7 @@ impl ComparedRuns {
         true
     }
 
-    /// Removes all compared runs, returning any traces taken from `log` to it.
+    /// Removes all compared runs. Traces that were taken from the imported `log` are put back.
     pub(crate) fn clear(&mut self, log: Option<&mut ImportedLog>) {
         let runs = std::mem::take(&mut self.runs);
         let Some(log) = log else { return };

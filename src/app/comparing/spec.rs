@@ -62,9 +62,10 @@ pub enum CompareTarget {
     Branch(BranchId),
     /// A seed or a link to the same scene, as entered by the learner.
     Written(String),
-    /// Runs with the following seeds, up to the limit on compared runs.
+    /// The same settings with each of the next few random seeds, up to the limit on compared runs.
     Seeds,
-    /// Runs with the other choices of the named dial (`scene.dial`), up to the limit on compared runs.
+    /// One run for each other value of a scene parameter (dial), up to the limit on compared runs. Holds the
+    /// parameter's name, as `scene.dial`.
     Dial(String),
     /// The execution with this index in the imported log.
     Execution(usize),
@@ -137,8 +138,8 @@ impl Model {
         Ok((in_english(|| say!("rival.the-links-run")).to_owned(), ComparedRunSource::of_spec(&link.spec)))
     }
 
-    /// Returns a variant of the current run for each other choice of the dial `name`, without recorded
-    /// interventions.
+    /// Returns a named variant of the current run for each other value of the scene parameter `name`. The
+    /// variants omit the user's recorded interventions.
     fn choices(&self, name: &str) -> Result<Vec<(String, ComparedRunSource)>, String> {
         let (owner, dial) = self.session.spec().find_dial(name).map_err(|bad| format!("{bad}."))?;
         if owner != self.scene().id || dial.unit != Unit::Choice {
@@ -158,8 +159,8 @@ impl Model {
 }
 
 impl Beside {
-    /// Renames compared branches after loading a link, because their numbers refer to the session that
-    /// created the link.
+    /// Renames runs such as `branch 2` to show that they came from a shared link. Their numbers refer to
+    /// branches in the sender's session, not in this one.
     pub(crate) fn rename_linked_branches(&mut self) {
         for spec in &mut self.rivals {
             if spec.name.starts_with(&in_english(|| say!("rival.branch", id = ""))) {

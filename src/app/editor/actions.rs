@@ -81,8 +81,8 @@ impl Action {
 }
 
 impl FigureView {
-    /// Converts an arrow's index to the reference used in source edits. Returns `None` for an arrow from or
-    /// to the outside of the figure.
+    /// Converts a message arrow's index to an `Arm`, which is how edits of the source text refer to it.
+    /// Returns `None` if the arrow starts or ends outside the figure.
     pub(super) fn arm(&self, arrow: usize) -> Option<Arm> {
         let arrow = self.diagram.arrows.get(arrow)?;
         match (arrow.from, arrow.to) {
@@ -243,8 +243,8 @@ impl Editor {
         Some(())
     }
 
-    /// Starts an action that needs a destination, and returns the position that its drag starts from. Returns
-    /// `None` for other actions.
+    /// Starts a `Move` or `Send` action on the selection, as if the user had begun dragging it. Returns the
+    /// drag's starting position, or `None` for any other action.
     pub fn pick_up(&mut self, action: Action) -> Option<Place> {
         let (diagram, target) = (&self.shown.diagram, self.selected?);
         let position = match target {

@@ -67,8 +67,9 @@ impl FigureView {
         !self.is_between(place) && outages.any(|span| span.lane == place.lane && covers(span))
     }
 
-    /// Returns the endpoint of a message dragged from the lane `sender` to the pointer. The message is lost
-    /// if the node there is down. Between two lanes, it is lost on its way to the farther one.
+    /// Returns where a message ends if it is dragged from the timeline `sender` and released at `place`.
+    /// Released on a node that is down, the message is lost. Released between two timelines, it is lost on
+    /// its way to the farther one.
     fn head(&self, sender: f64, place: Place) -> End {
         if self.is_down(place) {
             return End::Lost(slot(place));
@@ -118,8 +119,9 @@ impl FigureView {
         tail < 0.8 * head
     }
 
-    /// Projects a drag of an arrow onto the lane of the dragged end, if the drag runs roughly parallel to
-    /// that lane. This is needed because an arrow is grabbed slightly before its end.
+    /// Snaps a dragged arrow end to its node's timeline (lane). Returns `None` unless the drag runs roughly
+    /// parallel to that lane. Snapping is needed because the user grabs an arrow slightly before its end, and
+    /// so off the lane.
     fn along_lane(&self, from: Place, to: Place) -> Option<Place> {
         let Target::Arrow(index) = from.target? else { return None };
         let arrow = self.diagram.arrows.get(index)?;

@@ -18,8 +18,9 @@ pub fn lessons(progress: &Progress) -> Vec<&'static str> {
     syllabus::topics().map(|topic| topic.id).filter(|id| Edition::of_release(release, id).is_none()).collect()
 }
 
-/// Returns the newly added lessons that do not count towards the result yet, because the learner has
-/// attempted none of their tasks. A step moved there from another lesson is not an attempt.
+/// Returns the lessons that do not count towards the learner's score yet. They were added after the learner
+/// began the course, and have not been attempted. Work on a step that was moved there from another lesson is
+/// not an attempt.
 pub fn uncounted(progress: &Progress) -> Vec<&'static str> {
     let is_attempted = |lesson: &str, step: &str| {
         !progress.evidence(lesson, step).is_empty() && retired::moves().all(|(_, to)| to != (lesson, step))

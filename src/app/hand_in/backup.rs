@@ -25,8 +25,8 @@ pub trait Store {
     fn get(&self, key: &str) -> Option<String>;
     /// Stores a value.
     fn set(&mut self, key: &str, value: &str);
-    /// Returns the prefix that identifies the current SCORM attempt in a stored program's location. Empty
-    /// outside a SCORM package.
+    /// Returns the prefix that ties stored programs to the learner's current attempt in a learning management
+    /// system. Empty unless the app runs as a SCORM package.
     fn attempt(&self) -> String;
 }
 
@@ -73,8 +73,8 @@ impl Backup {
         self.items.iter().filter_map(|(key, value)| Some((key.as_str(), draft(key, value)?)))
     }
 
-    /// If `course` is an assignment, removes the work on all other lessons and exercises. Fixes written on
-    /// the Step screen belong to no lesson, and are kept.
+    /// Removes the work on lessons and exercises outside `course`, if the course is a teacher's assignment.
+    /// Programs written for the standalone puzzles (the Step screen) belong to no lesson, and are kept.
     pub(super) fn keep_only(&mut self, course: Course) {
         let is_kept = |lesson: &str| !course.is_assignment() || course.find(lesson).is_some();
         self.items.retain(|key, value| match key.split_once('-') {
@@ -102,8 +102,9 @@ fn draft<'t>(key: &str, value: &'t str) -> Option<Draft<'t>> {
 }
 
 impl HandIn {
-    /// Removes duplicate drafts from the backup, and any items that would exceed the file size limit,
-    /// starting with the oldest programs and figures. Returns the number of items that did not fit.
+    /// Trims the backup so that the hand-in file stays within its size limit. Duplicate drafts are always
+    /// removed. If space runs out, the oldest programs and figures go first. Returns the number of items that
+    /// did not fit.
     #[doc(hidden)]
     pub fn fit_backup(&mut self) -> usize {
         let all = std::mem::take(&mut self.backup.items);

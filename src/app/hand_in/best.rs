@@ -17,17 +17,19 @@ const PAR_MET: &str = "par=met";
 pub struct Best {
     /// The program's source code.
     pub text: String,
-    /// The program's score for messages between nodes, in tenths of a message.
+    /// The program's score for the number of messages between nodes, multiplied by ten.
     pub tenths: u32,
     /// The program's median latency, in milliseconds.
     pub ms: u32,
-    /// The program's score for message size, in bytes. `None` in evidence from older releases.
+    /// The program's score for message size, in bytes. `None` if the result was saved by an older release
+    /// that did not record it.
     pub bytes: Option<u32>,
     is_within_par: bool,
 }
 
 impl Best {
-    /// Parses a step's stored evidence. Returns `None` unless it records a passed challenge.
+    /// Parses a lesson step's completion record (evidence). Returns `None` unless it records a passed
+    /// programming challenge.
     pub fn read(evidence: &str) -> Option<Self> {
         let mut words = evidence.split_whitespace();
         let (tenths, ms) = words.find_map(|word| word.strip_prefix(SCORE))?.split_once('/')?;
@@ -37,7 +39,8 @@ impl Best {
         Some(Self { text: evidence::program(evidence)?, tenths, ms, bytes, is_within_par })
     }
 
-    /// Serialises a passing program and its score as a step's evidence.
+    /// Serialises a passing program and its score as a lesson step's completion record. Also notes whether it
+    /// meets the target score `par`.
     pub(crate) fn write(text: &str, score: Score, par: Option<Score>) -> String {
         let met =
             par.filter(|par| is_within(score, *par)).map_or_else(String::new, |_| format!(" {PAR_MET}"));
@@ -45,11 +48,11 @@ impl Best {
         format!("{RUN} {SCORE}{}/{}{met}{bytes} {}", score.tenths, score.ms, evidence::of_text(text))
     }
 
-    /// Returns whether `evidence` has a better score than `other`, with a different program for the same
-    /// task.
+    /// Returns whether the stored result `evidence` scores better than `other`. Always `false` unless they
+    /// hold different programs for the same task.
     ///
-    /// A score within par (the target score) beats one that is not. Otherwise, the lower product of latency
-    /// and messages wins, where the client's request counts as one message.
+    /// A result that meets the target score (par) beats one that does not. Otherwise, the lower product of
+    /// latency and messages wins. The client's request counts as one message.
     pub fn beats(evidence: &str, other: &str) -> bool {
         let cost = |it: &Self| (!it.is_within_par, (u128::from(it.tenths) + 10) * u128::from(it.ms));
         Self::read(evidence).zip(Self::read(other)).is_some_and(|(one, other)| {

@@ -58,8 +58,8 @@ fn challenges(lesson: &StagedLesson) -> impl Iterator<Item = (&String, &Challeng
 }
 
 impl Gradebook {
-    /// Returns the ungraded built-in challenges that any hand-in has work on. The built-in course evaluates
-    /// these, but awards no points for them.
+    /// Returns the built-in programming challenges that some learner has started, but that are not among the
+    /// graded lessons. The built-in course evaluates these without awarding points.
     #[doc(hidden)]
     pub fn begun_challenges(&self) -> Vec<&'static str> {
         let is_begun = |id: &&str| {
@@ -80,8 +80,8 @@ impl Gradebook {
         !self.challenges.is_empty()
     }
 
-    /// Returns the distinct challenge submissions for a lesson, whose verdicts
-    /// [`Gradebook::grade_challenges`] expects.
+    /// Returns one run for each distinct program submitted for the lesson's challenges. The caller evaluates
+    /// them and passes the verdicts to [`Gradebook::grade_challenges`].
     #[doc(hidden)]
     pub fn submissions(&self, lesson: &StagedLesson) -> Vec<RunSpec> {
         let mut all: Vec<RunSpec> = Vec::new();
@@ -129,7 +129,7 @@ impl Gradebook {
         self.grade_challenges(lesson, &self.submissions(lesson).iter().map(verdict).collect::<Vec<_>>());
     }
 
-    /// Adds each hand-in's result for the challenge at `step` to its marks.
+    /// Records each learner's result for the programming challenge at `step` as a graded task (mark).
     pub(super) fn mark_challenge(&mut self, lesson: &'static str, step: &str) {
         for row in self.rows.iter_mut().filter(|row| row.is_assigned(lesson)) {
             let outcome = row.submission(lesson, step).map(|it| it.outcome);
@@ -172,7 +172,8 @@ impl Row {
         self.submissions.iter().find(|it| it.lesson == lesson && it.step == step)
     }
 
-    /// Describes the marks selected by `is_wanted`, followed by each challenge with its score.
+    /// Returns a description of each task result that satisfies `is_wanted`, followed by one for each
+    /// programming challenge with its score.
     #[doc(hidden)]
     pub fn describe_results(&self, is_wanted: &dyn Fn(&Mark) -> bool) -> Vec<String> {
         let is_told = |mark: &&Mark| is_wanted(mark) && self.submission(mark.lesson, &mark.id).is_none();
@@ -191,10 +192,11 @@ impl Row {
             .collect()
     }
 
-    /// Returns the run to evaluate for a challenge, or `Err` with the outcome if there is nothing to run.
-    /// Returns `None` if the challenge was not attempted.
+    /// Builds the run that tests the learner's program for a challenge. Uses the best passing program, or
+    /// else the contents of the editor.
     ///
-    /// The run uses the learner's best passing program, or else the contents of the editor.
+    /// Returns `None` if the challenge was not attempted. Returns `Some(Err(outcome))` if there is nothing to
+    /// run, for example because the solution was revealed.
     fn attempt(
         &self,
         lesson: &StagedLesson,

@@ -61,14 +61,15 @@ impl Row {
         describe_counts(&|first| self.count_first(first))
     }
 
-    /// Returns the category of the learner's first answer, if `mark` belongs to a question.
+    /// Returns how the learner's first answer fared, such as right or wrong, on the question that `mark`
+    /// grades. Returns `None` if that task is not a question.
     #[doc(hidden)]
     pub fn first(&self, mark: &Mark) -> Option<First> {
         self.firsts.iter().find(|it| it.0 == mark.lesson && it.1 == mark.id).map(|it| it.2)
     }
 
-    /// Describes a mark like [`Mark::says`], adding a note if a correct answer is not known to have been the
-    /// first attempt.
+    /// Describes a task's result, like [`Mark::says`]. A correct answer gets an extra note unless it is known
+    /// to have been the learner's first attempt.
     #[doc(hidden)]
     pub fn says(&self, mark: &Mark) -> String {
         let is_it = |(lesson, step): (&str, String)| lesson == mark.lesson && step == mark.id;

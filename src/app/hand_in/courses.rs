@@ -7,8 +7,8 @@ use lightcone_words::say;
 use super::editions::Edition;
 use super::{Gradebook, HandIn, Row};
 
-/// The number of early releases whose hand-ins did not record a course. Such a file cannot come from a later
-/// release, even one with the same steps.
+/// The number of early releases whose hand-in files did not name their course. A file without a course must
+/// come from one of these, even if its lesson steps also match a later release.
 const UNNAMED_RELEASES: usize = 3;
 
 /// The course recorded in a hand-in file.
@@ -16,8 +16,8 @@ const UNNAMED_RELEASES: usize = 3;
 pub struct NamedCourse {
     /// The course's title. Empty unless the course is an assignment.
     pub title: String,
-    /// Each lesson's ID, with the fingerprint of the edition (released version) that the page counted. The
-    /// fingerprint is empty if the lesson failed to load.
+    /// The course's lessons, as `(ID, fingerprint)`. The fingerprint identifies the version of the lesson
+    /// that the learner's page scored, and is empty if the lesson failed to load.
     pub lessons: Vec<(String, String)>,
 }
 
@@ -30,15 +30,16 @@ pub struct GradedCourse {
     pub lessons: Vec<&'static str>,
 }
 
-/// Selects the hand-ins that are graded against the grader's course rather than their own.
+/// Which hand-in files are graded against the grader's course. The rest are graded against the course named
+/// in the file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Scope {
     /// The course applies to all hand-ins, because the teacher specified it.
     All,
-    /// The course applies only to hand-ins that record no course.
+    /// The grader's course applies only to hand-in files that do not name a course.
     Unnamed,
-    /// The built-in course applies to hand-ins that record no course, excluding lessons newer than each
-    /// hand-in's release.
+    /// The built-in course applies to hand-in files that do not name a course. Lessons added after the
+    /// release that saved a file do not count for it.
     BuiltIn,
 }
 
@@ -61,8 +62,8 @@ pub fn course_name(title: &str, n: usize) -> String {
 }
 
 impl HandIn {
-    /// Infers which release saved a hand-in that records no course. Returns the newest one whose steps match
-    /// all the file's built-in lessons.
+    /// Guesses which release of the app saved this hand-in, if the file does not name its course. Returns the
+    /// index of the newest candidate whose built-in lessons have the same steps as the file's.
     pub(super) fn release(&self) -> Option<usize> {
         let built_in = || self.progress.lessons().filter(|id| syllabus::find(id).is_some());
         built_in().next().filter(|_| self.course.is_none())?;
@@ -93,8 +94,8 @@ impl Row {
 }
 
 impl Gradebook {
-    /// Assigns a course to each hand-in, and returns the lessons to grade. A lesson outside the grader's
-    /// `own` course is included only if `at_hand` reports it as available.
+    /// Chooses the course that each hand-in is graded against, and returns the IDs of all lessons to grade.
+    /// `own` is the grader's course. Any other lesson is included only if `at_hand` reports it as available.
     #[doc(hidden)]
     pub fn assign(
         &mut self,

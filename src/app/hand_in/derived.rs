@@ -18,8 +18,8 @@ pub fn is_built_in(id: &str) -> bool {
     syllabus::find(id).is_some() || source(id).is_some()
 }
 
-/// Generates a derived lesson from the text of its [`source`] lesson. Returns `None` if that text, such as a
-/// teacher's modified copy, lacks the puzzle.
+/// Generates the text of lesson `id`, a problem set or single puzzle, from the text of its [`source`] lesson.
+/// Returns `None` if the source lacks the required puzzle, as a teacher's modified copy might.
 pub fn text(id: &str, source: &str) -> Option<String> {
     match sets::origin(id) {
         Some((_, n)) => Some(sets::text(source, n)),
@@ -37,7 +37,8 @@ pub fn round_name(round: StepRound) -> &'static str {
     }
 }
 
-/// Generates a single-puzzle lesson from the puzzle's step in `set`, adding a step for each later round.
+/// Generates the text of a lesson with just one puzzle. Copies the puzzle's step from the lesson text `set`,
+/// then adds a step for each of the puzzle's later rounds. Returns `None` if `set` lacks the puzzle.
 fn of_puzzle(single: SinglePuzzle, set: &str) -> Option<String> {
     let (mut lines, id) = (set.lines(), ["{#", single.puzzle, "}"].concat());
     let heading = lines.find_map(|line| line.trim_end().strip_suffix(id.as_str()))?;

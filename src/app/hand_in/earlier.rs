@@ -9,21 +9,23 @@ use super::editions::{self, Edition};
 use super::points::Tasks;
 use super::{Gradebook, HandIn, Mark, Outcome, Row};
 
-/// The hand-ins that must be graded against one earlier edition of a lesson.
+/// Learners' work that must be graded against one older released version (edition) of a lesson.
 #[derive(Debug)]
 pub struct EarlierWork {
-    /// The hand-ins' work on tasks that the lesson no longer has. Grade it against [`EarlierWork::file`].
+    /// The learners' work on tasks that have since been removed from the lesson. Grade it against the old
+    /// lesson file, [`EarlierWork::file`].
     pub book: Gradebook,
     edition: Edition,
-    /// Whether this entry only adds the marks for a [replaced goal](successor) to those of an older edition.
+    /// Whether this entry covers only a [task that was later replaced](successor). Its results are then added
+    /// to those from an older version of the lesson.
     is_for_successor: bool,
     /// For each row of `book`, its index in the main gradebook.
     indices: Vec<usize>,
 }
 
 impl EarlierWork {
-    /// Returns the path of the edition's lesson file, relative to `www` or the page. Returns `None` if there
-    /// is no work to grade against it.
+    /// Returns the path of the old lesson version's file, relative to the `www` directory or the web page.
+    /// Returns `None` if there is no work to grade against it.
     pub fn file(&self) -> Option<String> {
         let mut works = self.book.rows.iter().flat_map(|row| &row.hand_in);
         works.any(|work| work.progress.lessons().next().is_some()).then(|| self.edition.file())
@@ -31,8 +33,8 @@ impl EarlierWork {
 }
 
 impl Gradebook {
-    /// Collects the work on earlier editions of `lesson`, and flags the hand-ins whose edition is
-    /// unavailable. Call this after grading the lesson.
+    /// Collects the work that learners did on older versions of `lesson`. Flags any hand-in whose version is
+    /// unavailable. Call this after grading the current lesson.
     #[doc(hidden)]
     pub fn earlier_work(&mut self, lesson: &StagedLesson) -> Vec<EarlierWork> {
         let (tasks, mut all) =
@@ -67,8 +69,8 @@ impl Gradebook {
         all
     }
 
-    /// Merges the graded `work` back, so that its hand-ins are scored on the earlier edition's tasks instead
-    /// of the current lesson's.
+    /// Merges the graded `work` into this gradebook. Its learners are then scored on the tasks of the older
+    /// lesson version that they used, instead of the current tasks.
     #[doc(hidden)]
     pub fn count_earlier(&mut self, lesson: &StagedLesson, work: EarlierWork) {
         let EarlierWork { book, edition, is_for_successor, indices } = work;
@@ -103,10 +105,10 @@ impl Gradebook {
     }
 }
 
-/// If one of the goals of `edition` was later replaced, returns the newest edition with the replacement, and
-/// the old and new step IDs.
+/// Looks for a task in the lesson version `edition` that a later version replaced. Returns the newest version
+/// with the replacement, and the `[old, new]` step IDs.
 ///
-/// Work on that goal may be stored under either ID, and may solve either task.
+/// A learner's work may be stored under either ID, and may solve either task.
 fn successor(lesson: &str, edition: Edition) -> Option<(Edition, [&'static str; 2])> {
     Edition::all(lesson).find_map(|later| {
         let pairs = later.steps().filter_map(|id| Some([retired::replaced_by(lesson, id)?.id, id]));
@@ -114,7 +116,8 @@ fn successor(lesson: &str, edition: Edition) -> Option<(Edition, [&'static str; 
     })
 }
 
-/// Returns whether `mark` belongs to a removed step that never awarded a point, and so need not be reported.
+/// Returns whether the result `mark` is for a removed lesson step that was worth no points. Such results need
+/// not be reported.
 fn is_retired_without_task(mark: &Mark) -> bool {
     let has_no_task = |edition: Edition| {
         edition.steps().any(|id| id == mark.id) && edition.tasks().all(|(id, _)| id != mark.id)
@@ -123,8 +126,8 @@ fn is_retired_without_task(mark: &Mark) -> bool {
 }
 
 impl Row {
-    /// Returns the earlier edition to grade this hand-in against, if any: the one recorded in the file, or
-    /// else the one inferred from its steps.
+    /// Returns the older lesson version (edition) to grade this hand-in against, if any. Uses the version
+    /// recorded in the file, or else infers it from the steps that the file lists.
     fn choose_edition(&mut self, tasks: &Tasks) -> Option<Edition> {
         let (work, lesson) = (self.hand_in.as_ref().ok()?, tasks.lesson);
         let mut named = work.course.iter().flat_map(|course| &course.lessons);

@@ -9,8 +9,8 @@ use lightcone_course::lesson::{Lesson, Moment, Step, StepIds, Until};
 
 use super::Task;
 
-/// The commit hashes of the releases that have lesson editions, oldest first. The very first release awarded
-/// no points, and so is not listed.
+/// The commit hashes of the releases whose lessons are archived for grading, oldest first. The very first
+/// release awarded no points, and so is not listed.
 pub const RELEASES: [&str; 7] =
     ["a87a7fd8", "9f2a4489", "448f7403", "d223fa9d", "9f7210a0", "2acc4a78", "60d23731"];
 
@@ -30,7 +30,7 @@ pub struct Edition {
 }
 
 impl Edition {
-    /// Returns the released editions of a lesson, newest first.
+    /// Returns the released versions (editions) of a lesson, newest first.
     pub(crate) fn all(lesson: &str) -> impl Iterator<Item = Self> {
         INDEX.lines().rev().filter_map(move |line| {
             let (release, rest) = line.split_once(' ')?;
@@ -48,7 +48,7 @@ impl Edition {
         ["editions/", RELEASES[self.release], "/", self.lesson, ".md"].concat()
     }
 
-    /// Returns the IDs of the edition's steps.
+    /// Returns the step IDs of this version of the lesson.
     pub(crate) fn steps(self) -> impl Iterator<Item = &'static str> {
         self.steps.split(' ').filter_map(|word| word.split('=').next())
     }
@@ -81,8 +81,8 @@ pub fn fingerprint(steps: &str) -> String {
     checksum(&mut steps.split(' ').filter(|word| word.contains('=')).map(str::to_owned))
 }
 
-/// Hashes the set-up of a lesson's goals. This is appended to the fingerprint of a teacher's lesson, whose
-/// goals may change without getting a new ID.
+/// Hashes the configuration of a lesson's hands-on tasks (goals). The hash is appended to the fingerprint of
+/// a teacher's own lesson, because a teacher may change a task without changing its ID.
 pub(super) fn fingerprint_of_goals(lesson: &Lesson, ids: &StepIds) -> String {
     let goals = lesson.steps.iter().zip(ids.all()).filter(|(step, _)| Task::of(step) == Some(Task::Goal));
     checksum(&mut goals.filter_map(|(step, id)| match &step.moment {
@@ -91,7 +91,8 @@ pub(super) fn fingerprint_of_goals(lesson: &Lesson, ids: &StepIds) -> String {
     }))
 }
 
-/// Returns whether two lesson fingerprints match, comparing only the parts that both have.
+/// Returns whether two lesson fingerprints match. A fingerprint has parts separated by `-`, and any extra
+/// parts of the longer one are ignored.
 pub(super) fn is_same(one: &str, other: &str) -> bool {
     one.split('-').zip(other.split('-')).all(|(one, other)| one == other)
 }

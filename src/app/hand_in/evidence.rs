@@ -13,15 +13,17 @@ use lightcone_engine::sim::{Act, Action, Codec, Tape};
 
 use super::Outcome;
 
-/// The evidence keyword for an answer. It is followed by the 1-based number of the choice, as in `answer 2`.
+/// The keyword that starts the stored record of a multiple-choice answer. It is followed by the 1-based
+/// number of the choice, as in `answer 2`.
 pub(crate) const ANSWER: &str = "answer";
-/// The evidence keyword for a run that reached a goal, as in `run reliable=broken thruster.window=1 acts=…`.
+/// The keyword that starts the stored record of a run that solved a lesson step. The changed settings and the
+/// learner's actions follow, as in `run reliable=broken thruster.window=1 acts=…`.
 pub(crate) const RUN: &str = "run";
-/// The evidence for a goal that was reached by a run too large to store.
+/// The completion record for a lesson step that was solved by a run too large to store.
 pub(crate) const SOLVED: &str = "solved";
-/// The evidence for a step whose solution was revealed before the learner solved it.
+/// The completion record for a lesson step whose solution was revealed before the learner solved it.
 pub(crate) const SHOWN: &str = "shown";
-/// The evidence for a goal that was reached by a change that the step does not offer.
+/// The completion record for a lesson step that was solved by means other than the step's own controls.
 pub(crate) const OTHER: &str = "other";
 
 const ACTS: &str = "acts";
@@ -29,22 +31,22 @@ const TEXT: &str = "text";
 const HELD: &str = "held";
 const BROKEN: &str = "broken";
 
-/// Returns the keyword that starts a step's evidence.
+/// Returns the first word of a lesson step's completion record, such as `answer` or `run`.
 pub(crate) fn kind(evidence: &str) -> &str {
     evidence.split_whitespace().next().unwrap_or_default()
 }
 
-/// Returns the 0-based index of the choice recorded in `answer N` evidence.
+/// Parses a completion record such as `answer 2`, and returns the 0-based index of the chosen answer.
 pub(super) fn choice(evidence: &str) -> Option<usize> {
     evidence.strip_prefix(ANSWER)?.trim().parse::<usize>().ok()?.checked_sub(1)
 }
 
-/// Returns whether `evidence` is empty or has one of the recognised forms.
+/// Returns whether `evidence`, a lesson step's completion record, is empty or has a recognised form.
 pub(super) fn is_well_formed(evidence: &str) -> bool {
     matches!(evidence, "" | SOLVED | SHOWN | OTHER) || kind(evidence) == RUN || choice(evidence).is_some()
 }
 
-/// Serialises a run that reached `goal` as the step's evidence.
+/// Serialises a run that solved the lesson task `goal`, so that a grader can replay it.
 pub(crate) fn of_run(goal: &Moment, run: &RunSpec) -> String {
     if !is_offered(goal, run) {
         return OTHER.to_owned();
@@ -65,12 +67,12 @@ pub(super) fn of_text(text: &str) -> String {
     format!("{TEXT}={}", URL_SAFE_NO_PAD.encode(miniz_oxide::deflate::compress_to_vec(text.as_bytes(), 9)))
 }
 
-/// A callback that returns whether a fixed program passes the counterexample search, or `None` if there is no
-/// verdict.
+/// A callback that searches for a counterexample to a learner's corrected program, given its source. Returns
+/// whether the program passes, or `None` if there is no verdict.
 pub(super) type Passes<'a> = &'a dyn Fn(&str) -> Option<bool>;
 
-/// Replays the run in `evidence` and checks that it reaches `goal`. A fixed program must also pass the
-/// counterexample search.
+/// Replays the run recorded in `evidence` and checks that it solves the lesson task `goal`. If the task was
+/// to correct a program, `passes` must also find no counterexample to the new version.
 pub(super) fn replay(goal: &Moment, evidence: &str, passes: Passes<'_>) -> Outcome {
     let Some(run) = read(goal, evidence).filter(|run| is_offered(goal, run)) else {
         return Outcome::Rejected;
@@ -90,8 +92,8 @@ pub(super) fn replay(goal: &Moment, evidence: &str, passes: Passes<'_>) -> Outco
     outcome(mended.map_or(Some(is_solved), passes))
 }
 
-/// Grades evidence that was written for `goal`, which the step has since replaced. Returns `None` for any
-/// other evidence.
+/// Grades the program recorded in `evidence` against `goal`, an old task that the lesson has since replaced.
+/// Returns `None` unless the record holds a program written for that task.
 pub(super) fn replay_retired(goal: &Retired, evidence: &str) -> Option<Outcome> {
     let text = program(evidence).filter(|text| goal.is_answered_by(text))?;
     Some(outcome(Some(goal.is_solved_by(&text))))
@@ -105,7 +107,7 @@ pub(super) fn outcome(is_solved: Option<bool>) -> Outcome {
     }
 }
 
-/// Decodes the program in a goal's evidence, if it contains one.
+/// Decodes the program source from a lesson step's completion record, if the record contains one.
 pub(super) fn program(evidence: &str) -> Option<String> {
     let text = evidence.split_whitespace().find_map(|word| word.strip_prefix(TEXT)?.strip_prefix('='))?;
     let deflated = URL_SAFE_NO_PAD.decode(text).ok()?;
@@ -154,8 +156,8 @@ fn changes(base: &RunSpec, run: &RunSpec) -> Vec<(String, String)> {
     changes
 }
 
-/// Returns whether `run` differs from the goal's run only in ways available to the learner: the step's
-/// controls and interventions in the diagram.
+/// Returns whether the learner could have produced `run` from the initial run of the task `goal`. Only the
+/// task's controls and interventions in the diagram, such as dropping a message, are allowed.
 fn is_offered(goal: &Moment, run: &RunSpec) -> bool {
     let Some(solution) = &goal.solution else { return false };
     // Always allow the settings in the author's solution, even if they need the assumptions drawer.

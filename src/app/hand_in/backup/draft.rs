@@ -8,8 +8,9 @@ pub(super) const DRAW: &str = "draw";
 pub(super) struct Draft<'t> {
     /// The time of the last change, in milliseconds since the Unix epoch.
     pub at: u64,
-    /// The editor that the draft belongs to: `sandbox`, `draw`, `step/PUZZLE` or `LESSON/STEP`. In a SCORM
-    /// package, a step is prefixed with the attempt.
+    /// The ID of the editor that the draft belongs to: `sandbox`, `draw`, `step/PUZZLE` or `LESSON/STEP`. In
+    /// a learning management system (SCORM), a step's ID also has a prefix that identifies the learner's
+    /// attempt.
     pub editor: &'t str,
     pub text: &'t str,
 }

@@ -14,8 +14,8 @@ pub(super) enum MergePolicy {
     Single,
     /// A list of words. Restoring takes the union of both lists.
     Words,
-    /// A list of problems, each prefixed with `+` or `-` for the result of its first attempt. On restore, the
-    /// browser's existing result wins.
+    /// A list of practice problems, each prefixed with `+` or `-` for whether the first attempt was correct.
+    /// Restoring a backup never overwrites a result already in the browser.
     Tries,
     /// The best result for a puzzle. Restoring keeps the better of the two.
     Win,

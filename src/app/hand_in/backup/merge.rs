@@ -41,8 +41,8 @@ impl Backup {
         }
     }
 
-    /// Returns a sort key for a puzzle's result, where lower is better. It prefers no hint, then fewer moves,
-    /// then having the moves stored.
+    /// Returns a sort key for the stored solution of `puzzle`, or `None` if there is none. The key is
+    /// `(used a hint, number of moves, move list is missing)`, so lower is better.
     fn rank(&self, puzzle: &str) -> Option<(bool, usize, bool)> {
         let win = self.get(puzzle);
         let unhelped = win.trim_end_matches("+hint");
@@ -61,7 +61,8 @@ fn add_draft(store: &mut dyn Store, key: &str, draft: Draft<'_>) {
     store.set(&free, &Draft { editor: &(attempt + draft.editor), ..draft }.write());
 }
 
-/// Merges two word lists, keeping the first word for each `subject`. Words from `own` take precedence.
+/// Merges two whitespace-separated lists without duplicates. `subject` extracts the key by which words are
+/// compared. The first word with each key is kept, so `own` takes precedence.
 fn united(own: &str, theirs: &str, subject: fn(&str) -> &str) -> String {
     let mut known = BTreeSet::new();
     let words = own.split_whitespace().chain(theirs.split_whitespace());
