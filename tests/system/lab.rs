@@ -171,7 +171,7 @@ fn playback_and_forecast_match_a_direct_engine_run() {
 }
 
 #[test]
-fn caption_reports_the_failure_after_the_duplicate_burn() {
+fn caption_reports_the_failure_once_the_command_has_executed_twice() {
     let mut seen = BTreeSet::new();
     play(&mut open_from_menu("thruster", false), |model| {
         let burns = model.trace().events().filter(|event| model.trace().label(*event) == "burned 1").count();

@@ -94,7 +94,7 @@ fn each_workload_has_a_lesson_whose_starter_runs_but_violates_a_guarantee() {
 }
 
 #[test]
-fn reference_solutions_meet_par_by_a_small_margin() {
+fn reference_solutions_meet_the_target_score_by_a_small_margin() {
     let mut wrong = Vec::new();
     for topic in syllabus::challenges() {
         let staged = lesson(topic.id);
@@ -113,7 +113,7 @@ fn reference_solutions_meet_par_by_a_small_margin() {
 }
 
 #[test]
-fn sending_the_whole_log_is_over_par_in_bytes() {
+fn solution_that_sends_the_whole_log_exceeds_the_target_byte_count() {
     let staged = lesson("challenge-chat");
     let (task, par) = (task(&staged), task(&staged).par.expect("a par"));
     let whole = read("tests/sweeps/challenges/chat/right-lamport-whole-state.txt");

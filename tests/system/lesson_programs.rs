@@ -179,7 +179,7 @@ fn recorded_drop_targets_the_same_message_after_an_edit_adds_others() {
 }
 
 #[test]
-fn assertion_about_another_run_uses_the_learners_program() {
+fn assertion_for_a_different_seed_is_checked_against_the_learners_program() {
     let lesson = LESSON.replace("hint:", "shows: memory Server.count = 1 if seed = 2\nhint:");
     let (mut model, given) = goal(&lesson);
     // This fix counts only the retry, which does not occur in the other run.

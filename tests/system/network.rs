@@ -122,7 +122,7 @@ fn every_queue_has_a_size_gauge_that_is_hidden_in_the_node_view() {
 }
 
 #[test]
-fn agencies_have_outlines_labels_and_accessible_names() {
+fn organisations_have_outlines_labels_and_accessible_names() {
     let mut model = model("last-write-wins");
     assert!(picture(&model, WIDE, ViewAs::Outside).agencies.is_empty());
     model.update(Msg::Assume("administrator".to_owned(), false));
@@ -148,7 +148,7 @@ fn agencies_have_outlines_labels_and_accessible_names() {
 }
 
 #[test]
-fn a_handover_is_drawn_until_it_is_done() {
+fn satellite_handover_is_shown_only_while_in_progress() {
     let mut model = model("telemetry");
     model.update(Msg::Assume("topology".to_owned(), false));
     model.update(Msg::Dial("topology.handover".to_owned(), 20_000_000_000));

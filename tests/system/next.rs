@@ -191,7 +191,7 @@ fn next_button_leads_through_every_activity_of_the_learning_path() {
 }
 
 #[test]
-fn lab_requires_all_eight_tasks_but_can_be_skipped() {
+fn lab_is_suggested_until_all_eight_tasks_are_done_but_can_be_skipped() {
     let mut profile = Profile::of(&[(debris::TICKS, &Vec::from_iter(fallacies().skip(1)).join(" "))]);
     profile.finish(PathItem::Lesson("vendor"));
     assert_eq!(profile.next(None), PathItem::Lab);
@@ -199,7 +199,7 @@ fn lab_requires_all_eight_tasks_but_can_be_skipped() {
 }
 
 #[test]
-fn each_incident_has_a_named_question_with_at_most_three_beats() {
+fn each_incident_has_a_question_naming_it_with_at_most_three_narration_segments() {
     let incidents = Vec::from_iter(path::parts().into_iter().filter_map(|part| part.incident));
     assert_eq!(incidents.len(), 3);
     for ((id, step), name) in incidents.into_iter().zip(["MSS-23", "MSS-17", "Antarctica"]) {
@@ -232,7 +232,7 @@ fn learning_outcome_needs_a_correct_first_answer_and_links_to_a_step() {
 }
 
 #[test]
-fn ready_made_courses_cover_the_module_with_built_in_lessons() {
+fn predefined_short_courses_add_up_to_the_full_one_and_use_only_built_in_lessons() {
     let ids = |(title, text): (String, String)| {
         let list = List::parse(&text);
         assert_eq!((&list.title, &list.problems[..], list.write()), (&title, &[][..], text));
@@ -278,7 +278,7 @@ fn returning_learner_resumes_the_lesson_in_progress() {
 }
 
 #[test]
-fn learner_with_a_finished_lesson_skips_dares_but_not_the_core_module() {
+fn finishing_a_lesson_skips_playground_challenges_but_not_the_core_lessons() {
     for done in ["gossip", "raft"] {
         let progress = format!("progress-{done}");
         assert_eq!(

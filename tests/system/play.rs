@@ -172,7 +172,7 @@ fn playground_rejects_links_that_it_cannot_reproduce() {
 }
 
 #[test]
-fn what_if_remark_counts_visible_orders_since_the_defence_was_toggled() {
+fn with_and_without_comparison_counts_visible_orders_since_the_defence_was_toggled() {
     let mut play = flipped(&[LATENCY]);
     watch(&mut play, 20);
     let begun = play.ledger().orders().len() as u32;
@@ -193,7 +193,7 @@ fn what_if_remark_counts_visible_orders_since_the_defence_was_toggled() {
 }
 
 #[test]
-fn only_the_last_two_switch_changes_are_labelled() {
+fn order_history_labels_only_the_last_two_fault_or_defence_toggles() {
     let labels = |play: &Playground| Vec::from_iter(play.tiles(18).flips.into_iter().map(|flip| flip.text));
     let mut play = flipped(&[LOSS, LATENCY, RETRY]);
     assert_eq!(labels(&play), ["+ Latency + Retry"]);
@@ -232,7 +232,7 @@ fn caption_stays_on_the_first_failed_order_until_the_outcome_changes() {
 }
 
 #[test]
-fn caption_badges_tile_and_diagram_refer_to_the_same_order() {
+fn caption_callouts_and_diagram_all_refer_to_the_focused_shop_order() {
     let (mut badges, mut pinned, mut faint) = (0, 0, 0);
     for flips in lanes::cases() {
         let mut play = flipped(&flips);
@@ -271,7 +271,7 @@ fn caption_badges_tile_and_diagram_refer_to_the_same_order() {
 }
 
 #[test]
-fn a_useless_defence_gets_no_credit_for_a_firewall_that_has_opened() {
+fn irrelevant_defence_is_not_credited_when_orders_succeed_because_the_firewall_opened() {
     let mut play = flipped(&[Flip::Fault(5, true)]);
     watch(&mut play, 17);
     play.update(PlayMsg::Flip(Flip::Defence(Defence::Compress, true)));
@@ -306,7 +306,7 @@ fn caption_prompts_to_press_play_while_paused() {
 }
 
 #[test]
-fn long_session_restarts_in_bounded_rounds_with_the_same_switches() {
+fn long_session_restarts_with_the_same_settings_to_keep_the_trace_bounded() {
     let mut play = flipped(&[LOSS, RETRY, Flip::Timeout(Duration::secs(3))]);
     let (switches, seed) = (play.ledger().switches(), play.link().spec.seed);
     for _ in 0..90 * 6 {
@@ -318,7 +318,7 @@ fn long_session_restarts_in_bounded_rounds_with_the_same_switches() {
 }
 
 #[test]
-fn completed_dare_is_stored_and_shown_until_the_user_advances() {
+fn completed_challenge_is_saved_and_shown_until_the_user_advances() {
     let mut play = Playground::new(Dares::restore("of-another-version"), true);
     let number = |play: &Playground| play.dares().card(play.ledger()).number;
     watch(&mut play, 10);
@@ -360,7 +360,7 @@ fn play_until_dare_is_met(play: &mut Playground) {
 }
 
 #[test]
-fn first_two_dares_complete_within_15_seconds_of_setting_their_switches() {
+fn first_two_challenges_complete_within_15_seconds_of_choosing_the_right_settings() {
     let cases =
         [("", &[LOSS][..]), ("pay-for-nothing", &[LATENCY, RETRY]), ("pay-for-nothing", &[RETRY, LATENCY])];
     let mut hurried = 0;
@@ -398,7 +398,7 @@ fn fast_forwarding_does_not_change_the_run() {
 }
 
 #[test]
-fn tiles_complete_on_visible_delivery_and_failures_follow_the_switch_marker() {
+fn orders_stay_pending_while_in_flight_and_failures_start_at_the_fault_marker() {
     let mut play = flipped(&[]);
     for _ in 0..50 {
         play.update(PlayMsg::Tick(FRAME));
@@ -414,7 +414,7 @@ fn tiles_complete_on_visible_delivery_and_failures_follow_the_switch_marker() {
 }
 
 #[test]
-fn early_dares_reset_faults_hint_at_switches_and_show_the_winning_orders() {
+fn first_challenges_reset_faults_suggest_settings_and_show_the_orders_that_met_them() {
     let mut play = flipped(&[LOSS]);
     play_until_dare_is_met(&mut play);
     play.update(PlayMsg::NextDare);

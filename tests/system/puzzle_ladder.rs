@@ -14,7 +14,7 @@ fn ladder() -> Ladder {
 }
 
 #[test]
-fn main_puzzles_lead_to_the_end_card_and_side_puzzles_form_their_own_chain() {
+fn main_and_side_puzzles_form_separate_sequences_in_the_expected_order() {
     let ladder = ladder();
     let from =
         |id: &'static str| Vec::from_iter(std::iter::successors(Some(id), |id| ladder.after(id))).join(" ");

@@ -172,7 +172,7 @@ fn solver_proves_nothing_if_the_program_uses_time_or_randomness() {
 }
 
 #[test]
-fn board_enforces_its_budget_and_rejected_moves_change_nothing() {
+fn game_enforces_its_fault_budget_and_rejected_moves_change_nothing() {
     let [start, fifo] = awkward_boards();
     let after = |board: &Board, moves| board.after(&Move::read(moves).expect(moves));
     for moves in

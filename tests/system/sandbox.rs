@@ -143,7 +143,7 @@ fn always_check_sees_only_a_crashed_nodes_disk_and_records_its_failure() {
 }
 
 #[test]
-fn at_end_check_runs_last_and_faults_stop_at_the_calm_time() {
+fn final_check_runs_at_the_end_and_no_crash_occurs_in_the_fault_free_period() {
     let short = spec(&COUNTER.replace("ends: 12 s", "ends: 100 ms"));
     assert_eq!(verdicts(&short, &finish(&short)), "+-+");
     let run = stormy(COUNTER).with_dials(&[("crashes.every", "300000000")]).expect("a dial");

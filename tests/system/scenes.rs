@@ -99,7 +99,7 @@ fn catalogue_entries_are_unique_documented_and_have_valid_references() {
 }
 
 #[test]
-fn every_scene_builds_with_each_dial_limit_and_choice() {
+fn every_scene_builds_with_each_parameters_minimum_maximum_and_enum_values() {
     for scene in scenes::ALL {
         for dial in scene.dials {
             let choices = 0..dial.choices.len() as i64;
@@ -125,7 +125,7 @@ fn default_runs_match_their_golden_files() {
 }
 
 #[test]
-fn letters_cross_as_long_as_each_is_written_before_the_other_arrives() {
+fn two_sends_are_concurrent_if_each_happens_before_the_other_message_arrives() {
     assert_eq!(verdicts(&run("crossed-letters", None, &[])), "++++++++");
     // The one-way latency is 40 ms plus up to 1 ms of jitter, so a letter written 39 ms later is sent before
     // the first arrives.

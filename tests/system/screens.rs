@@ -72,7 +72,7 @@ fn sandbox_and_challenges_belong_to_the_code_section() {
 }
 
 #[test]
-fn the_model_gains_no_methods() {
+fn method_count_of_the_model_type_stays_within_its_limit() {
     let sources = files(&["rs"]);
     let of_app = sources.iter().filter(|file| file.path.starts_with("src/app/"));
     let count: usize = of_app.map(|file| model_methods(&file.text)).sum();
@@ -84,7 +84,7 @@ fn the_model_gains_no_methods() {
 }
 
 #[test]
-fn only_the_methods_of_the_model_are_counted() {
+fn method_counter_ignores_comments_nested_functions_and_other_types() {
     let source = "impl Model {\n    // fn no()\n    pub(crate) const fn one() {\n        fn inner() {}\n    }\n}\n\
         impl ViewModel {\n    fn other() {}\n}\nimpl Extra for crate::Model {\n    fn two() {}\n}\nfn free() {}";
     assert_eq!(model_methods(source), 2);

@@ -70,7 +70,7 @@ fn memory() -> i64 {
 }
 
 #[test]
-fn search_table_has_a_row_for_each_dial_choice() {
+fn search_table_has_a_row_for_each_parameter_value() {
     let rows = screen::search_board(&begun(TASK));
     let value = |link: &str| Link::parse(link).expect("a link").spec.all_settings().dials["antarctica.votes"];
     assert_eq!(rows.iter().map(|(_, link)| value(link)).collect::<Vec<_>>(), [0, 1]);

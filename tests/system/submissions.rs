@@ -47,7 +47,7 @@ fn at_fault(model: &Model) -> Vec<(String, String)> {
 }
 
 #[test]
-fn entering_a_program_shows_its_first_run_with_a_bar_for_each_call() {
+fn entering_a_program_shows_its_first_run_with_a_bar_per_client_request() {
     let mut model = sandbox_with_solution("register/right");
     assert_eq!((view(&model).standing, view(&model).is_other_run), (SubmissionStatus::Open, false));
     // Each client makes three calls, followed by the read and the write that must be answered for liveness.
@@ -158,7 +158,7 @@ fn passed_submission_shows_its_score_until_the_program_changes() {
 }
 
 #[test]
-fn longer_search_extends_a_pass_and_cancelling_it_keeps_the_pass() {
+fn passed_submission_can_be_tested_with_more_runs_and_stays_passed_if_cancelled() {
     let mut model = submitted("ids/right");
     let passed = view(&model);
     submission::search_longer(&mut model);
@@ -199,7 +199,7 @@ fn submission_result_is_discarded_after_cancelling_or_editing() {
 }
 
 #[test]
-fn verdict_pointer_line_touches_only_the_offending_call() {
+fn failure_callout_line_touches_only_the_offending_request() {
     for name in ["once/wrong-fresh-answer", "once/wrong-no-memory", "once/wrong-table-in-memory"] {
         let model = submitted(name);
         for size in [DESKTOP, PHONE] {

@@ -117,7 +117,7 @@ fn custom_lesson_shows_timestamps_and_answers_only_in_the_answer_key() {
 }
 
 #[test]
-fn second_station_shows_an_alarm_only_for_a_pause_or_crash() {
+fn second_observer_suspects_a_node_only_if_it_has_paused_or_crashed() {
     let lesson = std::fs::read_to_string(lesson_path("frozen/telemetry")).expect("a lesson");
     let step = lesson.split("\n## ").find(|step| step.contains("{#both-stations}")).expect("the step");
     // Show Perth as the only station. Its lane also has alarms about satellites that are not drawn.

@@ -128,7 +128,7 @@ mod tests {
     }
 
     #[test]
-    fn node_reports_are_read_in_both_styles() {
+    fn nodejs_test_summaries_are_parsed_in_spec_and_tap_formats() {
         let mut counts = Counts::default();
         for line in ["ℹ tests 4", "ℹ pass 3", "ℹ fail 0", "# cancelled 1", "# skipped 0", "✔ pass 9"]
         {

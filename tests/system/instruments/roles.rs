@@ -44,7 +44,7 @@ fn check(model: &Model) -> bool {
 }
 
 #[test]
-fn overlap_spans_second_takeover_to_first_power_off_even_after_rewinding() {
+fn split_brain_is_drawn_from_second_takeover_to_first_power_off_even_after_rewinding() {
     assert!(check(&solved("frozen/real-causes", "arrival")) && check(&solved("frozen/real-causes", "obey")));
     for seed in 0..6 {
         let mut model = Model::new(scenes::find("real-causes").expect("a scene"));
@@ -63,7 +63,7 @@ fn overlap_spans_second_takeover_to_first_power_off_even_after_rewinding() {
 }
 
 #[test]
-fn delaying_both_commands_lengthens_the_overlap() {
+fn delaying_both_commands_by_five_seconds_prolongs_split_brain_by_five_seconds() {
     let mut model = solved("frozen/real-causes", "arrival");
     let (before, handles) = (split_brain(&model), shown(&model, DESKTOP).handles);
     assert_eq!(handles.len(), 2);
@@ -76,7 +76,7 @@ fn delaying_both_commands_lengthens_the_overlap() {
 }
 
 #[test]
-fn dragging_the_pause_shorter_than_the_lease_ends_the_overlap() {
+fn shortening_the_pause_below_the_lease_duration_leaves_only_one_lease_holder() {
     let mut model = solved("448f7403/ghost", "wakes-up");
     let instrument = shown(&model, DESKTOP);
     assert!(!texts(&instrument.drawing, "length").is_empty());
@@ -87,7 +87,7 @@ fn dragging_the_pause_shorter_than_the_lease_ends_the_overlap() {
 }
 
 #[test]
-fn open_question_hides_the_overlap_and_handles() {
+fn split_brain_and_drag_handles_are_hidden_until_the_question_is_answered() {
     let instrument = shown(&asked("deposed", "drift"), DESKTOP);
     assert!(instrument.drawing.layers.iter().flatten().all(|it| !["overlap", "length"].contains(&it.class)));
     assert!(
@@ -118,7 +118,7 @@ fn file_is_corrupted_only_by_two_consecutive_lost_heartbeats() {
 }
 
 #[test]
-fn confirmed_takeover_protects_the_file_despite_a_delayed_command() {
+fn failover_that_waits_for_confirmation_avoids_file_corruption_despite_delays() {
     for seconds in 1..8 {
         for (step, is_wrecked) in [("slow-shot", true), ("confirm", false)] {
             let mut model = solved("real-causes", step);
@@ -158,7 +158,7 @@ fn reading_one_replica_is_stale_and_reading_all_three_blocks() {
 }
 
 #[test]
-fn timeout_expires_only_when_the_worker_itself_is_probed() {
+fn health_check_times_out_only_when_it_probes_the_worker_itself() {
     let mut model = asked("heartbeats", "notice");
     for probe in [1, 0, 2] {
         model.update(Msg::Dial("heartbeats.probe".to_owned(), probe));
@@ -171,7 +171,7 @@ fn timeout_expires_only_when_the_worker_itself_is_probed() {
 }
 
 #[test]
-fn transactions_keep_one_guard_on_duty_for_any_delay() {
+fn transactions_preserve_the_one_guard_on_duty_invariant_for_any_message_delay() {
     for (store, seconds) in (0..3).flat_map(|store| (1..5).map(move |seconds| (store, seconds))) {
         let mut model = asked("vendor", "both-leave");
         model.update(Msg::Dial("guards.store".to_owned(), store));

@@ -102,7 +102,7 @@ fn count(model: &Model, name: &str) -> usize {
 }
 
 #[test]
-fn cart_message_and_dawn_illustrations_update_with_the_run() {
+fn icons_for_node_state_and_messages_update_as_the_run_advances() {
     let mut model = asked(
         "cluster; seats = Ann; seats = Vega; cart = heard; draws heard = gift; draws Reply = army; dawn = knows",
     );
@@ -114,7 +114,7 @@ fn cart_message_and_dawn_illustrations_update_with_the_run() {
 }
 
 #[test]
-fn retained_request_is_crossed_out_unless_it_was_answered() {
+fn past_request_is_drawn_as_failed_unless_it_was_answered() {
     let crossed = |step| {
         let figures = shown(&super::solved("addresses", step), DESKTOP).drawing.layers.into_iter().flatten();
         let chips = figures.filter(|it| matches!(it.hit, Some(Hit::Message(..))));
@@ -166,7 +166,7 @@ fn dropping_the_wrong_message_plays_on_and_a_second_tap_undoes_it() {
 }
 
 #[test]
-fn linter_reports_invalid_seats_icons_and_rows() {
+fn linter_reports_invalid_node_positions_icons_and_field_names() {
     for (picture, mistake) in [
         ("cluster", "add `seats`"),
         ("cluster; seats = Ann, Bob", "Bob"),

@@ -50,7 +50,7 @@ fn tap_drops_a_vote_and_a_second_tap_restores_it() {
 }
 
 #[test]
-fn decisions_show_their_view_and_the_question_marks_the_right_row() {
+fn decisions_show_their_pbft_view_and_the_question_mark_is_beside_the_right_node() {
     let words = |model: &Model, class| {
         Vec::from_iter(texts(&shown(model, DESKTOP).drawing, class).into_iter().map(|it| it.0)).join(" ")
     };
@@ -72,7 +72,7 @@ fn values_and_names_are_not_truncated_on_a_phone() {
 }
 
 #[test]
-fn tallies_and_proof_remain_complete_at_a_small_height() {
+fn vote_counts_and_proof_text_are_not_truncated_in_a_short_viewport() {
     for model in [asked("pbft", "check-proof"), solved("pbft", "check-proof")] {
         let drawing = shown(&model, (378.0, 268.0)).drawing;
         let says = |wanted: &str| texts(&drawing, "").iter().any(|(text, _)| text == wanted);

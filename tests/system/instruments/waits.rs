@@ -115,7 +115,7 @@ fn dragging_the_timeout_down_raises_false_alarms() {
 }
 
 #[test]
-fn open_question_hides_false_alarms_and_handles() {
+fn false_alarms_and_drag_handles_are_hidden_until_the_question_is_answered() {
     for step in ["slowdown", "adaptive", "late-answers", "gaps"] {
         let model = asked("timeouts", step);
         let instrument = shown(&model, DESKTOP);

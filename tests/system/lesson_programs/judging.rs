@@ -68,7 +68,7 @@ fn every_goal_has_extra_grading_cases_and_none_is_skipped() {
 }
 
 #[test]
-fn custom_lesson_with_built_in_ids_skips_cases_that_its_fix_fails() {
+fn custom_lesson_reusing_built_in_ids_skips_grading_cases_its_reference_fix_fails() {
     let staged =
         lesson_file::read("chain.md", &LESSON.replace("{#mend}", "{#confirm-last}")).expect("a lesson");
     assert_eq!(grade_edit(&staged, "confirm-last", WRONG, RIGHT), Outcome::Passed);
@@ -112,7 +112,7 @@ fn correct_answers_to_the_former_gossip_goal_still_pass() {
 }
 
 #[test]
-fn work_on_retired_gossip_goals_is_graded_against_the_first_edition() {
+fn answers_to_removed_gossip_tasks_are_graded_against_the_first_lesson_version() {
     let (present, later) = (lesson("gossip"), lesson("d223fa9d/gossip"));
     let (before, successor) = (goal(&later, "die-out"), goal(&later, "fill-gap"));
     let former = |limit| evidence(before, &edited(before, "self.rounds < 2", limit));

@@ -98,7 +98,7 @@ fn timeout_bar_shows_expiry_or_cancellation_only_once_it_happens() {
 }
 
 #[test]
-fn timeout_bar_is_draggable_only_if_the_step_offers_its_dial() {
+fn timeout_bar_is_draggable_only_if_the_step_lets_the_user_change_the_timeout() {
     let mut model = opened(&[FUSE]);
     let stage = staged(&model, DESKTOP);
     let (handle, frame) = (&handles(&stage)[0], stage.picture.frame);
@@ -108,7 +108,7 @@ fn timeout_bar_is_draggable_only_if_the_step_offers_its_dial() {
 }
 
 #[test]
-fn outcome_flags_excess_immediately_and_other_results_at_the_end() {
+fn result_summary_flags_too_many_executions_at_once_and_other_results_at_the_end() {
     let mut model = opened(&[BURNS]);
     for (millis, says) in [(3_100, "2 burns ✕ too far"), (2_000, "1 burn"), (1_000, "0 burns")] {
         look_at(&mut model, millis);
@@ -126,7 +126,7 @@ fn outcome_flags_excess_immediately_and_other_results_at_the_end() {
 }
 
 #[test]
-fn every_icon_marks_its_events_and_a_lost_message_leaves_an_outline() {
+fn each_icon_is_drawn_at_matching_events_and_as_an_outline_for_lost_messages() {
     for icon in ICONS {
         let drawing = staged(&opened(&[&format!("mark: {icon} = receive \"done\" at G")]), DESKTOP).draw();
         let drawn =
@@ -153,14 +153,14 @@ fn satellite_icon_shows_undershoot_or_overshoot_of_the_target_orbit() {
 }
 
 #[test]
-fn timeout_dial_is_offered_only_after_answering() {
+fn timeout_control_is_offered_only_after_the_question_is_answered() {
     let controls = |model: Model| screen::step(&model).expect("a step").controls;
     assert!(controls(asked("2acc4a78/thruster", "retry")).is_empty());
     assert_eq!(controls(solved("2acc4a78/thruster", "retry")), ["thruster.timeout"]);
 }
 
 #[test]
-fn compared_runs_share_the_current_time_dials_and_interventions() {
+fn compared_runs_share_playback_time_parameter_changes_and_user_actions() {
     let mut model = opened(&[TWINS, BURNS, FUSE]);
     assert_eq!(beside_twins(&model), "1 burn ✓ on target 2 burns ✕ too far");
     look_at(&mut model, 2_000);
@@ -306,7 +306,7 @@ fn count_of(drawing: &Drawing, class: &str) -> usize {
 }
 
 #[test]
-fn ribbons_separate_latency_from_transmission_time() {
+fn diagram_shows_latency_and_transmission_time_separately() {
     let drawing = shown(&solved("batch", "one-message"), DESKTOP).drawing;
     assert_eq!(count_of(&drawing, "ribbon"), 2 * 12 + 2);
     // One run makes twelve 200 ms round trips and the other makes one. The 1,022-byte reply alone takes 852
@@ -320,7 +320,7 @@ fn ribbons_separate_latency_from_transmission_time() {
 }
 
 #[test]
-fn both_runs_show_the_deadline_and_only_drag_goals_show_arrival_handles() {
+fn compared_runs_both_show_the_deadline_and_only_drag_tasks_show_drag_handles() {
     assert_eq!(count_of(&shown(&asked("2acc4a78/fallacies", "lost-or-slow"), PHONE).drawing, "deadline"), 2);
     let knobs = |step| count_of(&staged(&asked("2acc4a78/fallacies", step), DESKTOP).draw(), "arrival-grip");
     assert_eq!(["spare-copy", "break"].map(knobs), [4, 0]);

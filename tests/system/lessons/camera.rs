@@ -176,7 +176,7 @@ pub fn lanes_keep_their_order_and_none_with_an_event_is_left_out(sight: &Sight<'
 }
 
 #[test]
-fn empty_card_row_is_hidden_so_that_it_does_not_reveal_the_answer() {
+fn empty_state_panel_row_is_hidden_so_that_it_does_not_reveal_the_answer() {
     let holding = |model: &Model| {
         let cards = staged(model, SIZES[0].0).cards.into_iter();
         let holding = cards.filter(|card| card.rows().iter().any(|row| row.label == "held back"));

@@ -141,7 +141,7 @@ fn summary_does_not_complete_the_step_that_it_shows() {
 }
 
 #[test]
-fn ends_on_collapses_the_summary_card_and_print_expands_or_hides_it() {
+fn summary_with_a_diagram_is_collapsible_open_in_answer_keys_and_blank_in_worksheets() {
     let (plain, ending) = (lesson(""), lesson("ends on: ask"));
     assert!(!plain.lesson.steps[SUMMARY].text.contains(FOLD));
     assert_eq!(at(&plain, SUMMARY, true).scene().id, "crossed-letters");
@@ -153,7 +153,7 @@ fn ends_on_collapses_the_summary_card_and_print_expands_or_hides_it() {
 }
 
 #[test]
-fn linter_requires_ends_on_to_name_an_earlier_step_with_a_diagram() {
+fn linter_requires_the_summary_diagram_to_come_from_an_earlier_step_that_has_one() {
     let line = LESSON.lines().position(|line| line == "LAST").expect("a line") + 1;
     let said = |text: &str| lesson_file::lint("burns.md", text).to_string();
     for id in ["nothing", "summary", ""] {

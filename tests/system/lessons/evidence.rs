@@ -93,7 +93,7 @@ fn step_with_a_table_of_searches_does_not_start_playback() {
 }
 
 #[test]
-fn task_text_explains_that_replicas_differ_from_the_introduction() {
+fn task_text_says_that_it_uses_a_different_run_from_the_introduction() {
     let mut model = asked("two-questions", "cut-off");
     assert!(!words(&model, "value").contains(&"0".to_owned()));
     let text = &lesson("two-questions").lesson.steps[step_index("two-questions", "cut-off")].text;
@@ -103,7 +103,7 @@ fn task_text_explains_that_replicas_differ_from_the_introduction() {
 }
 
 #[test]
-fn the_write_back_is_drawn_at_its_replica() {
+fn diagram_shows_the_write_back_messages_that_the_caption_describes() {
     let model = solved("promises", "write-back");
     assert!(screen::caption(&model).text.starts_with("Bob himself gave Lyra and Orion the 1"));
     let drawn = words(&model, "");
@@ -112,7 +112,7 @@ fn the_write_back_is_drawn_at_its_replica() {
 }
 
 #[test]
-fn goods_described_as_slow_take_much_longer_than_the_order() {
+fn message_labelled_as_slow_takes_over_five_times_as_long_as_the_request() {
     let model = solved("2acc4a78/fallacies", "lost-or-slow");
     let trace = model.trace();
     let travel = |word| {
@@ -135,7 +135,7 @@ fn chart_marks_the_release_that_starts_the_outage() {
 }
 
 #[test]
-fn the_causes_of_silence_are_hidden_until_the_answer() {
+fn reasons_for_the_missing_reply_are_hidden_until_the_question_is_answered() {
     let causes = |model: Model| {
         let said = [words(&model, ""), vec![screen::caption(&model).text]].concat().join(" ");
         ["ping lost", "answer lost", "cut off", "crashed", "restarted"].map(|cause| said.contains(cause))

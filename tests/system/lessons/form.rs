@@ -94,7 +94,7 @@ pub fn every_lesson_ends_on_its_card(Walked { staged, .. }: &Walked) -> Vec<Stri
 }
 
 #[test]
-fn negative_answers_are_correct_less_than_half_of_the_time() {
+fn negatively_worded_choices_are_correct_less_than_half_of_the_time() {
     const GLOOMY: [&str; 10] =
         ["no", "not", "nothing", "nobody", "none", "neither", "never", "can't", "cannot", "doesn't"];
     let is_gloomy = |html: &str| {

@@ -191,7 +191,7 @@ fn number_of_test_passes_over_the_course_stays_within_limits() {
 }
 
 #[test]
-fn course_loops_counts_only_calls_that_list_lessons() {
+fn source_scanner_counts_only_calls_that_iterate_over_all_lessons() {
     let source = "fn lessons() {}\n// syllabus::topics()\nfor topic in syllabus::topics() {}\n\
                   lessons().map(play);\nprogress.lessons();\nsuper::staged_lessons();";
     assert_eq!(course_loops(source), [3, 4, 6]);

@@ -139,7 +139,7 @@ pub fn numbers_in_sentences_are_backed_by_the_run(sight: &Sight<'_>) -> Vec<Stri
 }
 
 #[test]
-fn assertion_backs_a_number_only_in_its_run_and_from_its_beat_onwards() {
+fn number_in_prose_counts_as_verified_only_once_asserted_for_the_same_run() {
     let source = "```beats\nFour know.\nNow 1,500 do.\n  shows: count send = 4\n```\nIn {time 7th send}.\n\
                   ```run\nshows: count send = 6\nshows: count send = 19 if seed = 2\nwindow: 8 s to 9 s\n```";
     assert_eq!(Vec::from_iter(Written::of(source, None).typed), ["1500", "4"]);

@@ -244,7 +244,7 @@ fn axes_of_the_waits_chart_stay_fixed_when_the_answer_is_revealed() {
 }
 
 #[test]
-fn time_axis_stays_fixed_when_an_answer_leaves_the_node_view() {
+fn time_axis_stays_fixed_when_answering_switches_from_node_view_to_global_view() {
     let text = one_step("asked at: 1.5 s\nas: G\nabout: S\nwindow: 0.9 s to 2.5 s\nuntil: 2.5 s");
     let mut model = with_text(&text.replace("Text.", "- No\n- **Yes**"));
     let places = |model: &Model| SIZES.map(|(size, _)| staged(model, size).picture.frame.x(1.2e9).round());
@@ -272,7 +272,7 @@ fn message_points_to_a_question_mark_only_while_in_flight() {
 }
 
 #[test]
-fn lost_goods_are_marked_on_the_customer_lane_no_earlier_than_the_loss() {
+fn failed_delivery_is_marked_on_the_customer_lane_no_earlier_than_the_message_loss() {
     let model = with_text(
         "# Own\n\nscene: fallacies\n\n## Look\n\n```run\nset: drop send \"goods 2\" at shop\nuntil: the end\n```\n",
     );
@@ -286,7 +286,7 @@ fn lost_goods_are_marked_on_the_customer_lane_no_earlier_than_the_loss() {
 }
 
 #[test]
-fn harm_key_overrides_the_failure_mark_and_linter_rejects_invalid_marks() {
+fn lesson_can_override_the_failure_marker_and_linter_rejects_invalid_markers() {
     let model = with_lines("until: the end\nharm: misled = decide at G");
     let marks = model.broken();
     let [mark] = &marks[..] else { panic!("{marks:?}") };

@@ -54,7 +54,7 @@ pub(super) fn stops_short(model: &Model) -> bool {
 }
 
 #[test]
-fn switch_caption_does_not_depend_on_earlier_flips() {
+fn fault_caption_does_not_depend_on_previously_toggled_faults() {
     let mut used = asked("d223fa9d/fallacies", "switches");
     for row in screen::flips(&used).into_iter().rev() {
         let mut fresh = asked("d223fa9d/fallacies", "switches");
@@ -127,7 +127,7 @@ fn switch_off(model: &mut Model, fault: &str) {
 }
 
 #[test]
-fn flipping_a_switch_animates_to_the_same_result_as_reduced_motion() {
+fn toggling_a_fault_gives_the_same_result_with_and_without_animation() {
     for row in screen::flips(&asked("d223fa9d/fallacies", "switches")) {
         let (mut calm, mut playing) =
             (asked("d223fa9d/fallacies", "switches"), asked("d223fa9d/fallacies", "switches"));
@@ -142,7 +142,7 @@ fn flipping_a_switch_animates_to_the_same_result_as_reduced_motion() {
 }
 
 #[test]
-fn caption_reports_when_two_switches_are_off() {
+fn caption_reports_when_two_faults_are_enabled() {
     let rows = screen::flips(&asked("d223fa9d/fallacies", "switches"));
     for first in &rows {
         let mut model = asked("d223fa9d/fallacies", "switches");

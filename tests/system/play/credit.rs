@@ -85,7 +85,7 @@ fn check_remark(play: &Playground, name: &str, with: &[Order], without: &[Order]
 }
 
 #[test]
-fn every_verdict_and_remark_agrees_with_a_run_without_the_defence() {
+fn captions_about_a_defences_effect_agree_with_a_run_without_that_defence() {
     let (mut credited, mut blamed, mut remarks) = (BTreeSet::new(), BTreeSet::new(), 0);
     for (seed, fault) in (1..=3).flat_map(|seed| (0..8).map(move |fault| (seed, fault))) {
         for defence in Defence::ALL {
@@ -161,7 +161,7 @@ fn assert_no_change(play: &Playground) {
 }
 
 #[test]
-fn signing_gets_no_credit_for_an_opened_firewall_or_in_a_retry_storm() {
+fn signing_is_not_reported_as_helping_against_a_firewall_or_a_retry_storm() {
     let key = Flip::Defence(Defence::Key, true);
     for (flips, wait) in [(&[Flip::Fault(5, true)][..], 9), (&[NARROW, RETRY, key], 15)] {
         let mut play = flipped(flips);
@@ -200,7 +200,7 @@ fn comparison_run_drops_the_messages_that_the_user_dropped() {
 }
 
 #[test]
-fn a_punctual_order_is_not_credited_to_a_defence_that_it_did_not_need() {
+fn on_time_order_is_not_attributed_to_an_unnecessary_defence() {
     let [batch, compress] = [Defence::Batch, Defence::Compress].map(|defence| Flip::Defence(defence, true));
     for (flips, is_credited) in [(&[NARROW, compress][..], true), (&[NARROW, compress, batch], false)] {
         let mut switches = Switches::default();

@@ -49,7 +49,7 @@ fn only_one_non_obvious_set_of_defences_reaches_the_best_score() {
 }
 
 #[test]
-fn day_result_is_the_same_whether_watched_or_skipped() {
+fn scored_game_has_the_same_result_whether_watched_or_skipped_to_the_end() {
     let (mut watched, mut skipped) = (begun("", &[Retry, Key, Batch]), begun("", &[Batch, Key, Retry]));
     for (flip, says) in [
         (Flip::Defence(Sign, true), "Only three"),
@@ -90,7 +90,7 @@ fn day_result_is_the_same_whether_watched_or_skipped() {
 }
 
 #[test]
-fn day_is_the_eighth_dare_and_stores_the_best_score() {
+fn scored_game_is_the_eighth_challenge_and_saves_the_best_score() {
     let seven = Dare::ALL.map(Dare::id).join(" ");
     let card = |stored: &str| {
         let play = Playground::new(Dares::restore(stored), false);
@@ -115,7 +115,7 @@ fn day_is_the_eighth_dare_and_stores_the_best_score() {
 }
 
 #[test]
-fn any_dare_can_be_selected_and_selecting_another_exits_the_day() {
+fn any_challenge_can_be_selected_and_switching_exits_the_scored_game() {
     let mut play = begun(Dare::PayTwice.id(), &[]);
     let met = play.dares().list().into_iter().map(|(_, is_met)| is_met);
     assert!(met.eq((0..Dares::COUNT).map(|place| place == 1)));
@@ -128,7 +128,7 @@ fn any_dare_can_be_selected_and_selecting_another_exits_the_day() {
 }
 
 #[test]
-fn negative_score_is_stored_and_friends_score_is_shown_before_and_after() {
+fn negative_score_is_saved_and_a_shared_score_is_shown_before_and_after_the_game() {
     let mut play = begun("", &[]);
     assert_eq!((play.challenge(), ended(&mut play).score), (None, -11));
     let link = day::write(Dares::restore(&play.dares().store()).record());

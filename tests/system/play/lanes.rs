@@ -191,7 +191,7 @@ fn diagram_of_an_abandoned_order_fits_a_desktop_without_scrolling() {
 }
 
 #[test]
-fn orders_share_one_time_scale_wherever_seconds_are_marked() {
+fn order_diagrams_with_time_axis_ticks_all_use_the_same_scale() {
     let (narrow, batch) = (Flip::Fault(2, true), Flip::Defence(Defence::Batch, true));
     let mut scales = [Vec::new(), Vec::new(), Vec::new()];
     for flips in [&[LATENCY][..], &[LATENCY, batch], &[narrow], &[narrow, batch], &[batch]] {

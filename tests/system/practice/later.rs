@@ -46,7 +46,7 @@ fn generated_problem_round_trips_through_the_figure_notation() {
 /// Node Q sends message `d` while message `b` is still in its hold-back queue, so `d` does not causally
 /// depend on `b`.
 #[test]
-fn held_back_message_is_not_a_dependency_and_two_taps_enter_a_wait() {
+fn hold_back_problem_takes_answers_by_tapping_and_buffered_messages_add_no_dependency() {
     let source = "lanes P, Q, R\nP [a] -> Q, R as one\nP [b] -> Q, R as two\nQ [c] receives two\nQ [d] -> P, R as three\n\
                   R [e] receives three\nR [f] receives one\nR [g] receives two\nQ [h] receives one\nP [i] receives three\n";
     let mut attempt = Attempt::new(on_figure(Kind::Holdback, source, "").expect("it suits"));

@@ -81,7 +81,7 @@ fn open_counterexample(text: &str) -> (RunSpec, Model) {
 }
 
 #[test]
-fn story_reports_a_clock_jump_and_the_handler_it_affects() {
+fn failure_explanation_reports_a_clock_jump_and_the_handler_it_affects() {
     let engine = run_with_acts(LEASE, &[(300, Act::SetClock(LOCK_NODE, WallReading(5_300_000_000)))]);
     let story = sandbox::story(&engine, None);
     assert_eq!(
@@ -101,7 +101,7 @@ fn story_reports_a_clock_jump_and_the_handler_it_affects() {
 }
 
 #[test]
-fn story_does_not_blame_a_clock_jump_for_later_timestamps() {
+fn failure_explanation_does_not_blame_a_clock_jump_for_later_timestamps() {
     // Ada acquires her lease after the jump, and it has expired by any clock when Bo requests the lock.
     let text = LEASE.replace("net.wall / 1000 * 1000 + 2000", "net.wall + 200");
     let engine = run_with_acts(&text, &[(50, Act::SetClock(LOCK_NODE, WallReading(350_000_000)))]);
@@ -111,7 +111,7 @@ fn story_does_not_blame_a_clock_jump_for_later_timestamps() {
 }
 
 #[test]
-fn story_reports_even_a_tiny_planned_delay() {
+fn failure_explanation_reports_even_a_tiny_injected_delay() {
     let message = MessageRef { from: NodeId(1), to: LOCK_NODE, nth: 0, copy: 0 };
     let fault = PlannedFaultKind::Late { message, by: Duration(300_000) };
     let plan = Act::Plan(PlannedFault { from: TrueTime::ZERO, until: TrueTime(1_000_000_000), fault });
@@ -120,7 +120,7 @@ fn story_reports_even_a_tiny_planned_delay() {
 }
 
 #[test]
-fn story_reports_a_delay_even_if_a_crash_drops_the_message() {
+fn failure_explanation_reports_a_delay_even_if_a_crash_drops_the_message() {
     let beat = MessageRef { from: NodeId(1), to: LOCK_NODE, nth: 0, copy: 0 };
     let acts = [
         (72, Act::Delay(beat, Duration::millis(45))),
@@ -134,7 +134,7 @@ fn story_reports_a_delay_even_if_a_crash_drops_the_message() {
 }
 
 #[test]
-fn story_reports_a_crash_with_its_erased_state_and_lost_messages() {
+fn failure_explanation_reports_a_crash_with_its_erased_state_and_lost_messages() {
     let engine = run_with_acts(LEASE, &[(200, Act::Crash(LOCK_NODE)), (350, Act::Restart(LOCK_NODE))]);
     let story = sandbox::story(&engine, None);
     let crash = story.short().find(|it| it.has_fault).expect("a fault");
@@ -145,7 +145,7 @@ fn story_reports_a_crash_with_its_erased_state_and_lost_messages() {
 }
 
 #[test]
-fn story_reports_each_partition_and_message_fault_once() {
+fn failure_explanation_reports_each_partition_and_message_fault_once() {
     let (ada, bo) = (NodeId(1), NodeId(2));
     let beat = |from, nth| MessageRef { from, to: LOCK_NODE, nth, copy: 0 };
     let acts = [
@@ -170,7 +170,7 @@ fn story_reports_each_partition_and_message_fault_once() {
 }
 
 #[test]
-fn story_merges_consecutive_partitions_of_one_node() {
+fn failure_explanation_merges_consecutive_partitions_of_one_node() {
     let cut = Act::Partition { group: vec![NodeId(1)], one_way: false };
     let heal = Act::Join { group: vec![NodeId(1)] };
     let engine = run_with_acts(LEASE, &[(200, cut.clone()), (350, heal.clone()), (480, cut), (560, heal)]);
@@ -178,7 +178,7 @@ fn story_merges_consecutive_partitions_of_one_node() {
 }
 
 #[test]
-fn story_merges_partitions_of_different_nodes_unless_they_overlap() {
+fn failure_explanation_merges_partitions_of_different_nodes_unless_they_overlap() {
     let cut = |node| Act::Partition { group: vec![NodeId(node)], one_way: false };
     let heal = |node| Act::Join { group: vec![NodeId(node)] };
     let told = |acts: &[(u64, Act)]| short(&sandbox::story(&run_with_acts(LEASE, acts), None)).join("|");
@@ -193,7 +193,7 @@ fn story_merges_partitions_of_different_nodes_unless_they_overlap() {
 }
 
 #[test]
-fn story_with_a_custom_ending_includes_the_causes_of_its_events() {
+fn explanation_of_given_events_includes_their_causes_but_not_unrelated_crashes() {
     let unchecked = LEASE.replace("nodes[2].holds", "nodes[0].holds");
     let engine = run_with_acts(
         &unchecked,
@@ -217,7 +217,7 @@ fn story_with_a_custom_ending_includes_the_causes_of_its_events() {
 }
 
 #[test]
-fn story_reports_the_write_that_led_to_a_panic() {
+fn failure_explanation_reports_the_write_that_led_to_a_panic() {
     let text = LEASE.replace("self.beats += 1;", "assert!(net.now < 400 || self.until == 0, \"taken\");");
     let story = sandbox::story(&finish(&spec(&text)), None);
     let told = short(&story);
@@ -229,7 +229,7 @@ fn story_reports_the_write_that_led_to_a_panic() {
 }
 
 #[test]
-fn story_ends_with_the_assertion_message_and_omits_long_values() {
+fn failure_explanation_ends_with_the_assertion_message_and_omits_long_values() {
     let last = |check: &str| {
         let text =
             LEASE.replace("assert!(!(nodes[1].holds && nodes[2].holds), \"both hold the lock\");", check);
@@ -298,7 +298,7 @@ fn compare_with_memory(run: &RunSpec, ended: &Engine, sentence: &Sentence) -> us
 }
 
 #[test]
-fn story_reports_all_faults_in_order_and_accurate_state_changes() {
+fn failure_explanation_lists_all_faults_in_order_with_accurate_state_changes() {
     let no_promise = PAXOS.replace("if b >= self.disk.promised", "");
     let doubling = COUNTER.replace("*mine = theirs.max(*mine)", "*mine += theirs");
     let (mut failures, mut changes, mut kinds) = (0, 0, BTreeSet::new());
@@ -354,7 +354,7 @@ fn story_reports_all_faults_in_order_and_accurate_state_changes() {
 }
 
 #[test]
-fn story_highlights_its_messages_and_each_sentence_selects_its_event() {
+fn failure_explanation_highlights_its_messages_and_each_sentence_selects_its_event() {
     let (run, mut model) = open_counterexample(LOCK);
     let story = sandbox::story(&finish(&run), None).sentences;
     assert!(screen::caption(&model).is_failure, "it opens at the failure");
@@ -375,7 +375,7 @@ fn story_highlights_its_messages_and_each_sentence_selects_its_event() {
 }
 
 #[test]
-fn a_failure_without_faults_has_a_story_too() {
+fn failure_is_explained_even_when_no_fault_was_injected() {
     let (_, model) = open_counterexample(&COUNTER.replace("*mine = theirs.max(*mine)", "*mine += theirs"));
     let story = screen::story(&model);
     assert!(story.len() > 2 && story.iter().all(|(_, it)| !it.has_fault), "{story:#?}");

@@ -64,7 +64,7 @@ fn rows(model: &Model) -> Vec<String> {
 }
 
 #[test]
-fn node_cards_list_checked_fields_before_changed_fields() {
+fn state_panels_list_checked_fields_before_changed_fields() {
     let text = "// nodes: 2
         #[derive(Clone)] enum Message { Ping }
         #[derive(Default)] struct Node { a: u8, b: u8, c: u8, pings: u8, limit: u8, excess: u8 }

@@ -37,7 +37,7 @@ fn assert_counts_crashes(model: &Model) {
 }
 
 #[test]
-fn showing_a_survived_run_preserves_the_learners_run_and_next_search() {
+fn showing_a_passing_sample_run_does_not_affect_the_users_run_or_the_next_search() {
     let mut model = sandbox_with_program(REDLOCK);
     model.update(Msg::Seek(6));
     model.update(Msg::Act(Act::Crash(NodeId(1))));
@@ -74,7 +74,7 @@ fn search_after_an_edit_excludes_the_faults_of_the_shown_run() {
 }
 
 #[test]
-fn survived_run_is_not_shown_without_faults_for_another_program_or_in_the_lab() {
+fn passing_sample_run_is_shown_only_in_guided_mode_for_the_same_program_with_faults() {
     let calm = sandbox_with_program(&REDLOCK.replace("reliable, latency, crashes", "none"));
     let (mut lab, run) = (sandbox_with_program(REDLOCK), sandbox_with_program(REDLOCK).spec());
     lab.update(Msg::Guide(LessonMsg::Show(false)));

@@ -167,7 +167,7 @@ fn search_keeps_the_named_traitor_and_checks_see_who_is_honest() {
 }
 
 #[test]
-fn story_distinguishes_and_follows_both_traitor_instances() {
+fn failure_explanation_distinguishes_and_follows_both_instances_of_a_byzantine_node() {
     let told = |run: &RunSpec| {
         let story = sandbox::story(&finish(run), None);
         story.sentences.into_iter().map(|it| it.text).collect::<Vec<_>>().join("\n")

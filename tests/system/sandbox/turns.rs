@@ -173,7 +173,7 @@ fn debugger_agrees_with_the_trace_for_every_shipped_program() {
 }
 
 #[test]
-fn a_crash_keeps_the_disk_and_the_failed_check_shows_all_nodes() {
+fn debugger_shows_disk_state_after_a_crash_and_all_nodes_at_a_failed_check() {
     let mut engine = spec(TOUR).start();
     (0..2).for_each(|_| assert!(engine.step().is_ok()));
     engine.act(&Act::Crash(NodeId(1))).expect("it is up");

@@ -109,7 +109,7 @@ fn functions_that_the_program_calls_are_not_rejected_as_unused() {
 }
 
 #[test]
-fn other_dead_code_runs_with_a_warning() {
+fn program_with_uncalled_helpers_or_ineffective_checks_runs_with_a_warning() {
     let safety = format!("fn safety(nodes: &[Node]) {FAILING_CHECK_BODY}");
     let cases = [
         (text(&safety, "#[test] fn t() { Node::safety(&[Node::default()]); }"), 8, "no run calls `safety`"),

@@ -49,7 +49,7 @@ fn only_fencing_both_reads_and_writes_tolerates_all_failures() {
 }
 
 #[test]
-fn with_three_backends_only_hedging_meets_the_target_on_every_day() {
+fn with_three_backends_only_hedging_meets_the_target_in_every_run() {
     let board = board::find("chaos-day", "days").expect("a board");
     let always = |row: Vec<u64>| row.iter().map(|&held| held == board.runs).collect::<Vec<_>>();
     let found: Vec<_> = held(board, board.runs).into_iter().map(always).collect();

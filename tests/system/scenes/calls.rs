@@ -122,7 +122,7 @@ fn backoff_reduces_retry_bursts_and_jitter_spreads_them_out() {
 }
 
 #[test]
-fn losing_the_last_message_makes_its_sender_attack_alone() {
+fn two_generals_disagree_when_the_last_message_is_lost() {
     for acknowledgements in 0..=5_u32 {
         let dial = ("two-generals.acknowledgements", i64::from(acknowledgements));
         let (spec, mut engine) = {

@@ -62,7 +62,7 @@ fn a_vote_after_the_deadline_is_shown_as_late() {
 }
 
 #[test]
-fn a_card_shows_a_version_as_soon_as_it_is_installed() {
+fn state_panel_shows_a_new_software_version_as_soon_as_it_is_installed() {
     let mut engine = spec("versions", &[]).start();
     run_until(&mut engine, 4_999);
     assert_eq!(row(&engine, "P1", "version"), "v1: lbf·s");
@@ -80,7 +80,7 @@ fn ping_in_flight_shows_no_duration() {
 }
 
 #[test]
-fn card_separates_knowledge_at_send_time_from_current_knowledge() {
+fn state_panel_shows_what_a_node_knew_when_sending_and_what_it_knows_now() {
     let mut engine = spec("inquiry", &[]).start();
     run_until(&mut engine, 5_500);
     assert_eq!(["knows", "sent knowing"].map(|label| row(&engine, "G2", label)), ["wheel hot", "nothing"]);
@@ -101,7 +101,7 @@ fn bytes_sent_row_equals_the_total_reply_size() {
 }
 
 #[test]
-fn customer_card_shows_one_slot_for_a_single_order() {
+fn customer_panel_shows_one_placeholder_until_its_single_order_arrives() {
     let mut engine = spec("switches", &[("switches.orders", "1")]).start();
     assert_eq!(row(&engine, "Ann", "has"), "_");
     run_until(&mut engine, 5_000);

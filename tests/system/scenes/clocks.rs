@@ -112,7 +112,7 @@ fn crash_between_receive_and_disk_write_can_violate_clock_order() {
 }
 
 #[test]
-fn report_received_after_the_summary_does_not_influence_it() {
+fn event_is_not_influenced_by_a_message_that_arrives_after_it() {
     // G3 writes its summary one second after G1 sends its report, so a report that takes longer is not
     // included.
     let with = |millis: i64| verdicts(&run("inquiry", None, &[("inquiry.takes", millis * 1_000_000)]));

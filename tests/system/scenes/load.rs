@@ -101,7 +101,7 @@ fn each_real_incident_applies_its_fault_preset_temporarily() {
 }
 
 #[test]
-fn chaos_day_has_exactly_two_solutions_within_budget() {
+fn exactly_two_mitigation_combinations_pass_the_chaos_scene_within_budget() {
     let mut ways = Vec::new();
     for (front, backends, rollout) in (0..24).map(|n| (n % 4, n / 4 % 2, n / 8)) {
         let dials =

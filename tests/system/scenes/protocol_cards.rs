@@ -28,7 +28,7 @@ fn events<'a>(trace: &'a Trace, kind: EventKind, word: &'a str) -> impl Iterator
 }
 
 #[test]
-fn vector_clocks_on_cards_agree_with_happened_before() {
+fn vector_clocks_in_state_panels_agree_with_happened_before() {
     let mut engine = start("clock-sync", &[]);
     let mut observed: Vec<(EventId, Vec<u64>)> = Vec::new();
     while engine.step().is_ok() && engine.now().since_epoch() < Duration::secs(20) {
@@ -232,7 +232,7 @@ fn paxos_proposers_in_lessons_use_unique_ballots() {
 }
 
 #[test]
-fn dial_choice_accepts_a_node_id_in_place_of_its_display_name() {
+fn enum_parameter_accepts_a_node_id_in_place_of_its_display_name() {
     let liar = |title| start("traitor", &[("traitor.liar", title)]).state_digest();
     assert_eq!(liar("L1"), liar("Vega"));
     assert_ne!(liar("L1"), liar("Lyra"));

@@ -141,7 +141,7 @@ fn observer_lanes_are_drawn_identically_for_all_seven_failures() {
 }
 
 #[test]
-fn only_a_retry_with_deduplication_does_the_work_once_in_every_world() {
+fn only_retry_with_deduplication_executes_exactly_once_in_every_failure_scenario() {
     let times_done = |policy| {
         let (_, engine) = run("six-worlds", None, &[("six-worlds.policy", policy)]);
         let trace = engine.trace();

@@ -6,7 +6,7 @@
 use lightcone::scenes::{CATALOGUE, board, breaches, every_order};
 
 #[test]
-fn boards_and_searches_keep_their_released_order() {
+fn deprecated_lists_of_result_tables_and_searches_keep_their_released_order() {
     let boards = [
         "ghost",
         "antarctica",

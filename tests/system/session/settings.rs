@@ -33,7 +33,7 @@ fn ended() -> Model {
 }
 
 #[test]
-fn changing_a_dial_recomputes_the_run_and_keeps_the_previous_trace() {
+fn changing_a_parameter_recomputes_the_run_and_keeps_the_previous_trace() {
     let mut model = ended();
     let before = hash(&model);
     model.update(Msg::Dial("crossed-letters.later".into(), 60_000_000));
@@ -172,7 +172,7 @@ fn attacker_gets_a_lane_that_disappears_on_rewinding() {
 }
 
 #[test]
-fn agencies_are_shown_while_there_is_more_than_one_administrator() {
+fn node_owners_are_shown_while_there_is_more_than_one_administrator() {
     let mut model = Model::new(scenes::find("telemetry").expect("a scene"));
     assert!(screen::agencies(&model).is_empty());
     model.update(Msg::Assume("administrator".into(), false));
@@ -193,7 +193,7 @@ fn agencies_are_shown_while_there_is_more_than_one_administrator() {
 }
 
 #[test]
-fn invalid_dial_or_seed_is_rejected_with_a_message() {
+fn invalid_parameter_or_seed_is_rejected_with_a_message() {
     let mut model = letters();
     model.update(Msg::Dial("reliable.loss".into(), -1));
     assert!(model.status.contains("reliable.loss") && model.status.contains("-1"), "{}", model.status);

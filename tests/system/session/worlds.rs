@@ -142,7 +142,7 @@ fn comparing_seeds_adds_runs_for_the_next_five_seeds() {
 }
 
 #[test]
-fn choices_of_a_dial_can_be_compared_side_by_side() {
+fn runs_for_each_value_of_a_parameter_can_be_compared_side_by_side() {
     let mut model = Model::new(scenes::find("real-causes").expect("it exists"));
     steps(&mut model, 30);
     compare_with(&mut model, CompareTarget::Dial("real-causes.cause".to_owned()));

@@ -27,7 +27,7 @@ fn fails(text: &str, moves: &str, words: &str) -> usize {
 }
 
 #[test]
-fn overflow_after_many_timeouts_is_noted_and_hides_no_other_failure() {
+fn backoff_overflow_after_many_timeouts_is_reported_without_masking_other_failures() {
     let narrow =
         replace_existing(BACK_OFF, "wait: u64", "wait: u32").replace("self.wait);", "self.wait as u64);");
     for (right, moves, limit, timeouts) in [

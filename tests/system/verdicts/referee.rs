@@ -53,7 +53,7 @@ fn fixes_relying_on_clocks_randomness_or_expiry_are_rejected_with_a_line() {
 }
 
 #[test]
-fn messages_quote_a_modified_locked_line_and_the_varied_inputs() {
+fn verifier_quotes_a_modified_read_only_line_and_lists_the_inputs_it_varies() {
     let official = fix("mutex-official");
     let FixVerdict::Refused(mistake) =
         FixVerifier::new(&spec("mutex"), &replace_existing(&official, "(0, 2)", "(0, 3)")).run()
@@ -91,7 +91,7 @@ fn cli_states_the_search_limit_first_and_suggests_the_matching_puzzle() {
 }
 
 #[test]
-fn puzzle_goals_support_always_ends_and_after_never_conditions() {
+fn puzzle_goals_can_require_a_final_state_or_forbid_one_state_after_another() {
     let text = std::fs::read_to_string("examples/duel.md").expect("a lesson");
     let (first, second) = ("nodes[1].price == FIRST", "nodes[1].price == SECOND");
     for (keys, error) in [

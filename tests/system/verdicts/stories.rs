@@ -12,7 +12,7 @@ fn story(file: &str, flags: &[&str]) -> String {
 }
 
 #[test]
-fn story_names_the_message_that_overtook_another() {
+fn failure_explanation_names_the_message_that_overtook_another() {
     for flags in [&["--orders"][..], &[]] {
         let told = story("called-off", flags);
         assert!(
@@ -23,7 +23,7 @@ fn story_names_the_message_that_overtook_another() {
 }
 
 #[test]
-fn story_includes_steps_to_a_deadlock_or_livelock_that_the_check_does_not_read() {
+fn deadlock_and_livelock_explanations_include_changes_the_assertion_does_not_read() {
     for flags in [&["--orders"][..], &[]] {
         let told = story("both-busy", flags);
         assert!(told.contains("Ada gets Call") && told.contains("Bo gets Call"), "{told}");

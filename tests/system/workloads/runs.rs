@@ -30,7 +30,7 @@ fn network_faults_do_not_affect_client_links() {
 }
 
 #[test]
-fn lasting_faults_target_each_node_in_turn_and_scoring_runs_have_none() {
+fn each_node_is_isolated_or_stopped_in_turn_and_scored_runs_are_fault_free() {
     let base = spec(&text("broadcast", "right"));
     let siege = |number| match nth_run(&base, number).tape.actions().last().map(|it| it.act.clone()) {
         Some(Act::Plan(PlannedFault { until, fault, .. })) if until.0 > 500_000_000 => match fault {

@@ -75,7 +75,7 @@ fn panic_or_failed_assertion_fails_the_submission() {
 }
 
 #[test]
-fn a_wrong_answer_is_shown_in_preference_to_an_earlier_missing_one() {
+fn wrong_reply_is_reported_in_preference_to_a_missing_reply_in_an_earlier_run() {
     // Run 1 has too few calls to produce a duplicate id.
     let body = "self.disk += 1;
         if call.client == 0 && self.disk == 2 { return; }

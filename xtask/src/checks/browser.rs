@@ -290,7 +290,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_file_runs_in_one_part_and_only_the_lessons_are_divided() {
+    fn each_test_file_runs_once_except_the_lesson_tests_which_are_split_in_two() {
         let names = names().expect("the test files");
         let all = |share| {
             [TestGroup::Screens, TestGroup::Lessons, TestGroup::Panels].map(|it| files_of(it, share, &names))
@@ -311,7 +311,7 @@ mod tests {
     }
 
     #[test]
-    fn the_longest_files_start_first_and_lessons_become_a_pattern() {
+    fn longest_test_files_start_first_and_selected_lessons_become_a_name_filter() {
         let queue = |names, lessons| {
             let mut files = with_lessons(names, lessons);
             longest_first(&mut files, |name| name.len() as u64);

@@ -283,7 +283,7 @@ mod tests {
     }
 
     #[test]
-    fn a_scheduled_workflow_runs_the_extended_size() {
+    fn scheduled_ci_workflow_runs_the_extended_test_suite() {
         let path = crate::shell::root().join(".github/workflows/extended.yml");
         let workflow = std::fs::read_to_string(path).expect("the workflow");
         assert!(workflow.contains("- cron: "));

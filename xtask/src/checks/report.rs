@@ -117,7 +117,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn errors_and_empty_parts_fail_and_later_parts_still_run() {
+    fn check_that_errors_or_runs_no_tests_fails_without_stopping_later_checks() {
         let mut report = Report::start();
         report.part("broken", "", || Err("made up".to_owned()));
         report.part("good", "", || Ok(Counts::check(true)));

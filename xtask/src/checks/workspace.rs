@@ -148,7 +148,7 @@ mod tests {
     }
 
     #[test]
-    fn units_package_includes_every_target_of_its_packages() {
+    fn combined_unit_test_package_includes_every_target_of_the_packages_it_covers() {
         let metadata = metadata().expect("the manifests");
         let roots = |names: &[&str]| {
             let packages = metadata["packages"].as_array().expect("a list").iter();

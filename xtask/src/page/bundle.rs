@@ -168,7 +168,7 @@ mod tests {
     const NO_NODE: &str = "node-that-is-not-installed";
 
     #[test]
-    fn without_node_the_build_warns_and_only_an_optimised_one_fails() {
+    fn missing_nodejs_is_an_error_in_optimised_builds_and_a_warning_otherwise() {
         let folder = Scratch::new("editor-plain").unwrap();
         for form in [BuildMode::Development, BuildMode::Release] {
             let mut said = String::new();

@@ -215,7 +215,7 @@ mod tests {
     }
 
     #[test]
-    fn pictures_have_the_path_that_the_page_loads() {
+    fn image_links_in_guides_match_the_paths_of_the_bundled_images() {
         let all = guides().unwrap();
         assert!(all["guides/lab.md"].contains("](pictures/lab.webp)\n"));
         assert!(all.contains_key("guides/pictures/lab.webp.txt"));

@@ -75,7 +75,7 @@ mod tests {
     }
 
     #[test]
-    fn removing_the_policy_leaves_the_rest_unchanged() {
+    fn removing_the_content_security_policy_leaves_the_other_html_unchanged() {
         assert_eq!(without_policy(&PAGE.replace("</head>", &format!("{}</head>", policy(PAGE)))), PAGE);
         assert_eq!(without_policy(PAGE), PAGE);
     }

@@ -81,7 +81,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn without_node_the_build_warns_and_only_an_optimised_one_fails() {
+    fn missing_nodejs_is_an_error_in_optimised_builds_and_a_warning_in_release_builds() {
         let (node, site, mut said) = ("node-that-is-not-installed", Files::default(), String::new());
         let pages = pages_by(node, &site, BuildMode::Release, |warning| said = warning.to_owned());
         assert!(pages.unwrap().0.is_empty() && said.contains("need Node"), "{said}");
@@ -89,7 +89,7 @@ mod tests {
     }
 
     #[test]
-    fn only_learn_exports_are_removed_from_the_script() {
+    fn only_the_static_page_generator_exports_are_removed_from_the_script() {
         let [own, other] = ["learn_ids", "main"]
             .map(|name| format!("export function {name}() {{\ntry {{\n}} catch {{\n}}\n}}\n"));
         assert_eq!(

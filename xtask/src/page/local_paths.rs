@@ -113,7 +113,7 @@ mod tests {
     }
 
     #[test]
-    fn the_users_flags_stay_and_the_longest_prefix_comes_last() {
+    fn path_remapping_keeps_existing_rustflags_and_puts_the_longest_prefix_last() {
         let ours = "--remap-path-prefix=/u/a b=~|--remap-path-prefix=/u/a b/.cargo=cargo";
         let flags = |cargo: Command| {
             let (_, value) = cargo.get_envs().next().expect("a variable is set");

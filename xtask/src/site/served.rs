@@ -105,7 +105,7 @@ mod tests {
     use crate::shell::Scratch;
 
     #[test]
-    fn every_file_has_status_503_until_the_page_is_ready_and_each_state_reloads() {
+    fn server_returns_503_until_the_build_is_ready_and_state_changes_trigger_a_reload() {
         let folder = Scratch::new("served").unwrap();
         std::fs::write(folder.0.join("index.html"), "the shop").unwrap();
         let (server, site) =

@@ -75,7 +75,7 @@ mod tests {
     use super::{MIN_NODE, major};
 
     #[test]
-    fn absent_and_old_node_are_both_too_old() {
+    fn missing_or_outdated_nodejs_fails_the_minimum_version_check() {
         assert_eq!(major(Some("v20.20.2".into())), Some(20));
         assert!(major(Some("v9.1.0".into())) < Some(MIN_NODE));
         assert!(major(None) < Some(MIN_NODE));

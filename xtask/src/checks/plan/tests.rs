@@ -100,7 +100,7 @@ fn session_folder_name_does_not_select_the_session_tests() {
 }
 
 #[test]
-fn changed_lesson_is_played_unless_it_was_deleted() {
+fn changing_a_lesson_selects_its_browser_test_but_deleting_it_does_not() {
     let native = "tests/released; tests/system: guided, lessons, tidy";
     assert_eq!(
         chosen("www/lessons/ghost.md"),
