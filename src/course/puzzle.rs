@@ -27,8 +27,8 @@ pub fn healthy(start: &Board) -> Board {
     board
 }
 
-/// Replays `game` with the puzzle's `cause` block, and returns the notes that the block prints as
-/// `(move index, text)` pairs.
+/// Returns notes that explain the failure in `game`, as `(move index, text)` pairs. The puzzle's `cause`
+/// block adds these notes to a copy of the program, on which the game is replayed.
 pub fn causes(version: &Version, game: &Board) -> Vec<(usize, String)> {
     let noted = version.noted.as_ref().map(|text| Board::new(&run_of(text), game.budget()));
     let Some(Ok(noted)) = noted.map(|start| start.after(&game.moves())) else { return Vec::new() };
@@ -40,21 +40,22 @@ pub fn causes(version: &Version, game: &Board) -> Vec<(usize, String)> {
     columns.flat_map(added).collect()
 }
 
-/// Returns the index of the move that the game's failure is blamed on. This is the last move that ran the
-/// faulty rule, unless the puzzle's `blame` key selects another.
+/// Returns the index of the move that is blamed for the failure in `game`. By default, this is the last move
+/// that ran the buggy code. The puzzle's `blame:` line can select another move.
 pub fn guilty_move(version: &Version, game: &Board) -> Option<usize> {
     marked_move(version, &version.blame, game)
 }
 
-/// Returns the index of the last move in `game` that matches `mark`.
+/// Returns the index of the move to which the annotation `mark` belongs. This is the last move in `game` that
+/// matches the annotation's node and code.
 pub fn marked_move(version: &Version, mark: &Mark, game: &Board) -> Option<usize> {
     let columns = game.columns().iter().enumerate().rev();
     let by_node = columns.filter(|(_, it)| mark.node.is_none() || mark.node == it.node.map(NodeId::index));
     by_node.map(|(column, _)| column).find(|column| version.has_run_marked(mark, &game.lines(*column)))
 }
 
-/// Runs a [`Replay`] of `game` from `start`. Returns the final board and whether the moves could be played in
-/// their original order.
+/// Replays the moves of `game` from the state `start`; see [`Replay`]. Returns the final game state, and
+/// whether the moves could be played in their original order.
 pub fn replayed(game: &Board, start: &Board) -> (Board, bool) {
     let Replay { end, fits, .. } = Replay::of(game, start);
     (end, fits)

@@ -61,8 +61,8 @@ use lightcone_engine::sim::{BadSetting, Settings, Tape};
 use lightcone_words::say;
 use scene::STEADY;
 
-/// Every scene with its optional features, in teaching order. Public only so that the facade crate can derive
-/// its stable tables from it.
+/// The registry of all scenes and the optional features that each supports, in teaching order. It is public
+/// only so that the top-level crate can build the tables of its stable API from it.
 #[doc(hidden)]
 pub static CATALOGUE: &[&Entry] = &[
     &catalogue::crossed_letters::ENTRY,
@@ -163,7 +163,8 @@ pub fn heading(id: &str) -> Option<&'static Heading> {
 /// The default scene, opened when the URL names none.
 pub static OPENING: &Scene = &catalogue::crossed_letters::SCENE;
 
-/// The scene with a switch for each of the eight fallacies. `#home/switches` opens it in the Lab.
+/// The scene with a fault switch for each of the eight fallacies of distributed computing. The URL
+/// `#home/switches` opens it in the Lab, the page for free experiments.
 #[doc(hidden)]
 pub static OF_LAB: &Scene = &catalogue::switches::SCENE;
 
@@ -201,13 +202,14 @@ impl Scene {
                 .is_some_and(|entry| entry.every_order.is_some() || entry.conversations.is_some())
     }
 
-    /// Returns the main scene of the lesson that uses this scene. This is `self`, unless it is an auxiliary
-    /// scene in another scene's lesson.
+    /// Returns the main scene of the lesson in which this scene appears. A lesson can use several scenes; for
+    /// its main scene, this returns `self`.
     pub fn lesson(&'static self) -> &'static Self {
         entry(self.id).and_then(|entry| find(entry.lesson?)).unwrap_or(self)
     }
 
-    /// Returns the ID of the lesson that opens with a run of this scene. It need not be the ID of a scene.
+    /// Returns the ID of the lesson that is opened together with this scene. Lessons are often named after a
+    /// scene, but this ID need not be a scene ID.
     pub fn lesson_id(&self) -> &'static str {
         heading(self.id).map_or(self.id, |heading| heading.lesson_id)
     }
@@ -221,14 +223,15 @@ impl Question {
 }
 
 impl RunSpec {
-    /// Returns the nodes that the scene makes Byzantine in this run. This does not take the `liars` fault
-    /// into account.
+    /// Returns the nodes that are Byzantine because of the scene's own parameters. The separate fault setting
+    /// named `liars` is not considered.
     pub fn liars(&self) -> Vec<lightcone_engine::base::NodeId> {
         entry(self.scene.id).map_or_else(Vec::new, |entry| (entry.liars)(self.dials()))
     }
 
-    /// Calls [`Self::with_program`] if this is a sandbox run. The call goes through the catalogue, so that a
-    /// WebAssembly chunk can parse links without including the sandbox's code.
+    /// Sets the run's program to `text` with [`Self::with_program`]. Does nothing unless the scene is the
+    /// sandbox, which runs user-written code. The call is indirect, so that a WebAssembly module can parse
+    /// URLs without linking the sandbox.
     ///
     /// # Errors
     /// Fails if `with_program` does.

@@ -12,7 +12,8 @@ use crate::lesson::keeps_header;
 use crate::lesson::puzzle::{Demand, Goal, PuzzleSpec};
 use crate::scenes::sandbox::code::{CHECKS, Code};
 
-/// For each handler: its name, and the parameters and call arguments that precede `net`.
+/// The pieces of source code needed to generate a wrapper for each event handler, as
+/// `(name, parameters, call arguments)`. The final `net` parameter is left out.
 const HANDLERS: [(&str, &str, &str); 3] = [
     ("start", "", ""),
     ("timer", "name: &str, ", "name, "),
@@ -23,7 +24,8 @@ const HANDLERS: [(&str, &str, &str); 3] = [
 pub(super) struct Guarded<'s> {
     spec: &'s PuzzleSpec,
     given: Code<'s>,
-    /// The token ranges of the first check function and of every item after it.
+    /// The token ranges of the items that a fix must leave unchanged: the program's first assertion function,
+    /// such as `always`, and every item after it.
     checks: Vec<Range<usize>>,
 }
 
@@ -33,16 +35,17 @@ impl<'s> Guarded<'s> {
         Self { spec, checks: given.items_from(&CHECKS), given }
     }
 
-    /// Returns the `(old, new)` code replacements of the puzzle's variation: those for inputs if `of_inputs`
-    /// is true, otherwise those for checks and goals.
+    /// Returns `(old, new)` code replacements for retesting a fix with different inputs (the puzzle's
+    /// variation). If `of_inputs` is true, returns those that change the inputs. Otherwise returns those that
+    /// adapt the assertions and goals.
     fn replaced(&self, of_inputs: bool) -> impl Iterator<Item = &'s (String, String)> {
         let end = self.checks.first().map_or(usize::MAX, |first| first.start);
         let all = self.spec.guards.variation.iter().flat_map(|variation| &variation.replaced);
         all.filter(move |(old, _)| self.given.find(old).first().is_some_and(|it| it.start < end) == of_inputs)
     }
 
-    /// Returns the `(old, new)` code of each input that the puzzle's variation replaces, with missing closing
-    /// parentheses added.
+    /// Returns the inputs that change when a fix is retested, as `(old code, new code)` for display. Missing
+    /// closing parentheses are added, so `Set(7` becomes `Set(7)`.
     pub(super) fn varied_inputs(&self) -> Vec<(String, String)> {
         let closed = |(old, new): &(String, String)| {
             let open = old.matches('(').count().saturating_sub(old.matches(')').count());
@@ -107,18 +110,21 @@ impl<'s> Guarded<'s> {
         )
     }
 
-    /// Applies the replacements of the puzzle's variation to the code of a check or goal condition.
+    /// Adapts the code of an assertion or goal condition to the alternative inputs with which a fix is
+    /// retested (the puzzle's variation).
     fn varied_check(&self, code: &str) -> String {
         self.replaced(false).fold(code.to_owned(), |code, (old, new)| code.replace(old, new))
     }
 
-    /// Returns `goal` with the replacements of the puzzle's variation applied to its conditions.
+    /// Returns a copy of `goal` adapted to the alternative inputs with which a fix is retested (the puzzle's
+    /// variation).
     pub(super) fn varied_goal(&self, goal: &Goal) -> Goal {
         let after = goal.after.as_ref().map(|it| self.varied_check(it));
         Goal { condition: self.varied_check(&goal.condition), after, ..goal.clone() }
     }
 
-    /// Applies the replacements of the puzzle's variation to the source of a fix.
+    /// Rewrites the fixed program `text` to use the puzzle's alternative test inputs (its variation), and
+    /// adapts the program's assertions to match.
     pub(super) fn varied(&self, text: &str) -> String {
         let own = Code::of(text);
         let inputs =
@@ -138,7 +144,8 @@ pub fn describe_variation(spec: &PuzzleSpec) -> Option<String> {
     (!inputs.is_empty()).then(|| say!("referee.replaces", inputs = inputs.join(", ")))
 }
 
-/// Rewrites the source of a fix so that its only check fails in the states that prove or refute `goal`.
+/// Rewrites the fixed program `text` so that a search for assertion failures can decide `goal`. The program's
+/// own assertions are replaced by one that fails in the states that prove or refute the goal.
 pub(super) fn with_goal(text: &str, goal: &Goal) -> String {
     let (own, mut edits) = (Code::of(text), Vec::new());
     // The leading underscore stops the sandbox from rejecting the renamed check as unused.

@@ -12,7 +12,7 @@ use crate::scenes::sandbox::{self, Review};
 
 /// The result of searching a program's runs from its initial state.
 pub struct SearchedProgram {
-    /// The initial board.
+    /// The game state from which the search started.
     pub start: Board,
     /// The solver, which can be reused for further searches.
     pub solver: Solver,
@@ -22,7 +22,8 @@ pub struct SearchedProgram {
     pub states: usize,
 }
 
-/// A search result with its description, and whether the program is safe within a game's move limit.
+/// The result of searching a program for failures, with a sentence that describes it. `is_game_safe` means
+/// that the program cannot fail within a game's move limit.
 struct DescribedSearch {
     examined: SearchedProgram,
     sentence: String,
@@ -60,7 +61,8 @@ impl SearchedProgram {
         DescribedSearch::of(start).map(|judged| (judged.examined, judged.sentence))
     }
 
-    /// Returns a run in which the program fails, even if it continues past the end of a game.
+    /// Returns a run in which the program fails, if one was found. The run may be longer than a player's game
+    /// is allowed to be.
     pub fn failing_run(&self) -> Option<Board> {
         match &self.verdict {
             Verdict::BreakableLater(run) => self.start.continued(run).ok(),
@@ -213,8 +215,9 @@ impl Check<'_> {
         self.duel(&given, &won);
     }
 
-    /// Checks that a game's failure comes from a check rather than a handler, and matches one of the `harm:`
-    /// lines.
+    /// Lints the assertion failure that ended `game`. It is an error if the failure is in an event handler
+    /// instead of `always` or `at_end`. It is a warning if the puzzle defines failure headlines (`harm:`
+    /// lines) and none matches.
     fn check_failure(&mut self, version: &Version, game: &Board, line: usize) {
         let Some(harm) = game.failed_assertion() else { return };
         if has_handler_failed(game) {

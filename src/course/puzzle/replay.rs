@@ -9,24 +9,26 @@ use crate::board::{Board, Column, MAX_MOVES, Message, Move};
 
 /// The result of replaying a game's moves against a different program and then finishing the run.
 pub struct Replay {
-    /// The board at the end of the replay.
+    /// The game state at the end of the replay.
     pub end: Board,
     /// Whether every move could be played in its original order.
     pub fits: bool,
-    /// The index in the replay of the original game's last move. `None` if the moves could not be played in
-    /// order.
+    /// The index of the replayed move that corresponds to the original game's last move. Any later moves only
+    /// finish the run. `None` if the original moves could not be played in order.
     pub order_end: Option<usize>,
 }
 
 impl Replay {
-    /// Replays the moves of `game` on the board `start`.
+    /// Replays the moves of `game` from the state `start`, which may belong to a fixed version of the
+    /// program.
     ///
-    /// Because a fix may add fields and messages, a message is matched by its link, its enum variant and the
-    /// number of earlier such messages. If a move depends on variants or timers that the game never had,
-    /// those are played first. A move that is still impossible is deferred until it becomes possible.
+    /// A fix may add fields and messages. Messages are therefore matched by their link, their enum variant
+    /// and the number of earlier such messages. If a move is not yet possible, the replay first plays message
+    /// variants and timers that `game` never had. A move that is still impossible is deferred until it
+    /// becomes possible.
     ///
-    /// After the last move, the run continues as a [`healthy`] one. The messages that the game left
-    /// undelivered arrive last, provided that the run fails neither with nor without this delay.
+    /// After the last move, the run continues without faults (see [`healthy`]). Messages that `game` left
+    /// undelivered are delayed until the end, but only if the run passes both with and without that delay.
     pub fn of(game: &Board, start: &Board) -> Self {
         let (trace, timers) = (game.engine().trace(), timers(game));
         let is_new = |board: &Board, offer: Move| match offer {
@@ -93,8 +95,9 @@ fn timers(game: &Board) -> BTreeSet<String> {
     }
 }
 
-/// Returns a key that identifies `message` across versions of a program: a reference numbered only among
-/// messages of the same variant on the same link, and the variant's name.
+/// Returns a key that identifies `message` across versions of a program, such as "the second `Ack` from A to
+/// B". The `String` is the enum variant's name. The `MessageRef` counts only messages of that variant on that
+/// link.
 fn identity(board: &Board, message: &Message) -> (lightcone_engine::sim::MessageRef, String) {
     let (trace, mut name) = (board.engine().trace(), message.name);
     let earlier = trace.message_ids().filter(|id| {

@@ -22,7 +22,8 @@ pub struct FixVerifier {
     passed: usize,
     solving: Option<(Board, Solving)>,
     changed_lock: Option<SourceError>,
-    /// The coverage of the assertion search, restricted to the tightest limits of all searches.
+    /// A record of what the search for assertion failures covered, used in the success message. Its limits
+    /// are lowered to the tightest that any of the searches used.
     proof: Proof,
     /// The source line that the verdict refers to, if any.
     line: Option<u32>,
@@ -30,7 +31,8 @@ pub struct FixVerifier {
 
 #[derive(Clone)]
 struct Search {
-    /// The source of the fix, with the inputs replaced if this search uses the puzzle's variation.
+    /// The source of the fixed program. If this search tests the puzzle's alternative inputs, they are
+    /// already substituted.
     fix: String,
     /// The source of the program to search.
     text: String,
@@ -38,7 +40,8 @@ struct Search {
     at_end: AtEnd,
     /// The goal that is searched for; `None` if the puzzle's assertions are checked instead.
     goal: Option<Goal>,
-    /// A description of the puzzle's variation and its inputs. Empty if this search uses the original inputs.
+    /// A description of the alternative inputs (the puzzle's variation) with which this search tests the fix.
+    /// Empty if it uses the original inputs.
     variation: String,
     /// The text of this search's checklist entry.
     item: String,
@@ -47,8 +50,8 @@ struct Search {
 /// The result of verifying a fix.
 #[derive(Clone)]
 pub enum FixVerdict {
-    /// All searches passed. The message gives the number of states and the bounds, starting with any [limit
-    /// that a search imposed itself](FixVerifier::own_limit).
+    /// The fix passed all searches. The string tells the user how many states were searched and within which
+    /// bounds. Any [limit added by the search itself](FixVerifier::own_limit) comes first.
     Holds(String),
     /// A search found a run in which the fix fails.
     Broken(Box<Attack>),
@@ -70,11 +73,12 @@ impl FixVerdict {
 /// A shortest run in which a fix fails.
 #[derive(Clone)]
 pub struct Attack {
-    /// The initial board. Its program may be a rewritten version of the fix, with the same line numbers.
+    /// The game state at the start of the failing run. The fix's source may have been rewritten for the
+    /// search, but its line numbers are unchanged.
     pub start: Board,
     /// The moves of the failing run.
     pub run: Continuation,
-    /// The board at the end of the failing run.
+    /// The game state at the end of the failing run.
     pub end: Board,
     /// A description of how the inputs or nodes differ from the original puzzle. May be empty.
     pub setting: String,
@@ -128,14 +132,15 @@ impl FixVerifier {
         self.passed
     }
 
-    /// Returns the 1-based source line that the verdict refers to. For an undecided fix, this line reads a
-    /// clock or a random number. For a missed goal, it sets the timer that the fix relies on.
+    /// Returns the 1-based line of the fix that explains the verdict, if any. After an inconclusive search,
+    /// this is a line that reads a clock or a random number. After a missed goal, it is the line that sets
+    /// the timer on which the fix relies.
     pub fn line(&self) -> Option<u32> {
         self.line
     }
 
-    /// Returns the tightest limit that a search imposed on itself, such as `at most 3 timers`. Returns `None`
-    /// unless all searches have passed.
+    /// Describes the tightest limit that the searches added to the puzzle's own limits, such as
+    /// `at most 3 timers`. Returns `None` if they added none, or if not all searches have passed.
     pub fn own_limit(&self) -> Option<String> {
         self.proof.own_limit().filter(|_| self.passed == self.searches.len())
     }
@@ -262,13 +267,14 @@ impl Search {
     }
 }
 
-/// Returns whether the run was halted by a failure in a handler rather than in a check.
+/// Returns whether the run stopped because a node's event handler failed, as opposed to an invariant check
+/// such as `always` or `at_end`.
 pub fn has_handler_failed(board: &Board) -> bool {
     board.engine().halt().is_some_and(|(_, halt)| halt.claim == HANDLERS)
 }
 
-/// Appends the replaced inputs to a variation's description, as in
-/// `With a falling price (“Set(3)” for “Set(7)”)`.
+/// Appends a list of the changed inputs to `variation`, the description of a test with alternative inputs. An
+/// example result is `With a falling price (“Set(3)” for “Set(7)”)`.
 fn with_inputs(variation: &str, guarded: &Guarded<'_>) -> String {
     let inputs = guarded.varied_inputs();
     let inputs =
@@ -276,16 +282,17 @@ fn with_inputs(variation: &str, guarded: &Guarded<'_>) -> String {
     if inputs.is_empty() { variation.to_owned() } else { format!("{variation} ({inputs})") }
 }
 
-/// Returns the source line that sets a timer pending on `board`, falling back to the first line that sets any
-/// timer.
+/// Finds a timer that is pending in the game state `board`, and returns the number of the line in `fix` that
+/// sets it. Falls back to the first line that sets any timer.
 fn timer_line(fix: &str, board: &Board) -> Option<u32> {
     let (code, nodes) = (Code::of(fix), NodeId::first(board.engine().setup().nodes.len()));
     let calls = nodes.filter_map(|node| board.timer(node)).map(|name| format!(".timer({name:?}"));
     calls.chain([".timer(".to_owned()]).find_map(|call| Some(code.line(code.find(&call).first()?.start)))
 }
 
-/// Returns advice for an inconclusive search, and sets `at_fault` to the offending line. The solver's own
-/// advice is replaced where it names budgets that the author of a fix cannot change.
+/// Returns advice for a learner whose fix could not be verified or refuted. If the fix reads a clock or a
+/// random number, the advice names that line, which is also stored in `at_fault`. Otherwise returns the
+/// solver's advice, `why`, unless that mentions search budgets, which the learner cannot change.
 fn undecided_advice(start: &Board, why: String, at_fault: &mut Option<u32>) -> String {
     let (clock, chance) = sandbox::source(start.run().dials()).input_lines();
     *at_fault = clock.or(chance);

@@ -17,7 +17,8 @@ pub fn find(scene: &str, id: &str) -> Option<&'static Board> {
 }
 
 impl Ask {
-    /// Returns the claim whose verdicts this measurement counts, if any.
+    /// Returns the claim (a property checked on each run) whose passes or failures are counted in the results
+    /// table `board`. Returns `None` for other kinds of measurement.
     pub fn claim(self, board: &Board) -> Option<&'static Claim> {
         match self {
             Self::Breaks(claim, _) | Self::Holds(claim, _) | Self::Counts(claim) => {

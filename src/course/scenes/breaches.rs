@@ -8,10 +8,12 @@ use lightcone_engine::sim::Trace;
 pub use super::extras::Breach;
 use super::{Finding, Scene, Verdict, entry};
 
-/// An event that violates a claim, the earlier event that it conflicts with (if any), and the caption.
+/// A violation of one of a scene's claims, as
+/// `(violating event, earlier conflicting event if any, caption to show in the diagram)`.
 pub type Broken = (EventId, Option<EventId>, &'static str);
 
-/// Returns the events that violate a claim for which the scene defines a caption, without duplicates.
+/// Returns the violations in `findings` to annotate in the diagram, at most one per event. Violations for
+/// which `scene` defines no caption are skipped.
 pub fn broken(scene: &Scene, findings: &[Finding], trace: &Trace) -> Vec<Broken> {
     let breaches = entry(scene.id).map_or(&[][..], |entry| entry.breaches);
     let mut all: Vec<Broken> = Vec::new();

@@ -10,8 +10,9 @@ pub fn orders(scene: &Scene) -> &'static [(&'static str, &'static str)] {
     super::entry(scene.id).map_or(&[], |entry| entry.orders)
 }
 
-/// Returns whether an act on the tape is due now but not reported by [`Engine::next_at`]. Code that runs the
-/// engine up to a given time must apply such acts first. Acts on events that are already queued do not count.
+/// Returns whether a recorded intervention (act) is due now, although [`Engine::next_at`] does not report it.
+/// Code that runs the engine up to a given time must apply such interventions first. Interventions that
+/// affect already queued events do not count.
 pub fn has_act_due(engine: &Engine) -> bool {
     let actions = engine.tape().actions();
     actions.get(engine.actions_done()).is_some_and(|next| next.after_turn <= engine.turns())
@@ -69,9 +70,9 @@ impl LinkChange {
         leads(from, to) || !self.one_way && leads(to, from)
     }
 
-    /// Returns the acts that apply this link change. Cuts that isolate a group of nodes are merged into one
-    /// partition. The result therefore depends only on which links end up cut, unless an existing cut is too
-    /// recent to be replaced.
+    /// Returns the engine actions that cut or heal the requested links. Cuts that isolate a group of nodes
+    /// are merged into one partition, so the outcome depends only on which links end up cut. The exception is
+    /// a very recent cut, which is kept because the engine cannot heal it yet.
     pub fn acts(&self, engine: &Engine) -> Vec<Act> {
         let was_cut = cut_links(engine);
         let mut wanted = barrier_acts(engine, &|from, to| {

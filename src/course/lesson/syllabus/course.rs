@@ -200,8 +200,9 @@ impl Course {
         super::find(id).filter(|_| !self.is_listed)?.recap()
     }
 
-    /// Returns the lesson after `id` within the same group: the learning path, the extra practice lessons, or
-    /// the remaining lessons. A challenge outside the course is followed by the next harder challenge.
+    /// Returns the lesson that follows `id`. The recommended learning path, the extra practice lessons and
+    /// the remaining lessons each form a separate sequence. If `id` is a challenge that this course does not
+    /// list, returns the next harder challenge.
     pub fn following(self, id: &str) -> Option<&'static Topic> {
         let is_on_path = |topic: &Topic| !self.is_listed && super::path_lessons().any(|it| it.id == topic.id);
         if super::find(id).is_some_and(is_on_path) {
@@ -214,8 +215,9 @@ impl Course {
 }
 
 impl Topic {
-    /// Creates the syllabus entry for a lesson loaded from a file. If the file has the title of the built-in
-    /// lesson with the same ID, the entry keeps that lesson's `term`.
+    /// Creates the syllabus entry for a lesson loaded from a file. The entry's subject (`term`) is normally
+    /// the lesson's title. If both the ID and the title match a built-in lesson, that lesson's subject is
+    /// used instead.
     fn of_file(id: &'static str, outline: Option<Outline>) -> Self {
         let built_in = super::find(id);
         let term = built_in.map_or(id, |topic| topic.term);

@@ -30,7 +30,8 @@ static ALL: [(&str, u8, u8, &[StepRound]); 20] = [
     ("orders", 4, 11, &[Patch, Fix, Write]),
 ];
 
-/// A built-in puzzle assigned as a lesson, up to a given round.
+/// A lesson that consists of one built-in puzzle. The learner plays the puzzle's rounds up to and including
+/// `last`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SinglePuzzle {
     /// The puzzle's id.
@@ -90,8 +91,8 @@ impl SinglePuzzle {
         extra(self.id(), title)
     }
 
-    /// Estimates how long the assigned rounds take, in units of 30 seconds. As in puzzle sets, each move
-    /// counts one unit.
+    /// Estimates how long the learner needs for this puzzle, in units of 30 seconds. As in the estimates for
+    /// puzzle sets, each move of the shortest solution adds one unit.
     pub(super) fn half_minutes(self) -> usize {
         let of = |round: &StepRound| match round {
             Break | Patch => 4 + self.par,

@@ -42,8 +42,9 @@ pub(in crate::lesson) fn add(run: &mut RunSpec, acts: &[(usize, &str)]) -> Resul
     add_after_inherited(run, Vec::new(), Vec::new(), acts)
 }
 
-/// Copies the interventions of `own` to `run` where possible, keeping their times and target messages, and
-/// then adds `acts`.
+/// Repeats the interventions of the run `own`, such as crashes and dropped messages, in `run`. They keep
+/// their times and target messages, and impossible ones are skipped. Then parses and adds the new
+/// interventions in `acts`.
 pub(in crate::lesson) fn repeat(
     own: &RunSpec,
     run: &mut RunSpec,
@@ -64,8 +65,9 @@ pub(in crate::lesson) fn repeat(
     add_after_inherited(run, timed, on_messages, acts)
 }
 
-/// Adds `acts` to `run` after the inherited interventions in `timed` and `on_messages`. Inherited ones have
-/// no source line, and may fail silently.
+/// Parses the interventions in `acts` and adds them to `run`. They are added after `timed` and `on_messages`,
+/// which hold interventions copied from another run. Copied interventions have no source line, so their
+/// failures are not reported.
 fn add_after_inherited(
     run: &mut RunSpec,
     mut timed: Vec<Timed>,
@@ -165,8 +167,8 @@ fn read(reader: &Reader, text: &str) -> Result<(TrueTime, Move), String> {
     Ok((at, Move::Act(act)))
 }
 
-/// Executes `bare` with the given interventions, and stores the recorded tape in `run`. Returns the error for
-/// the first one that failed, if any.
+/// Simulates the run `bare` with the given interventions, and stores the log of applied interventions in
+/// `run.tape`. Returns an error for the first intervention that could not be applied, if any.
 fn record(
     run: &mut RunSpec,
     bare: &RunSpec,

@@ -23,7 +23,8 @@ pub(in crate::lesson) struct Reader {
     /// The run that expressions refer to, or `None` if they refer to a static figure.
     run: Option<RunSpec>,
     pub(in crate::lesson) names: Names,
-    /// The step's comparison run, which `in the twin` assertions refer to, if it has one.
+    /// The second run (twin) with which the lesson step compares its main run, if any. Assertions refer to it
+    /// with the words `in the twin`.
     pub(in crate::lesson) twins: Option<std::sync::Arc<crate::lesson::aids::Twins>>,
 }
 
@@ -310,7 +311,8 @@ const OPERATORS: [(&str, &[Ordering]); 6] = [
     (" < ", &[Ordering::Less]),
 ];
 
-/// Parses an ordinal such as `2nd` as `Some(Some(2))`, and `last` as `Some(None)`.
+/// Parses an ordinal. Returns `Some(Some(2))` for `2nd`, `Some(None)` for `last`, and `None` if `word` is not
+/// an ordinal.
 fn ordinal(word: &str) -> Option<Option<u32>> {
     if word == "last" {
         return Some(None);

@@ -18,9 +18,12 @@ use crate::scenes::{RunSpec, board, every_order};
 /// The maximum number of controls displayed next to a step's text.
 const MAX_CONTROLS: usize = 2;
 
-/// Parses a `run` block, except for the lines about its program and its assertions, which may refer to the
-/// step's answers. `own` is the lesson's run before any settings are applied. An invalid line is skipped, and
-/// its error is appended to `bad`.
+/// Parses a lesson step's `run` block into the simulation to show and its display settings. `own` is the
+/// lesson's run before any settings are applied. An invalid line is skipped, and its error is appended to
+/// `bad`.
+///
+/// Lines about the program and the assertions are not parsed here, because they may refer to the step's
+/// answers.
 pub(in crate::lesson) fn moment(
     own: RunSpec,
     lines: &[Line<'_>],

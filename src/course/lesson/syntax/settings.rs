@@ -60,7 +60,8 @@ pub(in crate::lesson) fn run_of_readable(
     own.anew()
 }
 
-/// Builds a run of the scene of `own` with the given settings and interventions. See [`acts`] for the latter.
+/// Builds a new run of the same scene as the run `own`. Each entry of `sets` is a line offset and either a
+/// setting, such as `seed = 7`, or an intervention (see [`acts`]).
 pub(in crate::lesson) fn run(own: &RunSpec, sets: &[(usize, &str)]) -> Result<RunSpec, BlockError> {
     let (mut settings, mut seed) = (Settings::default(), None);
     let mut done = Vec::new();

@@ -49,8 +49,9 @@ pub(in crate::lesson) fn advice(misspelt: &str, known: &[Candidate]) -> String {
     })
 }
 
-/// Returns the edit distance between two similar strings, or `None` if they are unrelated. `MAX_LENGTH` is
-/// added if they merely share a word.
+/// Returns a distance for ranking `known` as a suggestion, or `None` if the strings are unrelated. For a
+/// likely typo, this is the edit distance. If the strings only share a word, `MAX_LENGTH` is added so that
+/// typos rank first.
 fn distance(misspelt: &str, known: &str) -> Option<usize> {
     let (misspelt, known) = (misspelt.to_lowercase(), known.trim_matches('"').to_lowercase());
     if misspelt.len() > MAX_LENGTH || known.is_empty() {

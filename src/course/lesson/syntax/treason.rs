@@ -24,7 +24,8 @@ pub(in crate::lesson) fn is_traitor_setting(set: &str) -> bool {
     !set.contains(['"', '=']) && TALKS.iter().chain(&TRAITORS).any(|words| set.contains(words))
 }
 
-/// Adds the acts that configure traitors to the run's tape, and returns the remaining acts.
+/// Applies the directives in `acts` that configure Byzantine nodes (traitors), by recording them in
+/// `run.tape`. Returns the other directives, unparsed.
 pub(in crate::lesson) fn add<'a>(
     run: &mut RunSpec,
     reader: &Reader,

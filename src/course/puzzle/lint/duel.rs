@@ -7,12 +7,13 @@ use crate::lesson::Problem;
 use crate::puzzle::guarded::{Guarded, with_goal};
 use crate::puzzle::{FixVerdict, FixVerifier, guilty_move, replayed};
 
-/// The maximum number of shortest winning games that are replayed against a patch.
+/// The maximum number of solutions that the linter replays against a puzzle's incomplete fix (patch). Each
+/// solution is a shortest move sequence that breaks the original program.
 const MAX_WINS: usize = 500;
 
 impl Check<'_> {
-    /// Lints the puzzle's guards. Returns whether its goals and variation can be applied to the original
-    /// program.
+    /// Lints the puzzle's safeguards against trivial fixes: its locked code, goals and alternative inputs.
+    /// Returns whether the goals and alternative inputs can be applied to the original program.
     pub(super) fn guards(&mut self) -> bool {
         let (spec, guarded) = (self.spec, Guarded::of(self.spec));
         let (text, guards) = (&spec.given.text, &spec.guards);
@@ -70,8 +71,8 @@ impl Check<'_> {
         }
     }
 
-    /// Verifies the `nth` fix as round 3 of the puzzle does, and reports any mismatch with the result stated
-    /// in the lesson.
+    /// Verifies the candidate fix at index `nth`, in the same way as when a player chooses it. Reports a
+    /// problem if the verdict differs from what the lesson file states.
     pub(super) fn defence(&mut self, nth: usize) {
         let (spec, fix) = (self.spec, &self.spec.fixes[nth]);
         let why = match (FixVerifier::new(spec, &fix.version.text).run(), fix.is_sound) {

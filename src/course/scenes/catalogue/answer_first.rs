@@ -119,9 +119,9 @@ fn stage(dials: Dials<'_>) -> Stage {
     }
 }
 
-/// The exhaustive check of causal delivery. G2 sends `point` once per target, so S17 must never have read
-/// more messages from G2 than from G1. The search loses no messages, so no timeouts are needed to request
-/// them again.
+/// An exhaustive search of message orderings for violations of causal delivery. Each command from station G2
+/// depends on one update from G1, so satellite S17 must never have read more messages from G2 than from G1.
+/// The search loses no messages, so it needs no timeouts.
 static ORDERS: EveryOrder = EveryOrder {
     scene: "answer-first",
     claim: "causes-first",

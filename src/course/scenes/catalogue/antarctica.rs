@@ -178,8 +178,8 @@ const TIMEOUT: Duration = Duration::millis(500);
 /// The number of heartbeats per command, chosen so that the leader issues one command a second.
 const BEATS_PER_ORDER: u32 = 5;
 
-/// The time at which the partition starts. It heals at `BACK` if only the last satellite is cut off, and
-/// otherwise at `JOINED`. `ELECTION_DEADLINE` is the deadline for electing a new leader.
+/// The time at which the network partition starts. It heals at the time `JOINED`, or at `BACK` if only the
+/// last satellite is cut off. A new leader is expected by `ELECTION_DEADLINE`.
 const CUT: Duration = Duration::secs(2);
 const BACK: Duration = Duration::secs(7);
 const ELECTION_DEADLINE: Duration = Duration::secs(12);

@@ -159,7 +159,8 @@ fn is_whole(trace: &Trace, sum: EventId) -> bool {
     trace.label_number(sum) == Some(ALL)
 }
 
-/// Returns the cut just before each station recorded its stock.
+/// Returns the snapshot's cut: the point in each node's history just before that node recorded its stock
+/// level.
 fn cut(run: &Evidence<'_>) -> Frontier {
     let trace = run.trace();
     Frontier::before(trace, run.causality(), |event| trace.label_word(event) == WRITES_DOWN)
@@ -183,8 +184,8 @@ fn is_reliable_fifo(run: &Evidence<'_>) -> bool {
     is_in_order && !has_crashed && !is_lost && run.first_forged().is_none()
 }
 
-/// Returns the last event that recorded a station's stock, if the stations never held all the recorded
-/// amounts simultaneously.
+/// Checks whether the snapshot shows a state that never existed, because the nodes never held all the
+/// recorded amounts at the same time. If so, returns the snapshot's last recording event.
 fn snapshot_never_occurred(trace: &Trace) -> Option<EventId> {
     let written: Vec<EventId> =
         trace.events().filter(|&event| trace.label_word(event) == WRITES_DOWN).collect();

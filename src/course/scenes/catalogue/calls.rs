@@ -127,8 +127,8 @@ const AGAIN: Duration = Duration::secs(45);
 /// The time at which a temporary failure, such as a crash or pause, ends.
 const RECOVERS_AT: Duration = Duration::secs(31);
 
-/// Builds the scene's initial configuration. If `shows_lines` is true, node cards and message labels refer to
-/// lines of the clients' code.
+/// Builds the scene's nodes, links and script. If `shows_lines` is true, the nodes' state panels and the
+/// message labels refer to lines of the clients' code.
 pub(in crate::scenes) fn stage(dials: Dials<'_>, shows_lines: bool) -> Stage {
     let spec = |name: &str, role| NodeSpec::new(name, role);
     let at = Place::at;
@@ -273,7 +273,8 @@ pub(in crate::scenes) static CLAIMS: [Claim; 7] = [
     },
 ];
 
-/// Returns the events of `kind` at `node`, as `(label word, label number, event)`.
+/// Returns the events of `kind` at `node`, as `(word, number, event)`. The word and number are the two parts
+/// of the event's label. A missing number is returned as 0.
 fn of(trace: &Trace, node: NodeId, kind: EventKind) -> impl Iterator<Item = (&str, u32, EventId)> {
     let is_it = move |event: &EventId| trace.node(*event) == node && trace.kind(*event) == kind;
     let told = |event| (trace.label_word(event), trace.label_number(event).unwrap_or(0), event);
@@ -321,8 +322,9 @@ fn stuck(run: &Evidence<'_>, node: NodeId) -> Option<EventId> {
     })
 }
 
-/// Returns the end of the first call whose error names the wrong step. A call's actual progress is derived
-/// from the payloads that the client had received by then, regardless of their sender.
+/// Finds the first call by `node` that reports the wrong error, such as a connect timeout after the
+/// connection was accepted. Returns the event that ends that call. Each error is checked against the messages
+/// that `node` received during the call, from any sender.
 fn misnamed(trace: &Trace, node: NodeId) -> Option<EventId> {
     ends(trace, node).find(|&end| {
         let number = trace.label_number(end).unwrap_or(0);

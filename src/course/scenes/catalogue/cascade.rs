@@ -212,7 +212,8 @@ fn stage(dials: Dials<'_>) -> Stage {
 /// self-sustaining.
 const SETTLED_AT: Duration = Duration::secs(15);
 
-/// A light load, in requests per second. `HIGH` is close to the system's capacity.
+/// A light load in requests per second, as a value for the setting `cascade.load`. By contrast, `HIGH` is
+/// close to the system's capacity.
 const LOW: &str = "3";
 const HIGH: &str = "10";
 

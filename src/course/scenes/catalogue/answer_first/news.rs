@@ -21,8 +21,9 @@ struct Known {
     causes: BTreeMap<BroadcastId, BTreeSet<BroadcastId>>,
 }
 
-/// Scans the trace for broadcasts that were read before their causes, and stops at the first whose reader
-/// satisfies `is_enough`. Returns the state collected so far, and that event.
+/// Finds the first event at which a node reads a broadcast before one of that broadcast's causes. Only nodes
+/// for which `is_enough` returns true count. Returns what the nodes had read and sent up to that point, and
+/// the event if there is one.
 fn scan_broadcasts(
     run: &Evidence<'_>,
     mut is_enough: impl FnMut(NodeId) -> bool,

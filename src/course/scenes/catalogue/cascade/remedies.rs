@@ -87,8 +87,9 @@ impl Measured for Remedies {
         (done as usize, self.cells.len() * self.runs as usize)
     }
 
-    /// Measures one more run. The mitigations take turns, so that they can be compared early; the other loads
-    /// are measured afterwards.
+    /// Simulates and measures one more run. Successive calls rotate through the mitigations, so that partial
+    /// results are already comparable. The data for the plot over time is collected first, then the data for
+    /// different loads.
     fn measure_next(&mut self) {
         let (over_time, over_loads) = self.cells.split_at_mut(remedies().len());
         let open = [over_time, over_loads].into_iter().find_map(|cells| {
