@@ -23,7 +23,8 @@ const NORTH: f64 = 84.0;
 const SOUTH: f64 = -88.0;
 /// Minimum and maximum aspect ratio of the map (width divided by height).
 const ASPECT_RANGE: (f64, f64) = (1.5, 2.9);
-/// Maximum number of highlighted nodes when the options `by` and `of` are not set.
+/// Maximum number of highlighted nodes, when the map does not follow the requests between two nodes (the
+/// options `by` and `of`).
 const MAX_MARKED: usize = 7;
 
 /// A map picture under construction.
@@ -260,8 +261,10 @@ impl Map<'_> {
         }
     }
 
-    /// Draws a highlighted node's name. `asked` is `Some` for the node that receives the requests, which also
-    /// gets the note; `Some(true)` adds whether it crashed or paused.
+    /// Draws a highlighted node's name.
+    ///
+    /// `asked` is `Some` only for the node that receives the tracked requests, and adds the text of the
+    /// `note` option. `Some(true)` also says whether that node is running, crashed or paused.
     fn name(&mut self, node: NodeId, asked: Option<bool>) {
         let (trace, font) = (self.input.trace(), Font::bold(0.7 * self.radius + 3.0));
         let stopped = trace.spans().filter(|span| span.nodes == [node]).find_map(|span| match span.kind {
@@ -295,8 +298,8 @@ impl Map<'_> {
         }
     }
 
-    /// Draws the numbers of satellites and stations at the bottom edge. With `is_locator`, the option `note`
-    /// replaces them.
+    /// Draws the legend at the bottom of the map, which counts the satellites and ground stations. If
+    /// `is_locator` is set, the text of the `note` option is shown instead, if there is any.
     fn legend(&mut self, is_locator: bool) {
         let places = &self.topology.places;
         let stations = places.iter().filter(|place| matches!(place, Place::Ground { .. })).count();

@@ -18,8 +18,8 @@ use crate::instruments::pen::Pen;
 use crate::shape::{Anchor, Font, Point};
 use crate::theme::Tone;
 
-/// Number of fate entries that `fits` inspects at each end of a run. A bandwidth-limited link records one for
-/// every hop.
+/// Number of fault records (fates) that `fits` inspects at the start of a run, and again at its end. There
+/// can be very many, because a bandwidth-limited link adds one for every hop.
 const FATES_READ: usize = 4_096;
 
 pub(super) fn fits(trace: &Trace, _: &[NodeCard]) -> bool {
@@ -67,8 +67,8 @@ fn card_target(card: &NodeCard, area: Rect) -> Target {
     Target { action: Action::Node(card.node), name: card.name.clone(), area }
 }
 
-/// Returns a packet's progress along its link, from 0 to 1, at the displayed time, which may be after the
-/// last turn.
+/// Returns a packet's progress along its link, from 0 to 1. The result is extrapolated to the displayed time,
+/// which may be later than the last simulation step.
 fn progress(input: &Input<'_>, packet: &InFlight) -> f64 {
     let (made, ahead) = (f64::from(packet.progress) / 1_000.0, input.now().since(input.trace().now()));
     made + (1.0 - made) * (ahead.0.min(packet.remaining.0) as f64 / packet.remaining.0.max(1) as f64)

@@ -24,8 +24,8 @@ use crate::words::rough;
 /// Granularity of times set by dragging, in nanoseconds.
 const STEP: i64 = 100_000_000;
 
-/// Returns `false`: this instrument needs settings, because a run does not record which of its states are
-/// exclusive.
+/// Returns whether this view can draw a run without any settings, which is never the case. A trace does not
+/// record which states only one node may hold at a time.
 pub(super) fn fits(_: &Trace, _: &[NodeCard]) -> bool {
     false
 }

@@ -11,7 +11,7 @@ use crate::network::large::snail;
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::theme::{Colour, Tone};
 
-/// Time by which a delayed message arrives after the one that overtakes it.
+/// Extra delay added when the learner swaps two messages, so that the delayed one arrives strictly later.
 const MARGIN: Duration = Duration::millis(1);
 /// Maximum number of columns, in the phone layout and in the wide layout.
 const MAX_COLUMNS: (u32, u32) = (5, 13);
@@ -47,7 +47,8 @@ impl RoundMessage {
         })
     }
 
-    /// Returns the annotation that the lesson step's `ring` key attaches to this message, if any.
+    /// Returns the text with which the lesson step annotates this message, if any. Scene files set it with
+    /// the `ring` key.
     fn note<'a>(&self, input: &'a Input<'_>) -> Option<&'a str> {
         let trace = input.trace();
         let mut rings =
@@ -193,14 +194,15 @@ fn sent_by(all: &[RoundMessage], node: NodeId, column: u32) -> Option<&RoundMess
     all.iter().find(|told| (told.name.from, told.name.nth) == (node, column))
 }
 
-/// Returns the messages sent to `node` in the exchange before `column`, excluding lost ones.
+/// Returns the messages sent to `node` in the previous broadcast step, `column - 1`, excluding lost ones.
 fn heard_by(all: &[RoundMessage], node: NodeId, column: u32) -> Vec<&RoundMessage> {
     all.iter()
         .filter(|told| (told.name.to, told.name.nth + 1) == (node, column) && told.due.is_some())
         .collect()
 }
 
-/// Returns the action that makes the second message in `heard` arrive first, by adding or removing a delay.
+/// Returns the action that swaps the arrival order of the first two messages in `heard`, by adding or
+/// removing a delay.
 fn swap(heard: &[&RoundMessage]) -> Option<Action> {
     let [first, second, ..] = heard else { return None };
     Some(match heard.iter().find(|told| told.is_held) {
@@ -212,8 +214,8 @@ fn swap(heard: &[&RoundMessage]) -> Option<Action> {
     })
 }
 
-/// Draws the arrows into a node's next value, up to their current progress. The lines from its own previous
-/// value and from the first message to arrive are bold.
+/// Draws an arrow for each message that a node is sent in one broadcast step, as far as it has travelled. The
+/// first message to arrive is bold. So is the line from `own`, the node's own previous value.
 fn arrows(
     pen: &mut Pen,
     grid: &Grid,
@@ -253,8 +255,8 @@ fn arrows(
     pen.arrow(from, tip, Style::line(first.tone(), width));
 }
 
-/// Draws the value that a node broadcasts, as a disc if it opens a round and otherwise as a square. Returns
-/// its text description.
+/// Draws the value that a node broadcasts, and returns a text description of it. The shape is a disc in the
+/// first step of a round, and a square in later steps.
 fn token(pen: &mut Pen, grid: &Grid, input: &Input<'_>, message: &RoundMessage, opens_round: bool) -> String {
     let (trace, node, radius) = (input.trace(), message.name.from, grid.radius);
     let (at, ink) = (grid.at(node, message.name.nth), Tone::Stage(Colour::OnFill));

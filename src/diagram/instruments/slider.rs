@@ -5,7 +5,8 @@ use super::pen::Pen;
 use crate::Tone;
 use crate::shape::{Direction, Effect, Handle, Point, Style};
 
-/// Draws the dial named by the option `slider` as a horizontal slider at `y`, if the learner may adjust it.
+/// Draws a horizontal slider at `y` for the scene parameter (dial) that the `slider` option names. Returns
+/// its drag handle, or `None` if there is no such dial or the learner may not adjust it.
 pub(super) fn draw(pen: &mut Pen, input: &Input<'_>, y: f64) -> Option<Handle> {
     let name = input.spec.option("slider")?;
     let dial = (input.dial)(name).filter(|dial| dial.is_movable)?;

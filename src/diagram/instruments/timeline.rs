@@ -34,8 +34,8 @@ pub(super) struct Flight {
 }
 
 impl Timeline {
-    /// Creates a timeline for the lesson step's `window`, extended if the run lasts longer. In the Lab, it
-    /// covers the whole run.
+    /// Creates a timeline that covers the lesson step's time window, extended if the run lasts longer.
+    /// Outside a lesson (in the Lab), it covers the whole run.
     pub(super) fn new(input: &Input<'_>, (left, right): (f64, f64), lanes: Vec<(NodeId, f64)>) -> Self {
         let (now, window) = (input.now(), input.view.window.filter(|_| input.view.is_brief));
         let from = window.map_or(TrueTime::ZERO, |it| TrueTime(it.from as u64)).min(now);

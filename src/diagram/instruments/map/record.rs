@@ -14,7 +14,7 @@ use crate::words;
 
 /// Height of the request history, in pixels.
 pub(super) const HEIGHT: f64 = 70.0;
-/// Number of most recent requests that get a tile.
+/// Number of recent requests shown below the map, as one tile each.
 const TILES: usize = 14;
 
 struct Request {

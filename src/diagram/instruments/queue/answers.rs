@@ -35,15 +35,16 @@ pub(super) struct Answers {
     span: (u64, u64),
     /// The reply counts for each displayed second. The last second is still in progress.
     seconds: Vec<Second>,
-    /// Whether the reply that has just arrived was useful, or `None` if none has just arrived.
+    /// Whether the reply that has just reached a client came in time to be useful, or `None` if no reply has
+    /// just arrived.
     pub(super) latest: Option<bool>,
     /// The start time and duration of the server's work on each reply.
     services: Vec<(TrueTime, Duration)>,
 }
 
 impl Answers {
-    /// Counts a server's replies per second, excluding refusals. A reply is useful if its receiver reacts
-    /// with an event labelled `useful`.
+    /// Counts a server's useful and late replies in each second, excluding refusals. `useful` is the label of
+    /// the event with which a client reacts to a useful reply. All other replies count as late.
     pub(super) fn of(input: &Input<'_>, server: NodeId, useful: &str) -> Result<Self, String> {
         let (trace, now) = (input.trace(), input.now().0 / SECOND);
         let end = input.engine.map_or(0, |engine| engine.setup().horizon.0.div_ceil(SECOND));
@@ -144,11 +145,11 @@ impl Answers {
         pen.chip(Point::new(now, y), &words::rough(input.now().since_epoch()), Font::Badge, Tone::Ink);
     }
 
-    /// Returns the server's capacity in replies per second, from the start and from each edge of a shaded
-    /// interval.
+    /// Returns the server's capacity over time, as `(start time, replies per second)` pairs. A new value
+    /// begins at time zero and at each edge of an interval that the chart shades.
     ///
-    /// The card holds only the current capacity, so each earlier value is measured from the first service
-    /// time in its interval.
+    /// The server reports only its current capacity, `present`. Each earlier value is measured from the first
+    /// service time in its interval.
     fn capacities(&self, input: &Input<'_>, present: u64) -> Vec<(TrueTime, f64)> {
         let edges = bands(input).flat_map(|band| [Some(band.from), band.to]).flatten();
         let edges: Vec<TrueTime> = [TrueTime::ZERO].into_iter().chain(edges).collect();
@@ -191,7 +192,8 @@ fn draw_capacity(pen: &mut Pen, levels: &[(f64, f64)], now: f64) {
     pen.text(Point::new(left - 6.0, first), say!("queue.capacity"), Font::Small, Tone::Dim, Anchor::End);
 }
 
-/// Returns the recorded intervals whose label matches the option `band`, with or without their number.
+/// Returns the recorded time intervals to shade in the chart. The `band` option selects them by label, and
+/// may include or omit the number at the end of the label.
 pub(super) fn bands<'a>(input: &'a Input<'_>) -> impl Iterator<Item = Note<'a>> {
     let is_named = |note: &Note<'_>, label: &str| {
         label == note.words || note.number.is_some_and(|number| label == format!("{} {number}", note.words))

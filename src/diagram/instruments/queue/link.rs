@@ -9,16 +9,17 @@ use super::item::Queued;
 use crate::instruments::Input;
 
 pub(super) const FAULT: &str = "bandwidth";
-/// The effect name recorded when a packet finds its link busy. The entry's size is the number of queued
-/// bytes.
+/// The effect name in the fault record that is written when a packet finds its link busy. The record's `size`
+/// is the number of queued bytes.
 const QUEUE: &str = "queue";
-/// The effect name recorded when a packet is transmitted on a link. The entry's size is a duration.
+/// The effect name in the fault record that is written when a packet is transmitted on a link. The record's
+/// `size` is a duration.
 const TRANSMISSION: &str = "transmission";
 /// Maximum number of recently delivered messages to show.
 const DELIVERED: usize = 8;
 
-/// The label and slots of the receiver's card row named by the option `has`. Message number n fills the n-th
-/// slot.
+/// The items that the receiver has so far, as a label and one slot per expected message. Message number n
+/// fills the n-th slot. The `has` option names the state row that holds them.
 type Slots = (String, Vec<Option<Item>>);
 
 pub(super) struct Packet {
@@ -48,7 +49,7 @@ pub(super) struct LinkQueue {
 }
 
 impl LinkQueue {
-    /// Returns the packet furthest ahead whose slot at the receiver is still empty.
+    /// Returns the frontmost packet, crossing or queued, that carries an item the receiver does not have yet.
     pub(super) fn awaited(&self) -> Option<MessageRef> {
         let (_, slots) = self.has.as_ref()?;
         let slot = |packet: &Packet| slots.get(packet.number?.checked_sub(1)? as usize);
@@ -110,8 +111,9 @@ fn ends(input: &Input<'_>, topology: &Topology) -> Result<(NodeId, NodeId), Stri
     }
 }
 
-/// Returns the index of the link with the largest total size for `effect`. Another link takes over only at
-/// twice that total, so that the choice rarely changes.
+/// Returns the index of the most loaded link. A link's load is the total `size` of its fault records with the
+/// given `effect`. To keep the choice stable, a link displaces the current one only when it has twice the
+/// load.
 fn most_loaded(trace: &Trace, links: usize, effect: &str) -> Option<usize> {
     let (mut loads, mut max) = (vec![0_u64; links], None);
     for fate in trace.fates().filter(|fate| fate.fault == FAULT && fate.effect == effect) {

@@ -23,7 +23,7 @@ struct Picture<'a> {
     pen: Pen,
     targets: Vec<Target>,
     is_narrow: bool,
-    /// Whether a claim is violated while the receiver is still waiting for a packet.
+    /// Whether a checked property (claim) is violated while the receiver is still waiting for a packet.
     is_harmed: bool,
     wide: Rect,
     neck: Rect,
@@ -63,12 +63,14 @@ pub(super) fn draw(input: &Input<'_>, link: &LinkQueue) -> Instrument {
     }
 }
 
-/// Returns whether the picture is only tall enough for the pipe, as when runs are compared side by side.
+/// Returns whether the picture has little height to spare above and below the link, as when runs are compared
+/// side by side.
 fn is_low(input: &Input<'_>) -> bool {
     input.view.height < if input.is_narrow() { 260.0 } else { 350.0 }
 }
 
-/// Returns the rectangles of the pipe's wide part and of its neck.
+/// Lays out the link, which is drawn as a pipe. Returns the wide part in which packets queue, and the neck
+/// through which they are transmitted.
 fn layout(input: &Input<'_>, link: &LinkQueue) -> (Rect, Rect) {
     let (width, height) = (input.view.width, input.view.height);
     let (left, right, above, below, max, bore) = match input.is_narrow() {
@@ -159,7 +161,8 @@ impl Picture<'_> {
         self.targets.push(card_target(card, area));
     }
 
-    /// Draws the slots that show which items the receiver has, preceded by their label.
+    /// Draws a labelled row with a box for each item that the receiver expects. Items that are still missing
+    /// show `?`.
     fn slots(&mut self, area: Rect) {
         let Some((label, slots)) = &self.link.has else { return };
         let label = Font::Small.truncate(label, area.width / 3.0);
@@ -247,7 +250,8 @@ impl Picture<'_> {
         }
     }
 
-    /// Makes a packet tappable, and highlights it if the receiver's wait for it violates a claim.
+    /// Lets the learner tap a packet to drop it. Also highlights the packet if the receiver is still waiting
+    /// for it and a checked property (claim) is violated.
     fn mark(&mut self, packet: &Packet, rect: Rect) {
         if self.input.is_network && rect.width >= TAPPABLE {
             let name = say!("queue.lose", message = packet.item.name);

@@ -37,8 +37,8 @@ impl Pool<'_> {
     }
 }
 
-/// Reads the connection pool from a card row of the proxy `front`. The other servers are the backends, which
-/// the row identifies by their 1-based index.
+/// Reads the connection pool of the proxy node `front` from its state row named `row`. All other servers are
+/// backends. Each occupied pool slot holds the 1-based index of a backend.
 pub(super) fn read<'a>(input: &Input<'a>, front: NodeId, row: &str) -> Result<Pool<'a>, String> {
     let slots = |label: Option<&str>| match label.and_then(|label| input.row(front, label)) {
         Some(Widget::Keys(slots)) => slots.as_slice(),

@@ -30,7 +30,7 @@ pub(super) struct ServerQueue {
     pub(super) held: u64,
     /// The server's capacity in replies per second, if known.
     pub(super) capacity: Option<u64>,
-    /// The name and state of the dial that limits the queue's length, if any.
+    /// The name and state of the scene parameter (dial) that limits the queue's length, if any.
     pub(super) limit: Option<(String, DialState)>,
     /// The minimum number of queue slots to draw.
     pub(super) min_slots: usize,
@@ -97,8 +97,8 @@ pub(super) fn read(input: &Input<'_>) -> Result<ServerQueue, String> {
     })
 }
 
-/// Returns the node named by the option `at`, or else the first node whose card has one of the requested
-/// queues.
+/// Returns the server whose queue is drawn. The `at` option names it. The default is the first node whose
+/// displayed state has one of the requested queues.
 fn server(input: &Input<'_>) -> Result<NodeId, String> {
     let fields = &input.spec.fields;
     // A node that is down still has its rows, but they have no values.
@@ -130,7 +130,8 @@ fn count(widget: Option<&Widget>) -> Option<u64> {
     if let Widget::Count { count, .. } = widget? { Some(*count) } else { None }
 }
 
-/// Returns whether the first event after `receive` is in the same turn and is labelled `word`.
+/// Returns whether the event `receive` is directly followed by an event labelled `word`, within the same
+/// handler call (turn).
 pub(super) fn leads_to(trace: &Trace, receive: EventId, word: &str) -> bool {
     trace
         .events_from(receive.index() + 1)
@@ -138,13 +139,13 @@ pub(super) fn leads_to(trace: &Trace, receive: EventId, word: &str) -> bool {
         .is_some_and(|next| trace.label_word(next) == word && trace.turn_of(next) == trace.turn_of(receive))
 }
 
-/// The requests sent to a server, against which the items in its queue rows are matched.
+/// The request messages sent to a server. Used to find the message behind each item in the server's queue.
 struct Requests<'a> {
     input: &'a Input<'a>,
     /// All requests with their label numbers, in send order.
     sent: Vec<(MessageId, Option<u32>)>,
-    /// The requests that were accepted or are in the inbox and have not been matched to an item yet, oldest
-    /// first.
+    /// The requests not yet matched to a queue item, oldest first. Includes only those that the server has
+    /// accepted or that are in its inbox.
     accepted: Vec<MessageId>,
 }
 
@@ -177,8 +178,9 @@ impl<'a> Requests<'a> {
         queue
     }
 
-    /// Matches a card item to the latest unmatched request whose number equals its text. An item without a
-    /// match keeps its own text and colour.
+    /// Converts an item of the server's queue to a `Queued`, using the request that it stands for. That is
+    /// the latest unmatched request whose number equals the item's text. If there is none, the item keeps its
+    /// own text and colour.
     fn take(&mut self, item: &Item) -> Queued {
         let trace = self.input.trace();
         let index = item.text.parse().ok().and_then(|own: u32| {
@@ -193,8 +195,8 @@ impl<'a> Requests<'a> {
 
     /// Returns whether, and for how much longer, the sender is waiting for a reply to `message`.
     ///
-    /// The option `timeout` is either a duration or a list of timer names. In the second case, the sender
-    /// waits while it has such a timer with the request's number.
+    /// The `timeout` option gives either a fixed duration or a list of timer names. With timer names, the
+    /// sender counts as waiting while one of those timers is running for this request's number.
     fn deadline(&self, message: MessageId) -> Deadline {
         let (input, trace) = (self.input, self.input.trace());
         let (Some(names), Some(engine), Some(sent)) =

@@ -12,11 +12,13 @@ use crate::instruments::{DialState, Direction, Effect, Handle, Input, Instrument
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::theme::Tone;
 
-/// The fraction of the stage's height given to the strip of lanes, unless the chart of replies replaces it.
+/// The fraction of the drawing area's height given to the small space-time diagram. That diagram is omitted
+/// when the chart of replies is shown.
 const STRIP: f64 = 0.36;
 /// Minimum number of queue slots drawn.
 const MIN_SLOTS: usize = 14;
-/// Largest maximum of the limit dial for which the queue is drawn long enough to show the dial's whole range.
+/// Maximum number of queue slots drawn just to show the full range of the adjustable length limit. If the
+/// limit can be set higher than this, the drawing need not cover its whole range.
 const WHOLE_RANGE: i64 = 40;
 /// Maximum number of held-back requests that are drawn as boxes.
 const MAX_HELD_SHOWN: u64 = 40;
@@ -362,8 +364,8 @@ impl<'a> Picture<'a> {
     }
 }
 
-/// Draws the queue's length limit as a line across the pipe. Returns its drag handle if the dial is
-/// adjustable.
+/// Draws the queue's length limit as a line across the queue. Returns a drag handle if the learner may change
+/// the limit.
 pub(super) fn limit(
     pen: &mut Pen,
     (name, dial): &(String, DialState),

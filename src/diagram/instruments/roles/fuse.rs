@@ -20,15 +20,16 @@ pub(super) fn has_timeout(input: &Input<'_>, node: NodeId) -> bool {
     timeline::by_node(input, "timeout").is_ok_and(|all| all.iter().any(|(own, _)| *own == node))
 }
 
-/// Returns whether `event` is a probe sent by a node with a timeout. Such a node ignores heartbeats.
+/// Returns whether `event` sends a liveness probe from a node whose timeout is drawn. A node that sends
+/// probes waits for their replies and ignores heartbeats.
 pub(super) fn is_probe(input: &Input<'_>, event: EventId) -> bool {
     input.trace().kind(event) == EventKind::Send
         && is_named(input, "probe", event)
         && has_timeout(input, input.trace().node(event))
 }
 
-/// Draws the timeout bars for each `timeout NODE` option, and returns the drag handle of the first adjustable
-/// one.
+/// Draws the countdown bars of each node that a `timeout NODE` option names. Returns the drag handle of the
+/// first timeout that the learner may adjust, if any.
 pub(super) fn draw(pen: &mut Pen, rows: &Rows<'_>) -> Result<Option<Handle>, String> {
     let mut handle = None;
     for (node, name) in timeline::by_node(rows.input, "timeout")? {
@@ -62,8 +63,8 @@ fn draw_fuse(pen: &mut Pen, rows: &Rows<'_>, node: NodeId, name: &str) -> Result
     }))
 }
 
-/// Returns the start of each of a node's waits, with the time at which it ended if that was before the
-/// timeout.
+/// Returns the periods in which `node` waited for a heartbeat or a reply, as `(start, end)`. `end` is `None`
+/// if the wait is still going on or reached the timeout `length`.
 fn waits(rows: &Rows<'_>, node: NodeId, length: Duration) -> Vec<(TrueTime, Option<TrueTime>)> {
     let (input, trace) = (rows.input, rows.input.trace());
     let own =
@@ -98,7 +99,8 @@ fn height(track: Rect) -> f64 {
 /// Returns the height in pixels that a node's timeout bar covers at the bottom of its row, or `None` if the
 /// bar is absent or centred.
 ///
-/// The bar moves to the bottom if the node holds the role from the start, because the row then has a label.
+/// The bar is normally centred. If the node holds the role (such as leader) from the start, the bar moves
+/// down to make room for the role's label.
 pub(super) fn overlap(rows: &Rows<'_>, node: NodeId) -> Option<f64> {
     let is_holder =
         rows.roles.tenures.iter().any(|tenure| tenure.node == node && tenure.from == TrueTime::ZERO);

@@ -11,7 +11,8 @@ use crate::instruments::{Rect, timeline};
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::theme::{Colour, Tone};
 
-/// Draws the client calls and the states that name a role holder. Returns the areas that labels must avoid.
+/// Draws the rows of nodes that cannot hold the role (such as leader): their calls, and any state that refers
+/// to a role holder. Returns the areas that labels must avoid.
 pub(super) fn draw(pen: &mut Pen, rows: &Rows<'_>) -> Vec<Rect> {
     let (trace, mut taken) = (rows.input.trace(), Vec::new());
     for note in trace.notes().filter(|note| rows.tone(note.node).is_none()) {
@@ -103,8 +104,8 @@ pub(super) fn label_partition(pen: &mut Pen, rows: &Rows<'_>, wall: Rect, crosse
     places.find(is_free).map(|area| pen.chip(area.middle(), text, Font::Reply, Tone::Lost))
 }
 
-/// Marks the last visible event that the lesson step highlights, or else that violates a claim. Returns the
-/// box of its label.
+/// Marks the last visible event that the lesson step highlights. If there is none, marks the last visible
+/// violation of a checked property (claim). Returns the box of the mark's label, if it has one.
 pub(super) fn breach(pen: &mut Pen, rows: &Rows<'_>) -> Option<Rect> {
     let (input, trace) = (rows.input, rows.input.trace());
     let place = |event| rows.span(trace.node(event), trace.at(event), Some(trace.at(event)));

@@ -25,8 +25,8 @@ const MAX_SHOWN: usize = 60;
 const TOUCH: f64 = 24.0;
 /// Candidate positions for a drag handle, as fractions of its arrow's length, best first.
 const GRIPS: [f64; 3] = [0.6, 0.45, 0.3];
-/// Placement penalty for a message label that overlaps a row. `MAX_LEADER` is the maximum total cost of a
-/// position that needs a leader line.
+/// Cost added to a candidate position for a message's label if it overlaps a node's row. `MAX_LEADER` is the
+/// highest total cost accepted for a distant position that needs a callout line.
 const ON_ROW: f64 = 50.0;
 const MAX_LEADER: f64 = 70.0;
 
@@ -277,7 +277,8 @@ impl Label {
         ));
     }
 
-    /// Returns the obstacles for this label. A message's label is penalised for overlapping a row.
+    /// Returns a `LabelPlacer` that holds the obstacles this label must avoid. For a message's label,
+    /// overlapping a node's row also has a cost.
     fn field(&self, pen: &Pen, rows: &Rows<'_>, taken: &[Rect]) -> LabelPlacer {
         let mut field = pen.field();
         taken.iter().for_each(|area| field.fill(area.grown(-1.0, -1.0)));
@@ -287,8 +288,9 @@ impl Label {
         field
     }
 
-    /// Chooses the label's position from the given candidates and those beside its arrow. If none is clear,
-    /// tries a more distant position that costs less than `limit`, and draws its leader line.
+    /// Chooses the label's position from `positions` and the points beside its arrow. If none is clear, tries
+    /// a more distant position with a placement cost below `limit`, and draws a callout line from there to
+    /// the arrow.
     fn place(
         &self,
         pen: &mut Pen,

@@ -34,19 +34,21 @@ pub(super) struct Roles<'a> {
     pub(super) stores: Vec<NodeId>,
     /// Whether the total duration of the overlaps is shown as a large number.
     pub(super) shows_overlap_total: bool,
-    /// The dial that selects when the store raises its fencing token. Its last choice means at a holder's
-    /// first access.
+    /// The name and state of the scene parameter (dial) that selects when the store raises its fencing token.
+    /// With the dial's last choice, the token is raised when a role holder first accesses the store.
     pub(super) raise: Option<(&'a str, DialState)>,
     /// The node whose row is split into a heartbeat thread and a worker thread, if any.
     pub(super) threads: Option<NodeId>,
     pub(super) tenures: Vec<Tenure>,
     /// The intervals in which two or more nodes hold the role.
     pub(super) overlaps: Vec<(TrueTime, TrueTime)>,
-    /// The name and state of the dial that sets the length of a pause.
+    /// The name and state of the scene parameter (dial) that sets how long a node is paused, if any.
     pub(super) pause: Option<(&'a str, DialState)>,
-    /// A node, with the name and state of the dial that moves the end of its last tenure.
+    /// The scene parameter (dial) that moves the end of a node's last period in the role, as
+    /// `(node, dial name, dial state)`.
     pub(super) end: Option<(NodeId, &'a str, DialState)>,
-    /// The time by which the tenure's end moves over the whole range of the `end` dial.
+    /// How far the end of a node's period in the role moves when the parameter in `end` goes from its minimum
+    /// to its maximum.
     pub(super) reach: Duration,
 }
 

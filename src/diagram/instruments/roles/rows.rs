@@ -12,7 +12,7 @@ use crate::shape::{Anchor, Font, Point, Style};
 use crate::stage::widgets;
 use crate::theme::{Colour, Tone};
 
-/// The width of a card, in pixels.
+/// Width of the small state panel (card) to the right of a node's row, in pixels.
 const CARD: f64 = 130.0;
 /// Maximum number of lanes that get a row.
 const MAX_ROWS: usize = 7;
@@ -145,7 +145,8 @@ impl<'a> Rows<'a> {
         }
     }
 
-    /// Draws the value of the first card row that the option `cards` names and the node has.
+    /// Draws a small panel with one of the node's state values to the right of its row. The `cards` option
+    /// lists state fields, and the first that the node has is used. Returns `None` if nothing is drawn.
     fn draw_card(&self, pen: &mut Pen, node: NodeId, track: Rect) -> Option<()> {
         let mut labels = timeline::list(self.input, "cards").into_iter().filter(|_| !self.input.is_narrow());
         let (label, widget) = labels.find_map(|label| Some((label, self.input.row(node, label)?)))?;

@@ -13,7 +13,7 @@ use crate::instruments::{Direction, Effect, Handle, Input, Rect, timeline};
 use crate::shape::{Font, Point, Style};
 use crate::theme::{Colour, Tone};
 
-/// Thickness of each fence wall, as a fraction of the row's height.
+/// Thickness of each brick wall that depicts a fencing token, as a fraction of the row's height.
 const WALL: f64 = 0.24;
 
 /// A value that a store holds for an interval, with the event that set it. The initial value 0 has no event.
@@ -24,8 +24,8 @@ struct Held {
     to: TrueTime,
 }
 
-/// Returns a node's successive values, taken from the numbers in its event labels. `replaces` decides whether
-/// an event replaces the previous value.
+/// Returns the values that a node has held over time, starting from 0. Each is the number in an event's
+/// label. `replaces` receives the event and the previous value, and returns whether the value changes.
 fn series(input: &Input<'_>, node: NodeId, replaces: &dyn Fn(EventId, u32) -> bool) -> Vec<Held> {
     let (trace, to, mut all) = (input.trace(), input.now(), Vec::new());
     let mut last = Held { number: 0, event: None, from: TrueTime::ZERO, to };
@@ -137,8 +137,8 @@ pub(super) fn draw(pen: &mut Pen, rows: &Rows<'_>) {
     }
 }
 
-/// Draws each fencing token as a brick wall on both sides of the stored value, in the holder's colour. The
-/// first token excludes nobody, so it gets no wall.
+/// Draws each fencing token that a store has seen as brick walls above and below the stored value, in the
+/// colour of the token's holder. The first token locks nobody out, so it is not drawn.
 fn draw_fences(pen: &mut Pen, rows: &Rows<'_>, node: NodeId) {
     pen.class("fence");
     for fence in fences(rows.input, node) {
@@ -169,8 +169,8 @@ fn draw_fences(pen: &mut Pen, rows: &Rows<'_>, node: NodeId) {
     }
 }
 
-/// Draws the drag handle at the start of the second role holder's fence. It moves between the arrivals of
-/// that holder's first two messages.
+/// Draws the drag handle that sets when the store raises its fencing token for the second node to hold the
+/// role. The two choices are the arrivals of that node's first and second messages.
 pub(super) fn fence_handle(pen: &mut Pen, rows: &Rows<'_>) -> Option<Handle> {
     let (input, trace, store) = (rows.input, rows.input.trace(), *rows.roles.stores.first()?);
     let (name, dial) = rows.roles.raise.as_ref().filter(|(_, dial)| dial.is_movable)?;
@@ -195,8 +195,8 @@ pub(super) fn fence_handle(pen: &mut Pen, rows: &Rows<'_>) -> Option<Handle> {
     })
 }
 
-/// Draws a block for each write, in its writer's colour. A corrupted block is drawn broken in two, and the
-/// file is red from there on.
+/// Draws a storage node's file as a row of blocks, one per write, in the writer's colour. A corrupted block
+/// is drawn broken in two, and the row is red from that time on.
 fn draw_blocks(pen: &mut Pen, rows: &Rows<'_>, node: NodeId) {
     let (input, trace) = (rows.input, rows.input.trace());
     if let Some(area) = first_damage(input, node).and_then(|event| rows.span(node, trace.at(event), None)) {

@@ -21,8 +21,8 @@ const PAUSE: f64 = 0.42;
 const KNOB: f64 = 17.0;
 
 impl Rows<'_> {
-    /// Hatches the gap between two rows while nodes on both sides hold the role. Also shows the overlap's
-    /// duration, unless a store's row shows the failure.
+    /// Draws hatching wherever two nodes hold the role (such as leader) at once, in the gaps between their
+    /// rows. Also shows the overlap's duration, unless a storage node's row already shows the failure.
     pub(super) fn draw_overlaps(&self, pen: &mut Pen) {
         let mut largest: Option<Rect> = None;
         for (index, pair) in self.tracks.windows(2).enumerate() {
@@ -124,8 +124,8 @@ impl Rows<'_> {
         }
     }
 
-    /// Returns the part of a tenure's bar after the node's grant has expired. The option `granted` names the
-    /// state that represents the grant.
+    /// Returns the part of the bar for `tenure` in which the node still acts in the role although its grant,
+    /// such as a lease, has expired. The `granted` option names the recorded state that represents the grant.
     fn expired(&self, tenure: &Tenure) -> Option<Rect> {
         let words = self.input.spec.option("granted")?;
         let is_grant = |note: &Note<'_>| {
@@ -177,7 +177,8 @@ impl Rows<'_> {
         );
     }
 
-    /// Draws the pauses and the drag handles of the tenure bars.
+    /// Draws the nodes' pauses, and the drag handles that change a pause's length or the end of a node's
+    /// period in the role.
     pub(super) fn draw_grips(&self, pen: &mut Pen, instrument: &mut Instrument) {
         let mut handle = None;
         for &(node, _) in &self.tracks {
@@ -189,8 +190,8 @@ impl Rows<'_> {
         instrument.handles.extend(handle);
     }
 
-    /// Draws a pause along the bottom of a node's row. Returns a drag handle if a dial controls the pause's
-    /// length.
+    /// Draws a pause along the bottom of a node's row. Returns a drag handle if the learner may change the
+    /// pause's length. `is_free` is `false` if another pause already has that handle.
     fn pause(&self, pen: &mut Pen, node: NodeId, pause: &Span, is_free: bool) -> Option<Handle> {
         let bar = self.span(node, pause.from, pause.to)?;
         let area = Rect::new(bar.x, bar.bottom() - bar.height * PAUSE, bar.width, bar.height * PAUSE);

@@ -12,7 +12,8 @@ use crate::instruments::{Rect, timeline};
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::theme::Tone;
 
-/// Height of the upper thread, as a fraction of the row's height.
+/// Height of the upper part of a node's row when the row is split into two threads, as a fraction of the
+/// whole.
 const UPPER: f64 = 0.34;
 
 impl Rows<'_> {
@@ -48,7 +49,8 @@ impl Rows<'_> {
         Some(())
     }
 
-    /// Draws a box for each request that has reached the stuck worker, in its sender's colour.
+    /// Draws the requests that pile up while a node's worker thread is stuck, each as a box in its sender's
+    /// colour.
     pub(super) fn draw_queue(&self, pen: &mut Pen) -> Option<()> {
         let (trace, node) = (self.input.trace(), self.roles.threads?);
         let states = timeline::list(self.input, "down");

@@ -16,8 +16,8 @@ use crate::theme::{Colour, Tone};
 pub(super) const ON_FILL: Tone = Tone::Stage(Colour::OnFill);
 /// Space around and between cards, in pixels.
 const GAP: f64 = 6.0;
-/// Height of the column titles, in pixels. `LINE` is the height of a text line, and `MAX_CARD` the maximum
-/// card height in the phone and wide layouts.
+/// Height of the column titles, in pixels. `LINE` is the height of a text line. `MAX_CARD` holds the maximum
+/// heights of a node's panel in the phone layout and in the wide layout.
 const TITLES: f64 = 24.0;
 pub(super) const LINE: f64 = 22.0;
 const MAX_CARD: (f64, f64) = (112.0, 160.0);
@@ -134,7 +134,8 @@ fn titles(pen: &mut Pen, grid: &Grid, poll: &Poll<'_>, corner: Point) {
     }
 }
 
-/// Draws a traitor's card, showing what each of its two program instances sends in `column`, and to whom.
+/// Draws the panel of a Byzantine node (traitor), which runs two copies of the program. Shows which of the
+/// messages in `column` each copy sends, and to whom.
 fn traitor(
     pen: &mut Pen,
     grid: &Grid,
@@ -171,7 +172,8 @@ fn traitor(
     Target { action: Action::Node(card.node), name: spoken, area }
 }
 
-/// Draws one of a traitor's two program instances with the messages it sent, and returns a text description.
+/// Draws one of the two program copies (faces) that a Byzantine node runs, with the messages that this copy
+/// sent. Returns a text description.
 fn face(pen: &mut Pen, face: Face, votes: &[&Vote], area: Rect, input: &Input<'_>) -> String {
     let ((paint, ink), middle) = (faces::paints(face), area.middle().y);
     pen.rect(area, 9.0, Style::fill(paint).edged(Tone::Lane, 1.0));

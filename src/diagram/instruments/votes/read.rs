@@ -19,7 +19,7 @@ const NONE: &str = "–";
 /// All data shown by the `votes` instrument.
 pub(super) struct Poll<'a> {
     pub(super) columns: Vec<Column>,
-    /// Every visible node, in the order of the per-sender vote slots.
+    /// Every visible node, in the order in which votes from these nodes are laid out.
     pub(super) seats: Vec<NodeId>,
     pub(super) voters: Vec<Voter<'a>>,
     pub(super) traitors: Vec<&'a NodeCard>,
@@ -31,8 +31,8 @@ pub(super) struct Poll<'a> {
 pub(super) struct Voter<'a> {
     pub(super) card: &'a NodeCard,
     pub(super) result: Option<&'a Item>,
-    /// Text that names the kind and view of the message that produced the node's result, unless the vote
-    /// columns already show them.
+    /// Phrases that say which message led to the node's result: its kind and its protocol view number.
+    /// Whatever the vote columns already show is left out.
     pub(super) basis: Vec<String>,
     pub(super) quorum: Option<usize>,
 }
@@ -55,7 +55,8 @@ pub(super) struct Column {
 pub(super) struct Vote {
     pub(super) message: MessageId,
     pub(super) name: MessageRef,
-    /// The value voted for, with its colour and, for a traitor, the program instance that sent it.
+    /// The value voted for, with its colour. If the sender is Byzantine, this also records which of its two
+    /// program copies voted.
     pub(super) value: Item,
     /// The name and value of the message field selected by the option `note`, if any.
     pub(super) note: Option<String>,
@@ -121,7 +122,8 @@ fn listed<'a>(input: &Input<'a>, option: &'static str) -> impl Iterator<Item = &
     input.spec.option(option).into_iter().flat_map(|list| list.split(',')).map(str::trim)
 }
 
-/// Describes the message whose arrival made the node last announce its result; see [`Voter::basis`].
+/// Describes the message that led to a node's result; see [`Voter::basis`]. This is the message that the node
+/// was handling when it last announced `result`.
 fn basis(input: &Input<'_>, node: NodeId, result: &Item, columns: &[Column]) -> Option<Vec<String>> {
     let trace = input.trace();
     let mut events = std::iter::successors(trace.last_of(node), |&event| trace.previous(event));
@@ -193,7 +195,8 @@ impl Column {
         self.votes.iter().filter(move |vote| vote.name.to == node)
     }
 
-    /// Returns the votes that one of a traitor's two program instances sent to other nodes.
+    /// Returns the votes that a Byzantine node sent to other nodes from `face`, one of its two program
+    /// copies.
     pub(super) fn of_face(&self, traitor: NodeId, face: Face) -> impl Iterator<Item = &Vote> {
         self.votes
             .iter()
@@ -246,7 +249,7 @@ impl Vote {
         number.map_or(Tone::Concurrent, Tone::conversation)
     }
 
-    /// Returns the sender's name, including the program instance for a traitor.
+    /// Returns the sender's name. For a Byzantine sender, also says which of its two program copies voted.
     pub(super) fn sender(&self, input: &Input<'_>) -> String {
         let node = input.trace().shown_name(self.name.from);
         self.value
@@ -264,8 +267,8 @@ impl Vote {
     }
 }
 
-/// Extracts the key value from a message's formatted fields: the first capitalised word, such as `Oslo` in
-/// `(0, Oslo) 1`, or else the first word.
+/// Picks the word that best summarises a message's formatted fields. This is the first capitalised word, such
+/// as `Oslo` in `(0, Oslo) 1`, or else the first word.
 fn gist(fields: &str) -> &str {
     let mut words = fields.split([' ', ',', '(', ')', '[', ']', '"']).filter(|word| !word.is_empty());
     match words.clone().find(|word| word.starts_with(char::is_uppercase)).or_else(|| words.next()) {
