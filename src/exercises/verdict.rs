@@ -9,8 +9,8 @@ use crate::run::Run;
 pub struct Report {
     /// Whether the solution satisfies the exercise's claims.
     pub verdict: Verdict,
-    /// The exercise's example run, executed with the learner's code. Present if the solution passes. For an
-    /// unfinished solution, holds the partial run if it printed anything.
+    /// The exercise's example run, executed with the learner's code. It is present if the solution passes. An
+    /// unfinished solution gets a partial run here, provided that its code printed something.
     pub example: Option<Run>,
     /// Results of the learner's own tests, which do not affect the verdict.
     pub tests: Vec<Test>,
@@ -33,7 +33,8 @@ pub struct Test {
 pub enum Verdict {
     /// The solution does not compile, or needs something that the interpreter does not support.
     Refused(SourceError),
-    /// Execution reached a placeholder for unwritten code, with no violation before that point.
+    /// The solution is unfinished. It reached a placeholder for unwritten code before breaking any of the
+    /// exercise's requirements.
     Unwritten(SourceError),
     /// A test run violated one of the exercise's claims.
     Broken(Box<FailedClaim>),

@@ -18,7 +18,8 @@ const MARK: [u8; 3] = [0xff; 3];
 #[expect(missing_docs, reason = "each is named as in a learner's text")]
 pub enum Variant {
     Deposit,
-    /// `Request::Id`, as opposed to the response `Answer::Id`.
+    /// A client's request for an ID, written `Request::Id` in the learner's code. It has a different name
+    /// here to avoid a clash with the response `Answer::Id`.
     AskId,
     Post,
     Add,
@@ -117,8 +118,8 @@ pub fn appended(text: &str) -> Cow<'static, str> {
     (with_answers(NET) + &api.rust()).into()
 }
 
-/// Adds an `Answer` variant to the source of `NetCommand`. The search pattern has no line ending, because a
-/// checkout may use CRLF.
+/// Returns the Rust source `net` with an `Answer` variant added to its `NetCommand` enum. The insertion point
+/// is found without matching a line ending, because a checkout may use CRLF.
 fn with_answers(net: &str) -> String {
     const LAST_VARIANT: &str = "Note(&'static str, u64),";
     net.replacen(LAST_VARIANT, &format!("{LAST_VARIANT}\n    Answer(Call, Answer),"), 1)

@@ -140,7 +140,7 @@ const DIALS: [Dial; 12] = [
     ),
 ];
 
-/// The software version that the agencies upgrade to.
+/// The software version that nodes get when their organisation rolls out its upgrade.
 const NEW_VERSION: u16 = 2;
 
 /// The current settings of the `administrator` fault, converted from its dial values.
@@ -187,16 +187,20 @@ struct Administrator {
     dials: Dials,
     agencies: Arc<Agencies>,
     since: TrueTime,
-    /// Each agency's rate limit, in messages per second from any one other agency.
+    /// The rate limit of each organisation that owns nodes: how many messages per second it accepts from any
+    /// one other organisation.
     rates: Vec<u32>,
-    /// One token bucket per pair of agencies, indexed by `receiver * agency count + sender`.
+    /// The rate limiters for traffic between the organisations that own the nodes. There is one per ordered
+    /// pair, at index `receiver * organisation count + sender`.
     buckets: Vec<TokenBucket>,
-    /// Whether each agency's border is closed for maintenance.
+    /// For each organisation that owns nodes, whether its connection to the other organisations is closed for
+    /// maintenance.
     closed: Vec<bool>,
 }
 
-/// The kinds of scheduled wake-up: close a border, open it, or install an upgrade. A wake-up token is
-/// `agency * KINDS + kind`.
+/// The kinds of timer that this fault sets for each organisation that owns nodes: start maintenance
+/// (`CLOSE`), end it (`OPEN`) or install an upgrade (`ROLLOUT`). A timer's token is
+/// `organisation * KINDS + kind`.
 const CLOSE: u32 = 0;
 const OPEN: u32 = 1;
 const ROLLOUT: u32 = 2;
@@ -330,7 +334,8 @@ impl Administrator {
         self.agencies.nodes(agency).collect()
     }
 
-    /// Recomputes each agency's rate limit from the dials.
+    /// Recomputes the rate limit of each organisation that owns nodes. The first gets the configured rate,
+    /// and each later one a fixed fraction of the previous limit.
     fn limit(&mut self) {
         let share = u64::from(self.dials.stricter.millionths());
         // The rate never increases, so the cast cannot overflow.
@@ -338,7 +343,7 @@ impl Administrator {
         self.rates = std::iter::successors(Some(self.dials.rate), next).take(self.agencies.len()).collect();
     }
 
-    /// Schedules each agency's next maintenance window and its upgrade.
+    /// Schedules the next maintenance window and the software upgrade for each organisation that owns nodes.
     fn plan(&self, world: &World<'_>, acts: &mut WorldActs) {
         let agencies = self.agencies.len() as u64;
         for agency in 0..agencies {
@@ -372,7 +377,8 @@ impl Administrator {
         (0..self.closed.len()).for_each(|agency| self.open(agency, acts));
     }
 
-    /// Sets each agency's time source `gap` nanoseconds ahead of the previous agency's.
+    /// Makes the organisations that own the nodes disagree about the time. Each one's time source is set
+    /// `gap` nanoseconds ahead of the previous one's.
     fn set_clocks(&self, gap: i64, acts: &mut WorldActs) {
         for agency in 1..self.agencies.len() {
             let ahead = gap.saturating_mul(agency as i64);

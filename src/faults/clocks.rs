@@ -123,7 +123,8 @@ impl Dials {
         }
     }
 
-    /// Returns a node's initial clock offset in nanoseconds, which is proportional to the `offset` dial.
+    /// Returns a node's initial clock offset in nanoseconds: a random positive or negative fraction of the
+    /// `offset` setting.
     fn offset_of(&self, node: NodeId, world: &World<'_>) -> i64 {
         scaled(world.draw("offset", node, 0).bits(), self.offset.0)
     }
@@ -225,7 +226,8 @@ fn step(acts: &mut WorldActs, node: NodeId, by: i64) {
     }
 }
 
-/// Maps uniform random bits to the range `-most..=most`. For fixed bits, the result scales with `max`.
+/// Maps uniform random bits to the range `-max..=max`. For the same bits, the result is proportional to
+/// `max`.
 fn scaled(bits: u64, max: u64) -> i64 {
     let size = ((u128::from(bits >> 1) * (u128::from(max) + 1)) >> 63) as i64;
     if bits & 1 == 0 { size } else { -size }

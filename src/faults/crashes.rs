@@ -43,8 +43,8 @@ pub(crate) const ENTRY: FaultEntry = FaultEntry {
 const MILLISECOND: i64 = 1_000_000;
 const HOUR: i64 = 3_600_000 * MILLISECOND;
 
-/// Exclusive upper bound on the commands that a handler executes before a crash interrupts it. Handlers
-/// rarely issue more.
+/// Limits how far a handler gets when a crash interrupts it. It executes a random number of its commands
+/// (such as sends) in `0..COMMANDS`. Handlers rarely issue more.
 const COMMANDS: u64 = 4;
 
 const DIALS: [Dial; 5] = [
@@ -89,7 +89,8 @@ impl Dials {
         }
     }
 
-    /// Returns whether `other` has the same crash timing, so that scheduled wake-ups remain valid.
+    /// Returns whether `other` has the same settings for crash timing. If so, the crashes and restarts that
+    /// are already scheduled remain valid.
     fn has_times_of(&self, other: &Self) -> bool {
         (self.every, self.down, self.nodes) == (other.every, other.down, other.nodes)
     }
@@ -104,7 +105,7 @@ struct Crashes {
 /// The crash state of one node.
 #[derive(Clone, Copy, Debug, Default)]
 struct Crashed {
-    /// Number of uptimes and downtimes sampled so far.
+    /// Number of uptimes and downtimes sampled so far. It selects the random stream for the next sample.
     stays: u64,
     phase: Phase,
 }
@@ -116,7 +117,8 @@ enum Phase {
     Well,
     /// The node has crashed and will restart.
     Struck,
-    /// The node will crash partway through its next turn, or has already done so.
+    /// The node has been set to crash partway through handling its next input. That crash may already have
+    /// happened.
     Doomed,
     /// The node has crashed permanently.
     Gone,
@@ -169,7 +171,8 @@ impl Fault for Crashes {
 }
 
 impl Crashes {
-    /// Crashes a node now or in its next turn.
+    /// Crashes a node, either now or partway through handling its next input. Returns the node's new crash
+    /// state.
     fn strike(&self, node: NodeId, world: &World<'_>, acts: &mut WorldActs) -> Phase {
         let mut draw = world.draw("crash", node, self.nodes[node.index()].stays);
         let (is_torn, is_for_good) = (draw.happens(self.dials.torn), draw.happens(self.dials.for_good));

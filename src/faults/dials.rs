@@ -5,11 +5,12 @@
 
 use lightcone_engine::base::{Duration, NodeId, Ratio};
 
-/// Returns one value per dial, padded with zeros. Callers written for an earlier release omit the newer
-/// dials, whose default is 0.
+/// Copies a fault's parameter values into an array, padding it with zeros. This supports callers written for
+/// an earlier release, which omit the newer parameters. Those default to 0.
 ///
 /// # Panics
-/// Panics if there are more than `N` values, which cannot happen with the catalogue's dials.
+/// Panics if there are more than `N` values, which cannot happen with the parameters listed in the fault
+/// catalogue.
 pub(crate) fn each<const N: usize>(values: &[i64]) -> [i64; N] {
     assert!(values.len() <= N, "{} values for a fault of {N} dials", values.len());
     std::array::from_fn(|place| values.get(place).copied().unwrap_or(0))

@@ -27,7 +27,8 @@ pub(crate) enum Distribution {
 }
 
 impl Distribution {
-    /// The dial choices for selecting a distribution, in the order that [`Distribution::chosen`] expects.
+    /// The options that the user sees when selecting a distribution, in the order that
+    /// [`Distribution::chosen`] expects.
     pub(crate) const CHOICES: &'static [DialChoice] = &[
         DialChoice { id: "fixed", title: say!("dial.stays.fixed") },
         DialChoice { id: "exponential", title: say!("dial.stays.exponential") },

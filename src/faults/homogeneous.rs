@@ -277,8 +277,8 @@ impl Fault for Homogeneous {
 }
 
 impl Homogeneous {
-    /// Assigns each node a processor speed and a codec. Raising a fraction only adds to the set of affected
-    /// nodes.
+    /// Assigns each node a processor speed and a codec. If the user raises the fraction of nodes that are
+    /// slow or use the other codec, the nodes already chosen stay chosen.
     fn equip(&mut self, world: &World<'_>, acts: &mut WorldActs) {
         let dials = &self.dials;
         let is_slow = |node| {
@@ -301,8 +301,8 @@ impl Homogeneous {
         self.roles.get(node.index()).copied()
     }
 
-    /// Returns the properties of `link`. It is narrowband if it joins a satellite to the ground or was chosen
-    /// at random.
+    /// Returns the bit rate, extra delay and MTU of `link`. A link is narrowband if it joins a satellite to
+    /// the ground, or if it was picked at random (`is_drawn`). All other links are wideband.
     fn kind(&self, link: &Link, is_drawn: bool) -> Kind {
         let is_up = |node| self.role(node) == Some(Role::Satellite);
         let is_narrow = is_up(link.from) != is_up(link.to) || is_drawn;

@@ -162,7 +162,8 @@ impl Latency {
         }
     }
 
-    /// Returns the scaled propagation delay of a link, minus the microsecond that every hop already takes.
+    /// Returns the propagation delay to add for a link whose base delay is `link`. The base delay is
+    /// multiplied by the distance setting, and the microsecond that every hop already takes is subtracted.
     fn way(&self, link: Duration) -> Duration {
         let scaled = u128::from(link.0) * u128::from(self.distance_thousandths) / 1_000;
         Duration(u64::try_from(scaled).unwrap_or(u64::MAX).saturating_sub(Duration::MICROSECOND.0))

@@ -104,7 +104,8 @@ struct Pauses {
 /// The pause state of one node.
 #[derive(Clone, Copy, Debug, Default)]
 struct Paused {
-    /// Number of running and paused intervals sampled so far.
+    /// Number of running and paused intervals sampled so far. It selects the random stream for the next
+    /// sample.
     stays: u64,
     /// Whether this fault has paused the node and not yet resumed it.
     is_paused: bool,

@@ -11,7 +11,8 @@ use lightcone_engine::base::map_of;
 use lightcone_engine::sim::Settings;
 
 impl Preset {
-    /// Returns the preset's assumptions and dial values. Applying them leaves all other settings unchanged.
+    /// Returns the settings that enable the preset's faults and set their parameters. Applying them leaves
+    /// all other settings unchanged.
     pub fn settings(&self) -> Settings {
         Settings {
             assume: map_of(self.breaks.iter().map(|id| ((*id).to_owned(), false))),

@@ -155,11 +155,13 @@ struct Topology {
     looked_up: BTreeMap<(NodeId, NodeId), TrueTime>,
 }
 
-/// Wake-up token for a satellite rising or setting, or the end of a handover.
+/// Identifies the timer that fires when a satellite rises or sets, or a ground station finishes switching
+/// satellites.
 const SKY: u32 = 0;
-/// Wake-up token for recalculating distances.
+/// Identifies the periodic timer that updates the delays of satellite links as their lengths change.
 const REFRESH: u32 = 1;
-/// Base wake-up token for a node starting or finishing a move. The node's id is added to it.
+/// The first of the timer tokens for nodes that move. Timer `NODE + id` fires when node `id` starts or
+/// finishes a move.
 const NODE: u32 = 2;
 
 impl Fault for Topology {
@@ -255,15 +257,15 @@ impl Topology {
         }
     }
 
-    /// Returns when the sender last looked up the receiver's address, either explicitly or because its cache
-    /// expired.
+    /// Returns when a packet's sender last looked up the receiver's address, either explicitly or because the
+    /// cached address expired. `moved` is when the receiver last changed its address.
     fn looked_up(&self, hop: &Hop<'_>, moved: TrueTime) -> TrueTime {
         let by_itself = self.looked_up.get(&(hop.from, hop.to)).copied().unwrap_or_default();
         by_itself.max(self.record_since(hop, moved))
     }
 
-    /// Returns when the sender's cached address of the receiver was last refreshed by its time to live
-    /// expiring.
+    /// Returns when a packet's sender last refreshed the receiver's address because the cached copy expired.
+    /// Returns time zero if it never has.
     fn record_since(&self, hop: &Hop<'_>, moved: TrueTime) -> TrueTime {
         if self.dials.ttl == Duration::ZERO {
             return hop.at;

@@ -133,8 +133,8 @@ const DIALS: [Dial; 10] = [
 #[derive(Clone, Copy, Debug)]
 struct Rates {
     message: u64,
-    /// Nanoseconds needed to encode and to decode 1,000 bytes in the compact format. `json` has the same
-    /// layout.
+    /// The `[encode, decode]` times for 1,000 bytes in the compact format, in nanoseconds. The `json` field
+    /// holds the same for JSON.
     compact: [u64; 2],
     json: [u64; 2],
     slowness_thousandths: u64,

@@ -4,8 +4,8 @@ use lightcone_engine::sim::Trace;
 
 use crate::Remarks;
 
-/// The time between an event and its latest cause in a log without timestamps, in nanoseconds. 1 ms gives
-/// readable numbers.
+/// The spacing of events in a log without timestamps, in nanoseconds. Each event is placed this long after
+/// its latest cause. 1 ms gives readable numbers.
 pub const LOG_STEP: u64 = 1_000_000;
 
 /// The result of importing a log file.

@@ -77,7 +77,9 @@ fn write_receives(trace: &Trace, event: EventId, out: &mut impl io::Write) -> io
     Ok(())
 }
 
-/// Writes the arrow or note that a message needs at its send event, and returns whether anything was written.
+/// Writes the Mermaid line for a send event, and returns whether one was needed. A lost or in-flight message
+/// gets an arrow. A delivered message is drawn at its arrival, so it gets only a note here, and only if the
+/// sender may have acted in between.
 fn write_send(
     trace: &Trace,
     event: EventId,
@@ -108,8 +110,8 @@ fn write_send(
     Ok(true)
 }
 
-/// Returns whether the sender has another event between `send` and `receive`. Assumes so if the two are far
-/// apart.
+/// Returns whether the sending node has another event between `send` and `receive`. If the two are more than
+/// 64 events apart, returns `true` without searching.
 fn has_event_between(trace: &Trace, send: EventId, receive: EventId) -> bool {
     let node = trace.node(send);
     // The sender's next event is usually close by. Beyond this many events, a needless note is harmless.

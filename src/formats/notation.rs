@@ -189,12 +189,13 @@ struct Script {
     events: usize,
     names: names::Names,
     cuts: Vec<Cut>,
-    /// For each source line: its parsed form without its statements, its instant, and the character offset at
-    /// which its comment begins.
+    /// One `(parsed line, time step, comment start)` entry per source line. The parsed line has had its
+    /// statements removed, and the comment's start is a character offset.
     lines: Vec<(Line, u32, usize)>,
 }
 
-/// An action of one lane at one instant, with its source location.
+/// Something that one process (lane) of a figure does at one time step, such as sending a message. Includes
+/// its location in the source.
 #[derive(Clone, Debug)]
 struct LaneAction {
     instant: u32,
@@ -214,21 +215,23 @@ struct LaneAction {
 /// The kind of an action on a lane.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum LaneActionKind {
-    /// An event that involves no other lane.
+    /// An event that involves only one process, such as a crash or a timer.
     Event(EventKind),
     /// Sending a message.
     Message(Message),
-    /// Receiving a message from outside the figure. `ToOutside` sends one there.
+    /// Receiving a message whose sender is not in the figure. `ToOutside` is the counterpart for sending.
     FromOutside,
     ToOutside,
-    /// An action on a named message or a named time interval.
+    /// A `receives`, `delivers`, `begins` or `ends` statement, with the name of the message or time interval
+    /// that it refers to.
     Named(Verb, String),
 }
 
-/// A message to one or more lanes.
+/// A message to one or more processes (lanes) of a figure.
 ///
-/// `to` holds each receiver's lane and the delay of each copy, in instants. If a receiver has no copies, the
-/// message is either lost, with `by` as the cause, or received on a later line.
+/// `to` holds each receiver's index and a list of delays in time steps, one for each copy that arrives. An
+/// empty list means that a later source line receives the message, or that it is lost. `by` is the cause of a
+/// loss.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Message {
     to: Vec<(usize, Vec<u32>)>,
@@ -237,17 +240,20 @@ struct Message {
     readings: Vec<String>,
     /// For each receiver, the names of its receive events.
     receives: Vec<Vec<String>>,
-    /// The number of leading entries of `to` that the message reaches. It is lost on the way to the others.
+    /// The number of receivers that get the message. It reaches `to[..reached]`, and is lost on the way to
+    /// the rest.
     reached: usize,
-    /// Whether `name` was taken from the send event rather than given with `as`.
+    /// Whether the message reuses the name of its send event, instead of being named by an `as` clause in the
+    /// source.
     is_named_by_send: bool,
     by: String,
-    /// The number of instants after which the message is lost, if the source specifies it.
+    /// The number of time steps from sending the message to losing it, if the source specifies that.
     after: Option<u32>,
 }
 
 impl Message {
-    /// Returns the name of the event at which `lane` receives the given copy.
+    /// Returns the name of the event at which the process `lane` receives this message. For a duplicated
+    /// message, `copy` selects which arrival.
     fn receive(&self, lane: usize, copy: u16) -> Option<&String> {
         self.receives.get(self.to.iter().position(|(to, _)| *to == lane)?)?.get(usize::from(copy))
     }

@@ -63,8 +63,8 @@ fn encode(value: &impl Serialize) -> Vec<u8> {
     postcard::serialize_with_flavor(value, Buffer(Vec::with_capacity(USUAL_BYTES))).unwrap_or_default()
 }
 
-/// A preallocated output buffer for postcard, whose own buffers either start with no capacity or copy slices
-/// byte by byte.
+/// A preallocated output buffer for the `postcard` serialiser. It exists for speed: postcard's own buffers
+/// either start with no capacity or copy slices byte by byte.
 struct Buffer(Vec<u8>);
 
 impl postcard::ser_flavors::Flavor for Buffer {

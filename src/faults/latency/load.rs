@@ -10,8 +10,8 @@
 
 use lightcone_engine::base::{Draw, Duration, TrueTime};
 
-/// Length of a time block, in frame transmission times. The queue empties within a block unless the link is
-/// nearly saturated.
+/// Length of the time blocks in which background traffic is simulated, as a multiple of one frame's
+/// transmission time. A block is long enough for the queue to empty, unless the link is nearly saturated.
 const BLOCK_FRAMES: u64 = 1_024;
 
 /// Parameters of the background traffic on every link.
@@ -42,8 +42,9 @@ impl Load {
             .then(|| Self { gap: u64::try_from(gap).unwrap_or(u64::MAX), frame: frame.0 })
     }
 
-    /// Returns the queueing delay of a packet that arrives at `now`. `draws` returns the random stream of a
-    /// time block, and `known` caches the link's state between calls.
+    /// Returns how long a packet that arrives at `now` waits behind background traffic. That traffic is
+    /// generated in fixed blocks of time, and `draws` maps a block's index to its random stream. `known`
+    /// caches the link's state between calls.
     pub(super) fn wait(
         &self,
         now: TrueTime,
@@ -63,7 +64,8 @@ impl Load {
         self.frame.saturating_mul(BLOCK_FRAMES)
     }
 
-    /// Computes the backlog at the start of `block` by simulating the previous block from an empty queue.
+    /// Estimates the state of the link's queue at the start of the time block with index `block`. Only the
+    /// previous block is simulated, starting from an empty queue.
     fn enter(&self, block: u64, draws: &impl Fn(u64) -> Draw) -> Backlog {
         let begin = |block: u64, work| {
             let at = block.saturating_mul(self.block());

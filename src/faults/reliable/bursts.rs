@@ -9,17 +9,20 @@
 
 use lightcone_engine::base::{Duration, TrueTime};
 
-/// Number of time slots in the mean burst or the mean gap, whichever is shorter. A lookup needs at most this
-/// many samples on average, and finer slots would make no visible difference.
+/// The time resolution of the error burst model. The mean burst or the mean gap between bursts, whichever is
+/// shorter, is divided into this many slots. Finding a link's state needs at most this many random samples on
+/// average, and finer slots would make no visible difference.
 const SLOTS: u64 = 4;
 
 /// The two-state Markov chain that determines when a link has a burst of errors.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Bursts {
     slot: u64,
-    /// Threshold below which a random value puts the link in the bad state.
+    /// Threshold for starting a burst of errors. Each time slot gets a random value, and one below this puts
+    /// the link in a burst.
     bad_below: u64,
-    /// Threshold at or above which a random value puts the link in the good state.
+    /// Threshold for ending a burst of errors. Each time slot gets a random value, and one at or above this
+    /// ends any burst.
     good_from: u64,
 }
 

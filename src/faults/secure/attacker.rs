@@ -8,11 +8,12 @@ use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::sim::{Card, Context, Disguise, Incoming, Order, Overheard, Posing, Program, TimerId};
 use serde::Serialize;
 
-/// Name of the command to forge a message. The command's number supplies the random bits.
+/// Name of the command that tells the attacker to forge a message. The command's numeric argument is used as
+/// the source of randomness.
 pub(super) const INJECT: &str = "inject";
 
-/// Flag in `Overheard::number` that tells the attacker to alter the replay. The other bits hold the replay
-/// delay plus 1, or 0 for no replay.
+/// Flag in `Overheard::number` that tells the attacker to alter an intercepted message before resending it.
+/// The other bits hold the delay before resending plus 1, or 0 if the message is not to be resent.
 pub(super) const ALTERED: u64 = 1 << 63;
 
 /// Maximum number of intercepted messages stored as templates for forgeries.

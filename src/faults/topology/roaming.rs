@@ -17,7 +17,8 @@ pub(super) struct Roaming {
 /// The movement state of one node.
 #[derive(Clone, Copy, Debug, Default)]
 struct Roamer {
-    /// Whether the node may move at random, because the orbital model does not determine its position.
+    /// Whether the node may move at random. This is `false` for satellites and ground stations whose
+    /// positions come from the orbital model.
     is_free: bool,
     /// Number of moves that the node has started.
     moves: u64,

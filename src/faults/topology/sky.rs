@@ -27,7 +27,8 @@ struct Station {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Tracked {
     satellite: NodeId,
-    /// The time at which the handover ends and the link becomes usable.
+    /// The time at which the ground station finishes switching to this satellite, and the link becomes
+    /// usable.
     from: TrueTime,
     is_in_contact: bool,
 }
@@ -60,8 +61,9 @@ impl Sky {
         }
     }
 
-    /// Disconnects satellites that have set, and starts tracking visible replacements. Calls `moves` for each
-    /// station that lost the satellite which determined its address.
+    /// Disconnects ground stations from satellites that are no longer visible, and starts tracking
+    /// replacements. A station's address depends on the first satellite that it tracks. Calls `moves` for
+    /// each station that has lost that satellite.
     pub(super) fn turn(
         &mut self,
         antennas: usize,

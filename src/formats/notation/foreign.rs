@@ -40,8 +40,8 @@ pub(super) fn advise(line: &str, (column, says): LineError) -> LineError {
     (column, says)
 }
 
-/// Returns a single error to report instead of all the others, if `text` is a whole Mermaid or PlantUML
-/// diagram.
+/// Returns an error if `text` is a Mermaid or PlantUML diagram rather than the figure notation. This one
+/// error is reported instead of the parse errors of the individual lines.
 pub(super) fn whole_diagram(text: &str) -> Option<Mistake> {
     let plantuml = || (1..).zip(text.lines()).find(|(_, line)| line.trim_start().starts_with("@startuml"));
     let (line, says) = match mermaid_line(text) {

@@ -20,15 +20,16 @@ use super::{Figure, LaneAction, LaneActionKind, Message, Mistake, Script};
 /// The time from one source line to the next, in nanoseconds. 12 ms divides evenly into thirds and twelfths.
 pub const INSTANT: u64 = lettered::COLUMN;
 
-/// How long before a line's instant a message that is due at that line arrives, in nanoseconds.
+/// How much earlier than its nominal time step a message arrives, in nanoseconds. This puts the arrival
+/// before any reply that is sent in that step.
 const BEFORE: u64 = INSTANT / 3;
 
 /// The minimum time between two events on the same lane, in nanoseconds.
 const APART: u64 = INSTANT / 12;
 
-/// The spacing of several messages that arrive before the same line, chosen so that their arrowheads do not
-/// overlap. The members are the minimum gap after the previous line, the gap before this line, and the
-/// maximum gap between arrivals.
+/// The spacing that keeps arrowheads apart when several messages reach a process between the same two time
+/// steps. It holds, in nanoseconds: the minimum gap after the earlier step, the gap before the later step,
+/// and the maximum gap between arrivals.
 const CROWD: (u64, u64, u64) = (INSTANT / 3, INSTANT / 6, INSTANT / 4);
 
 /// The name of the event field that holds the lane's clock reading.
@@ -37,36 +38,40 @@ pub const READING: &str = "clock";
 /// A key of the event queue: the time, and a tie-breaker among events at that time.
 type QueueKey = (u64, u64);
 
-/// A scheduled figure, and the origin of each of its events.
+/// A figure whose events have been given times, and for each event, the source statement or message arrival
+/// that produced it.
 pub(super) type Laid = (Figure, Vec<PendingEvent>);
 
 /// A pending event in the scheduler's queue.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum PendingEvent {
-    /// The action with this index in the script.
+    /// A statement of the figure's source, given by its index in `Script::actions`.
     Deed(usize),
     /// The arrival of one copy of a message, with the index of the action that sent it.
     Arrival { message: MessageId, lane: usize, copy: u16, action: usize },
 }
 
-/// The delay that moves an event off an arrow that crosses its lane, in nanoseconds.
+/// How long to delay an event that would otherwise be drawn on top of a passing message arrow, in
+/// nanoseconds.
 const ASIDE: u64 = INSTANT / 4;
 
-/// The minimum time between an event and an arrow that crosses its lane, in nanoseconds.
+/// The time within which an event counts as overlapping a message arrow that passes its process, in
+/// nanoseconds.
 const NEAR: u64 = INSTANT / 8;
 
 /// The maximum number of message and event pairs that are checked for overlap. Larger figures skip the check.
 const MAX_PAIRS: usize = 1 << 22;
 
-/// Schedules all events of `script`. Unless the figure is pinned, events are moved off the arrows that cross
-/// their lane.
+/// Assigns a time to every event of a parsed figure. Events that would be drawn on top of a passing message
+/// arrow are delayed slightly, unless the source has a `pinned` line.
 pub(super) fn lay(script: &Script) -> Result<Laid, Mistake> {
     let (figure, aside) = play(script, &BTreeSet::new())?;
     if aside.is_empty() { Ok(figure) } else { Ok(play(script, &aside)?.0) }
 }
 
-/// Runs one scheduling pass, slightly delaying the actions whose lane and instant are in `aside`. Also
-/// returns the actions that overlap an arrow.
+/// Assigns a time to every event in one pass. Events at the `(process, time step)` positions in `aside` are
+/// delayed slightly. Returns the figure, and the positions of the events that overlap a passing message
+/// arrow.
 fn play(script: &Script, aside: &BTreeSet<(usize, u32)>) -> Result<(Laid, BTreeSet<(usize, u32)>), Mistake> {
     let Script { title, lanes, actions, .. } = script;
     let mut stage = Scheduler {
@@ -127,8 +132,8 @@ fn play(script: &Script, aside: &BTreeSet<(usize, u32)>) -> Result<(Laid, BTreeS
     Ok(((Figure { title: title.clone(), trace: stage.trace }, origins), aside))
 }
 
-/// The messages that arrive just before each (lane, instant), as sorted pairs of delay and index of the
-/// sending action.
+/// Messages grouped by where and when they are due, so that their arrivals can be spread out. Maps
+/// `(receiver, time step)` to a sorted list of `(delay, index of the sending action)`.
 type Crowds = BTreeMap<(usize, u32), Vec<(u32, usize)>>;
 
 fn crowds(actions: &[LaneAction]) -> Crowds {
@@ -152,7 +157,8 @@ type Spot = (u64, usize);
 struct Scheduler {
     trace: Trace,
     crowds: Crowds,
-    /// The position at which each message was sent. `ways` holds the start and end of each completed arrow.
+    /// The point in the diagram at which each message was sent. Once a message arrives, both ends of its
+    /// arrow are stored in `ways`.
     sent: BTreeMap<MessageId, Spot>,
     ways: Vec<(Spot, Spot)>,
     /// The position and index of each action scheduled so far.
@@ -165,7 +171,7 @@ struct Scheduler {
     down: Vec<Option<(TrueTime, SpanKind)>>,
     /// The time of each lane's latest event.
     last: Vec<Option<u64>>,
-    /// The named messages sent so far, which later lines receive.
+    /// The messages sent so far that have a name, so that a later `receives` line can refer to them.
     waiting: Vec<NamedMessage>,
     intervals: Vec<Stretch>,
     /// The losses that have yet to be recorded, as a map from time and message to the cause.
@@ -210,7 +216,8 @@ impl EventContent {
 }
 
 impl Scheduler {
-    /// Returns the lane and instant of each action that overlaps an arrow crossing its lane.
+    /// Returns the `(process, time step)` of each action that would be drawn on top of a message arrow
+    /// between two other processes.
     fn in_the_way(&self, actions: &[LaneAction]) -> BTreeSet<(usize, u32)> {
         let is_passed = |(at, lane): Spot| {
             self.ways.iter().any(|&((sent, from), (received, to))| {
@@ -232,8 +239,8 @@ impl Scheduler {
         self.plan_behind(at, 0, next);
     }
 
-    /// Queues an event at time `at`. Ties are broken by the shorter delay `instants`, and then by insertion
-    /// order.
+    /// Queues an event at time `at`. `instants` is the message's delay in time steps. Among events at the
+    /// same time, shorter delays come first, and equal delays keep their insertion order.
     fn plan_behind(&mut self, at: u64, instants: u32, next: PendingEvent) {
         self.queue.insert((at, u64::from(instants) << 32 | self.count), next);
         self.count += 1;
@@ -339,7 +346,8 @@ impl Scheduler {
         Ok(EventContent::receive(waiting.message, 0, text))
     }
 
-    /// Handles a `delivers` statement, which passes on a named message that has already arrived.
+    /// Builds the event for a `delivers` statement, which hands the message `name` to the application. Fails
+    /// if the process has not received that message yet.
     fn delivered(
         &mut self,
         action: &LaneAction,
@@ -381,7 +389,7 @@ impl Scheduler {
         Ok(())
     }
 
-    /// Adds a message to lane `to` whose sender is outside the figure.
+    /// Adds a message that the process `to` receives from a sender outside the figure.
     fn message_from_outside(&mut self, to: usize) -> MessageId {
         let nth = &mut self.nth[to * self.trace.nodes() + to];
         *nth += 1;
@@ -418,7 +426,9 @@ impl Scheduler {
         }
     }
 
-    /// Returns the arrival time of a message if it is one of several that reach `lane` before the same line.
+    /// Returns a staggered arrival time for a message, if several are due at the process `lane` at time step
+    /// `line`. Returns `None` if it arrives alone. `message` is its delay and the index of the sending
+    /// action.
     fn in_crowd(&self, lane: usize, line: u32, message: (u32, usize)) -> Option<u64> {
         let crowd = self.crowds.get(&(lane, line))?;
         let behind = crowd.len().checked_sub(1 + crowd.iter().position(|it| *it == message)?)? as u64;
