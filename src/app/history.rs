@@ -173,11 +173,11 @@ impl History {
         self.current
     }
 
-    /// Records a rerun with new settings and the given interventions, reusing an identical root branch if
-    /// there is one.
+    /// Records a rerun with new `settings` and the interventions in `tape` as a root branch. An identical
+    /// root is reused.
     ///
-    /// Pass `replaces` if the user only kept adjusting the same dial. The rerun then overwrites the current
-    /// branch, provided that it is a root other than the first and has no children.
+    /// Set `replaces` if the user is still adjusting the same parameter. The rerun then overwrites the
+    /// current branch, if that is a childless root. The first branch is never overwritten.
     pub fn made_again(&mut self, settings: Settings, tape: Tape, replaces: bool) {
         let is_same =
             |branch: &Branch| branch.parent.is_none() && branch.settings == settings && branch.tape == tape;

@@ -46,12 +46,12 @@ pub struct LogView {
     pub errors: Vec<ErrorRow>,
     /// The total number of errors, including any that are not listed.
     pub error_count: usize,
-    /// The locations of the first lines that belong to no event. A line that resembled an event also has the
-    /// reason why it was rejected.
+    /// The first few log lines that were not parsed as events, as `(location, reason)`. A reason is given
+    /// only if the line resembled an event.
     pub unread: Vec<(String, Option<String>)>,
     /// The total number of lines that belong to no event.
     pub unread_count: usize,
-    /// The first references to things that are missing from the log, as `(location, description)`.
+    /// The first few dangling references in the log, as `(location, description)`.
     pub gaps: Vec<(String, Option<String>)>,
     /// The total number of references to things that are missing from the log.
     pub gap_count: usize,

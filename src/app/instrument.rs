@@ -12,10 +12,12 @@ use lightcone_engine::sim::NodeCard;
 use crate::subject::Subject;
 use crate::{Model, Msg, NetworkMsg, Panel, ViewAs, titles};
 
-/// The maximum number of nodes for which instruments read the nodes' state cards.
+/// The maximum number of nodes in a run for the specialised views (instruments) to read node state. In larger
+/// runs they get none.
 const MAX_NODES: usize = 100;
 
-/// The default instrument for a program with a workload: the history of its clients' calls.
+/// A timeline of client calls. It is the default specialised view (instrument) for a program that has a
+/// client workload.
 static CALLS: InstrumentSpec = InstrumentSpec::of(InstrumentKind::History);
 
 /// A message that changes an instrument (a specialised state view) without affecting the run.
@@ -29,10 +31,11 @@ pub enum InstrumentMsg {
     Point(Option<Hit>),
 }
 
-/// The part of the page's state that concerns the displayed instrument.
+/// The UI state of the displayed instrument: a specialised view, such as of replicated logs or queues.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct InstrumentState {
-    /// The selected instrument, with the name of the scene or other subject that it was selected for.
+    /// The selected specialised view (instrument), with the name of the scene or log that was open at the
+    /// time. The selection applies only while that name matches.
     chosen: Option<(InstrumentSpec, String)>,
     /// Whether the learner explicitly chose to see only the space-time diagram.
     has_chosen_lanes: bool,
@@ -54,7 +57,8 @@ pub fn shows_fields(model: &Model) -> bool {
     matches!(model.page.instrument.pointed, Some(Hit::Message(..)))
 }
 
-/// Returns whether the free-play cluster is open and displayed in the cluster view.
+/// Returns whether the user is experimenting freely with a cluster, and has selected the view that draws its
+/// servers as discs.
 pub(crate) fn shows_free_cluster(model: &Model) -> bool {
     model.guide().is_cluster() && model.instrument().is_some_and(|spec| spec.kind == InstrumentKind::Cluster)
 }
@@ -72,8 +76,9 @@ impl Model {
         (!is_covered && self.can_show_instruments()).then_some(spec)
     }
 
-    /// Returns the instruments that the user can select. A lesson step offers its own, the free-play cluster
-    /// adds the scene's, and the Lab offers all that suit the run.
+    /// Returns the specialised views (instruments) that the user can select. A lesson step offers only its
+    /// own view. The cluster playground also offers those that its scene declares. The Lab screen offers
+    /// every view that suits the run.
     #[doc(hidden)]
     pub fn offered_instruments(&self) -> Vec<InstrumentSpec> {
         if !self.can_show_instruments() {
@@ -108,8 +113,9 @@ impl Model {
         self.page.instrument = InstrumentState { chosen, ..InstrumentState::default() };
     }
 
-    /// Shows the queue instrument when the bandwidth fault is enabled in the Lab with its tools open. The
-    /// next fault switch returns to the space-time diagram, where that fault's effect is visible.
+    /// Picks a suitable view after the user toggles `fault` on the Lab screen. `is_held` means that the fault
+    /// is now off. Enabling the bandwidth fault shows the queue view, if the Tools panel is open. The next
+    /// toggle returns to the space-time diagram, where its effect is visible.
     pub(crate) fn follow_switch(&mut self, fault: &str, is_held: bool) {
         if self.is_guided() {
             return;
@@ -142,14 +148,15 @@ impl Model {
         }
     }
 
-    /// Returns the nodes' state cards at the displayed time, with every row that their programs declare.
+    /// Returns each node's state panel (card) at the displayed time, with all the fields that the node's
+    /// program declares.
     pub(crate) fn declared_cards(&self) -> Vec<NodeCard> {
         let engine = Subject::of(self).engine().filter(|_| self.trace().nodes() <= MAX_NODES);
         engine.map(|engine| engine.cards(self.shown_now())).unwrap_or_default()
     }
 
-    /// Returns the value and range of the dial `name`, for use by a drag handle. In a lesson step, only the
-    /// step's `controls` are movable, so that a handle cannot bypass its restrictions.
+    /// Returns the value and range of the parameter `name`, for drawing its drag handle. During a lesson
+    /// step, the handle can move only if the step lists the parameter in its `controls`.
     pub(crate) fn dial_state(&self, name: &str) -> Option<DialState> {
         let spec = self.spec();
         let (owner, dial) = spec.find_dial(name).ok().filter(|_| Subject::of(self).can_run())?;

@@ -16,7 +16,7 @@ const FIX: &str = "cure=";
 /// The number of unchanged lines that a diff shows on each side of a change.
 const CONTEXT: usize = 2;
 
-/// A learner's fix for a puzzle, which the grader has checked by searching.
+/// A learner's fix for a puzzle's buggy program. The grader has checked it by searching for a counterexample.
 #[derive(Clone, Debug)]
 pub(super) struct GradedCure {
     /// The task's address, as `LESSON/STEP`.
@@ -34,7 +34,8 @@ pub(super) struct Written {
     diff: Vec<String>,
 }
 
-/// Returns the evidence string for choosing the offered fix with index `fix`.
+/// Returns the completion record for choosing the puzzle's predefined fix with index `fix`. For example,
+/// index 0 gives `run cure=1`.
 pub(crate) fn of_slots(fix: usize) -> String {
     format!("{RUN} {FIX}{}", fix + 1)
 }
@@ -44,14 +45,16 @@ pub fn of_text(text: &str) -> String {
     format!("{RUN} {}", evidence::of_text(text))
 }
 
-/// Returns the index of the fix recorded in `evidence`, if it can be assembled from the puzzle's choices.
+/// Parses a completion record of the form `run cure=N`, and returns the index of the chosen fix. Returns
+/// `None` unless the learner could have built that fix from the options that the puzzle offers.
 pub(crate) fn assembled(spec: &PuzzleSpec, evidence: &str) -> Option<usize> {
     let fix =
         evidence.strip_prefix(RUN)?.trim_start().strip_prefix(FIX)?.parse::<usize>().ok()?.checked_sub(1)?;
     (!spec.fixes.get(fix)?.choice.is_empty()).then_some(fix)
 }
 
-/// Returns the source of the fix recorded in `evidence`, if the evidence has the kind that the step requires.
+/// Returns the source code of the puzzle fix recorded in `evidence`. A lesson step asks for either a chosen
+/// fix or a written one. Returns `None` if the record is not of the kind asked for.
 pub(crate) fn program(spec: &PuzzleSpec, evidence: &str) -> Option<String> {
     match spec.round? {
         StepRound::Break | StepRound::Patch => None,

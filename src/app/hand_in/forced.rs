@@ -3,21 +3,23 @@
 
 use crate::Progress;
 
-/// The ID of the lesson with the question whose correct answer old releases did not offer.
+/// The ID of the lesson with a faulty question. Up to release 0.4, its choices did not include the correct
+/// answer.
 pub const LESSON: &str = "crossed-letters";
 
-/// The step ID of the question whose correct answer old releases did not offer.
+/// The step ID of a faulty question. Up to release 0.4, its choices did not include the correct answer.
 pub const STEP: &str = "which-first";
 
-/// The affected step's number, which identified it before steps had IDs.
+/// The faulty question's step number. Old progress records use this number, because steps had no IDs then.
 const NUMBER: &str = "1";
 
-/// The evidence strings of the answers that old releases offered. The oldest release stored no evidence.
+/// The stored forms of the wrong answers that old releases offered for the faulty question. The empty string
+/// covers the oldest release, which did not store answers.
 const OFFERED: [&str; 3] = ["answer 1", "answer 2", ""];
 const RIGHT: &str = "answer 3";
 
-/// Returns the index of the affected step, if the learner gave one of the wrong answers that old releases
-/// offered.
+/// Returns the step index of the faulty question, if the learner answered it in an old release that offered
+/// only wrong answers.
 pub(super) fn step_index(progress: &Progress) -> Option<usize> {
     progress.records(LESSON).iter().position(|step| {
         [STEP, NUMBER].contains(&step.id.as_str())
@@ -27,8 +29,8 @@ pub(super) fn step_index(progress: &Progress) -> Option<usize> {
     })
 }
 
-/// Marks the forced wrong answer as correct in work from an old release. Returns whether the evidence
-/// changed. The recorded first answer is left as it is.
+/// Gives the learner credit for the question that offered only wrong answers in old releases. Returns whether
+/// the stored answer changed. The separate record of the first attempt is left as it is.
 pub fn credit(progress: &mut Progress) -> bool {
     let Some(place) = step_index(progress) else { return false };
     progress.done(LESSON, place, Some(true));

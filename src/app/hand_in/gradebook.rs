@@ -143,8 +143,9 @@ impl Gradebook {
         });
     }
 
-    /// Grades a lesson using externally computed verdicts on fixes. `passes` takes a step's index and a fixed
-    /// program, and returns whether it passes the search, or `None` if there is no verdict.
+    /// Grades a lesson, leaving it to the caller to check the programs that learners corrected.
+    /// `passes(step index, source)` returns whether a program passes the counterexample search, or `None` if
+    /// there is no verdict.
     #[doc(hidden)]
     pub fn grade_lesson_with(&mut self, lesson: &StagedLesson, passes: &dyn Fn(usize, &str) -> Option<bool>) {
         self.lessons.push(lesson.id);
@@ -206,7 +207,8 @@ impl Gradebook {
         self.note_titles(lesson);
     }
 
-    /// Returns the programs that grading `lesson` will run, which are the learners' fixes for its goals.
+    /// Returns the source of every program that grading `lesson` will run. These are the learners' corrected
+    /// versions of the lesson's programs.
     pub fn mended_texts(&self, lesson: &StagedLesson) -> Vec<String> {
         let mut all = Vec::new();
         for (place, text) in self.mends(lesson) {

@@ -12,8 +12,9 @@ use crate::Progress;
 impl HandIn {
     /// Compresses the hand-in into at most `limit` characters. Ungraded work is never included.
     ///
-    /// To fit, it omits the editors' contents, then the longest runs (whose goals stay marked as solved), and
-    /// finally the first answers. Returns `None` if the results and answers alone are too long.
+    /// To make it fit, drops the editors' contents, then the longest recorded runs, and finally the record of
+    /// first attempts. A task whose run is dropped stays marked as solved. Returns `None` if the results and
+    /// answers alone are too long.
     pub fn pack(mut self, limit: usize) -> Option<String> {
         self.backup = Backup::default();
         loop {
@@ -34,7 +35,8 @@ impl HandIn {
         Self::read(&String::from_utf8(bytes).ok()?).ok()
     }
 
-    /// Restores what [`HandIn::pack`] omitted from the browser's copy of the same attempt. No results change.
+    /// Fills in the data that [`HandIn::pack`] dropped to save space. Takes it from `browser`, the browser's
+    /// full copy of the same attempt. No results change.
     #[doc(hidden)]
     pub fn complete_from(&mut self, browser: &Self) {
         for lesson in browser.progress.lessons() {
@@ -63,8 +65,8 @@ impl HandIn {
         }
     }
 
-    /// Returns the lessons and exercises in which this hand-in has work that `record` lacks, or `None` if
-    /// there are none. Only lessons accepted by `is_wanted` are considered.
+    /// Compares this hand-in with `record`, and returns a copy with only the lessons and exercises that have
+    /// additional work. Returns `None` if there are none. Skips lessons that `is_wanted` rejects.
     #[doc(hidden)]
     pub fn beyond(&self, record: &Self, is_wanted: &dyn Fn(&str) -> bool) -> Option<Self> {
         let (mut merged, mut more) = (record.progress.clone(), Self::default());

@@ -77,13 +77,14 @@ impl Tasks {
         Some(Self::built_in(id)?.0)
     }
 
-    /// Returns whether this is the built-in lesson and its tasks differ from those of the earlier `edition`.
+    /// Returns whether these tasks replace those of the older lesson version `edition`. They do if they
+    /// differ from it and belong to the built-in lesson, not to a teacher's copy.
     pub(super) fn supersedes(&self, edition: Edition) -> bool {
         self.is_built_in && edition.fingerprint() != self.fingerprint
     }
 
-    /// Returns the learner's score in an earlier edition, if that edition still applies. The current edition
-    /// takes over once the learner has opened it and scores no worse in it.
+    /// Returns the learner's score in an older version of the lesson, if that score still counts. It stops
+    /// counting once the learner has opened the current version and scores at least as well there.
     pub fn earlier(&self, progress: &Progress, counts_solved: bool) -> Option<EarlierScore> {
         let has_point = |(id, right): &(&str, Option<usize>)| {
             let step = progress.record_of(self.lesson, id);
@@ -113,8 +114,9 @@ impl Tasks {
         self.tasks.len()
     }
 
-    /// Returns the tasks that have not earned a point. If `counts_solved` is true, as for a learning
-    /// platform's score, goals whose runs were too large to store count as earned.
+    /// Returns the tasks for which the learner has not earned a point. `counts_solved` also gives credit for
+    /// solutions whose runs were too large to store. It is set when computing the score for a learning
+    /// platform.
     pub fn missing(&self, progress: &mut Progress, counts_solved: bool) -> Vec<Missing> {
         progress.migrate(self.lesson, &self.ids);
         let (way, mut missing) = (progress.way(self.lesson), Vec::new());
@@ -145,13 +147,14 @@ impl EarlierScore {
     }
 }
 
-/// Returns whether revealing the solution would forfeit the point of a goal that has this evidence.
+/// Returns whether revealing a task's solution would cost the learner a point that can still be earned.
+/// `evidence` is the task's stored completion record.
 pub fn is_at_stake(evidence: &str) -> bool {
     !matches!(evidence::kind(evidence), RUN | SOLVED | ANSWER | SHOWN)
 }
 
-/// Returns whether `evidence` earns a task's point. `right` is the correct answer of a question, or `None`
-/// for a goal.
+/// Returns whether the completion record `evidence` earns a task's point. `right` is the index of the correct
+/// answer, or `None` if the task is not a multiple-choice question.
 fn earns(evidence: &str, right: Option<usize>, counts_solved: bool) -> bool {
     match (evidence::kind(evidence), right) {
         (ANSWER, Some(_)) => evidence::choice(evidence) == right,

@@ -31,8 +31,9 @@ fn checksum(text: &str) -> u32 {
 }
 
 impl Learner {
-    /// Returns the learner hashes derived from a student number and from a name. New problems use the first,
-    /// but work under either counts. Case, punctuation and the order of a name's words are ignored.
+    /// Returns the hashes that identify a learner: first that of the student number, then that of the name.
+    /// New problems are generated from the first hash, but solutions for either count. Case, punctuation and
+    /// the order of a name's words are ignored.
     pub fn all(name: &str, number: &str) -> Vec<Self> {
         let (name, number) = (name.to_lowercase(), number.to_lowercase());
         let is_separator = |sign: char| !sign.is_alphanumeric();
@@ -42,8 +43,9 @@ impl Learner {
         by_number.into_iter().chain(words.map(checksum).reduce(u32::wrapping_add)).map(Self).collect()
     }
 
-    /// Returns the learner hashes whose work counts for `identity`: those of [`Learner::all`], plus those of
-    /// a different spelling recorded in `evidence`.
+    /// Returns all hashes under which solved problems count for the learner `identity`. These include
+    /// [`Learner::all`]. If the stored solution `evidence` spells the same name or number differently, that
+    /// spelling's hashes count too.
     pub(crate) fn counted(identity: &Identity, evidence: &str) -> Vec<Self> {
         let mut all = Self::all(&identity.name, &identity.number);
         if let Some(dealt) = dealt_to(evidence) {
@@ -89,7 +91,8 @@ pub fn pose(spec: &ProblemSpec, address: (&str, &str), learner: Learner) -> Resu
     }
 }
 
-/// Returns a problem similar to the personalised problem `own`, whose solution does not also solve `own`.
+/// Generates another problem like the learner's personalised problem `own`. The new problem's solution does
+/// not solve `own`, so it is safe to reveal.
 pub fn sibling(spec: &ProblemSpec, own: &Problem) -> Option<Problem> {
     let Origin::Personal(size) = spec.origin else { return None };
     // Try other sizes too, since a construction task may be implied by all the others of its size.
@@ -176,8 +179,8 @@ pub fn foreign(work: &HandIn) -> Vec<(&str, String)> {
     all
 }
 
-/// Returns the other identities under which a hand-in's problems were solved: those with a different name, or
-/// whose problems earn no point.
+/// Returns the other people in whose names this hand-in's personalised problems were solved. An identity is
+/// listed if its name differs from the hand-in's, or if its problems earn this learner no point.
 pub fn others(work: &HandIn) -> Vec<Identity> {
     let (own, mut all) = (Identity::of(work), Vec::new());
     for (lesson, step) in solved(&work.progress) {

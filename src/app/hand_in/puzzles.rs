@@ -19,8 +19,8 @@ pub(crate) fn moves(evidence: &str) -> Option<Vec<Move>> {
     Move::read(evidence.strip_prefix(RUN)?.trim_start().strip_prefix(MOVES)?)
 }
 
-/// Replays `moves` against the program that the learner had to break. They pass if all are legal and lead to
-/// a failure.
+/// Grades a puzzle solution by replaying its `moves` against the puzzle's program. The solution passes if
+/// every move is legal and the program fails as a result.
 pub(crate) fn replay(spec: &PuzzleSpec, moves: &[Move]) -> Outcome {
     let start = spec.board(spec.attacked());
     // The program has an error, or the interpreter is not loaded.
@@ -33,8 +33,9 @@ pub(crate) fn replay(spec: &PuzzleSpec, moves: &[Move]) -> Outcome {
     ))
 }
 
-/// Returns whether continuing `game` without faults leads to a failure that moves alone cannot reach. The
-/// puzzle screen also counts that as breaking a patch.
+/// Returns whether the program fails when the puzzle state `game` runs on without further faults. Only
+/// failures that the player's moves cannot reach directly count. The puzzle screen likewise accepts these as
+/// defeating a patched program.
 fn fails_later(start: &Board, game: &Board) -> bool {
     let run = Solver::new(start).ok().and_then(|solver| solver.continuation(game));
     run.is_some_and(|run| {
@@ -42,7 +43,8 @@ fn fails_later(start: &Board, game: &Board) -> bool {
     })
 }
 
-/// Grades a hand-in's evidence for a puzzle. `holds` supplies the verdict on a fix.
+/// Grades the puzzle solution recorded in `evidence`. If the solution is a corrected program, `holds` decides
+/// whether it works.
 pub(super) fn check(spec: &PuzzleSpec, evidence: &str, holds: evidence::Passes<'_>) -> Outcome {
     match evidence::kind(evidence) {
         RUN if spec.asks_for_fix() => {

@@ -16,8 +16,8 @@ const MIN_MARKS: usize = 5;
 /// The maximum number of other learners named in one note.
 const MAX_NAMED: usize = 3;
 
-/// A pseudo task ID, used to detect hand-ins with the same personalised problems. This happens if they share
-/// a name or student number.
+/// A placeholder task ID for reporting two hand-ins that were given the same personalised problems. This
+/// happens if they share a name or student number.
 const PROBLEMS: &str = "#";
 
 impl Gradebook {
@@ -86,9 +86,9 @@ impl Row {
         }
     }
 
-    /// Returns the `(task, content)` pairs used to detect identical work: each written puzzle fix, each
-    /// passing program, and the whole hand-in under an empty task. Fixes within lessons are too short to
-    /// compare.
+    /// Returns the `(task ID, content)` pairs that are compared to detect identical work. There is one for
+    /// each puzzle fix written as code, and one for each passing program. The whole hand-in appears under an
+    /// empty ID. The small program corrections in lessons are too short to compare.
     fn contents(&self) -> Vec<(String, String)> {
         let (Ok(work), mut all) = (&self.hand_in, Vec::new()) else { return Vec::new() };
         for passed in self.submissions.iter().filter(|submission| submission.outcome == Outcome::Passed) {

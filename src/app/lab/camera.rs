@@ -19,8 +19,9 @@ fn is_long_run(model: &Model) -> bool {
     !model.is_guided() && Subject::of(model).scene().is_some_and(|scene| scene.id == "clock-sync")
 }
 
-/// Returns the time range of the latest gossip round. The previous round is included until the latest has
-/// enough receives.
+/// Returns the time range to display, which covers the latest gossip round. The previous round stays in view
+/// until enough of the new round's messages have arrived. Returns `None` if the view is not following gossip
+/// rounds.
 pub(crate) fn frame(model: &Model) -> Option<(TrueTime, TrueTime)> {
     let is_framed = is_long_run(model)
         && model.view.axis == Axis::TrueTime
@@ -36,7 +37,8 @@ pub(crate) fn frame(model: &Model) -> Option<(TrueTime, TrueTime)> {
     Some((start(first), start(round(last) + 1)))
 }
 
-/// Returns the elapsed part of the framed time range, which is scaled to fill the diagram's width.
+/// Returns the time window that fills the diagram's width: from the start of the displayed gossip rounds to
+/// the current time.
 pub(crate) fn window(model: &Model) -> Option<Window> {
     frame(model).map(|(from, _)| Window::new(from.0 as f64, model.shown_now().max(from + LEAD).0 as f64))
 }
@@ -54,7 +56,8 @@ pub(crate) fn narrow(model: &Model, view: &mut View) {
     }
 }
 
-/// Hides the vectors on cards and messages unless *Tools* is open, leaving only the event timestamps.
+/// Hides the vector clocks in node state panels and message labels, unless the *Tools* panel is open. Event
+/// timestamps stay visible.
 pub(crate) fn simplify(model: &Model, staging: &mut Staging<'_>) {
     if is_plain(model) {
         staging.has_plain_chips = true;

@@ -56,8 +56,9 @@ pub(crate) fn tapped(model: &Model) -> Option<Caption> {
         .filter(|_| model.view.selection == event.map_or(Selection::Nothing, Selection::Event))
 }
 
-/// Returns the claim verdicts that captions may mention. There are none in a lesson, which has its own
-/// captions, or in a node's view, since a node cannot know them.
+/// Returns the results of the run's correctness checks (claims) that captions may mention. Empty in a lesson,
+/// which has its own captions. Also empty from a single node's perspective, since a node cannot know these
+/// results.
 fn visible_findings(model: &Model) -> &[Finding] {
     let is_told = !model.is_guided() && model.view.view_as == ViewAs::Outside && Subject::of(model).can_run();
     if is_told { findings(model) } else { &[] }
@@ -71,8 +72,8 @@ fn failure(text: String) -> Caption {
     Caption { text, is_failure: true }
 }
 
-/// Rewinds to the turn at which claim `id` became violated, and selects the offending event. That event may
-/// be much earlier, such as an order whose goods never arrive.
+/// Rewinds to the point at which the correctness claim `id` first failed, and selects the offending event.
+/// The event may lie much earlier than that point, as with a purchase whose goods never arrive.
 pub fn show_breach(model: &mut Model, id: &'static str) {
     let verdict = |model: &Model| {
         model.findings().iter().find(|finding| finding.claim.id == id).map(|finding| finding.verdict)

@@ -12,8 +12,9 @@ use crate::screen::{self, Caption};
 use crate::subject::Subject;
 use crate::{Model, Pace, Phase, Selection, ViewAs};
 
-/// The maximum number of turns replayed immediately when the Lab opens from another screen. Long links
-/// normally open incrementally, but the selected shop order is needed at once.
+/// The maximum number of simulation turns replayed immediately when the user switches to the Lab screen. Long
+/// runs are normally replayed in slices, but a purchase selected in the shop simulation must be available at
+/// once.
 const MAX_TURNS: u32 = 20_000;
 
 /// The run and view that were on screen when the user switched to the Lab.
@@ -25,10 +26,11 @@ pub(crate) struct Continued {
 }
 
 enum Origin {
-    /// A lesson step, identified by its lesson ID and index. `drawn` is the subset of the `chosen` lanes that
-    /// its diagram showed.
+    /// The user came from a lesson step, given as `(lesson ID, step index)`. `chosen` lists the nodes
+    /// selected for display, and `drawn` those of them that the step's diagram showed.
     Step { step: (&'static str, usize), chosen: Vec<NodeId>, drawn: Vec<NodeId> },
-    /// The order that was selected in the shop playground, with the sentence that explains it.
+    /// The user came from the shop simulation. Holds the selected customer order and a sentence that explains
+    /// its outcome.
     Order(Box<Order>, String),
 }
 
@@ -48,8 +50,8 @@ pub(crate) fn leave_step(model: &mut Model) {
     });
 }
 
-/// Adopts the view of another screen whose link has just been opened. A link from the shop identifies its
-/// order by selecting one of the order's messages.
+/// Makes the Lab screen continue the view of the screen whose link was just opened. A link from the shop
+/// simulation selects a message, which identifies the customer order to highlight.
 pub fn take_over(model: &mut Model) {
     if matches!(model.pace, Pace::Towards(_)) {
         model.tick(Duration::ZERO, MAX_TURNS);
@@ -76,8 +78,8 @@ fn of_order(model: &Model) -> Option<Continued> {
     })
 }
 
-/// Returns the current run for use outside the lesson. A lesson's program gets the step's node card settings
-/// written into its source.
+/// Returns the current run, prepared for use outside the lesson. If the lesson step customises the nodes'
+/// state panels, those settings (the cast) are written into the program's source.
 pub fn with_cast(model: &Model) -> RunSpec {
     let (run, cards) = (model.spec(), cast::of_step(model));
     let text =
@@ -103,12 +105,14 @@ fn current(model: &Model) -> Option<&Continued> {
     })
 }
 
-/// Returns the time range inherited from the previous screen, while that view still applies.
+/// Returns the time range that was visible before the user switched to the Lab screen. Returns `None` once
+/// the Lab no longer shows that view.
 pub(crate) fn frame(model: &Model) -> Option<(TrueTime, TrueTime)> {
     current(model)?.frame
 }
 
-/// Returns the lanes inherited from a lesson step, while the Lab still shows that step's view.
+/// Returns the nodes that the lesson step displayed before the user switched to the Lab screen. Returns
+/// `None` unless the Lab still shows that view.
 pub(crate) fn lanes(model: &Model) -> Option<&[NodeId]> {
     match &current(model)?.origin {
         Origin::Step { drawn, .. } => Some(drawn),
@@ -116,12 +120,14 @@ pub(crate) fn lanes(model: &Model) -> Option<&[NodeId]> {
     }
 }
 
-/// Returns whether the diagram is a lesson step's, either in the lesson itself or inherited by the Lab.
+/// Returns whether a lesson step's diagram is on screen, either in the lesson or carried over to the Lab
+/// screen.
 pub(crate) fn pictures_step(model: &Model) -> bool {
     model.guide().is_shown || lanes(model).is_some()
 }
 
-/// Returns the names of the nodes, card rows and other parts that the lesson step's diagram hides.
+/// Returns the names of the elements that the lesson step hides from its diagram, such as nodes and fields of
+/// their state panels.
 pub(crate) fn absent(model: &Model) -> &[String] {
     model.guide().staging().filter(|_| pictures_step(model)).map_or(&[], |staging| &staging.absent)
 }
@@ -134,8 +140,8 @@ pub(crate) fn is_as_left(model: &Model) -> bool {
         && model.view.selection == Selection::Nothing
 }
 
-/// Returns whether the Lab keeps showing the lesson step's caption. It does not for a step that compares two
-/// runs, since the Lab shows only one.
+/// Returns whether a lesson step's caption stays visible after the user switches to the Lab screen. A caption
+/// that compares two runs is dropped, since the Lab shows only one run.
 pub(crate) fn keeps_caption(model: &Model) -> bool {
     let guide = model.guide();
     is_as_left(model)
@@ -152,15 +158,16 @@ fn order(model: &Model) -> Option<(&Order, &str)> {
     }
 }
 
-/// Returns the caption that explains the order inherited from the shop playground.
+/// Returns a caption that explains a customer order, if the user opened that order from the shop simulation.
 pub(crate) fn caption(model: &Model) -> Option<Caption> {
     let (order, sentence) = order(model)?;
     let is_failure = matches!(order.outcome, Outcome::Unserved | Outcome::NoGoods | Outcome::PaidTwice);
     Some(Caption { text: sentence.to_owned(), is_failure })
 }
 
-/// Returns the failure events of the order inherited from the shop. The claims cannot supply them, because
-/// each marks only the first order that violates it.
+/// Returns the events at which a customer order went wrong, if the user opened that order from the shop
+/// simulation. The scene's correctness checks cannot supply these, because each reports only the first
+/// failing order.
 pub(crate) fn harms(model: &Model) -> Option<Vec<Broken>> {
     let harms = order(model)?.0.marks.iter().filter(|mark| mark.kind.is_harm());
     let broken = |mark: &shop::Mark| Broken {
@@ -173,7 +180,8 @@ pub(crate) fn harms(model: &Model) -> Option<Vec<Broken>> {
     Some(harms.map(broken).collect())
 }
 
-/// Returns a highlight with labels for the messages and notable events of the order inherited from the shop.
+/// Returns a highlight of a customer order's messages and notable events, with labels. Returns `None` unless
+/// the user opened that order from the shop simulation.
 pub(crate) fn spotlight(model: &Model) -> Option<Spotlight> {
     let (order, _) = order(model)?;
     let marked = Vec::from_iter(order.marks.iter().map(|mark| mark.event));

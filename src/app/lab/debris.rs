@@ -34,7 +34,8 @@ use crate::{Model, Msg, Pace, Panel, Selection};
 /// The browser storage key for the list of faults that the learner has overcome.
 pub const TICKS: &str = "rescues";
 
-/// The ID of the attacker fault, the only one that does not stop the debris warning.
+/// The ID of the fault that adds an attacker, named after the assumption that the network is secure. It is
+/// the only fault that lets the satellites' debris warning through.
 const SECURE: &str = "secure";
 const STAMPS: &str = "stamps";
 
@@ -42,12 +43,14 @@ const STAMPS: &str = "stamps";
 #[derive(Default)]
 pub(crate) struct State {
     study: RefCell<Option<Arc<AnalysedRun>>>,
-    /// The IDs of the faults that the learner has overcome.
+    /// The IDs of the network faults whose tasks the learner has solved. Each is shown with a check mark
+    /// (tick).
     ticks: Vec<&'static str>,
     /// The learner's most recent action, and the run that it applies to.
     last: Option<(LastAction, Arc<AnalysedRun>)>,
     gesture: gesture::Gesture,
-    /// The learner's own settings, saved while a counterexample from the clock test is displayed.
+    /// The learner's settings, saved for restoring later. They are set aside while the screen shows a test
+    /// run in which a clock failed.
     own: Settings,
 }
 
@@ -178,8 +181,8 @@ fn set(model: &mut Model, settings: Settings) {
     }
 }
 
-/// Returns the learner's settings, to which changes apply. While a clock test counterexample is displayed,
-/// these are the saved ones.
+/// Returns the settings that the learner's changes should modify. These are normally the current run's. While
+/// a failing clock test run is displayed, they are the settings saved beforehand.
 fn own_settings(model: &Model) -> Settings {
     let spec = model.session.spec();
     if is_harness_run(spec) { &model.debris.own } else { spec.settings() }.clone()
@@ -208,7 +211,8 @@ fn flip(model: &mut Model, before: &AnalysedRun, fault: &str, is_held: bool) {
     }
 }
 
-/// Adds a message to the run. If this saves Draco, the active fault may be marked as overcome.
+/// Adds the learner's extra message to the run. If it saves the satellite Draco from the debris, the active
+/// fault's task may be marked as solved.
 pub fn add(model: &mut Model, added: AddedMessage) {
     let Some(before) = study(model) else { return };
     set_plan(model, &before.run.plan_with(added));
@@ -227,8 +231,8 @@ pub fn has_partition(model: &Model) -> bool {
     study(model).is_some_and(|it| it.run.plan.partition.is_some())
 }
 
-/// Selects an event, or clears the selection. Selecting the first incorrect vector timestamp completes the
-/// attacker task.
+/// Selects an event, or clears the selection. If the task is to find the timestamp that an attacker altered,
+/// selecting the first event with a wrong vector solves it.
 pub fn select(model: &mut Model, event: Option<EventId>) {
     (model.view.selection, model.view.second) = (event.map_or(Selection::Nothing, Selection::Event), None);
     if study(model).is_some_and(|it| asks_for_forgery(model, &it.run) && it.run.first_wrong_vector() == event)
@@ -246,15 +250,16 @@ fn selected(model: &Model) -> Option<EventId> {
     }
 }
 
-/// Returns the selected event, if it is the learner's guess in the attacker task. A guess is circled, without
-/// changing the causal cone or the A and B labels.
+/// Returns the selected event, if it is the learner's guess at which timestamp an attacker altered. Unlike an
+/// ordinary selection, a guess is only circled. It changes neither the causal highlighting nor the compared
+/// events A and B.
 fn guess(model: &Model, run: &Run) -> Option<EventId> {
     let is_found =
         last_action(model) == Some(LastAction::FoundForgery) && selected(model) == run.first_wrong_vector();
     selected(model).filter(|_| is_found || asks_for_forgery(model, run))
 }
 
-/// Returns the two events, A and B, that the side card compares.
+/// Returns the two events that the side panel compares, where they are labelled A and B.
 fn pair(model: &Model, run: &Run) -> (EventId, EventId) {
     let first = model.view.second.filter(|it| it.index() < run.events.len()).unwrap_or(run.sighting);
     let other = if first == run.meeting { run.sighting } else { run.meeting };
@@ -284,8 +289,8 @@ pub fn choose_clock(model: &mut Model, clock: Option<Clock>) {
     clock.map_or(SCENE.clock, Clock::id).clone_into(&mut model.view.clock);
 }
 
-/// Shows the first test run that violates a property of `clock`, advanced to the violating pair of events,
-/// and marks that pair.
+/// Opens the first test run in which `clock` violates one of its properties. Advances to the two events that
+/// show the violation, and selects them.
 pub fn open_counterexample(model: &mut Model, clock: Clock, breaches: Breaches, has_attacker: bool) {
     model.debris.own = own_settings(model);
     load(model, &harness::spec(breaches.seed, has_attacker));
@@ -299,14 +304,14 @@ pub fn has_attacker(model: &Model) -> bool {
     study(model).is_some_and(|it| it.run.faults().contains(&SECURE))
 }
 
-/// Returns the first fault that the learner has not overcome. The attacker comes last, because that task
-/// requires understanding clocks.
+/// Returns the ID of the next network fault whose task is unsolved. The attacker fault comes last, because
+/// its task requires understanding clocks.
 fn next_fault(model: &Model) -> Option<&'static str> {
     fallacies().filter(|it| *it != SECURE).chain([SECURE]).find(|it| !model.debris.ticks.contains(it))
 }
 
-/// Handles a click on the caption's button. Except for `OwnRun`, every target loads a run with at most one
-/// fault and no added messages or partition.
+/// Handles a click on the button in the diagram's caption. `OwnRun` restores the learner's run. Every other
+/// target loads a fresh run with at most one fault, and without added messages or a partition.
 pub fn follow_caption_button(model: &mut Model, to: CaptionTarget) {
     let (fault, clock) = match to {
         CaptionTarget::OwnRun => return set(model, own_settings(model)),

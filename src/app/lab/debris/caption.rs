@@ -33,7 +33,7 @@ pub struct Caption {
 /// The destination of the button in the debris scene's caption.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CaptionTarget {
-    /// Goes to the first fault that the learner has not overcome.
+    /// Opens the next network fault whose task the learner has not solved.
     NextFault,
     /// Goes to a slide of the tour that compares the three kinds of clock.
     Inquiry(Inquiry),
@@ -180,8 +180,9 @@ fn wrong_guess(run: &Run, event: EventId) -> String {
     }
 }
 
-/// Returns the instruction for finding the altered timestamp. With added messages, the flipped bit may raise
-/// an entry instead of lowering it, so the learner must apply the full vector clock rule.
+/// Returns the instruction for finding the vector timestamp in which an attacker flipped a bit. Normally the
+/// learner can just look for an entry that decreased. If messages were added, the entry may have increased
+/// instead, so the full vector clock rule is needed.
 fn forgery_task(model: &Model, run: &Run) -> &'static str {
     match run.first_wrong_vector().and_then(|event| sentences::altered_entry(run, run.flight_of(event)?)) {
         _ if clock(model) != Some(Clock::Vector) => say!("debris.task-vector"),
@@ -190,8 +191,8 @@ fn forgery_task(model: &Model, run: &Run) -> &'static str {
     }
 }
 
-/// Explains why the learner's latest message failed to save Draco. Returns `None` if that message did its
-/// job, so that the caption names the next failing hop instead.
+/// Explains why the message that the learner last added did not save the satellite Draco from the debris.
+/// Returns `None` if that message passed the warning on. The caption then names the next hop that failed.
 fn miss(run: &Run) -> Option<String> {
     let added = run.plan.messages.last().filter(|_| !run.is_saved())?;
     let why = match run.newest() {
@@ -201,7 +202,8 @@ fn miss(run: &Run) -> Option<String> {
     Some(sentences::joined(&[say!("debris.hit"), &why]))
 }
 
-/// Returns a note that the learner's latest message advanced the warning, if Draco is nevertheless hit.
+/// Returns feedback for a partial success: the learner's latest message passed the warning on, but the debris
+/// still hits the satellite Draco. Returns `None` in any other case.
 fn progress(run: &Run) -> Option<String> {
     let flight = run.newest().filter(|it| !run.is_saved() && run.miss(it).is_none())?;
     Some(say!(
