@@ -325,8 +325,9 @@ fn served_at_once(run: &Evidence<'_>) -> Option<u32> {
     u32::try_from((served * 100).checked_div(asked)?).ok()
 }
 
-/// Returns the cumulative percentage of requests served at the first attempt, with one point per second until
-/// the rollout. Each point is placed at the start of its second and counts requests up to the end of it.
+/// Returns the running percentage of requests that needed no retry, as `(time in nanoseconds, percentage)`
+/// points. There is one point per second, up to the time `ROLLOUT`. The point at time `t` covers all requests
+/// sent before `t + 1 s`.
 fn served_at_once_so_far(trace: &Trace) -> Vec<(u64, u64)> {
     let is_settled = |end: Duration| end <= ROLLOUT && end + TIMEOUT <= trace.now().since_epoch();
     let point = |second| {

@@ -193,7 +193,8 @@ fn count_wall_clock_inversions(run: &Evidence<'_>) -> Option<u32> {
     u32::try_from(all.iter().filter(is_wrong).count()).ok()
 }
 
-/// Returns the earliest observation that, paired with an earlier one in either order, fails `is_right`.
+/// Tests `is_right` on every ordered pair of the events that the satellites observed. Returns the first event
+/// that completes a failing pair, if any.
 fn first_violation(run: &Evidence<'_>, is_right: fn(&Pair<'_>) -> bool) -> Option<EventId> {
     let all = observations(run);
     let pairs = all.iter().flat_map(|second| all.iter().map(move |first| (first, second)));
@@ -202,8 +203,8 @@ fn first_violation(run: &Evidence<'_>, is_right: fn(&Pair<'_>) -> bool) -> Optio
     wrong.map(|(first, second)| first.event.max(second.event)).min()
 }
 
-/// Returns the first crash that came immediately after a receive, before the updated clocks could be written
-/// to disk.
+/// Returns the first crash that directly follows a receive event on the same node. Such a crash strikes
+/// before the node can save its updated logical clocks to disk.
 fn first_torn(run: &Evidence<'_>) -> Option<EventId> {
     let trace = run.trace();
     let is_torn = |&event: &EventId| {

@@ -56,8 +56,8 @@ const UNWRAP: &[Call] = &[Call::Unwrap(Kind::Charge)];
 const SERIES: &[Call] = &[Call::Try(Kind::Charge); 3];
 const RECEIPT: &[Call] = &[Call::Try(Kind::Charge), Call::Unwrap(Kind::Receipt)];
 
-/// The dial that selects the shop's sequence of remote calls. `None` uses the programs of the scene
-/// `fallacies`.
+/// The parameter (dial) that selects the code snippet that the shop runs, as a sequence of remote calls. With
+/// `None`, the nodes run the standard programs from the scene `fallacies`.
 const CODE: DialOf<Option<&[Call]>> = choices!(
     "code",
     say!("dial.code-review.code"),

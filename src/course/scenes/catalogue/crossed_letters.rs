@@ -184,8 +184,9 @@ static CLAIMS: [Claim; 8] = [
     },
 ];
 
-/// Returns the first event that has a cause for which `is_so(cause, effect)` is true. Each argument is a
-/// `(Lamport timestamp, node)` pair.
+/// Searches the pairs of events in which one (the cause) happened before the other (the effect). Returns the
+/// first effect for which `is_so(cause, effect)` is true. Each event is passed as
+/// `(Lamport timestamp, node)`.
 fn first_effect_matching(
     run: &Evidence<'_>,
     is_so: impl Fn((u64, NodeId), (u64, NodeId)) -> bool,

@@ -42,7 +42,8 @@ use crate::scenes::{Claim, Dials, Evidence, Question, Scene, Scope, Stage, Verdi
 /// pulling in the scene.
 pub const ID: &str = "debris";
 
-/// Delays below this threshold count as processing time, which the claim and the diagram ignore.
+/// The threshold below which a delay counts as ordinary processing time. Such delays are not shown in the
+/// diagram, and do not make the debris warning count as late.
 pub const NEGLIGIBLE: Duration = Duration::millis(50);
 
 const MS: i64 = 1_000_000;
@@ -155,7 +156,8 @@ fn stage(dials: Dials<'_>) -> Stage {
     }
 }
 
-/// The scene's claims: `warned`, followed by one for each clock property in `LAWS`, in the same order.
+/// The properties (claims) checked on each run. The first is that the debris warning arrives in time. The
+/// rest are the clock properties in `LAWS`, in the same order.
 static CLAIMS: [Claim; 7] = [
     Claim { id: "warned", says: say!("claim.debris.warned"), scope: Scope::ThisRun, check: warned },
     law::<0>("wall", say!("claim.debris.wall")),
@@ -166,8 +168,9 @@ static CLAIMS: [Claim; 7] = [
     law::<5>("vector-converse", say!("claim.debris.vector-converse")),
 ];
 
-/// Checks that Draco dodges the debris in time. A paused or busy node handles the encounter late, so the
-/// event's true time is checked too.
+/// Checks that the satellite Draco dodges the debris before the impact. Its `has_dodged` flag is not enough,
+/// because a paused or busy node may handle the impact event late. That event's time is therefore checked
+/// too.
 fn warned(run: &Evidence<'_>) -> Verdict {
     let trace = run.trace();
     let Some(meeting) = trace.events().find(|&event| trace.label_word(event) == MEETS) else {

@@ -115,7 +115,8 @@ fn stage(dials: Dials<'_>) -> Stage {
     staged(dials.get(READS), dials.get(SLOW))
 }
 
-/// Builds the scene with lease-based reads, and with M1's clock slow by `slow` parts per million.
+/// Builds a variant of the scene in which the leader serves reads under a lease. The clock of the initial
+/// leader, M1, runs slow by `slow` parts per million.
 pub(in crate::scenes) fn leased(slow: i64) -> Stage {
     staged(Reads::Leased(LEASE), slow)
 }
@@ -220,7 +221,8 @@ static CLAIMS: [Claim; 4] = [
     },
 ];
 
-/// Returns `Broken` at `offender`, unless there is none or a forged message was received by then.
+/// Converts an optional violating event, `offender`, into a verdict. The violation is ignored if a node had
+/// received a forged message by then.
 fn unforged(run: &Evidence<'_>, offender: Option<EventId>) -> Verdict {
     Verdict::unless(offender.filter(|&event| run.first_forged().is_none_or(|forged| forged > event)))
 }

@@ -121,8 +121,8 @@ const WATCH: DialOf<bool> = choices!(
     "one-way",
 );
 
-/// The dial that sets whether the power switch accepts only the first request. No server sends two requests,
-/// so accepting one from each is the same as accepting all.
+/// The parameter (dial) that selects which power-off requests the remote power switch obeys: only the first
+/// (`true`) or all (`false`). The choice `one-each` is also `false`, because no server sends two requests.
 const OBEYS: DialOf<bool> = choices!(
     "obeys",
     say!("dial.failover.obeys"),

@@ -266,8 +266,8 @@ fn delivery_event(run: &Evidence<'_>, nth: u32) -> Option<EventId> {
     trace.events().find(is_it)
 }
 
-/// Counts the duplicate deliveries that used the low-bandwidth link ahead of the first queued item that Ann
-/// is still waiting for.
+/// Counts the duplicate downloads that are delaying the customer, Ann. Finds the first download that she
+/// still needs and that is queued on the low-bandwidth link, and counts the duplicates sent before it.
 fn copies_ahead(run: &Evidence<'_>) -> Option<u32> {
     let (trace, mut delivered, mut copies) = (run.trace(), BTreeSet::new(), 0);
     for message in trace.message_ids().filter(|it| (trace.sender(*it), trace.receiver(*it)) == (SHOP, ANN)) {

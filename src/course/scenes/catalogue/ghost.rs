@@ -159,7 +159,8 @@ const CLOCK: DialOf<Clock> = choices!(
     "monotonic",
 );
 
-/// The dial that extends fencing tokens from writes to reads as well.
+/// The parameter (dial) that selects when fencing tokens apply: on writes only (`false`), or on both reads
+/// and writes (`true`).
 const FENCE: DialOf<bool> = choices!(
     "fence",
     say!("dial.ghost.fence"),
@@ -199,8 +200,8 @@ const A: NodeId = NodeId(3);
 /// The one-way latency of each link, via a relay in high orbit.
 const LATENCY: Duration = Duration::millis(200);
 
-/// The value of the first correction. Corrections are powers of two, so the stored sum shows which ones it
-/// includes.
+/// The amount that the first lease holder adds to the shared record. Each update adds a different power of
+/// two, so the stored sum shows which updates survived.
 const FIRST: u64 = 1;
 const SECOND: u64 = 2;
 const THIRD: u64 = 4;
@@ -247,8 +248,9 @@ fn stage(dials: Dials<'_>) -> Stage {
     }
 }
 
-/// Builds the scene's script. The lock server grants the lease to G1 from 0.3 s to 10.3 s, and then to G2. G1
-/// starts its correction at 1 s and writes at 2.1 s; G2 does so ten seconds later.
+/// Builds the scene's schedule of commands and faults. Station G1 holds the lease from 0.3 s to 10.3 s, and
+/// then G2 gets it. G1 starts a read-modify-write of the shared record at 1 s, and writes at 2.1 s. G2 does
+/// the same ten seconds later.
 fn script(remedy: Remedy, trouble: Trouble, length: Duration) -> Script {
     let mut script = Script::default();
     script.order(Duration::millis(100), G1, BORROW, 0);
@@ -417,8 +419,8 @@ fn first_lower(trace: &Trace) -> Option<EventId> {
     writes(trace).find(is_lower).map(|write| write.at)
 }
 
-/// Returns the first write that erased an accepted correction, whether or not that correction's writer saw an
-/// acknowledgement.
+/// Returns the first write that causes a lost update, by erasing an update that the storage node had
+/// accepted. The erased update counts even if its writer never received an acknowledgement.
 fn first_lost(trace: &Trace) -> Option<EventId> {
     let mut before = 0;
     let takes_away = |write: &Write| {

@@ -66,7 +66,8 @@ const STORE: DialOf<Guarantee> = choices!(
     "linearizable",
 );
 
-/// The dial that selects Bob's action, as a time in milliseconds and a command name.
+/// The parameter (dial) that selects what the second guard, Bob, does and when, as
+/// `(time in milliseconds, command name)`.
 const BOB: DialOf<(u64, &str)> = choices!(
     "bob",
     say!("dial.guards.bob"),

@@ -93,7 +93,8 @@ const C: NodeId = NodeId(2);
 
 /// The one-way latency of each link.
 const LATENCY: Duration = Duration::millis(60);
-/// The interval between heartbeats, and between the monitor's probes. `REQUESTS` is the client's interval.
+/// The interval between the server's heartbeats, and between the monitor's health probes. The client uses the
+/// interval `REQUESTS` instead.
 const PERIOD: Duration = Duration::secs(1);
 const REQUESTS: Duration = Duration::millis(1_500);
 /// The timeout of the monitor and the client.
@@ -135,7 +136,8 @@ fn stage(dials: Dials<'_>) -> Stage {
     }
 }
 
-/// The label of the event at which the client gives up on the server. `SERVED` labels the recovery.
+/// The event label that the client records when it considers the server unresponsive. It records the label
+/// `SERVED` when the server responds again.
 const NO_ANSWER: &str = "no answer from {}";
 const SERVED: &str = "served by {}";
 
@@ -238,7 +240,8 @@ fn sent_while_stuck<'a>(
     trace.events().filter(is_it).filter(|event| is_while_stuck(run, *event))
 }
 
-/// Converts `is_so` to a verdict once the worker has been freed. Until then, returns `Undecided`.
+/// Returns `Undecided` until the time `FREED`, when the server's stuck worker recovers. From then on, returns
+/// `Holds` if `is_so` is true, and `Broken` otherwise.
 fn verdict_once_freed(run: &Evidence<'_>, is_so: bool) -> Verdict {
     match (run.trace().now() >= TrueTime::ZERO + FREED, is_so) {
         (false, _) => Verdict::Undecided,

@@ -85,8 +85,9 @@ const DOUBT: DialOf<Doubt> = choices!(
     "wait",
 );
 
-/// The point at which the coordinator crashes: before sending *prepare*, on receiving the last vote, or while
-/// deciding. `Deciding` holds the number of commands (such as sends) that it still executes.
+/// The point in two-phase commit at which the coordinator crashes: before sending *prepare*, on receiving the
+/// last vote, or while deciding. With `Deciding(n)`, it completes `n` operations, such as sends, before it
+/// crashes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Crash {
     Never,
@@ -129,8 +130,9 @@ const THIRD: DialOf<bool> = choices!(
     "yes"
 );
 
-/// The dial that selects what the participants run consensus on, with P1 and P3 proposing different values.
-/// `None` runs the commit protocol with the coordinator instead.
+/// The parameter (dial) that replaces two-phase commit with consensus. The value is the subject to agree on,
+/// such as a lock or a leader; participants P1 and P3 make conflicting proposals. With `None`, the
+/// coordinator runs the commit protocol as usual.
 const MATTER: DialOf<Option<Matter>> = choices!(
     "matter",
     say!("dial.in-doubt.matter"),
@@ -166,7 +168,8 @@ const COORDINATOR_LATENCIES: [Duration; 3] =
     [Duration::millis(60), Duration::millis(70), Duration::millis(80)];
 const BETWEEN: Duration = Duration::millis(50);
 
-/// The time of P3's proposal. By then, P2 has accepted the value that P1 proposed at [`BEGINS`].
+/// The time at which participant P3 makes a competing consensus proposal. By then, participant P2 has
+/// accepted the first proposal, which P1 made at [`BEGINS`].
 const FOLLOWS: Duration = Duration::millis(330);
 
 /// The time at which the coordinator sends *prepare*.
@@ -238,8 +241,8 @@ fn calls() -> Script {
     script
 }
 
-/// An exhaustive search with arbitrary message delays, in which the coordinator crashes at the point set by
-/// its dial.
+/// An exhaustive search of message orderings for a run in which one participant commits and another aborts.
+/// The scene's `crash` parameter determines when the coordinator crashes.
 static ORDERS: EveryOrder = EveryOrder {
     scene: "in-doubt",
     claim: "together",
@@ -349,8 +352,8 @@ mod tests {
         RunSpec::of(&SCENE).with_dials(&dials).expect("values of the dials")
     }
 
-    /// Returns one character per participant for its final state: `g` (goes, committed), `s` (stays,
-    /// aborted), `?` (in doubt) or `-` (never voted).
+    /// Runs `spec` and returns each participant's final state as one character: `g` if it committed ("goes"),
+    /// `s` if it aborted ("stays"), `?` if it is in doubt, or `-` if it never voted.
     fn done(spec: &RunSpec) -> String {
         let mut engine = spec.start();
         while engine.step().is_ok() {}

@@ -117,7 +117,7 @@ const SINCE: DialOf<i64> = DialOf {
     read: |nanos| nanos,
 };
 
-/// The time of the scene's first write (number 11), in nanoseconds.
+/// The time of the scene's first write, in nanoseconds. That write is labelled 11, for round 1, write 1.
 const FIRST_WRITE_NS: i64 = 999_000_000;
 
 const VERSIONS: DialOf<Versions> = choices!(
@@ -185,8 +185,8 @@ fn topology() -> Topology {
     topology
 }
 
-/// Builds a script with five rounds of writes, one per second. In the first round, G2's write falls exactly
-/// on a whole second.
+/// Schedules five rounds of writes by the stations G1 and G2, one round per second. Each round starts 1 ms
+/// early, so that G2's first write falls exactly on a whole second.
 fn script() -> Script {
     let mut script = Script::default();
     for round in 1..=5_u64 {

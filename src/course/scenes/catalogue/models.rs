@@ -145,8 +145,8 @@ const SATELLITES: DialOf<u16> = choices!(
     "three",
 );
 
-/// The dial that gives each proposer unique ballot numbers. It is off by default, so that released runs stay
-/// unchanged.
+/// The parameter (dial) that gives each Paxos proposer unique ballot numbers. It is off by default, so that
+/// runs from earlier releases still replay identically.
 const BALLOTS: DialOf<bool> = choices!(
     "ballots",
     say!("dial.models.ballots"),
@@ -207,8 +207,8 @@ fn stage(dials: Dials<'_>) -> Stage {
     }
 }
 
-/// Adds the faults that the timing and failure models allow to `script`. A crashing node first sends to
-/// `send_count` other nodes.
+/// Adds faults to `script`: message delays according to `time`, and node failures according to `nodes`. A
+/// node that crashes does so during a broadcast, after sending to `send_count` other nodes.
 fn inject_faults(script: &mut Script, time: Time, nodes: Nodes, send_count: u16) {
     let turn = |dial: &str, value| Act::Turn { fault: "latency".to_owned(), dial: dial.to_owned(), value };
     match time {
@@ -321,8 +321,9 @@ fn first_disagreement(run: &Evidence<'_>) -> Option<EventId> {
 const AGREE: Ask = Ask::Holds("agree", say!("board.models.agree"));
 const FINISH: Ask = Ask::Holds("decide", say!("board.models.all-decide"));
 
-/// The row index of Paxos in the results table. Like Ben-Or, it has no deadline, so a finite sample of runs
-/// cannot show that it always terminates.
+/// The index of the Paxos row in the table that compares consensus protocols. This row needs special
+/// handling, as does Ben-Or's: the protocol has no deadline, so sample runs cannot show that it always
+/// terminates.
 const PAXOS: usize = 1;
 const BEN_OR: usize = 2;
 const MAY_NOT_FINISH: &str = say!("board.models.may-not-finish");

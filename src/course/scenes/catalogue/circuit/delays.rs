@@ -13,8 +13,8 @@ use lightcone_programs::stream::MADE;
 
 use super::{A, LAST, M, OTHERS, Z};
 
-/// Maps each of sender A's frame numbers to the event that created the frame. A datagram is created when it
-/// is sent.
+/// Returns the event that created each of node A's frames, keyed by frame number. A frame sent as a datagram
+/// has no separate creation event, so its send event is used.
 fn creation_events(trace: &Trace) -> BTreeMap<u32, EventId> {
     let mut made = BTreeMap::new();
     let is_making = |event: EventId| match trace.kind(event) {

@@ -72,8 +72,8 @@ impl SharedLine {
         Self { runs, cells: std::iter::once(BUSY).chain(others).flat_map(of_load).collect() }
     }
 
-    /// Returns one plot line per sharing strategy. `points` receives the strategy's measured cells, sorted by
-    /// load.
+    /// Returns one plot line for each strategy for sharing the link. The callback `points` converts one
+    /// strategy's measurements, sorted by load, into `(x, y)` points.
     fn lines(&self, points: impl Fn(&[&Cell]) -> Vec<(u64, u64)>) -> Vec<Line> {
         let line = |(way, (name, _)): (usize, &Strategy)| {
             let mut cells: Vec<&Cell> =

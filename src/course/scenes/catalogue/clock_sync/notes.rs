@@ -9,7 +9,8 @@ use lightcone_programs::gossip::{Gossiper, Note, OBSERVES};
 
 use crate::scenes::Evidence;
 
-/// An observation event, with its node and a copy of the timestamped note that records it.
+/// An event at which a satellite observed something, together with the timestamped record (note) that the
+/// satellite made of it.
 #[derive(Clone, Debug)]
 pub(super) struct Observation {
     pub(super) event: EventId,
@@ -17,7 +18,8 @@ pub(super) struct Observation {
     pub(super) note: Note,
 }
 
-/// Returns the observations for which at least one running satellite has a note, in trace order.
+/// Returns the events at which satellites observed something, in trace order. An event is omitted if no
+/// running satellite still has a record (note) of it.
 pub(super) fn observations(run: &Evidence<'_>) -> Vec<Observation> {
     let trace = run.trace();
     let mut notes: BTreeMap<(NodeId, u32), Note> = BTreeMap::new();
@@ -48,7 +50,8 @@ fn is_observation(trace: &Trace, event: EventId) -> bool {
     trace.kind(event) == EventKind::Local && trace.label_word(event) == OBSERVES
 }
 
-/// Returns the notes stored on each running satellite, indexed by the node that made the observation.
+/// Returns the records of observations (notes) that each running satellite has stored. Within each
+/// satellite's slice, entry `i` holds the notes that originated at node `i`.
 fn memories<'a>(run: &Evidence<'a>) -> Vec<&'a [Vec<Note>]> {
     // Agents such as attackers are numbered after the scene's own nodes, and have no notes.
     let nodes = NodeId::first(run.engine.setup().nodes.len());

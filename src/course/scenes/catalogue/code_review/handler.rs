@@ -53,8 +53,8 @@ pub(super) enum Call {
 pub(super) struct Message {
     kind: Kind,
     order: u32,
-    /// The number shown in the message's label. Calls of the same kind are numbered consecutively across all
-    /// orders.
+    /// The sequence number shown in the message's label. Each kind of remote call is counted separately, and
+    /// the count continues from one purchase to the next.
     nth: u32,
     /// The index of the corresponding call in the shop's list of calls.
     line: usize,
@@ -88,7 +88,8 @@ impl Handler {
         cx.set_timer(TimerId::new(THINKING, self.queued), PROCESSING_DELAY);
     }
 
-    /// Makes the call at index `line` for `order`, or ships the goods if no calls remain.
+    /// Advances purchase number `order` to the remote call at index `line` in the shop's code, and makes that
+    /// call. Ships the goods if no calls remain.
     fn go_to(&mut self, line: usize, order: u32, cx: &mut Context<'_>) {
         let Some(&call) = self.listing.get(line) else {
             self.lines.remove(&order);

@@ -14,7 +14,8 @@ use crate::scenes::RunSpec;
 /// The number of runs in a complete clock test. The seeds are `0..RUNS`.
 pub const RUNS: u64 = 1_000;
 
-/// The fault settings of every test run. The satellites form a chain, so a flapping link acts as a partition.
+/// The network fault parameters for every run of the clock test, as `(name, value)`. No separate partition
+/// fault is needed: the satellites form a chain, so any link outage partitions them.
 const DIALS: [(&str, i64); 4] = [
     ("reliable.duplicate", 200_000),
     ("reliable.flap", 1_000_000),
@@ -52,7 +53,7 @@ impl Clock {
     /// All three kinds of clock.
     pub const ALL: [Self; 3] = [Self::Wall, Self::Lamport, Self::Vector];
 
-    /// Returns this clock's ID in the catalogue of clocks.
+    /// Returns the ID of this kind of clock: `wall`, `lamport` or `vector`.
     pub const fn id(self) -> &'static str {
         match self {
             Self::Wall => "wall",
@@ -110,7 +111,8 @@ impl Stamped {
 pub struct Law {
     /// The clock that the property applies to.
     pub clock: Clock,
-    /// Whether the property is the converse: "if A's timestamp is lower, then A happened before B".
+    /// The direction of the implication. If `false`, the property is "if A happened before B, then A's
+    /// timestamp is lower". If `true`, it is "if A's timestamp is lower, then A happened before B".
     pub is_converse: bool,
 }
 

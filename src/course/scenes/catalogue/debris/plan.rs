@@ -45,7 +45,8 @@ const TIMETABLE: [(u64, NodeId, &str, NodeId); 7] = [
 const OWNER: &str = "debris";
 const RANGE: (i64, i64) = (0, END.0 as i64);
 
-/// The dials for the partition's position, start time and end time.
+/// The parameters (dials) for the network partition that a learner can add: which link it cuts, when it
+/// starts and when it ends.
 pub(super) const DIALS: [Dial; 3] = [
     Dial::number(
         "partition",
@@ -111,7 +112,8 @@ pub struct Partition {
 }
 
 impl Partition {
-    /// The default partition, which blocks Lyra's report.
+    /// The default position and time span of a partition. It blocks the scheduled message that the satellite
+    /// Lyra sends.
     pub const FIRST: Self = Self { below: LYRA, from: tenths(28), until: tenths(52) };
 }
 
@@ -122,7 +124,8 @@ pub(super) struct ScheduledCommand {
     pub from: NodeId,
     pub what: &'static str,
     pub to: NodeId,
-    /// The index in [`Plan::messages`] if the learner added this message, or `None` for a timetable entry.
+    /// The index in [`Plan::messages`] of the message to send, if the learner added it. `None` for a command
+    /// from the scene's fixed schedule.
     pub added: Option<usize>,
 }
 

@@ -18,7 +18,8 @@ pub enum MissReason {
     AfterImpact,
     /// The receiver already had the warning.
     Known,
-    /// The message arrives after the receiver has already sent its own report.
+    /// The warning arrives too late to be forwarded, because the receiver has already sent its scheduled
+    /// message (report) to the next satellite.
     AfterReport,
 }
 
@@ -36,8 +37,8 @@ impl Run {
         plan
     }
 
-    /// Returns the message that the learner added last, or `None` if there is none or its sender stays busy
-    /// until the run ends.
+    /// Returns the message that the learner added most recently. Returns `None` if the learner added none, or
+    /// if that message was never sent because its sender stayed busy.
     pub fn newest(&self) -> Option<&Flight> {
         self.flights.iter().find(|flight| flight.added.is_some_and(|nth| nth + 1 == self.plan.messages.len()))
     }
@@ -54,8 +55,9 @@ impl Run {
         self.is_saved() && !self.plan.messages.is_empty() && self.unaided().is_some_and(|run| !run.is_saved())
     }
 
-    /// Returns the ID of the fault that the learner overcame. This requires exactly one fault and one added
-    /// message, which must save Draco by carrying the warning.
+    /// Returns the ID of the network fault that the learner worked around, if any. The run must have exactly
+    /// one fault and one message added by the learner. That message must carry the debris warning and thereby
+    /// save the satellite Draco.
     pub fn rescued_from(&self) -> Option<&'static str> {
         let is_single = self.allowance() == 1 && self.plan.messages.len() == 1;
         self.faults()
@@ -67,12 +69,14 @@ impl Run {
         self.with(&Plan { messages: Vec::new(), ..self.plan })
     }
 
-    /// Returns the scheduled report that `node` sends towards Draco.
+    /// Returns the regularly scheduled message (report) that `node` sends to its neighbour in the direction
+    /// of Draco, the endangered satellite.
     fn report(&self, node: NodeId) -> Option<&Flight> {
         self.flights.iter().find(|it| it.from == node && it.to > node && it.added.is_none() && !it.is_photo)
     }
 
-    /// Returns why `flight` fails to advance the warning, if it does fail. Only this one hop is considered.
+    /// Returns why the message `flight` does not bring the debris warning closer to the endangered satellite,
+    /// or `None` if it does. Later hops are not considered.
     pub fn miss(&self, flight: &Flight) -> Option<MissReason> {
         match flight.received.filter(|event| *event < self.meeting) {
             _ if flight.to < flight.from => Some(MissReason::Backwards),
@@ -89,8 +93,9 @@ impl Run {
         }
     }
 
-    /// Returns the message at which the warning stops, and why. This is the report of the last node that was
-    /// warned before the impact, or else the message that arrived too late for that report.
+    /// Returns the message that failed to relay the debris warning, and the reason. This is normally the
+    /// scheduled message from the furthest satellite that was warned before the impact. If that message left
+    /// before the warning arrived, the late incoming message is returned instead.
     pub fn failure(&self) -> Option<(&Flight, MissReason)> {
         let heard = |node: NodeId| self.first_warned(node).filter(|event| *event < self.meeting);
         let last: EventId = (VEGA.0..=DRACO.0).rev().map(NodeId).find_map(heard)?;
@@ -99,8 +104,9 @@ impl Run {
         Some((flight, self.miss(flight)?))
     }
 
-    /// Searches for a plan that saves Draco within the allowed number of messages, ignoring the learner's
-    /// own. It adds at most one message per hop, so it may miss a solution.
+    /// Searches for extra messages that get the debris warning to the satellite Draco in time, within the
+    /// allowed number of messages. Messages that the learner has added are ignored. The search adds at most
+    /// one message per hop, so it may miss a solution.
     pub fn rescue(&self) -> Option<Plan> {
         self.unaided()?.rescue_from(VEGA)
     }

@@ -32,17 +32,17 @@ pub enum FailureCause {
     Leak,
     /// The link has high latency.
     Latency,
-    /// The message is the large photo, which takes a long time to transmit.
+    /// The message contains a large photo, so it takes a long time to transmit.
     Size,
-    /// The message is queued behind the large photo.
+    /// The message waits in the link's queue while a large photo is transmitted.
     Queue,
     /// The receiver has moved to a new address.
     StaleAddress,
-    /// The firewall of Draco's agency blocks the message.
+    /// The message is blocked by the firewall of the organisation that operates the satellite Draco.
     Firewall,
-    /// The sender is busy decoding the photo when the message is due to be sent.
+    /// The message is sent late, because its sender is busy decoding a large photo.
     BusySender,
-    /// The receiver is busy decoding the photo when the message arrives.
+    /// The message is handled late, because its receiver is busy decoding a large photo.
     BusyReceiver,
     /// The link uses an old, slow radio.
     OldRadio,
@@ -61,7 +61,8 @@ pub struct Flight {
     pub from: NodeId,
     /// The message's receiver.
     pub to: NodeId,
-    /// The index among the messages that the learner added, or `None` for a timetabled message.
+    /// This message's index among those that the learner added. `None` if it is part of the scene's fixed
+    /// schedule.
     pub added: Option<usize>,
     /// Whether the message carries the photo.
     pub is_photo: bool,
@@ -108,9 +109,9 @@ pub fn is_harness_run(spec: &RunSpec) -> bool {
     spec.settings() == harness::spec(spec.seed, has_attacker).settings()
 }
 
-/// Returns whether [`FailureCause`] can explain every loss and delay in the run. This is so if only the eight
-/// fallacy switches and the learner's plan differ from the defaults, or if the run belongs to the clock test
-/// harness.
+/// Returns whether the run `spec` can be summarised, which requires a [`FailureCause`] for every loss and
+/// delay. The clock test harness's runs qualify. Any other run may differ from the defaults only in the eight
+/// fault switches and in the messages and partition that the learner added.
 pub fn is_readable(spec: &RunSpec) -> bool {
     let is_own = || {
         let settings = Plan::default().applied_to(spec.settings());
