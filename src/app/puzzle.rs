@@ -62,11 +62,12 @@ pub struct Game {
     phase: Phase,
     /// The queue of moves to play automatically.
     script: VecDeque<Move>,
-    /// The index of the fix currently on the board, and the game that broke the original program.
+    /// The index of the fix being played, and the player's earlier win against the original program.
     fix: Option<(usize, Board)>,
     /// Whether every move of the winning game could be replayed in order on the fixed program.
     order_fits: bool,
-    /// The column of the last replayed move, if the whole winning game could be replayed on the fix.
+    /// The index of the last move in the replay of the player's win against a fixed program. `None` unless
+    /// all the winning moves could be replayed.
     order_end: Option<usize>,
     searches: Searches,
     /// The point at which [`Phase::Continuation`] began, while in that phase.
@@ -77,7 +78,7 @@ pub struct Game {
     tool: MoveKind,
     selected: Option<usize>,
     stamps: Stamps,
-    /// The page shown of each overflowing inbox, by lane.
+    /// The current page number of each inbox that is too long to show at once, keyed by node index.
     pages: BTreeMap<usize, usize>,
     /// Whether the last move has just been made.
     is_fresh: bool,
@@ -94,11 +95,11 @@ pub enum Phase {
     Healthy,
     /// The player makes the moves.
     Playing,
-    /// The winning moves are being replayed on a fixed program, or have been. This is the only phase of round
-    /// 3.
+    /// The player's winning moves are being replayed against a fixed program, or that replay has ended. Round
+    /// 3, in which the player proposes a fix, always uses this phase.
     Replay,
-    /// The run continues automatically to a failure, without faults but beyond the move budget. This does not
-    /// count as a win.
+    /// The game plays itself beyond the move budget to show an eventual failure. No faults are injected, and
+    /// the failure does not count as a win.
     Continuation,
 }
 
@@ -144,7 +145,8 @@ impl Game {
         self.reduces_motion = reduces_motion;
     }
 
-    /// Handles a message. Returns the winning moves if the message has just broken the original program.
+    /// Handles a player's action. If it makes the original program fail, returns all the moves of the winning
+    /// game.
     pub fn update(&mut self, msg: GameMsg) -> Option<Vec<Move>> {
         self.is_fresh = false;
         self.duel.is_resumed &=
@@ -302,7 +304,8 @@ impl Game {
         self.spec.as_ref()
     }
 
-    /// Returns the version of the program on the board, with its rules and cards.
+    /// Returns the version of the program being played, original or fixed, with its rule texts and display
+    /// settings.
     pub fn version(&self) -> Option<&Version> {
         let of_defence = self.defence.as_ref().map(|defence| &defence.version);
         of_defence.or(self.spec.as_ref().map(|spec| spec.version(self.fix())))
@@ -318,7 +321,8 @@ impl Game {
         self.fix.as_ref().map(|(fix, _)| *fix)
     }
 
-    /// Returns the game that broke the original program, while that game or a fix is on the board.
+    /// Returns the game in which the player made the original program fail. Available while that game is
+    /// displayed, and in the later rounds about fixes.
     pub fn won(&self) -> Option<&Board> {
         let own =
             (self.phase == Phase::Playing && self.board().failed_assertion().is_some()).then(|| self.board());
@@ -384,7 +388,8 @@ impl Game {
         self.spec.as_ref()?.par.filter(|_| self.fix.is_none() && self.phase == Phase::Playing)
     }
 
-    /// Returns the goal text for the fix on the board as HTML, if it has one that does not spoil the puzzle.
+    /// Returns the player's goal for the current fix, as HTML. Returns `None` if there is none, or if showing
+    /// it now would spoil the puzzle.
     pub fn goal(&self) -> Option<&str> {
         if self.is_defending() {
             return Some(say!("duel.defend"));

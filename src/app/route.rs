@@ -57,8 +57,8 @@ pub enum Route {
     /// A link to an exact run and position, including its `#`. Unrecognised fragments also parse to this, and
     /// are rejected when opened.
     Link(String),
-    /// The Lab's scene with eight fallacy switches: `#home/switches`. A path below `#lab` could clash with a
-    /// step of a teacher's lesson.
+    /// `#home/switches`: the Lab scene with a switch for each of the eight fallacies. It is not under `#lab`,
+    /// because a teacher's lesson may also be named `lab`.
     #[doc(hidden)]
     Switches,
     /// The list of coding challenges: `#challenges`.
@@ -279,8 +279,8 @@ impl Route {
         Self::Lesson(LessonRoute { id, step: Some(step.to_owned()), run: None, form })
     }
 
-    /// Returns the route to the sandbox or the current lesson step. For the free-play cluster, it includes
-    /// the run while that is paused.
+    /// Returns the route to the sandbox or the current lesson step. If the learner is operating a cluster by
+    /// hand and has paused it, the route also encodes the run.
     pub fn of_model(model: &Model, form: Form) -> Self {
         if let Subject::Sandbox { .. } = Subject::of(model) {
             return Self::Sandbox(if form == Form::Lab { form } else { Form::Guided });
@@ -289,8 +289,8 @@ impl Route {
         Self::of_step(model, has_run.then(|| model.link_unhashed().write()).as_deref(), form)
     }
 
-    /// Returns a route to the current run: within its lesson step if the learner plays it manually, and
-    /// otherwise as a plain link.
+    /// Returns a route that reproduces the current run. If the learner is driving the run within a lesson
+    /// step, the route opens that step. Otherwise it is a standalone link.
     pub fn of_run(model: &Model) -> Self {
         let link = model.link().write();
         let is_played = model.beat().is_some() || model.is_by_hand() && Subject::of(model).has_steps();
@@ -361,7 +361,8 @@ impl LessonRoute {
         names.flat_map(|(from, _)| retired::names(from)).any(|name| self.step == Some(name))
     }
 
-    /// Redirects this route if its step has moved out of the lesson whose steps are `ids`.
+    /// Redirects this route if its step has moved to another lesson. `ids` holds the step IDs of the lesson
+    /// that the route currently names.
     #[doc(hidden)]
     pub fn follow_move(&mut self, ids: &StepIds) {
         if let Some((lesson, step)) = self.step.as_ref().and_then(|name| ids.moved_to(name)) {

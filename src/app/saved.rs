@@ -34,7 +34,8 @@ impl fmt::Display for BadSession {
 
 impl std::error::Error for BadSession {}
 
-/// Sessions are encoded like links, but the advice on copying a link does not apply to them.
+/// Converts a decoding error, since saved sessions use the same encoding as links. The advice on copying a
+/// link is dropped.
 impl From<BadLink> for BadSession {
     fn from(bad: BadLink) -> Self {
         Self(match bad {
@@ -126,8 +127,8 @@ pub fn restore(text: &str) -> Result<Model, BadSession> {
     restore_with(text, |_, _| {})
 }
 
-/// Like [`restore`], for a session saved by the first release, whose dials had different defaults. The text
-/// itself does not identify the release.
+/// Like [`restore`], but uses the parameter defaults of the first release. The caller must know that the
+/// session is that old, because `text` does not record it.
 ///
 /// # Errors
 /// See [`restore`].

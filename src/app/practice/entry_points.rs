@@ -69,7 +69,7 @@ impl Drill {
         self.lessons.iter().any(|lesson| lessons.contains(lesson))
     }
 
-    /// Returns the search terms or title in the current language.
+    /// Returns `words`, translated into the current language.
     pub fn says(&self) -> &'static str {
         translate(self.words)
     }

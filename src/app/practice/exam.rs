@@ -21,8 +21,7 @@ const STANDARD: [Kind; 11] = [
     Kind::Construct,
 ];
 
-/// Tokens of a stored exam attempt: its status (`OPEN` or `MARKED`), and the placeholder for a missing
-/// answer.
+/// The token that marks a stored exam attempt as not yet graded.
 const OPEN: &str = "open";
 const MARKED: &str = "marked";
 const NO_ANSWER: &str = "?";

@@ -219,8 +219,8 @@ fn rescaled(all: &[Operation]) -> Vec<Operation> {
     placed
 }
 
-/// Assigns times to untimed operations as textbooks do, with each read after its write unless the
-/// dependencies form a cycle.
+/// Assigns start and end times to operations that were written without any. As in textbooks, each read is
+/// placed after the write whose value it returns, unless these dependencies form a cycle.
 fn in_columns(mut open: Vec<Operation>) -> Vec<Operation> {
     let feeds =
         |write: &Operation, read: &Operation| write.is_write && !read.is_write && write.value == read.value;

@@ -26,8 +26,8 @@ const LOOP_LANE: f64 = 120.0;
 /// to its own width.
 const LARGER: [(f64, f64); 6] = [(1.0, 1.3), (1.15, 1.3), (1.15, 1.45), (1.3, 1.45), (1.3, 1.8), (1.45, 1.8)];
 
-/// Heights in pixels for the vertical layout: one time step without and with vector timestamps, and the
-/// margins.
+/// Height in pixels of one time step in the vertical layout. The second value applies when events carry
+/// vector timestamps.
 const COLUMN: [f64; 2] = [44.0, 84.0];
 const MARGINS: f64 = 136.0;
 
@@ -154,8 +154,8 @@ impl Attempt {
         layout.size().1.max(if layout.is_vertical { roomy } else { loops }).ceil()
     }
 
-    /// Draws the waits of a hold-back problem. Sends always show their vectors, and arrivals show their
-    /// process's vector if it explains a mistake.
+    /// Draws how long each message is held back before delivery. Each of `waits` is (arrival event, event
+    /// that ends the wait). Vector clocks are shown at all sends, and at arrivals that explain a mistake.
     fn show_waits(&self, figure: &mut EventDiagram, waits: &[(usize, usize)]) {
         let run = &self.problem.run;
         colour_by_send(figure, run);
@@ -211,8 +211,9 @@ impl Attempt {
         figure.cuts.push(cut);
     }
 
-    /// Highlights a mistake and its evidence in `figure`. For a correct construction, highlights the events
-    /// that solve it, or numbers a total order.
+    /// Shows the result of grading in `figure`. A mistake is highlighted together with its evidence. If the
+    /// learner has constructed a correct run, the decisive events are highlighted, or numbered if they form a
+    /// total order.
     pub fn show_marking(&self, figure: &mut EventDiagram) {
         if let (Feedback::Right, Task::Construct(Property::OneChain), Answer::Run(run)) =
             (&self.feedback, &self.problem.task, &self.answer)

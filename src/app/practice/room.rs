@@ -21,10 +21,11 @@ const END: &str = "end";
 /// Maximum number of points for one problem.
 pub const MAX_POINTS: u32 = 100;
 
-/// Number of questions in the module's final lesson.
+/// Number of multiple-choice questions that an exam can take from the course module's final lesson.
 pub const QUESTIONS: usize = 5;
 
-/// The value of the `rules` line when the sheets omit the solution rules.
+/// The value of an exam file's `rules` key that means the printed sheets do not explain how to solve the
+/// problems.
 const OMITTED: &str = "omitted";
 
 /// A printed exam with one problem of each selected kind, in several variants.
@@ -43,7 +44,8 @@ pub struct RoomExam {
     pub omits_rules: bool,
     /// An independent random seed for each variant, so that one variant reveals nothing about another.
     pub seeds: Vec<u64>,
-    /// The edition of the ending that the file names. `None` without questions, in a draft, and in files of release 0.8.
+    /// The version of the final lesson from which the multiple-choice questions come. `None` if the exam has
+    /// no such questions, is a draft, or was saved by release 0.8.
     pub edition: Option<EndingEdition>,
 }
 
@@ -107,7 +109,8 @@ impl RoomExam {
         Some(())
     }
 
-    /// Returns the edition of the ending from which the questions come, or `None` if the exam has no questions.
+    /// Returns the version of the final lesson that supplies the exam's multiple-choice questions, or `None`
+    /// if it has no such questions.
     pub fn ending_edition(&self) -> Option<EndingEdition> {
         self.question_points.map(|_| self.edition.unwrap_or(EndingEdition::FIRST))
     }
@@ -146,8 +149,8 @@ pub fn question(ending: &StagedLesson, index: usize, print: Print, seed: u64) ->
     Some(step)
 }
 
-/// Returns the conventions that must be stated for a problem to have a unique answer when its rule is
-/// omitted.
+/// Returns the conventions to print with `problem` on a sheet that does not explain how to solve it. They
+/// ensure that the answer is still unique.
 pub fn conventions(problem: &Problem) -> Option<&'static str> {
     let topic = if let Task::Construct(property) = problem.task { property.topic() } else { problem.kind() };
     Some(match topic {

@@ -5,7 +5,7 @@ use lightcone_diagram::event_diagram::Layout;
 use lightcone_diagram::instruments::Rect;
 use lightcone_diagram::shape::Point;
 
-/// Dimensions of the worked calculation, in pixels: the label column, one cell and the padding.
+/// Width in pixels of the label column in the box that shows the correct calculation after a mistake.
 const LABELS: f64 = 126.0;
 const CELL: f64 = 30.0;
 const PADDING: f64 = 8.0;
@@ -15,12 +15,13 @@ const PADDING: f64 = 8.0;
 const PITCH: f64 = 14.0;
 const STEPS: i32 = 22;
 
-/// Placement penalties, in pixels of distance, for covering the wrong event, an event that explains it, and
+/// Penalties used to position the box that explains a mistake, added to its distance from the mistake in
+/// pixels. They apply when the box covers, respectively, the mistaken event, an event that explains it, or
 /// anything else.
 const COSTS: [f64; 3] = [5_000.0, 400.0, 30.0];
 
-/// Chooses a box for the mistake's worked calculation that is close to the mistake and covers little. Returns
-/// `None` if there is no calculation.
+/// Returns where to draw the calculation that corrects `mistake`, or `None` if it has no calculation. Prefers
+/// a position that is near the mistake and hides little of the diagram.
 pub fn working_box(layout: &Layout, mistake: &Mistake) -> Option<Rect> {
     let (&wrong, cells) = (mistake.events.first()?, mistake.working.first()?.cells.len());
     let size =

@@ -7,7 +7,8 @@ use lightcone_words::say;
 
 use super::Game;
 
-/// Returns the value of the card row `label` as text, which is empty if the row holds nothing.
+/// Returns the text of the row named `label` in a node's state panel (card), or `None` if there is no such
+/// row. An empty collection gives an empty string.
 pub(super) fn value_of(card: &NodeCard, label: &str) -> Option<String> {
     let widget = &card.rows.iter().find(|row| row.label == *label)?.widget;
     let is_empty = match widget {

@@ -7,7 +7,8 @@ use lightcone_course::explore::solver::Verdict;
 use super::played::Played;
 use super::{Game, Phase};
 
-/// The state of a game when it began to continue automatically.
+/// A snapshot taken when a game starts playing itself to show an eventual failure. Used to undo the automatic
+/// moves.
 pub(super) struct Continued {
     /// The game's phase before the automatic continuation.
     phase: Phase,
@@ -26,22 +27,23 @@ impl Game {
         self.continued.as_ref().map_or_else(|| self.board().moves(), |it| it.moves.clone())
     }
 
-    /// Returns the continuation that a hint leads to when no failure is within the move budget. On a puzzle's
-    /// original program, hints lead only to actual wins.
+    /// Returns a failing run to use as a hint when no failure is reachable within the move budget. Returns
+    /// `None` for a puzzle's original program, whose hints must lead to an actual win.
     pub(super) fn hinted_continuation(&self) -> Option<&Continuation> {
         let Verdict::BreakableLater(run) = &self.searches.position_verdict()?.verdict else { return None };
         ((self.spec.is_none() || self.fix.is_some()) && self.fits(run)).then_some(run)
     }
 
-    /// Starts the hinted continuation once it needs no more moves from the player.
+    /// Starts automatic play towards the failure that a hint found, once the player has made all the moves
+    /// that lead up to it.
     pub(super) fn continue_hint(&mut self) {
         if let Some(run) = self.hinted_continuation().filter(|run| run.moves.is_empty()).cloned() {
             self.begin_continuation(run);
         }
     }
 
-    /// Plays a fixed program on to its failure, if one lies ahead and the replay has ended or nothing is left
-    /// to deliver.
+    /// Starts automatic play if the current fix would fail when left to run. Does nothing until the replay of
+    /// the player's win has ended or no message is left to deliver.
     pub(super) fn continue_fix(&mut self) {
         let is_over = match self.phase {
             Phase::Replay => !self.is_running(),
@@ -65,7 +67,7 @@ impl Game {
         }
     }
 
-    /// Runs the program's `at_end` check after the last move of a continuation.
+    /// Runs the program's `at_end` check once automatic play has made its last move.
     pub(super) fn end_continuation(&mut self) {
         if let Some(continued) = self.continued.as_ref().filter(|_| self.script.is_empty()) {
             self.played.end(continued.close);

@@ -12,14 +12,15 @@ use super::bands::value_of;
 use super::played::Played;
 use super::{Game, Next, Phase};
 
-/// Maximum number of moves of a fault-free run shown to demonstrate a missed goal. The run may be endless.
+/// Maximum number of moves played to show that a fix misses a goal even without faults. A limit is needed
+/// because the run may be endless.
 const MAX_SHOWN: usize = 16;
 
 /// The state of round 3, in which the player proposes a fix.
 pub(super) struct Defence {
-    /// The game that won round 1.
+    /// The game in which the player made the original program fail (round 1).
     pub(super) won: Board,
-    /// The rules and cards with which the program on the board is displayed.
+    /// The rule texts and display settings for the program being shown.
     pub(super) version: Version,
     pub(super) is_writing: bool,
     /// The searches that verify the fix, or `None` while it is still a draft.
@@ -28,7 +29,7 @@ pub(super) struct Defence {
     text: String,
     pub(super) verdict: Option<FixVerdict>,
     part: Part,
-    /// The column of the move blamed for the failure, if the fix is one that the puzzle offers.
+    /// The index of the move blamed for the fix's failure. Set only for the puzzle's predefined fixes.
     pub(super) guilty: Option<usize>,
     /// The indices of the nodes that are down throughout the run on the board.
     pub(super) down: Vec<usize>,
@@ -40,13 +41,13 @@ impl Defence {
     }
 }
 
-/// The part of a fix's verdict that the board is showing.
+/// The run being displayed to demonstrate whether the player's fix works.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Part {
-    /// No run, or the fault-free run.
+    /// Nothing is being demonstrated, or the fix is shown running without faults.
     Plain,
-    /// The run that breaks the fix, paused at the blamed move if that has an explanation. `is_surprise` is
-    /// set if the fix survives the player's own winning games.
+    /// A run in which the fix fails. It pauses at the move to blame if the puzzle explains that move.
+    /// `is_surprise` means that the player's own earlier attacks do not break the fix.
     Attack { is_surprise: bool },
     /// The rest of the run that breaks the fix, up to the failure.
     Harm,
@@ -57,7 +58,8 @@ enum Part {
 }
 
 impl Game {
-    /// Opens round 3, or discards its verdict after the fix has changed.
+    /// Starts a new, unverified draft of the player's fix, discarding any previous verdict. `is_writing`
+    /// selects writing code instead of choosing from options.
     pub(super) fn draft(&mut self, is_writing: bool) {
         let Some((spec, won)) = self.spec.clone().zip(self.won().cloned()) else { return };
         let is_writing = is_writing && spec.has_guards();
@@ -120,7 +122,8 @@ impl Game {
         self.spec.as_ref()?.fixes.iter().position(|fix| !choice.is_empty() && fix.choice == choice)
     }
 
-    /// Returns the predefined fix that the player has assembled, unless they are writing their own.
+    /// Returns the predefined fix that matches the options the player has chosen. Returns `None` while the
+    /// player is writing code instead.
     fn authored(&self) -> Option<&OfferedFix> {
         self.spec.as_ref()?.fixes.get(self.assembled().filter(|_| !self.is_writing())?)
     }
@@ -142,8 +145,8 @@ impl Game {
         self.defence.as_ref().is_some_and(|defence| defence.verifier.is_some() && defence.verdict.is_none())
     }
 
-    /// Returns the source code that the next [`Self::search`] will run, if the page may still need to approve
-    /// it for execution.
+    /// Returns the source code of the fix that the next [`Self::search`] will run, so that the page can
+    /// approve its execution first.
     pub fn program_to_search(&self) -> Option<&str> {
         let of_defence =
             self.defence.as_ref().filter(|_| self.is_refereeing()).and_then(|it| it.verifier.as_ref());
@@ -203,7 +206,8 @@ impl Game {
         Some(self.spec.as_ref()?.board_of(&self.defence.as_ref()?.text))
     }
 
-    /// Plays the moves returned by `moves` on the fixed program.
+    /// Starts an automatic run of the fixed program. `moves` is given the initial position and returns the
+    /// moves to play.
     fn show(&mut self, part: Part, moves: &dyn Fn(&Board) -> Vec<Move>) {
         let Some(start) = self.start_of_fix() else { return };
         let moves = moves(&start);
@@ -247,8 +251,8 @@ impl Game {
         self.enter(Phase::Replay, moves);
     }
 
-    /// Returns the rules and cards with which to display a run of the fix. The lesson's texts about its own
-    /// programs may not apply to the player's.
+    /// Returns the rule texts and display settings for a run of the player's fix. The lesson's texts describe
+    /// its own programs, so those that may not apply are removed.
     fn version_on(&self, board: &Board) -> Version {
         let text = board.run().program().unwrap_or_default().to_owned();
         let mut version = match (self.authored(), &self.spec) {
@@ -282,7 +286,8 @@ impl Game {
         }
     }
 
-    /// Runs the program's `at_end` check after the last shown move of an endless failing run.
+    /// Runs the program's `at_end` check once the counterexample to the fix has been played in full. This is
+    /// how an endless run is made to show its failure.
     pub(super) fn end_attack(&mut self) {
         if let Some(run) =
             self.attack().map(|it| &it.run).filter(|run| run.length() == self.board().columns().len())

@@ -23,13 +23,14 @@ pub enum Next {
     Skip,
     /// Lets the player start from the initial position.
     Begin,
-    /// Lets the player attack, from the initial position, a fix that survived the replay.
+    /// Starts a new game against a fix that withstood the player's earlier winning moves.
     FindOrder,
-    /// Lets the player take over the replay on a patch after this many moves, where the runs diverge.
+    /// Hands control to the player partway through the replay of their win against the patched program. Holds
+    /// the number of moves to keep, after which the runs diverge.
     Fork(usize),
-    /// Lets the player take over just before the selected move, which has this index.
+    /// Rewinds to just before the selected move and hands control to the player. Holds that move's index.
     Rewind(usize),
-    /// Rewinds out of a dead end, keeping this many moves.
+    /// Rewinds a game that can no longer be won. Holds the number of moves to keep.
     WayBack(usize),
     /// Goes to the list of fixes.
     Cure,
@@ -37,7 +38,8 @@ pub enum Next {
     OtherCure,
     /// Opens the given round.
     Round(Round),
-    /// Goes to the fix's option slots, at least one of which is empty.
+    /// Goes to the form in which the player assembles a fix from options. At least one choice is still
+    /// missing.
     Fill,
     /// Starts verifying the fix.
     Try,
@@ -74,21 +76,22 @@ impl Next {
 pub(super) struct Duel {
     /// The game that broke the patch in round 2.
     pub(super) patch_win: Option<Board>,
-    /// The initial moves that the replay on an offered fix has in common with the player's win.
+    /// The common prefix of the player's winning moves and their replay against a predefined fix.
     pub(super) shared: Vec<Move>,
-    /// The option chosen for each slot of the fix.
+    /// For each blank (slot) in the fix being assembled, the index of the chosen option, or `None` if it is
+    /// still empty.
     pub(super) choice: Vec<Option<usize>>,
     /// The source code of the player's own fix.
     pub(super) own: Option<String>,
-    /// Whether the fix on the board was restored from a URL, in which case its verdict earns no credit.
+    /// Whether the current fix was restored from a URL. If so, the player earns no credit for the result.
     pub(super) is_resumed: bool,
     pub(super) has_broken_patch: bool,
     pub(super) is_fixed: bool,
 }
 
 impl Game {
-    /// Returns the rounds to display. A puzzle with only a list of fixes has none, and a step with a `round`
-    /// key has just that one.
+    /// Returns the puzzle's rounds, for display. If the lesson step selects one with its `round` key, only
+    /// that round is returned. A puzzle that merely lists fixes has no rounds.
     pub fn rounds(&self) -> Vec<Round> {
         match &self.spec {
             Some(spec) if spec.round.is_some() => vec![Round::of_step(spec)],

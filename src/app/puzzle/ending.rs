@@ -12,13 +12,13 @@ use super::bands::value_of;
 use super::{FixStatus, Game, Phase};
 use crate::picture::cast;
 
-/// Node icons that also serve as the outcome picture of a puzzle that specifies none.
+/// Node icons that can also illustrate how a game ended. Used when the puzzle specifies no illustration.
 const OWN_PICTURES: [&str; 4] = ["oven", "door", "van", "photo"];
 /// Maximum number of distinct undelivered messages that are listed by name.
 const MAX_NAMED: usize = 2;
 
 impl Game {
-    /// Returns the red labels on the moves that caused the failure, as (column index, text).
+    /// Returns the red labels for the moves that caused the failure, as (move index, text).
     pub(super) fn marks(&self) -> Vec<(usize, String)> {
         let board = self.board();
         let (is_harm, last) = (board.failed_assertion().is_some(), board.columns().len().checked_sub(1));
@@ -43,7 +43,8 @@ impl Game {
         marks
     }
 
-    /// Returns the column of the move blamed for an offered fix's failure, once that move has been played.
+    /// Returns the index of the move blamed for a predefined fix's failure. Returns `None` until that move
+    /// has been played.
     fn blamed(&self) -> Option<usize> {
         let (board, version) = (self.board(), self.version()?);
         if let Some(defence) = &self.defence {
@@ -55,7 +56,8 @@ impl Game {
         guilty_move(version, board).or(last)
     }
 
-    /// Returns whether the board has finished replaying the player's attack on a fix that holds.
+    /// Returns whether the fix is verified as correct and the replay of the player's attack has ended without
+    /// a failure.
     pub(super) fn is_victory(&self) -> bool {
         let holds = matches!(self.fix().and_then(|fix| self.fix_status(fix)), Some(FixStatus::Holds(_)));
         let is_replay = self.defence.as_ref().map_or(holds, |it| self.is_defended() && it.shows_replay());
@@ -119,8 +121,8 @@ impl Game {
         self.spec().and_then(|spec| spec.picture).or(of_cards)
     }
 
-    /// Returns whether the failure is the first one that the puzzle declares. A fix may fail in other ways,
-    /// which have no picture.
+    /// Returns whether the game ended in the puzzle's main failure, the first that it declares. Only that
+    /// failure has an illustration, although a fix may fail in other ways.
     fn is_first_harm(&self) -> bool {
         let first = self.spec().and_then(|spec| spec.given.harms.first()).map(|(_, large)| large.as_str());
         self.board()
@@ -170,8 +172,8 @@ fn blame(version: &Version) -> String {
     if words.is_empty() { say!("duel.guilty-move") } else { words }.to_owned()
 }
 
-/// Returns the lanes of the nodes mentioned in the failure message in order, or else the lane of the last
-/// move.
+/// Returns the indices of the nodes that the failure message mentions, in order. Falls back to the node of
+/// the last move.
 fn victims(board: &Board) -> Vec<usize> {
     let sentence = board.failed_assertion().map(|harm| harm.what).unwrap_or_default();
     let mut named = cast::named_in(&sentence, board.engine().trace());

@@ -25,15 +25,17 @@ pub enum FixStatus {
 /// The verdict text for a fix that holds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Proof {
-    /// The verdict's first sentence, which mentions any limit that the search imposed on itself.
+    /// The opening sentence of the verdict. If the search added a limit of its own, this sentence says so.
     pub lead: String,
     /// A description of the bounds of the search.
     pub bounds: String,
 }
 
 impl Proof {
-    /// Splits `verdict` into a lead and bounds. If `is_limited`, its first sentence names the limit and
-    /// becomes the lead. Otherwise `plain_lead` is used.
+    /// Splits the text `verdict` into an opening sentence and a description of the search bounds.
+    ///
+    /// If `is_limited`, the first sentence of `verdict` names an extra search limit and is used as the
+    /// opening. Otherwise the opening is `plain_lead`.
     pub(super) fn of(is_limited: bool, verdict: &str, plain_lead: &str) -> Self {
         let (lead, bounds) = match verdict.find(". ") {
             _ if !is_limited => (plain_lead, verdict),

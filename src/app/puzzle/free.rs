@@ -48,8 +48,8 @@ pub fn address(run: &RunSpec) -> Address {
     Address { puzzle: ID.to_owned(), game }
 }
 
-/// Returns the free-play address of `run` after the moves that reproduce `trace`. Falls back to the start if
-/// they cannot be reproduced, or if the run ended without a failure.
+/// Returns an address that opens `run` in free play, with the moves that reproduce `trace` already made. The
+/// moves are omitted if `trace` cannot be reproduced or ended without a failure.
 pub fn address_after(run: &RunSpec, trace: &Trace) -> Address {
     let mut start = address(run);
     let board = repeated(run, trace).filter(|board| !board.is_quiet() || board.failed_assertion().is_some());
@@ -179,10 +179,10 @@ impl FreePlay {
 }
 
 impl Game {
-    /// Returns the scene's claims that this game has violated, as (column, claim text).
+    /// Returns the correctness claims that this game has violated, as (move index, claim text).
     ///
-    /// For a run with a listed goal, only that goal's claim counts. A sandbox program's failure is reported
-    /// by the board instead.
+    /// If the run has a predefined goal, only that goal's claim counts. Failures of sandbox programs are not
+    /// included, because `Board` reports them.
     pub(super) fn breaches(&self) -> Vec<(usize, &'static str)> {
         let (board, run) = (self.board(), self.board().run());
         let findings = if run.program().is_none() { run.findings(board.engine(), false) } else { Vec::new() };

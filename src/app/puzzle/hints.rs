@@ -6,20 +6,21 @@ use lightcone_course::explore::solver::Verdict;
 
 use super::{FixStatus, Game, Phase, Round};
 
-/// Number of moves by which the announcement of a dead end is delayed. Announcing it immediately would amount
-/// to a hint on every move.
+/// Number of moves to wait before telling the player that the game can no longer be won. Telling them
+/// immediately would amount to a hint on every move.
 const DEAD_END_DELAY: usize = 2;
 
 /// The hints that the player has asked for.
 #[derive(Default)]
 pub(super) struct Hints {
-    /// The programs whose general idea has been given as a hint: `None` for the original, or the index of a
-    /// fix.
+    /// The programs for which the player has received the first, general hint. Each is the index of a fix, or
+    /// `None` for the original program.
     pub(super) ideas_given: Vec<Option<usize>>,
-    /// Whether the last hint in the current position gave the general idea.
+    /// Whether the last hint in the current position described the general approach instead of a specific
+    /// move.
     pub(super) is_idea_shown: bool,
-    /// Whether the last hint asked for a specific move. Only then is the move that led to a dead end
-    /// revealed.
+    /// Whether the player's last hint request was for a specific move. Only then may the game reveal which
+    /// move made winning impossible.
     pub(super) is_move_asked: bool,
     /// Whether the player has asked for a hint on the original program since last restarting it.
     pub(super) is_helped: bool,
@@ -100,7 +101,8 @@ impl Game {
         !self.searches.has_found_dead_end() && (self.may_announce() || self.seeks_fork())
     }
 
-    /// Returns whether the search for round 2's starting position still has replayed moves to check.
+    /// Returns whether round 2's starting position is still being determined. The search checks, one by one,
+    /// the moves replayed from the player's first win.
     fn seeks_fork(&self) -> bool {
         let is_open = matches!(
             self.fix().and_then(|fix| self.fix_status(fix)),
@@ -112,8 +114,8 @@ impl Game {
         is_open && is_replay && self.searches.winnable_moves() < self.duel.shared.len()
     }
 
-    /// Returns how many of the player's winning moves can be replayed on the patch while it remains
-    /// breakable, or `None` while searching.
+    /// Returns how many of the player's earlier winning moves can be kept without making the patched program
+    /// impossible to break. Returns `None` while the search is running.
     pub(super) fn fork(&self) -> Option<usize> {
         (!self.seeks_dead_end()).then_some(self.searches.winnable_moves())
     }
@@ -123,8 +125,8 @@ impl Game {
         self.searches.has_found_dead_end() && self.may_announce()
     }
 
-    /// Returns the number of moves after which the game was last winnable, once the player has asked for a
-    /// hint in a dead end.
+    /// Returns how many moves to keep to get back to a winnable position. Returns `None` unless the game is
+    /// unwinnable and the player has asked for a hint.
     pub fn way_back(&self) -> Option<usize> {
         (self.is_dead_end() && self.hints.is_move_asked).then_some(self.searches.winnable_moves())
     }

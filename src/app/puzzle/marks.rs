@@ -67,8 +67,8 @@ pub fn fix_storage_key(id: &str) -> String {
     format!("step/{id}")
 }
 
-/// Returns the title of the puzzle that a draft key belongs to, if any. In a SCORM package, the key is
-/// prefixed with the attempt.
+/// Returns the title of the puzzle whose code draft is stored under `editor_id`, if any. The key ends in
+/// `step/ID`. In a SCORM package, it also has a prefix that identifies the attempt.
 pub fn title_at(editor_id: &str) -> Option<&'static str> {
     let mut parts = editor_id.rsplit('/');
     let id = parts.next().filter(|_| parts.next() == Some("step"))?;

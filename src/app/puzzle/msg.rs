@@ -19,8 +19,8 @@ pub enum GameMsg {
     Hint,
     /// Chooses what the next tap does: deliver, lose, copy or restart.
     Tool(MoveKind),
-    /// Toggles the selection of a played move, which shows its causal cones and the rules and lines that it
-    /// ran.
+    /// Selects or deselects the played move with this index. Selecting a move highlights its causal past and
+    /// future, and the rules and source lines that it executed.
     Select(usize),
     /// Shows another page of an overflowing inbox, given as (lane, page).
     Page(usize, usize),

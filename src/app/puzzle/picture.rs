@@ -16,7 +16,7 @@ use crate::{FORMAT, Link};
 
 /// Maximum number of rows on a node's card, unless the puzzle selects the rows.
 const MAX_ROWS: usize = 5;
-/// Maximum total number of rows on a scene's cards, so that five cards fit on a screen.
+/// Maximum total number of rows across all nodes' state panels, chosen so that five panels fit on a screen.
 const MAX_SCENE_ROWS: usize = 16;
 
 /// The view-model of a game.
@@ -43,7 +43,8 @@ pub struct GameView {
 pub struct Target {
     /// The part of the board that the button covers.
     pub spot: Spot,
-    /// An identifier that stays the same across moves while the button's item is pending.
+    /// An identifier for the button. It stays the same from move to move while the corresponding message or
+    /// timer is pending.
     pub key: String,
     /// The button's accessible name.
     pub name: String,
@@ -155,8 +156,8 @@ impl Game {
         withheld::of(self.board()).iter().map(drawn).collect()
     }
 
-    /// Converts an identifier or value from a puzzle's program to plain words that match its rules. Outside
-    /// puzzles, returns `code` unchanged.
+    /// Converts an identifier or value from a puzzle's program to the plain words used in the puzzle's
+    /// description. Outside puzzles, returns `code` unchanged.
     pub(super) fn in_words(&self, code: &str) -> String {
         let Some(spec) = &self.spec else { return code.to_owned() };
         if let Some(words) = spec.reworded(code) {
@@ -171,8 +172,8 @@ impl Game {
         Vec::from_iter(words).join(" ")
     }
 
-    /// Returns a link that opens the board's run in the Lab. For a puzzle, it includes the node icons and
-    /// rows and, after a failure, the labels on its causes.
+    /// Returns a link that opens the current game in the Lab. For a puzzle, the link preserves how the nodes
+    /// are displayed, and the labels on the causes of any failure.
     pub fn link(&self) -> Link {
         let (mut spec, engine) = (self.board().run(), self.board().engine());
         let (view, mut hash) = (crate::model::view_of(spec.scene), engine.trace().hash().short());
@@ -189,7 +190,8 @@ impl Game {
         Link { spec, position, view, format: FORMAT, hash }
     }
 
-    /// Returns the move made by tapping a pending item with the current tool.
+    /// Returns the move that tapping an inbox item makes. This is its default move, `taken_by`, unless the
+    /// item is a message and the lose or copy tool is selected.
     fn with_tool(&self, taken_by: Move) -> Move {
         match (self.tool, taken_by.message()) {
             (MoveKind::Lose, Some(name)) => Move::Lose(name),

@@ -17,7 +17,8 @@ pub(super) struct Position {
     pub(super) seats: Vec<Seat>,
 }
 
-/// A pending message, timer or script step, and its slot in a node's inbox.
+/// An item shown in a node's inbox, with its position there. The item is a pending message, timer or scripted
+/// action.
 #[derive(Clone, Copy)]
 pub(super) struct Seat {
     /// The move that delivers or triggers this item.
@@ -28,8 +29,8 @@ pub(super) struct Seat {
 }
 
 impl Position {
-    /// Computes the position after the board's last move. Pending items keep their slots. A slot that was
-    /// just vacated stays empty, so that a double tap does not make two moves.
+    /// Computes the node states and inbox layout after the last move on `board`. Pending items keep their
+    /// places. A place that was just vacated stays empty, so that a double tap does not make two moves.
     fn after(&self, board: &Board) -> Self {
         let engine = board.engine();
         let timers = NodeId::first(engine.setup().nodes.len()).filter(|node| board.timer(*node).is_some());

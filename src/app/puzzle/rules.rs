@@ -7,7 +7,7 @@ use super::{Game, Next, Phase};
 /// The reason why a puzzle's rules are highlighted, which determines the colour.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum HighlightReason {
-    /// The rules were run by a move, or changed by a fix that has no verdict yet.
+    /// A neutral highlight, for rules that a move executed or that an unverified fix changed.
     #[default]
     Ran,
     /// The rule is to blame for the failure.
@@ -17,10 +17,11 @@ pub enum HighlightReason {
 }
 
 impl Game {
-    /// Returns the indices of the highlighted rules, the reason, and the highlighted line numbers.
+    /// Returns what to highlight, as (indices of the puzzle's rules, reason, source line numbers).
     ///
-    /// These are normally what the selected or last move ran. After a failure the blamed rule is highlighted
-    /// instead, and after a successful replay the rules that the fix changed.
+    /// Normally this is whatever the selected or last move executed. After a failure, the faulty rule is
+    /// highlighted instead. After a fix withstands the replayed attack, the rules that it changed are
+    /// highlighted.
     pub(super) fn highlights(&self) -> (Vec<usize>, HighlightReason, Vec<u32>) {
         let (board, is_at_rest) = (self.board(), self.selected.is_none() && !self.is_running());
         let light = match is_at_rest {

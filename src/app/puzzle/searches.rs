@@ -30,7 +30,7 @@ pub(super) struct PositionVerdict {
     pub(super) sentence: String,
     /// Whether the program cannot be made to fail within the board's move budget.
     pub(super) is_game_safe: bool,
-    /// Whether the proof depends on a limit that the search imposed on itself.
+    /// Whether the result holds only under an extra limit that the search added.
     pub(super) is_limited: bool,
 }
 
@@ -73,8 +73,8 @@ impl Searches {
         self.position_search = self.solver(fix).map(|solver| (solver.search(board), is_asked));
     }
 
-    /// Advances the search and returns whether it has finished. If the player did not request it, its verdict
-    /// is kept only when no win is left.
+    /// Advances the search for a win from the current position, and returns whether it has finished. Unless
+    /// the player asked for a hint, the result is kept only if winning is impossible.
     pub(super) fn advance_position(&mut self, fix: Option<usize>, states: usize) -> bool {
         let Some((solving, is_asked)) = &mut self.position_search else { return true };
         let Some(verdict) = solving.advance(states) else { return false };
@@ -160,8 +160,8 @@ impl Searches {
 
 /// The search for the move that made winning impossible.
 impl Searches {
-    /// Advances the search on the earliest position that has not been checked for a win. Returns whether that
-    /// position is now decided.
+    /// Advances the search for the first move that made winning impossible. Positions are checked in order.
+    /// Returns whether the check of one position has finished.
     pub(super) fn advance_dead_end(&mut self, board: &Board, fix: Option<usize>, states: usize) -> bool {
         let mut moves = board.moves();
         moves.truncate(self.dead_end.open + 1);

@@ -21,7 +21,8 @@ impl Round {
 }
 
 impl Game {
-    /// Creates a game at the start of a step's round, by replaying the `wins` of the earlier rounds.
+    /// Creates a game at the start of the puzzle round that a lesson step asks for. `wins` holds the winning
+    /// moves of each earlier round, which are replayed to get there.
     pub fn of_step(spec: &Arc<PuzzleSpec>, wins: &[Vec<Move>], reduces_motion: bool) -> Self {
         let mut game = Self::new(spec);
         game.set_calm(reduces_motion);
@@ -36,7 +37,8 @@ impl Game {
         game
     }
 
-    /// Returns the grading evidence for a hand-in, if the step's round is currently won.
+    /// Serialises the player's winning moves or fix as evidence for grading. Returns `None` unless the graded
+    /// round is currently won.
     pub fn evidence(&self) -> Option<String> {
         match self.spec.as_ref()?.round {
             None | Some(StepRound::Break) => Some(puzzles::evidence_of(&self.won()?.moves())),
@@ -52,7 +54,8 @@ impl Game {
         }
     }
 
-    /// Restores a game from grading evidence, by playing its moves or verifying its fix.
+    /// Restores a game from a solution that was saved for grading. Saved moves are replayed, and a saved fix
+    /// is verified again.
     pub fn restore(&mut self, evidence: &str) {
         let Some(spec) = self.spec.clone() else { return };
         if let Some(text) = fixes::program(&spec, evidence) {
@@ -76,8 +79,7 @@ impl Game {
         self.restore(&evidence.unwrap_or_default());
     }
 
-    /// Returns whether a hint now would affect grading, because the current round is the one that earns the
-    /// point.
+    /// Returns whether the current round is the graded one, so that taking a hint would affect the grade.
     pub fn is_hint_counted(&self) -> bool {
         self.spec.as_ref().is_some_and(|spec| self.round() == Round::of_step(spec))
     }

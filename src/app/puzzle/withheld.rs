@@ -16,8 +16,9 @@ pub(super) fn of(game: &Board) -> Vec<Message> {
     if direct.is_empty() { causes(game, true) } else { direct }
 }
 
-/// Returns the pending messages whose earlier delivery avoids the failure. With `with_reply`, looks for
-/// requests whose reply could have arrived before the sender's timeout or restart.
+/// Returns the undelivered messages that would have prevented the failure if delivered earlier. If
+/// `with_reply` is set, looks for requests whose reply could have arrived before the sender timed out or
+/// restarted.
 fn causes(game: &Board, with_reply: bool) -> Vec<Message> {
     let (mut waiting, columns) = (game.waiting(), game.columns());
     let (mut before, mut causes, mut left) =
@@ -60,8 +61,8 @@ fn avoids_harm(mut board: Board, early: &Message, with_reply: bool, rest: &[Colu
     board.failed_assertion().is_none()
 }
 
-/// Returns the move that corresponds to `column` in a changed run, where its message may have a different
-/// number or content.
+/// Returns the move on `board` that best matches `column`, a move from a slightly different run. The
+/// corresponding message may have a different number or content.
 fn counterpart(board: &Board, column: &Column) -> Option<Move> {
     let Some(own) = &column.message else { return Some(column.made) };
     let on_link =

@@ -18,8 +18,8 @@ use crate::card_rows::{self, CardRows};
 use crate::picture::spotlight;
 use crate::{Axis, View, titles};
 
-/// Maximum tape length, in turns, that is replayed to detect a counterexample. No search over interleavings
-/// goes deeper.
+/// Maximum number of engine steps replayed to check whether a run is a counterexample. No search over
+/// interleavings goes deeper.
 const MAX_TURNS: u64 = 1_000;
 
 /// A description of how a run violates a claim.
@@ -30,10 +30,10 @@ pub struct Counterexample {
     pub claim: &'static Claim,
     /// The event that violates the claim.
     pub event: EventId,
-    /// The position at which the chosen interleaving ends.
+    /// The position in the run at which the counterexample ends.
     pub end: Position,
-    /// The narration in order, with the sentences of one turn joined. Empty if the scene has none. For a
-    /// sandbox program, only the main sentences of `story`.
+    /// The sentences that narrate the run, in order and joined into one entry per position. Empty if the
+    /// scene has no narration. For a sandbox program, these are the main sentences of `story`.
     pub sentences: Vec<(Position, String)>,
     /// The full narration of a sandbox program's run. Empty for other scenes.
     #[doc(hidden)]
@@ -42,7 +42,7 @@ pub struct Counterexample {
     pub(crate) chosen: Option<usize>,
     /// The rows to show on the node cards of a sandbox program.
     pub(crate) rows: CardRows,
-    /// A stretched time scale that leaves space for the narrated events of a sandbox program.
+    /// A non-linear scale for the time axis that spreads out the narrated events of a sandbox program.
     pub(crate) scale: Option<Folds>,
     /// Whether times are meaningless, because the run comes from a search over interleavings in which
     /// messages arrive instantly.
@@ -52,8 +52,10 @@ pub struct Counterexample {
 }
 
 impl Counterexample {
-    /// Recognises `run` as a counterexample. Returns `None` unless the scene is searchable, the tape chooses
-    /// the interleaving or faults, and a claim is violated by its end.
+    /// Returns a description of `run` if it is a counterexample.
+    ///
+    /// The scene must support searching, and the run's recorded actions must dictate the event order or the
+    /// faults. A correctness claim must be violated by the end of the run.
     pub fn of(run: &RunSpec) -> Option<Self> {
         let last = run.tape.actions().last().filter(|last| last.after_turn <= MAX_TURNS)?;
         // The sandbox's search restricts the faults instead of choosing an interleaving, and its run halts at
@@ -65,8 +67,8 @@ impl Counterexample {
         Self::up_to(Some(run).filter(|run| is_chosen && searcher::is_searchable(run.scene))?, last.after_turn)
     }
 
-    /// Like `of`, for a run known to be a search result. Also accepts a program that fails without any fault,
-    /// and so has an empty tape.
+    /// Like `of`, for a run that is known to come from a search. Also accepts a run with no recorded actions,
+    /// since a program can fail without any injected fault.
     #[doc(hidden)]
     pub fn of_found(run: &RunSpec) -> Option<Self> {
         if run.program().is_some() { Self::up_to(run, u64::MAX) } else { Self::of(run) }
@@ -145,18 +147,19 @@ impl Counterexample {
     }
 }
 
-/// Returns whether `act` chooses the next event.
+/// Returns whether `act` dictates what the simulator does next, such as which message it delivers or which
+/// timer it fires.
 pub(crate) fn is_choice(act: &Act) -> bool {
     matches!(act, Act::Choose(_) | Act::ChooseTimer(_) | Act::ChooseScript | Act::End)
 }
 
-/// Returns whether `act` is one that a search uses to specify a run's faults.
+/// Returns whether `act` dictates which faults occur in a run. Searches produce such actions.
 pub(crate) fn specifies_faults(act: &Act) -> bool {
     matches!(act, Act::Only { .. } | Act::Plan(_))
 }
 
-/// Returns the most recently violated claim among those searched, with its event. A search stops at its first
-/// violation, so earlier ones belong to claims that it ignores.
+/// Returns the last violation of a claim that searches check, with the violating event. A search stops at the
+/// violation it is looking for, so any earlier ones are irrelevant.
 fn last_broken(run: &RunSpec, engine: &Engine) -> Option<(&'static Claim, EventId)> {
     let is_searched = |finding: Finding| match every_order::of(run.scene) {
         Some(orders) => orders.claim == finding.claim.id,

@@ -42,8 +42,10 @@ pub(crate) struct Debugger {
     cursor: Option<Cursor>,
 }
 
-/// The turn that the debugger has stepped to. The selected event cannot identify it: a start may have no
-/// event, and a Byzantine node's two program instances share one.
+/// The debugger's current turn (a handler call, crash or failed check).
+///
+/// It cannot be derived from the selected event. A node's start-up may produce no event, and the two program
+/// instances of a Byzantine node share one event.
 struct Cursor {
     run: Arc<RecordedRun>,
     turn: usize,
@@ -68,8 +70,8 @@ enum Focus {
     Event(EventId),
 }
 
-/// Returns whether the debugger can be used. It needs a program shown next to the run, and is disabled in a
-/// node's view and in a quiz, where it would reveal too much.
+/// Returns whether the debugger can be used, which requires a program shown next to the run. It would reveal
+/// too much in a quiz or when the run is viewed from one node's perspective, so it is disabled there.
 pub fn is_available(model: &Model) -> bool {
     (Subject::of(model).own_program().is_some() || model.has_step_program())
         && !model.guide().is_in_beats()
@@ -191,8 +193,8 @@ pub(crate) fn prepare(model: &mut Model, msg: &Msg) -> bool {
     model.debugger.is_open
 }
 
-/// Seeks to the event that the learner has selected, so that the cards match the debugger. Does nothing in
-/// the Lab, which needs the later events for its causal cones.
+/// Seeks to the selected event, so that the node states in the picture match the debugger. Does nothing in
+/// the Lab, which must keep later events visible to show the selection's causal future.
 pub fn follow_selection(model: &mut Model) {
     if let Some((_, Focus::Turn(turn))) = focus(model).filter(|_| ringed(model).is_some()) {
         go_to(model, turn);
@@ -207,8 +209,8 @@ pub(crate) fn follow_transport(model: &mut Model) {
     }
 }
 
-/// Returns the debugger's event, which is marked with a ring because causal cones would cover the messages.
-/// Returns `None` in the Lab, which keeps its cones.
+/// Returns the event to circle as the debugger's position. The circle replaces the shading of the causal past
+/// and future, which would hide messages. Returns `None` in the Lab, which keeps that shading.
 pub(crate) fn ringed(model: &Model) -> Option<EventId> {
     let is_event = matches!(model.view.selection, Selection::Event(_));
     selected_event(model).filter(|_| is_event && model.is_guided() && is_open(model))
@@ -265,8 +267,8 @@ fn node_of(model: &Model, run: &RecordedRun, focus: Focus) -> NodeId {
     }
 }
 
-/// Returns whether the debugger may seek. It must not reveal an open question's answer, or move the point at
-/// which the next manual act applies.
+/// Returns whether the debugger may change the playback position. It may not if that could reveal the answer
+/// to an open question, or shift where the learner's next manual action takes effect.
 fn may_move_run(model: &Model) -> bool {
     let is_revealing = model.guide().is_shown && model.guide().phase == crate::Phase::Playing;
     !model.has_open_question() && !is_revealing && !model.is_by_hand()

@@ -14,10 +14,10 @@ impl Model {
         self.session.spec().program().filter(|_| Subject::of(self).can_run())
     }
 
-    /// Returns whether the current step shows a program's source next to its run.
+    /// Returns whether the current lesson step shows a program's source next to its run.
     ///
-    /// This excludes summary steps, and steps that use `seats` without marking any line, where the program
-    /// only drives the story.
+    /// Summary steps never do. Nor do steps whose program only drives an illustration: these use the `seats`
+    /// option and mark no source line.
     pub fn has_step_program(&self) -> bool {
         let is_story = self.guide().staging().is_some_and(|staging| {
             staging.first_line.is_none()
@@ -45,8 +45,9 @@ impl Model {
 
     /// Replaces the program with `text` and runs it to the end.
     ///
-    /// The seed, settings and acts are kept unless `is_fresh`, and a goal always uses those of its step. In
-    /// the sandbox, a counterexample's faults are also kept as long as the program's header is unchanged.
+    /// Unless `is_fresh` is set, the seed, settings and recorded actions are kept. A lesson step that asks
+    /// for a fix always supplies its own. In the sandbox, a counterexample's faults are also kept while the
+    /// program's header is unchanged.
     pub fn run_program(&mut self, text: &str, is_fresh: bool) {
         let is_edit = !is_fresh && self.program().is_some_and(|old| header(old).eq(header(text)));
         let is_shown = |run: &RunSpec| self.guide().is_shown || self.session.is_run_of(run);

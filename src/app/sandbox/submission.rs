@@ -26,18 +26,18 @@ type CallName = (NodeId, usize);
 /// The state of a program's submission to the test runs.
 #[derive(Default)]
 pub(crate) struct Submission {
-    /// The first test run of the program whose result is pending.
+    /// The submission being tested, identified by its first test run.
     running: Option<RunSpec>,
-    /// The first test run and result of the last program that passed. Kept during an extended search.
+    /// The last submission that passed, as (first test run, result). It is kept while additional tests run.
     passed: Option<(RunSpec, Pass)>,
     refuted: Option<Refuted>,
 }
 
 /// A test run in which a program has failed.
 struct Refuted {
-    /// The run, with the version of the program that first failed in it.
+    /// The failing run. It keeps the program that first failed, even after the learner edits the code.
     run: RunSpec,
-    /// The number of the test run from which this run was shrunk, or `None` if it came from a link.
+    /// The number of the failing test run that was minimised to give `run`. `None` if `run` came from a link.
     number: Option<u64>,
     /// The client calls responsible for the failure, as of the last program version that failed.
     calls: Vec<CallName>,
@@ -53,8 +53,8 @@ fn pass(model: &Model) -> Option<&(RunSpec, Pass)> {
     model.submission.passed.as_ref().filter(|(first, _)| model.is_for_current_program(first))
 }
 
-/// Tests a program that has passed with as many runs again. As in grading, it keeps its point whatever they
-/// find.
+/// Tests a program that has already passed with the same number of additional runs. As in grading, a failure
+/// in these runs does not cost the learner the point.
 #[doc(hidden)]
 pub fn search_longer(model: &mut Model) {
     if let Some((first, _)) = pass(model) {
@@ -81,7 +81,8 @@ impl Model {
         self.session.spec().workload().filter(|_| is_edited)
     }
 
-    /// Returns the first test run for the program `text`, using the step's seed or else the workload's.
+    /// Returns the first test run for the program `text`. Its seed comes from the lesson step or, by default,
+    /// from the test workload.
     fn first_run(&self, text: &str) -> Option<RunSpec> {
         if let Some(given) = self.step_kind().run_to_mend() {
             return given.clone().with_program(text).ok();
@@ -91,7 +92,8 @@ impl Model {
         Some(run)
     }
 
-    /// Returns the recorded failure that the current run repeats, possibly with an edited program.
+    /// Returns the last failed test if the current run has the same seed, settings and actions. The program
+    /// may have been edited since.
     fn refuted(&self) -> Option<&Refuted> {
         let (spec, tape) = (self.session.spec(), self.engine().tape());
         self.submission.refuted.as_ref().filter(|Refuted { run, .. }| {
@@ -99,8 +101,9 @@ impl Model {
         })
     }
 
-    /// Runs `text` if it or the previous program has a workload, and returns whether it did. The same test
-    /// run is reused while the workload is unchanged.
+    /// Runs the program `text` if either it or the previous program declares a test workload. Returns `false`
+    /// if neither does. The displayed test run is reused unless the workload has changed or `is_fresh` is
+    /// set.
     pub(crate) fn run_workload(&mut self, text: &str, is_fresh: bool) -> bool {
         let (shown, Some(first)) = (self.spec(), self.first_run(text)) else { return false };
         let [was, is] = [&shown, &first].map(|run| run.workload().map(|it| it.name));
@@ -157,7 +160,8 @@ impl Model {
         }
     }
 
-    /// Records the client calls responsible for the failure, if the current run has failed.
+    /// Records the current run as a failed test, together with the client calls responsible. Does nothing if
+    /// the run has not failed. `number` is the test run's number, if known.
     fn note_failure(&mut self, number: Option<u64>) {
         let Some(breach) = challenge::judge(self.engine()) else { return };
         let all = challenge::calls(self.engine());
@@ -201,7 +205,7 @@ impl Model {
         self.submission.running.as_ref().filter(|run| self.is_for_current_program(run))
     }
 
-    /// Returns whether the test run `first` belongs to the current program and step.
+    /// Returns whether the test run `first` has the current program and the seed that the current task uses.
     fn is_for_current_program(&self, first: &RunSpec) -> bool {
         let seed = |workload: &Workload| self.step_kind().run_to_mend().map_or(workload.seed, |run| run.seed);
         first.program() == self.program() && self.workload().map(seed) == Some(first.seed)

@@ -9,8 +9,8 @@ use crate::screen::{self, Caption};
 use crate::subject::Subject;
 use crate::{Model, Pace, Selection, View};
 
-/// Shows one of the `tried` runs of a sandbox search that found no failure, until
-/// [`Model::leave_counterexample`] is called.
+/// Shows an example of faults that the program survived, after a search of `tried` runs found no failure. The
+/// example stays until [`Model::leave_counterexample`] is called.
 pub fn show(model: &mut Model, searched: &RunSpec, tried: u64) {
     // Only in the sandbox: the Lab cannot return from a search's run, and a step's text describes its own
     // run.
@@ -32,7 +32,8 @@ pub fn show(model: &mut Model, searched: &RunSpec, tried: u64) {
     model.status = screen::caption(model).text;
 }
 
-/// Returns the learner's own run, position and view while the sandbox shows a survived run in their place.
+/// Returns the learner's own run, position and view, if they have been set aside to show an example of faults
+/// that the program survived.
 pub(crate) fn replaced(model: &Model) -> Option<(&RunSpec, Position, &View)> {
     Subject::of(model).own_program()?;
     let before = model.lesson.interrupted()?;

@@ -17,7 +17,7 @@ pub struct AgencyRow {
     pub nodes: Vec<NodeId>,
     /// The software version that the agency's nodes run.
     pub version: u16,
-    /// How far the agency's time source is ahead of the simulator's time, in nanoseconds.
+    /// How far this organisation's reference clock is ahead of true simulation time, in nanoseconds.
     pub ahead: i64,
     /// Whether the learner is allowed to act on the agency's nodes.
     pub is_yours: bool,

@@ -9,18 +9,20 @@ use lightcone_course::lesson::StagedLesson;
 
 use super::QUESTIONS;
 
-/// A checksum of everything that determines the answer key: the order and ids of the questions, the number of answers, the
-/// position of the right one, and whether the answers form a matrix, which is not shuffled.
+/// Identifies a version of the final lesson, from which exams take their multiple-choice questions.
 ///
-/// Wording is excluded, so a translation has the same edition as its original.
+/// It is a checksum of everything that determines the answer key: the questions' order and IDs, the number of
+/// answers, the position of the right one, and whether the answers form a matrix (which is not shuffled).
+/// Wording is excluded, so a translation has the same checksum as its original.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct EndingEdition(u32);
 
 impl EndingEdition {
-    /// The edition of release 0.8, whose exam files do not name one.
+    /// The version of the final lesson in release 0.8. Assumed for exam files that do not specify a version.
     pub const FIRST: Self = Self(0x263c_021a);
 
-    /// Returns the edition of `ending`. Exam files store the result, so the formula must not change.
+    /// Computes the checksum that identifies this version of the final lesson, `ending`. Exam files store the
+    /// result, so the formula must not change.
     pub fn of(ending: &StagedLesson) -> Self {
         let mut layout = String::new();
         let steps = ending.lesson.steps.iter().zip(ending.ids.all()).zip(&ending.staging);
@@ -33,7 +35,8 @@ impl EndingEdition {
         Self(Crc::<u32, NoTable>::new(&CRC_32_ISO_HDLC).checksum(layout.as_bytes()))
     }
 
-    /// Returns the path of this edition's lesson file relative to the page, or `None` if no release had this edition.
+    /// Returns the path of the archived lesson file for this version, relative to the web page. Returns
+    /// `None` if the version was never released.
     pub fn released_file(self) -> Option<&'static str> {
         match self {
             Self::FIRST => Some("editions/60d23731/five-outcomes.md"),

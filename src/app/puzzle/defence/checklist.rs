@@ -9,7 +9,7 @@ use super::Part;
 use crate::puzzle::{Game, Next};
 
 impl Game {
-    /// Returns whether the board has finished demonstrating the verdict.
+    /// Returns whether the run that shows the fix working or failing has finished playing.
     fn is_verdict_shown(&self) -> bool {
         let is_price = self.defence.as_ref().is_some_and(|defence| defence.part == Part::Price);
         is_price || matches!(self.next(), Some(Next::Price | Next::Onward | Next::Change))
@@ -42,8 +42,8 @@ impl Game {
         items
     }
 
-    /// Returns the HTML explanation of why the assembled fix holds or fails, once the verdict is shown.
-    /// Returns `None` if the lesson expects the opposite verdict.
+    /// Returns the lesson's HTML explanation of why the chosen fix works or fails. Returns `None` until the
+    /// result has been shown, or if the result contradicts the explanation.
     pub fn defence_reason(&self) -> Option<&str> {
         let holds = match self.defence.as_ref()?.verdict.as_ref().filter(|_| self.is_verdict_shown())? {
             FixVerdict::Holds(_) => true,
@@ -53,8 +53,8 @@ impl Game {
         self.authored().filter(|fix| fix.is_sound == holds).map(|fix| fix.why.as_str())
     }
 
-    /// Returns the drawback of the assembled fix as HTML, once it is shown to hold. Returns `None` if a run
-    /// demonstrates the drawback instead.
+    /// Returns an HTML description of the chosen fix's drawback, once the fix has been shown to work. Returns
+    /// `None` if the puzzle demonstrates the drawback with a run instead.
     pub fn price(&self) -> Option<&str> {
         let fix = self.authored().filter(|fix| self.is_victory() && fix.price_run.is_empty())?;
         Some(fix.price.as_str()).filter(|price| !price.is_empty())

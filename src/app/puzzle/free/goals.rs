@@ -93,7 +93,8 @@ pub static LISTED: [Listed; 6] = [
     },
 ];
 
-/// Returns the entry of `LISTED` that describes `run`, unless its program or scene dials have been changed.
+/// Returns the entry of `LISTED` for the scene of `run`. Returns `None` if the program or the scene's
+/// parameters have been changed.
 pub fn listed(run: &RunSpec) -> Option<&'static Listed> {
     let is_changed = run.settings().dials.keys().any(|name| name.split('.').next() == Some(run.scene.id))
         || run.program().is_some_and(|text| text != sandbox::DEFAULT);

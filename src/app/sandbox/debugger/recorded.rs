@@ -15,8 +15,8 @@ use crate::Selection;
 pub(super) struct RecordedRun {
     pub(super) turns: Turns,
     pub(super) failure: Option<SourceError>,
-    /// The turn that sent the reply that a workload rejected, if any. The workload's verdict itself has no
-    /// source lines.
+    /// The index of the handler call (turn) that sent an incorrect reply to a test client, if any. The
+    /// failure is shown there, because the check that rejects the reply has no source lines.
     pub(super) wrong_answer: Option<usize>,
     setup: Arc<Setup>,
     tape: Tape,
@@ -24,7 +24,7 @@ pub(super) struct RecordedRun {
     other_ends: Vec<Option<EventId>>,
     /// The outcome of each message, keyed by its send event.
     pub(super) deliveries: BTreeMap<EventId, Delivery>,
-    /// For each event, the first position at which it has happened.
+    /// For each event, the earliest playback position that includes it.
     positions: Vec<Position>,
 }
 
@@ -82,7 +82,8 @@ impl RecordedRun {
         own.eq(other)
     }
 
-    /// Returns the position just after `turn`. A start without events shares the previous turn's position.
+    /// Returns the playback position just after the handler call with index `turn`. If the call produced no
+    /// events, as can happen at start-up, this is the previous call's position.
     pub(super) fn position(&self, turn: usize) -> Position {
         let event = self.turns.all()[..=turn].iter().rev().find_map(|turn| turn.events.last());
         event.and_then(|event| self.positions.get(event.index())).copied().unwrap_or_default()
@@ -94,13 +95,14 @@ impl RecordedRun {
         turn.events.first().map_or(Selection::Node(turn.node), |&event| Selection::Event(event))
     }
 
-    /// Returns the number of turns that begin within the first `events` events.
+    /// Returns how many debugger steps (turns) have begun once the run has produced `events` events.
     pub(super) fn turns_within(&self, events: usize) -> usize {
         let turns = self.turns.all().iter();
         turns.take_while(|turn| turn.events.first().is_none_or(|event| event.index() < events)).count()
     }
 
-    /// Returns whether `turn` was executed by `node`. A check belongs to no node.
+    /// Returns whether the debugger step with index `turn` ran on `node`. Always `false` for a failed check,
+    /// which belongs to no node.
     pub(super) fn is_at(&self, turn: usize, node: NodeId) -> bool {
         let turn = &self.turns.all()[turn];
         turn.node == node && turn.kind != TurnKind::Check

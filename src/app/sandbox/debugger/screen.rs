@@ -27,7 +27,7 @@ pub struct DebuggerView {
     pub input: Row,
     /// The failure message, if the run fails in this turn or because of a reply sent in it. Otherwise empty.
     pub failure: String,
-    /// The state fields after the turn, grouped by node name. A check lists all nodes.
+    /// The state after this debugger step, as (node name, fields). For a failed check, all nodes are listed.
     pub fields: Vec<(String, Vec<FieldRow>)>,
     /// The turn's outputs, such as messages sent, timers set and text printed.
     pub outputs: Vec<Row>,
@@ -115,7 +115,8 @@ pub fn view(model: &Model) -> Option<DebuggerView> {
     Some(DebuggerView { node: name(model, node_of(model, &run, focus)), steps, ..content })
 }
 
-/// Highlights exactly the card rows that the debugger's turn changed, if the debugger is open.
+/// Highlights the fields that the debugger's current step changed in the nodes' state panels, and clears all
+/// other highlights. Does nothing if the debugger is closed.
 pub(crate) fn light_changes(model: &Model, cards: &mut [CardView]) {
     let Some((run, Focus::Turn(turn))) = focus(model).filter(|_| !model.is_advancing()) else { return };
     let mut changed = run.turns.details(turn).fields;

@@ -11,8 +11,8 @@ use lightcone_words::say;
 use super::CallName;
 use crate::Model;
 
-/// Maximum number of highlighted calls, of which the latest are kept. `MAX_UNANSWERED` applies to calls that never
-/// got a reply.
+/// Maximum number of client calls to highlight. If there are more, the latest are used. Calls that never got
+/// a reply have their own limit, `MAX_UNANSWERED`.
 const MAX_MARKED: usize = 6;
 const MAX_UNANSWERED: usize = 3;
 
@@ -28,8 +28,8 @@ impl Model {
     }
 }
 
-/// Collects the client calls of a finished run. If it passes, the calls at which an earlier program `failed`
-/// are highlighted.
+/// Collects the client calls of a finished run for display. `failed` lists the calls that an earlier version
+/// of the program got wrong. They are highlighted if the run now passes.
 fn calls_of(ended: &Engine, failed: Option<&[CallName]>) -> Calls {
     let (all, breach) = (challenge::calls(ended), challenge::judge(ended));
     let find = |&(client, nth): &CallName| (0..all.len()).filter(|&it| all[it].client == client).nth(nth);
@@ -76,8 +76,8 @@ fn values(call: &Call) -> (Option<u64>, Option<u64>) {
     }
 }
 
-/// Finds two highlighted calls that prove a stale read: the later one sees a value that the earlier one shows
-/// was overwritten. The value must have been written only once.
+/// Finds two calls in `marked` that prove a stale read. The first shows that a value was overwritten, yet the
+/// second starts afterwards and still sees it. Only values written exactly once are considered.
 fn gap(all: &[Call], marked: &[usize]) -> Option<Gap> {
     let precedes = |one: &Call, other: &Call| one.answered.is_some_and(|it| it < other.called);
     let between = |early: usize, late: usize| {

@@ -12,7 +12,8 @@ use crate::screen::Caption;
 pub enum SubmissionStatus {
     /// The program has neither failed nor passed yet.
     Open,
-    /// The program changes the challenge's header, so it cannot be submitted.
+    /// The program cannot be submitted, because the learner has changed the header comments that configure
+    /// the challenge.
     Refused,
     /// The program has been submitted, and the result is pending.
     Running,
@@ -44,8 +45,8 @@ pub struct SubmissionView {
     pub says: String,
     /// The score's metrics, if the program has passed.
     pub figures: Vec<ScoreMetric>,
-    /// A note on what a passing submission tested, or on why the current run is not fully judged. May be
-    /// empty.
+    /// An additional note, which may be empty. It says what was tested if the program passed, or why the
+    /// current run could not be fully checked.
     pub remark: String,
     /// Whether the run on screen differs from the first test run.
     pub is_other_run: bool,
@@ -109,7 +110,7 @@ fn figures(score: Score, par: Option<Score>) -> Vec<ScoreMetric> {
     ]
 }
 
-/// Returns the caption with the verdict on a workload run that has reached its end.
+/// Returns a caption that says whether the displayed test run passed, once it has failed or ended.
 pub(crate) fn caption(model: &Model) -> Option<Caption> {
     model
         .workload()
