@@ -14,11 +14,11 @@ use crate::shape::{Anchor, Drawing, Font, Point, Rect, Shape};
 
 /// Cost of a position at which a label would be misleading. Lower costs only rank acceptable positions.
 pub(crate) const MISLEADING_COST: f64 = 200.0;
-/// Cost of a position that is only slightly closer to the label's own arrow than to another. A short leader
-/// line costs less.
+/// Cost of a label position that is only slightly closer to the label's own arrow than to another. It is high
+/// enough that a position with a short callout line is preferred.
 pub(crate) const AMBIGUOUS_COST: f64 = 150.0;
-/// The cost of a label that hides nearly all of its own arrow, and the arrow length in pixels that should
-/// stay visible.
+/// The penalty for a label that hides nearly all of its own arrow, as `(cost, length)`. The cost applies if
+/// less than `length` pixels of the arrow stay visible.
 const HIDDEN: (f64, f64) = (40.0, 22.0);
 /// Maximum distance from a label to its arrow, in pixels. Other arrows should be at least `MARGIN` further
 /// away.

@@ -73,8 +73,9 @@ impl Lanes {
         })
     }
 
-    /// Draws a causal cone with a custom outline. `outline` receives one point per lane, whose x is the
-    /// distance from the cone's wide end.
+    /// Shades an event's causal past or future (its cone), using the polygon that `outline` returns.
+    /// `outline` receives one point per lane. The point's x is the shaded length of that lane, measured from
+    /// the lane's start for a past and from its end for a future.
     pub(crate) fn outlined_cone(
         self,
         tone: Tone,

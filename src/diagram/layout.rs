@@ -176,7 +176,8 @@ pub(crate) struct PictureBuilder<'a> {
     card_size: Option<Size>,
     /// The size and top edge of the node cards, if they are docked in a row below the lanes.
     dock: Option<(Size, f64)>,
-    /// The x coordinate at which the cards begin, or the picture's right edge if there are none.
+    /// The x coordinate at which the nodes' state panels (cards) begin, or the picture's right edge if there
+    /// are none.
     pub(crate) cards_begin: f64,
     cards: Vec<PlacedCard>,
     pub(crate) details: Details,
@@ -184,7 +185,7 @@ pub(crate) struct PictureBuilder<'a> {
     pub(crate) spots: Vec<PlacedMark>,
     /// The content labels that programs provide for their messages.
     pub(crate) items: BTreeMap<MessageId, Item>,
-    /// The priority of each highlighted message, as its index in the spotlight's list.
+    /// The priority of each highlighted message, given by its position in the list of messages to highlight.
     pub(crate) ranks: BTreeMap<MessageId, usize>,
     /// The indices of the arrows that already have a chip (message label).
     pub(crate) chipped: BTreeSet<usize>,
@@ -310,7 +311,8 @@ impl<'a> PictureBuilder<'a> {
         self.view.view_as == ViewAs::Outside
     }
 
-    /// Returns the length of the prefix of a node's events that the current observer knows about.
+    /// Returns how many of `node`'s events, counted from its first, are known from the selected point of
+    /// view.
     pub(crate) fn limit(&self, node: NodeId) -> usize {
         self.sight.limit(node)
     }

@@ -64,12 +64,12 @@ impl Look {
     }
 }
 
-/// Returns whether `event` belongs to the conversation among `nodes`, as opposed to their exchanges with
+/// Returns whether `event` concerns the communication among `nodes`, rather than their communication with
 /// other nodes.
 ///
-/// The conversation includes messages between two of `nodes`, their decisions, and the events that lead to
-/// either. A decision triggered by an outsider's message counts only if the same turn sends a message to one
-/// of `nodes`.
+/// This covers messages between two of `nodes`, their decisions, and the events that lead to either. There is
+/// one exception: a decision made while handling an outsider's message counts only if that handler also sends
+/// a message to one of `nodes`.
 pub fn is_of_conversation(trace: &Trace, nodes: &[NodeId], event: EventId) -> bool {
     let is_between = |event: EventId| {
         let ends = trace.message(event).map(|message| [trace.sender(message), trace.receiver(message)]);

@@ -44,7 +44,7 @@ pub struct NetworkSource<'a> {
     pub status: &'a [NodeStatus],
     /// The packets in flight, including duplicates.
     pub in_flight: &'a [InFlight],
-    /// The queue lengths that the faults report.
+    /// The lengths of the queues that simulated faults, such as limited bandwidth, have built up.
     pub gauges: &'a [Gauge],
     /// The organisations that own the nodes. Empty while ownership has no effect.
     pub agencies: &'a [Agency],
@@ -59,7 +59,7 @@ pub struct Agency {
     pub name: String,
     /// The nodes that the agency owns.
     pub nodes: Vec<NodeId>,
-    /// Whether this is the learner's own agency.
+    /// Whether this is the organisation that the learner belongs to.
     pub is_yours: bool,
 }
 
@@ -72,7 +72,7 @@ pub struct NetworkState {
     pub status: Vec<NodeStatus>,
     /// The packets in flight, including duplicates.
     pub in_flight: Vec<InFlight>,
-    /// The queue lengths that the faults report.
+    /// The lengths of the queues that simulated faults, such as limited bandwidth, have built up.
     pub gauges: Vec<Gauge>,
     /// The organisations that own the nodes. Initially empty; the caller fills it in if ownership matters.
     pub agencies: Vec<Agency>,
@@ -125,8 +125,9 @@ pub struct NetworkView {
     pub has_links: bool,
     /// Whether every node is labelled with its name. Otherwise only ground stations and notable nodes are.
     pub has_names: bool,
-    /// While a lesson question is unanswered, the nodes shown in the space-time diagram (empty means all).
-    /// The map must not reveal more than that diagram. `None` if no question is open.
+    /// The nodes that the space-time diagram shows during an unanswered lesson question, or `None` if no
+    /// question is open. An empty list means all nodes. The network picture must not reveal more than that
+    /// diagram does.
     pub asked_of: Option<Vec<NodeId>>,
 }
 
@@ -164,7 +165,7 @@ pub struct NetworkPicture {
     pub orbits: Vec<Vec<Point>>,
     /// The groups of nodes that are partitioned from the rest.
     pub regions: Vec<Region>,
-    /// The outlines that show which agency owns which nodes.
+    /// The outlines that show which organisation (agency) owns which nodes.
     pub agencies: Vec<AgencyMark>,
     /// The gauges that show queue lengths.
     pub gauges: Vec<GaugeMark>,
@@ -194,17 +195,17 @@ pub struct Region {
     pub name: String,
 }
 
-/// The outline that marks the nodes owned by one agency.
+/// The outline that marks the nodes owned by one organisation (agency).
 #[derive(Clone, Debug, PartialEq)]
 pub struct AgencyMark {
-    /// The agency's index, which selects its dash pattern.
+    /// The index of the organisation that owns the nodes. It selects the outline's dash pattern.
     pub place: u8,
-    /// The outline around the agency's nodes. On a map the nodes may be scattered and get individual rings,
-    /// so this is the sample ring in the legend instead.
+    /// The outline around the organisation's nodes. On a map, where they may be scattered, each node gets its
+    /// own ring and this holds the sample ring for the legend.
     pub outline: Vec<Point>,
-    /// Whether this is the learner's own agency.
+    /// Whether this is the organisation that the learner belongs to.
     pub is_yours: bool,
-    /// The agency's accessible name, for screen readers.
+    /// The name of the organisation that owns the nodes, for screen readers.
     pub name: String,
 }
 
@@ -226,7 +227,7 @@ pub enum LinkState {
     Open,
     /// The link exists in one direction only.
     OneWay,
-    /// A handover is in progress, and the link will be usable shortly.
+    /// The link is being set up in a satellite handover, and will be usable shortly.
     Coming,
     /// One or both directions are blocked by a cut or a partition.
     Cut,
@@ -272,7 +273,8 @@ pub struct NodeMark {
     pub is_parted: bool,
     /// Whether a ring marks the node as partitioned, because no wall can be drawn around its group.
     pub is_ringed: bool,
-    /// The index of the agency that owns the node, or `None` if ownership is not shown by a ring.
+    /// The index of the organisation (agency) that owns the node, shown as a ring around it. `None` if there
+    /// is no such ring.
     pub agency: Option<u8>,
     /// Whether the node's status is unknown to the current observer.
     pub is_unseen: bool,
@@ -306,8 +308,8 @@ pub struct EndMark {
     pub is_lost: bool,
 }
 
-/// Maximum number of nodes for which every node gets a card. In larger networks, only those in
-/// `WorldView::named` do.
+/// Maximum network size at which every node gets a state panel (card). In larger networks, only the nodes in
+/// `WorldView::named` get one.
 const MAX_CARDS: usize = 7;
 
 /// Lays out the network at the trace's current time, with nodes as icons. Use [`world`] to show state cards.
@@ -409,7 +411,8 @@ struct NetworkBuilder<'a> {
     absent: &'a [NodeId],
     staging: &'a Staging<'a>,
     decorations: Option<&'a large::Decorations<'a>>,
-    /// The number of nodes to draw. The large layout omits an attacker that has left.
+    /// The number of nodes to draw. When a small network is drawn with large nodes, this excludes an attacker
+    /// node that has left the network.
     drawn_nodes: usize,
     layers: large::Layers,
     at: TrueTime,

@@ -6,7 +6,7 @@ use crate::shape::{Anchor, Drawing, Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::chip::text_shape;
 use crate::theme::Tone;
 
-/// Diameter of a badge, in pixels.
+/// Diameter in pixels of a badge, the small disc whose symbol shows what tapping a message does.
 pub(crate) const BADGE: f64 = 18.0;
 
 /// Draws a badge with the symbol `sign`, centred on `at`.
@@ -63,8 +63,9 @@ pub fn add_badges(drawing: &mut Drawing, all: Vec<(Hit, &str, &mut Rect)>) {
     }
 }
 
-/// Adds badges to moving messages, where a tap selects the nearest one. A message that overlaps another, or
-/// has no clear position for a badge, gets none.
+/// Adds a badge with the symbol `sign` to each moving message in `all`, to show what tapping it does. Skips
+/// overlapping messages, because a tap selects whichever is nearest. Also skips messages with no clear
+/// position for a badge.
 pub(crate) fn add_clear_badges(drawing: &mut Drawing, sign: &str, all: &[(Hit, Rect)]) {
     let (mut field, room) = (LabelPlacer::of(drawing), (drawing.width, drawing.height));
     for &(owner, area) in all {

@@ -6,9 +6,10 @@ use crate::shape::{Point, Rect};
 
 /// Spacing of the grid of candidate label positions, in pixels.
 const GRID: f64 = 5.0;
-/// Minimum length of a leader line, in pixels.
+/// Minimum length in pixels of a leader line, which connects a distant label to its subject.
 const MIN_LENGTH: f64 = 9.0;
-/// Cost of a leader line crossing an arrow. `PASSING` is the cost of crossing a label or another leader line.
+/// Cost added when a label's callout (leader) line crosses an arrow. `PASSING` is the cost of crossing a
+/// label or another callout line.
 const CROSSING: f64 = 20.0;
 const PASSING: f64 = MISLEADING_COST / 2.0;
 

@@ -10,7 +10,8 @@ use crate::shape::{Font, Point};
 use crate::theme::Tone;
 
 impl PictureBuilder<'_> {
-    /// Returns the symbol of an arrow's tap badge, if it has one.
+    /// Returns the symbol that shows what tapping this arrow's message does, or `None` if the arrow gets no
+    /// such badge.
     pub(crate) fn sign_of(&self, arrow: &Arrow) -> Option<&'static str> {
         let is_lost_copy = arrow.copy > 0 && arrow.kind == ArrowKind::Lost;
         self.staging.badges.get(&arrow.message).copied().filter(|_| arrow.is_whole() && !is_lost_copy)
@@ -21,7 +22,8 @@ impl PictureBuilder<'_> {
         self.details.badges.push((owner, sign, at));
     }
 
-    /// Positions the tap badges of the arrows that have no chip.
+    /// Positions the badges, which show what tapping a message does, on the arrows that have no label to
+    /// carry one.
     pub(crate) fn lay_bare_badges(&mut self) {
         for index in 0..self.picture.arrows.len() {
             let arrow = &self.picture.arrows[index];

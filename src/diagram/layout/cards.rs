@@ -8,7 +8,8 @@ use crate::stage::PlacedCard;
 use crate::stage::card::Size;
 use crate::view::{Axis, ViewAs};
 
-/// Distance between a flame icon and its event marker, in pixels.
+/// Distance in pixels between an event's marker and its flame icon. The icon marks an event that increased
+/// the flame counter in a node's state panel.
 pub(crate) const FLAME_OFFSET: f64 = 27.0;
 
 impl PictureBuilder<'_> {
@@ -23,10 +24,10 @@ impl PictureBuilder<'_> {
         }
     }
 
-    /// Returns the x coordinate at which the node cards begin, normally just after the current time.
+    /// Returns the x coordinate at which the nodes' state panels (cards) begin.
     ///
-    /// The cards go at the end of the axis for an imported log, which has no current time, and if they would
-    /// cover a timeout indicator or marker.
+    /// This is normally just after the current time. It is the end of the axis if the cards would cover a
+    /// timeout indicator or marker, or if the trace is an imported log, which has no current time.
     pub(super) fn begin_of_cards(&self) -> f64 {
         let room = question_room(self.staging);
         if room > 0.0 {

@@ -7,8 +7,8 @@ use super::PictureBuilder;
 use crate::view::Selection;
 
 impl PictureBuilder<'_> {
-    /// Returns whether the picture uses the sparse style, in which labels are never truncated and markers
-    /// show no counts.
+    /// Returns whether the picture uses the uncluttered style of lessons. In that style, labels are never
+    /// truncated and event markers show no counts.
     pub(crate) fn is_sparse(&self) -> bool {
         self.details.is_sparse
     }

@@ -7,14 +7,14 @@ use super::PictureBuilder;
 use crate::shape::Point;
 use crate::stage::faces;
 
-/// Height of a traitor's mask icon on an arrow, in pixels. `FROM_SEND` is its preferred distance from the
-/// send event.
+/// Height in pixels of the mask icon that marks an arrow from a Byzantine node. `FROM_SEND` is the icon's
+/// preferred distance from the send event.
 const MASK: f64 = 22.0;
 const FROM_SEND: f64 = 46.0;
 
 impl PictureBuilder<'_> {
-    /// Marks the traitors' lanes and messages. Does nothing in a node's point of view, because a node cannot
-    /// know who is a traitor.
+    /// Marks the lanes and messages of Byzantine nodes (traitors). Does nothing if the run is shown from one
+    /// node's point of view, because a node cannot know who is a traitor.
     pub(super) fn lay_faces(&mut self) {
         if !self.is_outside() {
             return;

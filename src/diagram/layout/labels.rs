@@ -11,10 +11,10 @@ use crate::theme::Tone;
 
 /// Candidate positions for a label on its arrow, as fractions of the gap between two lanes, best first.
 const ALONG: [f64; 7] = [0.5, 0.36, 0.64, 0.25, 0.75, 0.43, 0.57];
-/// Maximum cost of a leader line for an optional label, including its length in pixels. Above this, the label
-/// is omitted.
+/// Maximum placement cost for an optional label that needs a callout (leader) line. The cost includes the
+/// line's length in pixels. A label that would cost more is omitted.
 const MAX_LEADER: f64 = 60.0;
-/// Distance from a marker's centre at which a leader line ends, in pixels.
+/// Distance from an event marker's centre at which a label's callout line ends, in pixels.
 const RIM: f64 = 12.0;
 
 /// The text, font and colour of a label.
@@ -32,10 +32,12 @@ impl Text<'_> {
 /// How a label in a lesson is handled if it has no clear position.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) enum LabelPriority {
-    /// The label is optional: it gets a short leader line or is omitted.
+    /// The label is optional. If it does not fit beside its subject, it gets a short callout line or is
+    /// omitted.
     #[default]
     Wanted,
-    /// The label is required: it gets a leader line of any length, or takes the best available position.
+    /// The label is required. If it does not fit beside its subject, it gets a callout line of any length or
+    /// takes the best available position.
     Named,
     /// The label moves with its message and takes any free position.
     Passing,
@@ -49,7 +51,8 @@ pub(crate) struct LabelAttachment<'t> {
     pub owner: Option<Hit>,
     /// The arrows that the label describes.
     pub arrows: &'t [Hit],
-    /// The points at which a leader line may end. If empty, the label gets no leader line.
+    /// The points to which a callout (leader) line from the label may point. If empty, the label gets no such
+    /// line.
     pub leader_targets: &'t [Point],
     pub need: LabelPriority,
 }
@@ -121,8 +124,8 @@ impl PictureBuilder<'_> {
         Some(middle)
     }
 
-    /// Returns a label's position from the previous picture, with its leader's end point and its cost, if
-    /// that position is still usable.
+    /// Returns where a label was in the previous frame, or `None` if that position is no longer usable. The
+    /// tuple holds the label's centre, the end of its callout line if it has one, and the placement cost.
     fn previous_position(
         &self,
         text: &str,
@@ -145,13 +148,15 @@ impl PictureBuilder<'_> {
         ))
     }
 
-    /// Returns whether labels may get leader lines. They may in lessons and stories, which have few labels.
+    /// Returns whether a label may be moved away from its subject and joined to it by a callout (leader)
+    /// line. This is allowed in pictures with few labels: lessons, and those that label every highlighted
+    /// element.
     pub(crate) fn draws_leaders(&self) -> bool {
         self.is_sparse() || self.labels_all()
     }
 
-    /// Returns whether a message label that fits nowhere gets a leader line. This applies to small imported
-    /// logs and figures, in which every label matters.
+    /// Returns whether a message label (chip) that does not fit beside its arrow is kept by giving it a
+    /// callout line. This is done for small imported logs and figures, in which every label matters.
     pub(crate) fn rescues_chips(&self) -> bool {
         self.source.trace.is_of_log() && self.labels_avoid_arrows()
     }
@@ -239,8 +244,8 @@ impl PictureBuilder<'_> {
         self.label_boxes().iter().any(|label| label.overlaps(area.grown(2.0, 0.0)))
     }
 
-    /// Adds a label for the element at `foot`, like [`Self::put`]. If the label does not fit, it is counted
-    /// as omitted, because the reader may look for it.
+    /// Adds a label for the element at `foot`, like [`Self::put`]. A label that does not fit is added to the
+    /// picture's count of omitted labels, since a reader might miss it.
     pub(crate) fn say(&mut self, text: Text<'_>, middles: impl IntoIterator<Item = Point>, foot: Point) {
         if self
             .put_tied(
@@ -270,8 +275,8 @@ impl PictureBuilder<'_> {
         &mut self.picture.labels[index]
     }
 
-    /// Returns two screen positions for a label's centre: `middle` clamped to the picture, and `middle`
-    /// clamped to the area before the cards.
+    /// Clamps a label's centre, `middle`, in two ways and returns both screen positions. The first keeps the
+    /// label inside the picture. The second also keeps it clear of the nodes' state panels.
     fn inside(&self, middle: Point, extent: (f64, f64)) -> [Point; 2] {
         let half = self.frame.turned(Point::new(extent.0 / 2.0 + 2.5, extent.1 / 2.0 + 1.0));
         let across = if self.frame.is_vertical || self.staging.is_strip {
@@ -349,7 +354,7 @@ impl PictureBuilder<'_> {
         gaps.map(|share| arrow.from.toward(arrow.to, share)).collect()
     }
 
-    /// Returns the points on an arrow at which a leader line may end.
+    /// Returns the points on an arrow to which a label's callout (leader) line may point.
     pub(crate) fn leader_targets_on(&self, arrow: usize) -> Vec<Point> {
         let (mut feet, arrow) = (self.on_arrow(arrow), &self.picture.arrows[arrow]);
         feet.extend(
@@ -361,8 +366,8 @@ impl PictureBuilder<'_> {
         feet
     }
 
-    /// Returns candidate label positions along a band at height `y`, from left to right, such that the label
-    /// stays between `from` and `to`.
+    /// Returns candidate label positions at height `y`, from left to right. Each keeps the whole label
+    /// between the x coordinates `from` and `to`.
     pub(crate) fn along_band(
         &self,
         text: Text<'_>,

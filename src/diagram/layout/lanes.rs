@@ -118,8 +118,8 @@ impl PictureBuilder<'_> {
         wires::lay(self, self.card_size);
     }
 
-    /// Lays out the frames around groups of related lanes. Returns the labels of the grouped lanes: the
-    /// group's name for the middle lane, and empty strings for the others.
+    /// Lays out a frame around each group of related lanes. Returns the name to display for each grouped
+    /// lane. The middle lane carries the group's name, and the others get an empty string.
     fn lay_bands(&mut self) -> BTreeMap<NodeId, String> {
         let (trace, frame) = (self.source.trace, self.frame);
         let mut names = BTreeMap::new();
@@ -240,7 +240,8 @@ impl PictureBuilder<'_> {
         (self.picture.ticks, self.details.minor_ticks) = (ticks, minor);
     }
 
-    /// Adds fog over each group of adjacent lanes that the observing node cannot see, with a single label.
+    /// Covers the other nodes' lanes with fog when the diagram shows only what one node saw. Only one of the
+    /// fogged areas is labelled.
     pub(super) fn lay_unseen(&mut self) {
         let ViewAs::Node(own, Sight::Saw) = self.view.view_as else { return };
         let (frame, rows) = (self.frame, self.rows.clone());

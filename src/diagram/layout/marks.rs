@@ -159,7 +159,7 @@ impl PictureBuilder<'_> {
     }
 
     /// Groups simultaneous events under one marker, and returns each group with its offset from the lane.
-    /// Outside lessons, markers too close to distinguish are merged and show a count.
+    /// Markers that are too close to tell apart are also merged and show a count, except in lessons.
     fn grouped_by_instant(&self, row: Row, events: &[EventId]) -> Vec<(f64, MarkGroup)> {
         let scale = self.frame.mark_scale();
         let mut units: Vec<(f64, MarkGroup)> = Vec::new();
@@ -201,8 +201,8 @@ impl PictureBuilder<'_> {
 
     /// Gives each event its own marker, and returns each marker with its offset from the lane.
     ///
-    /// Overlapping markers are stacked away from the other lanes. Events that do not fit share the top
-    /// marker, which shows their count.
+    /// Markers that would overlap are stacked, in the direction away from the other lanes. When a stack is
+    /// full, the remaining events share its top marker, which shows their count.
     fn stacked(&self, row: Row, events: &[EventId]) -> Vec<(f64, MarkGroup)> {
         let apart = APART * self.frame.mark_scale();
         let levels = ((0.45 * self.frame.gap / apart) as usize + 1).clamp(2, MAX_LEVELS);
@@ -263,8 +263,8 @@ impl PictureBuilder<'_> {
         all
     }
 
-    /// Returns whether the other end of an event's message is on the side of the lane towards which markers
-    /// are stacked.
+    /// Returns whether the arrow of an event's message lies on the outward side of the lane. That is the side
+    /// on which overlapping markers are stacked.
     fn leads_outward(&self, row: Row, event: EventId) -> bool {
         let trace = self.source.trace;
         let other = trace.message(event).map(|message| match trace.kind(event) {
@@ -274,8 +274,9 @@ impl PictureBuilder<'_> {
         other.and_then(|other| self.y(other)).is_some_and(|y| (y - row.y) * row.outward > 0.0)
     }
 
-    /// Returns the colour of a shared marker. If an event is selected, this shows the group's common causal
-    /// relation to it; otherwise it is the colour of the group's conversation.
+    /// Returns the colour of a marker that stands for several events. While an event is selected, the colour
+    /// shows their causal relation to it, if they all have the same one. Otherwise it is the colour of their
+    /// first message.
     fn tone_of_unit(&self, events: &[EventId]) -> Tone {
         let relation = self.relation(events[0]);
         if relation.is_some() {

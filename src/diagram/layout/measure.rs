@@ -15,13 +15,13 @@ use crate::view::{Axis, View, Window};
 
 /// Minimum distance between lanes, in pixels. The picture scrolls if the lanes then exceed its height.
 const MIN_GAP: f64 = 22.0;
-/// Minimum distance between lanes in a vertical diagram, in pixels. It applies only if it makes all lanes
-/// fit.
+/// Minimum distance between lanes in a vertical diagram, in pixels. If the lanes do not all fit even at this
+/// distance, `MIN_GAP` applies instead.
 const MIN_VERTICAL_GAP: f64 = 11.0;
 /// Minimum space outside the first and last lanes, in pixels.
 pub(crate) const MIN_OUTSIDE: f64 = 26.0;
-/// Minimum distance between the lanes of a compact strip, in pixels. A strip with a ruler needs
-/// `MIN_RULED_GAP`, and `MIN_STRIP_OUTSIDE` is the minimum outer margin.
+/// Minimum distance in pixels between lanes in a strip, the compact form of the space-time diagram. With a
+/// time ruler, the minimum is `MIN_RULED_GAP`. `MIN_STRIP_OUTSIDE` is the minimum outer margin.
 const MIN_STRIP_GAP: f64 = 11.0;
 const MIN_RULED_GAP: f64 = 28.0;
 const MIN_STRIP_OUTSIDE: f64 = 8.0;
@@ -29,12 +29,14 @@ const MIN_STRIP_OUTSIDE: f64 = 8.0;
 pub(super) const GROUPED_LANE_GAP: f64 = 8.0;
 /// Height of the footer that holds the legend and the axis name, in pixels.
 const FOOT: f64 = 18.0;
-/// Space between the current time and the node cards, in pixels. `AFTER_CARDS` is the space after them.
+/// Space in pixels between the current time on the axis and the nodes' state panels (cards). `AFTER_CARDS` is
+/// the space after the cards.
 pub(super) const BEFORE_CARDS: f64 = 16.0;
 const AFTER_CARDS: f64 = 10.0;
 /// Picture width in pixels below which full cards do not fit beside the lanes, and may be docked below them.
 const MAX_DOCKED_WIDTH: f64 = 500.0;
-/// Maximum number of lanes with full-size cards. Above this, cards without a log shrink to one line.
+/// Maximum number of lanes for which the nodes' state panels (cards) have their full size. With more lanes,
+/// cards that show no log shrink to one line.
 const MAX_FULL_CARDS: usize = 6;
 /// Minimum width of a card that shows a log, in pixels.
 const MIN_LOG_CARD: f64 = 38.0;
@@ -121,7 +123,8 @@ pub(super) fn measure(source: &Source<'_>, view: &View, staging: &Staging<'_>) -
     Measures { frame, y, card, dock }
 }
 
-/// Returns the space reserved for question marks between the end of the axis and the cards, in pixels.
+/// Returns the width in pixels reserved for the `?` markers of a lesson question. They go between the end of
+/// the axis and the nodes' state panels.
 pub(super) fn question_room(staging: &Staging<'_>) -> f64 {
     let is_wanted = staging.spotlight.as_ref().is_some_and(|light| light.has_question_room);
     if is_wanted && !staging.is_strip { question::ROOM } else { 0.0 }
@@ -142,8 +145,8 @@ fn space_lanes(frame: &mut Frame, bands: &[Vec<NodeId>], (above, below): (f64, f
     frame.top + (frame.bottom - frame.top - lanes).max(0.0) / 2.0
 }
 
-/// Fits the lanes of a compact strip into its height, below a ruler if there is space for one. Returns the y
-/// coordinate of the first lane.
+/// Spaces the lanes of a strip (the compact form of the space-time diagram) to fit its height. Leaves room
+/// above them for a time ruler if possible. Returns the y coordinate of the first lane.
 fn space_strip(frame: &mut Frame, bands: &[Vec<NodeId>], below: f64) -> f64 {
     let inside: f64 = bands.iter().map(|band| (band.len() - 1) as f64 * GROUPED_LANE_GAP).sum();
     let (count, room) = (bands.len().max(1) as f64, frame.height - below - inside);
@@ -196,8 +199,8 @@ fn card_size(frame: &Frame, bands: &[Vec<NodeId>], staging: &Staging<'_>) -> Opt
     })
 }
 
-/// Returns the axis range of the whole run. Unless it ends at the current time, it is padded so that no event
-/// is on the edge.
+/// Returns the axis range that covers the whole run, padded so that no event is on the edge. If
+/// `ends_at_present` is set, a true-time axis ends at the current time without padding.
 fn whole(source: &Source<'_>, view: &View, ends_at_present: bool) -> Window {
     let extent = source.index.extent(source.trace);
     match view.drawn_axis() {

@@ -15,7 +15,7 @@ pub(crate) struct LabelPosition {
     pub area: Rect,
     /// The label's first candidate position. When the axis moves this point, the label moves with it.
     pub origin: Point,
-    /// The end point of the label's leader line, if it has one.
+    /// The point to which the label's callout line points, if it has such a line.
     pub foot: Option<Point>,
 }
 
@@ -24,14 +24,14 @@ pub(crate) struct LabelPosition {
 pub struct LabelMemory {
     seats: Vec<LabelPosition>,
     was_moving: bool,
-    /// The width, height and time of the previous picture, if the run was stopped and the labels kept their
-    /// positions.
+    /// The `[width, height, time]` of the previous picture, if playback was stopped and its labels kept their
+    /// positions. They continue to keep them while these three values stay the same.
     kept: Option<[f64; 3]>,
 }
 
 impl LabelMemory {
-    /// Lays out a picture like [`stage`](crate::stage()), keeping labels at their previous positions while
-    /// the run plays. When it stops, labels move only if that gives a cleaner picture.
+    /// Lays out a picture like [`stage`](crate::stage()), but keeps labels at their previous positions during
+    /// playback (`is_moving`). When playback stops, labels move only if that gives a cleaner picture.
     pub fn stage(
         &mut self,
         source: &Source<'_>,

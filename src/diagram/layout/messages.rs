@@ -23,7 +23,8 @@ const MAX_CANDIDATES: usize = 4_096;
 /// Maximum number of messages with one hidden end that are drawn as short stubs. If there are more, the stubs
 /// are omitted.
 const MAX_STUBS: usize = 60;
-/// Maximum number of in-flight messages that are drawn even though sampling skipped them.
+/// Maximum number of in-flight messages drawn in addition to the sample, when there are too many messages to
+/// draw them all.
 const MAX_FLIGHTS: usize = 100;
 /// Distance between an arrow's tip and the centre of its receive marker, in pixels.
 const TIP_GAP: f64 = 8.0;
@@ -110,8 +111,8 @@ impl PictureBuilder<'_> {
         }
     }
 
-    /// Returns the selected, highlighted and in-flight messages that should be drawn in addition to the
-    /// sample `drawn`.
+    /// Returns the messages to draw even though they are not in `drawn`, the sample taken when there are too
+    /// many to draw. These are the selected, highlighted and in-flight messages.
     fn chosen_messages(&self, rest: &[MessageId], drawn: &[MessageId]) -> Vec<MessageId> {
         let trace = self.source.trace;
         let of = |event: Option<EventId>| {
@@ -227,8 +228,8 @@ impl PictureBuilder<'_> {
         self.lay_course(Course { message, copy: 0, kind, sent: Some(sent), received: None, from, to });
     }
 
-    /// Returns the free end of a stub arrow, on the side of the lane where the lane of `other` is or would
-    /// be.
+    /// Returns the loose end of a stub, the short arrow for a message whose other end is not shown. The stub
+    /// extends towards the lane of `other`, or to where that lane would be.
     fn stub_end(&self, other: lightcone_engine::base::NodeId, from: Point, by: f64) -> Point {
         let is_above = match self.y(other) {
             Some(y) => y < from.y,
@@ -239,8 +240,9 @@ impl PictureBuilder<'_> {
         Point::new(from.x + by / STUB * down * 0.35, from.y + if is_above { -down } else { down })
     }
 
-    /// Returns the free end of an arrow to or from outside the system. It is before or after the event
-    /// according to `side`, and below the last lane or above any other.
+    /// Returns the loose end of an arrow that enters or leaves the system at `event`. A negative `side` puts
+    /// it before the event, and a positive one after. It is above the lane, except for the last lane, where
+    /// it is below.
     fn outside(&self, event: EventId, at: Point, side: f64) -> Point {
         let node = self.source.trace.node(event);
         let is_last = self.rows.len() > 1 && self.rows.last().is_some_and(|row| row.node == node);
@@ -368,8 +370,9 @@ impl PictureBuilder<'_> {
         });
     }
 
-    /// Returns an arrow's colour: red for a forged or corrupted message, else the colour of its causal cone,
-    /// or of its conversation if no event is selected.
+    /// Returns an arrow's colour. A forged or corrupted message is red. While an event is selected, other
+    /// messages are coloured as its past, its future or concurrent with it. With no selection, they have
+    /// their own colours.
     fn tone_of(&self, course: &Course) -> Tone {
         let of = |event: Option<EventId>| event.and_then(|event| self.relation(event));
         match (of(course.sent), of(course.received)) {
@@ -381,7 +384,8 @@ impl PictureBuilder<'_> {
         }
     }
 
-    /// Returns a message's colour, chosen by its content, its label's number, or else the requesting node.
+    /// Returns a message's own colour, which related messages share. It is derived from the message's
+    /// content, or else from the number in its label, or else from the node that made the request.
     pub(crate) fn conversation_tone(&self, message: MessageId) -> Tone {
         let is_attack = self.staging.engine.is_some_and(|engine| words::is_from_attacker(engine, message));
         chip::tone(self.source.trace, message, self.items.get(&message), is_attack)

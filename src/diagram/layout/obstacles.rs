@@ -7,10 +7,10 @@ use crate::label_placement::{MISLEADING_COST, Obstacle};
 use crate::picture::ArrowKind;
 use crate::shape::{Point, Rect, Shape};
 
-/// Maximum number of arrows that labels try to avoid, as `(default, in a lesson)`. Lessons have few labels
-/// and so allow more.
+/// Maximum number of arrows in a picture for labels to avoid them, as `(default, in a lesson)`. The limit is
+/// higher in lessons because they have few labels.
 ///
-/// Among more arrows, labels would find no clear position, and the search would slow down large logs.
+/// With more arrows, labels would find no clear position, and the search would be slow for large logs.
 const MAX_ARROWS: (usize, usize) = (48, 200);
 /// Maximum length of an arrowhead, in pixels.
 const HEAD: f64 = 12.0;

@@ -105,7 +105,7 @@ impl<'a> Chart<'a> {
         handle
     }
 
-    /// Returns whether `wait` is the first wait that the crash left unanswered.
+    /// Returns whether `wait` is the first one that got no reply because the awaited node crashed.
     fn is_first_after_crash(&self, wait: &Wait) -> bool {
         self.waits.crash.is_some_and(|it| (it.node, it.asked) == (wait.target, Some(wait.from)))
     }
@@ -136,8 +136,8 @@ impl<'a> Chart<'a> {
         }
     }
 
-    /// Returns the legend label of a pair of waiting and awaited nodes, naming only one node if that is
-    /// unambiguous.
+    /// Returns the legend label for the waits of node `by` for node `node_pair`, such as `A → B`. Names only
+    /// one of the two nodes if that is unambiguous.
     fn name(&self, (by, node_pair): (NodeId, NodeId)) -> String {
         let trace = self.input.trace();
         match self.waits.pairs.iter().filter(|pair| pair.0 == by).count() {
@@ -212,7 +212,8 @@ impl<'a> Chart<'a> {
         }
     }
 
-    /// Labels the first overdue bar that will never get a reply with the reason.
+    /// Labels the first overdue wait that will never get a reply. The label gives the reason, such as a
+    /// crash.
     fn name_endless(&self, pen: &mut Pen) {
         let is_it =
             |wait: &Wait| wait.state == State::Endless && (wait.is_overdue() || wait.timeout.is_none());

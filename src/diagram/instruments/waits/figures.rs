@@ -72,8 +72,9 @@ fn figure(pen: &mut Pen, chart: &Chart<'_>, x: f64, [value, name, remark]: [&str
     }
 }
 
-/// Shades two ranges of timeouts: those longer than every answered wait, and those that detect the crash
-/// within the goal. Requires a goal and a single common timeout.
+/// Shades two ranges of timeout values on the chart: those long enough to raise no false alarm, and those
+/// short enough to detect the crash in time. Does nothing unless the lesson sets a target detection time and
+/// all waits share one timeout.
 pub(super) fn zones(pen: &mut Pen, chart: &Chart<'_>) {
     let Some(goal) = chart.settings.goal.filter(|_| chart.common_timeout.is_some()) else { return };
     let alive = chart.waits.all.iter().filter(|wait| matches!(wait.state, State::Answered | State::UnderWay));

@@ -8,8 +8,9 @@ use lightcone_engine::sim::{EventKind, MessageState, Span, SpanKind, Trace};
 
 use crate::instruments::{DialState, Input, timeline};
 
-/// The name of the trace note with which a program declares a timeout in microseconds. At a send it applies
-/// to that request; at a receive, to the next message of the same kind.
+/// The name of the trace annotation with which a program declares a timeout, in microseconds. On a send
+/// event, it limits the wait for the reply. On a receive event, it limits the wait for the next message of
+/// the same kind.
 pub(super) const TIMEOUT_NOTE: &str = "timeout-us";
 
 /// The parsed options of the `waits` instrument.
@@ -17,7 +18,8 @@ pub(super) struct Settings<'a> {
     by: Vec<NodeId>,
     targets: Vec<NodeId>,
     answers: Vec<&'a str>,
-    /// Per-node timeouts for requests whose program declares none. `timeout` applies to all other nodes.
+    /// Timeouts for individual nodes, which override `timeout`. They apply only to requests for which the
+    /// program declares no timeout itself.
     own: Vec<(NodeId, Duration)>,
     pub(super) timeout: Option<Duration>,
     /// The name and state of the dial that sets the default timeout, if any.
