@@ -47,8 +47,10 @@ pub(super) fn is_verb(word: &str) -> bool {
     verbs.chain(NAMED.iter().map(|(verb, _)| verb)).any(|verb| verb.eq_ignore_ascii_case(word))
 }
 
-/// Parses a line, and also returns the number of characters before its comment. `is_head` means that no
-/// statement has occurred yet, so `lanes:` and `title:` are headings rather than lanes.
+/// Parses one line of a figure's source. Also returns the number of characters before the line's comment.
+///
+/// `is_head` means that no statement has occurred yet. In that case `lanes:` and `title:` are read as
+/// headings, not as events of processes with those names.
 pub(super) fn read(text: &str, is_head: bool) -> Result<(Line, usize), LineError> {
     // Word processors and phones insert typographic quotes.
     let letters = text.chars().map(|letter| match letter {

@@ -36,16 +36,19 @@ pub(super) fn first(script: &Script) -> Option<Mistake> {
     })
 }
 
-/// A summary of how a figure uses its lanes, for detecting unintended ones.
+/// A summary of how a figure uses its processes (lanes). It helps to detect accidental processes, such as the
+/// `Note` in a line `Note: some text`.
 struct Lanes<'s> {
     names: &'s [String],
     /// Whether the source has a `lanes` line, so that no other name can be a lane.
     is_closed: bool,
-    /// For each lane, its number of statements if they all have the form `word: label` and it receives no
-    /// messages. Otherwise `None`.
+    /// Marks the processes that might really be headings: those that receive no messages and appear only in
+    /// lines of the form `word: label`. Holds the number of such lines for each of them, and `None` for all
+    /// other processes.
     bare: Vec<Option<usize>>,
-    /// Words in the labels of `bare` lanes that may be event names, listed on one line or one per line. Each
-    /// maps to the first lane that lists it.
+    /// Words that the author may have meant as event names, such as `a` and `b` in `P: a, b`. Each maps to
+    /// the first process that lists it, on one line or one per line. Only the processes marked in `bare` are
+    /// considered.
     listed: BTreeMap<&'s str, usize>,
     /// For each lane, the index of an earlier lane whose name differs only in case or by a trailing full
     /// stop.
@@ -69,7 +72,8 @@ fn ends(statement: &line::ParsedAction) -> Option<[&str; 2]> {
     Some([statement.lane.text.as_str(), message.to.first()?.0.text.as_str()])
 }
 
-/// Returns whether the colon after `name` is really part of a time, as in `10:05 a -> b`.
+/// Returns whether a line parsed as `name: label` is really a message preceded by a time, as in
+/// `10:05 a -> b`.
 fn is_timed_message(name: &str, label: &str) -> bool {
     let is_time = |text: &str| text.chars().all(|it| it.is_ascii_digit() || ":.".contains(it));
     let rest = label.split_once(' ').filter(|(minutes, _)| is_time(name) && is_time(minutes));
@@ -115,13 +119,16 @@ impl<'s> Lanes<'s> {
         self.names.iter().any(|lane| lane == name)
     }
 
-    /// Returns the lanes that list `from` and `to` as their events, if those are two different lanes.
+    /// Checks whether an arrow's ends `from` and `to` are event names listed in lines such as `P: a, b`.
+    /// Returns the two processes that list them, or `None` if either is unlisted or both belong to the same
+    /// process.
     fn listing(&self, [from, to]: [&str; 2]) -> Option<[usize; 2]> {
         Some([*self.listed.get(from)?, *self.listed.get(to)?]).filter(|[one, other]| one != other)
     }
 
-    /// Returns whether `label` looks like a cut's counts, as in `P 2, Q 1`, without mentioning the lane
-    /// `own`.
+    /// Returns whether `label` lists processes with event counts, such as `P 2, Q 1`, which suggests that the
+    /// line was meant as a `cut` statement. A list that includes the line's own process, `own`, does not
+    /// count.
     fn is_counts(&self, own: &str, label: &str) -> bool {
         let is_count = |part: &str| {
             let pair = part.trim().split_once(' ');
@@ -138,8 +145,9 @@ impl<'s> Lanes<'s> {
             && words(label).all(|word| is_event(word) || word.parse::<u32>().is_ok())
     }
 
-    /// Returns whether `name` is a capitalised word while the lanes in use have another style, such as `P`
-    /// and `Q` or `alice` and `bob`.
+    /// Returns whether `name` looks out of place as a process name, such as `Summary` next to `P` and `Q`, or
+    /// `alice` and `bob`. Only capitalised words can stand out, and role names such as `Coordinator` never
+    /// do.
     fn stands_out(&self, name: &str) -> bool {
         let styles = self.names.iter().map(|name| Style::of(name)).zip(&self.bare);
         let mut in_use = styles.filter(|(style, bare)| style.is_symbol() || **bare != Some(1));
@@ -149,7 +157,8 @@ impl<'s> Lanes<'s> {
             && in_use.all(|(style, _)| style.is_symbol() || style == Style::Lower)
     }
 
-    /// Returns a lane in this statement that was probably not meant as one, with advice for the author.
+    /// Looks for a process (lane) that this statement probably creates by accident, for example through a
+    /// misspelt name. Returns its index and advice for the author.
     fn stray(&self, action: &LaneAction) -> Option<(usize, String)> {
         let name = self.names[action.lane].as_str();
         let alike = |lane: usize| {
@@ -205,8 +214,9 @@ impl<'s> Lanes<'s> {
         })
     }
 
-    /// Returns whether `second`, found `before` characters into the label of `first`, is probably an event of
-    /// a lane or of a name in the style of a lane.
+    /// Returns whether part of the label of `first` was probably meant as a separate event, as in
+    /// `P: start; Q: stop`. `second` is that part, and it follows the separator `sign` at character offset
+    /// `before`. It must name an existing process, or have a name in the same style.
     fn is_second_event(
         &self,
         first: &LaneAction,

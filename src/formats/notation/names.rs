@@ -25,7 +25,8 @@ pub(super) struct Names {
 }
 
 impl Script {
-    /// Validates and records the names in the next statement, which is on `lane`.
+    /// Validates and records the event and message names that `statement` defines. The statement belongs to
+    /// the process `lane`, and is the next to be added.
     pub(super) fn note_names(
         &mut self,
         lane: usize,
@@ -58,8 +59,9 @@ impl Script {
         Ok(())
     }
 
-    /// Handles a `receives` that names a send event. That event's message to `lane` then arrives at the
-    /// `receives`, instead of at its default time.
+    /// Links a `receives` statement on the process `lane` to the send event that it names. The message then
+    /// arrives at that statement instead of at its default time. Returns `None`, changing nothing, if there
+    /// is no suitable send.
     fn refer(&mut self, lane: usize, send: &Word) -> Option<()> {
         let index =
             *self.names.events.get(&send.text).filter(|_| !self.names.messages.contains(&send.text))?;
@@ -122,14 +124,15 @@ impl Script {
         events.sum()
     }
 
-    /// Returns the names of the trace's custom fields. A figure without event names or cuts has only the
-    /// clock reading.
+    /// Returns the names of the extra fields that this figure's events carry in the trace. The clock reading
+    /// is always included, and the others only if the figure has event names or `cut` lines.
     pub(super) fn fields(&self) -> Vec<String> {
         let count = if self.names.events.is_empty() && self.cuts.is_empty() { 1 } else { FIELDS.len() };
         FIELDS[..count].iter().map(|&field| field.to_owned()).collect()
     }
 
-    /// Returns the clock reading and the name of the event that `origin` produces.
+    /// Returns an event's `[clock reading, name]`, each empty if the source gives none. `origin` is the
+    /// statement or message arrival that produces the event.
     pub(super) fn reading_and_name(&self, origin: PendingEvent) -> [&str; 2] {
         match origin {
             PendingEvent::Deed(index) => [&self.actions[index].reading, &self.actions[index].name],

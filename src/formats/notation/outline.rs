@@ -16,7 +16,8 @@ pub struct Part<'a> {
     pub has_deeds: bool,
     /// Whether this is the `lanes` line.
     pub is_lanes: bool,
-    /// Whether this is the `pinned` line.
+    /// Whether the line is the `pinned` directive, which stops the layout from moving events out of the way
+    /// of arrows.
     pub is_pinned: bool,
 }
 

@@ -110,7 +110,8 @@ enum Statement {
     /// The line that starts the current block's next branch, such as `else`.
     Branch(String),
     End,
-    /// A feature that figures cannot show, with its name for the note on omissions.
+    /// A feature that figures cannot show. Holds its name, such as `numbering`, for telling the user what was
+    /// omitted.
     LeftOut(&'static str),
 }
 
@@ -140,7 +141,7 @@ enum Block {
     Loop,
     Parallel,
     Break,
-    /// A block that does not affect the order of its messages.
+    /// A block that only groups messages visually, without affecting their order.
     Frame,
 }
 
@@ -247,8 +248,8 @@ pub fn read(text: &str) -> Vec<Diagram> {
     if diagrams.is_empty() { Vec::from_iter(refusal) } else { diagrams }
 }
 
-/// Treats all of `text` as a diagram without a header, if it contains a keyword or `sign` and every line
-/// parses in one language.
+/// Tries to read all of `text` as a sequence diagram that lacks a header. Some line must start with a diagram
+/// keyword or contain the string `sign`. The lines must then all parse as Mermaid, or all as PlantUML.
 fn headless<'t>(text: &'t str, sign: &str) -> Option<LocatedDiagram<'t>> {
     let lines = find::lines(text).filter(|(_, line)| !line.starts_with(['#', '`']));
     let lines: Lines<'t> = lines.take(MAX_LINES + 1).collect();

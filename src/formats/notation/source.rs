@@ -54,7 +54,8 @@ impl Document {
         &self.script.cuts
     }
 
-    /// Returns the figure as a `Run`, in which each arrow ends at its receive event.
+    /// Converts the figure to a `Run`, including its cuts. Each message arrow in the result ends at its
+    /// receive event.
     pub fn run(&self) -> Run {
         Run { cuts: self.script.cuts.clone(), ..Run::of(&self.figure.trace) }
     }

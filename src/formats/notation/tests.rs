@@ -5,8 +5,9 @@ use lightcone_engine::sim::MessageState;
 
 use super::*;
 
-/// Asserts that `text` produces the `expected` events, followed by its lost messages. Each event is a line
-/// with its time in twelfths of an instant, its lane, its kind and its label.
+/// Asserts that the figure source `text` produces the `expected` listing. The listing has one line per event,
+/// with its time, process, kind and label, and then one line per lost message. Times are in twelfths of a
+/// time step.
 fn check(text: &str, expected: &str) {
     let figure = read(text).unwrap_or_else(|mistakes| panic!("{text}\n{mistakes:?}"));
     let trace = &figure.trace;

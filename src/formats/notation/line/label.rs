@@ -2,11 +2,13 @@
 
 use super::{INSIDE_QUOTES, LineError, ParsedAction, ParsedActionKind, Reader};
 
-/// The maximum number of separators, and of spaces, in a label after which a statement is looked for.
+/// Limits the search for a statement inside a label. Only the positions after this many separators (such as
+/// `;`) and this many spaces are tried.
 const MAX_SIGNS: usize = 8;
 
-/// Finds the statements in `label` that follow `;`, `&`, `,` or `|`, and the labelled messages that follow a
-/// space. Yields the separator's character offset, the separator and the statement.
+/// Finds text inside `label` that looks like another statement, such as `b -> c` in `hello; b -> c`. Any
+/// statement counts after `;`, `&`, `,` or `|`. After a space, only a message with its own label counts.
+/// Yields the separator's character offset, the separator and the statement.
 pub(in crate::notation) fn statements_in(label: &str) -> impl Iterator<Item = (usize, char, ParsedAction)> {
     let find = |signs: &'static str| {
         label.char_indices().enumerate().filter(move |(_, (_, sign))| signs.contains(*sign)).take(MAX_SIGNS)

@@ -53,7 +53,8 @@ impl Reader {
         }
     }
 
-    /// Parses a receiver's `+N` delays, one for each copy of the message.
+    /// Parses the `+N` delays after a receiver's name, one for each copy of the message that arrives.
+    /// `arrives` is `false` for a lost message, for which a delay is an error.
     fn times(&mut self, arrives: bool) -> Result<Vec<u32>, LineError> {
         let mut copies = Vec::new();
         while self.peek() == Some('+') {

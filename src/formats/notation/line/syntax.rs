@@ -13,7 +13,8 @@ pub(in crate::notation) enum Line {
     Pinned,
     Wait(u32),
     Deeds(Vec<ParsedAction>),
-    /// A cut's name, and the number of events inside the cut for each listed lane.
+    /// A cut: a line across the diagram that divides each process's events into before and after. Holds the
+    /// cut's name, and for each listed process, the number of its events before the cut.
     Cut(Word, Vec<(Word, usize)>),
 }
 
@@ -48,7 +49,8 @@ pub(in crate::notation) struct Spelling {
     pub(in crate::notation) label: Option<usize>,
 }
 
-/// The kind of a parsed action. Receivers are still identified by name.
+/// What a parsed statement does, such as sending a message. Process names have not been resolved to indices
+/// yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::notation) enum ParsedActionKind {
     Event(EventKind),
@@ -57,15 +59,16 @@ pub(in crate::notation) enum ParsedActionKind {
     FromOutside,
     /// Sending a message to outside the figure.
     ToOutside,
-    /// An action on a named message or a named time interval.
+    /// A `receives`, `delivers`, `begins` or `ends` statement, with the name of the message or time interval
+    /// that it refers to.
     Named(Verb, Word),
 }
 
 /// A parsed message to one or more receivers.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(in crate::notation) struct Message {
-    /// Each receiver with the delay of each copy, in instants. There are no delays if the message is lost or
-    /// is received on a later line.
+    /// Each receiver's name and a list of delays in time steps, one for each copy of the message that
+    /// arrives. The list is empty if the message is lost, or if a later source line receives it.
     pub(in crate::notation) to: Vec<(Word, Vec<u32>)>,
     /// Each receiver's clock reading on arrival, or an empty string if none is given.
     pub(in crate::notation) readings: Vec<String>,
@@ -73,7 +76,8 @@ pub(in crate::notation) struct Message {
     pub(in crate::notation) name: Option<Word>,
     /// For each receiver, the names of its receive events.
     pub(in crate::notation) receives: Vec<Vec<Option<Word>>>,
-    /// The number of leading entries of `to` that the message reaches. It is lost on the way to the others.
+    /// The number of receivers that get the message. It reaches `to[..reached]`, and is lost on the way to
+    /// the rest.
     pub(in crate::notation) reached: usize,
     pub(in crate::notation) by: String,
     /// The number of instants after which the message is lost, if the source specifies it.

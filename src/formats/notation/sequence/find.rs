@@ -9,7 +9,8 @@ const OTHER_MERMAID: &str = "flowchart graph classDiagram stateDiagram stateDiag
                              C4Dynamic C4Deployment sankey-beta xychart-beta block-beta packet-beta architecture-beta";
 const OTHER_PLANTUML: &str = "mindmap gantt wbs json yaml salt ditaa dot ebnf regex chen";
 
-/// The words that may follow one of the headers in `OTHER_MERMAID`.
+/// The words that may follow the diagram type in a Mermaid header, such as `LR` in `flowchart LR`. The types
+/// are listed in `OTHER_MERMAID`.
 const BEHIND_HEAD: &str = "TB TD BT LR RL title showData";
 
 /// Trimmed source lines, each with its line number.
@@ -59,8 +60,9 @@ impl<'t> LocatedDiagram<'t> {
         Some(Self { other_kind, is_framed: true, ..Self::new(Language::PlantUml, number) })
     }
 
-    /// Starts a diagram without an explicit sequence diagram header, from the first line of the text or of a
-    /// code fence that names a language.
+    /// Recognises the start of a diagram that has no sequence diagram header. `line` is the first line of the
+    /// text or of a code fence, and `fenced` is the language that the fence names. Without such a language,
+    /// `line` must be another Mermaid header, such as `flowchart`.
     fn of_first(number: u32, line: &'t str, fenced: Option<Language>) -> Option<Self> {
         let mut words = line.split([' ', '\t', ';', ':']).filter(|word| !word.is_empty());
         let is_head = words.next().is_some_and(|word| OTHER_MERMAID.split(' ').any(|head| head == word))
@@ -88,7 +90,8 @@ pub(super) fn lines(text: &str) -> impl Iterator<Item = (u32, &str)> {
     (1..).zip(lines.map(move |line| line.trim_start_matches(is_margin).trim_end()))
 }
 
-/// Returns `None` if `line` is not a code fence, and otherwise the diagram language that it names, if any.
+/// Recognises a code fence and its diagram language. Returns `None` if `line` is not a fence, and
+/// `Some(None)` if the fence names neither Mermaid nor PlantUML.
 fn fence(line: &str) -> Option<Option<Language>> {
     let signs = ["```", "~~~", ":::", "[plantuml", "[mermaid", "<div class", "<pre class"];
     let names = [("mermaid", Language::Mermaid), ("Mermaid", Language::Mermaid), ("uml", Language::PlantUml)];

@@ -11,8 +11,8 @@ enum ArrowDirection {
     Lost,
 }
 
-/// Mermaid's arrow tokens by direction, without the extra dash of their dotted variants. `-x` is tried last,
-/// because a name may contain it.
+/// Mermaid's arrow tokens, grouped by direction. Dotted variants such as `-->>` are matched through their
+/// solid form. `-x` is tried last, because a participant's name may contain it.
 const ARROWS: [(&str, ArrowDirection); 4] = [
     ("<<->> <<-->>", ArrowDirection::Both),
     (r"->> -> -) -|\ -|/ -\\ -//", ArrowDirection::Forward),
@@ -68,8 +68,8 @@ fn refusal(text: &str) -> String {
     )
 }
 
-/// Splits `line` into statements at semicolons. A semicolon counts only if it does not end an entity, and is
-/// followed by a statement or by nothing.
+/// Splits `line` into statements at semicolons. A semicolon is kept as text if it ends a character entity
+/// such as `&amp;`, or if the text after it is neither blank nor a statement.
 fn split(line: &str) -> Vec<&str> {
     let (mut parts, mut start, mut at, mut is_in_entity) = (Vec::new(), 0, 0, false);
     for piece in line.split(';') {

@@ -155,7 +155,7 @@ fn skip_styles(rest: &mut &str) {
     }
 }
 
-/// The syntax of a PlantUML arrow. Each array holds the values for its left and right end.
+/// The appearance of a PlantUML arrow, such as `<-->`. The array fields hold `[left end, right end]`.
 struct Shape {
     has_head: [bool; 2],
     has_cross: [bool; 2],
@@ -188,12 +188,14 @@ fn take_arrow(rest: &mut &str) -> Option<Shape> {
     (dashes > 0 && has_head.contains(&true)).then_some(shape)
 }
 
-/// The parser's state. Like PlantUML, it tracks open activations in order to resolve `return`.
+/// The PlantUML parser's state. It tracks the calls in progress (activations), so that a `return` statement
+/// can answer the latest one, as in PlantUML.
 #[derive(Default)]
 struct Reader {
     parsed: Parsed,
     last: Option<Arrow>,
-    /// For each open activation, the message that preceded it.
+    /// The stack of calls in progress, which `return` statements answer. Each is the last message before a
+    /// participant was activated.
     calls: Vec<Arrow>,
     activates_itself: bool,
 }
@@ -244,7 +246,8 @@ impl Reader {
         Some(all)
     }
 
-    /// Updates the stack of open activations for the markers `++` and `--`.
+    /// Applies PlantUML's activation markers. `++` records the last message as a call in progress, and `--`
+    /// ends the latest such call.
     fn activate(&mut self, marks: &str) {
         for mark in marks.chars().step_by(2) {
             match mark {

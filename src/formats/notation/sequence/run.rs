@@ -8,11 +8,12 @@ use super::{Arrow, Block, Diagram, Language, Mistake, Statement, mistake, unclos
 use crate::notation::MAX_LANES;
 use crate::notation::source::spell;
 
-/// The maximum number of blocks that get their own note, and of line numbers listed in one note.
+/// The maximum number of blocks, such as `alt` or `loop`, whose translation is explained to the user
+/// individually. `MAX_LISTED` limits the line numbers in each explanation.
 const MAX_BLOCKS: usize = 20;
 const MAX_LISTED: usize = 4;
 
-/// The number of label characters for which one empty instant is inserted to make space.
+/// Controls the extra space for long labels: one empty time step is inserted for every this many characters.
 const LETTERS_PER_INSTANT: usize = 17;
 
 /// A note for the user about how some lines were translated. Notes are listed in the order of these variants.
@@ -30,7 +31,8 @@ struct Lane {
     order: i32,
 }
 
-/// A message, or a local event if `from` is its only receiver.
+/// One message of the sequence diagram. A message that a participant sends only to itself is drawn as a local
+/// event.
 struct Step {
     line: u32,
     from: Option<usize>,
@@ -51,7 +53,8 @@ struct Branch {
     line: u32,
     /// The text of the line that opens the branch.
     opening: String,
-    /// The branch's steps, grouped into rounds. The steps within a round are concurrent.
+    /// The messages and local events in this part of the diagram, in consecutive groups. Those within one
+    /// group happen concurrently.
     rounds: Vec<Vec<Step>>,
     remarks: Vec<(Remark, u32)>,
 }
@@ -202,7 +205,8 @@ impl Run {
         }
     }
 
-    /// Closes a block, and appends those of its branches that the chosen path takes.
+    /// Finishes a block such as `alt` or `loop`, and appends the branches to draw. A figure shows only one
+    /// execution, so it takes all branches of a parallel block, none of a `break`, and otherwise the first.
     fn close(&mut self, block: Block, mut branches: Vec<Branch>) {
         let (line, name) = (branches[0].line, quoted(&branches[0].opening));
         let (taken, says) = match (block, branches.len()) {
@@ -251,8 +255,10 @@ impl Run {
         names
     }
 
-    /// Appends the figure's source lines to `source`. A message whose receiver acts later in the same round
-    /// is delayed until after that round.
+    /// Writes the diagram in the figure notation, appending `(original line number, text)` pairs to `source`.
+    ///
+    /// Concurrent messages are written one after another. If a message's receiver acts later in such a group,
+    /// the message is delayed until after the group.
     fn write(&self, head: u32, source: &mut Vec<(u32, String)>) {
         if !self.title.is_empty() {
             source.push((head, format!("title \"{}\"", self.title.replace('"', "'"))));
@@ -294,8 +300,8 @@ fn statement(step: &Step, names: &[String], delay: &str) -> String {
     format!("{}{label}", words.trim())
 }
 
-/// Formats the notes as sentences: one per block, one per interpretation rule, and one that lists all
-/// omissions.
+/// Formats the remarks on a diagram's translation as sentences for the user. There is one for each block
+/// (such as `alt`), one for each interpretation rule applied, and one that lists everything omitted.
 fn sentences(remarks: Vec<(Remark, u32)>) -> Vec<String> {
     let mut grouped = BTreeMap::<Remark, Vec<u32>>::new();
     for (remark, line) in remarks {

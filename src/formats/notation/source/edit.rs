@@ -20,12 +20,13 @@ pub struct Slot {
 /// The position at which a message begins or ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum End {
-    /// The event with this index. If it cannot send or receive, a new event is added after it.
+    /// The existing event with this index. If that event cannot become the message's send or receive, a new
+    /// event is added after it instead.
     Event(usize),
     /// A new event at this position.
     Slot(Slot),
-    /// The message is lost at this instant, on its way to this lane. As a starting point, this is the same as
-    /// `Slot`.
+    /// The point at which a message is lost: its destination process and the time step of the loss. When used
+    /// as the start of a message, this behaves like `End::Slot`.
     Lost(Slot),
 }
 
@@ -34,7 +35,8 @@ pub enum End {
 pub enum Arm {
     /// The arrow that ends at the receive event with this index.
     To(usize),
-    /// A lost arrow, identified by the index of its send event and that of its destination lane.
+    /// The arrow of a lost message. Holds the index of the send event and the index of the destination
+    /// process.
     Lost(usize, usize),
 }
 
@@ -59,7 +61,8 @@ pub enum Edit {
     Rename(usize, String),
     /// Renames every event.
     NameAll(Naming),
-    /// Sets the label of an event or of its message.
+    /// Sets the label of the event with this index. For a receive event without a label of its own, sets the
+    /// label of the matching send.
     Label(usize, String),
     /// Deletes an event and its arrows.
     Delete(usize),
@@ -67,16 +70,16 @@ pub enum Edit {
     MakeRoom(usize),
     /// Adds a message from the first position to the second.
     Send(End, End),
-    /// Moves an arrow's tail.
+    /// Moves the sending end of a message's arrow to the given position.
     Tail(Arm, End),
-    /// Moves an arrow's head.
+    /// Moves the receiving end of a message's arrow to the given position.
     Head(Arm, End),
     /// Deletes an arrow but keeps its events.
     Unsend(Arm),
-    /// Crashes a lane. An unlabelled local event becomes the crash, and any other event gets the crash after
-    /// it.
+    /// Makes a process crash at the given position. If an unlabelled local event is there, it becomes the
+    /// crash. If any other event is there, the crash is added after it.
     Crash(End),
-    /// Adds a restart after the crash event with this index, whose lane has stayed down.
+    /// Adds a restart to a process that crashes and never restarts. Holds the index of the crash event.
     Restart(usize),
     /// Adds a lane after the others.
     AddLane,
@@ -86,9 +89,11 @@ pub enum Edit {
     MoveLane(usize, usize),
     /// Deletes a lane with its events.
     DeleteLane(usize),
-    /// Adds a cut, given the number of events inside it on each lane.
+    /// Adds a cut: a line across the diagram that divides each process's events into before and after. Holds
+    /// the number of events before the line on each process.
     AddCut(Vec<usize>),
-    /// Sets the number of events inside a cut on each lane.
+    /// Moves a cut, which is a line that divides each process's events into before and after. Holds the cut's
+    /// index and the new number of events before it on each process.
     MoveCut(usize, Vec<usize>),
     /// Renames a cut.
     RenameCut(usize, String),
@@ -107,7 +112,7 @@ pub enum Refusal {
     SameReceiver,
     /// The target position is already occupied by an event.
     Taken,
-    /// A delivery would no longer follow its receive event on the same lane.
+    /// A message would be delivered to the application before it is received, or on a different process.
     Undelivered,
     /// Another event, lane or cut already has this name.
     NameTaken(String),
@@ -143,7 +148,8 @@ fn unique<'a>(
 }
 
 impl Graph {
-    /// Applies `edit`, and returns the index of the node that it concerns, if any.
+    /// Applies `edit`. Returns the index of the event that was added or changed, or `None` if the edit leaves
+    /// no such event.
     pub(super) fn apply(&mut self, edit: &Edit) -> Result<Option<usize>, Refusal> {
         match *edit {
             Edit::Add(slot) => return self.rearrange(|graph| graph.add(slot)),
@@ -202,7 +208,8 @@ impl Graph {
         Ok(None)
     }
 
-    /// Inserts `count` empty instants before `instant`, on all lanes.
+    /// Inserts `count` empty time steps before the step `instant`, delaying the events from there on in every
+    /// process.
     fn make_room(&mut self, instant: u32, count: u32) {
         self.inserted = (instant, count);
         for node in self.nodes.iter_mut().filter(|node| node.instant >= instant) {
@@ -210,7 +217,9 @@ impl Graph {
         }
     }
 
-    /// Applies `change` to events or messages, and adjusts the cuts so that they stay where they are drawn.
+    /// Applies `change` to the events or messages without moving any cut (a dividing line across the
+    /// diagram). A cut is stored as the number of events before it, so these counts are recomputed. Returns
+    /// the event that `change` returns, unless it was deleted.
     fn rearrange(
         &mut self,
         change: impl FnOnce(&mut Self) -> Result<usize, Refusal>,
@@ -228,8 +237,8 @@ impl Graph {
         Ok(Some(subject).filter(|&node| self.nodes[node].is_event()))
     }
 
-    /// Checks that each delivery still follows its receive, and turns sends and deliveries that no longer
-    /// have a message into local events.
+    /// Cleans up after an edit. Send and `delivers` events that no longer have a message become local events.
+    /// Fails if a `delivers` event no longer follows the matching receive on the same process.
     fn settle(&mut self) -> Result<(), Refusal> {
         self.is_pinned = true;
         let mut is_received = vec![false; self.nodes.len()];
@@ -353,8 +362,9 @@ impl Graph {
         Ok(send)
     }
 
-    /// Adds an arrow from `send`, and returns its receive event, or `send` if it is lost. An arrow to the
-    /// same instant is given a delay of one instant.
+    /// Adds a message arrow from the event `send` to the position `to`. Returns the index of the receive
+    /// event, or `send` if the message is lost. If both ends are in the same time step, the message takes one
+    /// step.
     fn connect(&mut self, send: usize, to: End) -> Result<usize, Refusal> {
         let (sent, slot) = match to {
             End::Event(event) => (self.nodes[send].instant, self.slot(event)),

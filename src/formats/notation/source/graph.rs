@@ -7,15 +7,15 @@ use crate::notation::lay::PendingEvent;
 use crate::notation::line::Verb;
 use crate::notation::{LaneActionKind, Message, Script};
 
-/// An editable figure. Its nodes are the events in trace order, then the endpoints of time intervals, then
-/// any nodes that an edit adds.
+/// A figure in editable form. Its `nodes` are graph vertices, not processes. They are the events in trace
+/// order, followed by the starts and ends of named time intervals, and then anything that an edit adds.
 #[derive(Clone, Debug)]
 pub(super) struct Graph {
     pub(super) lanes: Vec<String>,
     pub(super) nodes: Vec<Node>,
     /// The figure's cuts, with `None` in place of a deleted one.
     pub(super) cuts: Vec<Option<Cut>>,
-    /// The instant before which an edit inserted empty instants, and their number.
+    /// The empty time steps that an edit inserted, as `(position, count)`. `(0, 0)` if there are none.
     pub(super) inserted: (u32, u32),
     pub(super) is_pinned: bool,
 }
@@ -23,16 +23,17 @@ pub(super) struct Graph {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Node {
     pub(super) lane: usize,
-    /// The instant of the node's source line. For an inline receive, it is the instant just after the
-    /// arrival.
+    /// The time step of the event's source line. A receive without a line of its own uses the first step
+    /// after the message arrives.
     pub(super) instant: u32,
-    /// The diagram column at which the node is drawn.
+    /// The position at which the event is drawn along the time axis, in time steps.
     pub(super) at: f64,
     pub(super) name: String,
     pub(super) reading: String,
     pub(super) label: String,
     pub(super) role: Role,
-    /// The index of the node's statement in the original script, if it had one.
+    /// The index of the statement that defined this event in the unedited source, or `None` if no statement
+    /// did.
     pub(super) statement: Option<usize>,
 }
 
@@ -43,7 +44,8 @@ pub(super) enum Role {
     /// Another kind of event on one lane, such as a crash or a timer.
     Other(EventKind),
     Send(Outgoing),
-    /// A receive event. An inline one has no statement of its own, and is written as `+N` on its send.
+    /// A receive event, with the index of the matching send. If `is_inline` is set, it has no `receives`
+    /// statement of its own, and its time is written on the send, as in `a -> b +2`.
     Receive {
         send: usize,
         is_inline: bool,
@@ -57,7 +59,8 @@ pub(super) enum Role {
     Deleted,
 }
 
-/// The properties of a send other than its receive events: its name and its losses.
+/// The details stored with a send event: the message's name, and where, why and when it is lost. Successful
+/// arrivals are separate receive events.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Outgoing {
     /// The message's name, as given with `as`.
@@ -166,8 +169,8 @@ impl Graph {
         Self::new(&run.lanes, nodes, &run.cuts, true)
     }
 
-    /// Returns the node that holds the label of `event`. A receive without its own label uses that of its
-    /// send.
+    /// Returns the index of the event whose label is shown for `event`. This is the matching send for an
+    /// unlabelled receive, and otherwise `event` itself.
     pub(super) fn labelled(&self, event: usize) -> usize {
         self.nodes[event].send().filter(|_| self.nodes[event].label.is_empty()).unwrap_or(event)
     }
@@ -183,7 +186,8 @@ impl Graph {
     }
 }
 
-/// Returns the role of the event for statement `index`. If it is a receive, `send` is the index of its send.
+/// Classifies the event that statement `index` creates, for example as local, send or receive. `send` is the
+/// index of the matching send event, and is used only for a receive.
 fn role(script: &Script, index: usize, send: usize, earlier: &[Node]) -> Role {
     let statement = &script.actions[index];
     match &statement.what {

@@ -7,7 +7,7 @@ use super::graph::Graph;
 use super::{Document, spell};
 use crate::notation::line::{Line, MAX_INSTANTS};
 
-/// A sentinel instant for lines that must stay at the end of the source.
+/// A time step later than any real one, given to lines that must stay at the end of the source.
 const END: u32 = u32::MAX;
 
 /// The source lines and statements to print at one instant.
@@ -15,7 +15,7 @@ const END: u32 = u32::MAX;
 struct Instant {
     /// The lines that take no time, such as titles and cuts. They are printed before the statements.
     above: Vec<String>,
-    /// The indices of the nodes that have a statement at this instant.
+    /// The events whose statements are printed at this time step, as indices into `Graph::nodes`.
     nodes: Vec<usize>,
     comments: Vec<String>,
 }
@@ -84,7 +84,8 @@ fn comment(before: &Document, lines: &[&str], line: usize) -> String {
     rest.trim().strip_prefix('#').map(|words| format!(" # {}", words.trim_start())).unwrap_or_default()
 }
 
-/// Builds the timeline of everything except statements: comments, the title, the lanes and the cuts.
+/// Collects the source lines that describe no event: comments and the `title`, `lanes` and `cut` lines. They
+/// are grouped by the time step at which to print them.
 fn other_lines(before: &Document, graph: &Graph, lines: &[&str]) -> Timeline {
     let (script, mut timeline) = (&before.script, Timeline::new());
     let first = script.actions.first().map_or(usize::MAX, |statement| statement.line as usize);

@@ -38,7 +38,8 @@ pub(super) fn cut(cut: &Cut, lanes: &[String]) -> String {
     format!("cut {}: {}", name(&cut.name), Vec::from_iter(counts).join(", "))
 }
 
-/// Formats the statement of each node. A node without a statement gets an empty string.
+/// Returns the source statement for each entry of `graph.nodes`. An entry that needs no statement, such as a
+/// deleted event, gets an empty string.
 pub(super) fn statements(graph: &Graph) -> Vec<String> {
     let mut receives: Vec<Vec<&Node>> = vec![Vec::new(); graph.nodes.len()];
     for (send, node) in graph.nodes.iter().filter_map(|node| Some((node.send()?, node))) {
@@ -78,8 +79,8 @@ pub(super) fn statements(graph: &Graph) -> Vec<String> {
     graph.nodes.iter().enumerate().map(statement).collect()
 }
 
-/// Returns the `as` name of each send that has one, generating one for each send that a later line cannot
-/// refer to by its event name.
+/// Returns the message names to write as `as NAME`, keyed by send event. Existing names are kept. A name such
+/// as `m1` is generated if a `receives` line must refer to a send whose event name is missing or ambiguous.
 fn aliases(graph: &Graph, receives: &[Vec<&Node>]) -> BTreeMap<usize, String> {
     let mut aliases = BTreeMap::new();
     for (index, node) in graph.nodes.iter().enumerate().filter(|(index, _)| !receives[*index].is_empty()) {
@@ -100,7 +101,8 @@ fn aliases(graph: &Graph, receives: &[Vec<&Node>]) -> BTreeMap<usize, String> {
     aliases
 }
 
-/// Formats the lane of `nodes`, followed by their event names and their clock reading.
+/// Formats a process name with its event names and clock reading, as in `alice [a] @10:05`. `nodes` are
+/// events of that one process.
 fn subject(graph: &Graph, nodes: &[&Node]) -> String {
     let mut words = name(&graph.lanes[nodes[0].lane]);
     let named = nodes.iter().rposition(|node| !node.name.is_empty()).map_or(0, |last| last + 1);

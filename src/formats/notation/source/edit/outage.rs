@@ -8,8 +8,8 @@ use super::{Arm, End, Graph, Refusal, Role, Slot};
 const OUTAGE: u32 = 2;
 
 impl Graph {
-    /// Adds a crash at `at`. If the lane only receives messages afterwards, it stays down and they are lost.
-    /// Otherwise it restarts before its next event.
+    /// Makes a process crash at the position `at`. If all its later events are receives, the process stays
+    /// down and those messages are lost. Otherwise it restarts before its next event.
     pub(super) fn crash(&mut self, at: End) -> Result<Option<usize>, Refusal> {
         let (slot, plain, since) = match at {
             End::Event(event) => {
