@@ -244,8 +244,9 @@ struct Stamped {
     done: EventId,
 }
 
-/// Returns all acknowledged commands. A station's timestamp belongs to the last command that it received, so
-/// each acknowledgement is paired with that command.
+/// Returns all commands that the ground stations have timestamped and acknowledged. Each acknowledgement is
+/// matched to the last command that its station received, because that is the command whose timestamp it
+/// carries.
 fn stamped(run: &Evidence<'_>) -> Vec<Stamped> {
     let trace = run.trace();
     let mut ordered: BTreeMap<NodeId, EventId> = BTreeMap::new();
@@ -274,8 +275,9 @@ fn stamped(run: &Evidence<'_>) -> Vec<Stamped> {
     all
 }
 
-/// Returns the first command that causally follows another's acknowledgement but is not timestamped later.
-/// Only pairs whose clocks were both within their declared uncertainty count.
+/// Returns the arrival event of the first command whose timestamp is out of order. If command A was
+/// acknowledged causally before command B arrived, B must have the later timestamp. A pair is skipped if
+/// either station's clock error exceeded the declared uncertainty.
 fn first_out_of_order(run: &Evidence<'_>) -> Option<EventId> {
     let (trace, admits) = (run.trace(), run.dial(UNCERTAINTY).0);
     let is_good = |event: EventId| trace.wall(event).0.abs_diff(trace.at(event).0 as i64) <= admits;
@@ -291,8 +293,9 @@ fn first_out_of_order(run: &Evidence<'_>) -> Option<EventId> {
     all.iter().find(is_wrong).map(|order| order.ordered)
 }
 
-/// Returns the first event whose hybrid timestamp is not greater than those of its causes, or whose wall
-/// component is not the highest reading in its causal past.
+/// Returns the first event that violates an invariant of hybrid logical clocks. An event's timestamp must be
+/// greater than those of its causes. Its physical part must equal the highest wall-clock reading in the
+/// event's causal past.
 fn first_against_hybrid_law(run: &Evidence<'_>) -> Option<EventId> {
     let trace = run.trace();
     let stamps = Observed::of(trace);

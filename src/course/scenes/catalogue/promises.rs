@@ -92,8 +92,8 @@ pub(in crate::scenes) static ENTRY: Entry = Entry {
     ..Entry::of(&SCENE)
 };
 
-/// Returns the rules of a store without elections. `holds`, `read_quorum` and `write_backs` are the quorum sizes for writes,
-/// reads and read repair.
+/// Returns the configuration of a replicated store that never elects a leader. `holds` is the write quorum
+/// size, `read_quorum` the read quorum size, and `write_backs` the quorum size for read repair.
 const fn store(leads: Leads, holds: usize, read_quorum: usize, write_backs: usize) -> Rules {
     let in_order = matches!(leads, Leads::First);
     Rules {
@@ -125,7 +125,8 @@ pub(in crate::scenes) const STORE: DialOf<Rules> = choices!(
     "newest-of-two",
 );
 
-/// A placeholder quorum size, which means that the actual sizes come from separate dials.
+/// A sentinel quorum size that marks a custom store. The real sizes are then read from separate scene
+/// parameters (dials).
 pub(in crate::scenes) const MIXED: usize = 0;
 
 /// Defines a dial that selects a quorum size of one, two or three for a custom store.
@@ -163,7 +164,8 @@ pub(in crate::scenes) const READS: DialOf<usize> =
 pub(in crate::scenes) const WRITE_BACK_COUNT: DialOf<usize> =
     members!("told", say!("dial.promises.told"), say!("dial.promises.told.effect"), "one");
 
-/// The network fault that affects the first write of the single-record workload.
+/// Whether the network works normally, delays messages or is cut during the first write. Applies to the
+/// workload in which the clients use a single record.
 #[derive(Clone, Copy, PartialEq)]
 pub(in crate::scenes) enum Network {
     Steady,
@@ -275,8 +277,8 @@ pub(in crate::scenes) fn stage(dials: Dials<'_>) -> Stage {
     }
 }
 
-/// Builds the topology. Replicas M1 and M3 are slightly closer to each other than to M2, so they supply the
-/// first two replies.
+/// Builds the network of two clients and three replicas. The link between replicas M1 and M3 is slightly
+/// faster than their links to M2, so M1 and M3 are the first to form a quorum of two.
 fn topology() -> Topology {
     let (at, ms) = (Place::at, Duration::millis);
     let mut topology =

@@ -99,8 +99,9 @@ const EVERY: Duration = Duration::millis(250);
 /// The server's normal capacity, in requests per second.
 const RATE: u64 = 6;
 
-/// The start of the interval in which recovery is checked. At least `ENOUGH` of the roughly twenty requests
-/// until `END` must be served.
+/// The time from which the scene checks whether the server has recovered from overload. About twenty requests
+/// are made between this time and `END`, and the server must serve at least `ENOUGH` requests in that
+/// interval.
 const JUDGED: Duration = Duration::secs(15);
 const END: Duration = Duration::secs(20);
 const ENOUGH: usize = 15;

@@ -158,7 +158,8 @@ const ENTRIES: DialOf<usize> = choices!(
     "all",
 );
 
-/// The dial for the election timeout policy. An early first timeout applies only to the first server.
+/// The parameter (dial) that selects when election timers fire. With `Timeouts::First`, only the first server
+/// gets a short initial timeout, so that it starts the first election.
 const ELECTIONS: DialOf<Timeouts> = choices!(
     "elections",
     say!("dial.raft.elections"),
@@ -205,7 +206,8 @@ const LOGS: DialOf<Logs> = choices!(
     "empty",
 );
 
-/// The dial for the number of clients, and for whether each keeps waiting for its own fixed server.
+/// The parameter (dial) that configures the clients, as `(number of clients, is patient)`. A patient client
+/// keeps waiting for one fixed server instead of trying another.
 const CLIENTS: DialOf<(usize, bool)> = choices!(
     "clients",
     say!("dial.raft.clients"),

@@ -134,10 +134,12 @@ const WITNESS: Patience = Patience { first: Duration::secs(2), ..OBSERVER };
 const BEGINS: Duration = Duration::millis(500);
 /// The time at which the faults end: after the client's timeout and before its retry.
 const ENDS: Duration = Duration::millis(3_500);
-/// The time at which the last world's fault ends, after the client's retry.
+/// The time at which the fault ends in the last of the scene's independent systems (worlds). Unlike the other
+/// faults, it lasts until after the client's retry.
 const ENDS_LATE: Duration = Duration::millis(4_500);
 
-/// Returns the client, server and witness of the world with this 0-based index.
+/// Returns the nodes of one of the scene's independent systems, as `[client, server, second client]`. `world`
+/// is the system's 0-based index.
 fn nodes(world: u16) -> [NodeId; 3] {
     [0, 1, 2].map(|role| NodeId(world * 3 + role))
 }
@@ -203,7 +205,8 @@ fn times_done(run: &Evidence<'_>, world: u16) -> Option<u32> {
     truth::executions(run.trace(), nodes(world)).count().try_into().ok()
 }
 
-/// Counts the worlds in which the request was executed exactly `times` times.
+/// Counts the scene's independent client-server systems (worlds) in which the server executed the request
+/// exactly `times` times.
 fn worlds_done(run: &Evidence<'_>, times: u32) -> Option<u32> {
     (0..WORLDS).filter(|&world| times_done(run, world) == Some(times)).count().try_into().ok()
 }

@@ -170,7 +170,8 @@ const LAST_SECOND: u64 = 31;
 /// The offset within each second at which the station pulls data, in milliseconds.
 const PULLS_AT: u64 = 600;
 
-/// The number of the pull request that is lost, just before midnight.
+/// The 1-based number of the data request (pull) that the scene drops. The station sends it just before the
+/// leap second at midnight.
 const LOST_PULL: u64 = 10;
 
 fn stage(dials: Dials<'_>) -> Stage {

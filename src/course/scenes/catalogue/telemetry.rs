@@ -85,8 +85,8 @@ pub(in crate::scenes) static ENTRY: Entry = Entry {
     ..Entry::of(&SCENE)
 };
 
-/// The cause of the satellite's silence. The first six look identical to the station; the seventh is revealed
-/// when the late replies arrive.
+/// The reason why the satellite stops replying. The ground station cannot tell the first six variants apart.
+/// It can recognise `LateReply` once the delayed replies arrive.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Cause {
     RequestLost,
@@ -125,7 +125,8 @@ pub const WITNESS: NodeId = NodeId(57);
 /// The last relay on the route from the ground station to the silent satellite.
 const LAST_RELAY: NodeId = NodeId(30);
 
-/// The index of station G5, which pulled from the silent satellite before `WITNESS` took over.
+/// The index of ground station G5. It would normally poll the satellite that stops replying, but has handed
+/// that satellite over to the station `WITNESS`.
 const HANDS_OVER: usize = 4;
 
 const SATELLITES: usize = 48;
@@ -149,13 +150,17 @@ const STATIONS: [(f64, f64); 12] = [
 const PERIOD: Duration = Duration::secs(6);
 const TIMEOUT: Duration = Duration::secs(2);
 
-/// The time at which the fault starts, between the last answered pull and the first unanswered one.
+/// The time at which the fault that silences the satellite starts. It lies between two of the ground
+/// station's periodic requests.
 const FALLS_SILENT: Duration = Duration::secs(30);
-/// The time at which the fault ends: after the last unanswered request has expired, and before the next pull.
+/// The time at which the fault that silences the satellite ends. By then, the ground station's last
+/// unanswered request has timed out, and the next has not been sent.
 const ANSWERS_AGAIN: Duration = Duration::millis(77_500);
-/// The time at which the engineer tries to open a session manually (03:47:15).
+/// The time of a scripted attempt to open a session with the unresponsive satellite. It represents an
+/// engineer's manual check at 03:47:15.
 const BY_HAND: Duration = Duration::secs(45);
-/// The time from the first unanswered pull to the next answered one.
+/// The length of the outage as seen by the ground station: the time from its first unanswered request to the
+/// next one that is answered.
 const SILENCE: Duration = Duration::secs(48);
 
 fn stage(dials: Dials<'_>) -> Stage {
@@ -187,7 +192,8 @@ fn stage(dials: Dials<'_>) -> Stage {
     }
 }
 
-/// Returns the index (0 or 1) of the agency that owns `node`.
+/// Returns which of two organisations (agencies), 0 or 1, operates `node`. Each operates half of the
+/// satellites and half of the ground stations.
 fn agency(node: NodeId) -> usize {
     match node.index().checked_sub(SATELLITES) {
         None => node.index() / (SATELLITES / 2),
@@ -195,11 +201,12 @@ fn agency(node: NodeId) -> usize {
     }
 }
 
-/// Returns a station's polling schedule.
+/// Returns the schedule on which a ground station polls its satellites.
 ///
-/// Two agencies each own half of the satellites and stations, and each satellite is polled by two stations of
-/// its own agency. S23 is being handed over, and has one station from each agency. This way, what one station
-/// learns about S23 cannot reach the other through a shared satellite.
+/// Two organisations each own half of the satellites and stations. Each satellite is polled by two of its
+/// owner's stations. The exception is S23, the satellite that stops replying, which is polled by one station
+/// from each organisation. Those two stations share no other satellite, so news about S23 cannot pass between
+/// them that way.
 fn plan(station: usize) -> Plan {
     let (satellites, stations) = (SATELLITES / 2, STATIONS.len() / 2);
     let (agency, own) = (station / stations, station % stations);
@@ -221,8 +228,8 @@ fn plan(station: usize) -> Plan {
     }
 }
 
-/// Builds the script that injects the fault for `cause`. The engineer's manual attempt is part of every
-/// script.
+/// Builds the script that makes the satellite stop replying because of `cause`. Every script also includes
+/// one attempt to open a session with the satellite during the outage.
 fn script(cause: Cause) -> Script {
     let mut script = Script::default();
     let cut = |from, to| (Act::Cut { from, to, one_way: true }, Act::Heal { from, to });

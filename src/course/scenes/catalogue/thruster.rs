@@ -318,8 +318,9 @@ struct Effect {
     at: EventId,
 }
 
-/// Returns the commands that the satellite executed, in order. A burn recorded as a disk write has no key in
-/// its label, so the key is decoded from the message received just before it.
+/// Returns the thruster commands that the satellite executed, in order. Each command's key normally comes
+/// from the event's label. A disk write's label has no key, so the key is then decoded from the message
+/// received just before.
 fn effects(trace: &Trace) -> impl Iterator<Item = Effect> {
     trace.events().filter(|&event| trace.node(event) == S).filter_map(|at| {
         let is_burn = trace.label_word(at) == BURNED;
@@ -337,8 +338,9 @@ fn effects(trace: &Trace) -> impl Iterator<Item = Effect> {
     })
 }
 
-/// Returns the first repeated burn of a command. `concerns` selects the burns to consider, and `counts` must
-/// accept the number of burns since the previous one with that key.
+/// Returns the first event at which the satellite fired its thruster (a burn) again for the same command.
+/// Only burns accepted by `concerns` are considered. A repeat is reported only if `counts(n)` is true, where
+/// `n` is the number of other burns in between.
 fn second_burn(
     trace: &Trace,
     concerns: impl Fn(&Effect) -> bool,

@@ -28,7 +28,8 @@ pub(super) struct Replica {
     pub voters: Vec<NodeId>,
     /// The log as persisted on the server's disk.
     disk: Vec<Entry>,
-    /// The log that the server will have if the input that it is now handling changes its log.
+    /// The log that would result from the input that the server is currently handling. It is adopted only if
+    /// the trace then shows that the server changed its log.
     next_log: Vec<Entry>,
 }
 
@@ -210,8 +211,8 @@ pub(super) fn shared_prefix(one: &[Entry], other: &[Entry]) -> usize {
     one.iter().zip(other).take_while(|(one, other)| one == other).count()
 }
 
-/// Returns the first index at which two logs differ, if they have equal terms at that or a later index. This
-/// violates Raft's Log Matching property.
+/// Checks two logs against Raft's Log Matching property: if they have the same term at an index, they must be
+/// identical up to and including it. On a violation, returns the first index at which they differ.
 pub(super) fn mismatch(one: &[Entry], other: &[Entry]) -> Option<usize> {
     let shared = shared_prefix(one, other);
     one[shared..].iter().zip(&other[shared..]).any(|(one, other)| one.term == other.term).then_some(shared)

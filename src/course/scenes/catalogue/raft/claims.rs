@@ -75,8 +75,9 @@ fn linearizable(run: &Evidence<'_>) -> Verdict {
     }
 }
 
-/// Checks linearizability when the servers start with non-empty logs. Those entries are writes that no client
-/// issued, and elections decide which survive, so each is tried as the initial value.
+/// Checks linearizability for a run whose servers start with preset log entries. No client wrote those
+/// entries, and elections decide which of them survive. The check therefore tries each preset value as the
+/// register's initial value.
 fn linearizable_after_preset_logs(run: &Evidence<'_>) -> Verdict {
     let terms: BTreeSet<char> = run.dial(LOGS).iter().flat_map(|(log, _)| log.chars()).collect();
     let (mut history, mut latest) = (History::of(run.trace()), None);
@@ -90,7 +91,8 @@ fn linearizable_after_preset_logs(run: &Evidence<'_>) -> Verdict {
     Verdict::Broken(latest)
 }
 
-/// Checks that Raft without an injected bug violates no safety claim before the first forged message.
+/// Checks that correct Raft satisfies all its safety properties. Always holds if the run has a deliberate bug
+/// enabled. Violations after the first forged message are ignored.
 fn safe(run: &Evidence<'_>) -> Verdict {
     if run.dial(BUG).is_some() {
         return Verdict::Holds;
@@ -120,9 +122,9 @@ fn requests<'r>(run: &'r Evidence<'_>) -> impl Iterator<Item = Note<'r>> {
         .filter(move |note| note.kind.is_operation() && note.node.index() >= servers && !is_forgotten(note))
 }
 
-/// Checks that the latest term has a leader, and that no request has been pending for [`RECOVERY`] or longer.
-/// The verdict is undecided unless the run ended with a period of that length without partitions, crashes or
-/// pauses.
+/// Checks that the cluster is making progress at the end of the run. The latest term must have a leader, and
+/// no request may have waited for [`RECOVERY`] or longer. Returns `Undecided` unless the run is over and all
+/// partitions, crashes and pauses ended at least `RECOVERY` earlier.
 fn progress(run: &Evidence<'_>) -> Verdict {
     let (trace, end) = (run.trace(), run.engine.setup().horizon);
     let healed = trace.spans().map(|span| span.to.unwrap_or(end)).max().unwrap_or(TrueTime::ZERO);

@@ -45,8 +45,9 @@ fn may_time_out(node: &IsolatedNode, max_term: u32) -> bool {
     node.program::<Server>().is_some_and(|server| server.role() == Role::Leader || server.term() < max_term)
 }
 
-/// Returns the run to search: three servers with the learner's settings for the bug, no-op entries and
-/// entries per message. Pre-vote and check-quorum depend on timing, so they stay off.
+/// Derives a three-server run for the search from the learner's run, `learners`. Only three settings are
+/// kept: the injected bug, no-op entries, and the number of entries per message. Pre-vote and check-quorum
+/// stay off, because they depend on timing.
 fn run(learners: &RunSpec) -> Result<RunSpec, BadSetting> {
     let mut settings = learners.settings().clone();
     settings.assume.clear();

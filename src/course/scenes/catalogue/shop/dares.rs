@@ -8,8 +8,8 @@ use super::switches::{FALLACIES, Flip};
 
 /// The transport cost of one order without defences, in cents.
 const FULL_BILL: u64 = 48;
-/// The number of downloads sent for one order that counts as a retry storm. `CALM_ORDERS` consecutive normal
-/// orders end the storm.
+/// The threshold for a retry storm: the shop must have sent the same order's download at least this many
+/// times. The storm ends after `CALM_ORDERS` consecutive normal orders.
 const STORM_COPIES: usize = 3;
 const CALM_ORDERS: usize = 3;
 
@@ -33,7 +33,7 @@ pub enum Dare {
 }
 
 impl Dare {
-    /// All dares, easiest first.
+    /// All of the shop playground's optional goals (dares), easiest first.
     pub const ALL: [Self; 7] = [
         Self::PayForNothing,
         Self::PayTwice,
@@ -44,7 +44,7 @@ impl Dare {
         Self::SurviveAll,
     ];
 
-    /// Returns the ID under which the dare is stored.
+    /// Returns the ID under which this optional goal (dare) is saved, such as `pay-twice`.
     pub const fn id(self) -> &'static str {
         match self {
             Self::PayForNothing => "pay-for-nothing",
@@ -57,7 +57,7 @@ impl Dare {
         }
     }
 
-    /// Returns the dare's description for the learner.
+    /// Returns the translated text that tells the learner what this optional goal (dare) requires.
     pub fn text(self) -> String {
         let text = match self {
             Self::PayForNothing => translated!("shop.dare.pay-for-nothing"),
@@ -71,7 +71,7 @@ impl Dare {
         text.to_owned()
     }
 
-    /// Returns a hint on how to complete the dare.
+    /// Returns a translated hint on how to achieve this optional goal (dare).
     pub fn hint(self) -> String {
         let hint = match self {
             Self::PayForNothing => translated!("shop.dare.pay-for-nothing.hint"),
@@ -85,8 +85,8 @@ impl Dare {
         hint.to_owned()
     }
 
-    /// Returns the progress towards the dare as `(completed steps, total steps)`. Once the two are equal,
-    /// they stay equal.
+    /// Returns the learner's progress towards this optional goal (dare), as `(completed steps, total steps)`.
+    /// Once achieved, the goal stays achieved for the rest of the run.
     pub fn progress(self, ledger: &Ledger) -> (u32, u32) {
         let orders = ledger.orders();
         let under = |order: &Order, fault: &str| ran_under(ledger, order, fault);
@@ -119,7 +119,8 @@ impl Dare {
         (done as u32, all as u32)
     }
 
-    /// Returns whether `order` completes the dare on its own.
+    /// Returns whether the single purchase `order` achieves this optional goal (dare). Always `false` for
+    /// goals that need several purchases.
     #[doc(hidden)]
     pub fn is_met_by(self, ledger: &Ledger, order: &Order) -> bool {
         let is_undisturbed =
@@ -132,7 +133,7 @@ impl Dare {
             }
     }
 
-    /// Returns whether the dare has been completed in this run.
+    /// Returns whether the learner has achieved this optional goal (dare) in the run recorded by `ledger`.
     pub fn is_met(self, ledger: &Ledger) -> bool {
         let (done, all) = self.progress(ledger);
         done == all
@@ -149,8 +150,9 @@ fn ran_under(ledger: &Ledger, order: &Order, fault: &str) -> bool {
     order.switches.is_broken(fault) && !meanwhile.any(|(_, flip)| heals(*flip, fault))
 }
 
-/// Returns `(done, goal)` for a streak of consecutive orders that satisfy `counts`, are served, and are paid
-/// once. The streak must also satisfy `is_proof`, which rules out success by luck.
+/// Returns the progress towards `goal` successful orders in a row, as `(done, goal)`. An order is successful
+/// if it is served, is paid for once and satisfies `counts`. A complete streak must also satisfy `is_proof`,
+/// which rules out success by luck.
 fn streak(
     orders: &[Order],
     goal: usize,

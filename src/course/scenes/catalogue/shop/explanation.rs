@@ -8,7 +8,8 @@ use lightcone_words::{say, translated};
 use super::ledger::Ledger;
 use super::order::{Attack, Kind, Loss, MarkKind, Order, Outcome, Parcel, tenths};
 
-/// The number of recent orders searched for downloads that are still ahead in the link's queue.
+/// The number of recent orders to inspect when explaining congestion. Their downloads may be ahead of the
+/// delayed one in the link's queue.
 const QUEUE_MEMORY: usize = 24;
 
 /// An explanation of a shop order's outcome.
@@ -27,8 +28,8 @@ pub fn explain(ledger: &Ledger, trace: &Trace, order: &Order) -> Explanation {
     explain_crediting(ledger, trace, order, &|_| true)
 }
 
-/// Explains the current outcome of `order`. An on-time order is attributed to a defence only if `has_helped`
-/// confirms it.
+/// Explains the current outcome of `order`. If the order was on time, the explanation may credit a defence
+/// such as retries, but only one for which `has_helped` returns true.
 pub fn explain_crediting(
     ledger: &Ledger,
     trace: &Trace,
@@ -110,7 +111,8 @@ impl Case<'_> {
         self.ledger.parcels(self.order).map(|(_, parcel)| parcel.attempt).max().unwrap_or(0)
     }
 
-    /// Returns the messages that the order's marks of this `kind` refer to.
+    /// Returns the messages that triggered the order's notable events (marks) of the given `kind`, such as
+    /// duplicate charges.
     fn marked(&self, kind: MarkKind) -> impl Iterator<Item = &Parcel> {
         let marks = self.order.marks.iter().filter(move |mark| mark.kind == kind);
         marks.filter_map(|mark| self.ledger.parcel(mark.about?))

@@ -20,12 +20,13 @@ pub struct Ledger {
     parcels: Vec<Option<Parcel>>,
     /// The indices of the orders whose outcome may still change.
     unsettled: Vec<usize>,
-    /// The number of trace events processed so far. `fates` and `actions` count fate entries and tape actions
-    /// likewise.
+    /// The number of trace events that the ledger has processed. Similarly, the field `fates` counts
+    /// processed fault effects on messages, and `actions` counts processed user interventions.
     events: usize,
     fates: usize,
     actions: usize,
-    /// The time reached by the most recent `Act::Wait`, which lets time pass between two turns.
+    /// The simulated time reached by the most recent `Act::Wait`, an action that advances time between two
+    /// simulation steps. Used to timestamp the user's next setting change.
     waited: TrueTime,
     /// The time at which the shop last looked up the bank's address.
     pub(super) looked_up: TrueTime,
@@ -112,7 +113,8 @@ impl Ledger {
         self.orders.iter().rposition(|order| order.number == number)
     }
 
-    /// Processes the tape actions that were applied before `turn`.
+    /// Records the changes that the user made to the shop's settings before simulation step `turn`. They are
+    /// read from the engine's log of interventions (the tape).
     fn read_tape(&mut self, engine: &Engine, turn: u64) {
         let trace = engine.trace();
         let new = engine.tape().actions().get(self.actions..engine.actions_done()).unwrap_or_default();

@@ -39,8 +39,8 @@ pub struct Order {
     pub begun: TrueTime,
     /// The fault and defence switches at the time when the order was placed.
     pub switches: Switches,
-    /// The number of switch changes before the order was placed. This cannot be derived from times, because a
-    /// change may be simultaneous with the order.
+    /// The number of times that the user had changed a setting, such as a fault switch, before this order was
+    /// placed. Comparing timestamps is not enough, because a change and an order can be simultaneous.
     pub flips_before: usize,
     /// The order's current status.
     pub outcome: Outcome,
@@ -106,7 +106,8 @@ pub struct Mark {
     pub at: TrueTime,
     /// The kind of event.
     pub kind: MarkKind,
-    /// The message that triggered the event by being charged, rejected or unreadable, if any.
+    /// The message that triggered this event, if any. It is a request that was charged, or a message that was
+    /// rejected or could not be decoded.
     pub about: Option<MessageId>,
 }
 

@@ -8,7 +8,7 @@ use super::ledger::{Ledger, fault_dial};
 use super::order::Kind;
 use super::switches::{FALLACIES, Flip};
 
-/// The bank's address changes since the topology fault was enabled.
+/// The state of the bank's network address, which changes periodically while the `topology` fault is enabled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Address {
     /// The number of times that the bank has moved. Always at least one.
@@ -19,11 +19,12 @@ pub struct Address {
     pub is_known: bool,
 }
 
-/// Returns the state of the bank's address at `now`, which must be before the next turn. Returns `None`
-/// unless the topology fault is moving the bank periodically.
+/// Returns how often the bank has changed its network address by the time `now`, and whether the shop knows
+/// the new one. `now` must be before the next simulation step. Returns `None` unless the `topology` fault is
+/// moving the bank periodically.
 ///
-/// Moves are not recorded as events, so they are computed from the fault's schedule. Changing the fault's
-/// dials during a run shifts that schedule, which this function does not detect.
+/// Address changes are not recorded as events, so they are computed from the fault's schedule. Changing the
+/// fault's parameters during a run shifts that schedule, which this function does not detect.
 pub fn bank_address(engine: &Engine, ledger: &Ledger, now: TrueTime) -> Option<Address> {
     let dial = |id| fault_dial(engine, "topology", id);
     if dial("mover")? != u64::from(BANK.0) + 1 {

@@ -78,7 +78,8 @@ pub enum Flip {
 }
 
 impl Flip {
-    /// Returns the acts that apply this change. The engine must not step between them.
+    /// Returns the engine actions that make this change to the shop's settings. Apply them all before
+    /// advancing the simulation.
     pub fn acts(self) -> Vec<Act> {
         let order = |node, what: &str, number| Act::Order { node, what: what.to_owned(), number };
         match self {
@@ -92,7 +93,8 @@ impl Flip {
         }
     }
 
-    /// Recovers a switch change from the first of its acts. Returns `None` for any other act.
+    /// Converts a recorded engine action back into the setting change that produced it. A change may produce
+    /// several actions, and only the first is recognised. Returns `None` for any other action.
     pub(super) fn of(act: &Act) -> Option<Self> {
         match act {
             Act::Assume { fault, held } => {

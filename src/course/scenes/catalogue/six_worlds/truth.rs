@@ -15,15 +15,15 @@ pub(super) struct Truth {
     pub(super) lost: bool,
     /// Whether the server executed the request.
     pub(super) done: bool,
-    /// The fault that currently affects the server, if any: an outage, a pause, or a partition together with
-    /// the witness.
+    /// The fault that currently affects the server, if any: an outage, a pause or a partition. A partition
+    /// leaves the second client (the witness) on the server's side.
     pub(super) trouble: Option<SpanKind>,
     /// Whether the second client (the witness) received a reply.
     pub(super) witness: bool,
 }
 
-/// Returns the actual state of a world, given by its client, server and witness, just before the event
-/// `timeout`.
+/// Returns what had really happened to a client's request just before the event `timeout`. `observer` is that
+/// client, `target` is its server, and `witness` is a second client of the same server.
 pub(super) fn truth(trace: &Trace, [observer, target, witness]: [NodeId; 3], timeout: EventId) -> Truth {
     let before = || trace.events().take(timeout.index());
     let request = before().find(|&event| {

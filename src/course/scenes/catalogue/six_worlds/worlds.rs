@@ -13,10 +13,12 @@ use sha2::{Digest, Sha256};
 use super::truth::{Truth, truth};
 use super::{WORLDS, history, nodes, timeouts};
 
-/// A summary of one of the scene's seven independent systems, at the time of its client's first timeout.
+/// A summary of one client-server system (world) at the moment when its client first times out. The scene
+/// runs seven such systems side by side, each with a different fault.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct World {
-    /// The world's client, server and witness nodes.
+    /// The nodes of this system, as `[client, server, witness]`. The witness is a second client of the same
+    /// server.
     pub nodes: [NodeId; 3],
     /// The number of events that the client had recorded by its timeout.
     pub events: usize,
@@ -24,13 +26,15 @@ pub struct World {
     pub bytes: usize,
     /// A hexadecimal prefix of the SHA-256 hash of the client's history, for display.
     pub digest: String,
-    /// Whether the client's history is byte-for-byte identical to that in the first world.
+    /// Whether this client observed exactly the same as the client in the first of the scene's systems
+    /// (worlds). Their serialised histories are compared byte for byte.
     pub is_like_first: bool,
     /// A description of what actually happened, which the client cannot know.
     pub truth: String,
 }
 
-/// Returns a summary of each world. The list is empty until every client has timed out.
+/// Returns a summary of each of the scene's seven independent client-server systems (worlds). The list is
+/// empty until every system's client has timed out.
 pub fn worlds(trace: &Trace) -> Vec<World> {
     let Some(timeouts) = timeouts(trace) else { return Vec::new() };
     let first = history(trace, 0, timeouts[0]);

@@ -66,8 +66,9 @@ pub(super) fn execution_event(trace: &Trace, pull: &Pull) -> Option<EventId> {
     (trace.kind(next) == EventKind::Write).then_some(next)
 }
 
-/// Returns the send events of the frames that answered request `nth` with a reading from time `taken`, latest
-/// first. There can be two, if the request arrived twice while the satellite was paused.
+/// Returns the events at which `satellite` sent its reply (frame) to request number `nth`, latest first. Only
+/// replies sent at the wall-clock time `taken` count. There can be two, if the request arrived twice while
+/// the satellite was paused.
 pub(super) fn frames(
     trace: &Trace,
     satellite: NodeId,
