@@ -93,7 +93,8 @@ pub fn sentence(model: &Model) -> Option<String> {
     Some(parts.join(" "))
 }
 
-/// Explains why a fallacy's switch is struck through even though the switch is on.
+/// Explains why an assumption, such as "the network is reliable", is shown struck through although the user
+/// has it switched on. Returns `None` if no assumption is in that state.
 pub fn contradiction(model: &Model) -> Option<String> {
     screen::exceptions(model).into_iter().find_map(|(id, but)| {
         let entry = lightcone_faults::find(id).filter(|entry| entry.kind == FaultKind::Fallacy)?;
@@ -101,8 +102,8 @@ pub fn contradiction(model: &Model) -> Option<String> {
     })
 }
 
-/// Describes the clock offset caused by the second-administrator fault, which can change a run without
-/// affecting any message.
+/// Describes the clock offset caused by the fault that puts some nodes under a second administrator. It needs
+/// its own description because it can change a run without affecting any message.
 fn shifted_clock(model: &Model, fault: &str) -> Option<String> {
     let dials = screen::assumptions(model).into_iter().find(|it| it.id == fault)?.dials;
     let gap = dials.into_iter().find(|it| it.name == "administrator.gap" && it.value > 0)?.shown;

@@ -81,8 +81,8 @@ pub fn chosen(model: &Model) -> &'static str {
     }
 }
 
-/// Returns the lesson whose menu entry is selected, if any. The `debris` scene and its lesson have separate
-/// entries.
+/// Returns the lesson that is selected in the menu, if any. The `debris` scene has a separate entry from its
+/// lesson, so showing that scene does not select the lesson.
 fn shown_lesson(model: &Model) -> Option<&'static Topic> {
     lesson(model.lesson_id()).filter(|_| model.scene().id != scenes::debris::ID || is_loading(model))
 }
@@ -92,7 +92,8 @@ pub fn is_loading(model: &Model) -> bool {
     model.page.opening == Some(model.lesson_id()) && !model.has_lesson()
 }
 
-/// Returns the lesson with this ID, unless a scene already represents it in the menu.
+/// Returns the lesson `id` if it has its own menu entry. It has none if the menu lists the lesson's scene
+/// instead.
 pub(crate) fn lesson(id: &str) -> Option<&'static Topic> {
     let mut own = scenes::HEADINGS.iter().filter(|scene| scene.id == id || scene.lesson_id == id);
     let has_scene = scenes::heading(id).is_some() && own.any(|scene| !scenes::is_legacy(scene.id));

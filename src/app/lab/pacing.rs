@@ -9,7 +9,8 @@ use lightcone_words::say;
 
 use crate::{Model, Msg, Pace, Speed};
 
-/// Initial minimum playback time between two consecutive event times.
+/// Minimum real time that playback takes to get from one event to a later one. The minimum shrinks as
+/// playback continues.
 const MIN_INTERVAL: Duration = Duration::millis(600);
 /// Number of turns after which the minimum time between events has halved, so that a dense run does not take
 /// minutes to play.

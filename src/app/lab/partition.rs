@@ -9,8 +9,8 @@ use crate::{Model, Msg};
 /// Maximum number of lanes offered for partitioning.
 const MAX_LANES: usize = 6;
 
-/// Returns the node groups that can be isolated with one tap: each single lane, then each prefix of the lanes
-/// that leaves at least two on both sides.
+/// Returns the node groups that the user can cut off with one tap. Single nodes come first. Then come the
+/// first `k` displayed nodes, for each `k` that leaves at least two nodes on both sides.
 pub fn groups(model: &Model) -> Vec<Vec<NodeId>> {
     let (nodes, mut lanes) = (model.engine().setup().nodes.len(), model.view.drawn_lanes());
     if lanes.is_empty() {
@@ -22,8 +22,8 @@ pub fn groups(model: &Model) -> Vec<Vec<NodeId>> {
     lanes.chunks(1).chain(above).map(<[NodeId]>::to_vec).collect()
 }
 
-/// Starts a partition at the displayed time. At the end of the run that would have no effect, so the
-/// partition then starts right after the last recorded act.
+/// Starts the network partition `act` at the displayed time. If the run has already ended, that would have no
+/// effect, so the partition starts right after the last recorded intervention instead.
 pub fn begin(model: &mut Model, act: Act) {
     let has_ended = is_at_end(model) && !model.is_guided();
     if has_ended {

@@ -7,7 +7,7 @@ use lightcone_words::say;
 
 use crate::{LessonMsg, Model, Msg};
 
-/// The `run` block of the demo's only step.
+/// The simulation settings of the demo, written as the `run` block of a lesson file.
 const RUN: &str = include_str!("front.txt");
 
 impl Model {

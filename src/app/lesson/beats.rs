@@ -13,32 +13,34 @@ use super::kinds::{Entry, Kind};
 use super::{LessonMsg, Phase, Stop};
 use crate::{Model, Msg, Pace};
 
-/// Minimum and maximum duration of a beat's animation.
+/// Minimum and maximum duration of one introductory animation (beat) of a lesson step.
 const LENGTH: (Duration, Duration) = (Duration::millis(1_500), Duration::secs(4));
 
 /// A message that navigates the beats (introductory animations) of a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BeatMsg {
-    /// Makes steps open with their introductory beats. By default a step goes straight to its task, as
-    /// programs that drive the model expect.
+    /// Makes each lesson step start with its introductory animations (beats). They are off by default,
+    /// because code that drives the model expects a step to start at its task.
     Enable,
-    /// Plays the beat with this zero-based index.
+    /// Plays the introductory animation (beat) with this zero-based index.
     Go(usize),
-    /// Plays the next beat, or continues to the step's task after the last one.
+    /// Plays the next introductory animation (beat). After the last one, shows the lesson step's task.
     Next,
-    /// Plays the previous beat, or returns to the previous step if there is none.
+    /// Plays the previous introductory animation (beat). If there is none, returns to the previous lesson
+    /// step.
     Back,
-    /// Skips the remaining beats and shows the step's task.
+    /// Skips the remaining introductory animations (beats) and shows the lesson step's task.
     Skip,
 }
 
-/// The learner's position in the current step's sequence of beats.
+/// The learner's progress through the animations (beats) that introduce the current lesson step.
 #[derive(Default)]
 pub(super) struct BeatState {
     pub index: Option<usize>,
-    /// Whether the learner reached the task by continuing from the last beat.
+    /// Whether the learner reached the step's task by continuing from its last introductory animation, rather
+    /// than by skipping.
     is_finished: bool,
-    /// The simulation time at which the current beat ends.
+    /// The simulation time at which the current introductory animation (beat) ends.
     end: TrueTime,
     sentence: Sentence,
 }
@@ -46,15 +48,15 @@ pub(super) struct BeatState {
 /// The view-model of a beat, one of a step's introductory animations.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct BeatView {
-    /// The zero-based index of the beat within its step.
+    /// The zero-based index of this animation (beat) among those that introduce the lesson step.
     pub index: usize,
-    /// The number of beats in the step.
+    /// The number of animations (beats) that introduce the lesson step.
     pub count: usize,
-    /// The beat's caption.
+    /// The caption shown with this introductory animation.
     pub sentence: Sentence,
 }
 
-/// Returns the view-model of the current beat, or `None` if no beat is shown.
+/// Returns the view-model of the introductory animation (beat) on screen, or `None` if there is none.
 pub fn view(model: &Model) -> Option<BeatView> {
     let guide = model.guide();
     Some(BeatView {
@@ -64,7 +66,8 @@ pub fn view(model: &Model) -> Option<BeatView> {
     })
 }
 
-/// Returns the index of the beat that *Back* leads to, or `None` if it leads to the previous step.
+/// Returns the index of the introductory animation (beat) that the *Back* button opens. Returns `None` if the
+/// button opens the previous lesson step instead.
 pub fn previous(model: &Model) -> Option<usize> {
     let guide = model.guide();
     let has_task = guide.asks() || guide.kind().is_goal();
@@ -88,8 +91,8 @@ pub(super) fn update(model: &mut Model, msg: BeatMsg) {
     }
 }
 
-/// Opens a step at its first beat. Goes straight to the task if the step has no beats or a link points into
-/// its run.
+/// Opens a lesson step at its first introductory animation (beat). Goes straight to the task if there are no
+/// animations, or if the step resumes from a link to a position in its run.
 pub(super) fn open_step(model: &mut Model, step: usize) {
     if model.guide().opens_with_beats(step) && !model.is_to_play_from() {
         show(model, step, 0);
@@ -106,7 +109,8 @@ fn show(model: &mut Model, step: usize, index: usize) {
     Beats.enter(model, Entry::new(None, false));
 }
 
-/// Continues to the step's task without replaying the part of the run that the beats have shown.
+/// Ends the introductory animations (beats) and shows the lesson step's task. The part of the run that they
+/// have already shown is not played again.
 fn finish(model: &mut Model) {
     let (run, end) = (model.spec(), model.guide().beat.end);
     model.enter(model.guide().step);
@@ -119,7 +123,7 @@ fn finish(model: &mut Model) {
     }
 }
 
-/// Returns the simulation times at which a beat starts and ends.
+/// Returns the simulation times at which the introductory animation defined by `moment` starts and ends.
 fn interval(moment: &Moment) -> Option<(TrueTime, TrueTime)> {
     let instant = |until: &Until| match until {
         Until::Time(at) => Some(*at),
@@ -128,8 +132,8 @@ fn interval(moment: &Moment) -> Option<(TrueTime, TrueTime)> {
     Some((instant(moment.asked_at.as_ref()?)?, instant(&moment.until)?))
 }
 
-/// Sets one time window for a whole sequence of continuing beats, so that the axis does not move between
-/// them.
+/// Sets the visible time range for the current introductory animation (beat). Animations that continue one
+/// another share a range, so that the axis does not jump between them.
 fn set_shared_frame(model: &mut Model, moment: &Moment) {
     let (beats, place) = (model.guide().beats(), model.guide().beat.index.unwrap_or(0));
     let first = beats[..=place].iter().rposition(|beat| !beat.is_continued).unwrap_or(0);
@@ -141,7 +145,7 @@ fn set_shared_frame(model: &mut Model, moment: &Moment) {
     model.lesson.set_camera(Camera::of_beats(to, model.guide().camera.has_cut));
 }
 
-/// The behaviour of a step while it shows a beat.
+/// Implements a lesson step's behaviour while one of its introductory animations (beats) is on screen.
 pub(super) struct Beats;
 
 impl Kind for Beats {

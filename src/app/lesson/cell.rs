@@ -12,7 +12,7 @@ use super::Stop;
 use crate::view::{Selection, ViewAs};
 use crate::{Model, Pace, screen};
 
-/// Identifies one run of a cell in a table of settings.
+/// Identifies a run by its seed and its cell in a lesson's table that compares simulation settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CellRun {
     /// The cell's row.
@@ -30,8 +30,8 @@ pub(crate) fn present_board(model: &Model) -> Option<&'static Board> {
 }
 
 impl Model {
-    /// Shows the run for a table cell, up to the event that violates one of the cell's claims, or else to the
-    /// end.
+    /// Shows the run behind a cell of the lesson's comparison table. Stops at the event that violates a
+    /// property checked by the cell, or else at the end of the run.
     pub(super) fn show_cell(&mut self, cell: CellRun) {
         let CellRun { row, column, seed } = cell;
         let Some(board) = present_board(self) else { return };

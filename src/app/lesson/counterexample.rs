@@ -14,8 +14,8 @@ use crate::view::{Axis, Selection};
 use crate::{Counterexample, Model, Msg, Pace, screen, titles};
 
 impl Model {
-    /// Returns the counterexample on screen, if any. Returns `None` for a workload failure, which is drawn
-    /// but not narrated.
+    /// Returns the narrated counterexample on screen, if any. Programs tested with a client workload always
+    /// give `None`, because their failures are drawn without narration.
     pub fn counterexample(&self) -> Option<&Counterexample> {
         // A step may script a traitor's behaviour with the same acts that a search uses.
         let is_staged = || {
@@ -28,8 +28,8 @@ impl Model {
         self.workload().is_none().then(|| self.session.counterexample()).flatten().filter(|_| !is_staged())
     }
 
-    /// Returns the time window of the picture. The step's window takes precedence over a counterexample's,
-    /// which applies only until the run passes the counterexample's end.
+    /// Returns the time range that the diagram shows. The lesson step's range has priority. Otherwise, a
+    /// counterexample's range applies until playback passes the end of that counterexample.
     pub(crate) fn frame(&self) -> Option<(TrueTime, TrueTime)> {
         let narrated = || self.counterexample().filter(|it| self.position().turn <= it.end.turn)?.frame();
         self.guide()
@@ -49,8 +49,8 @@ impl Model {
         self.lesson.interrupted().is_some_and(|it| it.solves_task)
     }
 
-    /// Shows a run that violates `claim`. A scene's narration opens at its first sentence. A sandbox
-    /// program's run, or one without narration, opens at its end.
+    /// Shows a run that violates `claim`. If the run belongs to a built-in scene and has a narration, it
+    /// opens at the first sentence. Any other run, including that of a sandbox program, opens at its end.
     pub fn show_counterexample(&mut self, run: &RunSpec, claim: &'static Claim) {
         if Subject::of(self).scene().is_none_or(|scene| scene.id != run.scene.id) {
             return;
@@ -97,8 +97,8 @@ impl Model {
         self.sync_compared_runs();
     }
 
-    /// Replaces the step's text with a description of the counterexample, or with the step's answer if the
-    /// counterexample solves its search task.
+    /// Replaces the lesson step's text with a description of the counterexample. If finding this
+    /// counterexample solves the step, shows the step's answer instead.
     fn describe_counterexample(&mut self, claim: &Claim, is_narrated: bool) {
         if self.step_kind().accept_counterexample(self) {
             return;
@@ -154,14 +154,14 @@ impl Model {
         self.status = text;
     }
 
-    /// Returns the run whose settings a new search should use. While a counterexample with its own settings
-    /// is shown, this is the run that it replaced.
+    /// Returns the run whose settings a new counterexample search should use. This is normally the current
+    /// run. While a counterexample is displayed, it is the run that was shown before.
     pub(crate) fn searched_run(&self) -> RunSpec {
         self.interrupted().map_or_else(|| self.spec(), |it| it.run.clone())
     }
 
-    /// Returns the state that the counterexample on screen replaced. Returns `None` once the run differs from
-    /// the counterexample in more than its tape.
+    /// Returns the state that was saved when the displayed counterexample was opened. Returns `None` if the
+    /// run has since changed in anything but its recorded interventions.
     fn interrupted(&self) -> Option<&Interrupted> {
         self.lesson.interrupted().filter(|it| {
             let mut shown = it.by.clone();
@@ -170,8 +170,8 @@ impl Model {
         })
     }
 
-    /// Closes the counterexample if `msg` comes from one of the step's controls, which act on the step's own
-    /// run.
+    /// Closes the counterexample if `msg` comes from a button or setting of the lesson step. Those controls
+    /// must act on the step's original run.
     pub(crate) fn leave_counterexample_for(&mut self, msg: &Msg) {
         let is_button = matches!(msg, Msg::Guide(LessonMsg::Commit | LessonMsg::Again | LessonMsg::Cell(_)));
         if is_button || matches!(msg, Msg::Assume(..) | Msg::Dial(..) | Msg::Preset(..)) {

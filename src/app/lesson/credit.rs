@@ -11,7 +11,8 @@ use crate::Model;
 use crate::hand_in::Best;
 use crate::hand_in::evidence::{self, ANSWER, OTHER, RUN, SHOWN, SOLVED};
 
-/// Returns whether the `new` evidence of a solved goal should overwrite the `recorded` evidence.
+/// Returns whether a task's `new` completion record should overwrite the `recorded` one. A record that the
+/// solution was revealed is never overwritten.
 pub(super) fn replaces(new: &str, recorded: &str) -> bool {
     match evidence::kind(recorded) {
         SHOWN => false,

@@ -25,8 +25,8 @@ pub fn differs(model: &Model, is_dragging: bool) -> bool {
     (model.guide().drag != Drag::None) != (is_dragging && model.guide().kind() == StepKind::Goal)
 }
 
-/// Starts or ends a drag. This is a function instead of a `Msg`, because a `Msg` would stop the playback of a
-/// change.
+/// Starts or ends a drag. It bypasses `Msg`, because handling a `Msg` would interrupt the animation that
+/// shows the drag's effect on the run.
 pub fn set(model: &mut Model, is_dragging: bool) {
     if !differs(model, is_dragging) {
         return;

@@ -18,7 +18,8 @@ use crate::picture::PictureCache;
 use crate::practice::authored;
 use crate::{LessonMsg, Model, Msg, NetworkMsg, figure};
 
-/// The size of the picture, in its own pixels, on a page that is 1,440 pixels wide.
+/// The diagram size used when linting lessons, in the diagram's own pixel units. It corresponds to a page
+/// that is 1,440 pixels wide.
 const PICTURE: (f64, f64) = (860.0, 590.0);
 
 /// Parses a lesson file, which may have any name.
@@ -101,8 +102,8 @@ fn at_step(staged: &StagedLesson, index: usize, moment: &Moment) -> Model {
     model
 }
 
-/// Returns an error message if a step's instrument cannot be drawn, either before or after the step is
-/// answered.
+/// Returns an error message if the specialised view (instrument) of lesson step `index` cannot be drawn.
+/// Checks both before and after the step is answered.
 fn instrument_error(staged: &StagedLesson, index: usize) -> Option<String> {
     staged.staging[index].instrument.as_ref()?;
     let mut model = at_step(staged, index, staged.lesson.steps[index].moment.as_ref()?);
@@ -113,7 +114,8 @@ fn instrument_error(staged: &StagedLesson, index: usize) -> Option<String> {
     })
 }
 
-/// Returns a lint error for the step's first beat whose instrument cannot be drawn.
+/// Checks that each introductory animation (beat) of lesson step `index` can draw its specialised view.
+/// Returns a lint error for the first that cannot.
 fn beat_error(staged: &StagedLesson, index: usize) -> Option<Problem> {
     let beats = &staged.staging[index].beats;
     let mut model = at_step(staged, index, beats.first()?.moment()?);

@@ -29,7 +29,8 @@ const FAULT_LABELS: [(&str, FateUnit, &str); 5] = [
     ("homogeneous", FateUnit::Nanos, english!("flip.homogeneous")),
 ];
 
-/// Returns whether the current step lets the learner try out fault switches on its whole run.
+/// Returns whether the learner may freely toggle faults and see their effect on the whole run. A lesson step
+/// allows this only once its question is answered.
 pub(super) fn are_free(model: &Model) -> bool {
     let guide = model.guide();
     guide.is_shown
@@ -46,8 +47,9 @@ impl Model {
         !self.is_guided() || self.present_moment().is_some_and(|moment| !moment.flips.is_empty())
     }
 
-    /// Returns whether the effects of `fault` should be labelled. A step labels the faults whose switches it
-    /// shows, and the Lab those that the scene does not enable by default.
+    /// Returns whether the diagram should label the effects of `fault`. In a lesson, it does if the step
+    /// shows a switch for the fault. On the Lab screen, only faults that are off by default in the scene are
+    /// labelled.
     fn should_label_fault(&self, fault: &str) -> bool {
         match self.is_guided() {
             true => {

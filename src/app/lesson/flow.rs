@@ -57,7 +57,7 @@ pub enum LessonMsg {
     /// Replaces a wrong answer with the correct one, and plays the correct answer's run if it differs.
     #[doc(hidden)]
     Correct,
-    /// Skips to the result of a wrong answer's run, and records the correct answer in its place.
+    /// Skips the rest of the playback that follows a wrong answer, and records the correct answer instead.
     #[doc(hidden)]
     SkipWrong,
 }
@@ -158,8 +158,9 @@ impl Model {
         self.lesson.is_answered(self.lesson_id())
     }
 
-    /// Returns the event to tap for each answer that can be picked in the diagram, or `None` for an event
-    /// that has not happened yet. After a wrong pick, only the correct answer has an event.
+    /// Returns the event for each choice of a question that is answered by tapping the diagram. An entry is
+    /// `None` if its event has not happened yet. After a wrong answer, all entries but the correct one are
+    /// `None`.
     pub fn picks(&self) -> Vec<Option<EventId>> {
         let guide = self.guide();
         let is_marked = guide.phase == Phase::Answered && guide.wrong_choice().is_some() && guide.is_picked();
@@ -195,7 +196,7 @@ impl Model {
         }
     }
 
-    /// Returns whether the next step that is entered will resume from a link.
+    /// Returns whether the next lesson step to open will start from a run and position stored in a link.
     pub fn is_to_play_from(&self) -> bool {
         self.lesson.has_played()
     }
@@ -238,15 +239,17 @@ impl Model {
         !self.guide().asks() || self.guide().chosen.is_some()
     }
 
-    /// Calls [`Model::set_stage`] with the current step's `Moment`, and returns that moment.
+    /// Loads the current lesson step's run and view settings with [`Model::set_stage`], and returns them.
+    /// Returns `None` if the step defines none of its own.
     pub(super) fn stage_own_moment(&mut self) -> Option<Moment> {
         let moment = self.present_moment()?.clone();
         self.set_stage(&moment, true);
         Some(moment)
     }
 
-    /// Loads the run of `moment`, finds its stopping point, and sets the time window and view. `asks` is
-    /// passed to [`Model::apply_look`].
+    /// Sets up the diagram from `moment`, a lesson step's run and view settings. Loads the run, finds where
+    /// it should stop, and sets the time range. `asks` tells [`Model::apply_look`] whether the step's
+    /// question is still unanswered.
     pub(super) fn set_stage(&mut self, moment: &Moment, asks: bool) {
         self.pace = Pace::Still;
         // A rerun may have left the displayed time of the previous run in place.
@@ -273,8 +276,8 @@ impl Model {
         }
     }
 
-    /// Applies the view settings of `moment`. Its restriction to one node's view applies only while the
-    /// question is open (`asks`).
+    /// Applies a lesson step's view settings from `moment`. `asks` is whether the step's question is still
+    /// unanswered. Only then can the settings limit the view to what one node sees.
     fn apply_look(&mut self, moment: &Moment, asks: bool) {
         let look = &moment.look;
         let node = |name: &String| self.trace().names().iter().position(|known| known == name);

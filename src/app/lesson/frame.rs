@@ -18,8 +18,8 @@ use crate::{Model, Pace, Panel};
 /// Minimum and maximum duration of the playback that leads to an answer.
 pub(super) const REVEAL_DURATION: (Duration, Duration) = (Duration::ZERO, Duration::secs(8));
 
-/// Playback time budget for a game move or a step without an explicit window. The frame covers as many events
-/// as can be played one by one in this time.
+/// Maximum playback time for a move in a game, or for a lesson step that specifies no time range. The diagram
+/// shows as many events as can be played one by one in this time.
 pub(super) const PLAYBACK_BUDGET: Duration = Duration::secs(12);
 
 /// Playback duration of a run that is shown as a chart. Such a run plays at constant speed.
@@ -41,8 +41,8 @@ impl Model {
         self.pictured_moment().filter(|_| !shows_all).map_or(&[], |moment| &moment.look.without)
     }
 
-    /// Seeks past the scripted, timed acts of a lesson's run, because a rerun repeats only acts that have
-    /// already been applied.
+    /// Seeks past the interventions that the lesson schedules at fixed times. This is needed before a rerun,
+    /// which repeats only interventions that have already happened.
     pub(crate) fn pass_timed_acts(&mut self) {
         let actions = self.engine().tape().actions();
         let is_scripted = self.guide().is_shown
@@ -54,8 +54,8 @@ impl Model {
         }
     }
 
-    /// Returns the largest time window that the step's picture shows. The camera displays the part that has
-    /// already happened.
+    /// Returns the full time range of the lesson step's diagram. During playback, only the elapsed part of
+    /// this range is displayed.
     pub(super) fn framing(&self, moment: &Moment) -> Option<(TrueTime, TrueTime)> {
         if moment.look.window.is_some() {
             return moment.look.window;
@@ -113,8 +113,8 @@ impl Model {
         self.lesson.set_frame(Some((TrueTime(from.0.saturating_sub(room.0)), now + room)));
     }
 
-    /// Plays as much of the run leading up to `to` as fits in the given duration, starting no earlier than
-    /// `from`.
+    /// Plays the run up to `to`, taking at most `max` of real time. Playback starts at `from`, or later if it
+    /// would otherwise take too long.
     pub(super) fn play(&mut self, from: TrueTime, to: Stop, max: Duration) {
         let plan = match self.present_moment().cloned() {
             Some(moment) if !self.lesson.reduces_motion() && moment.look.chart.is_some() => {
@@ -155,8 +155,8 @@ impl Model {
         self.pace = Pace::Planned(playing);
     }
 
-    /// Resumes event-paced playback up to the step's deciding event, or to the end of the run if that event
-    /// has passed.
+    /// Resumes event-by-event playback in a lesson. Stops at the event that answers the step's question or,
+    /// if that event has passed, at the end of the run.
     pub(crate) fn play_guided(&mut self) {
         let from = self.shown_now();
         if self.guide().phase == Phase::Playing {
@@ -281,8 +281,8 @@ fn run_to(run: &RunSpec, to: TrueTime) -> Recording {
     recording
 }
 
-/// Applies the recorded drops and delays of the last turn's messages immediately. Otherwise those messages
-/// would be animated towards their receivers until the next turn.
+/// Immediately applies any recorded interventions that drop or delay the messages just sent. Otherwise, those
+/// messages would appear to travel normally until the next simulation turn.
 fn follow_network_acts(run: &mut Recording, end: Position) {
     let is_next = |run: &Recording| {
         let here = run.position();
@@ -292,7 +292,8 @@ fn follow_network_acts(run: &mut Recording, end: Position) {
     while is_next(run) && matches!(run.follow_tape(), Ok(true)) {}
 }
 
-/// Applies any timed acts that are due, and returns whether anything else is scheduled at or before `by`.
+/// Applies any recorded interventions that are due. Then returns whether the simulation has anything
+/// scheduled at or before the time `by`.
 fn is_due(run: &mut Recording, by: TrueTime) -> bool {
     while by_hand::has_act_due(run.engine()) && run.follow_tape().is_ok() {}
     run.engine().next_at().is_some_and(|next| next <= by)

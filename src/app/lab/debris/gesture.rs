@@ -121,8 +121,9 @@ fn start(run: &Run, spot: Spot) -> (NodeId, TrueTime) {
     (node, at)
 }
 
-/// Moves the start of a drag from between two lanes to the lane that the drag points away from. A drag that
-/// starts near a lost message resends that message.
+/// Returns the effective start of a drag that began at `spot`. A start between two node timelines snaps to
+/// the one that the drag moves away from. If a lost message left that node at about the same time, the start
+/// moves to just after it, as a resend.
 fn drag_origin(run: &Run, spot: Spot, across: f64) -> Spot {
     if (spot.lane - spot.lane.round()).abs() < MIN_DRAG_ACROSS {
         return spot;

@@ -38,8 +38,9 @@ impl Inquiry {
         run.first_warned(NodeId(VEGA.0 + 1)).filter(|_| self.has_arrows && self.clock != Clock::Wall)
     }
 
-    /// Returns whether this slide shows the timestamp of `event`. A worked example shows only the events that
-    /// lead to it, and a slide without arrows only the two events being compared.
+    /// Returns whether this slide shows the timestamp of `event`. A slide that calculates one event's
+    /// timestamp shows only the events that lead up to it. A slide without message arrows shows only the two
+    /// events being compared.
     pub(super) fn shows_stamp(self, run: &Run, event: EventId) -> bool {
         match self.example(run) {
             Some(example) => run.leads(event, example),

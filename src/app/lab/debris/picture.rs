@@ -113,7 +113,8 @@ fn fault_label(sign: Option<Sign>, text: &str) -> Label {
     Label { sign, text: text.to_owned(), tone: Tone::Lost }
 }
 
-/// Returns whether `flight` is a photo that is lost but still occupies the low-bandwidth link.
+/// Returns whether the message `flight` is lost but still ties up a low-bandwidth link. This happens to the
+/// scene's large message, a photo.
 fn occupies_link(flight: &Flight) -> bool {
     flight.loss.is_some() && matches!(flight.delay, Some((FailureCause::Size, _)))
 }
@@ -233,8 +234,9 @@ impl View<'_> {
         }
     }
 
-    /// Returns the labels of a message arrow. Barriers and busy processors are labelled separately. While
-    /// timestamps are shown, only faults and the learner's own messages get labels.
+    /// Returns the labels to draw on the arrow of the message `flight`. While timestamps are shown, only
+    /// faults and messages added by the learner are labelled. Blocked links and busy processors get their
+    /// labels elsewhere.
     fn labels(self, flight: &Flight, tone: Tone) -> Vec<Label> {
         let takes = seconds(flight.arrives.since(flight.leaves).0);
         let trouble = match sentences::cause(self.run, flight) {
@@ -284,7 +286,8 @@ fn walls(run: &Run) -> Vec<Stretch> {
     walls.collect()
 }
 
-/// Returns the time bands drawn on lanes: while an address is stale, and while a node decodes the photo.
+/// Returns the labelled time intervals to draw on the node timelines. One shows how long a node's address is
+/// out of date. Another shows how long a node is busy decoding a photo.
 fn bands(run: &Run) -> Vec<Stretch> {
     let band = |node: NodeId, from, to, label| Stretch {
         lane: node.index(),

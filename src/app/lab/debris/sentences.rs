@@ -41,8 +41,8 @@ fn subject(run: &Run, flight: &Flight) -> String {
     }
 }
 
-/// Returns why a message was lost, or else the main cause of its delay. If it was queued before it reached a
-/// busy receiver, the queue takes precedence.
+/// Returns why a message was lost, or else the main cause of its delay. If both a link queue and a busy
+/// receiver delayed the message, reports the queue.
 pub(super) fn cause(run: &Run, flight: &Flight) -> Option<FailureCause> {
     let is_queued = flight.leaves.since(run.trace().at(flight.sent)).0 > TENTH;
     match flight.loss.or(flight.delay.map(|(trouble, _)| trouble)) {

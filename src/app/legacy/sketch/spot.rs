@@ -11,8 +11,8 @@ use super::empty;
 use super::viewport::{self, last_instant};
 use crate::log_figure::Form;
 
-/// The window that shows a whole figure grows in steps of `WINDOW_STEP` instants, and leaves at least
-/// `MIN_FREE` instants after the last event.
+/// The length of a figure's time axis is rounded up to a multiple of this many time steps. At least
+/// `MIN_FREE` steps stay empty after the last event.
 const WINDOW_STEP: u64 = 10;
 const MIN_FREE: u64 = 2;
 
@@ -81,8 +81,9 @@ pub fn place(picture: &Picture, trace: &Trace, spot: Spot) -> Option<(f64, f64)>
     Some((picture.frame.x(f64::from(spot.instant) * INSTANT as f64), lane.y))
 }
 
-/// Returns the event at `spot`, or the nearest one if there are several. A message may arrive up to two
-/// thirds of an instant early, and a node's action may be up to a quarter late.
+/// Returns the event at the grid position `spot`, or the nearest one if there are several. Events need not
+/// lie exactly on the grid: a receive may be up to two thirds of a time step early, and another event up to a
+/// quarter late.
 #[deprecated]
 pub fn event_at(trace: &Trace, spot: Spot) -> Option<EventId> {
     let at = |event: EventId| trace.at(event).0;

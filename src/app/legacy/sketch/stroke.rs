@@ -87,10 +87,10 @@ impl Stroke {
         Ok(insert(&insert(&text, from.instant, &send), to.instant, &receive))
     }
 
-    /// Adds the stroke to a figure's source in the shortest notation.
+    /// Adds the drawn event or message to a figure's source text, using the shortest notation.
     ///
-    /// A message arrives shortly before its target instant, which is at least one after the send. Unlike with
-    /// [`Self::pin`], other events may move to make room.
+    /// A message takes at least one time step, and arrives shortly before the step to which it was drawn.
+    /// Unlike [`Self::pin`], this may move other events to make room.
     ///
     /// ```
     /// # mod lightcone { pub use lightcone_app as app; }

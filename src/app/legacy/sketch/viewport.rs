@@ -12,8 +12,9 @@ use lightcone_formats::notation::{Figure, INSTANT};
 
 use crate::log_figure::{self, Form};
 
-/// Pixels per instant, and pixels reserved along the time axis for names and cards. `ACROSS` is for the
-/// horizontal layout and `DOWN` for the vertical one.
+/// The time axis of the horizontal layout, as
+/// `(pixels per time step, pixels reserved for node names and state panels)`. `DOWN` is the same for the
+/// vertical layout.
 const ACROSS: (f64, f64) = (40.0, 280.0);
 const DOWN: (f64, f64) = (30.0, 140.0);
 
@@ -24,7 +25,8 @@ const MIN_INSTANTS: u32 = 8;
 /// the time axis.
 const NAME_MARGIN: f64 = 84.0;
 
-/// Minimum and maximum lane spacing, and the total margin above and below the lanes, in pixels.
+/// Minimum spacing between node timelines, in pixels. The next two constants give the maximum spacing, and
+/// the total margin above and below.
 const MIN_GAP: f64 = 44.0;
 const MAX_GAP: f64 = 300.0;
 const MARGINS: f64 = 140.0;

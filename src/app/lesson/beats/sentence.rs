@@ -8,7 +8,8 @@ use crate::Model;
 use crate::lesson::plain;
 use crate::picture::PictureCache;
 
-/// A canvas size at which an instrument can draw all node names. Their colours do not depend on the size.
+/// The canvas size for rendering a view just to look up the colours of its node names. Any size that fits all
+/// the names gives the same colours.
 const SIZE: (f64, f64) = (1_200.0, 700.0);
 
 /// Maximum number of recent messages to search for a quoted label.

@@ -49,8 +49,8 @@ impl Model {
         self.guide().visits.is_resumed
     }
 
-    /// Returns whether the learner has made moves in a game or manually played goal without winning yet.
-    /// Tapping cannot undo such moves.
+    /// Returns whether the learner has made moves in a game, or in a manually stepped task, but has not won
+    /// yet. Such moves cannot be undone by tapping the diagram.
     #[doc(hidden)]
     pub fn has_unfinished_moves(&self) -> bool {
         let has_moved = self.present_moment().is_some_and(|it| it.run.tape != *self.engine().tape());
@@ -91,8 +91,8 @@ impl Model {
         }
     }
 
-    /// Returns the current step's state if it needs saving. Code for a fix or challenge is saved by the
-    /// editor instead.
+    /// Returns the current lesson step's state, if it needs saving for a later visit. Returns `None` for
+    /// programming steps, whose code the editor saves.
     fn state_to_save(&self) -> Option<SavedStep> {
         let (guide, moment) = (self.guide(), self.present_moment());
         let has_button = moment.is_some_and(|moment| moment.button.is_some());
