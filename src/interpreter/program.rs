@@ -36,7 +36,7 @@ pub struct Program {
     pub(crate) lambdas: Vec<Lambda>,
     /// The table of types that the IR refers to by index.
     pub(crate) types: Vec<Ty>,
-    /// Constants that the program borrows. The first is always the empty slice.
+    /// Storage for constants to which the program takes references. Entry 0 is always the empty slice.
     pub(crate) statics: Vec<Value>,
     /// The parsed format strings, which the IR refers to by index.
     pub(crate) templates: Vec<Vec<Piece>>,
@@ -57,7 +57,7 @@ pub struct Traced<'p> {
     pub steps: u32,
     /// The lines that the call printed.
     pub printed: Vec<String>,
-    /// The callee's name and the call site of each recorded call.
+    /// The function calls recorded by `call_traced`, as (name of the called function, position of the call).
     pub calls: Vec<(&'p str, SourcePos)>,
     /// The coverage regions that the call entered. Empty unless the program belongs to a [`crate::Recorder`].
     pub entered: Vec<Region>,
@@ -100,10 +100,12 @@ impl Program {
         done
     }
 
-    /// Calls a function like [`Program::call`] but without the cache, so that the step count depends only on
-    /// the arguments. A method's receiver is the first element of `args`.
+    /// Calls a function like [`Program::call`], and traces the calls that it makes. A method's receiver is
+    /// the first element of `args`.
     ///
-    /// Records every call from the first `lines` lines of the source to a function defined after them.
+    /// A call is recorded if it is made within the first `lines` lines of the source and its target is
+    /// defined after those lines. The result cache is bypassed, so that the step count depends only on the
+    /// arguments.
     ///
     /// # Panics
     /// Under the same conditions as [`Program::call`].
@@ -134,8 +136,10 @@ impl Program {
         Some((done.err()?.at.line, machine.last_read.get()))
     }
 
-    /// Calls a function whose first parameter is a slice of structs, and returns the fields that it read,
-    /// most recent first. Each entry is a field index, with a subfield index if only one subfield was read.
+    /// Calls a function and reports which struct fields it read from its first argument, a slice of structs.
+    ///
+    /// Returns (field index, nested field index) pairs, most recently read first. The second index is `Some`
+    /// if only that one nested field was read.
     ///
     /// # Panics
     /// Under the same conditions as [`Program::call`].
@@ -261,7 +265,7 @@ impl Program {
         crate::shape::of(&self.declarations, name)
     }
 
-    /// Returns whether the function `name` takes `&mut self`. If it does not, it cannot keep state between
+    /// Returns whether the function `name` takes `&mut self`. Only such a function can keep state between
     /// calls.
     #[must_use]
     pub fn changes_self(&self, name: &str) -> bool {
@@ -354,7 +358,8 @@ impl Machine<'_> {
         })
     }
 
-    /// Stores `value` in the call site's spare stack slot and returns a reference to it.
+    /// Stores a temporary `value` on the stack so that it can be borrowed, and returns a reference to it.
+    /// Uses the stack slot that `site` reserves for this purpose.
     pub(crate) fn store_temporary(&mut self, value: Value, site: &crate::ir::CallSite) -> EvalResult {
         let place = self.find(&crate::ir::PlaceExpr::Slot(site.spare))?;
         *self.value_at_mut(place) = value;

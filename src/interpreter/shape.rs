@@ -33,11 +33,11 @@ pub enum Shape {
     Enum(Vec<(String, Fields)>),
     /// A `Vec`, `VecDeque`, `BinaryHeap` or array: the element type and, for an array, the length.
     List(Box<Shape>, Option<usize>),
-    /// A set: the element type, and whether elements are sorted by the derived `Ord` rather than a custom
-    /// one.
+    /// A sorted set, with its element type. The flag is `true` if the elements use the derived `Ord`, and
+    /// `false` if they use a custom one.
     Set(Box<Shape>, bool),
-    /// A map stored as key-value pairs: the key and value types, and whether keys are sorted by the derived
-    /// `Ord` rather than a custom one.
+    /// A map stored as sorted key-value pairs, with its key and value types. The flag is `true` if the keys
+    /// use the derived `Ord`, and `false` if they use a custom one.
     Map(Box<[Shape; 2]>, bool),
 }
 

@@ -75,8 +75,8 @@ fn regrouped(old: &Group, tokens: TokenStream) -> TokenTree {
     new.into()
 }
 
-/// If only whitespace precedes `at` on its line, returns the position at which the previous line of code
-/// ends.
+/// Returns the position at which the last line of code above `at` ends. Returns `None` if there is no such
+/// line, or if `at` is not the first non-blank position on its own line.
 fn end_before(text: &str, at: SourcePos) -> Option<SourcePos> {
     let lines: Vec<&str> = text.lines().take(at.line as usize).collect();
     let (last, above) = lines.split_last()?;

@@ -247,7 +247,8 @@ impl fmt::Display for Ty {
 /// The state of type inference: what is known about each inference variable.
 #[derive(Default)]
 pub(crate) struct Infer {
-    /// The state of each inference variable. None expands to more than [`MAX_TYPE_PARTS`] nodes.
+    /// What is known about each inference variable. A variable's fully expanded type has at most
+    /// [`MAX_TYPE_PARTS`] nodes.
     vars: Vec<Known>,
     /// Whether a unification has failed because it would have exceeded the type size limit.
     has_overflowed: bool,

@@ -22,8 +22,10 @@ const MAX_ERRORS: usize = 200;
 const MAX_NAMED: usize = 20;
 
 impl Mode<'_> {
-    /// In `Survey` mode, records the error in `done` and continues with the fallback value from `stand_in`.
-    /// In other modes, or after too many errors, returns `done` unchanged.
+    /// Recovers from an error so that checking can continue and find more errors.
+    ///
+    /// In `Survey` mode, if `done` is an `Err`, saves the error and returns `Ok(stand_in())`. In other modes,
+    /// or after too many errors, returns `done` unchanged.
     pub(crate) fn recover<T>(
         self,
         done: Result<T, Diagnostic>,
@@ -39,7 +41,8 @@ impl Mode<'_> {
     }
 }
 
-/// Appends the program's other unsupported features to the help text of its `first` error.
+/// Extends `first`, a program's first compile error, so that its help text lists the other unsupported
+/// features that the program uses.
 pub(crate) fn complete(first: Diagnostic, file: &syn::File, text: &str) -> Diagnostic {
     let faults = RefCell::default();
     let last = crate::check::read_as(file, Mode::Survey(&faults), false).err();
@@ -87,8 +90,8 @@ fn subject(fault: &Diagnostic) -> &str {
 struct Scan {
     /// The names of the items that the program declares.
     declared: BTreeSet<String>,
-    /// Methods, macros and types unknown to the interpreter, each with the error to report unless the program
-    /// declares that name.
+    /// The methods, macros and types that the interpreter does not know, as (name, error). The error is
+    /// dropped if the program turns out to declare that name itself.
     suspects: Vec<(String, Diagnostic)>,
 }
 
@@ -103,8 +106,11 @@ impl Scan {
 && !fault.what.starts_with("inferring the type of this ")
     }
 
-    /// Scans tokens for declarations and unsupported names. If `counts` is false, unsupported names are
-    /// ignored, as they are in imports, tests and hand-written `Debug` or `Error` implementations.
+    /// Scans `tokens` and collects declared names. If `counts` is true, also collects names that the
+    /// interpreter does not support.
+    ///
+    /// Unsupported names are always ignored in imports, tests and hand-written `Debug` or `Error`
+    /// implementations.
     fn read(&mut self, tokens: TokenStream, counts: bool) {
         let tokens: Vec<TokenTree> = tokens.into_iter().collect();
         let is_sign = |at: usize, sign: char| matches!(tokens.get(at), Some(TokenTree::Punct(it)) if it.as_char() == sign);

@@ -166,8 +166,9 @@ impl Value {
         }
     }
 
-    /// Appends an encoding of the value that is unique within its type. Returns `false` if it contains
-    /// something that cannot be encoded, such as a string or reference.
+    /// Encodes the value as integers and appends them to `into`, for use as a lookup key. Different values of
+    /// one type get different keys. Returns `false` if some part cannot be encoded, such as a string or
+    /// reference.
     pub(crate) fn encode_key(&self, into: &mut Vec<i128>) -> bool {
         match self {
             Self::Int(number) => into.push(*number),

@@ -48,14 +48,18 @@ pub(crate) static VECTOR: Exercise = Exercise {
 /// The interface through which the judge runs and checks a learner's logical clock.
 trait Clock {
     const CLAIM: &'static str;
-    /// Whether all nodes start in the same state, so that runs that differ only in node names are equivalent.
+    /// Whether every node's clock starts in the same state. If so, the search can skip runs that merely swap
+    /// the roles of the nodes.
     const ALIKE: bool;
     fn program(&self) -> &Program;
     fn start(&self, me: usize, nodes: usize) -> Result<Value, Diagnostic>;
     fn tick(&self, clock: &mut Value) -> Result<Value, Diagnostic>;
     fn merge(&self, clock: &mut Value, seen: &Value) -> Result<Value, Diagnostic>;
-    /// Checks the timestamps of two events, where `is_cause` says whether `earlier` happened before `later`.
-    /// On a violation, returns a message with the placeholders `{first}` and `{second}`.
+    /// Checks that two events' timestamps are consistent with causality. `is_cause` is true if the `earlier`
+    /// event happened before the `later` one.
+    ///
+    /// Returns `None` if they are. Otherwise returns an error template in which `{first}` and `{second}`
+    /// stand for the events.
     fn violation(&self, earlier: &Value, later: &Value, is_cause: bool) -> Option<&'static str>;
     /// Returns an error message if a single timestamp is malformed, for example a vector of the wrong length.
     fn malformed(&self, _stamp: &Value, _nodes: usize) -> Option<String> {
@@ -132,13 +136,14 @@ impl Clock for Vector<'_> {
     }
 }
 
-/// One action in a test run of a clock. Message IDs stay the same when shrinking removes other actions.
+/// One action in a test run of a logical clock. Messages have explicit IDs, which stay valid when actions are
+/// removed to minimise a failing run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Act {
     /// Consecutive local events at one node, as (node, count).
     Does(usize, usize),
-    /// A back-and-forth exchange of messages, summarised by its final receive event, as (receiver, message
-    /// count).
+    /// A ping-pong exchange between two nodes, of which only the last receive event is kept. Holds the node
+    /// that received the last message, and the number of messages.
     Talks(usize, usize),
     /// A send event, as (message ID, sender, receiver).
     Sends(usize, usize, usize),
@@ -206,8 +211,9 @@ impl World {
         self.add_event(clock, act, node, sent)
     }
 
-    /// Repeats the most recent event if it is a local one. Unless the new timestamp causes a violation,
-    /// merges the two into one entry.
+    /// Performs the most recent local event once more, and returns any violation. If there is none, the
+    /// event's repeat count grows instead of a new entry being kept. Does nothing if the most recent event is
+    /// not local.
     fn repeat_last<C: Clock>(&mut self, clock: &C) -> Result<Option<Violation>, Diagnostic> {
         let Some(Event { act: Act::Does(node, times), .. }) = self.events.last() else { return Ok(None) };
         let (node, times) = (*node, *times);
@@ -281,8 +287,8 @@ impl World {
         })
     }
 
-    /// Returns descriptions of the events `earlier` and `later`, qualified if they would otherwise be
-    /// identical.
+    /// Describes the events at indices `earlier` and `later` for an error message. If the descriptions would
+    /// be identical, adds words such as "earlier" and "later" to tell them apart.
     fn names(&self, earlier: usize, later: usize) -> (String, String) {
         let (first, second) = (self.name(earlier), self.name(later));
         if first != second {
@@ -310,8 +316,8 @@ impl World {
         self.name_as(index, "")
     }
 
-    /// Describes an event, inserting the qualifier `which` (such as "earlier") to distinguish it from a
-    /// similar one.
+    /// Describes the event at `index` for an error message. `which` is an adjective, such as "earlier", that
+    /// distinguishes the event from a similar one.
     fn name_as(&self, index: usize, which: &str) -> String {
         let node = |node: usize| format!("S{}", node + 1);
         match self.events[index].act {

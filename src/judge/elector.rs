@@ -66,10 +66,12 @@ struct Mail {
 #[derive(Clone)]
 struct World<'p> {
     program: &'p Program,
-    /// The indices of the `sent` and `leads` fields in the program's `Net` struct.
+    /// The field indices of `sent` (outgoing messages) and `leads` (leadership announcements) in `Net`, the
+    /// struct that collects a handler's output.
     fields: (usize, usize),
     asks: u16,
-    /// An empty `Net` value, cloned for each handler call.
+    /// An empty `Net`, the struct that collects the output of a learner's handler. Each handler call gets a
+    /// fresh clone.
     net: Rc<Value>,
     /// The state of each node. Clones of the run share it until the node changes (copy on write).
     nodes: Vec<Rc<Value>>,
@@ -82,10 +84,11 @@ struct World<'p> {
     /// Whether to record readable descriptions of the steps. Disabled for the thousands of searched runs that
     /// are never displayed.
     describes_steps: bool,
-    /// Whether voting twice in one term is itself reported as a violation. Normally only its consequence, two
-    /// leaders, is reported.
+    /// Whether the run fails as soon as a node votes twice in one term. Normally a double vote is reported
+    /// only if it leads to two leaders.
     forbids_double_votes: bool,
-    /// Whether a very high term has been injected, which the recorded actions alone would not produce.
+    /// Whether an overflow test has inserted a very high term number into a message. Replaying the recorded
+    /// actions would not reproduce that term.
     has_injected_term: bool,
     acts: Vec<Act>,
     /// The lines printed while the nodes were being created.
@@ -98,8 +101,8 @@ struct Violation {
     fault: Option<Diagnostic>,
 }
 
-/// Number of actions in a run beyond which exceeding the interpreter's step or size limit is not counted as a
-/// violation.
+/// Number of actions above which a run counts as long. In a long run, exceeding the interpreter's step or
+/// size limit is not a violation.
 const LONG: usize = 1_000;
 
 /// Label of the event in which a node's election timer expires.
@@ -202,8 +205,8 @@ impl<'p> World<'p> {
         }
     }
 
-    /// Records the messages and leadership claims that `node` wrote to `net`, and returns the first violation
-    /// among them.
+    /// Processes the output of a handler call on `node`. `net` holds the messages sent and any announcements
+    /// of leadership. Records them and returns the first violation.
     fn apply_outputs(&mut self, node: usize, net: &Value) -> Result<Option<Violation>, Diagnostic> {
         let list = |place: usize| net.parts().get(place).map_or(&[][..], Value::parts);
         let mut before: Option<(&Value, usize)> = None;
@@ -302,8 +305,8 @@ impl<'p> World<'p> {
         Ok(None)
     }
 
-    /// If `node` has already sent the same `vote` to a node other than `to`, returns that node and the index
-    /// of the send step.
+    /// Detects a double vote when `node` sends `vote` to the candidate `to`. If the same vote already went to
+    /// another candidate, returns (that candidate, index of the step that sent it).
     fn voted(&self, node: usize, to: usize, vote: &Value) -> Option<(usize, usize)> {
         let is_vote = matches!(vote, Value::Variant(tag, _) if *tag != self.asks);
         let is_same = |mail: &&Mail| mail.from == node && mail.to != to && *mail.message == *vote;
@@ -336,8 +339,8 @@ impl<'p> World<'p> {
         if *tag == self.asks { say!("judge.elector.ask", term) } else { say!("judge.elector.yes", term) }
     }
 
-    /// Returns a hint for a node that leads without a majority: it may have counted a vote from another term
-    /// or a duplicate, or used the wrong threshold.
+    /// Returns a hint that tells the learner why `node` may have become leader without a majority. The
+    /// possible causes are a vote from another term, a vote counted twice, and a wrong threshold.
     fn miscounted(&self, node: usize, term: i128) -> &'static str {
         let votes = self.mail.iter().filter(|mail| mail.to == node && mail.arrived > 0);
         let mut votes = votes.filter_map(|mail| match &*mail.message {

@@ -81,7 +81,8 @@ fn put(
     }
 }
 
-/// Wraps `items` in an iterator value, reordering them if they come from a hash collection.
+/// Wraps `items` in an iterator value. Hash maps and sets are stored sorted, so their items are reordered to
+/// imitate hash order.
 fn walk(m: &mut Machine<'_>, items: Iter, site: &CallSite) -> EvalResult {
     Ok(Value::Iter(Box::new(if is_hashed(site) { items.hashed(m)? } else { items })))
 }
@@ -249,8 +250,8 @@ pub(super) fn set(name: &str) -> Option<Native> {
     })
 }
 
-/// Implements set operators such as `&a | &b`, by cloning the result of the corresponding method
-/// (`site.name`) into a new set.
+/// Implements set operators such as `&a | &b`. Runs the equivalent method, such as `union`, named by
+/// `site.name`, and clones its items into a new set.
 pub(crate) const SET_OPERATOR: Native = |m, a, site| {
     let items = Iter::Values(combined(m, &a, site)?.into_iter());
     Iter::Cloned(Box::new(items)).collect_remaining(m).map(Value::List)
@@ -286,8 +287,8 @@ fn combined(m: &mut Machine<'_>, sets: &[Value], site: &CallSite) -> EvalResult<
     Ok(merged)
 }
 
-/// Returns references to the items of set `first` that are in `second` or, if `wanted` is false, that are
-/// not.
+/// Filters the set `first` by membership in `second`, and returns references to the remaining items. Gives
+/// the intersection if `wanted` is true, and the difference otherwise.
 fn filter_by_membership(
     m: &mut Machine<'_>,
     first: &Value,

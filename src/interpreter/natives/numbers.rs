@@ -110,7 +110,8 @@ pub(crate) const CONVERT_ERROR: Native = |m, a, site| {
     Ok(Value::Variant(tag, vec![convert(m, error, site)?]))
 };
 
-/// Returns the declared discriminant of a value of the enum type `site.on`.
+/// Returns the numeric discriminant of an enum value, such as 5 for a variant declared as `A = 5`. `site.on`
+/// identifies the enum's type.
 pub(crate) const DISCRIMINANT: Native = |m, a, site| {
     let Ty::Named(name, _) = &m.program.types[site.on as usize] else {
         unreachable!("an enum is checked before")

@@ -33,8 +33,8 @@ fn success_tag(site: &CallSite) -> u16 {
     u16::from(site.name.starts_with("Option"))
 }
 
-/// Unpacks an interpreted `Option` or `Result`. Returns `Ok` with the success value, or `Err` with the error
-/// value if there is one.
+/// Unpacks an `Option` or `Result` of the interpreted program. `Some(x)` and `Ok(x)` give `Ok(x)`, `Err(e)`
+/// gives `Err(Some(e))`, and `None` gives `Err(None)`.
 fn split(site: &CallSite, value: Value) -> Result<Value, Option<Value>> {
     let Value::Variant(tag, parts) = value else { unreachable!("it is checked before, not {value:?}") };
     let part = parts.into_iter().next();
@@ -287,8 +287,8 @@ fn ordering(name: &str) -> Option<Native> {
     })
 }
 
-/// Implements `as_deref` for `Option` and `Result`. A `Vec` or `Box` has the same representation as its
-/// contents.
+/// Implements `as_deref` for `Option` and `Result`. An inner `Vec` or `Box` only needs to be borrowed,
+/// because the interpreter represents it in the same way as its contents.
 pub(super) const AS_DEREF: Native = |m, a, site| {
     let whole = place(m, &a[0]);
     let (tag, Some(held)) = (m.value_at(whole).tag(), m.value_at(whole).parts().first()) else {

@@ -118,8 +118,8 @@ agree! {
     shapes: structs enums patterns guards options results lent ordered generics traits tuples defaults recursion boxes within based rests told within_one tried given_by_trait;
 }
 
-/// Invalid programs must be rejected with `rustc`'s wording, and unsupported features by name. In
-/// `refused.txt`, the expected help text follows `→`.
+/// Checks the error for each program in `refused.txt`. Invalid Rust must get the same message as from
+/// `rustc`, and an unsupported feature must be named. In that file, `→` introduces the expected help text.
 #[test]
 fn invalid_programs_give_the_expected_compile_errors() {
     let mut different = Vec::new();

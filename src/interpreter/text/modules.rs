@@ -27,12 +27,13 @@ struct Flattener {
     scopes: Scopes,
     /// The scope index of each module and block, keyed by the position of its opening brace.
     braces: BTreeMap<SourcePos, usize>,
-    /// For each name, the scopes that declare it or import it as an external name.
+    /// For each name, the indices of the scopes that declare it, or import it from an enum or the standard
+    /// library. Used to detect name clashes.
     meanings: BTreeMap<String, Vec<usize>>,
     /// The variant names of each enum, keyed by the enum's scope and name.
     variants: BTreeMap<(usize, String), Vec<String>>,
-    /// For each name imported at the flattened top level so far, its full path and the module that contained
-    /// the `use`.
+    /// The imports moved to the top level so far. Maps each imported name to (full path, scope index of the
+    /// module that contained the `use`).
     imported: BTreeMap<String, (String, usize)>,
 }
 
@@ -193,8 +194,8 @@ impl Flattener {
         }
     }
 
-    /// Returns the name that an item has after module flattening, given its `name` in `scope`. An item that
-    /// is visible in the root scope keeps its declared name.
+    /// Looks up `name` in `scope`, and returns the item's name after it is moved to the top level. A clashing
+    /// name gets a prefix, unless the item is already visible in the root scope.
     fn flat_name(&self, scope: usize, name: &str) -> String {
         let Some(Binding { meaning: meaning @ Meaning::Item(owner, name), .. }) =
             self.scopes.find(scope, name, false)
@@ -214,7 +215,7 @@ impl Flattener {
         }
     }
 
-    /// Resolves `path` in `scope` and returns it without its module segments.
+    /// Resolves `path` in `scope` and removes its module names, so that `net::Node::new` becomes `Node::new`.
     fn flat_path(&self, scope: usize, path: &[Ident]) -> Result<Vec<Ident>> {
         let (owner, entered) = self.scopes.enter(scope, &path[..path.len() - 1]);
         let (name, at) = (path[entered].to_string(), path[entered].span());

@@ -8,7 +8,8 @@ use proc_macro2::{Ident, TokenStream, TokenTree};
 
 use super::{is_punct, regrouped};
 
-/// The prefix used to disambiguate names: a letter that no real program uses.
+/// The character prepended to a name that would clash with another. It is valid in identifiers, but no real
+/// program uses it.
 const PREFIX: char = 'ʘ';
 
 /// Space-separated type names that the checker treats as built in. All names that start with `Range` are also
@@ -33,8 +34,10 @@ pub(super) fn is_of_library(name: &str) -> bool {
         || ["cmp", "mem", "iter"].iter().any(|module| crate::library::find(module, name).is_some())
 }
 
-/// Adds a prefix to user-defined type names that clash with built-in ones. `outer` holds the clashing names
-/// declared in enclosing blocks, and is `None` at the top level.
+/// Renames user-defined types that clash with built-in ones, such as `Range`, by adding a prefix.
+///
+/// Recurses into blocks. `outer` lists the clashing names declared in the enclosing blocks, or is `None` at
+/// the top level.
 pub(super) fn mangle_reserved(tokens: TokenStream, outer: Option<&[String]>) -> TokenStream {
     let tokens: Vec<TokenTree> = tokens.into_iter().collect();
     let sign = |at: usize, sign| tokens.get(at).is_some_and(|token| is_punct(token, sign));

@@ -5,8 +5,9 @@ use lightcone_interpreter::Diagnostic;
 use super::{Act, Clock, World};
 use crate::{Example, Partition, Run, SATELLITES};
 
-/// The script of the example run. Both sides stay active during the partition, which drops message 3.
-/// Afterwards each side receives a message from the other.
+/// The actions of the example run, in which four nodes are temporarily split into two groups. Each group
+/// keeps exchanging messages, but message 3, sent across the partition, is lost. Afterwards each group
+/// receives a message from the other.
 const ACTS: [Act; 11] = [
     Act::Sends(0, 1, 2),
     Act::Gets(0),

@@ -26,7 +26,8 @@ const LONG_RUN_TICKS: usize = 1_030;
 /// A number of local events that is enough to overflow a 16-bit counter.
 const U16_OVERFLOW_TICKS: usize = 65_537;
 
-/// Every counter value up to this one is tested. Larger values are sampled at this interval.
+/// The interval at which counter values are tested in a long run of local events. Values up to this number
+/// are all tested.
 const SAMPLE_INTERVAL: usize = 64;
 
 /// Number of messages in the ping-pong test: enough to overflow timestamps that grow by 10% per message.
@@ -114,8 +115,8 @@ fn check_overflow<C: Clock>(clock: &C) -> Result<Option<(World, Violation)>, Dia
     Ok(None)
 }
 
-/// Extrapolates the timestamp `ticks` ticks after `first`, given that one tick leads to `second`. Returns
-/// `None` if the result comes close to overflowing a `u64`.
+/// Predicts a clock's timestamp `ticks` ticks after `first`, assuming that each tick adds `second - first`.
+/// Returns `None` if the result comes close to overflowing a `u64`.
 fn extrapolate(first: &Value, second: &Value, ticks: u64) -> Option<Value> {
     if let (Value::Int(first), Value::Int(second)) = (first, second) {
         let count = first + (second - first) * i128::from(ticks);
@@ -164,8 +165,9 @@ fn check_large_counters<C: Clock>(
     }
 }
 
-/// Starting from the state `high`, tests one message in each direction between the two nodes. Returns the
-/// first violation.
+/// Tests a message from node 0 to node 1, and separately one in the opposite direction. Both tests start from
+/// `high`, a state in which one clock has run ahead. Returns the first violation with the state that it
+/// occurred in.
 fn meet<C: Clock>(clock: &C, high: &World) -> Result<Option<(World, Violation)>, Diagnostic> {
     for (from, to) in [(0, 1), (1, 0)] {
         let mut world = high.clone();
@@ -221,8 +223,8 @@ fn check_large_cluster<C: Clock>(clock: &C) -> Result<Option<(World, Violation)>
     Ok(None)
 }
 
-/// Searches all extensions of `world` by `left` events for a violation. Shorter runs have already been
-/// checked.
+/// Tries every way to continue the run `world` with `left` more events, and returns the first violation.
+/// Shorter runs have already been checked.
 fn search<C: Clock>(
     clock: &C,
     world: &World,
@@ -247,10 +249,11 @@ fn search<C: Clock>(
     Ok(None)
 }
 
-/// Returns whether `act` can be skipped because the search also tries it before the previous action.
+/// Returns whether the search can skip `act`, because it also tries an equivalent run in which `act` and the
+/// previous action are swapped.
 ///
-/// Concurrent events get the same timestamps in either order, so only the order of `World::next` is tried,
-/// which never puts a receive before a send.
+/// Concurrent events get the same timestamps in either order, so one order suffices. The search uses the
+/// order of `World::next`, which lists sends before receives.
 fn is_mirrored(world: &World, act: Act) -> bool {
     let rank = |act| match act {
         Act::Does(node, _) | Act::Talks(node, _) => (0, node),

@@ -29,17 +29,19 @@ const STATES: usize = 1_500;
 /// Maximum number of nodes in a random run.
 const NODES: usize = 5;
 
-/// Number of election timeouts that each node of a connected majority gets before a leader must emerge.
-/// Solutions with staggered or growing backoff need more than a few.
+/// Number of election timeouts allowed per node before the liveness check fails for lack of a leader. The
+/// limit is generous, because solutions with staggered or growing backoff need more than a few.
 const TRIES: usize = 20;
 
-/// The tested numbers of election timeouts that a node has while isolated, before it is reconnected.
+/// How many times an isolated node's election timer expires before the node is reconnected. Each entry is one
+/// test case.
 const ISOLATED_TIMEOUTS: [usize; 8] = [1, 2, 3, 4, 5, 6, 8, 12];
 
 /// Larger numbers of election timeouts for an isolated node, to expose late failures such as a `u8` overflow.
 const LONG_ISOLATED_TIMEOUTS: [usize; 2] = [40, 300];
 
-/// If a counterexample has more events than this, `EXTRA_SEEDS` random runs are searched for a shorter one.
+/// Maximum number of events in a counterexample that counts as short enough. For a longer one, the judge
+/// tries `EXTRA_SEEDS` random runs in search of a shorter failure.
 const SHORT: usize = 14;
 const EXTRA_SEEDS: u64 = 150;
 
@@ -114,12 +116,13 @@ pub(super) fn judge(program: &Program, seeds: Range<u64>) -> Result<JudgeOutcome
 struct FailingRun {
     nodes: usize,
     acts: Vec<Act>,
-    /// The nodes that can still communicate after `acts`, for the liveness check.
+    /// The nodes that can still reach each other at the end of the run. The liveness check expects them to
+    /// elect a leader.
     heard: Vec<usize>,
     broken: FailedClaim,
     /// Whether this is a liveness failure: no leader emerges although one should.
     is_liveness_failure: bool,
-    /// Whether the run counts voting twice in a term as a violation in itself.
+    /// Whether the run fails as soon as a node votes twice in one term, even if no second leader results.
     forbids_double_votes: bool,
 }
 
@@ -173,8 +176,8 @@ fn check_first_election(program: &Program, nodes: usize) -> Result<Option<Failin
     if world.leader().is_none() { world.check_liveness(&all, None) } else { Ok(None) }
 }
 
-/// Checks that a leader emerges after one node has timed out repeatedly in isolation. `often` lists the
-/// numbers of timeouts to try.
+/// Checks that a leader can still be elected after an isolated node has timed out repeatedly. Each entry of
+/// `often` is a number of timeouts to test.
 fn alone(program: &Program, nodes: usize, often: &[usize]) -> Result<Option<FailingRun>, Diagnostic> {
     let mut last = (0, World::new(program, nodes)?);
     for times in often.iter().copied() {
@@ -197,8 +200,8 @@ fn alone(program: &Program, nodes: usize, often: &[usize]) -> Result<Option<Fail
     Ok(None)
 }
 
-/// Lets the first node time out until it has done so `times` times, then checks that every majority can elect
-/// a leader.
+/// Fires node 0's election timer until it has expired `times` times in total, then checks that every majority
+/// can elect a leader. Returns the state after the timeouts, and the failure, if any.
 fn woken<'p>(mut world: World<'p>, times: usize) -> Result<(World<'p>, Option<FailingRun>), Diagnostic> {
     while world.acts.len() < times {
         if let Some(wrong) = world.act(Act::Wakes(0))? {
@@ -262,7 +265,8 @@ fn search(program: &Program, nodes: usize) -> Result<Option<FailedClaim>, Diagno
     Ok(None)
 }
 
-/// Replays failing actions with step descriptions enabled, to produce a counterexample for display.
+/// Replays `acts`, this time recording a description of each step, and returns the counterexample to display.
+/// Returns `None` if no action causes a violation.
 fn failed_claim(program: &Program, nodes: usize, acts: &[Act]) -> Result<Option<FailedClaim>, Diagnostic> {
     let mut world = World::new(program, nodes)?;
     for act in acts {
@@ -291,7 +295,8 @@ impl World<'_> {
         }
     }
 
-    /// Checks liveness: one of the nodes in `heard` must become leader of a new term.
+    /// Checks liveness: the connected nodes, listed in `heard`, must elect one of themselves as leader of a
+    /// new term.
     ///
     /// These nodes time out in turn, and all messages between them are delivered. All other nodes, including
     /// the old leader, stay silent.

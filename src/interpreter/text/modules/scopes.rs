@@ -23,7 +23,8 @@ pub(super) enum Meaning {
 #[derive(Clone, PartialEq)]
 pub(super) struct Binding {
     pub(super) meaning: Meaning,
-    /// Index of the outermost scope in which the binding is visible.
+    /// The name's visibility, as a scope index. The name is accessible in that scope and in all scopes nested
+    /// in it.
     pub(super) within: usize,
 }
 

@@ -24,11 +24,13 @@ pub(super) fn judge(program: &Program) -> Result<Option<FailedClaim>, Diagnostic
     Ok(None)
 }
 
-/// Tests overflow just after the term `last`, with three nodes.
+/// Tests whether term numbers overflow when they pass `last`, in a cluster of three nodes.
 ///
-/// After a first election, the second node requests votes for the highest term that it can reach up to
-/// `last`. The other two receive the request and must then elect a leader on their own. If `is_late` is set,
-/// the first node instead starts the next term and then receives the second node's very first request.
+/// After a first election, node 1 jumps to the highest term that it can reach without exceeding `last`, and
+/// requests votes. Nodes 0 and 2 receive the request and must then elect a leader on their own.
+///
+/// `is_late` selects a different ending: node 0 starts the next term and then receives node 1's oldest vote
+/// request.
 fn check_term_overflow(
     program: &Program,
     last: i128,
@@ -68,7 +70,8 @@ fn check_term_overflow(
 }
 
 impl World<'_> {
-    /// Lets the first node time out, then delivers to it the second node's very first vote request.
+    /// Tests a long-delayed vote request: node 0 times out, and then receives the first request that node 1
+    /// ever sent it.
     fn late(&mut self) -> Result<Option<Violation>, Diagnostic> {
         let request = Act::Arrives(1, 0, 1);
         match self.act(Act::Wakes(0))? {
@@ -77,7 +80,8 @@ impl World<'_> {
         }
     }
 
-    /// Calls the `wake` handler of `node` and returns its `Net` without processing the output.
+    /// Calls the learner's election timeout handler, `wake`, on `node`. Returns the `Net` value that holds
+    /// the handler's output, without sending any of its messages.
     fn call_wake(&mut self, node: usize) -> Result<Value, Diagnostic> {
         let mut net = [Value::clone(&self.net)];
         self.program.call("Elector::wake", Some(Rc::make_mut(&mut self.nodes[node])), &mut net)?;
@@ -85,7 +89,7 @@ impl World<'_> {
         Ok(net)
     }
 
-    /// Returns the term of the last message sent through `net`.
+    /// Returns the election term of the last outgoing message in `net`, the output of a handler call.
     fn last_sent_term(&self, net: &Value) -> Option<i128> {
         let [_, Value::Variant(_, parts)] = net.parts().get(self.fields.0)?.parts().last()?.parts() else {
             return None;
@@ -93,7 +97,7 @@ impl World<'_> {
         if let [Value::Int(term)] = parts[..] { Some(term) } else { None }
     }
 
-    /// Overwrites the term in every message sent through `net`.
+    /// Sets the election term of every outgoing message in `net`, the output of a handler call.
     fn set_sent_terms(&self, net: &mut Value, term: i128) {
         if let Value::List(fields) = net
             && let Some(Value::List(sent)) = fields.get_mut(self.fields.0)

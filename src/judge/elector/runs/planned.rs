@@ -5,7 +5,8 @@ use lightcone_interpreter::{Diagnostic, Program};
 
 use super::{Act, FailingRun, World};
 
-/// A run in which a candidate receives one vote, starts the next term, and receives one vote for that term.
+/// A scripted run which checks that votes do not carry over between terms. A candidate receives one vote,
+/// starts the next term, and receives one more. Each vote arrives within its own term.
 const IN_TIME: &[Act] = &[
     Act::Wakes(0),
     Act::Arrives(0, 1, 1),
@@ -15,8 +16,8 @@ const IN_TIME: &[Act] = &[
     Act::Arrives(2, 0, 0),
 ];
 
-/// The scripted runs, as (number of nodes, actions). Vote requests have odd sequence numbers and replies have
-/// even ones.
+/// The scripted test runs, as (number of nodes, actions). The last field of `Act::Arrives` is a sequence
+/// number, which is odd for a vote request and even for a reply.
 const PLANS: [(usize, &[Act]); 7] = [
     // One vote arrives three times.
     (

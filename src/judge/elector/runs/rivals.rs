@@ -13,12 +13,12 @@ use super::{Act, FailingRun, MAX_MESSAGES, World};
 /// Largest cluster size in the test that partitions the nodes between two candidates.
 pub(super) const MAX_PARTITIONED_NODES: usize = 7;
 
-/// The tested numbers of times that two competing candidates time out before any of their messages is
-/// delivered.
+/// How many times each of two competing candidates times out before any message is delivered. Each number in
+/// the range is one test case.
 const RIVALS: std::ops::RangeInclusive<usize> = 2..=9;
 
-/// Runs the tests with competing candidates and returns the first failure. Large clusters are tested only if
-/// `is_well`, meaning that no failure is known yet.
+/// Runs the tests with competing candidates and returns the first failure. Pass `false` for `is_well` if
+/// another test has already failed, to skip the large clusters.
 pub(super) fn judge(program: &Program, is_well: bool) -> Result<Option<FailingRun>, Diagnostic> {
     for nodes in 3..=4 {
         if let Some(found) = rivals(program, nodes)? {
@@ -35,13 +35,14 @@ pub(super) fn judge(program: &Program, is_well: bool) -> Result<Option<FailingRu
     Ok(None)
 }
 
-/// Checks that a bare majority can elect a leader, even when it is less than three fifths of the cluster.
+/// Checks that the smallest majority, such as 4 of 7 nodes, can elect a leader. This catches thresholds that
+/// are too high, such as three fifths.
 fn check_bare_majority(program: &Program, nodes: usize) -> Result<Option<FailingRun>, Diagnostic> {
     World::new(program, nodes)?.check_liveness(&(0..=nodes / 2).collect::<Vec<_>>(), None)
 }
 
-/// Tests two candidates that time out equally often before any delivery, so that they compete for the same
-/// term, later than the first.
+/// Tests two candidates that compete in a term other than the first. To reach the same term, both time out
+/// equally often before any message is delivered.
 fn rivals(program: &Program, nodes: usize) -> Result<Option<FailingRun>, Diagnostic> {
     let all: Vec<usize> = (0..nodes).collect();
     for times in RIVALS {

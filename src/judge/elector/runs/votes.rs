@@ -16,7 +16,7 @@ const EVENTS: usize = 24;
 /// Number of competing candidates in a random run.
 const RIVALS: usize = 3;
 
-/// The tested delays of a vote request, measured in election terms.
+/// How many election terms late a delayed vote request arrives. Each number in the range is one test case.
 const LATE: std::ops::RangeInclusive<usize> = 1..=12;
 
 pub(super) fn judge(program: &Program) -> Result<Option<FailedClaim>, Diagnostic> {
