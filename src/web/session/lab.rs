@@ -93,8 +93,8 @@ pub fn lab(page: Page, menus: Menus, frame: El) -> El {
         .child(until::popover(page))
 }
 
-/// Builds the right column: the claims or the inspector, the clock selector, and the switches for the kind of
-/// picture.
+/// Builds the Lab's right column. It shows the scene's claims or the inspector, followed by the clock
+/// selector and the buttons that switch between views of the run.
 fn right_column(page: Page, menus: Menus) -> Vec<El> {
     let looks = el("div")
         .class("lab-looks")
@@ -107,8 +107,8 @@ fn right_column(page: Page, menus: Menus) -> Vec<El> {
     ]
 }
 
-/// Returns a view of the notice that names the node whose perspective is shown. It is empty for the outside
-/// observer.
+/// Returns a view of a notice that says which node's perspective the diagram shows. The view is empty if no
+/// node's perspective is selected.
 fn view_note(page: Page) -> impl Fn() -> Vec<El> {
     let says =
         page.slow_part(|model| (model.view.view_as != ViewAs::Outside).then(|| screen::whose_view(model)));

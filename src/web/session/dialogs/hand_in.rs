@@ -210,8 +210,8 @@ fn written_fix(heading: &str, diff: &[String]) -> El {
         .children([el("summary").text(heading), el("pre").children(diff.iter().map(line))])
 }
 
-/// The exercises whose code in this browser was not overwritten by a restore, as pairs of exercise id and the
-/// hand-in's code.
+/// The conflicts left after restoring work from a hand-in file. For these exercises, the code already in the
+/// browser was kept. Each pair is an exercise id and the file's version of the code.
 type RestoreConflicts = Vec<(String, String)>;
 
 fn restore_button(page: Page, work: HandIn, restored: RwSignal<Option<RestoreConflicts>>) -> El {

@@ -56,8 +56,9 @@ pub fn sheet(page: Page) -> Vec<El> {
     share::sheet("share", &Sharing { title, links, framed }, own)
 }
 
-/// Lists the link's length and the trace hash. The scene is listed only in the Lab, because a lesson with a
-/// program runs on the sandbox scene.
+/// Builds the list of details about a shared run: the link's length, the trace hash and the scene. The scene
+/// is omitted in a lesson (`is_guided`), because any lesson that runs a program would be listed as the
+/// sandbox.
 fn facts(run: &Share, characters: usize, is_guided: bool) -> El {
     let fact = |name: &str, value: El| [el("dt").text(name), value];
     let hash = el("dd").class("mono").attrs(&[("id", "trace-hash"), ("title", &run.hash)]);

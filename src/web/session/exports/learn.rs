@@ -21,17 +21,18 @@ use wasm_bindgen::prelude::*;
 use crate::kit::interpreter;
 use crate::kit::split::{provide_all_scenes, split};
 
-/// The width and height at which an emblem is laid out, in pixels.
+/// The width and height of a challenge's illustration (its emblem), in pixels.
 const EMBLEM: (f64, f64) = (192.0, 128.0);
 
-/// The size of a step's picture in the lesson notes, in pixels. It matches the stage on a phone, so one
-/// picture fits every device.
+/// The size of a step's picture in the lesson notes, in pixels. It equals the size of the picture area on a
+/// phone, so one picture fits every device.
 const NOTE: (f64, f64) = (378.0, 384.0);
 
 /// The random seed of the problem that is shown as a solved example.
 const SEED: u64 = 4;
 
-/// Installs the judge's compiled module as the interpreter.
+/// Sets up the interpreter that runs the lessons' programs. `judge` is the compiled WebAssembly module that
+/// contains it.
 #[wasm_bindgen(skip_typescript)]
 pub async fn learn_start(judge: JsValue) {
     interpreter::adopt(judge).await;
@@ -46,7 +47,8 @@ pub fn learn_ids() -> Array {
 /// Returns the content of a lesson's page, as the `Lesson` type of `xtask/src/page/learn/lessons.mjs`.
 ///
 /// `sizes` holds a width and a height for each picture. In portrait pictures, time runs downwards. `read`
-/// takes a request for the reader worker and a figure's source, and returns the worker's reply.
+/// stands in for the worker that parses figures. It takes a request and a figure's source, and returns the
+/// worker's reply.
 ///
 /// # Errors
 /// Returns the first error in the lesson's source.
@@ -62,8 +64,8 @@ split! { session:
     }
 }
 
-/// Returns the content of the page about the Lab's opening scene with `fault` enabled, as the `Lab` type of
-/// `xtask/src/page/learn/lessons.mjs`.
+/// Returns the content of the static page about `fault`, which shows the Lab's opening scene with that fault
+/// enabled. The result has the `Lab` type of `xtask/src/page/learn/lessons.mjs`.
 #[wasm_bindgen(skip_typescript)]
 pub fn learn_lab(fault: &str, sizes: &[f64]) -> Object {
     provide_all_scenes();
@@ -173,8 +175,8 @@ fn unsolved(Puzzle { id, goal, text, spec }: &Puzzle, sizes: &[f64]) -> Object {
     ])
 }
 
-/// Renders a topic's picture as SVG in each of `sizes`. The picture is a solved problem or puzzle, a
-/// challenge's emblem, or a lesson's final diagram.
+/// Renders a topic's picture as SVG, once for each width and height in `sizes`. Depending on the topic, the
+/// picture is a solved problem or puzzle, a challenge's illustration, or a lesson's final diagram.
 fn pictures(topic: &Topic, lesson: StagedLesson, problem: Option<&Problem>, sizes: &[f64]) -> Array {
     let sign = topic.emblem().filter(|_| topic.is_challenge());
     let puzzle = lesson.staging.first().and_then(|staging| staging.puzzle.clone());

@@ -35,8 +35,8 @@ split! { session:
     }
 }
 
-/// Returns an error if the class's code is not linked yet. On the page itself the module starts before that
-/// code is linked, and calling it would trap.
+/// Returns an error if the WebAssembly chunk that implements the `Lightcone` class is not linked yet. In the
+/// app's own page, the main module starts first, and a call into the missing chunk would trap.
 fn require_init() -> Result<(), JsError> {
     let refusal = || JsError::new("Lightcone is not loaded; await init() first");
     SplitPoint::Session.is_linked().then_some(()).ok_or_else(refusal)
@@ -69,8 +69,9 @@ impl Lightcone {
         scenes()
     }
 
-    /// Advances by `turns` turns (default 1), applying the tape's actions in between, and returns the number
-    /// of turns taken. That number is smaller if the run ends, and `ended` then gives the reason.
+    /// Advances the simulation by `turns` turns (default 1), replaying any recorded actions on the way.
+    /// Returns the number of turns taken. That number is smaller if the run ends, and `ended` then gives the
+    /// reason.
     pub fn step(&mut self, turns: Option<f64>) -> Result<u32, JsError> {
         self.0.step(turns)
     }
@@ -91,8 +92,8 @@ impl Lightcone {
         self.0.svg()
     }
 
-    /// Applies `act` at the current turn and records it on the tape. Anything recorded after this point is
-    /// discarded.
+    /// Applies an intervention, such as dropping a message, at the current turn and records it for replay.
+    /// Anything recorded after this point is discarded.
     pub fn act(&mut self, act: types::Act) -> Result<(), JsError> {
         self.0.act(act)
     }
@@ -103,7 +104,7 @@ impl Lightcone {
         self.0.turn()
     }
 
-    /// The true time in nanoseconds since the scene's epoch.
+    /// The simulator's own time (true time), in nanoseconds since the scene's epoch.
     #[wasm_bindgen(getter, js_name = trueNs)]
     pub fn true_ns(&self) -> f64 {
         self.0.true_ns()
@@ -127,7 +128,7 @@ impl Lightcone {
         self.0.link()
     }
 
-    /// Whether the link that opened this run now produces a different run than when it was shared.
+    /// Whether this run was opened from a link that no longer reproduces the run that was originally shared.
     #[wasm_bindgen(getter, js_name = linkDiffers)]
     pub fn link_differs(&self) -> bool {
         self.0.link_differs()
@@ -148,7 +149,8 @@ impl Lightcone {
         self.0.messages(first)
     }
 
-    /// Returns a reference to each message copy in flight, in the form that `act` accepts.
+    /// Returns an identifier for each message in flight, in the form that `act` accepts. Each copy of a
+    /// duplicated message is listed separately.
     #[wasm_bindgen(js_name = inFlight)]
     pub fn in_flight(&self) -> Result<types::Refs, JsError> {
         self.0.in_flight()

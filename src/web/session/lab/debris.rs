@@ -26,8 +26,8 @@ pub fn stage(page: Page, testing: HarnessDialog) -> El {
     el("section").class("debris").children([caption(page, testing), surface::surface(page)])
 }
 
-/// Keeps the model's check marks merged with those in storage, to which another tab or a restored backup may
-/// have added.
+/// Keeps the check marks for the faults that the learner has overcome in sync with browser storage. The two
+/// sets are merged, because another tab or a restored backup may have added marks.
 fn sync_ticks(page: Page) {
     let ticks = page.part(|model| debris::ticks(model).to_vec());
     follow(move || {
@@ -102,7 +102,7 @@ fn next_button(page: Page, testing: HarnessDialog, onward: Memo<Option<CaptionTa
     button("primary", || {}).on("click", go).text_by(move || name().to_owned())
 }
 
-/// Builds the check mark on a fault's switch, which is hidden until the learner has earned it.
+/// Builds the check mark on a fault's switch. It is hidden until the learner has overcome that fault.
 pub fn tick(page: Page, fault: &'static str) -> El {
     let has_tick = page.part(move |model| debris::ticks(model).contains(&fault) && opening::is_shown(model));
     el("span")

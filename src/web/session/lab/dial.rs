@@ -51,8 +51,8 @@ impl Scale {
         self.notch.unwrap_or(step)
     }
 
-    /// Returns the lower end of the logarithmic scale. The only value below it is the dial's minimum, which
-    /// may be 0.
+    /// Returns the value at which the logarithmic scale starts, which is at least 1. The only smaller value
+    /// that the slider offers is the dial's minimum, which may be 0.
     fn floor(self) -> f64 {
         (self.min.max(1) as f64).max(self.max as f64 / 1e6)
     }
@@ -98,8 +98,8 @@ fn round(value: f64) -> i64 {
     ((value / scale).round() * scale) as i64
 }
 
-/// Builds the control for a dial, or returns `None` if the run has no such dial. The element is reused when
-/// the value changes.
+/// Builds the slider or drop-down list for an adjustable parameter (dial). Returns `None` if the run has no
+/// such dial. The element is reused when the value changes.
 pub fn dial(page: Page, first: &DialRow, value: impl Fn() -> Option<i64> + Copy + 'static) -> Option<El> {
     let name = first.name.clone();
     let of = page.read(|model| model.spec().find_dial(&name).map(|(_, dial)| dial)).ok()?;
@@ -133,8 +133,8 @@ pub fn buttons(page: Page, dial: &DialRow, value: impl Fn() -> Option<i64> + Cop
         .children((0..).zip(dial.choices).map(one))
 }
 
-/// Extends `id` until it is unused in the document. The same dial may appear both in the drawer and beside
-/// the lesson.
+/// Makes the element id `id` unique in the document by appending suffixes. This is needed because the same
+/// dial may appear both in the drawer and beside the lesson.
 fn free_id(id: String) -> String {
     if dom::by_id(&id).is_some() { free_id(id + "-2") } else { id }
 }

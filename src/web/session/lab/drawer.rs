@@ -71,7 +71,7 @@ fn restore_focus_on_close(page: Page, panel: &El) {
     });
 }
 
-/// Opens the inspector when something is selected.
+/// Installs an effect that opens the inspector whenever something new is selected.
 fn open_for_selection(page: Page) {
     let selection = page.part(|model| model.view.selection);
     let mut before = selection.get_untracked();

@@ -10,7 +10,8 @@ use crate::kit::words::say;
 use crate::screens::puzzle;
 use crate::session::page::Page;
 
-/// Builds the button that opens the session's run in free play, or explains why that is not possible.
+/// Builds the button that opens the current run in free-play mode. If the run cannot be opened there, the
+/// button shows the reason instead.
 pub fn opener(page: Page) -> El {
     let refusal = page.part(|model| free::refusal(&model.spec(), model.engine().setup().nodes.len()));
     let can_run = page.part(|model| Subject::of(model).can_run());

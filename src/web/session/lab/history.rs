@@ -81,8 +81,8 @@ fn refusal(page: Page) -> El {
     el("p").class("small lost compare-refused").text_by(move || says.get().unwrap_or_default())
 }
 
-/// Builds buttons that compare several runs at once: one for the next seeds, and one for each scene dial that
-/// has named choices.
+/// Builds buttons that compare the current run with several variants at once. The first button varies the
+/// seed. Each other button varies one multiple-choice parameter (dial) of the scene.
 fn multi_compare_buttons(page: Page) -> Vec<El> {
     let with = move |title: &str, target: CompareTarget| {
         button("", move || page.send(Msg::Compare(Comparing::With(target.clone())))).text(title)
@@ -95,7 +95,8 @@ fn multi_compare_buttons(page: Page) -> Vec<El> {
     std::iter::once(seeds).chain(dials.iter().map(dial)).collect()
 }
 
-/// Returns the title and qualified name of each of the scene's own dials that has named choices.
+/// Returns the scene's multiple-choice parameters (dials), each as its title and its name in the form
+/// `scene.dial`.
 fn choices(model: &Model) -> Vec<(String, String)> {
     let scene = model.scene();
     let dials = scene.dials.iter().filter(|dial| dial.unit == Unit::Choice);
@@ -202,8 +203,8 @@ fn difference(page: Page, index: usize, row: &DifferenceRow) -> El {
     el("li").child(button("link", show).text(&row.what)).child(el("span").class("muted").text(&row.how))
 }
 
-/// Builds the tree for the leading `rows` whose depth is at least `depth`. Returns the elements and the
-/// number of rows consumed.
+/// Builds nested lists from `rows`, a tree of branches in depth-first order. Stops at the first row that is
+/// shallower than `depth`. Returns the elements and the number of rows consumed.
 fn subtree(page: Page, rows: &[BranchRow], depth: usize, here: &str) -> (Vec<El>, usize) {
     let (mut made, mut place) = (Vec::new(), 0);
     while let Some(row) = rows.get(place).filter(|row| row.depth >= depth) {

@@ -17,8 +17,8 @@ use crate::session::page::Page;
 /// the page.
 const MAX_CHECKED_OPERATIONS: usize = 60;
 
-/// The consistency levels that are checked for a history in textbook notation. The first one requires
-/// timestamps.
+/// The consistency levels that are checked when the log is an operation history in textbook notation.
+/// Linearizability is checked only if the history has timestamps.
 const LEVELS: [Level; 3] = [Level::Linearizable, Level::Sequential, Level::Causal];
 
 /// Builds the content of the log panel.

@@ -51,7 +51,8 @@ async fn read(page: Page, request: u32, name: String, asked: Ask, files: Array) 
     }
 }
 
-/// Shows a log in place of the run, and then sends the messages in `view` to configure its display.
+/// Shows an imported log in place of the simulated run. The messages in `view` are then sent to the model, to
+/// configure how the log is displayed.
 pub fn show(page: Page, file: LogFile, view: Vec<Msg>) {
     // The guided form cannot show a log, so the Lab opens first.
     if page.is_guided.get_untracked() {

@@ -55,7 +55,8 @@ pub struct MatrixDialog {
     page: Page,
     counting: Counting,
     rows: StoredValue<Vec<Row>, LocalStorage>,
-    /// An extra fault that is enabled in every column, in addition to the column's own. Initially `None`.
+    /// An optional fault that is enabled throughout the matrix, in addition to the fault that each column
+    /// tests. Initially `None`.
     extra_fault: RwSignal<Option<&'static str>>,
     runs: RwSignal<u64>,
     current: RwSignal<Cell>,
@@ -145,7 +146,7 @@ impl MatrixDialog {
         own
     }
 
-    /// Returns a sentence about which matrix rows belong to the current scene.
+    /// Returns a sentence that says how many rows of the fault matrix test the current scene.
     fn whose_rows(self) -> String {
         self.counting.slow_tick.track();
         let scene = self.page.read(lightcone_app::Model::scene);

@@ -21,10 +21,11 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::page::Page;
 
-/// The number of events from which a run is measured only while it is paused.
+/// The event limit for live metrics. Once a run has this many events, its metrics are recomputed only while
+/// playback is paused.
 const MAX_EVENTS: usize = 6_000;
 
-/// The size of a chart in its own coordinates. The chart is scaled to fit its card.
+/// The width of a chart in its own coordinates. On screen, the chart is scaled to fit its container.
 const WIDTH: f64 = 380.0;
 const HEIGHT: f64 = 156.0;
 /// The width and height of a downloaded chart, in pixels.
@@ -88,7 +89,8 @@ fn drawn(plot: &Plot, marker: Option<u64>) -> Chart {
     chart(plot, ChartView { marker, ..ChartView::new(WIDTH, height) })
 }
 
-/// Wraps a plot's `picture` in a card. `now` returns the current plot and is tracked reactively.
+/// Wraps a plot's `picture` in a card with a heading, a table view and download buttons. `first` supplies the
+/// id and title. `now` returns the current plot and is tracked reactively.
 fn frame(page: Page, first: &Plot, now: Rc<dyn Fn() -> Plot>, picture: Vec<El>) -> El {
     let (id, title) = (first.id, first.title);
     let is_table = RwSignal::new(false);

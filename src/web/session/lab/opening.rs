@@ -17,8 +17,8 @@ use crate::session::page::browser_notice::BrowserNotice;
 use crate::session::page::{Page, saving};
 use crate::shell::{address, form};
 
-/// The storage key for the run that the opening scene has replaced. Its value has the format of
-/// [`address::BORROWED`].
+/// The storage key that identifies the run that was open before the user went to the Lab's opening scene. Its
+/// value is a lesson step and a scene id, in the format of [`address::BORROWED`].
 const EARLIER: &str = "earlier-in-lab";
 
 /// Shows the Lab's opening scene.
@@ -52,7 +52,8 @@ fn note_earlier(page: Page) {
     }
 }
 
-/// Returns the scene id and the saved session of the run that the opening scene replaced.
+/// Returns the run that was open before the user went to the Lab's opening scene, as its scene id and its
+/// serialised session.
 fn earlier(model: &Model) -> Option<(String, &str)> {
     let stored = storage::setting(EARLIER)?;
     let (_, scene) = stored.split_once(' ')?;

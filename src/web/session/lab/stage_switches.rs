@@ -10,7 +10,8 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::page::Page;
 
-/// Builds the stage's view switches for a playback bar.
+/// Builds the buttons that switch the main picture (the stage) between views and time scales. They are meant
+/// for a playback bar.
 pub fn stage_switches(page: Page) -> El {
     let is_along_time = page.part(|model| {
         model.view.axis == Axis::TrueTime

@@ -15,7 +15,8 @@ use crate::session::page::Page;
 /// The minimum height at which the strip is drawn, in pixels.
 const MIN_HEIGHT: f64 = 16.0;
 
-/// Builds the activity strip behind the timeline slider.
+/// Builds the small chart behind the timeline slider, which shows activity, losses and branch points over
+/// time.
 pub fn strip(page: Page) -> El {
     let part = page.slow_part(|model| (screen::strip(model), model.trace().kept_turns()));
     let picture = svg("svg").attr("aria-hidden", "true");

@@ -43,7 +43,8 @@ fn start(page: Page, fix: &PendingFix, has_failed: RwSignal<bool>) {
     }
 }
 
-/// Verifies each pending fix, and returns a view of the verification's status.
+/// Starts verifying each program that the learner submits as a fix. Returns a view that shows whether a
+/// verification is in progress or could not be completed.
 pub(super) fn status(page: Page) -> impl Fn() -> Vec<El> {
     let waiting = page.part(|model| model.unjudged_mend().map(|(_, text)| text));
     let (has_failed, tries) = (RwSignal::new(false), RwSignal::new(0_u32));

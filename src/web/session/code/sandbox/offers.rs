@@ -10,7 +10,8 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::page::Page;
 
-/// Builds a button for each candidate fix of the current step. Returns `None` if the step offers none.
+/// Builds a button for each line of code that the current lesson step offers as a possible fix. Returns
+/// `None` if the step offers none.
 pub(super) fn view(page: Page, editor: Editor) -> Option<El> {
     let offers =
         page.read(|model| model.text_to_mend().and(model.guide().staging()).map(|it| it.offers.clone()));

@@ -13,7 +13,8 @@ thread_local! {
     static IS_FOREIGN: Cell<bool> = const { Cell::new(false) };
 }
 
-/// Records that a lesson has used the session, and so may have replaced the sandbox's program.
+/// Records that the running program may no longer be the learner's own. Lessons share the session with the
+/// sandbox, and may load their own programs into it.
 pub fn mark_foreign() {
     IS_FOREIGN.set(true);
 }
@@ -29,8 +30,8 @@ pub fn is_foreign() -> bool {
     IS_FOREIGN.get()
 }
 
-/// Returns the program to restore if `running` may have been left by a lesson: the sandbox's last program, or
-/// a blank one.
+/// Returns the source code that should replace `running`, in case a lesson left that program behind. The
+/// replacement is the sandbox's last program, or a blank one. Returns `None` if no replacement is needed.
 pub fn replacement(running: &str) -> Option<String> {
     let text = LAST.with_borrow(Clone::clone).unwrap_or_else(|| BLANK.to_owned());
     (is_foreign() && text != running).then_some(text)

@@ -12,8 +12,8 @@ use crate::kit::words::say;
 use crate::session::lab::matrix::submit::{Report, Submitting};
 use crate::session::page::Page;
 
-/// Builds the panel with the workload's rule and types, and passes the types to the editor `field` for
-/// autocompletion.
+/// Builds the panel that describes a coding challenge's workload: the rule to satisfy and the predefined
+/// types. The types are also passed to `field`, the code editor, for autocompletion.
 pub(super) fn brief(page: Page, field: &El) -> El {
     let brief = page.part(|model| model.workload().map(|workload| (workload.rule(), workload.types())));
     let _ = field.clone().attr_by("data-types", move || brief.get().map(|(_, types)| types));
@@ -128,7 +128,7 @@ pub(super) fn view(page: Page) -> Memo<Option<SubmissionView>> {
     page.slow_part(submission::view)
 }
 
-/// Scrolls up to the stage, which is above the *Submit* button in the one-column layout.
+/// Scrolls up to the main picture (the stage). In the one-column layout, it is above the *Submit* button.
 fn reveal_stage() {
     if let Ok(Some(stage)) = document().query_selector(".guided-stage") {
         window().scroll_by_with_x_and_y(0.0, stage.get_bounding_client_rect().top().min(0.0));

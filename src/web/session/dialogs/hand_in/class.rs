@@ -9,7 +9,8 @@ use crate::kit::words::say;
 /// The number of questions that are listed before the rest are collapsed.
 const VISIBLE_QUESTIONS: usize = 5;
 
-/// Builds the chart of the class's first answers to each question. Returns `None` if there are no tallies.
+/// Builds a chart of how a class of learners answered each question on the first attempt. Returns `None` if
+/// there are no questions to chart.
 pub fn first_answers(book: &Gradebook) -> Option<El> {
     let (tallies, class) = (book.tallies(), book.rows().iter().filter(|row| row.hand_in.is_ok()).count());
     let mut section =
@@ -53,7 +54,8 @@ fn question(tally: &Tally, class: usize) -> El {
     question
 }
 
-/// Builds a stacked bar from pairs of CSS class and count. The full length represents `class` learners.
+/// Builds a stacked bar. Each entry of `parts` is a segment's CSS class and its number of learners. `class`
+/// is the total number of learners, which the full length represents.
 fn bar(parts: &[(&str, usize)], class: usize) -> El {
     let bar = el("span").class("share-bar");
     dom::set_style(bar.raw(), "--of", &class.to_string());

@@ -7,7 +7,8 @@ use lightcone_engine::base::{Duration, NodeId, TrueTime, WallReading};
 use lightcone_engine::sim::{Act, MessageRef};
 use wasm_bindgen::{JsCast, JsValue};
 
-/// The names of all acts, for the error message about an unknown one.
+/// The names of all interventions (acts) that a script can apply. The error message for an unknown name lists
+/// them.
 const ACTS: &str = "assume, turn, deliver, drop, duplicate, delay, choose, choose-timer, choose-script, crash, crash-after, restart, \
                     pause, resume, set-clock, set-speed, cut, heal, partition, join, only, wait, idle, order, timeout, end";
 
@@ -143,7 +144,8 @@ impl Fields<'_> {
         })
     }
 
-    /// Reads the `group` field as node ids, sorted in ascending order as on the tape.
+    /// Reads the `group` field as node ids. They are sorted in ascending order, which is how recorded actions
+    /// store them.
     fn group(&self) -> Result<Vec<NodeId>, String> {
         let group = self
             .field("group")

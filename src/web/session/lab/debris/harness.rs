@@ -21,7 +21,8 @@ const ID: &str = "harness";
 /// time.
 const SLICE: (f64, u64) = (24.0, 10);
 
-/// The state of the *Test the clocks* dialog. Its counts are preserved while the user views a counterexample.
+/// The state of the *Test the clocks* dialog. The test results so far are preserved while the user views a
+/// counterexample.
 #[derive(Clone, Copy, Default)]
 pub struct HarnessDialog {
     counts: RwSignal<Harness>,

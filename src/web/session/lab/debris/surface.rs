@@ -163,8 +163,8 @@ fn listen(page: Page, frame: El, layout: Memo<Option<Layout>>) -> El {
         })
 }
 
-/// Maps a keyboard event to a picture command. Mapped keys other than Escape do not reach the page's own
-/// shortcuts.
+/// Converts a key press to a command for the picture, or returns `None` if the picture ignores it. Recognised
+/// keys other than Escape are consumed, so they do not trigger the page's shortcuts.
 fn key(event: &KeyboardEvent) -> Option<Key> {
     let along = if event.shift_key() { Key::Event } else { Key::Later };
     let key = match event.key().as_str() {
@@ -191,8 +191,8 @@ fn key(event: &KeyboardEvent) -> Option<Key> {
     Some(key)
 }
 
-/// Builds a handle that moves one end of the partition by keyboard. Pointer events pass through it to the
-/// picture.
+/// Builds a focusable handle for moving the start or end of the network partition by keyboard. Pointer events
+/// pass through the handle to the picture.
 fn handle(page: Page, grip: Grip, handles: Memo<Option<[Point; 2]>>) -> El {
     let name =
         if grip == Grip::Start { say!("debris.partition-start") } else { say!("debris.partition-end") };

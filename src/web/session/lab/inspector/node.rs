@@ -120,7 +120,7 @@ fn sentences(lines: &[String]) -> El {
     el("ul").class("learned").children(lines.iter().map(|line| el("li").text(line)))
 }
 
-/// Builds a list of the node's log lines, newest first.
+/// Builds a list of a node's log lines, newest first. Each entry of `log` is a formatted time and a text.
 fn lines(log: &[(String, String)]) -> El {
     let line =
         |(time, text): &(String, String)| el("li").child(el("time").text(time)).child(el("span").text(text));

@@ -44,7 +44,7 @@ struct State {
     workers: Vec<ActiveWorker>,
     /// A counter from which worker ids are assigned.
     next: u32,
-    /// The timestamp, in milliseconds, up to which the running time has been added to the board's total.
+    /// The time at which the computation's total running time was last updated, in milliseconds.
     spent_until: f64,
     /// The duration of the slowest task so far, in milliseconds.
     slowest: f64,

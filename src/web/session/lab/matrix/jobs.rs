@@ -19,7 +19,8 @@ use super::{pool, worker};
 use crate::kit::worker_client::WorkerClient;
 
 thread_local! {
-    /// The attempts of this worker's search. They are set once, because a worker serves only one search.
+    /// The generator of the random runs that this worker tries. It is set once, because a worker serves only
+    /// one search.
     static ATTEMPTS: OnceCell<Attempts> = const { OnceCell::new() };
 }
 
@@ -63,7 +64,8 @@ pub(super) struct ParallelSearch {
 struct Worker {
     client: WorkerClient,
     is_idle: bool,
-    /// Whether the worker has already been sent the run and the interpreter.
+    /// Whether the worker has been sent the base run's link and the interpreter module. Only its first job
+    /// includes them.
     has_run: bool,
 }
 

@@ -19,7 +19,7 @@ use wasm_bindgen_futures::JsFuture;
 use super::{pool, worker};
 use crate::kit::worker_client::WorkerClient;
 
-/// The index of the first program in a request array.
+/// The index at which the programs to verify start, in the array that the page sends to the worker.
 const FIRST_PROGRAM_INDEX: usize = 4;
 
 /// Handles a `mend` request in the worker by searching for a counterexample to each program.
@@ -51,8 +51,8 @@ pub fn survived(run: RunSpec, then: impl Fn(String) + 'static) -> Option<Rc<Work
     ask(task, move |answer| then(answer.and_then(|it| it.get(1).as_string()).unwrap_or_default()), "survived")
 }
 
-/// Sends `task` to a new worker and calls `then` with the reply, or with `None` if the worker fails or the
-/// reply's tag is not `word`.
+/// Starts a worker, sends it `task`, and calls `then` with the reply. `word` is the tag that the reply must
+/// start with. `then` receives `None` if the tag differs or the worker fails.
 fn ask(task: Array, then: impl Fn(Option<Array>) + 'static, word: &'static str) -> Option<Rc<WorkerClient>> {
     let client = Rc::new(pool::start_worker(Box::new(drop))?);
     let own = Rc::downgrade(&client);
@@ -63,7 +63,8 @@ fn ask(task: Array, then: impl Fn(Option<Array>) + 'static, word: &'static str) 
     Some(client)
 }
 
-/// The counterexample, if any, for each program. The outer `None` means that the worker failed.
+/// The result of verifying several programs, or `None` if the worker failed. Each entry is a run on which
+/// that program fails, or `None` if no such run was found.
 pub type Refutations = Option<Vec<Option<RunSpec>>>;
 
 /// Starts a worker that searches for a counterexample to each program in `texts`, and calls `then` with the
@@ -88,7 +89,8 @@ fn run_of(link: &JsValue) -> Option<Option<RunSpec>> {
     if link.is_empty() { Some(None) } else { Link::parse(&link).ok().map(|link| Some(link.spec)) }
 }
 
-/// Returns whether each program in `texts` passes the counterexample search, or `None` if the worker fails.
+/// Searches for a counterexample to each program in `texts`. Returns `true` for each program for which none
+/// was found, or `None` if the worker fails.
 pub async fn passes(solution: &RunSpec, texts: &[String]) -> Option<Vec<bool>> {
     let (result, mut worker) = (Rc::new(Cell::new(None)), None);
     let answered = Promise::new(&mut |done: Function, _| {

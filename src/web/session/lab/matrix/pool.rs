@@ -72,7 +72,8 @@ impl PoolWorker {
     }
 }
 
-/// Starts the page's own module as a worker, whose first message is `ready`.
+/// Starts a web worker that runs the same WebAssembly module as the page. Its messages, starting with
+/// `ready`, are passed to `hear`. Returns `None` if it cannot be started.
 pub(super) fn start_worker(hear: Box<dyn Fn(Result<Array, WorkerFailure>)>) -> Option<WorkerClient> {
     let client = WorkerClient::start(SCRIPT, worker::NAME)?;
     client.listen(move |heard| {

@@ -25,8 +25,8 @@ use crate::session::page::Page;
 /// The number of states that are expanded between progress reports.
 const SLICE: usize = 256;
 
-/// Searches the run of `link` in the worker. Passes progress messages to `report` and returns the final
-/// message.
+/// Runs the worker side of a counterexample search, starting from the run that the share link `link` encodes.
+/// Passes progress messages to `report`, and returns the message with the result.
 pub(super) fn serve(link: &str, report: &dyn Fn(&Array)) -> Result<Array, String> {
     let link = Link::parse(link).map_err(|bad| bad.to_string())?;
     let mut search = searcher::start(&link.spec).map_err(|bad| bad.0)?.ok_or_else(String::new)?;
@@ -65,7 +65,8 @@ pub enum State {
     Idle,
     /// The search is in progress.
     Running,
-    /// The search has finished. Holds a description of its bounds, and its result.
+    /// The search has finished. The string describes the limits within which it searched, and the second
+    /// field is the result.
     Done(String, Searched),
     /// The search failed with the given error message.
     Failed(String),
@@ -80,7 +81,8 @@ pub struct Search {
     /// The number of states visited so far, and the limit at which the search gives up.
     pub progress: RwSignal<(usize, usize)>,
     worker: StoredValue<Option<WorkerClient>, LocalStorage>,
-    /// The search of a sandbox program, if any. It outlives its workers so that it can be resumed.
+    /// The state of the multi-worker search that is used for sandbox programs, if one was started. It is kept
+    /// after the workers stop, so that the search can be resumed.
     parallel: StoredValue<Option<ParallelSearch>, LocalStorage>,
 }
 
@@ -91,7 +93,8 @@ impl Search {
         Self { state, progress, worker: StoredValue::new_local(None), parallel: StoredValue::new_local(None) }
     }
 
-    /// Starts searching the run of `link`, and calls `then` when the search ends.
+    /// Starts a counterexample search from the run that the share link `link` encodes. Calls `then` when the
+    /// search ends.
     pub fn start(self, link: &str, then: impl Fn() + 'static) {
         if let Ok(link) = Link::parse(link)
             && let Some(text) = link.spec.program().map(str::to_owned)
@@ -194,7 +197,8 @@ impl Search {
         }
     }
 
-    /// Shows the counterexample on the stage or, if none was found, a run that the program survived.
+    /// Displays the counterexample that the search found. If it found none, displays one of the runs that the
+    /// program passed.
     pub fn show(self, page: Page) {
         match self.state.get_untracked() {
             State::Done(_, Searched::Counterexample { run, claim, .. }) => {

@@ -30,8 +30,9 @@ pub enum Report {
 pub struct Submitting(Rc<RefCell<ParallelSearch>>);
 
 impl Submitting {
-    /// Submits the program of `first`, the workload's first run. The interpreter must already have admitted
-    /// the program. Returns `None` if the browser cannot start a worker.
+    /// Starts testing a submitted program in workers. `first` is the first test run and contains the program,
+    /// which must already have passed `interpreter::admit`. Returns `None` if the browser cannot start a
+    /// worker.
     pub fn start(first: RunSpec, schedule: Schedule, report: Box<dyn Fn(Report)>) -> Option<Self> {
         let own = Self(Rc::new(RefCell::new(ParallelSearch::with_schedule(first, schedule))));
         let (search, report) = (Rc::downgrade(&own.0), Rc::<dyn Fn(Report)>::from(report));
@@ -58,8 +59,8 @@ fn hear(search: &mut ParallelSearch, index: usize, message: Option<Array>) -> Re
     last
 }
 
-/// Submits the program of `first`, the workload's first run, and returns its score. Returns `Some(None)` if
-/// the program fails, and `None` if a worker fails.
+/// Tests a submitted program and returns its score. `first` is the first test run, and contains the program.
+/// Returns `Some(None)` if the program fails, and `None` if a worker fails.
 pub async fn verdict(first: RunSpec) -> Option<Option<Score>> {
     interpreter::admit(first.program()?).await.ok()?;
     let (result, mut submitting) = (Rc::new(Cell::new(None)), None);

@@ -135,8 +135,8 @@ fn write(cell: &Element, text: &str) {
     }
 }
 
-/// Keeps `cells`, which are in row-major order, in sync with the results and the selection, and makes the
-/// `current` cell the tab stop.
+/// Installs the effects that update the table's cells when the results or the selection change. `cells` is in
+/// row-major order. Only the `current` cell can be reached with the Tab key.
 fn paint(
     cells: Vec<El>,
     columns: usize,

@@ -17,7 +17,7 @@ use crate::session::page::Page;
 
 type Measuring = RwSignal<Box<dyn Measured>, LocalStorage>;
 
-/// Builds a card for each multi-run plot of the current scene.
+/// Builds a card for each of the current scene's plots that aggregate many runs.
 pub(super) fn cards(page: Page) -> Vec<El> {
     let scene = page.read(|model| model.scene().id);
     let Some(nothing) = measured::of(scene) else { return Vec::new() };
@@ -43,7 +43,8 @@ pub(super) fn cards(page: Page) -> Vec<El> {
     plots.iter().enumerate().map(card).collect()
 }
 
-/// Builds the button that starts or stops measuring. It applies to the plots of all cards.
+/// Builds the button that starts or stops collecting data. All of the scene's multi-run plots share one
+/// measurement, so the button affects them all.
 fn controls(scene: &'static str, measured: Measuring, is_working: RwSignal<bool>) -> El {
     let begin = move || {
         is_working.update(|is_working| *is_working = !*is_working);
