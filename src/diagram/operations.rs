@@ -14,8 +14,8 @@ use crate::source::Source;
 use crate::view::{Axis, View};
 use crate::words;
 
-/// Maximum number of operations that are checked for a diagram. `MAX_SHRUNK` is the limit for finding a
-/// minimal contradiction, and for checking levels other than linearizability.
+/// Maximum number of client operations for which a diagram checks consistency. `MAX_SHRUNK` is the limit for
+/// finding a minimal counterexample, and for checking consistency levels other than linearizability.
 const MAX_JUDGED: usize = 2_000;
 const MAX_SHRUNK: usize = 200;
 /// Maximum number of conflicting operations named in an explanation. `MAX_LISTED` is the limit when a valid
@@ -27,8 +27,9 @@ const MAX_LISTED: usize = 14;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Operations {
     pub(crate) history: History,
-    /// For each operation, its 1-based position in a valid linearization and the instant (a call) at which it
-    /// may have taken effect. `None` if it has no position.
+    /// For each operation, its place in a valid linearization as `(position, instant)`, or `None` if it has
+    /// none. The position is 1-based. The instant is the logical time of a call at which the operation may
+    /// have taken effect.
     pub(crate) positions: Vec<Option<(u32, u32)>>,
     /// For each key, the intervals in which it must have held each value. Omits keys for which they cannot be
     /// determined.
@@ -44,9 +45,9 @@ pub(crate) struct Operations {
 /// The result of checking a consistency level other than linearizability.
 #[derive(Clone, Debug)]
 enum LevelResult {
-    /// The level is violated by the given operations.
+    /// The history violates the consistency level. Holds the conflicting operations.
     Broken(Clash),
-    /// The level is satisfied, as the given orderings show.
+    /// The history satisfies the consistency level. Holds the orderings of the operations that prove it.
     Kept(Vec<Line>),
     /// The history is too large to check, or the check was inconclusive.
     Unknown,
@@ -57,11 +58,13 @@ enum LevelResult {
 pub(crate) struct Clash {
     /// The indices of the conflicting operations.
     pub(crate) blamed: Vec<usize>,
-    /// The index of the affected key in `Operations::bands` and the contradiction found there, if known.
+    /// The key at which the violation occurs, as an index into `Operations::bands`, and the contradiction in
+    /// that key's history. `None` if these are not known.
     record: Option<(usize, Contradiction)>,
     /// The consistency level that the operations violate.
     level: Level,
-    /// The first and last instant (a call or a reply) of the violation, or `None` if it has no specific time.
+    /// The logical times of the first and last call or reply involved in the violation, or `None` if it has
+    /// no specific time.
     span: Option<(u32, u32)>,
 }
 
@@ -139,8 +142,8 @@ impl Operations {
         })
     }
 
-    /// Returns the orderings that satisfy the view's consistency level, if any. Always returns `None` for
-    /// linearizability.
+    /// Returns the orderings of the operations that prove the consistency level selected in `view`, if any.
+    /// Always returns `None` for linearizability, whose order is kept in `positions`.
     fn valid_orders(&self, view: &View) -> Option<&[Line]> {
         match (view.level != Level::Linearizable).then(|| self.judged(view.level))? {
             LevelResult::Kept(lines) if !self.history.operations().is_empty() => Some(lines),
@@ -148,14 +151,15 @@ impl Operations {
         }
     }
 
-    /// Returns whether the view selects a consistency level other than linearizability and there is a valid
-    /// ordering to show.
+    /// Returns whether there is an ordering of the operations to show as proof of the consistency level
+    /// selected in `view`. Always returns `false` for linearizability, which is handled separately.
     pub(crate) fn has_valid_order(&self, view: &View) -> bool {
         self.valid_orders(view).is_some()
     }
 
-    /// Returns a label prefix for each operation: its position in the valid ordering, or in each client's
-    /// ordering.
+    /// Returns the text to put before each operation's label, keyed by operation index. It gives the
+    /// operation's position in the valid ordering. If each client has its own ordering, it lists the position
+    /// in each.
     pub(crate) fn order(&self, trace: &Trace, view: &View) -> BTreeMap<usize, String> {
         let mut places: BTreeMap<usize, String> = BTreeMap::new();
         for line in self.valid_orders(view).unwrap_or_default() {

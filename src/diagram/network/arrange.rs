@@ -5,7 +5,8 @@ use crate::stage::card::{self, Size};
 
 /// Margin at the picture's edges, in pixels.
 const EDGE: f64 = 10.0;
-/// Upper limit on the required gap between two icons, in pixels. It leaves space for a name.
+/// The largest gap that the layout ever requires between two node icons, in pixels. This is enough for a
+/// node's name.
 const MAX_ICON_GAP: f64 = 26.0;
 /// Maximum number of nodes for which icons are pushed apart. In larger networks they may overlap.
 const MAX_SEPARATED: usize = 64;
@@ -26,7 +27,7 @@ struct Scale {
     gap: f64,
 }
 
-/// The candidate sizes, from largest to smallest.
+/// The sizes to try for the nodes' icons and state panels, from largest to smallest.
 const SCALES: [Scale; 8] = [
     Scale { is_vertical: false, card: (260.0, 140.0), icon: 48.0, gap: 90.0 },
     Scale { is_vertical: false, card: (240.0, 140.0), icon: 44.0, gap: 60.0 },

@@ -15,7 +15,8 @@ const DASH_CUT: &[f64] = &[2.0, 6.0];
 const DASH_ONE_WAY: &[f64] = &[8.0, 5.0];
 const DASH_RING: &[f64] = &[6.0, 4.0];
 const DASH_COMING: &[f64] = &[1.0, 5.0];
-/// The dash pattern of each agency's outline, by index. The patterns repeat if there are more agencies.
+/// The dash patterns of the outlines that show which organisation (agency) owns which nodes. They are indexed
+/// by agency, and repeat if there are more agencies.
 const DASH_AGENCIES: [&[f64]; 4] = [&[], &[5.0, 3.0], &[1.5, 3.0], &[7.0, 2.0, 1.5, 2.0]];
 /// Maximum number of links that are drawn bold. With more, all links are drawn thin.
 const MAX_BOLD_LINKS: usize = 24;
@@ -90,7 +91,7 @@ fn label(label: &Label) -> Figure {
     chip::figure(&label.text, label.font, label.tone, middle)
 }
 
-/// Returns the dash pattern for the agency with the given index.
+/// Returns the dash pattern for the outline around the nodes that organisation `index` owns.
 fn dashes(index: u8) -> &'static [f64] {
     DASH_AGENCIES[usize::from(index) % DASH_AGENCIES.len()]
 }

@@ -34,9 +34,10 @@ use crate::shape::{Figure, Font};
 use crate::stage::{CardView, Staging};
 use crate::theme::Tone;
 
-/// Scene-specific additions to the World view, for a scene that is animated in continuous simulator time.
+/// Extra elements that a scene adds to the network (World) view, such as badges and popups. Used by scenes
+/// that are animated continuously in simulated time.
 pub struct Decorations<'a> {
-    /// The time to draw, which lies between the engine's last turn and its next.
+    /// The simulated time to draw. It lies between the engine's last step (turn) and its next.
     pub now: TrueTime,
     /// Extra time added to each message's animation, so that a message with no latency is still visible.
     pub extra_flight_time: Duration,
@@ -54,7 +55,7 @@ pub struct Decorations<'a> {
     pub foreigner: Option<NodeId>,
     /// The total transport cost so far, in cents.
     pub bill: u64,
-    /// The badges that show which defences each node has enabled.
+    /// The badges that show which defences against network faults each node has enabled.
     pub badges: Vec<(NodeId, Glyph)>,
     /// The popups for recent events at nodes, newest first.
     pub popups: Vec<Popup>,
@@ -73,7 +74,7 @@ pub struct MessageStyle {
     pub packing: MessageShape,
     /// Whether the message uses a different data format from the usual one.
     pub is_foreign: bool,
-    /// The badges that show which defences apply to the message.
+    /// The badges that show which defences against network faults apply to the message.
     pub badges: Vec<Glyph>,
     /// The formatted cost of sending the message, or `None` to show no price.
     pub price: Option<String>,
@@ -99,9 +100,9 @@ pub enum MessageShape {
 pub struct Mover {
     /// The node that moves.
     pub node: NodeId,
-    /// The node's actual position, from -1 (upper) to 1 (lower).
+    /// The node's actual vertical position, from -1 (top) to 1 (bottom).
     pub position: f64,
-    /// The position at which the node's neighbours believe it to be, from -1 (upper) to 1 (lower).
+    /// The vertical position at which the node's neighbours believe it to be, from -1 (top) to 1 (bottom).
     pub believed: f64,
 }
 
@@ -133,15 +134,16 @@ pub struct Fuse {
     pub left: Duration,
 }
 
-/// The figures of the large layout other than nodes and partition walls. Each list is ordered from back to
-/// front.
+/// The shapes drawn below and above the nodes in the large layout, which is used for networks with few nodes.
+/// Partition walls are not included. Each list is ordered from back to front.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Layers {
     pub below_nodes: Vec<Figure>,
     pub above_nodes: Vec<Figure>,
 }
 
-/// Lays out the World view of a run with scene-specific decorations. The nodes show no state rows.
+/// Lays out the network (World) view of a run with a scene's extra elements, such as badges and popups. The
+/// nodes' state values are not shown.
 pub fn decorated(engine: &Engine, view: &WorldView, decorations: &Decorations<'_>) -> World {
     let card = |node: NodeId| {
         let mut card = NodeCard::named(node, engine.trace().shown_name(node));

@@ -15,11 +15,11 @@ use crate::shape::{Anchor, Font, Point};
 use crate::theme::Tone;
 use crate::words;
 
-/// Position of a gauge along its link, as a fraction of the link's length from the queue's end.
+/// Position of a queue-length gauge along its link, as a fraction of the way from the sender.
 const ALONG: f64 = 0.1;
 /// Distance between a gauge and its link, in pixels.
 const ASIDE: f64 = 26.0;
-/// Padding between an agency's nodes and its outline, in pixels.
+/// Padding between an organisation's nodes and the outline drawn around them, in pixels.
 const OUTLINE_PADDING: f64 = 9.0;
 /// Maximum fill level of a gauge.
 const MAX_LEVEL: u8 = 4;
@@ -99,7 +99,8 @@ impl NetworkBuilder<'_> {
         self.picture.gauges.push(GaugeMark { at, level: level(gauge), name });
     }
 
-    /// Lays out a link that exists but cannot be used until its handover completes.
+    /// Lays out a link that is unusable until a satellite handover completes, labelled with the remaining
+    /// time.
     fn lay_handover(&mut self, id: LinkId, gauge: &Gauge) {
         let Some(link) = self.source.topology.links.get(id.index()).copied() else { return };
         let trace = self.source.trace;
@@ -127,7 +128,7 @@ impl NetworkBuilder<'_> {
         );
     }
 
-    /// Lays out the outlines or rings that show which agency owns each node.
+    /// Lays out the outlines or rings that show which organisation (agency) owns each node.
     pub(super) fn lay_agencies(&mut self) {
         let agencies = self.source.agencies;
         for (index, agency) in agencies.iter().enumerate() {
@@ -186,9 +187,9 @@ impl NetworkBuilder<'_> {
         self.picture.agencies.push(AgencyMark { place: index, outline, is_yours: agency.is_yours, name });
     }
 
-    /// Adds the first of `texts` (ordered longest first) that fits at one of `positions` without covering a
-    /// link, falling back to a small font. Covering a link is allowed only as a last resort in a picture with
-    /// many links.
+    /// Adds a label at one of `positions`, without covering a link. `texts` holds alternative wordings,
+    /// longest first, and the first that fits is used. If none fits, tries a small font. In a picture with
+    /// many links, the label may cover a link as a last resort.
     pub(super) fn write_clear(
         &mut self,
         texts: &[&str],

@@ -23,7 +23,7 @@ pub(super) const MAX_PACKETS: usize = 400;
 pub(super) const MAX_CHIPS: usize = 30;
 /// Maximum width of a message's label, in pixels.
 const MAX_CHIP_WIDTH: f64 = 140.0;
-/// Number of engine turns for which a lost message stays marked.
+/// Number of simulation steps (turns) for which the marker of a lost message stays visible.
 const LOSS_TURNS: u64 = 8;
 /// Maximum number of lost messages that get a text label.
 pub(super) const MAX_LOSS_LABELS: usize = 3;
@@ -166,8 +166,8 @@ impl<'a> NetworkBuilder<'a> {
         self.picture.ends = arrived.collect();
     }
 
-    /// Returns the latest loss on each link within the last `LOSS_TURNS` turns, newest first, with the link's
-    /// endpoints.
+    /// Returns the most recent message loss on each link, with the link's endpoints, newest first. Only the
+    /// last `LOSS_TURNS` simulation steps are searched.
     pub(super) fn last_losses(&self) -> Vec<(FateEntry<'a>, (NodeId, NodeId))> {
         let trace = self.source.trace;
         let first = trace.turns().checked_sub(LOSS_TURNS).filter(|turn| *turn > 0);

@@ -61,7 +61,8 @@ impl NetworkBuilder<'_> {
         }
     }
 
-    /// Reserves a node's area and lays out its card, if it has one. Returns a text description of the card.
+    /// Reserves a node's area and lays out its state panel (card). Returns the card's content as text, or
+    /// `None` if the node has no card. The state is hidden unless `is_known` is set.
     fn lay_card(&mut self, node: NodeId, is_known: bool) -> Option<String> {
         let (at, extent) = (self.plan.middle(node), self.plan.extent(node));
         let view = self.staging.cards.get(node.index());

@@ -17,8 +17,8 @@ use crate::stage::card::Size;
 pub(super) const MAX_LATITUDE: f64 = 80.0;
 /// Margin around the map, in pixels.
 const EDGE: f64 = 20.0;
-/// Half the width and height of a typical message label. A message keeps this distance from the nodes at both
-/// ends of its link.
+/// Horizontal and vertical clearance between a message's centre and the nodes at the ends of its link. It is
+/// half the size of a typical message label.
 const CLEAR: (f64, f64) = (30.0, 15.0);
 /// Extra horizontal and vertical margin for node names in a fixed layout, in pixels.
 const NAMES: (f64, f64) = (14.0, 16.0);
@@ -89,7 +89,7 @@ impl Plan {
         self.is_large
     }
 
-    /// Returns the radius of a node's disc in the large layout.
+    /// Returns the radius of a node in the layout for small networks, where nodes are drawn as large discs.
     pub(super) fn radius(&self) -> f64 {
         self.arranged.icon / 2.0
     }

@@ -21,7 +21,7 @@ const MIN_TARGET: f64 = 24.0;
 /// Minimum radius at which the Earth is drawn, in pixels.
 const MIN_GLOBE: f64 = 36.0;
 
-/// Display options for the World view.
+/// Display options for the World view, which shows the nodes, links and messages at one instant.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct WorldView {
@@ -45,7 +45,7 @@ impl WorldView {
     }
 }
 
-/// The laid-out World view, which shows a run's network at one instant.
+/// The layout of the World view, a picture of the simulated network at one instant.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct World {
@@ -60,7 +60,7 @@ pub struct World {
 pub(super) struct Details {
     /// For each node, its icon and the width and height of its card or icon.
     pub nodes: Vec<(Icon, (f64, f64))>,
-    /// The nodes at which a claim was violated.
+    /// The nodes at which a checked property (claim) was violated.
     pub broken: BTreeSet<NodeId>,
     /// The label of each packet, keyed by message ID and copy number.
     pub chips: BTreeMap<(MessageId, u16), Chip>,
@@ -72,14 +72,14 @@ pub(super) struct Details {
     pub asked: Vec<String>,
     /// The symbol shown in a badge on each message in flight. Empty means no badges.
     pub badge: &'static str,
-    /// Whether the scene has added its own decorations.
+    /// Whether the scene has added its own elements, such as badges and popups, through `Decorations`.
     pub is_decorated: bool,
     pub scenery: Scenery,
     /// The width and height of each drawn packet, keyed by message ID and copy number.
     pub extents: BTreeMap<(MessageId, u16), (f64, f64)>,
     pub pipes: Vec<Pipe>,
-    /// The large layout's figures, which replace the normal links, packets and loss marks. `None` in the
-    /// normal layout.
+    /// The shapes of the large layout, which draws a small network as discs joined by pipes. They replace the
+    /// usual links, packets and loss markers. `None` in the normal layout.
     pub large: Option<Layers>,
 }
 

@@ -4,7 +4,7 @@ use crate::shape::{Figure, Point, Shape, Style};
 use crate::stage::icons::{arc, disc, rect};
 use crate::theme::{Colour, Tone};
 
-/// A symbol for a defence or a failure.
+/// A small line-drawn symbol that stands for a failure or for a defence against one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Glyph {
     /// A circular arrow.
@@ -93,7 +93,7 @@ impl Glyph {
         self.lines().into_iter().map(move |line| (path(&line, at, side / 20.0, false), style))
     }
 
-    /// Draws the symbol on a green disc, as the badge of an enabled defence.
+    /// Draws the symbol on a green disc. This badge shows that a defence against a network fault is enabled.
     pub(super) fn badge(self, at: Point, radius: f64) -> Vec<(Shape, Style)> {
         let ground = Style::fill(Tone::Stage(Colour::Green)).edged(Tone::Panel, 1.2);
         let symbol = self.shapes(at, 1.35 * radius, Tone::Stage(Colour::OnLine));

@@ -19,7 +19,8 @@ const MAX_FUSES: usize = 3;
 const FUSE_SCALE: f64 = 0.5;
 
 impl NetworkBuilder<'_> {
-    /// Converts a position of a moving node, from -1 (upper) to 1 (lower), to pixels.
+    /// Returns the screen point of the moving node if it were at `position`, which ranges from -1 (top) to 1
+    /// (bottom).
     fn mover_point(&self, mover: Mover, position: f64) -> Point {
         self.plan.point(mover.node).moved(0.0, (position - mover.position) * self.plan.radius())
     }

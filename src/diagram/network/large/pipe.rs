@@ -8,7 +8,8 @@ use crate::network::LinkState;
 use crate::shape::{Figure, Point, Shape, Style};
 use crate::theme::{Colour, Tone};
 
-/// Maximum number of pipes for which each is drawn wide, may wind, and has its own fault symbols.
+/// Maximum number of links (pipes) for drawing them in full detail. Up to this number, each pipe is wide, may
+/// wind and has its own fault symbols.
 pub(super) const FEW_PIPES: usize = 3;
 /// Number of line segments in each wall of a pipe.
 const WALL_SEGMENTS: u32 = 60;
@@ -16,7 +17,8 @@ const WALL_SEGMENTS: u32 = 60;
 /// fraction of the pipe's length.
 const NECK: f64 = 0.3;
 const FUNNEL: f64 = 0.11;
-/// The segment indices at which a leaky pipe has holes, for its lower and its upper wall.
+/// The positions of the holes in a pipe that depicts a lossy link. Holds the segment indices for the lower
+/// wall, then those for the upper wall.
 const HOLES: [&[u32]; 2] = [&[13, 30, 47], &[39]];
 
 /// A link between two nodes, drawn as a pipe. Positions along it are fractions, from 0 at the first node's
@@ -34,7 +36,8 @@ pub(crate) struct Pipe {
     pub swing: f64,
     /// The height of the pipe's midpoint above the straight line between its ends, in pixels.
     pub bow: f64,
-    /// The start and end of the bottleneck, if any, as fractions of the pipe's length.
+    /// The start and end of the narrow section that depicts limited bandwidth, if any, as fractions of the
+    /// pipe's length.
     pub neck: Option<(f64, f64)>,
     pub is_leaky: bool,
     /// The position of the firewall, if any, as a fraction of the pipe's length.
@@ -94,8 +97,8 @@ impl Pipe {
         self.point(share, -0.47 * lane * self.half_width_at(share))
     }
 
-    /// Maps a message's progress (0 to 1) to a fraction of the pipe's length, inset so that the message
-    /// barely overlaps the nodes at either end.
+    /// Converts a message's progress (0 to 1) to its position as a fraction of the pipe's length. The range
+    /// is shortened at both ends, so that a message of the given size barely overlaps the nodes.
     pub(crate) fn inset(&self, share: f64, (width, height): (f64, f64)) -> f64 {
         let way = self.hubs.0.direction(self.hubs.1);
         let clear = (0.4 * (way.x.abs() * width + way.y.abs() * height) / self.length()).min(0.24);

@@ -17,12 +17,13 @@ const RADII: (f64, f64) = (20.0, 88.0);
 /// Radius of a node added by a fault, such as an attacker, as a fraction of the normal radius.
 const AGENT_SCALE: f64 = 0.6;
 
-/// A candidate size: the disc radius as a fraction of the maximum, the width of a state panel, its maximum
-/// number of rows, and the minimum visible length of a pipe.
+/// One set of sizes to try when laying out the nodes:
+/// `(node radius, state panel width, maximum panel rows, minimum visible link length)`. The radius is a
+/// fraction of the largest possible radius.
 type Scale = (f64, f64, usize, f64);
 
-/// Groups of candidate sizes, best first. Each group is tried with the scene's own node positions, and then
-/// with a ring layout.
+/// The sizes to try when laying out the nodes, in groups, best first. Each group is tried with the scene's
+/// own node positions, and then with the nodes in a ring.
 const SCALES: [&[Scale]; 4] = [
     &[(1.0, 210.0, 4, 170.0), (0.85, 200.0, 4, 140.0), (0.72, 190.0, 4, 110.0), (0.6, 170.0, 4, 90.0)],
     &[(0.8, 140.0, 4, 70.0), (0.5, 150.0, 4, 70.0), (0.7, 116.0, 3, 56.0), (0.6, 112.0, 2, 44.0)],
@@ -35,15 +36,15 @@ pub(in crate::network) struct SeatingInput<'a> {
     pub topology: &'a Topology,
     /// The node positions given by the scene, with each coordinate from -0.5 to 0.5.
     pub positions: Vec<Point>,
-    /// The number of rows on each node's card. Entries beyond the length of `places` belong to nodes added by
-    /// faults.
+    /// The number of rows in each node's state panel, or `None` if it has no panel. Entries beyond the length
+    /// of `positions` belong to nodes that a fault added, such as an attacker.
     pub rows: &'a [Option<usize>],
     pub room: (f64, f64),
 }
 
 impl SeatingInput<'_> {
-    /// Returns the best arrangement that fits. Nodes added by faults go near the last link and never displace
-    /// other nodes.
+    /// Returns the best arrangement of the nodes that fits the available space. A node that a fault added,
+    /// such as an attacker, goes near the last link and never displaces another node.
     pub(in crate::network) fn seat(&self) -> Arrangement {
         let count = self.positions.len();
         let ring = ring(count);
@@ -70,8 +71,8 @@ impl SeatingInput<'_> {
         seats
     }
 
-    /// Returns whether the network is a straight chain of three nodes without state rows, which has a fixed
-    /// layout.
+    /// Returns whether the network is three nodes in a straight line that display no state. Such a network
+    /// gets a fixed layout.
     fn is_bare_row(&self) -> bool {
         let is_straight = matches!(self.positions[..], [a, b, c] if a.toward(c, 0.5).distance(b) < 0.05);
         is_straight
@@ -197,8 +198,9 @@ fn gap(seats: &Arrangement, node: usize, at: Point, (width, height): (f64, f64))
     across.max((own.y - at.y).abs() - f64::midpoint(height, extent.1))
 }
 
-/// Spreads cards along one axis as far as `room` allows, and returns their centres. Each tuple holds a card's
-/// unscaled position, the offset from its disc to its centre, and half its size.
+/// Spreads the nodes along one axis as far as `room` allows, and returns the centres of their cards. A card
+/// is a node's disc together with its state panel. Each tuple holds the node's unscaled position, the offset
+/// from disc to card centre, and half the card's size.
 fn stretch(cards: &[(f64, f64, f64)], room: f64) -> Vec<f64> {
     let pairs = cards.iter().flat_map(|low| cards.iter().map(move |high| (low, high)));
     let limits = pairs

@@ -38,8 +38,8 @@ impl NetworkBuilder<'_> {
         value().map_or(0, i64::unsigned_abs)
     }
 
-    /// Returns whether `span` is a partition in which an agency has closed its border. Such a partition is
-    /// drawn as a firewall.
+    /// Returns whether `span` is a partition that an organisation's administrator caused by shutting off its
+    /// nodes from the rest. Such a partition is drawn as a firewall.
     pub(in crate::network) fn is_closed_border(&self, span: &Span) -> bool {
         if !self.plan.is_large() || span.kind != SpanKind::Partition || !self.shows_fault("administrator") {
             return false;
@@ -109,8 +109,8 @@ impl NetworkBuilder<'_> {
         }
     }
 
-    /// Reserves an area of size `extent` beside `pipe` that overlaps no pipe, and returns its centre. Prefers
-    /// the upper side if `side` is 1 and the lower if it is -1.
+    /// Reserves an area of size `extent` beside the link `pipe`, clear of all links. Returns its centre, or
+    /// `None` if there is no space. Prefers the upper side if `side` is 1 and the lower if it is -1.
     fn spot_beside(&mut self, pipe: &Pipe, extent: (f64, f64), side: f64) -> Option<Point> {
         let clearance = |pipe: &Pipe| {
             let up = super::pipe::upward_normal(pipe.hubs.0, pipe.hubs.1);
@@ -235,8 +235,8 @@ impl NetworkBuilder<'_> {
         self.layers.below_nodes.push(figure);
     }
 
-    /// Draws the other agency's administrator, connected to the firewall by a rope, with a countdown until it
-    /// opens or closes.
+    /// Draws the administrator who controls another organisation's firewall, as a person connected to it by a
+    /// rope. A countdown shows when the firewall next opens or closes.
     fn lay_administrator(&mut self, pipe: &Pipe, share: f64) {
         let Some(decorations) = self.decorations else { return };
         let (side, font) = (0.85 * pipe.radius, Font::bold(0.24 * pipe.radius));

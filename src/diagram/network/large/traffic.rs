@@ -50,9 +50,11 @@ struct Trip {
 /// The timing of a message, read from its hop-by-hop history.
 struct Timing {
     sent: TrueTime,
-    /// The time at which the message left the queue, or its send time if it has not left one.
+    /// The time at which the message left a link's queue. If it has not left any queue, this is its send
+    /// time.
     start: TrueTime,
-    /// The total link delay after `start`, of which `transmission` is the part spent in a bottleneck.
+    /// The total time that the message spends on links after `start`. `transmission` is the part of it that
+    /// is due to limited bandwidth.
     flight: Duration,
     transmission: Duration,
 }
@@ -115,8 +117,8 @@ impl NetworkBuilder<'_> {
         self.count_undrawn(trips.len());
     }
 
-    /// Returns the boxes of the card and wall texts that messages must not cover. It is empty if there are
-    /// few pipes, because none then passes close to a text.
+    /// Returns the bounding boxes of the text that messages must not cover: node state and partition labels.
+    /// The list is empty if there are few links, because no link then passes close to any text.
     fn text_boxes(&self) -> Vec<Rect> {
         if self.has_few_pipes() {
             return Vec::new();
@@ -146,8 +148,9 @@ impl NetworkBuilder<'_> {
         }
     }
 
-    /// Returns the pipe between two nodes, or a straight line if there is none. Messages from a node that has
-    /// moved always start at its actual position.
+    /// Returns the drawn link (pipe) along which a message between two nodes travels. Falls back to a
+    /// straight line if there is no such pipe, or if the sender has moved, so that the message starts at the
+    /// sender's actual position.
     fn pipe_of(&self, (from, to): Endpoints) -> Pipe {
         let found = self.details.pipes.iter().find(|pipe| from != to && pipe.joins(from) && pipe.joins(to));
         let found = found.filter(|_| self.address(from) == self.plan.point(from));
@@ -169,8 +172,8 @@ impl NetworkBuilder<'_> {
         timing
     }
 
-    /// Returns the fraction of its path at which a message is drawn at time `at`, if it arrives at `end`. A
-    /// large message moves quickly to the bottleneck and slowly through it.
+    /// Returns how far along its path a message is drawn at time `at`, from 0 to 1. `end` is its arrival
+    /// time. A large message moves quickly to a link's bottleneck and then slowly through it.
     fn share_at(&self, trip: &Trip, at: TrueTime, end: TrueTime, crossing: Duration) -> f64 {
         let (timing, pipe) = (self.timing(trip.message), self.pipe_of(trip.way));
         let is_slowed = pipe.neck.is_some() && (timing.transmission > crossing || timing.start > timing.sent);
@@ -219,8 +222,8 @@ impl NetworkBuilder<'_> {
         recent.filter(|event| trace.kind(*event) == EventKind::Receive).filter_map(landing).collect()
     }
 
-    /// Returns the fraction of its path at which a message is shown as lost, which is at the obstacle that
-    /// dropped it.
+    /// Returns where to show a message's loss, as a fraction of its path. This is the position of whatever
+    /// dropped it, such as a firewall or a partition.
     fn loss_fraction(&self, entry: &FateEntry<'_>, way: Endpoints) -> f64 {
         let pipe = self.pipe_of(way);
         let (from, to) = (self.plan.point(way.0), self.plan.point(way.1));
@@ -278,8 +281,8 @@ impl NetworkBuilder<'_> {
         })
     }
 
-    /// Returns the appearance of a trip's message, or a `+N` counter if the trip represents several queued
-    /// messages.
+    /// Returns the appearance of the packet `trip`. If it stands for several queued messages, it appears as a
+    /// `+N` counter.
     fn trip_style(&self, trip: &Trip) -> MessageStyle {
         let count = |count| MessageStyle::plain(&format!("+{count}"), MessageShape::Reply, Tone::Ink);
         trip.counts.map_or_else(|| self.message_style(trip.message), count)
@@ -300,8 +303,8 @@ impl NetworkBuilder<'_> {
         at.inside(style.outer_extent(self.font()), self.room())
     }
 
-    /// Adjusts the position `own` to avoid the messages already laid out. The shift is gradual and upwards,
-    /// because a sinking message would look lost.
+    /// Shifts a message from its position `own` so that it avoids the messages already laid out. The shift is
+    /// gradual. It is always upwards, because a message that moves down looks as if it were lost.
     pub(super) fn swerved(&self, own: Point, (width, height): (f64, f64)) -> Point {
         let mut at = own;
         // Work from the bottom up, so that the chip does not move onto one that was already checked.
@@ -319,8 +322,10 @@ impl NetworkBuilder<'_> {
         Point::new(at.x, at.y.max(own.y - 3.5 * height))
     }
 
-    /// Draws a message in flight and its trail. In an undecorated scene, a message that would cover another
-    /// moves aside or becomes a dot, and one that would cover a box in `written` becomes a dot.
+    /// Draws a message in flight and its trail.
+    ///
+    /// Two rules apply if the scene has no `Decorations`. A message that would cover another moves aside or
+    /// shrinks to a dot. A message that would cover one of the text boxes in `written` shrinks to a dot.
     fn lay_trip(&mut self, trip: &Trip, has_label: bool, chips: &mut LabelPlacer, written: &[Rect]) {
         let (mut cargo, font) = (self.trip_style(trip), self.font());
         let (mut at, extent) = (self.spot(trip, trip.share, &cargo), cargo.extent(font));
@@ -355,10 +360,10 @@ impl NetworkBuilder<'_> {
         self.picture.packets.push(mark);
     }
 
-    /// Draws a lost message whose fall has progressed by the fraction `fall`.
+    /// Draws a lost message falling off its link. `fall` is the animation's progress, from 0 to 1.
     ///
-    /// `labels` holds the text boxes to avoid, or is `None` to draw only a cross. Returns a tag with the reason
-    /// for the loss, if `tags` has space for it.
+    /// `labels` holds the text boxes to avoid, or is `None` to draw only a cross. Returns a label with the
+    /// reason for the loss, if `tags` has space for it.
     fn lay_fall(
         &mut self,
         entry: &FateEntry<'_>,
@@ -421,7 +426,8 @@ fn covers(texts: &[Rect], at: Point, extent: (f64, f64)) -> bool {
     texts.iter().any(|text| text.overlaps(Rect::around(at, extent)))
 }
 
-/// Returns the half of the pipe that a packet uses: -1 for the upper, 1 for the lower.
+/// Returns the half of the drawn link in which a packet travels: -1 for the upper, 1 for the lower. Each
+/// direction has its own half.
 fn side(trip: &Trip) -> f64 {
     if trip.way.0 < trip.way.1 { -1.0 } else { 1.0 }
 }

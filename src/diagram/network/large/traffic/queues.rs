@@ -12,8 +12,8 @@ const GAP: f64 = 4.0;
 const COUNTER_OVERLAP: f64 = 3.0;
 
 impl NetworkBuilder<'_> {
-    /// Positions the queued messages among `trips` in front of their bottleneck. In a decorated scene they
-    /// form a row; otherwise they overlap as needed to fit.
+    /// Lines up the queued messages in `trips` in front of their link's bottleneck. If the scene has
+    /// `Decorations`, they are placed side by side. Otherwise they overlap as much as is needed to fit.
     pub(super) fn lined_up(&self, trips: Vec<Trip>) -> Vec<Trip> {
         let (mut all, mut queues) = (Vec::new(), BTreeMap::<Endpoints, Vec<Trip>>::new());
         for trip in trips {
@@ -41,9 +41,9 @@ impl NetworkBuilder<'_> {
         all
     }
 
-    /// Lines up queued messages backwards from the pipe fraction `head`, behind `front`, the message being
-    /// transmitted. The first message that does not fit becomes a counter for itself and the rest, which are
-    /// removed.
+    /// Places the messages in `queue` side by side along their link. The row runs backwards from `head`, a
+    /// fraction of the link's length, and stays behind `front`, the message being transmitted. Messages that
+    /// do not fit are replaced by one counter.
     fn row(&self, queue: &mut Vec<Trip>, head: f64, front: Option<&Trip>) {
         let area = |trip: &Trip| {
             let cargo = self.trip_style(trip);
