@@ -30,13 +30,15 @@ pub struct Entry {
     pub cast: &'static [lightcone_engine::sim::Member],
     /// The captions shown in the diagram when a claim is violated.
     pub breaches: &'static [Breach],
-    /// Failure captions shown only in the Lab, for claims not covered by `breaches`.
+    /// Additional captions that describe a failed run, for claims that have none in `breaches`. They appear
+    /// only on the page for free experiments (the Lab).
     pub(crate) harms: &'static [super::harms::Harm],
     /// The scene's result tables, whose cells are measured by running it with different settings.
     pub boards: &'static [&'static Board],
     /// The claim that an exhaustive search can prove.
     pub every_order: Option<&'static EveryOrder>,
-    /// The ID of the lesson that uses this scene, or `None` if the scene has a lesson of its own.
+    /// The ID of the lesson in which this scene appears. `None` means the lesson with the same ID as the
+    /// scene.
     pub(crate) lesson: Option<&'static str>,
     /// Explains what went wrong in a counterexample found by the exhaustive search.
     pub(crate) counterexample: fn(&Trace) -> Option<String>,
@@ -49,8 +51,9 @@ pub struct Entry {
     pub(crate) orders: &'static [(&'static str, &'static str)],
     /// The plots that the scene computes from a single run.
     pub(crate) plots: Plots,
-    /// The instruments (specialised state views) that the Lab offers, in the syntax of a lesson's `picture:`
-    /// key. A step that gives only a name, as in `picture: logs`, takes its settings from here.
+    /// The specialised state views (instruments), such as a log view, that the Lab page offers for this
+    /// scene. Each is written like the value of a lesson's `picture:` key. They also supply the settings for
+    /// a lesson step that only names a view, as in `picture: logs`.
     pub(crate) instruments: &'static [&'static str],
     /// Named metrics of a run that a lesson can quote.
     pub(crate) figures: &'static [Figure],
@@ -122,7 +125,8 @@ pub struct Breach {
     pub name: &'static str,
     /// The caption's text.
     pub says: &'static str,
-    /// Whether the violating event repeats an earlier event on the same node. If so, the diagram marks both.
+    /// Whether the violation is that a node did something twice, such as executing a command again. If so,
+    /// the diagram marks both occurrences.
     pub is_again: bool,
 }
 

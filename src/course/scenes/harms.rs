@@ -2,14 +2,15 @@
 
 use super::{Finding, Scene, Verdict, breaches, entry};
 
-/// A failure caption for a claim that has no [`breaches::Breach`]. Only the Lab uses it; lessons neither show
-/// nor mark the failure.
+/// A caption that tells the user what went wrong in a run, for a claim that has no [`breaches::Breach`]. It
+/// appears only on the page for free experiments (the Lab). Lessons neither show nor mark this failure.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Harm {
     /// The caption's translation key, of the form `harm.SCENE.CLAIM`.
     pub name: &'static str,
     pub says: &'static str,
-    /// Whether the claim describes the failure itself, so that the caption applies when the claim holds.
+    /// Whether the caption is shown when the claim holds, instead of when it is violated. Used for claims
+    /// that state that something bad happens.
     pub when_holds: bool,
 }
 
@@ -28,12 +29,14 @@ fn find(scene: &Scene, claim: &str) -> Option<&'static Harm> {
     entry(scene.id)?.harms.iter().find(|harm| harm.name.rsplit('.').next() == Some(claim))
 }
 
-/// Returns whether violating `claim` counts as a failure of the system. Other claims only describe a run.
+/// Returns whether `claim` is a guarantee (promise), so that violating it means that the simulated system has
+/// failed. Other claims are only observations about a run.
 pub fn is_promise(scene: &Scene, claim: &str) -> bool {
     breaches::is_harm(scene, claim) || find(scene, claim).is_some_and(|harm| !harm.when_holds)
 }
 
-/// Returns the Lab's English caption for `finding`, if its verdict indicates a failure.
+/// Returns the English caption that describes the failure in `finding`, for display on the Lab page. Returns
+/// `None` if the verdict is not a failure, or if the claim has no such caption.
 pub fn told(scene: &Scene, finding: &Finding) -> Option<&'static str> {
     let harm = find(scene, finding.claim.id)?;
     match finding.verdict {

@@ -8,14 +8,14 @@ use lightcone_words::say;
 use super::RunSpec;
 use super::sandbox::workload::{Liveness, workload_plan};
 
-/// The name of the hidden dial that marks a run as played move by move, so that the Lab and links can
-/// reproduce the game.
+/// The name of a hidden setting that marks a run as a game, in which the player controls the network move by
+/// move. The setting lets the Lab page and shared links reproduce the game.
 pub(super) const NAME: &str = "board.played";
 
 pub(super) static DIAL: Dial = Dial::number("played", say!("board.played"), "", Unit::Count, (0, 1), 0);
 
-/// Returns the initial run for move-by-move play. All recorded acts are removed except the choice of
-/// Byzantine nodes.
+/// Converts `run` into the start of a game, in which the player controls the network move by move. All
+/// recorded interventions are removed, except those that configure Byzantine nodes.
 pub(crate) fn start(run: &RunSpec, has_restarts: bool) -> RunSpec {
     let is_program = run.program().is_some();
     // Discard the planned faults that a submission's runs have.

@@ -11,14 +11,16 @@ use super::{RunSpec, sandbox};
 /// An intervention from the old run that has yet to be replayed in the new one.
 struct Pending {
     act: Act,
-    /// The act's time, and the number of turns since the previous timed act. `None` for an act on a message
-    /// in flight, which is replayed as soon as the message is sent.
+    /// When to replay the intervention, as `(time, simulation steps since the previous timed intervention)`.
+    /// `None` if it drops, delays or duplicates a message. It is then replayed as soon as that message is
+    /// sent.
     when: Option<(TrueTime, u64)>,
 }
 
 impl RunSpec {
-    /// Returns this run with its program replaced by `text`. Each recorded act on a message is matched by
-    /// sender, receiver, label and occurrence number, and is dropped if no message matches.
+    /// Returns a copy of this run that uses the program `text`. An intervention on a message, such as a
+    /// delay, is transferred to the new run's message with the same sender, receiver, label and occurrence
+    /// number. If there is no such message, the intervention is discarded.
     ///
     /// # Errors
     /// Fails if the program's header cannot be parsed.
@@ -55,7 +57,8 @@ impl RunSpec {
     }
 }
 
-/// Runs `engine` to the end, and returns the acts that it applied from its tape.
+/// Runs `engine` to the end, and returns the recorded interventions that it applied, with their timing. They
+/// can then be replayed with another program.
 fn pending(engine: &mut Engine) -> Vec<Pending> {
     let (mut all, mut last) = (Vec::new(), 0);
     loop {
@@ -71,7 +74,8 @@ fn pending(engine: &mut Engine) -> Vec<Pending> {
     }
 }
 
-/// Applies an act from the old run to the new run. Returns whether it succeeded.
+/// Repeats the intervention `act`, taken from the trace `old`, in `engine`. A reference to a message is
+/// mapped to the corresponding message in the new run. Returns whether the intervention succeeded.
 fn repeat(act: &Act, old: &Trace, engine: &mut Engine) -> bool {
     let mut act = act.clone();
     if let Act::Deliver(name)

@@ -125,7 +125,8 @@ const ORDER: DialOf<bool> = choices!(
     "burn"
 );
 
-/// Defines a dial for what the liar tells one of the other nodes.
+/// Defines a parameter (dial) that selects what the Byzantine node tells one listener: `stay`, `burn` (fire
+/// the thruster) or nothing.
 macro_rules! lie {
     ($id:literal, $title:expr, $effect:expr) => {
         choices!(
@@ -169,17 +170,19 @@ const UNTIL: Duration = Duration::millis(130);
 
 /// An isolated group consisting of a commander and its lieutenants.
 struct World {
-    /// The commander's node ID. The lieutenants have the following IDs.
+    /// The ID of the group's first node, the commander. The other nodes (lieutenants) are numbered
+    /// consecutively after it.
     first: NodeId,
     liar: Option<NodeId>,
     burns: bool,
-    /// The order that the liar sends to each other lieutenant: `true` for burn, `false` for stay, or `None`
-    /// for silence.
+    /// The command that the Byzantine node sends to each of its listeners: `Some(true)` to fire the thruster
+    /// (burn), `Some(false)` to stay, or `None` for no message.
     lie: Vec<Option<bool>>,
 }
 
-/// Returns the single group configured by the dials, or the three groups of the impossibility proof. Each
-/// lieutenant in the middle group cannot distinguish it from a neighbouring one.
+/// Returns the isolated groups of generals (worlds) to simulate. There is either one group, configured by
+/// `dials`, or the three groups of the impossibility proof. In the proof, each lieutenant of the middle group
+/// sees the same messages as a lieutenant in one of the other groups.
 fn worlds(dials: Dials<'_>) -> Vec<World> {
     if dials.get(WORLDS) == 1 {
         let lie = vec![dials.get(FIRST), dials.get(SECOND), dials.get(THIRD)];
@@ -309,7 +312,8 @@ fn harmless(count: u16, is_signed: bool) -> Verdict {
     if wrong.is_empty() { Verdict::Holds } else { Verdict::Broken(None) }
 }
 
-/// Returns each group with its honest lieutenants' decisions, as `(event, whether to burn)`.
+/// Returns each isolated group of generals (world) with the decisions of its honest lieutenants. A decision
+/// is its event and a flag: `true` to fire the thruster, `false` to stay.
 fn done(run: &Evidence<'_>) -> Vec<(World, Vec<(EventId, bool)>)> {
     let (trace, count) = (run.trace(), run.dial(SATELLITES));
     let of = |world: World| {
@@ -342,7 +346,8 @@ mod tests {
     use super::*;
     use crate::scenes::RunSpec;
 
-    /// Runs the scene and returns one letter per honest lieutenant: `b` for burn or `s` for stay.
+    /// Runs the scene and returns each honest lieutenant's decision as a letter: `b` to fire the thruster
+    /// (burn), or `s` to stay. The arguments are the values of the scene's parameters.
     fn run(satellites: &str, liar: &str, order: &str, lie: &[&str]) -> String {
         let lies = ["traitor.to-first", "traitor.to-second", "traitor.to-third"]
             .into_iter()

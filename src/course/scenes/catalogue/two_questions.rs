@@ -126,7 +126,8 @@ pub const LINE: DialOf<bool> = choices!(
     "cut",
 );
 
-/// The dial that adds a final write by client A, so that no newer write can explain the loss of its value.
+/// The parameter (dial) that adds a final write by client A. This makes data loss evident: if that value
+/// disappears, no newer write can have replaced it.
 const LAST: DialOf<bool> = choices!(
     "last",
     say!("dial.two-questions.last"),
@@ -307,8 +308,9 @@ fn read_time(trace: &Trace) -> Option<String> {
 const SHORT: &str = "two-questions.work = write-then-read";
 const JITTER: &str = "latency.jitter = 2 ms";
 
-/// The table measurement for linearizability. Weaker models are not tested, because runs on a single register
-/// appear sequentially consistent even in stores that are not.
+/// Makes a column of the results table show whether the runs are linearizable. The table omits weaker
+/// consistency models: with a single register, runs look sequentially consistent even if the store does not
+/// guarantee it.
 const LINEARIZABLE: &[Ask] = &[Ask::Holds("linearizable", "")];
 
 /// Formats the latencies of a client's fastest read and fastest write in milliseconds, as `read/write`.
@@ -322,11 +324,11 @@ fn costs(trace: &Trace, client: NodeId) -> String {
     costs.join("/")
 }
 
-/// Derives a store's PACELC class from the table's earlier columns.
+/// Returns a store's PACELC class, such as `PA/EL`, from the results in its table row.
 ///
-/// The class is PA if all requests were answered during the partition, or else PC unless the partition also
-/// cost the store its linearizability. It is EC if the store is linearizable without a partition, and EL if
-/// not.
+/// The first half is PA if the store answered all requests during the partition. Otherwise it is PC, or
+/// "neither" if the store lost linearizability because of the partition. The second half is EC if the store
+/// is linearizable without a partition, and EL if not.
 fn class(counted: Counted<'_>) -> String {
     let counts = [counted(0, "all-answered"), counted(1, "linearizable"), counted(2, "linearizable")];
     if counts.iter().any(|(_, runs)| *runs == 0) {
@@ -402,8 +404,9 @@ static CLAIMS: [Claim; 6] = [
     },
 ];
 
-/// Returns the first read during the partition that saw a value written on the other side during it, unless a
-/// forged message was received by then.
+/// Returns the first read that saw data cross the network partition. Such a read ends during the partition,
+/// and returns a value that the other side wrote after the partition began. Returns `None` if a forged
+/// message had been received by then.
 fn read_across_partition(run: &Evidence<'_>) -> Option<EventId> {
     let is_within = |at: TrueTime| (CUT..JOINED).contains(&at);
     let notes = || run.trace().notes();

@@ -148,8 +148,8 @@ fn stage(dials: Dials<'_>) -> Stage {
     }
 }
 
-/// Builds the script that drops or delays messages. Each node sends each other node one message per half
-/// round.
+/// Builds the script that drops or delays messages as `network` requires. A round has two phases, and each
+/// link carries one message per phase. A message's index on its link therefore identifies its phase.
 fn script(network: Network) -> Script {
     let mut script = Script::default();
     match network {
@@ -299,8 +299,9 @@ fn score(engine: &Engine) -> String {
     }
 }
 
-/// Returns the time in milliseconds of the critical step: the first turn after which an exhaustive search
-/// finds only one possible decision.
+/// Returns the time, in milliseconds, at which the outcome of the vote became fixed. This is the first
+/// simulation step after which an exhaustive search finds only one possible decision (the critical step of
+/// the FLP proof).
 fn critical_ms(run: &Evidence<'_>) -> Option<u32> {
     let mut engine = run.spec.start();
     while engine.turns() < run.engine.turns() && engine.step().is_ok() {
@@ -312,7 +313,8 @@ fn critical_ms(run: &Evidence<'_>) -> Option<u32> {
     None
 }
 
-/// Returns whether every node backed no value in its most recent second-phase message.
+/// Returns whether all nodes abstained in their latest vote. In the second phase of a round, a node either
+/// supports (backs) one value or abstains.
 fn nobody_backed(trace: &Trace) -> bool {
     let sends = trace.events().filter(|event| trace.kind(*event) == EventKind::Send);
     let said = sends.map(|event| (trace.node(event), trace.label_word(event)));
@@ -320,8 +322,8 @@ fn nobody_backed(trace: &Trace) -> bool {
     last.len() == VALUES.len() && last.values().all(|word| *word == BACKS_NONE)
 }
 
-/// Returns a sentence naming the sender of the message that let a node decide: the first that it received in
-/// the round's second phase.
+/// Returns a sentence that says whose message caused the event `decision`. This is the first second-phase
+/// message of `round` that the deciding node received. Returns an empty string if there is none.
 fn heard_first(trace: &Trace, decision: EventId, round: usize) -> String {
     let (node, half) = (trace.node(decision), 2 * round as u32 - 1);
     let mut heard = trace.events().take(decision.index()).filter(|event| {
@@ -336,8 +338,8 @@ fn heard_first(trace: &Trace, decision: EventId, round: usize) -> String {
     })
 }
 
-/// Returns the three nodes' values at the start of each round that all of them began before the first
-/// decision.
+/// Returns the values that the three nodes held at the start of each voting round. A round is included only
+/// if all three began it before any node decided.
 fn rounds(trace: &Trace) -> Vec<[u32; 3]> {
     let mut begun: BTreeMap<u32, BTreeMap<NodeId, u32>> = BTreeMap::new();
     let decided = decisions(trace).next().map_or(trace.len(), |(event, _)| event.index());
@@ -354,8 +356,8 @@ fn rounds(trace: &Trace) -> Vec<[u32; 3]> {
     begun.into_values().map_while(values).collect()
 }
 
-/// Returns the 0-based indices of two rounds that started with the same values, such that all messages sent
-/// in between have arrived.
+/// Finds a cycle in the voting: two rounds in which the nodes started with the same values. All messages sent
+/// between the two must have arrived. Returns the rounds' 0-based indices.
 fn repeated(trace: &Trace) -> Option<(usize, usize)> {
     let rounds = rounds(trace);
     let has_arrived = |first: usize, second: usize| {

@@ -163,8 +163,9 @@ static CLAIMS: [Claim; 4] = [
     },
 ];
 
-/// Returns the first event that records an impulse different from the one fired, allowing for rounding in the
-/// labels.
+/// Returns the first event at which a station misreads a report, by recording a thruster impulse other than
+/// the one that the sender fired. Small differences are ignored, because the numbers in event labels are
+/// rounded.
 fn misread(trace: &Trace) -> Option<EventId> {
     trace.events().find(|&note| {
         let Some(unit) = NOTED.iter().position(|word| *word == trace.label_word(note)) else { return false };
@@ -178,13 +179,14 @@ fn misread(trace: &Trace) -> Option<EventId> {
     })
 }
 
-/// Returns the send event of the report that was recorded at `note`.
+/// Given the event `note`, at which a station recorded a received report, returns the event that sent the
+/// report.
 fn sent(trace: &Trace, note: EventId) -> Option<EventId> {
     trace.sent(trace.message(trace.previous(note)?)?)
 }
 
-/// Returns the send events of the reports that have had time to arrive but were never recorded, including
-/// lost ones.
+/// Returns the send events of the reports that their receivers never recorded, including reports lost in
+/// transit. Recent reports are excluded, because they may still be in flight.
 fn ignored(trace: &Trace) -> impl Iterator<Item = EventId> {
     let noted: std::collections::BTreeSet<EventId> = trace
         .events()

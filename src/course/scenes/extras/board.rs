@@ -10,7 +10,8 @@ pub struct Board {
     pub id: &'static str,
     /// The ID of the scene to run.
     pub scene: &'static str,
-    /// The table's caption, phrased as a question to which "yes" is the desirable answer.
+    /// The results table's caption. It is a yes/no question about the runs, worded so that "yes" is the good
+    /// outcome.
     pub says: &'static str,
     /// The measurements shown in each cell, unless its column overrides them.
     pub asks: &'static [Ask],
@@ -42,30 +43,32 @@ pub struct Line {
 /// verb is empty.
 #[derive(Clone, Copy, Debug)]
 pub enum Ask {
-    /// The ID of a claim that no run should violate, and a plural verb for a violation. Shown as "✗ disagree"
-    /// or "✓ don't disagree".
+    /// Shows whether any run violates a claim. The fields are the claim's ID and a verb that describes a
+    /// violation. With the verb "disagree", the cell reads "✗ disagree" or "✓ don't disagree".
     Breaks(&'static str, &'static str),
-    /// The ID of a claim that every run should satisfy, and a plural verb for success. Shown as "✓ finish" or
-    /// "✗ don't finish".
+    /// Shows whether every run satisfies a claim. The fields are the claim's ID and a verb that describes
+    /// success. With the verb "finish", the cell reads "✓ finish" or "✗ don't finish".
     Holds(&'static str, &'static str),
     /// A text such as "2 / 42 ms", computed from the final state of the run with the scene's default seed.
     Reads(fn(&Evidence<'_>) -> String),
     /// The ID of a claim whose verdicts are counted only as input to [`Self::Sums`].
     Counts(&'static str),
-    /// A summary such as "PA/EC", computed from the claim counts in the cell's row.
+    /// Shows a text that summarises the table row, such as the PACELC class "PA/EC". The function computes it
+    /// from how often claims held in the row's cells.
     Sums(fn(Counted<'_>) -> String),
-    /// Marks the preceding claim as theoretically impossible in one row. The fields are the row index, a
-    /// label and the reason. Even if no run fails, the cell shows ✗ with the label and reason.
+    /// Overrides the preceding `Ask` in one table row, where theory shows that its claim cannot always hold.
+    /// The fields are the row index, a label and the reason. The cell shows ✗ with the label and reason, even
+    /// if no sampled run fails.
     #[doc(hidden)]
     RuledOut(usize, &'static str, &'static str),
-    /// A row index, and the condition under which the preceding claim holds in that row. The condition is
-    /// shown next to the ✓.
+    /// Adds a caveat to the preceding `Ask` in one table row. The fields are the row index and the condition
+    /// under which the claim holds. The condition is shown next to the ✓.
     #[doc(hidden)]
     Provided(usize, &'static str),
 }
 
-/// Maps a column index and claim ID to the number of runs in which the claim held, and the total number of
-/// runs so far.
+/// A function that looks up results in one table row. Given a column index and a claim ID, it returns
+/// `(runs in which the claim held, runs so far)`.
 pub type Counted<'a> = &'a dyn Fn(usize, &str) -> (u64, u64);
 
 impl Line {

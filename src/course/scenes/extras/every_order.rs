@@ -7,7 +7,8 @@ use lightcone_engine::sim::{BadSetting, IsolatedNode, Settings, Tape};
 
 use crate::scenes::RunSpec;
 
-/// Updates a search's history variable, given its previous value and the current node states.
+/// A function that updates a search's history variable, a `u32` that records facts about the path to the
+/// current state. It takes the previous value and the current node states.
 pub type Notes = fn(u32, &[Arc<IsolatedNode>]) -> u32;
 
 /// A claim to check over all interleavings of events, with the faults and timeouts that the search may
@@ -28,8 +29,8 @@ pub struct EveryOrder {
     /// Returns whether the node's timers may fire in its current state. Suppressing timers bounds the search,
     /// as described by `within`.
     pub loses_patience: fn(&IsolatedNode) -> bool,
-    /// A description of the search's bounds, shown after "Invariant, for every order of events". Every search
-    /// has bounds.
+    /// The text that tells the user which limits the search had, since no search is unlimited. It is shown
+    /// after the success message "Invariant, for every order of events".
     pub within: &'static str,
     /// Updates a history variable at each step, for claims that depend on the path as well as the node
     /// states. The variable starts at 0.
@@ -39,8 +40,9 @@ pub struct EveryOrder {
 }
 
 impl EveryOrder {
-    /// Returns the run to search. It keeps the learner's dials, except those that the search fixes. All
-    /// faults are disabled, because the search controls the network itself.
+    /// Derives the run to search from the learner's run, `dials`. The learner's parameter values are kept,
+    /// unless `self.sets` overrides them. All faults are disabled, because the search controls the network
+    /// itself.
     ///
     /// # Errors
     /// Fails if a setting is invalid for the scene.

@@ -218,8 +218,8 @@ pub fn counts(trace: &Trace) -> BTreeMap<u32, u32> {
     counts
 }
 
-/// Returns the key and event of each application of a record, in order. For a disk write, the key comes from
-/// the message received just before it.
+/// Returns `(record key, event)` for each time that a record was applied, in order. If the event is a disk
+/// write, the key is decoded from the message received just before it.
 fn applied(trace: &Trace) -> impl Iterator<Item = (u32, EventId)> {
     trace.events().filter(|&event| trace.label_word(event) == APPLIED).filter_map(|event| {
         let key = match trace.kind(event) {
@@ -239,8 +239,8 @@ fn applied_again(trace: &Trace) -> Option<EventId> {
     applied(trace).find(|(key, _)| !known.insert(*key)).map(|(_, event)| event)
 }
 
-/// Checks that no record is applied twice before the first forged message. Holds trivially unless the run
-/// uses one of `policies`.
+/// Checks that no record is applied twice. The check always passes if the run's delivery policy is not in
+/// `policies`. Duplicates after the first forged message are ignored.
 fn never_again(run: &Evidence<'_>, policies: &[Policy]) -> Verdict {
     let policy = run.dial(POLICY);
     let again = applied_again(run.trace()).filter(|_| policies.contains(&policy));

@@ -5,8 +5,9 @@ use lightcone_exercises::sandbox::{Call, Reply, Request};
 use super::interpreter::{ask, recorded};
 use crate::scenes::RunSpec;
 
-/// Replays a run and returns the labels of the node fields (card rows) that its failed check read, most
-/// recent first. If no check fails, returns those that `always` and `at_end` read in the final state.
+/// Replays `run` to find the node fields that its failed assertion function read. Returns their display
+/// labels, most recently read first. If nothing fails, returns the fields that the functions `always` and
+/// `at_end` read in the final state.
 pub fn checked_rows(run: &RunSpec) -> Vec<String> {
     let Some(text) = run.program().filter(|text| text.contains("always") || text.contains("at_end")) else {
         return Vec::new();

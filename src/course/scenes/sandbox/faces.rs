@@ -27,8 +27,8 @@ const SECOND_DISK: &str = "disk of second face";
 pub(super) struct SecondFace {
     /// The serialised state of the second program instance.
     pub(super) state: Bytes,
-    /// The number of messages and timers handled since the node started. The narration uses it to match
-    /// handler calls to events.
+    /// The number of messages and timers that the node has handled since it started. Used to match handler
+    /// calls to trace events when a failed run is explained.
     inputs: u32,
 }
 
@@ -38,7 +38,8 @@ pub(super) struct SecondFace {
 pub(super) struct HandlerRole {
     has_traitors: bool,
     face: Option<Face>,
-    /// A bit mask of the nodes that this program instance does not send to.
+    /// A bit mask, indexed by node ID, of the nodes to which the handler cannot send. It lets each of a
+    /// Byzantine node's two program copies talk to different nodes.
     muted: u64,
     inputs: u32,
 }
@@ -46,8 +47,8 @@ pub(super) struct HandlerRole {
 /// The names of the values that the nodes try to agree on, in a program with Byzantine nodes.
 pub(super) struct Values(Vec<String>);
 
-/// Encodes a Byzantine node's program instance as 1 or 2, for use in messages and timers. An honest node is
-/// 0.
+/// Encodes `face` as a tag for messages and timers. A Byzantine node runs two copies (faces) of the program,
+/// which get 1 and 2. An honest node (`None`) gets 0.
 fn number(face: Option<Face>) -> u8 {
     face.map_or(0, |face| face as u8 + 1)
 }
@@ -81,8 +82,8 @@ impl HandlerRole {
         TimerId { name: name.into(), nth: number(self.face).into() }
     }
 
-    /// Prefixes a Byzantine node's event label with the name of its program instance, so that it is not
-    /// mistaken for an honest node's.
+    /// Returns the event label for `word`. On a Byzantine node, a prefix such as `second face: ` says which
+    /// of its two program copies acted. This distinguishes its events from those of honest nodes.
     pub(super) fn label(self, word: String) -> String {
         match self.face {
             Some(face) => format!("{}: {word}", [FIRST_FACE, SECOND_FACE][face as usize]),
@@ -90,7 +91,8 @@ impl HandlerRole {
         }
     }
 
-    /// Appends the byte that identifies the sending program instance, if the program has Byzantine nodes.
+    /// Returns `message` with a tag byte appended. The tag says which of a Byzantine sender's two program
+    /// copies (faces) sent it, or is 0 for an honest sender. Programs without Byzantine nodes get no tag.
     pub(super) fn with_face_tag(self, message: &[u8]) -> Cow<'_, [u8]> {
         if self.has_traitors { [message, &[number(self.face)]].concat().into() } else { message.into() }
     }
@@ -105,8 +107,9 @@ impl Source {
         }
     }
 
-    /// Returns the consensus values by which messages are coloured. The list is empty without Byzantine
-    /// nodes, in which case messages are coloured by number or sender.
+    /// Returns the names of the values on which the nodes try to agree. The diagram gives each value its own
+    /// colour. The list is empty if the program has no Byzantine nodes; messages are then coloured by number
+    /// or sender.
     pub(super) fn values(&self) -> Values {
         match self.traitors.as_ref().map(|_| ask(&self.text, &Request::Kinds)) {
             Some(Reply::Kinds { values, .. }) => Values(values),
@@ -116,8 +119,8 @@ impl Source {
 }
 
 impl Values {
-    /// Creates a label for a message or card cell, coloured by the first consensus value that `text`
-    /// mentions.
+    /// Creates a display item for `text`, for use on a message or in a node's state panel. If `text` mentions
+    /// any of these values, the item gets the colour of the first one mentioned.
     pub(super) fn item(&self, text: &str) -> Item {
         let mut words = text.split(|sign: char| !sign.is_alphanumeric() && sign != '_');
         let mut item = Item::new(text);

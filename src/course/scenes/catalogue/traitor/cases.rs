@@ -6,8 +6,8 @@ use lightcone_programs::oral::{Oral, Pact, Told};
 
 use super::{C, UNTIL};
 
-/// One combination of a liar, the order of an honest commander, and what the liar tells each other
-/// lieutenant.
+/// One scenario of the Byzantine generals problem. It specifies which node lies, what the commander orders if
+/// it is honest, and what the liar tells each listener.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Case {
     pub(super) liar: NodeId,
@@ -15,12 +15,12 @@ pub(super) struct Case {
     pub(super) lie: Vec<Option<bool>>,
 }
 
-/// Returns the total number of cases for `count` nodes, and the cases in which honest lieutenants disagree or
-/// disobey an honest commander.
+/// Tries every way in which one of `count` nodes can lie. Returns the number of cases tried, and the cases in
+/// which honest lieutenants disagree or disobey an honest commander.
 ///
-/// With oral messages, silence is equivalent to *stay*, so a liar has two options per listener. With signed
-/// orders, a lying lieutenant can forward the order or stay silent, and a lying commander has all three
-/// options.
+/// A liar can say *burn*, say *stay* or keep silent. Without signatures, silence is equivalent to *stay*,
+/// which leaves two options per listener. With signatures, a lying commander has all three options, but a
+/// lying lieutenant can only forward the real command or keep silent.
 pub(super) fn failing_cases(count: u16, is_signed: bool) -> (usize, Vec<Case>) {
     let mut cases = Vec::new();
     for liar in (0..count).map(NodeId) {

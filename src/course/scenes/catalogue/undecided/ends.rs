@@ -32,8 +32,9 @@ pub(super) struct PossibleDecisions {
     pub(super) is_certain: bool,
 }
 
-/// The maximum number of states to visit. It is never reached without coin tosses. With them, the states are
-/// unbounded if one node hears nothing, but both decisions are then found quickly.
+/// The maximum number of states that the search visits. The deterministic protocol never reaches this limit.
+/// The randomised one has infinitely many states if a node receives nothing, but the search then quickly
+/// finds both decisions and stops.
 const MAX_STATES: usize = 20_000;
 
 /// Returns the decisions that a run can still reach, assuming no further crashes or losses.
@@ -174,8 +175,10 @@ mod tests {
         assert!(seen.len() > 500, "{}", seen.len());
     }
 
-    /// Plays one round, where `first` and `then` give the peer that each node hears first in the two phases.
-    /// Returns the values that the nodes back, their new values and their decisions.
+    /// Simulates one voting round. Each argument has one digit per node. `values` gives the initial values.
+    /// `first` and `then` give the peer whose message arrives first in phase 1 and phase 2.
+    ///
+    /// Returns three space-separated groups: the nodes' phase 2 votes, their new values and their decisions.
     fn play(values: &str, first: &str, then: &str) -> String {
         let digits = |text: &str| {
             <[u8; 3]>::try_from(text.bytes().map(|it| it - b'0').collect::<Vec<_>>()).expect("three")
