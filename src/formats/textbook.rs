@@ -28,8 +28,8 @@ pub struct Operation<'t> {
     pub key: &'t str,
     /// The value written or read.
     pub value: &'t str,
-    /// Whether the value is inside the parentheses, where a timeline's dash cannot be mistaken for part of
-    /// it.
+    /// Whether the value is inside the parentheses, as in `W(x, 1)` rather than `W(x)1`. An enclosed value
+    /// cannot be confused with the dashes of a timeline drawn around the operation.
     pub is_enclosed: bool,
 }
 
@@ -98,8 +98,8 @@ pub fn is_heading(text: &str) -> bool {
     words(text).next().is_some_and(|word| HEADINGS.contains(&word.as_str()))
 }
 
-/// Returns whether a line can be skipped because it mentions no operation (in any notation), initial value,
-/// message or process.
+/// Returns whether a line is only a caption, which the parser can skip. A caption mentions no read or write
+/// (in any notation), initial value, message or process.
 pub fn is_caption(line: &str) -> bool {
     let matters = |word: String| {
         let stem = word.trim_end_matches(char::is_numeric);
@@ -171,8 +171,8 @@ pub fn take_span(text: &mut &str) -> Option<(u32, u32)> {
     (start < end && !text.starts_with(char::is_numeric)).then_some((start, end))
 }
 
-/// Extracts a read/write history from a figure's source, if most of its lines are in history notation. Figure
-/// directives and comments become empty lines.
+/// Extracts a read/write history such as `P1: W(x)1` from text that was entered as a figure's source. Returns
+/// `None` unless most lines are in that notation. Comments and directives such as `title` become empty lines.
 pub fn in_source(source: &str) -> Option<String> {
     let is_of_figure = |line: &str| {
         let word = line.split_whitespace().next().unwrap_or_default();

@@ -57,11 +57,12 @@ pub struct Run<'a> {
     pub seed: Seed,
     /// The initial settings.
     pub settings: &'a Settings,
-    /// The user's interventions, each with its turn.
+    /// The user's interventions, such as crashing a node, each with the engine step after which it was
+    /// applied.
     pub tape: &'a Tape,
     /// The network links, indexed by ID.
     pub links: &'a [Link],
-    /// The trace of the run, which is exported up to its current mark.
+    /// The trace of the run. If it has been rewound, only the part up to its current position is exported.
     pub trace: &'a Trace,
     /// The scene's claims and their results in this run.
     pub claims: &'a [ClaimRow<'a>],

@@ -18,7 +18,8 @@ const MAX_INNER: usize = 32 << 20;
 const MAX_ENTRIES: usize = 20_000;
 const MAX_INFLATED: usize = 256 << 20;
 
-/// Number of bytes at the start of a zip entry that are searched for the marker string.
+/// Number of bytes at the start of a zipped file that are searched for the caller's marker string. Only files
+/// that contain the marker are extracted.
 const MARKER_SEARCH_BYTES: usize = 1 << 10;
 
 /// The upper half of code page 850 (Western). All Latin letters of code page 437 have the same codes in it.

@@ -70,13 +70,15 @@ const INVALID_UTF8: &str = "bytes that are not UTF-8 were replaced, so names tha
 pub(crate) enum Kind {
     /// A container of log entries. They are expanded to one per line, and detection runs again.
     Container,
-    /// The output of one known tool.
+    /// A format with a known structure, such as the output of Jaeger or Zipkin.
     Specified,
-    /// JSON objects whose fields are identified heuristically. Several files are read as one.
+    /// JSON objects in which the meaning of each field has to be guessed. If there are several files in such
+    /// a format, they are parsed together.
     Objects,
     /// A table whose columns are identified heuristically.
     Table,
-    /// Plain text lines that are interpreted heuristically. Several files are read as one.
+    /// Plain text lines whose structure has to be guessed. If there are several files in such a format, they
+    /// are parsed together.
     Lines,
     /// A format parsed with a regular expression, which a header in the file may specify.
     Expression,
@@ -151,8 +153,9 @@ pub(crate) fn read(text: &Text<'_>, options: &Options) -> Result<DetectedLog, Ba
     Ok((format, sources))
 }
 
-/// Detects and parses a non-container file, or the expanded entries of a container (attempts 2 to 4 in the
-/// module documentation).
+/// Detects the format of `text` and parses it. It is tried without line prefixes such as `web-1 |`, then as
+/// written, and then without the wrapping added by log collectors. Containers such as a Loki response must
+/// already have been expanded into their entries.
 pub(crate) fn read_entries(text: &Text<'_>, options: &Options) -> Result<DetectedLog, BadLog> {
     if let Some(read) = without_origins(text, options).filter(is_final) {
         return read;
@@ -186,8 +189,9 @@ fn as_written(text: &Text<'_>, options: &Options) -> Result<DetectedLog, BadLog>
     read_as(format_of(text).ok_or_else(|| refusal::unknown(text))?, text, options)
 }
 
-/// Strips up to `layers` levels of line wrappers, depth first, and tries to parse each result. Returns the
-/// first success or limit error.
+/// Removes the wrapping that log collectors add around each line, and tries to parse what is inside. Searches
+/// depth first, up to `layers` levels deep. Returns the first result that succeeds or exceeds a size limit,
+/// or `None` if there is none.
 fn unwrapped(text: &Text<'_>, options: &Options, layers: u32) -> Option<Result<DetectedLog, BadLog>> {
     let layers = layers.checked_sub(1)?;
     wrapped::layers(text).find_map(|inner| {
@@ -195,8 +199,8 @@ fn unwrapped(text: &Text<'_>, options: &Options, layers: u32) -> Option<Result<D
     })
 }
 
-/// Parses a text in the detected format. Rejects a single event among unparsed lines, and splits concatenated
-/// runs.
+/// Parses a text in the detected format, splitting it if it holds several runs in a row. Fails if only one
+/// event is found among lines that do not parse.
 fn read_as(
     (format, kind): &'static (Format, Kind),
     text: &Text<'_>,

@@ -122,8 +122,8 @@ pub(crate) fn check_lists(json: &str) -> Result<(), BadLog> {
     Ok(())
 }
 
-/// Collects table rows or container entries that were expanded to JSON objects, failing if they exceed the
-/// file limits.
+/// Collects the `(line number, JSON object)` pairs generated from a table or other container of log entries.
+/// Fails if their number or total size exceeds the limits for a file.
 pub(crate) fn expanded(entries: impl Iterator<Item = (u32, String)>) -> Result<Vec<(u32, String)>, BadLog> {
     let (mut all, mut bytes) = (Vec::new(), 0);
     for entry in entries {
@@ -134,7 +134,8 @@ pub(crate) fn expanded(entries: impl Iterator<Item = (u32, String)>) -> Result<V
     Ok(all)
 }
 
-/// Checks the number and total size of rows expanded to JSON against the limits, as [`expanded`] does.
+/// Checks that a table is still within the limits once its rows are converted to JSON objects, as
+/// [`expanded`] does. `entries` is the number of objects and `bytes` their total size.
 pub(crate) fn check_expanded(entries: usize, bytes: usize) -> Result<(), BadLog> {
     check(entries, MAX_EVENTS, "rows")?;
     check(bytes, MAX_BYTES, "bytes once each row has the names of its columns")

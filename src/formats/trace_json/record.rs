@@ -18,7 +18,7 @@ pub struct Record<'a> {
     pub format: u16,
     /// The name of the execution, or an empty string if it has none.
     pub name: &'a str,
-    /// The events and their causes, which are exported up to the trace's current mark.
+    /// The events and their causes. Only the part up to the trace's current position is exported.
     pub trace: &'a Trace,
     /// Diagnostics and metadata from the import.
     pub remarks: &'a Remarks,

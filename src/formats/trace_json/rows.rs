@@ -355,7 +355,8 @@ impl Serialize for Beliefs<'_> {
     }
 }
 
-/// Returns a phrase that names the nodes affected by a span.
+/// Returns a phrase that names the nodes affected by a pause, outage, partition or link cut, such as
+/// `a, b and all others`.
 fn describe_span(trace: &Trace, span: &Span) -> String {
     let names: Vec<&str> = span.nodes.iter().map(|node| trace.name(*node)).collect();
     match (span.kind, span.one_way) {

@@ -151,7 +151,7 @@ impl<'a> From<&'a PlannedFaultKind> for FaultRow<'a> {
     }
 }
 
-/// Converts the actions on a tape to JSON rows, in order.
+/// Converts a run's recorded interventions to JSON rows, in order.
 pub(super) fn rows(tape: &Tape) -> Vec<ActionRow<'_>> {
     tape.actions().iter().map(ActionRow::from).collect()
 }

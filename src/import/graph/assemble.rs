@@ -120,8 +120,9 @@ struct Scale {
 }
 
 impl Scale {
-    /// Infers the time scale of a log. The unit is nanoseconds, unless a larger unit makes all timestamps
-    /// plausible Unix times within eleven days of each other.
+    /// Infers the start time and unit of a log's timestamps. Seconds, milliseconds or microseconds are chosen
+    /// if they make all timestamps plausible Unix times within eleven days of each other. Otherwise the unit
+    /// is nanoseconds.
     ///
     /// Returns `None` if there are no timestamps, or if they vary within `0..1000` and so only express an
     /// order.

@@ -41,9 +41,9 @@ impl<T: Copy> Groups<T> {
     }
 }
 
-/// Sorts values in ascending order with a bucket sort. `lead` maps a value to a number that must be
-/// non-decreasing in that order. Few comparisons are needed if those numbers are evenly distributed, as
-/// timestamps are.
+/// Sorts values in ascending order with a bucket sort. `lead` gives the number that selects a value's bucket,
+/// and `a <= b` must imply `lead(a) <= lead(b)`. Few comparisons are needed if these numbers are evenly
+/// distributed, as timestamps are.
 pub(crate) fn sorted<T: Copy + Ord>(
     all: impl Iterator<Item = T> + Clone,
     lead: impl Fn(&T) -> i64,

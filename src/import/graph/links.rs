@@ -35,10 +35,11 @@ pub(crate) enum Role {
     Is,
     /// The ID identifies a cause of the event, which should be in the log.
     After,
-    /// The event starts the server span with this ID. An event with the same ID and the role `Is` is the
-    /// client side, and is its cause.
+    /// The event starts the server side of the traced call with this span ID. If another event has the same
+    /// ID with `Role::Is`, that is the client side, and it becomes the cause of this event.
     Serves,
-    /// The event ends a server span. The ID identifies the end of the client span, if there is one.
+    /// The event ends the server side of a traced call. The ID identifies the event that ends the client
+    /// side, if there is one.
     Answers,
     /// The event sends the message with this ID.
     Sends,
@@ -49,7 +50,8 @@ pub(crate) enum Role {
 /// The event, span and message IDs mentioned in a log, from which causal edges are derived.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Links {
-    /// Display text of the IDs that may have to be reported as missing, one per line.
+    /// The text of the cause and message IDs that events refer to, one per line. Matching uses only hashes,
+    /// so this is kept for reporting IDs that match nothing.
     names: String,
     mentions: Vec<NameMention>,
     /// (cause, effect) pairs of event indices that are known without matching IDs.
@@ -62,13 +64,14 @@ pub(crate) struct Links {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct NameMention {
-    /// With `more_hash`, a 96-bit SipHash that represents the ID. The probability of a collision among ten
-    /// million IDs is below 10⁻¹⁵.
+    /// The first 64 bits of the ID's 96-bit SipHash. `more_hash` holds the rest. The probability of a
+    /// collision among ten million IDs is below 10⁻¹⁵.
     hash: i64,
     more_hash: u32,
     role: Role,
     event: u32,
-    /// Offset of the ID's display text in [`Links::names`]. Valid only for the roles `After` and `Receives`.
+    /// Byte offset of the ID's text in [`Links::names`], for diagnostics. Valid only if the ID names a cause
+    /// (`Role::After`) or a received message (`Role::Receives`).
     name: u32,
 }
 
@@ -77,7 +80,8 @@ struct NameMention {
 pub(crate) struct Name<'a> {
     hash: i64,
     more_hash: u32,
-    /// The text shown in the diagnostic if no event has this ID.
+    /// The text shown in a diagnostic if no event has this ID. By default it is the last non-empty part of a
+    /// multi-part ID.
     last: &'a str,
 }
 
@@ -94,7 +98,8 @@ impl<'a> Name<'a> {
         Self { hash: hash.cast_signed(), more_hash: more as u32, last: last.unwrap_or_default() }
     }
 
-    /// Returns the same ID, but displayed as `last` if it is reported as missing.
+    /// Returns the same ID with different display text. `last` is shown in a diagnostic if no event has this
+    /// ID.
     pub(crate) fn shown_as(self, last: &str) -> Name<'_> {
         Name { hash: self.hash, more_hash: self.more_hash, last }
     }
@@ -144,8 +149,9 @@ impl Links {
             && self.mentions.iter().all(|said| matches!(said.role, Role::Is | Role::Serves))
     }
 
-    /// Groups the indices of ID mentions by the low bits of their hash. Buckets are numbered in file order,
-    /// so iterating over them accesses events with good cache locality.
+    /// Groups the indices of `mentions` into hash buckets, so that all occurrences of an ID share a bucket.
+    /// Buckets are numbered by first appearance in the file, so iterating over them accesses events with good
+    /// cache locality.
     fn buckets(&self) -> Groups<u32> {
         let mask = self.mentions.len().next_power_of_two() - 1;
         let (mut numbers, mut count) = (vec![0_u32; mask + 1], 0);
@@ -288,7 +294,8 @@ struct Arrows<'a> {
     has_events: Vec<bool>,
     errors: &'a mut Errors,
     all: Vec<(u32, u32)>,
-    /// Maps each server event that shares its client's span ID to that client event.
+    /// A map from server event to client event, for the traced calls in which both sides use the same span
+    /// ID.
     shared: BTreeMap<u32, u32>,
 }
 
@@ -346,8 +353,8 @@ impl Lanes {
     }
 }
 
-/// Sorts the events topologically, keeping each host's events in key order wherever their causes allow. Edges
-/// that form a cycle among themselves are removed and reported.
+/// Sorts the events so that causes precede their effects. Each host's events stay in the order of their sort
+/// `keys` wherever that is possible. If the edges in `arrows` form a cycle, they are removed and reported.
 fn order(
     log: &Log,
     (keys, by_key): (&[Key], &[u32]),
@@ -422,13 +429,15 @@ struct TopologicalSort<'a> {
     rank: &'a [u32],
     by_key: &'a [u32],
     lanes: &'a Lanes,
-    /// For each lane: the length of the prefix whose events may be output, and how many of those are still
-    /// pending.
+    /// The progress of the sort on each host, as `(eligible, pending)`. The host's first `eligible` events
+    /// may be output, and `pending` of those have not been output yet.
     open: Vec<(usize, usize)>,
     done: Vec<bool>,
-    /// Ranks of the events whose causes and predecessors on the same lane have all been output.
+    /// The events that can be output next, because their causes and their host's earlier events have all been
+    /// output. Each is stored as its index in `by_key`.
     ready: BinaryHeap<Reverse<u32>>,
-    /// Ranks of the events whose causes have all been output, regardless of lane order.
+    /// The events whose causes have all been output, even if earlier events of their host have not. Used when
+    /// `ready` is empty. Each is stored as its index in `by_key`.
     free: BinaryHeap<Reverse<u32>>,
 }
 
@@ -458,8 +467,8 @@ impl TopologicalSort<'_> {
         }
     }
 
-    /// Makes a lane's next events eligible for output once all earlier ones are done. Events with equal keys
-    /// become eligible together.
+    /// Lets the topological sort output the next event of the host `lane`, if all its earlier events have
+    /// been output. Events with equal sort keys are released together.
     fn open_next(&mut self, lane: usize, waits_for: &[u32]) {
         let events = &self.lanes.events[lane];
         while let (from, 0) = self.open[lane]

@@ -14,26 +14,30 @@ use std::collections::BTreeMap;
 use super::rebuild::rebuild_and_blame;
 use crate::log::Log;
 
-/// Maximum number of events for which the inferred clock positions are compared with those suggested by host
-/// names. In longer logs the counters are unambiguous.
+/// Maximum number of events for which host names such as `P1` help to decide which vector clock position
+/// belongs to which host. In longer logs the counters alone are unambiguous.
 const EVENTS_COMPARED: usize = 500;
 
-/// Maximum number of unassigned hosts among which the most constrained one is searched for. With more, hosts
-/// are taken in a fixed order.
+/// Limits the cost of assigning vector clock positions to hosts. With up to this many hosts left, the one
+/// with the fewest choices goes next. With more, hosts are taken in a fixed order.
 const HOSTS_COMPARED: usize = 200;
 
-/// A score for assigning a vector clock position to a host. Lower is better.
+/// A score for the guess that one position of a vector clock such as `[1, 0, 2]` is a given host's own
+/// counter. Lower is better.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Fit {
-    /// Number of the host's events at which the counter does not increase, plus one if another host has a
-    /// higher value or had the value earlier.
+    /// Evidence against this clock position being the host's own counter. Each event of the host at which the
+    /// value does not increase counts 1. Another 1 is added if a different host logs a higher value, or
+    /// reaches the same value first.
     violations: u32,
-    /// Distance between the clock position and the host's rank in name order.
+    /// A tie-breaker: how far this clock position is from the one that the host would get if hosts were
+    /// sorted by name.
     rank_distance: u32,
     index: u16,
 }
 
-/// Assigns each anonymous vector clock position to the host that it belongs to.
+/// Infers which host each position belongs to in vector clocks without host names, such as `[1, 0, 2]`, and
+/// updates the log's clocks accordingly.
 pub(crate) fn assign_clock_positions(log: &mut Log) {
     let places: Vec<u16> = match log.hosts.all_numbered() {
         [] => unmatched_clock_keys(log),
@@ -61,9 +65,9 @@ pub(crate) fn assign_clock_positions(log: &mut Log) {
     log.rename(&by_names(log, &places, &owners).unwrap_or(owners));
 }
 
-/// Returns a position-to-host map based on host names (starting at `P0`, at `P1`, or in name order), if it
-/// explains the log better than `found`. In a short log, one wrong number or missing line can mislead the
-/// inference.
+/// Tries assigning vector clock positions by host name: `P0` first, `P1` first, or sorted by name. Returns
+/// such a position-to-host map if it explains the log better than `found`, which was inferred from the
+/// counters. In a short log, one wrong number or missing line can mislead that inference.
 fn by_names(log: &Log, indices: &[u16], found: &BTreeMap<u16, u16>) -> Option<BTreeMap<u16, u16>> {
     if log.events.len() > EVENTS_COMPARED || log.hosts.all_numbered().is_empty() {
         return None;
@@ -88,8 +92,8 @@ fn by_names(log: &Log, indices: &[u16], found: &BTreeMap<u16, u16>) -> Option<BT
     (named.0 <= 1 && is_better).then_some(way)
 }
 
-/// Returns the keys used in vector clocks if none of them names a host with events, and otherwise an empty
-/// vector.
+/// Returns the keys of the log's vector clocks, so that they can be matched to hosts by inference. Returns an
+/// empty list if any key already names a host that has events.
 fn unmatched_clock_keys(log: &Log) -> Vec<u16> {
     let mut is_host = vec![false; log.hosts.len()];
     log.events.iter().for_each(|event| is_host[usize::from(event.host)] = true);
@@ -100,7 +104,7 @@ fn unmatched_clock_keys(log: &Log) -> Vec<u16> {
     }
 }
 
-/// Returns each host's candidate vector clock positions, best first.
+/// For each host, returns the vector clock positions that could be its own counter, best first.
 fn fits(log: &Log, indices: &[u16]) -> Vec<(u16, Vec<Fit>)> {
     let mut events: BTreeMap<u16, Vec<usize>> = BTreeMap::new();
     for (event, logged) in log.events.iter().enumerate() {

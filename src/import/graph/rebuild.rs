@@ -98,7 +98,8 @@ pub(crate) fn rebuild(log: &mut Log) -> Result<Rebuilt, BadLog> {
 /// The events of each host, sorted by the host's own vector clock entry.
 struct Lanes {
     hosts: Vec<u16>,
-    /// For each host in the log, its lane index, or `NONE` if it has no events.
+    /// Maps a host's index in the log to its index among the hosts that have events, or to `NONE` if it has
+    /// no events.
     of_host: Vec<u32>,
     of_event: Vec<u16>,
     events: Vec<Vec<u32>>,
@@ -195,7 +196,8 @@ impl Lanes {
         Some(events[events.partition_point(|&event| self.own[event as usize] < own)])
     }
 
-    /// Returns the host with events whose name the name of `host` appears to misspell, if any.
+    /// Treats the name of `host` as a typo, and returns the host that was probably meant, if any. Only hosts
+    /// that have events are candidates.
     fn intended_host(&self, log: &Log, host: u16) -> Option<u16> {
         let name = log.hosts.name(host);
         self.hosts.iter().copied().find(|&other| spelling::is_misspelt(name, log.hosts.name(other)))
@@ -226,7 +228,7 @@ struct GraphBuilder<'a> {
 /// Buffers that are reused for every event.
 #[derive(Default)]
 struct Scratch {
-    /// For each host, the highest clock entry seen so far on the current lane.
+    /// The entry-wise maximum of the vector clocks seen so far on the host being processed.
     known: Vec<u32>,
     rises: Vec<Rise>,
     direct: Vec<u32>,
@@ -236,7 +238,8 @@ struct Scratch {
     beyond: Vec<Entry>,
 }
 
-/// A vector clock entry that increased, with the last event that the entry counts.
+/// A vector clock entry that increased, showing that one host has learnt of new events on `host`. `event` is
+/// the latest of those events.
 #[derive(Clone, Copy)]
 struct Rise {
     host: u16,
@@ -287,8 +290,8 @@ impl GraphBuilder<'_> {
         }
     }
 
-    /// Collects the event's clock entries for other hosts that exceed all earlier values on its lane, and
-    /// those that count more events than exist.
+    /// Finds what `event` newly knows about other hosts. Clock entries that are higher than at all earlier
+    /// events of its host go into `rises`. Entries that count more events than exist go into `beyond`.
     fn find_rises(&mut self, event: u32) {
         let (log, lanes) = (self.log, self.lanes);
         let host = log.events[event as usize].host;
@@ -311,7 +314,8 @@ impl GraphBuilder<'_> {
         }
     }
 
-    /// Selects the direct causes: the candidates in `rises` that do not happen before another candidate.
+    /// Selects the current event's direct causes. The candidates are the events on other hosts that it has
+    /// newly learnt of (`rises`). A candidate is dropped if it happens before another.
     fn find_direct(&mut self) {
         let (log, lanes) = (self.log, self.lanes);
         let Scratch { rises, direct, covered, .. } = &mut self.scratch;
@@ -346,7 +350,8 @@ impl GraphBuilder<'_> {
         self.errors.falls(log, event, lanes.mention(log, previous).line, fallen);
     }
 
-    /// Reports clock entries that count more events than exist, unless they were inherited from a cause.
+    /// Reports entries of the event's vector clock that count more events than their host has. An entry
+    /// inherited from a direct cause or from `previous` is not reported again.
     fn check_excess_counts(&mut self, event: u32, previous: Option<u32>) {
         let Scratch { beyond, direct, .. } = &mut self.scratch;
         for entry in beyond.drain(..) {
@@ -364,8 +369,8 @@ impl GraphBuilder<'_> {
         }
     }
 
-    /// Adds the edges from an event's direct causes. Checks that its clock dominates theirs, and that their
-    /// clocks do not count the event itself.
+    /// Adds an edge to `event` from each of its direct causes. Reports an error if a cause's vector clock
+    /// already counts `event`, or is higher than the event's clock in any entry.
     fn check_direct(&mut self, event: u32) {
         let (log, lanes) = (self.log, self.lanes);
         let host = log.events[event as usize].host;
@@ -388,8 +393,9 @@ impl GraphBuilder<'_> {
     }
 }
 
-/// Yields the entries of `clock` that exceed those of `event`, ignoring the event's own host. Each item is
-/// the entry, clamped to the existing events, and the event's lower value.
+/// Finds where the vector clock of `event` is lower than `clock`, ignoring the event's own host. Yields
+/// `(entry of clock, value at event)` pairs. Each entry is first capped at the number of events that its host
+/// has.
 fn lower<'a>(
     log: &'a Log,
     lanes: &'a Lanes,

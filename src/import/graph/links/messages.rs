@@ -60,10 +60,10 @@ impl Arrows<'_> {
     }
 }
 
-/// Pairs the sends and receives of one message ID. Each slice is in its host's event order.
+/// Pairs the sends and receives that share one message ID. Each slice is in its host's event order.
 ///
-/// A host that has received n messages from another causally follows at least n of its sends. The nth send
-/// therefore happens before the nth receive, even if the messages were reordered.
+/// A host cannot receive n messages from another before n have been sent. The nth send therefore happens
+/// before the nth receive, even if the messages were reordered.
 fn pairs(sent: &[u32], received: &[u32], is_before: impl Fn(u32, u32) -> bool) -> Vec<(u32, u32)> {
     if sent.len() == received.len() {
         return sent.iter().copied().zip(received.iter().copied()).collect();

@@ -5,7 +5,8 @@ use super::{Arrows, Key, NameMention};
 use crate::log::Log;
 use crate::readers::spans::is_null_id;
 
-/// The events that share one ID in the same role.
+/// A group of events that have the same ID and use it in the same way, such as all the servers that handled
+/// one call.
 struct Owners<'a> {
     in_file: &'a [NameMention],
     /// Sorted (host, sort key, event) triples. Empty unless several events share the ID.
@@ -20,13 +21,13 @@ impl<'a> Owners<'a> {
         Self { in_file, by_host }
     }
 
-    /// Returns the first event in the file that has the ID, other than `event`.
+    /// Returns the first event of this group in file order, ignoring `event` itself.
     fn first(&self, event: u32) -> Option<u32> {
         self.in_file.iter().map(|said| said.event).find(|&owner| owner != event)
     }
 
-    /// Returns the nearest event with the ID on the host of `event`: the last one before it, or else the
-    /// first one after it.
+    /// Returns the event in this group that is closest to `event` on the same host. The latest earlier event
+    /// is preferred, and otherwise the first later one is used.
     fn nearest_on_same_host(&self, event: u32, arrows: &Arrows<'_>) -> Option<u32> {
         let placed = arrows.placed(event);
         if self.by_host.is_empty() {
@@ -43,8 +44,9 @@ impl Arrows<'_> {
         (self.log.events[event as usize].host, self.keys[event as usize], event)
     }
 
-    /// Adds edges from the events that have an ID to the servers that share the ID, and to the events that
-    /// list it as a cause.
+    /// Adds the causal edges for one event or span ID. `servers` start a server span with that ID, `others`
+    /// are the remaining events that have it, and `effects` name it as their cause. Each server gets an edge
+    /// from its client in `others`, and each effect an edge from the best match in either group.
     pub(super) fn add_causes(
         &mut self,
         others: &[NameMention],
@@ -94,8 +96,11 @@ impl Arrows<'_> {
     }
 }
 
-/// Returns whether the server span lasted longer than the client's whole call, which clock skew cannot
-/// explain. Assumes that each span's end event directly follows its start event in the log.
+/// Returns whether the client stopped waiting before the server finished. The test is that the server span
+/// lasted longer than the client's whole call, which clock skew cannot explain.
+///
+/// `end` and `answered` are the server's and client's end events. Each must directly follow its start event
+/// in the log.
 fn gave_up(log: &Log, end: u32, answered: u32) -> bool {
     let lasts = |end: u32| {
         let stated = |event: u32| log.events.get(event as usize)?.stated;

@@ -13,7 +13,8 @@ use lightcone_formats::{BadLog, ErrorKind};
 use super::{Lanes, Rebuilt, rebuild};
 use crate::log::{Entry, Log};
 
-/// Maximum log size (events × hosts²) for this search, since every candidate fix rechecks the whole log.
+/// Maximum log size (events × hosts²) for which to look for one wrong clock entry that explains all errors.
+/// Every candidate fix rechecks the whole log.
 const MAX_SIZE: usize = 1 << 24;
 
 /// A change to one clock entry that makes the log consistent, with the corrected log and its graph.
@@ -26,7 +27,8 @@ struct Cure {
 }
 
 impl Cure {
-    /// Returns the number of gaps and the number of out-of-order lines that remain after this fix.
+    /// Returns the cost by which candidate fixes are ranked. It counts what remains after this fix:
+    /// `(references to missing events, out-of-order lines)`.
     fn cost(&self) -> (u32, usize) {
         let turned = (0..).zip(&self.graph.previous).filter(|&(event, &before)| before > Some(event));
         (self.graph.errors.gaps.count, turned.count())
@@ -109,15 +111,15 @@ fn contradiction(log: &Log, lanes: &Lanes) -> Option<BTreeSet<(u32, u16)>> {
     })
 }
 
-/// Yields, for each other host, its latest event that the clock of `event` counts.
+/// Yields the latest event on each other host that `event` knows of, according to its vector clock.
 fn known(log: &Log, lanes: &Lanes, event: u32) -> impl Iterator<Item = u32> {
     let own = log.events[event as usize].host;
     let others = log.clock(event as usize).iter().filter(move |entry| entry.host != own);
     others.filter_map(|entry| lanes.event(entry.host, entry.count))
 }
 
-/// Returns candidate values for the event's clock entry for `host`, as implied by all other entries in the
-/// log.
+/// Returns plausible corrections for the `host` entry in the vector clock of `event`, assuming that all other
+/// entries in the log are right.
 fn implied(log: &Log, lanes: &Lanes, event: u32, host: u16) -> BTreeSet<u32> {
     let lane = lanes.events[usize::from(lanes.of_event[event as usize])].iter().copied();
     let count = |other: u32| log.count(other, host);

@@ -60,17 +60,17 @@ impl Errors {
         self.gaps.add_by(log.events[event as usize].line, says);
     }
 
-    /// Records a gap for an event whose cause is not in the log.
+    /// Records that the log is incomplete: `event` refers to the cause `name`, which is missing.
     pub(crate) fn no_cause(&mut self, log: &Log, event: u32, name: &str) {
         self.record_gap(log, event, || format!("its cause {} is not in this log", short(name)));
     }
 
-    /// Records a gap for a receive without a matching send.
+    /// Records that the log is incomplete: `event` receives the message `name`, whose send is missing.
     pub(crate) fn no_send(&mut self, log: &Log, event: u32, name: &str) {
         self.record_gap(log, event, || format!("the sending of {} is not in this log", short(name)));
     }
 
-    /// Records a gap for an event without a timestamp in a log where other events have one.
+    /// Records that the log is incomplete: `event` has no timestamp, although other events do.
     pub(crate) fn no_time(&mut self, log: &Log, event: u32) {
         self.record_gap(log, event, || match log.links.is_unordered {
             true => "this event has no time, so its position among its host's events is unknown".to_owned(),
@@ -145,7 +145,8 @@ impl Errors {
         });
     }
 
-    /// Records a gap where a host's own counter skips values before `event`.
+    /// Records that the log is incomplete: a host's own vector clock entry skips values, jumping to `own` at
+    /// `event`. `before` is the host's previous event, if any.
     pub(super) fn gap(&mut self, log: &Log, event: u32, own: u32, before: Option<Mention>) {
         self.record_gap(log, event, || {
             let name = own_name(log, event);
@@ -163,8 +164,8 @@ impl Errors {
         });
     }
 
-    /// Records a gap for a clock that counts events missing from the log. A host with no events at all is
-    /// reported only once.
+    /// Records that the log is incomplete: the vector clock of `event` counts events that are missing. A host
+    /// with no events at all is reported only once.
     pub(super) fn missing_events(&mut self, log: &Log, event: u32, entry: Entry, highest: u32) {
         if highest == 0 && !self.absent.insert(entry.host) {
             return;
@@ -199,7 +200,8 @@ impl Errors {
         });
     }
 
-    /// Reports that a clock entry for another host is higher than at both the previous and the next event.
+    /// Reports a spike in a vector clock. At `event`, the entry for another host is higher than at the events
+    /// just before and after.
     pub(super) fn report_known_count(&mut self, log: &Log, event: u32, entry: Entry, expected: u32) {
         self.report(log, event, ErrorKind::NonMonotone, || {
             let name = quoted(log, entry.host);
@@ -211,8 +213,9 @@ impl Errors {
         });
     }
 
-    /// Reports `entry`, which is already corrected in `log`, as the sole cause of all inconsistencies.
-    /// `rival` is another line that could be at fault instead.
+    /// Reports one wrong vector clock entry as the cause of all the log's inconsistencies. `entry` holds the
+    /// wrong value, which has already been corrected in `log`. `rival` is the number of another line that
+    /// could be at fault instead.
     pub(super) fn blame(&mut self, log: &Log, event: u32, kind: ErrorKind, entry: Entry, rival: Option<u32>) {
         self.report(log, event, kind, || {
 let or = rival.map_or_else(String::new, |line| format!(", or else {} is wrong", log.location(line)));
@@ -247,7 +250,8 @@ let or = rival.map_or_else(String::new, |line| format!(", or else {} is wrong", 
         });
     }
 
-    /// Reports clock entries that decreased. `fallen` yields each previous entry with its new value.
+    /// Reports vector clock entries that have decreased since the host's previous event, which is on `line`.
+    /// `fallen` yields `(previous entry, new value)` pairs.
     pub(super) fn falls(
         &mut self,
         log: &Log,
@@ -268,8 +272,8 @@ let or = rival.map_or_else(String::new, |line| format!(", or else {} is wrong", 
         });
     }
 
-    /// Reports clock entries that are lower than those of a cause. `missing` yields each of the cause's
-    /// entries with the event's value.
+    /// Reports that the vector clock of `event` is lower than that of its `cause` in some entries. `missing`
+    /// yields them as `(cause's entry, event's value)` pairs.
     pub(super) fn intransitive(
         &mut self,
         log: &Log,

@@ -86,9 +86,11 @@ fn longest_rising(counts: &[u32]) -> Vec<bool> {
     rising
 }
 
-/// Corrects clock entries for other hosts that are higher than at both the previous and the next event. An
-/// entry of the first event is corrected only if the other host has fewer events than it counts. `events`
-/// must be sorted by the host's own counter.
+/// Corrects spikes in one host's vector clocks. A spike is an entry for another host that is higher than at
+/// the events just before and after. At the first event, an entry is corrected only if it also exceeds the
+/// other host's number of events.
+///
+/// `events` must be sorted by the host's own counter.
 fn mend_known(log: &mut Log, errors: &mut Errors, events: &[u32], highest: &[u32]) {
     let mut peaks = Vec::new();
     for (at, pair) in events.windows(2).enumerate() {
