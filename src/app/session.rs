@@ -21,7 +21,8 @@ use crate::history::{BranchId, History, Meeting};
 
 /// A seekable run with its history of branches.
 pub(crate) struct Session {
-    /// The run's specification, with the tape that the recording started with. See [`Session::current_spec`].
+    /// The run's specification. Its recorded actions (tape) are not kept up to date, so use
+    /// [`Session::current_spec`] if they matter.
     spec: RunSpec,
     run: Recording,
     history: History,
@@ -29,12 +30,14 @@ pub(crate) struct Session {
     /// The events' timestamps, computed on demand.
     stamps: RefCell<Stamps>,
     findings: OnceCell<Vec<Finding>>,
-    /// The claim verdicts from an earlier turn of this run.
+    /// The last results of checking the scene's correctness claims, from earlier in this run. Used as a
+    /// fallback until they are recomputed.
     earlier_findings: Vec<Finding>,
-    /// The cached result of checking whether the run is a counterexample, and the tape for which it was
-    /// computed.
+    /// The cached result of checking whether the run is a counterexample, keyed by the run's recorded
+    /// actions.
     counterexample: OnceCell<(Tape, Option<Counterexample>)>,
-    /// The cached rows of a program's node cards, and the tape for which they were chosen.
+    /// The cached choice of state fields to display for a program's nodes, keyed by the run's recorded
+    /// actions.
     card_rows: OnceCell<(Tape, CardRows)>,
     /// The run before the last settings change, which is drawn faintly for comparison.
     ghost: Option<(Trace, Causality)>,
@@ -44,7 +47,7 @@ pub(crate) struct Session {
     instant: TrueTime,
     /// The name of the dial that was adjusted last, if nothing else has happened since.
     last_dial: Option<String>,
-    /// The initial settings after and before a preset was applied, kept for undoing it.
+    /// The undo record for the last preset, as (settings with the preset, settings before it).
     before_preset: Option<(Settings, Settings)>,
 }
 
@@ -53,7 +56,8 @@ pub(crate) fn record(spec: &RunSpec) -> Recording {
     Recording::with_tape(Arc::new(spec.setup()), spec.tape.clone())
 }
 
-/// Returns the position just after `turn`, before any actions that follow it.
+/// Returns the playback position just after engine step number `turn`, before any user actions that follow
+/// that step.
 pub(crate) fn after_turn(engine: &Engine, turn: u64) -> Position {
     Position { turn, actions: engine.tape().actions().partition_point(|action| action.after_turn < turn) }
 }
@@ -85,7 +89,8 @@ impl Session {
         Self { history, ..Self::new(spec, run) }
     }
 
-    /// Returns the run's scene, seed and settings. Its tape may be out of date.
+    /// Returns the run's scene, seed and settings. The recorded actions (tape) in the result may be out of
+    /// date.
     pub(crate) fn spec(&self) -> &RunSpec {
         &self.spec
     }
@@ -123,7 +128,8 @@ impl Session {
         self.stamps.borrow()
     }
 
-    /// Returns the timestamps computed so far, which is enough for clocks that need no pass over the trace.
+    /// Returns the cached timestamps without computing any missing ones. This suffices for clocks whose
+    /// values can be read without a pass over the trace.
     pub(crate) fn stamps_so_far(&self) -> Ref<'_, Stamps> {
         self.stamps.borrow()
     }
@@ -144,13 +150,15 @@ impl Session {
         self.counterexample.get_or_init(recognise).1.as_ref()
     }
 
-    /// Returns the rows to show on a program's node cards when the run has no narration.
+    /// Returns which state fields to display for each node of a program. Used when the run has no narration
+    /// to guide the choice.
     pub(crate) fn card_rows(&self) -> &CardRows {
         let pick = || (self.engine().tape().clone(), card_rows::of(&self.current_spec(), self.engine(), &[]));
         &self.card_rows.get_or_init(pick).1
     }
 
-    /// Treats the run as a search result, even if that cannot be recognised from its tape.
+    /// Marks the run as having come from a counterexample search. This cannot always be inferred from its
+    /// recorded actions.
     pub(crate) fn mark_as_search_result(&mut self) {
         let found = Counterexample::of_found(&self.current_spec());
         self.counterexample = OnceCell::from((self.engine().tape().clone(), found));
@@ -168,7 +176,7 @@ impl Session {
         self.engine().ended().is_some_and(Ended::is_over)
     }
 
-    /// Returns whether the tape's next action comes before the next turn.
+    /// Returns whether a recorded action is due to be replayed before the engine's next step.
     pub(crate) fn has_action_here(&self) -> bool {
         self.run.has_action_here()
     }
@@ -187,12 +195,14 @@ impl Session {
         self.instant.max(self.engine().now())
     }
 
-    /// Sets the time to display while paused. A time before the last turn displays as that turn's time.
+    /// Sets the time to display while paused. If `instant` is earlier than the engine's current time, the
+    /// engine's time is displayed instead.
     pub(crate) fn rest_at(&mut self, instant: TrueTime) {
         self.instant = instant;
     }
 
-    /// Calls `by` to move the recording within its branch, then updates the derived data.
+    /// Calls `by` to step or seek within the current branch of the history, then updates the data derived
+    /// from the trace.
     pub(crate) fn wind<T>(&mut self, by: impl FnOnce(&mut Recording) -> T) -> T {
         let before = self.position();
         let findings = self.findings.take().unwrap_or_else(|| std::mem::take(&mut self.earlier_findings));
@@ -266,7 +276,7 @@ impl Session {
         Ok(())
     }
 
-    /// Returns whether the run has non-default settings or any acts on its tape.
+    /// Returns whether the run has non-default settings or any recorded actions.
     pub(crate) fn is_modified(&self) -> bool {
         *self.spec.settings() != Settings::default() || !self.engine().tape().actions().is_empty()
     }
@@ -311,8 +321,8 @@ impl Session {
         self.replay();
     }
 
-    /// Records the state at the current position. Returns where another branch reached the same state, if one
-    /// did.
+    /// Records a digest of the current simulation state in the history. If another branch of the history
+    /// reached the same state, returns where.
     pub(crate) fn note_stop(&mut self) -> Option<Meeting> {
         self.history.stopped(self.position(), self.engine().state_digest())
     }

@@ -27,14 +27,15 @@ pub enum Screen {
     Teach(TeachRoute),
     /// The figure editor.
     Draw {
-        /// The figure source supplied by a link, until it is edited.
+        /// The figure's source text, if the editor was opened from a link and the figure has not been edited
+        /// since.
         linked: Option<String>,
         /// The screen to which *Close* returns.
         behind: Box<Self>,
     },
     /// A generated practice problem, or the menu of problem kinds if `None`.
     Practice(Option<Address>),
-    /// The mock exam with this path, or the page for choosing one.
+    /// A mock exam, or the page for choosing one. Holds the part of the URL after `#practice/exam/`.
     Exam(String),
     /// The puzzle screen.
     Step(crate::puzzle::Address),
@@ -86,7 +87,8 @@ impl Screen {
         })
     }
 
-    /// Returns the screen that must replace this one if the model has entered or left the Lab.
+    /// Returns the screen to switch to if `model` has entered or left the Lab, or `None` if this screen is
+    /// still the right one.
     pub fn corrected(&self, model: &Model) -> Option<Self> {
         Some(Self::session(model)).filter(|session| self.is_session() && !self.shares_view_with(session))
     }
@@ -97,7 +99,8 @@ impl Screen {
         Self::Draw { linked, behind: Box::new(self.without_draw().clone()) }
     }
 
-    /// Returns this screen, or the one from which the figure editor was opened.
+    /// If this screen is the figure editor, returns the screen from which it was opened. Otherwise returns
+    /// `self`.
     pub fn without_draw(&self) -> &Self {
         if let Self::Draw { behind, .. } = self { behind } else { self }
     }
@@ -112,8 +115,8 @@ impl Screen {
         matches!(self, Self::Front | Self::Play(_))
     }
 
-    /// Returns whether this screen's DOM elements can be reused for `next`. Course pages read the storage
-    /// only once, so they are always rebuilt.
+    /// Returns whether this screen's DOM elements can be reused for `next`. Course pages are always rebuilt,
+    /// because they read the browser's storage only when created.
     pub fn shares_view_with(&self, next: &Self) -> bool {
         match self {
             Self::Front | Self::Play(_) => next.is_playground(),

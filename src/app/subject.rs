@@ -71,7 +71,7 @@ impl<'a> Subject<'a> {
         self.engine().is_some()
     }
 
-    /// Returns whether lesson steps apply, which they do only to a scene.
+    /// Returns whether this subject can have lesson steps, which is true only of a scene.
     pub fn has_steps(self) -> bool {
         match self {
             Self::Scene { .. } => true,

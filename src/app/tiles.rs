@@ -10,8 +10,8 @@ use crate::hand_in::derived::{round_name, source};
 use crate::practice::entry_points::{Drill, PUZZLES};
 use crate::titles;
 
-/// One line per tile: a lesson ID, an icon, and the cells drawn below it. `_` is an empty cell, and equal
-/// cells share a colour.
+/// The definitions of lesson thumbnails (tiles), one per line. A line has a lesson ID, an icon name, and a
+/// row of cells to draw below the icon. `_` is an empty cell, and equal cells share a colour.
 const TILES: &str = include_str!("tiles.txt");
 
 /// Draws the tile of the lesson `id` at `size` pixels, if it has one.
@@ -31,8 +31,8 @@ pub fn puzzle_title(single: SinglePuzzle) -> &'static str {
     PUZZLES.iter().find(|drill| drill.id == single.puzzle).map_or(single.puzzle, Drill::says)
 }
 
-/// Returns the subtitle of a lesson's tile: its rounds, its puzzles, its number of problems, or else its
-/// title.
+/// Returns the subtitle for a lesson on the course map. Depending on the lesson, it lists a puzzle's rounds,
+/// lists several puzzles, or counts the problems. The default is the lesson's title.
 pub fn subtitle(topic: &Topic) -> String {
     let title = titles::lesson(topic).unwrap_or_default();
     let puzzles = Vec::from_iter(SinglePuzzle::all().filter(|it| it.set.id == topic.id).map(puzzle_title));

@@ -106,7 +106,7 @@ pub fn preset(preset: &Preset) -> &'static str {
     look_up(format_args!("preset.{}", preset.id), preset.title)
 }
 
-/// Returns the story of the incident behind a preset (translation key `preset.ID.story`).
+/// Returns a description of the incident that a preset recreates (translation key `preset.ID.story`).
 pub fn preset_story(preset: &Preset) -> &'static str {
     look_up(format_args!("preset.{}.story", preset.id), preset.story)
 }

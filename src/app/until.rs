@@ -55,7 +55,7 @@ pub enum Until {
     WallViolation,
     /// An event has a Lamport timestamp of at least this value.
     Lamport(u64),
-    /// Another node learns of this event, so that its vector clock includes it.
+    /// The given event enters the causal past of some other node.
     Known(EventId),
     /// A value in a node's state satisfies a comparison.
     Memory {
@@ -71,8 +71,8 @@ pub enum Until {
 }
 
 impl Until {
-    /// Checks the condition after a turn whose events start at `first`. Returns the event that satisfied it,
-    /// or the last event for a condition on node state.
+    /// Checks the condition after an engine step, where `first` is the first new event. Returns the event
+    /// that satisfies it, if any. A satisfied condition on node state returns the latest event.
     pub(crate) fn met(&self, engine: &Engine, causality: &Causality, first: EventId) -> Option<EventId> {
         let trace = engine.trace();
         let mut new = trace.events_from(first.index());
@@ -99,7 +99,8 @@ impl Until {
         }
     }
 
-    /// Returns whether the condition concerns claims, which the caller has to check itself.
+    /// Returns whether the condition is that a correctness claim is violated. `met` does not check this, so
+    /// the caller must.
     pub(crate) fn is_about_claims(&self) -> bool {
         matches!(self, Self::ClaimBroken)
     }

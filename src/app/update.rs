@@ -90,7 +90,7 @@ pub enum Msg {
     Preset(String, Settings),
     /// A message for the current lesson.
     Guide(LessonMsg),
-    /// Shows an interleaving that a search has found to violate a claim, given by its settings and tape.
+    /// Shows a counterexample found by a search. Holds the settings and recorded actions that reproduce it.
     Order(Settings, Tape),
     /// A message for the quiz about the run.
     Quiz(Quizzing),
@@ -429,7 +429,8 @@ impl Model {
         self.rerun(settings, Change { says, fault, dial: Some(name.to_owned()) });
     }
 
-    /// Warns in the status that a dial has no effect if its fault is disabled.
+    /// Appends a warning to the status if the fault `owner` is disabled, since changing its parameters then
+    /// has no effect.
     fn warn_if_fault_disabled(&mut self, owner: &str) {
         let is_held = self.engine().fault(owner).is_some_and(|(is_held, _)| is_held);
         if let Some(entry) = lightcone_faults::find(owner).filter(|_| is_held) {

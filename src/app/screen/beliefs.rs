@@ -72,7 +72,8 @@ fn of_node(model: &Model, other: NodeId, known: u32) -> Belief {
     }
 }
 
-/// Compares whether the sender can know that `message` arrived with whether it did.
+/// Builds the table row for a sent `message`: whether its sender can know that it arrived, and whether it
+/// really did. `known` is the sender's vector clock.
 fn of_message(model: &Model, message: MessageId, known: &[u32]) -> Belief {
     let trace = model.trace();
     let is_known = |event: &EventId| trace.own_count(*event) <= known[trace.node(*event).index()];

@@ -29,11 +29,12 @@ pub struct Caption {
     pub is_failure: bool,
 }
 
-/// Returns the caption for the current picture.
+/// Returns the caption to show above the picture.
 ///
-/// In order of priority, it is a workload's verdict, a counterexample's narration, the step's own caption, a
-/// violated claim, the selected event's cones, an answered step's ringed event, or the latest visible event.
-/// A lesson describes the latest event only while the learner is single-stepping.
+/// It uses the first of these that applies: a test verdict, a counterexample's narration, the lesson step's
+/// own caption, a violated claim, the selected event's causal past and future, an event circled by an
+/// answered step, or the latest visible event. Lessons describe the latest event only while the learner is
+/// single-stepping.
 pub fn caption(model: &Model) -> Caption {
     if let Some(told) = crate::submission::caption(model)
         .or_else(|| crate::survived::caption(model))
@@ -93,8 +94,8 @@ pub fn caption(model: &Model) -> Caption {
     Caption { text, is_failure: false }
 }
 
-/// Returns whether the caption is redundant, because the outcome display and the heading already show the
-/// step's result.
+/// Returns whether the caption would only repeat the lesson step's result, which the picture and the heading
+/// already show.
 #[doc(hidden)]
 pub fn repeats_verdict(model: &Model) -> bool {
     let guide = model.guide();
@@ -112,10 +113,10 @@ pub fn repeats_verdict(model: &Model) -> bool {
         && of_step(model, false).is_some()
 }
 
-/// Returns the first of the step's captions whose conditions hold in the current run.
+/// Returns the lesson step's first caption whose conditions hold, as (definition, rendered caption).
 ///
-/// It counts as a failure if it requires a harmful claim violation, or if it mentions no such claim and the
-/// picture marks a violation (`has_breach`).
+/// The caption is styled as a failure if its conditions require a harmful violation of a claim. If they
+/// mention no such claim, `has_breach` decides, which says whether the picture marks a violation.
 fn of_step(model: &Model, has_breach: bool) -> Option<(&StepCaption, Caption)> {
     // A fix step's captions describe its own run, not the refuting one.
     let is_refuted = model.guide().kind() == StepKind::Mend && model.shows_search_result();
@@ -140,7 +141,7 @@ fn of_step(model: &Model, has_breach: bool) -> Option<(&StepCaption, Caption)> {
     })
 }
 
-/// Notes in the caption if several faults are enabled, since one fault can mask another.
+/// Adds a note to `caption` if several faults are enabled, since one fault can mask another.
 fn with_switches(model: &Model, caption: Caption) -> Caption {
     match super::flips(model).iter().filter(|row| !row.is_held).count() {
         0 | 1 => caption,
@@ -148,8 +149,8 @@ fn with_switches(model: &Model, caption: Caption) -> Caption {
     }
 }
 
-/// Returns the index of the caption for the goal's solution. It must be withheld after a failed attempt, in
-/// which its conditions may also hold.
+/// Returns the index of the caption that announces success in a lesson task. Callers hide that caption after
+/// a failed attempt, because its conditions can hold then too.
 fn success(model: &Model, captions: &[StepCaption]) -> Option<usize> {
     *model.guide().camera.success.get_or_init(|| {
         let moment = model.guide().present()?.moment.as_ref()?;
@@ -161,8 +162,8 @@ fn success(model: &Model, captions: &[StepCaption]) -> Option<usize> {
     })
 }
 
-/// Returns whether the learner has moved on from `event`, by selecting another in the Lab or by stepping past
-/// it elsewhere.
+/// Returns whether the learner has moved on from `event`. In the Lab, this means selecting another event. On
+/// other screens, it means stepping past it.
 fn has_stepped_past(model: &Model, event: EventId) -> bool {
     if !model.is_guided() {
         return !model.is_advancing()
@@ -208,13 +209,14 @@ fn sentence(what: &str) -> String {
     if what.ends_with(['.', '…', '?', '!']) { what.to_owned() } else { say!("caption.sentence", what) }
 }
 
-/// Returns the conditions of the step caption that is currently shown.
+/// Returns the conditions that the lesson attaches to the current caption. Empty if none of the lesson step's
+/// captions applies.
 pub(crate) fn caption_facts(model: &Model) -> &[Fact] {
     of_step(model, false).map_or(&[], |(caption, _)| caption.conditions())
 }
 
-/// Returns whether the caption omits individual events. Lessons do so, except in games and while the learner
-/// is single-stepping.
+/// Returns whether the caption should refrain from describing each event. This is the case in lessons, except
+/// in games and while the learner is single-stepping.
 fn is_silent(model: &Model) -> bool {
     let guide = model.guide();
     let is_stepping =
@@ -222,15 +224,16 @@ fn is_silent(model: &Model) -> bool {
     guide.is_shown && Subject::of(model).has_steps() && !guide.is_cluster() && !is_stepping
 }
 
-/// Returns the free-play cluster's latest significant event, which stays long enough to be read. Returns
-/// `None` while single-stepping, when each turn is described.
+/// Describes the latest significant event while the learner experiments with a cluster. Skipping minor events
+/// leaves time to read the caption. Returns `None` while single-stepping, when every step is described.
 fn cluster_caption(model: &Model) -> Option<String> {
     let is_stepped = model.guide().stepped_to == Some(model.position()) && !model.is_moving();
     let spec = (crate::instrument::shows_free_cluster(model) && !is_stepped).then(|| model.spec())?;
     Some(lightcone_course::scenes::narration::of(&Evidence::new(model.engine(), &spec, false)).pop()?.text)
 }
 
-/// Describes the step's last ringed event, while the run is at the position where the step was answered.
+/// Describes the last event that the lesson circles after a question is answered. Returns `None` once the run
+/// has moved away from that position.
 fn ring_of_step(model: &Model, marks: &[Broken]) -> Option<String> {
     if model.answered_at() != Some(model.position()) || model.is_advancing() || is_told_of_another_run(model)
     {
@@ -240,8 +243,8 @@ fn ring_of_step(model: &Model, marks: &[Broken]) -> Option<String> {
     rings.max_by_key(|ring| ring.event).map(|ring| describe_mark(model, ring))
 }
 
-/// Returns the current sentence of a counterexample's narration, until the run passes its end or another
-/// event is selected.
+/// Returns the current sentence of a counterexample's narration as a caption. Returns `None` if playback has
+/// passed the end of the counterexample, or the user has selected another event.
 fn narrated(model: &Model) -> Option<Caption> {
     let counterexample = model.counterexample().filter(|it| model.position().turn <= it.end.turn)?;
     if let Some((_, chosen)) = chosen_sentence(model).map(|place| &story(model)[place]) {
@@ -261,8 +264,8 @@ fn left_out(model: &Model) -> &[String] {
     if continued::pictures_step(model) { model.hidden_labels() } else { &[] }
 }
 
-/// Returns whether the step hides `event`, either by its label or because its message involves a node without
-/// a lane.
+/// Returns whether the current lesson step hides `event`. A step can hide events by label, and can hide
+/// messages to or from nodes that are not drawn.
 fn is_hidden(model: &Model, event: EventId) -> bool {
     let (trace, lanes) = (model.trace(), model.view.drawn_lanes());
     let is_lanes_only = model.guide().is_shown
@@ -274,7 +277,8 @@ fn is_hidden(model: &Model, event: EventId) -> bool {
     is_left_out(trace, left_out(model), event) || is_lanes_only && trace.message(event).is_some_and(leaves)
 }
 
-/// Describes the latest visible turn, or a message loss if that is more recent.
+/// Describes the most recent activity: either the last visible events or, if it came later, the loss of a
+/// message.
 fn describe_latest(model: &Model, is_shown: &dyn Fn(EventId) -> bool) -> Option<String> {
     let trace = model.trace();
     let event = trace.events().rev().take(MAX_LOOKED_AT).find(|&event| is_shown(event))?;

@@ -49,10 +49,10 @@ pub struct ComparisonView {
     pub brief: String,
     /// The first differing event in the current run and in the other run.
     pub first: [Option<EventId>; 2],
-    /// The number of events that occur only in the current run, only in the other run, and in both but
-    /// changed.
+    /// Event counts: only in the current run, only in the other run, and in both but changed.
     ///
-    /// An event is changed if its causal past differs or, in a node's own view, its clock reading or payload.
+    /// An event counts as changed if its causal past differs. When viewing only what one node saw, its clock
+    /// reading and payload are compared instead.
     pub counts: [usize; 3],
     /// The earliest differences, in time order.
     pub rows: Vec<DifferenceRow>,

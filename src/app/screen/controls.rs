@@ -76,8 +76,8 @@ pub fn header(model: &Model) -> Header {
     }
 }
 
-/// Returns the scene selector's options in course order, labelled by lesson topic. A scene that shares a
-/// lesson also shows its own title.
+/// Returns the options of the scene drop-down in course order, as (scene ID, label). The label is the topic
+/// of the scene's lesson. A lesson's secondary scenes add their own titles.
 fn scene_options() -> Vec<(String, String)> {
     let mut all: Vec<&'static scenes::Scene> = scenes::ALL.to_vec();
     all.order_by_key(|scene| {
@@ -112,7 +112,8 @@ pub struct Transport {
     pub turn: u64,
     /// The number of recorded turns, including those ahead of the current position after rewinding.
     pub kept: u64,
-    /// The displayed simulation time, or the node's wall-clock time in a node's view.
+    /// The current simulation time, formatted. When the run is viewed from one node's perspective, that
+    /// node's wall-clock time is used instead.
     pub time: String,
     /// Whether the run is playing or seeking.
     pub is_moving: bool,
@@ -174,7 +175,7 @@ pub struct Mark {
 /// An overview of the recorded run, shown above the playback slider.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Strip {
-    /// A histogram of event counts over equal ranges of turns.
+    /// A histogram of activity over the run. Each bin counts the events in an equal number of engine steps.
     pub bins: Vec<u32>,
     /// Markers for losses, crashes, pauses and branches, in turn order.
     pub marks: Vec<Mark>,
@@ -266,7 +267,8 @@ fn dial_row(owner: &str, dial: &'static Dial, value: i64) -> DialRow {
     }
 }
 
-/// The view-model of an assumption's switch. Breaking the assumption enables its fault.
+/// The view-model of the switch for an assumption, such as that the network is reliable. Turning the switch
+/// off enables the corresponding fault.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Assumption {
     /// The fault's id.
@@ -314,8 +316,8 @@ pub fn overridden_dial(model: &Model) -> Option<String> {
 
 /// Returns whether all `wanted` settings are in effect.
 ///
-/// Each has the form `Name: value`, as displayed on screen. A switch's value is `on` or `off`. A name may
-/// contain a colon.
+/// Each is written as it appears on screen, in the form `Name: value`. The name may itself contain a colon. A
+/// switch's value is `on` or `off`.
 pub fn is_set(model: &Model, wanted: &[String]) -> bool {
     let stands = |wanted: &String| {
         let Some((name, value)) = wanted.rsplit_once(": ") else { return false };

@@ -23,9 +23,9 @@ pub struct CutView {
     pub says: String,
     /// The cut's position on each node's lane.
     pub lanes: Vec<CutLane>,
-    /// Descriptions of the first few messages that are in flight across the cut.
+    /// Descriptions of the first few messages that were sent before the cut but not received before it.
     pub under_way: Vec<String>,
-    /// The total number of messages in flight across the cut.
+    /// The total number of messages that were sent before the cut but not received before it.
     pub under_way_count: usize,
 }
 
@@ -46,8 +46,8 @@ pub struct CutLane {
     pub says: String,
 }
 
-/// Returns the view-model of the current cut, if any. There is none in a node's view, since no node can
-/// observe a cut.
+/// Returns the view-model of the cut (global snapshot) drawn on the diagram, if any. Returns `None` when the
+/// run is viewed from one node's perspective, since no node can observe a cut.
 pub fn cut(model: &Model) -> Option<CutView> {
     let (trace, causality) = (model.trace(), model.causality());
     let cut = model.view.cut.as_ref().filter(|_| model.view.view_as == ViewAs::Outside)?;

@@ -12,8 +12,9 @@ use crate::view::ViewAs;
 /// Minimum offset at which a wall clock counts as inaccurate.
 const MIN_CLOCK_OFF: Duration = Duration::millis(1);
 
-/// Returns the disabled faults whose effects have occurred anyway, as (fault ID, description). While a
-/// question is open, this reveals no more than the picture does.
+/// Returns faults that are switched off but occurred anyway, for example because the learner dropped a
+/// message. Each is (fault ID, description). While a question is open, the result reveals no more than the
+/// picture does.
 pub fn exceptions(model: &Model) -> Vec<(&'static str, String)> {
     if !Subject::of(model).can_run() {
         return Vec::new();
@@ -92,7 +93,8 @@ mod tests {
         assert_eq!(of(&model, "liars"), None);
     }
 
-    /// Creates a model at the only question of a lesson whose `run` block contains `keys`.
+    /// Creates a model that shows an unanswered one-question lesson on `scene`. `keys` is inserted into the
+    /// question's `run` block.
     fn asked(scene: &str, keys: &str) -> Model {
         let scene = scenes::find(scene).expect("a scene");
         let text = format!(

@@ -55,7 +55,8 @@ pub struct EventView {
     pub effects: Vec<Cause>,
     /// The number of events in the event's causal past, in its causal future, and concurrent with it.
     pub cones: (usize, usize, usize),
-    /// The clock readings at the event, as (name, value). A node's view includes only that node's own clocks.
+    /// The clock readings at the event, as (name, value). When the run is viewed from one node's perspective,
+    /// only that node's own clocks are included.
     pub readings: Vec<(&'static str, String)>,
     /// The event's logical timestamps.
     pub stamps: Vec<StampRow>,
@@ -290,7 +291,8 @@ fn learned(model: &Model, node: NodeId) -> Vec<String> {
     says
 }
 
-/// Returns the node's wall-clock time when it logged `line`, derived from its latest event at that time.
+/// Returns what the node's wall clock read when it logged `line`. The reading is extrapolated from the node's
+/// preceding event.
 fn wall_of_line(model: &Model, line: &LogLine) -> i64 {
     let (trace, causality) = (model.trace(), model.causality());
     let (mut low, mut high) = (0, causality.lane_len(line.node));

@@ -20,7 +20,8 @@ pub struct EventRow {
     pub event: EventId,
     /// The event's display name.
     pub name: String,
-    /// The event's simulation time, or its wall-clock time in a node's view.
+    /// The event's simulation time, formatted. Wall-clock time is used instead when the run is viewed from
+    /// one node's perspective.
     pub time: String,
     /// A description of the event.
     pub what: String,
@@ -85,7 +86,7 @@ pub fn events(model: &Model, first: usize, max: usize) -> Table {
 /// An entry in the list of messages in flight.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FlightRow {
-    /// The reference by which acts identify the message.
+    /// The identifier to use when dropping, delaying or otherwise acting on the message.
     pub name: MessageRef,
     /// The message's ID in the trace.
     pub message: lightcone_engine::base::MessageId,
@@ -170,7 +171,8 @@ pub struct BranchRow {
     pub furthest: Position,
     /// Whether this is the current branch.
     pub is_current: bool,
-    /// Descriptions of the points at which this branch reached the same state as another.
+    /// One description for each point at which this branch of the history reached the same simulation state
+    /// as another branch.
     pub same: Vec<String>,
 }
 

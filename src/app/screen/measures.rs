@@ -16,13 +16,14 @@ use crate::view::ViewAs;
 /// The metrics of a run up to the current position.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Measures {
-    /// The reason why no metrics are shown, if that is the case.
+    /// A text to show instead of the metrics, explaining why they are unavailable. `None` if they are
+    /// available.
     pub hidden: Option<String>,
     /// Totals for the run, as (name, value).
     pub figures: Vec<(&'static str, String)>,
     /// The scene's own plots, followed by those that every run has.
     pub plots: Vec<Plot>,
-    /// Each request label, with the number of such requests that got a reply.
+    /// The kinds of request in the run, as (label, number of requests that got a reply).
     pub words: Vec<(String, usize)>,
     /// All requests, with their replies if any.
     pub trips: Vec<Trip>,
@@ -30,8 +31,8 @@ pub struct Measures {
     pub now: TrueTime,
 }
 
-/// Computes the metrics of the current run. They are hidden in a node's view, since only the outside observer
-/// can count everything.
+/// Computes the metrics of the current run. They are hidden when the run is viewed from one node's
+/// perspective, since no single node could measure them.
 pub fn measures(model: &Model) -> Measures {
     if let ViewAs::Node(node, _) = model.view.view_as {
         let name = model.shown_name(node);

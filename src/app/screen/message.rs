@@ -16,7 +16,8 @@ use crate::{Model, titles};
 pub struct Journey {
     /// The node or link at which the step occurred, such as `S22 → S23`.
     pub place: String,
-    /// The step's simulation time, or its wall-clock time in a node's view.
+    /// The simulation time at which this happened to the message. Wall-clock time is used instead when the
+    /// run is viewed from one node's perspective.
     pub time: String,
     /// The node, fault or other agent that acted on the message.
     pub who: String,
@@ -104,7 +105,8 @@ pub(super) fn message_view(
     })
 }
 
-/// Lists what happened to a message. A node's view includes only sends and receives, with wall-clock times.
+/// Lists what happened to a message, in time order. When the run is viewed from one node's perspective, only
+/// sends and receives are listed, with wall-clock times.
 fn journey(model: &Model, eyes: &Eyes, message: MessageId) -> Vec<Journey> {
     let trace = model.trace();
     let at_node = |event: EventId, node: NodeId, what: String| {
@@ -138,8 +140,9 @@ fn journey(model: &Model, eyes: &Eyes, message: MessageId) -> Vec<Journey> {
     steps.into_iter().map(|(_, step)| step).collect()
 }
 
-/// Breaks down a message's delay into each fault's effect, the base latency and the total. Empty for
-/// duplicates, and for fragmented messages, whose parts travel in parallel.
+/// Breaks down a message's travel time into (cause, duration) rows: the delay added by each fault, the base
+/// latency, and the total. Returns no rows for a duplicate, or for a message whose fragments travelled in
+/// parallel.
 fn time_spent(trace: &Trace, message: MessageId, arrival: Option<EventId>) -> Vec<(String, Duration)> {
     let (Some(sent), Some(arrival)) = (trace.sent(message), arrival) else { return Vec::new() };
     let copy = trace.received_copy(arrival);

@@ -18,12 +18,13 @@ use crate::{FORMAT, Link, Model, Phase, Selection, View, ViewAs, titles};
 pub struct SearchOffer {
     /// A link to the run whose settings the search uses.
     pub link: String,
-    /// For a search over all interleavings, the claim's text and a description of the search's bounds.
+    /// The invariant to check and the search's bounds, both as display text. `None` unless the search
+    /// explores all interleavings.
     pub invariant: Option<(&'static str, &'static str)>,
 }
 
-/// Returns the available search: the current step's once no question is open, or the scene's in the Lab and
-/// the sandbox.
+/// Returns the counterexample search that the user can start, if any. A lesson step offers its search only
+/// when no question is open. The Lab and the sandbox offer the scene's search.
 pub fn search_offer(model: &Model) -> Option<SearchOffer> {
     let scene = model.scene();
     let is_offered = match Subject::of(model) {
@@ -42,8 +43,8 @@ pub fn search_offer(model: &Model) -> Option<SearchOffer> {
     Some(SearchOffer { link: search_link(orders.run(&run).ok()?), invariant: Some(invariant) })
 }
 
-/// Returns the current step's table of searches, with a (title, link) row for each choice of its dial. Empty
-/// if it has none.
+/// Returns the counterexample searches that the lesson step lists in a table, as (title, link to the run).
+/// There is one for each value of a scene parameter. Empty if the step has no such table.
 pub fn search_board(model: &Model) -> Vec<(&'static str, String)> {
     let rows = || {
         let name = model.guide().staging()?.searches.as_ref().filter(|_| is_open(model))?;
@@ -57,7 +58,8 @@ pub fn search_board(model: &Model) -> Vec<(&'static str, String)> {
     rows().unwrap_or_default()
 }
 
-/// Returns whether the step's searches can be offered without revealing an answer.
+/// Returns whether the lesson step may offer counterexample searches now. It may not while they could reveal
+/// the answer to its question.
 fn is_open(model: &Model) -> bool {
     let guide = model.guide();
     model.present_moment().is_some_and(|_| match guide.phase {
@@ -78,14 +80,15 @@ pub fn run_link(spec: RunSpec) -> String {
     Link { spec, position: Position::default(), view, format: FORMAT, hash: NO_HASH.to_owned() }.write()
 }
 
-/// Returns the narration of the current counterexample. Empty while a question is open or in a node's view,
-/// where it would reveal too much.
+/// Returns the sentences that narrate the current counterexample. To avoid revealing too much, the result is
+/// empty while a question is open or the run is viewed from one node's perspective.
 pub fn sentences(model: &Model) -> &[(Position, String)] {
     let is_told = !model.is_asking() && model.view.view_as == ViewAs::Outside;
     model.counterexample().filter(|_| is_told).map_or(&[], |it| &it.sentences)
 }
 
-/// Returns how many of the narration's [`sentences`] the run has reached.
+/// Returns how many of the counterexample's [`sentences`] have been narrated up to the current playback
+/// position.
 pub fn sentences_told(model: &Model) -> usize {
     match chosen_sentence(model) {
         Some(place) => story(model)[..=place].iter().filter(|(_, it)| it.is_main).count(),
@@ -93,8 +96,8 @@ pub fn sentences_told(model: &Model) -> usize {
     }
 }
 
-/// Returns the index in [`sentences`] that *Back* leads to. From between two sentences, this is the earlier
-/// one.
+/// Returns the index in [`sentences`] that the *Back* button goes to: the last sentence before the current
+/// playback position.
 pub fn sentence_before(model: &Model) -> Option<usize> {
     match chosen_sentence(model) {
         Some(place) => story(model)[..place].iter().filter(|(_, it)| it.is_main).count().checked_sub(1),
@@ -107,8 +110,8 @@ pub fn story(model: &Model) -> &[(Position, Sentence)] {
     model.counterexample().filter(|_| !sentences(model).is_empty()).map_or(&[], |it| &it.story)
 }
 
-/// Returns the index of the sentence that the user chose in [`story`], while the run is still there and its
-/// event is selected.
+/// Returns the index in [`story`] of the sentence that the user picked. Returns `None` once the playback
+/// position or the selection has changed.
 pub fn chosen_sentence(model: &Model) -> Option<usize> {
     let place = model.counterexample()?.chosen?;
     let (at, sentence) = story(model).get(place)?;

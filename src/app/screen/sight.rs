@@ -15,8 +15,8 @@ use crate::view::{Sight, ViewAs};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Eyes {
     view_as: ViewAs,
-    /// For each node, the number of its initial events that the observer knows. Empty for the outside
-    /// observer, who knows all.
+    /// The observer knows the first `limits[i]` events of node `i`. Empty for the outside observer, who knows
+    /// every event.
     limits: Vec<u32>,
 }
 
@@ -72,12 +72,14 @@ impl Eyes {
             && (self.are_outside() || self.is_in_known_prefix(trace, event) && trace.kind(event).is_noticed())
     }
 
-    /// Returns whether `event` lies within the prefix of its lane that the observing node knows.
+    /// Returns whether the observing node's knowledge extends as far as `event` in the history of that
+    /// event's node.
     fn is_in_known_prefix(&self, trace: &Trace, event: EventId) -> bool {
         trace.own_count(event) <= self.limits[trace.node(event).index()]
     }
 
-    /// Returns the events within the known lane prefixes that no program can notice, such as pauses.
+    /// Returns the events that are hidden from the observing node only because no program can notice them,
+    /// such as pauses.
     fn unnoticed<'a>(&'a self, trace: &'a Trace) -> impl Iterator<Item = EventId> + 'a {
         let events = trace.events().take(if self.are_outside() { 0 } else { trace.len() });
         events.filter(|&event| !trace.kind(event).is_noticed() && self.is_in_known_prefix(trace, event))

@@ -110,7 +110,8 @@ fn from(model: &Model, event: EventId, how: String) -> Cause {
     Cause { event, name: event_name(model, event), how }
 }
 
-/// Returns the direct causes whose Lamport timestamps were compared, the larger first.
+/// Returns the events from which a Lamport timestamp was computed: the node's previous event and, for a
+/// receive, the send. The one with the larger timestamp comes first.
 fn lamport_from(model: &Model, why: &Derivation) -> Vec<Cause> {
     let (first, then) = match why.lamport {
         Decided::Message => (&why.received, &why.before),
@@ -123,8 +124,8 @@ fn lamport_from(model: &Model, why: &Derivation) -> Vec<Cause> {
     larger.chain(then.iter().map(|cause| says(cause, say!("stamps.which-is-no-more")))).collect()
 }
 
-/// Returns the source of each vector clock entry: that node's latest known event, and the message that
-/// reported it.
+/// Explains each entry of an event's vector clock. An explanation names the latest known event of the entry's
+/// node, and the message that brought that knowledge.
 fn vector_from(model: &Model, why: &Derivation) -> Vec<Cause> {
     let entry = |entry: &derivation::Entry| {
         let (name, count) = (model.shown_name(entry.node), entry.count);
@@ -179,9 +180,11 @@ pub struct TrialRow {
     pub clock: &'static str,
     /// The number of cause and effect pairs that were checked.
     pub judged: u64,
-    /// The number of causal pairs that the clock misorders, judged by the guarantee that it makes.
+    /// The number of (cause, effect) pairs that the clock orders incorrectly. What counts as incorrect
+    /// depends on the clock's guarantee.
     pub wrong: u64,
-    /// The number of causal pairs that the clock leaves unordered. These do not count as correct.
+    /// The number of (cause, effect) pairs whose order the clock cannot determine. These do not count as
+    /// correct.
     pub untold: u64,
     /// The number of concurrent pairs that the clock orders anyway, or `None` if the run is too long to check
     /// all pairs.

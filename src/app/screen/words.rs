@@ -51,8 +51,8 @@ pub fn event_name(model: &Model, event: EventId) -> String {
     format!("{} · {}", trace.shown_name(trace.node(event)), trace.own_count(event))
 }
 
-/// Describes an event for screen readers when it is too crowded to be drawn: its lane, kind, message,
-/// timestamp and relation to the selected event.
+/// Returns a screen-reader description of an event that the diagram is too crowded to draw. It gives the
+/// node, kind, message, timestamp and causal relation to the selected event.
 pub fn event_in_full(model: &Model, event: EventId) -> String {
     let clock = lightcone_engine::clocks::find(&model.view.clock).map_or("", titles::clock);
     let relation = match model.view.selection {

@@ -12,27 +12,30 @@ use crate::Model;
 use crate::subject::Subject;
 use crate::view::ViewAs;
 
-/// One of several parallel worlds in which an observer's request times out.
+/// A table row for one scenario (world) of the `six-worlds` scene. In every scenario an observer node's
+/// request times out, each time for a different reason.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WorldRow {
     /// The name of the world's observer node.
     pub name: String,
     /// A summary of what the observer had recorded when it timed out.
     pub record: String,
-    /// Whether this observer's record is identical to the first observer's.
+    /// Whether the requesting node observed exactly the same in this scenario as in the first scenario.
     pub is_like_first: bool,
     /// What really happened in this world, or `None` until it is revealed.
     pub truth: Option<String>,
-    /// The lanes to show in order to reveal this world, in addition to those already revealed.
+    /// The nodes to draw once the user reveals what happened in this scenario. Includes those of scenarios
+    /// that are already revealed.
     pub lanes: Vec<NodeId>,
 }
 
-/// A comparison of what the observers of all parallel worlds recorded.
+/// A table that compares several scenarios (worlds) in which a request times out, by what the requesting node
+/// observed in each.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Worlds {
-    /// One row per world. Empty until every observer has timed out.
+    /// One row per scenario (world). Empty until the request has timed out in every scenario.
     pub rows: Vec<WorldRow>,
-    /// A sentence that states whether the observers' records are identical.
+    /// A sentence that says whether all scenarios look the same to their requesting nodes.
     pub says: String,
 }
 
@@ -66,7 +69,8 @@ pub fn worlds(model: &Model) -> Option<Worlds> {
     Some(Worlds { rows, says })
 }
 
-/// Returns the lanes of all observers, each followed by its world's other two nodes if that world is shown.
+/// Returns the nodes to draw in the diagram. Each scenario (world) contributes its observer node, followed by
+/// its other two nodes if `is_shown` accepts it.
 fn lanes(all: &[World], is_shown: impl Fn(usize, &World) -> bool) -> Vec<NodeId> {
     let of = |(place, world): (usize, &World)| {
         let shown = if is_shown(place, world) { 3 } else { 1 };

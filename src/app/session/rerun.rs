@@ -39,17 +39,18 @@ pub(crate) struct Rerun {
 enum Goal {
     /// The start of the run, before any turn.
     Start,
-    /// Just after all turns up to and including this time.
+    /// Stop once everything up to and including this time has been simulated.
     Instant(TrueTime),
-    /// The end of the run, used when the previous run had ended.
+    /// Stop at the end of the run. Used when the run being replaced had ended.
     End,
 }
 
-/// A manual act to repeat in a rerun, with its original time.
+/// A user action, such as dropping a message, to repeat when the run is recomputed with new settings.
 struct RepeatedAct {
     act: Act,
     at: TrueTime,
-    /// The number of turns at the time `at` that preceded the act.
+    /// How many engine steps with the same time `at` ran before the action. This orders the action among
+    /// simultaneous events.
     turns: u64,
 }
 
@@ -61,7 +62,7 @@ pub(crate) struct Outcome {
     pub is_same: bool,
     /// Whether the change adjusted the same dial as the previous change.
     pub is_same_dial: bool,
-    /// A message for each act that could not be repeated.
+    /// An explanation for each user action that could not be repeated in the new run.
     pub missing: Vec<String>,
 }
 
@@ -87,8 +88,8 @@ impl Session {
         self.rerun = Some(Rerun { run, spec, until, again, missing: Vec::new(), change });
     }
 
-    /// Replaces the rerun's drops and delays of the message `name` with `act`, which is applied as soon as
-    /// the message is sent.
+    /// Changes what the pending rerun does to the message `name`. Any earlier drop or delay is discarded, and
+    /// `act`, if given, is applied as soon as the message is sent.
     pub(crate) fn replace_acts(&mut self, name: MessageRef, act: Option<Act>) {
         let Some(rerun) = &mut self.rerun else { return };
         rerun.again.retain(|again| !matches!(again.act, Act::Drop(own) | Act::Delay(own, _) if own == name));
@@ -106,8 +107,8 @@ impl Session {
         self.ghost = None;
     }
 
-    /// Ends a series of dial adjustments, so that the next one counts as a new change with its own branch and
-    /// ghost.
+    /// Ends a series of adjustments to one parameter (dial). The next adjustment then starts a new history
+    /// branch, and is drawn in comparison with the current run.
     pub(crate) fn release_dial(&mut self) {
         self.last_dial = None;
     }
@@ -134,7 +135,8 @@ impl Session {
         Some(Outcome { change, is_same, is_same_dial, missing })
     }
 
-    /// Returns the manual acts applied so far, except those that `change` supersedes.
+    /// Returns the user actions to repeat in a rerun: all those applied so far, except any that `change`
+    /// supersedes.
     fn done_by_hand(&self, change: &Change) -> Vec<RepeatedAct> {
         let trace = self.trace();
         let done = &self.engine().tape().actions()[..self.position().actions];
@@ -185,7 +187,8 @@ fn is_same(one: &Trace, other: &Trace) -> bool {
 }
 
 impl Rerun {
-    /// Repeats any manual acts that are due, then executes one turn. Returns whether there is more to do.
+    /// Repeats any user actions that are due, then advances the engine by one step. Returns `false` once the
+    /// rerun is complete.
     fn advance(&mut self) -> bool {
         self.repeat_due_acts();
         let next = self.run.engine().next_at();
@@ -199,7 +202,8 @@ impl Rerun {
         !is_there && self.run.step().is_ok()
     }
 
-    /// Repeats the manual acts that are due, including those whose message is about to arrive.
+    /// Repeats the user actions from the previous run that are now due. An action on a message is applied
+    /// early if the message is about to arrive.
     fn repeat_due_acts(&mut self) {
         if self.again.is_empty() {
             return;
@@ -213,8 +217,8 @@ impl Rerun {
         }
     }
 
-    /// Finishes the rerun, and reports acts that could not be repeated. Steps back if the last turn overshot
-    /// because an earlier event was cancelled.
+    /// Finishes the rerun, and reports user actions that could not be repeated. Undoes the last engine step
+    /// if it passed the target time, which can happen when a scheduled event was cancelled.
     fn finish(&mut self) {
         if let Goal::Instant(until) = self.until
             && self.run.engine().now() > until
@@ -231,8 +235,8 @@ impl Rerun {
 }
 
 impl RepeatedAct {
-    /// Returns whether to repeat the act now: at its original time and turn, or earlier if its message is
-    /// about to arrive.
+    /// Returns whether to repeat this action now. It is normally due at its original time. An action on a
+    /// message is due earlier if the message is about to arrive.
     fn is_due(&self, engine: &Engine) -> bool {
         let (now, next) = (engine.now(), engine.next_at());
         let here = (0..=engine.turns()).rev().take_while(|turn| engine.trace().turn_at(*turn) == self.at);

@@ -7,16 +7,16 @@ use crate::view::Selection;
 
 /// A selection that is identified independently of a run's event and message IDs.
 pub(crate) enum StableSelection {
-    /// A selected node or an empty selection, which is the same in every run.
+    /// A selection that needs no translation between runs: a node, or nothing.
     Same(Selection),
     /// A selected message.
     Message(MessageRef),
     /// The send event of a message.
     Send(MessageRef),
-    /// An arrival of a message, with the number of its earlier arrivals.
+    /// A receive event, as (message, zero-based index among that message's arrivals).
     Arrival(MessageRef, usize),
-    /// An event other than a send or receive, identified by (node, kind, label) and the number of earlier
-    /// such events.
+    /// An event other than a send or receive. Holds its (node, kind, label) and its zero-based index among
+    /// the events that share them.
     Own((NodeId, EventKind, String), usize),
 }
 

@@ -44,7 +44,7 @@ impl Model {
         self.act_and_step(&act);
     }
 
-    /// Applies an act and runs its turn. Stepping back undoes both at once.
+    /// Applies a user action and then advances the engine by one step. Stepping back undoes both at once.
     pub(crate) fn act_and_step(&mut self, act: &Act) {
         self.pace = Pace::Still;
         let earlier = UndoEntry::of(self);
@@ -59,9 +59,10 @@ impl Model {
     }
 }
 
-/// Rewinds the run if the learner acts on a node or link at the end of a goal step's diagram, where it could
-/// have no effect. Returns the new time: the earliest visible one at which `act` is valid, after all previous
-/// acts.
+/// Rewinds the run so that `act` can still have an effect, and returns the new time.
+///
+/// This applies when the learner acts on a node or link after a lesson task's run has reached the end of its
+/// diagram. The new time is the earliest visible one at which `act` is valid, after all previous actions.
 fn rewind_for(model: &mut Model, act: &Act, shown: TrueTime) -> Option<TrueTime> {
     let is_fault = matches!(act, Act::Crash(_) | Act::Pause(_) | Act::Partition { .. } | Act::Cut { .. });
     let is_repair = matches!(act, Act::Restart(_) | Act::Resume(_) | Act::Join { .. } | Act::Heal { .. });
@@ -84,7 +85,8 @@ fn rewind_for(model: &mut Model, act: &Act, shown: TrueTime) -> Option<TrueTime>
     Some(from.max(model.engine().now()))
 }
 
-/// Returns whether `act` only selects what happens in the next turn.
+/// Returns whether `act` only chooses the engine's next event, so that it takes effect when the engine next
+/// steps.
 pub(crate) const fn selects_next_turn(act: &Act) -> bool {
     matches!(
         act,

@@ -23,8 +23,8 @@ const CLAIMS_EVERY: u64 = 32;
 /// The maximum number of new turns that a seek simulates immediately. Longer seeks are split into slices.
 const MAX_IMMEDIATE_TURNS: u64 = 2_048;
 
-/// The number of events after which replaying a link pauses and notifies the user, since a link could request
-/// hours of work. It is about ten times the length of the longest scene.
+/// Maximum number of events replayed when opening a shared link, which could otherwise request hours of work.
+/// At this limit, about ten times the longest scene, the replay pauses and the user is notified.
 const MAX_EVENTS: usize = 100_000;
 
 /// An incremental seek to a distant position in a run.
@@ -64,14 +64,14 @@ impl Model {
             || self.is_comparing()
     }
 
-    /// Returns whether the displayed run is advancing. It stays paused while a rerun is computed, for example
-    /// while a handle is dragged.
+    /// Returns whether the displayed run is advancing. Unlike `is_moving`, this is `false` while a paused run
+    /// is being recomputed in the background, for example during a drag.
     pub(crate) fn is_advancing(&self) -> bool {
         self.is_moving() && !(self.pace == Pace::Still && self.session.is_rerunning())
     }
 
-    /// Returns whether ticks are doing background work that does not advance the displayed run. If so, the
-    /// page may send as many as fit into a frame.
+    /// Returns whether the model is computing a rerun or comparison in the background. Ticks then do not
+    /// advance the displayed run, so the page may send as many as fit into a frame.
     pub fn works_unseen(&self) -> bool {
         self.session.is_rerunning() || self.is_comparing()
     }

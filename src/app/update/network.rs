@@ -13,10 +13,11 @@ use crate::session::Change;
 use crate::subject::Subject;
 use crate::{Model, Pace, Phase, Selection, ViewAs, screen};
 
-/// Maximum number of events by which a step's time window grows to show the consequences of a change.
+/// Maximum number of extra events that a lesson's diagram is extended to include, in order to show the
+/// consequences of the learner's change.
 const MAX_FOLLOWING: usize = 20;
-/// Maximum number of turns simulated to find a change's consequences. Also the maximum event count of a run
-/// kept as a ghost.
+/// Maximum number of engine steps simulated to find a change's consequences. Also the maximum number of
+/// events in a run that is kept for comparison.
 const MAX_TURNS: usize = 4_000;
 
 /// A learner's intervention on a message in the picture.
@@ -30,8 +31,8 @@ pub enum NetworkMsg {
 }
 
 impl Model {
-    /// Returns whether the learner can drop and delay messages. This is disabled while a question is open,
-    /// since the answer determines the run.
+    /// Returns whether the learner may act as the network by dropping and delaying messages. This is disabled
+    /// while a question is open, since the answer determines the run.
     pub fn is_network(&self) -> bool {
         let is_playing = self.guide().is_shown && self.guide().phase == Phase::Playing;
         Subject::of(self).can_run()
@@ -93,7 +94,8 @@ impl Model {
         }
     }
 
-    /// Keeps the recorded future as a ghost (a faint comparison run) before a manual act replaces it.
+    /// Saves the recorded run before a user action overwrites the part after the current position. The saved
+    /// run (ghost) is drawn faintly for comparison.
     pub(crate) fn keep_future_as_ghost(&mut self) {
         let (here, kept) = (self.position(), self.trace().kept_turns());
         if kept > here.turn && self.trace().kept_events() <= MAX_TURNS {
@@ -108,8 +110,8 @@ impl Model {
         }
     }
 
-    /// Advances an answered step to the end of its time window. With `may_grow`, the window is extended to
-    /// the end of the run if few events remain.
+    /// Plays the run to the end of the diagram's time window, if the lesson step has been answered. If
+    /// `may_grow` is set and few events remain, the window is extended to include them.
     pub(crate) fn show_what_follows(&mut self, may_grow: bool) {
         let is_free = !self.guide().kind().follows_learner();
         let is_answered = self.guide().is_shown && self.guide().phase == Phase::Answered;
@@ -134,8 +136,8 @@ impl Model {
     }
 }
 
-/// Returns whether tapping a message drops it instead of selecting it. This is the case in goals that are
-/// solved by dropping messages.
+/// Returns whether tapping a message drops it instead of selecting it. This is so in lesson tasks whose
+/// solution drops a message.
 pub fn tap_loses(model: &Model) -> bool {
     let is_loss = |action: &&Action| matches!(action.act, Act::Drop(_));
     let moment = model.present_moment().filter(|it| it.own_mend().is_none() && it.beat.is_none());

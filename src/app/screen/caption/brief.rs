@@ -9,7 +9,7 @@ use crate::Model;
 use crate::subject::Subject;
 
 const MAX_WORDS: usize = 10;
-/// Maximum number of words in a label and in a node name, and maximum number of characters in either.
+/// Maximum number of words that a caption quotes from an event or message label.
 const MAX_LABEL: usize = 5;
 const MAX_NAME: usize = 2;
 const MAX_CHARACTERS: usize = 32;
@@ -74,7 +74,8 @@ pub(super) fn lost(model: &Model, message: MessageId) -> String {
     })
 }
 
-/// Builds a sentence with ever shorter labels until it fits the word limit.
+/// Builds a sentence, shortening its quoted labels until it fits the word limit. `with_words(n)` must return
+/// the sentence with labels of at most `n` words.
 fn shortened(with_words: &dyn Fn(usize) -> String) -> String {
     (2..=MAX_LABEL).rev().map(with_words).find(|text| fits(text)).unwrap_or_else(|| with_words(1))
 }
@@ -121,7 +122,8 @@ fn name(trace: &Trace, node: NodeId) -> String {
     own.unwrap_or_else(|| gist(&name.replace(|it| nesting(it) != 0, " "), MAX_NAME))
 }
 
-/// Returns the text drawn on the event's message if it is short and plain, or else a shortened event label.
+/// Returns a name for `event` of at most `words` words. Uses the text drawn on its message if that needs no
+/// shortening, and otherwise shortens the event's label.
 fn label(model: &Model, event: EventId, words: usize) -> String {
     let trace = model.trace();
     let chip = trace.message(event).and_then(|message| Some(carried(Subject::of(model).engine()?, message)));
@@ -143,7 +145,7 @@ fn gist(text: &str, words: usize) -> String {
     [kept.trim_end().trim_end_matches(SEPARATORS), mark].concat()
 }
 
-/// Punctuation that may be left dangling after a payload is removed.
+/// Punctuation to clean up after shortening a label, such as a colon that preceded a removed payload.
 const SEPARATORS: [char; 5] = [',', ':', ';', '=', '.'];
 
 fn nesting(letter: char) -> i32 {

@@ -27,9 +27,9 @@ pub(super) enum EventDifference {
     Only,
     /// The counterpart event has a different causal past.
     Past(EventId),
-    /// The counterpart event has a different payload.
+    /// The matching event in the other run, whose ID is given, has a different payload.
     Words(EventId),
-    /// The counterpart event occurs at a different reading of the node's clocks.
+    /// The matching event in the other run, whose ID is given, happens at a different local clock time.
     Reading(EventId),
 }
 
@@ -41,18 +41,19 @@ pub(super) struct ObservedComparison<'a> {
     comparison: &'a Comparison,
     /// The name of the other run.
     pub(super) name: &'a str,
-    /// The comparison of one node's local histories, if the view shows only what that node saw.
+    /// A comparison of what one node observed in each run. `None` unless the view is limited to that node's
+    /// observations.
     own: Option<NodeHistories>,
 }
 
 /// A comparison of one node's local histories in two runs.
 struct NodeHistories {
     nodes: [NodeId; 2],
-    /// The number of initial events that the node observed identically in both runs.
+    /// The length of the common prefix of the events that the node observed in the two runs.
     common_events: usize,
-    /// For each run, the node's event count at the last event that is identical in both.
+    /// Where the node's identical observations end in each run, as a count of the node's events.
     same: [u32; 2],
-    /// Whether the node's observed histories are completely identical.
+    /// Whether the node observed exactly the same events in both runs.
     is_all: bool,
 }
 
@@ -82,12 +83,13 @@ impl<'a> ObservedComparison<'a> {
         self.own.as_ref().map(|own| own.nodes[0])
     }
 
-    /// Returns the observing node if it cannot tell the two runs apart.
+    /// Returns the node whose perspective is shown, if the two runs look identical to it.
     pub(super) fn indistinguishable_to(&self) -> Option<NodeId> {
         self.own.as_ref().filter(|own| own.is_all).map(|own| own.nodes[0])
     }
 
-    /// Returns the number of initial events that the observing node saw identically in both runs.
+    /// Returns how many events the observing node saw before it could tell the two runs apart. Returns 0
+    /// unless the view is limited to one node's observations.
     pub(super) fn common_events(&self) -> usize {
         self.own.as_ref().map_or(0, |own| own.common_events)
     }
@@ -130,8 +132,8 @@ impl<'a> ObservedComparison<'a> {
         }
     }
 
-    /// Returns the diagram label and description for a differing event. `are_two` is whether exactly two runs
-    /// are compared, which affects the wording.
+    /// Returns a diagram label and description of how `event` differs between the runs, or `None` if it does
+    /// not. Set `are_two` if exactly two runs are compared, which changes the wording.
     pub(super) fn differs(&self, side: Side, event: EventId, are_two: bool) -> Option<Differs> {
         let unlike = self.unlike(side, event)?;
         let label = match (unlike, side) {
@@ -177,7 +179,7 @@ impl<'a> ObservedComparison<'a> {
         seen.filter_map(move |event| Some((event, self.unlike(side, event)?)))
     }
 
-    /// Returns the first event of one run that differs from the other, regardless of the observer.
+    /// Returns the event in the run `side` at which the two runs diverge, even if the current view hides it.
     fn apart(&self, side: Side) -> Option<EventId> {
         let apart = self.comparison.divergence()?;
         match side {
