@@ -49,8 +49,8 @@ impl Entry {
 ///
 /// The model holds it in an `Arc`, so that a hook can mutate the model, which may call other hooks.
 pub(crate) trait Kind: Send + Sync {
-    /// Returns a step kind that temporarily handles this one's hooks, for example in the Lab, which lacks the
-    /// step's controls. [`Kind::enter`] is not delegated.
+    /// Returns another implementation whose hooks should be called instead for now, if any. This is used, for
+    /// example, on the Lab screen, which lacks the step's controls. [`Kind::enter`] is never delegated.
     fn delegate(&self, _model: &Model) -> Option<&Arc<dyn Kind>> {
         None
     }
@@ -84,8 +84,8 @@ pub(crate) trait Kind: Send + Sync {
         true
     }
 
-    /// Advances unplanned playback from the time `shown`. Returns `false` to use the model's default
-    /// playback.
+    /// Advances playback from the displayed time `shown`, when there is no precomputed playback plan. Returns
+    /// `false` to leave this to the model's default playback.
     fn tick(&self, _model: &mut Model, _shown: TrueTime, _passed: Duration) -> bool {
         false
     }

@@ -11,8 +11,8 @@ use crate::subject::Subject;
 use crate::{LessonMsg, Model, Msg, Panel, Phase, Until, ViewAs};
 
 impl Model {
-    /// Returns whether the Lab shows a run that the current lesson step does not describe. Always `false` for
-    /// tasks and games, which apply to any run that the learner creates.
+    /// Returns whether the user is on the Lab screen with a run other than the current lesson step's. Always
+    /// `false` if the step is a task or game, since those apply to any run that the learner creates.
     pub fn has_left_lesson(&self) -> bool {
         !self.is_guided() && !self.guide().kind().follows_learner() && !self.is_run_of_step()
     }
@@ -31,7 +31,8 @@ impl Model {
             || is_unopened && is_shown(&RunSpec::of(self.scene()))
     }
 
-    /// Returns whether handling `msg` may leave the Lab with a run other than the step's.
+    /// Returns whether handling `msg` could cause the Lab screen to show a run other than the current lesson
+    /// step's.
     pub(crate) fn may_leave_lesson(&self, msg: &Msg) -> bool {
         match msg {
             Msg::Guide(LessonMsg::Show(false)) => self.is_guided(),
@@ -40,7 +41,8 @@ impl Model {
         }
     }
 
-    /// Resets the lanes and observer that the step had set, if the run is no longer the step's.
+    /// Undoes the lesson step's choice of visible nodes and of perspective, if a different run is now
+    /// displayed.
     pub(crate) fn leave_lesson_view(&mut self) {
         let Some(look) = self.pictured_moment().map(|it| &it.look).filter(|_| !self.is_run_of_step()) else {
             return;
@@ -76,7 +78,8 @@ pub fn fill_lab(model: &mut Model) {
     }
 }
 
-/// Opens the scene with the eight fallacy switches, resuming its saved session if there is one.
+/// Opens the scene that has a switch for each of the eight fallacies of distributed computing. Resumes its
+/// saved session if there is one.
 pub fn open_switches(model: &mut Model) {
     open(model, scenes::OF_LAB);
 }
@@ -123,8 +126,8 @@ pub fn choose(model: &mut Model, id: &str) {
     }
 }
 
-/// Starts the run of a lesson that has just loaded, if the lesson was chosen in the menu or the session lacks
-/// its program.
+/// Starts a lesson's run once the lesson file has loaded. Does nothing unless the user chose the lesson from
+/// the menu, or the session still has the default program instead of the lesson's.
 pub(super) fn open_run_of_lesson(model: &mut Model) {
     let (id, present) = (model.lesson_id(), model.guide().step);
     let is_chosen = model.page.opening.take() == Some(id);

@@ -27,15 +27,15 @@ use crate::{LessonMsg, Model, Msg, Told, log_figure, screen};
 /// The width of a picture, in pixels.
 const WIDTH: f64 = 880.0;
 
-/// Picture heights in pixels: per lane, for the margins above and below, and the minimum and maximum in
-/// total.
+/// The height of one node's timeline in a printed diagram, in pixels. The following constants give the
+/// vertical margins, and the limits on the total height.
 const LANE: f64 = 112.0;
 const MARGINS: f64 = 60.0;
 const MIN_HEIGHT: f64 = 380.0;
 const MAX_HEIGHT: f64 = 640.0;
 
-/// Height in pixels of a picture of large nodes that should fit on one page with the program listing above
-/// it.
+/// The height in pixels of a picture that must fit on one page below a program listing. Used for views that
+/// draw the nodes large.
 const BELOW_PROGRAM: f64 = 440.0;
 
 /// The heights of the world view and of a chart, in pixels.
@@ -117,7 +117,7 @@ pub struct PrintedStep {
     /// Whether the step is a challenge, whose printed program is starter code that fails.
     #[doc(hidden)]
     pub is_challenge: bool,
-    /// The step's introductory beats, each as (caption in safe HTML, final picture in SVG).
+    /// The step's introductory animations (beats), each as `(caption in safe HTML, last frame in SVG)`.
     #[doc(hidden)]
     pub beats: Vec<(String, String)>,
     /// Whether the step must start a new page, because it may reveal the previous step's answer.
@@ -326,7 +326,9 @@ fn reply(model: &Model, moment: &Moment, nth: usize, reply: &Said) -> String {
     }
 }
 
-/// Renders the step's initial view (instrument, chart, World or lanes) as SVG, without the stars and Earth.
+/// Renders the lesson step's initial view as SVG for printing. The backdrop of stars and the Earth is
+/// omitted. `instrument_height` applies only to specialised views, not to charts, maps or space-time
+/// diagrams.
 fn picture(model: &Model, instrument_height: f64) -> String {
     let height = match (PictureKind::of(model), model.view.drawn_lanes().len()) {
         (PictureKind::Instrument, _) => instrument_height,

@@ -6,7 +6,8 @@ use super::credit::replaces;
 use crate::Model;
 use crate::hand_in::evidence;
 
-/// A learner's fix that has passed the step's runs and is waiting to be verified by a search.
+/// A learner's corrected program that has passed the lesson step's test runs, and now awaits a counterexample
+/// search.
 #[derive(Clone)]
 pub struct PendingFix {
     /// The lesson's id.

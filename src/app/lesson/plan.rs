@@ -8,8 +8,8 @@ use lightcone_engine::base::{Duration, TrueTime};
 const EVENT: Duration = Duration::millis(350);
 /// Extra playback time for the longest gap between events. Shorter gaps get proportionally less.
 const IDLE: Duration = Duration::millis(250);
-/// Playback time that `Plan::whole` divides among the gaps between events in proportion to their simulated
-/// length.
+/// Extra playback time that `Plan::whole` spreads over the gaps between events. Each gap gets a share
+/// proportional to its simulated duration.
 const TO_SCALE: Duration = Duration::millis(1_500);
 /// Minimum playback time of the interval that leads up to the last event.
 const MIN_FINAL_INTERVAL: Duration = Duration::millis(1_100);

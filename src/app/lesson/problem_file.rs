@@ -4,8 +4,8 @@
 use lightcone_analysis::lettered::Run;
 use lightcone_analysis::practice::{Kind, Problem, Property, Side, Task};
 
-/// Returns the possible `ask` values for a problem of this kind on a figure, as (value, label) pairs. The
-/// first is the default.
+/// Returns what a problem of this `kind` could ask about in the figure `run`, such as an event or a cut. Each
+/// option is `(value of the ask key, display label)`. The first is the default.
 pub fn asks(kind: Kind, run: &Run) -> Vec<(String, String)> {
     match kind {
         Kind::Relation => relations(run),

@@ -11,18 +11,18 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use records::Record;
 
-/// Separates the current steps from the retired ones in a lesson's stored progress.
+/// In a lesson's serialised progress, the separator before the steps that have been removed from the lesson.
 const RETIRED: &str = "|";
 
-/// Precedes the name of the release in which work began, in a lesson's stored progress.
+/// In a lesson's serialised progress, the prefix of the app release in which the learner started the lesson.
 const ORIGIN: &str = " @";
 
 /// A learner's progress in all lessons.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
     ways: BTreeMap<String, Way>,
-    /// The step IDs of each lesson, by step index. Without an entry, a lesson's indices refer to its released
-    /// step numbers.
+    /// The step IDs of each lesson, in step order. A lesson has no entry if its progress was stored by step
+    /// number. Those numbers refer to the lesson as it was released.
     ids: BTreeMap<String, Vec<String>>,
     /// Completed steps that have since been removed from each lesson, as (step ID, whether the answer was
     /// wrong).
@@ -31,7 +31,8 @@ pub struct Progress {
     evidence: BTreeMap<String, String>,
     /// The first answer given to each question, keyed by `LESSON/STEP`.
     first_answers: BTreeMap<String, String>,
-    /// The release in which work on each lesson began, if that cannot be inferred from the stored steps.
+    /// The index of the app release in which the learner started each lesson. Present only where it cannot be
+    /// inferred from the stored step IDs.
     origins: BTreeMap<String, usize>,
 }
 

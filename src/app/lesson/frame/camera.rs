@@ -15,7 +15,7 @@ use crate::Model;
 use crate::lesson::Stop;
 use crate::picture::staging::MAX_PREVIEWED;
 
-/// Maximum number of nodes for which empty card rows are detected and hidden.
+/// The largest run, in nodes, for which empty fields are detected and hidden in the nodes' state panels.
 const MAX_NODES: usize = 12;
 
 type Frame = (TrueTime, TrueTime);
@@ -29,22 +29,25 @@ pub(crate) struct Camera {
     is_fixed: bool,
     /// Nodes that have no activity in the time window and are not mentioned by the step.
     idle: Vec<NodeId>,
-    /// Card rows that stay empty throughout the time window, as (node, row index).
+    /// The fields of node state panels that stay empty throughout the visible time range, as
+    /// `(node, row index)`.
     empty: Vec<(NodeId, usize)>,
-    /// Card rows that stay empty until the question is asked. Showing which rows fill later would reveal the
-    /// answer.
+    /// The fields of node state panels that are empty up to the lesson step's question, as
+    /// `(node, row index)`. They are hidden while the question is open, because showing which ones fill later
+    /// would reveal the answer.
     empty_when_asked: Vec<(NodeId, usize)>,
     /// Whether a network link is cut during the step, or the learner can cut one.
     pub(crate) has_cut: bool,
-    /// The chart of the step's `before` run, shown for comparison with the answer.
+    /// The chart of the baseline run in a before-and-after comparison. It stays visible next to the result
+    /// once the learner has answered.
     pub(crate) chart_before: Option<Plot>,
     /// The lazily computed index of the caption shown when the goal is solved.
     pub(crate) success: OnceLock<Option<usize>>,
 }
 
 impl Camera {
-    /// Creates the camera for a sequence of beats that ends at `end`. It hides nothing, because beats specify
-    /// what to hide.
+    /// Creates the layout for a lesson step's introductory animations (beats), which end at time `end`. It
+    /// hides nothing, because each animation specifies what to hide.
     pub(in crate::lesson) fn of_beats(end: TrueTime, has_cut: bool) -> Self {
         Self { asked: Some(end), has_cut, ..Self::default() }
     }
@@ -57,7 +60,8 @@ pub(crate) fn has_time_axis(spec: &InstrumentSpec) -> bool {
 }
 
 impl Model {
-    /// Simulates a step's runs to compute its camera. The time window and lanes must already be set.
+    /// Computes a lesson step's layout (camera), such as which idle nodes to hide, by simulating its runs in
+    /// advance. The time range and the displayed nodes must already be set.
     pub(in crate::lesson) fn camera(&self, moment: &Moment) -> Camera {
         let is_delay = moment.solving_actions().iter().any(|action| matches!(action.act, Act::Delay(..)));
         let by_hand = self.guide().staging().map_or(&[][..], |it| &it.by_hand);
@@ -125,7 +129,8 @@ impl Model {
         if lanes.is_empty() { NodeId::first(self.trace().nodes()).collect() } else { lanes }
     }
 
-    /// Returns whether the current instrument has a time axis, which it shares with the lanes below it.
+    /// Returns whether the specialised view on screen has a time axis. If so, it shares that axis with the
+    /// space-time diagram below it.
     pub(crate) fn has_timed_instrument(&self) -> bool {
         self.instrument().is_some_and(has_time_axis)
     }
@@ -135,8 +140,8 @@ impl Model {
         crate::lab::continued::pictures_step(self) && !self.shows_search_result()
     }
 
-    /// Returns the part of a time window that is scaled to the picture's width. It extends to the current
-    /// time, and at least to where playback will end.
+    /// Returns the part of the time range `(from, to)` that should fill the diagram's width. It ends at the
+    /// current time or at the point where playback will stop, whichever is later.
     pub(crate) fn fitted_window(&self, (from, to): Frame) -> Frame {
         let (guide, moment) = (self.guide(), self.present_moment().filter(|_| self.is_step_pictured()));
         let is_to_scale = moment.is_some_and(|moment| moment.look.window.is_some())
@@ -189,8 +194,9 @@ impl Model {
         }
     }
 
-    /// Removes card rows that stay empty throughout the step, or up to its question if `is_asked`. Rows that
-    /// the step explicitly lists are kept.
+    /// Removes the fields that stay empty throughout the lesson step from the nodes' state panels (`cards`).
+    /// If `is_asked`, only the time up to the step's question counts. Fields that the step explicitly lists
+    /// are kept.
     pub(crate) fn drop_empty_rows(&self, cards: &mut [CardView], is_asked: bool) {
         let camera = &self.guide().camera;
         let empty = if is_asked { &camera.empty_when_asked } else { &camera.empty };
@@ -211,8 +217,8 @@ fn chart_before(moment: &Moment) -> Option<Plot> {
     plots::of(run.scene.id, moment.reach_question()?.engine.trace()).into_iter().find(|plot| plot.id == id)
 }
 
-/// Returns the lanes for which beats reserve space, including those that have yet to appear. Empty if no beat
-/// is shown.
+/// Returns the nodes to reserve space for during a lesson step's introductory animations. This includes nodes
+/// that appear only in a later animation. Empty if no animation is on screen.
 pub(crate) fn reserved_lanes(model: &Model) -> Vec<NodeId> {
     let guide = model.guide();
     let Some(last) = guide.beats().last().filter(|_| guide.is_in_beats()) else { return Vec::new() };
@@ -224,8 +230,8 @@ pub(crate) fn reserved_lanes(model: &Model) -> Vec<NodeId> {
     seats
 }
 
-/// Simulates `run` to the end of a time window, retaining in `empty` only the card rows that stay empty
-/// within it. Returns `None` if the run is too long.
+/// Simulates `run` up to the time `to`, or returns `None` if that takes too many events. Narrows `empty` to
+/// the node state fields, as `(node, row index)`, that have no value between `from` and `to`.
 fn preview(run: &RunSpec, (from, to): Frame, empty: &mut Option<Vec<(NodeId, usize)>>) -> Option<Engine> {
     let mut engine = run.start();
     loop {

@@ -25,8 +25,8 @@ use crate::subject::Subject;
 use crate::update::drive::SeekReason;
 use crate::{Model, Msg, Pace, Phase, Speed, screen};
 
-/// Playback speeds in message latencies per second: `SLOW` while a visible message is in flight, and `FAST`
-/// otherwise.
+/// Playback speed while a visible message is in flight. One real second covers this many message latencies of
+/// simulated time. `FAST` applies the rest of the time.
 const SLOW: u64 = 2;
 const FAST: u64 = 25;
 /// Maximum playback time, in seconds, spent on idle periods before a goal is reached.
@@ -36,7 +36,8 @@ const AFTER_TAP: u64 = 6;
 /// The manual controls available in the sandbox.
 const IN_SANDBOX: [&str; 3] = ["timeout", "crash", "cut"];
 
-/// A command from the manual controls that is not a single [`Msg::Act`].
+/// A command from the controls with which the learner operates a run manually. Simple interventions use
+/// [`Msg::Act`] instead.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum HandMsg {
@@ -48,8 +49,8 @@ pub enum HandMsg {
     GoTo(TrueTime),
     /// Restarts the run with the same settings and no interventions.
     Again,
-    /// Selects a tapped node and applies the step's tap action to it. In the free-play cluster with no node
-    /// selected, crashes or restarts the node instead.
+    /// The user tapped this node. Selects it and applies the action that the lesson step assigns to taps. In
+    /// the cluster playground, a tap with no node selected crashes or restarts the node instead.
     #[doc(hidden)]
     Tap(NodeId),
     /// Clears the node selection.
@@ -66,7 +67,8 @@ pub enum HandMsg {
 pub(crate) struct ByHand {
     controls: Vec<String>,
     is_goal: bool,
-    /// The step's behaviour without manual controls, used in the Lab and while a counterexample is shown.
+    /// The lesson step's fallback behaviour, without manual controls. Used on the Lab screen and while a
+    /// counterexample is shown.
     plain: Arc<dyn Kind>,
     /// The mutable state. A `Cell` would stop `Model` from being `Send`. The lock is never held across a
     /// call.
@@ -78,7 +80,8 @@ struct State {
     node: Option<NodeId>,
     /// The time at which playback stops, and its speed while no message is in flight.
     playing: Option<(TrueTime, Speed)>,
-    /// The point at which the run will reach the goal without further intervention, if it will.
+    /// The point at which the run will solve the lesson's task by itself, or `None` if the learner still has
+    /// to intervene.
     goal: Option<Stop>,
     /// The time window shown on narrow screens. Reset to `None` when the run changes, so that both the wide
     /// and narrow windows are recomputed.
@@ -409,8 +412,8 @@ impl Model {
     }
 }
 
-/// Returns the settings with the scene's dial `name` set to `value`, but only if that changes the nodes'
-/// initial state. Earlier acts would not apply to such a run.
+/// Checks whether setting the scene parameter `name` to `value` changes the nodes' initial state, and if so
+/// returns the new settings. The run must then restart, because the recorded interventions no longer apply.
 fn settings_requiring_restart(model: &Model, name: &str, value: i64) -> Option<Settings> {
     let (before, mut settings) = (model.session.spec(), model.session.wanted_settings().clone());
     before.find_dial(name).ok().filter(|(owner, _)| *owner == before.scene.id)?;

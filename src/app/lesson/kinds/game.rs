@@ -20,7 +20,8 @@ use crate::{Model, Pace};
 pub(super) struct Game {
     beat: Pick,
     is_goal: bool,
-    /// The step's behaviour as an ordinary goal or question, used in the Lab.
+    /// The lesson step's fallback behaviour, as an ordinary task or question rather than a game. Used on the
+    /// Lab screen.
     plain: Arc<dyn Kind>,
 }
 
@@ -146,7 +147,8 @@ fn pause_at_beat(model: &mut Model) {
     }
 }
 
-/// Returns the time 30% of the way from the last turn to the next.
+/// Returns the time 30% of the way from the last simulation turn to the next. Pausing there shows the
+/// messages just sent in flight.
 fn time_between_turns(engine: &Engine) -> TrueTime {
     let now = engine.now();
     engine.next_at().map_or(now, |next| now + Duration(next.since(now).0 / 10 * 3))

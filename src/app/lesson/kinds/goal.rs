@@ -49,10 +49,11 @@ pub(super) struct Attempt {
     /// The point at which the run reaches the goal, and the time of the deciding event. `None` if the goal is
     /// missed.
     pub found: Option<(Stop, TrueTime)>,
-    /// The point at which the picture stops: the goal or the step's `asked at`, whichever is later. See also
-    /// [`plays_to_end`].
+    /// The point at which playback stops. This is where the goal is reached or where the lesson step pauses
+    /// for input (`asked at`), whichever is later. See also [`plays_to_end`].
     pub end: Option<Stop>,
-    /// Whether the goal's conditions on this run hold. Conditions on other runs may still fail.
+    /// Whether the current run meets the goal's conditions. The goal may also have conditions on other runs,
+    /// which can still fail.
     pub is_right_here: bool,
 }
 
@@ -142,10 +143,11 @@ impl Attempt {
     }
 }
 
-/// Returns whether a failed attempt keeps playing past `asked at` to show its consequences.
+/// Returns whether a failed attempt plays on to show its consequences, instead of stopping where the lesson
+/// step pauses for input (`asked at`).
 ///
-/// This applies to instruments with the `seats` option when dropping one message solves the goal. No second
-/// tap is needed then, and the dropped message stays visible, so that tapping it undoes the attempt.
+/// It does if the solution is to drop one message, and the view has a fixed node layout (`seats`). No second
+/// tap is needed then. The dropped message also stays visible, so the learner can tap it to undo the attempt.
 fn plays_to_end(model: &Model, moment: &Moment, run: &RunSpec) -> bool {
     model.instrument().is_some_and(|spec| spec.option("seats").is_some())
         && run.tape != moment.run.tape

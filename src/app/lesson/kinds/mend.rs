@@ -28,21 +28,24 @@ pub(crate) struct Mend {
 
 #[derive(Default)]
 struct Judging {
-    /// The source code that is waiting for the worker's search result.
+    /// The learner's source code, while a background worker searches it for a counterexample.
     waiting: Option<String>,
     /// The most recently searched source code, and the failing run found for it, if any.
     searched: Option<(String, Option<RunSpec>)>,
     /// The failing run that was displayed most recently.
     shown: Option<RunSpec>,
-    /// The event to highlight in the failing run, if that run comes from one of the step's `if` facts.
+    /// The event to highlight in the run in which the learner's fix fails. Set only if that run is one of the
+    /// lesson step's extra test cases (`if` facts).
     mark: Option<Broken>,
 }
 
 enum Verdict {
-    /// No other run refutes the fix, so the step's own run decides whether the goal is reached.
+    /// No extra test run found a flaw in the learner's fix, so the verdict depends on the lesson step's main
+    /// run.
     ByAttempt,
     Waiting,
-    /// The fix fails one of the step's `if` facts. Holds the fact's index and the failing run.
+    /// The learner's fix fails one of the lesson step's extra test cases (`if` facts). Holds the index of
+    /// that fact, and the failing run.
     Fact(usize, RunSpec),
     Search(RunSpec),
 }
@@ -132,8 +135,8 @@ impl Mend {
     }
 }
 
-/// Returns a highlight for where `run` violates `fact`: the last event that the fact counts, or else the last
-/// event of the node concerned.
+/// Returns a highlight that shows where `run` violates the assertion `fact`. If the assertion counts events,
+/// the last counted event is highlighted. Otherwise, it is the last event of the node concerned.
 fn mark(run: &Evidence<'_>, fact: &Fact) -> Option<Broken> {
     let trace = run.trace();
     let (mut event, mut says) = (None, say!("mend.mark").to_owned());
@@ -226,8 +229,8 @@ impl Kind for Mend {
 }
 
 impl Model {
-    /// Returns the highlight for a violated fact, if the run that refutes the learner's fix is on screen and
-    /// has reached that event.
+    /// Returns a highlight for the event at which the learner's fix fails a test case. Returns `None` unless
+    /// the failing run is on screen and has reached that event.
     pub(crate) fn refuting_mark(&self) -> Option<Broken> {
         let judging = self.active_kind().mend()?.judging();
         let is_shown = self.shows_search_result()
@@ -235,8 +238,8 @@ impl Model {
         judging.mark.clone().filter(|mark| is_shown && mark.event.index() < self.trace().len())
     }
 
-    /// Returns the reference fix's run and the learner's source code, if the step is waiting for a search to
-    /// verify that code.
+    /// Returns the learner's corrected program if it still needs a counterexample search, as
+    /// `(run of the reference solution, learner's source code)`.
     #[doc(hidden)]
     pub fn unjudged_mend(&self) -> Option<(RunSpec, String)> {
         let mend = self.active_kind().mend()?;

@@ -55,8 +55,8 @@ pub(crate) fn has_own_view(step: &Step) -> bool {
     is_problem(step) || is_puzzle(step)
 }
 
-/// Returns whether the current step shows no run. This holds for problems and puzzles, and for text steps
-/// that have only those to take a picture from.
+/// Returns whether the current lesson step has no simulation run to show. Practice problems and puzzles have
+/// none. Nor does a text step in such a lesson, unless it inherits a run or has a figure.
 pub fn hides_run(model: &Model) -> bool {
     let guide = model.guide();
     let is_bare = guide.figure().is_none() && model.pictured_moment().is_none();
@@ -82,8 +82,8 @@ impl ProblemInstance {
     }
 }
 
-/// Like [`posed`], but for a personalised problem. Once solved, the problem stays tied to the spelling of the
-/// name under which it was solved.
+/// Like [`posed`], but generates the problem personalised for `identity`. A solved problem stays the same if
+/// the learner later spells their name differently.
 pub fn dealt(model: &Model, identity: &Identity) -> Option<Result<ProblemInstance, String>> {
     let evidence = model.present_evidence();
     let learners = Learner::counted(identity, evidence);
@@ -92,8 +92,9 @@ pub fn dealt(model: &Model, identity: &Identity) -> Option<Result<ProblemInstanc
     Some(posed(model, &learners)?.map(|posed| ProblemInstance { dealt_to, ..posed }))
 }
 
-/// Generates the current step's problem for a learner. `learners` is [`Learner::all`] of their name and
-/// number. The error explains why the step's figure yields no problem.
+/// Generates the current lesson step's practice problem, or returns `None` if it has none. `learners` holds
+/// the hashes that identify the learner, from [`Learner::all`]. The inner error explains why the step's
+/// figure is unsuitable.
 pub fn posed(model: &Model, learners: &[Learner]) -> Option<Result<ProblemInstance, String>> {
     let evidence =
         Some(model.present_evidence()).filter(|own| !problems::is_foreign(own, learners)).unwrap_or("");
@@ -109,8 +110,8 @@ pub fn posed(model: &Model, learners: &[Learner]) -> Option<Result<ProblemInstan
     })
 }
 
-/// Completes the step if `answer` is correct. No evidence is recorded for the generic instance of a
-/// personalised problem, which lectures use.
+/// Completes the lesson step if `answer` is correct, and records the answer for grading. Nothing is recorded
+/// if a personalised problem was generated for no particular learner, as in a lecture.
 pub fn submit(model: &mut Model, posed: &ProblemInstance, answer: &Answer) {
     let Some(spec) = spec(model).filter(|_| posed.problem.mark(answer).is_ok()) else { return };
     let evidence = problems::evidence_of(spec, posed.learner, posed.dealt_to.as_ref(), answer);

@@ -71,12 +71,12 @@ pub(crate) fn sound_fix(spec: &PuzzleSpec) -> Option<usize> {
     spec.fixes.iter().position(|fix| fix.is_sound && !fix.is_hidden)
 }
 
-/// Returns the winning moves of the puzzle's earlier rounds. A shortest solution is substituted where none
-/// are recorded.
+/// Returns the winning moves of each earlier round of the current puzzle. If a round has no recorded win, a
+/// shortest solution is used.
 ///
 /// # Errors
-/// Returns the step index of the first earlier round that is still unplayed, since the current round would
-/// reveal its solution. Lectures may skip rounds.
+/// Returns the step index of the first round that the learner skipped, because the current round would reveal
+/// its solution. Skipping is allowed if `is_lecture` is set.
 pub fn earlier_wins(model: &Model, is_lecture: bool) -> Result<Vec<Vec<Move>>, usize> {
     let (guide, mut wins) = (model.guide(), Vec::new());
     let earlier = (0..guide.step).rev().map_while(|place| {
@@ -93,8 +93,8 @@ pub fn earlier_wins(model: &Model, is_lecture: bool) -> Result<Vec<Vec<Move>>, u
     Ok(wins)
 }
 
-/// Restores a game from `stored`, the output of [`Game::write`], falling back to `new`. A recorded win
-/// replaces stored moves that do not win.
+/// Restores a puzzle game from `stored`, the output of [`Game::write`]. Falls back to the fresh game `new`.
+/// If the stored game is not won but the learner's progress records a win, restores that win instead.
 pub fn resumed(model: &Model, mut new: Game, stored: &str) -> Game {
     let (Some(spec), evidence) = (spec(model), model.present_evidence()) else { return new };
     let mut old = Game::new(spec);

@@ -37,7 +37,8 @@ impl Kind for Question {
         model.announce_heading();
     }
 
-    /// Advances to the step's stopping point, which a changed run may reach later than the previous one.
+    /// Advances the changed run to the lesson step's stopping point, since the change may have moved that
+    /// point later.
     fn run_changed(&self, model: &mut Model) {
         let guide = model.guide();
         let is_free = guide.is_shown && guide.phase == Phase::Answered && guide.kind() == StepKind::Question;

@@ -13,7 +13,8 @@ impl Kind for Search {
         Question.enter(model, entry);
     }
 
-    /// Does nothing, because the step's result texts describe the counterexample and not its own run.
+    /// Does nothing. This step's result texts are filled in from the counterexample that the learner finds,
+    /// not from the initial run.
     fn fill_texts(&self, _: &mut Model) {}
 
     fn accept_counterexample(&self, model: &mut Model) -> bool {

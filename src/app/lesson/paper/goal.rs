@@ -100,7 +100,8 @@ pub(super) fn solution(model: &Model, moment: &Moment) -> Vec<String> {
     changes
 }
 
-/// Returns the acts that the solution adds to the step's run, each with the time of the preceding idle turn.
+/// Returns the interventions that the reference solution adds to the lesson step's run. Each is paired with
+/// the time that the solution last waited for, or zero.
 fn added_acts(moment: &Moment) -> Vec<(TrueTime, &Act)> {
     let mut given: Vec<&Act> = moment.run.tape.actions().iter().map(|it| &it.act).collect();
     let (mut at, mut added) = (TrueTime::ZERO, Vec::new());

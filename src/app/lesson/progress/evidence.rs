@@ -37,8 +37,8 @@ impl Progress {
         };
     }
 
-    /// Returns whether the page shows a step as having earned its point. A grader verifies the evidence
-    /// instead.
+    /// Returns whether the stored progress says that a lesson step earned its point. This is for display
+    /// only: a grader verifies the recorded solution instead.
     pub fn has_point(&self, lesson: &str, step: &str) -> bool {
         let record = self.records(lesson).into_iter().find(|it| it.id == step && !it.is_retired);
         record.is_some_and(|record| self.rank(lesson, &record) >= Rank::Solved)

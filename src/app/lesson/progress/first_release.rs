@@ -6,7 +6,8 @@
 
 use super::Progress;
 
-/// A question from the first release, as zero-based indices: (block, correct choice, step that now asks it).
+/// Maps a question from the app's first release to the current lesson, as zero-based
+/// `(old section index, correct choice, current step index)`.
 type Question = (usize, usize, usize);
 
 /// The first release's lessons, as (scene ID, number of steps, questions that still exist).

@@ -9,7 +9,8 @@ use lightcone_course::lesson::retired;
 use super::{Progress, Record, Way};
 use crate::hand_in::editions::{Edition, RELEASES};
 
-/// The release index assumed for a lesson that was finished before steps had IDs.
+/// The index of the app release to assume when a finished lesson's progress is stored by step number, as it
+/// was before steps had IDs.
 const FINISHED_BY_NUMBER: usize = 0;
 
 fn is_gone(lesson: &str, step: &str) -> bool {
@@ -34,20 +35,22 @@ impl Progress {
         way
     }
 
-    /// Returns the released editions against which the work on `lesson` may be graded, newest first.
+    /// Returns the released versions of `lesson` against which the learner's work may be graded, newest
+    /// first. They go back to the version that the learner started with.
     pub(crate) fn editions(&self, lesson: &str) -> impl Iterator<Item = Edition> {
         let origin = self.origin(lesson).unwrap_or(usize::MAX);
         Edition::all(lesson).filter(move |edition| edition.release >= origin)
     }
 
-    /// Returns whether the stored step IDs match `edition`. Retired steps may follow them, as they do in a
-    /// hand-in.
+    /// Returns whether the stored step IDs are those of the lesson version `edition`. Trailing IDs of deleted
+    /// steps, which hand-in files include, are ignored.
     pub(crate) fn has_steps_of(&self, lesson: &str, edition: Edition) -> bool {
         let mut own = self.ids.get(lesson).into_iter().flatten();
         edition.steps().all(|id| own.next().is_some_and(|own| own == id)) && own.all(|id| is_gone(lesson, id))
     }
 
-    /// Returns the progress record of a released step, or of the goal that has replaced it.
+    /// Returns the progress record for `step`, a step ID from a released version of `lesson`. Also finds the
+    /// record of a newer task that replaced that step.
     pub(crate) fn record_of(&self, lesson: &str, step: &str) -> Option<Record> {
         let replaces = |id: &str| retired::replaced_by(lesson, id).is_some_and(|goal| goal.id == step);
         self.records(lesson).into_iter().find(|record| record.id == step || replaces(&record.id))
@@ -72,7 +75,8 @@ impl Progress {
         found.into_iter().min()
     }
 
-    /// Stores the release in which work began, unless that release or an earlier one can still be inferred.
+    /// Records `origin` as the app release in which the learner started `lesson`. Does nothing if the stored
+    /// progress already implies that release or an earlier one.
     pub(super) fn keep_origin(&mut self, lesson: &str, origin: Option<usize>) {
         if let Some(origin) = origin.filter(|origin| self.origin(lesson).is_none_or(|known| *origin < known))
         {

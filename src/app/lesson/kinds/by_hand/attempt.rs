@@ -11,7 +11,8 @@ use crate::lesson::kinds::Kind;
 use crate::{Model, Msg, screen};
 
 impl ByHand {
-    /// Returns the step's `Moment` if a single tap solves its goal and the learner has not made that tap yet.
+    /// Returns the lesson step's run definition if its task takes a single tap on a node. Returns `None` once
+    /// the learner has made the right tap.
     pub(super) fn goal_of_one_tap(&self, model: &Model) -> Option<Moment> {
         let is_open = self.is_goal && model.is_asking() && self.state().goal.is_none();
         let moment = model.present_moment().filter(|_| is_open && screen::has_node_buttons(model))?;
@@ -19,7 +20,8 @@ impl ByHand {
         (moves.count() == 1).then(|| moment.clone())
     }
 
-    /// Undoes any previous attempt and applies `msg`, the action of the selected node's button.
+    /// Makes a new attempt at a task that takes a single tap. Undoes any previous attempt, then applies
+    /// `msg`, the action of the tapped node's button.
     pub(super) fn attempt(&self, model: &mut Model, moment: &Moment, msg: Msg) {
         if model.engine().actions_done() > moment.run.tape.actions().len() {
             model.stage_own_moment();

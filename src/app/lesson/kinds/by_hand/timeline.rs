@@ -9,13 +9,16 @@ use lightcone_engine::sim::Position;
 
 use crate::Model;
 
-/// Maximum extent of the time window before and after the current time, in link latencies.
+/// How far the visible time range may extend before the current time, in multiples of the slowest link's
+/// latency. `AHEAD` is the limit after it.
 const BEHIND: u64 = 120;
 const AHEAD: u64 = 40;
-/// Number of event times shown before and after the current time, on wide and narrow screens.
+/// How many distinct event times a wide screen shows `(before, after)` the current time. `NARROW` is the same
+/// for narrow screens.
 const WIDE: (usize, usize) = (10, 3);
 const NARROW: (usize, usize) = (3, 0);
-/// A message exchange ends after `QUIET` link latencies without events, and plays for at most `LONGEST`.
+/// The silence after which an exchange of messages counts as finished, in multiples of the slowest link's
+/// latency. `LONGEST` limits how much of one exchange is played.
 const QUIET: u64 = 2;
 const LONGEST: u64 = 12;
 
