@@ -39,7 +39,8 @@ use crate::shell::bug::{self, LastRequest};
 use crate::shell::host::Host;
 use crate::shell::theme::Theme;
 
-/// The interval at which costly parts are recomputed during playback, in milliseconds.
+/// The interval at which expensive values derived from the model are recomputed during playback, in
+/// milliseconds.
 const SLOW_TICK: f64 = 250.0;
 /// The interval at which screen reader announcements are updated during playback, in milliseconds.
 const SPEECH_TICK: f64 = 1_000.0;
@@ -71,7 +72,8 @@ pub struct Page {
     pub has_tools: RwSignal<bool>,
     /// Whether the diagram omitted some timestamps for lack of space.
     pub(crate) lacks_stamps: RwSignal<bool>,
-    /// Whether the session uses the guided form rather than the Lab, even while another screen is showing.
+    /// Whether the session is in the step-by-step lesson view (the guided form) rather than the Lab. It keeps
+    /// its value while another screen is showing.
     pub is_guided: RwSignal<bool>,
     /// Whether the page shows only one step and its picture, for embedding in another page's iframe.
     pub is_embedded: bool,
@@ -84,7 +86,7 @@ pub struct Page {
     /// Whether the guided form uses its compact layout, because the page is embedded or is inside a short
     /// iframe.
     pub is_compact: RwSignal<bool>,
-    /// Whether the guided form's drawer of assumptions is open.
+    /// Whether the lesson view's drawer with the assumption switches is open.
     pub is_assuming: RwSignal<bool>,
     /// The reason why the lesson's file failed to load, without a full stop, or `None` if it has not failed.
     pub lesson_failed: RwSignal<Option<String>>,
@@ -102,13 +104,14 @@ pub struct Page {
     pub is_world: RwSignal<bool>,
     /// Whether time is drawn to scale instead of stretched.
     pub is_true_scale: RwSignal<bool>,
-    /// Whether heartbeat messages are drawn in the free cluster.
+    /// Whether heartbeat messages are drawn in the free cluster, where the user experiments with servers
+    /// outside any lesson.
     pub has_heartbeats: RwSignal<bool>,
     /// Whether the fault matrix is shown.
     pub is_matrix: RwSignal<bool>,
     /// Whether the measures panel is shown instead of the event diagram.
     pub is_measures: RwSignal<bool>,
-    /// The id of the claim whose odds are shown below the lanes, if any.
+    /// The id of the claim whose estimated probability of holding is charted below the diagram, if any.
     pub odds: RwSignal<Option<&'static str>>,
     /// The id of the claim that the user last asked to see in the diagram, if any.
     pub shown_claim: RwSignal<Option<&'static str>>,
@@ -149,14 +152,15 @@ pub struct Page {
     pub on_screen: StoredValue<Option<OnScreen>, LocalStorage>,
     /// A callback that returns the world view as currently drawn, for export while that view is showing.
     pub world_on_screen: StoredValue<Option<OnScreen>, LocalStorage>,
-    /// A callback that returns the current instrument and its strip of lanes as drawn, for export.
+    /// A callback for exporting the specialised state view (instrument) that is on screen. It returns a
+    /// drawing of that view and of the lanes below it.
     pub instrument_on_screen: StoredValue<Option<OnScreen>, LocalStorage>,
     /// A callback that reveals a difference between two compared runs in the diagram.
     pub show_difference: StoredValue<Option<ShowDifference>, LocalStorage>,
 }
 
-/// A callback that reveals an event of the current run or, depending on the `Side`, of the compared run at
-/// the given index.
+/// A callback that reveals an event at which two runs differ. Its arguments are the index of the compared
+/// run, whether the event is in that run or the current one, and the event.
 pub type ShowDifference = std::rc::Rc<dyn Fn(usize, Side, EventId)>;
 
 /// A callback that scrolls an event into view in a picture.

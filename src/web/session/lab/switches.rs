@@ -77,8 +77,8 @@ impl Rows {
         self.exceptions.with(|all| all.iter().find(|(id, _)| *id == entry.id).map(|(_, says)| says.clone()))
     }
 
-    /// Describes the effect of a broken assumption, or any exception that occurs although the assumption is
-    /// held.
+    /// Returns the note for an assumption's switch. If the assumption is broken, the note describes the
+    /// resulting fault. If it is held, the note describes any exception to it in this run.
     fn note(self, entry: &FaultEntry) -> Option<String> {
         if self.is_held(entry) { self.exception(entry) } else { Some(titles::fault_effect(entry).to_owned()) }
     }
@@ -154,8 +154,8 @@ fn titled_dials(page: Page, entry: &'static FaultEntry, rows: Rows) -> El {
         .shows_if(move || !rows.is_held(entry), dials)
 }
 
-/// Builds an assumption's controls for a lesson. They describe the effect of breaking the assumption even
-/// while it is held.
+/// Builds an assumption's switch and dials for use in a lesson. The effect of breaking the assumption is
+/// always described, whatever the state of the switch.
 pub fn brief(page: Page, entry: &'static FaultEntry) -> El {
     let rows = Rows::new(page);
     let effect = say!("switches.broken", effect = titles::fault_effect(entry));

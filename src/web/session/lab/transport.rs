@@ -23,8 +23,8 @@ use crate::session::page::Page;
 const TEMPOS: [(f64, &str); 6] =
     [(0.25, "¼×"), (0.5, "½×"), (1.0, "1×"), (2.0, "2×"), (4.0, "4×"), (8.0, "8×")];
 
-/// Builds the extra playback row that *Tools* reveals, and the Lab's playback bar with the given *Partition*
-/// button.
+/// Builds the Lab's two rows of playback controls: the extra row that the *Tools* button reveals, and the
+/// main bar. `partition` builds the main bar's *Partition* button.
 pub fn transport(page: Page, partition: impl Fn() -> Vec<El> + 'static) -> [El; 2] {
     let part = page.part(screen::transport);
     let can_run = page.can_run();

@@ -64,8 +64,8 @@ const ONE_COLUMN: &str = "(max-width: 900px)";
 /// text.
 const SHORT_FRAME: &str = "(height < 560px) and (width >= 640px)";
 
-/// Returns whether browser storage has no data from any release with a guided form. If so, a stored session
-/// comes from the first release.
+/// Returns whether browser storage shows no sign of a visit since the step-by-step lesson view was
+/// introduced. In that case, any stored session was saved by the app's first release.
 pub fn is_unvisited() -> bool {
     let has_steps = scenes::ALL.iter().any(|scene| {
         [kept_as, numbered_progress_key].iter().any(|key| storage::setting(&key(scene.id)).is_some())
@@ -108,8 +108,8 @@ pub fn stored_progress() -> Progress {
     progress
 }
 
-/// Installs the effects that load the current lesson's file and save the learner's progress, for both the
-/// guided form and the Lab.
+/// Installs the effects that load the current lesson's file and save the learner's progress. They serve both
+/// the step-by-step lesson view and the Lab.
 pub fn watch(page: Page) {
     page.change(|model| model.remember(stored_progress()));
     crate::session::teach::hand_in::watch(page);
@@ -194,7 +194,8 @@ pub fn reload(page: Page) {
     }
 }
 
-/// Builds the guided form inside `frame`, the element that holds the page header.
+/// Builds the view that shows a lesson one step at a time (the guided form). It goes inside `frame`, the
+/// element that holds the page header.
 pub fn guided(page: Page, menus: Menus, frame: El) -> Vec<El> {
     // Until a lesson's file has loaded, the session may still belong to the previous lesson.
     let is_stale = page.part(|model| {
@@ -279,7 +280,8 @@ pub fn term(model: &Model) -> &str {
     title.filter(|it| is_own(it) || is_translated(it)).unwrap_or_else(|| topic.map_or(id, titles::term))
 }
 
-/// Goes back to the previous beat or lesson step, which then asks its question again.
+/// Goes back to the previous narrated sentence (beat) or, if there is none, to the previous lesson step. That
+/// step asks its question again.
 pub fn go_back(page: Page) {
     let (beat, step) = page.read(|model| (lightcone_app::beats::previous(model), model.guide().step));
     let to_step = LessonMsg::Step(step.saturating_sub(1));

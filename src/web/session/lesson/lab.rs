@@ -54,14 +54,15 @@ fn of_scene(page: Page, scene: &'static Scene) -> Vec<El> {
     vec![search, steps, worlds, later_search, trial, quiz, neighbours]
 }
 
-/// Returns whether the search controls go above the question. An exhaustive search names its claim and so
-/// goes below, and the sandbox's search follows its program.
+/// Returns whether the counterexample search's controls go above the lesson's question. There are two
+/// exceptions. An exhaustive search goes below, because it names the claim being tested. In the sandbox, the
+/// search goes after the program.
 fn is_search_first(page: Page) -> bool {
     page.read(|model| every_order::of(model.scene()).is_none() && model.program().is_none())
 }
 
-/// Builds the lesson's steps. After a shared link is opened, the first question waits until the user chooses
-/// to begin, because it is unrelated to the shared position in the run.
+/// Builds the lesson steps for the Lab's side panel. If the run came from a shared link, the first question
+/// is hidden until the user chooses to begin, because it has nothing to do with the shared moment of the run.
 fn steps(page: Page) -> El {
     let is_begun = RwSignal::new(false);
     let is_at_start = page.part(|model| {

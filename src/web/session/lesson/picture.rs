@@ -99,7 +99,8 @@ fn charted(page: Page, chart: Memo<Option<Charted>>) -> El {
     el("div").class("panel-picture").attr("role", "img").attr_by("aria-label", words).child(paper)
 }
 
-/// Builds the list of a step's counters, which is shown below the lanes.
+/// Builds the list of counters below a lesson step's diagram. Each entry of `rows` is a name and a formatted
+/// value.
 fn counted(rows: &[(String, String)]) -> El {
     let row =
         |(name, value): &(String, String)| el("div").child(el("dt").text(name)).child(el("dd").text(value));
@@ -120,8 +121,8 @@ fn picks(diagram: Diagram, handles: Memo<Handles>) -> Vec<El> {
     handles.with(|handles| handles.picks.clone()).into_iter().map(one).collect()
 }
 
-/// Returns a view with a button on each node's lane that delays the first message that the node is about to
-/// receive.
+/// Returns a view that puts a delay button on each node's lane. Pressing it delays the first message that is
+/// due to reach that node.
 fn firsts(diagram: Diagram) -> impl Fn() -> Vec<El> {
     let all = diagram.page.part(screen::firsts);
     let one = move |first: screen::First| {

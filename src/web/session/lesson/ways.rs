@@ -18,7 +18,8 @@ use crate::shell::{library, next, share};
 /// The id of the glossary's page under `learn/`.
 const GLOSSARY: &str = "glossary";
 
-/// The maximum number of links in a lesson's summary, counting those to challenges and to an exercise.
+/// The maximum number of follow-up links at the end of a lesson. Links to challenges and to an exercise count
+/// towards this limit.
 const MAX_LINKS: usize = 2;
 
 fn to_exam() -> El {
@@ -80,7 +81,8 @@ pub fn of_recap(page: Page, lessons: &[&str]) -> Vec<El> {
     rows([kinds, puzzles])
 }
 
-/// Builds the course map's row of revision links. A custom course has no links to Practice.
+/// Builds the course map's row of links for exam revision. A custom course omits the links to practice
+/// problems.
 pub fn of_map(page: Page) -> Option<El> {
     let course = page.read(Model::course);
     let mut links =
@@ -104,8 +106,8 @@ fn glossary(page: Page) -> Option<String> {
     share::notes(page.read(Model::course), GLOSSARY)
 }
 
-/// Builds the links from a lesson's summary to its notes and to the glossary. Challenges and sets have none,
-/// because they end on a task.
+/// Builds the links to the lesson notes and the glossary, for a lesson's last step. Challenges, problem sets
+/// and puzzle sets get no links, because their last step is a task.
 fn to_notes(page: Page) -> Option<El> {
     let id = ended(page).filter(|id| !page.is_embedded && syllabus::topics().any(|topic| topic.id == *id))?;
     let notes = el("a").attr("href", &share::notes(page.read(Model::course), id)?).text(say!("ways.notes"));

@@ -24,7 +24,7 @@ pub enum BrowserNotice {
     Found(String),
     /// Explains why the page is not shown in the requested language.
     Untranslated(String),
-    /// A lesson file was dropped on the page and has no lint problems.
+    /// A lesson file that the user dropped on the page has no lint problems. Holds the text of the notice.
     Dropped(String),
     /// The browser lacks features that the page uses.
     OldBrowser,

@@ -8,7 +8,8 @@ use crate::kit::el::{El, el};
 use crate::kit::words::say;
 use crate::session::page::Page;
 
-/// In lecture mode, lists the choices of a pending question that is answered by clicking in the picture.
+/// Lists a question's choices for a lecture audience. This applies only to an unanswered question that is
+/// answered by clicking in the picture, and so has no answer buttons.
 pub fn picks(page: Page, step: &StepView) -> Option<El> {
     (step.is_picked && step.phase != Phase::Answered).then(|| list(page, false))?
 }

@@ -26,7 +26,8 @@ pub fn send(page: Page, msg: BeatMsg) {
     });
 }
 
-/// Builds the heading with the lesson's topic and the current beat's sentence.
+/// Builds the heading for the current beat, a short narrated part of a lesson step. It shows the lesson's
+/// topic and the beat's sentence.
 pub fn sentence(page: Page) -> El {
     let sentence = page.part(|model| beats::view(model).unwrap_or_default().sentence);
     let heading = el("h1").attrs(&[
@@ -50,12 +51,13 @@ pub fn sentence(page: Page) -> El {
     terms::with_tooltip(el("div").class("beat")).child(el("p").text_by(move || term.get())).child(heading)
 }
 
-/// Builds an overlay for the picture that advances to the next beat when tapped.
+/// Builds an overlay for the picture. Tapping it advances the step's narration to its next sentence (beat).
 pub fn cover(page: Page) -> El {
     el("div").class("beat-cover").on("click", move |_: web_sys::Event| send(page, BeatMsg::Next))
 }
 
-/// Builds the beat navigation: Back, a progress dot for each beat, Skip and Next.
+/// Builds the controls for moving through a step's narration: Back, a progress dot for each sentence (beat),
+/// Skip and Next.
 pub fn navigation(page: Page) -> El {
     let index = page.part(|model| beats::view(model).map_or((0, 0), |view| (view.index, view.count)));
     let is_first = page.part(|model| model.guide().step == 0 && beats::previous(model).is_none());

@@ -156,8 +156,8 @@ fn figure((figure, rest): &(String, String)) -> El {
     el("span").class(kind).child(el("b").text(figure)).maybe(count)
 }
 
-/// Builds the printable table, with its headings explained below it. The cells show any results that
-/// `counting` has.
+/// Builds a printable version of the table that compares settings, with a legend for its headings. The cells
+/// show whichever results `counting` has computed so far.
 pub fn on_paper(board: &'static Board, counting: Counting) -> El {
     let cell = |(row, column)| {
         el("td").shows(move || {
@@ -177,8 +177,8 @@ pub fn on_paper(board: &'static Board, counting: Counting) -> El {
     el("div").class("paper-board").child(grid(board, None, &cell)).child(key.child(legend))
 }
 
-/// Builds a table with the board's row and column headings, calling `cell` for each cell. `corner` goes at
-/// the top left.
+/// Builds an HTML table with the row and column headings defined in `board`. `cell` builds the cell at a
+/// (row, column) index, and `corner` goes at the top left.
 fn grid(board: &Board, corner: Option<El>, cell: &dyn Fn((usize, usize)) -> El) -> El {
     let heading = |scope, line: &board::Line| {
         el("th").attrs(&[("scope", scope), ("title", translate(line.means))]).text(translate(line.title))

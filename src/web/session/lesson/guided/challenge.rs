@@ -41,8 +41,8 @@ pub(super) fn conditions(page: Page) -> Option<El> {
     Some(fold)
 }
 
-/// In a lesson's last step, builds links to the challenges that the lesson prepares for. A custom course
-/// links only to challenges that it includes.
+/// Builds links to the coding challenges that follow on from the current lesson. Returns `None` except in the
+/// lesson's last step. A custom course links only to challenges that it includes.
 pub(super) fn offer(page: Page) -> Option<El> {
     let after = page.read(|model| {
         let (id, course) = (model.lesson_id(), model.course());

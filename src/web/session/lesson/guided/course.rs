@@ -30,7 +30,8 @@ use crate::shell::next;
 /// The size of a tile's picture, in pixels.
 const TILE: (f64, f64) = (128.0, 92.0);
 
-/// The size of a node icon in pixels, and the maximum number of icons, on a lesson tile that has no emblem.
+/// The size of a node icon on a lesson's tile, in pixels. A lesson with no illustration of its own shows a
+/// limited number of these icons instead.
 const ICON: f64 = 72.0;
 const MAX_ICONS: usize = 3;
 
@@ -180,7 +181,8 @@ fn row(page: Page, topic: &Topic) -> El {
     el("li").child(link)
 }
 
-/// Builds the collapsed list of shelved lessons, or returns `None` if the course has none.
+/// Builds the collapsed list of extra lessons (the shelf) on the course map. Returns `None` if the course has
+/// none.
 fn shelf(page: Page, course: Course) -> Option<El> {
     let rows: Vec<El> =
         course.topics().filter(|topic| topic.is_shelved()).map(|topic| row(page, topic)).collect();
@@ -189,8 +191,8 @@ fn shelf(page: Page, course: Course) -> Option<El> {
     (!rows.is_empty()).then(|| el("details").class("shelf").child(title).child(el("ul").children(rows)))
 }
 
-/// Builds the section for a course part, omitting lessons that are on the learning path or shelved. Returns
-/// `None` if none remain.
+/// Builds the course map's section for one part of the course. It omits the lessons that are listed
+/// elsewhere, on the main learning path or among the extra lessons. Returns `None` if none remain.
 fn part(page: Page, nth: usize, part: &Part) -> Option<El> {
     let with_remove = |topic: &Topic| {
         let id = topic.id;
@@ -222,7 +224,8 @@ fn part(page: Page, nth: usize, part: &Part) -> Option<El> {
     (!rows.is_empty()).then(|| section.child(el("ul").children(rows)).maybe(recap))
 }
 
-/// Builds the links to the free cluster and to the Rust exercises.
+/// Builds the course map's links to activities outside the lessons: the cluster for free experimentation, and
+/// the Rust exercises.
 fn extras(page: Page) -> El {
     let exercise = |(id, title): (&'static str, &'static str)| {
         let open = move |event: web_sys::MouseEvent| {

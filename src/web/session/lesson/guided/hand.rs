@@ -11,7 +11,8 @@ use crate::kit::words::say;
 use crate::session::lab::switches;
 use crate::session::page::Page;
 
-/// Builds the manual controls, which are empty unless the current step offers some.
+/// Builds the controls with which the learner acts on nodes and links directly. The element is empty unless
+/// the current lesson step offers such controls.
 pub fn controls(page: Page) -> El {
     // Do not rebuild the elements when the run changes, because they may be touched or focused.
     let offered = page
@@ -23,8 +24,8 @@ pub fn controls(page: Page) -> El {
     })
 }
 
-/// Handles a tap on a node's card by applying the step's tap action or, if there is none, by selecting the
-/// node.
+/// Handles a tap on a node's state panel (card). If the lesson step defines an action for taps, that action
+/// is applied. Otherwise the node is selected.
 pub fn tap_node(page: Page, node: NodeId) {
     let acts = page.read(screen::tap_action).is_some();
     page.send(Msg::Hand(if acts { HandMsg::Tap(node) } else { HandMsg::Choose(node) }));

@@ -40,8 +40,8 @@ pub fn hints(page: Page) -> Option<El> {
     Some(hints.child(more.text_by(move || label().to_owned())))
 }
 
-/// Builds the warning that *Show a solution* would forfeit the step's point. It is hidden if no point is at
-/// stake, as in an embedded page, which has no hand-in.
+/// Builds the warning that pressing *Show a solution* forfeits the point for this step. It is hidden if no
+/// point is at stake. An embedded page never shows it, because work cannot be handed in there.
 pub(super) fn solution_warning(page: Page) -> El {
     let is_at_stake = page.part(move |model| {
         let guide = model.guide();

@@ -121,7 +121,8 @@ fn challenge_row(page: Page, number: usize, topic: &Topic, task: &OutlinedChalle
     )
 }
 
-/// Builds a table that compares each metric of the learner's best score with par.
+/// Builds a table that compares the learner's best score with the target score (par) in messages, time and
+/// bytes.
 fn scores(workload: &Workload, best: Option<Score>, par: Option<Score>) -> El {
     let head = |says: &str| el("th").attr("scope", "col").text(says);
     let row = |name: &str, figure: fn(Score) -> Option<u32>, shown: fn(Score) -> String| {

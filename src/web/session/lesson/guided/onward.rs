@@ -96,8 +96,9 @@ pub fn back_label() -> El {
     el("span").child(el("span").attr("aria-hidden", "true").text("← ")).text(say!("lesson.back"))
 }
 
-/// Builds the Next button, which never skips a result that has yet to be shown. After a wrong answer it
-/// records the correct one, even while the run is playing.
+/// Builds a lesson step's Next button. If the step's result has not been shown yet, the button shows it
+/// instead of moving on. If the learner answered wrongly, the button records the correct answer before moving
+/// on, even while the run is playing.
 fn next(page: Page, step: &StepView, to: Next, on_path: Option<shell::next::Next>) -> El {
     let press = move || {
         let (to, on_path) = (to.clone(), on_path.clone());

@@ -103,8 +103,8 @@ pub(super) fn progress(search: Search) -> Vec<El> {
     ]
 }
 
-/// Describes the search's result, or returns an empty string if there is none yet. `are_bounds_known` omits
-/// the bounds, for when they are already on screen.
+/// Describes the result of a counterexample search, or returns an empty string if there is none yet. Set
+/// `are_bounds_known` if the search's limits are already on screen, so that they are not repeated.
 pub(super) fn result(search: Search, are_bounds_known: bool) -> String {
     let (bounds, searched) = match search.state.get() {
         State::Idle | State::Running => return String::new(),

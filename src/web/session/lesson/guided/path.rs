@@ -31,8 +31,8 @@ pub fn watch(page: Page) {
     });
 }
 
-/// Returns whether the current lesson is on the built-in learning path. If so, its primary button must not
-/// lead off the path.
+/// Returns whether the current lesson is on the built-in learning path, the recommended sequence of lessons.
+/// In such a lesson, links that leave the path must not be styled as the primary button.
 pub fn is_on_path(page: Page) -> bool {
     page.read(|model| syllabus::find(model.lesson_id()).is_some_and(syllabus::Topic::is_on_path))
 }
@@ -60,7 +60,8 @@ pub fn module_progress(page: Page) -> Vec<El> {
     if n == 0 { Vec::new() } else { vec![el("span").text(&say!("next.how-far", n, all)), share_bar(n, all)] }
 }
 
-/// Builds a reminder of the nodes' roles, if *Continue* has resumed the lesson at the current step.
+/// Builds a reminder of each node's role, for a learner who is returning to a lesson. Returns `None` unless
+/// the *Continue* button resumed the lesson at the current step.
 pub fn cast(page: Page) -> Option<El> {
     let is_resumed = |model: &Model| next::has_resumed(model.lesson_id(), model.guide().step);
     let names = page.read(|model| is_resumed(model).then(|| screen::cast(model)))?;

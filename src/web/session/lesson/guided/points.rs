@@ -15,8 +15,8 @@ use crate::session::lesson::ways;
 use crate::session::page::Page;
 use crate::session::teach::hand_in::{self, tasks};
 
-/// The maximum number of missing tasks plus other links for which the task list starts expanded. This keeps a
-/// lesson's last step uncluttered.
+/// The limit above which the list of unfinished tasks starts collapsed, to keep a lesson's last step
+/// uncluttered. Both the tasks and the step's other links count towards it.
 const MAX_UNFOLDED: usize = 4;
 
 /// The points earned and available in one or more lessons.
@@ -24,7 +24,7 @@ const MAX_UNFOLDED: usize = 4;
 struct Points {
     earned: usize,
     total: usize,
-    /// The number of lessons that are scored against an earlier edition.
+    /// The number of lessons whose points are counted against an earlier version (edition) of the lesson.
     earlier: usize,
     /// The number of newly added lessons that do not count towards the score yet.
     added: usize,
@@ -72,8 +72,8 @@ pub fn in_hand_in(page: Page) -> El {
     counted(page, false)
 }
 
-/// Returns a view of the lesson's points in its last step, or of a custom course's points in its last lesson.
-/// A learner without a teacher sees their progress instead.
+/// Returns a view of the points earned, which appears in a lesson's last step. The last lesson of a custom
+/// course shows the whole course's points. A learner without a teacher sees their progress instead.
 pub fn at_end(page: Page) -> impl Fn() -> Vec<El> {
     let points = page.part(move |model| {
         let (guide, id) = (model.guide(), model.lesson_id());

@@ -55,7 +55,8 @@ pub fn stage(page: Page) -> El {
     })
 }
 
-/// Builds the button that leads from the Lab, whose stage shows the scene, to the step's problem or puzzle.
+/// Builds a button that leaves the Lab and opens the current step's problem or puzzle. It is needed because
+/// the Lab shows the scene instead.
 pub fn way_back(page: Page) -> El {
     let name = page.part(|model| match model.guide().kind() {
         StepKind::Problem => Some(say!("problem-step.open")),
@@ -74,8 +75,8 @@ fn identity_form(sent: RwSignal<()>) -> El {
         .child(identity::form(say!("problem-step.begin"), move || sent.set(())))
 }
 
-/// Shows for whom a personalised problem was generated, with a button that restores any other name under
-/// which the step was solved.
+/// Builds a note that names the learner for whom a personalised problem was generated. If the step was solved
+/// earlier under another name, a button switches back to that name.
 fn assignee_note(page: Page, posed: &ProblemInstance, sent: RwSignal<()>) -> Option<El> {
     let says = el("span").text(&say!("problem-step.dealt-to", name = posed.dealt_to.as_ref()?.says()));
     let earlier = page.read(|model| {

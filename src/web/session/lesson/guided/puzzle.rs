@@ -38,7 +38,8 @@ fn evidence(model: &Model) -> &str {
     model.guide().progress.evidence(model.lesson_id(), model.guide().step_id())
 }
 
-/// Shows the game once the interpreter has admitted its programs, and a loading or error message until then.
+/// Builds a container that prepares the puzzle's programs for the interpreter and then shows the game. Until
+/// then, it shows a loading or error message.
 fn loaded(page: Page, spec: Arc<PuzzleSpec>) -> El {
     let (admitted, wanted) = (RwSignal::new(None), Arc::clone(&spec));
     let admit = move || {
@@ -153,8 +154,8 @@ fn locked(page: Page, index: usize) -> El {
     el("div").class("game").children([el("div").class("puzzle-locked").children(side), foot(page)])
 }
 
-/// Keeps the game and the step in sync: a win completes the step, and a step completed in a lecture shows the
-/// solved game.
+/// Installs an effect that keeps the puzzle game and its lesson step in sync. Winning the game completes the
+/// step. Conversely, completing the step in a lecture shows the game's solution.
 fn follow_phase(page: Page, table: GameHandle, own: String, is_fix: bool) {
     // `None` once another step is showing.
     let is_answered =

@@ -27,7 +27,8 @@ use crate::shell::next;
 /// The interval between checks for the next card to draw.
 const POLL: Duration = Duration::from_millis(60);
 
-/// A recap card whose lesson has not been run yet.
+/// A card on the recap page that still lacks its picture and answer. Both are produced by simulating the
+/// card's lesson.
 struct PendingCard {
     id: &'static str,
     picture: El,
@@ -63,7 +64,8 @@ fn continue_banner(page: Page, recap: Recap) -> Option<El> {
     Some(el("div").class("up-next").child(says).child(onward.button(page.host)))
 }
 
-/// Loads the recap into `text`, and then draws its cards until all are done or `is_there` is disposed.
+/// Loads the recap page into the element `text`, and then draws each lesson's card as it nears the viewport.
+/// Stops early if `is_there` is disposed, which signals that the page has been removed.
 async fn fill(page: Page, recap: Recap, text: El, owner: Owner, is_there: RwSignal<()>) {
     let markdown = match texts::fetch(&format!("recaps/{}.md", recap.id())).await {
         Ok(markdown) => markdown,

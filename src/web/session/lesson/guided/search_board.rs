@@ -20,7 +20,8 @@ const MAX_AT_ONCE: usize = 4;
 /// The title, run link and search handle of each table row.
 type Rows = Rc<Vec<(&'static str, String, Search)>>;
 
-/// Builds the step's table of searches, if it has one. The table replaces the picture until a row is opened.
+/// Builds a table with one counterexample search per value of a setting, if the lesson step has such a table.
+/// It replaces the picture until the learner opens a row.
 pub fn board(page: Page) -> El {
     let rows = page.slow_part(screen::search_board);
     let opened = RwSignal::new("");

@@ -54,8 +54,8 @@ pub fn below_stage(page: Page) -> El {
 #[derive(Clone, Copy)]
 struct Views {
     whole: Memo<Option<StepView>>,
-    /// The step's view without the selected answer, so that selecting one does not reset typed text or the
-    /// focus.
+    /// The step's display data, excluding which answer is selected. Views that track this are not rebuilt
+    /// when an answer is selected, so they keep typed text and the focus.
     shown: Memo<Option<StepView>>,
 }
 
@@ -68,7 +68,8 @@ impl Views {
     }
 }
 
-/// Builds the step's question and text or, once answered, the explanation of the run.
+/// Builds the text of a lesson step. It shows the question at first, and the explanation once the learner has
+/// answered.
 fn text_section(page: Page, Views { shown, .. }: Views) -> El {
     // Lectures and embedded pages have no hand-in.
     let uncounted =
@@ -223,8 +224,8 @@ fn heading_and_prose(page: Page, step: &StepView) -> Vec<El> {
         .collect()
 }
 
-/// Splits a step's text into its prose and the collapsed card that ends a lesson. In the one-column layout
-/// the stage goes between them.
+/// Splits a step's HTML into the main text and the collapsible section that ends a lesson, which may be
+/// empty. In the one-column layout, the picture goes between them.
 fn split_at_fold(step: &StepView) -> (&str, &str) {
     step.text.split_at(step.text.find(FOLD).unwrap_or(step.text.len()))
 }
@@ -245,7 +246,8 @@ fn outcome(page: Page, step: &StepView) -> Option<El> {
     Some(terms::prose(page, if *is_right { "said is-right" } else { "said" }, html))
 }
 
-/// Builds the answer buttons, the button for the step's exercise, and the collapsed card that ends a lesson.
+/// Builds the elements that follow a step's text: the answer buttons, a button that opens the step's exercise
+/// if it has one, and any collapsible end-of-lesson section.
 fn offers(page: Page, step: &StepView, view: Memo<Option<StepView>>) -> Vec<El> {
     let exercise = step.exercise.clone().map(|id| {
         let draws = id == DRAWS;
@@ -292,8 +294,8 @@ fn answers(page: Page, step: &StepView, view: Memo<Option<StepView>>) -> El {
     el("div").class("answers").maybe(group).maybe(ballot::picks(page, step)).maybe(placed).maybe(run)
 }
 
-/// Builds the controls that the step offers: at most two named controls, or the assumption switches that it
-/// teaches.
+/// Builds a lesson step's controls and their feedback. The controls are the dials or switches in `names` (at
+/// most two), or the switches for the assumptions that the step teaches.
 fn step_controls(page: Page, names: &[String]) -> Vec<El> {
     let rows: Vec<El> = names.iter().filter_map(|name| switches::named_control(page, name)).collect();
     let controls = (!rows.is_empty()).then(|| el("div").class("controls").children(rows));

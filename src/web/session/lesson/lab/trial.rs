@@ -19,32 +19,38 @@ use crate::kit::words::say;
 use crate::kit::{dom, panic};
 use crate::session::page::Page;
 
-/// How long the run must be paused before its event pairs are counted.
+/// How long playback must be paused before the clocks are checked for incorrectly ordered event pairs.
 const COUNT_DELAY: Duration = Duration::from_millis(300);
 
-/// How long the run must be paused before a count that would cause a noticeable delay.
+/// How long playback must be paused before the clocks are checked, if the check is expected to block the page
+/// noticeably.
 const LONG_COUNT_DELAY: Duration = Duration::from_millis(1_500);
 
-/// The counting time, in milliseconds, above which the delay is noticeable.
+/// The longest time that checking the clocks can take without the user noticing, in milliseconds.
 const QUICK: f64 = 30.0;
 
-/// The estimated counting time, in milliseconds, above which pairs are counted only on request.
+/// The time limit for checking the clocks automatically, in milliseconds. A check that is expected to take
+/// longer runs only on request.
 const SLOW: f64 = 300.0;
 
-/// The number of events up to which pairs are always counted automatically, without estimating the time.
+/// The maximum number of events in a run for which the clocks are always checked automatically, without first
+/// estimating the cost.
 const FEW: usize = 400;
 
-/// The results of the last count, and the turn at which it was made.
+/// The latest counts of the event pairs that each clock orders incorrectly, and the turn at which they were
+/// computed.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Counted {
     turn: u64,
     rows: Vec<TrialRow>,
-    /// The number of events in the last count. `took` is its duration in milliseconds.
+    /// The number of events in the run when the clocks were last checked. The check lasted `took`
+    /// milliseconds.
     events: usize,
     took: f64,
 }
 
-/// Builds the clock trial card if the scene is about clocks, and otherwise a button that reveals it.
+/// Builds the panel that shows how many event pairs each clock orders incorrectly. Unless the scene is about
+/// clocks, the panel is initially hidden behind a button.
 pub(super) fn card_or_opener(page: Page, scene: &Scene) -> Vec<El> {
     let is_asked = RwSignal::new(scene.is_about_clocks());
     let ask = move || vec![button("quiet", move || is_asked.set(true)).text(say!("trial.try-the-clocks-on"))];
@@ -140,8 +146,9 @@ fn trial(page: Page) -> El {
         )
 }
 
-/// Returns how long the run must be paused before its pairs are counted, or `None` if they are counted only
-/// on request. The cost is extrapolated from the `last` count, and is quadratic in the number of events.
+/// Returns how long playback must be paused before the clocks are checked, or `None` if they are checked only
+/// on request. The delay depends on the expected cost, which is extrapolated from the `last` check and is
+/// quadratic in the number of events.
 fn count_delay(page: Page, last: &Counted) -> Option<Duration> {
     let events = page.read(|model| model.trace().len());
     match events {
@@ -159,7 +166,8 @@ fn count_delay(page: Page, last: &Counted) -> Option<Duration> {
     }
 }
 
-/// Builds the cell with the number of incorrectly ordered pairs, which links to the first of them.
+/// Builds the table cell that shows how many event pairs a clock orders incorrectly. The number links to the
+/// first such pair.
 fn violation_summary(page: Page, row: RwSignal<TrialRow>) -> El {
     let first = move || row.with(|row| row.first);
     let go = move || {

@@ -12,7 +12,8 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::page::Page;
 
-/// Builds the card that compares the scene's alternative worlds. It is empty if the scene has none.
+/// Builds a panel that compares what was observed in each of the scene's alternative courses of events
+/// (worlds). It is empty if the scene has none.
 pub(super) fn worlds(page: Page) -> Vec<El> {
     let all = page.slow_part(screen::worlds);
     let has_worlds = Memo::new(move || all.with(Option::is_some));
@@ -29,7 +30,8 @@ pub(super) fn worlds(page: Page) -> Vec<El> {
     vec![el("div").shows_if(move || has_worlds.get(), card)]
 }
 
-/// Builds the row for one world: its observed record and, once revealed, what really happened.
+/// Builds the row for one alternative course of events (world). It shows what was observed there, and has a
+/// button that reveals what really happened.
 fn world(page: Page, row: RwSignal<WorldRow>) -> El {
     let name = row.with_untracked(|row| row.name.clone());
     let truth = Memo::new(move || row.with(|row| row.truth.clone()));

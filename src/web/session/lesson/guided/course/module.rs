@@ -15,7 +15,8 @@ use crate::kit::words::say;
 use crate::session::page::Page;
 use crate::shell::next;
 
-/// Builds the sections for the module's parts, its learning outcomes and *Going further*.
+/// Builds the top of the course map: a section for each part of the core course module, its learning
+/// outcomes, and the *Going further* list.
 pub(super) fn view(page: Page) -> El {
     let mut parts = path::parts();
     let further = parts.pop().map(|part| {
@@ -26,7 +27,8 @@ pub(super) fn view(page: Page) -> El {
     el("div").child(el("div").class("module").children(parts)).child(outcomes(page)).maybe(further)
 }
 
-/// Returns the name and one-line description of a course part's incident, or of the project.
+/// Returns the name and one-line description of the incident that a course part is built around. For the
+/// project part, they describe the project instead.
 fn story(part: &PathPart) -> [&'static str; 2] {
     match part.id {
         "networks" => [say!("incident.networks"), say!("incident.networks-says")],

@@ -58,7 +58,7 @@ struct Results {
     element: Element,
     /// The loaded texts. Lessons are keyed by id, and the glossary by its file name.
     texts: RefCell<BTreeMap<&'static str, String>>,
-    /// The number of texts that are still loading.
+    /// The number of files to be searched (lessons and the glossary) that are still loading.
     awaited: Cell<usize>,
     /// Whether the search script is loaded or loading.
     is_requested: Cell<bool>,

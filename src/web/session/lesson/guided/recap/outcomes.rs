@@ -20,8 +20,8 @@ use crate::shell::{address, library, next};
 /// For each learning outcome, whether the learner's first answer was correct, or `None` if unanswered.
 type Marks = [Option<bool>; OUTCOMES.len()];
 
-/// Builds the learning outcomes screen, with the recap's `text` beside its button. A learner who has not seen
-/// the closing questions is redirected to them.
+/// Builds the screen that shows which learning outcomes the learner has achieved. `text` goes beside the
+/// button to continue. A learner who has not seen the closing questions is redirected to them.
 pub(super) fn view(page: Page, title: El, text: El) -> El {
     let has_come = |model: &Model| {
         let guide = model.guide();
