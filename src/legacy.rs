@@ -95,10 +95,11 @@ pub mod programs {
 pub mod scenes {
     pub use lightcone_course::scenes::*;
 
-    /// Collects the `$items` of every scene in the catalogue into one array. Items whose `$key` is in
-    /// `$order` come first, in that order, followed by the rest in teaching order.
+    /// Builds one array from the `$items` of every scene in the catalogue. Items whose `$key` field is listed
+    /// in `$order` come first, in that order. The rest follow in teaching order.
     ///
-    /// The released tables are statics, so this runs at compile time and cannot use iterators.
+    /// The published API exposes these arrays as statics, so this runs at compile time and cannot use
+    /// iterators.
     macro_rules! gather {
         ($entry:ident => $items:expr, $key:ident, $order:expr) => {{
             use lightcone_course::scenes::CATALOGUE;
@@ -143,20 +144,22 @@ pub mod scenes {
         rank
     }
 
-    /// Tables whose rows and columns are settings, and whose cells are measured by simulation runs.
+    /// Comparison tables (boards). Each cell shows the simulated result for one combination of a scene's
+    /// settings.
     pub mod board {
         pub use lightcone_course::scenes::board::*;
 
-        /// The settings tables of all scenes, in teaching order.
+        /// The comparison tables (boards) of all scenes, in teaching order. Each shows simulation results for
+        /// combinations of settings.
         #[deprecated(note = "use `find`")]
         pub static ALL: &[&Board] = &gather!(entry => entry.boards, scene, &[]);
     }
 
-    /// Captions shown at the event that violates a claim.
+    /// Captions that mark the event at which a run violates a correctness property (claim).
     pub mod breaches {
         pub use lightcone_course::scenes::breaches::*;
 
-        /// The captions for claim violations in all scenes.
+        /// The captions of all scenes that mark where a run violates a correctness property (claim).
         #[deprecated(note = "use `broken`")]
         pub static ALL: &[Breach] = &gather!(entry => entry.breaches, name, RELEASED_ORDER);
 

@@ -73,8 +73,8 @@ struct Node {
 #[derive(Clone)]
 struct World<'p> {
     program: &'p Program,
-    /// Index of the `delivered` field in the program's `Inbox`. `rules` holds the variant indices of
-    /// `Deliver`, `Wait` and `Discard`.
+    /// Index of the `delivered` field in the learner's `Inbox` struct. Similarly, `rules` below locates the
+    /// enum variants `Deliver`, `Wait` and `Discard`.
     field: usize,
     rules: [u16; 3],
     nodes: Vec<Node>,
@@ -83,7 +83,8 @@ struct World<'p> {
     acts: Vec<Act>,
     /// Whether any message has arrived twice at the same node.
     has_duplicate: bool,
-    /// Number of earlier messages from the first node, which every node has already delivered.
+    /// Number of messages that node 0 sent before the recorded part of the run. Every node has already
+    /// delivered them.
     before: u64,
     /// Custom node names. Nodes without one are called S1, S2 and so on.
     names: &'static [&'static str],
@@ -127,7 +128,8 @@ impl<'p> World<'p> {
         self.names.get(node).map_or_else(|| format!("S{}", node + 1), ToString::to_string)
     }
 
-    /// Adds `notes` to the entry for `author` in the `delivered` vector of `node`.
+    /// Records that `node` has delivered more messages from `author`, by adding `notes` to its
+    /// `delivered[author]` counter.
     fn count(&mut self, node: usize, author: usize, notes: u64) {
         if let Value::List(fields) = &mut self.nodes[node].inbox
             && let Some(Value::List(counts)) = fields.get_mut(self.field)
@@ -306,8 +308,10 @@ impl<'p> World<'p> {
         self
     }
 
-    /// Fast-forwards like `begin`, but calls the learner's rule for every message. Stops before the first
-    /// message that is not delivered, or after `steps` interpreter steps.
+    /// Fast-forwards until `notes` messages from node 0 have been delivered. Unlike `begin`, calls the
+    /// learner's delivery rule for each message.
+    ///
+    /// Stops early if the rule does not deliver a message, or after `steps` interpreter steps.
     fn deliver(&mut self, notes: u64, steps: u64) {
         let max = self.program.spent() + steps;
         let delivers = Ok(Value::Variant(self.rules[0], Vec::new()));
@@ -331,8 +335,8 @@ impl<'p> World<'p> {
         self.collapse_history();
     }
 
-    /// Collapses the history so far into one event per node. All messages must come from the first node and
-    /// have been delivered everywhere.
+    /// Replaces the events recorded so far with one summary event per node. Requires that node 0 sent every
+    /// message and that all nodes have delivered them.
     fn collapse_history(&mut self) {
         self.before += self.notes.len() as u64;
         self.notes.clear();

@@ -42,7 +42,7 @@ const EARLY: &str = say!("judge.lease.early");
 /// Every fencing token up to this value is tested.
 const HIGHEST: u64 = 1_030;
 
-/// Base number of writes in the long test sequences.
+/// Number of writes in a long test sequence. Some sequences use a multiple of this.
 const MANY: usize = 40;
 
 /// Number of times that a client checks its lease during the lease's first half, in the test of repeated
@@ -80,8 +80,8 @@ fn judge(program: &Program, seeds: Range<u64>) -> Result<JudgeOutcome, Diagnosti
     })
 }
 
-/// Tests the storage with every sequence of up to four writes using three tokens, then with late writes after
-/// large tokens, and with long sequences.
+/// Tests the learner's fencing token check with fixed sequences of writes. First tries every sequence of up
+/// to four writes with tokens 1 to 3. Then tries stale writes after large tokens, and finally long sequences.
 fn small_writes(program: &Program) -> Result<Option<FailedClaim>, Diagnostic> {
     for length in 1..=4_u32 {
         for number in 0..3_u64.pow(length) {
@@ -184,8 +184,10 @@ fn decision(is_accepted: Option<bool>) -> &'static str {
     }
 }
 
-/// Builds a displayable run in which writes are sent in token order and arrive in the order of `tokens`.
-/// `answers` holds each write's decision label and printed output.
+/// Builds the diagram of a sequence of writes to the storage node.
+///
+/// `tokens` lists the writes' fencing tokens in arrival order; they are sent in ascending order. `answers`
+/// gives (label of the storage's decision, printed lines) for each write.
 fn writes(tokens: &[u64], answers: &[(&str, Vec<String>)]) -> Run {
     let holder = |token: u64| ((token - 1) % CLIENTS.len() as u64) as usize;
     let storage = CLIENTS.len();
@@ -241,8 +243,10 @@ fn without_idle(mut run: Run) -> Run {
     run
 }
 
-/// A test case for a client's lease check: the times of the request, the grant and the check, the lease
-/// duration, and the number of earlier checks.
+/// A test case in which a client checks whether its lease is still valid.
+///
+/// The lease is requested at time `asked`, granted at `granted` and checked at `now`. `lease` is its
+/// duration, and `before` is the number of earlier checks.
 #[derive(Clone, Copy)]
 struct LeaseCheck {
     asked: u64,
@@ -315,7 +319,8 @@ impl LeaseCheck {
         Ok(client)
     }
 
-    /// Calls the learner's `may_write`. Returns its answer, or the claim that the answer violates.
+    /// Asks the learner's `Client::may_write` whether the lease still allows a write. The inner result holds
+    /// the answer, or a counterexample if the answer is wrong.
     fn ask(
         self,
         program: &Program,
@@ -360,8 +365,10 @@ impl LeaseCheck {
         Ok(Err(FailedClaim { claim: claim.to_owned(), why, run, seed, fault: fault.map(crate::mistake) }))
     }
 
-    /// Builds a displayable run that ends with this lease check, labelled `says`. `earlier` is the output of
-    /// the previous call.
+    /// Builds the diagram of this test case, from the lease request to the final check.
+    ///
+    /// `says` is the label of that check. `printed` is what the learner's code printed during it, and
+    /// `earlier` is what the previous call printed.
     fn run(self, says: &str, mut earlier: Vec<String>, printed: Vec<String>) -> Run {
         let at = |time: u64| format!("{time} ms");
         let mut steps = vec![

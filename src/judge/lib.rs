@@ -51,8 +51,8 @@ pub struct Exercise {
     pub title: &'static str,
     /// A short description of what the learner must implement and what must be guaranteed.
     pub task: &'static str,
-    /// The guarantee that a passing solution satisfies, phrased as the end of a sentence about all tested
-    /// runs.
+    /// The property that a passing solution satisfies. The text completes a sentence that tells the learner
+    /// what held in all tested runs.
     pub promised: &'static str,
     /// The starter code, with placeholders for the learner to fill in.
     pub given: &'static str,
@@ -88,8 +88,8 @@ pub(crate) enum JudgeOutcome {
 /// The default seeds, each of which generates one random run.
 pub const SEEDS: Range<u64> = 0..1_000;
 
-/// Interpreter step budget for all exhaustive small runs together, and separately for all random runs. It
-/// takes about a second in a browser.
+/// Maximum number of interpreter steps per testing phase, which is about a second of work in a browser. The
+/// exhaustive small runs form one phase, and the random runs another.
 pub(crate) const STEPS: u64 = 10_000_000;
 
 /// The smallest values that overflow `i16`, `u16`, `i32` and `u32`.

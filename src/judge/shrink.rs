@@ -46,14 +46,14 @@ pub(crate) fn smaller<A: Clone, B>(
     }
 }
 
-/// The result of random testing: `Ok` with the smallest counterexample and its extra data, or `Err` with the
-/// number of runs that passed.
+/// The result of a random search for a counterexample. `Ok` means that one was found, and holds the smallest,
+/// with the caller's extra data. `Err` means that none was found, and holds the number of passing runs.
 pub(crate) type RandomTestResult<T> = Result<(FailedClaim, T), u64>;
 
-/// Tries `seeds` until a few after the first failure, and returns the smallest counterexample.
+/// Executes one random run per seed and returns the smallest counterexample. After the first failure, only a
+/// limited number of further seeds are tried. Slow programs also get fewer seeds.
 ///
-/// `draw` executes the run for one seed and, if it fails, returns the counterexample with any extra data.
-/// Slow programs are tested with fewer seeds.
+/// `draw` executes the run for one seed. If the run fails, it returns the counterexample with any extra data.
 pub(crate) fn smallest<T>(
     program: &Program,
     seeds: Range<u64>,

@@ -36,7 +36,8 @@ pub struct Bundles {
     pub start: String,
     /// Names of the site's script files to inline after the start-up bundle.
     pub inline: Vec<String>,
-    /// For each worker script name, its bundled source and the files that it fetches.
+    /// The web workers. Maps each script name to (bundled source, names of the files that the worker
+    /// fetches).
     pub workers: BTreeMap<String, (String, Vec<String>)>,
 }
 

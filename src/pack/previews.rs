@@ -20,12 +20,12 @@ const SITEMAP: &str = "sitemap.xml";
 /// HTML comments that delimit generated content, so that a teacher's own tags or sitemap are left untouched.
 const MARKS: [&str; 2] = ["<!-- previews -->\n", "<!-- /previews -->\n"];
 
-/// The tag that identifies a generated lesson index, which has one entry per line. An index without this tag
-/// is a teacher's own.
+/// The HTML tag that marks the lesson index page as generated, rather than written by a teacher. A generated
+/// index has one lesson per line.
 const LIST_MARK: &str = "<meta name=\"lightcone-lessons\">";
 
-/// The start of a link to the lesson index. Not every site has an index, so the link is hidden until
-/// [`update`] sets its URL.
+/// The text that opens the HTML link to the lesson index page. Not every site has that page, so the link is
+/// hidden until [`update`] sets its URL.
 const LIST_LINK: &str = "<a data-learn ";
 
 /// The URL at which a site is hosted, with a trailing slash.
@@ -129,8 +129,8 @@ fn keep_current_pages(site: &mut Files) -> Vec<String> {
     ids
 }
 
-/// Restricts the generated lesson index to `ids`, deleting it if `ids` is empty. Returns whether the site
-/// still has a generated index.
+/// Removes the lessons that are not in `ids` from the generated index page. Deletes the page if `ids` is
+/// empty. Returns whether the site still has a generated index.
 fn keep_current_list(site: &mut Files, ids: &[String]) -> bool {
     let name = format!("{FOLDER}{INDEX}");
     let Some(list) = site.text(&name).ok().filter(|it| it.contains(LIST_MARK)) else { return false };
@@ -153,8 +153,8 @@ fn with_list_link(page: &str, address: Option<&str>) -> String {
     page.replace(&format!("{LIST_LINK}{old}>"), &format!("{LIST_LINK}{new}>"))
 }
 
-/// Builds the link preview tags from a page's `head`. `address` must already be escaped, and `picture` is
-/// relative to it.
+/// Builds a page's link preview (Open Graph) tags from the title and description in `head`. `address` is the
+/// page's URL, already escaped. `picture` is the path of the preview image, relative to that URL.
 fn tags(head: &str, address: Option<&str>, picture: Option<&str>, is_front: bool) -> String {
     let title = between(head, "<title>", "</title>").unwrap_or_default().replace('"', "&quot;");
     let image = picture.map(|picture| format!("{}{picture}", address.unwrap_or_default()));

@@ -8,8 +8,8 @@ use lightcone_words::translated;
 use super::{Act, Violation, World};
 use crate::{Example, Kind, Partition, Run, SATELLITES};
 
-/// The opening of the example run. During the partition, Vega's message reaches only Lyra. Afterwards Lyra's
-/// message reaches everyone.
+/// The first actions of the example run. During a partition, a broadcast from node 0 (Vega) reaches only node
+/// 1 (Lyra). After the partition, a broadcast from Lyra reaches every node.
 const FIRST: [Act; 6] = [
     Act::Writes(0, 0),
     Act::Arrives(0, 1),

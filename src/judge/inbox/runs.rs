@@ -23,16 +23,18 @@ const NODES: usize = 4;
 /// Number of messages in the single-sender test: enough to overflow a `u8` counter.
 const MANY: u64 = 300;
 
-/// Number of messages at the end of a very long run that are tested both in and out of order.
+/// Number of messages that the overflow test checks in detail, both in order and reordered, after
+/// fast-forwarding through the earlier ones.
 const LAST: u64 = 8;
 
-/// Maximum number of earlier messages that a node has missed when a later one arrives, in the scripted runs.
+/// Maximum number of messages that one message overtakes in the scripted test runs.
 const MISSED: usize = 40;
 
 /// Number of nodes in the large-cluster test: one more than in any random run.
 const CROWD: usize = NODES + 1;
 
-/// Parameters of long random runs, as (number of messages, n), where every nth seed gives a long run.
+/// The size and frequency of long random runs: each has `LONG.0` messages, and one in every `LONG.1` seeds
+/// produces such a run.
 const LONG: (usize, u64) = (30, 20);
 
 pub(super) fn judge(program: &Program, seeds: Range<u64>) -> Result<JudgeOutcome, Diagnostic> {
@@ -112,10 +114,11 @@ pub(super) fn judge(program: &Program, seeds: Range<u64>) -> Result<JudgeOutcome
     }
 }
 
-/// Tests message counts around `notes`, a value that overflows 16 or 32 bits.
+/// Tests the learner's delivery rule for counter overflow. `notes` is a message count that does not fit in a
+/// 16-bit or 32-bit integer.
 ///
-/// Earlier messages can be skipped for a rule that takes `&self`: a correct rule delivers them all, which
-/// changes only `delivered`.
+/// The test skips ahead to about that count by setting the `delivered` counters directly. This is valid if
+/// the rule takes `&self`, because delivering the skipped messages would change nothing else.
 fn check_overflow(program: &Program, notes: u64) -> Result<Option<FailedClaim>, Diagnostic> {
     let after = |nodes, notes| World::new(program, nodes).map(|world| world.begin(notes));
     let mut found = check_long_stream(after(2, notes - 3)?, notes + 2, STEPS)?;
@@ -136,8 +139,10 @@ fn check_overflow(program: &Program, notes: u64) -> Result<Option<FailedClaim>, 
     Ok(found.map(|broken| FailedClaim { why: say!("judge.causal.starts-late", why = broken.why), ..broken }))
 }
 
-/// Tests counter overflow for a rule that takes `&mut self` and must therefore see every message. This is
-/// done only for 16-bit overflow, and only if the rule fails the quicker `check_overflow` test.
+/// Tests a stateful delivery rule (one that takes `&mut self`) for counter overflow.
+///
+/// Such a rule must see every message, which is slow. The test therefore covers only 16-bit overflow, and
+/// runs only if the quicker `check_overflow` has found a failure.
 fn check_stateful_overflow(program: &Program, notes: u64) -> Result<Option<FailedClaim>, Diagnostic> {
     if notes > OVERFLOW_VALUES[1] || check_overflow(program, notes)?.is_none() {
         return Ok(None);
@@ -201,8 +206,8 @@ fn check_early_arrival(program: &Program, notes: usize) -> Result<Option<FailedC
     Ok(wrong.or_else(|| world.check_final_state()).map(|wrong| world.broken(wrong, None)))
 }
 
-/// Returns scripted runs, with their node counts, that random testing would rarely produce: a larger cluster,
-/// and a message that arrives after many others were missed or delivered.
+/// Returns scripted test runs that random testing would rarely produce, as (actions, number of nodes). One
+/// uses a larger cluster. In the others, a message arrives after many earlier ones were missed or delivered.
 fn planned() -> [(Vec<Act>, usize); 3] {
     let mut missed: Vec<Act> = (0..MISSED).flat_map(|id| [Act::Writes(id, 0), Act::Arrives(id, 1)]).collect();
     missed.extend([Act::Writes(MISSED, 1), Act::Arrives(MISSED, 2), Act::Arrives(MISSED - 1, 2)]);
@@ -218,8 +223,8 @@ fn planned() -> [(Vec<Act>, usize); 3] {
     [(crowd.to_vec(), CROWD), (missed, 3), (read, 3)]
 }
 
-/// Simplifies a counterexample by making all messages arrive in send order, or all but one that arrives
-/// early. Each message that need not be buffered saves an event.
+/// Tries to shorten a counterexample by making its messages arrive in the order sent. Also tries letting just
+/// one message arrive early. This helps because buffering an out-of-order message takes an extra event.
 fn in_order(
     mut acts: Vec<Act>,
     mut broken: FailedClaim,

@@ -10,7 +10,7 @@ use lightcone_words::{say, translated};
 use super::{CLIENTS, LEASES, LeaseCheck, decision};
 use crate::{Example, Kind, Run, Step};
 
-/// Index of Alice's lane in the diagram, followed by those of the other nodes.
+/// Node index of the client Alice in the example diagram. The following constants number the other nodes.
 const ALICE: usize = 0;
 const STORAGE: usize = 1;
 const BOB: usize = 2;

@@ -40,8 +40,8 @@ pub(super) fn read(text: &str) -> Read {
 pub(super) struct Cache {
     /// Serialised node states with their decoded values, newest last.
     nodes: RefCell<Vec<(Bytes, Value)>>,
-    /// The most recent input and outcome of the `always` check. Worth caching because most turns change no
-    /// node.
+    /// The node states last passed to the learner's `always` invariant, and its outcome. Worth caching
+    /// because most simulation steps change no node.
     always: RefCell<(Vec<NodeView>, Option<Outcome>)>,
     /// Whether encoding and decoding a node is guaranteed to give the same value, so that a handler's result
     /// can be cached directly.
@@ -80,8 +80,9 @@ impl Cache {
     }
 }
 
-/// Returns whether every value of the type is guaranteed to survive encoding and decoding. Keys of a
-/// user-defined type may be ordered differently from what the codec expects.
+/// Returns whether encoding and then decoding is guaranteed to preserve every value of type `shape`. This is
+/// not guaranteed for sets and maps with user-defined keys, which may sort differently from what the decoder
+/// expects.
 fn round_trips(shape: &Shape) -> bool {
     let is_key =
         |shape: &Shape| matches!(shape, Shape::Int(..) | Shape::Bool | Shape::Str) && round_trips(shape);

@@ -153,8 +153,8 @@ fn order(a: &Value, b: &Value) -> Ordering {
     }
 }
 
-/// Tampers with a value by incrementing one of its integers, selected by `rank` modulo their count. Returns
-/// `false` if no integer can be incremented.
+/// Simulates a forgery by adding 1 to one of the integers inside `value`. `rank` is the index of that
+/// integer, and wraps around. Returns `false` if no integer can be incremented.
 pub(super) fn forge(value: &mut Value, shape: &Shape, rank: usize) -> bool {
     let mut numbers = Vec::new();
     collect_numbers(value, shape, &mut numbers);

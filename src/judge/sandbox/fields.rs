@@ -7,19 +7,20 @@ use lightcone_interpreter::{Fields, Shape, Value, letter};
 use super::codec::encode;
 use super::show::{are_named, brief, sanitise, variant};
 
-/// If an old and a new value together exceed this many characters, only their differing parts are shown.
+/// Maximum combined length, in characters, at which a field's old and new values are shown in full. Beyond
+/// it, only the differing parts are shown.
 const LONG: usize = 72;
 
-/// Maximum length of a displayed value or message, in characters. `MAX_TAG` is the limit for a change shown
-/// next to a lane.
+/// Maximum length of a displayed value or message, in characters. `MAX_TAG` below limits the short label of a
+/// state change beside a node's timeline.
 const MAX_VALUE: usize = 200;
 const MAX_TAG: usize = 40;
 
 /// Maximum number of collection items shown in an abbreviated value.
 const MAX_ITEMS: usize = 6;
 
-/// Maximum length of a value in the debugger, in characters. Longer values are shown from `CONTEXT`
-/// characters before their first difference.
+/// Maximum length of a value in the debugger, in characters. If a field's old or new value is longer, both
+/// are cut to start `CONTEXT` characters before they first differ.
 const MAX_FULL: usize = 600;
 const CONTEXT: usize = 60;
 
@@ -52,7 +53,8 @@ fn member(path: &str, name: &str) -> String {
     if path.is_empty() { name.to_owned() } else { format!("{path}.{name}") }
 }
 
-/// Serialises a node's state in pieces: the header `head`, then one piece per leaf field.
+/// Serialises each field of a node's state separately, flattening nested structs. Returns a copy of `head`
+/// followed by one byte string per field.
 pub(super) fn split(head: &[u8], node: &Value, shape: &Shape) -> Vec<Vec<u8>> {
     [head.to_vec()].into_iter().chain(leaves("", node, shape).iter().map(Leaf::bytes)).collect()
 }
@@ -126,7 +128,8 @@ fn differences<'a>(
 
 type Writer = fn(&Value, &Shape) -> String;
 
-/// Formats an old and a new value. Long values are reduced to the items or variant names that differ.
+/// Formats a field's `[old, new]` values for comparison. If they are long, shows only the items or variant
+/// names that differ.
 fn contrasted(values: [&Value; 2], shape: &Shape, long: usize, write: Writer) -> [String; 2] {
     let whole = values.map(|value| write(value, shape));
     let is_short = whole.iter().map(|text| text.chars().count()).sum::<usize>() <= long;

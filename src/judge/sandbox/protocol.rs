@@ -24,11 +24,13 @@ pub(super) struct Function {
     pub(super) path: &'static str,
     /// The first and last source lines of the function.
     pub(super) lines: (u32, u32),
-    /// For a check, its optional parameters after `nodes`, in declaration order.
+    /// The optional parameters that an `always` or `at_end` check declares after its first one, `nodes`, in
+    /// order. All entries are `None` for a handler.
     facts: [Option<CheckParameter>; FACTS],
 }
 
-/// An optional per-node parameter of a check: clock skews, which nodes are up, or which are honest.
+/// Extra data that the learner's `always` or `at_end` check can take as a parameter: each node's clock skew,
+/// whether it is up, or whether it is honest.
 #[derive(Clone, Copy, PartialEq)]
 enum CheckParameter {
     Skews,
@@ -40,8 +42,8 @@ enum CheckParameter {
 const FACTS: usize = 3;
 
 impl CheckParameter {
-    /// Recognises an optional parameter of a check. Any `&[i64]` is the clock skews; `up` and `honest` are
-    /// recognised by name.
+    /// Identifies an optional parameter of an `always` or `at_end` check. A parameter of type `&[i64]`
+    /// receives the clock skews, whatever its name. The others must be named `up` or `honest`.
     fn of(name: &str, ty: &str) -> Option<Self> {
         match name.trim_start_matches('_') {
             _ if ty.contains("i64") => Some(Self::Skews),
@@ -61,7 +63,8 @@ impl CheckParameter {
 }
 
 impl Function {
-    /// Builds the optional arguments that a check takes after `nodes`, each a list with one entry per node.
+    /// Builds the optional arguments of this `always` or `at_end` check, such as the clock skews. Each is a
+    /// list with one entry per node.
     pub(super) fn facts(self, views: &[NodeView]) -> impl Iterator<Item = Value> {
         let value = |fact, view: &NodeView| match fact {
             CheckParameter::Skews => Value::Int(view.skew.into()),
@@ -84,12 +87,13 @@ pub(super) struct Protocol {
     pub(super) message: Shape,
     /// The request and response types of the program's client workload, if it has one.
     pub(super) calls: Option<Calls>,
-    /// The value of `Node::default()` and its serialised size in bytes. Computed once, so that runs do no
-    /// work outside their step count.
+    /// The value of `Node::default()` and its serialised size in bytes. Computed in advance, because
+    /// evaluating it during a run would be work that no step count includes.
     pub(super) default_node: (Value, usize),
     pub(super) functions: Vec<Function>,
-    /// The position of `fn lie`, if defined, or an error in its definition. The error is reported only if the
-    /// program has traitors.
+    /// The position of the learner's optional `fn lie`, which falsifies the messages of Byzantine nodes
+    /// (traitors). An `Err` describes a mistake in its definition, and is reported only if the program has
+    /// traitors.
     pub(super) lie: Result<Option<SourcePos>, Diagnostic>,
     pub(super) graph: CallGraph,
     pub(super) cache: Cache,
@@ -120,7 +124,8 @@ const REQUEST: (Entry, &str, bool, &str) = (
     "fn request(&mut self, call: Call, request: Request, net: &mut Net)",
 );
 
-/// Alternative paths of the `always` and `at_end` checks, used if the program has no such free function.
+/// The paths of the `always` and `at_end` checks when written inside `impl Node`. A free function of the same
+/// name takes precedence.
 const ASSOCIATED: [&str; 2] = ["Node::always", "Node::at_end"];
 
 const TYPES: &str = "struct Node; struct Net; struct Message;";
@@ -252,8 +257,8 @@ fn paths(functions: &[Function]) -> Vec<&'static str> {
     functions.iter().map(|function| function.path).collect()
 }
 
-/// Identifies the parameters after `nodes` of the check at `path`. Unrecognised or duplicate parameters give
-/// `None`.
+/// Determines which optional data, such as clock skews, the check function at `path` takes after its `nodes`
+/// parameter. An entry is `None` if that parameter is absent, unrecognised or a duplicate.
 fn facts_of(outline: &[FunctionOutline], path: &str, text: &str) -> [Option<CheckParameter>; FACTS] {
     let mut facts = [None; FACTS];
     let Some(check) = outline.iter().find(|it| it.path == path) else { return facts };

@@ -7,8 +7,9 @@ use super::protocol::Protocol;
 use super::show::are_named;
 
 impl Protocol {
-    /// Runs a check and returns the card row labels of the fields that it reads on any node, most recently
-    /// read first. Returns `None` for a handler call.
+    /// Runs an `always` or `at_end` check and returns the node fields that it reads, most recently read
+    /// first. Each field is named by its row label in a node's state panel (card). Returns `None` if `call`
+    /// is a handler call.
     pub(super) fn rows_read(&self, call: &Call) -> Option<Vec<String>> {
         let (check, views) = match call {
             Call::Always(views) => (self.function(Entry::Always)?, views),

@@ -12,8 +12,8 @@ pub(super) const CHECKS: [&str; 2] = ["always", "at_end"];
 /// Event names that suggest that a function is meant to be a handler.
 const EVENTS: [&str; 8] = ["start", "message", "timer", "restart", "timeout", "tick", "crash", "recover"];
 
-/// Number of leading entries of `EVENTS` that suggest a handler even without a prefix such as `on_`. The rest
-/// are common names for helpers.
+/// Number of names at the start of `EVENTS` that suggest a handler on their own, such as `start`. The later
+/// ones, such as `tick`, are also common helper names, so they need a prefix such as `on_`.
 const PLAIN_EVENTS: usize = 4;
 
 /// The call graph of a learner's program, including the appended `Net` code.
@@ -63,8 +63,8 @@ impl CallGraph {
         self.reachable(&[path]).iter().any(|it| it.asserts && it.at.line <= self.lines)
     }
 
-    /// Returns the learner's functions that are unreachable from `entries`, omitting those called by other
-    /// dead functions.
+    /// Returns the learner's unused functions: those unreachable from the entry points in `entries`. A
+    /// function called by another unused function is left out, so that only its caller is reported.
     fn dead(&self, entries: &[&str]) -> Vec<&FunctionOutline> {
         let live = self.reachable(entries);
         // The interpreter calls these trait methods implicitly.
@@ -107,8 +107,8 @@ impl CallGraph {
         })
     }
 
-    /// Returns warnings about dead code that would check or send something, checks without assertions, and
-    /// timers without a handler.
+    /// Returns warnings about likely mistakes in the learner's program. It warns if an unused function would
+    /// check or send something, if a check has no assertion, or if a timer is set but has no handler.
     pub(super) fn warnings(&self, entries: &[&str]) -> Vec<Diagnostic> {
         let mut all = Vec::new();
         for it in self.dead(entries) {

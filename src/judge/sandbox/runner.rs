@@ -128,8 +128,11 @@ impl<'a> Runner<'a> {
         self.outcome.effects.push(Effect { line, kind });
     }
 
-    /// Calls `function` and returns the source position of each `Net` command that it issued. Adds one step
-    /// for each of the `bytes` decoded for its arguments.
+    /// Calls the learner's `function`. Returns the source position of each command that it issued through
+    /// `Net`, such as a send.
+    ///
+    /// `bytes` is the serialised size of the arguments. Decoding them is charged at one interpreter step per
+    /// byte.
     fn call(
         &mut self,
         function: Function,

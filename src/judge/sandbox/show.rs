@@ -5,13 +5,14 @@ use lightcone_exercises::sandbox::{Label, Row, RowKind};
 use lightcone_interpreter::{Fields, Shape, Value, duration, letter};
 use lightcone_words::controls::printable;
 
-/// Maximum length of a label or a card cell, in characters.
+/// Maximum length, in characters, of a label or of one cell in a node's state panel (card).
 const MAX_LABEL: usize = 80;
 
 /// Length in characters beyond which a message's label overlaps its neighbours.
 const LONG_CHIP: usize = 20;
 
-/// Maximum number of cells in a row of a node's card. A longer list shows only its last items.
+/// Maximum number of list items shown in one row of a node's state panel (card). A longer list shows only its
+/// last items.
 const MAX_CELLS: usize = 40;
 
 /// Truncates `text` to `max` characters and sanitises terminal and bidirectional control characters.

@@ -16,8 +16,8 @@ const SIGNATURE: &str = "fn lie(message: Message) -> Message";
 /// Variant index of `NetCommand::Send`.
 const SEND: u16 = 0;
 
-/// Returns the position of the program's `fn lie`, if it has one. Fails if the function is misplaced or has
-/// the wrong signature.
+/// Finds the learner's optional `fn lie`, which falsifies a Byzantine node's messages, and returns its
+/// position. Fails if the function is misplaced or has the wrong signature.
 pub(super) fn find_lie(program: &Program, graph: &CallGraph) -> Result<Option<SourcePos>, Diagnostic> {
     let Some((at, _)) = program.function(LIE) else {
         let misplaced = program.function("Node::lie").filter(|_| !graph.is_called("Node::lie"));
@@ -30,8 +30,10 @@ pub(super) fn find_lie(program: &Program, graph: &CallGraph) -> Result<Option<So
         .map_err(|fault| Diagnostic { help: say!("sandbox.signature.help", signature = SIGNATURE), ..fault })
 }
 
-/// Returns the values that a traitor can lie about: the variant names of the first fieldless enum that is the
-/// first field of a message.
+/// Returns the names of the values that a Byzantine node (traitor) can lie about.
+///
+/// Looks for the first message variant that starts with a fieldless enum, such as `Order(Plan)`, and returns
+/// that enum's variant names.
 pub(super) fn values(message: &Shape) -> Vec<String> {
     let Shape::Enum(kinds) = message else { return Vec::new() };
     let values = kinds.iter().find_map(|(_, fields)| match fields.first() {
@@ -42,8 +44,11 @@ pub(super) fn values(message: &Shape) -> Vec<String> {
 }
 
 impl Runner<'_> {
-    /// Rewrites a traitor's send command: removes muted receivers and, for its lying instance, applies
-    /// `fn lie`. Returns `None` for other commands and for honest nodes.
+    /// Rewrites a send command issued by a Byzantine node (traitor). Returns `None` for other commands and
+    /// for honest nodes.
+    ///
+    /// A traitor runs two instances of the program (faces). Receivers that this instance must not reach are
+    /// removed. The second instance's message also passes through the learner's `fn lie`.
     pub(super) fn as_sent_by_face(
         &mut self,
         command: &Value,
@@ -72,7 +77,8 @@ impl Runner<'_> {
 }
 
 impl Protocol {
-    /// Returns a warning if the program defines an uncalled `fn lie` but has no traitors.
+    /// Returns a warning if the learner's `fn lie` can never run, because no node is Byzantine (a traitor)
+    /// and no other function calls it.
     pub(super) fn unused_lie(&self, has_traitors: bool) -> Option<Diagnostic> {
         let at = self.lie.as_ref().ok()?.filter(|_| !has_traitors && !self.graph.is_called(LIE))?;
         Some(finding(at, say!("sandbox.lie.unused"), say!("sandbox.lie.unused.help").to_owned()))

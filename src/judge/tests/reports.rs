@@ -19,7 +19,8 @@ fn stamps(run: &Run) -> String {
     run.steps.iter().map(|step| step.stamp.as_str()).collect::<Vec<_>>().join(", ")
 }
 
-/// The expected timestamps are derived from the example scripts, independently of the judge.
+/// Checks what each exercise's example run displays. The expected timestamps were worked out from the run's
+/// actions, independently of the judge.
 #[test]
 fn example_run_shows_the_solutions_timestamps_and_decisions() {
     assert_eq!(stamps(&example("lamport")), "1, 2, 1, 3, 2, 4, 3, 5, 4, 6, 5");
@@ -59,7 +60,8 @@ fn no_message_crosses_the_example_partition_until_it_heals() {
     }
 }
 
-/// For each exercise, the end of a function's signature and the name of a parameter that a test can print.
+/// Where a test can insert a print statement in each exercise's solution, as (end of a function signature,
+/// parameter to print).
 const FUNCTIONS: [(&str, &str); 5] = [
     ("merge(&mut self, seen: u64) -> u64 {", "seen"),
     ("merge(&mut self, seen: &[u64]) -> Vec<u64> {", "seen"),
