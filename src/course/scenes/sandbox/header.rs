@@ -5,11 +5,12 @@ use super::fault_names;
 /// The keys recognised in a program's header comments.
 const KEYS: [&str; 9] = ["nodes", "ends", "delay", "skew", "calm", "faults", "links", "workload", "traitors"];
 
-/// Header keys that are never treated as [`Form::Strict`], because programs written for earlier releases may
-/// start with an ordinary comment that begins with the same word.
+/// Header keys whose lines are never parsed as [`Form::Strict`]. These keys were added later, so an older
+/// program may begin with an ordinary comment such as `// links: …`. That comment must not become an error.
 const LENIENT_KEYS: [&str; 2] = ["links", "traitors"];
 
-/// Common misspellings of header keys, which are errors on a [`Form::Strict`] line.
+/// Common misspellings of header keys, such as `node` for `nodes`. They are reported as errors if the comment
+/// otherwise has the exact header syntax ([`Form::Strict`]).
 const REFUSED_KEYS: [&str; 5] = ["node", "end", "delays", "skews", "fault"];
 
 /// How closely a comment matches the syntax and position of a header line.
@@ -18,8 +19,8 @@ pub(super) enum Form {
     /// `// key: value` with a lower-case key, among the comments at the very top of the program. An invalid
     /// value is an error.
     Strict,
-    /// A header line with different capitalisation, or elsewhere above the first item other than `use`. It
-    /// takes effect if its value parses.
+    /// A `// key: value` comment whose key has different capitalisation, or which is not at the very top of
+    /// the program. It must still precede all items other than `use`. It takes effect if its value parses.
     Lenient,
     /// A comment that has a misspelt key or no colon, or is not a whole-line `//` comment. It never takes
     /// effect.

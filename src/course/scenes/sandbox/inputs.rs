@@ -25,8 +25,9 @@ impl Source {
     }
 }
 
-/// Returns the line of the first use of either name, ignoring values that are only printed. A use after
-/// `net.` is preferred, because variables may have the same names.
+/// Returns the number of the first line in `code` that uses one of the identifiers in `names`. Uses that only
+/// print the value are ignored. An occurrence after `net.` is preferred, because a bare name may be an
+/// unrelated variable.
 fn first_use(code: &Code<'_>, names: [&str; 2]) -> Option<u32> {
     let tokens = &code.tokens;
     let printed =
@@ -36,7 +37,8 @@ fn first_use(code: &Code<'_>, names: [&str; 2]) -> Option<u32> {
     uses.min_by_key(|at| !tokens[..*at].ends_with(&["net", "."])).map(|at| code.line(at))
 }
 
-/// Returns the token index at which a macro's arguments end, or `start` if they might have side effects.
+/// Scans macro arguments that begin at token `start`, and returns the index of the closing parenthesis.
+/// Returns `start` instead if the arguments might have side effects, for example through a function call.
 fn plain_end(tokens: &[&str], start: usize) -> usize {
     let mut depth = 0;
     for (at, token) in tokens.iter().enumerate().skip(start) {

@@ -19,8 +19,9 @@ pub(crate) enum Check {
     Crashed(NodeId),
     /// Runs the program's `at_end` check.
     AtEnd,
-    /// Runs `always` with every node marked as dishonest. This never happens in a run without Byzantine
-    /// nodes, so a search can use it to query a custom condition.
+    /// Asks whether a search's custom condition holds. The condition is embedded in the program's `always`
+    /// function, which is called with every node marked as dishonest. That marking is a safe signal, because
+    /// it never occurs in a real run without Byzantine nodes.
     Marker,
 }
 

@@ -38,8 +38,9 @@ impl Monitor for Source {
 }
 
 impl Source {
-    /// Checks whether the run must halt, with the event and step limits multiplied by `scale`. Returns the
-    /// reason, and whether it is an exceeded limit.
+    /// Checks whether the run must halt. The limits on events and interpreter steps are multiplied by
+    /// `scale`. Returns `None` to continue, or the reason for halting with a flag that is `true` if a limit
+    /// was exceeded.
     pub(super) fn check_within(&self, scale: u8, run: &mut Observed<'_>) -> Option<(Halt, bool)> {
         let call = run.node.and_then(|node| run.program::<SandboxNode>(node)?.last.as_ref());
         // The step count and first line of the function that took the most steps in this turn.

@@ -79,8 +79,9 @@ impl SandboxNode {
         }
     }
 
-    /// Handles an input, and returns `false` if its message could not be decoded. `face` is the Byzantine
-    /// program instance that sent the message or set the timer, if any.
+    /// Passes `input` to the learner's program. Returns `false` if the input is a message that cannot be
+    /// decoded. If a Byzantine node sent the message or set the timer, `face` says which of its two program
+    /// copies did so.
     fn handle(&mut self, input: Input, face: Option<Face>, cx: &mut Context<'_>) -> bool {
         let sides = self.source.sides(&mut cx.treason());
         match sides {
@@ -237,8 +238,8 @@ impl Program for SandboxNode {
     }
 }
 
-/// Human-readable formats show the fields of the learner's `Node`. Binary formats, used by digests and
-/// searches, contain the raw state or a marker that the handler failed.
+/// Serialises the state of the learner's program. Human-readable formats get the fields of its `Node` struct.
+/// Binary formats, used for hashing and searching, get the raw state, or a marker if the last handler failed.
 impl Serialize for SandboxNode {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match serializer.is_human_readable() {

@@ -217,8 +217,8 @@ fn subject<'t>(line: &Line<'t>) -> (&'t str, Option<(&'t str, &'t str)>) {
     }
 }
 
-/// Returns whether a header line is probably ordinary prose although it parses: a bare heading, or a phrase
-/// such as `one leader and two followers`.
+/// Returns whether a comment that parses as a setting is probably just prose. This is so if its value is
+/// empty, or reads like a phrase, as in `// Nodes: one leader and two followers`.
 fn is_prose(line: &Line<'_>) -> bool {
     let is_phrase = |part: &str| {
         part.split_whitespace().count() > 1
@@ -261,8 +261,8 @@ fn time(items: &[&str]) -> Option<Duration> {
     (1..=MAX_MS).contains(&ms).then(|| Duration::millis(ms))
 }
 
-/// Returns whether the program may use the identifier `name`. Comments are ignored except on lines with a
-/// string, which could contain `//`.
+/// Returns whether the program `text` appears to use the identifier `name`. Line comments are normally
+/// skipped. A line with a string literal is searched in full, because its `//` could be inside the string.
 fn mentions(text: &str, name: &str) -> bool {
     text.lines().any(|line| {
         let code = if line.contains('"') { line } else { line.split("//").next().unwrap_or(line) };

@@ -64,7 +64,8 @@ pub struct Sentence {
     pub messages: Vec<MessageId>,
     /// The handler calls that the sentence describes, as indices into [`Turns`](super::turns::Turns).
     pub turns: Vec<usize>,
-    /// The single-node partitions that the sentence describes.
+    /// The intervals, described by this sentence, during which a single node was cut off from all others.
+    /// Kept so that consecutive sentences of this kind can be merged.
     cuts: Vec<CutOff>,
 }
 
@@ -77,7 +78,8 @@ struct CutOff {
     to: Option<TrueTime>,
 }
 
-/// A failure detected by the caller, which the story explains instead of a failed assertion.
+/// A failure to explain that is not a failed assertion, such as contradictory replies to clients. The caller
+/// detects it and supplies it as the end of the explanation (story).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Ending {
     /// The events that contradict each other, such as two replies to clients. The story explains how each
@@ -183,8 +185,8 @@ pub(crate) fn strip_assert_prefix(failure: &str) -> String {
     }
 }
 
-/// Merges the sentences about single-node partitions that are consecutive in the short story and do not
-/// overlap in time.
+/// Merges consecutive sentences that each describe a single node being cut off, provided that their intervals
+/// do not overlap. Sentences without `is_main` are ignored when deciding what is consecutive.
 fn cuts_folded(sentences: Vec<Sentence>, trace: &Trace) -> Vec<Sentence> {
     let mut all: Vec<Sentence> = Vec::new();
     for next in sentences {
@@ -219,8 +221,8 @@ fn series(cuts: &[CutOff], trace: &Trace) -> String {
     say!("story.plain", what)
 }
 
-/// Merges each fault's sentence into the preceding one, if that describes a handler on the same node and is
-/// part of the short story.
+/// Appends each sentence about a fault to the sentence before it, where the two belong together. The earlier
+/// sentence must describe a handler call on the same node, and be part of the short explanation (`is_main`).
 fn joined(sentences: Vec<Sentence>, trace: &Trace) -> Vec<Sentence> {
     let mut all: Vec<Sentence> = Vec::new();
     for next in sentences {
@@ -253,7 +255,8 @@ fn joined(sentences: Vec<Sentence>, trace: &Trace) -> Vec<Sentence> {
     all
 }
 
-/// Returns the short version of the run's story as the sandbox scene's narration.
+/// Returns the narration of a sandbox run: the most important sentences from the explanation of how it
+/// failed.
 pub(super) fn lines(run: &Evidence<'_>) -> Vec<Line> {
     story(run.engine, None).short().map(|it| Line { event: it.event, text: it.text.clone() }).collect()
 }

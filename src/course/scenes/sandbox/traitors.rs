@@ -63,8 +63,9 @@ pub(super) fn refusal(source: &Source, lines: &[Line<'_>]) -> Option<SourceError
 }
 
 impl Source {
-    /// Returns the Byzantine configuration after applying the active `plans`, or `None` if the program has no
-    /// Byzantine nodes.
+    /// Returns which nodes are Byzantine, and how they communicate with the honest nodes. Starts from the
+    /// defaults in the program's header, and applies the active faults in `plans`. Returns `None` if the
+    /// program has no Byzantine nodes.
     pub(crate) fn sides(
         &self,
         plans: &mut dyn Iterator<Item = &PlannedFaultKind>,
@@ -96,14 +97,14 @@ impl ByzantineConfig {
         self.traitors.contains(&Some(node))
     }
 
-    /// Returns whether the honest `node` talks to the Byzantine nodes' first program instance, and to their
-    /// second.
+    /// Returns which of a Byzantine node's two program copies (faces) the honest `node` communicates with, as
+    /// `[first, second]`.
     pub(crate) fn faces(&self, node: NodeId) -> [bool; 2] {
         self.talks.get(node.index()).copied().unwrap_or_default()
     }
 
-    /// Returns whether the program instance `face` can send to `node`. Between Byzantine nodes, each instance
-    /// talks to its counterpart.
+    /// Returns whether `face`, one of a Byzantine node's two program copies, can send to `node`. Always true
+    /// if `node` is also Byzantine, because each copy talks to the corresponding copy there.
     pub(super) fn reaches(&self, face: Face, node: NodeId) -> bool {
         self.is_traitor(node) || self.faces(node)[face as usize]
     }
@@ -120,8 +121,8 @@ pub fn describe_faces(faces: [bool; 2]) -> &'static str {
     }
 }
 
-/// Returns `tape` with the Byzantine faults in `plans` prepended. Each lasts from its start time to the end
-/// of the run.
+/// Returns a copy of the intervention log `tape` with Byzantine faults added at the front. Each entry of
+/// `plans` is a start time and a fault, which lasts until the run ends.
 pub(crate) fn with_treason(plans: Vec<(TrueTime, PlannedFaultKind)>, tape: &Tape) -> Tape {
     let until = TrueTime::ZERO + FOR_EVER;
     let action =
@@ -130,8 +131,9 @@ pub(crate) fn with_treason(plans: Vec<(TrueTime, PlannedFaultKind)>, tape: &Tape
     Tape::new(actions.collect()).expect("no action comes before turn 0")
 }
 
-/// Returns the planned Byzantine faults on the run's tape that still apply: the program must declare
-/// traitors, and the node must exist.
+/// Returns the interventions in `run.tape` that configure Byzantine nodes and are valid for the run's current
+/// program. Those that refer to a nonexistent node are omitted. The result is empty if the program declares
+/// no Byzantine nodes.
 pub(crate) fn treason_for(run: &RunSpec) -> Tape {
     let source = super::source(run.dials());
     let nodes = source.traitors.as_ref().map_or(0, |_| source.nodes.len());

@@ -140,8 +140,9 @@ impl Turns {
         &self.turns
     }
 
-    /// Returns the index of the turn that `event` belongs to, or of the first if a Byzantine node ran two.
-    /// Client events and pauses have no turn.
+    /// Returns the index of the debugger entry (turn) that contains `event`. One input to a Byzantine node
+    /// can produce two entries, in which case the first is returned. Returns `None` for pauses and for events
+    /// on clients.
     pub fn of_event(&self, event: EventId) -> Option<usize> {
         self.turn_of.get(&event).copied()
     }
@@ -165,7 +166,8 @@ impl Turns {
         self.changes(turn, field)?.rfind(|&changed| changed < turn)
     }
 
-    /// Returns all turns that change a field, given by its index among the fields that `turn` shows.
+    /// Returns the indices of all debugger entries (turns) that change one field of a node's state. `field`
+    /// is an index into the fields that the debugger displays for the entry `turn`.
     fn changes(&self, turn: usize, field: usize) -> Option<impl DoubleEndedIterator<Item = usize>> {
         // The first part of a split state is a header, not a field.
         let count = self.steps.first()?.after.len().checked_sub(1)?;
@@ -178,8 +180,8 @@ impl Turns {
         }))
     }
 
-    /// Returns the steps whose fields the debugger shows for `turn`: the turn's own step, or each node's last
-    /// step for a check.
+    /// Returns the replayed steps that supply the node states displayed for the debugger entry `turn`. This
+    /// is normally just that entry's step. For a failed invariant check, it is the last step of every node.
     fn shown_steps(&self, turn: usize) -> Vec<&Step> {
         if !self.is_check(turn) {
             return self.steps.get(turn).into_iter().collect();

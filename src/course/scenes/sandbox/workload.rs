@@ -56,8 +56,8 @@ pub struct Workload {
     pub name: &'static str,
     /// The random seed of the workload's built-in challenge.
     pub seed: Seed,
-    /// The number of basic runs in a submission, which precede its stress runs. Released links depend on this
-    /// value.
+    /// The number of ordinary test runs for a submitted program, before the stress tests begin. Changing it
+    /// would break links created by earlier releases.
     pub(crate) basic_runs: u64,
     /// The number of nodes that run the learner's program. They have the lowest node IDs.
     pub nodes: usize,
@@ -163,13 +163,14 @@ impl Workload {
         self.rule == Rule::Linearizable
     }
 
-    /// Returns whether the score is calculated per update rather than per call.
+    /// Returns whether a solution's score is averaged over the clients' updates only, rather than over all
+    /// their calls, including reads.
     pub fn is_per_change(&self) -> bool {
         self.is_gossip()
     }
 
-    /// Returns whether updates propagate after they are acknowledged. If so, the clients' final reads must
-    /// agree.
+    /// Returns whether the workload is eventually consistent, meaning that a node may acknowledge an update
+    /// before it has spread to the others. The clients' final reads must then agree.
     pub(crate) fn is_gossip(&self) -> bool {
         matches!(self.rule, Rule::Broadcast | Rule::Counter | Rule::Chat)
     }

@@ -31,20 +31,22 @@ impl Causes<'_> {
         self.replay.steps[index].node
     }
 
-    /// Returns the index of the step that sent the message handled by the given step, if it ran on another
-    /// node.
+    /// Returns the index of the handler call that sent the message received by call `index`. Returns `None`
+    /// if that call was not triggered by another node's message.
     fn peer(&self, index: usize) -> Option<usize> {
         self.chain.0.get(&index)?.sender.filter(|sender| self.node(*sender) != self.node(index))
     }
 
-    /// Returns the steps that handle a peer's message and produce an output that the failure depends on.
+    /// Returns the handler calls that replied to a peer in a way that contributed to the failure, with their
+    /// indices. Each received another node's message and produced an output on which the failure depends.
     fn replies(&self) -> impl Iterator<Item = (usize, &Dependency)> {
         let all = self.chain.0.iter().map(|(place, need)| (*place, need));
         all.filter(|(place, need)| !need.outputs.is_empty() && self.peer(*place).is_some())
     }
 
-    /// Returns the steps that sent the messages handled by the failing steps. For a panic, also returns the
-    /// last writers of the fields that it read, and the steps that triggered them.
+    /// Returns the indices of the handler calls whose messages directly triggered the failure. If a handler
+    /// panicked, also includes the calls that last wrote the fields that it read, and the calls whose
+    /// messages triggered those writes.
     fn last_messages(&self) -> Vec<usize> {
         let mut all = Vec::new();
         for (&index, need) in self.chain.0.iter().filter(|(_, need)| need.depth == 0) {
@@ -60,10 +62,11 @@ impl Causes<'_> {
         all
     }
 
-    /// Finds three steps in which a node forgets something, such as a vote, its loss and a second vote. The
-    /// first replies and sets a field, the second resets the field to an earlier value, and the third sends a
-    /// reply that depends on that value. Prefers two replies to the same kind of message, and then the
-    /// earliest match.
+    /// Looks for a node that forgot something, for example by voting, losing the vote and voting again.
+    /// Returns three step indices. The first step replies and sets a field, the second resets the field to an
+    /// earlier value, and the third sends a reply based on that value.
+    ///
+    /// Prefers a match whose two replies answer the same kind of message, and then the earliest match.
     fn forgetting(&self) -> Option<[usize; 3]> {
         let (steps, trace) = (&self.replay.steps, self.replay.trace);
         let triple = |reader: usize, &(writer, field): &(usize, usize)| {
@@ -79,8 +82,9 @@ impl Causes<'_> {
         all.min_by_key(|&[setter, _, reader]| kind(setter) != kind(reader))
     }
 
-    /// Finds the first node that supported both sides of a contradiction, which is where two majorities
-    /// overlap. Returns its earlier and later replies, each of which contributes to only one side.
+    /// Finds the first node that contributed to two conflicting outcomes, such as the node in which two
+    /// majorities overlap. Returns the step indices of its earlier and later replies. Each reply contributed
+    /// to only one of the outcomes.
     fn change_of_sides(&self) -> Option<[usize; 2]> {
         self.replies().find_map(|(place, need)| {
             let other = match need.heard_by {

@@ -20,14 +20,14 @@ use super::replay::{Fields, Replay, joined};
 const MAX_CALLS: u32 = 3_000;
 const MAX_STEPS: u64 = 10_000_000;
 
-/// The number of writes to a field that are undone without affecting a check before its initial value is
-/// tried. If that has no effect either, the field counts as unread. `HANDLER_UNDO_LIMIT` is the equivalent for
-/// handlers.
+/// The maximum number of writes to one field that are undone, one by one, to see whether a failed assertion
+/// depends on them. After that, the field's initial value is tried. If the result is still the same, the
+/// field is considered irrelevant. `HANDLER_UNDO_LIMIT` is the same limit for handlers.
 const CHECK_UNDO_LIMIT: u32 = 40;
 const HANDLER_UNDO_LIMIT: u32 = 2;
 
-/// The bit flag for one side of a contradiction: the latest of the conflicting events. `EARLIER` stands for
-/// all the others.
+/// A bit flag for explaining conflicting events, such as two contradictory replies. It marks the steps that
+/// led to the latest of those events. The flag `EARLIER` marks the steps that led to the others.
 pub(super) const LATEST: u8 = 1;
 pub(super) const EARLIER: u8 = 2;
 
@@ -41,15 +41,16 @@ pub(super) struct Dependency {
     /// The subset of `fields` that the failed check depends on directly.
     pub(super) key_fields: BTreeSet<usize>,
     pub(super) outputs: BTreeSet<EventId>,
-    /// Bit flags for the sides of a contradiction that depend on this step. `heard_by` has those that depend
-    /// on its outputs.
+    /// Which of a failure's conflicting events depend on this step, as a combination of the flags `LATEST`
+    /// and `EARLIER`. The field `heard_by` is similar, but counts only dependencies on the step's outputs.
     pub(super) sides: u8,
     pub(super) heard_by: u8,
     /// The index of the step that sent the message that this step handles.
     pub(super) sender: Option<usize>,
     /// The earlier writes that this step depends on, as `(step index, field index)`, latest first.
     pub(super) writes: Vec<(usize, usize)>,
-    /// The step indices of the crashes whose loss of state changed this step's behaviour.
+    /// The step indices of earlier crashes that affected this handler call, by erasing state on which it
+    /// depends.
     pub(super) crashes: BTreeSet<usize>,
     /// The wall-clock error that changed this step's behaviour, if any.
     pub(super) clock: Option<ClockError>,
@@ -86,8 +87,9 @@ impl Dependency {
 }
 
 impl Chain {
-    /// Finds the dependencies of the failed check, or else of the last handler, which panicked or exceeded a
-    /// limit.
+    /// Finds the handler calls and crashes that caused the run to halt. The analysis works backwards from the
+    /// failed invariant check. If no check failed, it starts from the last handler, which panicked or
+    /// exceeded a limit.
     pub(super) fn to_halt(replay: &Replay<'_>) -> Self {
         let (mut chain, mut experiments) = (Self::default(), Experiments::new(replay));
         match replay.check.as_ref().and_then(|check| Some((check, check.outcome.mistake()?))) {
@@ -134,8 +136,8 @@ impl Chain {
         need
     }
 
-    /// Adds the transitive dependencies of every step. Steps are visited latest first, so that all demands on
-    /// a step are known when it is reached.
+    /// Extends the chain with everything that its steps transitively depend on. Steps are visited from last
+    /// to first, so each is analysed only once it is known which of its writes and outputs matter.
     fn follow(&mut self, experiments: &mut Experiments<'_>) {
         let (replay, mut end) = (experiments.replay, usize::MAX);
         while let Some((&index, need)) = self.0.range(..end).next_back().filter(|_| !experiments.is_spent()) {
@@ -186,8 +188,9 @@ impl Chain {
     }
 }
 
-/// Returns the wall-clock errors that faults have caused on a step's node, each with its size in
-/// milliseconds. A jump also includes the node's state before the jump.
+/// Returns the wall-clock errors that faults had caused on the node that ran step `index`, as
+/// `(kind, size in milliseconds, earlier state)`. The earlier state is set only for a clock jump, and is the
+/// node's state before the jump.
 fn clock_errors(replay: &Replay<'_>, index: usize) -> Vec<(ClockError, i64, Option<Bytes>)> {
     let (trace, step) = (replay.trace, &replay.steps[index]);
     let Some((event, own)) = step.input.zip(trace.clocks(step.node).next()) else { return Vec::new() };
@@ -227,9 +230,11 @@ impl<'a> Experiments<'a> {
         self.call(call.clone().with_states(states.values().map(|fields| Bytes::new(&fields.concat()))))
     }
 
-    /// Returns the writes before step `end` that the outcome of `call` depends on, as
-    /// `(step index, field index)`. `seen` holds the call's input states, and `is_second` says whether they
-    /// belong to a Byzantine node's second instance.
+    /// Finds the field writes before step `end` that determine the outcome of `call`, by undoing writes and
+    /// repeating the call. Returns them as `(step index, field index)`.
+    ///
+    /// `seen` holds the node states that the call received. `is_second` is true if they belong to a Byzantine
+    /// node's second program copy.
     fn writes(
         &mut self,
         call: &Call,

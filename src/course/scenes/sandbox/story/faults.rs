@@ -16,7 +16,8 @@ use super::{CutOff, Sentence, names};
 /// summarised in one sentence.
 const MAX_SINGLE: usize = 3;
 
-/// The ordinary effects of `latency`, which apply to every message and are not reported as delays.
+/// The names of the normal components of network latency. Any message can have them, so the explanation of a
+/// failure does not report them as delays.
 const USUAL: [&str; 4] = ["distance", "jitter", "extra", "behind others"];
 
 /// The fault that affected a received message: a delay, duplication or alteration.
@@ -27,13 +28,14 @@ pub(super) enum Arrival {
     Altered,
 }
 
-/// A message fault that gets its own sentence, unless it is mentioned with the receiving handler.
+/// What went wrong with a message. The explanation of a failure reports this either in a separate sentence or
+/// in the sentence about the message's arrival.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Fate<'a> {
     /// The message was lost. Contains the name of the cause, or `None` for a random or manual drop.
     Lost(Option<&'a str>),
     Late,
-    /// The message was delayed along with all others of its variant.
+    /// The message was delayed by a fault that slows down all messages of the same `Message` variant.
     Slow,
     Doubled,
 }
@@ -41,7 +43,9 @@ enum Fate<'a> {
 #[derive(Default)]
 pub(super) struct Faults {
     pub(super) sentences: Vec<Sentence>,
-    /// The receive events of faulty messages, which are described in the sentence of the receiving handler.
+    /// The fault that affected each late, duplicated or altered message, keyed by its receive event. These
+    /// faults get no sentence of their own; they are mentioned with the handler call that received the
+    /// message.
     pub(super) arrivals: BTreeMap<EventId, Arrival>,
 }
 
@@ -108,8 +112,9 @@ impl Faults {
         }
     }
 
-    /// Tries to attach a message's delay or duplication to the sentence of its receiving handler. Returns
-    /// whether it succeeded.
+    /// Arranges for the delay or duplication of `message` to be mentioned when its arrival is described,
+    /// instead of in a separate sentence. Returns `false` if that is not possible, for example because the
+    /// message was lost.
     fn defer_to_arrival(&mut self, replay: &Replay<'_>, fate: Fate<'_>, message: MessageId) -> bool {
         let (nth, arrival) = match fate {
             Fate::Lost(_) => return false,
@@ -196,8 +201,9 @@ fn is_stopped_by(trace: &Trace, span: &Span, entry: &FateEntry<'_>) -> bool {
         && trace.state(entry.message) == MessageState::Lost
 }
 
-/// Describes a crash, pause, partition or cut. The sentence is attached to the crash or pause event, or to
-/// the first blocked message. `nth` is the number of earlier spans with the same kind, nodes and start time.
+/// Returns a sentence about the crash, pause, partition or link cut `span`. The sentence is attached to the
+/// crash or pause event, or to the first blocked message. `nth` is a 0-based index that distinguishes spans
+/// with the same kind, nodes and start time.
 fn describe_span(
     replay: &Replay<'_>,
     chain: &Chain,

@@ -15,18 +15,19 @@ use super::order::Order;
 use super::replay::{Change, Replay, Step};
 use super::{Sentence, listed, names};
 
-/// The target number of sentences in the short story. A story with only one more is not shortened.
+/// The target number of sentences in the short version of a failure's explanation. An explanation that
+/// exceeds the target by only one sentence is kept whole.
 const SHORT: usize = 6;
 
-/// The maximum number of handlers included in the short story because the failure depends directly on their
-/// writes.
+/// The maximum number of key handler calls selected for the short explanation of a failure. A key call is one
+/// that wrote a field on which the failure directly depends.
 const MAX_KEYS: usize = 5;
 
 /// The maximum number of field changes listed for a handler whose writes do not affect the failure.
 const MAX_UNNEEDED: usize = 2;
 
-/// The minimum size in bytes at which equal field values are assumed to be copies. Shorter values are often
-/// equal by coincidence.
+/// The minimum size, in bytes, for tracing a field's value back to its origin. Two equal values of at least
+/// this size are assumed to be copies of each other. Shorter values are often equal by coincidence.
 const MIN_COPIED: usize = 3;
 
 /// A handler call that the story describes.
@@ -114,8 +115,9 @@ fn pick(replay: &Replay<'_>, all: &mut [NarratedCall<'_>], room: usize) {
     others.into_iter().take(room).for_each(|index| all[index].is_main = true);
 }
 
-/// Describes one handler call, or consecutive calls on one node with equal inputs. `read` contains the fields
-/// that any step depends on.
+/// Returns one sentence for `repeats`: a single handler call, or consecutive calls on one node with equal
+/// inputs. `read` holds the indices of the fields that are relevant to the failure, whose changes are
+/// mentioned in preference to others.
 fn sentence(replay: &Replay<'_>, repeats: &[NarratedCall<'_>], read: &BTreeSet<usize>) -> Sentence {
     let (trace, first, last) = (replay.trace, &repeats[0], &repeats[repeats.len() - 1]);
     let is_key = first.is_main && !first.need.key_fields.is_empty();

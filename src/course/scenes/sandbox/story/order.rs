@@ -14,23 +14,26 @@ use super::replay::{Replay, Step, joined};
 /// The maximum number of handlers to re-run while looking for a message that arrived too early.
 const MAX_CALLS: usize = 1_000;
 
-/// The maximum number of handlers used to outline a run. The short story includes the first `MAX_SHORT_OUTLINE`
-/// of them.
+/// The maximum number of handler calls in an outline of a run, which lists the first call of each kind. The
+/// short explanation of a failure includes only the first `MAX_SHORT_OUTLINE` of them.
 const MAX_OUTLINE: usize = 40;
 const MAX_SHORT_OUTLINE: usize = 8;
 
-/// The indices of the steps that a story includes because of their order.
+/// The handler calls that contributed to a failure only through the order in which they ran, identified by
+/// step index.
 #[derive(Default)]
 pub(super) struct Order {
-    /// The indices of the steps to include in the short story.
+    /// The step indices of the handler calls that appear even in the short version of the failure's
+    /// explanation.
     pub(super) main: Vec<usize>,
     /// The indices of the step whose message arrived too early, and of the step whose message it overtook.
     pub(super) overtaking: Option<(usize, usize)>,
 }
 
 impl Order {
-    /// Finds the steps whose order explains a failed check, and adds them to `chain`. `is_endless` means that
-    /// a search found that the run never terminates.
+    /// Finds the handler calls that caused an assertion to fail through the order in which they ran. Also
+    /// adds them to `chain`, the set of the failure's causes. `is_endless` is true if a search has shown that
+    /// the run never terminates.
     pub(super) fn of(replay: &Replay<'_>, chain: &mut Chain, is_endless: bool) -> Self {
         let Some(check) = replay.check.as_ref().filter(|it| it.outcome.failure.is_some()) else {
             return Self::default();
@@ -71,8 +74,9 @@ fn outline(replay: &Replay<'_>) -> Vec<usize> {
     replay.steps.iter().enumerate().filter(is_new).map(|(place, _)| place).take(MAX_OUTLINE).collect()
 }
 
-/// Finds the latest two steps in which a node handled messages out of send order, such that the check would
-/// pass if the first were moved after the second.
+/// Finds the latest message reordering that caused `check` to fail. Returns the step indices `(early, late)`
+/// at which one node handled two messages in the opposite order to their sending. The check would pass if
+/// `early` were moved after `late`.
 fn overtaking(replay: &Replay<'_>, chain: &Chain, check: &Call) -> Option<(usize, usize)> {
     let (steps, mut calls) = (&replay.steps, 0);
     let sent = |index: usize| -> Option<EventId> { replay.trace.cause_elsewhere(steps[index].input?) };
@@ -95,8 +99,9 @@ fn overtaking(replay: &Replay<'_>, chain: &Chain, check: &Call) -> Option<(usize
     None
 }
 
-/// Re-runs `steps` on one node from its state before `first`, and returns whether the check then passes.
-/// Returns `None` if a step is a crash or a handler fails.
+/// Returns whether `check` would pass if one node ran its handlers in the order given by the indices in
+/// `steps`. The node starts from its state just before the step `first`. Returns `None` if a step is a crash
+/// or a handler fails.
 fn passes(replay: &Replay<'_>, first: &Step, steps: &[usize], check: &Call) -> Option<bool> {
     let mut state = joined(&first.before);
     for index in steps {

@@ -39,7 +39,7 @@ pub(super) struct ClockChange {
     pub(super) node: NodeId,
     pub(super) old: Oscillator,
     pub(super) new: Oscillator,
-    /// The first event and the end time of the engine turn in which the clock changed.
+    /// The simulation step during which the clock changed, as `(its first event, its end time)`.
     pub(super) seen: (EventId, TrueTime),
     /// The event that records the change, if the clock jumped.
     pub(super) jump: Option<EventId>,
@@ -82,8 +82,8 @@ impl Step {
         self.input.or(self.outputs.first().copied()).unwrap_or(EventId(0))
     }
 
-    /// Returns whether the step belongs to a Byzantine node's second program instance, whose state is
-    /// invisible to checks.
+    /// Returns whether this step ran in the second of a Byzantine node's two program copies. The program's
+    /// assertion functions cannot see that copy's state.
     pub fn is_second(&self) -> bool {
         self.face == Some(Face::Second)
     }
@@ -173,7 +173,8 @@ impl<'a> Replay<'a> {
         Some(step)
     }
 
-    /// Adds a crash step for each of the node's program instances, and returns the index of the first.
+    /// Records the crash `event` in `steps`, and returns the index of the first step added. An honest node
+    /// gets one step. A Byzantine node gets one for each of its program copies.
     fn add_crash(&mut self, event: EventId, lane: &mut Lane) -> Option<usize> {
         let (node, first) = (self.trace.node(event), self.steps.len());
         for (&face, latest) in &mut lane.latest {

@@ -41,8 +41,8 @@ pub(super) fn describe(run: &Engine, text: &str, end: EventId) -> Vec<Sentence> 
     sentences
 }
 
-/// Describes which Byzantine program instances `nodes` talk to, as in
-/// `N2 talks with the first face; N1 and N3 talk with the second face`.
+/// Describes which of a Byzantine node's two program copies (faces) each of the honest `nodes` communicates
+/// with. An example is `N2 talks with the first face; N1 and N3 talk with the second face`.
 fn talks(trace: &Trace, sides: &ByzantineConfig, nodes: &[NodeId]) -> String {
     let mut clauses = Vec::new();
     for faces in [[true, false], [false, true], [true, true], [false, false]] {
