@@ -12,7 +12,8 @@ pub(crate) use crate::limits::MAX_HOSTS;
 use crate::limits::{self, MAX_BYTES, MAX_EVENTS, MAX_FIELDS};
 use crate::readers::spans::Fingerprint;
 
-/// Separates a host name from its instance name until all instances have been read.
+/// A temporary separator within a host name, between a service and its instance (such as a pod). It is
+/// removed once the whole log has been read.
 pub(crate) const INSTANCE_SEPARATOR: char = '\u{1f}';
 
 /// The parsed events of one execution in a log.
@@ -25,8 +26,8 @@ pub(crate) struct Log {
     pub(crate) files: Vec<LogPart>,
     pub(crate) events: Vec<LoggedEvent>,
     pub(crate) unread: Unread,
-    /// Warnings about lines that were parsed but are ambiguous or incomplete. They are reported with the
-    /// gaps.
+    /// Warnings about lines that were parsed but are ambiguous or incomplete. The user sees them together
+    /// with the warnings about missing events.
     pub(crate) warnings: Unread,
     /// The line number of each span, keyed by fingerprint, for detecting duplicates.
     pub(crate) spans: BTreeMap<Fingerprint, u32>,
@@ -35,7 +36,8 @@ pub(crate) struct Log {
     /// Whether the log has no vector clocks, so that only each host's event order and references by ID are
     /// known.
     pub(crate) has_no_clocks: bool,
-    /// Whether an event was skipped because its clock could not be parsed. Other clocks may still count it.
+    /// Whether an event was skipped because its clock could not be parsed. If so, other vector clocks may
+    /// count events that are not in this log.
     pub(crate) lacks_events: bool,
     entries: Vec<Entry>,
     /// The original vector clocks of events whose clocks were corrected, by event index.
@@ -239,7 +241,8 @@ impl Log {
         self.events.iter_mut().for_each(|event| event.stated = event.stated.map(|stated| stated - first));
     }
 
-    /// Removes the instance suffix from host names, unless the host has several instances.
+    /// Finalises host names that consist of a service and an instance, such as a pod. The instance is kept in
+    /// the name only if the service has several.
     pub(crate) fn name_instances(&mut self) {
         let names = self.hosts.names.clone();
         let mut instances: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
@@ -319,8 +322,8 @@ impl Log {
 pub(crate) struct Hosts {
     names: Vec<String>,
     indices: BTreeMap<String, u16>,
-    /// For each host, the host that was last looked up after it. This predicts lookups, since clocks usually
-    /// list hosts in a fixed order.
+    /// A lookup cache: `next[h]` is the host that was looked up after `h` last time. It is tried first, since
+    /// vector clocks usually list hosts in a fixed order.
     next: Vec<u16>,
     last: u16,
     /// The placeholder host for each position of a list-style vector clock such as `[1, 0, 2]`.
@@ -381,7 +384,8 @@ impl Hosts {
         }
     }
 
-    /// Returns the placeholder hosts for the positions of list-style vector clocks.
+    /// Returns the placeholder host for each position of a vector clock without host names, such as
+    /// `[1, 0, 2]`.
     pub(crate) fn all_numbered(&self) -> &[u16] {
         &self.numbered
     }

@@ -109,8 +109,9 @@ fn sources(logs: Vec<Log>) -> Vec<Source> {
     logs.into_iter().map(|log| Source::Log(Box::new(log))).collect()
 }
 
-/// Returns whether the logs are separate executions: each restarts some host's counter, and none continues an
-/// earlier one's counters. Otherwise the `===` lines are only decoration.
+/// Returns whether the parts of a file between `===` lines are separate executions, rather than sections of
+/// one. Each later part must restart some host's counter, and must not continue any counter from an earlier
+/// part.
 fn are_separate_executions(logs: &[Log]) -> bool {
     let mut known: BTreeMap<&str, u32> = BTreeMap::new();
     let mut executions = 0;

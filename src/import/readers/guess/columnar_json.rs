@@ -34,7 +34,8 @@ pub(crate) const ENTRY: Format = Format {
     read,
 };
 
-/// Expands and parses a JSON container. Returns no sources if the text turns out not to be one.
+/// Parses JSON that stores shared data once for many events, such as a Loki response or a Chrome trace.
+/// Returns an empty list if the text turns out not to be in such a format.
 fn read(text: &Text<'_>, options: &Options) -> Result<Vec<Source>, BadLog> {
     let Some(whole) = expand(text) else { return Ok(Vec::new()) };
     let Expanded { title, text, lines, unread } = whole?;
@@ -100,10 +101,11 @@ struct Expanded {
     unread: Unread,
 }
 
-/// Expands a JSON container to one object per event. Returns `None` if the text is not a container.
+/// Converts a format such as a Loki response or a Chrome trace to one self-contained JSON object per event.
+/// Returns `None` if the text is not in such a format.
 ///
 /// # Errors
-/// Fails if the container has no causal information or exceeds a limit.
+/// Fails if the text has no causal information or exceeds a limit.
 fn expand(text: &Text<'_>) -> Option<Result<Expanded, BadLog>> {
     let (way, whole) = (ContainerFormat::of(text)?, text.whole());
     if let Err(bad) = limits::check_lists(whole) {

@@ -26,16 +26,18 @@ pub(crate) struct Fit {
     pub(crate) error_count: usize,
     /// Number of gaps, where clocks count events that are missing from the log.
     pub(crate) gaps: usize,
-    /// Number of corroborated events: the event is its host's first, its predecessor or a remote event that
-    /// it counts is in the log, or its clock has only one entry. `alone` counts those that meet only the last
-    /// condition.
+    /// Number of events whose vector clock supports the guessed host. An event counts if it is its host's
+    /// first, or if the log contains its predecessor or a remote event that its clock refers to.
+    ///
+    /// An event whose clock has only one entry also counts. `alone` is the number that qualify only in this
+    /// way.
     pub(crate) corroborated: usize,
     pub(crate) alone: usize,
 }
 
 impl Fit {
-    /// Scores the consistency of a log's clocks. If `is_part` is set, the log is a prefix, so its clocks may
-    /// count later events.
+    /// Scores the consistency of a log's vector clocks. `is_part` means that `log` is only the start of a
+    /// longer log, so clocks that count events beyond it are not errors.
     pub(crate) fn of(log: &mut Log, is_part: bool) -> Self {
         places::assign_clock_positions(log);
         let events = log.events.len();

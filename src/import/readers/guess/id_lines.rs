@@ -60,8 +60,9 @@ fn check_size(lines: usize, bytes: usize) -> Result<(), BadLog> {
     limits::check(bytes, MAX_WORDED_BYTES, "bytes of plain lines without vector clocks")
 }
 
-/// Jointly parses files that have no causal edges on their own, because sends and receives are in different
-/// files. Each file comes with the number of lines before it. Returns `None` if there are still no edges.
+/// Parses several files together, to match sends in one file with receives in another. Used when the files
+/// have no causal edges on their own. Each `u32` is the total number of lines in the preceding files. Returns
+/// `None` if there are still no edges.
 pub(crate) fn read_jointly(
     files: &[(Text<'_>, u32)],
     options: &Options,
@@ -85,7 +86,8 @@ fn has_causal_edges(source: &Source) -> bool {
     }
 }
 
-/// Returns the host name that appears at the same position in every line, before the verb, if there is one.
+/// Detects a file written by a single host, and returns that host's name. The name must be at the same word
+/// position in every line, before any verb such as `sends`.
 pub(crate) fn one_host<'a>(lines: &[&[&'a str]]) -> Option<&'a str> {
     let first = lines.first()?;
     let is_verb = |word: &str| phrase::verb(&word.to_lowercase()).is_some();
@@ -204,8 +206,9 @@ fn objects(mut lines: Vec<Line<'_>>) -> Vec<(u32, String)> {
     lines.iter_mut().zip(letters).map(object).collect()
 }
 
-/// Treats a field such as `ts=3` as the event's Lamport clock, unless it belongs only to the message. That is
-/// the case if the line also has a clock, or if all receives repeat the timestamps of their sends.
+/// Decides whether a field such as `ts=3` is the event's Lamport clock or just part of the message. It counts
+/// as the clock unless the line has another clock. On receive lines, it also does not count if all receives
+/// merely repeat the values from their sends.
 fn settle_stamps(lines: &mut [Line<'_>]) {
     let stamped = |line: &Line<'_>| {
         let stamp = line.field(|name| name == STAMP)?;
@@ -227,11 +230,12 @@ fn settle_stamps(lines: &mut [Line<'_>]) {
 /// Decides which lines are events when no field names the host. Excludes lines such as
 /// `Server listening on 8080` and stack traces.
 struct EventFilter {
-    /// The index of the word that names the host. `hosts` lists the hosts involved in messages or causes.
+    /// The position, within each log line, of the word that names the host. The `hosts` field holds the names
+    /// already known from messages or causes.
     at: usize,
     hosts: BTreeSet<String>,
-    /// The styles in which hosts appear: whether the line has a timestamp, and the characters before and
-    /// after the name.
+    /// The formats of the lines that are known to be events, for recognising others. Each is
+    /// `(has a timestamp, character before the host name, character after it)`.
     looks: BTreeSet<(bool, Option<char>, Option<char>)>,
 }
 

@@ -124,8 +124,9 @@ fn read(text: &Text<'_>, options: &Options) -> Result<Vec<Source>, BadLog> {
     Ok(sources)
 }
 
-/// Suggests how to flatten the JSON if `event` is in an array inside a nested object, such as one object per
-/// process.
+/// Returns advice for the user on flattening JSON whose events are grouped in nested objects, such as one
+/// object per process. `event` is a slice of the document `value`. Returns `None` if it is not in an array
+/// inside such an object.
 fn advice_around(value: &str, event: &str, depth: usize) -> Option<String> {
     let holds =
         |part: &str| part.as_bytes().as_ptr_range().contains(&event.as_ptr()) && part.len() > event.len();
@@ -149,8 +150,8 @@ fn advice_around(value: &str, event: &str, depth: usize) -> Option<String> {
     })
 }
 
-/// Suggests how to flatten the JSON if `object` was mistaken for an event but contains an array of events
-/// without a host.
+/// Returns advice for the user on flattening JSON in which `object` was mistaken for an event. Returns `None`
+/// unless `object` contains an array of the real events, which lack a host of their own.
 fn advice_inside(object: &str) -> Option<String> {
     let fields = Fields::default();
     let mut names = FieldRoles::of(&fields);
@@ -187,7 +188,8 @@ struct Search<'a, 'n> {
     hosts: Vec<(&'a str, String)>,
     /// The longest array of objects in which no event was recognised, kept for diagnostics.
     closest: Vec<&'a str>,
-    /// Object members whose events were skipped because an earlier member also has events.
+    /// The raw JSON of object members that hold events but were ignored. Only an object's first member with
+    /// events is read.
     skipped: Vec<&'a str>,
 }
 

@@ -33,8 +33,8 @@ pub(crate) struct MessageMention<'a> {
     pub(crate) host: &'a str,
     /// The receiver of a send, or the sender of a receive, if known.
     pub(crate) peer: Option<&'a str>,
-    /// The number after the message name, which is treated as a Lamport clock because it differs between send
-    /// and receive.
+    /// The event's Lamport clock, if a number follows the message name, as in `sends m1 4`. The number is
+    /// taken for a clock because it differs between the send and the receive.
     pub(crate) clock: Option<&'a str>,
 }
 
@@ -67,13 +67,15 @@ pub(crate) struct MessageMentions<'a> {
 /// A strategy for extracting a message's name from a log entry.
 #[derive(Clone, Copy)]
 enum NamingStrategy<'a> {
-    /// Use the whole phrase after the send or receive verb.
+    /// Identify a message by the whole phrase after the verb, such as `Vote 7` in `sends Vote 7 to P2`.
     Whole,
-    /// Use the first word after the verb that contains a digit. A later number is a clock value.
+    /// Identify a message by the first word with a digit after the verb, such as `m1` in `sends m1 4`. A
+    /// later number is a clock value.
     Numbered,
-    /// Use the value of this field, whose name indicates a message ID.
+    /// Identify a message by the value of the given field, whose name suggests a message ID.
     Field(&'a str),
-    /// Use the value of this arbitrary field, provided that it is unique for each send.
+    /// Identify a message by the value of the given field, although its name does not suggest an ID. Accepted
+    /// only if every send has a different value.
     Other(&'a str),
     /// The message has no name, so identify it by its sender and receiver.
     Ends,
@@ -83,7 +85,8 @@ enum NamingStrategy<'a> {
 const MAX_FIELDS: usize = 8;
 
 impl<'a> MessageMentions<'a> {
-    /// Extracts sends and receives, using the naming strategy that matches the most of them.
+    /// Extracts the sends and receives from log entries. Tries several ways of identifying a message, and
+    /// keeps the one that matches the most receives to sends.
     pub(crate) fn of(sentences: &[Sentence<'a>]) -> Self {
         let mut hosts = BTreeMap::new();
         for host in sentences.iter().map(|sentence| sentence.host).filter(|host| !host.is_empty()) {
@@ -203,7 +206,8 @@ impl<'a> MessageMentions<'a> {
     }
 }
 
-/// Returns the names of the messages whose receives each match sends by exactly one other host.
+/// Returns the names of the messages that are matched unambiguously. At least one receive of that name must
+/// match a send by another host, and no receive may match sends by several hosts.
 fn matched_names<'a>(all: &'a [Option<MessageMention<'_>>]) -> BTreeSet<&'a str> {
     let of = |role: Role| all.iter().flatten().filter(move |letter| letter.role == role);
     let hosts: BTreeSet<&str> = all.iter().flatten().map(|letter| letter.host).collect();

@@ -29,7 +29,8 @@ pub(crate) const ENTRY: Format = Format {
 /// Number of lines sampled to recognise the format.
 const LINES_TRIED: usize = 50;
 
-/// Returns whether most of the first lines are JSON objects, or all objects among them are events.
+/// Returns whether the text looks like newline-delimited JSON, judging by its first lines. At least two must
+/// be JSON objects. Either objects make up most of the lines, or every object looks like an event.
 fn recognise(text: &Text<'_>) -> bool {
     let lines = || {
         Part::whole(text)

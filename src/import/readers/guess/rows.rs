@@ -46,7 +46,8 @@ fn verb(text: &str) -> Option<Said> {
 /// A JSON event object with its fields assigned to roles such as host, clock and time.
 #[derive(Clone, Debug, Default)]
 struct Row<'a> {
-    /// For each role, the best matching field's rank (lower is better) and its raw JSON value.
+    /// The JSON field chosen for each part of the event (host, clock, time and so on), indexed by `Role`.
+    /// Each entry holds the rank of the match (lower is better) and the field's raw value.
     roles: [Option<(usize, &'a str)>; ROLES],
     notes: Vec<(Cow<'a, str>, &'a str)>,
     object: &'a str,
@@ -57,7 +58,7 @@ struct Row<'a> {
 }
 
 impl<'a> Row<'a> {
-    /// Parses a JSON object and assigns its fields to roles.
+    /// Parses a JSON object, and works out which fields hold the event's host, clock, time and so on.
     ///
     /// # Errors
     /// Returns a message if the object is malformed.
@@ -162,7 +163,8 @@ impl<'a> Row<'a> {
         self.text(Role::End).iter().for_each(|end| survey.see(line, end));
     }
 
-    /// Returns the event's Lamport clock. A clock field that holds a plain number also counts.
+    /// Returns the event's Lamport clock. If it has no field for that, the vector clock field is used,
+    /// provided that it holds a single number.
     fn lamport(&self) -> Option<u32> {
         self.text(Role::Lamport).or_else(|| self.text(Role::Clock)).and_then(|text| text.parse().ok())
     }
@@ -180,8 +182,9 @@ impl<'a> Row<'a> {
         self.has_vector() || (is_linked || self.is_span()) && self.host().is_some()
     }
 
-    /// Returns whether the event is a send or a receive. Uses the verb field, or else the event's text if
-    /// there is a dedicated message ID.
+    /// Classifies the event as a send or a receive, or returns `None` if it is neither. A field that states
+    /// the direction takes precedence. Otherwise the event's text is searched for a word such as `sends`, but
+    /// only if the event has an unambiguous message ID.
     fn verb(&self) -> Option<Said> {
         let has_own_name = self.kafka_message_id().is_some()
             || self.roles[Role::Message as usize].is_some_and(|(rank, _)| rank % DEPTH_RANK < OWN_NAMES);
@@ -281,7 +284,8 @@ impl<'a> Row<'a> {
     }
 }
 
-/// Returns a span's name if it is a word for a host, such as `node`, and the span has no host field.
+/// Detects a tracing span that stands for a host, such as `{"name":"node"}`, and returns its normalised name.
+/// Returns `None` if the name is not a usual word for a host, or the span already has a host field.
 fn node_of(span: &str) -> Option<String> {
     let (mut found, mut has_own) = (None, false);
     let _no_object = each_member(span, |name, value| {
@@ -364,8 +368,8 @@ pub(crate) fn add_by_names(log: &mut Log, objects: &[(u32, String)]) -> Result<(
     Ok(())
 }
 
-/// Converts a JSON object to a plain line of time, host and text, since the text may itself be a line of
-/// another log format.
+/// Converts a JSON log entry to a plain line of the form `time host text`. This lets the line-based readers
+/// parse an entry whose text is itself in another log format.
 pub(crate) fn to_plain_line(object: &str) -> Option<String> {
     let row = Row::read(object, &mut FieldRoles::of(&Fields::default())).ok()?;
     let text = row.text(Role::Event)?.trim_end().replace('\n', " ");

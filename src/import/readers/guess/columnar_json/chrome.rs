@@ -42,8 +42,9 @@ impl<'a> Event<'a> {
         (self.text("pid"), self.text("tid"))
     }
 
-    /// Returns the flow identifier of a flow event, built from its category, name, scope and ID. A local ID
-    /// is qualified with its process.
+    /// Returns a key for the flow that this event belongs to. A flow is Chrome's term for a causal arrow
+    /// between threads. The key combines the category, name, scope and ID, plus the process if the ID is
+    /// local to it.
     fn flow(&self) -> Option<String> {
         let id = match self.raw("id2").map(Self::of) {
             Some(id) => id
@@ -55,14 +56,16 @@ impl<'a> Event<'a> {
         Some(format!("{} {id}", parts.join(" ").trim_end()).trim_start().to_owned())
     }
 
-    /// Returns the identifier of the flow bound to a slice. `direction` is `flow_in` or `flow_out`.
+    /// Returns a key for the causal arrow (flow) that is attached to this event by its `bind_id`, if any.
+    /// `direction` is `flow_in` for an incoming arrow or `flow_out` for an outgoing one.
     fn bound(&self, direction: &str) -> Option<String> {
         let id = self.text("bind_id").filter(|_| matches!(self.raw(direction), Some("true" | "1")))?;
         Some(format!("bind_id {id}"))
     }
 }
 
-/// Thread names and slice end times, collected in a first pass over a Chrome trace.
+/// The results of a first pass over a Chrome trace: the thread names, and the end time of each interval of
+/// work (slice).
 #[derive(Default)]
 struct Index {
     /// Thread names. A process's name is stored under the thread ID `None`.
@@ -135,7 +138,8 @@ impl Index {
 }
 
 impl Expander<'_> {
-    /// Expands the events of a Chrome trace. Fails if the trace has no flows.
+    /// Converts a Chrome trace to one JSON object per event. Fails if the trace has no flows, which are
+    /// Chrome's causal arrows between threads.
     pub(super) fn chrome(&mut self, value: &str) -> Result<(), &'static str> {
         let events = elements(Event::of(value).raw("traceEvents").unwrap_or(value));
         let index = Index::of(&events);

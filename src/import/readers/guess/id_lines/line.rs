@@ -43,8 +43,8 @@ const AROUND: &str = "[](){}<>,;|\"'";
 /// The name of the field that holds a line's leading timestamp.
 pub(super) const TIME: &str = "time";
 
-/// The provisional field name for a small timestamp on a send or receive line. The timestamp may belong to
-/// the message or to the event.
+/// The temporary name for a field such as `ts=3` on a send or receive line. A later pass decides whether this
+/// small number is the event's Lamport clock or part of the message.
 pub(super) const STAMP: &str = "message timestamp";
 
 /// A log line split into fields and words.
@@ -294,8 +294,9 @@ impl<'a> Line<'a> {
         self.words.extend(if is_sent { ["to", to] } else { ["from", from] });
     }
 
-    /// Returns whether the line has a timestamp, and the non-space characters directly before and after
-    /// `word`.
+    /// Summarises the line's format, for comparison with other lines, as
+    /// `(has a timestamp, character before word, character after word)`. A character is `None` if it is
+    /// whitespace or absent.
     pub(super) fn style_of(&self, word: &str) -> (bool, Option<char>, Option<char>) {
         let at = offset(self.text, word);
         let sign = |it: Option<char>| it.filter(|it| !it.is_whitespace());
@@ -356,7 +357,8 @@ impl<'a> Line<'a> {
     }
 }
 
-/// Parses the field value at the start of `text`. Returns the value and the number of bytes consumed.
+/// Parses the field value at the start of `text`. Returns the value and the number of bytes consumed. If
+/// `is_list` is set, an unquoted value is split into IDs.
 fn value(text: &str, is_list: bool) -> (Value, usize) {
     let quote = text.chars().next().filter(|it| matches!(it, '"' | '\''));
     if let Some(quote) = quote {

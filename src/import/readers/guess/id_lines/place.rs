@@ -16,11 +16,11 @@ use crate::text::phrase;
 /// Number of leading words that are candidates for the host name.
 const HOST_CANDIDATES: usize = 6;
 
-/// Number of send and receive lines sampled to choose the host word.
+/// Number of send and receive lines sampled to infer which word of a line names its host.
 const LINES_TRIED: usize = 600;
 
-/// Returns the index of the word that names the host, or `None` if the host follows from each message's
-/// sender and receiver.
+/// Infers which word of each log line names the host, and returns its index. Returns `None` if the host is
+/// better taken from the message instead: its sender for a send, and its receiver for a receive.
 pub(super) fn find(lines: &[Line<'_>], peers: &BTreeSet<String>) -> Option<usize> {
     let sample: Vec<&Line<'_>> =
         lines.iter().filter(|line| line.verb().is_some()).take(LINES_TRIED).collect();
@@ -44,7 +44,8 @@ pub(super) fn find(lines: &[Line<'_>], peers: &BTreeSet<String>) -> Option<usize
     }
 }
 
-/// Converts a line to a `Sentence`, assuming that the word at index `at` names the host.
+/// Splits a line into its host and its remaining words, for matching sends with receives. Unless the file or
+/// a field gives the host, it is taken from the word at index `at`. `None` leaves it to be inferred later.
 pub(super) fn sentence<'a>(
     line: &'a Line<'_>,
     at: Option<usize>,
@@ -80,8 +81,9 @@ pub(super) fn sentence<'a>(
     Sentence { host, words, fields }
 }
 
-/// Returns the index of the host word in one line. This is usually `at`, but a known peer name takes
-/// precedence, such as `n1` in `leader (n1) sends`.
+/// Returns the index of the word that names this line's host. This is usually `at`, the position inferred for
+/// the whole log. A known sender or receiver from `peers` takes precedence, such as `n1` in
+/// `leader (n1) sends`.
 pub(super) fn host_word_index(line: &Line<'_>, at: usize, peers: &BTreeSet<String>) -> usize {
     let is_peer = |word: &&str| peers.contains(*word);
     let known = || line.words[..line.verb().unwrap_or(line.words.len())].iter().position(is_peer);
@@ -179,8 +181,9 @@ fn is_numbered(words: &[&str]) -> bool {
     forms.len() == 1 && forms.iter().all(is_name)
 }
 
-/// Chooses the host word when no messages can be matched: the word that other lines name as a sender or
-/// receiver, or else the first word that varies.
+/// Guesses which word of each line names the host, for a log in which no send matches a receive. Prefers the
+/// position whose words other lines mention as senders or receivers. Otherwise takes the first position whose
+/// word varies.
 fn without_messages(lines: &[Line<'_>], peers: &BTreeSet<String>) -> usize {
     // The peer that a line names is not the line's own host.
     let others: Vec<Option<&str>> =

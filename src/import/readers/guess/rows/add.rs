@@ -63,8 +63,8 @@ impl<'a> Row<'a> {
         }
     }
 
-    /// Adds a send and a receive if the row describes a whole message (`from,to,sent_at,received_at`).
-    /// Returns whether it does.
+    /// Handles a row that describes both ends of a message, such as `from,to,sent_at,received_at`, by adding
+    /// a send and a receive to `log`. Returns `false` for any other row.
     fn add_send_and_receive(&self, log: &mut Log, line: u32) -> Result<bool, BadLog> {
         let ends = self.text(Role::From).zip(self.text(Role::To));
         let times = self.time(Role::Time).zip(self.time(Role::End));
@@ -167,7 +167,8 @@ impl<'a> Row<'a> {
         Ok(())
     }
 
-    /// Returns the relation and ID of each span that this one references, apart from its parent field.
+    /// Returns the tracing spans in this row's list of references or links, as
+    /// `(kind of reference, span ID)`. A parent given in a separate field is not included.
     fn references(&self) -> Vec<(Relation, Cow<'a, str>)> {
         let Some((rank, value)) = self.roles[Role::References as usize] else { return Vec::new() };
         let mut found = Vec::new();

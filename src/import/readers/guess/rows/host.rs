@@ -20,8 +20,9 @@ use crate::text::members::{each_member, scalar};
 const OBJECTS_TRIED: usize = 200;
 const FIELDS_TRIED: usize = 12;
 
-/// Returns `fields`, with the host field overridden if another one fits the clocks better, and whether most
-/// clocks are still inconsistent.
+/// Chooses the JSON field that names the host, by testing which one makes the vector clocks most consistent.
+/// Returns `fields`, updated if a better host field was found. The flag is `true` if most clocks are still
+/// inconsistent.
 pub(super) fn fields<'a, 'f>(
     objects: impl Iterator<Item = (u32, &'a str)>,
     fields: &'f Fields,

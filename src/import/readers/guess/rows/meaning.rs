@@ -11,9 +11,11 @@ use crate::text::time_column::Style;
 /// The possible interpretations of a field in an event object.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Meaning {
-    /// The field's candidate roles, each with a rank. A lower rank is more likely.
+    /// What the JSON field might hold, such as the host or the clock. Each guess has a rank, and a lower rank
+    /// is more likely.
     pub(super) roles: Vec<(Role, usize)>,
-    /// The prefix for the names of nested fields, or `None` if this field's contents are not searched.
+    /// The prefix to add to the names of this field's nested fields before matching them, so that `host.name`
+    /// can match `hostname`. `None` if the nested fields are not searched.
     pub(super) inside: Option<String>,
 }
 
@@ -21,7 +23,8 @@ pub(super) struct Meaning {
 #[derive(Clone, Debug)]
 pub(crate) struct FieldRoles<'a> {
     given: [(Role, Option<&'a str>); 7],
-    /// Cached meanings by field path, in order of first appearance, since objects usually repeat that order.
+    /// A cache of what each JSON field path means. It is kept in order of first appearance, which speeds up
+    /// lookups because objects usually list their fields in the same order.
     pub(super) known: Vec<(String, Meaning)>,
     next: usize,
     /// For each user-specified field, whether any object has contained it.
@@ -31,7 +34,8 @@ pub(crate) struct FieldRoles<'a> {
 }
 
 impl<'a> FieldRoles<'a> {
-    /// Creates a mapping from the user-specified fields, with the usual names for all other roles.
+    /// Creates the mapping from JSON field names to parts of an event, such as its host. Uses the user's
+    /// names from `fields` where given, and conventional names otherwise.
     pub(crate) fn of(fields: &'a Fields) -> Self {
         let given = [
             (Role::Host, fields.host.as_deref()),
@@ -57,8 +61,9 @@ impl<'a> FieldRoles<'a> {
             .filter_map(|((_, given), is_seen)| given.filter(|_| !is_seen))
     }
 
-    /// Looks up or infers the meaning of the field at `path`, and returns its index in `known`. `before` is
-    /// the name prefix from the enclosing object.
+    /// Determines which part of an event the JSON field at `path` holds, and returns the index of the result
+    /// in the cache `known`. `before` is a prefix for `name` that comes from the enclosing object, such as
+    /// `host` for `host.name`.
     pub(super) fn meaning(&mut self, path: &str, name: &str, before: &str) -> usize {
         let is_it = |index: usize| self.known.get(index).is_some_and(|(known, _)| known == path);
         let index = match is_it(self.next) {

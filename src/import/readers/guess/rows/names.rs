@@ -2,7 +2,7 @@
 //!
 //! Must not depend on field values.
 
-/// The role of a field in an event object.
+/// The part of a log event that a JSON field holds, such as its host, clock or time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Role {
     Host,
@@ -25,19 +25,22 @@ pub(crate) enum Role {
     Receives,
     From,
     To,
-    /// A span's end time. `Duration` is its length, and `Part` its kind, such as client or server.
+    /// The end time of a tracing span. The next two variants are the span's length (`Duration`) and its kind,
+    /// such as client or server (`Part`).
     End,
     Duration,
     Part,
     /// References to further causes, such as span links.
     References,
-    /// The ID of a trace segment, within which spans are numbered from 0.
+    /// The ID of one segment of a distributed trace, in formats that number the spans from 0 within each
+    /// segment.
     Segment,
     /// A Kafka topic. With `Partition` and `Offset`, it identifies a message.
     Topic,
     Partition,
     Offset,
-    /// The instance of a host that has several. `Pid` identifies the process on it.
+    /// The instance of a service that has several, such as a pod name. The `Pid` variant is the process ID on
+    /// that instance.
     Instance,
     Pid,
 }
@@ -45,7 +48,8 @@ pub(crate) enum Role {
 /// Number of `Role` variants.
 pub(super) const ROLES: usize = Role::Pid as usize + 1;
 
-/// The default field names for each role, most likely first, in lower case and without punctuation.
+/// The conventional JSON field names for each part of an event, such as its host or clock. They are listed
+/// most likely first, in lower case and without punctuation.
 pub(super) const DEFAULT_NAMES: [(Role, &[&str]); ROLES] = [
     (
         Role::Host,
@@ -312,25 +316,28 @@ pub(super) const DEFAULT_NAMES: [(Role, &[&str]); ROLES] = [
     (Role::Pid, &["pid"]),
 ];
 
-/// The rank penalty for each level of nesting, so that shallower fields are preferred.
+/// The penalty per level of JSON nesting when ranking fields that could hold the same part of an event. It
+/// makes shallower fields win.
 pub(super) const DEPTH_RANK: usize = 100;
 
-/// Number of leading default names for [`Role::Id`] that unambiguously denote an event or span ID.
+/// The first this many field names for [`Role::Id`] in `DEFAULT_NAMES` unambiguously denote an event or span
+/// ID.
 pub(super) const SPAN_NAMES: usize = 3;
 
-/// Number of leading default names for [`Role::Message`] that can only denote an ID. Later ones may hold
-/// message text.
+/// The first this many field names for [`Role::Message`] in `DEFAULT_NAMES` always denote a message ID.
+/// Fields with the later names may hold message text instead.
 pub(super) const OWN_NAMES: usize = 6;
 
-/// Indices of the default names for [`Role::Message`] that may cover several messages, such as
-/// `correlationid`. They are not treated as message IDs if the event names its cause.
+/// The field names for IDs that several messages may share, such as `correlationid`. They are given as
+/// indices into the [`Role::Message`] list in `DEFAULT_NAMES`. Such a field is not treated as a message ID if
+/// the event names its cause.
 pub(super) const CORRELATION_IDS: [usize; 9] = [6, 7, 10, 11, 12, 13, 14, 15, 16];
 
-/// The index of OpenTelemetry's `links` among the default names for [`Role::References`].
+/// The position of OpenTelemetry's field name `links` in the [`Role::References`] list in `DEFAULT_NAMES`.
 pub(super) const LINKS: usize = 2;
 
-/// The indices of `source` and `origin` among the default names for [`Role::From`]. These may name the
-/// event's host.
+/// The positions of `source` and `origin` in the [`Role::From`] list in `DEFAULT_NAMES`. These fields are
+/// ambiguous: they may name the event's host rather than a message's sender.
 pub(super) const FROM_NAME_INDICES: [usize; 2] = [2, 5];
 
 /// Keys of nested objects that only wrap the fields of an event.
@@ -356,8 +363,8 @@ pub(super) const WRAPPERS: [&str; 19] = [
     "tags",
 ];
 
-/// Keys of nested objects whose fields are matched with the key as a prefix, so that `host.name` matches
-/// `hostname`.
+/// JSON keys that are prefixed to the names of their nested fields before matching. For example,
+/// `{"host":{"name":…}}` is treated like a field called `hostname`.
 pub(super) const OWNERS: [&str; 16] = [
     "rpc",
     "message",
@@ -377,10 +384,11 @@ pub(super) const OWNERS: [&str; 16] = [
     "span",
 ];
 
-/// The key of the nested object in which host fields are also recognised, as in `span.node`.
+/// The JSON key of a nested object that is also searched for the event's host, as in `{"span":{"node":"a"}}`.
 pub(super) const SPAN: &str = "span";
 
-/// Keys of nested message objects, whose ID, sender and receiver apply to the event, as in `rpc.to`.
+/// JSON keys under which an event may describe its message, as in `{"rpc":{"to":"b"}}`. The message's ID,
+/// sender and receiver are read from such objects.
 pub(super) const MESSAGE_OBJECTS: [&str; 4] = ["rpc", "message", "msg", "packet"];
 
 /// Normalises a name to lower case without punctuation, so `vectorClock`, `vector_clock` and `Vector-Clock`
@@ -445,7 +453,7 @@ pub(crate) fn names_message(field: &str) -> bool {
     names_role(field, &[Role::Message])
 }
 
-/// Returns whether a field name is a default name for any role.
+/// Returns whether `field` is a conventional name for any part of an event, such as its host, clock or time.
 pub(crate) fn is_usual(field: &str) -> bool {
     names_role(field, &DEFAULT_NAMES.map(|(role, _)| role))
 }
