@@ -219,8 +219,8 @@ impl Operations {
         self.clashes.iter().find(is_seen)
     }
 
-    /// Returns the two contradictory value intervals of a violation, if it has them. The interval that holds
-    /// its value throughout comes first.
+    /// Returns the two time intervals (bands) in which a register would have held different values at once,
+    /// or `None` for another kind of violation. The first value must have been held throughout its interval.
     pub(crate) fn conflicting_bands(&self, clash: &Clash) -> Option<[&Band; 2]> {
         let Some((record, Contradiction::Both(part, whole))) = clash.record else { return None };
         Some([whole, part].map(|index| &self.bands[record].all[index]))

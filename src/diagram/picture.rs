@@ -40,7 +40,7 @@ pub struct Picture {
     pub labels: Vec<Label>,
     /// The lines that connect displaced labels to the elements they describe.
     pub leaders: Vec<Leader>,
-    /// The markers of events that violate a claim.
+    /// The markers of events that violate a checked property (claim).
     pub breaches: Vec<Breach>,
     /// The shaded areas for the causal past and future of the selected event.
     pub wedges: Vec<Wedge>,
@@ -53,7 +53,8 @@ pub struct Picture {
     /// The groups of messages that arrived before they were sent according to the wall clocks, and are too
     /// dense to draw individually.
     pub backward: Vec<Cluster>,
-    /// The groups of inconsistent log events that are too dense to draw individually.
+    /// The events that are inconsistent with the rest of an imported log, grouped where they are too dense to
+    /// draw individually.
     pub suspects: Vec<Cluster>,
     /// The line that shows a cut through the lanes, if there is one.
     pub cut: Option<CutLine>,
@@ -117,7 +118,7 @@ pub enum BandKind {
     Group,
     /// A state that the node was in.
     State,
-    /// A belief that the node held.
+    /// An interval in which the node believed something, whether or not it was true.
     Belief,
     /// A client operation, from its call to its reply.
     Operation,
@@ -127,9 +128,11 @@ pub enum BandKind {
     Aside,
     /// An instant at which an operation may have taken effect.
     Moment,
-    /// An interval throughout which a record must have held a certain value.
+    /// An interval throughout which a register must have held a certain value, for the history to be
+    /// linearizable.
     Whole,
-    /// An interval in which a record must have held a certain value at some moment.
+    /// An interval in which a register must have held a certain value at some moment, for the history to be
+    /// linearizable.
     Part,
     /// Lanes that are hidden from the node whose point of view is shown.
     Unseen,
@@ -237,7 +240,8 @@ pub struct Arrow {
     pub is_selected: bool,
     /// Whether the arrow is highlighted because, by the wall clocks, it arrived before it was sent.
     pub is_backward: bool,
-    /// Whether the send or receive is an inconsistent log event, so that the arrow may be wrong.
+    /// Whether the arrow may be wrong, because its send or receive event is inconsistent with the rest of the
+    /// imported log.
     pub is_suspect: bool,
     /// The arrow's accessible name, for screen readers.
     pub name: String,
@@ -344,14 +348,15 @@ pub struct Leader {
     pub tone: Tone,
 }
 
-/// The marker of an event that violates a claim.
+/// The marker of an event that violates a checked property (claim).
 #[derive(Clone, Debug, PartialEq)]
 pub struct Breach {
     /// The violating event.
     pub event: EventId,
     /// The marker's position in pixels.
     pub at: Point,
-    /// The positions of the contradicted event and of this marker. Empty if no other event is involved.
+    /// The positions of two conflicting events: the one that the violating event contradicts, then the
+    /// violating event itself. Empty if no other event is involved.
     pub bracket: Vec<Point>,
     /// The marker's colour.
     pub tone: Tone,

@@ -40,17 +40,20 @@ pub(super) const OVERLAY: Overlay = Overlay {
     draw,
 };
 
-/// Height of a value band, in pixels. `BELOW` is the vertical offset from the first band to the second.
+/// Height in pixels of a band, the bar that shows when a register must have held a value. `BELOW` is the
+/// vertical offset from the first band to the second.
 const BAND_HEIGHT: f64 = 10.0;
 const BELOW: f64 = 18.0;
-/// The y coordinate of the first value band, in pixels. It lies below the axis labels.
+/// The y coordinate of the first of the two bars (bands) that show a register's conflicting values, in
+/// pixels. It lies below the axis labels.
 const TOP: f64 = 44.0;
-/// Width of a value band in a vertical diagram, in pixels. There the bands are `BESIDE` apart at the outer
-/// edge, next to the last lane's labels, and show only their values.
+/// Width in pixels of each bar (band) that shows a register's value, when time runs downwards. The bars then
+/// run along the picture's edge, next to the last lane's labels, and are `BESIDE` apart. They are labelled
+/// only with their values.
 const NARROW: f64 = 5.0;
 const BESIDE: f64 = 9.0;
-/// Line height of the explanation below the bands, in pixels. It is large enough that the lines' reserved
-/// areas do not overlap.
+/// Line height of the text that explains the consistency result, in pixels. It is large enough that the areas
+/// reserved for the lines do not overlap.
 const LINE: f64 = 18.0;
 
 /// Returns the height in pixels needed to explain the consistency result. The space is above the lanes, or
@@ -63,7 +66,8 @@ pub(crate) fn room(source: &Source<'_>, view: &View) -> f64 {
 /// The explanation of a consistency result, wrapped into lines.
 struct WrappedExplanation {
     lines: Vec<String>,
-    /// The height of the two value bands above the text, in pixels.
+    /// The vertical offset of the text, in pixels. It leaves room above for the two bars that show a
+    /// register's conflicting values.
     below: f64,
 }
 
@@ -157,7 +161,8 @@ fn draw_order(sheet: &mut PictureBuilder<'_>) {
     }
 }
 
-/// Returns the visible x range of a value band, or `None` if it is off screen.
+/// Returns the visible x range of `band`, an interval in which a register must have held a value. Returns
+/// `None` if it is off screen.
 fn extent(sheet: &PictureBuilder<'_>, band: &Held) -> Option<(f64, f64)> {
     let frame = sheet.frame;
     let from = band.from.map_or(Some(frame.left), |(instant, _)| x(sheet, instant))?;
@@ -165,7 +170,8 @@ fn extent(sheet: &PictureBuilder<'_>, band: &Held) -> Option<(f64, f64)> {
     (from <= to).then_some((from, to))
 }
 
-/// Draws two bands for the conflicting values that a record would have to hold at the same time.
+/// Shows a linearizability violation as two bars, one for each of the values that a register would have to
+/// hold at the same time.
 fn draw_contradiction(sheet: &mut PictureBuilder<'_>) {
     let shown = sheet.source.index.operations(sheet.source.trace);
     let Some(clash) = shown.clash(sheet.source, sheet.view) else { return };
@@ -213,7 +219,8 @@ fn draw_contradiction(sheet: &mut PictureBuilder<'_>) {
     }
 }
 
-/// Reserves the area of the two value bands in a vertical diagram, so that the last lane's labels avoid them.
+/// Keeps the last lane's labels off the two bars (bands) that show a register's conflicting values. Used when
+/// time runs downwards.
 fn reserve_bands(sheet: &mut PictureBuilder<'_>) {
     let shown = sheet.source.index.operations(sheet.source.trace);
     let both = shown.clash(sheet.source, sheet.view).and_then(|clash| shown.conflicting_bands(clash));

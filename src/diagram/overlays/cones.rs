@@ -38,15 +38,17 @@ pub(super) const OVERLAY: Overlay = Overlay {
     draw,
 };
 
-/// Two limits on how far a shaded cone widens beyond a lane: a fraction of the lane spacing, and a fraction
-/// of the cone's length on that lane.
+/// Limits on how far the shading of a causal past or future spreads above and below a lane. The first is a
+/// fraction of the lane spacing, and the second a fraction of the lane's shaded length. The smaller result
+/// applies.
 const FLARE: (f64, f64) = (0.8, 0.7);
-/// Maximum half-width, in pixels, of the unshaded channel around the part of a lane that is outside the cone.
-/// `POINTED` is the length of its tapered end, in half-widths.
+/// Maximum half-width of a channel, in pixels. A channel is the gap left in the shading of a causal past or
+/// future, along the part of a lane that does not belong to it. `POINTED` is the length of the channel's
+/// tapered end, in half-widths.
 const CHANNEL: f64 = 15.0;
 const POINTED: f64 = 4.0;
-/// A tiny non-zero depth for a lane whose shaded part has no length, so that the cone's hull still includes
-/// it.
+/// Minimum shaded length of a lane that is part of a causal past or future, in pixels. A length of zero would
+/// exclude the lane from the shaded polygon.
 const ON_EDGE: f64 = 0.01;
 
 fn draw(sheet: &mut PictureBuilder<'_>) {
@@ -88,8 +90,9 @@ pub(crate) fn cone(depths: &[Point], gap: f64, bounds: (f64, f64)) -> Option<Vec
     hull(depths, gap, bounds).map(|hull| outline(&hull, depths))
 }
 
-/// Returns the convex hull of the lanes' shaded parts from top to bottom, widened towards the picture's edge.
-/// Returns `None` if nothing is shaded.
+/// Returns the convex outline of a causal past or future, from top to bottom, or `None` if it is empty. Each
+/// point in `depths` holds a lane's shaded length (x) and position (y). The outline widens towards the
+/// picture's edge.
 fn hull(depths: &[Point], gap: f64, bounds: (f64, f64)) -> Option<Vec<Point>> {
     let inside = || depths.iter().copied().filter(|depth| depth.x > 0.0);
     let flare = |depth: Point| (FLARE.0 * gap).min(FLARE.1 * depth.x).max(1.0);
@@ -114,8 +117,8 @@ fn depth_at(line: &[Point], y: f64) -> f64 {
     around.map_or(0.0, |pair| pair[0].toward(pair[1], (y - pair[0].y) / (pair[1].y - pair[0].y)).x)
 }
 
-/// Returns `hull` with a channel cut out along the unshaded part of each lane. The result is a single
-/// polygon, so painters need no mask.
+/// Cuts a notch into the polygon `hull` along the part of each lane that must stay unshaded. The result is
+/// still a single polygon, so renderers need no mask.
 fn outline(hull: &[Point], depths: &[Point]) -> Vec<Point> {
     let (top, bottom) = (hull[0], hull[hull.len() - 1]);
     let mut corners = vec![top];

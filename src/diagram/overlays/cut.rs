@@ -42,8 +42,8 @@ pub(super) const OVERLAY: Overlay = Overlay {
 
 /// Maximum distance from the last event inside a cut to the cut line, in pixels.
 const AFTER_LAST_EVENT: f64 = 14.0;
-/// Distance from the cut line to the next event, in pixels, for a cut that is defined as lying just before
-/// certain events.
+/// Gap in pixels between the cut line and the first event that it excludes. Used when the cut is defined as
+/// lying just before certain events.
 const BEFORE: f64 = 5.0;
 /// Maximum number of messages highlighted for making a cut inconsistent. The label still counts all of them.
 const MAX_BREACHES: usize = 24;

@@ -15,12 +15,12 @@ use crate::stage::{RowView, Staging};
 use crate::theme::{Colour, Tone};
 use crate::words::rough;
 
-/// Maximum number of arrows for which fault symbols are drawn, because more would clutter the picture.
-/// `MAX_CARDS` likewise limits the bills on cards.
+/// Maximum number of arrows in a diagram that shows fault symbols. With more, the symbols would clutter the
+/// picture. `MAX_CARDS` is the maximum number of nodes for showing transport costs in their state panels.
 const MAX_ARROWS: usize = 80;
 const MAX_CARDS: usize = 6;
-/// Radius of a fault symbol, in pixels. `COIN` is the minimum radius of a coin; the most expensive message
-/// gets twice that.
+/// Radius of a fault symbol, in pixels. `COIN` is the minimum radius of the coin that shows a message's
+/// transport cost. The most expensive message gets a coin of twice that radius.
 const SIGN: f64 = 15.0;
 const COIN: f64 = 9.0;
 const COST: &str = "transport-cost";
@@ -78,8 +78,8 @@ fn explain(sheet: &mut PictureBuilder<'_>, says: &str, at: Point) {
     );
 }
 
-/// Draws a dashed border between adjacent lanes that belong to different agencies, labelled with the
-/// agencies' names.
+/// Draws a dashed line between adjacent lanes whose nodes belong to different organisations (agencies),
+/// labelled with both names.
 fn borders(sheet: &mut PictureBuilder<'_>) {
     let Some(agencies) = sheet.source.topology.map(|it| it.agencies()) else { return };
     for pair in sheet.rows.clone().windows(2) {
@@ -228,8 +228,10 @@ fn euros(micro_euros: u64) -> String {
 }
 
 impl Staging<'_> {
-    /// Enables fault symbols. If the transport-cost fault is active, also adds each node's bill to its card:
-    /// the price of the messages it sent, and the processor time spent sending and receiving.
+    /// Enables the symbols that depict faults in the diagram.
+    ///
+    /// If the transport-cost fault is active, also adds two rows to each node's state panel: the price of the
+    /// messages it sent, and the processor time it spent sending and receiving.
     #[doc(hidden)]
     pub fn show_fault_signs(&mut self) {
         self.has_fault_signs = true;

@@ -70,8 +70,9 @@ fn draw(sheet: &mut PictureBuilder<'_>) {
     }
 }
 
-/// Returns the events on visible lanes that `event` first learns of by receiving a message from a hidden
-/// lane. Only the latest are returned: any that happened before another is omitted.
+/// Returns the events on visible lanes that influenced `event` by way of a hidden lane. `event` must receive
+/// a message from that lane. Omits events that its node already knew of, and any that happened before another
+/// of the results.
 fn causes(sheet: &PictureBuilder<'_>, shown: &[NodeId], event: EventId) -> Vec<EventId> {
     let (trace, causality) = (sheet.source.trace, sheet.source.causality);
     let node = trace.node(event);

@@ -52,11 +52,12 @@ const MAX_WHOLE_CHIP: f64 = 220.0;
 const MIN_SERIES: usize = 5;
 /// Minimum lane spacing at which a message label fits between two lanes, in pixels.
 const MIN_GAP: f64 = 30.0;
-/// Distance by which a badge extends beyond its message label, in pixels.
+/// Distance in pixels by which a badge sticks out from its message's label. The badge shows what tapping the
+/// message does.
 const BADGE_OVERHANG: f64 = 14.0;
 
-/// Maximum fraction of the lane area that full message labels may cover when every highlighted message must
-/// be labelled. Above it, short labels are used.
+/// Maximum fraction of the diagram's area that full message labels may cover before short labels are used
+/// instead. Applies when every highlighted message must be labelled.
 const MAX_COVERED: f64 = 0.2;
 
 /// A message arrow that is eligible for a label.
@@ -64,7 +65,8 @@ struct Candidate {
     /// The arrow's index in the picture.
     index: usize,
     text: String,
-    /// The turn and the node that sent the message. All messages of one broadcast have the same origin.
+    /// The simulation step (turn) in which the message was sent, and its sender. All messages of one
+    /// broadcast have the same origin.
     origin: Option<(u64, NodeId)>,
     is_named: bool,
 }
@@ -87,7 +89,7 @@ pub(crate) fn draw_lit(sheet: &mut PictureBuilder<'_>) {
     }
 }
 
-/// Labels the hovered or focused message, if a lesson's spotlight has left it unlabelled.
+/// Labels the hovered or focused message, if it has no label because a lesson is highlighting other elements.
 pub(crate) fn draw_pointed(sheet: &mut PictureBuilder<'_>) {
     let (trace, staging) = (sheet.source.trace, sheet.staging);
     let focused =
@@ -163,8 +165,8 @@ fn has_chips(sheet: &PictureBuilder<'_>) -> bool {
     sheet.view.shows(OVERLAY.id) && !is_cut_judged && !(sheet.staging.is_strip && sheet.frame.gap < MIN_GAP)
 }
 
-/// Labels every highlighted arrow. The first pass tries the full and then the short text on the arrow itself;
-/// the second allows leader lines.
+/// Labels every highlighted arrow, in two passes. The first pass tries the full text and then the short text
+/// at the arrow itself. The second may place the label further away, with a callout line.
 fn write_all_lit(sheet: &mut PictureBuilder<'_>) {
     let mut all = candidates(sheet);
     all.retain(|chip| sheet.ranks.contains_key(&sheet.picture.arrows[chip.index].message));
@@ -185,10 +187,10 @@ fn write_all_lit(sheet: &mut PictureBuilder<'_>) {
     }
 }
 
-/// Places one label, with its badge, for the arrows whose indices are in `group`. Returns whether there was
-/// space.
+/// Places one shared label for the arrows whose indices are in `group`. Returns whether there was space.
 ///
-/// The label belongs to the first arrow. If `need` is `None`, no leader line is used.
+/// The label is attached to the first arrow, and carries that arrow's tap badge if it has one. If `need` is
+/// `None`, the label may not be moved away with a callout line.
 fn put_chip(
     sheet: &mut PictureBuilder<'_>,
     group: &[usize],
@@ -341,8 +343,8 @@ fn chip_text(sheet: &PictureBuilder<'_>, arrow: &Arrow) -> String {
     [what.as_str(), remark].into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", ")
 }
 
-/// Returns a message's label. It is empty if the send and the receive have different labels, as they may in
-/// an imported log, because those are shown at the events.
+/// Returns the text for a message's arrow. In an imported log, the send and receive events may have different
+/// labels. The result is then empty, because each label is shown at its own event.
 fn label(sheet: &PictureBuilder<'_>, message: MessageId) -> String {
     let trace = sheet.source.trace;
     match (trace.sent(message), trace.first_arrival(message)) {

@@ -113,8 +113,9 @@ fn draw_loss(sheet: &mut PictureBuilder<'_>, entry: &FateEntry, sent: EventId, f
     }
 }
 
-/// Labels each reason for a loss once, beside the first cross that has space. Skips reasons that a drawn cut,
-/// outage or partition already explains.
+/// Writes why messages were lost beside the crosses that mark the losses. Each reason appears once, at the
+/// first cross with space for it. A reason is skipped if the diagram already shows the cut link, outage or
+/// partition.
 fn draw(sheet: &mut PictureBuilder<'_>) {
     if sheet.staging.hides_loss_reasons {
         return;
@@ -159,12 +160,11 @@ fn draw(sheet: &mut PictureBuilder<'_>) {
     }
 }
 
-/// Returns the point at which a lost message's line ends. Its y coordinate shows how far the message
-/// travelled, and on a true-time axis its x coordinate shows when it was lost.
+/// Returns the point at which a lost message's line ends. The y coordinate shows how far the message
+/// travelled. On a true-time axis, the x coordinate shows when it was lost.
 ///
-/// The trace records a loss at the time when the packet entered the link. That would give a vertical line,
-/// which looks like a marker, so the line takes the slope of the previous message without extending beyond
-/// the current time.
+/// The trace dates a loss to when the packet entered the link, which would give a vertical line that looks
+/// like a marker. The line therefore takes the slope of the previous message, but stops at the current time.
 fn end(sheet: &PictureBuilder<'_>, entry: &FateEntry, from: Point, lane: Option<f64>) -> Point {
     let whole = lane.map_or(sheet.frame.gap * 0.8, |y| y - from.y);
     // A cut link or a manual drop has no position between the lanes. Put the cross just before the receiver's
@@ -215,8 +215,8 @@ fn walls(sheet: &PictureBuilder<'_>, entry: &FateEntry) -> Vec<f64> {
     lasting.flat_map(|span| super::spans::walls(sheet, &span)).collect()
 }
 
-/// Shortens the vertical offset `down` if the cross would land on a lane, where it would look like a crash of
-/// that node.
+/// Keeps the cross that marks a lost message off the lanes, where it would look like a crash. Returns `down`,
+/// the cross's vertical offset from `from`, shortened if necessary.
 fn off_lanes(sheet: &PictureBuilder<'_>, from: f64, down: f64) -> f64 {
     let clear = (sheet.frame.gap * 0.3).min(CLEAR);
     let is_near = |down: f64| sheet.rows.iter().any(|row| (row.y - from - down).abs() < clear);

@@ -13,7 +13,7 @@ use crate::theme::Tone;
 use crate::view::Axis;
 use crate::words;
 
-/// Space reserved for a question mark after the end of the time axis, in pixels.
+/// Space in pixels after the end of the time axis for the `?` that marks an open lesson question.
 pub(crate) const ROOM: f64 = 34.0;
 const RADIUS: f64 = 17.0;
 
@@ -46,8 +46,8 @@ fn radius(sheet: &PictureBuilder<'_>) -> f64 {
     RADIUS.min(0.45 * sheet.frame.gap)
 }
 
-/// Extends the arrow with index `index` to a question mark on its receiver's lane. Returns `None` if that
-/// lane is hidden or is the sender's own.
+/// Continues arrow `index` as a dotted line to a `?` on its receiver's lane, to mark an open lesson question.
+/// Returns `None` if that lane is hidden or is the sender's own.
 fn extend_to_question_mark(sheet: &mut PictureBuilder<'_>, index: usize) -> Option<()> {
     let Arrow { message, copy, from, to, tone, .. } = sheet.picture.arrows[index];
     let (trace, frame) = (sheet.source.trace, sheet.frame);

@@ -44,7 +44,7 @@ pub(super) const OVERLAY: Overlay = Overlay {
 
 /// Maximum number of pauses, outages and partitions drawn. If there are more, the longest are chosen.
 const MAX_SPANS: usize = 80;
-/// Minimum drawn length of a span that starts at the current instant, in pixels.
+/// Minimum drawn length of a pause, outage or partition that starts at the current instant, in pixels.
 const JUST_BEGUN: f64 = 12.0;
 
 fn draw(sheet: &mut PictureBuilder<'_>) {

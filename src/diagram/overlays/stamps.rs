@@ -41,7 +41,8 @@ pub(super) const OVERLAY: Overlay = Overlay {
 const MIN_GAP: f64 = 30.0;
 /// Maximum number of timestamps computed for a diagram, because some clocks are slow to evaluate.
 const MAX_STAMPS: usize = 400;
-/// Maximum number of timestamps for which a lesson shows every one, even where space is tight.
+/// Maximum number of timestamps that a lesson's diagram treats as required labels. If there are more, those
+/// that do not fit may be omitted.
 const MAX_NEEDED: usize = 16;
 
 /// Places the timestamps of the events in `View::named` before less important labels take the space.
@@ -117,8 +118,8 @@ fn write(sheet: &mut PictureBuilder<'_>, dots: Vec<usize>) {
     sheet.picture.counts.unstamped = sheet.picture.counts.events.saturating_sub(done.count());
 }
 
-/// Returns the x range for the centre of an event's timestamp that keeps simultaneous timestamps on its node
-/// in left-to-right order.
+/// Returns the range of x coordinates allowed for the centre of an event's timestamp. It ensures that the
+/// timestamps of simultaneous events on one node read from left to right in event order.
 fn ordered_x_range(sheet: &PictureBuilder<'_>, event: EventId) -> (f64, f64) {
     let (mut min, mut max) = (f64::MIN, f64::MAX);
     if !sheet.staging.orders_stamps || sheet.frame.is_vertical {

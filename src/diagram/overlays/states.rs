@@ -38,14 +38,15 @@ pub(super) const OVERLAY: Overlay = Overlay {
     draw,
 };
 
-/// Maximum number of states and beliefs drawn.
+/// Maximum number of intervals drawn that show what state a node was in or what it believed.
 const MAX_NOTES: usize = 300;
 /// Half the height of a state band, in pixels.
 const HALF: f64 = 10.0;
-/// Distance from a lane to its first row of beliefs, in pixels. `ROW_SPACING` is the spacing of subsequent rows.
+/// Distance in pixels from a lane to the first row of dashed lines that show what its node believes.
+/// `ROW_SPACING` is the spacing of subsequent rows.
 const FIRST_ROW_OFFSET: f64 = 24.0;
 const ROW_SPACING: f64 = 21.0;
-/// Minimum gap between two beliefs in the same row, in pixels.
+/// Minimum gap in pixels between consecutive dashed lines that show a node's beliefs in the same row.
 const APART: f64 = 8.0;
 
 fn draw(sheet: &mut PictureBuilder<'_>) {
@@ -119,7 +120,8 @@ pub(super) fn half_height(sheet: &PictureBuilder<'_>) -> f64 {
     if sheet.frame.is_vertical { 6.0 } else { HALF }.min(sheet.frame.gap * share)
 }
 
-/// Places a label inside a band on a lane, between the event markers. Returns whether there was space.
+/// Places a label inside a shaded interval on a lane, between the event markers. `extent` is the interval's x
+/// range. Returns whether there was space.
 pub(super) fn name_inside(
     sheet: &mut PictureBuilder<'_>,
     row: Row,
@@ -204,7 +206,8 @@ fn draw_belief(
     });
 }
 
-/// Returns whether the event that started `note` is visible and already has the label `says`.
+/// Returns whether labelling the state interval `note` with `says` would repeat the label of the visible
+/// event that started it.
 fn is_redundant(sheet: &PictureBuilder<'_>, note: &Note, says: &str) -> bool {
     let trace = sheet.source.trace;
     let has_words =
@@ -213,8 +216,8 @@ fn is_redundant(sheet: &PictureBuilder<'_>, note: &Note, says: &str) -> bool {
     note.began.is_some_and(|event| trace.spoken_label(event) == says && has_words(event) && is_shown(event))
 }
 
-/// Returns the visible x range of a state, belief or operation, if any. On a logical axis it extends from its
-/// first event to its last.
+/// Returns the visible x range of `note`, the recorded interval of a node's state, belief or operation. On a
+/// logical-time axis, the range runs from its first event to its last. Returns `None` if it is not visible.
 pub(super) fn extent(sheet: &PictureBuilder<'_>, note: &Note) -> Option<(f64, f64)> {
     let (frame, trace) = (&sheet.frame, sheet.source.trace);
     let now = sheet.view.present(trace.now());

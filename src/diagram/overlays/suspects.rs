@@ -69,8 +69,8 @@ fn draw(sheet: &mut PictureBuilder<'_>) {
     count(sheet, &alone);
 }
 
-/// Shows the number of inconsistent events per lane and axis interval, excluding those in `alone`, which are
-/// drawn individually.
+/// Draws counts of the events that are inconsistent with the rest of an imported log, grouped by lane and
+/// axis interval. The events in `alone` are excluded, because they are drawn individually.
 fn count(sheet: &mut PictureBuilder<'_>, alone: &BTreeSet<EventId>) {
     let (trace, index, window) = (sheet.source.trace, sheet.source.index, sheet.frame.window);
     let hidden = |event: &&EventId| {

@@ -96,11 +96,11 @@ fn draw(sheet: &mut PictureBuilder<'_>) {
     }
 }
 
-/// Returns the x coordinate at which a lesson marks the failure of an unanswered request, or `None` to mark
-/// the event itself.
+/// Returns the x coordinate at which a lesson marks an unanswered request as failed, or `None` to put the
+/// mark at the request's own event.
 ///
-/// This is where the sender times out, or else where the lost message would have arrived, or else the current
-/// time.
+/// In order of preference, this is where the sender times out, where the lost message would have arrived, or
+/// the current time.
 fn failure_x(sheet: &PictureBuilder<'_>, broken: &Broken) -> Option<f64> {
     let (trace, request) = (sheet.source.trace, broken.event);
     let is_request = trace.kind(request) == EventKind::Send && !trace.is_reply(trace.message(request)?);

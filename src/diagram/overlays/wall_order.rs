@@ -40,8 +40,9 @@ pub(super) const OVERLAY: Overlay = Overlay {
     draw,
 };
 
-/// Maximum number of backward messages added individually to a diagram that shows only a sample of its
-/// messages. With more, they are shown as counts.
+/// Maximum number of extra arrows for messages that, by the wall clocks, arrived before they were sent. They
+/// are added when the diagram shows only a sample of its messages. If more are needed, counts are shown
+/// instead.
 const MAX_DRAWN: usize = 120;
 
 fn draw(sheet: &mut PictureBuilder<'_>) {
@@ -64,8 +65,8 @@ fn draw(sheet: &mut PictureBuilder<'_>) {
     }
 }
 
-/// Shows the number of backward messages received per lane and axis interval, for when there are too many to
-/// draw individually.
+/// Draws counts of the messages that, by the wall clocks, arrived before they were sent. They are grouped by
+/// receiving lane and axis interval. Used when there are too many to draw individually.
 fn count(sheet: &mut PictureBuilder<'_>, events: &[EventId]) {
     let trace = sheet.source.trace;
     let mark = |event: &EventId| (trace.node(*event), sheet.source.index.place(trace, *event));

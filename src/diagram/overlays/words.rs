@@ -127,8 +127,8 @@ fn given_tag<'a>(sheet: &PictureBuilder<'a>, event: EventId) -> Option<&'a Strin
     sheet.staging.spotlight.as_ref()?.tags.get(&event)
 }
 
-/// Places the event labels that the spotlight supplies. Simultaneous events share a marker, which may
-/// therefore get several labels.
+/// Places the labels that the highlight settings (the spotlight) assign to particular events. Simultaneous
+/// events share a marker, so one marker may get several labels.
 fn draw_spotlight_tags(sheet: &mut PictureBuilder<'_>) {
     let is_tagged = |spot: &&PlacedMark| spot.events.iter().any(|event| given_tag(sheet, *event).is_some());
     for spot in sheet.spots.iter().filter(is_tagged).cloned().collect::<Vec<_>>() {
@@ -140,7 +140,7 @@ fn draw_spotlight_tags(sheet: &mut PictureBuilder<'_>) {
     }
 }
 
-/// Labels the hovered event, if a lesson's spotlight has left it unlabelled.
+/// Labels the hovered event, if it has no label because a lesson is highlighting other elements.
 pub(crate) fn draw_pointed(sheet: &mut PictureBuilder<'_>) {
     let trace = sheet.source.trace;
     let is_bare = |event: &EventId| sheet.details.dimmed.contains(event) && trace.message(*event).is_none();
@@ -157,8 +157,8 @@ fn fitted(sheet: &PictureBuilder<'_>, text: &str) -> String {
     if sheet.is_sparse() { text.to_owned() } else { Font::Tag.truncate(text, MAX_TAG_WIDTH) }
 }
 
-/// Returns the label and its priority for the marker with index `index`. Among the marker's events, it
-/// prefers decisions and actions, then disk writes, then timers.
+/// Returns the priority and label of event marker `index`, if it needs a label. If the marker stands for
+/// several events, decisions and actions are preferred, then disk writes, then timers.
 fn tag(sheet: &PictureBuilder<'_>, index: usize) -> Option<(Rank, Tag)> {
     let (trace, view, events) = (sheet.source.trace, sheet.view, &sheet.spots[index].events);
     if events.iter().any(|event| given_tag(sheet, *event).is_some()) {

@@ -22,7 +22,8 @@ use crate::view::{Axis, View, ViewAs};
 const MAX_WIRED: usize = 7;
 /// Maximum number of cut links drawn. Later cuts are omitted.
 const MAX_CUTS: usize = 80;
-/// Minimum gap between two cards in which a straight wire can show a break, in pixels.
+/// Minimum gap in pixels between two nodes' state panels for drawing their link as a straight line. A shorter
+/// line would have no room to show a cut.
 const MIN_STRAIGHT: f64 = 62.0;
 
 /// Returns the time at which the lanes end: the current time, or the end of the visible range if that is
@@ -49,7 +50,8 @@ fn cuts(source: &Source<'_>, view: &View, frame: &Frame) -> Option<Vec<Span>> {
     Some(source.trace.spans().filter(is_in_sight).collect())
 }
 
-/// Returns the space that the wires need after the cards, in pixels along the time axis.
+/// Returns the space needed to draw the links (wires) beyond the nodes' state panels, in pixels along the
+/// time axis.
 pub(crate) fn room(source: &Source<'_>, view: &View, staging: &Staging<'_>, frame: &Frame) -> f64 {
     // A node's view shows no wires, but reserves their space so that it matches the outside view that reveals
     // the answer.
@@ -66,7 +68,8 @@ pub(crate) fn room(source: &Source<'_>, view: &View, staging: &Staging<'_>, fram
     }
 }
 
-/// Lays out the wires that represent links. `card` is the size of the node cards to which they attach.
+/// Lays out the links as wires between the nodes' state panels (cards). `card` is the size of a panel, or
+/// `None` if there are no panels.
 pub(crate) fn lay(sheet: &mut PictureBuilder<'_>, card: Option<Size>) {
     let (source, frame) = (sheet.source, sheet.frame);
     let room = room(source, sheet.view, sheet.staging, &frame);
@@ -98,8 +101,9 @@ pub(crate) fn lay(sheet: &mut PictureBuilder<'_>, card: Option<Size>) {
     }
 }
 
-/// Returns the bounding box of the wire between two lanes. The wire is straight between adjacent cards that
-/// leave enough space; otherwise it curves further out the more lanes it spans.
+/// Returns the bounding box of the line (wire) that shows the link between two lanes. The wire is straight if
+/// it joins adjacent state panels that are far enough apart. Otherwise it is an arc, which is wider the more
+/// lanes it spans.
 fn wire(sheet: &PictureBuilder<'_>, (one, other): (Row, Row), card: Option<Point>, room: f64) -> Band {
     let (height, gap) = (other.y - one.y, sheet.frame.gap);
     let whole = sheet.rows[sheet.rows.len() - 1].y - sheet.rows[0].y;
@@ -115,7 +119,7 @@ fn wire(sheet: &PictureBuilder<'_>, (one, other): (Row, Row), card: Option<Point
     Band { kind: BandKind::Cut, at, width, height, name: String::new() }
 }
 
-/// Labels the break in a cut wire. Returns whether there was space.
+/// Labels a cut link at the break in its line (wire). Returns whether there was space.
 fn name(sheet: &mut PictureBuilder<'_>, wire: &Band, is_one_way: bool) -> bool {
     let one_way = format!("{}{}", say!("span.cut"), say!("span.one-way"));
     let long = if is_one_way { one_way.as_str() } else { say!("span.wire-cut") };
