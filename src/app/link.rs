@@ -65,15 +65,15 @@ pub struct Link {
 /// An error from parsing a link. Its message explains the problem and what to do about it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum BadLink {
-    /// The text does not start with a link prefix.
+    /// The text does not start with a link prefix. Holds its first few characters.
     Unknown(String),
-    /// The link uses a newer version or feature than this page supports.
+    /// The link uses a newer version or feature than this page supports. The string names it.
     Newer(String),
-    /// The link exceeds the maximum length.
+    /// The link exceeds the maximum length. Holds its actual length in bytes.
     TooLong(usize),
-    /// The link is truncated or corrupted.
+    /// The link is truncated or corrupted. The string describes the defect.
     Damaged(&'static str),
-    /// The link is well formed, but describes an invalid run or view.
+    /// The link is well formed, but describes an invalid run or view. The string gives the reason.
     Impossible(String),
 }
 

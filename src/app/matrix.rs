@@ -102,7 +102,8 @@ pub fn interval(tally: &Tally) -> String {
     }
 }
 
-/// Lists the assumptions that a column breaks, using the labels of their switches.
+/// Describes a matrix column by listing the assumptions that its faults violate, as worded on the UI's
+/// switches.
 pub fn broken(column: &Column) -> String {
     let name = |id: &&'static str| faults::find(id).map_or(*id, titles::fault);
     column.faults.iter().map(name).collect::<Vec<_>>().join("; ")

@@ -50,8 +50,8 @@ impl Ending {
         Self(model)
     }
 
-    /// Returns the lesson's closing sentence as safe HTML. This is the text above the collapsed summary, or
-    /// the step's whole text if there is no summary.
+    /// Returns the lesson's closing sentence as safe HTML. This is the text of its last step, up to the
+    /// collapsible summary if there is one.
     pub fn sentence(&self) -> &str {
         let text = self.0.guide().present().map_or("", |step| &step.text);
         text.split_once(FOLD).map_or(text, |(sentence, _)| sentence)

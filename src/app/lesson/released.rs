@@ -7,7 +7,8 @@ use super::kinds::{self, ByHand};
 use crate::Model;
 
 impl Model {
-    /// Returns the selector for the events at which the run pauses, if the current step is a game.
+    /// Returns the filter for the events at which a game pauses for the learner's move. Returns `None` if the
+    /// current lesson step is not a game.
     pub fn beat(&self) -> Option<&Pick> {
         self.active_kind().beat()
     }

@@ -27,7 +27,8 @@ pub(super) enum Replay {
     Playing(Box<Verdict>),
 }
 
-/// The result state to restore when a replay ends.
+/// A lesson step's result, such as its feedback text. It is held back while the changed run is replayed, and
+/// shown when the replay ends.
 pub(super) struct Verdict {
     end: Stop,
     phase: Phase,
@@ -55,8 +56,9 @@ pub(super) fn is_on(model: &Model) -> bool {
     is_free && guide.is_shown && !model.lesson.reduces_motion() && guide.drag == Drag::None
 }
 
-/// Prepares for handling `msg`. Finishes any replay in progress, since `msg` applies to its result, and saves
-/// the run's events if `msg` will cause a new replay.
+/// Prepares the replay animation before `msg` is handled. Skips to the end of any replay in progress, because
+/// `msg` applies to the final state. If `msg` will trigger a new replay, saves the current events so that the
+/// point of divergence can be found.
 pub(crate) fn prepare(model: &mut Model, msg: &Msg) {
     if matches!(msg, Msg::Tick { .. }) {
         return;

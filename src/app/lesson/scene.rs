@@ -74,8 +74,9 @@ impl Model {
         }
     }
 
-    /// Makes the lesson step match the scene in the Lab, where steps are not entered. If the URL names a
-    /// step, switches to that step's scene. Otherwise selects the first step that uses the current scene.
+    /// Makes the current lesson step and the scene on the Lab screen agree. This is needed because the Lab
+    /// does not load a step's run. If the URL names a step (`is_step_named`), switches to that step's scene.
+    /// Otherwise, selects the first step that uses the displayed scene.
     pub(super) fn match_step_and_scene(&mut self, is_step_named: bool) {
         let (wanted, shown) = (self.scene_of_step(self.guide().step), self.scene().id);
         if wanted.id == shown {

@@ -110,7 +110,8 @@ pub struct Guide {
     pub chosen: Option<usize>,
     /// The index of the learner's wrong answer, once `chosen` has been changed to the correct one.
     pub(super) corrected: Option<usize>,
-    /// Whether the correct answer has been recorded while the wrong one in `chosen` is still displayed.
+    /// Whether the learner has been credited with the correct answer, although the screen still shows the
+    /// wrong answer in `chosen`.
     pub(super) is_credited: bool,
     /// The result and feedback texts, filled in once the step is answered.
     pub told: Told,
@@ -118,12 +119,13 @@ pub struct Guide {
     pub frame: Option<(TrueTime, TrueTime)>,
     /// Precomputed layout information for the current step.
     pub(crate) camera: super::frame::Camera,
-    /// The event that decides the step's answer, once it has happened.
+    /// The event that reveals the answer to the lesson step's question, or `None` until it has happened.
     pub decides: Option<EventId>,
     /// The position that the learner reached by single-stepping, or `None` if the run last moved in another
     /// way.
     pub(crate) stepped_to: Option<Position>,
-    /// The consistency level against which the run of a table cell is checked.
+    /// The consistency level to check the displayed run against. Set when the run was opened from a cell of
+    /// the lesson's comparison table.
     pub(crate) level: Option<Level>,
     /// Whether the lesson is shown instead of the Lab.
     pub is_shown: bool,
@@ -131,7 +133,8 @@ pub struct Guide {
     pub progress: Progress,
     /// The maximum value that the step's chart reaches by its stopping point.
     pub(crate) max: u64,
-    /// Overrides the step's `Moment`, for example when the chosen answer has its own run.
+    /// A run and view settings that replace the lesson step's own. Used, for example, when the chosen answer
+    /// has a run of its own.
     moment_override: Option<Moment>,
     /// The step's saved state while a counterexample is shown in its place.
     interrupted: Option<Box<Interrupted>>,
@@ -242,7 +245,8 @@ impl LessonState {
         Self::of(guide)
     }
 
-    /// Returns the point in the run at which the step is decided. `None` until the step has been entered.
+    /// Returns the point at which playback stops because the lesson step's outcome is known. `None` until the
+    /// step has been opened.
     pub(crate) fn target(&self) -> Option<Stop> {
         self.guide.target
     }
@@ -260,7 +264,8 @@ impl LessonState {
         self.guide.moment_override.as_ref().or_else(|| self.guide.present()?.moment.as_ref())
     }
 
-    /// Returns the `Moment` of the current step, or else of the closest earlier step that has one.
+    /// Returns the run and view settings that the current lesson step displays. A step that defines none
+    /// inherits them from the closest earlier step that does.
     pub(crate) fn pictured_moment(&self) -> Option<&Moment> {
         if matches!(self.guide.kind(), StepKind::Figure | StepKind::Problem | StepKind::Puzzle) {
             return None;
@@ -343,7 +348,8 @@ impl LessonState {
         self.guide.resume_from.is_some()
     }
 
-    /// Takes the run and position to resume from. A run of a different scene is discarded.
+    /// Removes and returns the run and position that a link asked to resume from. Returns `None` if there are
+    /// none, or if the run does not belong to `scene`.
     pub(crate) fn take_played(&mut self, scene: &str) -> Option<(RunSpec, Position)> {
         self.guide.resume_from.take().filter(|(run, _)| run.scene.id == scene)
     }
@@ -385,7 +391,7 @@ impl LessonState {
         self.guide.target = moment.reach().map(|reached| Stop::exact(&moment.until, &reached));
     }
 
-    /// Overrides the step's `Moment`, for example with that of the chosen answer.
+    /// Replaces the lesson step's run and view settings, for example with those of the chosen answer.
     pub(crate) fn override_moment(&mut self, moment: Moment) {
         self.find_target(&moment);
         self.guide.moment_override = Some(moment);
@@ -403,7 +409,8 @@ impl LessonState {
         self.guide.phase = Phase::Playing;
     }
 
-    /// Marks the step as answered. During a drag, recording the progress is deferred.
+    /// Marks the current step of lesson `id` as answered. If the learner is dragging, the progress is not
+    /// recorded until the drag ends.
     pub(crate) fn answer(&mut self, id: &str) {
         self.guide.phase = Phase::Answered;
         match self.guide.drag {

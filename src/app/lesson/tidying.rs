@@ -20,7 +20,8 @@ pub(crate) fn reset_view(model: &mut Model) {
     model.session.set_ghost(None);
 }
 
-/// Turns off the World and true-scale options, which a step may have enabled.
+/// Turns off two display options that a lesson step may have enabled: the world map and the to-scale time
+/// axis.
 pub(crate) fn reset_stage(model: &mut Model) {
     for panel in [Panel::World, Panel::TrueScale] {
         model.page.set(panel, false);

@@ -43,7 +43,8 @@ impl DialValue for Named {
     }
 }
 
-/// The non-default assumptions and dial values, as stored in a link.
+/// A run's non-default settings, as stored in a link. The first list has
+/// `(fault ID, whether the fault is off)` pairs, and the second `(parameter name, value)` pairs.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(super) struct LinkSettings<D>(Vec<(String, bool)>, Vec<(String, D)>);
 

@@ -14,7 +14,8 @@ use crate::view::View;
 /// The changed defaults, as (scene ID, dial, default in the first release).
 const DEFAULTS: [(&str, &str, i64); 1] = [("cascade", "cascade.load", 10)];
 
-/// Applies the first release's defaults to any unset dials of a run and of the runs compared with it.
+/// Fills in unset parameters with the defaults of the app's first release, which that release's links rely
+/// on. Applies to `spec` and to the runs that `view` compares with it.
 pub(crate) fn apply_first_defaults(spec: &mut RunSpec, view: &mut View) {
     for (_, dial, value) in DEFAULTS.into_iter().filter(|(scene, _, _)| *scene == spec.scene.id) {
         let first = Settings { dials: [(dial.to_owned(), value)].into(), ..Settings::default() };

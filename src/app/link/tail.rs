@@ -17,7 +17,7 @@ use super::runs::Runs;
 use super::{BadLink, pack, unpack};
 use crate::view::{OVERLAYS, View};
 
-/// Flag: idle periods on the time axis are folded.
+/// Bit flag for a time axis on which idle periods are compressed.
 const FOLDS: u8 = 1;
 /// Flag: the time axis is vertical.
 const VERTICAL: u8 = 2;

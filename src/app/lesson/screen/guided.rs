@@ -46,7 +46,7 @@ pub struct StepView {
     pub exercise: Option<String>,
     /// The step or lesson that follows, once the learner may continue. Its label is plain text.
     pub next: Option<Next>,
-    /// The step or lesson that a learner who cannot solve the task may skip to.
+    /// The step or lesson to go to if the learner skips the task. `None` unless there is an unsolved task.
     pub way_around: Option<Next>,
     /// Whether the question is answered by picking an event in the picture.
     pub is_picked: bool,
@@ -65,7 +65,8 @@ pub struct Outcome {
     pub verdict: String,
 }
 
-/// The view-model of a switch that holds or breaks an assumption in a lesson step.
+/// The view-model of a lesson's on/off switch for an assumption, such as "the network is reliable". Switching
+/// it off enables the corresponding fault.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FlipRow {
     /// The fault's id.
@@ -78,8 +79,8 @@ pub struct FlipRow {
     pub says: String,
 }
 
-/// Returns the controls to show. The dial of a timeout indicator is hidden while the question is open, since
-/// shortening the timeout would reveal the answer.
+/// Returns the entries of `controls` to show. While a question is unanswered, omits the control of any
+/// timeout drawn in the diagram, because shortening that timeout would reveal the answer.
 fn offered(model: &Model, controls: &[String]) -> Vec<String> {
     let asking = model.guide().staging().filter(|_| model.has_open_question());
     let fuses = asking.map_or(&[][..], |staging| &staging.aids.fuses);
@@ -136,20 +137,24 @@ pub fn is_told_of_another_run(model: &Model) -> bool {
         })
 }
 
-/// The view-model of the table of settings shown above the picture.
+/// The view-model of a board: a table above the diagram that compares the results of different simulation
+/// settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct BoardView {
     /// The ID of the table's scene.
     pub scene: &'static str,
     /// The ID of the table.
     pub board: &'static str,
-    /// Whether the table's cells may be computed. `false` while the step asks the learner to predict them.
+    /// Whether the table's results may be computed and shown. `false` while the learner still has to predict
+    /// them.
     pub is_open: bool,
-    /// Whether the cells are computed automatically, as they are after an answer or in a summary.
+    /// Whether to compute the table's results without waiting for the learner to request them. True once the
+    /// question is answered, and in a lesson's summary.
     pub is_asked_for: bool,
 }
 
-/// Returns the current step's table of settings, if any.
+/// Returns the current lesson step's table (board) that compares the results of different simulation
+/// settings, if it has one.
 pub fn board(model: &Model) -> Option<BoardView> {
     let guide = model.guide();
     let board = crate::lesson::cell::present_board(model)?;
@@ -168,7 +173,8 @@ pub fn board(model: &Model) -> Option<BoardView> {
 pub struct Searched {
     /// The claim to check in every interleaving.
     pub claim: &'static EveryOrder,
-    /// The run whose programs are searched. It stays the same while a counterexample is shown.
+    /// The run whose interleavings are searched. It does not change while a resulting counterexample is
+    /// displayed.
     pub run: RunSpec,
 }
 
@@ -178,8 +184,8 @@ impl PartialEq for Searched {
     }
 }
 
-/// Returns the available search over interleavings: the current step's once it is answered, or the scene's in
-/// the Lab.
+/// Returns the search over event interleavings that the user can start, if any. A lesson step offers its
+/// search once it is answered. The Lab screen offers the scene's search.
 pub fn search(model: &Model) -> Option<Searched> {
     let (guide, scene) = (model.guide(), Subject::of(model).scene()?);
     let of_step = || model.present_moment()?.search.filter(|_| guide.phase == Phase::Answered);
@@ -196,7 +202,7 @@ pub enum Next {
     Lesson(&'static str, &'static str),
     /// The course map, if the lesson is the last of the course or does not belong to it.
     All,
-    /// A recap, which follows the last lesson of a part or of the module.
+    /// A page that reviews several lessons. It follows the last lesson of a course part or module.
     Recap(syllabus::Recap),
 }
 

@@ -35,8 +35,8 @@ pub fn acted_on(model: &Model) -> Option<NodeId> {
     model.chosen_node().or_else(|| (!model.guide().kind().is_goal()).then(|| model.hand_node()))
 }
 
-/// Returns the action triggered by tapping a node: the step's only control, or the one that it designates for
-/// taps.
+/// Returns the button that tapping a node triggers. If the lesson step has several manual controls, it
+/// designates one of them for taps.
 #[doc(hidden)]
 pub fn tap_action(model: &Model) -> Option<HandButton> {
     if has_node_buttons(model) {
@@ -56,7 +56,8 @@ fn once_chosen(model: &Model, button: HandButton) -> HandButton {
     HandButton { msg: acted_on(model).and(button.msg), ..button }
 }
 
-/// Returns a button for each control listed in the step's `by hand` key.
+/// Returns a button for each manual control, such as `crash` or `cut`, that the lesson file lists for the
+/// current step.
 pub fn hand_actions(model: &Model) -> Vec<HandButton> {
     let (node, others) = (model.hand_node(), neighbours(model).collect::<Vec<_>>());
     let status = acted_on(model).map_or(NodeStatus::Up, |node| model.engine().status(node));
@@ -104,8 +105,9 @@ pub fn has_node_buttons(model: &Model) -> bool {
     model.instrument().is_some_and(|spec| spec.kind == InstrumentKind::Cluster) && tap_word(model).is_some()
 }
 
-/// Returns the button drawn on `node`. A client's button issues the step's command, unless the client is
-/// waiting. Isolating a server leaves its clients connected.
+/// Returns the button drawn on `node`, if any. On a client, it sends the lesson step's request, and is absent
+/// while a reply is outstanding. On a server, it performs the step's tap action. If that action isolates the
+/// server, its clients stay connected.
 fn node_button(model: &Model, node: NodeId) -> Option<HandButton> {
     let (nodes, status) = (&model.engine().setup().nodes, model.engine().status(node));
     let is_server = |node: &NodeId| nodes.get(node.index()).is_some_and(|spec| spec.role != Role::Client);
@@ -153,8 +155,8 @@ pub fn hand_links(model: &Model, one_way: bool) -> Vec<HandButton> {
     neighbours(model).filter(|_| acted_on(model).is_some()).map(button).chain([heal]).collect()
 }
 
-/// Returns the main buttons of the free-play cluster. The first three act on the leader with the highest
-/// term.
+/// Returns the main buttons of the cluster playground. The first three write to, crash and isolate the
+/// leader. If several nodes claim to lead, the one with the highest term is used.
 #[doc(hidden)]
 pub fn cluster_actions(model: &Model) -> Vec<HandButton> {
     let (engine, is_cut) = (model.engine(), by_hand::cut_links(model.engine()));
@@ -177,7 +179,7 @@ pub fn cluster_actions(model: &Model) -> Vec<HandButton> {
     buttons.map(|(text, msg)| HandButton { text: text.to_owned(), msg, is_cut: None }).into()
 }
 
-/// Returns the acts that fire the timeout of every running server that is not a leader.
+/// Returns the actions that force an election timeout on every running server except leaders.
 pub(crate) fn timeouts(model: &Model) -> Vec<Act> {
     let (engine, open) = (model.engine(), || model.trace().notes().filter(|note| note.to.is_none()));
     let follows = |node: &NodeId| {
@@ -189,7 +191,7 @@ pub(crate) fn timeouts(model: &Model) -> Vec<Act> {
     acts.filter(|act| engine.check(act).is_ok()).collect()
 }
 
-/// Returns the acts that heal all links, and restart or resume all nodes.
+/// Returns the actions that reconnect all links, restart all crashed nodes and resume all paused ones.
 pub(crate) fn repairs(model: &Model) -> Vec<Act> {
     let engine = model.engine();
     let mut acts = LinkChange { from: Vec::new(), to: Vec::new(), cuts: false, one_way: false }.acts(engine);

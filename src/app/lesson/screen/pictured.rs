@@ -16,7 +16,8 @@ use crate::view::ViewAs;
 pub struct Charted {
     /// The chart's data up to the current time.
     pub plot: Plot,
-    /// The corresponding lines from the step's `before` run. Empty until the step is answered.
+    /// The chart lines of the baseline run in a before-and-after comparison. Empty until the learner has
+    /// answered.
     pub before: Vec<Line>,
     /// Labelled time intervals to mark on the chart, such as outages.
     pub stretches: Vec<Stretch>,
@@ -48,7 +49,7 @@ pub fn charted(model: &Model) -> Option<Charted> {
     })
 }
 
-/// Returns whether an unanswered question asks how the chart's lines continue.
+/// Returns whether the learner is currently being asked to predict how the chart continues.
 pub fn is_chart_asked(model: &Model) -> bool {
     model.guide().asks() && crate::picture::question::is_framed(model)
 }

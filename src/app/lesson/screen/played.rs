@@ -11,16 +11,16 @@ use lightcone_words::say;
 use crate::subject::Subject;
 use crate::{Model, Phase};
 
-/// The next message that a node will receive, and the act that lets other messages overtake it.
+/// A control for delaying the next message that a node will receive, so that other messages overtake it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct First {
     /// The receiving node.
     pub node: NodeId,
-    /// The act that delays the message until the node's other messages have arrived.
+    /// The action that delays the node's next incoming message until its other messages have arrived.
     pub act: Act,
-    /// The short label shown next to the node.
+    /// A short label for the node's next incoming message, shown beside the node.
     pub text: String,
-    /// The full description of the message and of the available action.
+    /// The control's full label, which describes the incoming message and offers to delay it.
     pub name: String,
 }
 
@@ -53,15 +53,16 @@ pub fn firsts(model: &Model) -> Vec<First> {
     NodeId::first(trace.nodes()).filter_map(first).collect()
 }
 
-/// Returns the ID of the claim whose probability the current step shows once it is answered.
+/// Returns the ID of the correctness claim whose probability the lesson step displays, if any. Always `None`
+/// until the step is answered.
 pub fn odds_asked(model: &Model) -> Option<&'static str> {
     let guide = model.guide();
     let moment = model.present_moment().filter(|_| guide.is_shown && guide.phase == Phase::Answered)?;
     moment.look.odds
 }
 
-/// Returns whether the cut in the picture is defined by the current step, which places it just before certain
-/// events.
+/// Returns whether the cut (snapshot line) in the diagram is defined by the current lesson step, rather than
+/// placed by the user. The step specifies the events that come just after the cut.
 pub fn is_cut_of_step(model: &Model) -> bool {
     model.guide().is_shown && model.pictured_moment().is_some_and(|moment| moment.look.cut.is_some())
 }

@@ -39,7 +39,8 @@ pub fn quiz_marks(model: &Model) -> Vec<(EventId, &'static str)> {
     }
 }
 
-/// Returns the events whose timestamps are needed to answer the question. Their labels are placed first.
+/// Returns the events whose timestamps are needed to answer the quiz question. The diagram gives their labels
+/// priority when space is short.
 pub fn quiz_needs(model: &Model) -> Vec<EventId> {
     let Some(Question::Number(event, _)) = model.open_question() else { return Vec::new() };
     [model.trace().previous(*event), model.trace().cause_elsewhere(*event)].into_iter().flatten().collect()

@@ -13,7 +13,9 @@ pub(crate) struct Flashback {
 }
 
 impl LessonState {
-    /// Saves the current state, and makes steps run to their answers without animation, even in the Lab.
+    /// Prepares to replay an earlier step so that the lesson's summary can reuse its picture, and returns the
+    /// state to restore afterwards. Meanwhile, steps jump to their answers without animation, even on the Lab
+    /// screen.
     pub(in crate::lesson) fn begin_flashback(&mut self) -> Flashback {
         let guide = &mut self.guide;
         Flashback {
@@ -24,8 +26,8 @@ impl LessonState {
         }
     }
 
-    /// Returns to the summary step, keeping the replayed step's time window, camera and deciding event.
-    /// `moment` provides the view settings.
+    /// Restores the lesson's summary step from `own`, after an earlier step was replayed for its picture.
+    /// Keeps that picture's time range, layout and key event. `moment` provides the view settings.
     pub(in crate::lesson) fn end_flashback(&mut self, own: Flashback, moment: Option<Moment>) {
         let guide = &mut self.guide;
         Flashback {

@@ -27,27 +27,30 @@ impl Guide {
         self.phase == Phase::Answered && self.corrected.is_none() && self.wrong_choice().is_some()
     }
 
-    /// Returns whether the learner's wrong answer has a different run from the correct answer.
+    /// Returns whether the learner chose a wrong answer that plays a different simulation run than the
+    /// correct answer does.
     fn has_two_runs(&self) -> bool {
         let moment = self.present().and_then(|step| step.moment.as_ref());
         let (Some(wrong), Some(moment)) = (self.wrong_choice(), moment) else { return false };
         moment.tried.iter().any(|(place, _)| *place == wrong || Some(*place) == self.right_choice())
     }
 
-    /// Returns whether a wrong answer's run is on screen and the correct answer's run has yet to play.
+    /// Returns whether the simulation for the correct answer still has to be played. This happens after a
+    /// wrong answer, if the two answers have different runs.
     #[doc(hidden)]
     pub fn is_right_run_due(&self) -> bool {
         self.corrected.is_none() && self.has_two_runs()
     }
 
-    /// Returns the index of the learner's original answer, as long as that answer's run is on screen.
+    /// Returns the index of the answer that the learner originally chose. Returns `None` once the correct
+    /// answer's run has replaced that answer's run on screen.
     pub(crate) fn prediction(&self) -> Option<usize> {
         self.corrected.map_or(self.chosen, |wrong| (!self.has_two_runs()).then_some(wrong))
     }
 }
 
 impl LessonState {
-    /// Counts the correct answer for grading, while the wrong one stays on screen.
+    /// Credits the learner with the correct answer, but leaves their wrong answer on screen.
     pub(in crate::lesson) fn credit_right_answer(&mut self) {
         self.guide.is_credited = true;
     }

@@ -9,7 +9,8 @@ use crate::lesson::beats::Beats;
 use crate::lesson::kinds::{self, Kind};
 
 impl Guide {
-    /// Returns the current step, or the introductory beat that is shown in its place.
+    /// Returns the content on screen: the current lesson step, or one of the animations (beats) that
+    /// introduce it.
     pub(super) fn shown(&self) -> Option<&StagedStep> {
         let beat = self.beat.index.and_then(|place| self.beats().get(place));
         beat.map(|beat| &beat.staged).or_else(|| self.steps.get(self.step))
@@ -45,8 +46,9 @@ impl Guide {
         self.staging().is_some_and(|staging| staging.ends_on.is_some())
     }
 
-    /// Returns the `Moment` that provides a step's picture: its own, that of its `ends on` step, or that of
-    /// the closest earlier step with one.
+    /// Returns the run and view settings for drawing lesson step `step`. A step that defines none inherits
+    /// them from the closest earlier step that does. A summary step can instead name its source with the
+    /// `ends on` key.
     pub(in crate::lesson) fn moment_of(&self, step: usize) -> Option<&Moment> {
         let last = self.steps.get(step).and_then(|it| it.staging.ends_on).unwrap_or(step);
         self.steps.iter().take(last + 1).rev().find_map(|staged| staged.step.moment.as_ref())
@@ -62,7 +64,8 @@ impl Guide {
         self.ids.all().get(self.step).map_or(lightcone_course::lesson::FIRST_STEP, String::as_str)
     }
 
-    /// Returns whether this is the free-play cluster instead of an actual lesson.
+    /// Returns whether the current lesson is really the cluster playground, which is implemented as a lesson
+    /// without tasks.
     pub fn is_cluster(&self) -> bool {
         self.is_cluster
     }
@@ -72,8 +75,8 @@ impl Guide {
         self.present().is_some_and(|step| !step.choices.is_empty())
     }
 
-    /// Returns whether the step is answered by picking an event in the picture. If the correct answer is not
-    /// an event, picking only selects.
+    /// Returns whether the learner answers the question by tapping an event in the diagram. `false` if the
+    /// correct answer is not an event, in which case a tap only selects.
     pub(crate) fn is_picked(&self) -> bool {
         let moment = self.present().and_then(|step| step.moment.as_ref());
         moment.is_some_and(|moment| self.right_choice().unwrap_or(0) < moment.picks.len())

@@ -11,8 +11,8 @@ use super::LessonState;
 use crate::session::Session;
 use crate::view::{Selection, View, ViewAs};
 
-/// Maximum number of attempts to generate a question that has not been asked yet, and the seed offset between
-/// attempts.
+/// Maximum number of attempts to generate a question that has not been asked yet. The next constant is how
+/// much the random seed changes between attempts.
 const TRIES: u64 = 30;
 const RETRY_SEED_STRIDE: u64 = 1_000_003;
 

@@ -21,7 +21,7 @@ impl Guide {
         self.steps.get(self.step).map_or(&[], |step| &step.staging.beats)
     }
 
-    /// Returns whether an introductory beat is shown in place of the step.
+    /// Returns whether one of the animations (beats) that introduce the lesson step is on screen.
     pub fn is_in_beats(&self) -> bool {
         self.beat.index.is_some()
     }
@@ -32,12 +32,14 @@ impl Guide {
             && self.steps.get(step).is_some_and(|step| !step.staging.beats.is_empty())
     }
 
-    /// Returns the IDs of the nodes, card rows and other parts that are hidden from the picture.
+    /// Returns the IDs of the elements that the lesson step hides from its picture, such as nodes and fields
+    /// of their state panels.
     pub fn absent(&self) -> &[String] {
         self.guided_staging().map_or(&[], |staging| &staging.absent)
     }
 
-    /// Returns whether the lanes are shown below the step's instrument or chart.
+    /// Returns whether a small space-time diagram (the strip) is shown below the lesson step's chart or
+    /// specialised view.
     pub fn has_strip(&self) -> bool {
         self.guided_staging().is_none_or(|staging| staging.has_strip)
     }
@@ -47,8 +49,9 @@ impl Guide {
         self.guided_staging()?.ranges.iter().find(|range| range.dial == dial)
     }
 
-    /// Returns the message that shows a pending result, either by skipping playback or by playing the correct
-    /// answer's run. Returns `None` if no result is pending.
+    /// Returns the `Msg` that takes the learner to the lesson step's result. It either skips the current
+    /// playback or, after a wrong answer, plays the correct answer's run. Returns `None` if no result is
+    /// pending.
     pub fn skip_to_result(&self) -> Option<Msg> {
         let is_wrong = self.corrected.is_none() && self.wrong_choice().is_some();
         match self.phase {
