@@ -121,7 +121,7 @@ impl Actor for Asker {
         }
     }
 
-    /// Falsifies the message's task ID.
+    /// Simulates a Byzantine client by putting a wrong task ID into the outgoing message `sent`.
     fn forge(&self, sent: &mut Errand, lie: &mut Draw) -> Option<()> {
         forged(sent, lie);
         Some(())

@@ -35,19 +35,22 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("author.rs"),
 };
 
-/// The command to write the record. Its argument is the write's number.
+/// The command that makes this node write the replicated record. Its argument is a number that identifies the
+/// write.
 pub const WRITE: &str = "write";
 
-/// The command to correct another station's next write. Its argument is the number of the correcting write.
+/// The command that makes this node wait for another node's next write, and then overwrite it with a slightly
+/// adjusted value. Its argument is the ID of that follow-up write.
 pub const TRIM: &str = "trim";
 
-/// The time that a station takes to compute a correction.
+/// The delay between reading another node's write and writing the adjusted (trimmed) value.
 const TRIM_DELAY: Duration = Duration::micros(100);
 
-/// The amount that a correction adds to the roll angle, in thousandths of a degree.
+/// The amount by which the `trim` command increases the stored value, a satellite's roll angle. In
+/// thousandths of a degree.
 const HALF_A_DEGREE: i32 = 500;
 
-/// A station that writes and corrects a replicated record.
+/// A client (station) that writes a replicated record, and can adjust a value that another client wrote.
 #[derive(Clone, Debug, Serialize)]
 pub struct Author {
     versions: Versions,
@@ -55,15 +58,19 @@ pub struct Author {
     replica: NodeId,
     /// The station's persistent state, which is also stored on disk.
     known: DurableState,
-    /// The write number of the pending correction, or `None` if none is pending.
+    /// The ID of the follow-up write that a `trim` command has requested, while this node waits for another
+    /// node's write. `None` if it is not waiting.
     trims: Option<u32>,
-    /// The write that the station chooses when it reads several concurrent ones, if any.
+    /// The ID of the write to pick when a read returns several conflicting writes, or `None` for no
+    /// preference.
     #[serde(skip_serializing_if = "Option::is_none")]
     prefers: Option<u32>,
-    /// The number of the station's last write, and its timestamp if it has one. Used only for display.
+    /// This node's last write, as (write ID, timestamp if any), or `None` before the first. Used only for
+    /// display.
     #[serde(skip)]
     wrote: Option<(u32, Option<HybridStamp>)>,
-    /// The writes that the replica last reported. Used only for display.
+    /// The IDs of the writes in the record, as last received from the replica. There are several if writes
+    /// conflict. Used only for display.
     #[serde(skip)]
     shown: Vec<u32>,
     /// All replicas, in the order of their entries in a version vector. Used only for display.
@@ -76,7 +83,8 @@ pub struct Author {
 struct DurableState {
     clock: Hybrid,
     seen: Seen,
-    /// The roll angle that the replica last reported, in thousandths of a degree.
+    /// The record's value, as last received from the replica: a satellite's roll angle in thousandths of a
+    /// degree.
     roll: i32,
     /// The highest write number that the station has read or written.
     newest: u32,
@@ -98,13 +106,15 @@ impl Author {
         }
     }
 
-    /// Sets the replicas whose counters are displayed as a version vector on the station and its messages.
+    /// Sets the list of all replicas, for display only. The version vectors shown for this node and its
+    /// messages have one entry per replica, in this order.
     #[must_use]
     pub fn among(self, replicas: &[NodeId]) -> Self {
         Self { replicas: replicas.to_vec(), ..self }
     }
 
-    /// Sets the write that the station chooses when it reads several concurrent ones.
+    /// Sets the ID of the write to pick when a read returns several conflicting writes. `None` means no
+    /// preference.
     #[doc(hidden)]
     #[must_use]
     pub fn preferring(self, prefers: Option<u32>) -> Self {

@@ -89,7 +89,8 @@ impl Backend {
         Self { mean, slowness: 1, version: 1, queue: VecDeque::new(), done: 0 }
     }
 
-    /// Shows the software version as a span on the node's lane, unless it is the default version 1.
+    /// Starts a labelled interval on the node's timeline that shows its software version. Does nothing for
+    /// the default version, 1.
     fn say_version(version: u16, cx: &mut Context<'_>) {
         if version > 1 {
             cx.begin(VERSION, u32::from(version));

@@ -35,20 +35,21 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("broadcast.rs"),
 };
 
-/// The command to broadcast a new target, whose number is the argument. Also the label of that broadcast.
+/// The command that makes a node announce a new target for all nodes to point at. Its argument is the
+/// target's ID. Also the label of that broadcast.
 pub const TARGET: &str = "target";
 
-/// The label of the broadcast that tells all nodes to point at the target.
+/// The label of the `point` broadcast, which tells each node to aim at the last target announced to it.
 pub const POINT: &str = "point";
 
-/// The label of the event that delivers a new target.
+/// The label of the event at which a node delivers a broadcast that announces a new target to point at.
 pub const READS: &str = "reads target";
 
-/// The label of the event that delivers a `point` broadcast. Its number is the target that the receiver
-/// knows.
+/// The label of the event at which a node obeys a `point` broadcast. It is followed by the ID of the last
+/// target that the node has heard of.
 pub const POINTS: &str = "points at target";
 
-/// The interval at which a node that holds messages back requests the missing ones.
+/// How often a node requests missing broadcasts while it has later ones buffered.
 pub const ASKS_EVERY: Duration = Duration::secs(1);
 
 const MISSING: TimerId = TimerId::new("missing", 0);
@@ -67,9 +68,9 @@ pub enum Rule {
 /// The content of a broadcast.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum News {
-    /// An announcement of the new target.
+    /// Announces the ID of a new target for the nodes to point at.
     Target(u32),
-    /// An instruction to point at the current target.
+    /// Tells the receiver to point at the target from the last `Target` announcement that it delivered.
     Point,
 }
 
@@ -85,19 +86,19 @@ impl News {
 /// A message of the broadcast protocol.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Talk {
-    /// A broadcast with its vector: the number of broadcasts that its sender had delivered from each node,
-    /// including this one.
+    /// A broadcast, as (vector timestamp, content). The vector counts the broadcasts that the sender has
+    /// delivered from each node. The sender's own entry includes this broadcast.
     Say(Vec<u32>, News),
     /// A request to resend all of the receiver's broadcasts from this sequence number on.
     Missing(u32),
 }
 
-/// A node's role, which determines how it reacts to a new target.
+/// A node's role: whether it answers a `News::Target` announcement with a broadcast of its own.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Part {
-    /// The node only records the new target.
+    /// On delivering a `News::Target` announcement, the node stores the target and sends nothing.
     Tells,
-    /// The node broadcasts `point` when it delivers a new target.
+    /// On delivering a `News::Target` announcement, the node broadcasts `News::Point`.
     Commands,
 }
 
@@ -110,7 +111,7 @@ pub struct Herald {
     asks: bool,
     /// The number of broadcasts delivered from each node. The node's own entry counts those that it sent.
     read: Vec<u32>,
-    /// The node's own broadcasts with their vectors, kept for retransmission.
+    /// The broadcasts that this node has sent, as (vector timestamp, content). Kept for retransmission.
     told: Vec<(Vec<u32>, News)>,
     /// The broadcasts that have arrived but cannot be delivered yet, as
     /// `(sender, vector, content, message handle)`.
@@ -119,8 +120,8 @@ pub struct Herald {
 }
 
 impl Herald {
-    /// Creates one of `nodes` nodes, with nothing delivered and target 1. If `asks` is set, it requests
-    /// missing broadcasts.
+    /// Creates the node `me` in a group of `nodes` nodes. It has delivered nothing yet, and its initial
+    /// target to point at is 1. If `asks` is true, it requests retransmission of missing broadcasts.
     pub fn new(me: NodeId, nodes: usize, (rule, part): (Rule, Part), asks: bool) -> Self {
         let (told, held) = (Vec::new(), BTreeSet::new());
         Self { me, rule, part, asks, read: vec![0; nodes], told, held, target: 1 }
@@ -144,8 +145,8 @@ impl Herald {
         }
     }
 
-    /// Returns whether the broadcast from `from` with the vector `counts`, or a later one, has been
-    /// delivered.
+    /// Returns whether this node has already delivered a given broadcast, or a later one from the same
+    /// sender. `from` is the sender, and `counts` is the broadcast's vector timestamp.
     fn has_read(&self, from: NodeId, counts: &[u32]) -> bool {
         counts.get(from.index()) <= self.read.get(from.index())
     }
@@ -192,7 +193,8 @@ impl Herald {
         });
     }
 
-    /// Requests the broadcasts that held-back messages are waiting for from their senders.
+    /// Requests retransmission of the missing broadcasts on which buffered messages depend. Each request goes
+    /// to the original sender.
     fn ask(&self, cx: &mut Context<'_>) {
         let needed = |node: NodeId| {
             let of = |(from, counts, ..): &(NodeId, Vec<u32>, News, Received)| {

@@ -30,17 +30,18 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("callee.rs"),
 };
 
-/// The label of the event at which the function runs for a local caller. Its number identifies the call.
+/// The label of the event recorded when a procedure is called locally rather than over the network. It is
+/// followed by the call's number.
 pub const RAN: &str = "ran";
 
-/// Returns the label of the event at which the function runs for a remote call. The event's number must be
-/// the caller's node ID.
+/// Returns the event label for executing the remote call `call`, such as `ran 2 for {}`. The `{}` stands for
+/// the caller, whose node ID must be recorded as the event's number.
 pub fn ran_for(call: u32) -> String {
     format!("{RAN} {} for {{}}", nth(call))
 }
 
-/// Returns the number of a call among those of its caller. Call IDs are globally unique, and each caller has
-/// a block of ten.
+/// Converts a globally unique call ID to its per-caller sequence number. Each caller has a block of ten IDs,
+/// so ID 12 gives 2.
 pub const fn nth(call: u32) -> u32 {
     call % 10
 }
@@ -65,7 +66,8 @@ pub enum Remote {
 pub struct Callee {
     /// The number of times that the function has run.
     runs: u32,
-    /// The callers shown on the node's card, each with its recently executed calls. Used only for display.
+    /// The rows of the node's state panel (card), as (caller, its recently executed calls). Used only for
+    /// display.
     #[serde(skip)]
     shown: Vec<(NodeId, Recent<u32>)>,
 }

@@ -61,7 +61,7 @@ pub const CONNECT_WITHIN: Duration = Duration::secs(2);
 /// The combined timeout for sending the request and receiving the whole reply.
 pub const BUDGET: Duration = Duration::secs(5);
 
-/// The label of the span from the start of a call to its end.
+/// The label of the interval on the client's timeline during which a call is in progress.
 pub const OPEN: &str = "waits for call";
 
 /// A client that applies a timeout to each step of a remote call.

@@ -36,8 +36,8 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("commander.rs"),
 };
 
-/// The name of the `Order` that makes the station send a burn command. The order's number is the command's
-/// key, starting at 1.
+/// The name of the scripted input (`Order`) that makes the station tell the satellite to fire its thruster.
+/// The argument, starting at 1, is the key that identifies the command across retries.
 pub const BURN: &str = "burn";
 
 /// The label of the event recorded when a command is acknowledged.
@@ -86,7 +86,8 @@ impl Retry {
 pub struct Commander {
     satellite: NodeId,
     retry: Retry,
-    /// The form of the commands: conditional, absolute or incremental.
+    /// How commands express their change to the satellite's state: as a compare-and-set, an absolute value or
+    /// an increment.
     form: Form,
     /// The unacknowledged commands, by key.
     open: BTreeMap<u32, PendingCommand>,
@@ -99,7 +100,8 @@ pub struct Commander {
     /// The number of times the latest command was sent. Used only for display.
     #[serde(skip)]
     attempts: u32,
-    /// Whether message labels show the level that a compare-and-set command expects. Used only for display.
+    /// Whether the label of a compare-and-set command shows the value that it expects to find on the
+    /// satellite. Used only for display.
     #[serde(skip)]
     shows_expected: bool,
     /// The maximum fraction by which jitter shortens a pause, in millionths.
@@ -137,8 +139,8 @@ impl Commander {
         }
     }
 
-    /// Sets whether a command's label shows the level that it expects to find, which is the level set by the
-    /// previous command.
+    /// Sets whether the label of a compare-and-set command shows the value that it expects to find on the
+    /// satellite. That is the value set by the previous command.
     #[must_use]
     pub fn showing_expected(self, shows_expected: bool) -> Self {
         Self { shows_expected, ..self }

@@ -60,8 +60,8 @@ pub enum Matter {
 }
 
 impl Matter {
-    /// Returns the labels of the two competing values: the one that node P3 proposes, then the one that P1
-    /// proposes. Each pair holds the value's message label and its decision label.
+    /// Returns the labels of the two possible outcomes, each as `[label in messages, label once decided]`,
+    /// such as `["P3", "P3 leads"]`. Node P3 proposes the first outcome, and node P1 the second.
     pub const fn values(self) -> [[&'static str; 2]; 2] {
         match self {
             Self::Go => [["stay", "stays"], ["go", "goes"]],
@@ -80,7 +80,7 @@ impl Matter {
     }
 }
 
-/// The name of the span during which a participant has voted yes but does not know the decision.
+/// The label of the interval on a participant's timeline between voting yes and learning the decision.
 pub const IN_DOUBT: &str = "in doubt";
 
 const DECISION_TIMEOUT: TimerId = TimerId::new("timeout", 0);

@@ -32,10 +32,12 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("committer.rs"),
 };
 
-/// The command that makes the first client (desk) submit its job.
+/// The command that starts the scenario: the client that receives it submits the first of two jobs for the
+/// satellite.
 pub const BEGIN: &str = "begin";
 
-/// The label of the first job, used for its messages and its execution.
+/// The label for `Job::WheelsOff`, shown on the messages that carry the job and on the event that executes
+/// it.
 pub const WHEELS_OFF: &str = "wheels off";
 
 /// The label of the second job, which turns the satellite.
@@ -44,7 +46,8 @@ pub const TURN: &str = "turn";
 /// The label of a station's acknowledgement.
 pub const DONE: &str = "accepted";
 
-/// The label of the message from the first client (desk) to the second.
+/// The label of the message in which one client tells another that its own job was accepted, so that the
+/// other can submit the next job.
 pub const CALL: &str = "call";
 
 const COMMIT_WAIT: TimerId = TimerId::new("has passed", 0);
@@ -60,15 +63,16 @@ pub enum Stamps {
     Wall,
     /// The station's hybrid logical clock.
     Hybrid,
-    /// The upper bound of an interval clock. The fields are the maximum clock error, and whether the station
-    /// waits until the timestamp has certainly passed (commit wait).
+    /// An interval clock, which uses the latest possible current time as the timestamp. The `Duration` is the
+    /// maximum clock error. If the flag is `true`, the station delays its reply until that time has certainly
+    /// passed (commit wait).
     Interval(Duration, bool),
 }
 
 /// A command for the satellite to execute.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Job {
-    /// Switch the satellite's wheels off.
+    /// Switch off the satellite's reaction wheels. This job is submitted before `Turn`.
     WheelsOff,
     /// Turn the satellite.
     Turn,
@@ -99,21 +103,24 @@ fn truncate_to_micros(mut stamp: HybridStamp) -> HybridStamp {
     stamp
 }
 
-/// A message between desks (clients), stations and the satellite.
+/// A message between the clients that submit jobs, the stations that timestamp them, and the satellite that
+/// executes them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Talk {
-    /// A client's request for a job, optionally with a timestamp that the client has seen.
+    /// A job that a client submits for timestamping. The second field is the previous job's timestamp, if the
+    /// client was told it.
     Order(Job, Option<HybridStamp>),
     /// A station's acknowledgement, with the timestamp that it assigned to the job.
     Done(HybridStamp),
-    /// A message that tells the second client to proceed, optionally with the first job's timestamp.
+    /// One client's notice to another that its job was accepted, so that the receiver can submit the next
+    /// job. May carry the accepted job's timestamp.
     Call(Option<HybridStamp>),
     /// A timestamped job for the satellite to execute.
     Stamped(HybridStamp, Job),
 }
 
-/// A client that submits a job to its station. Once its job is accepted, the first desk tells the second to
-/// proceed.
+/// A client that submits a job for the satellite through a timestamping station. Once the job is accepted,
+/// the client can tell another client to submit the next one.
 #[derive(Clone, Debug, Serialize)]
 pub struct Desk {
     station: NodeId,
@@ -129,8 +136,10 @@ pub struct Desk {
 }
 
 impl Desk {
-    /// Creates a client of `station`. Once its job is accepted, it notifies the client `calls`, if any, and
-    /// includes the job's timestamp if `reads_out` is true.
+    /// Creates a client that submits its job to `station`.
+    ///
+    /// `calls` is another client to notify once the job is accepted, if any. If `reads_out` is true, the
+    /// notification includes the job's timestamp.
     pub fn new(station: NodeId, calls: Option<NodeId>, reads_out: bool) -> Self {
         Self { station, calls, reads_out, ordered: None, told: None }
     }
@@ -182,7 +191,8 @@ pub struct Committer {
     stamps: Stamps,
     satellite: NodeId,
     hybrid: Hybrid,
-    /// The client, timestamp and job currently held in commit wait, if any.
+    /// The job that is being delayed until its timestamp has certainly passed (commit wait), as (client,
+    /// timestamp, job). `None` if no job is waiting.
     waiting: Option<(NodeId, HybridStamp, Job)>,
     /// The last timestamp assigned, if any. Used only for display.
     #[serde(skip)]

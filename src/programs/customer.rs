@@ -49,7 +49,7 @@ pub const GAVE_UP: &str = "gave up";
 /// The command to group the next n operations into a transaction, where n is the command's number.
 pub const TOGETHER: &str = "together";
 
-/// The span name that identifies a transaction in an operation history.
+/// The label of the trace interval that groups a client's operations into one transaction.
 const TRANSACTION: &str = "transaction";
 
 const TIMEOUT_TIMER: TimerId = TimerId::new("timeout", 0);

@@ -20,8 +20,8 @@ pub struct Coordinator {
     votes: Round<bool>,
     kept: Round<()>,
     decided: Option<bool>,
-    /// How long to wait for the votes, or `None` to wait forever. Omitted from state digests because it never
-    /// changes.
+    /// How long to wait for the votes, or `None` to wait forever. It never changes, so it is left out when
+    /// the node's state is hashed.
     #[serde(skip)]
     patience: Option<Duration>,
 }
@@ -42,8 +42,8 @@ impl Coordinator {
         Self { patience: timeout, ..self }
     }
 
-    /// Persists the decision and sends it to all participants, starting with P2. Only the first call has an
-    /// effect.
+    /// Decides to commit if `goes` is true, and otherwise to abort. Persists the decision and sends it to all
+    /// participants, starting with the one named P2. Only the first call has an effect.
     fn decide(&mut self, goes: bool, cx: &mut Context<'_>) {
         if self.decided.replace(goes).is_none() {
             cx.persist("decision", &goes);

@@ -6,7 +6,8 @@ use lightcone_engine::sim::Item;
 use super::{Matter, Say};
 
 impl Matter {
-    /// Returns the coloured display text for `value`.
+    /// Returns the coloured name of one of the two possible outcomes, such as "abort" for `false` in a commit
+    /// decision.
     pub(super) fn item(self, value: bool) -> Item {
         // Other programs also use the label "stay", so it cannot be mapped to "abort" globally.
         let text = if self == Self::Go && !value { "abort" } else { label(self.message_label(value)) };

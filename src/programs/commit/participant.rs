@@ -32,15 +32,16 @@ pub struct Participant {
     /// The promises collected for the current term, each with the value that its sender had accepted.
     votes: Round<Option<(Version, bool)>>,
     kept: Round<()>,
-    /// The value to propose if no promise reports an accepted value.
+    /// This node's own Paxos proposal. It is used only if no reply to the prepare request reports an already
+    /// accepted value.
     proposes: bool,
     /// The value that this participant sends in the accept requests of its current term.
     writes: bool,
     /// The highest term reported in a rejection.
     refused: u32,
     matter: Matter,
-    /// Whether ballot numbers are unique to each participant. Omitted from state digests because it never
-    /// changes.
+    /// Whether each participant uses its own disjoint set of Paxos ballot numbers. It never changes, so it is
+    /// left out when the node's state is hashed.
     #[serde(skip)]
     has_unique_ballots: bool,
 }
@@ -69,8 +70,8 @@ impl Participant {
         }
     }
 
-    /// Creates a member of a group that reaches consensus without a coordinator. The member proposes the
-    /// value `proposes` on command, or after a timeout of at least `timeout`.
+    /// Creates a node that reaches consensus with `others` without a coordinator. `proposes` is its preferred
+    /// value. It proposes when commanded to, or after waiting at least `timeout` for a decision.
     pub fn member(others: Vec<NodeId>, proposes: bool, timeout: Duration, matter: Matter) -> Self {
         let member = Self::new(NodeId(0), others, true, Doubt::Settle, timeout);
         Self { coordinator: None, proposes, matter, ..member }
