@@ -18,7 +18,8 @@ pub enum BrowserNotice {
     Replaced(String),
     /// A run from another screen replaced the previous session, which is held here in serialised form.
     Displaced(String),
-    /// This link had been opened before, and its session has resumed where the user left off.
+    /// The user reopened a link, and its session has resumed where they left off. Holds the link's URL
+    /// fragment, so that the notice can offer to start afresh.
     Left(String),
     /// Describes the run that a search has found and opened.
     Found(String),

@@ -76,8 +76,8 @@ pub(crate) fn tap(page: Page, name: MessageRef, event: &MouseEvent) {
     restart_tap_timer(page);
 }
 
-/// Handles a tap that hit no message by restoring a message that was dropped at this spot, since its label
-/// may have moved. Returns whether there was one.
+/// Handles a tap on an empty spot. If an earlier tap there dropped a message, this restores the message,
+/// whose label may have moved in the meantime. Returns whether there was such a message.
 pub(crate) fn tap_again(page: Page, event: &MouseEvent) -> bool {
     let Some((_, at)) = pointer_position(event) else { return false };
     let is_lost = |name| page.read(|model| tap_loses(model) && model.is_dropped(name));
@@ -138,8 +138,8 @@ pub(crate) fn watch(page: Page) {
     });
 }
 
-/// Suppresses the second click of a double click on a step's last beat. It would otherwise hit whatever the
-/// step then shows at that position.
+/// Suppresses the second click of a double click if the first click ended a step's narration (its beats). The
+/// second click would otherwise hit whatever has just appeared at that position.
 fn end_double_clicks_with_the_beats(page: Page) {
     let began_on_beat = Cell::new(false);
     dom::listen_first::<MouseEvent>(&window(), "click", move |click| {

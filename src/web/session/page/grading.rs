@@ -10,7 +10,8 @@ pub enum Grading {
     Idle,
     /// A status message about what is being checked, or why grading has stopped.
     Status(String),
-    /// The finished grades. If a file names a course other than the teacher's, the second field holds the
-    /// alternative grading scope and its button label.
+    /// Grading has finished with these results. The second field is set if a hand-in names a course other
+    /// than the teacher's. It holds an alternative scope to grade against, and the label of the button that
+    /// selects it.
     Done(Box<Gradebook>, Option<(Scope, String)>),
 }

@@ -13,7 +13,7 @@ use crate::kit::prelude::*;
 type Update = Box<dyn Fn(&Model)>;
 type Renew = Box<dyn Fn(&PageMsg)>;
 
-/// The callbacks that keep all mirror signals in sync with the model.
+/// A set of callbacks that copy values from the model into reactive signals (mirrors).
 #[derive(Default)]
 pub struct Mirrors {
     updates: Vec<Update>,

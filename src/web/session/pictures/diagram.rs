@@ -67,7 +67,7 @@ pub(crate) struct Diagram {
     is_following: RwSignal<bool>,
     /// The event that receives the focus when the user tabs into the diagram.
     tab_stop: RwSignal<Option<EventId>>,
-    /// Whether the diagram's tab stop event has the focus and was reached by keyboard.
+    /// Whether an event in the diagram has the focus, and the user reached it by keyboard.
     is_focused: RwSignal<bool>,
     /// The hovered event. It stays set while its tooltip lingers.
     hover: RwSignal<Option<EventId>>,
@@ -86,26 +86,28 @@ pub(crate) struct Diagram {
 /// The range of a run that the diagram shows.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 enum VisibleRange {
-    /// The whole run while it fits legibly, and after that only its most recent part.
+    /// Shows the whole run as long as it fits legibly. A longer run shows only its most recent part.
     #[default]
     Latest,
     /// The whole run.
     Whole,
     /// A range that the user has chosen.
     Chosen(Window),
-    /// The automatic range, frozen at the start of a drag.
+    /// An automatically chosen range that is frozen for the duration of a drag.
     Held(Window),
 }
 
 /// State that is cached between repaints of the diagram.
 #[derive(Default)]
 struct PaintCache {
-    /// The picture during a comparison with other runs. Otherwise it is part of `stage`.
+    /// The current run's picture while other runs are being compared with it. Outside a comparison, the
+    /// picture is stored in `stage` instead.
     picture: Option<Picture>,
     stage: Option<Stage>,
     cache: PictureCache,
     cones: stage::Cones,
-    /// The picture with its differences marked, during a comparison with other runs.
+    /// The current run's side of a comparison: its picture, with the differences from the other runs marked.
+    /// `None` outside a comparison.
     half: Option<Half>,
     painter: Painter,
     /// A scene id and the complete default run of that scene, which determines the picture's scale.
@@ -202,8 +204,9 @@ impl Diagram {
         });
     }
 
-    /// Installs an effect that undoes a pan when the run moves while the Lab's tools are closed, because the
-    /// *Follow* button is then hidden.
+    /// Installs an effect that pans back to the current time whenever the playback position changes. It
+    /// applies only while the Lab's tools are closed, because the user then has no *Follow* button to do
+    /// this.
     fn return_to_present(self) {
         let position = self.page.part(Model::position);
         follow(move || {

@@ -37,7 +37,8 @@ pub enum Target {
     Link(NodeId, NodeId),
 }
 
-/// A value that a dialog must ask for before an act can be applied.
+/// A value that the user must enter in a dialog to complete a menu action, such as how long to delay a
+/// message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Prompt {
     /// The duration by which to delay a message.
@@ -78,8 +79,8 @@ impl Menus {
         dom::when_settled(move || menu::open(&self.menu.get_value(), x, y));
     }
 
-    /// Handles activating a message by pointer or keyboard. If the task is about message loss, this drops the
-    /// message. Otherwise it selects the message and offers to drop it.
+    /// Handles a click or key press on a message. If the learner's task is about message loss, the message is
+    /// dropped at once. Otherwise it is selected, and a menu offers to drop it.
     pub fn tap_message(self, name: MessageRef, click: Option<&MouseEvent>, (x, y): (f64, f64)) {
         let page = self.page;
         match click {
@@ -101,7 +102,7 @@ impl Menus {
         self.target.get_untracked().map_or((0.0, 0.0), |(_, x, y)| (x, y))
     }
 
-    /// Opens the dialog that asks for an act's value.
+    /// Opens the dialog in which the user enters a message's delay or a clock's offset.
     pub fn ask(self, ask: Prompt) {
         self.asked.set(Some(ask));
     }

@@ -135,8 +135,8 @@ impl Network {
         self.focus_stop();
     }
 
-    /// Handles a tap on a message, or on a node when manual controls are active. Tapping anything else opens
-    /// its menu.
+    /// Handles a tap in the world view. A message is selected or dropped. A tap on a node goes to the lesson
+    /// step's node controls, if it has any. Any other tap opens the item's menu.
     fn tap(self, hit: Hit, x: f64, y: f64, click: Option<&web_sys::MouseEvent>) {
         match hit {
             Hit::Message(message, copy) if self.menus.group.with_untracked(Option::is_none) => {

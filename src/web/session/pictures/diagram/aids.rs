@@ -10,11 +10,13 @@ use crate::kit::dom;
 use crate::kit::el::{El, el, follow};
 use crate::kit::prelude::*;
 
-/// The unscaled height of the outcome band, in pixels. A taller band, as in a lecture, is magnified.
+/// The unscaled height of the row that shows a step's outcomes above the picture, in pixels. In a taller
+/// container, as in a lecture, the row is magnified.
 const NATURAL_HEIGHT: f64 = 88.0;
 
 impl Diagram {
-    /// Builds the band of outcomes above the picture.
+    /// Builds the row above the picture that shows the outcomes of a lesson step's run. It is hidden if there
+    /// are none to show.
     pub(crate) fn outcomes(self) -> El {
         let (page, cache) = (self.page, StoredValue::new_local(RestCache::default()));
         let outcomes = page.part(move |model| {

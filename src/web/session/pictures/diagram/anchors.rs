@@ -26,8 +26,8 @@ pub(super) fn marks(diagram: Diagram) -> impl Fn() -> Vec<El> {
 }
 
 impl Diagram {
-    /// Builds a ring at the current position of the message that is hovered in the diagram or in the world
-    /// view.
+    /// Builds a ring that highlights the hovered message at its current position. The hover may come from
+    /// this diagram or from the world view.
     pub(crate) fn envelope(self) -> El {
         let ring = el("div").class("envelope").attr("aria-hidden", "true");
         let page = self.page;

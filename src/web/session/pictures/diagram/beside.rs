@@ -29,7 +29,8 @@ use crate::session::page::{Drawer, ShowDifference};
 /// The name of a compared run, which is unique within the comparison.
 pub(super) type Name = Arc<str>;
 
-/// The maximum number of a compared run's events that are indexed per frame, before its picture is laid out.
+/// The maximum number of events to index per animation frame, for a run that is shown for comparison. Its
+/// picture is laid out once all events are indexed.
 const SLICE: usize = 30_000;
 
 /// Returns the names of the runs that are compared with the current one.
@@ -61,7 +62,7 @@ pub(super) struct ComparedPicture {
     canvas: Option<El>,
     size: (f64, f64),
     index: Index,
-    /// The address of the run's setup, which identifies the run that `index` belongs to.
+    /// The identity of the run that `index` was built for: the memory address of that run's setup.
     run: usize,
     half: Option<Half>,
     painter: Painter,
@@ -131,7 +132,8 @@ impl Diagram {
         painted == Some(true)
     }
 
-    /// Updates the compared runs' indices, in batches for long runs. Returns whether all are up to date.
+    /// Updates the event index of each run that is shown for comparison. Long runs are indexed over several
+    /// frames. Returns whether all indices are up to date.
     fn update_compared_indices(self, model: &Model, view: &View) -> bool {
         let is_done = self.beside.try_update_value(|all| {
             let follows =
@@ -295,7 +297,8 @@ impl Tile {
         self.diagram.beside.try_update_value(|all| all.get_mut(&name).map(change)).flatten()
     }
 
-    /// Calls `what` with this compared run's index, and sends the resulting message, if any.
+    /// Sends the model a command about this compared run. `what` builds the command from the run's index in
+    /// the comparison, or returns `None` to send nothing.
     fn send(self, what: impl FnOnce(usize) -> Option<Comparing>) {
         let page = self.diagram.page;
         let place = self.name.with_value(|name| page.read(|model| index_of(model, name)));
@@ -314,7 +317,8 @@ impl Tile {
         })
     }
 
-    /// Tracks the size of `stage`, and discards the picture's cached state when the tile is removed.
+    /// Registers `canvas` for this compared run, and repaints it whenever the element `stage` is resized. The
+    /// cached picture is discarded when the run's view is removed.
     fn follow_box(self, canvas: &El, stage: &El) {
         let size = dom::size_of(stage);
         let canvas = canvas.clone();
@@ -365,7 +369,7 @@ impl Tile {
             .child(focused)
     }
 
-    /// Selects the event at point `at`, or the send event of the message there.
+    /// Selects the event at the point `at`. If a message is there instead, selects the event that sent it.
     pub(super) fn choose(self, at: Point) {
         let event = match self.half(|half| half.picture.hit(at)).flatten() {
             Some(Hit::Event(event) | Hit::Block(event, _)) => Some(event),
@@ -377,8 +381,8 @@ impl Tile {
         self.send(|place| event.map(|event| Comparing::Select(place, event)));
     }
 
-    /// Handles a key press as the current run's picture does: moving along or across lanes, and selecting.
-    /// Panning and zooming apply to all pictures.
+    /// Handles a key press in a compared run's picture. The keys move the focus and select events, as in the
+    /// main picture. Panning and zooming apply to all pictures.
     fn on_key(self, event: &KeyboardEvent) {
         let diagram = self.diagram;
         let singles = diagram.page.has_single_keys.get_untracked();
@@ -403,8 +407,8 @@ impl Tile {
         event.prevent_default();
     }
 
-    /// Moves the focus across lanes or along a lane. The first key press focuses the selected event, or else
-    /// the last event.
+    /// Moves the focus by `events_on` events along its lane or, if that is 0, by `lanes_on` lanes. If no
+    /// event has the focus yet, focuses the selected event, or else the last one.
     fn walk(self, lanes_on: isize, events_on: isize) {
         let to = self.read(|model, place, beside| {
             let view = model.other_view(place)?;

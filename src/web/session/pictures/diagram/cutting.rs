@@ -133,7 +133,8 @@ impl Diagram {
         }
     }
 
-    /// Moves the cut by `by` events along the focused event's lane, or cuts at that event if `by` is `None`.
+    /// Adjusts where the cut through the run crosses the focused event's lane. `Some(n)` moves the cut by `n`
+    /// events, and `None` places it at the focused event.
     pub(super) fn cut_by_key(self, by: Option<i32>) {
         let Some(event) = self.tab_stop.get_untracked() else { return };
         let node = self.page.read(|model| model.trace().node(event));

@@ -16,8 +16,8 @@ use crate::kit::prelude::*;
 /// The distance of a lane's drag handle from the edge with the lane names, in pixels.
 const INSET: f64 = 12.0;
 
-/// A touch drag handle: whether it belongs to a lane rather than the cut, and the x and y of its centre in
-/// pixels.
+/// A touch drag handle, as `(is_lane, x, y)` with its centre in pixels. The handle reorders a lane if
+/// `is_lane` is true, and otherwise moves the cut through the run.
 type Grip = (bool, i32, i32);
 
 /// Builds the layer of touch drag handles over the picture. It is empty on devices without a coarse pointer.

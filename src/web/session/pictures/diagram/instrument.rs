@@ -20,19 +20,20 @@ use crate::kit::painter::Painter;
 use crate::kit::prelude::*;
 use crate::session::page::gesture;
 
-/// The unscaled width and height of an instrument, in pixels. It is magnified in a larger container.
+/// The unscaled width and height of a specialised state view (instrument), in pixels. The view is magnified
+/// in a larger container.
 const NATURAL: (f64, f64) = (1_040.0, 440.0);
 const NATURAL_TWINS: (f64, f64) = (1_040.0, 680.0);
 const NATURAL_TWIN_LANES: (f64, f64) = (820.0, 520.0);
 const MAX_SCALE: f64 = 2.0;
 /// The minimum width and height of a drag handle or tap target, in pixels.
 const MIN_TARGET_SIZE: f64 = 24.0;
-/// The number of arrow key steps by which Page Up and Page Down move a handle.
+/// How far Page Up and Page Down move a drag handle, as a multiple of one arrow key press.
 const PAGE: i64 = 5;
 
 impl Diagram {
-    /// Builds the instrument's element, and assigns the remaining fraction of the height to `lanes`, the
-    /// element below it.
+    /// Builds the element for a specialised state view (instrument). It shares the available height with
+    /// `lanes`, the space-time diagram below it, whose share this also sets.
     pub(super) fn instrument(self, lanes: &El) -> El {
         let page = self.page;
         let canvas = el("canvas").attr("aria-hidden", "true");
@@ -249,8 +250,8 @@ impl Diagram {
         }
     }
 
-    /// Clears the hovered target so that playback resumes, unless the focus is moving to the button that
-    /// drops a message.
+    /// Handles the focus leaving a tap target by clearing the hover state, which lets playback resume. Does
+    /// nothing if the focus is moving to the button that drops a message.
     fn release_pointed(self, event: &FocusEvent) {
         let next = event.related_target().and_then(|it| it.dyn_into::<web_sys::Element>().ok());
         if !next.is_some_and(|it| it.matches(".loses").unwrap_or(false)) {
@@ -259,7 +260,8 @@ impl Diagram {
     }
 }
 
-/// Applies `select` to the last drawn instrument, or returns the default value if there is none.
+/// Applies `select` to the specialised state view (instrument) in `drawn`. Returns `T::default()` if there is
+/// no view or it could not be drawn.
 fn part<T: Default>(drawn: Memo<Option<Result<Instrument, String>>>, select: impl Fn(&Instrument) -> T) -> T {
     drawn.with(|drawn| drawn.as_ref().and_then(|drawn| drawn.as_ref().ok()).map(&select).unwrap_or_default())
 }

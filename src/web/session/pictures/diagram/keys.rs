@@ -181,7 +181,8 @@ pub(super) fn along(trace: &Trace, index: &Index, at: EventId, by: isize) -> Opt
     lane.get(place).map(|event| EventId(*event))
 }
 
-/// Returns the visible event closest to `at` on the next lane, in direction `by`, that has any.
+/// Returns the visible event that is closest to `at` on a neighbouring lane. `by` gives the direction, and
+/// lanes without visible events are skipped.
 pub(super) fn across(
     (trace, index): (&Trace, &Index),
     lanes: &[NodeId],

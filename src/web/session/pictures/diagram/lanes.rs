@@ -16,7 +16,7 @@ use crate::kit::words::say;
 /// The element ids of the lanes popover and of the button that opens it.
 const IDS: (&str, &str) = ("lanes", "lanes-opener");
 
-/// Builds the button that opens the lanes popover.
+/// Builds the button that opens the popover for choosing which lanes the diagram shows.
 pub(super) fn opener() -> El {
     button("chip", || open(IDS))
         .attrs(&[("id", IDS.1), ("aria-haspopup", "dialog")])

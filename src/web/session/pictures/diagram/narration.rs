@@ -74,8 +74,8 @@ pub fn list(page: Page, is_popover: bool) -> El {
         })
 }
 
-/// Builds a list item for each main sentence of `story`. The minor sentences that follow it, about other
-/// handler calls, are collapsed below it.
+/// Builds the list that narrates a counterexample, with one item per main sentence of `story`. Minor
+/// sentences describe other handler calls, and are collapsed under the preceding main sentence.
 fn story_items(story: &[Sentence], button_at: &dyn Fn(usize) -> El) -> Vec<El> {
     let line = |&(place, sentence): &(usize, &Sentence)| {
         let Sentence { text, changes, .. } = sentence;

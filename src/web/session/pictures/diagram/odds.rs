@@ -22,29 +22,31 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::page::Page;
 
-/// The odds that have been computed so far.
+/// The estimates computed so far of how likely a claim is to hold, as seen from different turns of the run.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct ComputedOdds {
-    /// The text of the claim.
+    /// The displayed text of the claim whose probability of holding is being estimated.
     claim: &'static str,
     points: Vec<Point>,
     jump: Option<Jump>,
     is_done: bool,
 }
 
-/// The height reserved below the lanes for the odds strip and its sentence, and the height of the legend
-/// below those, in pixels.
+/// The height reserved below the lanes for the probability chart and its explanation, in pixels. The legend
+/// goes below that, and takes `LEGEND_HEIGHT`.
 const STRIP_HEIGHT: f64 = 96.0;
 const LEGEND_HEIGHT: f64 = 18.0;
 
-/// Returns the height to reserve below the lanes, which is 0 unless odds have been requested.
+/// Returns the height to reserve below the lanes for the chart of a claim's probability of holding. Returns 0
+/// if no such chart has been requested.
 pub(super) fn room(page: Page, model: &Model) -> f64 {
     let asked =
         screen::odds_asked(model).or(page.odds.get_untracked()).and_then(|claim| model.scene().claim(claim));
     asked.map_or(0.0, |_| STRIP_HEIGHT)
 }
 
-/// Builds the odds strip, which is hidden unless odds have been requested.
+/// Builds the chart below the lanes that shows, turn by turn, how likely a claim is to hold. It is hidden
+/// unless the user or the lesson step has requested it.
 pub(crate) fn odds(diagram: Diagram) -> El {
     let known = RwSignal::new(ComputedOdds::default());
     let wanted = asked(diagram);
@@ -85,8 +87,8 @@ pub(crate) fn odds(diagram: Diagram) -> El {
     place
 }
 
-/// Returns a memo of the id of the claim whose odds are requested, and the current turn. It is `None` during
-/// playback.
+/// Returns a memo of what the probability chart should show: the claim's id and the current turn. Its value
+/// is `None` during playback, or if no chart is requested.
 fn asked(diagram: Diagram) -> Memo<Option<(&'static str, u64)>> {
     let page = diagram.page;
     let now = page.part(|model| {
@@ -100,7 +102,9 @@ fn asked(diagram: Diagram) -> Memo<Option<(&'static str, u64)>> {
     })
 }
 
-/// Computes the odds one turn at a time, yielding to the browser in between, until done or cancelled.
+/// Estimates the claim's probability of holding, one turn at a time, and publishes the results in `known`.
+/// Yields to the browser between turns. Stops early once `question`, the latest request's number, differs
+/// from `own`.
 fn work(
     mut odds: Odds,
     claim: &'static str,
@@ -122,18 +126,20 @@ fn work(
     set_timeout(next, Wait::ZERO);
 }
 
-/// Returns the fraction of sampled futures that do not violate the claim, given the number that do.
+/// Returns the fraction of random continuations of the run that do not violate the claim. `broken` is the
+/// number of continuations that violate it.
 fn unbroken(broken: u32) -> Ratio {
     Ratio::per_million((FUTURES - broken) * 1_000_000 / FUTURES)
 }
 
-/// Builds the labels of the strip's 0%, 50% and 100% lines.
+/// Builds the probability chart's axis labels: 0%, 50% and 100%.
 fn scale() -> El {
     let label = |share| el("span").text(&percent(Ratio::percent(share)));
     el("div").class("odds-scale").attr("aria-hidden", "true").children([100, 50, 0].map(label))
 }
 
-/// Builds one bar per computed turn. A bar extends to the next computed turn, and its height shows the odds.
+/// Builds the bars of the probability chart, one for each turn that has an estimate. A bar extends to the
+/// next such turn, and its height shows how likely the claim is to hold.
 fn bars(diagram: Diagram, known: &ComputedOdds) -> Vec<El> {
     let now = diagram.page.read(Model::shown_now);
     let places = |picture: &Picture| -> Vec<(f64, f64, u32)> {
@@ -153,7 +159,8 @@ fn bars(diagram: Diagram, known: &ComputedOdds) -> Vec<El> {
     diagram.picture(places).unwrap_or_default().into_iter().map(bar).collect()
 }
 
-/// Builds the sentence that names the decisive event, with the odds before and after it.
+/// Builds the sentence below the probability chart. It names the decisive event, if there is one, and says
+/// how likely the claim was to hold before and after that event.
 fn explanation(diagram: Diagram, known: &ComputedOdds) -> Vec<El> {
     if !known.is_done {
         return vec![el("p").class("muted").text(say!("odds.counting"))];

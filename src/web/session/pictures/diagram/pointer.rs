@@ -42,7 +42,7 @@ pub(super) struct Fingers {
     all: Vec<Finger>,
     start: Point,
     has_moved: bool,
-    /// The node whose cut handle is being dragged, if any.
+    /// The node on whose lane the user is dragging the cut through the run, if any.
     handle: Option<NodeId>,
     /// The node whose lane is being dragged by its name, if any.
     name: Option<NodeId>,
@@ -149,8 +149,8 @@ impl Pointers {
         self.fingers.update_value(|fingers| fingers.all.retain(|finger| finger.id != event.pointer_id()));
     }
 
-    /// Prevents a finger that is dragging a message's arrival from scrolling the page. During playback there
-    /// is no drag handle to prevent that.
+    /// Prevents the page from scrolling while a finger drags a message's arrowhead. The arrowhead's drag
+    /// handle normally does this, but there is no handle during playback.
     pub(super) fn touch_moved(self, event: Event) {
         if self.fingers.with_value(|fingers| fingers.arrival.is_some()) {
             crate::shell::host_page::keep_drag(event);
@@ -193,8 +193,8 @@ impl Pointers {
         }
     }
 
-    /// Opens the menu of the clicked item. A menu opened earlier, on `pointerup`, would be dismissed by this
-    /// click.
+    /// Opens the menu of the clicked item. This cannot be done on `pointerup`, because the click event that
+    /// follows would dismiss the menu.
     pub(super) fn clicked(self, event: &MouseEvent) {
         if event.detail() == 0 || self.fingers.with_value(|fingers| fingers.has_moved) {
             return;
@@ -213,7 +213,8 @@ impl Pointers {
         }
     }
 
-    /// Returns the message under the pointer, if the tap has selected it and should offer to drop it.
+    /// Returns the message for which this tap should open a menu with the option to drop it. That requires
+    /// the tap to have selected the message under the pointer.
     fn offered_at(self, event: &MouseEvent) -> Option<MessageRef> {
         let Some(Hit::Message(message, copy)) = self.diagram.hit(self.point(event)) else { return None };
         self.diagram.page.read(|model| {
@@ -225,14 +226,14 @@ impl Pointers {
         })
     }
 
-    /// Returns whether tapping a message opens a menu instead of just dropping it, as it does when the
-    /// learner chooses the delivery order.
+    /// Returns whether tapping a message opens a menu instead of dropping the message. Menus are used when
+    /// the learner chooses the delivery order.
     fn has_packet_menus(self) -> bool {
         self.diagram.page.read(|model| model.beat().is_some())
     }
 
-    /// Handles a tap that hits a card or drops a message, and returns whether the tap was consumed. With
-    /// Shift, a message is only selected.
+    /// Handles a tap on a node's state panel (card) or on a message, which the tap may drop or restore.
+    /// Returns whether the tap was consumed. With Shift, a message is only selected.
     fn tap(self, event: &MouseEvent) -> bool {
         let (diagram, page, at) = (self.diagram, self.diagram.page, self.point(event));
         if diagram.card_at(at).is_some() {
@@ -387,8 +388,8 @@ impl Diagram {
         on_stage.or_else(|| self.picture(|picture| picture.hit(at))).flatten()
     }
 
-    /// Selects the item at `at` or, with `is_second`, compares that event with the selected one. A block of
-    /// crowded events is zoomed into instead.
+    /// Selects the item at the point `at`. If `is_second` is set, an event is compared with the selected
+    /// event instead. Clicking a block that stands for many crowded events normally zooms into it.
     fn choose(self, at: Point, is_second: bool) {
         match self.hit(at) {
             Some(Hit::Event(event)) if is_second => self.page.send(Msg::Look(ViewMsg::Second(Some(event)))),

@@ -15,14 +15,15 @@ use crate::kit::prelude::*;
 /// The distance that one key press pans, as a fraction of the visible range.
 const PAN_STEP: f64 = 0.25;
 
-/// The minimum length of the visible range, in axis units. Simultaneous events are at most one nanosecond
-/// apart.
+/// The minimum length of the visible range, in axis units. It is this small because simultaneous events are
+/// drawn at most one nanosecond apart.
 const MIN_WINDOW: f64 = 4.0;
 
 /// The minimum space per event on the busiest lane when the visible range is chosen automatically, in pixels.
 const MIN_EVENT_SPACING: f64 = 18.0;
 
-/// The number of lanes above which events get more space, because more arrows cross each lane.
+/// The maximum number of lanes for which the normal event spacing is used. With more lanes, events are spaced
+/// further apart, because more arrows cross each lane.
 const FEW_LANES: f64 = 8.0;
 
 /// The maximum number of events that are simulated to choose the time scale.
@@ -220,8 +221,8 @@ impl PaintCache {
     }
 }
 
-/// Returns the length of the final part of the run that fits legibly, or `None` if the whole run fits. The
-/// length is rounded so that it does not jitter during playback.
+/// Returns how much of the end of the run can be shown without crowding events, in axis units. Returns `None`
+/// if the whole run fits. The length is rounded so that it does not jitter during playback.
 fn legible_length(trace: &Trace, index: &Index, view: &View) -> Option<f64> {
     let lanes = view.look.lanes(trace, index, &view.lanes);
     let room = MIN_EVENT_SPACING * (lanes.len() as f64 / FEW_LANES).clamp(1.0, 4.0);

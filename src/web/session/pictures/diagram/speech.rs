@@ -16,8 +16,8 @@ use crate::kit::el::{El, el, follow};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 
-/// The maximum number of events and messages for which each gets an accessible name. Above this, lost
-/// messages and spans still get one, and the table lists everything.
+/// The limit on events plus messages up to which all of them are described to screen readers. In a larger
+/// picture, lost messages and spans are still described, and the event table lists everything.
 const MAX_NAMES: usize = 400;
 
 impl Diagram {

@@ -14,23 +14,26 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::pictures::network;
 
-/// The unscaled width and height of the picture, and the height needed per lane, in pixels.
+/// The unscaled width and height of the picture, in pixels. A picture with many lanes needs more height,
+/// because each lane has a minimum.
 const NATURAL: (f64, f64) = (860.0, 540.0);
 const LANE: f64 = 122.0;
-/// The picture's maximum magnification, normally and in lecture mode or beats.
+/// The picture's normal maximum magnification. Lecture mode and a step's narration use `MAX_LECTURE_SCALE`
+/// instead.
 const MAX_SCALE: f64 = 1.3;
 const MAX_LECTURE_SCALE: f64 = 2.0;
 
 /// The duration of the animation that opens an event's causal cones in a lesson, in milliseconds.
 const OPENING: f64 = 400.0;
 
-/// The selection whose causal cones are shown, and the time at which they appeared in milliseconds.
+/// The animation state of the cones that show an event's causal past and future. Holds the selection and the
+/// time at which its animation started, in milliseconds.
 #[derive(Default)]
 pub(super) struct Cones(Option<(Selection, f64)>);
 
 impl Diagram {
-    /// Advances the cones' opening animation and returns the fraction that is still closed. Requests repaints
-    /// until they are fully open.
+    /// Advances the animation that reveals the selected event's causal past and future (its cones). Returns
+    /// the fraction that is still hidden, and requests repaints until that is 0.
     pub(super) fn open_cones(self, cones: &mut Cones, selection: Selection) -> f64 {
         let now = dom::now_millis();
         let since = cones.0.filter(|(shown, _)| *shown == selection).map_or(now, |(_, since)| since);
@@ -84,8 +87,8 @@ impl Diagram {
             .text_by(move || caption.with(|it| it.text.clone()))
     }
 
-    /// Builds the line that describes the last change's effect on the Lab's run, or else a hint on what to
-    /// try.
+    /// Builds a line of text that says how the user's last change affected the Lab's run. If there is nothing
+    /// to report, it suggests something to try.
     fn effect(self) -> El {
         let says =
             self.page.spoken_part(|model| effect::sentence(model).or_else(|| effect::contradiction(model)));
@@ -96,8 +99,8 @@ impl Diagram {
             .text_by(move || says.get().unwrap_or_else(|| say!("lab.hint").to_owned()))
     }
 
-    /// Wraps `lanes` in the stage, which adds the caption and shows the world view or an instrument when
-    /// selected.
+    /// Wraps the diagram element `lanes` in the main picture area (the stage). The stage adds a caption, and
+    /// shows the world view or a specialised state view when one is selected.
     pub(crate) fn staged(self, lanes: El) -> El {
         let (page, menus) = (self.page, self.menus);
         let room = el("div").class("stage-room");

@@ -18,11 +18,12 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::pictures::menus::Target;
 
-/// The maximum numbers of cards and of messages that get buttons. Above the limit none do, but the canvas
-/// still handles taps.
+/// The maximum number of node state panels (cards) that get accessible buttons. If there are more, no card
+/// gets one, but the canvas still handles taps. Messages have a similar limit.
 const MAX_CARDS: usize = 16;
 const MAX_MESSAGES: usize = 60;
-/// The number of key presses that delay a message by the whole visible time range.
+/// The granularity of delaying a message by keyboard. One key press changes the delay by the visible time
+/// range divided by this number.
 const KEY_STEPS: f64 = 40.0;
 /// The size of the drag handle at a message's arrival, in pixels. It also covers the arrowhead, where a touch
 /// drag would otherwise scroll the page.
@@ -209,8 +210,9 @@ impl Diagram {
         target
     }
 
-    /// Opens the menu of a node's card at the given window position. In the Lab this also selects the node
-    /// for the inspector. With manual controls, it is handled as a tap on the node instead.
+    /// Opens the menu for a node's state panel (card) at the given window position. In the Lab, this also
+    /// selects the node for the inspector. If the lesson step has its own node controls, they handle the tap
+    /// instead.
     pub(super) fn open_card(self, node: NodeId, (x, y): (f64, f64)) {
         if self.page.read(Model::is_by_hand) {
             return crate::session::lesson::guided::tap_node(self.page, node);

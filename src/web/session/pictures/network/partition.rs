@@ -60,8 +60,9 @@ pub(super) fn bar(page: Page, menus: Menus) -> El {
         .child(button("", move || leave(menus)).text(say!("partition.cancel")))
 }
 
-/// Returns the act that partitions `group` in the direction with index `way`. Incoming traffic is blocked by
-/// blocking the other nodes' outgoing traffic.
+/// Returns the action that partitions `group` from the other nodes. `way` selects the traffic to block: 0 for
+/// both directions, 1 for outgoing and 2 for incoming. Incoming traffic is blocked by blocking the other
+/// nodes' outgoing traffic.
 fn act(group: Vec<NodeId>, way: i32, nodes: usize) -> Act {
     match way {
         0 => Act::Partition { group, one_way: false },

@@ -62,8 +62,8 @@ fn all(world: &World, is_choosing: bool) -> Vec<Target> {
     links.chain(nodes).chain(losses).chain(packets).collect()
 }
 
-/// Returns the accessible names of the non-interactive items: the whole picture, partitions, agencies, queues
-/// and handovers.
+/// Returns the accessible names of the non-interactive items: the whole picture, partitions, the
+/// organisations that own nodes, queues, and links that are about to come up.
 fn static_labels(world: &World) -> Vec<String> {
     let picture = &world.picture;
     let handovers = picture.links.iter().filter(|link| link.state == LinkState::Coming).map(|it| &it.name);
