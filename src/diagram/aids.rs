@@ -22,7 +22,8 @@ use crate::{ArrowKind, Axis, Colour, Stage, Tone};
 /// The visual aids that a lesson step adds to the lanes.
 #[derive(Clone, Debug, Default)]
 pub struct LaneAids {
-    /// The timeout indicators, with one set for each `fuse` line of the step.
+    /// The timeouts to draw as progress bars (fuses) on the nodes' timelines. There is one set for each
+    /// `fuse` line in the lesson step.
     pub fuses: Vec<FuseSet>,
     /// The icons to draw, as (icon name, location).
     pub marks: Vec<(&'static str, Marked)>,
@@ -30,7 +31,8 @@ pub struct LaneAids {
     pub ribbons: Vec<Ribbon>,
     /// A deadline to draw as a line across the lanes.
     pub deadline: Option<TrueTime>,
-    /// Whether the node cards are placed at the end of the lanes, where they do not cover the aids.
+    /// Whether the nodes' state panels (cards) stay at the far end of the timelines, so that they do not
+    /// cover the visual aids.
     pub parks_cards: bool,
 }
 
@@ -89,7 +91,8 @@ pub(crate) fn lay(sheet: &mut PictureBuilder<'_>) {
     }
 }
 
-/// Widens message arrows into ribbons. The arrows must already be laid out.
+/// Turns message arrows into wide bands (ribbons), whose width shows the transmission time. The arrows must
+/// already be laid out.
 pub(crate) fn lay_ribbons(sheet: &mut PictureBuilder<'_>) {
     if sheet.frame.axis == Axis::TrueTime && sheet.is_outside() {
         ribbon::lay(sheet, &sheet.staging.aids.ribbons);

@@ -29,10 +29,12 @@ use crate::stage::widgets;
 const MIN_HORIZONTAL_WIDTH: f64 = 620.0;
 /// Minimum length of the move history along the time axis, in pixels.
 const MIN_HISTORY: f64 = 90.0;
-/// Maximum height, in pixels, that a vertical move history requests once the run has ended.
+/// Maximum height, in pixels, reserved for showing all the moves of a finished game. Applies to the vertical
+/// layout.
 const MAX_FINAL_HISTORY: f64 = 1600.0;
 
-/// The content of a board diagram: the nodes, the moves played so far and the pending messages.
+/// The content of the diagram for a run that is played move by move (the board): the nodes, the moves so far
+/// and the pending messages.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct BoardView {
     /// The accessible name of the diagram.
@@ -55,8 +57,8 @@ pub struct BoardView {
     pub picture: Option<&'static str>,
     /// The node states that are drawn as coloured bands along the lanes.
     pub bands: Vec<Band>,
-    /// The lanes whose cards are outlined in the outcome's colour. The headline is drawn on the last of these
-    /// lanes.
+    /// The lane indices of the nodes affected by the run's success or failure. Their state panels are
+    /// outlined in the outcome's colour. The outcome's headline is drawn on the last of these lanes.
     pub harmed: Vec<usize>,
     /// The kind of logical timestamp shown at the events.
     pub stamps: Stamps,
@@ -75,7 +77,8 @@ pub struct Card {
     pub icon: Icon,
     /// The name of an icon chosen by the puzzle, or an empty string for none.
     pub emblem: &'static str,
-    /// Whether to draw the failure variant of the node's emblem, if the emblem has one.
+    /// Whether to draw the node's icon (`emblem`) in its failed state. Has no effect if the icon has no such
+    /// variant.
     pub shows_harm: bool,
     /// Whether the node believes that it is the leader.
     pub is_crowned: bool,
@@ -197,8 +200,8 @@ pub struct Waiting {
     pub is_ready: bool,
 }
 
-/// The kind of logical timestamp to show. The clocks count one event for each move of a node, and one for its
-/// start-up if it sends a message then.
+/// The kind of logical timestamp to show. A node's clock ticks once for each move that the node handles. Its
+/// start-up also counts as a tick if it sends a message.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Stamps {
     /// No timestamps.
@@ -210,14 +213,16 @@ pub enum Stamps {
     Vector,
 }
 
-/// A laid-out board: its two drawings and the positions of their elements.
+/// The laid-out diagram of a run that is played move by move. It consists of two drawings, one for past moves
+/// and one for the current state, and the positions of their elements.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct BoardPicture {
     /// Whether time runs downwards.
     pub is_vertical: bool,
     /// The drawing of the lanes and the moves played.
     pub history: Drawing,
-    /// The drawing of the inboxes and cards, which comes after `history` on the time axis.
+    /// The drawing of the current state: each node's inbox and state panel. It follows `history` along the
+    /// time axis.
     pub front: Drawing,
     /// The position of each column's marker in the `history` drawing.
     pub events: Vec<Point>,
@@ -295,8 +300,8 @@ impl BoardView {
         }
     }
 
-    /// Returns the lane and message of each stop on the time axis. The stops are the played moves, followed
-    /// by the endpoints of the withheld messages.
+    /// Returns the items that get a position on the time axis, as `(lane index, message if any)`. The played
+    /// moves come first, followed by the undelivered messages that caused the failure.
     fn stops(&self) -> impl Iterator<Item = (usize, Option<Sent>)> {
         let withheld = self.withheld.iter().map(|it| (it.lane, Some(it.sent)));
         self.columns.iter().map(|it| (it.lane, it.effect.sent())).chain(withheld)

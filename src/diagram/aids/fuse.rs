@@ -14,7 +14,8 @@ use crate::words::rough;
 use crate::{ViewAs, decimal_step};
 
 const AMBER: Tone = Tone::Stage(Colour::Amber);
-/// Maximum number of a set's most recent timeout indicators that are drawn, and that are described in text.
+/// Maximum number of timeout bars drawn for one kind of timer. The most recent are kept. The next constant
+/// limits how many are described in text.
 const MAX_DRAWN: usize = 200;
 const MAX_DESCRIBED: usize = 6;
 
@@ -36,7 +37,8 @@ pub struct Fuse {
 pub struct FuseSet {
     /// The timeouts, ordered by start time.
     pub fuses: Vec<Fuse>,
-    /// The name and state of the dial that the learner adjusts by dragging an indicator's end.
+    /// The name and state of the scene parameter (dial) that sets these timeouts. The learner adjusts it by
+    /// dragging the end of a timeout's bar. `None` if the bars cannot be dragged.
     pub dial: Option<(String, DialState)>,
 }
 
@@ -95,7 +97,8 @@ pub(super) fn lay(sheet: &mut PictureBuilder<'_>, set: &FuseSet) {
     }
 }
 
-/// Returns a timeout's state as a figure kind (such as `burning`) and as a sentence.
+/// Describes a timeout's state at the time `now`, as `(tag for the drawn figure, sentence)`. The tag is
+/// `burning` (running), `burnt` (expired) or `put-out` (cancelled).
 fn describe(node: &str, fuse: &Fuse, now: TrueTime) -> (&'static str, String) {
     let length = rough(fuse.due.since(fuse.from));
     match fuse.cancelled_at {
@@ -105,8 +108,8 @@ fn describe(node: &str, fuse: &Fuse, now: TrueTime) -> (&'static str, String) {
     }
 }
 
-/// Labels a timeout's bar with its duration. If a dial sets the duration and has no handle yet, the label
-/// becomes a drag handle at the bar's end.
+/// Labels a timeout's bar with its duration. If the duration is adjustable (`dial`), the label is placed at
+/// the bar's end and acts as a drag handle. Each parameter gets only one handle, even if it has several bars.
 fn label(
     sheet: &mut PictureBuilder<'_>,
     fuse: &Fuse,

@@ -32,7 +32,8 @@ pub struct Outcome {
     pub note: String,
     /// Whether the outcome is good, or `None` if there is no verdict yet.
     pub is_good: Option<bool>,
-    /// The icon's name, and the numbers of correct, missing and surplus icons to draw.
+    /// A row of identical icons that illustrates the result, if any, as
+    /// `(icon name, [correct, missing, surplus])`. The three numbers are icon counts.
     pub icons: Option<(&'static str, [usize; 3])>,
 }
 

@@ -13,8 +13,8 @@ use crate::words::rough;
 const TRAVEL: Tone = Tone::Stage(Colour::Violet);
 const BYTES: Tone = Tone::Stage(Colour::Amber);
 const BYTES_FILL: Tone = Tone::Stage(Colour::Gold);
-/// Minimum extent of an arrow along the time axis, in pixels, for it to carry a label chip. On a steeper
-/// arrow the chip would cover its neighbours.
+/// Minimum length of a message arrow along the time axis, in pixels, for a boxed label (chip) to be drawn on
+/// it. On a steeper arrow, the label would cover neighbouring arrows.
 const MIN_SLANT: f64 = 60.0;
 
 /// The timing of a message on a link with finite bandwidth.
@@ -58,8 +58,8 @@ impl Ribbon {
     }
 }
 
-/// Widens the already laid-out arrows into ribbons, and adds the bar of total times unless a question is
-/// open.
+/// Turns the laid-out message arrows into wide bands (ribbons) that show transmission time. Also draws a bar
+/// with the total latency and transmission time, except while the lesson is asking a question about a node.
 pub(super) fn lay(sheet: &mut PictureBuilder<'_>, ribbons: &[Ribbon]) {
     let (trace, end) = (sheet.source.trace, TrueTime(sheet.frame.window.to as u64));
     let now = sheet.view.present(trace.now()).min(end);
@@ -85,8 +85,9 @@ pub(super) fn lay(sheet: &mut PictureBuilder<'_>, ribbons: &[Ribbon]) {
     }
 }
 
-/// Draws a ribbon with its arrow as the leading edge. Returns the full arrow's extent along the time axis, in
-/// pixels.
+/// Draws a message's transmission time as a band (ribbon) behind the arrow at `index`, which represents the
+/// first byte. Returns the complete arrow's length along the time axis in pixels, or `None` if nothing was
+/// drawn.
 fn widen(sheet: &mut PictureBuilder<'_>, index: usize, ribbon: &Ribbon, now: TrueTime) -> Option<f64> {
     let (trace, frame) = (sheet.source.trace, sheet.frame);
     let (from, to) = sheet.y(trace.sender(ribbon.message)).zip(sheet.y(trace.receiver(ribbon.message)))?;
@@ -112,7 +113,8 @@ fn widen(sheet: &mut PictureBuilder<'_>, index: usize, ribbon: &Ribbon, now: Tru
     Some(slant)
 }
 
-/// Places a label outside the sender's lane, where the ribbon starts.
+/// Labels a message with `text` at the point where its transmission starts. The label goes on the outer side
+/// of the sender's timeline.
 fn label(sheet: &mut PictureBuilder<'_>, ribbon: &Ribbon, text: &str, now: TrueTime) {
     let row = sheet.row(sheet.source.trace.sender(ribbon.message));
     let Some(row) = row.filter(|_| ribbon.leaves <= now) else { return };
@@ -122,8 +124,8 @@ fn label(sheet: &mut PictureBuilder<'_>, ribbon: &Ribbon, text: &str, now: TrueT
     sheet.put(text, [10.0, 14.0].map(|off| Point::new(x, row.y + row.outward * (size.y / 2.0 + off))));
 }
 
-/// Draws a bar that splits the time to the last arrival into latency and transmission, summed over the chain
-/// of messages that led to it.
+/// Draws a two-part bar that shows how much of the elapsed time was latency and how much was transmission.
+/// Both parts are summed over the chain of messages that leads to the last arrival.
 fn draw_total_bar(sheet: &mut PictureBuilder<'_>, ribbons: &[Ribbon], now: TrueTime) {
     let (trace, frame) = (sheet.source.trace, sheet.frame);
     let cause =

@@ -17,12 +17,13 @@ use crate::{LabelMemory, Source, Stage, Staging, View, words};
 
 /// Width in pixels below which the title and outcomes are placed above the picture instead of beside it.
 const NARROW: f64 = 600.0;
-/// Height in pixels below which two narrow pictures would have no space for labels between their lanes.
+/// Minimum height in pixels for showing both compared runs in a narrow view. Below it, one run's panel is
+/// collapsed, because labels would not fit between the timelines.
 const LOW: f64 = 420.0;
 /// Height in pixels of the line in a collapsed panel that says how to expand it.
 const CUE: f64 = 16.0;
-/// The key in an instrument's positions that stores which panel is expanded: 0 for the upper, 1 for the
-/// lower.
+/// The key of the view setting that records which of two compared runs is expanded: 0 for the upper panel, 1
+/// for the lower.
 pub const OPEN: &str = "open-twin";
 /// Margin around a panel, in pixels.
 const MARGIN: f64 = 4.0;
@@ -42,7 +43,8 @@ pub struct Half<'a> {
     pub outcomes: Vec<Outcome>,
 }
 
-/// The layout of an expanded comparison panel in the upper position.
+/// The layout of a comparison of two runs, shown in two stacked panels. The rectangles describe the upper
+/// panel when it is expanded.
 pub struct Panel {
     size: (f64, f64),
     /// The index of the expanded panel, or `None` if both are shown.
@@ -109,7 +111,8 @@ impl Panel {
         (self.picture.width.floor().max(1.0), self.picture.height.floor().max(1.0))
     }
 
-    /// Combines the pictures of both runs into one instrument.
+    /// Stacks the pictures of the two compared runs into one interactive view, adding each run's title and
+    /// results.
     pub fn compose(&self, halves: [Half<'_>; 2]) -> Instrument {
         let (width, height) = self.size;
         let drawing = Drawing { width, height, title: say!("twins.title").to_owned(), ..Drawing::default() };
@@ -198,8 +201,8 @@ impl Panel {
     }
 }
 
-/// Draws a run's lanes for one panel of a comparison. `cast` holds the nodes' icons. With `can_lose`, tapping
-/// a message drops it.
+/// Draws the space-time diagram of one of two compared runs. `cast` holds the nodes' icons. If `can_lose` is
+/// true, the user can tap a message to make the network drop it.
 pub fn lanes(
     source: &Source<'_>,
     view: &View,
@@ -235,7 +238,8 @@ pub fn lanes(
     half
 }
 
-/// Returns a tap target for dropping each message, on its label chip or else on its arrow.
+/// Returns the areas that the user can tap to make the network drop a message. Each message's area is on its
+/// label, or on its arrow if it has no label.
 fn targets(source: &Source<'_>, stage: &Stage) -> Vec<Target> {
     let mut targets: Vec<Target> = Vec::new();
     for arrow in &stage.picture.arrows {

@@ -28,8 +28,8 @@ const READING: Duration = Duration::millis(300);
 /// The key under which register operations are recorded in the trace.
 const KEY: &str = "x";
 
-/// The size of the blocks within which each client's values are shuffled. With three clients, the first block
-/// stays below 100.
+/// The block size for generating the values that a client writes. Each block of this many values is used in
+/// random order. The size keeps the first blocks of all three clients below 100.
 const SHUFFLED: u64 = 33;
 
 /// The phase of a workload client's life cycle.
@@ -53,17 +53,17 @@ pub(super) struct Client {
     pub(super) timetable: Arc<WorkloadPlan>,
     /// This client's index among the clients.
     index: usize,
-    /// The seed for this client's random choices. Each call derives its own stream from its slot number, so
-    /// removing other calls does not change it.
+    /// The seed for this client's random choices. Each call combines it with the call's own sequence number
+    /// (slot), so removing one call does not change the others.
     salt: u64,
     pub(super) phase: Phase,
-    /// Whether the client's last input was a reply, a timeout or the deadline, so that the monitor must check
-    /// again.
+    /// Whether the workload's monitor must recheck the run because of this client. Set if the client has just
+    /// received a reply, timed out or reached the workload's deadline.
     pub(super) has_news: bool,
     /// The number of calls made so far. `changes` counts the updates among them.
     calls: u64,
     changes: u64,
-    /// The slot number of the next planned call, and whether it is an update.
+    /// The client's next call, as `(sequence number, is update)`. A call that is not an update is a read.
     planned: (u64, bool),
     /// The most recent request, and the node that it was sent to.
     last: Option<(Packet, NodeId)>,
@@ -147,8 +147,8 @@ impl Client {
         }
     }
 
-    /// Returns the value for the call in `slot`. It is unique within the run, unless the plan encodes literal
-    /// values in the slot numbers.
+    /// Returns the value that the client sends in the call with sequence number `slot`. Values are normally
+    /// unique within the run. If the plan has `is_literal` set, the value is simply `slot % LITERALS`.
     fn value(&self, slot: u64) -> u64 {
         if self.timetable.is_literal {
             return slot % LITERALS;

@@ -72,8 +72,9 @@ fn local(calls: &[Call], trace: &Trace) -> Option<Finding> {
     Some(Finding::new(say!("workload.unanswered.label"), sentence, [index]))
 }
 
-/// Returns whether every surviving node has answered its early read, with results that already meet the
-/// requirements for final reads.
+/// Returns whether the nodes have already converged, so that the run can end early. Every surviving node must
+/// have answered a read made at or after `timetable.early_reads()`. Those reads must pass the same check as a
+/// run's final reads.
 pub(super) fn agree_early(timetable: &WorkloadPlan, calls: &[Call]) -> bool {
     let Some(since) = timetable.early_reads() else { return false };
     let has_read =

@@ -3,7 +3,8 @@
 
 use lightcone_engine::sim::Settings;
 
-/// The dial for each field of `Load`, in order, as `(name, minimum, maximum)`.
+/// The hidden run settings (dials) that store a `Load`, as `(name, minimum, maximum)`. There is one per
+/// field, in declaration order.
 const DIALS: [(&str, u64, u64); 7] = [
     ("workload.storm", 1, 120_000),
     ("workload.calls", 0, 1_000),
@@ -25,14 +26,16 @@ pub(crate) struct Load {
     pub(crate) pause: u64,
     /// The percentage of calls that are updates.
     pub(crate) changes: u64,
-    /// The number of distinct values or amounts that clients use, or 0 to choose them as in a basic run.
-    /// Posts are always unique.
+    /// The number of distinct values that clients write or add. With 0, values are chosen as in a run that is
+    /// not a stress test. Posted messages ignore this limit and are always unique.
     pub(crate) values: u64,
-    /// The length in milliseconds of the phases in which only one client writes, or 0 to disable them. After
-    /// each, all clients read, so no other write can hide a lost one.
+    /// The length in milliseconds of each single-writer phase, or 0 for no such phases. One client writes,
+    /// and then all clients read. This exposes lost writes, which another client's write could otherwise
+    /// hide.
     pub(crate) solo: u64,
-    /// Whether a majority must answer calls once the faults end. This is optional because a correct program
-    /// may take a long time to recover from severe faults.
+    /// Whether the run ends with a liveness test, in which the clients take turns to check that a majority
+    /// still answers. The test is optional because a correct program may take a long time to recover from
+    /// severe faults.
     pub(crate) has_turns: bool,
 }
 

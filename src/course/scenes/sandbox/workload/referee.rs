@@ -28,7 +28,7 @@ const MAX_EXPLAINED_CALLS: usize = 4;
 const STRESS_SCALE: u8 = 5;
 const STRESS_STEPS: u64 = MAX_STEPS * STRESS_SCALE as u64;
 
-/// Additional information about how a run ended, which a submission needs besides pass or fail.
+/// Details of how a test run ended, beyond pass or fail. Used to report on a learner's submitted program.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RunDetail {
     /// There is nothing further to report.
@@ -123,8 +123,9 @@ impl Referee {
         (!is_limit).then_some(halt)
     }
 
-    /// Starts the next client's liveness test, or ends the run if all clients are done. The client of the
-    /// isolated node goes last, after its partition has healed.
+    /// Advances the final liveness test, in which the clients make calls one client at a time. Starts the
+    /// next waiting client, or ends the run if all are done. If a node is partitioned, its client goes last,
+    /// and the partition is healed first.
     fn conduct(&self, run: &mut Observed<'_>) {
         let victim = self.timetable.victim.map(|(node, _)| node);
         let mut next: Option<(NodeId, NodeId)> = None;
@@ -181,8 +182,8 @@ impl Monitor for Referee {
         self.source.culprit(run)
     }
 
-    /// Returns the client that got the offending reply. It may not be the current node, since one client's
-    /// final read can reveal that another's missed a post.
+    /// Returns the client that received the incorrect reply. This need not be the client whose event exposed
+    /// the error: one client's final read can reveal that another client's read missed a posted message.
     fn blamed(&self, run: &Observed<'_>) -> Option<NodeId> {
         let node = run.node.filter(|node| node.index() >= self.timetable.workload.nodes)?;
         let calls = calls::of(run.trace, self.timetable.workload);
@@ -212,8 +213,8 @@ fn finding(
     }
 }
 
-/// Returns the plan of a run with a workload. It is taken from a newly spawned client, because the user may
-/// have crashed the run's own clients.
+/// Returns the workload plan of `run`, or `None` if it has no workload. Every client holds the plan. This
+/// spawns a fresh client to read it, because the user may have crashed the running ones.
 fn timetable(run: &Engine) -> Option<Arc<WorkloadPlan>> {
     let last = (run.setup().spawn)(NodeId(run.setup().nodes.len().checked_sub(1)? as u16));
     Some(Arc::clone(&last.as_any().downcast_ref::<Client>()?.timetable))
@@ -247,8 +248,8 @@ pub fn is_judged_in_full(run: &RunSpec) -> bool {
     WorkloadPlan::of(run).is_none_or(|timetable| timetable.requires_liveness(run.tape.actions()))
 }
 
-/// Returns the events that the explanation of a workload violation should lead to: those at which nodes
-/// handled the calls involved.
+/// Returns the failure to explain if `run` violated its workload's requirements. The result lists the events
+/// at which nodes handled the client calls involved. The explanation traces their causes.
 pub(in crate::scenes::sandbox) fn ending(run: &Engine) -> Option<Ending> {
     let breach = judge(run).filter(|it| it.kind != BreachKind::Program)?;
     let (trace, calls) = (run.trace(), calls(run));

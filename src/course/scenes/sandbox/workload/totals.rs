@@ -17,7 +17,9 @@ pub(super) struct Totals {
 }
 
 impl Totals {
-    /// Returns the set of valid totals if it does not contain `total`, or `None` if `total` is valid.
+    /// Checks whether a read of the counter may return `total`. Returns `None` if so, and otherwise the
+    /// totals that would have been valid. `is_certain` selects the additions in `calls` that the read must
+    /// include.
     pub(super) fn without(total: i128, calls: &[Call], is_certain: &dyn Fn(&Call) -> bool) -> Option<Self> {
         let (mut certain, mut min, mut is_sum) = (0, 0, vec![true]);
         for call in calls.iter().filter(|call| call.is_change()) {
