@@ -10,8 +10,10 @@ use crate::comparing::Beside;
 use lightcone_course::scenes::{Scene, debris};
 pub use lightcone_diagram::{Axis, Look, Selection, Sight, ViewAs};
 
-/// Each overlay's ID and whether it is on by default. Copied at compile time, because referring to the
-/// overlay catalogue would pull its drawing code into the release page's first chunk.
+/// The ID of each diagram overlay, and whether it is on by default.
+///
+/// This is copied from the overlay catalogue at compile time. Using the catalogue at run time would add all
+/// the drawing code to the release page's initial download.
 pub(crate) static OVERLAYS: &[(&str, bool)] = &{
     let (mut all, mut place) = ([("", false); overlays::ALL.len()], 0);
     while place < all.len() {
@@ -36,7 +38,7 @@ pub struct View {
     pub lanes: Vec<NodeId>,
     /// Layout options for the lanes and the time axis.
     pub look: Look,
-    /// A cut through the run, if there is one.
+    /// The cut (a global snapshot of the run) that is drawn on the diagram, if any.
     pub cut: Option<Frontier>,
     /// The IDs of the enabled overlays, in catalogue order.
     pub overlays: Vec<&'static str>,
@@ -73,10 +75,10 @@ impl View {
         view
     }
 
-    /// Returns the lanes to draw, in order. An empty list means all lanes.
+    /// Returns the nodes whose lanes are drawn, in order. An empty list means all nodes.
     ///
-    /// A node's view always includes its own lane. When comparing what a node saw in several runs, only that
-    /// lane is drawn, since the others would be empty.
+    /// When the run is viewed from one node's perspective, that node is always included. When comparing what
+    /// it saw in several runs, it is the only one, since the other lanes would be empty.
     pub fn drawn_lanes(&self) -> Vec<NodeId> {
         match self.view_as {
             ViewAs::Node(own, Sight::Saw) if !self.beside.rivals.is_empty() => vec![own],
@@ -87,8 +89,8 @@ impl View {
         }
     }
 
-    /// Returns the layout options for the drawn lanes, without grouping or filtering when comparing what one
-    /// node saw.
+    /// Returns the layout options to draw with. Grouping and filtering are turned off when comparing what one
+    /// node saw in several runs, because only one lane is drawn.
     pub fn drawn_look(&self) -> Look {
         match self.view_as {
             ViewAs::Node(_, Sight::Saw) if !self.beside.rivals.is_empty() => {
@@ -104,8 +106,8 @@ impl View {
         self.overlays = OVERLAYS.iter().map(|(id, _)| *id).filter(is_shown).collect();
     }
 
-    /// Updates the view after the node count has changed from `before` to `nodes`. Nodes added by a fault get
-    /// lanes, and references to removed nodes are cleared.
+    /// Updates the view after the node count has changed from `before` to `nodes`, as it can when a fault is
+    /// toggled. New nodes are shown, and references to removed nodes are cleared.
     pub(crate) fn follow_nodes(&mut self, before: usize, nodes: usize) {
         if !self.lanes.is_empty() {
             self.lanes.retain(|lane| lane.index() < nodes);

@@ -21,8 +21,8 @@ use crate::{
     practice, search, serve, sweep, values, words,
 };
 
-/// The text of `--version`. It includes the release number, because the package version never changes:
-/// dependent crates may require it.
+/// The text of `--version`: the Cargo package version followed by the release number. Only the latter
+/// identifies a release. The package version is fixed, because dependent crates may require it.
 static VERSION: LazyLock<String> =
     LazyLock::new(|| format!("{} (release {})", env!("CARGO_PKG_VERSION"), VERSIONS[VERSIONS.len() - 1]));
 
@@ -261,7 +261,7 @@ struct SearchArgs {
     /// 1, ring 3"
     #[arg(long, value_name = "BUDGET", requires = "orders")]
     moves: Option<String>,
-    /// Also exit with 1 if the search ends without a proof
+    /// Exit with 1 unless the search proves that no counterexample exists
     #[arg(long)]
     prove: bool,
 }

@@ -80,8 +80,8 @@ pub(crate) struct Counts {
     id: &'static str,
     says: &'static str,
     scope: Scope,
-    /// Minimum fraction of runs in which the claim must hold, in millionths, or `None` unless it is a rate
-    /// claim.
+    /// The fraction of runs in which the claim must hold, in parts per million. `None` if the claim does not
+    /// state a success rate.
     least_ppm: Option<u32>,
     held: u64,
     broken: u64,

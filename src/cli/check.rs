@@ -126,7 +126,8 @@ impl CheckCommand {
     }
 }
 
-/// Runs `work` with a budget of `limit`, showing the percentage used if stderr is a terminal.
+/// Runs `work` with a search budget of `limit`. If stderr is a terminal, a progress line shows how much of
+/// the budget is used.
 fn with_progress(what: &str, limit: u64, err: &mut dyn Write, work: impl FnOnce(&mut Budget<'_>)) {
     let mut waiting = Waiting::new(err);
     let mut tell = |spent: u64| {

@@ -84,8 +84,8 @@ fn grade_in_all_editions(book: &mut Gradebook, lesson: &StagedLesson) -> Result<
     Ok(())
 }
 
-/// Returns the course to grade against and the teacher's lesson files. The course is the one that
-/// `serve --lessons` shows for `folder`, or the built-in one by default.
+/// Returns the course to grade against, and the paths of the teacher's lesson files. The course is read from
+/// `folder` as `serve --lessons` would read it. The default is the built-in course.
 fn course(folder: Option<&Path>) -> Result<(GradedCourse, Vec<PathBuf>), CliError> {
     let (mut ids, mut own, mut title) = (Vec::new(), Vec::new(), String::new());
     if let Some(folder) = folder {

@@ -51,7 +51,8 @@ impl Ask {
     }
 }
 
-/// Maximum file size in bytes. The interpreter has a much lower limit, and its error reports the actual size.
+/// Maximum size in bytes of a program file that is read. It is far above the interpreter's own limit, so that
+/// the interpreter's error can report the actual size.
 const MAX_FILE: usize = 1 << 20;
 
 /// The arguments of `judge`.
@@ -106,7 +107,7 @@ fn find(id: &str) -> Result<&'static Exercise, CliError> {
 #[derive(Serialize)]
 struct Row<'a> {
     exercise: &'static str,
-    /// Number of random runs tested, or `None` unless the solution passed.
+    /// Number of random runs that the solution passed, or `None` if it did not pass them all.
     runs: Option<u64>,
     claim: Option<&'a str>,
     why: Option<&'a str>,

@@ -190,7 +190,8 @@ pub(crate) fn missing_advice(id: &str) -> String {
         .unwrap_or_else(|| "add the file, or write the id of a built-in lesson as in its address".to_owned())
 }
 
-/// Suggests valid lesson ids if `id` refers to a built-in puzzle but not to one of its rounds.
+/// Returns advice for an unknown lesson `id` that resembles the name of a built-in puzzle. The advice lists
+/// the valid lesson IDs for that puzzle.
 pub(crate) fn puzzle_advice(id: &str) -> Option<String> {
     let name = id.strip_prefix("puzzle-").unwrap_or(id);
     let find = |name: &str| SinglePuzzle::all().find(|single| single.puzzle == name);

@@ -95,8 +95,8 @@ struct ClaimRow {
     id: &'static str,
     says: &'static str,
     scope: Scope,
-    /// Minimum fraction of runs in which the claim must hold, in millionths, or `null` unless it is a rate
-    /// claim.
+    /// The fraction of runs in which the claim must hold, in parts per million. `null` if the claim does not
+    /// state a success rate.
     least_ppm: Option<u32>,
 }
 

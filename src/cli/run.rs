@@ -48,7 +48,8 @@ impl Shared {
 pub(crate) enum Until {
     /// Stop when the scene ends.
     End,
-    /// Stop after this many turns, once the recorded actions that follow the last turn have been applied.
+    /// Stop after this many turns (simulation steps). Recorded user actions that directly follow the last
+    /// turn are still applied.
     Turns(u64),
     /// Stop when no events are pending.
     Idle,
@@ -166,8 +167,8 @@ fn go(engine: &mut Engine, until: Until) -> Result<(), Ended> {
     Ok(())
 }
 
-/// Replays to the shared link's position, unless that is beyond `until`. Warns and returns true if the trace
-/// hash there differs from the link's.
+/// Replays the run to the position saved in a shared link, and checks the trace hash there. On a mismatch,
+/// prints a warning and returns `true`. The check is skipped if `until` stops the run earlier.
 fn compare(engine: &mut Engine, shared: &Shared, until: Until, err: &mut dyn Write) -> Result<bool, Ended> {
     if shared.format < FORMAT {
         let then = shared.format;

@@ -91,13 +91,13 @@ pub(crate) struct Sentence {
 #[derive(Serialize)]
 pub(crate) struct Step {
     turn: u64,
-    /// The step's move number, set only with `--orders`. It differs from the turn, because losses,
-    /// duplications and restarts are moves that take no turn.
+    /// The number of the move that this step describes, or `None` without `--orders`. It can differ from
+    /// `turn`, which does not count losses, duplications or restarts.
     #[serde(rename = "move", skip_serializing_if = "Option::is_none")]
     nth_move: Option<usize>,
     event: u32,
     text: String,
-    /// Whether the short explanation also includes this step.
+    /// Whether this step of the counterexample is printed even without `--all-steps`.
     is_main: bool,
     /// The handler calls that this step describes, or the check that failed.
     calls: Vec<Call>,
@@ -111,7 +111,8 @@ pub(crate) fn check_scene(id: &str) -> Result<(), CliError> {
     }
 }
 
-/// Parses `--turns`. Rejects both `--turns` and `--seed` if the search is not random.
+/// Parses `text`, the value of `--turns`. Fails if `--turns` or `--seed` is given for a built-in scene, whose
+/// search is not random.
 pub(crate) fn turns(spec: &RunSpec, has_seed: bool, text: Option<&str>) -> Result<Option<u64>, CliError> {
     if spec.program().is_none() && (has_seed || text.is_some()) {
         let id = spec.scene.id;

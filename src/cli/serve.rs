@@ -157,7 +157,7 @@ impl Site for Served {
         self.lessons.as_ref().map(Lessons::version)
     }
 
-    /// Returns false, because compressed copies become stale when a teacher edits the site's files.
+    /// Disables the serving of precompressed files, which become stale when a teacher edits the site.
     fn is_precompressed(&self) -> bool {
         false
     }

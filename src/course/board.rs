@@ -169,13 +169,14 @@ impl Board {
         self.engine.choices().is_empty() && !self.has_script()
     }
 
-    /// Returns whether the scene's script has a step left. A sandbox program's script is ignored: it only
-    /// disables faults, which are already off.
+    /// Returns whether the scene has a scripted action left to execute. Always `false` for a sandbox program,
+    /// whose script only disables faults that are already off here.
     fn has_script(&self) -> bool {
         self.start.program().is_none() && self.engine.check(&Act::ChooseScript).is_ok()
     }
 
-    /// Returns a preview of the script's next move, or `None` if there is none.
+    /// Returns what the scene's next scripted action would do, without executing it. Returns `None` if no
+    /// such action is left.
     pub fn cue(&self) -> Option<Cue> {
         self.has_script().then(|| script::advance(&mut self.engine.clone()).ok()).flatten()
     }
@@ -298,8 +299,8 @@ impl Board {
         run
     }
 
-    /// Returns the key that identifies a legal move by its effect, so that it can be matched with the
-    /// solver's moves.
+    /// Converts the legal move `offer` to a form that can be compared with the solver's moves, which identify
+    /// messages by content.
     pub(crate) fn key(&self, offer: Move) -> MoveKey {
         let (trace, packets) = (self.engine.trace(), self.engine.in_flight());
         let index = offer.message().and_then(|name| packets.iter().position(|it| it.name == name));

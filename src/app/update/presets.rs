@@ -29,7 +29,8 @@ impl Model {
         self.session.note_preset(before);
     }
 
-    /// Applies a preset in the middle of a run as a sequence of acts, all of which must be valid.
+    /// Applies a preset from the current time onwards, by recording its settings as user actions. Nothing is
+    /// applied unless all of them are valid.
     fn preset_by_hand(&mut self, preset: &Settings, says: String) {
         let shown = self.shown_now();
         self.pace = crate::Pace::Still;
@@ -44,7 +45,8 @@ impl Model {
         }
     }
 
-    /// Describes `settings`, with one sentence for the assumptions and one for the dials.
+    /// Describes `settings` in two sentences: which assumptions no longer hold, and which parameter values
+    /// are set.
     fn settings_in_words(&self, settings: &Settings) -> Result<String, String> {
         let mut names = Vec::new();
         for id in settings.assume.keys() {
@@ -57,10 +59,10 @@ impl Model {
         Ok(say!("presets.you-no-longer-assume", names = names.join(", "), dials = dials.join(", ")))
     }
 
-    /// Returns the title of each dial in `settings`, and its value formatted with its unit.
+    /// Returns the parameters (dials) in `settings` for display, as (title, value with its unit).
     ///
     /// # Errors
-    /// Returns a message with a suggested fix if a dial is unknown or its value is out of range.
+    /// Returns a message with a suggested fix if a parameter is unknown or its value is out of range.
     pub fn dials_in_words(&self, settings: &Settings) -> Result<Vec<(&'static str, String)>, String> {
         let in_words = |(name, value): (&String, &i64)| {
             let (owner, dial) = self.session.spec().find_dial(name)?;
@@ -99,10 +101,11 @@ impl Model {
     }
 }
 
-/// Returns the acts that apply `settings` in the middle of a run.
+/// Returns the actions that apply `settings` in the middle of a run.
 ///
-/// They restate the current assumptions to mark the start of the sequence, then set the dials, and finally
-/// break the assumptions. No packet therefore meets a fault before its dials are set.
+/// The first actions restate which faults are enabled, and serve only to mark the start of the sequence. The
+/// faults' parameters are set next. The faults are enabled last, so that no packet meets a fault before it is
+/// configured.
 fn acts(settings: &Settings, is_held: impl Fn(&str) -> bool) -> Vec<Act> {
     let assume = |fault: &String, held| Act::Assume { fault: fault.clone(), held };
     let first = settings.assume.keys().map(|fault| assume(fault, is_held(fault)));
@@ -114,7 +117,8 @@ fn acts(settings: &Settings, is_held: impl Fn(&str) -> bool) -> Vec<Act> {
     first.chain(turns).chain(last).collect()
 }
 
-/// Returns how many trailing `actions` form one preset, or 0 if they do not end with a preset.
+/// Returns how many actions at the end of `actions` came from applying one preset (a named group of fault
+/// settings), or 0 if none did.
 fn length_at_end(actions: &[Action]) -> usize {
     let Some(last) = actions.last() else { return 0 };
     let here = actions.iter().rev().take_while(|action| action.after_turn == last.after_turn);
@@ -138,7 +142,8 @@ fn length_at_end(actions: &[Action]) -> usize {
     }
 }
 
-/// Returns how many leading `actions` form one preset, or 0 if they do not start with a preset.
+/// Returns how many actions at the start of `actions` came from applying one preset (a named group of fault
+/// settings), or 0 if none did.
 fn length_at_start(actions: &[Action]) -> usize {
     let Some(first) = actions.first() else { return 0 };
     let here = actions.iter().take_while(|action| action.after_turn == first.after_turn).count();
@@ -155,8 +160,8 @@ fn is_break(act: &Act) -> bool {
 }
 
 impl Session {
-    /// Returns how many of the tape's next actions make up one step forward: a preset or a single act, plus
-    /// any wait before it.
+    /// Returns how many recorded actions to replay when the user steps forward once. A step covers one action
+    /// or all the actions of one preset, plus any wait before them.
     pub(crate) fn actions_in_next_step(&self) -> usize {
         let ahead = self.engine().tape().actions().get(self.position().actions..).unwrap_or_default();
         let waits = usize::from(ahead.first().is_some_and(is_wait));

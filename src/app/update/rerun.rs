@@ -11,8 +11,8 @@ use crate::playback::Pace;
 use crate::session::{Change, StableSelection};
 use crate::view::Selection;
 
-/// Number of turns simulated synchronously, which takes about 10 ms. A longer rerun continues over the next
-/// ticks.
+/// Number of engine steps that are recomputed immediately after a settings change, which takes about 10 ms.
+/// The rest of a longer run is spread over the following ticks.
 pub(crate) const MAX_SYNC_TURNS: u32 = 4_096;
 
 impl Model {
@@ -43,14 +43,16 @@ impl Model {
         self.advance_rerun(MAX_SYNC_TURNS);
     }
 
-    /// Advances the rerun by at most `max_turns` turns, and shows it once it has caught up.
+    /// Continues recomputing the run after a settings change, for at most `max_turns` engine steps. The new
+    /// run is shown once it has caught up with the old one.
     pub(crate) fn advance_rerun(&mut self, max_turns: u32) {
         if self.session.advance_rerun(max_turns) {
             self.finish_rerun();
         }
     }
 
-    /// Replaces the run with the pending rerun, if any, however far that has progressed.
+    /// Switches to the run that is being recomputed after a settings change, even if it has not caught up
+    /// yet. Does nothing if there is no such run.
     pub(crate) fn finish_rerun(&mut self) {
         if !self.session.is_rerunning() {
             return;

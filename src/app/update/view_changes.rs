@@ -17,7 +17,7 @@ use crate::view::{Selection, View};
 /// A message that changes how a run is displayed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ViewMsg {
-    /// Sets whether idle periods on the time axis are folded.
+    /// Sets whether periods without events are compressed on the time axis.
     FoldIdle(bool),
     /// Makes time run downwards if `true`, or to the right if `false`.
     Vertical(bool),
@@ -33,8 +33,8 @@ pub enum ViewMsg {
     Overlay(&'static str, bool),
     /// Compares this event with the selected one. `None` ends the comparison.
     Second(Option<EventId>),
-    /// Drags the first lane to the position of the second. Consecutive drags of one lane count as one change
-    /// for undo.
+    /// Moves the first node's lane (its timeline in the diagram) to the position of the second's. Consecutive
+    /// drags of one lane are undone together.
     DragLane(NodeId, NodeId),
     /// Groups two lanes, which are then drawn close together.
     Join(NodeId, NodeId),
@@ -66,7 +66,8 @@ const MAX_KEPT: usize = 100;
 pub(crate) struct ViewHistory {
     back: Vec<View>,
     forth: Vec<View>,
-    /// The lane whose name or cut handle was dragged last, used to merge a drag into one undo step.
+    /// The node whose lane or cut position was dragged last. Consecutive drags for the same node are merged
+    /// into one undo step.
     dragged: Option<NodeId>,
 }
 
@@ -76,8 +77,8 @@ impl ViewHistory {
         (!self.back.is_empty(), !self.forth.is_empty())
     }
 
-    /// Pushes `before` onto the undo stack if the view has changed. Selection changes are ignored, since they
-    /// are navigated separately.
+    /// Pushes `before` onto the undo stack if it differs from `now`. Selection changes are ignored, since
+    /// they have their own navigation. Consecutive changes with the same `dragged` node share one entry.
     pub(crate) fn keep(&mut self, before: View, now: &View, dragged: Option<NodeId>) {
         if without_selection(&before) == without_selection(now) {
             return;
@@ -99,7 +100,7 @@ fn without_selection(view: &View) -> View {
 }
 
 impl Msg {
-    /// Returns the lane being dragged, if this message moves a lane or its cut handle.
+    /// Returns the affected node, if this message drags a node's lane or moves the cut along that lane.
     pub(crate) fn dragged(&self) -> Option<NodeId> {
         match self {
             Self::Look(ViewMsg::SetCut(node, _) | ViewMsg::DragLane(node, _)) => Some(*node),

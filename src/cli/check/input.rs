@@ -38,7 +38,8 @@ pub(super) fn import(file: &Path) -> Result<Import, CliError> {
     })
 }
 
-/// Returns an error message that quotes the line most likely meant as an unrecognised file's first operation.
+/// Returns an error message for a file in an unrecognised format. It quotes the line that was most likely
+/// meant as the first operation.
 fn first_line(bytes: &[u8]) -> Option<String> {
     let text = Text::of_bytes(bytes).ok()?;
     let lines = (1_u32..).zip(text.whole().lines().map(str::trim));
@@ -126,7 +127,8 @@ pub(super) fn history(order: &CheckCommand, name: &str, execution: &Execution) -
     Ok(history)
 }
 
-/// Returns whether the first read of 0 ended after the start of a failed write of 0 to the same key.
+/// Returns whether the first read of 0 could have seen a failed write, rather than an initial value of 0.
+/// This is so if a failed write of 0 to the same key began before the read ended.
 fn may_read_failed_zero(trace: &Trace) -> bool {
     let zeros = |kind| trace.notes().filter(move |note| note.kind == kind && note.number == Some(0));
     let reads = zeros(NoteKind::Read).filter(|read| !read.is_refused);

@@ -8,14 +8,16 @@ use lightcone_engine::sim::{Note, NoteKind, Trace};
 use lightcone_formats::{Execution, untimed};
 use lightcone_words::controls::printable;
 
-/// Maximum number of reads in a counterexample that are examined for a value that was never written.
+/// Maximum number of a counterexample's reads to examine when looking for one that returned a never-written
+/// value.
 const MAX_EXAMINED: usize = 30;
 
-/// Maximum number of operations on a key for `by_bands`, which takes quadratic time.
+/// Maximum number of operations on one key for which `by_bands` attempts an explanation. Its running time is
+/// quadratic.
 const MAX_BANDED: usize = 20_000;
 
-/// Maximum lengths in characters of a word (such as a list value), an operation and an explanation in text
-/// output. JSON output is not shortened.
+/// Maximum length of one word, such as a list value, in text output, in characters. JSON output is not
+/// shortened.
 const MAX_WORD: usize = 80;
 const MAX_OPERATION: usize = 160;
 pub(super) const MAX_REASON: usize = 800;
@@ -115,8 +117,9 @@ impl<'a> Reasons<'a> {
         }
     }
 
-    /// Returns a note if the ordering found for an isolation level reverses two transactions of one client,
-    /// which these levels allow. Otherwise returns an empty string.
+    /// Returns a note if the valid ordering in `lines` swaps two transactions of the same client. Isolation
+    /// levels allow this, but it may be surprising. Returns an empty string if there is no swap or `level` is
+    /// not an isolation level.
     pub(super) fn turned_round(&self, level: Level, lines: &[Line]) -> String {
         let mut lines = lines.iter().filter(|_| Level::ISOLATION.contains(&level));
         lines.find_map(|line| self.history.turned_round(line)).map_or(String::new(), |(earlier, later)| {
@@ -130,7 +133,8 @@ impl<'a> Reasons<'a> {
         })
     }
 
-    /// Explains why `witness` violates `level`. Also returns whether it reads the value of a failed write.
+    /// Explains why the operations in `witness` violate `level`. The returned flag is `true` if one of them
+    /// read the value of a failed write.
     pub(super) fn broken(&self, level: Level, witness: &Witness) -> (String, bool) {
         let looks = witness.operations.iter().filter(|&&it| self.history.operations()[it].action.looks());
         let (premise, is_failed) = looks.take(MAX_EXAMINED).find_map(|&place| self.premise(place)).unzip();
@@ -151,8 +155,9 @@ impl<'a> Reasons<'a> {
         (sentences.into_iter().flatten().collect::<Vec<_>>().join(" "), is_failed == Some(true))
     }
 
-    /// Explains an operation that read a value which was never written, or a failed compare-and-set that
-    /// counts as a read. The returned flag is true if the value came from a failed write.
+    /// Explains the operation at `index` if it is one of two special cases: a read of a value that was never
+    /// successfully written, or a failed compare-and-set treated as a read. The returned flag is `true` if
+    /// the value came from a failed write.
     fn premise(&self, index: usize) -> Option<(String, bool)> {
         let operation = self.history.operations()[index];
         let who = self.name(operation.client);
@@ -181,8 +186,8 @@ impl<'a> Reasons<'a> {
         Some((sentence, true))
     }
 
-    /// Suggests `--initial` if a value that was never written could be the key's initial value. Otherwise
-    /// returns an empty string.
+    /// Returns a hint to use `--initial` if `text`, a value that was read but never written, could be the
+    /// initial value of `key`. Otherwise returns an empty string.
     fn hint_at_initial(&self, key: u32, text: &str) -> String {
         let history = self.history;
         let own = || history.operations().iter().filter(|it| it.key == key);
@@ -203,7 +208,8 @@ impl<'a> Reasons<'a> {
         format!(" If the history was cut from a longer one, {advice}.")
     }
 
-    /// Returns `value`, or one of its list elements, if no operation wrote it to `key`.
+    /// Returns the text of `value` if it was never written to `key`. For a list built by appends, returns the
+    /// first element that was never written.
     fn unwritten(&self, key: u32, value: Value) -> Option<&'a str> {
         let history = self.history;
         let (mut written, mut is_list) = (BTreeSet::from([history.shown(history.initial().0)]), false);
@@ -237,8 +243,8 @@ impl<'a> Reasons<'a> {
         })
     }
 
-    /// Describes the first conflict among the time intervals (bands) in which an operation's key must have
-    /// held each value.
+    /// Explains a linearizability violation on the key of operation `index`. Computes the time interval
+    /// (band) during which the key must have held each value, and describes the first conflict among them.
     fn by_bands(&self, index: usize) -> Option<String> {
         let all = self.history.operations();
         let key = all[index].key;

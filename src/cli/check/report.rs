@@ -14,8 +14,8 @@ use super::input::remarks;
 use super::reasons::{MAX_REASON, Reasons, abridged};
 use crate::say;
 
-/// Maximum number of operations listed in text output: the last ones of a counterexample, or the first ones
-/// of a valid ordering. JSON lists all of them.
+/// Maximum number of operations in a list in text output. A counterexample keeps its last operations, and a
+/// valid ordering its first. JSON output lists all of them.
 const MAX_LISTED: usize = 30;
 
 pub(super) struct Report<'a> {
@@ -80,9 +80,10 @@ impl<'a> Report<'a> {
         self.judge(self.asked, budget);
     }
 
-    /// Checks the remaining levels and finds counterexamples: for every violated level if `wants_all`,
-    /// otherwise only for those in the text output. The budget is divided so that one hard search cannot
-    /// starve the others.
+    /// Checks the consistency levels other than the requested one, and finds counterexamples.
+    ///
+    /// If `wants_all` is set, every violated level gets a counterexample. Otherwise only those printed in
+    /// text output do. `budget` is divided so that one hard search cannot starve the others.
     pub(super) fn judge_rest(&mut self, wants_all: bool, budget: &mut Budget<'_>) {
         let asked = self.asked;
         budget.share(3, |budget| self.checker.witness(self.judged_as(asked), budget));
@@ -103,8 +104,9 @@ impl<'a> Report<'a> {
         }
     }
 
-    /// Returns the level to check in place of `level`. Without times, linearizability can be refuted only by
-    /// refuting sequential consistency.
+    /// Returns the consistency level that is actually checked for `level`. If the history has no timestamps,
+    /// linearizability is replaced by sequential consistency, since refuting that is the only way to refute
+    /// it.
     fn judged_as(&self, level: Level) -> Level {
         if level == Level::Linearizable && self.is_untimed() { Level::Sequential } else { level }
     }
@@ -171,8 +173,8 @@ impl<'a> Report<'a> {
         self.rows[&self.asked].print(self.asked, out)
     }
 
-    /// Prints the remaining verdicts, the valid orderings for the strongest satisfied level, and the
-    /// counterexamples.
+    /// Prints the verdicts for the consistency levels other than the requested one. Then prints valid
+    /// orderings for the strongest satisfied level (unless `is_only`), and the counterexamples.
     pub(super) fn print_rest(&self, is_only: bool, out: &mut dyn Write) -> io::Result<()> {
         self.rows
             .iter()
@@ -244,7 +246,7 @@ struct HistoryJson<'a> {
     keys: &'a [String],
     clients: usize,
     operations: usize,
-    /// How calls and responses are numbered: by `line` or by `event`.
+    /// What the positions of calls and responses in this report refer to: `line` numbers or `event` numbers.
     counts: &'static str,
     /// Initial value of every key, or `null` if keys start empty.
     initial: Option<&'a str>,

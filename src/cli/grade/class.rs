@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use lightcone_app::hand_in::Gradebook;
 use lightcone_words::controls::printable;
 
-/// Length in characters of a histogram bar that represents the whole class.
+/// Length in characters of a full histogram bar, for an answer that every learner gave.
 const BAR: usize = 20;
 
 /// Prints each question with a histogram of the learners' first answers.

@@ -26,8 +26,8 @@ const PICTURE: (f64, f64) = (960.0, 560.0);
 /// Maximum value of `--runs`.
 const MAX_RUNS: u64 = 1_000_000_000;
 
-/// Largest number of runs that a submission had in an earlier release. For compatibility, `--runs` still
-/// accepts this value and raises it to a full submission.
+/// The largest number of test runs that an earlier release required. For compatibility, `--runs` still
+/// accepts this value, but raises it to the current minimum.
 const RELEASED_RUNS: u64 = 750;
 
 /// The JSON output of `judge` for a challenge, which extends the output for an exercise.
@@ -37,8 +37,8 @@ struct Report<'a> {
     row: Row<'a>,
     workload: &'static str,
     score: Option<Score>,
-    /// Number of runs whose history the checker could not decide; `cut_short_runs` counts those that hit a
-    /// limit. Both are `None` unless the program passed.
+    /// Number of runs for which the consistency checker reached no verdict. `None` if the program did not
+    /// pass.
     undecided_runs: Option<u64>,
     cut_short_runs: Option<u64>,
     /// One-based number of the failing run, if any.
@@ -54,7 +54,8 @@ struct Score {
     messages: f64,
     ms: u32,
     bytes: Option<u32>,
-    /// The unit that messages are counted per: `call` or `change`.
+    /// The denominator of the score's message count: `call` for messages per client call, or `change` for
+    /// messages per change of state.
     per: &'static str,
 }
 
@@ -70,7 +71,8 @@ struct Call {
     is_concerned: bool,
 }
 
-/// Returns whether the source code declares a workload, even with a malformed header line.
+/// Returns whether the program `text` is meant as a challenge solution, judging by a `// workload` comment. A
+/// malformed comment also counts.
 pub(super) fn is_meant(text: &str) -> bool {
     let comments =
         text.lines().filter_map(|line| line.trim_start_matches('\u{feff}').trim().strip_prefix("//"));
@@ -140,8 +142,8 @@ pub(super) fn judge(
     })
 }
 
-/// Returns the number of runs to test. It is never below a full submission's, so that this command cannot
-/// pass a program that the browser and the grader would fail.
+/// Returns the number of test runs to execute. This is at least as many as the browser and the grader use, so
+/// that this command cannot pass a program that they would fail.
 fn runs(order: &JudgeCommand, workload: &Workload) -> Result<u64, CliError> {
     let (min, name) = (workload.runs(), workload.name);
     let Some(text) = &order.runs else { return Ok(min) };

@@ -15,7 +15,7 @@ use crate::words::{self, English, File};
 /// Name of the string catalogue, whose presence marks a folder as a translation.
 pub(super) const CATALOGUE: &str = "words.txt";
 
-/// Keys of released strings that are no longer used. Translations may still contain them.
+/// Translation keys that earlier releases used but this one does not. Translations may still contain them.
 const RETIRED: &[&str] = &[
     "board.two-questions.answer-all",
     "board.two-questions.go-stale",

@@ -48,7 +48,8 @@ pub(super) fn write(lesson: &StagedLesson, out: &mut dyn Write) -> io::Result<()
     Ok(())
 }
 
-/// Prints one line per move, with the rules that the move triggered and its annotations.
+/// Prints one line per move of `game`. Each line lists the puzzle rules that ran, any notes that the program
+/// recorded, and whether the move is a cause of the failure.
 pub(crate) fn write_game(version: &Version, game: &Board, out: &mut dyn Write) -> io::Result<()> {
     let (trace, causes) = (game.engine().trace(), puzzle::causes(version, game));
     for (index, column) in game.columns().iter().enumerate() {

@@ -38,7 +38,8 @@ impl AllOrders {
         self.result.as_ref().map(|(sentence, _)| sentence.clone())
     }
 
-    /// Adds move numbers to the steps of `found`, and the length of its repeating cycle if it has one.
+    /// Fills in the move number of each step of the counterexample `found`. If the run ends in an endless
+    /// cycle, also records the cycle's length.
     pub(super) fn number_moves(&self, found: &mut Found) {
         let Some((_, Some(game))) = &self.result else { return };
         found.lap = game.cycle_start().map(|first| game.columns().len() - first);
@@ -48,8 +49,8 @@ impl AllOrders {
     }
 }
 
-/// Describes the repeating moves of an endless run. The step list omits them unless they change state that
-/// the check reads.
+/// Describes the cycle of moves that an endless run repeats, if it has one. This is printed separately,
+/// because the main explanation omits moves that do not affect the failed check.
 fn lap(game: &Board) -> Option<String> {
     let told = |column: &Column| {
         let node = column.node.map_or("", |node| game.engine().trace().name(node));

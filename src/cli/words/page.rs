@@ -45,7 +45,8 @@ const SEARCHES: &str = "searches. board.back";
 const PROGRAM: &str = "sandbox.divider sandbox.whole sandbox.read-only sandbox.open sandbox.verdict sandbox.loading sandbox.held \
     sandbox.line narration. write.code write.keys write.over debugger.open debugger.invite";
 
-/// Key patterns for steps with a code editor, where the learner's code can produce any explanation or error.
+/// Patterns for the translation keys needed by a lesson step with a code editor. They are broad, because the
+/// learner's code can trigger any explanation or error.
 const EDITOR: &str = "mend. story.* survived. editor. dialogs.close dialogs.close-key sandbox.* -sandbox.new -sandbox.examples \
     -sandbox.earlier -sandbox.none -sandbox.download -sandbox.share write.again";
 
@@ -59,7 +60,7 @@ const NO_SEARCH: &str = "-sandbox.break -sandbox.search.";
 
 const WORKLOAD: &str = "submit. workload.* calls. claim.sandbox.* challenge. ladder.prepare";
 
-/// Returns the key patterns of the browser strings that `lesson` needs.
+/// Returns patterns for the translation keys that the browser interface needs to show `lesson`.
 pub(super) fn patterns(lesson: &StagedLesson) -> Vec<String> {
     let mut all = vec![ALWAYS.to_owned()];
     let offered = syllabus::challenges_after(lesson.id);
@@ -126,7 +127,8 @@ pub(super) fn patterns(lesson: &StagedLesson) -> Vec<String> {
     all.iter().flat_map(|patterns| patterns.split_whitespace()).map(str::to_owned).collect()
 }
 
-/// Returns the key patterns for the recap, puzzle or problem that follows `lesson` in the course, if any.
+/// Returns patterns for the translation keys that name the course item after `lesson`. Returns `None` unless
+/// that item is a recap, puzzle or practice problem.
 fn next_item(lesson: &'static str) -> Option<String> {
     let (learner, own) =
         (Learner { stored: &|_| None, listed: &[], own: &|_| None }, PathItem::Lesson(lesson));

@@ -20,11 +20,11 @@ use lightcone_words::{install_translation, translate};
 
 use super::{English, File};
 
-/// The private-use Unicode code point that tags the first string. Later strings use the following code
-/// points.
+/// The first private-use code point used to detect which translatable strings are displayed. String number
+/// `i` is tagged with the character `FIRST_MARK + i`.
 const FIRST_MARK: u32 = 0xf_0000;
 
-/// The picture size on a wide screen and on a phone, each with whether the time axis is vertical.
+/// The two screens to simulate, a wide one and a phone, as (picture size, whether time runs vertically).
 const SCREENS: [((f64, f64), bool); 2] = [((1_040.0, 700.0), false), ((360.0, 480.0), true)];
 
 /// Maximum number of message types to drop, one at a time, in each lesson step.
@@ -84,9 +84,9 @@ fn play((name, text): &File) -> BTreeSet<usize> {
 
 struct Player {
     model: Model,
-    /// Indices of the strings displayed so far.
+    /// Indices of the translatable strings that the lesson has displayed so far.
     marks: BTreeSet<usize>,
-    /// The kinds of event already viewed in the current lesson step.
+    /// The kinds of event whose strings have already been collected in the current lesson step.
     visited: BTreeSet<String>,
 }
 
@@ -137,8 +137,8 @@ impl Player {
         self.search(index, moment, &lesson.staging[index]);
     }
 
-    /// Records the strings of the space-time diagram, if the step offers it as an alternative to a
-    /// specialised view.
+    /// Switches lesson step `index` from its specialised view to the space-time diagram, and collects the
+    /// strings displayed. Does nothing if the step offers no such choice.
     fn lanes(&mut self, lesson: &StagedLesson, index: usize) {
         self.send(Msg::Guide(LessonMsg::Step(index)));
         if self.model.offered_instruments().is_empty() {
@@ -152,8 +152,8 @@ impl Player {
         self.look();
     }
 
-    /// Records the strings of the step's controls, and returns messages that set the controls to other
-    /// values.
+    /// Collects the strings displayed by a lesson step's controls. Returns UI messages that set the controls
+    /// to other values, for the caller to try.
     fn controls(&mut self, moment: &Moment) -> Vec<Msg> {
         let names = moment.controls.iter().map(String::as_str).chain(moment.flips.iter().map(|it| it.0));
         let (held, mut changes) = (moment.run.all_settings().assume, Vec::new());
@@ -181,8 +181,8 @@ impl Player {
         changes
     }
 
-    /// Returns one action to drop each type of message in the picture, if the step lets the learner drop
-    /// messages.
+    /// Returns UI actions that each drop one network message, with one action per message type shown. Empty
+    /// if the lesson step does not let the learner drop messages.
     fn losses(&self) -> Vec<Msg> {
         let (model, trace, mut words) = (&self.model, self.model.trace(), BTreeSet::new());
         let stage = PictureCache::default().stage(model, &model.lesson_view(SCREENS[0].0, false), 0.0);
@@ -192,8 +192,8 @@ impl Player {
         first.take(MAX_LOST).map(|it| Msg::Network(NetworkMsg::Toggle(trace.message_ref(it, 0)))).collect()
     }
 
-    /// Records the claim texts of a search or comparison table, and steps through the counterexample if the
-    /// task asks for one.
+    /// Collects the strings displayed by a lesson step's search or comparison table. If the step asks the
+    /// learner to find a counterexample, also plays through one.
     fn search(&mut self, index: usize, moment: &Moment, staging: &Staging) {
         let scene = moment.run.scene;
         if staging.has_search || staging.searches.is_some() || moment.board.is_some() {
@@ -214,8 +214,8 @@ impl Player {
         }
     }
 
-    /// Rewinds to the first event of each kind not yet viewed in this step, and records the displayed
-    /// strings.
+    /// Collects the strings displayed at earlier points in the run. Seeks to the first event of each kind
+    /// that has not yet been visited in this lesson step.
     fn rewind(&mut self) {
         let (trace, mut turns) = (self.model.trace(), BTreeSet::from([0]));
         if self.model.guide().figure().is_some() {
@@ -295,7 +295,8 @@ impl Player {
     }
 }
 
-/// Extracts the tag characters from a view model's `Debug` output, where they appear as Unicode escapes.
+/// Returns the tag characters that identify the translatable strings in `view`. They are read from its
+/// `Debug` output, where they appear as Unicode escapes.
 fn marks_of(view: &dyn Debug) -> String {
     let code = |rest: &str| char::from_u32(u32::from_str_radix(rest.split('}').next()?, 16).ok()?);
     format!("{view:?}").split("\\u{").skip(1).filter_map(code).collect()

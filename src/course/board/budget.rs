@@ -74,8 +74,8 @@ impl Budget {
         }
     }
 
-    /// Describes the budget's limits as a phrase that ends a sentence about a search. `nodes` holds the
-    /// nodes' names.
+    /// Describes the move limits, for use at the end of a sentence that reports a search result. `nodes`
+    /// holds the nodes' names.
     pub fn describe(self, nodes: &[String]) -> String {
         match self.limits(nodes) {
             limits if limits.is_empty() => translated!("board.no-faults").to_owned(),

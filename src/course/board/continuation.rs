@@ -6,7 +6,7 @@ use lightcone_words::{say, translated};
 
 use super::{Board, Move, choose_and_step};
 
-/// A failing run that starts at a board position and may go beyond the game's move limits.
+/// A sequence of moves that leads from a game position to a failure. It may exceed the game's move limits.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Continuation {
@@ -24,14 +24,14 @@ pub struct Continuation {
 pub enum FailureEnding {
     /// The last move itself causes the failure.
     Halt,
-    /// The run ends in a cycle of this many moves that repeats forever, and in which the `at_end` check
-    /// fails.
+    /// The run repeats a cycle of moves forever, and the program's `at_end` check fails during that cycle.
+    /// Holds the cycle's length.
     Lap(usize),
-    /// The run neither ends nor cycles. The `at_end` check fails at its time limit, and from then on for as
-    /// long as the search followed it.
+    /// The run reaches its time limit without ending or repeating. The program's `at_end` check fails at that
+    /// point, and at every later point that the search examined.
     TimeUp,
-    /// The `at_end` check runs after the last move, even if messages or timers are pending. Only puzzle goals
-    /// use this.
+    /// The run is stopped after the last move and the program's `at_end` check is called, even if messages or
+    /// timers are pending. Used only to check puzzle goals.
     Check,
 }
 

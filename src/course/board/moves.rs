@@ -37,8 +37,8 @@ pub enum MoveKind {
     Script,
 }
 
-/// Identifies a move by its message's content rather than by the message's sequence number, which the solver
-/// does not track.
+/// A move in the form that the solver uses. Messages are identified by content, because the solver does not
+/// track their sequence numbers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct MoveKey {
     pub(crate) kind: MoveKind,

@@ -9,8 +9,8 @@ use lightcone_words::{say, translated};
 pub struct Cue {
     /// The node that the script step affects, or `None` if no node changes.
     pub node: Option<NodeId>,
-    /// The label of the step's first event or of the timer that it sets. A generic text is used if the step
-    /// does neither.
+    /// A description of the scripted action: the label of its first event, or of the timer that it sets. A
+    /// generic text is used if it has neither.
     pub label: String,
 }
 

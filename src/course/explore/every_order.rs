@@ -24,10 +24,12 @@ const MAX_SAMPLE_STEPS: usize = 500;
 /// A predicate that returns whether a search state violates the claim.
 type ViolationCheck = Box<dyn Fn(&AnnotatedState) -> bool>;
 
-/// A search state, paired with a claim-specific summary of the path that led to it.
+/// A search state, with a number that records whatever the checked claim needs to know about the path to that
+/// state.
 type AnnotatedState = (Moment, u32);
 
-/// The state space searched for a claim: all interleavings, with timers firing only where the claim allows.
+/// The state space in which a claim is checked. It contains all interleavings, except that the claim
+/// restricts when timers may fire.
 struct Bounded {
     claim: &'static EveryOrder,
     orders: Orders,

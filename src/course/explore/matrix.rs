@@ -20,8 +20,8 @@ use crate::scenes::board::Board;
 /// The default number of runs per cell of the fault matrix.
 pub const RUNS: u64 = 1_000;
 
-/// The cumulative number of seeds per cell after each of the first rounds. These rounds are small, so that a
-/// result appears within a second.
+/// The number of seeds completed per cell after each of the first three passes over the matrix. These passes
+/// are small, so that a first result appears within a second.
 const FIRST_ROUNDS: [u64; 3] = [2, 20, 84];
 
 /// The number of seeds per cell in each later round. Such a chunk takes about 0.1 s, which allows prompt
@@ -121,8 +121,10 @@ impl Column {
 }
 
 impl Matrix {
-    /// Creates the matrix that measures a scene's table of settings. It has a single column, and one row for
-    /// each claim of each table cell. Use [`Self::row_of`] to find a row.
+    /// Creates a matrix that computes the results for `board`, a scene's table of alternative settings.
+    ///
+    /// The matrix has a single column, and a row for each (table cell, claim) pair. Use [`Self::row_of`] to
+    /// find a row.
     ///
     /// # Errors
     /// Fails if a setting of the table is not valid for its scene.
@@ -138,7 +140,8 @@ impl Matrix {
         Ok(Self { rows, columns: vec![Column { faults: Vec::new() }], seeds: 0..board.runs })
     }
 
-    /// Returns the matrix cell that measures `claim` for the given cell of a scene's settings table.
+    /// Finds the result for `claim` in a matrix created by `of_board`. `row` and `column` refer to the
+    /// original table of settings.
     pub fn row_of(&self, row: usize, column: usize, claim: &str) -> Option<Cell> {
         let id = format!("{row}-{column}-{claim}");
         self.rows.iter().position(|row| row.id == id).map(|row| Cell { row, column: 0 })
@@ -241,7 +244,7 @@ impl Figures {
 mod tests {
     use super::*;
 
-    /// Returns a matrix of two rows whose verdicts depend on the seed in some columns.
+    /// Returns a small test matrix in which some results vary with the seed.
     fn small(seeds: Range<u64>) -> Matrix {
         let rows = Row::read(
             "letters | Letters: both are answered | crossed-letters both-answered | reliable.loss=300000\n\

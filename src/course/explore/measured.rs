@@ -3,7 +3,8 @@
 use crate::scenes::entry;
 pub use crate::scenes::extras::measured::Measured;
 
-/// Returns a new, empty measurement series for the scene with the given ID, or `None` if it has no plot.
+/// Returns a new, empty series of measurements for plotting the behaviour of `scene` over many runs. Returns
+/// `None` if the scene defines no such plot.
 ///
 /// # Example
 /// ```

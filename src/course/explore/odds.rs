@@ -19,30 +19,34 @@ use lightcone_engine::sim::{Act, Choice, Engine};
 
 use crate::scenes::{Claim, Evidence, RunSpec, Verdict};
 
-/// The number of random continuations sampled from each examined turn of a run.
+/// The number of times a run is continued at random from one point, to estimate the probability of a
+/// violation there.
 pub const FUTURES: u32 = 64;
-/// The number of evenly spaced turns examined before bisecting.
+/// The number of evenly spaced points in a run at which the probability of a violation is first estimated.
+/// Bisection then adds more.
 const INITIAL_POINTS: u64 = 10;
-/// The smallest change in the number of failing continuations that is not attributed to sampling noise.
+/// The smallest significant change in the number of failing samples between two points in a run. Smaller
+/// changes are treated as noise.
 const MIN_JUMP: u32 = FUTURES / 8;
 /// The maximum length of a random continuation, in engine turns.
 const MAX_TURNS: u32 = 500;
 
-/// The result of sampling random continuations from one turn of a run.
+/// An estimate of how likely the claim is to be violated from one point in a run, made by continuing the run
+/// at random many times.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Point {
-    /// The simulated time of the turn from which the continuations start.
+    /// The simulated time at which the probability was estimated.
     pub at: TrueTime,
     /// How many of the [`FUTURES`] random continuations violated the claim.
     pub broken: u32,
 }
 
-/// The turn of a run that decisively changed the probability of violating a claim.
+/// The simulation step at which the probability of violating a claim rose or fell decisively.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Jump {
-    /// The first event of the decisive turn.
+    /// The first event of the simulation step at which the probability jumped.
     pub event: EventId,
-    /// The numbers of sampled continuations that violate the claim, before and after the decisive turn.
+    /// The number of random samples that violate the claim, as (before the jump, after the jump).
     pub broken: (u32, u32),
 }
 
@@ -52,7 +56,7 @@ pub struct Odds {
     claim: &'static Claim,
     run: Engine,
     points: BTreeMap<u64, Point>,
-    /// The evenly spaced turns that have not been sampled yet.
+    /// The simulation steps, evenly spaced over the run, at which the probability has yet to be estimated.
     open: Vec<u64>,
 }
 
@@ -68,7 +72,8 @@ impl Odds {
         Self { spec, claim, run, points: BTreeMap::new(), open }
     }
 
-    /// Samples random continuations from one more turn. Returns `false` if the estimate is already complete.
+    /// Estimates the probability of a violation at one more point in the run. Returns `false` if no more
+    /// points are needed.
     pub fn advance(&mut self) -> bool {
         let Some(turn) = self.open.pop().or_else(|| self.bisection_turn()) else { return false };
         let mut engine = self.spec.start();
@@ -99,8 +104,10 @@ impl Odds {
         (after == before + 1 && event.index() < self.run.trace().len()).then_some(Jump { event, broken })
     }
 
-    /// Returns the adjacent sampled turns between which the outcome becomes certain, or else those whose
-    /// results differ most. Small differences are ignored.
+    /// Returns the two neighbouring sample points that enclose the decisive change in probability.
+    ///
+    /// Prefers the pair between which the outcome becomes certain, and otherwise takes the pair that differs
+    /// most. Returns `None` if all differences are small.
     fn decisive_interval(&self) -> Option<(u64, u64)> {
         let differ =
             |(before, after): &(u64, u64)| self.points[before].broken.abs_diff(self.points[after].broken);
@@ -112,13 +119,15 @@ impl Odds {
         settles.filter(is_large).or_else(|| pairs().max_by_key(differ).filter(is_large))
     }
 
-    /// Returns the next turn to sample when bisecting for the decisive turn, or `None` when done.
+    /// Returns the next simulation step to sample in the binary search for the jump in probability, or `None`
+    /// when done.
     fn bisection_turn(&self) -> Option<u64> {
         let (before, after) = self.decisive_interval()?;
         (after - before > 1).then(|| before.midpoint(after))
     }
 
-    /// Plays the random continuation numbered `future` from `run`, and returns whether it violates the claim.
+    /// Continues a copy of `run` with random scheduling, and returns whether it violates the claim. `future`
+    /// selects the sequence of random choices.
     fn is_broken_in(&self, run: &Engine, chance: Chance, future: u64) -> bool {
         let mut engine = run.clone();
         let mut is_over = false;

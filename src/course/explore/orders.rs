@@ -46,7 +46,8 @@ pub struct Orders {
     powers: Powers,
     /// The steps of the scene's script, in chronological order.
     script: Vec<ScriptStep>,
-    /// The node-to-node reachability matrix in row-major order, for each number of executed script steps.
+    /// Which nodes can reach each other as the scene's script progresses. `reaches[k][from * nodes + to]`
+    /// applies after `k` script steps.
     reaches: Vec<Vec<bool>>,
     /// The commands that a search may give to nodes in addition to the scripted ones.
     extra_commands: Vec<Order>,
@@ -83,7 +84,7 @@ pub enum Step {
 enum Input {
     Message(u32),
     Timer(u16),
-    /// The script step at this index.
+    /// The scene's scripted action with this index.
     Script(u16),
     /// The unscripted command at this index in `Orders::extra_commands`.
     ByHand(u8),
@@ -98,9 +99,10 @@ struct Tables {
     node_indices: BTreeMap<(NodeId, Vec<u8>), u32>,
     messages: Vec<Sent>,
     message_indices: BTreeMap<Sent, u32>,
-    /// The cached transitions from each node state, as pairs of an input and an index into `turn_results`.
+    /// The cached transitions, indexed by node state. Each is (input, index of its result in `turn_results`).
     turns: Vec<Vec<(Input, u32)>>,
-    /// For each node state, the messages checked so far, each with whether it is obsolete in that state.
+    /// A cache of which messages are obsolete for a node, indexed by node state. Each entry is (message
+    /// index, whether it is obsolete).
     past: Vec<Vec<(u32, bool)>>,
     /// The result of each cached transition: the indices of the new node state and of the messages sent.
     turn_results: Vec<(u32, Box<[u32]>)>,
@@ -114,8 +116,8 @@ struct Tables {
     has_many_timers: bool,
 }
 
-/// The mask for the script position in an encoded state's first number. The two higher bytes count the
-/// remaining losses and crashes.
+/// Mask for the low 16 bits of an encoded state's first word, which count the script steps executed. The two
+/// higher bytes count the remaining losses and crashes.
 const SCRIPT: u32 = 0xffff;
 const LOSS: u32 = 1 << 16;
 const CRASH: u32 = 1 << 24;
@@ -189,8 +191,8 @@ impl Orders {
         self.tables.borrow().nodes.len()
     }
 
-    /// Converts search steps into a tape of interventions that reproduces them in an ordinary run without
-    /// faults.
+    /// Converts the search path `way` into recorded actions (a tape) that make an ordinary, fault-free run
+    /// follow the same path.
     ///
     /// # Errors
     /// Fails if the steps are impossible with real timing. The message names the step and the reason.
