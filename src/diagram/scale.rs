@@ -73,8 +73,8 @@ pub(crate) fn stretched_ticks(frame: &Frame, is_in_seconds: bool) -> (Vec<Tick>,
     (ticks, steps().map(|nth| frame.x(nth as f64 * step)).collect())
 }
 
-/// Formats the current time, with enough digits to change visibly as it advances and to differ from nearby
-/// ticks on a non-linear axis.
+/// Formats the current time for the axis. Uses enough digits for the value to change visibly as time
+/// advances. On a non-linear axis, adds more if needed to tell it from nearby ticks.
 pub(crate) fn format_current_time(frame: &Frame, value: f64, is_in_seconds: bool) -> String {
     // At the start of a run the visible range is empty, so it implies no unit.
     if value == 0.0 && frame.window.length() < 500.0 {

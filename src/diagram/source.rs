@@ -8,7 +8,8 @@ use lightcone_engine::sim::{FateEntry, FaultSetting, InFlight, SpanKind, Topolog
 
 use crate::index::Index;
 
-/// Position at which an instrument draws a queued message, as a fraction of its path.
+/// Position at which a message is drawn while it waits in a queue, as a fraction of the way from sender to
+/// receiver.
 pub(crate) const QUEUED: f64 = 0.15;
 
 /// The clock whose timestamps are shown beside events.
@@ -20,7 +21,7 @@ pub struct Stamps<'a> {
     pub of: &'a dyn Fn(EventId) -> String,
 }
 
-/// An event to highlight because it violates a claim or a lesson refers to it.
+/// An event to highlight, because it violates a checked property (claim) or because a lesson refers to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Broken {
     /// The event to highlight.
@@ -31,19 +32,21 @@ pub struct Broken {
     pub says: String,
     /// The highlight's colour.
     pub tone: crate::Tone,
-    /// The ID of a fault whose colour overrides `tone`, if any.
+    /// The ID of a fault. If set, the highlight uses that fault's colour instead of `tone`.
     pub fault: Option<&'static str>,
 }
 
 impl Broken {
-    /// Returns whether the event violates a claim, as opposed to being pointed out by a lesson.
+    /// Returns `true` if the event violates a checked property (claim), and `false` if a lesson merely points
+    /// it out.
     pub fn is_failure(&self) -> bool {
         self.tone == crate::Tone::Lost && self.fault.is_none()
     }
 }
 
-/// Estimates the latency that a lost message would have had, in nanoseconds. It uses the latest recent
-/// message between the same two nodes, or else between any nodes.
+/// Estimates the latency that a lost message would have had, in nanoseconds. Uses the latency of the last
+/// message delivered between the same two nodes, or else between any nodes. Returns `None` if no recent
+/// message was delivered.
 pub(crate) fn flight_time(trace: &Trace, message: MessageId) -> Option<f64> {
     const MAX_LOOKED_AT: u32 = 32;
     let sent = trace.sent(message)?;
@@ -64,7 +67,7 @@ pub(crate) fn flight_time(trace: &Trace, message: MessageId) -> Option<f64> {
 
 /// Returns the time at which `packet` reached a crashed receiver and was lost, if that is before `now`.
 ///
-/// Such a loss is not a turn, so the engine still lists the packet as in flight until its next turn.
+/// The engine takes no step (turn) for such a loss, so it lists the packet as in flight until its next step.
 pub(crate) fn lost_at(trace: &Trace, packet: &InFlight, now: TrueTime) -> Option<TrueTime> {
     let due = trace.now() + packet.remaining;
     let is_down = || {
@@ -86,13 +89,14 @@ pub struct Source<'a> {
     pub causality: &'a Causality,
     /// The packets in flight, sorted by packet name. Empty if the trace does not come from a simulation.
     pub in_flight: &'a [InFlight],
-    /// The run's fault settings, used to name the assumptions that they break.
+    /// The run's fault settings. They are used to name the assumption that each fault breaks, such as a
+    /// reliable network.
     pub faults: &'a [FaultSetting],
     /// The network topology, if known. It determines how far a lost message had travelled.
     pub topology: Option<&'a Topology>,
     /// The timestamps to show beside events, if any.
     pub stamps: Option<Stamps<'a>>,
-    /// The events to highlight, such as those that violate a claim.
+    /// The events to highlight, such as those that violate a checked property (claim).
     pub broken: &'a [Broken],
     /// The previous run, if any, drawn faintly behind this one.
     pub ghost: Option<&'a Source<'a>>,

@@ -39,7 +39,8 @@ use crate::theme::Tone;
 /// Maximum number of nodes for which state cards are shown.
 const MAX_CARDS: usize = 100;
 
-/// Content shown on the stage in addition to the trace, such as node cards. The default adds nothing.
+/// Extra content and options for a diagram, beyond the trace itself, such as the nodes' state panels (cards).
+/// The default adds nothing.
 #[derive(Clone, Default)]
 #[non_exhaustive]
 pub struct Staging<'a> {
@@ -53,24 +54,26 @@ pub struct Staging<'a> {
     pub(crate) has_fault_signs: bool,
     /// Whether to omit the labels that say why messages were lost.
     pub(crate) hides_loss_reasons: bool,
-    /// The nodes and times at which a flame counter on a card increased. Each is marked with a flame on the
-    /// lane.
+    /// The nodes and times at which to draw a flame icon on a lane. Each marks an increase of a counter that
+    /// the node's state panel shows as flames.
     pub flames: Vec<(NodeId, TrueTime)>,
     /// The timeout indicators and markers that a lesson step adds.
     #[doc(hidden)]
     pub aids: crate::aids::LaneAids,
-    /// The remaining part of the causal cones' opening animation, from 0 (fully open) to 1 (closed).
+    /// The state of the animation that reveals the selected event's causal past and future (its cones). It
+    /// runs from 1 (hidden) to 0 (fully shown).
     pub cones_closed: f64,
-    /// Whether the diagram is drawn as a compact strip below an instrument.
+    /// Whether the space-time diagram is drawn in compact form below another view, such as a queue or a log.
     #[doc(hidden)]
     pub is_strip: bool,
-    /// The IDs of the nodes, card rows and other parts to hide.
+    /// The IDs of the elements to hide, such as nodes and rows of their state panels.
     #[doc(hidden)]
     pub absent: Vec<String>,
-    /// The view's lanes together with hidden lanes whose space is reserved. Empty if no space is reserved.
+    /// The nodes for which lane space is allocated, including hidden nodes whose space is kept free. If
+    /// empty, only the view's own lanes get space.
     #[doc(hidden)]
     pub seats: Vec<NodeId>,
-    /// The number of rows for which cards reserve space, even while they show fewer.
+    /// The number of rows for which each node's state panel (card) reserves space, even while it shows fewer.
     #[doc(hidden)]
     pub reserved_rows: usize,
     /// Whether the time axis is labelled in seconds even if it ends before one second.
@@ -82,10 +85,10 @@ pub struct Staging<'a> {
     /// The elements to highlight while the rest are dimmed, or `None` to dim nothing.
     #[doc(hidden)]
     pub spotlight: Option<Spotlight>,
-    /// The hovered or focused message. It gets a label even if the spotlight dims it.
+    /// The hovered or focused message. It gets a label even if it is dimmed to highlight other elements.
     #[doc(hidden)]
     pub pointed_message: Option<MessageId>,
-    /// The hovered or focused event. It gets a label even if the spotlight dims it.
+    /// The hovered or focused event. It gets a label even if it is dimmed to highlight other elements.
     #[doc(hidden)]
     pub pointed_event: Option<EventId>,
     /// Whether links are drawn even while none is cut, so that cutting one does not change the layout.
@@ -98,18 +101,18 @@ pub struct Staging<'a> {
     /// does not fit in order is omitted.
     #[doc(hidden)]
     pub orders_stamps: bool,
-    /// The nodes on which a failed system-wide check is marked; empty means all. The last one also gets the
-    /// label.
+    /// The nodes to mark when a check on the whole system fails. An empty list means all nodes. The failure's
+    /// label goes on the last node in the list.
     #[doc(hidden)]
     pub victims: Vec<NodeId>,
-    /// The messages that respond to a tap, each with the symbol for its badge.
+    /// The messages that respond to a tap, each with the symbol that shows what the tap does.
     #[doc(hidden)]
     pub badges: BTreeMap<MessageId, &'static str>,
 }
 
 impl<'a> Staging<'a> {
-    /// Creates the node cards of a run, each showing its first few rows. `at` is a time at or after the
-    /// engine's last turn.
+    /// Creates a state panel (card) for each node in `engine`, showing its first few rows. `at` is the time
+    /// to display, and is no earlier than the engine's last step.
     pub fn of(engine: &'a Engine, at: TrueTime) -> Self {
         Self::picking(engine, at, &[])
     }
@@ -141,7 +144,7 @@ impl<'a> Staging<'a> {
         self.absent = absent.to_vec();
     }
 
-    /// Returns whether a failed system-wide check is marked on `node`.
+    /// Returns whether `node` should be marked when a check on the whole system fails.
     #[doc(hidden)]
     pub fn is_victim(&self, node: NodeId) -> bool {
         self.victims.is_empty() || self.victims.contains(&node)
@@ -155,7 +158,7 @@ impl<'a> Staging<'a> {
     }
 }
 
-/// A laid-out space-time diagram with its node cards.
+/// A laid-out space-time diagram, together with the panels (cards) that show each node's state.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Stage {
@@ -166,19 +169,19 @@ pub struct Stage {
     pub(crate) details: Details,
 }
 
-/// Layout data that supplements a [`Picture`]. Users construct that struct, so adding fields to it would
-/// break them.
+/// Additional layout data for a [`Picture`]. It is kept separate because users can construct a `Picture`, so
+/// adding fields to that struct would be a breaking change.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Details {
     /// The messages that are replies.
     pub replies: BTreeSet<MessageId>,
     /// The replies that reject a request.
     pub refusals: BTreeSet<MessageId>,
-    /// The messages outside the spotlight, which are drawn as thin lines.
+    /// The messages that are drawn as thin lines because other elements are highlighted.
     pub hairlines: BTreeSet<MessageId>,
     /// The messages that are highlighted while others are dimmed.
     pub glowing: BTreeSet<MessageId>,
-    /// The events outside the spotlight, which are dimmed.
+    /// The events that are dimmed because other elements are highlighted.
     pub dimmed: BTreeSet<EventId>,
     /// Whether the diagram uses a lesson's reduced labelling. See [`Spotlight::is_sparse`].
     pub is_sparse: bool,
@@ -188,11 +191,11 @@ pub(crate) struct Details {
     pub traitors: Vec<NodeId>,
     /// For each highlighted message from a Byzantine node, which of the node's two program instances sent it.
     pub faces: BTreeMap<MessageId, Face>,
-    /// The symbols for faults and for an unanswered question, in screen coordinates.
+    /// The symbols that depict faults or mark an open lesson question, in screen coordinates.
     pub signs: Vec<Figure>,
     /// Sentences that describe what the current lesson question asks about.
     pub asked: Vec<String>,
-    /// The colours of bands, keyed by band index.
+    /// The colours of shaded areas, keyed by their index in `Picture::bands`.
     pub band_tones: BTreeMap<usize, Tone>,
     /// The x coordinates of the unlabelled axis ticks.
     pub minor_ticks: Vec<f64>,
@@ -200,13 +203,14 @@ pub(crate) struct Details {
     pub wires: Vec<crate::Band>,
     /// The laid-out timeout indicators and markers of a lesson step.
     pub aids: crate::aids::Placed,
-    /// The positions of the flame icons, in screen coordinates.
+    /// The screen positions of the flame icons that `Staging::flames` asks for.
     pub flames: Vec<Point>,
-    /// The remaining part of the cones' opening animation. See [`Staging::cones_closed`].
+    /// How much of the selected event's causal past and future is still hidden during their animation. See
+    /// [`Staging::cones_closed`].
     pub cones_closed: f64,
     /// The arrow that each label describes, keyed by label index.
     pub owners: BTreeMap<usize, Hit>,
-    /// Each badge's message, symbol and centre in screen coordinates.
+    /// The badges that show what tapping a message does, as `(message, symbol, centre on screen)`.
     pub badges: Vec<(Hit, &'static str, Point)>,
     /// The positions of the labels that belong to a message or an event.
     pub seats: Vec<crate::layout::LabelPosition>,
@@ -240,8 +244,8 @@ impl Stage {
         badge.map(|badge| badge.0).or_else(|| self.picture.hit(at))
     }
 
-    /// Returns the screen area for a message's button. It covers the message's label and badge, or else part
-    /// of its arrow.
+    /// Returns the screen area in which the message of `arrow` can be tapped. It covers the message's label
+    /// and badge, or part of the arrow if there are neither.
     #[doc(hidden)]
     pub fn button_of(&self, arrow: &Arrow) -> Rect {
         let (picture, hit) = (&self.picture, Hit::Message(arrow.message, arrow.copy));
@@ -267,7 +271,7 @@ pub fn icon(icon: Icon, size: f64) -> Drawing {
     Drawing { width: size, height: size, layers: vec![vec![figure]], ..Drawing::default() }
 }
 
-/// Draws an icon above a widget, as the picture on a lesson's tile.
+/// Draws the thumbnail picture for a lesson: a node icon above a sample of node state (`widget`).
 pub fn emblem(icon: Icon, widget: &Widget, (width, height): (f64, f64)) -> Drawing {
     let icon = icons::figure(icon, Point::new(width / 2.0, 0.32 * height), 0.9);
     let drawn = widgets::draw(widget, width - 12.0);

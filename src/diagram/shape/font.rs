@@ -30,26 +30,26 @@ pub enum Font {
     Reply,
     /// A prominent note: bold, on a coloured box.
     Badge,
-    /// The label of a violated claim: a larger version of `Badge`.
+    /// The label that reports a violated property: a larger version of `Badge`.
     Alarm,
     /// A timestamp, with one cell for each component.
     Cells,
-    /// Body text in an instrument view: 14 px.
+    /// Body text in a specialised view (instrument), such as a queue or a log: 14 px.
     Body,
-    /// Names in an instrument view: 20 px, bold.
+    /// Names in a specialised view (instrument), such as a queue or a log: 20 px, bold.
     Large,
-    /// Values in an instrument view: 24 px, bold.
+    /// Values in a specialised view (instrument), such as a queue or a log: 24 px, bold.
     Larger,
     /// An election term or an item number: 32 px, bold.
     Huge,
-    /// The headline number of an instrument view: 46 px, bold.
+    /// The headline number of a specialised view (instrument): 46 px, bold.
     Giant,
-    /// A number that fills an instrument view: 84 px, bold.
+    /// A single number that fills a view: 84 px, bold.
     Colossal,
-    /// Message labels in a small World view: 11 px, bold.
+    /// Message labels in a small picture of the network: 11 px, bold.
     #[doc(hidden)]
     Tiny,
-    /// Node names in a large World view: 18 px, bold.
+    /// Node names in a large picture of the network: 18 px, bold.
     #[doc(hidden)]
     Medium,
 }

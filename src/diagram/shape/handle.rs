@@ -17,18 +17,18 @@ pub struct DialState {
     pub shown: String,
     /// The minimum and maximum values.
     pub range: (i64, i64),
-    /// Whether the learner may currently change the dial. Only then does it get a drag handle.
+    /// Whether the learner may currently change this parameter (dial). A drag handle is drawn only if so.
     pub is_movable: bool,
 }
 
 /// The setting that a drag handle controls.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Effect {
-    /// The dial with the given ID, in the form `owner.dial`.
+    /// An adjustable parameter of the run (a dial). Holds its ID, in the form `owner.dial`.
     Dial(String),
     /// The total delay added to a message, in nanoseconds.
     Delay(MessageRef),
-    /// A display setting: the named entry in an instrument's `positions`. It does not change the run.
+    /// A display setting that does not affect the run. Holds the setting's key in the view's `positions` map.
     View(String),
 }
 
@@ -44,7 +44,7 @@ pub enum Direction {
 /// A control that can be dragged or moved with the arrow keys.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Handle {
-    /// The setting that the handle controls. It is unique among an instrument's handles.
+    /// The setting that the handle controls. No two handles in one picture control the same setting.
     pub effect: Effect,
     /// The handle's accessible name, for screen readers.
     pub name: String,
@@ -56,10 +56,11 @@ pub struct Handle {
     pub value: i64,
     /// The value as text, for screen readers.
     pub shown: String,
-    /// A piecewise linear scale of (value, pixel position) pairs, in ascending order of value. The first and
-    /// last values are the limits.
+    /// The mapping from the handle's value to its position, as `(value, pixel position)` pairs in ascending
+    /// order of value. It is linear between the pairs. The first and last values are the handle's limits.
     ///
-    /// A drag uses the scale as it was when the drag began, and only relative pixel distances.
+    /// A drag uses the mapping as it was when the drag began. Only the distances between the positions
+    /// matter.
     pub track: Vec<(i64, f64)>,
     /// The granularity of dragging: values are rounded to a multiple of this.
     pub step: i64,
@@ -119,12 +120,12 @@ fn interpolate(points: &[(f64, f64)], x: f64) -> f64 {
 /// The effect of tapping a target.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// Acts like a tap on the node's card.
+    /// Acts like a tap on the given node's state panel (card).
     Node(NodeId),
     /// Drops the message, or restores it if it was dropped.
     Lose(MessageRef),
-    /// Highlights an element by setting the instrument's `pointed`, as hovering and focusing do. Playback
-    /// pauses meanwhile.
+    /// Highlights the given element, as hovering or focusing would, by storing it in the view's `pointed`
+    /// field. Playback pauses while it is highlighted.
     Point(Hit),
     /// Changes a setting to the given value.
     Set(Effect, i64),
@@ -135,7 +136,7 @@ pub enum Action {
 /// An area of a picture that responds to a tap.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Target {
-    /// The effect of a tap. It is unique among an instrument's targets.
+    /// The effect of a tap. No two targets in one picture have the same action.
     pub action: Action,
     /// The target's accessible name, for screen readers.
     pub name: String,

@@ -41,8 +41,8 @@ pub(crate) fn land(middle: Point, (rx, ry): (f64, f64), seed: f64) -> (Shape, St
     )
 }
 
-/// Draws the backdrop of a space-time diagram. The Earth goes below the last orbiting node's lane, provided
-/// that no ground node's lane is above it.
+/// Draws stars and the Earth behind a space-time diagram with satellites. The Earth's horizon goes below the
+/// last satellite's lane. The Earth is omitted if a ground node's lane is above a satellite's.
 pub(super) fn behind_lanes(stage: &Stage) -> Option<Drawing> {
     let (frame, lanes) = (&stage.picture.frame, &stage.picture.lanes);
     let icon = |node| stage.cards.iter().find(|card| card.view.node == node).map(|card| card.view.icon);

@@ -17,10 +17,10 @@ use crate::shape::Point;
 
 /// Number of rows that a card shows by default, unless a lesson selects them.
 const DEFAULT_ROWS: usize = 3;
-/// Number of rows that a Byzantine node's card shows for each of its two program instances.
+/// Number of state rows shown for each of the two program copies that a Byzantine node runs.
 const TRAITOR_ROWS: usize = 2;
-/// Maximum number of notes in a trace that is searched for the nodes' current states. Larger traces are not
-/// searched.
+/// Maximum number of trace annotations (notes) to search for the nodes' current states. A trace with more is
+/// not searched at all.
 const MAX_NOTES: u32 = 5_000;
 /// Width of a full-size card, in pixels.
 const WIDTH: f64 = 240.0;
@@ -41,7 +41,7 @@ pub struct RowView {
     pub widget: Widget,
     /// The strength of the highlight that marks a recent change, from 0 to 1.
     pub glow: f64,
-    /// On a Byzantine node's card, the program instance that this row belongs to.
+    /// Which of a Byzantine node's two program copies this row belongs to. `None` for an honest node.
     pub(crate) face: Option<Face>,
 }
 
@@ -64,7 +64,7 @@ pub struct CardView {
     pub status: NodeStatus,
     /// The card's rows, from top to bottom.
     pub rows: Vec<RowView>,
-    /// Whether a claim was violated at this node.
+    /// Whether a checked property (claim) was violated at this node.
     pub is_broken: bool,
     /// Whether the node is Byzantine. It then runs two program instances, each with its own rows.
     #[doc(hidden)]

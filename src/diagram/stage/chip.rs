@@ -29,7 +29,8 @@ pub(crate) fn figure(text: &str, font: Font, tone: Tone, middle: Point) -> Figur
     Figure { shapes, ..Figure::new(class, if font == Font::Reply { "reply" } else { "" }, tone) }
 }
 
-/// Draws a timestamp as a row of cells. The cell at index `own`, the node's own component, is filled.
+/// Draws a timestamp as a row of boxes, one per component. `own` is the index of the node's own component in
+/// a vector timestamp, whose box is filled.
 pub(crate) fn stamp(text: &str, tone: Tone, middle: Point, own: Option<usize>) -> Figure {
     let (width, height) = Font::Cells.extent(text);
     let (cells, mut left) = (cells(text), middle.x - width / 2.0);

@@ -9,11 +9,13 @@ use crate::stage::chip::{centred, text_shape};
 use crate::stage::{emblems, faces, icons, log, widgets};
 use crate::theme::{Colour, Tone};
 
-/// Height of the mask icon that precedes each row of a Byzantine node's card, in pixels.
+/// Height in pixels of the mask icon before each state row of a Byzantine node. The mask shows which of the
+/// node's two program copies the row belongs to.
 const MASK: f64 = 16.0;
 /// Width of the icon column on a full-size card, in pixels.
 const ICON: f64 = 58.0;
-/// Minimum width of a widget in pixels, even if that leaves no space for its label.
+/// Minimum width in pixels for the value (widget) in a row of node state, even if that leaves no space for
+/// the row's label.
 const MIN_WIDGET: f64 = 44.0;
 
 pub(super) type Shapes = Vec<(Shape, Style)>;

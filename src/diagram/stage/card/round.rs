@@ -44,7 +44,8 @@ fn plate_height(rows: usize, width: f64) -> f64 {
 }
 
 impl Size {
-    /// Returns the size of a round card: a disc and, if there are rows, a panel of width `plate`.
+    /// Returns the size of a node that is drawn as a disc. If it has state rows, this includes a panel of
+    /// width `plate` on the given side.
     pub(crate) fn round(radius: f64, side: Side, plate: f64, rows: usize) -> Self {
         let disc = 2.0 * radius.floor();
         let (width, height) = match side {
