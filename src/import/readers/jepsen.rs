@@ -111,7 +111,8 @@ fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
     Ok(vec![Source::Run(Box::new(read))])
 }
 
-/// The entries of a history, split into valid steps, malformed entries and other text.
+/// The contents of a Jepsen history, split into valid invocations and responses (`steps`), malformed entries
+/// and other text.
 #[derive(Default)]
 struct Entries {
     steps: Vec<Step>,
@@ -121,8 +122,9 @@ struct Entries {
 }
 
 impl Entries {
-    /// Classifies the entries of a history. Unrelated text is reported to `caveats`; pass `None` for a log,
-    /// where such text is expected.
+    /// Sorts the items of a Jepsen history into valid entries, malformed entries and other text. If `caveats`
+    /// is given, other text adds a warning to it. Pass `None` for Jepsen's log output, where such text is
+    /// expected.
     fn of(all: impl Iterator<Item = (u32, Entry)>, caveats: Option<&mut Caveats>) -> Result<Self, BadLog> {
         let (mut entries, mut size, mut first_text) = (Self::default(), Size::default(), None);
         for (line, entry) in all {
@@ -181,7 +183,7 @@ impl Size {
     }
 }
 
-/// Builds a trace with one event per step, on the lane of the step's process.
+/// Builds a trace with one node per Jepsen process, and one event for each invocation or response in `steps`.
 fn events(steps: &[Step]) -> Result<Trace, BadLog> {
     let (mut names, mut lanes) = (Vec::new(), BTreeMap::new());
     for step in steps {

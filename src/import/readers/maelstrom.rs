@@ -168,7 +168,8 @@ fn is_svg(text: &Text<'_>) -> bool {
 /// arrow is drawn horizontally and rotated about its start, so its end is computed from its position, length
 /// and angle.
 fn parse_svg(svg: &str) -> Vec<(i64, u32, MessageEvent)> {
-    /// The vertical distance between steps in SVG units. `FIRST` is the offset of the first step, in steps.
+    /// The height of one time step in Maelstrom's diagram, in SVG units. The first step is drawn at
+    /// `FIRST * STEP`.
     const STEP: f64 = 20.0;
     const FIRST: f64 = 1.5;
     /// The amount by which a drawn arrow is shorter than the distance between its endpoints.

@@ -29,10 +29,11 @@ pub fn read(text: &Text<'_>) -> Result<Figure, Vec<Mistake>> {
     }
 }
 
-/// Returns whether text that parsed as a figure is more likely an unrecognised log.
+/// Returns whether text that parsed as a figure is more likely a log in an unrecognised format.
 ///
-/// This requires a figure without messages in which the labels describe sends and receives, the lane names
-/// are only numbers (one lane, or one per line), or every event has a vector clock.
+/// The figure must have no message arrows, and show one of three signs. Its labels describe sends and
+/// receives; or every event has a vector clock; or its process names are just numbers, either all the same or
+/// all different.
 pub fn is_log(figure: &Figure) -> bool {
     let trace = &figure.trace;
     let told = |event| {
@@ -101,8 +102,9 @@ fn message(line: &str) -> Option<String> {
     (!to.is_empty()).then(|| format!("{} -> {}{what}", quoted(from), quoted(to)))
 }
 
-/// Returns whether the text after an arrow looks like figure notation, in which case a syntax error must not
-/// be accepted as a label.
+/// Returns whether a line with an arrow seems to be mistyped figure notation rather than packet-capture
+/// output. Such a line should give a syntax error. `to` is the word after the arrow, and `what` is the rest
+/// of the line.
 fn is_notation(to: &str, what: &str) -> bool {
     let mut marks = ["+", "-x ", "--", "@", "&", "as ", "by ", "after ", "and "].into_iter().chain(ARROWS);
     let has_arrow = |text: &str| ARROWS.iter().any(|arrow| text.contains(arrow));

@@ -288,8 +288,8 @@ impl<'a> Reader<'a> {
         event.fields.map_or(Ok(()), |fields| self.read_fields(fields.get()))
     }
 
-    /// Adds the messages sent by `event` to the trace, along with adjacent ones that have no send event.
-    /// Fails if the event cannot be their sender.
+    /// Adds the messages that `event` sends to the trace. Messages listed next to them that have no send
+    /// event are added too. Fails if the event is on the wrong node or of the wrong kind to send them.
     fn send_messages(&mut self, event: u32, node: u16, kind: EventKind) -> Result<(), String> {
         let before = self.made;
         self.make_messages(Some(event));
@@ -301,8 +301,8 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Adds messages to the trace up to those sent by the event `present`, or all remaining messages if it is
-    /// `None`.
+    /// Copies the next messages from the imported file to the trace, stopping at the first that is sent after
+    /// the event `present`. If `present` is `None`, copies all that remain.
     fn make_messages(&mut self, present: Option<u32>) {
         while let Some(&message) = self.messages.get(self.made)
             && message.sent.is_none_or(|sent| present.is_none_or(|present| sent <= present))
@@ -339,8 +339,8 @@ impl<'a> Reader<'a> {
         done.map_err(|broken| broken.to_string())
     }
 
-    /// Returns the copy number for a receive, which is the number of earlier arrivals of its message. A
-    /// message overheard by another node does not count as an arrival.
+    /// Records a receive at `node`, and returns how many copies of that message arrived earlier. A message
+    /// intercepted by a node other than its receiver is not counted, and gives 0.
     fn next_copy(&mut self, node: u16, received: &[u32]) -> u16 {
         let arrived = received.first().filter(|&&message| self.messages[message as usize].to == node);
         arrived.map_or(0, |&message| {
@@ -349,8 +349,8 @@ impl<'a> Reader<'a> {
         })
     }
 
-    /// Reads the messages' fate entries. The export groups them by message, so they are sorted back into time
-    /// order.
+    /// Reads what happened to each message in transit, such as delays and losses. The export groups these
+    /// entries by message, so they are sorted back into time order.
     fn read_fates(&mut self, table: &'a str) -> Result<(), BadLog> {
         let mut fates = Vec::new();
         each_row(self.whole, table, "messages", |place, row| {

@@ -29,8 +29,8 @@ pub(crate) const ENTRY: Format = Format {
 /// Number of lines sampled to recognise the format.
 const LINES_TRIED: usize = 100;
 
-/// The `seq_trace` event types: the tag in a tuple, the word printed by the manual's tracer, and the message
-/// direction.
+/// The event types of Erlang's `seq_trace`. Each has its tag in the raw tuple format, the word that the
+/// example tracer in Erlang's manual prints for it, and whether it is a send, a receive or neither.
 const ACTIONS: [(&str, &str, Option<Role>); 3] = [
     ("send", "Sent", Some(Role::Sends)),
     ("receive", "Received", Some(Role::Receives)),
@@ -40,8 +40,8 @@ const ACTIONS: [(&str, &str, Option<Role>); 3] = [
 /// One `seq_trace` event: a send, receive or print.
 struct Step<'a> {
     role: Option<Role>,
-    /// The label of the trace that the event belongs to. `serial` holds the previous and current serial
-    /// numbers.
+    /// The label that identifies this event's trace in Erlang's `seq_trace`. Together with `serial`, which
+    /// holds the previous and current serial numbers, it identifies a message.
     label: &'a str,
     serial: &'a str,
     from: &'a str,

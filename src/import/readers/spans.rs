@@ -31,7 +31,8 @@ use crate::text::Text;
 use crate::text::members::{each_member, string};
 use crate::text::times;
 
-/// The argument to `Name::derived` that turns a client span's ID into the ID of its end event.
+/// A tag for naming the event at which a client receives its reply. `span_id.derived(ANSWER)` is the ID of
+/// the client span's end event.
 const ANSWER: u32 = 2;
 
 /// The host name used for spans without a service name.
@@ -194,8 +195,9 @@ impl Span<'_> {
     }
 }
 
-/// Builds the normalised ID by which events refer to a span. With `has_free_ids`, only IDs of 16 or 32 digits
-/// are treated as hexadecimal.
+/// Builds the key by which events refer to a tracing span. Hexadecimal IDs are normalised, ignoring case and
+/// leading zeros. `has_free_ids` means that IDs may be arbitrary text, so only those of 16 or 32 digits are
+/// treated as hexadecimal.
 pub(crate) fn name<'a>(trace: &str, id: &'a str, has_free_ids: bool) -> Name<'a> {
     fn folded(id: &str, is_free: bool) -> Cow<'_, str> {
         if is_free && ![16, 32].contains(&id.len()) || !id.bytes().all(|it| it.is_ascii_hexdigit()) {
@@ -235,8 +237,8 @@ pub(crate) fn is_null_id(id: &str) -> bool {
     id.bytes().all(|byte| byte == b'0') || ["None", "null", "nil", "undefined"].contains(&id)
 }
 
-/// Strips a zero fraction from an integer such as `3.0`. Ten-digit numbers are left unchanged, since they may
-/// be fractional Unix seconds.
+/// Strips a zero fraction from a number, so `3.0` becomes `3`. A ten-digit number keeps its fraction, which
+/// may mark it as a Unix time in seconds.
 pub(crate) fn whole(text: &str) -> &str {
     const OF_SECONDS: usize = 10;
     match text.split_once('.') {

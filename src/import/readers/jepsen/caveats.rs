@@ -14,11 +14,13 @@ pub const NOT_UNDERSTOOD: &str = "the history is not understood: ";
 /// The prefix of a warning that must be shown with the consistency checker's verdict.
 pub const NOT_USED: &str = "not used: ";
 
-/// Maximum number of unused fields tracked. `MAX_VALUES` limits the values remembered for each.
+/// Maximum number of unrecognised fields in a Jepsen history for which statistics are kept. `MAX_VALUES`
+/// limits the values remembered for each field.
 const MAX_FIELDS: usize = 32;
 const MAX_VALUES: usize = 1_000;
 
-/// Maximum number of elements in a value that may be a key.
+/// Limits the guess that an unrecognised field holds an operation's key. Values with more elements than this
+/// are too large to be considered.
 const MAX_KEY_ELEMENTS: usize = 8;
 const MAX_KEY_BYTES: usize = 200;
 
@@ -65,16 +67,17 @@ pub(super) struct UnusedFields {
 #[derive(Default)]
 struct Field {
     line: u32,
-    /// Number of invocations that have this field. `empty_reads` counts the nil read responses that have it.
+    /// Number of invocations that contain this unrecognised field. `empty_reads` is the number of read
+    /// responses that contain it and whose own `:value` is nil.
     calls: usize,
     empty_reads: usize,
-    /// The distinct values of this field in invocations. `last` is the latest value, and `of_process` holds
-    /// each process's first.
+    /// The distinct values that this unrecognised field has had in invocations. `last` is the latest value,
+    /// and `of_process` holds the first value from each process.
     values: BTreeSet<Edn>,
     last: Edn,
     of_process: BTreeMap<String, Edn>,
-    /// Whether a value recurred after a different one. `varies` is whether any process used several values.
-    /// Both are typical of a key.
+    /// Whether the field has returned to an earlier value, as in A, B, A. `varies` says whether any one
+    /// process has used several values. Together they suggest that the field holds the operation's key.
     recurs: bool,
     varies: bool,
 }
@@ -116,8 +119,8 @@ impl UnusedFields {
         }
     }
 
-    /// Reports every unused field. A field that looks like the key or value prevents a verdict; others only
-    /// cause a warning.
+    /// Reports the history's fields that the reader ignored. If one seems to hold an operation's key or
+    /// value, the consistency checker will refuse to judge the history. The others only cause a warning.
     pub(super) fn report(&self, has_keys: bool, caveats: &mut Caveats) {
         let mut others = Vec::new();
         for (name, field) in &self.fields {

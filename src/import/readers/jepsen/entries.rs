@@ -136,8 +136,11 @@ impl Scanner<'_> {
         }
     }
 
-    /// Resumes scanning after the first line of a malformed entry, so that later entries are not lost. To
-    /// stay linear, resumes after the error's line instead once the rescanned bytes exceed the text length.
+    /// Recovers from a syntax error at byte offset `error`, and returns the malformed entry. Scanning resumes
+    /// after that entry's first line, so that later entries are not lost.
+    ///
+    /// To keep the total time linear, this changes once more bytes have been rescanned than the text has.
+    /// Scanning then resumes after the line of the error.
     fn recover(&mut self, error: usize, why: &str) -> Entry {
         self.rescanned += error - self.at;
         self.move_to(self.end_of_line(if self.rescanned > self.text.len() { error } else { self.at }));

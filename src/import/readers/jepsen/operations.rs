@@ -27,16 +27,16 @@ fn split(step: &Step) -> Option<(Edn, Edn)> {
     }
 }
 
-/// Returns whether a call is a read with a nil argument, so that any embedded key appears only in the
-/// response.
+/// Returns whether `call` invokes a read with `:value nil`. If the history stores keys as `[key value]`, such
+/// a read's key appears only in its response.
 fn is_bare_read(call: &Step) -> bool {
     call.is(Function::Read) && call.value.is_nil()
 }
 
-/// Returns whether the history embeds its keys in the values, as `[key value]`.
+/// Returns whether the history's `:value` fields hold `[key value]` pairs rather than plain values.
 ///
-/// If only writes and responses have pairs, they could also be the values of a single register. A warning
-/// then states which interpretation was chosen.
+/// This is ambiguous if only writes and responses have pairs, since a single register could be storing pairs.
+/// A warning then states which interpretation was chosen.
 fn has_keys_in_values(steps: &[Step], calls: &[Call], caveats: &mut Caveats) -> bool {
     let is_plain =
         |step: &Step| matches!(step.function, Some(Function::Read | Function::Write | Function::Cas));
@@ -158,8 +158,8 @@ impl<'a> Operation<'a> {
         }
     }
 
-    /// Reports data in the operation's entries that is missing, ambiguous or ignored when computing its
-    /// effects.
+    /// Checks the operation's invocation and response for data that is missing, ambiguous or would be
+    /// ignored, such as a write without a `:value`. Adds any problems to `caveats`.
     fn check(&self, caveats: &mut Caveats) {
         let (call, ok) = (self.call, self.ok());
         let other = ok.filter(|ok| ok.has_value && call.has_value && ok.value != call.value);
@@ -250,7 +250,8 @@ fn check_all<'a>(all: impl Iterator<Item = Operation<'a>>, caveats: &mut Caveats
     }
 }
 
-/// Formats EDN keys and values for the trace, keeping distinct ones distinct.
+/// Formats a Jepsen history's EDN keys and values as text for the trace, ensuring that different values never
+/// get the same text.
 #[derive(Default)]
 struct NoteFormatter<'a> {
     keys: BTreeMap<&'a Edn, String>,
@@ -303,7 +304,8 @@ impl<'a> NoteFormatter<'a> {
     }
 }
 
-/// Records every call as operation notes in the trace. Step `i` must correspond to event `i`.
+/// Records each client call in the trace as one or more labelled time intervals (notes). History entry
+/// `steps[i]` must correspond to event `i` of the trace.
 pub(super) fn add_notes(trace: &mut Trace, steps: &[Step], calls: &[Call], caveats: &mut Caveats) {
     let operation = |it: &Call| Operation { call: &steps[it.call], answer: it.answer.map(|it| &steps[it]) };
     check_all(calls.iter().map(operation), caveats);

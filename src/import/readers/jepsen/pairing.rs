@@ -13,7 +13,7 @@ use crate::limits::MAX_HOSTS;
 /// Nanosecond timestamps above this value are absolute dates, since no test runs for a hundred days.
 const MIN_DATE: u64 = 1 << 53;
 
-/// The step indices of a client's invocation and of its `:ok` or `:fail` response.
+/// A client's invocation and its `:ok` or `:fail` response, if any, as indices into the history's entries.
 #[derive(Clone, Copy)]
 pub(super) struct Call {
     pub(super) call: usize,
@@ -43,8 +43,8 @@ pub(super) fn put_in_order(steps: &mut [Step], caveats: &mut Caveats) {
     steps.iter_mut().for_each(|step| step.time = step.time.map(|time| time - first));
 }
 
-/// Assigns a new process to each operation that has none. An invocation is paired with the next response that
-/// matches it.
+/// Invents a process name (`T1`, `T2`, …) for each operation that has no `:process`. An invocation and the
+/// next matching response get the same name.
 pub(super) fn name_processes(steps: &mut [Step], caveats: &mut Caveats) {
     let Some(first) = steps.iter().find(|step| step.process.is_empty()) else { return };
     if steps.iter().any(|step| step.is_of_client() && !step.process.is_empty()) {
@@ -73,8 +73,8 @@ pub(super) fn name_processes(steps: &mut [Step], caveats: &mut Caveats) {
     }
 }
 
-/// Returns the data shared by an invocation and its response, for matching them: everything except the values
-/// read.
+/// Returns a key for matching an invocation with its response. It holds the operation's name, key and value,
+/// but omits values that were read, since only the response has those.
 fn request(step: &Step) -> Edn {
     let unread = |part: &Edn| match micro_operation(part) {
         Some((Function::Read, key, _)) => Edn::List(vec![key.clone()]),

@@ -107,8 +107,8 @@ impl Step {
         }
     }
 
-    /// Converts a map to a step and its unused fields. Returns `None` if `:type` is missing, or a client's
-    /// entry has no function.
+    /// Converts an EDN map to a history entry. Also returns the map's unrecognised fields. Returns `None` if
+    /// `:type` is missing, or if a client's entry does not name its operation.
     pub(super) fn of_map(line: u32, map: Edn) -> Option<(Self, Vec<(String, Edn)>)> {
         let Edn::Map(fields) = map else { return None };
         let (mut step, mut kind, mut unused) = (Self::new(line, Kind::Info), None, Vec::new());
@@ -163,8 +163,9 @@ impl Step {
         Some((step, is_unused.then(|| (TRAILING.to_owned(), Edn::Nil)).into_iter().collect()))
     }
 
-    /// Sets `function`, detecting transactions by their value. A transaction's `:f` may be missing or
-    /// describe its contents, as in `:f :read, :value [[:r 1 nil]]`.
+    /// Determines the operation's type and stores it in `function`. A transaction is also recognised by the
+    /// shape of its `:value`, because its `:f` may be missing or misleading, as in
+    /// `:f :read, :value [[:r 1 nil]]`.
     fn find_function(&mut self) {
         let parts = self.value.items();
         let has_parts = !parts.is_empty() && parts.iter().all(|part| micro_operation(part).is_some());

@@ -41,7 +41,8 @@ const MAX_PROBED: usize = 100;
 /// Maximum number of title and caption lines around a history.
 const MAX_CAPTIONS: usize = 6;
 
-/// Maximum number of dashes at which a value is split when checking for an attached timeline.
+/// Limits the check for values that have run into the dashes of a drawn timeline, as in `W(x)2-t`. Only a
+/// value's first this many dashes are tried as its real end.
 const MAX_DASHES: usize = 8;
 
 /// Iterates over the numbered lines, dropping comments, blank lines and horizontal rules.
@@ -50,8 +51,9 @@ fn lines<'t>(text: &'t Text<'_>) -> impl Iterator<Item = (u32, &'t str)> + Clone
     Part::whole(text).lines().map(bare).filter(|(_, line)| line.contains(char::is_alphanumeric))
 }
 
-/// Returns whether every sampled line is a caption or starts like a process, and at least one parses
-/// completely. This lets typos be reported without accepting logs with clocks.
+/// Returns whether the text looks like a textbook history, such as `P1: W(x)1 R(x)2`. Every sampled line must
+/// be a caption or start with a process name, and at least one must parse completely. This accepts histories
+/// with typos, so that those can be reported, but not logs with clocks.
 fn recognise(text: &Text<'_>) -> bool {
     let probed = || lines(text).take(MAX_PROBED).map(|(_, line)| line);
     let others = || probed().filter(|line| process(line).is_none());
@@ -161,8 +163,8 @@ fn check_case(all: &[Listed<'_>]) -> Result<(), BadLog> {
     Ok(())
 }
 
-/// Rejects a value that seems to include part of a drawn timeline, as in `W(x)2-t`. Other values with a dash
-/// are accepted if they are both written and read.
+/// Rejects a value that seems to have run into a timeline drawn with dashes, such as `2-t` in `W(x)2-t`,
+/// where `t` labels the time axis. Other values with a dash are accepted if they are both written and read.
 fn check_dashes(all: &[Listed<'_>]) -> Result<(), BadLog> {
     let uses = BTreeSet::from_iter(all.iter().map(|(.., it)| (it.key, it.value, !it.is_write)));
     for (number, _, Operation { key, value, .. }) in all.iter().filter(|(.., it)| !it.is_enclosed) {
@@ -202,8 +204,8 @@ fn check_names(all: &[Listed<'_>]) -> Result<(), BadLog> {
     Ok(())
 }
 
-/// Rejects times that are given for only some operations, leave the order of two operations ambiguous, or
-/// overlap within a process.
+/// Validates the operations' start and end times. Fails if only some operations have times, if one starts
+/// exactly when another ends (so their order is ambiguous), or if two operations of one process overlap.
 fn check_times(all: &[Listed<'_>], spans: &[Span]) -> Result<(), BadLog> {
     let ends = BTreeSet::from_iter(spans.iter().flatten().map(|(_, end)| *end));
     let mut last_ends = BTreeMap::new();

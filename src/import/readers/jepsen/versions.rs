@@ -32,7 +32,8 @@ impl<'a> Versioned<'a> {
         })
     }
 
-    /// Converts to the value format of ordinary registers, including the version if `has_versions` is set.
+    /// Converts this to the `:value` of an ordinary register operation. If `has_versions` is set, each
+    /// non-nil value becomes a `[version value]` pair.
     fn plain(self, has_versions: bool) -> Edn {
         let pair = |back: i64, value: &Edn| match self.version {
             _ if value.is_nil() || !has_versions => value.clone(),
@@ -45,7 +46,8 @@ impl<'a> Versioned<'a> {
     }
 }
 
-/// Copies versions from responses to their invocations, if the history uses versioned registers.
+/// Copies version numbers from responses to their invocations. This applies only to histories of versioned
+/// registers, where a write of `[nil 3]` returns `[1 3]` for version 1.
 pub(super) fn assign_versions(steps: &mut [Step], calls: &[Call]) {
     let is_read = |it: &Call| steps[it.call].is(Function::Read);
     let asked = |it: &Call| Versioned::of(&steps[it.call]);

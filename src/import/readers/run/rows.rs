@@ -42,7 +42,8 @@ pub(super) struct Event<'a> {
     lamport: Option<u32>,
     #[serde(borrow, default)]
     vector: Option<&'a RawValue>,
-    /// Which of the clocks `lamport` and `vector` were taken from the original log rather than computed.
+    /// The names of this event's fields (`"lamport"`, `"vector"` or both) whose values came from the original
+    /// log instead of being computed.
     #[serde(borrow, default)]
     stated: Option<Vec<&'a str>>,
     #[serde(borrow)]
@@ -146,7 +147,8 @@ pub(super) struct Belief<'a> {
     to_ns: Option<u64>,
 }
 
-/// Creates a node's trace note with the given kind, text and time range in nanoseconds.
+/// Creates a labelled time interval (note) on `node`. Times are in nanoseconds, and `to` is `None` if the
+/// interval has not ended.
 fn note(kind: NoteKind, node: u16, words: &str, from: u64, to: Option<u64>) -> Note<'_> {
     let (node, from, to) = (NodeId(node), TrueTime(from), to.map(TrueTime));
     Note { words, ..Note::new(kind, node, from, to) }
@@ -215,7 +217,7 @@ impl Fate<'_> {
 }
 
 impl Span<'_> {
-    /// Converts the row to a trace span, or returns `None` if its kind is unknown.
+    /// Converts the row to a pause, outage, partition or link cut. Returns `None` for any other kind of row.
     pub(super) fn span(&self) -> Option<sim::Span> {
         Some(sim::Span {
             kind: SpanKind::ALL.into_iter().find(|kind| kind.name() == self.kind)?,
@@ -226,7 +228,8 @@ impl Span<'_> {
         })
     }
 
-    /// Converts a row of kind `interval`, an activity or state reported by a node, to a trace note.
+    /// Converts a row of kind `stretch` to a labelled time interval on its node, such as being the leader.
+    /// Returns `None` for other rows.
     pub(super) fn interval(&self) -> Option<Note<'_>> {
         let node = self.nodes.first().filter(|_| self.kind == "stretch")?;
         Some(note(NoteKind::Stretch, *node, &self.what, self.from_ns, self.to_ns))

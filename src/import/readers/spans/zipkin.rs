@@ -193,12 +193,14 @@ impl Annotation<'_> {
 }
 
 impl<'a> Row<'a> {
-    /// Returns whether the row may be late data, because it has neither a timestamp nor v1 annotations.
+    /// Returns whether this row may be a later addition to a span reported elsewhere, rather than a span of
+    /// its own. Such a row has neither a timestamp nor Zipkin v1 annotations.
     fn may_be_late(&self) -> bool {
         self.timestamp.is_none() && self.annotations.iter().all(|it| it.endpoint.is_none())
     }
 
-    /// Returns whether this row is compatible with `whole`, another row with the same span ID.
+    /// Returns whether this row can be merged into `whole`, another row with the same span ID. Their kind,
+    /// service, address and `shared` flag must not conflict.
     fn is_part_of(&self, whole: &Self) -> bool {
         let agree =
             |one: Option<&str>, other: Option<&str>| one.zip(other).is_none_or(|(one, other)| one == other);

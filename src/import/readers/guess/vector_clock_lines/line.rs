@@ -102,8 +102,9 @@ impl<'a> Line<'a> {
         (!clocks.is_empty()).then_some(Self { text, stated, clocks })
     }
 
-    /// Selects the line's first or last clock of the given style (list or map). Returns `None` if there is
-    /// none, or it is all zeros.
+    /// Selects one of the line's vector clocks as the event's own. `is_list` chooses between lists (`[1, 0]`)
+    /// and maps (`{a: 1}`), and `is_last` takes the last such clock instead of the first. Returns `None` if
+    /// there is no such clock, or it is all zeros.
     pub(super) fn stamped(&self, is_list: bool, is_last: bool) -> Option<Stamped<'a>> {
         let is_alike = |clock: &&Clock<'a>| (clock.list_len > 0) == is_list;
         let mut alike = self.clocks.iter().filter(is_alike);
@@ -115,7 +116,8 @@ impl<'a> Line<'a> {
         Some(Stamped { line: self.text, stated: self.stated, clock, words: words(self.text, &all) })
     }
 
-    /// Returns whether the line is a row of adjacent list-style clocks with at most one other word.
+    /// Returns whether the line is just a row of vector clocks, such as `P1 [1, 0] [2, 0]`. It may have at
+    /// most one other word.
     pub(super) fn is_row_of_clocks(&self) -> bool {
         let [first, next, ..] = self.clocks.as_slice() else { return false };
         let is_beside = || self.text[first.at.end..next.at.start].trim_matches([' ', ',', ';']).is_empty();
@@ -219,7 +221,8 @@ impl<'a> Clock<'a> {
         (list_len != 1).then_some(Self { text, at, list_len, names, counts, is_bare: false })
     }
 
-    /// Returns whether the clock's (host, count) pairs could also be read as the rows of a square matrix.
+    /// Returns whether this apparent clock could also be a square matrix. For example, `[[0, 1], [1, 2]]` may
+    /// be two (host, count) pairs or a 2×2 matrix.
     pub(super) fn is_square(&self) -> bool {
         square(self.text).is_some()
     }
@@ -258,8 +261,8 @@ impl<'a> Stamped<'a> {
         self.words.iter().take_while(|word| offset(self.line, word) < self.clock.at.start).count()
     }
 
-    /// Extracts the event from the line, leaving the host out of its text. The host is the word at index
-    /// `index` if given, and otherwise any word equal to `host`.
+    /// Builds the event for this line, removing the host's name from the event text. `index` is the position
+    /// of the word to remove. If it is `None`, every word equal to `host` is removed.
     pub(super) fn event(&self, index: Option<usize>, host: &str) -> Event<'a> {
         let is_host = |at: usize| index.map_or(self.words[at] == host, |index| at == index);
         let mut words: Vec<&str> = Vec::new();
@@ -302,8 +305,9 @@ impl<'a> Stamped<'a> {
     }
 }
 
-/// Returns whether the host is named before a record rather than inside it, as in
-/// `P0 sends {"text": "hi", "clock": [1, 0]}`.
+/// Returns whether the line is a sentence that quotes a record, as in
+/// `P0 sends {"text": "hi", "clock": [1, 0]}`. The host is then named in the text `before` the record, and
+/// not in the fields `beside` the clock.
 fn is_sentence(before: &str, beside: &str) -> bool {
     words_of(before).filter(|word| word.contains(char::is_alphabetic)).nth(1).is_some()
         && !words_of(beside).any(rows::names_host)
@@ -316,8 +320,8 @@ fn is_time_of_day(text: &str) -> bool {
     inside.is_some_and(|time| time.contains(':') && time.split(':').all(is_part))
 }
 
-/// Returns the text between an opening bracket and the first nested bracket, unless it is only a name or
-/// type. An example is `'P0', 'send', ` in `('P0', 'send', [1, 0])`.
+/// Returns the text between an opening bracket and the first nested bracket, such as `'P0', 'send', ` in
+/// `('P0', 'send', [1, 0])`. Returns `None` if that text is only a name or a type.
 fn text_before_nested(text: &str) -> Option<&str> {
     let (inner, _) = text.char_indices().skip(1).find(|(_, it)| "{[(<⟨".contains(*it))?;
     let before = &text[text.chars().next()?.len_utf8()..inner];
@@ -505,7 +509,8 @@ fn words<'a>(line: &'a str, clocks: &[&Range<usize>]) -> Vec<&'a str> {
     words.filter(|word| !word.is_empty()).collect()
 }
 
-/// Splits text into words. `INFO:ann:sent` counts as three.
+/// Splits text into words. Colons also separate words if all the parts are names, so `INFO:ann:sent` gives
+/// three.
 pub(super) fn words_of(text: &str) -> impl Iterator<Item = &str> {
     let split = text.split(|it: char| it.is_whitespace() || "=;|{".contains(it)).flat_map(|word| {
         let is_name = |part: &str| part.starts_with(char::is_alphabetic);

@@ -11,7 +11,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::line::Line;
 use super::way::ClockLine;
 
-/// The shape that distinguishes a log's vector clocks from its other lists and maps.
+/// A filter that tells a log's vector clocks from its other lists and maps, such as `neighbours [1, 2]`. It
+/// checks the length of a list and the keys of a map.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct ClockShape {
     /// The length of list-style clocks, or `None` to accept any length.
@@ -21,8 +22,8 @@ pub(super) struct ClockShape {
 }
 
 impl ClockShape {
-    /// Infers the common shape of the sampled clocks. Returns `None` if there are no outliers to filter, or
-    /// too many.
+    /// Infers the usual length or keys of the apparent vector clocks in `sample`, so that other lists and
+    /// maps can be filtered out. Returns `None` if they all agree already, or if fewer than two thirds do.
     pub(super) fn of(sample: &[ClockLine<'_>]) -> Option<Self> {
         let clocks = || sample.iter().flat_map(|sighted| &sighted.line.clocks);
         let is_most = |some: usize, all: usize| some < all && some * 3 >= all * 2;

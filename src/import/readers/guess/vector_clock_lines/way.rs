@@ -18,10 +18,12 @@ use crate::readers::guess::rows;
 use crate::text::members::offset;
 use crate::text::phrase;
 
-/// Number of words tried as the host: at the start of the line, before the clock, and on the previous line.
+/// How many words to try as the host name in each of three places:
+/// `[start of the line, just before the clock, previous line]`.
 const WORDS_TRIED: [usize; 3] = [8, 3, 4];
 
-/// Minimum number of consistent clocks required when most lines have none.
+/// Minimum number of consistent vector clocks needed to accept a text as a log when most of its lines have no
+/// clock.
 const MIN_EVENTS: usize = 3;
 
 /// The placeholder name of an unknown host.
@@ -30,14 +32,16 @@ const UNKNOWN_HOST: &str = "?";
 /// The source of the host name for a log line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum HostSource {
-    /// The word that is a key of the vector clock, or else the word at this index.
+    /// The host is the word of the line that also appears as a key in its vector clock. If there is no such
+    /// word, the one at this index is used.
     Counted(usize),
-    /// The word at this index in the line.
+    /// The host name is the word at this index in the line.
     Word(usize),
-    /// The word at this index, counting backwards from the clock.
+    /// The host name is the word at this index, counting backwards from the vector clock. 0 is the word just
+    /// before the clock.
     Back(usize),
     File,
-    /// The word at this index in the nearest earlier line without a clock.
+    /// The host name is the word at this index in the nearest earlier line that has no vector clock.
     Above(usize),
     /// The host is not named, and is inferred from the vector clocks.
     Clock,
@@ -80,8 +84,9 @@ impl ClockLine<'_> {
 }
 
 impl LineLayout {
-    /// Returns the layout that best fits the sample, if any fits. `is_part` means that the log continues
-    /// beyond the sample.
+    /// Infers where the host and vector clock are in each line of `sample`, or returns `None` if no layout
+    /// fits. `is_part` means that the log continues beyond the sample. `is_dense` means that at least about
+    /// half of its lines have a clock.
     pub(super) fn of(sample: &[ClockLine<'_>], is_part: bool, is_dense: bool) -> Option<Self> {
         let mut best: Option<((usize, usize, usize), Self, Fit)> = None;
         let (mut rank, mut tried) = (0, Vec::new());
@@ -154,7 +159,8 @@ impl LineLayout {
         line.stamped(self.is_list, self.is_last)
     }
 
-    /// Returns the index of the line's host word, if the host is one of its words, and the host name.
+    /// Finds the host of a log line, and returns `(word index, host name)`. The index is `None` if the name
+    /// does not come from the line itself, but for example from the file name.
     pub(super) fn host(
         &self,
         found: &SourceLine<'_>,
@@ -175,8 +181,9 @@ impl LineLayout {
         host.filter(|(_, name)| self.hosts.as_ref().is_none_or(|hosts| hosts.contains(name)))
     }
 
-    /// Returns the most frequent host names, one per position of the list-style clocks. Returns `None` if
-    /// there are too few, or other names occur on over a quarter of the lines.
+    /// Returns the n most frequent host names, where n is the length of the log's list-style vector clocks.
+    /// Returns `None` if there are fewer than n names, or if the remaining names occur on over a quarter of
+    /// the lines.
     fn most_frequent_hosts(&self, all: &[(&ClockLine<'_>, Stamped<'_>)]) -> Option<BTreeSet<String>> {
         let places = all.iter().map(|(_, stamped)| stamped.clock.list_len).max().filter(|_| self.is_list)?;
         let mut hosts: Vec<(usize, String)> = Vec::new();
@@ -205,8 +212,9 @@ impl LineLayout {
         found.above[from..].trim().to_owned()
     }
 
-    /// Scores this layout on the sample. Returns the clock consistency and a penalty for implausible hosts
-    /// and skipped lines, or `None` if the layout is impossible.
+    /// Scores this guess at the line layout on the sampled lines. Returns how consistent the vector clocks
+    /// are under it, and a penalty for implausible host names and skipped lines. Returns `None` if the layout
+    /// is impossible.
     fn judge(&self, all: &[(&ClockLine<'_>, Stamped<'_>)], is_part: bool) -> Option<(Fit, usize)> {
         let mut log = self.log(all)?;
         fit::drop_repeated(&mut log);
@@ -336,7 +344,8 @@ impl LineLayout {
             && own.values().filter(|times| times.len() > 1).count() > 1
     }
 
-    /// Returns whether the supposed host is a number with an unrelated label, such as `row 1` or `epoch 2`.
+    /// Returns whether the word guessed to be the host is really a counter in every line, like the number in
+    /// `row 1` or `epoch 2`.
     fn counts_rows(&self, all: &[(&ClockLine<'_>, Stamped<'_>)]) -> bool {
         let HostSource::Word(at) = self.name else { return false };
         let is_row = |(_, stamped): &(&ClockLine<'_>, Stamped<'_>)| {
@@ -354,8 +363,9 @@ impl LineLayout {
         fit::name_owners(log, &self.names)
     }
 
-    /// Names each clock position after a word that occurs in all of its events and least often in others.
-    /// Applies only when hosts are inferred from list-style clocks.
+    /// Finds names for hosts that were inferred only from their positions in clocks such as `[1, 0, 2]`. Each
+    /// host is named after a word that occurs in all of its lines, choosing the one that is rarest in other
+    /// hosts' lines. Does nothing for other layouts.
     fn name_indices(&mut self, all: &[(&ClockLine<'_>, Stamped<'_>)]) -> Option<()> {
         let log = self.log(all).filter(|_| self.is_list && self.name == HostSource::Clock)?;
         let owners = fit::owners(&log)?;
