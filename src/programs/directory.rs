@@ -127,7 +127,7 @@ pub(crate) fn address(host: NodeId, card: &Card) -> Item {
     Item::new(card.name(host)).coloured(host.0.into())
 }
 
-/// The name of the span during which an instance is serving.
+/// The label shown along a node's timeline while it provides the service.
 const HERE: &str = "the service is here";
 
 const REGISTERS: TimerId = TimerId::new("register", 0);

@@ -23,7 +23,7 @@ use serde::{Deserialize, Serialize};
 /// The unique version of a write. Versions are ordered by term, then by sequence number, then by writer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Version {
-    /// The writer's term, or 0 if writes need no term.
+    /// The writer's term (its fencing token or ballot number), or 0 if fencing is not used.
     pub term: u32,
     /// The sequence number of the write within its term, starting at 1.
     pub nth: u32,
@@ -31,8 +31,10 @@ pub struct Version {
     pub writer: NodeId,
 }
 
-/// The error returned when a store has already promised `term` to `holder`. If `term` equals the requested
-/// term, another node got the vote. Otherwise the requested term is outdated.
+/// The error for a request whose term (fencing token) the store rejects.
+///
+/// If `term` equals the requested term, the store has already granted that term to another node, `holder`.
+/// Otherwise the request is outdated, because `term` is higher.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Refused {
     /// The highest term that the store has seen.
@@ -41,7 +43,7 @@ pub struct Refused {
     pub holder: NodeId,
 }
 
-/// A term and the node to which a store has promised it.
+/// A store's promise to the node `holder` that it will reject requests with a term lower than `term`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct Promise {
     term: u32,
@@ -80,7 +82,7 @@ impl<V> Default for Keeper<V> {
 }
 
 impl<V> Keeper<V> {
-    /// Returns the stored records, without making a promise.
+    /// Returns the stored records. Unlike `ask`, this does not change which terms the store will reject.
     pub fn held(&self) -> &Records<V> {
         &self.held
     }
@@ -113,7 +115,10 @@ impl<V> Keeper<V> {
     }
 
     /// Stores `value` under `name`. If a newer version is already stored, the call succeeds and leaves that
-    /// version in place. A write in a new term also promises that term to the writer, unless the term is 0.
+    /// version in place.
+    ///
+    /// If the write's term is new and not 0, the store grants that term to the writer and rejects lower terms
+    /// from then on.
     ///
     /// # Errors
     /// Fails if the store has seen a higher term. This cannot happen if all requests use term 0.
@@ -130,8 +135,8 @@ impl<V> Keeper<V> {
         Ok(())
     }
 
-    /// Discards the promise but keeps the records. This simulates a crash of a store that does not persist
-    /// its promise.
+    /// Forgets the highest term seen, so that outdated terms are accepted again. The records are kept. This
+    /// simulates a crash of a store that does not persist that term.
     pub fn forget_promise(&mut self) {
         self.promised = None;
     }
@@ -219,7 +224,7 @@ mod tests {
         }
     }
 
-    /// The requests whose fencing tokens are checked.
+    /// A setting for whether fencing tokens are checked: never, on writes only, or on all requests.
     #[derive(Clone, Copy, PartialEq)]
     enum Tokens {
         None,

@@ -119,8 +119,8 @@ impl Actor for Flood {
         self.next_round(cx);
     }
 
-    /// Simulates a Byzantine node that withholds the value 0 until the last round. It then reveals it to only
-    /// some nodes, which can no longer pass it on.
+    /// Simulates a Byzantine node that tries to split the decision. It hides the value 0 until the last round
+    /// and then sends it to only some nodes, too late for them to tell the others.
     fn forge(&self, sent: &mut Known, lie: &mut Draw) -> Option<()> {
         sent.values = if sent.round == ROUNDS && lie.below(2) == 0 { [true, false] } else { [false, true] };
         Some(())

@@ -60,7 +60,8 @@ pub const CLOSES: &str = "breaker closes";
 
 const TIMEOUT_TIMER: &str = "timeout";
 
-/// The name of the span during which one backend holds more than half of the front end's request slots.
+/// The label shown along the proxy's timeline while one backend occupies more than half of its request slots.
+/// `{}` stands for that backend.
 const HOLDS_MOST_SLOTS: &str = "{} has most of the places";
 
 /// The configuration of a front-end proxy.

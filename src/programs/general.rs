@@ -36,7 +36,7 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("general.rs"),
 };
 
-/// The command that makes a general send the first messenger.
+/// The command that starts the Two Generals protocol. The general who receives it sends the first message.
 pub const WAR: &str = "war";
 
 /// The command that makes a general decide whether to attack.
@@ -59,10 +59,11 @@ const REPEAT_INTERVAL: Duration = Duration::secs(2);
 pub enum Rule {
     /// Attack if all expected messengers arrived.
     All,
-    /// Attack if at least one messenger arrived, or if none was expected.
+    /// Attack if at least one message from the other general arrived, or if the protocol sends this general
+    /// none.
     One,
-    /// The first general sends all the messengers and always attacks. The second attacks if any of them
-    /// arrived.
+    /// The first general sends the plan repeatedly, expects no replies and always attacks. The second attacks
+    /// if any copy arrived.
     Repeat,
 }
 
@@ -80,7 +81,7 @@ pub struct General {
     is_first: bool,
     acknowledgements: u32,
     rule: Rule,
-    /// The sequence numbers of the messengers that have arrived.
+    /// The sequence numbers of the messages received from the other general.
     came: Vec<u32>,
     /// The sequence numbers of the messengers sent recently. Used only for display.
     #[serde(skip)]
@@ -91,8 +92,8 @@ pub struct General {
 }
 
 impl General {
-    /// Creates the first or second general. `acknowledgements` is the agreed number of messengers that follow
-    /// the first.
+    /// Creates one of the Two Generals. `is_first` is true for the one who sends the opening message.
+    /// `acknowledgements` is the agreed number of further messages after that one.
     pub fn new(other: NodeId, is_first: bool, acknowledgements: u32, rule: Rule) -> Self {
         Self {
             other,

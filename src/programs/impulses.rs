@@ -34,11 +34,11 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
 /// The label of a thruster burn. It is followed by the true impulse in newton seconds.
 pub const FIRES: &str = "fires";
 
-/// The label of an impulse report. It is followed by the reported amount.
+/// The label of a message that reports the impulse of a thruster burn. It is followed by the amount.
 pub const REPORT: &str = "report";
 
-/// The labels for recording a reported impulse, by the receiver's unit: pound-force seconds or newton
-/// seconds.
+/// The labels of the event in which a node records a peer's reported impulse. The first is for a node that
+/// uses pound-force seconds, and the second for newton seconds.
 pub const NOTED: [&str; 2] = ["noted {n} lbf·s", "noted {n} N·s"];
 
 /// The label for rejecting a report because of its version. It is followed by that version.
@@ -49,24 +49,26 @@ const FIRE: TimerId = TimerId::new("fire", 0);
 /// One pound-force second, in thousandths of a newton second.
 pub const POUND: u64 = 4_448;
 
-/// The label of a report that carries both units. It has [`REPORT`] as its prefix.
+/// The label of a message that gives an impulse in both newton seconds and pound-force seconds. It starts
+/// with the text of [`REPORT`].
 const REPORT_OF_BOTH: &str = "report {n}, also in pounds";
 
-/// The span names that show a node's unit, for program versions 1 and 2.
+/// The labels on a node's timeline that show which unit of impulse it uses, in program version 1 and version
+/// 2 respectively.
 const UNIT_SPANS: [&str; 2] = ["in pounds", "in newtons"];
 
 /// The impulse units of program versions 1 and 2.
 const UNITS: [&str; 2] = ["lbf·s", "N·s"];
 
-/// The way in which impulse reports deal with differences between program versions.
+/// A compatibility strategy for messages between program versions that measure impulse in different units.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Custom {
     /// Reports carry only a number, without a unit or version.
     Bare,
     /// Reports carry a version, and a reader with a different version rejects them.
     Strict,
-    /// Reports carry the amount in the old unit and, from version 2, also in the new one. The reader picks
-    /// the one that it understands.
+    /// Every report gives the impulse in the old unit. Version 2 senders also add it in the new unit, and the
+    /// receiver uses the one that it understands.
     Tolerant,
     /// Reports use the newest version that both sender and receiver are known to read.
     Negotiated,
@@ -85,7 +87,8 @@ pub enum Report {
     Marked {
         /// The impulse, in thousandths of the unit that `version` uses.
         amount: u64,
-        /// The program version that determines the unit of `amount`.
+        /// The report's format version. `amount` is based on pound-force seconds in version 1, and on newton
+        /// seconds in version 2.
         version: u16,
         /// The newest report version that the sender can read.
         reads: u16,
@@ -106,30 +109,32 @@ pub struct Impulses {
     custom: Custom,
     every: Duration,
     fired: u32,
-    /// The program version that this node last recorded in the trace.
+    /// The program version whose unit is currently shown on this node's timeline. Used to detect a version
+    /// change.
     told: u16,
-    /// The newest version that each peer has said it can read, initially 1.
+    /// For each peer, the newest message format version that it says it supports. Initially 1.
     reads: Vec<u16>,
     /// The total impulse reported by the peers, in thousandths of a newton second.
     noted: u64,
     /// The impulse of this node's last burn, in pound-force seconds. Used only for display.
     #[serde(skip)]
     last_fired: Option<u64>,
-    /// The result of reading the last report: the amount and this node's version at the time, or the rejected
-    /// version. Used only for display.
+    /// How this node interpreted the last report received, if any. `Ok` holds (impulse, this node's program
+    /// version at the time). `Err` holds the version of a rejected report. Used only for display.
     #[serde(skip)]
     last_read: Option<Result<(u32, u16), u16>>,
 }
 
 impl Impulses {
-    /// Creates a node that fires at the interval `every`, and reports each burn to `others` in the format
-    /// `custom`.
+    /// Creates a node that fires its thruster periodically and reports each burn's impulse to `others`.
+    /// `every` is the period, and `custom` selects the message format.
     pub fn new(others: Vec<NodeId>, custom: Custom, every: Duration) -> Self {
         let reads = vec![1; others.len()];
         Self { others, custom, every, fired: 0, told: 0, reads, noted: 0, last_fired: None, last_read: None }
     }
 
-    /// Records this node's unit in the trace, if its program version has changed.
+    /// Updates the label on the node's timeline ("in pounds" or "in newtons") if its program version has
+    /// changed.
     fn report_unit(&mut self, cx: &mut Context<'_>) {
         let own = cx.version();
         if self.told != own {
@@ -139,7 +144,8 @@ impl Impulses {
         }
     }
 
-    /// Builds the report that a node at version `own` sends to a peer known to read versions up to `reads`.
+    /// Builds the message that reports an impulse of `pounds` pound-force seconds. `own` is the sender's
+    /// program version, and `reads` is the newest version that the receiver is known to support.
     fn write(&self, pounds: u64, own: u16, reads: u16) -> Report {
         let amount = |version| if version == 1 { pounds * 1_000 } else { pounds * POUND };
         let marked = |version| Report::Marked { amount: amount(version), version, reads: own };
@@ -171,7 +177,7 @@ impl Impulses {
     }
 }
 
-/// Returns `words[0]` for version 1, and `words[1]` for later versions.
+/// Selects the text for a program version: `words[0]` for version 1, and `words[1]` for later versions.
 fn of_version(words: [&'static str; 2], version: u16) -> &'static str {
     words[usize::from(version > 1)]
 }
@@ -271,8 +277,10 @@ impl Actor for Impulses {
 mod tests {
     use super::*;
 
-    /// Returns how a node at version `reader` interprets a report of 10 lbf·s from one at version `writer`.
-    /// The writer believes that the reader has version `known`.
+    /// Encodes an impulse of 10 lbf·s with program version `writer`, and decodes it with version `reader`.
+    /// `known` is the version that the writer thinks the reader has.
+    ///
+    /// Returns the impulse in thousandths of a newton second, or the report's version if it is rejected.
     fn understood(custom: Custom, writer: u16, reader: u16, known: u16) -> Result<u64, u16> {
         let node = Impulses::new(Vec::new(), custom, Duration::secs(1));
         node.read(node.write(10, writer, known), reader)

@@ -29,7 +29,7 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("informant.rs"),
 };
 
-/// The command argument that requests a local event instead of a message to another node.
+/// A special destination for a scripted command: the node records a local event instead of sending a message.
 pub const HERE: u64 = u64::MAX;
 
 /// A message that lists all the events known to its sender.

@@ -47,8 +47,8 @@ pub const BORROW: &str = "borrow";
 /// The command that makes a station update the record. Its argument is the amount to add.
 pub const CORRECT: &str = "correct";
 
-/// The command that makes the lock service record that it powers off a station. Its argument is the station's
-/// ID.
+/// The command that makes the lock service log an event saying that it powers off a client (station). Its
+/// argument is that client's node ID.
 pub const SHOOT: &str = "shoot";
 
 /// The label of the event in which the lock service issues a new fencing token.
@@ -57,7 +57,8 @@ pub const TOKEN: &str = "token";
 /// The label of a write that the storage node accepts. It is followed by the new value.
 pub const RECORD: &str = "record";
 
-/// The label of the storage node's promise to reject lower fencing tokens.
+/// The label of the event in which the storage node notes a fencing token. From then on it rejects lower
+/// tokens.
 pub const SEES: &str = "sees token";
 
 /// The label of a rejected read or write. It is followed by the request's fencing token.
@@ -104,12 +105,12 @@ pub enum Word {
         token: u32,
         /// The new value.
         value: u32,
-        /// The amount that the writer added to the value that it had read.
+        /// The increment that this write applies: the new value minus the value that the writer had read.
         correction: u32,
     },
     /// An acknowledgement that a write was accepted.
     Kept {
-        /// The amount that the acknowledged write added.
+        /// The amount by which the accepted write increased the value that its writer had read.
         correction: u32,
     },
     /// A rejection, sent because the storage node has seen a higher fencing token.
@@ -119,7 +120,8 @@ pub enum Word {
     Release(u32),
 }
 
-/// The requests whose fencing tokens the storage node checks.
+/// A setting for whether the storage node checks fencing tokens: never, on writes only, or on reads and
+/// writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Tokens {
     /// Fencing tokens are not checked.

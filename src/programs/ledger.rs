@@ -50,15 +50,16 @@ pub fn payment(to: NodeId, amount: u32) -> u64 {
     u64::from(to.0) << 32 | u64::from(amount)
 }
 
-/// A balance, with its snapshot and the recorded state of the incoming links.
+/// One node's account balance and its part of a distributed snapshot: the recorded balance and the payments
+/// that were in flight to it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Ledger {
     /// The current balance.
     pub has: u32,
     /// The balance recorded for the snapshot, or `None` before the snapshot.
     pub written: Option<u32>,
-    /// The total of the payments that arrived after the balance was recorded, but before their link's
-    /// snapshot marker.
+    /// The total amount that the snapshot counts as in flight to this node. A payment counts if it arrives
+    /// after this node recorded its balance, but before the sender's snapshot marker.
     pub under_way: u32,
     /// The nodes whose snapshot marker has not arrived yet.
     open: BTreeSet<NodeId>,
@@ -70,7 +71,8 @@ impl Ledger {
         Self { has, written: None, under_way: 0, open: BTreeSet::new() }
     }
 
-    /// Records the balance for the snapshot, and starts recording payments from the nodes in `lines`.
+    /// Starts this node's part of the snapshot by saving its current balance. `lines` lists the nodes whose
+    /// payments count as in flight until their snapshot marker arrives.
     pub fn write_down(&mut self, lines: impl IntoIterator<Item = NodeId>) {
         self.written = Some(self.has);
         self.open = lines.into_iter().collect();
@@ -104,7 +106,8 @@ pub enum Talk {
     Pay(u32),
     /// A snapshot marker. The sender's later messages are not part of the snapshot.
     Marker,
-    /// The sender's recorded balance plus the payments that were in flight to it.
+    /// A node's contribution to the snapshot total: its recorded balance plus the payments that were in
+    /// flight to it.
     Report(u32),
 }
 
@@ -116,7 +119,8 @@ pub struct Station {
     sends_markers: bool,
     ledger: Ledger,
     has_reported: bool,
-    /// The snapshot totals reported so far, including this station's. Only the first station collects them.
+    /// The nodes' contributions to the snapshot total received so far, including this node's own. Only node 0
+    /// collects them.
     reports: Vec<u32>,
     sum: Option<u32>,
 }
@@ -145,7 +149,8 @@ impl Station {
         self.report(cx);
     }
 
-    /// Reports to the first station once the local snapshot is complete.
+    /// Sends this node's recorded balance plus its in-flight payments to node 0, which adds up the snapshot.
+    /// Does nothing if the local snapshot is incomplete or already reported.
     fn report(&mut self, cx: &mut Context<'_>) {
         if !self.ledger.is_complete() || std::mem::replace(&mut self.has_reported, true) {
             return;

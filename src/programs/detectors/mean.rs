@@ -85,7 +85,8 @@ impl Mean {
     }
 }
 
-/// Returns the updated moving average, rounded down, in which `newest` has a weight of `1 / parts`.
+/// Updates the moving average `mean` with the sample `newest`, which gets a weight of `1 / parts`. The result
+/// is rounded down.
 pub(super) fn smoothed(mean: Duration, newest: Duration, parts: u64) -> Duration {
     let sum = u128::from(mean.0) * u128::from(parts - 1) + u128::from(newest.0);
     Duration((sum / u128::from(parts)) as u64)

@@ -84,8 +84,9 @@ pub struct Rfc6298 {
 }
 
 impl Rfc6298 {
-    /// Creates a detector whose timeout is the smoothed round-trip time plus `deviations_thousandths / 1000`
-    /// deviations. The timeout starts at `first`, and is never below `floor`.
+    /// Creates a detector with the timeout `SRTT + K * RTTVAR`: the smoothed round-trip time plus K times its
+    /// deviation. K is `deviations_thousandths / 1000`. The timeout starts at `first`, and is never below
+    /// `floor`.
     pub fn new(deviations_thousandths: u64, floor: Duration, first: Duration) -> Self {
         Self { deviations_thousandths, floor, patience: first.max(floor), smoothed: None }
     }

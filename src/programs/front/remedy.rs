@@ -68,7 +68,8 @@ impl Guards {
         }
     }
 
-    /// Returns whether `backend` may take another request when it already has `has` in flight.
+    /// Returns whether the circuit breaker or bulkhead, if enabled, allows another request to `backend`.
+    /// `has` is that backend's current number of requests in flight.
     pub(super) fn can_accept(&self, backend: usize, has: usize, now: MonotonicReading) -> bool {
         match self.remedy {
             Remedy::Breaker => self.breakers[backend].lets_pass(now),
@@ -82,8 +83,9 @@ impl Guards {
         self.breakers[backend].pass();
     }
 
-    /// Records whether a request to `backend` succeeded. Returns its circuit breaker's transition, if any,
-    /// provided that breakers are enabled.
+    /// Reports a request's success (`is_good`) or failure to the circuit breaker of `backend`. Returns the
+    /// transition if the breaker left or entered its closed state. Always returns `None` if breakers are
+    /// disabled.
     pub(super) fn record_outcome(
         &mut self,
         backend: usize,
@@ -109,8 +111,9 @@ impl Guards {
         }
     }
 
-    /// Returns the clients' new limit on concurrent requests, or `None` if backpressure is disabled or the
-    /// limit is still `reported`.
+    /// Computes a new limit on the clients' concurrent requests from the numbers of `waiting` requests and
+    /// `free` slots. Returns `None` if backpressure is disabled, or if the limit equals `reported`, the one
+    /// last sent.
     pub(super) fn room(&self, waiting: usize, free: usize, reported: u32) -> Option<u32> {
         let room = backpressure::concurrency_limit(waiting, free);
         (self.remedy == Remedy::Backpressure && room != reported).then_some(room)

@@ -7,7 +7,8 @@
 //! *Site Reliability Engineering* (Beyer and others 2016), chapter 21, "Criticality", and chapter 22, "Load
 //! Shedding".
 
-/// The queue length at which non-critical requests are rejected. At `MAX_CRITICAL`, all requests are.
+/// The queue length at which non-critical requests are rejected. Critical requests are admitted until the
+/// length reaches `MAX_CRITICAL`.
 const MAX_WAITING: usize = 2;
 const MAX_CRITICAL: usize = 6;
 

@@ -23,7 +23,7 @@ pub struct Lock {
     holder: Option<NodeId>,
 }
 
-/// The name of the span that the lock service records while a station holds the lease.
+/// The label shown along the lock service's timeline while the lease is granted. `{}` stands for the holder.
 const LENT_TO: &str = "{} has the lease";
 
 impl Lock {

@@ -18,13 +18,14 @@ pub struct Record {
 const NAME: char = 'a';
 
 impl Record {
-    /// Creates a storage node that checks fencing tokens on the requests selected by `tokens`.
+    /// Creates a storage node. `tokens` says whether it checks fencing tokens never, on writes only, or on
+    /// all requests.
     pub fn new(tokens: Tokens) -> Self {
         Self { tokens, keeper: Keeper::default() }
     }
 
-    /// Returns whether an acknowledged update was overwritten. Each update adds a distinct bit, so a lost
-    /// update leaves fewer set bits than writes.
+    /// Returns whether an acknowledged update was lost by being overwritten. Each update adds a different
+    /// power of two to the value, so after a loss the value has fewer set bits than there were writes.
     pub fn has_lost(&self) -> bool {
         self.keeper.held().get(&NAME).is_some_and(|(version, value)| version.nth > value.count_ones())
     }

@@ -6,11 +6,12 @@ use serde::Serialize;
 
 use super::{BORROW, CORRECT, GIVES_UP, KEPT, LEASE_EXPIRY, LENT, TOKEN, Tokens, WRITE, Word};
 
-/// How long a station works between its read and its write. The write then takes a further `WRITING`.
+/// The simulated processing time between reading the shared record and starting to write it. The write takes
+/// an additional `WRITING`.
 const WORK: Duration = Duration::secs(1);
 const WRITING: Duration = Duration::millis(100);
 
-/// The name of the belief that a station records in the trace when it is granted the lease.
+/// The label shown in the trace while a node believes that it holds the lease.
 const HOLDS: &str = "thinks it has lease";
 
 /// The clock with which a station measures its lease.
@@ -20,7 +21,8 @@ pub enum Clock {
     Monotonic,
     /// The lease is measured with the wall clock.
     Wall,
-    /// The lease is not measured. The station continues until it is rejected, as if its clock had stopped.
+    /// The lease holder never notices that its lease has expired, as if its clock had stopped. It continues
+    /// until a request is rejected.
     None,
 }
 
@@ -48,7 +50,7 @@ pub struct Station {
     record: NodeId,
     /// Whether the station checks its lease again just before writing.
     looks_again: bool,
-    /// The requests whose fencing tokens the storage node checks.
+    /// Whether the storage node checks fencing tokens never, on writes only, or on all requests.
     tokens: Tokens,
     clock: Clock,
     asked: Option<LeaseStart>,
@@ -60,7 +62,8 @@ pub struct Station {
     /// Whether the station will resend a rejected write unchanged. It resends only once.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     resends: bool,
-    /// The amount of the rejected update that will be retried under the new lease, if any.
+    /// The increment of an update that the storage node rejected. It is retried once this node gets a new
+    /// lease. `None` if no retry is pending.
     #[serde(skip_serializing_if = "Option::is_none")]
     refused: Option<u32>,
 }
