@@ -70,7 +70,8 @@ pub struct Model {
     pub pace: Pace,
     /// The selected playback speed.
     pub speed: Speed,
-    /// Whether the learner picks the next event. Stored in saved sessions, but ignored by the page.
+    /// Whether the learner, rather than the simulator, picks the next event. The web UI ignores this flag,
+    /// but saved sessions still store it.
     pub is_adversary: bool,
     /// Whether changes to switches and dials apply from the current time onwards, instead of to the whole
     /// run.
@@ -81,8 +82,8 @@ pub struct Model {
     pub notices: Vec<Notice>,
     /// A sentence about the latest change, which screen readers announce.
     pub status: String,
-    /// A warning about the last settings change: why it had no effect, or which acts could not be repeated.
-    /// Usually empty.
+    /// A warning about the last settings change, usually empty. It says why the change had no effect, or
+    /// which of the user's interventions could not be repeated in the new run.
     pub caveat: String,
     /// The undo and redo history of the view.
     pub(crate) view_history: ViewHistory,
@@ -212,8 +213,9 @@ impl Model {
         }
     }
 
-    /// Returns the run's time limit if the run was cut off there and the step's window includes it, and zero
-    /// otherwise. Messages still in flight are then shown as too late.
+    /// Returns the run's time limit if the display should advance to it, and zero otherwise. It should if the
+    /// run was cut off at the limit, within the lesson step's visible time range. Messages still in flight
+    /// then appear as too late.
     fn shown_time_limit(&self) -> TrueTime {
         let end = self.engine().setup().horizon;
         let is_shown = self.guide().is_shown && self.guide().frame.is_some_and(|(_, to)| end <= to);

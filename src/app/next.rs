@@ -18,7 +18,8 @@ use crate::{Progress, practice, puzzle};
 /// shown yet.
 pub const LAST_LESSON: &str = "last-lesson";
 
-/// Number of solved tasks that complete the Lab, one per fallacy.
+/// The number of tasks to solve in the Lab screen's opening scene. There is one for each fallacy of
+/// distributed computing.
 const RESCUES: usize = 8;
 
 /// An activity on the learning path, or the page that ends one of its parts.
@@ -32,7 +33,8 @@ pub enum PathItem {
     Problem(Kind),
     /// The lesson with this ID.
     Lesson(&'static str),
-    /// The rescue tasks in the Lab's first scene.
+    /// The tasks in the Lab screen's opening scene, where the learner saves a satellite from debris despite
+    /// network faults.
     Lab,
     /// The recap page that ends a part of the teaching module.
     Recap(Recap),
@@ -63,8 +65,8 @@ impl PathItem {
         }
     }
 
-    /// Returns the route to this activity. A lesson opens at the step last visited, and the playground at its
-    /// first unsolved dare.
+    /// Returns the route that opens this activity. A lesson opens at the step last visited. The playground
+    /// opens at its first unsolved task (dare).
     pub fn route(self) -> Route {
         match self {
             Self::Dare(_) => Route::Play(PlayRoute::default()),
@@ -134,10 +136,11 @@ impl Learner<'_> {
         path[from..].iter().chain(&path[..from]).copied().find(is_open).unwrap_or(PathItem::Map)
     }
 
-    /// Returns the index in `path` of the `last` lesson, or else of the furthest completed lesson.
+    /// Returns the index in `path` at which the learner resumes: that of the `last` lesson shown, or else of
+    /// the furthest completed lesson.
     ///
-    /// Lessons in *Going further* count only after the module's final lesson, so that trying one does not
-    /// skip the module.
+    /// The optional *Going further* lessons are ignored until the core course's final lesson is done.
+    /// Otherwise, trying one early would skip the rest of the core course.
     fn resume_index(&self, path: &[PathItem], last: Option<PathItem>) -> Option<usize> {
         let ending = PathItem::Lesson(syllabus::ENDING.id);
         let module =

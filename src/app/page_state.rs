@@ -82,16 +82,17 @@ pub enum PageMsg {
     DrawerPage(Drawer),
     /// Shows the description of the fault with this ID. `None` hides it.
     About(Option<&'static str>),
-    /// Toggles the display of how likely a claim is to hold.
+    /// Toggles the display of the probability that a correctness claim holds. The string is the claim's ID.
     ToggleOdds(&'static str),
-    /// Highlights a claim's violation or event ordering in the diagram.
+    /// Highlights the events relevant to a correctness claim: its violation, or the ordering that it is
+    /// about. The string is the claim's ID.
     ShowClaim(&'static str),
-    /// Toggles the highlighting of a claim in the diagram.
+    /// Toggles the diagram's highlighting for the correctness claim with this ID.
     ToggleClaim(&'static str),
     /// Opens an exercise, given its ID and optional source code from a link. `None` closes it.
     Exercise(Option<(String, Option<String>)>),
-    /// Uses the lesson layout until the lesson or the Lab is chosen. An embedded page uses this to show a
-    /// link without entering a step.
+    /// Switches to the lesson layout without opening a lesson step, so that an embedded page can show a
+    /// linked run. Lasts until the user opens the lesson or the Lab screen.
     Embed,
 }
 
@@ -154,7 +155,8 @@ impl PageState {
         self.is_embedded
     }
 
-    /// Cancels [`PageMsg::Embed`] once the lesson or the Lab has been chosen.
+    /// Leaves the embedded layout that [`PageMsg::Embed`] enabled. Called when the user opens the lesson or
+    /// the Lab screen.
     pub(crate) fn end_embedding(&mut self) {
         self.is_embedded = false;
     }

@@ -55,7 +55,8 @@ pub struct PictureCache {
     timers: spotlight::TimerCache,
     /// The highlighted messages and events of the most recent picture.
     spotlight: Option<Spotlight>,
-    /// The current workload run simulated to its end, cached while the model shows an earlier position.
+    /// A copy of the current run, simulated to its end. It lets the timeline of client calls be laid out for
+    /// the whole run while an earlier position is displayed.
     ended: Option<(RunSpec, Engine)>,
     pointed: (Option<MessageId>, Option<EventId>),
     /// The previous label positions in the main diagram and in the two comparison runs.
@@ -198,8 +199,8 @@ pub(crate) fn with_trace<T>(trace: &Trace, axis: Axis, draw: impl FnOnce(&Source
     draw(&Source::new(trace, &index, &Causality::of(trace)))
 }
 
-/// Calls `draw` with a diagram source for a run that has no model. `clock` is the ID of the clock whose
-/// timestamps are shown.
+/// Builds the diagram input directly from `engine`, without an application `Model`, and passes it to `draw`.
+/// `clock` is the ID of the clock whose timestamps are shown.
 pub(crate) fn with_run<T>(
     engine: &Engine,
     clock: &str,

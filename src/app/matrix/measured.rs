@@ -76,8 +76,9 @@ pub fn measured(board: &Board, count: &Count, row: usize, column: usize) -> Meas
     cell
 }
 
-/// Formats a tick or cross with its label, and a failure count if only some runs failed. `is_bad` is whether
-/// `words` names the failing outcome.
+/// Formats a result as `(verdict, failure count)`, such as `("✗ disagree", "in 3 of 30 runs")`. The count is
+/// empty if all runs or none failed. `is_bad` is whether the label `words` describes failure rather than
+/// success.
 fn verdict(words: &str, is_bad: bool, tally: &Tally) -> (String, String) {
     let (failed, runs) = (tally.broken, tally.runs());
     let said = match words {

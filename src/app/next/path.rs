@@ -13,7 +13,8 @@ const PATH: &str = include_str!("../next.txt");
 const PROJECT: &str = "project";
 const FURTHER: &str = "further";
 
-/// Estimated durations, in minutes, of activities that have no syllabus entry.
+/// Estimated duration in minutes of a short playground task (dare). The following constants cover the other
+/// activities that the syllabus does not list.
 const DARE_MINUTES: usize = 1;
 const PROBLEM_MINUTES: usize = 4;
 const LAB_MINUTES: usize = 15;
@@ -23,7 +24,7 @@ const LAB_MINUTES: usize = 15;
 pub struct PathPart {
     /// The part's ID. A numbered part has the same ID as in the syllabus.
     pub id: &'static str,
-    /// The lesson ID and step ID of the incident that the part features, if any.
+    /// The real-world incident featured in this part of the course, if any, as `(lesson ID, step ID)`.
     pub incident: Option<(&'static str, &'static str)>,
     /// The part's activities, in order.
     pub items: Vec<PathItem>,
@@ -34,7 +35,7 @@ pub struct PathPart {
 pub struct Outcome {
     /// The English description of the outcome.
     pub says: &'static str,
-    /// The ID of the step in the final lesson that tests this outcome.
+    /// The ID of the question that tests this learning outcome. It is a step of the course's final lesson.
     pub question: &'static str,
     /// The ID of the lesson that teaches this outcome.
     pub lesson: &'static str,
@@ -91,8 +92,8 @@ pub fn ready_courses() -> Vec<(String, String)> {
     [course(say!("path.module"), &module)].into_iter().chain(each).collect()
 }
 
-/// Returns the lesson ID that represents an activity in a teacher's course. Dares and the Lab earn no points
-/// and have none.
+/// Returns the lesson ID under which a teacher's course lists this activity. Returns `None` for activities
+/// that earn no points, such as the playground and Lab tasks.
 fn listed_id(item: PathItem) -> Option<String> {
     match item {
         PathItem::Lesson(id) => Some(id.to_owned()),
@@ -102,8 +103,8 @@ fn listed_id(item: PathItem) -> Option<String> {
     }
 }
 
-/// Returns the lesson form of a puzzle, including the round in which a fix is assembled from options if it
-/// has one.
+/// Returns the lesson that contains only the puzzle `id`. Prefers the version in which the learner also
+/// assembles a fix, over the one that only asks them to break the program.
 fn single(id: &str) -> Option<SinglePuzzle> {
     ["-fix", "-break"].into_iter().find_map(|round| SinglePuzzle::find(&["puzzle-", id, round].concat()))
 }
@@ -121,10 +122,10 @@ pub fn minutes(item: PathItem) -> usize {
 }
 
 impl Outcome {
-    /// Returns whether the learner's first answer to this outcome's question was correct, or `None` if there
-    /// is no answer.
+    /// Returns whether the learner answered this learning outcome's test question correctly at the first
+    /// attempt, or `None` if it is unanswered.
     ///
-    /// Later answers prove nothing, since the run has revealed the correct one.
+    /// Later attempts prove nothing, because the simulation has revealed the answer by then.
     pub fn is_met(&self, progress: &Progress, ending: &StagedLesson) -> Option<bool> {
         let step = ending.lesson.steps.get(ending.ids.place(self.question)?)?;
         let first =

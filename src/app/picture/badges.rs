@@ -9,8 +9,8 @@ use lightcone_engine::base::MessageId;
 use crate::badge::Badge;
 use crate::{Model, Phase, badge_of, message_named, tap_loses};
 
-/// Returns the badge symbol of each message. Once the goal is reached only restore badges remain, since
-/// dimmed arrows would be hard to tell apart.
+/// Returns the icon for each message that a tap would drop or restore. Once the lesson's task is solved, only
+/// the restore icons remain, since the dimmed arrows would be hard to tell apart.
 pub(super) fn signs(model: &Model) -> BTreeMap<MessageId, &'static str> {
     let (trace, mut signs) = (model.trace(), BTreeMap::new());
     if tap_loses(model) {
@@ -24,7 +24,7 @@ pub(super) fn signs(model: &Model) -> BTreeMap<MessageId, &'static str> {
     signs
 }
 
-/// Draws drop and restore badges on an instrument's tappable messages.
+/// Adds icons to a specialised view (instrument) that show which messages a tap would drop or restore.
 pub(super) fn add(model: &Model, Instrument { drawing, targets, .. }: &mut Instrument) {
     let (signs, mut all) = (signs(model), Vec::new());
     for target in targets.iter_mut().filter(|_| !signs.is_empty()) {

@@ -16,8 +16,8 @@ use crate::subject::Subject;
 const CARD: &str = "// card: ";
 const HARM: &str = "// harm: ";
 
-/// Appends a `// card:` comment for each node to `program`, and a `// harm:` comment if there is a failure
-/// label.
+/// Appends display settings to `program` as comments. Each node gets a `// card:` line with its icon and
+/// visible state fields. `harm` is a short label for the program's failure, written as a `// harm:` line.
 pub(crate) fn write(program: &str, cards: &[Card], harm: Option<&str>, trace: &Trace) -> String {
     let mut text = [program.trim_end(), "\n\n"].concat();
     for (node, card) in NodeId::first(trace.nodes()).zip(cards) {
@@ -30,7 +30,8 @@ pub(crate) fn write(program: &str, cards: &[Card], harm: Option<&str>, trace: &T
     text
 }
 
-/// Parses a program's `// card:` comments. Only programs that came from a puzzle have any.
+/// Parses each node's icon and visible state fields from the `// card:` comments in `program`. These comments
+/// are added when a program is carried over from a puzzle or lesson.
 pub(crate) fn read(program: &str) -> Vec<Card> {
     let card = |line: &str| {
         let (who, rows) = line.split_once('=').map_or((line, None), |(who, rows)| (who, Some(rows)));
@@ -40,13 +41,14 @@ pub(crate) fn read(program: &str) -> Vec<Card> {
     program.lines().filter_map(|line| line.strip_prefix(CARD)).map(card).collect()
 }
 
-/// Returns the node cards declared in the sandbox's current program.
+/// Returns each node's icon and visible state fields, as declared in the comments of the current sandbox
+/// program.
 pub(crate) fn of(model: &Model) -> Vec<Card> {
     model.program().filter(|_| Subject::of(model).own_program().is_some()).map_or_else(Vec::new, read)
 }
 
-/// Returns the node icons and rows from the step's `cluster` instrument, for use when the lesson's program is
-/// shown in the Lab or as lanes.
+/// Returns each node's icon and visible state fields, as configured for the lesson step's `cluster` view.
+/// They are reused when the lesson's program appears on the Lab screen or in a space-time diagram.
 pub(crate) fn of_step(model: &Model) -> Vec<Card> {
     let is_elsewhere = !model.is_guided() || model.instrument().is_none();
     let is_of_lesson = is_elsewhere && model.program().is_some() && Subject::of(model).has_steps();
@@ -66,14 +68,14 @@ pub(crate) fn of_step(model: &Model) -> Vec<Card> {
     NodeId::first(model.trace().nodes()).map(card).collect()
 }
 
-/// Returns whether the Lab shows a puzzle's run. In that case there is no editor for line numbers to refer
-/// to.
+/// Returns whether the Lab screen shows a run carried over from a puzzle. No code editor is visible then, so
+/// messages should not cite line numbers.
 pub(crate) fn is_in_lab(model: &Model) -> bool {
     !model.is_guided() && !of(model).is_empty()
 }
 
-/// Returns the puzzle's failure label while the Lab shows the unmodified run from the game. Another run may
-/// fail differently.
+/// Returns the short failure label of a puzzle run that was opened on the Lab screen. Returns `None` once the
+/// user has changed the run, because it may then fail differently.
 pub(crate) fn harm(model: &Model) -> Option<&str> {
     let is_own_run = !model.is_guided() && model.history().branches().len() == 1;
     model.program().filter(|_| is_own_run)?.lines().find_map(|line| line.strip_prefix(HARM))
@@ -86,13 +88,15 @@ pub(crate) fn failure(engine: &Engine) -> Option<String> {
     Some(says.split_once(&format!(" {}: ", halt.line)).map_or(says.as_str(), |(_, what)| what).to_owned())
 }
 
-/// Returns the card rows to show, by node name.
+/// Returns the state fields to display, as `(node name, field names)`, for each node whose entry in `cards`
+/// lists them.
 pub(super) fn rows(cards: &[Card], trace: &Trace) -> Vec<(String, Vec<String>)> {
     let named = NodeId::first(trace.nodes()).zip(cards);
     named.filter_map(|(node, card)| Some((trace.name(node).to_owned(), card.rows.clone()?))).collect()
 }
 
-/// Adds the puzzle's icons to the node cards, and marks the nodes affected by the failure.
+/// Adds a puzzle's node icons from `cards` to the nodes' state panels. Also marks the nodes affected by the
+/// program's failure.
 pub(super) fn decorate(staging: &mut Staging<'_>, cards: &[Card], engine: &Engine) {
     for (view, card) in staging.cards.iter_mut().zip(cards) {
         card.icon.into_iter().for_each(|icon| view.set_emblem(icon));

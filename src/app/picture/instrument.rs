@@ -77,7 +77,8 @@ impl PictureCache {
         instruments::calls::draw(ended, &model.pictured_calls(ended), &view)
     }
 
-    /// Draws the instrument and the lanes below it as one picture of the given size, for printing and export.
+    /// Draws the current specialised view (instrument) with a small space-time diagram (strip) below it. The
+    /// result is one picture of the given size, for printing and export.
     pub fn instrument_with_strip(&mut self, model: &Model, (width, height): (f64, f64)) -> Option<Drawing> {
         let whole = self.instrument(model, (width, height))?.ok()?;
         if whole.strip <= 0.0 {

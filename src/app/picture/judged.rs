@@ -14,11 +14,11 @@ use lightcone_words::say;
 use crate::figure;
 use crate::picture::with_trace;
 
-/// Simulated time between two steps of a judged run, in nanoseconds.
+/// The simulated time, in nanoseconds, between consecutive steps when drawing an exercise's test run.
 const STEP: u64 = 10_000_000;
 
-/// Pictures narrower than `NARROW` use a vertical layout, with `LANES_TOP` for the lane names and
-/// `STEP_HEIGHT` per step. All are in pixels.
+/// The width in pixels below which the diagram is laid out vertically. That layout takes `LANES_TOP` pixels
+/// for the node names and `STEP_HEIGHT` pixels per step.
 const NARROW: f64 = 500.0;
 const LANES_TOP: f64 = 170.0;
 const STEP_HEIGHT: f64 = 34.0;
@@ -29,7 +29,8 @@ const MAX_HEIGHT: f64 = 440.0;
 /// Maximum number of nodes for which state cards are drawn.
 const MAX_CARDS: usize = 3;
 
-/// Converts a judged run to a trace. Each step becomes the event with the same index.
+/// Converts a test run reported by the exercise grader to a trace. Each step becomes the event with the same
+/// index.
 #[must_use]
 pub fn trace(run: &Run) -> Trace {
     let mut trace = Trace::of_log(run.nodes.clone());
@@ -126,7 +127,8 @@ pub fn svg(broken: &FailedClaim, steps: usize, look: (f64, Theme)) -> String {
     run_svg(&broken.run, &format!("{} {}", broken.claim, broken.why), steps, look)
 }
 
-/// Renders the first `steps` steps of any judged run as SVG. `title` is the picture's accessible name.
+/// Renders the first `steps` steps of an exercise's test run as SVG. `title` is the picture's accessible
+/// name.
 #[doc(hidden)]
 #[must_use]
 pub fn run_svg(run: &Run, title: &str, steps: usize, (width, theme): (f64, Theme)) -> String {

@@ -179,8 +179,8 @@ pub fn text(trace: &Trace, axis: Axis) -> String {
 /// Number of events inspected to decide whether a log has meaningful times.
 const EVENTS_TRIED: usize = 64;
 
-/// Chooses the best axis for a log: time if it has timestamps or is drawn to scale, and causal order if each
-/// event is just one step after its latest cause.
+/// Chooses the diagram axis for an imported log or figure. Uses time if the events have meaningful times.
+/// Uses causal order if the times are synthetic, with each event one fixed step after its latest cause.
 pub fn axis_of_log(trace: &Trace) -> Axis {
     let is_behind_cause = |event| {
         let last = trace.causes(event).map(|cause| trace.at(cause).0).max();

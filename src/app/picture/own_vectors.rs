@@ -8,12 +8,13 @@ use lightcone_words::say;
 
 use crate::Model;
 
-/// Height of one line of the note, and of the whole note, in pixels.
+/// Line height in pixels of the footnote that explains why the diagram's vector timestamps differ from the
+/// program's. `ROOM` is the footnote's total height.
 const LINE: f64 = 15.0;
 const ROOM: f64 = 2.0 * LINE + 4.0;
 
-/// Returns whether vector timestamps are drawn while some node's card shows only vectors that differ from its
-/// latest timestamp.
+/// Returns whether the vector timestamps in the diagram visibly differ from the program's own vector clocks.
+/// They do if a node's state panel shows vectors, but none equals the timestamp of its latest event.
 pub(super) fn differ(model: &Model, view: &View) -> bool {
     let differs = |card: &CardView| {
         let Some(last) = model.trace().last_of(card.node) else { return false };
@@ -30,12 +31,13 @@ pub(super) fn differ(model: &Model, view: &View) -> bool {
         && model.staging().cards.iter().any(differs)
 }
 
-/// Returns `view` with its height reduced to leave space for the note.
+/// Returns `view` with its height reduced, to leave room for the footnote about differing vector timestamps.
 pub(super) fn above(view: &View) -> View {
     View { height: view.height - view.below - ROOM, below: 0.0, ..view.clone() }
 }
 
-/// Extends a picture laid out with [`above`] to the full view, and draws the note in the added space.
+/// Adds the footnote that explains why the diagram's vector timestamps differ from the program's. `picture`
+/// must have been laid out with [`above`], and is extended to fill `view`.
 pub(super) fn write(picture: &mut Picture, view: &View) {
     let (frame, added) = (&mut picture.frame, view.below + ROOM);
     if frame.is_vertical {

@@ -7,8 +7,8 @@ use lightcone_engine::sim::{MessageState, Trace};
 
 use crate::{Model, Phase};
 
-/// Returns whether the subjects of the question, listed in the step's `about` lines, are currently
-/// highlighted.
+/// Returns whether to highlight the events and nodes that the lesson's question is about. This is the case
+/// while playback is paused and the question awaits an answer.
 pub(crate) fn is_framed(model: &Model) -> bool {
     model.is_asking()
         && model.guide().phase == Phase::Asked
@@ -16,8 +16,8 @@ pub(crate) fn is_framed(model: &Model) -> bool {
         && model.present_moment().is_some()
 }
 
-/// Returns the nodes that the step's `about` lines refer to. An event maps to its node, and the send of an
-/// in-flight message to its receiver.
+/// Returns the nodes that the lesson's open question is about, according to its `about` lines in the lesson
+/// file. A listed event stands for its node or, if it sends a message still in flight, for the receiver.
 pub(crate) fn asked_nodes(model: &Model, trace: &Trace) -> Vec<NodeId> {
     let Some(staging) = model.guide().staging().filter(|_| is_framed(model)) else { return Vec::new() };
     let of_events = staging.asked_events.iter().filter_map(|pick| pick.find(trace)).map(|event| {
@@ -28,7 +28,7 @@ pub(crate) fn asked_nodes(model: &Model, trace: &Trace) -> Vec<NodeId> {
     NodeId::first(trace.nodes()).filter(|node| asked.contains(node)).collect()
 }
 
-/// Highlights the nodes that the open question refers to in `instrument`.
+/// Returns the view `instrument` with highlights on the nodes that the lesson's unanswered question is about.
 pub(super) fn framed(model: &Model, trace: &Trace, mut instrument: Instrument) -> Instrument {
     for node in asked_nodes(model, trace) {
         names::mark_asked(&mut instrument.drawing, trace.shown_name(node));

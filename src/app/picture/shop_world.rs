@@ -16,15 +16,17 @@ use lightcone_words::say;
 
 use crate::badge::Badge;
 
-/// How long a popup is shown, and how long the bank takes to move to a new address.
+/// How long a popup stays visible in the shop scene. The next constant is how long the bank takes to move to
+/// a new address.
 const POPUP: Duration = Duration::millis(1_200);
 const MOVE: Duration = Duration::millis(250);
-/// Opacity of messages that do not belong to the focused order.
+/// Opacity of the other messages while one customer order is highlighted.
 const FAINT: f64 = 0.35;
 /// Number of recent orders that are checked for popups.
 const RECENT: usize = 64;
 
-/// The badge of each defence, as (defence, node that displays it, icon).
+/// The icon for each fault-tolerance measure (defence), such as retries, as
+/// `(defence, node that displays the icon, icon)`.
 const BADGES: [(Defence, NodeId, Glyph); 8] = [
     (Defence::Retry, ANN, Glyph::Again),
     (Defence::Backoff, ANN, Glyph::Hourglass),
@@ -50,9 +52,11 @@ pub struct ShopWorld {
 #[derive(Clone, Copy)]
 pub(crate) struct Focus<'a> {
     pub order: &'a Order,
-    /// Whether this order's popups stay on screen while the messages of other orders are faded.
+    /// Whether this customer order is pinned. If so, its popups do not expire, and the messages of other
+    /// orders are faded.
     pub is_held: bool,
-    /// Whether the customer's popup says that she paid only once, instead of that the order is late.
+    /// Whether to present the purchase as saved from a double charge. The customer's popup then says that she
+    /// paid only once, rather than that the goods are late.
     pub is_saved: bool,
 }
 
@@ -91,7 +95,8 @@ pub(crate) fn shop_world_with_focus(
     world
 }
 
-/// Fades a shape that belongs to an unfocused order. Filled shapes stay opaque, and text stays legible.
+/// Fades a shape that is not part of the highlighted customer order. Filled shapes still hide what is behind
+/// them, and text stays legible.
 fn faint((shape, style): (Shape, Style)) -> Vec<(Shape, Style)> {
     let pale = style.faint(FAINT * style.opacity);
     match shape {
@@ -117,7 +122,8 @@ fn frame(world: &World) -> ShopWorld {
     ShopWorld { drawing: world.draw(), messages: world.picture.packets.iter().filter_map(message).collect() }
 }
 
-/// Lays out the shop for a lesson or the Lab. The customer's face reflects the most recent order outcome.
+/// Lays out the shop scene for a lesson or the Lab screen. The customer's facial expression reflects how her
+/// latest purchase ended.
 pub(crate) fn in_session(engine: &Engine, now: TrueTime, view: &WorldView) -> World {
     let ledger = Ledger::of(engine);
     let decided = ledger.orders().iter().filter(|order| order.outcome != Outcome::Open);
@@ -193,7 +199,8 @@ fn mover(engine: &Engine, ledger: &Ledger, now: TrueTime) -> Option<Mover> {
     Some(Mover { node: BANK, position, believed: if address.is_known { position } else { -new } })
 }
 
-/// Returns a popup that counts down until the shop's stale address for the bank expires.
+/// Returns a popup that counts down until the shop's cached address of the bank expires. Returns `None`
+/// unless that address is out of date.
 fn stale_address(engine: &Engine, ledger: &Ledger, now: TrueTime) -> Option<Popup> {
     let address = shop::bank_address(engine, ledger, now).filter(|address| !address.is_known)?;
     let dial = lightcone_faults::find("topology")?.dials.iter().position(|dial| dial.id == "ttl")?;
@@ -252,7 +259,8 @@ fn popups(ledger: &Ledger, now: TrueTime, focus: Option<Focus<'_>>) -> Vec<Popup
     popups
 }
 
-/// Returns the popup icon for this kind of mark, or `None` if it has no popup.
+/// Returns the popup icon for a notable event in a customer order, such as a double charge. Returns `None` if
+/// this kind of event has no popup.
 const fn glyph(kind: MarkKind) -> Option<Glyph> {
     Some(match kind {
         MarkKind::ChargedAgain => Glyph::Money,

@@ -28,20 +28,21 @@ use crate::sandbox::counterexample::{is_choice, specifies_faults};
 use crate::subject::Subject;
 use crate::{Model, debugger, screen};
 
-/// Minimum number of highlighted messages in a step that refers to specific events. The most recent are added
-/// first.
+/// Minimum number of messages to highlight when the lesson step refers to specific events. Any shortfall is
+/// filled with the most recent messages.
 const MIN_LIT: usize = 3;
 /// Minimum number of highlighted messages in a step that refers to no specific event.
 const MIN_LIT_PRESENT: usize = 6;
-/// If a fact counts more events than this, they are highlighted but their labels get no priority.
+/// Limits label priority for the events that a lesson's assertion counts. If there are more than this, they
+/// are still highlighted, but their labels get no priority.
 const MAX_COUNTED: usize = 6;
 /// If a step shows at most this many messages, all of them are highlighted.
 const MAX_ALL_LIT: usize = 12;
-/// If a quoted label matches more events than this, all are highlighted but only the latest gets label
-/// priority.
+/// Limits label priority for the events whose label the lesson's text quotes. If more than this many match,
+/// all are highlighted, but only the latest one's label gets priority.
 const MAX_QUOTED: usize = 3;
-/// Maximum number of visible messages for which chip texts are matched against quotations. Each chip takes a
-/// call to the program.
+/// With more visible messages than this, their payload labels (chips) are not searched for phrases quoted in
+/// the lesson's text. Computing each label takes a call into the node's program.
 const MAX_CHIPS: usize = 80;
 
 /// Returns the events and messages to highlight in the model's picture, if any.
@@ -107,8 +108,8 @@ pub(super) fn of(
     Some(Spotlight { dims, is_sparse, awaits_drag, ..walk.finish() })
 }
 
-/// Returns the highlights for a run without a model, if the run fails and a search chose its interleaving or
-/// faults.
+/// Returns the highlights for a counterexample, without needing an application `Model`. Returns `None` unless
+/// the run fails and its interleaving or faults were chosen by a search.
 pub(crate) fn of_counterexample(engine: &Engine, view: &View, broken: &[Broken]) -> Option<Spotlight> {
     let is_chosen = |action: &Action| is_choice(&action.act) || specifies_faults(&action.act);
     if !engine.tape().actions().iter().any(is_chosen) || !broken.iter().any(Broken::is_failure) {
@@ -195,7 +196,8 @@ fn light_step(walk: &mut Walk<'_>, model: &Model, moment: &Moment, broken: &[Bro
     }
 }
 
-/// Highlights the events and nodes in the step's `about` lines while its question is open.
+/// Highlights the events and nodes that the lesson's question is about, while it is unanswered. The lesson
+/// file lists them in `about` lines.
 fn frame_question(walk: &mut Walk<'_>, model: &Model) {
     let Some(staging) = model.guide().staging().filter(|_| model.present_moment().is_some()) else { return };
     walk.light.has_question_room = !staging.asked_nodes.is_empty()
@@ -211,8 +213,8 @@ fn frame_question(walk: &mut Walk<'_>, model: &Model) {
     }
 }
 
-/// Highlights violations and ringed events. A failed assertion concerns all nodes, so each node's last local
-/// event is highlighted too.
+/// Highlights the events in `broken`, which are violations and other circled events. A failed assertion
+/// concerns all nodes, so it also highlights each node's last local event.
 fn light_marks(walk: &mut Walk<'_>, engine: &Engine, broken: &[Broken]) {
     let trace = engine.trace();
     let (failures, others): (Vec<&Broken>, Vec<&Broken>) =
@@ -256,7 +258,8 @@ fn acted_on(trace: &Trace, visible: &Visible, actions: &[Action]) -> Vec<Message
     actions.iter().filter_map(message).collect()
 }
 
-/// Returns the visible events that `fact` counts.
+/// Returns the visible events that the lesson's assertion `fact` counts. Empty unless the assertion compares
+/// event counts.
 fn counted(trace: &Trace, visible: &Visible, fact: &Fact) -> Vec<EventId> {
     let Fact::Compare(one, _, other) = fact else { return Vec::new() };
     let events = |measure: &Measure| {
@@ -270,8 +273,8 @@ fn counted(trace: &Trace, visible: &Visible, fact: &Fact) -> Vec<EventId> {
     [one, other].into_iter().filter_map(events).flatten().collect()
 }
 
-/// Gives label priority to the step's `spotlight`, `pick` and `drag` events, and to the messages that must be
-/// tapped or dragged to solve its goal.
+/// Makes sure that the labels the learner needs are placed first. These are on the events named by the lesson
+/// step's `spotlight`, `pick` and `drag` keys, and on the messages to tap or drag to solve its task.
 fn label_picks(walk: &mut Walk<'_>, model: &Model, moment: &Moment) {
     let trace = model.trace();
     let own = model.guide().staging().map_or(&[][..], |staging| &staging.spotlight);

@@ -45,10 +45,10 @@ pub(crate) fn light(trace: &Trace, story: &[&Sentence], chosen: Option<usize>) -
     light
 }
 
-/// Adjusts the state-change labels for the debugger, which is stopped at the event `ringed` and shows its
-/// `change`.
+/// Adjusts the diagram's labels while the debugger is stopped at the event `ringed`. `change` describes that
+/// event's state change.
 ///
-/// On a phone the picture is then short, so all other labels are removed. If another event at the same
+/// On a phone, the debugger leaves little room, so all other labels are removed. If another event at the same
 /// position has a label, `ringed` gets one too, to avoid confusion.
 pub(super) fn adapt_to_debugger(
     light: &mut Spotlight,

@@ -16,9 +16,10 @@ use super::TimerCache;
 /// Maximum number of events considered, counted from the end of the window. Also limits the number of
 /// handlers visited.
 const MAX_EVENTS: usize = 1_500;
-/// Number of highlighted messages at which no more quorum replies or lost messages are added for context.
+/// Once this many messages are highlighted, no more are added just for context, such as other quorum replies
+/// or lost messages.
 const MAX_CONTEXT: usize = 12;
-/// Maximum length of the message chain through which a loss is attributed to a waiting handler.
+/// How many message hops to trace back from a lost message when checking whether it explains a timeout.
 const MAX_HOPS: usize = 6;
 /// Maximum number of events to search back along a lane for quorum replies or an earlier attempt.
 const MAX_BACK: usize = 60;
@@ -172,8 +173,8 @@ impl<'a> Walk<'a> {
         self.lit.intersection(&self.visible.messages).take(MAX_CONTEXT).count()
     }
 
-    /// Highlights recent events until the given minimum of visible messages is highlighted. With `is_wanted`,
-    /// the latest event is always included.
+    /// Highlights events, newest first, until at least `min` visible messages are highlighted. If `is_wanted`
+    /// is set, the latest event is highlighted even if the minimum is already met.
     pub(super) fn follow_present(&mut self, mut is_wanted: bool, min: usize) {
         self.follow();
         let before = self.light.messages.len();
@@ -258,8 +259,9 @@ impl<'a> Walk<'a> {
         }
     }
 
-    /// Highlights messages lost or delayed while a timer was running, if they were addressed to its node or
-    /// caused by the handler that set it.
+    /// Highlights the lost or delayed messages that may explain why `timer` fired. They must have been sent
+    /// while the timer was running. They must also be addressed to its node, or result from the handler
+    /// `setter` that started it.
     fn light_awaited(&mut self, setter: EventId, timer: EventId) {
         let trace = self.trace;
         let trigger = |&start: &EventId| trace.cause_elsewhere(start).map(|sent| start_of(trace, sent));
