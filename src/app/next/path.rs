@@ -24,7 +24,8 @@ const LAB_MINUTES: usize = 15;
 pub struct PathPart {
     /// The part's ID. A numbered part has the same ID as in the syllabus.
     pub id: &'static str,
-    /// The real-world incident featured in this part of the course, if any, as `(lesson ID, step ID)`.
+    /// The lesson step that presents this course part's featured incident (a system failure), if any, as
+    /// `(lesson ID, step ID)`.
     pub incident: Option<(&'static str, &'static str)>,
     /// The part's activities, in order.
     pub items: Vec<PathItem>,
