@@ -31,7 +31,8 @@ const ABOVE: f64 = 13.0;
 pub struct Compared<'a> {
     /// The run's name, such as `branch 2`.
     pub name: &'a str,
-    /// The data for the run's picture. Its index must be up to date with its trace for the view's axis.
+    /// The run's trace and the data derived from it for drawing. `source.index` must be up to date with the
+    /// trace, and built for the axis that `view` uses.
     pub source: &'a Source<'a>,
     /// The view settings. Their node and event IDs refer to this run.
     pub view: &'a View,
@@ -42,8 +43,8 @@ pub struct Compared<'a> {
 pub struct World<'a> {
     /// The run to draw.
     pub run: Compared<'a>,
-    /// A function that reports how an event differs from the other runs, as far as the observer knows. It
-    /// returns `None` if there is no difference.
+    /// A function that describes how an event differs from the other runs, or returns `None` if it does not.
+    /// If the diagram shows one node's point of view, only differences known to that node count.
     pub differs: &'a dyn Fn(EventId) -> Option<Differs>,
     /// The first event that differs from the other runs, if any.
     pub apart: Option<EventId>,
@@ -77,10 +78,12 @@ impl Half {
     }
 }
 
-/// Lays out two runs for comparison, each with its own view but with the same axis range and name margin.
+/// Lays out the diagrams of two runs so that they line up. Each keeps its own view settings, but they share
+/// the axis range and the margin for node names. If the left view sets no range (`window`), both runs are
+/// shown in full.
 ///
-/// If the left view has no window, both runs are shown in full. `apart` holds the first event of each run
-/// that differs from the other run, as far as the observer knows.
+/// `apart` holds each run's first event that differs from the other run, as seen from the displayed point of
+/// view.
 pub fn halves(
     left: Compared<'_>,
     right: Compared<'_>,
@@ -103,9 +106,10 @@ pub fn halves(
     worlds(&[left, World { run: right, differs: &there, apart: apart[1] }])
 }
 
-/// Lays out one picture per run, each with its own view but with the same axis range and name margin.
+/// Lays out the diagrams of several runs so that they line up. Each keeps its own view settings, but they
+/// share the axis range and the margin for node names.
 ///
-/// If the first view has no window, all runs are shown in full.
+/// If the first run's view sets no range (`window`), all runs are shown in full.
 pub fn worlds(runs: &[World<'_>]) -> Vec<Half> {
     let extents = runs.iter().map(|world| world.run.source.index.extent(world.run.source.trace));
     let whole = extents.reduce(|one, other| Window::new(one.from.min(other.from), one.to.max(other.to)));

@@ -39,7 +39,8 @@ pub struct DebrisDiagram {
     pub walls: Vec<Stretch>,
     /// The node states, each drawn as a band on a lane.
     pub bands: Vec<Stretch>,
-    /// The causal cones to shade. Each has a colour and the indices of its events, starting with the apex.
+    /// The shaded regions (cones) that show an event's causal past or future, as `(colour, event indices)`.
+    /// The first index is that event itself.
     pub cones: Vec<(Tone, Vec<usize>)>,
     /// Labels that apply to the whole diagram, shown in its top-right corner.
     pub remarks: Vec<Label>,
@@ -49,7 +50,8 @@ pub struct DebrisDiagram {
     pub is_saved: bool,
     /// The text that says whether the satellite was hit.
     pub outcome: String,
-    /// The cursor for adding a message, as a lane index and a send time.
+    /// The position of the cursor with which the user chooses where to add a message, as
+    /// `(lane index, send time in seconds)`. `None` if no cursor is shown.
     pub cursor: Option<(usize, f64)>,
 }
 
@@ -105,14 +107,16 @@ pub struct Arrow {
     pub labels: Vec<Label>,
 }
 
-/// A time interval, drawn as a band on a lane or a wall below it.
+/// A labelled time interval in the diagram. A node's state is drawn as a band on its timeline. A partition or
+/// firewall is drawn as a wall between that timeline and the next.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Stretch {
     /// The index of the lane.
     pub lane: usize,
     /// The start and end times, in seconds.
     pub times: (f64, f64),
-    /// The interval's label. A wall whose label has [`Sign::Flame`] is drawn as a brick firewall.
+    /// The interval's label. For a barrier between two nodes, the symbol [`Sign::Flame`] also makes it appear
+    /// as a brick firewall instead of a partition.
     pub label: Label,
     /// Whether the interval has drag handles.
     pub is_movable: bool,

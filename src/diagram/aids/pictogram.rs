@@ -6,8 +6,8 @@ use crate::theme::{Colour, Tone};
 
 /// Side length of the square in which icon outlines are defined.
 const SIDE: f64 = 24.0;
-/// The name of the satellite icon. A result with this icon is drawn as a satellite's altitude above a planet.
-/// The next constant gives that picture's width, in icons.
+/// The name of the satellite icon. A result with this icon is drawn as a satellite's altitude above a planet,
+/// in a picture `ORBIT_WIDTH` icons wide.
 pub(super) const SATELLITE: &str = "satellite";
 pub(super) const ORBIT_WIDTH: usize = 3;
 

@@ -8,14 +8,16 @@ use crate::theme::Tone;
 
 /// Thickness of a state band, in pixels.
 const BREADTH: f64 = 22.0;
-/// Distance in pixels by which a finished band extends past its last marker, so that the marker does not hide
-/// the band's end.
+/// Distance in pixels by which the coloured band for a node's state extends past the event that ends that
+/// state. Without it, the event's dot would hide the end of the band.
 const OVERHANG: f64 = 16.0;
 
-/// Gap in pixels between the end of a band and the marker at which the next value begins.
+/// Gap in pixels between the coloured band for a node's old state and the dot of the event that sets the new
+/// state.
 const GAP: f64 = 13.0;
 
-/// A state band with its position on the time axis.
+/// The position of a coloured band that is drawn along a node's timeline for as long as the node is in some
+/// state.
 pub(super) struct BandLayout<'v> {
     pub(super) band: &'v Band,
     lanes: Lanes,
@@ -33,7 +35,8 @@ impl<'v> BandLayout<'v> {
         Self { band, lanes, from, to: to.max(from + 2.0) }
     }
 
-    /// Lays out the part of an unfinished band that continues past the move history.
+    /// Lays out the extension of a band whose node state still holds. The extension starts where the drawing
+    /// of past moves ends, and is `to` pixels long.
     pub(super) fn continued(band: &'v Band, lanes: Lanes, to: f64) -> Self {
         Self { band, lanes, from: 0.0, to }
     }
@@ -43,8 +46,8 @@ impl<'v> BandLayout<'v> {
         Rect::around(self.lanes.on(self.band.lane, f64::midpoint(from, to)), (size.x, size.y))
     }
 
-    /// Returns the bar that marks the band's end, or `None` if the band has not ended or another value
-    /// replaces it.
+    /// Returns the rectangle of the crossbar that marks where a node's state ends on its timeline. Returns
+    /// `None` if the state still holds, or if another value directly replaces it.
     pub(super) fn bar(&self) -> Option<Rect> {
         let has_bar = self.band.to.is_some() && !self.band.is_replaced;
         has_bar.then(|| self.area(self.to - 1.0, self.to + 4.0, BREADTH + 12.0))

@@ -6,11 +6,11 @@ use crate::shape::Point;
 
 /// Minimum distance in pixels between two markers on one lane, so that each can be tapped.
 const MIN_APART: f64 = 26.0;
-/// Distance in pixels from the receiver's lane at which a lost or withheld message ends. Duplication is drawn
-/// at the same distance from the sender's lane.
+/// Distance in pixels between the receiver's timeline and the end of an arrow whose message never arrives.
+/// The marker for a duplication is drawn at the same distance from the sender's timeline.
 const LANE_OFFSET: f64 = 24.0;
-/// Distance in pixels between the arrow tails of two messages sent by one event, if neither can overtake the
-/// other.
+/// Spacing in pixels between the arrow tails when one event sends several messages. Messages that could
+/// overtake each other use `overtaking_space` if that is wider.
 const FAN: f64 = 9.0;
 
 /// Limits on the distance between adjacent columns, in pixels.
@@ -33,13 +33,15 @@ pub(super) struct Columns<'v> {
     lanes: Lanes,
     /// The distinct messages in the picture, each with its receiver's lane.
     messages: Vec<(Sent, usize)>,
-    /// The space that labels need along the time axis, for the start and for each move or withheld message.
+    /// The length in pixels that each column's labels need along the time axis. Entry 0 is for the start of
+    /// the run. The played moves follow, and then the undelivered messages that caused the failure.
     label_lengths: Vec<f64>,
-    /// For the start and each later position, the number of messages sent there beyond the first on each
-    /// link. Such messages can overtake each other.
+    /// For each column, the number of its sent messages that could overtake another. A message counts if an
+    /// earlier one from the same column uses the same link. Entry 0 is for the start of the run.
     races: Vec<f64>,
     pitch: f64,
-    /// The time-axis positions of the start and of each move or withheld message, in pixels.
+    /// The position of each column on the time axis, in pixels. Entry 0 is the start of the run. The played
+    /// moves follow, and then the undelivered messages that caused the failure.
     pub(super) times: Vec<f64>,
     /// The time-axis position up to which the last label may extend.
     pub(super) end: f64,
@@ -123,7 +125,8 @@ impl<'v> Columns<'v> {
         self.end = self.end.max(widest + 4.0).max(time + 18.0 + self.overtaking_space(self.times.len() - 1));
     }
 
-    /// Returns the extra space after a column that lets the arrows of overtaking messages cross visibly.
+    /// Returns the extra space, in pixels, to leave after column number `moves`. It separates messages sent
+    /// on the same link, so that their arrows visibly cross if one overtakes another.
     fn overtaking_space(&self, moves: usize) -> f64 {
         self.races[moves].min(2.0) * self.pitch
     }
@@ -150,13 +153,15 @@ impl<'v> Columns<'v> {
         self.lanes.at(self.times[nth + 1], across)
     }
 
-    /// Returns the marker position of each move and each withheld message.
+    /// Returns the position of the marker for each played move, followed by one for each undelivered message
+    /// that caused the failure.
     pub(super) fn marks(&self) -> Vec<Point> {
         self.view.stops().enumerate().map(|(nth, stop)| self.mark(nth, stop)).collect()
     }
 
-    /// Returns the point at which a message's arrow starts. The messages of one event leave in send order,
-    /// all before the next column. A duplicate starts at the marker of the move that created it.
+    /// Returns the point at which a message's arrow starts. If one event sends several messages, their tails
+    /// are spread out in send order between that event and the next column. A duplicate's arrow starts at the
+    /// move that created it.
     pub(super) fn departure(&self, sent: Sent) -> Point {
         if let Some((nth, column)) = sent.copied_in.and_then(|nth| Some((nth, self.view.columns.get(nth)?))) {
             return self.mark(nth, (column.lane, column.effect.sent()));
@@ -174,7 +179,8 @@ impl<'v> Columns<'v> {
         self.lanes.on(lane, self.times[moves] + spread * earlier as f64 / further)
     }
 
-    /// Returns the arrow start points that are drawn after their send event's marker, each with that event.
+    /// Returns the arrow tails that do not start at their send event's dot, as `(send event, tail position)`.
+    /// Tails are shifted along the timeline when one event sends several messages.
     pub(super) fn later_departures(&self) -> impl Iterator<Item = (Origin, Point)> {
         let all = self.messages.iter().map(|(sent, _)| (sent.origin, self.departure(*sent)));
         all.filter(|(origin, at)| *at != self.point(*origin))

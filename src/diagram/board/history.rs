@@ -23,11 +23,11 @@ const RADIUS: f64 = 7.0;
 const HEAD: f64 = 12.0;
 /// Height reserved for the node names above vertical lanes, in pixels.
 const NAMES_HEIGHT: f64 = 28.0;
-/// Maximum number of columns that a curved arrow may span. Longer arrows stay straight, because searching for
-/// their curve would block the page.
+/// Maximum number of moves that a message arrow may span and still be curved around event dots. Longer arrows
+/// stay straight, because finding a curve for them would freeze the browser.
 const MAX_ROUTED: usize = 60;
-/// Maximum number of moves at which the time-direction hint is still shown. After that, the labels need the
-/// space.
+/// The hint that shows the direction of time is drawn only while at most this many moves have been played.
+/// After that, labels need its space.
 const MAX_WITH_AXIS: usize = 2;
 
 pub(super) struct History<'v> {
@@ -38,7 +38,8 @@ pub(super) struct History<'v> {
     labels: Vec<Label>,
     outcome: Option<Outcome>,
     length: f64,
-    /// The marker position of each move and each withheld message.
+    /// The position of the marker for each played move, followed by one for each undelivered message that
+    /// caused the failure.
     pub(super) marks: Vec<Point>,
     /// The selected event, whose causal past and future are shaded.
     apex: Option<Origin>,
@@ -92,8 +93,8 @@ impl<'v> History<'v> {
         })
     }
 
-    /// Draws the history. `waiting` holds the inbox rectangles towards which the lines of pending messages
-    /// run.
+    /// Draws the moves played so far. Each pending message gets a line from its sender towards its slot in
+    /// the receiver's inbox. `waiting` holds the rectangles of those slots.
     pub(super) fn draw(&self, waiting: &[Rect]) -> Drawing {
         let (view, lanes, length) = (self.view, self.lanes, self.length);
         let has_names = lanes.is_vertical && view.is_over;
@@ -156,8 +157,9 @@ impl<'v> History<'v> {
         }
     }
 
-    /// Returns where the outcome banner begins on the time axis. Without moves, as on a poster, the banner is
-    /// at the end of the empty lanes.
+    /// Returns where the success or failure banner starts on the time axis, in pixels. It normally follows
+    /// the last move. If no moves are shown, as on a printed poster, it goes at the far end of the empty
+    /// timelines.
     fn outcome_from(&self, outcome: &Outcome) -> f64 {
         if self.view.columns.is_empty() { self.length - outcome.length() } else { self.columns.end }
     }
@@ -166,7 +168,8 @@ impl<'v> History<'v> {
         if is_new && self.view.is_fresh { "is-new" } else { "" }
     }
 
-    /// Returns the marker position of a node's start, a move or a withheld message.
+    /// Returns the position of the marker for `at`, which identifies a node's start-up, a played move or the
+    /// end of an undelivered message.
     fn mark(&self, at: Origin) -> Point {
         at.moves.checked_sub(1).map_or_else(|| self.columns.point(at), |nth| self.marks[nth])
     }
@@ -181,10 +184,11 @@ impl<'v> History<'v> {
         Figure { shapes, ..Figure::new("lane-name", "", Tone::Ink) }
     }
 
-    /// Positions and draws all texts.
+    /// Positions and draws all labels, avoiding the obstacles in `ground`.
     ///
-    /// Move labels are placed before explanatory tags, unless the columns are crowded or a tag would not fit.
-    /// A band's label goes on the band if possible, and otherwise into the remaining space.
+    /// The moves' own labels normally get the first choice of position. Explanatory notes (tags) go first
+    /// instead if the columns are crowded or a note would not fit otherwise. The label of a node's state goes
+    /// on its coloured band if possible, and otherwise into the remaining space.
     fn texts(&self, strips: &[BandLayout<'_>], ground: &mut Obstacles) -> Vec<Figure> {
         let (mut figures, is_crowded, mut beside) = (Vec::new(), self.columns.is_crowded(), Vec::new());
         for strip in strips {
@@ -226,7 +230,8 @@ impl<'v> History<'v> {
             .collect()
     }
 
-    /// Draws the dot at which a message leaves its lane, joined to the send event.
+    /// Draws a dot at `at`, where a message's arrow leaves the sender's timeline. A thick line connects the
+    /// dot to the send event, `event`.
     fn departure(&self, event: Origin, at: Point) -> Figure {
         let tone = self.cone_tone(event, event).unwrap_or(Tone::Dim);
         Figure::new("departure", "", Tone::Ink)
@@ -270,8 +275,9 @@ impl<'v> History<'v> {
         figure.with(Shape::Path { points, closed: false }, line).with(head(bend, before(0.0), HEAD), fill)
     }
 
-    /// Returns whether move `nth` is a cause of the failure. If no move has a recorded cause, the last move
-    /// counts, provided it is on an affected node.
+    /// Returns whether move `nth` is highlighted as a cause of the failure. This is so if its `cause` text is
+    /// set. If no move has such a text, the last move is highlighted, provided that its node is affected by
+    /// the failure.
     fn is_failure_cause(&self, nth: usize) -> bool {
         let BoardView { columns, harm, harmed, .. } = self.view;
         let is_last = harm.is_some() && nth + 1 == columns.len() && harmed.contains(&columns[nth].lane);

@@ -27,14 +27,14 @@ pub(super) fn pending_line_style(lane: usize) -> Style {
     Style::line(lane_tone(lane), 1.5).dashed(&[3.0, 5.0]).faint(0.7)
 }
 
-/// Returns how many inbox slots to put side by side, given how many would fit. With an odd count, the first
-/// slot is centred on the lane.
+/// Returns how many pending items to draw side by side in a node's inbox: the largest of 5, 3 and 2 that is
+/// at most `fitting`, or else 1. An odd count lets the first item be centred on the node's timeline.
 fn abreast(fitting: f64) -> usize {
     [5, 3, 2].into_iter().find(|count| *count as f64 <= fitting).unwrap_or(1)
 }
 
-/// Returns an item's inbox slot in the vertical layout, where messages sent at start-up appear from top to
-/// bottom in send order.
+/// Returns the index of the inbox slot for a pending item in the vertical layout. The slots of messages sent
+/// at start-up are reversed, so that those messages read from top to bottom in send order.
 fn vertical_slot(view: &BoardView, it: &Waiting) -> usize {
     let first = view.messages().filter(|(sent, lane)| sent.origin.moves == 0 && *lane == it.lane);
     let count = BTreeSet::from_iter(first.map(|(sent, _)| sent.number)).len();

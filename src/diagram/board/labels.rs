@@ -24,7 +24,8 @@ enum Content {
     Stamp(String),
 }
 
-/// A text attached to a node's start, a move or a withheld message.
+/// A label for one marker in the diagram. The marker stands for a node's start-up, a played move or an
+/// undelivered message.
 pub(super) struct Label {
     pub(super) at: Origin,
     content: Content,
@@ -93,7 +94,8 @@ impl Label {
         }
     }
 
-    /// Returns whether the label is an explanatory tag, rather than a move's name or a timestamp.
+    /// Returns whether the label is a boxed explanation (tag), such as the cause of a failure, rather than a
+    /// move's name or a timestamp.
     pub(super) fn is_tag(&self) -> bool {
         matches!(self.content, Content::Boxed(class, ..) if class != "chip")
     }

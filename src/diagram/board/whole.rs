@@ -6,13 +6,14 @@ use crate::draw::move_by;
 use crate::shape::{Drawing, Figure, Font, Point, Shape, Style};
 use crate::theme::Tone;
 
-/// Width and height of the board on a poster, in pixels. `MARGIN` is added around it.
+/// Width and height, in pixels, of a game's diagram when it is exported as a poster. `MARGIN` is added around
+/// it.
 const POSTER: (f64, f64) = (760.0, 380.0);
 const MARGIN: f64 = 24.0;
 
 impl BoardView {
-    /// Draws a poster: the whole board below a heading made of the goal, the failure description and a
-    /// remark.
+    /// Draws the game's whole diagram as a poster for printing or export. Above the diagram are three texts:
+    /// the puzzle's `goal`, the failure description `harm`, and `remark`.
     pub fn poster(&self, goal: &str, harm: &str, remark: &str) -> Drawing {
         let mut poster = self.picture(POSTER.0, POSTER.1).whole();
         if self.columns.is_empty() {
@@ -52,7 +53,8 @@ impl BoardView {
 }
 
 impl BoardPicture {
-    /// Joins the move history and the inboxes and cards that follow it into one drawing.
+    /// Combines the diagram's two parts into one drawing: the past moves, followed by the nodes' inboxes and
+    /// state panels.
     pub fn whole(self) -> Drawing {
         let Self { is_vertical, history: mut whole, mut front, .. } = self;
         let (x, y) = if is_vertical { (0.0, whole.height) } else { (whole.width, 0.0) };

@@ -271,8 +271,8 @@ impl Layout {
     }
 }
 
-/// Returns a message's position on the path `course` at the time corresponding to `x`. A nearly instantaneous
-/// message is shown halfway.
+/// Returns where to draw a message in flight on its arrow's path, `course`. `x` is the current time's x
+/// coordinate. If the arrow spans almost no time, the message is drawn at its midpoint.
 fn position_on_path(course: [Point; 6], x: f64) -> Point {
     if course[5].x - course[0].x < 20.0 {
         return course[0].toward(course[5], 0.5);

@@ -10,13 +10,14 @@ use crate::theme::Tone;
 
 /// Height of a label's text box, in pixels.
 const HEIGHT: f64 = 18.0;
-/// Maximum placement cost of a fault label that needs a leader line.
+/// The highest placement penalty accepted for a fault's label that does not fit next to its subject. Such a
+/// label is placed further away and connected by a thin line (leader).
 const MAX_LEADER: f64 = 130.0;
 
 struct Placer<'a> {
     layout: &'a Layout,
     field: LabelPlacer,
-    /// The boxes of the timestamps and of the labels placed so far.
+    /// The rectangles already occupied by timestamps and labels, which further labels must avoid.
     boxes: Vec<Rect>,
     parts: &'a mut KeyedFigures,
 }

@@ -15,14 +15,14 @@ pub(super) const WALL_THICKNESS: f64 = 14.0;
 /// Hit radius of an event or a drag handle, in pixels.
 const REACH: f64 = 14.0;
 
-/// A draggable part of the movable wall.
+/// The part of a network partition's bar (wall) that the user drags to change when the partition applies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Grip {
-    /// The handle that sets the wall's start time.
+    /// The handle that sets the time at which the network partition starts.
     Start,
-    /// The handle that sets the wall's end time.
+    /// The handle that sets the time at which the network partition ends.
     End,
-    /// The body of the wall, which moves both ends.
+    /// The middle of the network partition's bar. Dragging it shifts the start and end times together.
     Whole,
 }
 
@@ -39,7 +39,7 @@ pub struct Spot {
     pub is_on_dot: bool,
     /// The index of the event whose timestamp is at the point, if any.
     pub stamp: Option<usize>,
-    /// The part of the movable wall at the point, if any.
+    /// The draggable part of a network partition's bar that is under the pointer, if any.
     pub grip: Option<Grip>,
 }
 
@@ -98,8 +98,9 @@ impl Layout {
         }
     }
 
-    /// Returns each event's x coordinate, with crowded events pushed apart in the direction away from the
-    /// impact. Any point to the right of a crowd's last marker is then really later.
+    /// Returns each event's x coordinate, adjusted so that nearby dots do not overlap. The debris impact
+    /// stays in place; earlier events move left and later ones move right. A point to the right of a
+    /// cluster's last dot is therefore really later in time.
     fn spread(&self) -> Vec<f64> {
         let DebrisDiagram { events, arrows, impact, .. } = &self.timetable;
         let mut columns = Vec::from_iter(events.iter().map(|dot| self.x(dot.at)));
@@ -171,14 +172,16 @@ impl Layout {
         )
     }
 
-    /// Returns the centres of the movable wall's two drag handles, if there is such a wall.
+    /// Returns the centres of the drag handles for a network partition's start and end times. Returns `None`
+    /// if the diagram has no draggable partition.
     pub fn handles(&self) -> Option<[Point; 2]> {
         let rect = self.wall(self.timetable.walls.iter().find(|wall| wall.is_movable)?);
         Some([rect.x, rect.right()].map(|x| Point::new(x, rect.middle().y)))
     }
 
-    /// Returns the six points of an arrow's path: its tail, the end of its wait at the sender, its middle,
-    /// the start and end of its wait at the receiver, and its tip.
+    /// Returns the six points of a message arrow's path, which bends where the message waits. They are the
+    /// send, the departure after any wait at the sender, the middle, the start and end of any wait at the
+    /// receiver, and the tip.
     pub fn arrow_points(&self, arrow: &Arrow) -> [Point; 6] {
         let [from, to] = [arrow.lanes.0, arrow.lanes.1].map(|lane| self.lanes.across(lane));
         let at = |x: f64, share: f64| Point::new(x, from + share * (to - from));
