@@ -15,7 +15,7 @@ use crate::theme::Tone;
 /// A histogram of the events and lost messages of a whole run, shown above the timeline slider.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Strip {
-    /// The number of events in each bucket. Together the buckets cover the events of all recorded turns.
+    /// The number of events in each histogram bucket. Together, the buckets cover the whole recorded run.
     pub events: Vec<u32>,
     /// The number of lost messages in each bucket.
     pub losses: Vec<u32>,
@@ -86,7 +86,7 @@ impl Strip {
     }
 }
 
-/// Returns the last turn that began at or before `at`.
+/// Returns the number of the last simulation step (turn) that began at or before `at`.
 fn turn_at(trace: &Trace, at: TrueTime) -> u64 {
     let (mut low, mut high) = (0, trace.kept_turns());
     while low < high {

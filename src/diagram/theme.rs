@@ -35,15 +35,15 @@ pub enum Tone {
     Selected,
     /// The accent colour, used for the focused element.
     Accent,
-    /// The colour for the effects of one of the eight fallacies, by index. Used when their switches are shown
-    /// beside the picture.
+    /// The colour of one of the eight fallacies of distributed computing, by index. It marks that fallacy's
+    /// effects when the fallacies' on/off switches are shown beside the picture.
     Fallacy(u8),
-    /// A specific colour from the stage's palette.
+    /// A specific palette colour, rather than a semantic role.
     Stage(Colour),
 }
 
-/// For each fallacy: its light colour, its dark colour, its CSS value, and the name of its CSS custom
-/// property.
+/// The colours of the eight fallacies of distributed computing. Each entry holds the light-theme colour, the
+/// dark-theme colour, the CSS value and the name of the CSS custom property.
 const FALLACIES: [[&str; 4]; 8] = [
     ["#c2410c", "#ff7a45", "var(--fallacy-0)", "--fallacy-0"],
     ["#0b6bcb", "#6cb2ff", "var(--fallacy-1)", "--fallacy-1"],
@@ -81,7 +81,7 @@ impl Tone {
     ];
 
     /// Returns the colour for the effects of the fault `id`. The first eight entries of `faults` are the
-    /// fallacies, which have their own colours; other faults use `Lost`.
+    /// fallacies of distributed computing, and each has its own colour. All other faults use `Tone::Lost`.
     pub fn of_fault(faults: &[FaultSetting], id: &str) -> Self {
         let index = faults.iter().take(FALLACIES.len()).position(|fault| fault.entry.id == id);
         index.map_or(Self::Lost, |index| Self::Fallacy(index as u8))

@@ -26,7 +26,8 @@ pub enum ViewAs {
     /// An outside observer, who sees everything.
     #[default]
     Outside,
-    /// A single node, with the given extent of knowledge.
+    /// One node's point of view. The `Sight` selects whether to show only its own events or everything that
+    /// it could know.
     Node(NodeId, Sight),
 }
 
@@ -154,10 +155,11 @@ pub struct View {
     /// Whether the cut line is drawn just before the first excluded events, rather than just after the last
     /// included ones.
     pub is_cut_before: bool,
-    /// Whether each message loss is shown in the colour of the fallacy that caused it.
+    /// Whether each lost message is coloured by its cause. Each of the eight fallacies of distributed
+    /// computing has its own colour.
     pub colours_faults: bool,
-    /// Whether to shorten text for beginners: one short sentence for a proof, and one label for a series of
-    /// decisions.
+    /// Whether to shorten the text for beginners. A consistency proof then takes one short sentence, and a
+    /// series of decisions shares one label.
     pub is_brief: bool,
     /// Whether the learner is being asked about the cut. If so, only its line is drawn, without revealing
     /// whether it is consistent.
@@ -172,10 +174,11 @@ pub struct View {
     pub gap_most: f64,
     /// The space reserved below the lanes for page elements that overlay the picture, in pixels.
     pub below: f64,
-    /// Whether to show only the messages between the visible lanes and their decisions. See
-    /// [`crate::is_of_conversation`].
+    /// Whether to show only the messages that the visible nodes exchange with each other, and those nodes'
+    /// decisions. See [`crate::is_of_conversation`].
     pub only_conversation: bool,
-    /// The labels, without their numbers, of the messages and events to hide. See [`crate::is_left_out`].
+    /// The messages and events to hide, given by label without any trailing number, such as `beat`. See
+    /// [`crate::is_left_out`].
     pub without: Vec<String>,
     /// The scroll offset in pixels, for when the lanes do not fit in `height`.
     pub scroll: f64,
@@ -190,7 +193,7 @@ pub struct View {
     pub focus: Option<EventId>,
     /// The point of view from which the run is shown.
     pub view_as: ViewAs,
-    /// The playback time, which may lie between two turns, or `None` to use the trace's current time.
+    /// The playback time, which may lie between two simulation steps. `None` means the trace's current time.
     pub now: Option<TrueTime>,
     /// The IDs of the enabled overlays. See [`crate::overlays::ALL`].
     pub overlays: Vec<&'static str>,

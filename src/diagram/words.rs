@@ -122,8 +122,9 @@ pub(crate) fn is_from_attacker(engine: &Engine, message: MessageId) -> bool {
         && trace.sent(message).is_some_and(|sent| trace.node(sent).index() >= engine.setup().nodes.len())
 }
 
-/// Returns whether an attacker's message is a replay: an exact copy of an earlier message, sent on a timer.
-/// The timer distinguishes it from a forgery that happens to be identical.
+/// Returns whether an attacker's message is a replay. It must be an exact copy of an earlier message, and
+/// must have been sent when a timer expired. The second condition rules out a forgery that happens to be
+/// identical.
 #[doc(hidden)]
 pub fn is_replayed(trace: &Trace, message: MessageId) -> bool {
     let trigger = trace.sent(message).and_then(|sent| trace.previous(sent));
@@ -220,7 +221,8 @@ pub(crate) fn rough_among(length: Duration, others: &[Duration]) -> String {
     }
 }
 
-/// Truncates a duration to the leading digits that form a number below the given limit. Returns nanoseconds.
+/// Rounds a duration down to a few significant digits, and returns it in nanoseconds. The kept digits form a
+/// number below `max`, so 1,000 keeps three.
 fn truncate_digits(length: Duration, max: u64) -> u64 {
     let mut unit = 1;
     while length.0 / unit >= max {

@@ -105,7 +105,7 @@ pub enum Reads {
     Events,
     /// The node's wall clock, in addition to its events.
     Wall,
-    /// The node's other hardware clocks, or their error bounds.
+    /// The node's hardware clocks other than its wall clock, or the clocks' error bounds.
     Hardware,
 }
 

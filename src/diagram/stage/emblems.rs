@@ -8,7 +8,7 @@ use super::icons::{self, Outline, arc, disc, rect, rounded};
 use crate::shape::{Figure, Point};
 use crate::theme::Colour;
 
-/// The names of the icons that scenes also use.
+/// The icons that scenes give their nodes, each with the name by which a lesson can select it.
 const SCENE_ICONS: [(&str, Icon); 8] = [
     ("server", Icon::Server),
     ("woman", Icon::Woman),
@@ -28,7 +28,7 @@ pub(crate) fn names() -> impl Iterator<Item = &'static str> {
         .chain(["store", "cache", "lock", "tent", "cart", "oven", "door", "van", "photo"])
 }
 
-/// Draws the icon called `name` above a widget, like [`super::emblem`].
+/// Draws a lesson's thumbnail picture like [`super::emblem`], but selects the icon by `name`.
 #[doc(hidden)]
 pub fn named_emblem(name: &str, widget: &Widget, (width, height): (f64, f64)) -> crate::Drawing {
     let mut drawing = super::emblem(Icon::Server, widget, (width, height));
@@ -37,7 +37,7 @@ pub fn named_emblem(name: &str, widget: &Widget, (width, height): (f64, f64)) ->
     drawing
 }
 
-/// Returns the scene icon called `name`, if there is one.
+/// Looks up `name` among the icons that scenes give their nodes.
 pub(crate) fn icon(name: &str) -> Option<Icon> {
     SCENE_ICONS.into_iter().find(|(own, _)| *own == name).map(|(_, icon)| icon)
 }
@@ -52,8 +52,8 @@ fn failure_variant(name: &str) -> Option<&'static str> {
     }
 }
 
-/// Returns the variant of the icon `name` that matches a card's values and failure state, such as an open
-/// door.
+/// Returns the name of the variant of icon `name` that fits a node's state `values`. For example, `door` is
+/// drawn open if one of the values is `open`. `is_harmed` selects the icon's failure variant, if it has one.
 pub(crate) fn form<'w>(
     name: &'static str,
     is_harmed: bool,
@@ -142,7 +142,7 @@ fn oven(window: Colour) -> Parts {
     parts
 }
 
-/// Returns the parts of a framed portrait of the character Ann.
+/// Returns the coloured polygons of an icon that shows a woman's portrait in a frame.
 fn portrait(frame: Colour, ground: Colour) -> Parts {
     let back = vec![(frame, rect(-22.0, -25.0, 44.0, 50.0)), (ground, rect(-19.0, -22.0, 38.0, 44.0))];
     [back, shrunk(icons::parts(Icon::Woman), 0.8, 6.0)].concat()
@@ -160,7 +160,8 @@ fn van() -> Parts {
     ]
 }
 
-/// Returns the parts of a driver who pulls the van from the left (`side` is -1) or the right (1).
+/// Returns the coloured polygons of a person pulling at the van icon, from the left (`side` is -1) or the
+/// right (1).
 fn driver(side: f64, coat: Colour) -> Parts {
     let body =
         [(25.5, -2.0), (19.0, -2.0), (12.0, 6.0), (13.5, 8.5), (19.0, 4.0), (17.0, 21.0), (23.0, 21.0)];

@@ -14,7 +14,7 @@ use crate::theme::{Colour, Tone};
 const LIGHT: Tone = Tone::Stage(Colour::White);
 const DARK: Tone = Tone::Stage(Colour::OnFill);
 
-/// The two program instances of a Byzantine node, in order.
+/// Both faces, in order. A face is one of the two copies of its program that a Byzantine node runs.
 pub(crate) const BOTH: [Face; 2] = [Face::First, Face::Second];
 
 pub(crate) fn name(face: Face) -> &'static str {
@@ -24,7 +24,8 @@ pub(crate) fn name(face: Face) -> &'static str {
     }
 }
 
-/// Returns the colours of a mask and of its eyes and mouth.
+/// Returns the colours of the mask icon for `face`, one of a Byzantine node's two program copies. The first
+/// is the fill, and the second is for the eyes and mouth.
 pub(crate) const fn paints(face: Face) -> (Tone, Tone) {
     match face {
         Face::First => (LIGHT, DARK),
@@ -32,7 +33,8 @@ pub(crate) const fn paints(face: Face) -> (Tone, Tone) {
     }
 }
 
-/// Draws a theatre mask of the given height, centred on `at`. The first face smiles and the second frowns.
+/// Draws the theatre mask that stands for one of a Byzantine node's two program copies (faces), centred on
+/// `at`. The first copy's mask smiles and the second's frowns.
 pub(crate) fn mask(face: Face, at: Point, height: f64) -> Figure {
     let ((paint, ink), unit) = (paints(face), height / 20.0);
     let point = |x: f64, y: f64| Point::new(at.x + unit * x, at.y + unit * y);

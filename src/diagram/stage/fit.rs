@@ -4,13 +4,15 @@ use super::Stage;
 use super::card::{HEAD, MIN_ROW};
 use crate::layout::MIN_OUTSIDE;
 
-/// Minimum diagram width at which cards show rows rather than just an icon, in pixels.
+/// Minimum diagram width in pixels at which the nodes' panels (cards) show state values rather than just an
+/// icon.
 const MIN_WIDTH: f64 = 560.0;
 
 /// Gap between two cards in pixels, including one pixel for rounding.
 const CARD_GAP: f64 = 6.0;
 
-/// Minimum scale at which text is readable. Cards drop rows rather than shrink further.
+/// Minimum scale of a diagram, below which its text would be unreadable. If it still does not fit, rows are
+/// dropped from the nodes' state panels.
 const MIN_SCALE: f64 = 0.7;
 
 impl Stage {

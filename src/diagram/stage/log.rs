@@ -13,7 +13,8 @@ const MIN_LINE: f64 = 16.0;
 /// Maximum width of a log entry that shows only its term, in pixels.
 const TERM: f64 = 20.0;
 
-/// The dimensions needed to draw the replicated logs on all cards with one layout.
+/// The largest dimensions among all nodes' replicated logs. Every log is laid out for these, so that the
+/// entries line up.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) struct Extent {
     /// The number of entries in the longest log.

@@ -8,7 +8,8 @@ use lightcone_engine::base::{EventId, MessageId, NodeId};
 /// The messages and events to highlight in a diagram.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Spotlight {
-    /// The starting events, whose chains of causes were followed to choose what to highlight.
+    /// The events that the highlighting explains. The highlighted elements were found by following their
+    /// causes backwards.
     pub subjects: Vec<EventId>,
     /// The highlighted messages, in the order in which they get labels.
     pub messages: Vec<MessageId>,
@@ -22,15 +23,16 @@ pub struct Spotlight {
     pub asked_events: Vec<EventId>,
     /// The nodes whose next event the current lesson question asks the learner to predict.
     pub asked_nodes: Vec<NodeId>,
-    /// Whether space for question marks is reserved before the cards. It stays reserved after the answer, so
-    /// that the axis does not shift.
+    /// Whether space is reserved after the time axis for the `?` markers of a lesson question. It stays
+    /// reserved once the question is answered, so that the axis does not shift.
     pub has_question_room: bool,
     /// Replacement labels for events, such as a description of what a handler changed.
     pub tags: BTreeMap<EventId, String>,
     /// Whether elements that are not highlighted are dimmed. It is `false` where every message matters, such
     /// as when timestamps or a cut are shown.
     pub dims: bool,
-    /// Whether the learner still has to pick an arrow and drag its head. If so, labels must not cover arrows.
+    /// Whether the lesson is waiting for the learner to pick a message's arrow and drag its head. If so,
+    /// labels must not cover arrows.
     pub awaits_drag: bool,
     /// Whether to use a lesson's labelling style, in which labels are never truncated and event markers show
     /// no counts.

@@ -15,12 +15,13 @@ use crate::look::{is_left_out, is_of_conversation};
 use crate::source::flight_time;
 use crate::view::{View, Window};
 
-/// Space requested between consecutive events on a lane, where a message between adjacent lanes requests 1.
+/// Weight of the gap between two consecutive events on a lane, when space on a non-linear time axis is shared
+/// out. For comparison, a message between adjacent lanes has weight 1.
 const NEIGHBOURS: f64 = 0.35;
 /// Fraction of the axis length that stays proportional to true time.
 const LINEAR_FRACTION: f64 = 0.25;
-/// Minimum interval that is stretched, in nanoseconds. Faster messages count as having zero latency, so their
-/// arrows stay vertical.
+/// Shortest interval that gets extra space on a non-linear time axis, in nanoseconds. Faster messages count
+/// as having zero latency, so their arrows stay vertical.
 const MIN_FLIGHT: f64 = 20_000.0;
 
 /// A request for space on the axis: start time, end time and relative amount of space.

@@ -54,7 +54,8 @@ impl Drawn {
     }
 }
 
-/// Draws a widget at most `room` pixels wide. Items that do not fit are replaced by a count such as `+9`.
+/// Draws one value of a node's state (a widget), such as a queue or a timer, at most `room` pixels wide.
+/// Items that do not fit are replaced by a count such as `+9`.
 pub(crate) fn draw(widget: &Widget, room: f64) -> Drawn {
     let mut drawn = Drawn::default();
     match widget {
@@ -153,8 +154,8 @@ pub(crate) fn tone(item: &Item) -> Tone {
     if item.is_wrong { Tone::Lost } else { item.colour.map_or(Tone::Concurrent, Tone::conversation) }
 }
 
-/// Draws `slots` as cells from left to right. If they do not fit even at minimum width, trailing empty slots
-/// are dropped first, and then the last items are replaced by a count.
+/// Draws `slots` as a row of boxes at most `room` pixels wide. If they do not fit even at minimum width, the
+/// empty slots at the end are dropped. If that is not enough, the last items are replaced by a count.
 fn cells(drawn: &mut Drawn, slots: &[Option<&Item>], room: f64) {
     let text =
         |slot: &Option<&Item>| slot.map_or(String::new(), |item| Font::Bold.truncate(&item.text, room - 8.0));
@@ -237,7 +238,7 @@ fn tally(drawn: &mut Drawn, votes: &[String], (total, quorum): (usize, usize), r
     drawn.shapes.push((Shape::Line(Point::new(x, -10.0), Point::new(x, 10.0)), Style::line(Tone::Ink, 1.5)));
 }
 
-/// Describes a widget's contents as text.
+/// Formats one value of a node's state (a widget), such as a queue or a timer, as text.
 pub(crate) fn says(widget: &Widget) -> String {
     let item =
         |item: &Item| if item.is_wrong { say!("card.wrong", item = item.text) } else { item.text.clone() };

@@ -6,11 +6,12 @@ use super::{Theme, Tone};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Colour {
-    /// The line colour of the first conversation, value or election term.
+    /// The first of seven line colours that distinguish values, election terms or groups of related messages.
     Violet,
-    /// The line colour of the second conversation, value or election term.
+    /// The second of seven line colours that distinguish values, election terms or groups of related
+    /// messages.
     Green,
-    /// The line colour of the third conversation, value or election term.
+    /// The third of seven line colours that distinguish values, election terms or groups of related messages.
     Yellow,
     /// The fill that goes with [`Self::Violet`].
     VioletFill,
@@ -56,23 +57,24 @@ pub enum Colour {
     Orange,
     /// The slate grey used in icons.
     Slate,
-    /// The line colour of the fourth conversation, value or election term.
+    /// The fourth of seven line colours that distinguish values, election terms or groups of related
+    /// messages.
     Azure,
     /// The fill that goes with [`Self::Azure`].
     AzureFill,
-    /// The line colour of the fifth conversation, value or election term.
+    /// The fifth of seven line colours that distinguish values, election terms or groups of related messages.
     Magenta,
     /// The fill that goes with [`Self::Magenta`].
     MagentaFill,
-    /// The line colour of the sixth conversation, value or election term.
+    /// The sixth of seven line colours that distinguish values, election terms or groups of related messages.
     Lime,
     /// The fill that goes with [`Self::Lime`].
     LimeFill,
-    /// The line colour of the seventh conversation, value or election term.
+    /// The last of seven line colours that distinguish values, election terms or groups of related messages.
     Amber,
     /// The fill that goes with [`Self::Amber`].
     AmberFill,
-    /// The background of the ruler that represents a clock.
+    /// The background of a clock that is drawn as a measuring tape.
     Tape,
 }
 
@@ -130,8 +132,8 @@ impl Colour {
 }
 
 impl Tone {
-    /// Returns the colour for the conversation, value or election term with the given number, cycling through
-    /// seven colours.
+    /// Returns one of seven colours, chosen by `number` modulo 7. They distinguish values, election terms and
+    /// conversations (groups of related messages).
     pub const fn conversation(number: u32) -> Self {
         use Colour::{Amber, Azure, Green, Lime, Magenta, Violet, Yellow};
         Self::Stage([Amber, Violet, Green, Yellow, Azure, Magenta, Lime][number as usize % 7])

@@ -7,7 +7,8 @@
 
 use serde::Serialize;
 
-/// The number of level units in one token, chosen so that refills are exact at every nanosecond.
+/// One token, in the fixed-point units of the bucket's `level`. With this scale, the refill for each
+/// nanosecond is a whole number.
 const TOKEN: u64 = 1_000_000_000;
 
 /// A rate limiter that refills with tokens at a steady rate, up to a fixed capacity.
@@ -66,8 +67,9 @@ mod tests {
     use super::*;
     use crate::base::{Cause, Chance, NodeId, Seed};
 
-    /// An independent oracle for the token bucket: the generic cell rate algorithm in its virtual scheduling
-    /// form (ITU-T I.371, annex A). It tracks when the next cell is due and how early it may arrive.
+    /// A reference implementation to test the token bucket against. It is the generic cell rate algorithm in
+    /// its virtual scheduling form (ITU-T I.371, annex A), which tracks when the next request is due and how
+    /// early it may arrive.
     struct CellRateOracle {
         due: i128,
         apart: i128,

@@ -21,17 +21,18 @@ use super::{NodeId, Ratio};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Seed(pub u64);
 
-/// The key that selects a random stream. Unrelated to happened-before.
+/// The key that selects a stream of random numbers, usually by identifying a packet. Despite the name, it has
+/// nothing to do with causal order.
 ///
-/// For a given `Chance` and effect, equal keys select the same stream.
+/// For a given `Chance` and effect name, equal keys select the same stream.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Cause {
     /// The packet's sender, or the node to which the random effect applies.
     pub from: NodeId,
     /// The packet's receiver. Equal to `from` if there is no receiver.
     pub to: NodeId,
-    /// The zero-based number of the message among those sent from `from` to `to`. If no message is involved,
-    /// any counter, such as the index of a time interval.
+    /// The message's zero-based sequence number among those sent from `from` to `to`. If no message is
+    /// involved, this can be any counter, such as the index of a time interval.
     pub nth: u64,
     /// The number of the packet's duplicate, or 0 for the original.
     pub copy: u16,
@@ -62,7 +63,8 @@ impl Chance {
         Self { key: scramble(seed.0 ^ digest(owner)) }
     }
 
-    /// Returns the random stream selected by the name `effect` and the key `cause`.
+    /// Returns a deterministic stream of random numbers. `effect` names what they decide, such as `"loss"`,
+    /// and `cause` identifies the packet or node concerned.
     ///
     /// Inlined so that a literal `effect` is hashed at compile time.
     #[inline]
@@ -84,7 +86,7 @@ impl Chance {
     }
 }
 
-/// A deterministic random number stream for one `Cause`.
+/// A deterministic stream of random numbers, returned by `Chance::draw` for one effect and key.
 #[derive(Clone, Debug)]
 pub struct Draw(Xoshiro256PlusPlus);
 

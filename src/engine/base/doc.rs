@@ -3,8 +3,8 @@
 //! The comment has fixed headings. Using it as the learner's description too keeps the two from drifting
 //! apart. Must not depend on the kind of entry.
 
-/// The description of a catalogue entry, split into a summary and headed sections. Each part may contain
-/// Markdown.
+/// The description of a fault, clock or other catalogue entry, split into a summary and sections with
+/// headings. Each part may contain Markdown.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Doc {
     /// The text before the first heading.
@@ -37,7 +37,8 @@ impl Doc {
         doc
     }
 
-    /// Returns whether there is a summary followed by exactly the four standard sections, none of them empty.
+    /// Returns whether the description is complete. It needs a summary and exactly these non-empty sections,
+    /// in order: "What it does", "The assumption it breaks", "What to look for" and "Sources".
     pub fn is_whole(&self) -> bool {
         let headings = ["What it does", "The assumption it breaks", "What to look for", "Sources"];
         !self.summary.is_empty()

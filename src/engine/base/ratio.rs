@@ -9,7 +9,8 @@ use serde::{Deserialize, Serialize};
 
 /// A fraction between 0 and 1, stored in parts per million.
 ///
-/// This is precise enough for any rate that a learner can observe, and fits in a dial's value.
+/// This is precise enough for any rate that a learner can observe, and fits in the integer value of an
+/// adjustable parameter (dial).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Ratio {
     millionths: u32,
@@ -39,8 +40,8 @@ impl Ratio {
     /// Returns whether `draw / 2^64` is below this ratio. For a uniformly random `draw`, the ratio is the
     /// probability of `true`.
     ///
-    /// The high half of the product is uniform below a million to within one part in 2^44. Integer arithmetic
-    /// makes the result identical on all platforms.
+    /// `draw` is scaled to `0..1_000_000`, with a bias of at most one part in 2^44. Integer arithmetic makes
+    /// the result identical on all platforms.
     pub const fn covers(self, draw: u64) -> bool {
         (((draw as u128) * 1_000_000) >> 64) < self.millionths as u128
     }

@@ -16,7 +16,8 @@ pub struct Duration(pub u64);
 impl Duration {
     /// A duration of zero.
     pub const ZERO: Self = Self(0);
-    /// One microsecond, which is how long a hop takes when latency is assumed to be zero.
+    /// One microsecond. In a simulation with "zero" latency, this is how long a packet takes to cross one
+    /// link.
     pub const MICROSECOND: Self = Self(1_000);
 
     /// Creates a duration of `n` nanoseconds.

@@ -7,7 +7,8 @@ use crate::shape::{Figure, Point};
 use crate::stage::icons::{self, arc, disc, rect, rounded};
 use crate::theme::Colour;
 
-/// Draws the success or failure illustration called `name`, in a square of `side` pixels.
+/// Draws the illustration `name` for a puzzle's outcome, in a square of `side` pixels. `is_good` selects its
+/// success variant rather than its failure variant.
 pub(crate) fn figure(name: &str, is_good: bool, at: Point, side: f64) -> Figure {
     let parts = match (name, is_good) {
         ("chat", true) => [bubble(-1.0, '?', Colour::White), bubble(1.0, '!', Colour::GreenFill)].concat(),
