@@ -113,8 +113,8 @@ fn plan(page: Page, title: El) -> El {
         .child(aside)
 }
 
-/// Builds the buttons that load the whole module, or one of its parts, as the draft course. The panel's
-/// script handles their clicks.
+/// Builds the buttons that load a ready-made course as the teacher's draft: the whole core course, or one of
+/// its parts. The course maker's JavaScript handles their clicks.
 fn ready_courses() -> El {
     let offer = |(title, list): (String, String)| el("button").attr("data-course", &list).text(&title);
     el("div")

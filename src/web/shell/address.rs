@@ -11,8 +11,8 @@ use crate::kit::split::{BoxedFuture, SplitPoint, split};
 use crate::kit::{dom, entry, frame, storage};
 use crate::shell::{form, library};
 
-/// The storage key that names the current lesson step and its scene, while that step uses a scene other than
-/// its lesson's.
+/// The storage key for the current lesson step and its scene, separated by a space. It is used only while the
+/// step borrows a scene other than the lesson's main one.
 pub const BORROWED: &str = "step-of-scene";
 
 thread_local! {
@@ -88,8 +88,8 @@ split! { session:
     }
 }
 
-/// Returns the new route if the URL fragment has changed from `first` during start-up, when no listener was
-/// installed yet.
+/// Detects a navigation during start-up, before any listener was installed. Returns the new route if the URL
+/// fragment is no longer `first`.
 pub async fn changed_since(first: &str) -> Option<Route> {
     let (mut seen, mut route) = (first.to_owned(), None);
     while fragment() != seen {
@@ -134,8 +134,8 @@ pub fn go(fragment: &str) {
         if frame::is_framed() { location.replace(&full_url(fragment)) } else { location.set_hash(fragment) };
 }
 
-/// Changes the URL from the route `now` to a screen's route `wanted`, unless a navigation is still waiting to
-/// be handled.
+/// Updates the URL to `wanted`, the route of the screen being shown. `now` is the route that the URL
+/// currently holds. Does nothing if the user has navigated and that has not been handled yet.
 pub fn write_screen(now: &Route, wanted: &Route) {
     if !has_changed() && now != wanted && (now, wanted) != (&Route::Start, &Route::Front) {
         // Editing a linked figure removes it from the URL, so that a reload shows the edit. Neither that, nor
@@ -151,8 +151,8 @@ pub fn clear_fragment() {
     write(&Route::Start, true);
 }
 
-/// Returns the step in which the stored session was left and that step's scene, if the scene differs from the
-/// lesson's own.
+/// Returns the step id and scene id at which the stored session was left. Returns `None` unless that step
+/// borrows a scene other than the lesson's main one.
 pub fn borrowed() -> Option<(String, String)> {
     storage::setting(BORROWED)?.split_once(' ').map(|(step, scene)| (step.to_owned(), scene.to_owned()))
 }

@@ -2,20 +2,21 @@
 
 use crate::kit::storage;
 
-/// The storage key for the preferred form of the page: guided or Lab.
+/// The storage key for the user's preferred view: step-by-step lessons (`guided`) or the Lab (`lab`).
 const FORM: &str = "form";
 
-/// Returns whether the stored preference is the guided form, which is the default.
+/// Returns whether the user prefers the step-by-step lesson view to the Lab. This is the default if no
+/// preference is stored.
 pub fn wants_guided() -> bool {
     storage::setting(FORM).as_deref() != Some("lab")
 }
 
-/// Returns whether a preference for the guided form or the Lab has ever been stored.
+/// Returns whether a choice between the step-by-step lesson view and the Lab has ever been stored.
 pub fn is_stored() -> bool {
     storage::setting(FORM).is_some()
 }
 
-/// Stores whether the next visit opens the guided form or the Lab.
+/// Stores whether the next visit opens the step-by-step lesson view (`true`) or the Lab (`false`).
 pub fn store(is_guided: bool) {
     storage::set_setting(FORM, if is_guided { "guided" } else { "lab" });
 }

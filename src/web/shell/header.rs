@@ -134,8 +134,8 @@ fn items(host: Host, section: Section) -> Vec<(Item, &'static str)> {
     }
 }
 
-/// Builds the overflow menu and its button. The menu includes the `folded` sections, and the button is
-/// highlighted if one of them is current.
+/// Builds the header's overflow menu and its button. `folded` lists the site sections that did not fit in the
+/// header and so appear in the menu. The button is highlighted if the current section is one of them.
 fn overflow_menu(
     host: Host,
     folded: Memo<Vec<Section>>,

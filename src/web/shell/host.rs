@@ -36,12 +36,12 @@ pub enum Request {
     Dialog(Dialog),
     /// Opens the Lab with the current lesson step's run.
     Lab,
-    /// Opens a shared link in the Lab. Simply navigating to the link would show a program's run in the
-    /// sandbox instead.
+    /// Opens a shared link in the Lab, even if its run has a custom program. Ordinary navigation would open
+    /// such a link in the sandbox.
     LinkInLab(String),
     /// Opens a log in the Lab, and then sends the messages that configure its view.
     Log(LogFile, Vec<Msg>),
-    /// Opens the sandbox in the guided form.
+    /// Opens the code sandbox in the layout used for lessons, rather than in the Lab.
     Sandbox,
     /// Opens the exercise with this id.
     Exercise(&'static str),
@@ -49,16 +49,17 @@ pub enum Request {
     Files(Vec<File>, Vec<JsValue>),
 }
 
-/// The shell's interface to the session.
+/// The interface through which the page shell controls the session, which runs the simulation.
 ///
-/// Only [`Self::execute`] makes the session start: without a session there is nothing to correct, pause or
-/// close.
+/// The session starts lazily, and only a request for [`Self::execute`] starts it. Until then, there is no
+/// screen to correct, run to pause or dialog to close.
 pub trait Session {
     /// Handles a request from the shell or a screen.
     fn execute(&self, request: Request);
     /// Returns the screen that must be shown instead of `screen`, if any. See [`Screen::corrected`].
     fn corrected(&self, screen: &Screen) -> Option<Screen>;
-    /// Returns whether the session uses the guided form, even while another screen is showing.
+    /// Returns whether the session is in the step-by-step lesson view rather than the Lab. The answer does
+    /// not depend on which screen is showing.
     fn is_guided(&self) -> bool;
     /// Returns whether the session's run is playing.
     fn is_playing(&self) -> bool;
@@ -106,7 +107,8 @@ pub struct Host {
     pub course: RwSignal<Course>,
     /// The content of the *Share* dialog, or `None` while it is closed.
     pub sharing: RwSignal<Option<Sharing>>,
-    /// The id of the puzzle on the Step screen, and whether its first round has been won.
+    /// The puzzle that is open on the puzzle screen (*Step*), if any: its id, and whether its first round has
+    /// been won.
     pub puzzle: RwSignal<Option<(String, bool)>>,
     /// The problem on the Practice screen, if it has been solved.
     pub solved_problem: RwSignal<Option<Address>>,

@@ -38,8 +38,8 @@ pub fn watch(host: Host) {
     reporter.keep_measuring();
 }
 
-/// Returns a memo of the report's JSON fields other than `ready` and `height`. It is `None` while there is
-/// nothing to report.
+/// Returns a memo of the JSON fields that describe the current screen to the embedding page. It excludes
+/// `ready` and `height`, and is `None` while there is nothing to report.
 fn fields(host: Host) -> Memo<Option<String>> {
     Memo::new(move || match host.screen() {
         Screen::Front | Screen::Play(_) => Some(r#""screen":"play""#.to_owned()),
@@ -110,9 +110,9 @@ impl Reporter {
     }
 }
 
-/// Posts the JSON `fields` to the host page. With a `height`, it also asks the Canvas learning platform to
-/// resize the iframe. Both go in one message, because host pages rely on every message having a `lightcone`
-/// key.
+/// Posts the JSON `fields` to the embedding page. If `height` is given, the same message asks the Canvas
+/// learning platform to resize the iframe. A separate resize message would lack the `lightcone` key, which
+/// embedding pages expect in every message.
 fn post(fields: &str, height: Option<f64>) {
     let resize = height.map(|height| format!(r#","subject":"lti.frameResize","height":{height}"#));
     let message = format!(r#"{{"lightcone":{{{fields}}}{}}}"#, resize.unwrap_or_default());

@@ -62,8 +62,8 @@ fn with_learner<T>(host: Host, read: impl FnOnce(Learner<'_>) -> T) -> T {
     read(Learner { stored: &storage::setting, listed: &listed, own: &library::known })
 }
 
-/// Returns the next item of the learning path: the one after `ended` or, if that is `None`, the one at which
-/// a returning learner continues.
+/// Returns the item of the learning path that follows `ended`. If `ended` is `None`, returns the item at
+/// which a returning learner should continue.
 ///
 /// The calling effect reruns when the course changes, but not when storage does.
 pub fn after(host: Host, ended: Option<PathItem>) -> Next {
@@ -134,8 +134,8 @@ pub fn is_done(host: Host, item: PathItem) -> bool {
     with_learner(host, |learner| learner.is_done(item))
 }
 
-/// Returns whether this tab reached the item through the learning path. If not, the learner opened its screen
-/// directly and should continue within that screen.
+/// Returns whether the learner opened `item` by following the learning path in this tab. If they opened its
+/// screen directly instead, they should continue within that screen rather than along the path.
 pub fn has_led_to(item: PathItem) -> bool {
     storage::of_tab(FOLLOWED) == Some(item.route().to_fragment())
 }
@@ -175,22 +175,22 @@ fn is_in_lab() -> bool {
 }
 
 /// Returns whether the visitor has earlier work to continue. Call this only once, when a screen is built,
-/// because the visitor's first dare makes it true.
+/// because even a new visitor's first front-page task (dare) makes it true.
 pub fn is_later_visit(host: Host) -> bool {
     !host.is_embedded && (!form::wants_guided() || with_learner(host, |learner| learner.has_begun()))
 }
 
-/// Builds a link to the stored session if it was left in the Lab. A session left in a lesson needs none,
-/// because that lesson is the next item.
+/// Builds a link back to the Lab, if that is where the visitor left off. A visitor who left off in a lesson
+/// needs no such link, because the learning path already resumes that lesson.
 pub fn to_lab() -> Option<El> {
     (!form::wants_guided()).then(|| el("a").attr("href", &Route::Lab.to_fragment()).text(say!("next.to-lab")))
 }
 
-/// Returns whether the URL fragment `link` opens the front page rather than the stored session.
-/// `www/start.js` has the same rule.
+/// Returns whether loading the page with the URL fragment `link` shows the front page rather than resuming
+/// the stored session. `www/start.js` has the same rule.
 ///
-/// An iframe, such as a SCORM launch, resumes its session. So does the first visit after a release that did
-/// not record the last lesson.
+/// The session is resumed inside an iframe, such as a SCORM launch. It is also resumed if it was saved by an
+/// older release that did not record the last lesson.
 pub fn opens_front(link: &str, has_session: bool) -> bool {
     let resumes = match storage::setting(LAST_LESSON).filter(|_| !frame::is_framed()) {
         Some(_) => is_in_lab(),

@@ -29,27 +29,28 @@ pub const NUMBER: &str = "student-number";
 /// The prefix of the storage keys for the learner's first answer to each step. `LESSON/STEP` follows it.
 const FIRST: &str = "first-";
 
-/// The prefix of the storage keys that list what was restored from a hand-in. The name on that hand-in
-/// follows it.
+/// The prefix of the storage keys that list the lessons and exercises restored from a hand-in file. The rest
+/// of the key is the learner's name in that file.
 const RESTORED: &str = "restored-";
 
 /// The storage key that records that the [`forced`] question was answered with all of its choices available.
 const UNFORCED: &str = "unforced";
 
-/// The prefixes of an exercise's storage keys: the editor's code, the code that passed, and the flags for
-/// solved and solution shown.
+/// The prefix of the storage key for the code in an exercise's editor. The next constants are the prefixes
+/// for the code that passed, the solved flag and the solution-shown flag.
 const DRAFT: &str = "write";
 const PASSED: &str = "passed";
 const SOLVED: &str = "solved";
 const SHOWN: &str = "shown";
 
-/// Returns the storage key for a step's evidence. Each step has its own key, so that a tab with older
-/// progress cannot erase another tab's evidence.
+/// Returns the storage key for a step's evidence, the record of the learner's solution that grading checks.
+/// Each step has its own key, so that a tab with older progress cannot erase another tab's evidence.
 fn evidence_key(lesson: &str, step: &str) -> String {
     format!("evidence-{lesson}/{step}")
 }
 
-/// Stores a step's evidence or first answer.
+/// Stores a result that is used to grade a lesson step: the record of the learner's solution (evidence), or
+/// their first answer.
 fn store_result(key: &str, value: &str) {
     if !value.is_empty() && key == evidence_key(forced::LESSON, forced::STEP) {
         storage::set_setting(UNFORCED, "yes");
@@ -67,8 +68,8 @@ fn load_first_answers(progress: &mut Progress) {
     }
 }
 
-/// Loads the stored evidence and first answers into `progress`, whose steps have already been read from
-/// storage.
+/// Adds the stored grading data to `progress`: each step's recorded solution (evidence) and first answer. The
+/// steps themselves must already have been read from storage.
 pub fn load_evidence(progress: &mut Progress) {
     load_first_answers(progress);
     for lesson in progress.lessons().map(str::to_owned).collect::<Vec<_>>() {
@@ -86,7 +87,8 @@ pub fn load_evidence(progress: &mut Progress) {
     }
 }
 
-/// Installs effects that save the current step's evidence whenever it changes, and its first answer once.
+/// Installs effects that save the current step's grading data. The learner's recorded solution (evidence) is
+/// saved whenever it changes. Their first answer is saved only once.
 pub fn watch(page: Page) {
     let first = page.part(|model| {
         let (lesson, step) = (model.lesson_id(), model.guide().step_id());
@@ -111,7 +113,8 @@ pub fn watch(page: Page) {
     });
 }
 
-/// Saves the progress and evidence of a lesson step, which need not be the current one.
+/// Saves a lesson's progress and the recorded solution (evidence) of one of its steps, which need not be the
+/// current step.
 pub fn store_step(page: Page, lesson: &str, step: &str) {
     page.read(|model| {
         let progress = &model.guide().progress;
@@ -148,8 +151,8 @@ pub async fn of_course(page: Page) -> HandIn {
     work
 }
 
-/// Records whose hand-in is being restored, so that later hand-ins with the same lessons or exercises can
-/// report it.
+/// Records the learner's name from a hand-in file that is being restored. A later hand-in that includes the
+/// same lessons or exercises then states whose work was restored.
 pub fn note_restored(work: &HandIn) {
     for name in work.restored_from.iter().chain([&work.name]).filter(|name| !name.is_empty()) {
         let key = [RESTORED, name].concat();
@@ -226,8 +229,8 @@ pub async fn restore(page: Page, work: HandIn) -> Vec<(String, String)> {
     merge(page, work, &changed)
 }
 
-/// Merges a hand-in into this browser's work and returns the conflicting exercises. The `changed` lessons are
-/// used to match old step ids with new ones.
+/// Merges a hand-in file into the work stored in this browser. Returns the exercises whose code conflicts,
+/// each as its id and the file's code. The `changed` lessons are used to match old step ids with new ones.
 fn merge(page: Page, work: HandIn, changed: &[StagedLesson]) -> Vec<(String, String)> {
     let HandIn { name, student_number, progress, programs, drafts, backup, .. } = work;
     let restored: Vec<String> = progress.lessons().map(str::to_owned).collect();

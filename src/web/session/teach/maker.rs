@@ -59,7 +59,8 @@ const WORDS: [&str; 32] = [
     "maker.replace-asks",
 ];
 
-/// Returns the built-in lesson with this `id`, or the original problem set if `id` names a repetition of one.
+/// Returns the built-in lesson with this `id`. A course can repeat a problem set under a new id, and such an
+/// id resolves to the original set.
 fn built_in(id: &str) -> Option<&'static Topic> {
     syllabus::find(id).or_else(|| Some(sets::origin(id)?.0))
 }

@@ -22,8 +22,9 @@ use crate::shell::library::dropped::{self, Linted};
 use crate::shell::library::{self, made};
 use crate::shell::{address, navigation};
 
-/// Lints dropped files and stores the usable ones. A course list, or any lesson dropped on the *Teach* page,
-/// goes into *Make a course*. Elsewhere, a single lesson is opened immediately.
+/// Lints the lesson files and course lists that the user dropped on the page, and stores the usable ones. A
+/// course list goes into the *Make a course* panel, as does any lesson dropped on the *Teach* page. A single
+/// lesson dropped elsewhere is opened immediately.
 pub async fn take(page: Page, files: Vec<File>) {
     let mut all = Vec::new();
     for file in &files {
@@ -97,7 +98,7 @@ async fn take_one(file: &File) -> Linted {
     (report, id)
 }
 
-/// Shows a lesson in the guided form.
+/// Opens the lesson `id` in the step-by-step view.
 pub fn open(page: Page, id: &str) {
     navigation::open(page.host, address::parse(&format!("#{id}")));
 }
@@ -118,8 +119,8 @@ pub fn remove(page: Page, id: &'static str) {
     update_course(page);
 }
 
-/// Returns the course to grade against, and the hand-ins to which it applies. On the *Teach* page this is the
-/// draft course, unless the site is an assignment.
+/// Returns the course to grade against, and a scope that says which hand-ins it applies to. The *Teach* page
+/// uses the course that the teacher is drafting, unless the site is itself a published assignment.
 pub async fn graded() -> (Course, Scope) {
     let (course, draft) = (library::course().await, made::draft());
     let is_made = is_on_teach() && !course.is_assignment() && !draft.entries.is_empty();

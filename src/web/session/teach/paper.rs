@@ -21,7 +21,7 @@ use crate::session::lab::matrix::count::Counting;
 use crate::session::lesson::guided::matrix;
 use crate::shell::{address, library};
 
-/// The interval between checks of whether a step's table has been measured.
+/// The polling interval while waiting for workers to compute a step's results table for the answer key.
 const POLL: Duration = Duration::from_millis(100);
 
 /// The number of blank lines for a written answer.
@@ -40,8 +40,9 @@ pub fn name(print: Print) -> &'static str {
     }
 }
 
-/// Returns the printouts that `course` offers for a lesson. An assignment offers no answer key, except for a
-/// file dropped on this page.
+/// Returns the kinds of printout available for the lesson `id`. There is always a worksheet. The answer key
+/// is withheld if `course` is an assignment, unless the user supplied the lesson's file by dropping it on the
+/// page.
 pub fn prints(course: Course, id: &str) -> &'static [Print] {
     let has_key = !course.is_assignment() || library::dropped::text(id).is_some();
     if has_key { &[Print::Worksheet, Print::Key] } else { &[Print::Worksheet] }
@@ -75,12 +76,12 @@ pub fn paper(course: Course, id: String, print: Print, title: El) -> El {
     })
 }
 
-/// The state shared by the sheets of all variants.
+/// The state shared by all variants of a printed worksheet or answer key.
 #[derive(Clone, Copy)]
 struct Sheets {
     print: Print,
     has_variants: RwSignal<bool>,
-    /// A bit mask of the variants whose sheets are complete.
+    /// A bit mask of the worksheet variants that have finished rendering and are ready to print.
     whole: RwSignal<u32>,
 }
 
@@ -193,7 +194,8 @@ fn note(text: &str) -> El {
     el("p").class("paper-note").text(text)
 }
 
-/// Starts measuring the step's table, if it has one and the answer key is being printed.
+/// Starts the simulation runs that fill in a step's results table. Returns an idle handle unless the step has
+/// such a table and the answer key is being printed.
 fn counting(step: &PrintedStep, print: Print) -> Counting {
     let counting = Counting::new();
     match step.board.filter(|_| print == Print::Key).map(Matrix::of_board) {
@@ -207,7 +209,8 @@ fn counting(step: &PrintedStep, print: Print) -> Counting {
     counting
 }
 
-/// Builds the printed sections for a step: any program that it introduces, its beats, and the step itself.
+/// Builds the printed sections for a lesson step: any program that it introduces, its illustrated narration
+/// (beats), and the step itself.
 fn sections(printed: &PrintedStep, print: Print, index: usize, link: &str, counting: Counting) -> Vec<El> {
     let program = program(printed, false, ["section", "h2"], say!("paper.program"));
     let beat =
@@ -222,8 +225,9 @@ fn sections(printed: &PrintedStep, print: Print, index: usize, link: &str, count
     sections
 }
 
-/// Builds a headed listing of the step's whole program. Returns `None` if there is none, or if `is_challenge`
-/// does not match the step.
+/// Builds a listing of the step's whole program under the heading `title`. `frame` and `heading` are the HTML
+/// tags to use. Returns `None` if the step has no program, or if `step.is_challenge` differs from
+/// `is_challenge`.
 fn program(step: &PrintedStep, is_challenge: bool, [frame, heading]: [&str; 2], title: &str) -> Option<El> {
     let lines = listing(&step.program).filter(|_| step.is_challenge == is_challenge)?;
     Some(el(frame).class("paper-program").child(el(heading).text(title)).child(lines))

@@ -14,9 +14,10 @@ use crate::shell::address;
 
 #[derive(Default)]
 pub(super) struct Waiting {
-    /// The number of waits started so far, which also identifies the latest one.
+    /// The number of navigations that have had to wait for something to load. It is also the sequence number
+    /// of the latest one.
     count: u32,
-    /// Whether the latest wait is still pending.
+    /// Whether the latest navigation is still waiting for something to load.
     is_waiting: bool,
     /// The future that starts the session. It is taken when the session is first needed.
     start: Option<BoxedFuture<()>>,
@@ -24,8 +25,8 @@ pub(super) struct Waiting {
     started: Option<Promise>,
 }
 
-/// Returns the code split point that `screen` needs. Practice is bundled with the session, because lessons
-/// show problems too.
+/// Returns the lazily loaded part of the code (split point) that `screen` needs. The Practice screen is
+/// bundled with the session, because lessons show practice problems too.
 pub fn split_point(screen: &Screen) -> SplitPoint {
     match screen {
         Screen::Front | Screen::Play(_) => SplitPoint::Play,
@@ -69,7 +70,8 @@ impl Host {
         if point == SplitPoint::Session { self.session().is_some() } else { point.is_loaded() }
     }
 
-    /// Calls `then` when the split point is ready, unless the visitor navigates elsewhere first.
+    /// Loads the code for `point` and then calls `then`, unless the visitor has navigated elsewhere in the
+    /// meantime.
     pub(super) fn after(self, point: SplitPoint, then: Box<dyn FnOnce()>) {
         let wait = self.begin_wait();
         spawn_local(async move {
@@ -83,14 +85,16 @@ impl Host {
         });
     }
 
-    /// Starts a wait that supersedes any pending one, and returns its sequence number.
+    /// Records that a navigation is waiting for something to load, cancelling any earlier one. Returns a
+    /// sequence number to pass to `end_wait`.
     pub(in crate::shell) fn begin_wait(self) -> u32 {
         self.stop_waiting();
         self.waiting.update_value(|waiting| (waiting.count, waiting.is_waiting) = (waiting.count + 1, true));
         self.waiting.with_value(|waiting| waiting.count)
     }
 
-    /// Ends the wait with this sequence number, and returns whether its result is still wanted.
+    /// Records that the navigation with sequence number `wait` has finished loading. Returns whether it
+    /// should go ahead, which is false if it was cancelled or the URL has changed since.
     pub(in crate::shell) fn end_wait(self, wait: u32) -> bool {
         let is_wanted = self.waiting.with_value(|waiting| waiting.is_waiting && waiting.count == wait);
         self.waiting.update_value(|waiting| waiting.is_waiting &= !is_wanted);
@@ -103,7 +107,7 @@ impl Host {
         self.waiting.with_value(|waiting| waiting.is_waiting)
     }
 
-    /// Cancels the pending wait. Downloads that are in progress continue.
+    /// Cancels the navigation that is waiting for something to load. Downloads that are in progress continue.
     pub(in crate::shell) fn stop_waiting(self) {
         self.waiting.update_value(|waiting| waiting.is_waiting = false);
         loader::dismiss();

@@ -33,8 +33,8 @@ pub fn wanted() -> f64 {
     (of_picture.unwrap_or(PAGE).max(of_text.unwrap_or(0.0)) - 0.1).ceil()
 }
 
-/// Returns the height needed by a full page with its header. Its layout depends on the window's height, so
-/// only its text is measured.
+/// Returns the iframe height needed to show the full page, including its header. Only the text is measured.
+/// The rest gets a fixed allowance, because its layout depends on the window's height.
 fn whole_page() -> f64 {
     match first_shown(".guided-main > .say").filter(is_beside_picture) {
         Some(text) => PAGE.max(natural_height(&text) + 10.0 * MARGIN),
@@ -42,8 +42,8 @@ fn whole_page() -> f64 {
     }
 }
 
-/// Returns the height that `root` would have if `part` had its natural height and none of its ancestors had
-/// to scroll.
+/// Returns the height that `root` needs to show its descendant `part` at its natural height, without any
+/// container having to scroll.
 fn height_to_fit(root: &Element, part: &Element) -> f64 {
     let around = std::iter::successors(part.parent_element(), |it| it.parent_element());
     let scrolling = around.filter(|it| dom::style(it, "overflow-y") == "auto");

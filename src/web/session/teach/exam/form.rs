@@ -17,7 +17,7 @@ use crate::shell::library;
 
 const ROOM_DRAFT: &str = "room-draft";
 
-/// The problem kinds and points that the exam form selects by default.
+/// The problem kinds that the exam form selects by default. Each is initially worth `DEFAULT_POINTS`.
 const DEFAULT_KINDS: [Kind; 4] = [Kind::Vector, Kind::Cut, Kind::History, Kind::RaftLogs];
 const DEFAULT_POINTS: u32 = 10;
 const DEFAULT_QUESTION_POINTS: u32 = 2;
@@ -139,8 +139,8 @@ fn task(
     })
 }
 
-/// Returns the newest stored exam of which `draft` may be a correction: one with the same title and size. At
-/// another size, its seeds would generate different problems.
+/// Finds an earlier version of the exam `draft`: the newest stored exam with the same title and size. The
+/// size must match because the same seeds generate different problems at another size.
 fn earlier(draft: &RoomExam) -> Option<RoomExam> {
     super::numbers()
         .rev()
@@ -148,8 +148,8 @@ fn earlier(draft: &RoomExam) -> Option<RoomExam> {
         .find(|it| it.title == draft.title && it.size == draft.size)
 }
 
-/// Creates and opens the exam. Its seeds come from the browser's cryptographic generator or, with `keeps`,
-/// from the earlier version of the exam.
+/// Creates and opens an exam. If `keeps` is set, it reuses the random seeds of the exam's earlier version.
+/// Any other seeds come from the browser's cryptographic generator.
 fn make(draft: RoomExam, keeps: bool) {
     let previous = earlier(&draft).filter(|_| keeps).unwrap_or_default();
     // A corrected exam keeps its questions along with its seeds.
@@ -164,7 +164,8 @@ fn make(draft: RoomExam, keeps: bool) {
     }
 }
 
-/// Makes the exam. If it has questions, the ending is loaded first to determine its edition.
+/// Creates the exam from the submitted form. If the exam includes the course's closing questions, their
+/// lesson is loaded first, so that the exam can record which version (edition) it uses.
 fn submit(draft: RoomExam, keeps: bool) {
     if draft.question_points.is_none() {
         return make(draft, keeps);

@@ -115,7 +115,8 @@ async fn fill(exam: &RoomExam, print: Print, sheets: &[El], status: RwSignal<Str
     Ok(())
 }
 
-/// Loads the given edition of the ending. The site's current lesson is preferred, because only that one is translated.
+/// Loads a given version (edition) of the lesson with the course's closing questions. The site's current
+/// lesson is used if it matches, because only that one is translated.
 async fn load_ending(edition: EndingEdition) -> Result<StagedLesson, String> {
     let current = library::load(ENDING.id).await?;
     if EndingEdition::of(&current) == edition {

@@ -11,8 +11,8 @@ use crate::session::lab::matrix::submit;
 use crate::session::lesson::guided;
 use crate::session::page::Page;
 
-/// The prefix of the storage keys that mark a step as a challenge, so that a hand-in can find its program
-/// without loading the lesson.
+/// The prefix of the storage keys that mark a lesson step as a coding challenge. They allow the learner's
+/// challenge programs to be collected for a hand-in without loading any lessons.
 const MARK: &str = "is-challenge-";
 
 fn current_editor_id(model: &lightcone_app::Model) -> Option<String> {
@@ -51,7 +51,7 @@ pub(super) fn restore(page: Page, all: &[Draft]) {
     }
 }
 
-/// Grades a lesson's challenges by submitting each program in `book`.
+/// Grades a lesson's coding challenges by rerunning the tests on each learner's program in the gradebook.
 pub(super) async fn grade(book: &mut Gradebook, lesson: &StagedLesson) {
     let mut verdicts = Vec::new();
     for run in book.submissions(lesson) {

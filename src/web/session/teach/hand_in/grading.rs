@@ -25,8 +25,8 @@ use crate::session::page::grading::Grading;
 use crate::session::teach::own_lessons;
 use crate::shell::library;
 
-/// How long verifying a puzzle fix may block the page, in milliseconds, and the number of states between
-/// checks of the elapsed time.
+/// How long the search that verifies a puzzle fix may run before yielding to the browser, in milliseconds.
+/// The time is checked after every `STATES` states.
 const SLICE: f64 = 50.0;
 const STATES: usize = 8;
 
@@ -57,8 +57,8 @@ pub async fn grade(page: Page, files: Vec<File>) {
     grade_book(page, files::gather(&files, &[]).await, None).await;
 }
 
-/// Grades the hand-ins in `book` and shows the results. `scope` is the grading scope that the teacher chose,
-/// if any.
+/// Grades the hand-ins in `book` and shows the results. `scope` selects which hand-ins are graded against the
+/// teacher's course, if the teacher has made that choice.
 pub async fn grade_book(page: Page, book: Gradebook, scope: Option<Scope>) {
     let mine = DROPS.get().wrapping_add(1);
     DROPS.set(mine);
@@ -172,8 +172,8 @@ async fn search_mends(lesson: &StagedLesson, mends: Vec<(usize, String)>) -> BTr
     all
 }
 
-/// Returns whether a puzzle fix holds, or `None` if the search is undecided or one of its programs cannot
-/// run.
+/// Runs the searches that verify a learner's fix to a puzzle, and returns whether the fix passes. Returns
+/// `None` if the result is undecided or a required program cannot run.
 async fn search_fix(mut verifier: FixVerifier) -> Option<bool> {
     let mut rested = dom::now_millis();
     loop {

@@ -23,8 +23,8 @@ pub fn get() -> (String, String) {
     (value(0), value(1))
 }
 
-/// Returns a memo of how many problems were solved under another name or student number. It is updated when a
-/// dialog closes.
+/// Returns a memo of how many personalised problems were solved under a name or student number other than the
+/// current one. It is not updated while a dialog is open.
 pub fn foreign(page: Page) -> Memo<usize> {
     let has_dialog = page.part(|model| model.dialog.is_some());
     let count = move || {

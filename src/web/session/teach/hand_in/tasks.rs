@@ -44,8 +44,8 @@ pub async fn load(id: &'static str) -> Result<Tasks, String> {
     Ok(tasks)
 }
 
-/// Returns the maximum points and the fingerprint of a lesson of the built-in course, if the learner has no
-/// work in it. Such a lesson need not be loaded.
+/// Returns a lesson's maximum points and fingerprint without loading its file. This is possible only for a
+/// lesson of the built-in course that the learner has not worked on. Returns `None` for any other lesson.
 pub fn untouched(course: Course, progress: &Progress, id: &str) -> Option<(usize, &'static str)> {
     let has_moved_work = retired::moves().any(|(from, to)| to.0 == id && progress.has_work(from.0));
     let is_stock = !course.is_listed && library::known(id).is_none();
@@ -58,8 +58,8 @@ pub fn uncounted(course: Course, progress: &Progress) -> Vec<&'static str> {
     if course.is_listed { Vec::new() } else { added::uncounted(progress) }
 }
 
-/// Describes `course` for a hand-in, with a fingerprint for each lesson. Saving must work offline, so no more
-/// lessons are fetched after one fails to load.
+/// Builds the course description for a hand-in file, with each lesson's id and fingerprint. Saving must work
+/// offline, so once a lesson fails to load, no more are fetched.
 pub(super) async fn named(course: Course, progress: &Progress) -> NamedCourse {
     let (mut lessons, mut is_online) = (Vec::new(), true);
     let uncounted = uncounted(course, progress);

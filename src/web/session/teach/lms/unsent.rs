@@ -13,22 +13,24 @@ use crate::kit::storage;
 use crate::session::page::Page;
 use crate::session::teach::hand_in;
 
-/// The prefix of the storage keys that back up this attempt's work before a launch replaces it with the
-/// platform's record.
+/// The prefix of the storage keys for backups of work that never reached the learning platform. A backup is
+/// needed because launching the SCORM package replaces local work with the platform's record.
 const UNSENT: &str = "unsent-";
 
-/// The prefix of the storage keys that map each attempt with saved work to its SCORM package.
+/// The prefix of the storage keys that record which SCORM package a learner's attempt belongs to. Only
+/// attempts with saved work have such a key.
 const PACKAGE: &str = "package-";
 
-/// Records this attempt's package once the attempt has any work, so that a later attempt can find that work.
+/// Records which SCORM package the current attempt belongs to, unless `work` is empty. This lets a later
+/// attempt at the same package find the work.
 pub(super) fn register(work: &HandIn) {
     if work.beyond(&HandIn::default(), &|_| true).is_some() {
         storage::set_setting(&format!("{PACKAGE}{}", attempt_scope()), &text("path").unwrap_or_default());
     }
 }
 
-/// Backs up the part of the attempt's `own` work that the platform's `record` lacks, and returns all work
-/// that may be worth offering to restore.
+/// Returns the locally stored work that the learner may want to restore, from this attempt and others. Also
+/// backs up anything that is in `own`, the local work, but not in `record`, the learning platform's copy.
 pub(super) fn collect(own: &HandIn, record: &HandIn) -> Vec<HandIn> {
     let displaced = own.beyond(record, &|_| true);
     let mut all = Vec::from_iter(displaced.clone());
@@ -51,8 +53,8 @@ fn set_aside() -> Vec<HandIn> {
     storage::names(UNSENT).iter().filter_map(read).collect()
 }
 
-/// Asks the launch page to offer restoring whatever `all` adds to the current work. `report` is called after
-/// the restore.
+/// Offers to restore any work in `all` that the learner does not currently have. The SCORM launch page
+/// displays the offer. `report` is called after the work has been restored.
 pub(super) async fn offer(page: Page, all: Vec<HandIn>, report: Rc<dyn Fn()>) {
     let (ids, present) = (lesson_ids().await, hand_in::collect(page));
     let mut more: Vec<HandIn> =
