@@ -43,7 +43,8 @@ pub const ANSWER: &str = "answer";
 pub enum Post {
     /// A letter, which the receiver answers once.
     Letter {
-        /// The number of letters and answers that the sender had received.
+        /// The number of messages of either kind (letters and answers) that the sender had received before
+        /// sending this one.
         read: u32,
     },
     /// The answer to a letter.

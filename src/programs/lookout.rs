@@ -32,17 +32,19 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
 
 /// The number of nodes that run this program.
 pub const NODES: usize = 4;
-/// The command that makes a node spot the debris, and the label of that event.
+/// The command that makes a node spot approaching space debris, so that its later messages carry a warning.
+/// Also the label of that event.
 pub const SEES: &str = "sees debris";
-/// The command that makes a node encounter the debris, and the label of that event. The node dodges only if
-/// it has been warned.
+/// The command that makes space debris reach a node, which dodges only if it has been warned. Also the label
+/// of that event.
 pub const MEETS: &str = "meets debris";
-/// The command to send a report to the node given as its argument. Also the label of a report that carries no
-/// debris warning.
+/// The command to send a timestamped message (report). Its argument is the receiver. Also the label of that
+/// message, unless it warns of space debris.
 pub const REPORT: &str = "report";
-/// The command to send a report with a photo attached, and the label of that message.
+/// The command to send a large message: the usual timestamped report plus a 4 KiB dummy photo. Also the label
+/// of that message.
 pub const PHOTO: &str = "photo";
-/// The label of a report that carries the debris warning.
+/// The label of a message whose sender knows of approaching space debris and passes the warning on.
 pub const WARNING: &str = "warning";
 
 /// A 4 KiB attachment. The arrays are nested because serde supports at most 32 items per array.
@@ -57,18 +59,20 @@ pub struct Stamp {
     pub lamport: u8,
 }
 
-/// A message with timestamps and a debris warning flag. All fields are plain bytes, so a flipped bit can
-/// alter a timestamp but cannot make the message undecodable.
+/// A message that carries logical timestamps and says whether the sender knows of approaching space debris.
+/// All fields are plain bytes, so a flipped bit can alter a timestamp but cannot make the message
+/// undecodable.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 pub struct Report {
     /// The logical timestamps of the send event.
     pub stamp: Stamp,
-    /// The warning flag, repeated in all eight bits and read by majority vote.
+    /// Whether the sender knows of approaching space debris. To survive a bit flip, the flag is repeated in
+    /// all eight bits, and the majority counts.
     warning: u8,
 }
 
 impl Report {
-    /// Decodes a report, ignoring any attached photo.
+    /// Decodes a `Report` from an incoming message, skipping the dummy photo that large messages carry.
     pub fn read(incoming: &Incoming<'_>) -> Option<Self> {
         if incoming.bytes().len() > size_of::<Photo>() {
             incoming.read::<(Self, Photo)>().map(|(report, _)| report)
@@ -83,8 +87,10 @@ pub trait NodeClock<S>: LogicalClock<Stamp = S> + Clone + Serialize + Send + Syn
 
 impl<S, C: LogicalClock<Stamp = S> + Clone + Serialize + Send + Sync + 'static> NodeClock<S> for C {}
 
-/// A node that relays a debris warning and timestamps its events. It is generic over its clocks, so that the
-/// test harness can be checked against faulty ones.
+/// A node that passes on a warning about space debris, and timestamps its events with a Lamport clock (`L`)
+/// and a vector clock (`V`).
+///
+/// The clock types are parameters so that tests can substitute faulty clocks and check that they are caught.
 #[derive(Clone, Debug, Serialize)]
 pub struct Lookout<L = Lamport, V = Vector> {
     lamport: L,
@@ -92,12 +98,13 @@ pub struct Lookout<L = Lamport, V = Vector> {
     is_warned: bool,
     /// The logical timestamps of each of this node's events.
     pub stamps: Vec<Stamp>,
-    /// Whether the node had been warned when it encountered the debris.
+    /// Whether the node avoided the space debris, which it does only if it was warned before the debris
+    /// arrived.
     pub has_dodged: bool,
 }
 
 impl<L: NodeClock<LamportStamp>, V: NodeClock<VectorStamp>> Lookout<L, V> {
-    /// Creates a node with no events and no warning.
+    /// Creates the node `me`, with fresh clocks and no knowledge of the approaching space debris.
     pub fn new(me: NodeId) -> Self {
         let (lamport, vector) = (L::new(me, NODES), V::new(me, NODES));
         Self { lamport, vector, is_warned: false, stamps: Vec::new(), has_dodged: false }

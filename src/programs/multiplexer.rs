@@ -60,7 +60,8 @@ impl Frame {
         Item::new(format!("frame {}", self.nth)).coloured(self.colour())
     }
 
-    /// Returns the sender's coloured initial, which represents the frame in a slot or queue.
+    /// Returns the symbol for this frame in a displayed queue or time slot: the first letter of its sender's
+    /// name, in the sender's colour.
     fn initial(self, card: &Card) -> Item {
         Item::new(card.name(self.from).chars().take(1).collect::<String>()).coloured(self.colour())
     }

@@ -49,7 +49,8 @@ pub struct NaiveClient {
     /// The number of completed calls. Used only for display.
     #[serde(skip)]
     done: u32,
-    /// The current line in the client's example code, or `None` between calls. Used only for display.
+    /// The line that the client has reached in the code listing shown to the learner, or `None` between
+    /// calls. Used only for display.
     #[serde(skip)]
     line: Option<u32>,
     /// Whether the client's state panel and message labels show line numbers of its example code. Used only

@@ -34,28 +34,32 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("oral.rs"),
 };
 
-/// The command that makes the commander send its order to the lieutenants.
+/// The scripted command that starts Byzantine agreement: the commander sends its chosen action to all other
+/// nodes (lieutenants).
 pub const SPEAK: &str = "speak";
 
-/// The two possible orders, used to label the commander's messages and the lieutenants' decisions.
+/// The names of the two actions that the Byzantine generals choose between: stay put, or fire the thruster.
+/// They label the commander's messages and the lieutenants' decisions.
 pub const DOES: [&str; 2] = ["stay", "burn"];
 
-/// The labels of an order that a lieutenant relays from the commander.
+/// The labels of a message in which a lieutenant passes on the action that the commander (C) told it to take,
+/// one for each action.
 pub const HEARD: [&str; 2] = ["C: stay", "C: burn"];
 
-/// The labels of an order that carries the commander's signature.
+/// The labels of a signed message from the commander, one for each action that it can demand.
 const SIGNED: [&str; 2] = ["stay, signed", "burn, signed"];
 const HEARD_SIGNED: [&str; 2] = ["C signed stay", "C signed burn"];
 
 const DEADLINE: TimerId = TimerId::new("time is up", 0);
 
-/// A secret that serves as an order's signature, or the hash of such a secret.
+/// A 256-bit secret, or its hash. The commander has one secret per possible action, and signs a message by
+/// revealing that action's secret.
 type Secret = [u8; 32];
 
 /// A message of the Byzantine agreement protocol: an order, optionally with the commander's signature.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Told {
-    /// Whether the order is to fire the thruster (`true`) or to stay (`false`).
+    /// The action that this message demands: `true` to fire the thruster, `false` to stay put.
     pub burns: bool,
     proof: Option<Secret>,
 }
@@ -75,7 +79,8 @@ pub struct Pact {
     pub lieutenants: u16,
     /// Whether the commander signs its orders.
     pub is_signed: bool,
-    /// Whether lieutenants obey the commander's unsigned order regardless of what the others relay.
+    /// Whether each lieutenant simply obeys the commander's direct message, instead of taking a majority with
+    /// the relayed ones. Applies only if messages are unsigned.
     pub trusts: bool,
     /// The time from a lieutenant's start to its decision.
     pub until: Duration,
@@ -86,16 +91,22 @@ pub struct Pact {
 pub struct Oral {
     me: NodeId,
     pact: Pact,
-    /// The commander's order: `true` to burn, `false` to stay.
+    /// The action that this node demands if it is an honest commander: `true` to fire the thruster, `false`
+    /// to stay put.
     burns: bool,
-    /// The order that a traitor sends to each recipient, in node order, with `None` for silence. The whole
-    /// field is `None` for an honest node.
+    /// The scripted messages of a Byzantine node, or `None` for an honest node.
+    ///
+    /// There is one entry per recipient, sorted by node ID. `Some(true)` says to fire the thruster,
+    /// `Some(false)` says to stay put, and `None` sends nothing.
     lie: Option<Vec<Option<bool>>>,
-    /// The first order accepted from each node.
+    /// The action in the first message accepted from each node: `true` to fire the thruster, `false` to stay
+    /// put.
     heard: BTreeMap<NodeId, bool>,
-    /// Whether a valid signature has been seen for *stay* and for *burn*, respectively.
+    /// For each possible action, whether this node has seen the commander's valid signature for it. Index 0
+    /// is staying put, and index 1 is firing the thruster.
     proven: [bool; 2],
-    /// The decision made at the deadline (`true` to burn), or `None` before it. Used only for display.
+    /// Whether this node decided to fire the thruster, or `None` before the decision deadline. Used only for
+    /// display.
     #[serde(skip)]
     did: Option<bool>,
     /// The nodes whose message arrived too late to count. Used only for display.
@@ -103,12 +114,14 @@ pub struct Oral {
     late: BTreeSet<NodeId>,
 }
 
-/// Returns the coloured display text of an order to burn or stay.
+/// Returns the coloured label of an action: "burn" (fire the thruster) if `burns` is true, and otherwise
+/// "stay".
 fn item(burns: bool) -> Item {
     Item::from(DOES[usize::from(burns)]).coloured(burns.into())
 }
 
-/// Returns the secret that the commander reveals to sign an order.
+/// Returns the secret that acts as the commander's signature for an action: firing the thruster if `burns` is
+/// true, and otherwise staying put.
 fn secret(burns: bool) -> Secret {
     Sha256::digest(if burns { "the order to burn" } else { "the order to stay" }).into()
 }
@@ -119,8 +132,10 @@ fn hash(secret: &Secret) -> Secret {
 }
 
 impl Oral {
-    /// Creates the general `me`. `burns` is the commander's order. If `lie` is given, the node is a traitor
-    /// that sends those orders instead.
+    /// Creates the general `me`. `burns` says whether the commander wants the thruster fired.
+    ///
+    /// If `lie` is `Some`, the node is Byzantine. The list gives the action that it sends to each recipient
+    /// instead of the true one, with `None` for no message.
     pub fn new(me: NodeId, pact: Pact, burns: bool, lie: Option<Vec<Option<bool>>>) -> Self {
         Self {
             me,
@@ -138,8 +153,8 @@ impl Oral {
         self.me == self.pact.commander
     }
 
-    /// Returns the messages to send, each with its recipient. An honest commander sends its order, and an
-    /// honest lieutenant relays the order that it received.
+    /// Returns the messages that this node should send, as (recipient, message). An honest commander sends
+    /// its chosen action, and an honest lieutenant relays the action that it got from the commander.
     pub fn tells(&self) -> Vec<(NodeId, Told)> {
         let commander = self.pact.commander;
         let honest = if self.is_commander() { Some(self.burns) } else { self.heard.get(&commander).copied() };
@@ -155,8 +170,11 @@ impl Oral {
         others.enumerate().filter_map(|(nth, to)| Some((to, told(says(nth)?)))).collect()
     }
 
-    /// Records an order, unless it lacks a required signature or its sender has already sent one. Returns
-    /// whether it is a new order from the commander, which must be relayed.
+    /// Records the action that `message` demands. Returns `true` if it came from the commander and must now
+    /// be relayed.
+    ///
+    /// The message is ignored if it lacks a required signature, or if one from the same sender was already
+    /// accepted.
     pub fn hear(&mut self, from: NodeId, message: &Told) -> bool {
         let is_proven = message.is_proven();
         if self.pact.is_signed && !is_proven || self.heard.contains_key(&from) {
@@ -167,7 +185,8 @@ impl Oral {
         from == self.pact.commander
     }
 
-    /// Returns the lieutenant's decision, given the orders received so far: `true` to burn, `false` to stay.
+    /// Returns the action that this lieutenant would choose from the messages received so far: `true` to fire
+    /// the thruster, `false` to stay put.
     pub fn does(&self) -> bool {
         let for_it = self.heard.values().filter(|burns| **burns).count();
         match (self.pact.is_signed, self.pact.trusts) {

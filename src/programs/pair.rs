@@ -66,7 +66,7 @@ pub enum Word {
         /// The sender's wall-clock time when it made the request.
         at: WallReading,
     },
-    /// A message from the power supply that switches its receiver off.
+    /// Switches off the server that receives this message. Sent by the power supply node.
     Off,
     /// A client's request for a page.
     Visit {
@@ -95,7 +95,8 @@ pub enum Word {
 pub const PARTS: u32 = 4;
 const PART_BYTES: usize = 500;
 
-/// The maximum difference between a certificate's date and the server's clock.
+/// The maximum difference between the date on a client's certificate and the server's wall clock. Beyond it,
+/// the server rejects the request.
 const MAX_DATE_SKEW: Duration = Duration::secs(300);
 
 /// The heartbeat interval and timeout of a failover pair.
@@ -122,10 +123,12 @@ pub struct Member {
     shots: u32,
 }
 
-/// The name of the belief that a server records when its partner times out.
+/// The label shown in the trace while a server believes that its failover partner has died, because the
+/// heartbeats have stopped.
 const DEAD: &str = "partner is dead";
 
-/// The name of the span from a server's takeover until it is powered off. A server never hands control back.
+/// The label shown along a server's timeline after it takes over from its failover partner. It lasts until
+/// the server is powered off, because control is never handed back.
 pub(crate) const IN_CHARGE: &str = "is in charge";
 
 const TICK: TimerId = TimerId::new("tick", 0);
@@ -222,7 +225,8 @@ pub(crate) fn power(is_off: bool) -> Item {
 pub enum Obeys {
     /// Obey every power-off request.
     All,
-    /// Obey only servers that have not been powered off themselves.
+    /// Obey a power-off request only if its sender is still on. If two servers target each other, the first
+    /// request wins.
     First,
     /// Obey only requests whose timestamp is within this duration of the power supply's clock.
     Fresh(Duration),

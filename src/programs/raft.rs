@@ -91,7 +91,8 @@ pub const MIN_ELECTION_TIMEOUT: Duration = Duration::millis(600);
 /// A deliberate bug that disables one rule of Raft.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Bug {
-    /// A leader commits an entry of an earlier term by counting its replicas.
+    /// A leader commits an entry from an earlier term as soon as a majority stores it. Raft allows this only
+    /// for entries of the current term.
     OldTermCommit,
     /// A server votes without comparing logs.
     NoLogCheck,
@@ -101,9 +102,10 @@ pub enum Bug {
     UncheckedHeartbeat,
     /// A follower deletes all entries after `prev_index`, even those that do not conflict.
     AlwaysTruncate,
-    /// On success a leader sets `match_index` to the length of its own log.
+    /// After a successful `AppendEntries`, the leader sets the follower's `match_index` to the length of the
+    /// leader's log, which may exceed what the follower has.
     WrongMatchIndex,
-    /// The vote is not written to disk.
+    /// A server does not persist `voted_for`, so after a crash it can vote again in the same term.
     VolatileVote,
     /// The log is not written to disk.
     VolatileLog,
@@ -138,8 +140,8 @@ pub struct Config {
     pub check_quorum: bool,
     /// The policy for election timeouts.
     pub timeouts: Timeouts,
-    /// Whether the run has clients. If so, writes issued directly at a server are added to the clients'
-    /// operation history.
+    /// Whether the simulation includes client nodes. If so, a scripted write that bypasses the clients is
+    /// also recorded in their history of reads and writes.
     pub has_clients: bool,
 }
 
@@ -227,15 +229,15 @@ pub struct Server {
     ticks: u64,
     /// The reads that are waiting for a heartbeat round to confirm leadership.
     reads: Vec<requests::PendingRead>,
-    /// The writes issued directly at this server that are still pending in the operation history. Each has
-    /// its log index, term and call handle.
+    /// The unfinished writes that a script issued at this server, bypassing the clients. Each is (log index,
+    /// term, handle of its entry in the history of reads and writes).
     #[serde(skip)]
     calls: Vec<(u32, u32, Call)>,
     /// The most recently deleted log entries, with their indices. Used only for display.
     #[serde(skip)]
     overwritten: Vec<(u32, Entry)>,
-    /// The applied entries, stored separately because an injected bug may replace them in the log. Used only
-    /// for display.
+    /// A copy of the log entries applied to the state machine. The log itself is not enough, because an
+    /// injected bug may overwrite applied entries. Used only for display.
     #[serde(skip)]
     applied: Vec<Entry>,
     /// The server's initial term and its vote in that term. Used only for display.
@@ -274,7 +276,8 @@ impl Server {
         server
     }
 
-    /// Sets the vote to display for the server's initial term. This does not affect its behaviour.
+    /// Sets the candidate that the server is shown as having voted for in its initial term. This affects only
+    /// the display.
     #[doc(hidden)]
     #[must_use]
     pub fn showing_vote(self, vote: Option<NodeId>) -> Self {

@@ -139,7 +139,8 @@ pub struct Commander {
 }
 
 impl Commander {
-    /// Creates a commander for the thruster at the node `other`.
+    /// Creates the node `own`, which sends the commands in `plan` to the thruster node `other`. `guard`
+    /// selects the cryptographic protection, and `secret` is shared by both nodes.
     pub fn new(plan: Plan, guard: Guard, secret: &[u8; 32], own: NodeId, other: NodeId) -> Self {
         Self { plan, end: Endpoint::new(guard, secret, own, other), given: 0, confirmed: 0 }
     }
@@ -190,7 +191,8 @@ pub struct Thruster {
 }
 
 impl Thruster {
-    /// Creates a thruster that takes commands from the node `other`.
+    /// Creates the thruster node `own`, which takes commands from the node `other`. `guard` selects the
+    /// cryptographic protection, and `secret` is shared by both nodes.
     pub fn new(guard: Guard, secret: &[u8; 32], own: NodeId, other: NodeId) -> Self {
         Self { end: Endpoint::new(guard, secret, own, other), burnt_millis: 0 }
     }

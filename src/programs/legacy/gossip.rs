@@ -37,7 +37,7 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
 /// The label of an observation. It is followed by the satellite's sequence number for it, starting at 1.
 pub const OBSERVES: &str = "observes";
 
-/// The name of the span that shows a satellite's own Lamport counter.
+/// The label that shows the value of a node's Lamport clock along its timeline.
 const COUNT: &str = "counts";
 
 const GOSSIP: TimerId = TimerId::new("gossip", 0);
@@ -47,7 +47,8 @@ const GOSSIP_EVERY: Duration = Duration::secs(1);
 /// The minimum and maximum interval between two observations, in nanoseconds.
 const OBSERVE_BETWEEN: (u64, u64) = (1_000_000_000, 3_000_000_000);
 
-/// The timestamps of one observation.
+/// An event that one satellite recorded (an observation) and that gossip spreads to the others. It consists
+/// only of timestamps.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Note {
     /// The observer's Lamport timestamp.
@@ -88,10 +89,11 @@ impl LogicalClocks {
 /// A message of the gossip protocol.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Gossip {
-    /// The number of observations that the sender has from each satellite.
+    /// A summary of what the sender knows, so that the receiver can reply with the rest. The vector counts
+    /// the events (observations) that the sender has from each satellite.
     Have(Stamps, Vec<u32>),
-    /// The observations that the receiver is missing. Each satellite's list comes with the index of its first
-    /// observation.
+    /// The reply to `Have`, with the events (observations) that its sender lacked. Holds one entry per
+    /// satellite, as (index of the first event included, events).
     Notes(Stamps, Vec<(u32, Vec<Note>)>),
 }
 
@@ -129,8 +131,9 @@ impl Gossiper {
         Self { habits, me, clocks, notes: vec![Vec::new(); habits.nodes.into()] }
     }
 
-    /// Returns the observations sorted by `stamp`, each displayed as its author's initial and its number. An
-    /// observation that sorts before one of its causes is marked as wrong.
+    /// Lists the known events (observations) for display, sorted by the timestamp that `stamp` selects. Each
+    /// is shown as its node's initial and its sequence number, such as `V2`. An event that sorts before one
+    /// of its causes is marked as wrong.
     fn sorted(&self, card: &Card, stamp: fn(&Note) -> i64) -> Vec<Item> {
         let mut order: Vec<(i64, usize, usize)> = Vec::new();
         for (author, notes) in self.notes.iter().enumerate() {
@@ -159,8 +162,8 @@ impl Gossiper {
         }
     }
 
-    /// Records the Lamport counter in the trace if the clocks are not persisted, because it may then differ
-    /// from the correct value.
+    /// Shows the Lamport clock value `count` on the node's timeline. Only needed if the clocks are not
+    /// persisted, because a crash can then reset them to an incorrect value.
     fn report_count(&self, count: LamportStamp, cx: &mut Context<'_>) {
         if self.habits.forgets_clocks {
             cx.end(COUNT, None);

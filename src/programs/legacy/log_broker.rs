@@ -31,10 +31,12 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("log_broker.rs"),
 };
 
-/// The label of the local event or disk write that applies a record.
+/// The label that marks a log record as processed. It is used for the local event or disk write in which the
+/// record takes effect.
 pub const APPLIED: &str = "applied";
 
-/// The label of a broker's disk write that does not apply a record.
+/// The label of the broker's ordinary disk writes, such as appending to its log. A write that stores a
+/// record's processing result uses `APPLIED` instead.
 pub const LOG: &str = "log";
 
 /// A message between producer, broker and consumer. Record keys start at 1, and offsets at 0.
@@ -93,10 +95,11 @@ pub enum Policy {
     AtMostOnce,
     /// Each record is resent until it is acknowledged, and its offset is committed after it is applied.
     AtLeastOnce,
-    /// At-least-once delivery, with a consumer that persists each record's key together with its result to
-    /// detect duplicates.
+    /// At-least-once delivery, with deduplication by the consumer. The consumer persists each record's key
+    /// together with the result of processing it, so it can recognise a repeat.
     IdempotentConsumer,
-    /// The broker drops duplicate records, and stores each result and offset in one write.
+    /// The broker drops duplicate records. It also stores the consumer's processing result and commits the
+    /// offset in one atomic write.
     Transactions,
 }
 
@@ -105,7 +108,7 @@ pub enum Policy {
 struct Disk {
     /// The keys of the records, by offset.
     log: Vec<u32>,
-    /// The results stored by transactions.
+    /// The consumer's output, written by transactions: the key of each processed record.
     results: Vec<u32>,
     committed: u32,
 }
@@ -167,8 +170,9 @@ impl LogBroker {
         self.answer(consumer, cx);
     }
 
-    /// Stores a result and advances the committed offset in one write. A duplicate is only acknowledged,
-    /// because the offset has already advanced.
+    /// Handles a consumer's transaction: marks the record `key` as processed and advances the committed
+    /// offset, in one disk write. A duplicate request has an outdated `offset`, so it is acknowledged but
+    /// changes nothing.
     fn transact(&mut self, consumer: NodeId, offset: u32, key: u32, cx: &mut Context<'_>) {
         if offset == self.disk.committed {
             self.disk.results.push(key);
