@@ -85,11 +85,13 @@ pub(crate) fn check_no_diagram(text: &Text<'_>) -> Result<(), BadLog> {
 
 const FIGURE: &str = "no event was found: this is the source of a figure, not a log; draw it with `lightcone draw`, or with \"Draw\" on the page";
 
-/// Maximum size of a parsed log, in bytes, that is also checked for being figure notation.
+/// Maximum size in bytes for which a successfully parsed log is also tried as figure notation, to detect a
+/// figure that was misread as a log.
 const MAX_FIGURE_BYTES: usize = 1 << 16;
 
-/// Rejects figure notation that was misread as a log, such as `Depot -> Van: deliver parcel`. This is
-/// detected by a sender that is missing from the log's hosts.
+/// Fails if `text` is really a figure's source, such as `Depot -> Van: deliver parcel`, that was misread as
+/// `log`. That is assumed if it also parses as a figure, and one of the figure's senders is not among the
+/// log's hosts.
 pub(crate) fn check_no_figure(text: &Text<'_>, log: &Log) -> Result<(), BadLog> {
     let text = Some(text.whole()).filter(|text| text.len() <= MAX_FIGURE_BYTES && text.contains("->"));
     let Some(notation::Figure { trace, .. }) = text.and_then(|text| notation::read(text).ok()) else {

@@ -18,8 +18,8 @@ pub(crate) fn start_lines(log: &Log) -> Vec<u32> {
     if found.len() < MAX_RUNS { found } else { Vec::new() }
 }
 
-/// Splits the text at `lines` and parses each run separately. Runs are named by number, so the nth runs of
-/// several files are merged.
+/// Parses a file that holds several runs. `lines` gives the first line of each run after the first. The runs
+/// are named `run 1`, `run 2` and so on, so that corresponding runs in different files are later merged.
 pub(crate) fn read(
     text: &Text<'_>,
     lines: &[u32],
@@ -41,8 +41,9 @@ pub(crate) fn read(
     Ok(all)
 }
 
-/// Finds the lines where a new run starts because a host's counter restarts at 1 with the same event text.
-/// Without such an earlier event the lines are just out of order, as when a tool lists the newest first.
+/// Returns the line numbers at which new runs start, judging by vector clocks. A run starts where a host
+/// repeats its first event, with counter 1 and the same text. A counter of 1 alone is not enough, since the
+/// lines may just be out of order, for example newest first.
 fn by_clocks(log: &Log) -> Vec<u32> {
     let mut settled = None;
     if !log.hosts.all_numbered().is_empty() {
@@ -76,8 +77,8 @@ fn by_clocks(log: &Log) -> Vec<u32> {
     found
 }
 
-/// Finds the lines where a new run starts because the first event recurs with the same or an earlier
-/// timestamp.
+/// Returns the line numbers at which new runs start, judging by timestamps. A run starts where the log's
+/// first event appears again with the same or an earlier timestamp.
 fn by_times(log: &Log) -> Vec<u32> {
     let Some(first) = log.events.first().filter(|first| first.stated.is_some() && !log.links.is_unordered)
     else {

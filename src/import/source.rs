@@ -104,8 +104,9 @@ fn execution_of(log: &mut Log) -> Result<Execution, BadLog> {
     Ok(Execution { name: std::mem::take(&mut log.name), trace, remarks })
 }
 
-/// Drops executions without events and gives the rest unique names. Unparsed lines of a dropped execution
-/// move to the next one kept, or else the last.
+/// Drops executions without events and gives the rest unique names. So that they are still reported, a
+/// dropped execution's unparsed lines move to the next execution that is kept, or to the last if none
+/// follows.
 fn with_events(sources: Vec<Source>) -> Vec<Source> {
     let mut kept: Vec<Source> = Vec::new();
     let mut before = Unread::default();

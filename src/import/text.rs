@@ -131,7 +131,8 @@ impl<'a> Text<'a> {
     }
 }
 
-/// Length limit for the file name in a `grep` prefix, in bytes. `MAX_ORIGIN` limits the whole line.
+/// Length limit in bytes for the file name in a `grep` prefix such as `run.log:7:`. Such a prefix is
+/// recognised only on lines shorter than `MAX_ORIGIN`.
 const MAX_NAME: usize = 1 << 10;
 const MAX_ORIGIN: usize = 1 << 16;
 

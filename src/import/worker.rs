@@ -55,7 +55,8 @@ fn split_files<'a>(files: &'a [(String, usize)], mut bytes: &'a [u8]) -> Vec<Log
     files.iter().map(one).collect()
 }
 
-/// Replaces the format's ID with its display name, since the page has no list of formats.
+/// Converts an import to the worker's reply, replacing the log format's ID with its display name. The web
+/// page cannot do this itself, since it has no list of formats.
 fn titled(Import { format, executions }: Import) -> Read {
     let title = ALL.iter().find(|known| known.id == format).map_or(format, |known| known.title);
     Read { format: title.to_owned(), executions }

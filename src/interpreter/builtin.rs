@@ -25,15 +25,15 @@ pub(crate) const FORMAT_ERROR: &str = "std::Error";
 pub(crate) const INT_ERROR: &str = "std::ParseIntError";
 pub(crate) const FLOAT_ERROR: &str = "std::ParseFloatError";
 pub(crate) const BOOL_ERROR: &str = "std::ParseBoolError";
-/// The parameter type of a collection's `range` method. A value holds an optional start, an optional end, and
-/// whether the end is inclusive.
+/// The internal type name for the argument of methods such as `BTreeMap::range`. Its values hold an optional
+/// start, an optional end, and whether the end is inclusive.
 pub(crate) const BOUNDS: &str = "std::RangeBounds";
 
 /// The name that represents the bound `Into<String>` in a type parameter's list of traits.
 pub(crate) const INTO_STRING: &str = "Into<String>";
 
-/// The placeholder type of rejected code, used while the rest of the program is scanned for unsupported
-/// features.
+/// The placeholder type for an expression that failed to check. It lets checking continue, to find all
+/// unsupported features in the rest of the program.
 pub(crate) const UNKNOWN: &str = "{unknown}";
 
 pub(crate) struct Builtin {

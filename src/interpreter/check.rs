@@ -54,7 +54,8 @@ pub(crate) fn read(text: &str, is_marked: bool) -> Result<Program, Diagnostic> {
     read
 }
 
-/// Checks a parsed file and lowers it to a program.
+/// Type-checks a parsed file and compiles it for the interpreter. Adds coverage markers if `is_marked` is
+/// set.
 pub(crate) fn read_file(file: &syn::File, is_marked: bool) -> Result<Program, Diagnostic> {
     // Saved programs must keep compiling. They may have invalid code in an unused `impl Debug` or
     // `impl Display`, or rely on `Some` or `Ok` meaning the prelude's variant despite an imported one.
@@ -192,7 +193,7 @@ struct ClosureScope {
     /// Number of variables that were in scope before the closure.
     names: usize,
     is_move: bool,
-    /// The (outer, inner) slots of each captured variable.
+    /// The captured variables, each as `(stack slot of the original, stack slot of the closure's copy)`.
     taken: Vec<(u16, u16)>,
     /// The closure's first local slot. Lower slots belong to enclosing scopes.
     first: u16,
@@ -221,7 +222,8 @@ struct Obligation {
 pub(crate) struct Checker<'a> {
     declared: &'a Declared<'a>,
     made: &'a mut ProgramTables,
-    /// The number of types and of closures that were created before this function.
+    /// The lengths of the program's `(types, closures)` tables when checking of this function began. Later
+    /// entries belong to this function, and have their inferred types filled in at its end.
     before: (usize, usize),
     /// The current expression nesting depth.
     depth: usize,
@@ -308,8 +310,9 @@ impl<'a> Checker<'a> {
         self.declared.world.has(&self.infer.resolve_deep(ty), trait_name, &self.scope.traits)
     }
 
-    /// When scanning for unsupported features, records an error and substitutes a placeholder that fits the
-    /// expected type. Otherwise returns `done` unchanged.
+    /// Lets checking continue after an error while the program is being scanned for unsupported features. An
+    /// error in `done` is then recorded and replaced by a placeholder that fits the expected type `want`. In
+    /// other modes, returns `done` unchanged.
     fn recover(&self, done: Result<Typed, Diagnostic>, want: Option<&Ty>) -> Result<Typed, Diagnostic> {
         self.declared.mode.recover(done, || {
             let is_known = want.is_some_and(|want| !matches!(self.look(want), Ty::Var(_)));
@@ -326,7 +329,8 @@ impl<'a> Checker<'a> {
         }))
     }
 
-    /// Resolves all pending obligations, finalises the inferred types, and returns the function's slots.
+    /// Finishes checking a function: verifies the deferred trait bounds and finalises the inferred types.
+    /// Returns the stack slots of its variables and temporaries.
     fn finish(mut self) -> Result<Vec<Slot>, Diagnostic> {
         let settled = self.resolve_all_pending();
         self.infer.check_size(None, SourcePos::default)?;

@@ -60,7 +60,8 @@ fn read(text: &Text<'_>, options: &Options) -> Result<Vec<Source>, BadLog> {
     Ok(logs.into_iter().map(|log| Source::Log(Box::new(log))).collect())
 }
 
-/// Builds one log per behaviour by calling `add` with each state and its predecessor.
+/// Splits a TLA+ trace into its executions (behaviours), and builds one log for each. Calls `add` with the
+/// log, each state, and the previous state if there is one.
 fn behaviours(
     states: &[State<'_>],
     add: fn(&mut Log, &State<'_>, Option<&State<'_>>) -> Result<(), BadLog>,
@@ -147,13 +148,13 @@ fn by_host(log: &mut Log, state: &State<'_>, before: Option<&State<'_>>) -> Resu
     }
 }
 
-/// Returns the process named by the state's host variable.
+/// Returns the process that acted in this TLA+ state, as named by a variable such as `Host`.
 fn host(state: &State<'_>) -> Option<String> {
     name(&state.variables[find(state, &HOSTS)?].2)
 }
 
-/// Returns the only process whose entry changed, if the host variable is a function of processes like
-/// PlusCal's `pc`.
+/// Infers which process acted between two TLA+ states. This applies when the variable that identifies the
+/// host has one entry per process, like PlusCal's `pc`. Returns `None` unless exactly one entry changed.
 fn changed(state: &State<'_>, before: &State<'_>) -> Option<String> {
     let entries = |state: &State<'_>| literal_parser::read(&state.variables[find(state, &HOSTS)?].2).ok();
     let pairs = (1_u32..).zip(entries(state)?.into_iter().zip(entries(before)?));
@@ -174,8 +175,9 @@ fn name(text: &str) -> Option<String> {
     name.starts_with(|it: char| it.is_alphanumeric()).then(|| name.to_owned())
 }
 
-/// Returns the index of the variable that matches one of `names`. Prefers capitalised names, which are
-/// aliases defined for this purpose.
+/// Returns the index of the TLA+ variable whose name is one of `names`, ignoring case and underscores. A
+/// capitalised name such as `Clock` is preferred, because it indicates an alias that the author defined for
+/// the import.
 fn find(state: &State<'_>, names: &[&str]) -> Option<usize> {
     let rank = |name: &str| {
         let plain = name.replace('_', "").to_lowercase();

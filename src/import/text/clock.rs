@@ -92,8 +92,8 @@ fn read_list(text: &str, hosts: &mut Hosts, out: &mut Vec<Entry>) -> bool {
     true
 }
 
-/// Length limit in bytes for rewriting a clock's semicolon separators. It bounds the cost, since parsing is
-/// attempted at every bracket in a line.
+/// Length limit in bytes for a vector clock whose semicolons are rewritten to commas before parsing. It
+/// bounds the cost, since parsing is attempted at every bracket in a line.
 const SHORT: usize = 1 << 10;
 
 /// Parses a vector clock in any supported syntax, or explains why the text is not one.
@@ -133,7 +133,8 @@ fn read_any(text: &str, hosts: &mut Hosts, out: &mut Vec<Entry>) -> Result<(), S
 pub(crate) const MATRIX: &str = "a matrix, and matrix clocks are not supported; print the row of the event's own host, which is its \
  vector clock";
 
-/// The possible interpretations of a square array of numbers.
+/// What a square array of numbers in a log may be: certainly a matrix, or possibly a vector clock written as
+/// pairs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Square {
     Matrix,

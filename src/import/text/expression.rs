@@ -90,7 +90,8 @@ struct Translation<'a> {
     line_feeds: Option<usize>,
     /// For each open group, the maximum number of newlines that it can match.
     groups: Vec<usize>,
-    /// Maximum number of newlines matched by the preceding atom, or `None` if there is nothing to repeat.
+    /// Maximum number of newlines that the regex's previous character, class or group can match. `None` if
+    /// there is no such item for an operator like `*` to repeat.
     before: Option<usize>,
 }
 
@@ -136,7 +137,8 @@ impl<'a> Translation<'a> {
         }
     }
 
-    /// Emits a repeatable atom that can match up to `line_feeds` newlines.
+    /// Appends one item, such as a character or a class, to the translated regex. `line_feeds` is the maximum
+    /// number of newlines that it can match.
     fn atom(&mut self, text: &str, line_feeds: usize) {
         self.out.push_str(text);
         self.before = Some(line_feeds);
@@ -156,8 +158,9 @@ impl<'a> Translation<'a> {
         }
     }
 
-    /// Emits a repetition operator. Repeating an atom that can match a newline makes the line count
-    /// unbounded.
+    /// Appends a quantifier such as `*` or `?` to the translated regex. `may_repeat` says whether it allows
+    /// more than one occurrence. If so, and the repeated item can match a newline, a match can span any
+    /// number of lines.
     fn repeat(&mut self, text: &str, may_repeat: bool) {
         self.out.push_str(text);
         if may_repeat && self.before.is_some_and(|line_feeds| line_feeds > 0) {

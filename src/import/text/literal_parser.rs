@@ -6,7 +6,7 @@
 
 use std::fmt;
 
-/// An element of a printed map, list or record.
+/// An element of a map, list or record that a program printed to its log, such as `a: 1` in `{a: 1, b: 2}`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Item {
     /// A name, string or number, and whether it was quoted.
@@ -48,7 +48,8 @@ impl fmt::Display for Item {
     }
 }
 
-/// Parses a printed value. If it is a single bracketed group, returns the items inside.
+/// Parses a value as a program would print it, such as `{a: 1, b: [2, 3]}`. If the whole text is one
+/// bracketed group, returns the items inside.
 ///
 /// # Errors
 /// Returns an error message without a source location.

@@ -12,14 +12,16 @@ use regex::CaptureLocations;
 
 use super::expression::Expression;
 
-/// Number of lines per search window for expressions that can span any number of lines. Windows overlap by
-/// half.
+/// Number of lines searched at a time when a regex match could span any number of lines. Consecutive search
+/// windows overlap by half.
 const MAX_LINES: usize = 256;
 
-/// The base budget of bytes that a search may scan, which takes a second or two.
+/// Number of bytes that a regex search may scan before it fails as too slow. Scanning this many takes a
+/// second or two. `MAX_TIMES` adds an allowance for long texts.
 const MAX_LOOKED_AT: u64 = 1 << 29;
 
-/// The additional scan budget, as a multiple of the text's length.
+/// How many times over a regex search may scan its text, on top of the `MAX_LOOKED_AT` bytes, before it fails
+/// as too slow.
 const MAX_TIMES: u64 = 16;
 
 /// Calls `see` with the capture groups of each match, in order. Offsets are relative to the start of `text`.
@@ -74,12 +76,14 @@ fn within(
     Ok(())
 }
 
-/// Computes how far the regex engine may scan from a given offset.
+/// Limits each regex search to a window of lines, so that repeated searches do not each scan the rest of the
+/// text.
 struct Windows<'a> {
     text: &'a str,
     /// Maximum number of lines in a match, or `None` if unbounded.
     lines: Option<usize>,
-    /// The byte range, within one line, for which the cached `end` is valid.
+    /// The start offsets for which the cached end of the search window (`end`) is valid. They all lie on one
+    /// line. `None` until the first search.
     first: Option<Range<usize>>,
     end: usize,
 }

@@ -86,8 +86,8 @@ impl<'a> Lines<'a> {
         self.line
     }
 
-    /// Returns the line of a string deserialised from the text. An unescaped string is a copy rather than a
-    /// subslice, so it gets the previously returned line.
+    /// Returns the line number of a string that was deserialised from the JSON text. A string that contained
+    /// escapes was copied and cannot be located, so the previously returned line number is used.
     pub(crate) fn of_text(&mut self, text: &str) -> u32 {
         if self.whole.as_bytes().as_ptr_range().contains(&text.as_ptr()) {
             self.of_piece(text)

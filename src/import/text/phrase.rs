@@ -58,8 +58,9 @@ pub(crate) fn is_kind(word: &str) -> bool {
     KINDS.iter().chain(&ACTORS).any(|kind| kind.eq_ignore_ascii_case(word))
 }
 
-/// Returns whether two words form one name, such as `worker 1` or `Node B`. If `is_place` says that a host is
-/// expected, any capitalised title also counts, as in `General A`.
+/// Returns whether the words `kind` and `own` form one host name, such as `worker 1` or `Node B`. `is_place`
+/// means that the sentence expects a host here. Then any capitalised title is also accepted, as in
+/// `General A`.
 pub(crate) fn is_numbered(kind: &str, own: &str, is_place: bool) -> bool {
     let is_title = kind.starts_with(char::is_uppercase)
         && kind.chars().skip(1).all(char::is_lowercase)
@@ -70,7 +71,8 @@ pub(crate) fn is_numbered(kind: &str, own: &str, is_place: bool) -> bool {
         && (is_letter || !own.is_empty() && own.bytes().all(|it| it.is_ascii_digit()))
 }
 
-/// The substrings and the whole words that mean "send". `RECEIVES` has the same structure.
+/// The ways to say "send" in a log, as `(matched anywhere in a word, matched only as a whole word)`.
+/// `RECEIVES` has the same structure.
 const SENDS: ([&str; 15], [&str; 5]) = (
     [
         "send",

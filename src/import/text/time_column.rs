@@ -34,7 +34,8 @@ pub(crate) struct Style {
 }
 
 impl Style {
-    /// Parses a timestamp in this format, with the same result units as [`times::reading`].
+    /// Parses a timestamp in this column's format. Dates and numbers of seconds become nanoseconds, and other
+    /// numbers keep their unknown unit, as in `times::parse_timestamp`.
     pub(crate) fn reading(self, text: &str) -> Option<i64> {
         let text = text.trim();
         if let (false, Ok(whole)) = (self.is_seconds, text.parse()) {
@@ -55,8 +56,8 @@ impl Style {
         Number::of(text.trim(), self.group)?.in_unit(self.counts_seconds(&begin))
     }
 
-    /// Returns whether a number is in seconds. Values above `u32::MAX` are milliseconds or finer, even with a
-    /// fraction.
+    /// Returns whether a numeric timestamp is in seconds. That is assumed if it, or another value in its
+    /// column, has a fraction. Values above `u32::MAX` are always taken to be milliseconds or finer.
     fn counts_seconds(self, number: &Number) -> bool {
         (self.is_seconds || number.is_decimal) && number.billionths.abs() / SECOND <= u32::MAX.into()
     }
@@ -133,7 +134,8 @@ struct Date<'a> {
     pair: [u16; 2],
     /// Whether the day precedes the month, or `None` if this date is ambiguous.
     is_day_first: Option<bool>,
-    /// Whether the year comes last. Only such dates indicate the day and month order of the whole column.
+    /// Whether the year comes last, as in `14/05/2024`. Only such dates are used to infer whether the column
+    /// puts the day or the month first.
     has_year_last: bool,
     time: &'a str,
 }
@@ -180,24 +182,27 @@ impl<'a> Date<'a> {
     }
 }
 
-/// The line number and text of the first example of a case, if one was seen.
+/// The line number and text of the first timestamp with a particular problem, for quoting in a warning.
+/// `None` if no timestamp had it.
 type Example = Option<(u32, String)>;
 
 /// Evidence about a column's timestamp format, collected from its values.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Survey {
-    /// For each of [`MARKS`], whether some value definitely uses it as a decimal separator. `ambiguous` holds
-    /// an uncertain use of each.
+    /// For `.` and `,` (see [`MARKS`]), whether some value definitely uses it as a decimal separator. For
+    /// each, `ambiguous` holds an example such as `1,204` in which it could also separate thousands.
     is_decimal: [bool; 2],
     ambiguous: [Example; 2],
     has_exponent: bool,
-    /// A value that looks like a spreadsheet serial date. `has_no_serial` is set if any number cannot be one.
+    /// The first value that looks like a spreadsheet date, which is a number of days since 1900.
+    /// `has_no_serial` is set if any number in the column cannot be such a date.
     serial: Example,
     has_no_serial: bool,
     /// Whether any date definitely has the month first (index 0) or the day first (index 1).
     orders: [bool; 2],
-    /// A date whose day and month order is ambiguous. This matters only if some date differs from
-    /// `first_day`, which sets `has_other_day`.
+    /// The first date in which either the day or the month could come first, such as `03/05/2024`. This
+    /// matters only if the log covers several days, which `has_other_day` records by comparing each date with
+    /// `first_day`.
     either: Example,
     first_day: Option<[u16; 2]>,
     has_other_day: bool,

@@ -10,13 +10,15 @@ use super::literal_parser::{self, Item};
 use super::{Part, Text, times};
 use crate::readers::guess::{rows, vector_clock_lines};
 
-/// Number of lines sampled to detect a wrapper around each log line.
+/// Number of lines sampled to detect whether each log entry is wrapped, for example in a log collector's
+/// prefix or JSON object.
 const LINES_TRIED: usize = 50;
 
 /// Maximum number of lines that are joined into one record.
 const MAX_JOINED: usize = 200;
 
-/// Yields the log with one layer of wrapping removed, once for each strategy that applies.
+/// Yields versions of the log with one layer of wrapping removed from its entries, such as a log collector's
+/// prefix or JSON object. There is one version for each kind of wrapping that fits.
 pub(crate) fn layers<'a>(text: &Text<'a>) -> impl Iterator<Item = Text<'a>> {
     let ways: [fn(&str) -> Option<String>; 4] = [trailing_object, record, rows::to_plain_line, strip_level];
     let fits = move |way: &fn(&str) -> Option<String>| {
@@ -33,8 +35,9 @@ pub(crate) fn layers<'a>(text: &Text<'a>) -> impl Iterator<Item = Text<'a>> {
     joined(text).into_iter().chain(ways.into_iter().filter(fits).map(of))
 }
 
-/// Returns whether most lines are printed records with a vector clock field, which is more informative than
-/// their text.
+/// Returns whether most lines are records with a vector clock field, such as
+/// `Event { node: "a", clock: {"a": 1} }`. Reading such lines as records gives more information than reading
+/// them as plain text.
 pub(crate) fn holds_clocks(text: &Text<'_>) -> bool {
     let lines = Part::whole(text).lines().map(|(_, line)| line).filter(|line| !line.trim().is_empty());
     let has_clock = |line: &&str| {
@@ -89,8 +92,9 @@ fn joined<'a>(text: &Text<'a>) -> Option<Text<'a>> {
     is_joined.then(|| text.with_whole(whole))
 }
 
-/// Extracts the JSON object at the end of a line, and adds the prefix to it as fields. The prefix may be a
-/// container or pod name, which serves as a fallback host, or a timestamp and text.
+/// Extracts the JSON object at the end of a line such as `web-1 | {"msg":"hi"}`. Any container or pod name,
+/// timestamp or text in the prefix is added to the object as a field. The name serves as the host if the
+/// object has none.
 fn trailing_object(line: &str) -> Option<String> {
     let (before, _) = line.split_once("{\"")?;
     let object = line[before.len()..].trim_end();

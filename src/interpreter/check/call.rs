@@ -15,7 +15,8 @@ use crate::library::{Code, Signature};
 use crate::machine::dispatch::dispatch;
 use crate::types::{Name, Ty};
 
-/// Methods whose result may hold different references from those in the receiver.
+/// Methods such as `map` and `cloned` that transform their items. For borrow checking, their result need not
+/// hold the same references as their receiver.
 const MAPPINGS: [&str; 12] = [
     "and_then",
     "cloned",
@@ -39,7 +40,8 @@ pub(super) struct Instance {
     on: Ty,
     /// The types substituted for the signature's type parameters.
     types: Vec<Ty>,
-    /// The type with an ordering, equality or `Into` bound, if the signature has one.
+    /// The type that the called function compares or converts, such as `K` in `K: Ord`. `None` if the
+    /// signature has no ordering, equality or `Into` bound.
     key: Option<Ty>,
 }
 
@@ -324,7 +326,8 @@ impl Checker<'_> {
         }
     }
 
-    /// Returns an "unsupported" error if an unresolved name may come from a glob import of an unknown module.
+    /// Returns an "unsupported" error for the unresolved `name` if the program has a `use module::*` that the
+    /// interpreter does not know. The name might come from there, so the code could be valid Rust.
     pub(super) fn of_unknown_glob(&self, name: &str, at: SourcePos) -> Option<Diagnostic> {
         let world = &self.declared.world;
         let is_known = |glob: &String| {
@@ -334,7 +337,8 @@ impl Checker<'_> {
         (!globs.all(is_known)).then(|| Diagnostic::unsupported(at, &format!("`{name}`"), ""))
     }
 
-    /// Creates the call-site metadata for a standard library function.
+    /// Creates the metadata for a call to the standard library function `name`. `on` is its `Self` type and
+    /// `gives` is its return type.
     pub(super) fn site(&mut self, at: SourcePos, on: &Ty, gives: &Ty, name: &'static str) -> CallSite {
         let spare = if name == "Iter::peek" { self.temp(gives) } else { 0 };
         CallSite {
@@ -429,7 +433,8 @@ impl Checker<'_> {
     }
 }
 
-/// Returns whether this is a map or set method, whose reference parameters may be lookup keys.
+/// Returns whether this is a built-in map or set method. A reference passed to such a method may be a lookup
+/// key, as in `map.get(&key)`.
 fn is_keyed(signature: &Signature) -> bool {
     matches!(signature.code, Code::Native(_, name) if name.starts_with("BTree") || name.starts_with("Hash"))
 }

@@ -92,8 +92,9 @@ impl Checker<'_> {
         Ok(Typed { ir: Ir::Closure(id, at), ty: Ty::Fn(wanted, Box::new(gives)) })
     }
 
-    /// Returns how a `move` closure captures the field at the path `way`. Returns `None` unless the path is
-    /// non-empty and passes only through structs and tuples.
+    /// Returns whether a `move` closure copies or moves a field such as `a.b.c`, together with the field's
+    /// path. `way` lists the field indices, starting from the type `whole`. Returns `None` if `way` is empty
+    /// or passes through anything but structs and tuples.
     fn field_capture(&self, whole: &Ty, way: &[u16]) -> Option<(Vec<u16>, CaptureMode)> {
         let mut ty = whole.clone();
         for part in way.iter().map(|part| usize::from(*part)) {

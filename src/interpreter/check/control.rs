@@ -233,7 +233,8 @@ impl Checker<'_> {
         Ok((Ir::If(Box::new(is), Box::new(Ir::List(Vec::new())), Box::new(other)), false))
     }
 
-    /// Lowers the expression that a pattern is matched against to a place, using a temporary if necessary.
+    /// Compiles the value that a pattern is matched against, such as `x` in `match x`. Returns its memory
+    /// location (place), storing it in a temporary if necessary.
     pub(super) fn scrutinee(&mut self, callee: &Expr, want: Option<&Ty>) -> Result<TypedPlace, Diagnostic> {
         let placed = match strip_parens(callee) {
             Expr::Path(_) | Expr::Field(_) | Expr::Index(_) | Expr::Unary(_) => self.place(callee)?,

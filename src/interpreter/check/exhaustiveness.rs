@@ -29,8 +29,9 @@ impl Checker<'_> {
         missing.into_iter().next()
     }
 
-    /// Finds one value per column of the pattern matrix such that no row matches them all. Returns `None` if
-    /// the matrix is exhaustive.
+    /// Finds an example that none of the pattern `rows` matches. Each row has one pattern per entry of
+    /// `types`, and the result has one value per entry, as source text. Returns `None` if the rows are
+    /// exhaustive.
     fn missing(&self, rows: &[Vec<Pat>], types: &[Ty]) -> Option<Vec<String>> {
         let Some((ty, rest)) = types.split_first() else {
             return if rows.is_empty() { Some(Vec::new()) } else { None };
@@ -176,7 +177,8 @@ impl Checker<'_> {
     }
 }
 
-/// Splits the range `min..=max` at the boundaries of the patterns in the first column.
+/// Splits the integers `min..=max` into ranges, so that the first pattern of each row matches each range
+/// either fully or not at all.
 fn spans(rows: &[Vec<Pat>], min: i128, max: i128) -> Vec<Constructor> {
     let mut cuts = vec![min, max + 1];
     for row in rows {

@@ -16,7 +16,7 @@ use crate::text::{Part, Text};
 #[derive(Clone, Debug, Default)]
 pub(super) struct State<'a> {
     pub(super) line: u32,
-    /// The 1-based position of the state in its behaviour.
+    /// The 1-based position of the state in its execution, which TLA+ calls a behaviour.
     pub(super) number: u32,
     pub(super) action: Cow<'a, str>,
     /// The line number, name and value of each variable.
