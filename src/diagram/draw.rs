@@ -29,7 +29,8 @@ impl Picture {
     }
 }
 
-/// Draws a picture together with its stage details and node cards.
+/// Converts a laid-out space-time diagram into layers of shapes. `details` adds decorations such as
+/// highlights and visual aids. `cards` holds the nodes' state panels, already drawn.
 pub(crate) fn drawing(picture: &Picture, details: &Details, cards: Vec<Figure>) -> Drawing {
     let frame = &picture.frame;
     let lanes = picture.lanes.iter().zip(name_positions(frame, &picture.lanes)).map(|it| lane(frame, it));
@@ -76,8 +77,8 @@ pub(crate) fn drawing(picture: &Picture, details: &Details, cards: Vec<Figure>) 
     Drawing { width: size.x, height: size.y, title, description, layers }
 }
 
-/// Filters the event markers of a compact picture that has no ruler, where dots would cover the band labels.
-/// Keeps only markers with a symbol, such as crashes, and selected or focused events.
+/// Removes ordinary event dots from `marks` if the picture is too small for a time ruler, because they would
+/// cover the state labels. Selected or focused events are kept, as are events with a symbol, such as crashes.
 fn thinned(picture: &Picture, mut marks: Vec<Figure>) -> Vec<Figure> {
     if !picture.frame.has_ruler() {
         let chosen = || picture.dots.iter().filter(|dot| dot.is_selected || dot.is_second || dot.is_focused);
@@ -100,8 +101,8 @@ fn text(at: Point, text: &str, anchor: Anchor, font: Font) -> Shape {
     Shape::Text { at, text: text.to_owned(), anchor, font }
 }
 
-/// Returns whether a label overlaps a tick's text in a vertical diagram. This can happen when a required
-/// label has no other position.
+/// Returns whether `label` overlaps the text of an axis tick in a vertical diagram. Labels normally avoid
+/// ticks, but one that must be shown may have nowhere else to go.
 fn covers(label: &Label, tick: &Tick) -> bool {
     let (width, height) = label.font.extent(&label.text);
     let apart = (label.at.x - label.font.baseline_offset()) - (tick.x - 3.0 - Font::Small.baseline_offset());
@@ -179,7 +180,8 @@ pub(crate) fn name_row_count(names: &[(f64, f64)]) -> usize {
     (1..3).find(have_room).unwrap_or(3)
 }
 
-/// Draws a lane and its name. The line is solid up to the node's card and dotted after it.
+/// Draws a node's timeline (lane) and its name. The line is solid up to the node's state panel, and dotted
+/// from there to the edge.
 fn lane(frame: &Frame, (lane, (at, anchor)): (&Lane, (Point, Anchor))) -> Figure {
     let tone = if lane.is_own { Tone::Accent } else { Tone::Ink };
     let font = if frame.has_ruler() { Font::Bold } else { Font::Small };

@@ -209,7 +209,8 @@ impl EventDiagram {
         self.events.iter().filter(|dot| dot.lane == lane).map(|dot| dot.at).collect()
     }
 
-    /// Returns the number of a lane's events at or before column `at`, which are those inside a cut there.
+    /// Returns the number of events on `lane` at or before column `at`. A cut that crosses the lane at that
+    /// column includes exactly these events.
     pub fn count_until(&self, lane: usize, at: f64) -> usize {
         self.events.iter().filter(|dot| dot.lane == lane && dot.at <= at).count()
     }

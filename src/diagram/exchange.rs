@@ -46,7 +46,7 @@ pub struct Exchange {
 /// The time axis of an exchange, measured from its first event.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Axis {
-    /// The duration that fills the available space.
+    /// The length of simulated time that the axis shows across the viewport. It determines the time scale.
     pub span: Duration,
     /// The typical time between two events. In a scrollable picture, it is drawn at least as wide as a touch
     /// target.

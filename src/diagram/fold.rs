@@ -10,14 +10,16 @@ use crate::view::Window;
 /// Maximum number of collapsed ranges on an axis. The longest idle ranges are chosen.
 const MAX_FOLDS: usize = 12;
 
-/// An idle range is collapsed if it is longer than the run's length divided by this value.
+/// The threshold for collapsing a part of the time axis that has no events. The part must be longer than
+/// `run length / MIN_IDLE_DIVISOR`.
 const MIN_IDLE_DIVISOR: f64 = 12.0;
 
-/// Each collapsed range is drawn with the total uncollapsed length divided by this value.
+/// Determines how long a collapsed idle range (fold) is drawn. Its length is that of all the uncollapsed
+/// parts of the axis, divided by this value.
 const FOLD_LENGTH_DIVISOR: f64 = 36.0;
 
-/// Maximum number of control points in a piecewise linear time scale. The size is fixed because the scale is
-/// copied with its frame.
+/// Maximum number of control points in a piecewise linear time scale. They are stored in a fixed-size array,
+/// because the scale is copied along with the `Frame` that contains it.
 pub(crate) const MAX_KNOTS: usize = 256;
 
 /// A non-linear axis scale: either an ordered list of collapsed idle ranges, or a piecewise linear
@@ -26,8 +28,8 @@ pub(crate) const MAX_KNOTS: usize = 256;
 pub struct Folds {
     count: usize,
     folds: [Fold; MAX_FOLDS],
-    /// The control points of a piecewise linear scale, used instead of `folds`: their count and their
-    /// `(time, position)` pairs.
+    /// The control points of a piecewise linear time scale, if that is used instead of `folds`. The tuple
+    /// holds the number of entries in use and an array of `(time, position)` points.
     knots: Option<(usize, [(f64, f64); MAX_KNOTS])>,
 }
 
@@ -45,8 +47,9 @@ pub struct Fold {
 }
 
 impl Folds {
-    /// Finds and collapses the idle ranges of a run that covers `whole`. `busy` returns the positions of the
-    /// first and last events in a range, if it has any.
+    /// Creates a scale that collapses the long gaps between a run's events. `whole` is the run's full axis
+    /// range. The callback `busy` returns the positions of the first and last events in a given range, or
+    /// `None` if it has no events.
     pub(crate) fn of(whole: Window, mut busy: impl FnMut(Window) -> Option<(f64, f64)>) -> Self {
         // A range that is two cells long always contains a whole cell.
         let cells = 2 * MIN_IDLE_DIVISOR as usize;
@@ -94,8 +97,9 @@ impl Folds {
         self.knots.is_some()
     }
 
-    /// Interpolates `value` between the control points, or returns `None` if there are none. `turned`
-    /// converts each point to `(input, output)`.
+    /// Maps `value` through the piecewise linear scale, or returns `None` if there is no such scale. `turned`
+    /// selects the direction of the mapping, by reordering each `(time, position)` control point into
+    /// `(input, output)`.
     fn through_knots(&self, value: f64, turned: fn((f64, f64)) -> (f64, f64)) -> Option<f64> {
         let knots = self.knots.as_ref().map(|(count, knots)| &knots[..*count])?;
         let after = knots.partition_point(|&knot| turned(knot).0 <= value);

@@ -83,8 +83,8 @@ impl Frame {
         if self.is_vertical { 28.0 } else { 38.0 }
     }
 
-    /// Returns whether there is space for the time ruler. A short strip has space neither for a ruler nor for
-    /// labels between its lanes.
+    /// Returns whether the diagram is tall enough to show the time ruler. If it is not, it also has no space
+    /// for labels between its timelines.
     pub(crate) const fn has_ruler(&self) -> bool {
         self.top > self.ruler_room()
     }

@@ -13,7 +13,8 @@ use crate::theme::{Colour, Tone};
 const DASH_REPLY: &[f64] = &[6.0, 4.0];
 const DOTS: &[f64] = &[0.5, 5.0];
 const HAIRLINE: Style = Style::line(Tone::Lane, 1.0).faint(0.5);
-/// Maximum number of messages drawn with thick lines. Above `MAX_MEDIUM`, the lines become thinner again.
+/// Maximum number of messages in a picture for which arrows are drawn thick. With more, the arrows have
+/// medium width, and with more than `MAX_MEDIUM` they are thin.
 const MAX_THICK: usize = 48;
 const MAX_MEDIUM: usize = 250;
 
@@ -33,7 +34,8 @@ fn line(arrow: &Arrow, to: Point) -> Shape {
     }
 }
 
-/// Draws all arrows in two layers: hairlines, glows and outlines at the back, and regular arrows in front.
+/// Draws all message arrows, as `(back layer, front layer)`. The front layer has the regular arrows. The back
+/// layer has their glows and outlines, and the thin grey lines of de-emphasised messages.
 pub(super) fn all(picture: &Picture, details: &Details) -> (Vec<Figure>, Vec<Figure>) {
     let width = line_width(picture, details.hairlines.len());
     let (mut behind, mut front) = (Vec::new(), Vec::new());
@@ -130,8 +132,8 @@ pub(crate) fn cross(at: Point, radius: f64) -> Figure {
     crossed(disc, at, 0.36 * radius, Style::line(Tone::Stage(Colour::OnLine), 0.23 * radius))
 }
 
-/// Draws the messages of the previous run as unnamed dotted lines. Solid grey hairlines would look like
-/// messages of the current run.
+/// Draws the messages of the previous run, `ghost`, for comparison. They have no accessible names. They are
+/// dotted, because thin solid lines would look like de-emphasised messages of the current run.
 pub(super) fn ghost(ghost: &Picture) -> impl Iterator<Item = Figure> {
     let style = Style::line(Tone::Lane, line_width(ghost, 0).min(1.6)).dashed(DOTS).round().faint(0.5);
     ghost

@@ -12,8 +12,8 @@ const DASH: &[f64] = &[4.0, 4.0];
 const HATCH: f64 = 9.0;
 const MAX_HATCHED: f64 = 2_400.0;
 
-/// Draws the past and future cones as a glow around the selected event, and the causal chain to a second
-/// selected event.
+/// Shades the causal past and future (the cones) of the selected event. If a second event is selected, also
+/// highlights the causal chain between the two.
 pub(super) fn cones(picture: &Picture, details: &Details) -> Vec<Figure> {
     let frame = &picture.frame;
     let apex = picture.dots.iter().find(|dot| dot.is_selected).map(|dot| dot.at);
@@ -42,13 +42,15 @@ pub(super) fn cones(picture: &Picture, details: &Details) -> Vec<Figure> {
     picture.wedges.iter().map(cone).chain(chain).collect()
 }
 
-/// Draws the fog over the lanes that the observing node cannot see.
+/// Draws a translucent cover over the parts of the diagram that a node cannot see, when the run is shown from
+/// that node's point of view.
 pub(super) fn unseen(picture: &Picture) -> Vec<Figure> {
     let unseen = picture.bands.iter().filter(|it| it.kind == BandKind::Unseen);
     unseen.map(|it| band(it, Tone::Lane, false)).collect()
 }
 
-/// Draws all bands except the fog over unseen lanes.
+/// Draws the diagram's shaded intervals (bands), such as node states, outages and partitions. Bands of the
+/// kind `Unseen` are left to the function `unseen`.
 pub(super) fn all(picture: &Picture, details: &Details) -> Vec<Figure> {
     let is_wall = |band: &&Band| band.kind == BandKind::Partition;
     let is_hatched = picture.bands.iter().filter(is_wall).map(|band| band.width).sum::<f64>() <= MAX_HATCHED;
@@ -57,7 +59,8 @@ pub(super) fn all(picture: &Picture, details: &Details) -> Vec<Figure> {
     bands.map(|(place, it)| band(it, tone(place), is_hatched)).collect()
 }
 
-/// Draws a band in the style of its kind. `tone` is the colour for states and operations.
+/// Draws a shaded interval (band), styled according to `band.kind`. `tone` is its colour if it shows a node
+/// state or a client operation. `is_hatched` applies only to partitions.
 pub(crate) fn band(band: &Band, tone: Tone, is_hatched: bool) -> Figure {
     let pill = band.height / 2.0;
     let (class, kind, style, round) = match band.kind {
@@ -99,7 +102,8 @@ fn partition_bar(band: &Band, is_hatched: bool) -> Figure {
     figure.with(rect(band, 5.0), Style::line(Tone::Lost, 1.5)).named(band.name.clone(), None)
 }
 
-/// Draws a node's belief as a dashed line with a tick at each end.
+/// Draws an interval during which a node believes something, which need not be true. It appears as a dashed
+/// line with a tick at each end.
 fn belief(band: &Band) -> Figure {
     let (left, right, middle) = (band.at.x, band.at.x + band.width, band.at.y + band.height / 2.0);
     let style = Style::line(Tone::Accent, 1.6);

@@ -12,7 +12,8 @@ const DASH_FOLD: &[f64] = &[2.0, 4.0];
 
 /// Distance by which a cut's line extends past the first and last lanes, in pixels.
 const BEYOND: f64 = 18.0;
-/// Sine of the angle below which a cut's line appears to run along an arrow rather than cross it.
+/// The sine of the smallest angle at which a cut (a line across the timelines) visibly crosses a message
+/// arrow. At a shallower angle, the two appear to run together.
 const SHALLOW: f64 = 0.5;
 
 /// Draws a cut's line, its drag handles and the messages that make it inconsistent.
@@ -44,11 +45,10 @@ pub(super) fn figures(picture: &Picture) -> impl Iterator<Item = Figure> + '_ {
     })
 }
 
-/// Returns two corners that turn a cut's segment into a step, if the straight segment would cross an arrow at
-/// a shallow angle.
+/// Reroutes the segment `from`–`to` of a cut (a line across the timelines) if it crosses a message arrow at
+/// too shallow an angle. Returns the two corners of a right-angled step to draw instead.
 ///
-/// Returns `None` if no step is needed, or if the step would not cross the same arrows as the straight
-/// segment.
+/// Returns `None` if no step is needed, or if the step would change which arrows are crossed.
 fn step(picture: &Picture, from: Point, to: Point) -> Option<[Point; 2]> {
     let cross = |one: Point, other: Point| one.x * other.y - one.y * other.x;
     let side = |a: Point, b: Point, at: Point| cross(b.moved(-a.x, -a.y), at.moved(-a.x, -a.y));

@@ -4,12 +4,13 @@ use crate::picture::Band;
 use crate::shape::{Figure, Point, Shape, Style};
 use crate::theme::Tone;
 
-/// Corner radius of a curved wire, in pixels. `BREAK` is the maximum half-length of the gap in a cut wire.
+/// Corner radius, in pixels, of the curved line (wire) that represents a network link. A severed link is
+/// drawn with a gap of up to twice `BREAK`.
 const CORNER: f64 = 22.0;
 const BREAK: f64 = 46.0;
 
-/// Returns the upper or lower half of a wire as a polyline that stops `short` pixels before the wire's
-/// midpoint.
+/// Returns the upper or lower half of the line (wire) that represents a network link. The polyline stops
+/// `short` pixels before the midpoint, to leave a gap in a severed link.
 fn arm(wire: &Band, is_upper: bool, short: f64) -> Vec<Point> {
     let half = wire.height / 2.0;
     let (y, way) = if is_upper { (wire.at.y, 1.0) } else { (wire.at.y + wire.height, -1.0) };
@@ -24,7 +25,8 @@ fn arm(wire: &Band, is_upper: bool, short: f64) -> Vec<Point> {
     std::iter::once(at(0.0, start)).chain(bend).chain([at(wire.width, end)]).collect()
 }
 
-/// Draws the intact wires. If there are many, they are faded so that cut wires stand out.
+/// Draws the working network links as lines (wires). If there are more than three, they are faded so that
+/// severed links stand out.
 pub(super) fn all(wires: &[Band]) -> impl Iterator<Item = Figure> {
     wires.iter().map(|wire| intact(wire, if wires.len() > 3 { 0.35 } else { 1.0 }))
 }

@@ -35,8 +35,8 @@ impl Layout {
         from != to && bend != tail.toward(head, 0.5)
     }
 
-    /// Returns a bend point that avoids the events in `passed`, if the straight path touches one and bending
-    /// improves the clearance.
+    /// Returns a point at which to bend the straight arrow `plain`, so that it avoids the dots of the events
+    /// in `passed`. Returns `None` if the arrow already clears them, or if no bend helps.
     fn detour(&self, plain @ [tail, _, head]: [Point; 3], passed: &[usize]) -> Option<Point> {
         let gap = |course: [Point; 3], event: usize| {
             distance_to_path(self.dot(event), &course) - self.end_radius(End::Event(event))

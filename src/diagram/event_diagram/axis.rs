@@ -38,8 +38,9 @@ impl Axis {
         self.convert(pixel, 1, 1.0 / self.pitch)
     }
 
-    /// Converts a column to a pixel (`from` = 0) or the reverse (`from` = 1) by linear interpolation. Outside
-    /// the control points, the slope is `outer`.
+    /// Converts `value` from columns to pixels if `from` is 0, or from pixels to columns if `from` is 1.
+    /// Interpolates linearly between the points in `knots`, and extrapolates beyond them with the slope
+    /// `outer`.
     fn convert(&self, value: f64, from: usize, outer: f64) -> f64 {
         let next = self.knots.partition_point(|knot| knot[from] <= value);
         let Some(knot) = self.knots.get(next.saturating_sub(1)) else { return 0.0 };

@@ -7,7 +7,8 @@ use crate::theme::Tone;
 
 /// Distance between a causal cone and the edge of a concurrent event's dot, in pixels.
 const MARGIN: f64 = 14.0;
-/// Distance that a cone's wide end extends beyond its outer lanes, as a fraction of the lane spacing.
+/// How far the shading of an event's causal past or future (a cone) extends beyond the outermost timelines
+/// that it covers. Measured at the cone's wide end, as a fraction of the distance between timelines.
 const FLARE: f64 = 0.5;
 
 impl EventDiagram {
@@ -41,8 +42,9 @@ impl Layout {
             .collect()
     }
 
-    /// Returns the polygon that joins a cone's extent on each lane. Near a lane, it stays within that lane's
-    /// entry in `limits`, to avoid concurrent events.
+    /// Returns the polygon that shades an event's causal past or future. `depths` gives how far the region
+    /// reaches along each node's timeline. Close to a timeline, the polygon does not pass that timeline's
+    /// entry in `limits`, so that concurrent events stay outside.
     fn outline(&self, depths: &[Point], limits: &[f64]) -> Vec<Point> {
         let (gap, close) = (self.lanes.gap, self.radius + MARGIN);
         let mut corners = Vec::new();

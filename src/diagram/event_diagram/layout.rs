@@ -161,8 +161,9 @@ impl Layout {
         if is_on_lane { self.cell.1 + 7.0 } else { 0.0 }
     }
 
-    /// Returns a cut's minimum distances from the preceding and following events. A cut with handles also
-    /// leaves space for a timestamp and an arrowhead.
+    /// Returns the minimum gaps, in pixels, between the line `cut` and the events `(before, after)` it on a
+    /// timeline. A draggable cut gets larger gaps, so that its handles cover neither a timestamp nor an
+    /// arrowhead.
     fn clearances(&self, cut: &CutLine) -> (f64, f64) {
         let min = self.radius + 10.0;
         if cut.has_handles { (min + self.stamp_on_lane(), min + HEAD + 2.0) } else { (min, min) }

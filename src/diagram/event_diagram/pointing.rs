@@ -20,7 +20,8 @@ pub enum Target {
     Stamp(usize, usize),
     /// An arrow, or its label.
     Arrow(usize),
-    /// A cut, with the lane of the handle that was hit, or `None` for the line between handles.
+    /// A cut (a line across all timelines), as `(cut index, lane index of the drag handle)`. The second field
+    /// is `None` for the line between the handles.
     Cut(usize, Option<usize>),
     /// A lane's name.
     Head(usize),

@@ -8,10 +8,11 @@ use lightcone_words::say;
 use super::{Arrow, CutLine, Dot, End, EventDiagram, Position, Span};
 use crate::theme::{Colour, Tone};
 
-/// Extent of an arrow to or from outside the system, as `(lanes, columns)`.
+/// The size of an arrow for a message that comes from, or goes to, something outside the diagram. Given as
+/// `(lanes across, columns along the time axis)`.
 const OUTSIDE: (f64, f64) = (0.4, 0.7);
-/// Distance before the receiver's lane at which a lost message ends, in lanes. `SHORT_OF_OUTAGE` applies
-/// instead if the receiver is down.
+/// The gap between the end of a lost message's arrow and the receiver's timeline, as a fraction of the
+/// distance between timelines. `SHORT_OF_OUTAGE` applies instead if the receiver is down.
 const SHORT_OF_LANE: f64 = 0.4;
 const SHORT_OF_OUTAGE: f64 = 0.1;
 
@@ -50,8 +51,8 @@ impl EventDiagram {
         }
     }
 
-    /// Builds the diagram of a trace, with everything that the figure notation can express but without
-    /// timestamps.
+    /// Builds the diagram of a trace, without logical timestamps. It includes everything that an author can
+    /// write in a figure's source: events, messages, cuts, outages and labelled intervals.
     pub fn of_trace(trace: &Trace) -> Self {
         let end = column(trace.now()) + 1.0;
         let columns = |from: TrueTime, to: Option<TrueTime>| (column(from), to.map_or(end, column));

@@ -9,17 +9,19 @@ use crate::lanes::{Lanes, before_end};
 use crate::shape::{Font, Point, Rect};
 use crate::theme::{Colour, Tone};
 
-/// Minimum distance in pixels between two instants, so that each can be tapped.
+/// Minimum distance in pixels between events at different times, so that each can be tapped separately.
+/// Applies if the diagram can scroll.
 const MIN_TAP_DISTANCE: f64 = 24.5;
-/// The factor by which the event spacing grows while some labels do not fit, and the maximum number of
-/// attempts.
+/// Limits for retrying the layout when labels do not fit, as `(factor, maximum attempts)`. Each retry
+/// multiplies the minimum distance between events by the factor.
 const GROWTH: (f64, usize) = (1.15, 16);
 /// Distance in pixels below which two event dots on one lane touch.
 const DOT: f64 = 12.0;
-/// Maximum distance between consecutive instants in the condensed layout, in pixels.
+/// Maximum size, in pixels, of one step between consecutive event times when events are spaced evenly
+/// (`Spacing::Condensed`).
 const STEP: f64 = 64.0;
-/// How the condensed layout treats a long wait: its minimum duration in multiples of `Axis::unit`, and its
-/// drawn length in steps.
+/// How long pauses are drawn when events are spaced evenly, as `(threshold, length)`. A pause of at least
+/// `threshold` times `Axis::unit` is drawn `length` times as long as a normal step.
 const WAIT: (u64, f64) = (3, 1.6);
 /// Margin between the end of the lanes and the edge of the picture, in pixels.
 pub(super) const END_MARGIN: f64 = 22.0;
@@ -37,12 +39,14 @@ pub(super) struct Label<'a> {
     pub since: TrueTime,
 }
 
-/// How the instants are placed along the axis.
+/// How event times are mapped to positions on the time axis.
 #[derive(Clone, Copy)]
 enum Spacing {
-    /// In proportion to true time, with the given minimum distance in pixels.
+    /// Distances are proportional to elapsed time. The value is the minimum distance between consecutive
+    /// event times, in pixels.
     Scaled(f64),
-    /// Evenly within the available space, with the given minimum distance in pixels.
+    /// Events are spaced evenly to fit the available space. The value is the minimum distance between
+    /// consecutive event times, in pixels.
     Condensed(f64),
 }
 
@@ -56,11 +60,12 @@ pub(super) struct Layout<'a> {
     pub labels: Vec<(Label<'a>, Point)>,
     /// Each grid line's axis position, colour, label and label position (`None` if the label does not fit).
     pub ticks: Vec<(f64, Tone, &'a str, Option<Point>)>,
-    /// The axis positions of the breaks that mark shortened waits.
+    /// The pixel positions of the break marks on the time axis. Each marks a long pause that is drawn
+    /// shortened.
     pub breaks: Vec<f64>,
     /// The time scale in pixels per nanosecond.
     slope: f64,
-    /// Each instant with its position on the axis.
+    /// The times of the events and message losses, each with its position on the time axis in pixels.
     knots: Vec<(TrueTime, f64)>,
     field: LabelPlacer,
     is_complete: bool,
@@ -210,8 +215,8 @@ impl<'a> Layout<'a> {
         field
     }
 
-    /// Positions all labels. Notes about failures, defences and collapsed events are placed first, so that
-    /// they are not the ones omitted.
+    /// Positions all labels, omitting those that do not fit. The most important notes are placed first: those
+    /// about a failure, a safeguard taking effect, or collapsed events.
     fn place_labels(&mut self) {
         let exchange = self.exchange;
         self.field = self.obstacles();
@@ -315,8 +320,8 @@ impl<'a> Layout<'a> {
         self.place(label, &places, &[Hit::Event(message.sent)]);
     }
 
-    /// Returns candidate label positions above and below `at`, shifted sideways to stay in the picture. Those
-    /// on `side` come first.
+    /// Returns candidate positions for `label` at least `clear` pixels above or below `at`, kept within the
+    /// picture's width. `side` selects which come first: -1 for above, 1 for below.
     fn around(&self, label: &Label<'_>, at: Point, side: f64, clear: f64) -> Vec<Point> {
         let (width, height) = label.font.extent(label.text);
         let (near, right) = (clear + height / 2.0, self.lanes.at(self.length, self.lanes.breadth).x);
@@ -331,7 +336,8 @@ impl<'a> Layout<'a> {
         [near, near + height + 3.0, -near, -near - height - 3.0].into_iter().flat_map(row).collect()
     }
 
-    /// Positions the ticks. Each tick's text goes at whichever edge the other labels have left free.
+    /// Positions the time-axis grid lines whose colour `is_wanted` accepts. Each line's text goes at
+    /// whichever end of the line is free of other labels.
     fn place_ticks(&mut self, is_wanted: impl Fn(Tone) -> bool) {
         let exchange = self.exchange;
         let first = self.knots.first().map_or(TrueTime::ZERO, |knot| knot.0);
@@ -355,8 +361,9 @@ impl<'a> Layout<'a> {
         }
     }
 
-    /// Reserves and returns the best free candidate position for a label. `arrows` identifies the label's own
-    /// messages by their send events.
+    /// Picks the best free position in `positions` for a label of the given size, and marks that area as
+    /// occupied. Returns `None` if none is free. `arrows` lists the messages that the label describes,
+    /// identified by their send events.
     fn reserve_best(&mut self, size: (f64, f64), positions: &[Point], arrows: &[Hit]) -> Option<Point> {
         let wish = LabelRequest { size, arrows, ..LabelRequest::default() };
         let (at, _) = self
