@@ -33,11 +33,12 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("relay.rs"),
 };
 
-/// The command that makes the relay refuse new connections, or accept them again if its argument is 0.
+/// The command that marks this server as full, so that it refuses new connections. An argument of 0 makes it
+/// accept them again.
 pub const FULL: &str = "full";
 
-/// The command that makes the relay announce a false number of reply parts, given as the argument. It
-/// simulates another server taking over the relay's address.
+/// The command that makes this server misstate how many parts its replies have. The argument is the number to
+/// claim. This simulates a different server taking over the address.
 pub const SAYS: &str = "says";
 
 /// The label of a connection request.
@@ -105,8 +106,9 @@ pub enum Call {
 }
 
 impl Call {
-    /// Returns the message's label, prefixed with the line of the client's example code that sends or awaits
-    /// it. Line 1 connects, line 2 writes and line 3 reads.
+    /// Returns a label such as `line 1: connect`. The number refers to the client code shown to the learner,
+    /// and identifies the line that sends or awaits this message. Line 1 connects, line 2 writes and line 3
+    /// reads.
     pub(crate) fn with_line(self) -> Item {
         let (line, what) = match self {
             Self::Connect { .. } => (1, CONNECT.to_owned()),
@@ -125,7 +127,8 @@ impl Call {
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Relay {
     is_full: bool,
-    /// A false number of reply parts to announce, or `None` to announce the true number.
+    /// The number of parts that this server falsely claims each reply has, or `None` to state the true
+    /// number.
     says: Option<u16>,
     /// The call numbers of the open connections, by the caller's node ID.
     open: BTreeMap<u16, Vec<u32>>,
@@ -136,7 +139,8 @@ pub struct Relay {
     /// The callers whose connection state is shown. Used only for display.
     #[serde(skip)]
     shown: Vec<NodeId>,
-    /// Whether message labels show line numbers of the client's example code. Used only for display.
+    /// Whether each message label names the matching line of the client code shown to the learner, as in
+    /// `line 1: connect`. Used only for display.
     #[serde(skip)]
     shows_lines: bool,
 }
@@ -158,7 +162,8 @@ impl Relay {
         Self { shown: callers.to_vec(), ..self }
     }
 
-    /// Sets whether message labels show line numbers of the client's example code.
+    /// Sets whether each message label names the matching line of the client code shown to the learner, as in
+    /// `line 1: connect`.
     #[must_use]
     pub fn showing_lines(self, shows_lines: bool) -> Self {
         Self { shows_lines, ..self }

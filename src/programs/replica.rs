@@ -43,7 +43,8 @@ pub const REPLACED: &str = "replaced";
 /// The label of the event in which a replica discards an incoming write.
 pub const IGNORED: &str = "ignored";
 
-/// The name of the span during which a replica holds several concurrent versions.
+/// The label shown along a replica's timeline while it holds several concurrent versions (siblings) of the
+/// record.
 const SIBLINGS: &str = "keeps siblings";
 
 /// A value written to the replicated record: a satellite's orientation.
@@ -83,7 +84,7 @@ pub struct Stamped {
 pub enum Record {
     /// The write with the highest timestamp, or `None` before the first write.
     Latest(Option<Stamped>),
-    /// All writes that have not been superseded, kept as siblings.
+    /// All writes that no later write has replaced. Concurrent writes are kept side by side, as siblings.
     All(Siblings<Attitude>),
 }
 
@@ -150,15 +151,15 @@ impl Write {
 /// A message between stations and replicas.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Store {
-    /// A station's write request.
+    /// A client's request that the replica store a write.
     Write(Write),
     /// A replica's current copy of the record.
     Holds(Record),
 }
 
 impl Store {
-    /// Returns a label that lists the message's writes, with their timestamp or their version vector over
-    /// `replicas`.
+    /// Returns the short label (chip) drawn on this message: the IDs of its writes, with a timestamp or
+    /// version vector, as in `write 11 [1 0]`. `replicas` gives the order of the vector's entries.
     pub(crate) fn chip(&self, replicas: &[NodeId]) -> Option<Item> {
         let vector = |seen| spaced(counts(seen, replicas));
         let (text, write) = match self {
@@ -189,8 +190,11 @@ pub(crate) fn counts<'a>(seen: &'a Seen, replicas: &'a [NodeId]) -> impl Iterato
     replicas.iter().map(|&replica| seen.seen_of(replica))
 }
 
-/// Falsifies a message for a Byzantine node. The roll angle becomes a random one within ±45°, with the
-/// timestamp unchanged. A set of siblings is emptied instead.
+/// Falsifies the outgoing message of a Byzantine node. Replaces the written value, an angle, with a random
+/// one within ±45°, and keeps the timestamp.
+///
+/// If the message holds a set of concurrent versions (siblings), empties the set instead. Returns `None` if
+/// it holds no write to alter.
 pub(crate) fn forged(sent: &mut Store, lie: &mut Draw) -> Option<()> {
     let roll = lie.between(0, 90_000) as i32 - 45_000;
     match sent {
@@ -211,9 +215,10 @@ pub struct Replica {
     record: Record,
     /// The other replicas.
     others: Vec<NodeId>,
-    /// The local station to notify of every change, if any.
+    /// The client that is sent the record after every change, if any.
     watcher: Option<NodeId>,
-    /// The number of the last incoming write that was discarded. Used only for display.
+    /// The ID of the last incoming write that lost conflict resolution and was discarded, if any. Used only
+    /// for display.
     #[serde(skip)]
     ignored: Option<u32>,
     /// All replicas, in the order of their entries in a version vector. Used only for display.
@@ -232,14 +237,17 @@ impl Replica {
         Self { record: Record::new(versions), others, watcher, ignored: None, replicas: Vec::new() }
     }
 
-    /// Sets the replicas whose counters appear in displayed version vectors.
+    /// Sets the list of all replicas, for display only. Version vectors are shown with one entry per replica,
+    /// in this order.
     #[must_use]
     pub fn among(self, replicas: &[NodeId]) -> Self {
         Self { replicas: replicas.to_vec(), ..self }
     }
 
-    /// Replaces the record with `next`. A change is persisted and sent to the local station, and also to the
-    /// other replicas if `is_news` is true.
+    /// Replaces the stored record with `next`. `came` lists the IDs of the incoming writes, for the trace.
+    ///
+    /// If the record changed, it is persisted and sent to the watching client. If `is_news` is true, the
+    /// change also goes to the other replicas.
     fn update_record(&mut self, next: Record, came: &[u32], is_news: bool, cx: &mut Context<'_>) {
         let before = std::mem::replace(&mut self.record, next);
         let is_changed = before != self.record;

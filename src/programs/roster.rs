@@ -27,13 +27,15 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("roster.rs"),
 };
 
-/// The command that makes a guard read the duty roster.
+/// The command that makes a client (guard) ask the store how many guards are on duty.
 pub const READ: &str = "read";
 
-/// The command that makes a guard read the duty roster, and sign out if both guards are on duty.
+/// The command that makes one of two clients (guards) try to go off duty. It first reads the roster, and
+/// signs out only if both guards are still on duty.
 pub const SIGN_OUT: &str = "sign out";
 
-/// The label of the event in which a guard goes off duty, and of the span that follows.
+/// The label shown when a client (guard) goes off duty, both on that event and along the rest of its
+/// timeline.
 pub const HAS_LEFT: &str = "has left";
 
 const IS_ON_DUTY: &str = "is on duty";
@@ -42,22 +44,24 @@ const GUARDS: u32 = 2;
 const SNAPSHOT: TimerId = TimerId::new("tick", 0);
 const SNAPSHOT_LAG: Duration = Duration::secs(8);
 
-/// A message between a guard and the duty roster.
+/// A message between a client (guard) and the store that tracks which guards are on duty.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Message {
     /// A request for the number of guards on duty.
     Read,
     /// The reply to a read, with the number of guards on duty.
     OnDuty(u32),
-    /// A guard's request to sign out, with the on-duty count that it read.
+    /// A request to go off duty. Carries the number of guards on duty that the sender last read, so that the
+    /// store can detect a stale read.
     SignOut(u32),
     /// A confirmation that the guard is signed out.
     Done,
-    /// A rejection of a sign-out that was based on a stale read.
+    /// A rejection of `SignOut`, because the number of guards on duty differs from the number that the sender
+    /// read.
     Refused,
 }
 
-/// The consistency guarantee of the duty roster.
+/// The consistency model of the store (roster) that tracks which of two guards are on duty.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Guarantee {
     /// Each operation acts on the latest state, but there are no transactions.
@@ -68,7 +72,8 @@ pub enum Guarantee {
     Strict,
 }
 
-/// One of two guards, who signs out only after reading that both are on duty.
+/// A client that plays one of two guards, at least one of whom must stay on duty. It goes off duty only after
+/// reading that both are on duty.
 #[derive(Clone, Debug, Serialize)]
 pub struct Guard {
     roster: NodeId,
@@ -78,7 +83,7 @@ pub struct Guard {
 }
 
 impl Guard {
-    /// Creates a guard who is on duty.
+    /// Creates a client that is initially on duty. `roster` is the node that stores who is on duty.
     pub fn new(roster: NodeId) -> Self {
         Self { roster, wants_to_leave: false, has_left: false, read: None }
     }
@@ -129,7 +134,7 @@ pub struct Roster {
 }
 
 impl Roster {
-    /// Creates a roster with both guards on duty.
+    /// Creates the store that tracks which of two guards are on duty. Initially both are.
     pub fn new(guarantee: Guarantee) -> Self {
         Self { guarantee, signed_out: Vec::new(), on_duty: GUARDS, snapshot: GUARDS }
     }

@@ -39,10 +39,12 @@ pub const FRAME: &str = "frame";
 /// The label of the reply that confirms a command session.
 pub const OPENED: &str = "opened";
 
-/// The disk key for the count of served requests. It also labels each write to that key.
+/// The key under which the satellite persists its count of served requests. Also the label of that disk write
+/// in the trace.
 pub const RECORDER: &str = "done";
 
-/// The text shown in the diagram before the number of expired requests that were dropped.
+/// The diagram label that reports how many requests were dropped for arriving after their deadline. It is
+/// followed by that count.
 const DROPPED_EXPIRED: &str = "too old, left undone:";
 
 /// A message between a ground station and a satellite.
@@ -50,7 +52,8 @@ const DROPPED_EXPIRED: &str = "too old, left undone:";
 pub enum Telemetry {
     /// A station's request for a telemetry frame.
     Pull {
-        /// The sequence number of this station's request to this satellite, starting at 1.
+        /// The request's sequence number, starting at 1. A ground station counts separately for each
+        /// satellite.
         nth: u32,
         /// The request's deadline by the station's wall clock, in nanoseconds.
         until: i64,
@@ -90,7 +93,8 @@ pub struct Satellite {
     /// The station whose requests are shown, or `None` for all stations. Used only for display.
     #[serde(skip)]
     shown: Option<NodeId>,
-    /// The sequence number of the last request served for a displayed station. Used only for display.
+    /// The sequence number of the last request served, if any. If `shown` is set, only that ground station's
+    /// requests count. Used only for display.
     #[serde(skip)]
     last_done: Option<u32>,
 }

@@ -54,9 +54,10 @@ pub const THINK: Duration = Duration::millis(220);
 pub mod label {
     /// The command to make a purchase, and the label of the buyer's request.
     pub const BUY: &str = "buy";
-    /// The label of the event in which the buyer receives the goods.
+    /// The label of the event in which the buyer receives the download that she purchased.
     pub const HAS: &str = "has";
-    /// The name of the retry timer, and of the command that sets its duration in nanoseconds.
+    /// The name of the buyer's retry timer. Also the command that changes the retry timeout to its argument,
+    /// in nanoseconds.
     pub const TIMEOUT: &str = "timeout";
     /// The label of the event in which the buyer stops waiting for the goods.
     pub const GAVE_UP: &str = "gave up";

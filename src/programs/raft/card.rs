@@ -52,7 +52,10 @@ impl Server {
     }
 }
 
-/// Returns a short label for a message's content, coloured by its term or, for a client's message, its value.
+/// Returns the short label (chip) drawn on a Raft message, such as `heartbeat` or `x=3`. Returns `None` for
+/// votes, vote requests, read requests and redirects.
+///
+/// Replication messages are coloured by term, and client messages by value.
 pub(super) fn chip(sent: &Message) -> Option<Item> {
     let (text, term) = match *sent {
         Message::AppendEntries { term, ref entries, .. } => match entries.as_slice() {

@@ -47,14 +47,16 @@ pub struct Client {
     /// The unanswered operations, starting with the current one. Each is the value to write, or `None` for a
     /// read.
     queue: Vec<Option<u32>>,
-    /// The current operation's handle in the operation history, or `None` when idle.
+    /// A handle to the current request's entry in the recorded history of reads and writes, or `None` when
+    /// idle.
     call: Option<Call>,
     /// Whether the client has followed a redirect since the last timeout. It follows only one, because two
     /// stale servers may point at each other.
     is_redirected: bool,
     wrote: Option<u32>,
     read: Option<u32>,
-    /// If set, the client never times out, and writes this value when a command specifies none.
+    /// If `Some`, the client waits for replies forever instead of timing out. The number is the default value
+    /// for a `write` command that gives none.
     #[serde(skip)]
     patient: Option<u32>,
 }
@@ -76,8 +78,8 @@ impl Client {
         }
     }
 
-    /// Creates a client that contacts `leader` first and never times out. It writes `value` when a command
-    /// specifies none.
+    /// Creates a client that contacts `leader` first and waits for replies forever. `value` is the default
+    /// for a `write` command that gives no value.
     #[doc(hidden)]
     pub fn patient(servers: u16, leader: NodeId, value: u32) -> Self {
         Self { leader, patient: Some(value), ..Self::new(servers) }

@@ -8,7 +8,7 @@ use super::{
     Timeouts, labels,
 };
 
-/// The name of the span during which a server is the leader.
+/// The label shown along a server's timeline while it is the leader. It is followed by the term.
 const LEADING: &str = "leads term";
 
 /// A timeout longer than any run.

@@ -100,8 +100,8 @@ pub enum Message {
 }
 
 impl Message {
-    /// Returns the sender's current term, if the message carries it. A pre-vote request or grant carries a
-    /// future term instead.
+    /// Returns the sender's current term. Returns `None` for client messages, which have no term, and for a
+    /// pre-vote request or grant, whose term has not begun yet.
     pub(super) fn sender_term(&self) -> Option<u32> {
         match *self {
             Self::RequestVote { is_pre_vote: true, .. }

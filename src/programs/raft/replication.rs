@@ -116,8 +116,8 @@ impl Server {
         Some(last_new)
     }
 
-    /// Replies to `AppendEntries`. `result` holds the index of the last new entry, or the rejected
-    /// `prev_index`.
+    /// Replies to an `AppendEntries` request. `result` is `Ok` with the index of the last new entry if the
+    /// request was accepted, or `Err` with its `prev_index` if it was rejected.
     pub(super) fn answer_append_entries(
         &self,
         to: NodeId,

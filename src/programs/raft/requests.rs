@@ -50,7 +50,7 @@ impl Server {
         }
     }
 
-    /// Handles a write issued directly at the server rather than through a client.
+    /// Handles a scripted command (order) that tells this server to write `value`, bypassing the clients.
     pub(super) fn on_write_order(&mut self, value: u32, cx: &mut Context<'_>) {
         if self.role != Role::Leader {
             return cx.local(labels::NOT_LEADER);
@@ -99,7 +99,8 @@ impl Server {
         }
     }
 
-    /// Replies to the pending reads whose heartbeat round a majority has acknowledged.
+    /// Answers the pending reads that are now safe to serve. A read must wait until a majority has
+    /// acknowledged a heartbeat sent after it arrived, which proves that this server was still the leader.
     pub(super) fn answer_reads(&mut self, cx: &mut Context<'_>) {
         while let Some(place) =
             self.reads.iter().position(|read| self.is_quorum(|peer| peer.round >= read.round))

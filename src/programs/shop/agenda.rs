@@ -8,8 +8,8 @@ use super::THINK;
 
 const THINKS: &str = "thinks";
 
-/// The jobs waiting for their processing delay, oldest first. Jobs for the same purchase order share a timer,
-/// identified by the order's number.
+/// A queue of jobs, oldest first, each of which runs after a simulated processing delay. There is one timer
+/// per purchase, identified by the purchase's order number.
 #[derive(Clone, Debug, Serialize)]
 pub(super) struct DelayedJobs<T>(Vec<Entry<T>>);
 
@@ -32,8 +32,8 @@ impl<T> DelayedJobs<T> {
         self.0.push(Entry { order, since: cx.monotonic(), job });
     }
 
-    /// Removes and returns the oldest job for `order`, whose timer has fired. Restarts the timer if that
-    /// order has another job.
+    /// Removes and returns the oldest job of the purchase numbered `order`. Call this when that purchase's
+    /// timer fires. The timer is restarted if the purchase has another job queued.
     pub(super) fn pop(&mut self, order: u32, cx: &mut Context<'_>) -> Option<T> {
         let entry = self.0.remove(self.first_of(order)?);
         if let Some(next) = self.first_of(order) {

@@ -15,10 +15,13 @@ const MAX_INVOICES: usize = 100;
 #[derive(Clone, Debug, Serialize)]
 pub struct Bank {
     policy: Policy,
-    /// Whether unsigned calls are rejected. If signing is enabled during a run, this is set by the first
-    /// validly signed call, so that calls already in flight still pass.
+    /// Whether the bank rejects unsigned requests.
+    ///
+    /// If signing is switched on mid-run, this becomes `true` only when the first validly signed request
+    /// arrives. Unsigned requests that were already in flight are thus still accepted.
     needs_signature: bool,
-    /// The calls waiting to be processed, each decoded or, if decoding failed, as raw bytes.
+    /// The incoming requests that are waiting to be processed, as (handle of the receive event, message). A
+    /// message that could not be decoded is an `Err` with its raw bytes.
     agenda: DelayedJobs<(Received, Result<Message, Vec<u8>>)>,
     /// The order number and invoice number of each recent charge.
     invoices: Vec<(u32, String)>,
@@ -30,7 +33,7 @@ pub struct Bank {
 }
 
 impl Bank {
-    /// Creates a bank with the defences enabled in `policy`.
+    /// Creates a bank. `policy` says which protective measures, such as signature checks, are enabled.
     pub fn new(policy: Policy) -> Self {
         let needs_signature = policy.has(Defence::Sign);
         Self {
@@ -53,8 +56,8 @@ impl Bank {
         is_valid
     }
 
-    /// Charges the card unless `invoice` is an idempotency key that has been seen before. Returns the label
-    /// of the outcome.
+    /// Charges the buyer's payment card, and returns the event label for the outcome. If `is_keyed` is true,
+    /// `invoice` acts as an idempotency key, so a known invoice is not charged again.
     fn charge(&mut self, order: u32, invoice: String, is_keyed: bool) -> &'static str {
         let is_known = self.invoices.iter().any(|(_, known)| *known == invoice);
         if is_known && is_keyed {

@@ -21,8 +21,8 @@ pub struct Buyer {
     /// The retry settings for new orders.
     pub policy: Policy,
     tries: u8,
-    /// The latest attempt of each pending order, with the policy under which the order was placed. Enabling a
-    /// defence therefore does not affect earlier orders.
+    /// The pending purchases, as (latest attempt, settings when the purchase began). Each keeps its own
+    /// settings, so switching on retries or backoff affects only later purchases.
     open: Vec<(Attempt, Policy)>,
     served: u32,
     failed: u32,
