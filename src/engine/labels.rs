@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-/// Returns the display text of a program's label or a fault's effect: its entry in `labels.txt`, or `word`
-/// itself if there is none.
+/// Returns the text to display for `word`, which is an event label or the name of a fault's effect. Looks it
+/// up in `labels.txt`, and returns `word` itself if there is no entry.
 ///
 /// ```
 /// # mod lightcone { pub mod words { pub use lightcone_engine::label; } }

@@ -50,10 +50,11 @@ pub(super) const ENTRY: ClockEntry = ClockEntry {
 /// A timestamp of the hybrid logical clock, compared by `wall` and then by `logical`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct HybridStamp {
-    /// The highest wall-clock reading of the event and its causal past (`l` in the paper).
+    /// The highest wall-clock reading among the event and its causal past. This is `l` in Kulkarni et al.
+    /// 2014.
     pub wall: WallReading,
-    /// The counter that orders events with equal `wall` (`c` in the paper): the length of the longest causal
-    /// chain of such events before this one.
+    /// The counter that orders events with equal `wall`. It is the length of the longest causal chain of such
+    /// events before this one. This is `c` in Kulkarni et al. 2014.
     pub logical: u32,
 }
 
@@ -63,8 +64,9 @@ impl HybridStamp {
 
     /// Returns the timestamp of the event that follows `self`, given the node's wall-clock reading.
     ///
-    /// With `self` as the highest timestamp among the event's causes, this covers all four cases of the
-    /// paper's Figure 5: of two timestamps with equal `wall`, the larger has the larger counter.
+    /// `self` should be the highest timestamp among the event's causes. This one rule then covers all four
+    /// cases in Figure 5 of Kulkarni et al. 2014, because among timestamps with equal `wall`, the highest has
+    /// the highest counter.
     #[inline]
     #[must_use]
     pub const fn next(self, wall: WallReading) -> Self {

@@ -206,8 +206,8 @@ mod tests {
     use crate::base::TrueTime;
     use crate::clocks::{ClockSpec, Oscillator};
 
-    /// A test node whose oscillator may or may not respect the default error bounds (1 ms at the epoch, 200
-    /// ppm).
+    /// A node for testing the interval clock. Its oscillator may exceed the error bounds that the clock
+    /// assumes by default: 1 ms at the epoch, and a drift of 200 ppm.
     #[derive(Clone, Debug)]
     struct Node {
         hardware: Oscillator,

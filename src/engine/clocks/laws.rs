@@ -29,8 +29,8 @@ enum Step {
     Send {
         node: usize,
     },
-    /// Delivers any message sent so far to any node, possibly late, out of order or repeatedly. Messages that
-    /// are never picked are lost.
+    /// Delivers a previously sent message to a node. Any message can go to any node, late, out of order or
+    /// repeatedly. A message that no step delivers is lost.
     Arrive {
         node: usize,
         message: usize,
@@ -169,9 +169,9 @@ fn causes_exactly<C: LogicalClock>(run: &Run) -> Result<(), TestCaseError> {
     Ok(())
 }
 
-/// Checks the properties that the hybrid clock's paper proves. The wall part is the largest reading in the
-/// causal past, so its error is at most the clock skew. The counter is the length of the longest chain of
-/// causes with the same wall part.
+/// Checks the properties of the hybrid logical clock that Kulkarni et al. 2014 prove. A timestamp's `wall` is
+/// the largest clock reading in its causal past, so its error is at most the clock skew. Its counter is the
+/// length of the longest chain of causes with the same `wall`.
 fn hybrid_law<C: LogicalClock<Stamp = HybridStamp>>(run: &Run) -> Result<(), TestCaseError> {
     causes_come_first::<C>(run)?;
     let stamps = run.stamps::<C>();

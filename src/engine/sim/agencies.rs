@@ -15,7 +15,8 @@ pub struct Agencies {
 }
 
 impl Agencies {
-    /// Creates agencies with the given names. `owner` maps each node to an index into `names`.
+    /// Creates the organisations (agencies) that own the nodes. `owner` maps each node to an index into
+    /// `names`.
     ///
     /// # Panics
     /// Panics if an index is out of range, which is a bug in the scene.
@@ -28,39 +29,41 @@ impl Agencies {
         Self { names: names.to_vec(), owners: NodeId::first(nodes).map(owner).collect() }
     }
 
-    /// Creates two agencies that each own half of the nodes. This is the default for scenes that declare no
-    /// owners.
+    /// Creates two organisations (agencies) that each own half of the nodes. This is the default for scenes
+    /// that declare no owners.
     pub fn halves(nodes: usize) -> Self {
         let first = nodes.div_ceil(2);
         Self::new(&["Agency 1", "Agency 2"], nodes, |node| usize::from(node.index() >= first))
     }
 
-    /// Returns these agencies or, if there are none, two agencies that each own half of the nodes.
+    /// Returns `self` if it declares any owners. Otherwise returns two organisations that each own half of
+    /// the nodes.
     pub fn or_halves(&self, nodes: usize) -> Cow<'_, Self> {
         if self.names.is_empty() { Cow::Owned(Self::halves(nodes)) } else { Cow::Borrowed(self) }
     }
 
-    /// Returns the number of agencies.
+    /// Returns the number of organisations (agencies) among which the nodes are divided.
     pub fn len(&self) -> usize {
         self.names.len()
     }
 
-    /// Returns whether the scene declares no agencies.
+    /// Returns whether the scene declares no owners for its nodes.
     pub fn is_empty(&self) -> bool {
         self.names.is_empty()
     }
 
-    /// Returns the name of the agency with the given index, or an empty string if there is none.
+    /// Returns the name of the organisation with the given index, or an empty string if there is none.
     pub fn name(&self, index: usize) -> &'static str {
         self.names.get(index).copied().unwrap_or_default()
     }
 
-    /// Returns the index of the agency that owns `node`, or `None` if the node is not part of the scene.
+    /// Returns the index of the organisation that owns `node`, or `None` if the node is not part of the
+    /// scene.
     pub fn owner(&self, node: NodeId) -> Option<usize> {
         self.owners.get(node.index()).map(|&place| place.into())
     }
 
-    /// Returns the nodes owned by the agency with the given index.
+    /// Returns the nodes owned by the organisation with the given index.
     pub fn nodes(&self, index: usize) -> impl Iterator<Item = NodeId> + '_ {
         NodeId::first(self.owners.len()).filter(move |node| usize::from(self.owners[node.index()]) == index)
     }

@@ -20,12 +20,13 @@ pub struct Overheard<'a> {
     pub bytes: &'a [u8],
     /// The message's content, as far as someone who knows the programs but no secret keys can decode it.
     pub meaning: Option<String>,
-    /// The tag that the fault passed to [`super::Effects::overhear`].
+    /// The number that the fault passed to [`super::Effects::overhear`] when it intercepted this message. Its
+    /// meaning is up to the fault.
     pub number: u64,
     pub(crate) label: Label,
 }
 
-/// A spoofed message that an agent sends as another node.
+/// A message with a forged sender. Only an agent (a node added by a fault, such as an attacker) can send one.
 pub struct Posing<'a> {
     /// The node that the message claims to come from.
     pub as_node: NodeId,
@@ -39,7 +40,7 @@ pub struct Posing<'a> {
     pub label: Disguise,
 }
 
-/// The label of an overheard message, for reuse in a spoofed one.
+/// The label of an intercepted message. An attacker can put it on a spoofed message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Disguise(pub(crate) Label);
 
@@ -55,8 +56,8 @@ impl Overheard<'_> {
     }
 }
 
-/// A record of an intercepted message and the link it was on. `bytes` is `None` if the payload is unchanged
-/// since sending.
+/// A record of an intercepted message and the link that it was crossing. `bytes` holds the payload only if it
+/// has changed since the message was sent.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Interception {
     pub(crate) message: MessageId,

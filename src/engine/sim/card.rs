@@ -10,20 +10,20 @@ use crate::base::{Duration, MonotonicReading, NodeId, WallReading};
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Face {
-    /// The instance that runs the program unmodified.
+    /// The copy of a Byzantine node's program that runs unmodified.
     First,
-    /// The instance that may also lie.
+    /// The copy of a Byzantine node's program that may also lie.
     Second,
 }
 
-/// A short, optionally coloured text on a node's card or a message.
+/// A short, optionally coloured text, shown in a node's state panel (card) or on a message.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Item {
     /// The text to display.
     pub text: String,
-    /// A colour key, such as a request ID, value or term, or `None` for no colour. Equal keys get the same
-    /// colour on cards and messages.
+    /// A number that selects the item's colour, such as a request ID, value or term. `None` means no colour.
+    /// Equal numbers get the same colour, both in state panels and on messages.
     pub colour: Option<u32>,
     /// Whether to draw the item as an error, as for a duplicate charge.
     pub is_wrong: bool,
@@ -38,7 +38,7 @@ impl Item {
         Self { text: text.into(), colour: None, is_wrong: false, face: None }
     }
 
-    /// Sets the item's colour key.
+    /// Sets the number that selects the item's colour. Items with equal numbers get the same colour.
     #[must_use]
     pub fn coloured(self, colour: u32) -> Self {
         Self { colour: Some(colour), ..self }
@@ -51,7 +51,7 @@ impl Item {
     }
 }
 
-/// Creates an item that shows the number and uses it as the colour key.
+/// Creates an item that shows the number, in the colour that the number selects.
 impl From<u32> for Item {
     fn from(number: u32) -> Self {
         Self::new(number.to_string()).coloured(number)
@@ -115,7 +115,7 @@ impl LogEntry {
     }
 }
 
-/// The content of one row of a node's card.
+/// The content of one row in a node's state panel (card), such as a value, a queue or a timer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Widget {
@@ -160,7 +160,8 @@ pub enum Widget {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Row {
-    /// The name by which a lesson selects this row. It is displayed through [`label`](crate::label).
+    /// The row's label, which is also the name by which a lesson selects it. [`label`](crate::label) converts
+    /// it to display text.
     pub label: Word,
     /// The row's content.
     pub widget: Widget,
@@ -184,30 +185,34 @@ pub struct Card {
     pub(crate) timers: Vec<(TimerId, Duration, Duration)>,
     pub(crate) is_down: bool,
     pub(crate) version: u16,
-    /// The rows that the engine fills from the trace, as `(row label, event label)`.
+    /// The rows added by `Card::effects`, as `(row label, event label)`. The engine fills each from the
+    /// node's trace events with that event label.
     pub(crate) effects: Vec<(Word, &'static str)>,
-    /// The labels of the rows that the program declares to be on disk.
+    /// The labels of the rows that show state stored on disk, and so stay visible after a crash. `None` if
+    /// the program has not declared them.
     pub(crate) durable: Option<Vec<Word>>,
-    /// For a Byzantine node, the index of the first row that belongs to its second program instance.
+    /// The index of the first row that belongs to the second of a Byzantine node's two program copies. `None`
+    /// for an honest node.
     pub(crate) second_face: Option<usize>,
 }
 
 impl Card {
-    /// Returns whether the node has crashed. If so, the card comes from a copy of the program restarted from
-    /// the node's disk.
+    /// Returns whether the node has crashed. If so, this state panel is being filled in by a copy of the
+    /// program that was restarted from the node's disk.
     #[doc(hidden)]
     pub fn is_down(&self) -> bool {
         self.is_down
     }
 
-    /// Declares which rows stay visible while the node is crashed. By default, these are the rows that would
-    /// differ if the disk were empty.
+    /// Declares which rows show state stored on disk. These stay visible while the node is crashed. By
+    /// default, a row counts as stored if it would look different with an empty disk.
     #[doc(hidden)]
     pub fn on_disk(&mut self, labels: impl IntoIterator<Item: Into<Word>>) {
         self.durable = Some(labels.into_iter().map(Into::into).collect());
     }
 
-    /// Marks the node as Byzantine. Rows added after this call belong to its second program instance.
+    /// Marks the node as Byzantine. Such a node runs two copies of its program (faces), and rows added after
+    /// this call belong to the second.
     #[doc(hidden)]
     pub fn second_face(&mut self) {
         self.second_face = Some(self.rows.len());
@@ -219,17 +224,17 @@ impl Card {
         self.version
     }
 
-    /// Adds a row of external side effects, which survive a crash.
+    /// Adds a row that shows the node's effects on the outside world, which a crash does not undo.
     ///
-    /// The row lists the numbers of the node's local events labelled `event`. A repeated number is drawn as
-    /// an error, and a skipped one leaves a gap.
+    /// Each effect is a local event labelled `event`, and the row lists the numbers in those labels. A
+    /// repeated number is drawn as an error, and a skipped one leaves a gap.
     #[doc(hidden)]
     pub fn effects(&mut self, label: &'static str, event: &'static str) {
         self.effects.push((label.into(), event));
         self.row(label, Widget::Keys(Vec::new()));
     }
 
-    /// Returns the node that this card describes.
+    /// Returns the ID of the node whose state this panel (card) shows.
     pub fn me(&self) -> NodeId {
         self.me
     }
@@ -254,7 +259,7 @@ impl Card {
         self.row(label, Widget::Count { count: count.try_into().unwrap_or(0), are_flames: false });
     }
 
-    /// Adds a row that draws `count` flame icons.
+    /// Adds a row with a counter that is drawn as `count` flame icons, for example to count thruster burns.
     pub fn flames(&mut self, label: impl Into<Word>, count: u32) {
         self.row(label, Widget::Count { count: count.into(), are_flames: true });
     }

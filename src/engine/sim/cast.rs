@@ -3,7 +3,7 @@
 
 use super::node::Role;
 
-/// The icon on a node's card.
+/// The icon that represents a node in pictures.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Icon {
@@ -34,8 +34,8 @@ pub enum Icon {
 }
 
 impl Icon {
-    /// Returns the variant of this icon for the character with the English name `name`. Each character needs
-    /// a distinct face: Alice must not look like Ann, nor Bob like Cy.
+    /// Returns the variant of this icon for the person whose untranslated name is `name`. This keeps the
+    /// people in the lessons distinguishable: Alice must not look like Ann, nor Bob like Cy.
     pub(crate) fn for_character(self, name: &str) -> Self {
         match (self, name) {
             (Self::Woman, "Alice") => Self::Redhead,
@@ -76,7 +76,7 @@ impl From<Role> for Icon {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Member {
-    /// The node's id: the name in its [`NodeSpec`](super::NodeSpec).
+    /// The node's ID, which is the name in its [`NodeSpec`](super::NodeSpec).
     pub id: &'static str,
     /// The node's display name.
     pub name: &'static str,
@@ -84,7 +84,8 @@ pub struct Member {
     pub icon: Option<Icon>,
     /// The caption next to the name, such as `coordinator`, or `None` to show the node's role.
     pub job: Option<&'static str>,
-    /// The `(label, display text)` pairs that override the default display texts, for all nodes of the run.
+    /// Replacement display texts for event and message labels, as `(label, text)` pairs. They apply to all
+    /// nodes of the run, not just this one.
     pub(crate) labels: &'static [(&'static str, &'static str)],
 }
 
@@ -106,8 +107,8 @@ impl Member {
         Self { job: Some(job), ..self }
     }
 
-    /// Overrides the display texts of labels that mean something else in other protocols, as in
-    /// `("stay", "abort")`.
+    /// Overrides the text shown for event and message labels. For example, `("stay", "abort")` displays the
+    /// label `stay` as `abort`. Use this for labels that mean different things in different protocols.
     ///
     /// The overrides apply to all nodes of the run, because a receiver shows the sender's label.
     #[must_use]

@@ -6,8 +6,8 @@ use serde::{Deserialize, Serialize};
 use super::codec::Codec;
 use super::packing::{Packed, take};
 
-/// The number of values per chunk. It is a power of two so that indexing is a shift and a mask, and small so
-/// that the many short runs of a sweep waste little memory.
+/// The number of values per chunk. It is a power of two, so indexing needs only a shift and a mask. It is
+/// small, so little memory is wasted when many short runs are simulated.
 const CHUNK: usize = 1 << 10;
 
 /// An append-only list of plain values.

@@ -46,7 +46,7 @@ impl TimerId {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Received(pub(crate) Option<MessageRef>);
 
-/// A program's interface to its node during one turn: clocks, disk, timers and the network.
+/// A program's interface to its node during one handler call (turn): clocks, disk, timers and the network.
 pub struct Context<'a> {
     pub(crate) me: NodeId,
     pub(crate) local: LocalClock<'a>,
@@ -71,7 +71,7 @@ impl Context<'_> {
         self.version
     }
 
-    /// Reads the node's time-of-day clock, which may have gone backward since the previous turn.
+    /// Reads the node's time-of-day clock, which may have gone backward since the previous handler call.
     pub fn wall(&self) -> WallReading {
         self.outbox.has_read_clock.set(true);
         self.local.clock.wall(self.local.at)
@@ -89,8 +89,8 @@ impl Context<'_> {
         Codec::Compact.decode(self.disk.get(key)?)
     }
 
-    /// Returns the planned Byzantine behaviours that are active in this turn, in the order in which they were
-    /// recorded.
+    /// Returns the Byzantine behaviours that are scheduled for this node and currently active, in the order
+    /// in which they were recorded.
     #[doc(hidden)]
     pub fn treason(&self) -> impl Iterator<Item = &PlannedFaultKind> {
         in_force(self.treason, self.local.at)
@@ -106,8 +106,8 @@ impl Context<'_> {
     /// Returns a random nonce, which distinguishes the program's current requests from those it made before a
     /// crash.
     ///
-    /// Programs must only compare nonces. The actual value then has no effect, so an exhaustive search needs
-    /// to explore only one.
+    /// Programs must use nonces only to compare them with each other. The actual value then has no effect, so
+    /// an exhaustive search of a program's runs needs to try only one value.
     pub fn nonce(&mut self, purpose: &str) -> u64 {
         self.outbox.nonces += 1;
         self.chance(purpose).bits()
@@ -175,8 +175,8 @@ impl Context<'_> {
         self.outbox.commands.push(Command::LookUp(node));
     }
 
-    /// Sends a message with a spoofed sender. Only a fault's agent, such as an attacker on a link, can do
-    /// this. The call has no effect on other nodes.
+    /// Sends a message with a spoofed sender. Only a node added by a fault (an agent), such as an attacker on
+    /// a link, can do this. If any other node calls it, nothing happens.
     pub fn pose(&mut self, posing: &Posing<'_>) {
         let start = self.outbox.bytes.len() as u32;
         self.outbox.bytes.extend_from_slice(posing.bytes);
@@ -243,8 +243,8 @@ impl Context<'_> {
         self.outbox.commands.push(Command::Decide(label, about));
     }
 
-    /// Returns a handle to the message received in this turn, which can be passed to [`Self::about`] now or
-    /// later.
+    /// Returns a handle to the message that is being handled. It can be passed to [`Self::about`] now or in a
+    /// later handler call.
     pub fn received(&self) -> Received {
         self.outbox.received
     }
@@ -373,8 +373,8 @@ pub(crate) enum Command {
     Remark(NoteCommand),
 }
 
-/// The commands that a program issued in one turn, with their payloads. Reused between turns to avoid
-/// allocation.
+/// The commands, such as sends, that a program issued in one handler call, with their payloads. The buffers
+/// are reused between calls to avoid allocation.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Outbox {
     pub(crate) commands: Vec<Command>,
@@ -387,9 +387,10 @@ pub(crate) struct Outbox {
     pub(super) received: Received,
     /// The received message to link to the next local event, if any.
     about: Option<MessageRef>,
-    /// Whether the program has read a clock in this turn.
+    /// Whether the program has read a clock during the current handler call.
     pub(crate) has_read_clock: Cell<bool>,
-    /// The number of this turn's random streams that were used only for nonces.
+    /// The number of nonces generated during the current handler call. Each uses a random stream, but does
+    /// not count as a random choice by the program.
     pub(crate) nonces: u64,
 }
 
@@ -407,14 +408,16 @@ impl Outbox {
 
     /// Returns how many entries of `commands` are executed if the node crashes after `count` commands.
     ///
-    /// Notes do not count towards `count`, so that annotating a program does not move its crash point.
+    /// Trace annotations (`Command::Remark`) are not counted in `count`, so adding one to a program does not
+    /// move its crash point.
     pub(crate) fn commands_before_crash(&self, count: u16) -> usize {
         let counted = self.commands.iter().enumerate().filter(|(_, it)| !matches!(it, Command::Remark(_)));
         counted.map(|(place, _)| place).nth(count.into()).unwrap_or(self.commands.len())
     }
 }
 
-/// A node's clock together with the true time of the current turn. Programs see only the resulting readings.
+/// A node's clock, together with the simulator's true time at the current handler call. Programs see only the
+/// resulting readings.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct LocalClock<'a> {
     pub(crate) clock: &'a Oscillator,

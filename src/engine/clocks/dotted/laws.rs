@@ -57,8 +57,9 @@ impl Store for Siblings<usize> {
     }
 }
 
-/// Runs `steps` on the store `S` and compares it with an oracle based on sets of writes. A replica must hold
-/// exactly those known writes that no other known write had seen.
+/// Runs `steps` on the store `S` and compares the result with a simple reference model. Each replica must
+/// hold exactly the writes that it knows of, minus those replaced. A write is replaced if the replica knows
+/// of another write whose client had seen it.
 fn check<S: Store>(steps: &[Step]) -> Result<(), TestCaseError> {
     let mut stores = vec![S::default(); REPLICAS];
     let mut known = vec![BTreeSet::new(); REPLICAS];
@@ -91,7 +92,8 @@ fn check<S: Store>(steps: &[Step]) -> Result<(), TestCaseError> {
     Ok(())
 }
 
-/// A deliberately flawed store with one plain version vector per value, the design that dots improve on.
+/// A deliberately flawed store that keeps a plain version vector for each value. Dotted version vectors fix
+/// this design by also giving each write a unique ID (a dot).
 #[derive(Clone, Default)]
 struct WithoutDots(Vec<(Context, usize)>);
 
