@@ -12,7 +12,8 @@ use crate::{controls, entries, fill};
 #[derive(Default)]
 struct Translation {
     by_name: BTreeMap<&'static str, &'static str>,
-    /// Maps each English string to its first translation.
+    /// Maps each English string to its translation. If several keys share an English string, this holds the
+    /// translation of the first.
     by_english: BTreeMap<&'static str, &'static str>,
     /// Additional translations for keys that share an English string, as (hash of the key, English,
     /// translation).

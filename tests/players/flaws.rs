@@ -174,8 +174,8 @@ impl<'d> Arrow<'d> {
         points.map(|at| distance_to(area, at)).reduce(f64::min)
     }
 
-    /// Returns whether this arrow retraces `other` in the opposite direction, as an immediate reply does. A
-    /// label cannot be closer to one than to the other.
+    /// Returns whether this arrow retraces `other` in the opposite direction, as an immediate reply does.
+    /// Such arrows coincide, so a label cannot be required to be closer to its own arrow.
     fn runs_back(&self, other: &Self) -> bool {
         let ((a, b), (c, d)) = (self.segments[0], other.segments[0]);
         let cosine =
@@ -183,8 +183,8 @@ impl<'d> Arrow<'d> {
         cosine < -0.98 && other.distance(Rect::around(a.toward(b, 0.5), (0.0, 0.0)), 3.0).is_some()
     }
 
-    /// Returns whether this arrow has the same start and direction as `other`, as an eavesdropped copy does.
-    /// A label cannot lie on only one of them.
+    /// Returns whether this arrow has the same start and direction as `other`, as an eavesdropped copy of a
+    /// message does. Such arrows overlap, so a label on one unavoidably covers the other.
     fn runs_along(&self, other: &Self) -> bool {
         let ends = |it: &Self| (it.segments[0].0, it.segments[it.segments.len() - 1].1);
         let ((a, b), (c, d)) = (ends(self), ends(other));
@@ -258,7 +258,7 @@ struct LayoutChecker<'d> {
     inks: Vec<Ink<'d>>,
     lines: Vec<(usize, &'d Figure, Segment)>,
     arrows: Vec<Arrow<'d>>,
-    /// Whether figures of class `arrow` identify the message that they belong to.
+    /// Whether each arrow in the drawing records which message it depicts.
     has_owners: bool,
     found: Vec<Found>,
 }

@@ -104,8 +104,8 @@ pub fn winning_moves(spec: &PuzzleSpec) -> Vec<Move> {
         .get(format!("{:?} {}", spec.budget, spec.given.text), || puzzle_step::solution(spec).expect("a win"))
 }
 
-/// Solves the current goal if it uses the manual controls or asks for a fixed program. For any other goal,
-/// returns the solution's actions for the caller to apply.
+/// Solves the current lesson goal if it requires the manual node controls or a corrected program, and returns
+/// an empty list. For any other goal, returns the solution's actions for the caller to apply.
 pub fn solve_by_hand(model: &mut Model) -> Vec<Action> {
     let Some(moment) = model.present_moment().cloned() else { return Vec::new() };
     if let Some(text) = model.text_to_mend().and(moment.solution.as_ref()).and_then(|run| run.program()) {
@@ -141,7 +141,8 @@ pub fn wait(model: &mut Model) {
     }
 }
 
-/// Switches from the step's instrument view, if it has one, to the space-time diagram.
+/// Switches to the space-time diagram, if the lesson step is showing a specialised state view (instrument)
+/// instead.
 pub fn show_lanes(model: &mut Model) {
     if model.instrument().is_some() {
         model.update(Msg::Instrument(lightcone::app::instrument::InstrumentMsg::Show(None)));

@@ -180,7 +180,8 @@ pub fn faults_with(broken: &[&str], dials: &[(&str, i64)]) -> Vec<FaultSetting> 
     faults::ALL.iter().map(setting).collect()
 }
 
-/// Dial values that turn off every effect of the `reliable` fault, so that a test can enable just one.
+/// Settings that turn off packet loss, duplication, reordering and corruption, so that a test can enable just
+/// one of them.
 pub const NO_PACKET_FAULTS: [(&str, i64); 4] =
     [("reliable.loss", 0), ("reliable.duplicate", 0), ("reliable.reorder", 0), ("reliable.corrupt", 0)];
 

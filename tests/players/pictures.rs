@@ -17,7 +17,8 @@ use super::flaws::{Flaw, flaws, missing_labels};
 /// Picture sizes (excluding the caption) and their names, for a 1366 × 657 window and a tall phone.
 pub const SIZES: [((f64, f64), &str); 2] = [((942.0, 516.0), "wide"), ((378.0, 384.0), "phone")];
 
-/// The picture size in a 390 × 664 window. Lessons on the learning path must fit in it.
+/// The picture size on a short phone with a 390 × 664 window, in pixels. Lessons on the main learning path
+/// must fit in it.
 const LOW_PHONE: (f64, f64) = (378.0, 320.0);
 
 /// Returns the picture sizes, with their names, at which the model's lesson is checked.
@@ -33,7 +34,7 @@ pub fn is_of_path(lesson: &str) -> bool {
     syllabus::path_lessons().any(|topic| topic.id == lesson)
 }
 
-/// Stage sizes in pixels for a large screen and a tall phone.
+/// The size of the picture area on a large screen, in pixels. `PHONE` is its size on a tall phone.
 pub const DESKTOP: (f64, f64) = (1_036.0, 720.0);
 pub const PHONE: (f64, f64) = (378.0, 460.0);
 
@@ -128,8 +129,8 @@ pub fn named(model: &Model, light: &Spotlight) -> Vec<(Hit, String)> {
     messages.chain(actions).collect()
 }
 
-/// Draws the model's instrument on a stage of the given size, leaving space for the strip that shows the
-/// lanes.
+/// Draws the model's specialised state view (instrument) in a picture area of the given size. If the view has
+/// a space-time diagram below it, space is left for that.
 pub fn shown(model: &Model, (width, height): (f64, f64)) -> Instrument {
     let draw = |height| {
         PictureCache::default().instrument(model, (width, height)).expect("an instrument").expect("it fits")
@@ -152,7 +153,8 @@ pub fn texts(drawing: &Drawing, class: &str) -> Vec<(String, Rect)> {
     figures.flat_map(|figure| &figure.shapes).filter_map(text).collect()
 }
 
-/// Checks the model's instrument at desktop and phone sizes, and returns a description of each defect.
+/// Checks the layout of the model's specialised state view (instrument) at desktop and phone sizes. Returns a
+/// description of each defect.
 pub fn faults(model: &Model) -> Vec<String> {
     let mut faults = Vec::new();
     for size in [SIZES[0].0, if is_on_path(model) { LOW_PHONE } else { PHONE }] {

@@ -32,8 +32,8 @@ fn every_released_id_is_still_in_the_catalogue() {
     assert!(gone.is_empty(), "these ids are gone: {gone:?}");
 }
 
-/// Links and sessions omit dials that have their default value, so changing a default would change their
-/// meaning.
+/// Checks that every released parameter (dial) stays compatible. Links and saved sessions omit values that
+/// equal the default, so changing a default would change their meaning.
 #[test]
 fn parameters_keep_their_unit_and_default_and_their_ranges_never_shrink() {
     let catalogue = run("list --json").json();

@@ -14,8 +14,8 @@ fn released_command_lines_still_return_the_same_exit_status() {
     }
 }
 
-/// These commands are only parsed: `serve` never returns, `pack` needs a built page, and `words` is slow on
-/// many lessons.
+/// Checks that these released command lines still parse. They are not executed, because `serve` never
+/// returns, `pack` needs a built page, and `words` is slow on many lessons.
 #[test]
 fn flags_of_serve_pack_and_words_still_parse() {
     for line in [lines("9f2a4489/serve.txt"), lines("448f7403/parsed-only.txt")].concat() {

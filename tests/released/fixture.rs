@@ -28,7 +28,7 @@ pub fn lines(name: &str) -> Vec<String> {
     lines
 }
 
-/// Fixture files that do not exist because their release added no new cases.
+/// Fixture files that are allowed to be missing, because their release added no new cases of that kind.
 const NOTHING_ADDED: [&str; 26] = [
     "9f7210a0/choices.txt",
     "9f7210a0/dials.txt",

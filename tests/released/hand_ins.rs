@@ -16,8 +16,8 @@ pub fn whole_course(release: &str) -> String {
     text(&format!("{release}/whole-course.hand-in.txt"))
 }
 
-/// For each release, the progress that results from loading its [`whole_course`] hand-in and opening every
-/// current lesson.
+/// Each release with a learner's progress after upgrading from it. The progress comes from loading that
+/// release's [`whole_course`] hand-in and then opening every current lesson.
 pub static OPENED: LazyLock<Vec<(&str, Progress)>> = LazyLock::new(|| {
     let open = |release: &&'static str| {
         let mut model = Model::new(lightcone::scenes::OPENING);
@@ -79,13 +79,15 @@ fn right_answers_earn_every_point_of_the_released_lessons() {
     }
 }
 
-/// Half of the problems were solved under the learner's name, before a student number was added.
+/// Regrades a released hand-in whose problems were generated from the learner's identity. Half of them were
+/// solved under the name alone, before the learner added a student number.
 #[test]
 fn grades_of_per_student_problems_of_every_kind_and_size_are_unchanged() {
     check_grades("d223fa9d", "problems", None);
 }
 
-/// The problems were generated from a name whose spelling the learner later changed.
+/// Regrades a released hand-in whose problems were generated from the learner's name. The learner changed the
+/// name's spelling afterwards, which must not affect the grades.
 #[test]
 fn grades_of_problem_kinds_and_sets_added_in_a_later_release_are_unchanged() {
     check_grades("9f7210a0", "problems", None);
@@ -121,7 +123,8 @@ fn hand_in_round_trip_preserves_every_line() {
     }
 }
 
-/// Parses the steps of a hand-in file as `[lesson ID, step ID, evidence, first answer]`.
+/// Parses each step of a hand-in file as `[lesson ID, step ID, evidence, first answer]`. The evidence is the
+/// recorded solution that grading checks.
 pub fn steps(hand_in: &str) -> Vec<[&str; 4]> {
     let (mut lesson, mut steps) = ("", Vec::new());
     for line in hand_in.lines() {
@@ -156,7 +159,8 @@ fn lesson_steps_that_still_exist_keep_their_saved_progress_and_answers() {
     }
 }
 
-/// The longest solutions exceeded the size limit of `suspend_data`, so those steps are only marked as solved.
+/// Restores a completed course from each release's SCORM `suspend_data`. The longest solutions did not fit in
+/// that field, so their steps are expected to be marked as solved without the solution itself.
 #[test]
 fn scorm_suspend_data_restores_every_completed_step_and_point_of_the_course() {
     for (release, too_long) in [("9f2a4489", 20), ("448f7403", 27), ("d223fa9d", 38), ("9f7210a0", 28)] {

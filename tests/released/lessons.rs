@@ -23,8 +23,8 @@ pub fn built_in(id: &str) -> &'static StagedLesson {
     BUILT_IN.iter().find(|it| it.id == id).unwrap_or_else(|| panic!("#{id} leads to no lesson"))
 }
 
-/// The parsed lesson for each entry of [`EDITIONS`], or `None` if its file is identical to a current built-in
-/// lesson.
+/// The released lesson versions in [`EDITIONS`], parsed and in the same order. An entry is `None` if its file
+/// is identical to a current built-in lesson.
 static CHANGED: LazyLock<Vec<Option<StagedLesson>>> = LazyLock::new(|| {
     let read = |(file, text): &(&str, &str)| {
         let is_changed = LESSONS.iter().all(|(_, present)| present != text);
@@ -45,7 +45,8 @@ pub fn edition(release: &str, id: &str) -> &'static StagedLesson {
     changed(release, id).unwrap_or_else(|| built_in(id))
 }
 
-/// An unrecognised address parses as `Route::Link`, and is only rejected when opened.
+/// Checks that each released URL fragment still parses to a known route. Parsing never fails: an unknown
+/// fragment becomes `Route::Link`, so that variant counts as a failure here.
 #[test]
 fn released_url_fragments_are_recognised_and_round_trip() {
     for address in lines_since("448f7403", "addresses.txt") {
@@ -91,8 +92,8 @@ fn kind(step: &Step) -> String {
     }
 }
 
-/// Describes the part of a step that stored answers depend on: its kind and, for a question, the number of
-/// the correct choice.
+/// Summarises how a lesson step is graded, which stored answers rely on. Returns `answer N` for a question
+/// whose correct choice is number N, `goal` for any other graded task, and `other` otherwise.
 fn task(step: &Step) -> String {
     match step.choices.iter().position(|choice| choice.is_right) {
         Some(right) => format!("answer {}", right + 1),
@@ -138,7 +139,8 @@ fn released_lesson_files_parse_to_the_same_steps() {
     }
 }
 
-/// `UPDATE_EXPECT=1` regenerates the index of editions. It is part of the product, not a frozen fixture.
+/// Checks `src/app/hand_in/editions.txt`, which lists the tasks of each released lesson version. That file is
+/// part of the product rather than a frozen fixture, and `UPDATE_EXPECT=1` regenerates it.
 #[test]
 fn task_index_of_earlier_lesson_versions_is_up_to_date() {
     let mut index = String::new();
@@ -152,7 +154,7 @@ fn task_index_of_earlier_lesson_versions_is_up_to_date() {
         .assert_eq(&index);
 }
 
-/// Lint warnings do not fail this test.
+/// Lints the sample teacher's course of each release. Warnings are allowed, but errors are not.
 #[test]
 fn a_teachers_course_lints_without_errors() {
     for release in since("9f2a4489") {

@@ -7,7 +7,8 @@ use lightcone::scenes::shop::{Defence, Flip};
 
 use crate::fixture::{lines_since, split};
 
-/// The playground rejects a link whose run has changed, or whose settings its switches cannot represent.
+/// Checks that released playground links still open. Opening would fail if a link now produced a different
+/// run, or had settings that the playground's switches cannot represent.
 #[test]
 fn playground_links_restore_their_settings_and_the_selected_shop_order() {
     for line in lines_since("d223fa9d", "play-links.txt") {

@@ -21,7 +21,7 @@ fn address(fragment: &str) -> Address {
 static PUZZLES: LazyLock<Vec<Puzzle>> =
     LazyLock::new(|| puzzle_sets::ALL.iter().flat_map(|set| Group::of(built_in(set.id)).puzzles).collect());
 
-/// Restores a puzzle game from a URL fragment, and asserts that it wins round 1.
+/// Restores a puzzle game from a URL fragment, and asserts that the restored moves win the first round.
 fn won(fragment: &str) -> Game {
     let Address { puzzle, game: moves } = address(fragment);
     let found = PUZZLES.iter().find(|it| it.id == puzzle).unwrap_or_else(|| panic!("{puzzle} is gone"));

@@ -7,8 +7,8 @@ use lightcone::scenes::lesson::Outline;
 use crate::fixture::{lines, run_with, since, split, temporary, text};
 use crate::stored::open;
 
-/// Loads a program's source from the fixture `name`. For a lesson file, returns its first `program` block, or
-/// its last program if `name` ends in `+mended`.
+/// Loads a program's source from the fixture `name`. If the fixture is a lesson, returns its first `program`
+/// block. Appending `+mended` to `name` selects the lesson's last program instead.
 fn program(release: &str, name: &str) -> String {
     let file = text(&format!("{release}/{}", name.trim_end_matches("+mended")));
     if name.ends_with("+mended") {

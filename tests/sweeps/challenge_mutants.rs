@@ -10,8 +10,8 @@ fn passes(program: &str) -> bool {
     challenge::passes(&run, None).is_some()
 }
 
-/// Submits one in every `stride` mutants, plus all that lose persisted state, and checks that the golden file
-/// explains each survivor.
+/// Mutates a challenge's reference solution, and checks that the golden file explains each mutant that still
+/// passes. Tests one in every `stride` line mutations, and every mutant that loses persisted state.
 fn survivors_are_explained(workload: &str, stride: usize) {
     if !crate::size::is_all() {
         return;

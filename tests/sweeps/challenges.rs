@@ -17,8 +17,8 @@ mod scripts;
 const BASIC: &str = "tests/challenges";
 const FURTHER: &str = "tests/sweeps/challenges";
 
-/// Loads the workload's programs in `folder` whose file names start with `prefix`. Returns each program's
-/// path and first run.
+/// Loads the test programs for `workload` from `folder`, keeping those whose file names start with `prefix`.
+/// Returns each program's path and a default run specification for it.
 fn programs(folder: &str, workload: &Workload, prefix: &str) -> Vec<(String, RunSpec)> {
     let mut all = Vec::new();
     for file in std::fs::read_dir(format!("{folder}/{}", workload.name)).expect("a folder") {
@@ -34,8 +34,8 @@ fn programs(folder: &str, workload: &Workload, prefix: &str) -> Vec<(String, Run
     all
 }
 
-/// Applies `(old, new)` replacements to `program` and returns its first run. Each old string must occur
-/// exactly once.
+/// Applies `(old, new)` replacements to `program`, and returns a default run specification for the result.
+/// Each old string must occur exactly once.
 fn changed(program: &str, changes: &[(&str, &str)]) -> RunSpec {
     let text = changes.iter().fold(program.to_owned(), |text, (old, new)| {
         assert_eq!(text.matches(old).count(), 1, "{old}");

@@ -87,7 +87,8 @@ fn invariants_hold_across_seeds_and_fault_combinations() {
     }
 }
 
-/// Returns the text of the first `Scope::EveryRun` claim that this run violates or leaves undecided.
+/// Checks the scene's invariants, the claims with `Scope::EveryRun`. Returns the text of the first one that
+/// this run violates or leaves undecided.
 fn broken_claim_on_every_run(spec: &RunSpec, engine: &Engine) -> Option<&'static str> {
     let evidence = Evidence::new(engine, spec, true);
     let mut claims = spec.scene.claims.iter().filter(|claim| claim.scope == Scope::EveryRun);

@@ -6,7 +6,8 @@ use lightcone::app::lesson_file;
 use lightcone_course::lesson::Report;
 use lightcone_www::{EDITIONS, LESSONS};
 
-/// The linter runs each lesson step and checks its assertions. Warnings are allowed.
+/// Lints every released lesson that has since changed. Linting also runs each lesson step and checks its
+/// assertions. Warnings are allowed.
 #[test]
 fn released_lesson_files_run_and_lint_without_errors() {
     // Skip files that are still built in, because the system tests lint those.

@@ -76,8 +76,8 @@ fn every_row_terminates_under_every_pair_of_faults() {
     }
 }
 
-/// These mitigations do not cover every fault, but no pair of faults defeats them unless it lets an attacker
-/// forge unauthenticated messages.
+/// Runs five mitigations, such as idempotency keys, under every pair of faults. They do not cover every
+/// fault, but may fail only if the pair lets an attacker forge unauthenticated messages.
 #[test]
 fn mitigations_survive_every_fault_pair_except_forgery() {
     let promised = ["keys", "calls-careful", "condition", "versions", "lamport-order"];

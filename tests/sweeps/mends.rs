@@ -22,8 +22,8 @@ use crate::players::learner::lesson;
 use answers::Answers;
 use hand_ins::{book, edited, evidence, goal};
 
-/// Grades each program in `texts` as an answer to `step`. They share a gradebook, so that the reference fix
-/// is searched at most once.
+/// Grades each program in `texts` as an answer to the lesson step `step`. All are graded together, so that
+/// the counterexample search runs at most once on the lesson's reference solution.
 pub fn grades(lesson: &StagedLesson, step: &str, texts: &[String]) -> Vec<Outcome> {
     // Cache the results, because most goals use the same search in every edition.
     static PASSES: Memo<bool> = Memo::new();
@@ -75,8 +75,8 @@ fn fix_that_fails_only_in_a_larger_cluster_still_passes_grading() {
     }
 }
 
-/// Learners' grades depend on these exact runs. If this test fails, give the search that needs the change its
-/// own fault mix or budget.
+/// Pins the runs against which a learner's fix is tested, because changing them could change grades. If this
+/// test fails after tuning another search, give that search its own fault mix or budget instead.
 #[test]
 fn runs_used_for_grading_match_their_recorded_count_and_hash() {
     const PINGS: &str = "

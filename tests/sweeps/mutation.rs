@@ -112,8 +112,8 @@ fn off_disk(program: &str, name: &str, path: &str) -> Option<Mutant> {
     Some(Mutant { name: format!("{name} off the disk"), line: None, program })
 }
 
-/// Asserts that `report` matches the golden list, and that the list follows each surviving mutant (`- NAME`)
-/// with a line that explains it.
+/// Asserts that the mutation `report` matches the golden file. In that file, each surviving mutant (`- NAME`)
+/// must also be followed by a line that explains why it survives.
 pub fn assert_explained(report: &str, golden: &str) {
     let is_reason = |line: &str| REASONS.iter().any(|reason| line.trim_start().starts_with(reason));
     let listed: Vec<&str> = golden.lines().filter(|line| !is_reason(line)).collect();

@@ -33,8 +33,8 @@ impl Case<'_> {
             .map(|mistake| mistake.kind)
     }
 
-    /// Adds or removes each candidate event in the correct set `right`, and returns the mistake reported for
-    /// each resulting answer.
+    /// Grades answers that differ by one event from the correct set `right`, by adding or removing each of
+    /// `candidates` in turn. Returns the mistake that the grader reports for each answer.
     fn toggle_each(&self, right: &[usize], candidates: &[usize]) -> Vec<MistakeKind> {
         self.expect(&Answer::Events(right.iter().rev().copied().collect()), true);
         let toggled =
@@ -68,8 +68,9 @@ fn typed(stamps: &[Vec<u32>]) -> Answer {
     Answer::Stamps(stamps.iter().map(|stamp| stamp.iter().copied().map(Some).collect()).collect())
 }
 
-/// Returns the timestamps that a learner would compute with the given receive rule: update each entry with
-/// `merge(local, received, is_senders_entry)`, then increment the node's own entry by `tick`.
+/// Simulates a learner who computes logical timestamps with a possibly wrong receive rule, and returns their
+/// answer. On a receive, each entry becomes `merge(local, received, is_senders_entry)`, and the node's own
+/// entry then increases by `tick`.
 fn learner(case: &Case, entries: usize, tick: u32, merge: fn(u32, u32, bool) -> u32) -> Answer {
     let mut clocks = vec![vec![0; entries]; case.problem.run.lanes.len()];
     let mut stamps: Vec<Vec<u32>> = Vec::new();
@@ -225,8 +226,9 @@ fn snapshot_grading_matches_the_oracle() {
     });
 }
 
-/// Grades answers to delivery-order problems for every pair of sends, with all verdicts correct and with one
-/// flipped. Returns how often each combination of FIFO, causal and total order occurs.
+/// Tests the grader of problems that ask whether FIFO, causal and total order hold. For every pair of sends,
+/// it tries the three correct verdicts, and then flips each in turn. Returns the number of problems with each
+/// combination of verdicts.
 fn orders(kind: Kind, mut hold: impl FnMut(&Case, [bool; 3])) -> BTreeMap<[bool; 3], usize> {
     let mut seen = BTreeMap::new();
     each(kind, |case @ Case { oracle, .. }| {
@@ -276,8 +278,9 @@ fn broadcast_order_grading_matches_the_oracle() {
     assert!(seen.len() == 5 && seen.values().all(|count| *count > 150), "{seen:?}");
 }
 
-/// Computes causal delivery without vector clocks: a message depends on everything that its sender had sent
-/// or delivered, and is delivered once all of those have arrived.
+/// Checks the grading of causal delivery problems against an oracle that uses no vector clocks. In the
+/// oracle, a message depends on everything that its sender had sent or delivered, and is delivered once all
+/// of those have arrived.
 #[test]
 fn hold_back_queue_grading_matches_the_oracle() {
     each(Kind::Holdback, |case @ Case { oracle, problem, name, .. }| {
@@ -399,8 +402,9 @@ fn raft_log_grading_matches_the_oracle() {
     assert!((700..800).contains(&figures_8), "{figures_8}");
 }
 
-/// Grades "construct a run" problems. The candidate answers are every model solution and the runs generated
-/// for other problem kinds, each with and without its last message.
+/// Tests the grader of problems that ask the learner to construct a run with a given property. The answers
+/// tried are every model solution and the runs generated for other problem kinds. Each is tried with and
+/// without its last message.
 #[test]
 fn constructed_run_grading_matches_the_oracle() {
     let ladder = Vec::from_iter((1..=10).map(|seed| Problem::generate(Kind::Construct, Size::Medium, seed)));

@@ -10,8 +10,9 @@ use crate::kit::storage;
 use crate::kit::words::say;
 use crate::shell::host::{Host, Request};
 
-/// Returns a view of the warning that work is not being saved, because storage is blocked or full. Every
-/// screen shows it, as does the exercise dialog, which covers the screen's copy.
+/// Returns a view of the warning that work is not being saved, because storage is blocked or full.
+/// `has_ways_out` allows buttons for handing in or sharing the work instead. Every screen shows this warning.
+/// The exercise dialog repeats it, because it covers the screen.
 pub fn unstored(host: Host, has_ways_out: bool) -> impl Fn() -> Vec<El> {
     // Do not warn when embedded, because many browsers block storage in all cross-site iframes.
     let is_blocked = storage::is_blocked() && !host.is_embedded;

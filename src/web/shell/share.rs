@@ -74,14 +74,14 @@ pub fn preview(id: &str, lesson: &str) -> Option<String> {
     Some(format!("{folder}/learn/{id}/"))
 }
 
-/// Returns the URL of the notes page `id`, if available. Notes give away answers, so a course with its own
-/// title does not offer them.
+/// Returns the URL of the notes page `id`, if available. Notes give away answers, so this returns `None` for
+/// a course to which a teacher has given a title.
 pub fn notes(course: Course, id: &str) -> Option<String> {
     preview(id, id).filter(|_| course.title.is_empty())
 }
 
-/// Returns the URL of the index of notes pages, unless the course has its own title or the page is
-/// translated.
+/// Returns the URL of the page that lists all lesson notes. Returns `None` if a teacher has given the course
+/// a title, or if the app is not in English.
 pub fn list_of_notes(course: Course) -> Option<String> {
     let list = document().query_selector("link[rel=index]").ok()??.get_attribute("href");
     list.filter(|_| course.title.is_empty() && language::folder().is_none())

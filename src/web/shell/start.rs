@@ -35,7 +35,8 @@ impl Visit {
         Self { untranslated, link, route, found }
     }
 
-    /// Returns the initial screen if it has its own state, and so can be shown without the session.
+    /// Returns the screen to show first, if it can be shown without starting the simulation session. That is
+    /// true of screens that keep their own state, such as the front page.
     pub fn screen(&self) -> Option<Screen> {
         let is_guided = form::wants_guided();
         match self.route.clone() {
@@ -50,8 +51,8 @@ impl Visit {
         }
     }
 
-    /// Returns whether the session must start whatever the screen: to show a language or browser notice, to
-    /// resume after a crash, or to report to a SCORM platform.
+    /// Returns whether the session must be started even if the current screen does not use it. It is needed
+    /// to show a language or browser notice, to resume after a crash, or to report to a SCORM platform.
     pub fn needs_session(&self) -> bool {
         self.untranslated.is_some()
             || dom::is_old_browser()

@@ -12,8 +12,8 @@ type Classes = &'static [&'static str];
 /// The layout guarantees of one kind of drawing.
 #[derive(Clone, Copy)]
 pub struct Rules {
-    /// Pairs of figure class lists. Boxes of the first list must lie inside the drawing and must not overlap
-    /// boxes of the second.
+    /// The kinds of element that must not overlap. For each pair `(a, b)`, elements with a class in `a` must
+    /// lie inside the drawing and must not overlap elements with a class in `b`.
     pub apart: &'static [(Classes, Classes)],
     /// Figure classes whose opaque boxes must not overlap the line of any arrow.
     pub off_arrows: Classes,
@@ -34,10 +34,12 @@ const TAGS: Classes = &["chip", "cause", "note", "withheld", "harm", "good"];
 impl Rules {
     pub const NONE: Self =
         Self { apart: &[], off_arrows: &[], is_uncut: false, ascent: 0.8, dot: 0.0, pitch: 0.0 };
-    /// Layout rules for the puzzle board on the Step screen. `ENDING` is for its final picture.
+    /// Layout rules for a puzzle's diagram during play. `ENDING` has the rules for the picture shown when the
+    /// puzzle ends.
     pub const BOARD: Self = Self { apart: &[TEXTS], is_uncut: true, ascent: 0.75, ..Self::NONE };
     pub const ENDING: Self = Self { apart: &[(TAGS, &["arrow", "event"])], ..Self::NONE };
-    /// Layout rules for the diagram of an order in the shop scene. `STRIP` is for its strip form.
+    /// Layout rules for the diagram of one purchase order in the shop scene. `STRIP` has the rules for the
+    /// same diagram drawn as a narrow strip.
     pub const ORDER: Self = Self { apart: &[(WORDS, WORDS)], ..Self::NONE };
     pub const STRIP: Self = Self { apart: &[TEXTS], ..Self::NONE };
 

@@ -22,14 +22,14 @@ pub struct Survey {
 }
 
 impl Survey {
-    /// Creates a layout survey that fully checks one in every `stride` drawings. `scope` is the prefix of its
-    /// entries in the list of known flaws.
+    /// Creates a collector of layout flaws. The expensive checks run only on one in every `stride` drawings.
+    /// `scope` is the prefix of this test's entries in the list of known flaws.
     pub fn new(scope: &'static str, stride: usize) -> Self {
         Self { scope, stride, seen: 0, broken: BTreeSet::new(), counts: BTreeMap::new() }
     }
 
-    /// Checks `drawing` against `rules`. If the drawing is sampled, also adds its other layout flaws to the
-    /// counts for `group`.
+    /// Checks `drawing` against `rules`. Every `stride`th drawing also gets the expensive general checks, and
+    /// the flaws that they find are counted under `group`.
     pub fn look(&mut self, group: &str, case: &str, drawing: &Drawing, rules: Rules) {
         self.forbid(&format!("{group}, {case}"), rules.flaws(drawing));
         self.seen += 1;
@@ -53,7 +53,8 @@ impl Survey {
         self.broken.extend(found.into_iter().map(|it| format!("{case}: {it}")));
     }
 
-    /// Asserts that no rule was violated and that the sampled drawings have only known flaws.
+    /// Asserts that every drawing satisfied its strict rules, and that the other flaws found match the list
+    /// of known flaws.
     pub fn finish(self) {
         let line = |((group, flaw), count)| format!("{}/{group}: {flaw:?} × {count}", self.scope);
         let differences = known_flaws::compare(self.scope, &self.counts.into_iter().map(line).collect());

@@ -11,20 +11,21 @@ use lightcone::sim::Engine;
 use super::{changed, finish, stress_runs};
 use crate::size::is_all;
 
-/// Two Raft implementations. The reference solution appends an entry at the start of each term; the paper's
-/// version does not.
+/// The reference Raft implementation. It appends a log entry at the start of each term, unlike `PAPER`, the
+/// version from the Raft paper.
 const SOLUTION: &str = include_str!("../../challenges/cas/right.txt");
 const PAPER: &str = include_str!("cas/right-figure-2.txt");
 
-/// Returns the last failing stress run that matches `is_meant` and injects faults for `storm_ms`. Other runs
-/// are skipped to save time.
+/// Returns the last stress run that fails, if any. To save time, it tries only the runs that inject faults
+/// for `storm_ms` milliseconds and satisfy `is_meant`.
 fn failing(base: &RunSpec, storm_ms: i64, is_meant: impl Fn(&RunSpec) -> bool) -> Option<Engine> {
     let mut runs: Vec<RunSpec> = stress_runs(base).collect();
     runs.retain(|run| run.settings().dials["workload.storm"] == storm_ms && is_meant(run));
     runs.iter().rev().map(finish).find(|ended| ended.halt().is_some())
 }
 
-/// Returns a stress run that fails with the default seed.
+/// Asserts that a stress run with `storm_ms` milliseconds of faults exposes the bug in `base`, and returns
+/// that run for the default seed. `LIGHTCONE_ALL=1` tries five more seeds, of which one may miss the bug.
 fn found(base: &RunSpec, storm_ms: i64) -> Engine {
     let is_missed = |seed: &u64| {
         let mut other = base.clone();
@@ -36,7 +37,8 @@ fn found(base: &RunSpec, storm_ms: i64) -> Engine {
     failing(base, storm_ms, |_| true).expect("a stress run fails with the default seed")
 }
 
-/// Asserts that the run's short summary contains, in order, one sentence matching each group of substrings.
+/// Asserts that the run's short narration contains the expected `sentences`, in order. Each is given as a
+/// list of substrings that must all occur in one sentence.
 fn assert_story_contains(ended: &Engine, sentences: &[&[&str]]) {
     let story = sandbox::story(ended, None);
     let short: Vec<&str> = story.short().map(|it| &*it.text).collect();
@@ -74,7 +76,9 @@ fn detects_follower_that_keeps_entries_after_a_conflict() {
     }
 }
 
-/// Each leader clamps the reported index to its own log length, so that the bug is not revealed by a panic.
+/// Plants a Raft bug in which a follower acknowledges its whole log, rather than only the part that matches
+/// the leader's. The leader is patched to clamp the reported index, so that a mere panic does not reveal the
+/// bug.
 #[test]
 fn detects_follower_that_reports_its_whole_log_as_matched() {
     let solution = [

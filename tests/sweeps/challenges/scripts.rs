@@ -27,8 +27,8 @@ fn breach(base: &RunSpec, seed: u64) -> Option<BreachKind> {
     scripted.find_map(|run| challenge::judge(&finish(&run))).map(|breach| breach.kind)
 }
 
-/// Asserts that `program(right)` passes the scripted runs, and that the program built from each snippet in
-/// `wrong` gives a wrong answer.
+/// Asserts that the scripted stress runs tell correct code from buggy code. `program` inserts a snippet into
+/// a full program. The snippet `right` must pass, and each snippet in `wrong` must give a wrong answer.
 fn assert_distinguished(program: impl Fn(&str) -> RunSpec, right: &str, wrong: &[&str]) {
     for seed in 1..=3 {
         assert_eq!(breach(&program(right), seed), None, "{right}, seed {seed}");
@@ -237,7 +237,8 @@ fn detects_acks_matched_to_requests_by_value_without_the_timestamp() {
     assert_distinguished(program, "job.best == stamped", &["job.best.2 == stamped.2"]);
 }
 
-/// The run that catches this bug has neither a script nor faults.
+/// Plants a bug that mistakes a client's second, identical compare-and-set request for a duplicate. A run
+/// with no script and no faults must detect the missing reply.
 #[test]
 fn detects_identical_cas_request_dropped_as_a_duplicate() {
     let is_copy = "line.1.is_some_and(|(old, asked)| {

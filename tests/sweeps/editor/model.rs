@@ -146,7 +146,7 @@ impl Model {
     }
 }
 
-/// Returns whether each event is inside the figure's first cut, keyed by `(name, lane, time)`.
+/// Maps each event, identified by `(name, lane, time)`, to whether it lies inside the figure's first cut.
 fn inside(document: &Document) -> BTreeMap<(String, String, u64), bool> {
     let trace = &document.figure().trace;
     let entry = |event| {

@@ -35,7 +35,7 @@ pub fn save_soon(page: Page) {
     }
 }
 
-/// Saves the session immediately.
+/// Saves the session immediately. `is_closed` records that the tab is closing normally.
 pub fn save(page: Page, is_closed: bool) {
     IS_DUE.set(false);
     // Save nothing for a visitor who has not seen a session yet, so that they return to the front page.

@@ -33,7 +33,9 @@ const FIRST: &str = "first-";
 /// of the key is the learner's name in that file.
 const RESTORED: &str = "restored-";
 
-/// The storage key that records that the [`forced`] question was answered with all of its choices available.
+/// The storage key for a flag about the [`forced`] question, whose correct choice was missing in older
+/// releases. The flag means that the learner answered the corrected question, and so needs no compensating
+/// point.
 const UNFORCED: &str = "unforced";
 
 /// The prefix of the storage key for the code in an exercise's editor. The next constants are the prefixes
