@@ -54,7 +54,7 @@ struct LaneIndex {
 /// A lost copy of a message.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Loss {
-    /// The index of the loss among the trace's fate entries.
+    /// The index of this loss in the trace's log of fault effects on messages (its fate entries).
     pub(crate) index: u32,
     /// The sender.
     pub(crate) sender: NodeId,
@@ -83,7 +83,8 @@ pub struct Index {
     branch: u32,
     events: usize,
     fates: u32,
-    /// The number of fate entries already scanned for duplicated messages.
+    /// How many entries of the trace's log of fault effects (its fate entries) have been scanned for
+    /// duplicated messages.
     counted: u32,
     lanes: Vec<LaneIndex>,
     /// For each event, the length of the longest causal chain that ends in it. Empty unless the axis needs
@@ -102,8 +103,8 @@ pub struct Index {
     first_messages: Vec<u32>,
     /// The receive events whose wall-clock time is earlier than that of their send event.
     backward: Vec<u32>,
-    /// The client operations to display, computed on first use. `noted` records the version of the trace's
-    /// notes that they came from.
+    /// A cache of the client operations to display, filled on first use. It is cleared when `trace.noted()`
+    /// differs from the value saved in the field `noted`.
     operations: OnceCell<Operations>,
     noted: (u32, u32),
 }

@@ -68,8 +68,8 @@ pub struct Input<'a> {
     pub taps: &'a [(NodeId, String)],
     /// The element under the learner's pointer, if any.
     pub pointed: Option<Hit>,
-    /// Whether a lesson question is unanswered, so that the picture must not reveal the answer. A goal step
-    /// does not count as a question.
+    /// Whether the lesson is waiting for the answer to a question, which the picture must not reveal. This is
+    /// `false` for a step that sets the learner a task (a goal) instead.
     pub is_asking: bool,
     /// Whether messages can currently be lost and delayed.
     pub is_network: bool,
@@ -133,10 +133,10 @@ pub struct Instrument {
     pub targets: Vec<Target>,
     /// The instrument's content as a text table.
     pub text_table: TextTable,
-    /// The fraction of the stage's height given to the strip of lanes below the instrument: at most 0.5, or 0
-    /// if the instrument draws the lanes itself.
+    /// The fraction of the available height given to a small space-time diagram (the strip) below this view.
+    /// It is at most 0.5, and is 0 if this view draws the nodes' timelines itself.
     ///
-    /// This must not depend on the instrument's height, which is computed from it.
+    /// The value must not depend on this view's height, which is computed from it.
     pub strip: f64,
 }
 
@@ -196,7 +196,8 @@ pub fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     }
 }
 
-/// Returns whether an instrument with default settings has anything to show for a run or imported log.
+/// Returns whether the specialised view (instrument) `kind`, with its default settings, has anything to show
+/// for `trace`. The trace may come from a simulation or an imported log.
 pub fn fits(kind: InstrumentKind, trace: &Trace, cards: &[NodeCard]) -> bool {
     match kind {
         InstrumentKind::Logs => logs::fits(trace, cards),
@@ -233,7 +234,8 @@ pub fn title(kind: InstrumentKind) -> &'static str {
     }
 }
 
-/// Combines an instrument and the strip of lanes below it into one drawing, for printing and export.
+/// Combines two drawings for printing and export: a specialised view (`instrument`) on top, and a small
+/// space-time diagram (`strip`) below it.
 pub fn stacked(mut instrument: Drawing, mut strip: Drawing) -> Drawing {
     for (shape, _) in strip.layers.iter_mut().flatten().flat_map(|figure| &mut figure.shapes) {
         move_by(shape, 0.0, instrument.height);

@@ -19,8 +19,9 @@ use lightcone_engine::sim::{NodeCard, Trace};
 use self::settings::{MAX_RULERS, Settings};
 use super::{Input, Instrument};
 
-/// A clock's error counts as visible if it exceeds the run's length divided by this value. The default view
-/// shows the whole run.
+/// The threshold at which a clock's error is worth showing. The error must exceed
+/// `run length / VISIBLE_ERROR_DIVISOR`. A smaller error would be hard to see, because the default view spans
+/// the whole run.
 const VISIBLE_ERROR_DIVISOR: u64 = 50;
 
 pub(super) fn fits(trace: &Trace, cards: &[NodeCard]) -> bool {

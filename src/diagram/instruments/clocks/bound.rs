@@ -13,8 +13,8 @@ use crate::theme::Tone;
 /// Radius of the drag handle at the end of a commit wait, in pixels.
 const KNOB: f64 = 13.0;
 
-/// Draws the interval in which the node believes true time to lie, and an error bar that ends at the correct
-/// reading.
+/// Draws a clock's uncertainty around the event `mark`. A shaded band shows the range in which the node
+/// believes the true time to lie. A bar shows the clock's actual error, and ends at the correct reading.
 pub(super) fn draw_band(pen: &mut Pen, input: &Input<'_>, (scale, ruler): (&Scale, &Ruler), mark: &Mark) {
     let Some(dial) = input.spec.option("bound").and_then(input.dial) else { return };
     let (reach, bound) = (dial.value as f64, dial.shown);

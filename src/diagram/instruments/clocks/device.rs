@@ -14,17 +14,19 @@ use crate::theme::{Colour, Tone};
 
 /// Side length of the square, centred on the origin, in which the device outlines are defined.
 const SIDE: f64 = 100.0;
-/// Width in pixels that the device takes from the card in the phone layout.
+/// Width in pixels of the illustration of the controlled device, such as a valve, in the phone layout. The
+/// adjacent panel, which lists the events, is narrowed by this amount.
 const NARROW: f64 = 104.0;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum State {
     Idle,
-    /// Only the first event has taken effect so far.
+    /// Only the first of the two commands to the illustrated device has taken effect so far.
     Started,
-    /// The second event determined the final state, as intended.
+    /// The later of the two commands determined the device's final state, as intended.
     Done,
-    /// The first event wrongly determined the final state.
+    /// The earlier of the two commands wrongly prevailed, leaving the device in a bad state, such as an
+    /// overflowing tank.
     Harmed,
 }
 
@@ -41,8 +43,8 @@ fn state(marks: &[Mark]) -> State {
     }
 }
 
-/// Returns the area for the device. This is above the rulers, or in the phone layout beside `card`, which is
-/// narrowed.
+/// Returns the area for the illustration of the controlled device, such as a valve. It is normally above the
+/// clocks. In the phone layout, it is to the right of the panel `card`, which is narrowed to make room.
 pub(super) fn make_room(scale: &Scale, card: &mut Rect) -> Rect {
     if !scale.is_narrow {
         return Rect::new(scale.left, 4.0, scale.right - scale.left, (card.height * 0.23).min(160.0));
@@ -51,7 +53,8 @@ pub(super) fn make_room(scale: &Scale, card: &mut Rect) -> Rect {
     Rect { x: card.right() + 4.0, width: NARROW, ..*card }
 }
 
-/// Draws the device and returns a description of its state.
+/// Draws the valve, satellite or beam that the two events in `marks` control, to illustrate the effect of
+/// their order. Returns a description of its state.
 pub(super) fn draw(pen: &mut Pen, input: &Input<'_>, marks: &[Mark], room: Rect) -> &'static str {
     let (state, device) = (state(marks), input.spec.option("drives").unwrap_or_default());
     let (text, tone) = match (device, state) {
@@ -142,8 +145,8 @@ fn valve(pen: &mut Pen, at: Point, scale: f64, state: State) {
     pen.rect(area(lever), 4.0 * scale, Style::fill(tone.filling()).edged(Tone::Ink, 2.0));
 }
 
-/// Draws a satellite whose beam reaches the ground station only if the second event determined the final
-/// state.
+/// Draws a satellite that aims a beam at a ground station. The beam is on target only in `State::Done`, when
+/// the later of two commands has prevailed.
 fn beam(pen: &mut Pen, at: Point, scale: f64, state: State, tone: Tone) {
     let point = |x: f64, y: f64| at.moved(x * scale, y * scale);
     let (source, dish) = (point(-46.0, -16.0), point(56.0, 26.0));

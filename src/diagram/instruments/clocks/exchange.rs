@@ -26,13 +26,15 @@ struct Exchange<'a> {
     scale: Scale,
     /// The clock rulers of the client and the server, in that order.
     rulers: [Ruler; 2],
-    /// The events with timestamps t1 to t4 that have occurred so far.
+    /// The events of the NTP-style exchange that have occurred so far, in order: request sent (t1), request
+    /// received (t2), reply sent (t3) and reply received (t4).
     events: Vec<EventId>,
     /// The actual lead of the server's clock over the client's, in nanoseconds. `offset` is the lead shown in
     /// the picture.
     true_offset: i64,
     offset: i64,
-    /// The true time halfway between the server's two events, where the offset pointer is drawn.
+    /// The true time at which the two clocks are compared: halfway between the server receiving the request
+    /// and sending the reply. The pointer that shows the clock offset is drawn there.
     pivot: f64,
     /// The area of the strip that shows the possible clock offsets.
     band: Rect,
@@ -65,8 +67,9 @@ pub(super) fn draw(input: &Input<'_>, settings: &Settings) -> Instrument {
     }
 }
 
-/// Returns up to four events: the send and arrival of the client's last request up to time `until`, then the
-/// send and arrival of the server's next message to the client.
+/// Returns the events of the latest request and reply: request sent, request received, reply sent and reply
+/// received. Events that have not occurred are omitted. The request is the client's last one up to the time
+/// `until`, and the reply is the server's next message to the client.
 fn events(trace: &Trace, [client, server]: [NodeId; 2], until: f64) -> Vec<EventId> {
     let sends = |event: EventId, from: NodeId, to: NodeId| {
         let is_send = trace.kind(event) == EventKind::Send && trace.node(event) == from;
@@ -208,7 +211,8 @@ impl<'a> Exchange<'a> {
         self.draw_limits(pen, (low, high));
     }
 
-    /// Labels the offset strip with round values. Used while the offset limits are hidden.
+    /// Labels the scale of possible clock offsets with evenly spaced round values. Used while the bounds
+    /// derived from the timestamps are hidden.
     fn draw_offsets(&self, pen: &mut Pen) {
         let (scale, step) = (&self.scale, self.scale.step());
         let around = self.true_offset.div_euclid(step);
@@ -227,8 +231,8 @@ impl<'a> Exchange<'a> {
         }
     }
 
-    /// Labels the two offset limits and the client's estimate above the strip. The limits' labels move aside
-    /// for the estimate's.
+    /// Labels the scale of possible clock offsets with the lower bound, the upper bound and the client's
+    /// estimate. The bounds' labels are shifted so that they do not overlap the estimate's label.
     fn draw_limits(&self, pen: &mut Pen, (low, high): (i64, i64)) {
         let (scale, top) = (&self.scale, self.band.y);
         let (small, rows) =

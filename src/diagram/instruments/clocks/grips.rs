@@ -10,8 +10,8 @@ use super::settings::HANDLES;
 use crate::shape::{Anchor, Font, Point};
 use crate::theme::Tone;
 
-/// A draggable section of a clock ruler, if present: the dial's name, the ruler's motion and the dial's
-/// state.
+/// A part of a clock's ruler that the user can drag to change a scene parameter, as
+/// `(parameter name, how the ruler moves, parameter state)`. `None` if that part is not draggable.
 type Part<'a> = Option<(&'a str, Motion, DialState)>;
 
 /// Minimum distance that one handle step moves the ruler, as a fraction of the ruler's length.
@@ -29,7 +29,7 @@ struct Motion {
     /// The handle's preferred x coordinate, before it avoids obstacles.
     x: f64,
     track: Vec<(i64, f64)>,
-    /// The distance that the ruler moves per unit of the dial, in nanoseconds.
+    /// How far the clock's ruler shifts, in nanoseconds, when the parameter that controls it changes by one.
     gain: f64,
 }
 
@@ -69,10 +69,11 @@ fn jump_text(by: i64) -> String {
     }
 }
 
-/// Draws and returns a ruler's drag handles. If there are none, draws a label for the clock's error instead.
+/// Draws and returns the handles with which the user adjusts a clock by dragging its ruler. If the clock is
+/// not adjustable, draws a label with its error instead.
 ///
-/// `at` is the true time of the ruler's first event. `busy` is the pixel range that its last event occupies
-/// above the ruler.
+/// `at` is the true time of the first event on the ruler. `busy` is a pixel range above the ruler to avoid,
+/// because the last event is drawn there.
 pub(super) fn draw(
     pen: &mut Pen,
     input: &Input<'_>,

@@ -129,8 +129,9 @@ impl<'a> Lanes<'a> {
         pen.text(at, &text, scale.wide_or_narrow(Font::Body, Font::Small), Tone::Dim, Anchor::Start);
     }
 
-    /// Draws the lane of the peer node above a single ruler, with the messages between them. The peer is the
-    /// receiver of the first event's message.
+    /// Draws the timeline of the node's communication partner, and the messages between the two. The partner
+    /// is the receiver of the first highlighted event's message. Draws nothing and returns `None` unless
+    /// exactly one node's clock is shown.
     fn draw_partner(&self, pen: &mut Pen) -> Option<()> {
         let (trace, scale, [ruler]) = (self.input.trace(), &self.scale, &self.rulers[..]) else {
             return None;
@@ -255,8 +256,9 @@ impl<'a> Lanes<'a> {
         annotation(pen, scale, middle, &text, scale.wide_or_narrow(Font::Title, Font::Bold), mark.tone);
     }
 
-    /// Hatches the interval after the first write in which the second writer's clock still reads less than
-    /// the first write's timestamp.
+    /// Hatches the period in which a second write would get a lower timestamp than the first, despite
+    /// happening later. During this period, the second writer's clock has not yet reached the first write's
+    /// timestamp.
     fn draw_stale_interval(&self, pen: &mut Pen, lane: usize) {
         let (scale, ruler, [first, second]) = (&self.scale, &self.rulers[lane], &self.marks[..]) else {
             return;
@@ -283,7 +285,8 @@ impl<'a> Lanes<'a> {
         brace(pen, scale, area, &text, if is_lost { Tone::Lost } else { Tone::Dim });
     }
 
-    /// Draws a node's monotonic ruler, and the time between its two events as measured by each of its clocks.
+    /// Shows the time between a node's two events, `own`, as measured by its wall clock. If monotonic clocks
+    /// are shown, also draws that clock's ruler and its measurement.
     fn draw_durations(&self, pen: &mut Pen, lane: usize, own: &[&Mark]) {
         let (scale, monotonic) = (&self.scale, self.monotonic.get(lane));
         if let Some(ruler) = monotonic {
@@ -335,8 +338,8 @@ impl<'a> Lanes<'a> {
         }
     }
 
-    /// Returns the event in which the program reports its measurement, in the same turn as the second
-    /// compared event.
+    /// Returns the event at which the program reports the duration that it measured. The option `result`
+    /// gives that event's label. It must occur in the same simulation step as the second highlighted event.
     fn result(&self) -> Option<EventId> {
         let (trace, word, second) =
             (self.input.trace(), self.input.spec.option("result")?, self.marks.get(1)?);

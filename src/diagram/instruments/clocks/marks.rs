@@ -21,13 +21,15 @@ pub(super) enum Outcome {
     Kept,
     Replaced,
     Lost,
-    /// The command was executed, either before or after the other one.
+    /// The event's command was executed. `is_first` is true if it ran before the command with which it is
+    /// compared.
     Ran {
         is_first: bool,
     },
 }
 
-/// One of the compared events, shown on a clock ruler.
+/// One of the two events whose timestamps the clock view compares. It is marked on the ruler that represents
+/// its node's clock.
 pub(super) struct Mark {
     pub(super) event: EventId,
     /// The index of the event's ruler.
@@ -43,10 +45,10 @@ pub(super) struct Mark {
     /// The vector clock shown instead of the timestamp if the option `vectors` is set.
     pub(super) vector: Option<String>,
     pub(super) outcome: Outcome,
-    /// Whether the event's timestamp caused a failure: the write was lost, or the command ran before the
-    /// earlier one.
+    /// Whether this event, the later of the two compared, was mishandled because of its timestamp. Either its
+    /// write was lost, or its command ran before the earlier event's command.
     pub(super) is_harmed: bool,
-    /// Whether a client that read both values chose this one.
+    /// Whether a client chose this event's write after the store returned both conflicting values.
     pub(super) is_picked: bool,
 }
 
@@ -78,7 +80,9 @@ impl Mark {
     }
 }
 
-/// Finds the first two visible events that match the instrument's fields and differ in node or name.
+/// Finds up to two events for the clock view to compare. They are the first visible events whose labels are
+/// listed in `input.spec.fields`. The second must be on a different node from the first, or match a different
+/// label.
 pub(super) fn find(input: &Input<'_>, settings: &Settings, scale: &Scale) -> Vec<Mark> {
     let (trace, mut marks, mut seen) = (input.trace(), Vec::<Mark>::new(), Vec::new());
     for event in trace.events().filter(|&event| scale.contains(trace.at(event).0 as f64)) {
@@ -112,10 +116,11 @@ pub(super) fn find(input: &Input<'_>, settings: &Settings, scale: &Scale) -> Vec
     marks
 }
 
-/// Returns an event's timestamp, which by default is its wall-clock reading.
+/// Returns an event's timestamp as `(nanoseconds, hybrid clock counter)`. By default, this is the wall-clock
+/// reading and 0.
 ///
-/// With the option `stamp`, parses the seconds at the end of the named card row instead. That row describes
-/// only the node's latest event, so earlier events return `None`.
+/// The option `stamp` instead names a row of the node's state panel, whose text ends in a time in seconds.
+/// That row describes only the node's latest event, so the result is `None` for earlier events.
 fn stamp(input: &Input<'_>, event: EventId) -> Option<(i64, u32)> {
     let (trace, node) = (input.trace(), input.trace().node(event));
     let Some(label) = input.spec.option("stamp") else { return Some((trace.wall(event).0, 0)) };
@@ -132,8 +137,9 @@ fn stamp(input: &Input<'_>, event: EventId) -> Option<(i64, u32)> {
     settings::nanos(wall, SECOND).zip(counter.parse().ok())
 }
 
-/// Formats an event's vector clock, such as `[1 0]`. Each entry counts one node's events of the same name and
-/// kind in the event's causal past, including the event itself.
+/// Formats a vector timestamp for `event`, such as `[1 0]`. Only events with the same kind and name as
+/// `event` are counted, for example writes. Each entry is one node's count within the causal past of `event`,
+/// including the event itself.
 fn vector(input: &Input<'_>, settings: &Settings, event: EventId) -> String {
     let trace = input.trace();
     let is_counted = |other: &EventId| {
@@ -147,8 +153,9 @@ fn vector(input: &Input<'_>, settings: &Settings, event: EventId) -> String {
     format!("[{}]", Vec::from_iter(settings.nodes.iter().map(count)).join(" "))
 }
 
-/// Sets the outcomes of `marks` from later events: decisions, and the events named by the options `kept` and
-/// `lost`.
+/// Determines what became of the two compared writes or commands, and stores it in `marks`. Later `Decide`
+/// events show the order in which commands ran. The options `kept` and `lost` give the labels of the events
+/// that keep or discard a write.
 fn assign_outcomes(input: &Input<'_>, marks: &mut [Mark]) {
     let trace = input.trace();
     let noted = |mark: &Mark, option: &str| {

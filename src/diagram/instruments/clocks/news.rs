@@ -14,8 +14,9 @@ use crate::source::flight_time;
 use crate::theme::Tone;
 use crate::words;
 
-/// Draws the arrow between the rulers. Returns a tap target that drops the last message, if the option
-/// `carried` labels it and messages can be dropped.
+/// Draws one arrow for the chain of messages by which the other node learns of the first event in `marks`.
+/// Returns an area that the user can tap to drop the chain's last message. That area exists only if the
+/// option `carried` supplies a label and dropping messages is allowed.
 pub(super) fn draw(
     pen: &mut Pen,
     input: &Input<'_>,

@@ -11,13 +11,13 @@ use crate::shape::{Anchor, Font, Point, Style};
 use crate::stage::chip;
 use crate::theme::{Colour, Tone};
 
-/// Width of the ordering card beside the rulers, in pixels. `HEIGHT` is its height below them in the phone
-/// layout.
+/// Width in pixels of the panel that lists the events in timestamp order, beside the clocks. In the phone
+/// layout, the panel is below the clocks and `HEIGHT` pixels high.
 pub(super) const WIDTH: f64 = 250.0;
 pub(super) const HEIGHT: f64 = 104.0;
 
-/// Draws a card with the events that have a timestamp or an outcome. The option `at` names the node that the
-/// card represents.
+/// Draws a panel that lists the events in `marks` in timestamp order. Events with neither a timestamp nor an
+/// outcome are omitted. The lesson's option `at` names the node whose view of the events is shown.
 pub(super) fn draw(pen: &mut Pen, input: &Input<'_>, scale: &Scale, marks: &[Mark], area: Rect) {
     let owner = timeline::nodes(input, "at").unwrap_or_default().first().copied();
     let is_store = input.spec.option("kept").is_some();

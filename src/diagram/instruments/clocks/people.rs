@@ -12,8 +12,9 @@ use super::settings::Settings;
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::theme::Tone;
 
-/// Returns the two people whose lanes go between the two clock rulers. Returns `None` unless exactly two
-/// people have no ruler and no option uses that space.
+/// Returns the two nodes that represent people, whose timelines are drawn between the two clocks. Returns
+/// `None` unless exactly two such nodes have no clock shown. Also returns `None` if another display option
+/// needs that space.
 pub(super) fn find<'a>(input: &'a Input<'a>, settings: &Settings) -> Option<[&'a NodeCard; 2]> {
     let has_room = ["carried", "lost", "monotonic"].iter().all(|option| input.spec.option(option).is_none());
     (has_room && settings.nodes.len() == 2).then_some(())?;

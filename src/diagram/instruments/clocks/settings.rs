@@ -9,7 +9,8 @@ pub(super) const MAX_RULERS: usize = 4;
 pub(super) const MILLISECOND: i64 = 1_000_000;
 pub(super) const SECOND: i64 = 1_000_000_000;
 
-/// The options that connect a ruler's drag handle to a dial, as in `offset G1 = scene.ahead`.
+/// The names of the lesson options that make a clock draggable. For example, with `offset G1 = scene.ahead`,
+/// dragging node G1's clock changes the parameter `scene.ahead`.
 pub(super) const HANDLES: [&str; 4] = ["offset", "since", "rate", "jump"];
 const OTHERS: [&str; 19] = [
     "drives",
@@ -108,8 +109,8 @@ fn check_dials(input: &Input<'_>) -> Result<(), String> {
     Ok(())
 }
 
-/// Checks that the card row named for the timestamps or the offset estimate exists. An empty card is
-/// accepted, because a program that does not compile has no rows.
+/// Checks that the first node's state panel has the row from which this view reads timestamps or an offset
+/// estimate. A panel without any rows passes, because that is what a program that does not compile produces.
 fn check_row(input: &Input<'_>, nodes: &[NodeId]) -> Result<(), String> {
     let guess = input.spec.option("exchange").and(input.spec.fields.first());
     let Some(label) = guess.map(String::as_str).or_else(|| input.spec.option("stamp")) else { return Ok(()) };
@@ -125,8 +126,9 @@ fn check_row(input: &Input<'_>, nodes: &[NodeId]) -> Result<(), String> {
     ))
 }
 
-/// Returns the visible time range from the option `window`, or else from the lesson step. The option `every`
-/// advances the range in whole periods up to the last matching event.
+/// Returns the time range to display, in nanoseconds. It comes from the option `window`, or else from the
+/// lesson step. With an option such as `every = 1 s`, the `window` range moves forward in whole periods to
+/// follow the latest event of interest.
 fn window(input: &Input<'_>, nodes: &[NodeId]) -> Result<Option<(f64, f64)>, String> {
     let Some(text) = input.spec.option("window") else {
         return Ok(input.view.window.map(|window| (window.from.max(0.0), window.to.max(1.0))));
@@ -159,7 +161,8 @@ pub(super) fn nanos(number: &str, unit: i64) -> Option<i64> {
     (nanos.abs() < 1e18).then_some(nanos as i64)
 }
 
-/// Returns the index of the instrument field that matches an event's label word or full label.
+/// Looks up `event` in `input.spec.fields`, the list of event names that this view shows, and returns its
+/// index there. A name matches either the event's full label or the label's word without its number.
 pub(super) fn field_of(input: &Input<'_>, event: EventId) -> Option<usize> {
     let (trace, word) = (input.trace(), input.trace().label_word(event));
     let names = |field: &String| field == word || field.starts_with(word) && *field == trace.label(event);

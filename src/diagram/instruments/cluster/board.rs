@@ -168,8 +168,9 @@ impl<'a> ClusterBuilder<'a> {
         Pipe { bow: self.arch(&pipe).unwrap_or(pipe.bow), ..pipe }
     }
 
-    /// Returns the signed arc height for a link that passes other nodes when all nodes are in a line. The
-    /// arcs are high enough for a message label, and alternate sides.
+    /// Returns how high the link `pipe` must arch over the nodes between its ends, with the sign giving the
+    /// side. Returns `None` unless all nodes are in a straight line. Arches leave space for a message label,
+    /// and alternate sides as they get longer.
     fn arch(&self, pipe: &Pipe) -> Option<f64> {
         let ((from, to), seats) =
             (pipe.hubs, || self.obstacle_nodes.iter().map(|node| self.centres[node.index()]));
@@ -274,8 +275,9 @@ impl<'a> ClusterBuilder<'a> {
         }
     }
 
-    /// Adds a node's row to the text alternative, and its tap target. If tapping triggers an action, also
-    /// draws a labelled button `button` radii below the node.
+    /// Makes a node tappable, and adds its `states` to the table for screen readers. If tapping the node
+    /// triggers an action, also draws a button with the action's name. `button` is that button's distance
+    /// below the node, in node radii.
     pub(super) fn describe(&mut self, card: &NodeCard, states: &[String], button: f64) {
         let state = states.join(", ");
         let mut name = format!("{}: {state}", card.name);

@@ -23,7 +23,8 @@ use crate::theme::{Colour, Tone};
 pub(super) const VOTES: &str = "yes votes";
 
 const ABORT: Tone = Tone::Stage(Colour::Azure);
-/// Time that a participant takes to move to the next position, in nanoseconds.
+/// Duration in nanoseconds of the animation that illustrates a commit. The participant moves along an ellipse
+/// to its neighbour's position.
 const MOVE_NANOS: f64 = 900e6;
 
 /// An ellipse with evenly spaced positions for the participants.
@@ -39,8 +40,9 @@ impl Orbit {
         self.middle.moved(-self.reach.0 * cos, -self.reach.1 * sin)
     }
 
-    /// Returns how far a node can move towards the next orbit position while staying `distance` pixels away
-    /// from it, as a fraction of the way.
+    /// Returns the fraction of the way from `position` to the next participant's position at which to stop,
+    /// in order to stay `distance` pixels short of it. The path follows the ellipse on which the participants
+    /// are drawn.
     fn short_of(&self, position: f64, distance: f64) -> f64 {
         let mut shares = (0..100).map(|percent| f64::from(percent) / 100.0);
         shares
@@ -147,8 +149,8 @@ pub(super) fn draw(input: &Input<'_>, coordinator: NodeId) -> Instrument {
     board.finish()
 }
 
-/// Draws the arrow from one orbit position to the next: dashed while undecided, green after a commit, and
-/// omitted after an abort.
+/// Draws the arrow along which a participant moves if it commits. The arrow is dashed while the participant
+/// is undecided (`commits` is `None`), and green after a commit. Nothing is drawn after an abort.
 fn route(board: &mut ClusterBuilder<'_>, orbit: &Orbit, position: f64, commits: Option<bool>) {
     let style = match commits {
         Some(false) => return,
@@ -180,7 +182,8 @@ fn message_style(label: &str, chip: &Item) -> MessageStyle {
     }
 }
 
-/// Returns the label for a stored copy of the decision, without its ballot number.
+/// Returns the label for a node's replicated copy of the commit-or-abort decision. Only the last word of
+/// `item` is used, which omits the ballot number.
 fn copy(item: &Item) -> String {
     say!("protocol.copy", decision = item.text.rsplit(' ').next().unwrap_or_default())
 }

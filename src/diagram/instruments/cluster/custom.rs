@@ -30,7 +30,8 @@ const MAX_ROWS: usize = 3;
 /// Maximum number of nodes in a ring for which all links are drawn. A larger ring shows only links that carry
 /// a message.
 const MAX_MESHED: usize = 4;
-/// The fraction of a link, next to the observing node, on which that node can see its own messages.
+/// How far a node can see along its links when the picture shows its point of view, as a fraction of the
+/// link's length. Its incoming and outgoing messages are visible only within that distance.
 const VISIBLE_FRACTION: f64 = 0.28;
 
 fn items(list: &str) -> impl Iterator<Item = &str> {
@@ -171,8 +172,8 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     Ok(board.finish())
 }
 
-/// Returns the node whose point of view is shown, as named by the option `observer`, or by `eyes asked` during a
-/// question.
+/// Returns the node from whose point of view the picture is drawn, if any. The lesson names it in the option
+/// `eyes`. The option `eyes asked` does the same, but only while a question is unanswered.
 fn observer(input: &Input<'_>) -> Result<Option<NodeId>, String> {
     let name = input.spec.option("eyes").or(input.spec.option("eyes asked").filter(|_| input.is_asking));
     let node = |name| NodeId::first(input.cards.len()).find(|node| input.trace().name(*node) == name);
@@ -189,10 +190,11 @@ fn unknown(board: &mut ClusterBuilder<'_>, card: &NodeCard) {
     board.describe(card, &["?".to_owned()], 1.25);
 }
 
-/// Returns the messages to draw: those in flight or lost, and on each link the latest delivered one that the
-/// option `keeps` names.
+/// Returns the messages to draw on the links. These are the messages in flight and the lost ones. Each link
+/// also keeps its latest delivered message whose label is listed in the option `keeps`.
 ///
-/// An unanswered request listed in `calls` is drawn as lost, because a tick would suggest success.
+/// A delivered request listed in the option `calls` is drawn as lost if it got no reply, because a tick mark
+/// would suggest success.
 fn flights(input: &Input<'_>) -> Vec<Flight> {
     let (trace, mut flights) = (input.trace(), traffic::flights(input));
     let under_way = flights.len();
@@ -223,8 +225,8 @@ fn listed_events<'a>(input: &'a Input<'_>, option: &'a str) -> impl Iterator<Ite
     })
 }
 
-/// Returns a node's latest non-message event whose label is listed in `option`, unless the node has crashed
-/// since.
+/// Returns the latest event at `node` whose label is listed in the lesson option named `option`. Events that
+/// involve a message are ignored. Returns `None` if there is no such event, or if the node has crashed since.
 fn latest(input: &Input<'_>, node: NodeId, option: &str) -> Option<EventId> {
     let trace = input.trace();
     let event =

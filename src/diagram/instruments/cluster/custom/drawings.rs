@@ -35,8 +35,8 @@ pub(super) fn find(name: &str) -> Option<&'static str> {
     names().find(|own| *own == name)
 }
 
-/// Paints the illustration `name` centred on `at`, preceded by an empty figure that records its name. A
-/// negative `scale` mirrors it.
+/// Paints the illustration `name`, centred on `at`. A negative `scale` mirrors it. An invisible figure tagged
+/// with `name` is added first, which identifies the illustration in the output.
 pub(super) fn draw(pen: &mut Pen, name: &'static str, at: Point, scale: f64, tone: Option<Tone>) {
     pen.figure(Figure::new("drawing", name, tone.unwrap_or(Tone::Ink)));
     pen.class("drawing-part");

@@ -36,7 +36,8 @@ pub(super) struct Layout {
     pub width_below: f64,
 }
 
-/// A layout whose points and sides are in the order of the `seats` option, rather than indexed by node.
+/// An intermediate `Layout`. Its per-node vectors follow the order in which the lesson lists the nodes (the
+/// `seats` option), and are not yet indexed by node ID.
 type Plan = Layout;
 
 /// Returns `count` evenly spaced positions, at most `pitch` apart and centred between `from` and `to`.
@@ -79,7 +80,9 @@ fn straight(sizes: &[usize], rows: f64, size: (f64, f64)) -> Plan {
     if size.0 >= NARROW.max(size.1) || 1.15 * across.radius >= down.radius { across } else { down }
 }
 
-/// Arranges the groups as columns. An outer column with several nodes has their state rows on its outer side.
+/// Lays out each group of nodes as a column. `sizes` gives the number of nodes in each group. A node's state
+/// is normally shown below it. If the first or last column has several nodes, their state goes on the
+/// column's outer side.
 fn in_columns(sizes: &[usize], rows: f64, (width, height): (f64, f64)) -> Plan {
     let last = sizes.len() - 1;
     let side = |index: usize| match index {

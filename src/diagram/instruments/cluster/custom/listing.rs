@@ -11,8 +11,8 @@ use crate::theme::Tone;
 /// Width of a code listing, in multiples of its font size.
 const WIDTH: f64 = 16.0;
 
-/// Draws a node's code listing. Each line's number is taken from the end of its row's name, and its status is
-/// the text after the last closing parenthesis.
+/// Draws rows of a node's state as a code listing. A row's name ends in the line number. Its value is the
+/// line of code, followed by an optional status after the last `)`.
 pub(super) fn draw(board: &mut ClusterBuilder<'_>, node: NodeId, room: Rect) {
     let input = board.input;
     let pitch = (room.height - 8.0) / listed(input, "code").count() as f64;
