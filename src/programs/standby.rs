@@ -31,7 +31,8 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("standby.rs"),
 };
 
-/// The label of a write by a server that is unaware of another server's intervening writes.
+/// The label of a write that corrupts the shared file, because another server has written to the file without
+/// this writer's knowledge.
 pub const CONFLICT: &str = "conflict";
 
 /// The label of the power switch's confirmation that a server is off.
@@ -42,7 +43,8 @@ const WRITE: TimerId = TimerId::new("next", 0);
 const TIMEOUT: TimerId = TimerId::new("timeout", 0);
 const GRACE: TimerId = TimerId::new("timeout", 1);
 
-/// A message between the two servers, the file and the power switch.
+/// A message in a failover setup with four nodes: a primary, its standby, their shared file, and a switch
+/// that can cut either server's power.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Message {
     /// A heartbeat.
@@ -70,7 +72,8 @@ pub struct Setup {
     pub switch: NodeId,
     /// How long the standby waits for a heartbeat.
     pub timeout: Duration,
-    /// Whether a server has its partner powered off after a heartbeat timeout.
+    /// Whether a server asks the power switch to turn off the other server when that server's heartbeats time
+    /// out.
     pub shoots: bool,
     /// Whether the standby takes over only after the switch confirms that the primary is off.
     pub waits: bool,
@@ -97,8 +100,8 @@ enum State {
 pub struct Server {
     setup: Setup,
     state: State,
-    /// The delay between a heartbeat timeout and the takeover, if any. Omitted from state digests because it
-    /// never changes.
+    /// An extra wait between the heartbeat timeout and taking over, or `None` for no wait. It never changes,
+    /// so it is left out when the node's state is hashed.
     #[serde(skip)]
     grace: Option<Duration>,
 }
@@ -109,8 +112,8 @@ impl Server {
         Self { setup, state: State::Listening, grace: None }
     }
 
-    /// Sets the delay between a heartbeat timeout and the takeover. It applies only if the server does not
-    /// wait for a confirmation.
+    /// Sets an extra wait between the heartbeat timeout and taking over. It is ignored if the server instead
+    /// waits for confirmation that the other server is powered off.
     #[doc(hidden)]
     #[must_use]
     pub fn with_grace(self, grace: Option<Duration>) -> Self {
@@ -236,8 +239,10 @@ impl Actor for Switch {
     }
 }
 
-/// The shared file. A server reads the file's layout only when it takes over, so its write corrupts the file
-/// if another server has written since.
+/// A node that stores the file shared by the primary and the standby.
+///
+/// Each server reads the file's layout only once, when it becomes active. If the other server writes after
+/// that, the first server's next write corrupts the file.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct File {
     /// The servers that have written to the file, with the most recent writer last.

@@ -45,7 +45,8 @@ pub const NO_ANSWER: &str = "no answer";
 /// The label of an alarm about a silent satellite. It is followed by the satellite's 1-based number.
 pub const ALARM: &str = "alarm";
 
-/// The name of the belief that a station records from an alarm until the satellite replies again.
+/// The label shown in the trace while a ground station considers a satellite unresponsive. It lasts from the
+/// alarm until the satellite replies again.
 const SILENT: &str = "no answer from satellite";
 const ALARM_AFTER: u32 = 2;
 

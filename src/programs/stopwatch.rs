@@ -38,13 +38,15 @@ pub const PING: &str = "ping";
 /// The command to request telemetry, and the label of the request.
 pub const PULL: &str = "pull";
 
-/// The command to write a record with the current date.
+/// The command that makes the node log an event stamped with the current date, as read from its configured
+/// clock.
 pub const RECORD: &str = "record";
 
 /// The label of a round-trip measurement. It is followed by the measured duration.
 pub const TOOK: &str = "took";
 
-/// The label for writing a record. It is followed by the record's date.
+/// The label of the event that the `record` command logs. It is followed by the date that the node's clock
+/// gave.
 pub const DATED: &str = "dated";
 
 /// The label of the event recorded when a telemetry request times out.
@@ -79,14 +81,15 @@ impl Clock {
     }
 }
 
-/// The clock that a station uses for each purpose.
+/// Settings that choose the wall clock or the monotonic clock for each of three uses: latency measurements,
+/// timeouts and dates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Habits {
     /// The clock used to measure round-trip times.
     pub measures: Clock,
     /// The clock used for timeouts.
     pub gives_up: Clock,
-    /// The clock used to date records.
+    /// The clock that supplies the date for the `record` command.
     pub dates: Clock,
     /// The time of day at which the wall clock reads 0, in seconds after midnight.
     pub epoch: i64,
@@ -114,7 +117,8 @@ pub struct Noted {
     pub took: i64,
 }
 
-/// A station that measures the latency of relays and uses the fastest. Relays also run this program.
+/// A ground station that pings several relay servers and sends its requests to the fastest. The same type
+/// also implements the relays, which just reply.
 #[derive(Clone, Debug, Serialize)]
 pub struct Stopwatch {
     habits: Habits,
@@ -132,7 +136,8 @@ pub struct Stopwatch {
 }
 
 impl Stopwatch {
-    /// Creates a station that uses `relays`. With an empty list, the node acts as a relay.
+    /// Creates a ground station that pings the servers in `relays`. If the list is empty, creates one of
+    /// those servers instead.
     pub fn new(habits: Habits, relays: &[NodeId]) -> Self {
         Self {
             habits,
@@ -156,7 +161,8 @@ impl Stopwatch {
         self.relays.get(&relay).copied().flatten()
     }
 
-    /// Returns the date of the latest record, in nanoseconds since midnight of the clock's first day.
+    /// Returns the date logged by the latest `record` command, if any, in nanoseconds since the start of the
+    /// clock's day 0.
     pub fn dated(&self) -> Option<i64> {
         self.dated
     }
@@ -260,8 +266,8 @@ fn format_duration(nanos: i64) -> String {
     format!("{sign}{}", Duration(nanos.unsigned_abs()))
 }
 
-/// Formats nanoseconds since midnight of day 0: as a time such as `23:59:55` within that day, and otherwise
-/// as a day such as `day 12`.
+/// Formats a timestamp given in nanoseconds since the start of day 0. Within day 0 it shows the time, as in
+/// `23:59:55`. Otherwise it shows only the day, as in `day 12`.
 fn date(nanos: i64) -> String {
     let seconds = nanos.div_euclid(1_000_000_000);
     match (seconds.div_euclid(DAY), seconds.rem_euclid(DAY)) {

@@ -40,23 +40,25 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("store.rs"),
 };
 
-/// The keys of the records. The second is supported only by stores without elections whose replicas serve
-/// reads themselves.
+/// The keys of the two records that the store can hold. `y` works only if the store has no elections and each
+/// replica serves reads itself.
 pub const RECORDS: [char; 2] = ['x', 'y'];
 
 /// The command that appoints a replica as the leader of the first term.
 pub const LEAD: &str = "lead";
 
-/// The label of a completed write that the leader initiated itself. It is followed by the value written.
+/// The label of the event that completes one of the leader's own periodic writes (orders), which no client
+/// requested. It is followed by the value written.
 pub const ORDER: &str = "order";
 
 /// The label of the event in which a replica becomes the leader of a term.
 pub const LEADS: &str = "leads";
 
-/// The label of the event in which a deposed leader loses writes that it had acknowledged without a majority.
+/// The label of the event in which a leader steps down and loses writes (orders). These are writes that it
+/// acknowledged before a majority had stored them.
 pub const UNDONE: &str = "orders undone";
 
-/// The disk key and event label for persisting a promised term.
+/// The disk key under which a replica persists its current term and vote. Also the label of that disk write.
 pub const TERM: &str = "term";
 
 /// The disk key and event label for persisting a record's value.
@@ -88,14 +90,16 @@ impl Op {
 /// A record's version and value.
 type Held = (Version, u32);
 
-/// The key of the record that a message concerns, and any causal dependencies sent with it.
+/// Message metadata: the key of the record concerned and, if causal ordering is enabled, the sender's copies
+/// of all records.
 ///
-/// This is the last field of a message, and is omitted if it has its default value. Messages about only the
-/// first record thus keep exactly the encoding of a single-record store.
+/// It is always a message's last field, and is omitted if it has its default value. A message that concerns
+/// only the record `x` is therefore encoded exactly as in a single-record store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct About {
     key: char,
-    /// The sender's copy of each record, included only if causal ordering is enabled.
+    /// The sender's copies of the records `x` and `y`, attached so that a write cannot arrive before the
+    /// writes that it depends on. Both are `None` unless causal ordering is enabled.
     brings: [Option<Held>; 2],
 }
 
@@ -144,7 +148,8 @@ pub enum Message {
         nth: u32,
         /// The value that was written or read.
         value: u32,
-        /// The record's key, with any causal dependencies.
+        /// The key of the record that was read or written. With causal ordering, also carries the sender's
+        /// copies of all records.
         #[serde(default, skip_serializing_if = "About::is_default", deserialize_with = "About::read")]
         about: About,
     },
@@ -178,7 +183,8 @@ pub enum Message {
         round: u32,
         /// The version and value to store.
         held: Held,
-        /// The record's key, with any causal dependencies.
+        /// The key of the record to store. With causal ordering, also carries the sender's copies of all
+        /// records.
         #[serde(default, skip_serializing_if = "About::is_default", deserialize_with = "About::read")]
         about: About,
     },
@@ -262,8 +268,8 @@ pub struct Pace {
     pub patience: Duration,
     /// The upper bound on the random delay added to each election timeout.
     pub spread: Duration,
-    /// The number of heartbeats after which a leader increments the record on its own initiative, or 0 for
-    /// never.
+    /// The interval, in heartbeats, at which the leader increments the stored value without a client request.
+    /// 0 disables these writes.
     pub orders: u32,
 }
 
@@ -309,7 +315,8 @@ pub struct Member {
     /// The most recently stored writes. Used only for display.
     #[serde(skip)]
     log: Vec<LogEntry>,
-    /// The term in which the newest entry of `log` was last written, which can be later than the entry's own.
+    /// The term in which the newest entry of `log` was last written. It can exceed that entry's original
+    /// term, because a new leader writes the latest value again.
     #[serde(skip)]
     log_term: u32,
 }
@@ -355,14 +362,14 @@ impl Member {
         self.keeper.held().get(&key).copied()
     }
 
-    /// Builds the metadata for a message about the record `key`. With causal ordering, it includes all local
-    /// records.
+    /// Builds the metadata for a message about the record `key`. If causal ordering is enabled, attaches this
+    /// replica's copies of all records.
     fn about(&self, key: char) -> About {
         let brings = if self.rules.in_order { RECORDS.map(|key| self.held(key)) } else { [None; 2] };
         About { key, brings }
     }
 
-    /// Stores the causal dependencies that arrived with a message.
+    /// Stores the record copies that a sender attached to its message to preserve causal order.
     fn ingest(&mut self, about: About, cx: &mut Context<'_>) {
         for (key, held) in RECORDS.into_iter().zip(about.brings) {
             // A rejection is harmless: a write from an older term has already been superseded.
@@ -377,7 +384,8 @@ impl Member {
         self.leads().unwrap_or(self.starts) << 16 | self.rounds
     }
 
-    /// Votes for the node `to` in `term`. The vote is persisted if the term is new and the rules require it.
+    /// Gives this replica's vote in `term` to the candidate `to`. A vote in a new term is written to disk if
+    /// `Rules::keeps_votes` is set.
     fn promise(&mut self, term: u32, to: NodeId, cx: &mut Context<'_>) -> Result<(), Refused> {
         let before = self.keeper.term();
         self.keeper.ask(term, to)?;
@@ -387,7 +395,8 @@ impl Member {
         Ok(())
     }
 
-    /// Stores a versioned value, and persists it if it is newer. This also adopts the version's term.
+    /// Stores and persists `held`, a (version, value) pair, under `key` if it is newer than the local copy.
+    /// Also advances this replica's term to the version's term.
     fn keep(&mut self, key: char, held: Held, cx: &mut Context<'_>) -> Result<(), Refused> {
         let before = self.held(key);
         self.keeper.keep(key, held.0, held.1)?;

@@ -41,8 +41,9 @@ impl Defence {
         Self::Negotiate,
     ];
 
-    /// Returns the defence's ID, which names both its dial and the command that toggles it. The command's
-    /// argument is 0 to disable the defence, and any other value to enable it.
+    /// Returns the ID of this protective measure, such as `retry`. The ID names both the scene setting (dial)
+    /// and the command that switch the measure. A command argument of 0 disables it, and any other value
+    /// enables it.
     pub const fn id(self) -> &'static str {
         match self {
             Self::Retry => "retry",
@@ -61,7 +62,8 @@ impl Defence {
         Self::ALL.into_iter().find(|defence| defence.id() == id)
     }
 
-    /// Returns the nodes that must be notified when this defence is toggled.
+    /// Returns the nodes that implement this protective measure, and so must be told when it is switched on
+    /// or off.
     pub const fn nodes(self) -> &'static [NodeId] {
         match self {
             Self::Retry | Self::Backoff => &[ANN],
@@ -71,10 +73,12 @@ impl Defence {
     }
 }
 
-/// The enabled defences and retry timeout of a node in the shop scene.
+/// The fault-handling settings of the buyer, shop or bank: which protective measures (defences) are enabled,
+/// and the retry timeout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Policy {
-    /// Whether each defence is enabled, indexed by `Defence as usize`.
+    /// Whether each protective measure, such as retrying or signing, is enabled. Indexed by
+    /// `Defence as usize`.
     pub defences: [bool; 8],
     /// How long the buyer waits before her first retry.
     pub timeout: Duration,
@@ -104,7 +108,8 @@ impl Policy {
     }
 }
 
-/// Serialises the enabled defences by name, so that they are readable in the state inspector.
+/// Serialises the enabled `Defence` values as a list of names rather than as flags, so that a node's state is
+/// readable when inspected.
 impl Serialize for Policy {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let on: Vec<_> =

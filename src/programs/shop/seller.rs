@@ -39,14 +39,15 @@ pub struct Seller {
     format: Codec,
     agenda: DelayedJobs<(Attempt, Step)>,
     calls: Vec<Call>,
-    /// The purchase orders that have a timer running to detect a silent bank.
+    /// The numbers of the purchases for which a reply timer is running. If the bank does not reply in time,
+    /// the shop looks up its address again.
     watched: Vec<u32>,
     shipped: u32,
     lookups: u32,
 }
 
 impl Seller {
-    /// Creates a shop with the defences enabled in `policy`.
+    /// Creates a shop. `policy` says which protective measures, such as idempotency keys, are enabled.
     pub const fn new(policy: Policy) -> Self {
         Self {
             policy,
@@ -87,8 +88,10 @@ impl Seller {
         }
     }
 
-    /// Removes the pending bank call for `attempt` that satisfies `fits`, and returns its step. Returns
-    /// `None` if there is no such call, as for the reply to a replayed message.
+    /// Matches a reply from the bank to a pending request. Removes the request that belongs to `attempt` and
+    /// satisfies `fits`, and returns the purchase step that it was for.
+    ///
+    /// Returns `None` if none matches, for example when the bank answers a replayed message.
     fn take_pending_call(
         &mut self,
         attempt: Attempt,

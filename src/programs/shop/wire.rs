@@ -10,7 +10,8 @@ use crate::seal::{Channel, Frame, Guard};
 /// The signing key that the shop and the bank share. The simulated attacker does not have it.
 const SECRET: &[u8; 32] = b"known to the shop and its bank..";
 
-/// The number of stripes in the downloaded picture. Each consists of `STRIPE` equal bytes.
+/// The number of stripes in the dummy picture that the shop sells. Each stripe is a run of `STRIPE` equal
+/// bytes, so the picture compresses well.
 const STRIPES: u8 = 150;
 const STRIPE: usize = 16;
 
@@ -112,7 +113,8 @@ impl Message {
     }
 }
 
-/// Bytes that the compact codec writes unchanged. They are serialised as a tuple, which has no length prefix.
+/// A wrapper for sending already encoded bytes unchanged through the compact binary codec. It serialises as a
+/// tuple, because that adds no length prefix.
 pub(super) struct Verbatim(pub(super) Vec<u8>);
 
 impl Serialize for Verbatim {
@@ -148,7 +150,8 @@ pub(super) fn chip(sent: &Incoming<'_>) -> Option<Item> {
     Some(Item::new(text).coloured(order))
 }
 
-/// Converts a message to JSON for the inspector, replacing a picture's bytes with its size.
+/// Converts a message to JSON so that the user can inspect it. The picture in a `Goods` message is replaced
+/// by its size in bytes.
 pub(super) fn explain(incoming: &Incoming<'_>) -> Option<serde_json::Value> {
     let (message, _) = Message::decode(incoming.bytes())?;
     let mut shown = serde_json::to_value(message).ok()?;

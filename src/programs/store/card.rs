@@ -46,8 +46,8 @@ pub(super) fn commit_last(log: &mut [LogEntry]) {
 }
 
 impl Member {
-    /// Returns whether the store serves clients, in which case the display emphasises values rather than
-    /// elections.
+    /// Returns whether writes come from clients rather than from the leader's own timer. If so, the display
+    /// emphasises stored values rather than elections.
     fn has_clients(&self) -> bool {
         self.pace.orders == 0
     }
@@ -137,7 +137,8 @@ impl Member {
         }
     }
 
-    /// Displays the reply count for the latest operation, if operations need more than one replica.
+    /// Adds a row to the replica's state panel (card) that compares the latest operation's replies with its
+    /// quorum. Adds nothing if one replica is enough for every operation.
     fn fill_quorum(&self, card: &mut Card) {
         let asks_others = matches!(self.rules.reads, Reads::Newest { of, told } if of.max(told) > 1);
         if self.rules.holds > 1 || asks_others {

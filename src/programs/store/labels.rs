@@ -4,14 +4,14 @@ use lightcone_engine::sim::Word;
 
 use super::{Member, RECORDS};
 
-/// Returns the label `what` followed by the record's key. The key is omitted for the first record, `x`.
+/// Appends a record's key to the event label `what`, as in `write y`. The default key, `x`, is not appended.
 pub fn on(what: &'static str, key: char) -> Word {
     if key == RECORDS[0] { what.into() } else { format!("{what} {key}").into() }
 }
 
 impl Member {
-    /// Sets whether labels also include the key of the first record, which is useful when both records are in
-    /// use.
+    /// Sets whether event labels mention the default key `x`, which is normally omitted. Useful when both
+    /// records, `x` and `y`, are in use.
     #[must_use]
     pub fn naming_records(self, names_records: bool) -> Self {
         Self { names_records, ..self }

@@ -28,14 +28,16 @@ pub(super) const BEAT: TimerId = TimerId::new("beat", 0);
 /// The timer that fires when a leader's read lease expires by its own clock.
 pub(super) const LEASE: TimerId = TimerId::new("lease", 0);
 
-/// The name under which a replica records which node it believes to be the leader.
+/// The trace label that shows which node a replica believes to be the leader. `{}` stands for that node.
 const FOLLOWS: &str = "leader is {}";
 const IN_TERM: &str = "leads term";
 
-/// The name of the belief that a leader records while it holds a read lease.
+/// The trace label shown while a leader believes that it holds a read lease, so that it can answer reads
+/// without consulting other replicas.
 const HAS_LEASE: &str = "may answer alone";
 
-/// The key of the record that votes carry and that a leader serves reads from.
+/// The key of the only record that elections and leader reads support. Each vote carries the voter's copy of
+/// this record.
 const LEADER_RECORD: char = RECORDS[0];
 
 /// The maximum number of unacknowledged heartbeat rounds. Older rounds are discarded.
@@ -53,7 +55,8 @@ pub(super) enum Role {
 }
 
 impl Role {
-    /// Returns whether this role is collecting replies for the round `number`.
+    /// Returns whether the replica is collecting replies to its vote request, write or heartbeat with the
+    /// round ID `number`. Always `false` for a follower.
     pub(super) fn is_round(&self, number: u32) -> bool {
         match self {
             Self::Follows(_) => false,
@@ -72,23 +75,28 @@ pub(super) struct LeaderState {
     pub(super) term: u32,
     /// The number of writes started in this term.
     writes: u32,
-    /// The latest committed value, which reads return even while a write is in progress. `None` until a new
-    /// leader has rewritten the value reported by its voters.
+    /// The latest committed value, which reads return even while another write is in progress.
+    ///
+    /// A new leader must first commit the newest value that its voters reported. Until then this is `None`.
     value: Option<u32>,
     /// The leader's most recent write, if any.
     last: Option<LatestWrite>,
     /// The requests queued behind the write in progress.
     next: VecDeque<ClientRequest>,
-    /// The heartbeat rounds awaiting acknowledgements, each with its send time if times are tracked.
+    /// The heartbeats that are still collecting acknowledgements, as (replies so far, send time). The time is
+    /// `None` unless leases or pre-vote are enabled.
     beats: VecDeque<(Round<()>, Option<MonotonicReading>)>,
-    /// The reads waiting for a majority to confirm leadership, each as (earliest sufficient heartbeat round,
-    /// request, value to return).
+    /// The reads that cannot be answered until a majority confirms that this replica still leads, as
+    /// (heartbeat round, request, value to return). A confirmation of that round or a later one releases the
+    /// read.
     reads: Vec<(u32, ClientRequest, u32)>,
     /// The send time of the latest heartbeat that a majority acknowledged.
     confirmed: Option<MonotonicReading>,
-    /// The number of writes acknowledged since the last one that a majority stored.
+    /// The number of consecutive recent writes that this leader acknowledged although no majority had stored
+    /// them. They are reported as lost if it steps down.
     alone: u32,
-    /// The number of heartbeats since the leader last initiated a write itself.
+    /// The number of heartbeats since the leader's last periodic write (order), which it makes without a
+    /// client request.
     since_order: u32,
 }
 
@@ -131,8 +139,9 @@ impl Member {
         }
     }
 
-    /// Returns whether the protocol needs to know when a leader was last heard. Clocks are read only if so,
-    /// because a state-space search has no clocks.
+    /// Returns whether leases or pre-vote are enabled, both of which need the time of the last contact with a
+    /// leader. Otherwise the replica must avoid reading clocks, because the state-space search does not
+    /// provide any.
     fn needs_time(&self) -> bool {
         self.rules.asks_first || matches!(self.rules.reads, Reads::Leased(_))
     }
@@ -141,8 +150,8 @@ impl Member {
         self.heard = self.needs_time().then(|| cx.monotonic());
     }
 
-    /// Returns whether this replica heard from a leader so recently that no election timeout can have expired
-    /// since.
+    /// Returns whether this replica has heard from a leader within the shortest election timeout of any
+    /// replica.
     fn has_leader(&self, cx: &Context<'_>) -> bool {
         self.heard.is_some_and(|heard| cx.monotonic().since(heard) < self.pace.shortest)
     }
@@ -249,8 +258,8 @@ impl Member {
         }
     }
 
-    /// Becomes the leader of `term`, and starts by rewriting `newest`, the newest value known at the
-    /// takeover.
+    /// Becomes the leader of `term`. `newest` is the latest stored value known to this replica, if any. The
+    /// leader first writes that value again in its own term.
     fn lead(&mut self, term: u32, newest: Option<Held>, cx: &mut Context<'_>) {
         cx.cancel_timer(TIMEOUT_TIMER);
         cx.decide_nth(LEADS, term);
@@ -276,8 +285,10 @@ impl Member {
         self.process_pending(cx);
     }
 
-    /// Becomes a follower of `leader`, which is `None` if unknown. A former leader hands over the requests
-    /// that are safe to repeat.
+    /// Becomes a follower of `leader`, or of no known leader if it is `None`.
+    ///
+    /// If this replica was leading, its pending reads and queued requests pass to the next leader. A write in
+    /// progress does not, because repeating it is unsafe.
     fn follow(&mut self, leader: Option<NodeId>, cx: &mut Context<'_>) {
         if matches!(self.role, Role::Follows(old) if old == leader) {
             return;
@@ -326,7 +337,9 @@ impl Member {
         false
     }
 
-    /// Handles a rejection, becoming a follower if it reveals a higher term or a rival leader with priority.
+    /// Handles another replica's rejection of a request. Becomes a follower if the rejection names a higher
+    /// term. In a store without elections, a leader also yields to a leader of the same term with a lower
+    /// node ID.
     pub(super) fn on_rejection(&mut self, refused: Refused, cx: &mut Context<'_>) {
         let Refused { term, holder } = refused;
         let is_rival =
@@ -489,8 +502,8 @@ impl Member {
         }
     }
 
-    /// Handles the heartbeat timer by sending heartbeats or, if one is due, starting the leader's periodic
-    /// write.
+    /// Sends the leader's heartbeats when the timer fires. If one of the leader's own periodic writes is due
+    /// (see `Pace::orders`), starts that write instead.
     pub(super) fn on_heartbeat_timer(&mut self, cx: &mut Context<'_>) {
         cx.set_timer(BEAT, self.pace.beat);
         let (me, every) = (cx.me(), self.pace.orders);

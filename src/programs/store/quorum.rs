@@ -68,7 +68,8 @@ impl Member {
         self.begin(Task { asked, round, tells: None, is_done: false }, cx);
     }
 
-    /// Starts the query or propagation phase of `task`. No query is sent if this replica alone is a quorum.
+    /// Starts one phase of a quorum operation: asking the other replicas for their versions, or sending them
+    /// a value. The asking is skipped if this replica alone is a quorum.
     fn begin(&mut self, mut task: Task, cx: &mut Context<'_>) {
         let is_enough = task.round.hear(task.round.number, cx.me(), self.held(task.asked.key));
         if task.tells.is_some() || !is_enough {
