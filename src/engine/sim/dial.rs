@@ -238,7 +238,8 @@ impl fmt::Display for BadSetting {
 
 impl std::error::Error for BadSetting {}
 
-/// Overrides of a scene's default assumptions and dial values.
+/// Overrides of a scene's defaults: which assumptions hold (such as a reliable network), and the values of
+/// its parameters (dials).
 ///
 /// Keys are the IDs used in commands and links: `reliable` for an assumption, and `reliable.loss` for a dial.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -53,8 +53,8 @@ pub struct Engine {
     is_lenient: bool,
     /// Whether the engine only wraps an existing trace, and so cannot simulate anything further.
     is_record: bool,
-    /// Whether agents get a decoded description of the messages that they overhear. Their behaviour does not
-    /// depend on it.
+    /// Whether messages intercepted by an agent (such as an attacker) are also decoded into text for display.
+    /// The agent's behaviour does not depend on that text.
     describes_payloads: bool,
     /// The source of the programs' random streams.
     chance: Chance,
@@ -75,10 +75,10 @@ impl Engine {
         Self::with_tape(setup, Tape::default(), false)
     }
 
-    /// Creates a run that replays the interventions on `tape`, each at its recorded turn.
+    /// Creates a run that replays the interventions recorded on `tape`, each at its original step.
     ///
-    /// An action whose target does not exist ends the run with an error message. If `is_lenient` is set, as
-    /// shrinking requires, the action is skipped instead.
+    /// An intervention whose target does not exist ends the run with an error message. If `is_lenient` is
+    /// set, it is skipped instead. This is needed when minimising a failing run.
     pub fn with_tape(setup: Arc<Setup>, tape: Tape, is_lenient: bool) -> Self {
         let clocks: Vec<Oscillator> = setup.nodes.iter().map(|spec| Oscillator::new(spec.clock)).collect();
         let names = setup.nodes.iter().map(|spec| spec.name.clone()).collect();
@@ -160,11 +160,11 @@ impl Engine {
         }
     }
 
-    /// Applies the tape's actions that are due, and then advances the simulation by one turn.
+    /// Advances the simulation by one step (turn), after applying any recorded interventions that are due.
     ///
     /// # Errors
-    /// Returns the reason if no turn can be taken. Further calls return the same error until an act is
-    /// applied.
+    /// Returns the reason if no step can be taken. Further calls return the same error until an intervention
+    /// is applied.
     pub fn step(&mut self) -> Result<Turn, Ended> {
         while self.has_action_here() {
             self.follow_tape()?;
@@ -172,10 +172,10 @@ impl Engine {
         self.turn()
     }
 
-    /// Applies the tape's next action if it is due, and returns whether there was one.
+    /// Applies the next recorded intervention on the tape if it is due. Returns whether one was due.
     ///
     /// # Errors
-    /// Fails if the action is invalid, unless the run is lenient.
+    /// Fails if the intervention is invalid, unless the run was created with `is_lenient`.
     pub fn follow_tape(&mut self) -> Result<bool, Ended> {
         let turn = self.turns();
         let next = self.tape.actions().get(self.state.actions);
@@ -202,11 +202,11 @@ impl Engine {
         }
     }
 
-    /// Applies an intervention now and records it on the tape. If it differs from the tape's next action, a
-    /// new branch begins: the rest of the tape and of the trace is discarded.
+    /// Applies an intervention now and adds it to the tape, the run's list of interventions. If it differs
+    /// from the one recorded next, a new branch begins: the rest of the tape and of the trace is discarded.
     ///
     /// # Errors
-    /// Fails without changing anything if the act is impossible or forbidden.
+    /// Fails without changing anything if the intervention is impossible or forbidden.
     pub fn act(&mut self, act: &Act) -> Result<(), String> {
         let turn = self.turns();
         let is_next = |action: &Action| action.after_turn == turn && action.act == *act;
@@ -222,8 +222,8 @@ impl Engine {
         self.execute(act, "hand")
     }
 
-    /// Replaces the tape with one that starts with the actions already applied. If the tapes differ, discards
-    /// the part of the trace after the current turn.
+    /// Replaces the run's list of interventions with `tape`, which must start with those already applied. If
+    /// the lists differ, discards the part of the trace after the current step.
     pub(crate) fn follow(&mut self, tape: Tape) {
         assert_eq!(
             self.tape.prefix(self.state.actions),
@@ -249,7 +249,7 @@ impl Engine {
         self.trace.seek(&kept.place);
     }
 
-    /// Returns whether an action on the tape is due before the next turn.
+    /// Returns whether a recorded intervention is due before the next simulation step.
     #[inline]
     pub(crate) fn has_action_here(&self) -> bool {
         let turn = self.turns();

@@ -24,7 +24,8 @@ use super::tape::Act;
 use super::topology::Place;
 use crate::base::{Duration, NodeId, TrueTime};
 
-/// Whether a fault is one of the eight fallacies or one of the other hazards.
+/// The category of a fault: one of the eight fallacies of distributed computing, or a failure of the nodes
+/// themselves (a hazard).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum FaultKind {
@@ -41,7 +42,7 @@ pub struct FaultEntry {
     pub id: &'static str,
     /// The assumption that the fault breaks, as worded on its switch in the UI.
     pub assumption: &'static str,
-    /// Whether the fault is one of the eight fallacies or a node failure.
+    /// Whether the fault is one of the eight fallacies of distributed computing or a node failure.
     pub kind: FaultKind,
     /// A one-line description of what the fault does when enabled, such as
     /// `loses, doubles and reorders packets`.
@@ -58,9 +59,9 @@ pub struct FaultEntry {
 pub struct Agent {
     /// The agent node's name, role and hardware.
     pub spec: NodeSpec,
-    /// The position at which the agent is drawn.
+    /// The position at which the fault's extra node (agent) is drawn.
     pub place: Place,
-    /// The program that the agent runs.
+    /// The program that the fault's extra node (agent) runs.
     pub program: Box<dyn Program>,
 }
 
@@ -136,7 +137,8 @@ pub trait Fault: FaultObject {
         Duration::ZERO
     }
 
-    /// Returns any further resource consumed by work of the given duration, as `(effect name, amount, unit)`.
+    /// Returns what a piece of work costs besides processor time, if anything, for recording in the trace.
+    /// The result is `(effect name, amount, unit)`.
     fn bill(&self, _work: &Work, _took: Duration) -> Option<(&'static str, u64, FateUnit)> {
         None
     }

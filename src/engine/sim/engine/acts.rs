@@ -16,8 +16,8 @@ use crate::base::{Duration, NodeId, TrueTime};
 /// Exported times stay within 2^53 ns, which is about twice as long.
 pub(super) const MAX_DELAY: Duration = Duration::secs(50 * 24 * 60 * 60);
 
-/// The maximum length in bytes of the name of a command to a node. The name may come from a shared link, and
-/// appears in labels.
+/// The maximum length in bytes of the name in an `Act::Order`, an external command to a node. It is limited
+/// because the name may come from a shared URL and appears in labels.
 const MAX_ORDER: usize = 40;
 
 impl Engine {
@@ -277,8 +277,8 @@ impl Engine {
         self.network.barriers.push(Barrier { what, one_way, span, since, by });
     }
 
-    /// Removes a link cut or partition. The user and the script remove the first matching barrier, but a
-    /// fault removes only its own.
+    /// Removes a link cut or partition (a barrier) that matches `what`. If `by` names a fault, only a barrier
+    /// created by that fault is removed. Otherwise the first match is removed.
     fn remove_barrier(&mut self, what: &BarrierScope, act: &Act, by: &'static str) {
         let is_fault = self.slot(by).is_some();
         let stands = |barrier: &Barrier| barrier.what == *what && (!is_fault || barrier.by == by);
@@ -291,8 +291,8 @@ impl Engine {
         self.trace.end_span(barrier.span, self.state.now);
     }
 
-    /// Returns whether an outage or barrier that began at `since` is still within its minimum duration. If
-    /// so, also schedules `act` for the end of that period.
+    /// Postpones `act` until the outage, cut or partition that began at `since` has lasted its minimum
+    /// duration. Returns `false`, and does nothing, if it has already lasted that long.
     fn defer_if_too_soon(&mut self, since: TrueTime, act: &Act, by: &'static str) -> bool {
         let until = since + self.setup.stay_least;
         let is_early = until > self.state.now;
@@ -326,7 +326,8 @@ impl Engine {
         Some(Box::new(packet))
     }
 
-    /// Clears the selection of the next turn, and returns any selected packet to the network.
+    /// Cancels the user's choice of what happens next. If the user had chosen a packet, it goes back into the
+    /// network.
     fn put_back(&mut self) {
         match self.state.front.take() {
             Some(ForcedTurn::Packet(packet)) => self.launch(*packet),

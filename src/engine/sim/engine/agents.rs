@@ -78,7 +78,8 @@ impl Engine {
         Some(NodeId((self.setup.nodes.len() + index) as u16))
     }
 
-    /// Delivers the queued input `seq` to an agent node, if the agent is still running.
+    /// Delivers the queued input with sequence number `seq` to a node added by a fault (an agent), if that
+    /// node is still running.
     pub(super) fn deliver_to_agent(&mut self, id: NodeId, seq: u64) {
         let Some(input) = self.state.for_agents.remove(&seq) else { return };
         if self.state.nodes[id.index()].status == NodeStatus::Up {
@@ -86,10 +87,10 @@ impl Engine {
         }
     }
 
-    /// Stops decoding overheard messages into text for agents.
+    /// Speeds up the run by no longer decoding intercepted messages into text.
     ///
-    /// Decoding takes as long as the rest of a turn. It only serves users who inspect an agent's state, and
-    /// nothing else in the run depends on it.
+    /// Decoding takes as long as the rest of a simulation step. The text serves only users who inspect the
+    /// intercepting node (agent), and nothing else in the run depends on it.
     pub fn forgo_meanings(&mut self) {
         self.describes_payloads = false;
     }

@@ -15,8 +15,8 @@ use crate::sim::context::{Command, Outbox};
 use crate::sim::node::{Input, NodeStatus, Role, TurnInput};
 use crate::sim::program::Incoming;
 
-/// The maximum number of empty slots drawn for skipped effect numbers. A corrupted number could be
-/// arbitrarily large.
+/// The maximum number of empty slots drawn for one gap in a row of numbered events (see `Card::effects`). The
+/// limit is needed because a corrupted number could be arbitrarily large.
 const MAX_GAP: u32 = 8;
 
 /// The display data of a node: its name, icon, status and state rows.
@@ -162,10 +162,11 @@ impl Engine {
         card
     }
 
-    /// Restarts a copy of a crashed node, with its disk or an empty one, and discards the copy's commands.
+    /// Builds the state panel (card) that a crashed node would show after a restart. Runs a copy of the node
+    /// and discards its commands. The copy has an empty disk unless `has_disk` is set.
     ///
-    /// Returns the copy's card, and whether it shows only what was on disk. It may show more if recovery
-    /// itself makes a decision, such as an abort.
+    /// The returned flag is `true` if the card shows only what was already on disk. It is `false` if recovery
+    /// stores something new, such as a decision to abort.
     fn recovered(&self, blank: &Card, has_disk: bool) -> (Card, bool) {
         let (mut node, mut outbox) = (self.state.nodes[blank.me.index()].clone(), Outbox::default());
         node.program = Some((self.setup.spawn)(blank.me));

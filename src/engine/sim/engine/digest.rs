@@ -172,8 +172,8 @@ impl Engine {
         rows.iter().for_each(|row| add(hasher, row.as_bytes()));
     }
 
-    /// Returns how many nanoseconds remain of the minimum duration of an outage or barrier that began at
-    /// `since`.
+    /// Returns the nanoseconds left until an outage, cut or partition that began at `since` has lasted its
+    /// minimum duration.
     fn remaining_min_duration(&self, since: TrueTime) -> u64 {
         (since + self.setup.stay_least).since(self.state.now).0
     }

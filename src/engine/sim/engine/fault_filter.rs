@@ -13,12 +13,14 @@ use super::super::tape::{Act, MessageRef};
 use super::Engine;
 use crate::base::{MessageId, Sort};
 
-/// The packets and actions to which a fault is restricted.
+/// A filter that lets a fault affect only certain packets and perform only certain actions, such as crashes.
+/// Used to minimise a failing run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct FaultFilter {
     /// The packets that the fault may affect, sorted.
     packets: Vec<MessageRef>,
-    /// The sequence numbers of the actions that the fault may perform, sorted.
+    /// The actions, such as crashes, that the fault may perform. They are numbered in the order in which the
+    /// fault attempts them, and the list is sorted.
     actions: Vec<u32>,
 }
 
@@ -43,7 +45,8 @@ impl Engine {
         self.slot(fault).map_or(0, |slot| self.state.faults[slot].action_count)
     }
 
-    /// Restricts a fault to the given packets and action numbers from now on.
+    /// Restricts the fault with index `slot` from now on. It may affect only `packets`, and perform only the
+    /// actions (such as crashes) whose sequence numbers are in `actions`.
     pub(super) fn restrict_fault(&mut self, slot: usize, packets: &[MessageRef], actions: &[u32]) {
         let mut only = FaultFilter { packets: packets.to_vec(), actions: actions.to_vec() };
         only.packets.order();
@@ -51,8 +54,9 @@ impl Engine {
         self.state.faults[slot].only = Some(Box::new(only));
     }
 
-    /// Counts an action that a fault attempts, and returns whether its filter allows it. Recovery and
-    /// bookkeeping actions are not counted, and are always allowed.
+    /// Returns whether the fault with index `slot` may perform `act`, according to its `FaultFilter`, and
+    /// counts the attempt. Recovery actions, such as restarts, and bookkeeping are always allowed and are not
+    /// counted.
     pub(super) fn may_do(&mut self, slot: usize, act: &WorldAct) -> bool {
         let is_deed = match act {
             WorldAct::Act(act) => {
@@ -79,8 +83,9 @@ impl Engine {
         !is_deed || fault.only.as_ref().is_none_or(|only| only.actions.binary_search(&nth).is_ok())
     }
 
-    /// Returns whether a fault may slow down a node's processing. A filtered fault may do so only if `about`
-    /// names a `(message, copy)` that its filter allows.
+    /// Returns whether the fault with index `slot` may slow down a piece of work on a node. `about` is the
+    /// `(message, copy number)` being processed, if any. A fault with a `FaultFilter` may slow only the work
+    /// on packets that the filter lists.
     pub(super) fn may_slow(&self, slot: usize, about: Option<(MessageId, u16)>) -> bool {
         let Some(only) = &self.state.faults[slot].only else { return true };
         about.is_some_and(|(message, copy)| only.may_touch(&self.trace.message_ref(message, copy)))

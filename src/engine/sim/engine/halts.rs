@@ -9,17 +9,20 @@ use super::{Ended, Engine};
 use crate::base::{EventId, NodeId};
 
 impl Engine {
-    /// Returns the event at which the monitor halted the run and the reason, or `None` if it has not.
+    /// Returns the event at which the invariant checker (monitor) halted the run, and the reason. Returns
+    /// `None` if it has not halted the run.
     pub fn halt(&self) -> Option<(EventId, &Halt)> {
         self.state.halt.as_ref().map(|(event, halt)| (*event, &**halt))
     }
 
-    /// Returns the counter that the monitor keeps between checks: see [`Observed::spent`].
+    /// Returns the counter that the invariant checker (monitor) keeps for its own use between checks: see
+    /// [`Observed::spent`].
     pub fn monitored(&self) -> u64 {
         self.state.monitored
     }
 
-    /// Runs the monitor's check after `node` has run or crashed.
+    /// Checks the scene's global invariants after `node` has run a handler or crashed, and halts the run if
+    /// the checker (monitor) says so.
     #[inline]
     pub(super) fn monitor(&mut self, node: NodeId) {
         if self.setup.script.monitor.is_some()
@@ -40,8 +43,8 @@ impl Engine {
         }
     }
 
-    /// Ends the run with `Err(ended)`, unless the monitor rejects the final state. Recording that failure
-    /// takes one more turn.
+    /// Checks the final state with the invariant checker (monitor), and returns `Err(ended)` to end the run.
+    /// If the check fails, records the failure as one more step and returns `Ok(false)` instead.
     #[cold]
     pub(super) fn come_to_end(&mut self, ended: Ended) -> Result<bool, Ended> {
         let halt = self.ask_monitor(None).ok_or(ended)?;

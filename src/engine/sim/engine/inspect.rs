@@ -30,7 +30,7 @@ impl Engine {
         &self.tape
     }
 
-    /// Returns the number of the tape's actions that have been applied.
+    /// Returns the number of recorded interventions that have been applied so far.
     pub fn actions_done(&self) -> usize {
         self.state.actions
     }
@@ -118,8 +118,8 @@ impl Engine {
         })
     }
 
-    /// Returns whether the fault `id` is disabled (its assumption is held) and its dial values, or `None` if
-    /// there is no such fault.
+    /// Returns `(is_disabled, parameter values)` for the fault `id`, or `None` if there is no such fault. A
+    /// disabled fault means that its assumption holds.
     pub fn fault(&self, id: &str) -> Option<(bool, &[i64])> {
         let slot = self.slot(id)?;
         let fault = &self.state.faults[slot];
@@ -150,8 +150,8 @@ impl Engine {
         all
     }
 
-    /// Returns the delay needed for a message to be overtaken by all others on their last hop to the same
-    /// receiver.
+    /// Returns the extra delay that would make the message `name` arrive after the other messages to its
+    /// receiver. Only messages on their last hop are considered.
     ///
     /// Returns `None` if the message would already arrive last, or is not on its last hop.
     pub fn until_passed(&self, name: MessageRef) -> Option<Duration> {

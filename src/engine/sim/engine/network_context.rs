@@ -21,7 +21,8 @@ pub(super) struct EngineContext<'a> {
     scratch: &'a mut Scratch,
 }
 
-/// A fault that affected a packet, with the end indices of its entries in the lists of `Effects`.
+/// A record that one fault affected a packet. All faults append to the same `Effects` lists, so it stores
+/// where this fault's entries end in those lists.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Touched {
     slot: u16,
@@ -30,8 +31,8 @@ pub(super) struct Touched {
 }
 
 impl Engine {
-    /// Borrows the network and the rest of the engine separately. This runs for every packet, so the second
-    /// part is kept to four references.
+    /// Borrows the network and the rest of the engine separately. This runs for every packet, so
+    /// `EngineContext` is kept small: just four references.
     #[inline]
     pub(super) fn split(&mut self) -> (&mut Network, EngineContext<'_>) {
         let Self { setup, state, network, trace, scratch, .. } = self;
@@ -101,8 +102,8 @@ impl NetworkContext for EngineContext<'_> {
 }
 
 impl EngineContext<'_> {
-    /// Passes the packet through its remaining faults, stopping at the first whose effects must be applied
-    /// immediately. The effects accumulate in `scratch`.
+    /// Passes a packet to each fault that has not yet seen it on this hop, collecting their effects in
+    /// `scratch`. Stops early after an effect that must be applied at once, such as a drop.
     fn ask_faults(&mut self, hopping: &mut PendingHop, link: &Link) {
         let Scratch { effects, touched, .. } = &mut *self.scratch;
         let packet = &hopping.packet;
@@ -185,7 +186,8 @@ impl EngineContext<'_> {
         None
     }
 
-    /// Schedules `input` for the fault's agent node, if it has one, with a delay of `after`.
+    /// Schedules `input`, after the delay `after`, for the extra node (agent) that the fault with index
+    /// `slot` has added. Does nothing if there is no such node.
     pub(super) fn schedule_for_agent(&mut self, slot: usize, input: Input, after: Duration) {
         if let Some(index) = self.state.agents.iter().position(|guest| guest.slot == slot) {
             let id = NodeId((self.setup.nodes.len() + index) as u16);

@@ -19,7 +19,7 @@ use crate::base::{Cause, Chance, Duration, NodeId, Seed, SpanId, TrueTime};
 /// The maximum number of planned faults in a run. Every turn scans all of them.
 const MAX_PLANS: usize = 1_000;
 
-/// A planned fault together with its progress in the run.
+/// A fault scheduled in advance, such as a crash or a partition, and how far it has progressed.
 #[derive(Clone, Debug)]
 pub(crate) struct Plan {
     planned: PlannedFault,
@@ -28,11 +28,11 @@ pub(crate) struct Plan {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Progress {
-    /// The fault is waiting for its start time, or for the turn that triggers it.
+    /// The fault has not started. It is waiting for its start time or for a trigger, such as a broadcast.
     Waiting,
-    /// An ambush fault has chosen this node as its target, and will isolate it after a delay.
+    /// An `Ambush` fault has seen this node broadcast, and will cut it off from the others after a delay.
     Aimed(NodeId),
-    /// The fault is active, and its cut or outage is recorded as this span.
+    /// The fault is active. Holds the ID of the trace interval (span) that records its cut or outage.
     Lasting(SpanId),
     Over,
 }
@@ -145,8 +145,8 @@ impl Engine {
         }
     }
 
-    /// Starts a planned cut or partition. Each gets its own barrier, so that ending one does not heal another
-    /// around the same node.
+    /// Starts a scheduled link cut or partition. Each adds its own `Barrier` to the network, so that ending
+    /// one does not also heal another around the same node.
     fn cut_as_planned(&mut self, index: usize, what: BarrierScope, one_way: bool) {
         let span = match &what {
             BarrierScope::Link(from, to) => self.begin_span(SpanKind::Cut, vec![*from, *to], one_way),
@@ -182,10 +182,10 @@ impl Engine {
         self.state.plans.iter().any(|plan| stops(plan) && Some(plan.progress) == outage)
     }
 
-    /// Triggers the planned faults that match the commands which node `id` is about to execute.
+    /// Triggers the scheduled faults that are waiting for what node `id` is about to do, such as a broadcast.
     ///
-    /// If one of them crashes the node, returns that fault's index and the number of commands to execute
-    /// before the crash.
+    /// If one of them crashes the node, returns that fault's index and how many of the node's commands to
+    /// execute before the crash.
     #[cold]
     pub(super) fn trigger_plans(&mut self, id: NodeId) -> Option<(usize, usize)> {
         let send = |(index, command): (usize, &Command)| match *command {

@@ -19,7 +19,8 @@ pub struct Limits {
     pub events: usize,
     /// The maximum memory that the trace may use, in bytes.
     pub memory: usize,
-    /// The maximum number of turns at a single instant of true time. Only a zero-delay loop reaches it.
+    /// The maximum number of simulation steps (turns) without simulated time advancing. Only a zero-delay
+    /// loop reaches this limit.
     pub turns_at_once: u32,
 }
 
@@ -80,15 +81,15 @@ pub enum Ended {
     Horizon,
     /// A resource limit was reached. The message says which, and what to do about it.
     Limit(String),
-    /// An action on the tape could not be applied. The message says which, and why.
+    /// A recorded intervention could not be applied. Holds an error message that says which one, and why.
     Refused(String),
-    /// The script's monitor halted the run. The message says why.
+    /// The scene's invariant checker (monitor) halted the run. Holds the reason.
     Halted(String),
 }
 
 impl Ended {
-    /// Returns whether the run finished rather than hitting a limit or an invalid action, so that claims
-    /// about its final state can be checked.
+    /// Returns whether the run finished, so that its final state can be checked. Returns `false` if it was
+    /// cut short by a resource limit or an invalid intervention.
     pub const fn is_over(&self) -> bool {
         matches!(self, Self::Idle | Self::Horizon | Self::Halted(_))
     }

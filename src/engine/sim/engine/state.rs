@@ -27,7 +27,7 @@ pub(crate) struct Snapshot {
 }
 
 impl Snapshot {
-    /// Returns how many of the tape's actions had been applied when the snapshot was taken.
+    /// Returns how many recorded interventions had been applied when the snapshot was taken.
     pub(crate) fn actions(&self) -> usize {
         self.state.actions
     }
@@ -40,12 +40,13 @@ pub(crate) struct State {
     pub(crate) queue: Queue<Pending>,
     pub(crate) faults: Vec<FaultState>,
     pub(crate) now: TrueTime,
-    /// The time at which the run ends: the scene's end time, or earlier if the monitor finishes the run.
+    /// The time at which the run ends. This is the scene's end time, unless the invariant checker (monitor)
+    /// ends the run earlier.
     pub(crate) horizon: TrueTime,
     /// What the user has selected to happen next, if anything.
     pub(crate) front: Option<ForcedTurn>,
-    /// Commands and forced timeouts, which are delivered to their nodes in this order before anything else
-    /// happens.
+    /// External commands and forced timer expiries, each with its target node. They are delivered in list
+    /// order, before anything else happens.
     pub(crate) forced: Vec<(NodeId, Input)>,
     /// The number of turns taken at the current instant.
     pub(crate) turns_at_once: u32,
@@ -53,25 +54,30 @@ pub(crate) struct State {
     pub(crate) order: Vec<u16>,
     /// The indices of the enabled faults that slow down the nodes' processors.
     pub(crate) slow: Vec<u16>,
-    /// The indices of the script steps that the user ran ahead of their place in the queue.
+    /// The indices of the scene's scripted inputs that the user has triggered early, ahead of their place in
+    /// the event queue.
     pub(crate) script_ahead: Vec<u32>,
-    /// The number of the tape's actions that have been applied.
+    /// The number of recorded interventions that have been applied so far.
     pub(crate) actions: usize,
-    /// Acts deferred until an outage or barrier has lasted its minimum duration, each with its originator.
+    /// Interventions that were postponed until an outage, cut or partition has lasted its minimum duration.
+    /// The string says who requested each: `"hand"` (the user), `"script"` or a fault's ID.
     pub(crate) deferred_acts: Vec<(Act, &'static str)>,
-    /// The faults scheduled by actions on the tape.
+    /// The faults that interventions have scheduled in advance, with their progress.
     pub(crate) plans: Vec<Plan>,
-    /// The `(sender, receiver, extra delay)` of the message chosen to be delayed in the current turn, if any.
+    /// The one message of the current broadcast that a `Stragglers` fault delays, if any, as
+    /// `(sender, receiver, extra delay)`.
     pub(crate) straggler: Option<(NodeId, NodeId, Duration)>,
     /// The nodes that faults have added. Their IDs follow those of the scene's nodes.
     pub(crate) agents: Vec<AgentNode>,
-    /// The pending inputs of agent nodes, keyed by their sequence number in the event queue.
+    /// The pending inputs of agents (nodes added by faults), keyed by their sequence number in the event
+    /// queue.
     pub(crate) for_agents: BTreeMap<u64, Input>,
     /// The claimed sender of each spoofed message.
     pub(crate) spoofed_senders: BTreeMap<MessageId, NodeId>,
-    /// The counter that the script's monitor keeps between checks.
+    /// A counter that the scene's invariant checker (monitor) keeps for its own use between checks.
     pub(crate) monitored: u64,
-    /// The event at which the monitor halted the run, and the reason.
+    /// The event at which the invariant checker (monitor) halted the run, and the reason. `None` if it has
+    /// not.
     pub(crate) halt: Option<(EventId, Arc<Halt>)>,
     /// The reason why the run has ended, or `None` if it has not.
     pub(crate) ended: Option<Ended>,
@@ -128,7 +134,8 @@ pub(crate) struct FaultState {
     pub(crate) generation: u32,
     /// The number of actions, such as crashes, that the fault has attempted.
     pub(crate) action_count: u32,
-    /// The packets and actions to which the fault is restricted, or `None` if it is unrestricted.
+    /// The filter that limits which packets the fault may affect and which actions it may perform, or `None`
+    /// if it is unrestricted.
     pub(crate) only: Option<Box<FaultFilter>>,
 }
 
@@ -143,14 +150,14 @@ pub(crate) enum Pending {
     Script(u32),
     /// The node processes the next input in its inbox.
     Inbox(NodeId),
-    /// A fault's wake-up is due. The fields are the fault's index, its generation counter when it asked, and
-    /// its token.
+    /// A timer that a fault set is due. Holds `(fault index, generation, token)`. The generation detects a
+    /// cancelled timer, and the token is passed to `Fault::wake`.
     Fault(u16, u32, u32),
-    /// The deferred act with this index in `State::deferred_acts` is due.
+    /// The postponed intervention with this index in `State::deferred_acts` is due.
     Later(u32),
     /// Reassembly of a fragmented packet times out. The fields are the message and its copy number.
     Incomplete(MessageId, u16),
-    /// A pending input reaches this agent node.
+    /// A pending input is due for this node, which a fault added (an agent).
     Agent(NodeId),
     /// The planned fault with this index begins or ends.
     Plan(u32),

@@ -14,8 +14,8 @@ use crate::base::{Duration, NodeId, Seed, TrueTime, WallReading};
 pub(super) const A: NodeId = NodeId(0);
 pub(super) const B: NodeId = NodeId(1);
 
-/// A ping-pong program. It returns every ball, counts the balls on disk, and serves a new one when its timer
-/// expires.
+/// A ping-pong program. It answers every `Ball` message with another, and keeps a count of them on disk. It
+/// sends a new `Ball` when its timer expires.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 struct Player {
     seen: u32,

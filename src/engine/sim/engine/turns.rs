@@ -51,8 +51,8 @@ impl Engine {
         Ok(Turn { number: self.turns(), at: self.state.now })
     }
 
-    /// Processes the next pending item, which may or may not start a turn. Returns `true` if the item was
-    /// stale and nothing happened.
+    /// Processes the next pending item, which may or may not run a node's handler. Returns `true` if nothing
+    /// happened because the item was stale, such as a cancelled timer.
     fn next(&mut self) -> Result<bool, Ended> {
         if let Some((_, halt)) = &self.state.halt {
             return Err(Ended::Halted(halt.sentence.clone()));
@@ -132,7 +132,8 @@ impl Engine {
         Ok(false)
     }
 
-    /// Processes the item that the user selected, ahead of the queue. Returns whether it was stale.
+    /// Processes the item that the user chose to happen next, ahead of the event queue. Returns `true` if
+    /// nothing happened because the item no longer exists.
     fn bring_forward(&mut self, front: ForcedTurn) -> Result<bool, Ended> {
         match front {
             ForcedTurn::End => return self.come_to_end(Ended::Horizon),
@@ -183,8 +184,8 @@ impl Engine {
         Some(say!("ended.limit", what, way_out))
     }
 
-    /// Advances true time to `at` if that is later. Time never goes backward, so items that the user skipped
-    /// over happen late.
+    /// Advances simulated time to `at`, unless that is in the past. Time never goes backward, so if the user
+    /// has made a later event happen first, the earlier ones happen late.
     pub(super) fn advance(&mut self, at: TrueTime) {
         if at > self.state.now {
             self.state.now = at;
@@ -315,8 +316,8 @@ impl Engine {
         }
     }
 
-    /// Schedules the node to read its inbox `cost` after its processor becomes free, unless that is already
-    /// scheduled.
+    /// Schedules a node to read its inbox, once its processor is free and the processing time `cost` has
+    /// passed. Does nothing if a read is already scheduled.
     pub(super) fn wake_after(&mut self, id: NodeId, cost: Duration) {
         let node = &mut self.state.nodes[id.index()];
         if !node.is_waking {
@@ -366,8 +367,8 @@ impl Engine {
         }
     }
 
-    /// Returns the extra processing time that faults add to `work`, and records it for the `(message, copy)`
-    /// in `about`, if any.
+    /// Returns the extra processing time that faults add to `work`. If `about` gives a
+    /// `(message, copy number)`, the time is also recorded in that packet's history.
     pub(super) fn service_by_faults(&mut self, work: &Work, about: Option<(MessageId, u16)>) -> Duration {
         let mut sum = Duration::ZERO;
         for index in 0..self.state.slow.len() {
@@ -393,8 +394,8 @@ impl Engine {
         sum
     }
 
-    /// Records how long a message waits for the node's processor. All faults that slow processors contribute
-    /// to the wait, so it is attributed to the first of them.
+    /// Records how long a message waits for the node's processor. Several faults may contribute to the wait,
+    /// but the record names only the first fault that slows processors.
     pub(super) fn record_processor_wait(
         &mut self,
         id: NodeId,
