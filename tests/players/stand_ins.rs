@@ -28,7 +28,7 @@ pub fn broken(entry: &'static FaultEntry) -> FaultSetting {
     FaultSetting { entry, is_held: false, dials: Vec::new() }
 }
 
-/// The time that the test link takes to transmit one frame. The next constant is the capacity of its queue.
+/// The time that the test link takes to transmit one frame.
 pub const FRAME: Duration = Duration::micros(2_500);
 pub const QUEUE_CAPACITY: usize = 2;
 

@@ -34,8 +34,8 @@ fn pick<T: Copy>(draw: &mut Draw, all: &[T]) -> T {
     all[draw.below(all.len() as u64) as usize]
 }
 
-/// Generates a handler body of up to three statements. At most one is a send, so only timers can increase the
-/// number of messages in flight.
+/// Generates the source of a random event handler with up to three statements. It sends at most one message,
+/// so only timer handlers can increase the number of messages in flight.
 fn body(draw: &mut Draw, me: usize) -> String {
     let mut body = String::new();
     if draw.below(2) == 0 {
@@ -106,8 +106,9 @@ fn state(engine: &Engine) -> String {
     format!("{:?} {:?}", Vec::from_iter(nodes), Vec::from_iter(packets))
 }
 
-/// Runs the game on without further moves, and returns whether it fails a check or cycles through the
-/// forbidden state. Returns `None` if it neither finishes nor repeats in time.
+/// Lets a puzzle game run on without player moves, and returns whether it ends in failure. Failure means that
+/// a check fails, or that the run loops through a state in which `node` has the value `forbidden`. Returns
+/// `None` if the run neither finishes nor repeats in time.
 fn ends_badly(game: &Board, (node, forbidden): (NodeId, u64)) -> Option<bool> {
     let (mut engine, mut seen, mut fails) = (game.engine().clone(), BTreeMap::new(), Vec::new());
     for turn in 0..MAX_TURNS {
@@ -124,7 +125,7 @@ fn ends_badly(game: &Board, (node, forbidden): (NodeId, u64)) -> Option<bool> {
 
 #[derive(Debug)]
 enum OracleVerdict {
-    /// A check can be made to fail. Holds the minimum number of moves needed.
+    /// The player can make one of the program's checks fail. Holds the minimum number of moves needed.
     Broken(usize),
     BrokenLater,
     Safe,

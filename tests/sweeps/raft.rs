@@ -217,7 +217,8 @@ fn replayed_counterexample(dials: &[(&str, &str)]) -> (&'static str, usize, Vec<
     (claim.id, turns, lines.filter(|line| line.event <= event).map(|line| line.text).collect())
 }
 
-/// The expected counterexample lengths come from a breadth-first search of a separate model of Raft.
+/// Checks which safety property each planted Raft bug violates, and in how many turns. The expected lengths
+/// come from a breadth-first search of a separate model of Raft.
 #[test]
 fn search_finds_a_counterexample_for_each_planted_bug() {
     let bugs = [
@@ -275,7 +276,8 @@ fn figure_8_counterexample_narration_matches_snapshot() {
         Lyra wins term 4 with votes from itself and Vega. But Lyra’s log lacks x=1, which Vega committed: the entry is lost."#]].assert_eq(&counterexample(&[("raft.bug", "old-term-commit")]).2.join("\n"));
 }
 
-/// A value that only appears in a preloaded log must not count as a linearizability violation.
+/// Reads a value that was in the servers' initial logs. No client wrote it, but this must not count as a
+/// linearizability violation.
 #[test]
 fn read_of_a_preloaded_log_value_is_linearizable() {
     let spec = raft(&[("raft.logs", "figure-7"), ("raft.clients", "one")]);
@@ -307,7 +309,8 @@ const LYRA: NodeId = NodeId(1);
 const ALICE: NodeId = NodeId(3);
 const BOB: NodeId = NodeId(4);
 
-/// Returns a cluster of three servers and two idle clients, with Vega elected as leader.
+/// Returns a Raft cluster of three servers and two idle clients, in which the server named Vega has been
+/// elected leader.
 fn quiet_cluster() -> Engine {
     let dials = [
         ("raft.nodes", "3"),
@@ -324,7 +327,8 @@ fn order(node: NodeId, what: &str, number: u64) -> Act {
     Act::Order { node, what: what.to_owned(), number }
 }
 
-/// Applies `act`, runs until an event is labelled `word`, and returns the number in that event's label.
+/// Applies the user action `act`, and runs until a new event has the label `word`. Returns the number that
+/// accompanies that label, if any.
 fn act_until(engine: &mut Engine, act: &Act, word: &str) -> Option<u32> {
     let from = engine.trace().len();
     engine.act(act).expect("an act that is possible");

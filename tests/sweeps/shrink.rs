@@ -65,8 +65,8 @@ fn row(line: &str) -> Row {
     Row::read(line).expect("a row").remove(0)
 }
 
-/// Returns the packets that faults are still allowed to affect in `spec`, and the number of fault actions
-/// still allowed.
+/// Returns the faults that remain in a shrunk run. The first value lists the packets that faults may still
+/// affect, and the second counts the other fault actions that are still allowed.
 fn left(spec: &RunSpec) -> (Vec<MessageRef>, usize) {
     let mut all = (Vec::new(), 0);
     for action in spec.tape.actions() {

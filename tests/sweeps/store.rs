@@ -181,12 +181,12 @@ struct Quorums<'o> {
     orders: &'o Orders,
     writer: NodeId,
     reader: NodeId,
-    /// The member that may take over as leader once, if any.
+    /// The replica that is allowed to take over as leader, at most once per run. `None` allows no takeover.
     heir: Option<NodeId>,
 }
 
-/// A search state, and for each read whether the write completed before the read began (0 = not yet known, 1
-/// = no, 2 = yes).
+/// A state of the quorum search. The array records, for each of the two reads, whether the write had
+/// completed before it began: 0 for not yet known, 1 for no and 2 for yes.
 #[derive(Clone)]
 struct Reading(Moment, [u8; 2]);
 
@@ -264,8 +264,8 @@ fn find_read_anomalies(setup: &Setup, [writer, reader]: [NodeId; 2], heir: Optio
     found.get()
 }
 
-/// Searches a leaderless store for non-monotonic and stale reads. `holds` is the write quorum, `read_quorum` the read
-/// quorum, and `write_backs` the write-back quorum.
+/// Searches a leaderless store for read anomalies, and returns whether `[non-monotonic, stale]` reads are
+/// possible. The arguments are the sizes of the write, read and write-back quorums.
 fn quorum_violations(holds: usize, read_quorum: usize, write_backs: usize) -> [bool; 2] {
     let mut setup = RunSpec::of(scenes::find("promises").expect("a scene")).setup();
     let rules = Rules {
@@ -290,8 +290,9 @@ fn quorum_violations(holds: usize, read_quorum: usize, write_backs: usize) -> [b
     find_read_anomalies(&setup, [A, B], None)
 }
 
-/// Server M1 leads and M2 may take over. Client B writes to M3 while client A reads from M1. With
-/// `LIGHTCONE_ALL_ORDERS` set, A reads twice, which takes minutes.
+/// Checks that a leader's local reads can be stale, but reads confirmed by a majority cannot. Client A reads
+/// from the leader M1 while client B writes to server M3, and M2 may take over. With `LIGHTCONE_ALL_ORDERS`
+/// set, A reads twice, which takes minutes.
 #[test]
 fn majority_confirmed_reads_are_never_stale_in_any_interleaving() {
     for (reads, expected) in [("memory", [false, true]), ("majority", [false, false])] {
@@ -329,8 +330,9 @@ fn overlapping_quorums_prevent_stale_reads_and_write_back_keeps_them_monotonic()
     }
 }
 
-/// A test case in which a client reads from the deposed leader M1 at `at` milliseconds. `reads` holds the
-/// expected results of a local read, a majority read and a lease read; `None` means no reply within a second.
+/// A test case in which a client reads from a leader that has been replaced. `at` is the time of the read in
+/// milliseconds. `reads` holds the expected results of a local read, a majority read and a lease read, where
+/// `None` means no reply within a second.
 struct ReadAt {
     at: u64,
     /// Whether client B writes the value 2 after the new leader takes over.

@@ -280,8 +280,8 @@ fn assert_causes(engine: &Engine) {
     assert!(trace.events().all(|event| trace.turn_of(event) <= trace.turns() && event < EventId(u32::MAX)));
 }
 
-/// Asserts that every finished span has ordered start and end times and, except for pauses, lasted the
-/// minimum duration.
+/// Checks the finished fault intervals (spans) in the trace, such as crashes and pauses. None may end before
+/// it starts. All except pauses must last at least the setup's minimum duration.
 fn assert_spans(engine: &Engine) {
     for span in engine.trace().spans() {
         let Some(to) = span.to else { continue };

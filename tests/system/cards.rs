@@ -12,7 +12,8 @@ use crate::source::{code_of, files};
 /// The maximum length of a node's display name, in characters.
 const MAX_NAME: usize = 11;
 
-/// Node cards are checked after each of the first `FIRST_TURNS` turns, and then every `INTERVAL` turns.
+/// The number of initial turns in which the nodes' state panels (cards) are checked after every turn. Later,
+/// they are checked only every `INTERVAL` turns.
 const FIRST_TURNS: u64 = 300;
 const INTERVAL: u64 = 37;
 
@@ -38,7 +39,7 @@ fn is_read(engine: &Engine) -> bool {
     engine.turns() <= FIRST_TURNS || engine.turns().is_multiple_of(INTERVAL)
 }
 
-/// Runs `spec` to completion, periodically calling `check` with the current node cards.
+/// Runs `spec` to completion, periodically calling `check` with the nodes' state panels (cards).
 fn watch(spec: &RunSpec, mut check: impl FnMut(&Engine, &[NodeCard])) -> Engine {
     let mut engine = spec.start();
     while engine.step().is_ok() {

@@ -55,7 +55,7 @@ pub fn italics(text: &str) -> Vec<String> {
     terms
 }
 
-/// `UPDATE_EXPECT=1` regenerates the syllabus file `contents.txt`.
+/// Checks that the syllabus file `contents.txt` matches the lesson files. `UPDATE_EXPECT=1` regenerates it.
 #[test]
 fn syllabus_lists_the_step_count_and_key_terms_of_every_lesson() {
     let mut ids: Vec<&str> = syllabus::topics().map(|topic| topic.id).collect();

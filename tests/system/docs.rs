@@ -42,7 +42,8 @@ fn commands_do_what_the_manual_shows() {
     assert!(count > 20, "only {count} commands were found");
 }
 
-/// The picture is a golden file: `UPDATE_EXPECT=1` rewrites it.
+/// Runs the README's `--svg` command, and compares its output with the image that the README displays.
+/// `UPDATE_EXPECT=1` rewrites the image.
 #[test]
 fn the_readme_shows_the_picture_that_its_command_draws() {
     let readme = page("README.md");

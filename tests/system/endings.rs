@@ -113,8 +113,9 @@ pub fn marks(game: &Game) -> Vec<(usize, String)> {
     causes.enumerate().filter(|(_, cause)| !cause.is_empty()).collect()
 }
 
-/// Returns the defects in the final picture of a fix. An incorrect fix must highlight the rule at fault, and
-/// a correct fix must show the good outcome.
+/// Checks the picture shown after the player has tried `fix` on a puzzle, and returns its defects. For an
+/// incorrect fix, it must highlight the program rule at fault. For a correct fix, it must show the successful
+/// outcome.
 pub fn ending_faults(
     survey: &mut Survey,
     game: &Game,

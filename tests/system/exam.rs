@@ -11,7 +11,8 @@ use lightcone_app::practice::{Address, Attempt, authored};
 use lightcone_app::puzzle::Group;
 use lightcone_app::route::Route;
 
-/// The maximum number of practice links in a lesson summary, which has space for ten controls in total.
+/// The maximum number of practice links in a lesson's last step. They must fit within that step's limit of
+/// ten controls.
 const MAX_LINKS: usize = 3;
 
 fn exam(fragment: &str) -> Result<Exam, String> {
@@ -21,8 +22,8 @@ fn exam(fragment: &str) -> Result<Exam, String> {
     Exam::parse(path)
 }
 
-/// Never change these cases, because users have saved the URLs. Each problem's own URL in turn determines its
-/// figure.
+/// Pins the list of problems that each exam URL generates. Never change these cases, because users have saved
+/// the URLs. Comparing the problems' URLs is enough, since each determines its problem.
 #[test]
 fn exam_urls_map_to_pinned_problems() {
     let pinned = [

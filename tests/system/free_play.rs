@@ -48,7 +48,8 @@ fn waiting(board: &Board) -> Vec<MessageRef> {
     board.waiting().iter().map(|message| message.name).collect()
 }
 
-/// Plays a move, and asserts that the new board column contains only the events caused by that move.
+/// Plays a move, and asserts that the column that it adds to the game's diagram contains only the events
+/// caused by that move.
 fn play_and_check(board: &mut Board, made: Move, at: &str) {
     let (before, cue) = (waiting(board), board.cue());
     let timer = made.node().and_then(|node| board.timer(node));

@@ -17,8 +17,8 @@ use crate::players::pictures::texts;
 /// The space available for the picture on a desktop and on a phone, in pixels.
 const ROOMS: [(f64, f64); 2] = [(1010.0, 640.0), (376.0, 380.0)];
 
-/// The nodes that are expected to be highlighted after each puzzle's shortest win. The failure is drawn large
-/// at the last one.
+/// The nodes that should be highlighted after each puzzle's shortest win, as `"puzzle: nodes"`. The last node
+/// listed is the one at which the failure is drawn enlarged.
 const FRAMED: [&str; 20] = [
     "oven: Ann Oven",
     "chat: Cy",
@@ -103,7 +103,7 @@ pub fn follow_hints(game: &mut Game, look: &mut dyn FnMut(&Game)) -> Option<Vec<
     won
 }
 
-/// Checks the layout and tap targets of a board's picture at desktop and phone sizes.
+/// Checks the layout and tap targets of a puzzle's diagram at desktop and phone sizes.
 pub fn survey_board(survey: &mut Survey, id: &str, view: &BoardView) {
     for ((width, height), name) in ROOMS.into_iter().zip(["wide", "phone"]) {
         let picture =
@@ -117,8 +117,8 @@ pub fn survey_board(survey: &mut Survey, id: &str, view: &BoardView) {
     }
 }
 
-/// Returns the key and position of each pending item in a picture of the given size. Positions are measured
-/// from the bottom-right corner.
+/// Returns the key and position of each item that the player can tap next, such as a waiting message.
+/// Positions are measured from the bottom-right corner of a picture of the given size.
 fn seats(game: &Game, (width, height): (f64, f64)) -> Vec<(String, Point)> {
     let shown = game.shown();
     let BoardPicture { front, waiting, .. } = shown.view.picture(width, height);

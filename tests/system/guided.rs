@@ -487,7 +487,8 @@ fn lab_task_is_solved_once_its_goal_occurs_and_unsolved_after_reset() {
     }
 }
 
-/// Returns a comparable snapshot of the current step: its text, run, position, caption and hand-in evidence.
+/// Returns a snapshot of the current lesson step for equality checks. It covers the text, run, playback
+/// position, caption, and the solution recorded for grading.
 pub fn seen(model: &Model) -> impl PartialEq + std::fmt::Debug + use<> {
     let (view, spec) = (screen::step(model).expect("a step"), model.spec());
     let evidence = model.guide().progress.evidence(model.lesson_id(), model.guide().step_id()).to_owned();

@@ -3,8 +3,8 @@
 
 use std::collections::BTreeSet;
 
-/// A Raft log, encoded with one hexadecimal digit per entry's term and the last entry least significant. An
-/// entry is identified by the log prefix that ends with it.
+/// A Raft log, packed with one hexadecimal digit per entry. For example, `0x113` has entries of terms 1, 1
+/// and 3. A single entry is represented by the log prefix that ends with it.
 pub type Log = u64;
 pub type Logs = [Log; 5];
 
@@ -78,7 +78,7 @@ pub fn is_reachable(goal: &Logs) -> bool {
     search([0; 5], &leaders, goal, &mut BTreeSet::new())
 }
 
-/// Returns the log entries that survive in every possible future.
+/// Returns the Raft log entries that can never be overwritten, by exploring every possible future of `logs`.
 ///
 /// In each state, any electable server may send one more entry to any follower, or append an entry itself (at
 /// most `appends` times in total). It may also end the run by appending an entry and replicating its whole

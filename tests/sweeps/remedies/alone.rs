@@ -50,8 +50,9 @@ const SINGLE_FAULT_CASES: [SingleFaultCase; 4] = [
     },
 ];
 
-/// Runs the thruster with every seed. Returns the number of runs that executed a command twice, the number
-/// that acknowledged an unexecuted command, and the fraction of commands answered.
+/// Sends commands to the simulated thruster under one fault, once per seed. Returns the number of runs that
+/// executed a command twice, the number of runs that acknowledged an unexecuted command, and the fraction of
+/// commands answered.
 fn thruster(remedy: Remedy, alone: &SingleFaultCase) -> (usize, usize, f64) {
     let (mut twice, mut never, mut answered) = (0, 0, 0);
     for seed in 0..SEEDS {

@@ -6,14 +6,16 @@ use lightcone::sim::{Act, Engine, NodeStatus};
 
 use crate::players::finish;
 
-/// A number greater than the count of commands that any tested program issues in one turn.
+/// The number of crash points to try within each turn. It must exceed the number of commands, such as sends,
+/// that any tested program issues in one turn.
 const COMMANDS: u16 = 6;
 
 /// How long a crashed node stays down.
 const DOWN: Duration = Duration::millis(800);
 
-/// Runs `spec` once per crash point of `nodes`, passes each finished run to `look`, and returns the number of
-/// runs. The crash-free run is deterministic, so its turns cover every crash point.
+/// Runs `spec` once for each point at which one of `nodes` can crash: in any turn, after any number of
+/// commands. The turns come from the crash-free run, which suffices because runs are deterministic. Passes
+/// each finished run to `look`, and returns the number of runs.
 pub fn each(spec: &RunSpec, nodes: &[NodeId], mut look: impl FnMut(&Engine)) -> u32 {
     let mut whole = spec.start();
     finish(&mut whole);

@@ -10,7 +10,8 @@ use crate::remedies::crash_points;
 
 const SEEDS: u64 = 1_000;
 
-/// Values of the `delivery.policy` dial.
+/// The value of the `delivery.policy` setting that selects at-most-once delivery. The next constants select
+/// the other policies.
 const AT_MOST_ONCE: i64 = 0;
 const AT_LEAST_ONCE: i64 = 1;
 const EFFECTIVELY_ONCE: [i64; 2] = [2, 3];

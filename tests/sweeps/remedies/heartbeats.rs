@@ -13,7 +13,8 @@ use crate::seeds::seed_count;
 const WATCHMAN: Watchman = Watchman { node: NodeId(0), suspects: SUSPECT, trusts: TRUST };
 const SEEDS: u64 = 1_000;
 
-/// Counts the runs in which the monitor suspects the server whose worker is stuck.
+/// Runs the `heartbeats` scene, in which a server's worker gets stuck, once per seed. Returns the number of
+/// runs in which the monitor raises an alarm. `probe` selects the kind of health check.
 fn suspected(probe: i64, dials: &[(&str, i64)]) -> u64 {
     let own = [("heartbeats.probe", probe)];
     let dials = own.iter().chain(dials).map(|(dial, value)| ((*dial).to_owned(), *value)).collect();

@@ -182,8 +182,9 @@ const WILD_DIALS: [(&str, i64); 7] = [
     ("latency.jitter", 20_000_000),
 ];
 
-/// Simulates 1,000 six-second runs. Returns the number of runs in which node A's frames were not delivered
-/// exactly once and in order, and the delivered fraction of the frames created in the first five seconds.
+/// Simulates 1,000 six-second runs of node A sending frames over a shared link. The first result is the
+/// number of runs without exactly-once, in-order delivery. The second is the fraction of frames delivered,
+/// counting only those created in the first five seconds.
 fn broken_and_delivered(is_stream: bool, broken: &[&str], dials: &[(&str, i64)]) -> (usize, f64) {
     let shared = Shared {
         sharing: Sharing::Packets,

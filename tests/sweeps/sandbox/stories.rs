@@ -8,11 +8,13 @@ use lightcone::scenes::sandbox;
 use super::programs::known_bug_program;
 use super::{Found, bugs, found};
 
-/// `(size, is_vertical)` of the stage in windows that are 1440 and 390 px wide.
+/// The diagram layouts to test, as `(size in pixels, is_vertical)`. They correspond to windows that are 1440
+/// and 390 px wide.
 const STAGES: [((f64, f64), bool); 2] = [((810.0, 610.0), false), ((378.0, 500.0), true)];
 
-/// Returns the messages and state changes that have already occurred but lack a diagram label. Only the
-/// story's main sentences and the sentence `chosen` are checked.
+/// Returns the messages and state changes that the counterexample's narration mentions but the diagram does
+/// not label. Checks the main sentences and the sentence at index `chosen`, ignoring anything that has not
+/// happened yet.
 fn unlabelled(model: &Model, stage: &Stage, chosen: usize) -> Vec<String> {
     let (trace, labels, mut missing) = (model.trace(), &stage.picture.labels, Vec::new());
     let story = screen::story(model).iter().map(|(_, sentence)| sentence).enumerate();

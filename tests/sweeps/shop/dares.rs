@@ -7,8 +7,8 @@ use lightcone::sim::Act;
 
 use super::{ALL_DEFENCES, ALL_FAULTS, Game, seeds};
 
-/// Returns whether `dare` is completed within `seconds`. `moves` lists comma-separated groups of switch
-/// changes, applied 20 s apart.
+/// Returns whether playing `moves` completes a playground challenge (dare) within `seconds`. `moves` lists
+/// comma-separated groups of switch changes, which are applied 20 s apart.
 fn is_met(dare: Dare, seed: u64, moves: &str, seconds: u64) -> bool {
     let (mut game, mut moves, mut was_met) = (Game::flipped(seed, ""), moves.split(','), false);
     for second in 0..seconds {
@@ -22,7 +22,8 @@ fn is_met(dare: Dare, seed: u64, moves: &str, seconds: u64) -> bool {
     was_met
 }
 
-/// Returns the percentage of seeds for which `moves` complete `dare` within `seconds`.
+/// Returns the percentage of seeds for which playing `moves` completes a playground challenge (dare) within
+/// `seconds`.
 fn success(dare: Dare, moves: &str, seconds: u64) -> u64 {
     seeds().filter(|&seed| is_met(dare, seed, moves, seconds)).count() as u64 * 100 / seeds().end
 }

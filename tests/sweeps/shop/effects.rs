@@ -12,8 +12,8 @@ type Percent = RangeInclusive<usize>;
 const NONE: Percent = 0..=0;
 const ALL: Percent = 100..=100;
 
-/// Collects two samples of purchase orders over many seeds: with the named switches on from the start, and
-/// turned on mid-run.
+/// Collects two samples of purchase orders over many seeds. In the first, the faults and defences in `names`
+/// are enabled from the start. In the second, they are enabled mid-run.
 fn samples(names: &str) -> [Vec<Order>; 2] {
     [Game::new, Game::flipped]
         .map(|start| seeds().flat_map(|seed| start(seed, names).next_orders(40)).collect())
@@ -167,8 +167,8 @@ fn default_seed_quickly_shows_failed_orders_and_double_charges() {
     }
 }
 
-/// Finds the first lost, unreadable or attacker-sent message in an order's first attempt, and returns its
-/// loss, attack and message kind.
+/// Finds the first message of a purchase order that was lost, unreadable or sent by the attacker, ignoring
+/// retries. Returns how it was lost (if it was), the attack (if any), and the kind of message.
 fn first_trouble(game: &Game, order: &Order) -> Option<(Option<Loss>, Option<shop::Attack>, shop::Kind)> {
     let mut first_try =
         game.ledger.parcels(order).map(|(_, parcel)| parcel).filter(|parcel| !parcel.is_retry);

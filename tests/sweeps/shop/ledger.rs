@@ -10,8 +10,8 @@ use lightcone::sim::{self, EventKind, Trace};
 
 use super::{ALL_DEFENCES, ALL_FAULTS, Game, seeds};
 
-/// Plays a game that changes a random switch about every two seconds, and updates the ledger after every
-/// turn.
+/// Plays a shop game in which a random fault, defence or timeout changes about every two seconds. The record
+/// of purchase orders (the ledger) is updated after every turn.
 fn random_round(seed: u64) -> Game {
     let mut draw = Chance::new(Seed(seed), "visitor")
         .draw("flips", Cause { from: ANN, to: ANN, nth: 0, copy: 0, hop: 0 });
@@ -100,7 +100,8 @@ fn incremental_ledger_matches_a_recount_from_the_trace() {
     assert_eq!(seen.len(), 5);
 }
 
-/// Returns the phrases that an order's explanation may contain, each with whether the raw trace supports it.
+/// Returns the phrases that may appear in the explanation of a purchase order's outcome. Each is paired with
+/// whether it is true according to the raw trace.
 fn evidence(trace: &Trace, events: &[EventId], sentence: &str) -> Vec<(&'static str, bool)> {
     let messages = sends(trace, events);
     let is_named = |message: &&MessageId| {

@@ -14,8 +14,8 @@ const EVENTS: usize = 400;
 /// count of earlier identical events.
 type Act = (String, EventKind, String, Option<(String, String, u32)>, usize);
 
-/// Checks the comparison of `run` with its variant without user actions. Returns the numbers of identical,
-/// similar and unmatched events.
+/// Tests `Comparison` by comparing `run` with the same run minus its user actions. Returns the numbers of
+/// identical, similar and unmatched events.
 pub fn verify(run: &Run) -> [usize; 3] {
     let engine = run.recording.engine();
     let played = Recording::with_tape(engine.setup().clone(), engine.tape().clone());

@@ -45,10 +45,11 @@ fn arrived(trace: &Trace) -> Vec<(MessageId, EventId, EventId)> {
     trace.message_ids().filter_map(|m| Some((m, trace.sent(m)?, trace.first_arrival(m)?))).collect()
 }
 
-/// Returns the events of completed request–reply exchanges, and the events of exchanges whose reply was lost.
+/// Finds request–reply exchanges. Returns the events of the completed ones, and the events of those whose
+/// reply was lost.
 ///
-/// A message is a reply if its sender's previous interaction with the receiver was to receive a message that
-/// is not itself a reply.
+/// A message from A to B is a reply if A's previous interaction with B was to receive a request. Any message
+/// that is not a reply is a request.
 fn replies(trace: &Trace) -> (BTreeSet<EventId>, BTreeSet<EventId>) {
     fn request(trace: &Trace, message: MessageId) -> Option<MessageId> {
         let (own, other) = (trace.sender(message), trace.receiver(message));
@@ -124,8 +125,9 @@ fn duplicates(trace: &Trace) -> BTreeSet<EventId> {
     all.filter(|arrivals| arrivals.len() > 1).flatten().collect()
 }
 
-/// Finds broadcasts or gathers: events of `kind` on one node that involve at least three other nodes, with no
-/// event of kind `end` between them.
+/// Returns the events of all broadcasts (if `kind` is a send) or all gathers (if it is a receive). Each is a
+/// series of `kind` events on one node that involves at least three other nodes. An event of kind `end` ends
+/// a series.
 fn intervals(trace: &Trace, kind: EventKind, end: EventKind) -> BTreeSet<EventId> {
     let mut found = BTreeSet::new();
     for node in NodeId::first(trace.nodes()) {

@@ -11,8 +11,8 @@ use lightcone::scenes::debris::run::{Run, fallacies};
 
 use super::{PHONE, caption, message, plan, with};
 
-/// A phrase that identifies a caption sentence, and a predicate that checks the sentence against a message
-/// arrow.
+/// A rule for verifying a diagram's caption: a phrase, and a predicate on message arrows. A sentence that
+/// contains the phrase is checked with the predicate.
 type Rule<'a> = (&'static str, &'a dyn Fn(&Arrow) -> bool);
 
 fn arrival(arrow: &Arrow) -> Option<usize> {

@@ -29,7 +29,8 @@ fn only(dials: &[(&str, i64)]) -> Vec<FaultSetting> {
     faults_with(&["administrator"], &[dials, &NO_EFFECTS].concat())
 }
 
-/// Returns a setup that sends one message per millisecond across the border between two agencies.
+/// Returns a setup with two nodes owned by different organisations. One sends `beats` messages to the other,
+/// one per millisecond.
 fn border(beats: u64, dials: &[(&str, i64)]) -> Setup {
     beacon(Topology::mesh(2, Duration::millis(1)), Duration::millis(1), beats, only(dials))
 }

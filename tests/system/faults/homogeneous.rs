@@ -13,8 +13,8 @@ use crate::players::{A, B, NO_PACKET_FAULTS, assert_proportion, beacon, faults_w
 
 const SECOND: i64 = 1_000_000_000;
 
-/// Dial values for fragmentation tests: all links narrow, 1 µs per byte, fragments of at most 100 bytes, and
-/// no processing delay.
+/// Fault settings for fragmentation tests. Every link is of the low-capacity kind, takes 1 µs per byte, and
+/// carries fragments of at most 100 bytes. There is no processing delay.
 const PARTS: [(&str, i64); 8] = [
     ("homogeneous.narrow", 1_000_000),
     ("homogeneous.narrow-capacity", 8_000_000),

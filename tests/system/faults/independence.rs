@@ -17,8 +17,8 @@ fn all_broken() -> Vec<&'static str> {
     faults::ALL.iter().map(|entry| entry.id).collect()
 }
 
-/// Dial values high enough that their effects all occur within a second. Loss bursts and link flaps are
-/// excluded from comparisons, because whether a packet meets one depends on when it is sent.
+/// Fault settings that are extreme enough for all their effects to occur within a second. Loss bursts and
+/// link flaps are left out when runs are compared, because which packets they hit depends on timing.
 const WILD: &[(&str, i64)] = &[
     ("reliable.loss", 100_000),
     ("reliable.duplicate", 200_000),
@@ -103,8 +103,8 @@ static WITNESS: FaultEntry = FaultEntry {
 /// `(sender, receiver, sequence number, copy, hop)`.
 type Name = (NodeId, NodeId, u32, u16, u16);
 
-/// Returns the effects of `fault` on each packet hop, excluding packets that something else dropped on that
-/// hop.
+/// Returns what `fault` did to each packet on each hop, as `(effect name, size, outcome)`. Omits the hops on
+/// which something else dropped the packet.
 fn fates(engine: &Engine, fault: &str) -> BTreeMap<Name, Vec<(String, u64, Outcome)>> {
     let trace = engine.trace();
     let mut all: BTreeMap<Name, Vec<_>> = BTreeMap::new();

@@ -113,7 +113,8 @@ pub fn talk(
     }
 }
 
-/// Returns the total size of the trace entries named `effect` for `message`, such as its total queueing time.
+/// Sums the magnitudes that the trace records for one named `effect` on `message`. For example, this can give
+/// the message's total queueing time.
 pub fn total_effect(engine: &Engine, message: MessageId, effect: &str) -> u64 {
     engine.trace().fate(message).iter().filter(|entry| entry.effect == effect).map(|entry| entry.size).sum()
 }

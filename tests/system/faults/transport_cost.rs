@@ -15,8 +15,8 @@ const ENERGY: (&str, FateUnit) = ("energy", FateUnit::Nanojoules);
 const CARRIED: (&str, FateUnit) = ("carried", FateUnit::Bytes);
 const CHARGE: (&str, FateUnit) = ("charge", FateUnit::MicroEuros);
 
-/// Dial values with round costs. Each message takes 1 µs. Each byte takes 2 µs to encode and 3 to decode in
-/// the compact codec, or 5 and 7 in JSON.
+/// Transport cost settings with round numbers, so that totals are easy to compute. Each message takes 1 µs.
+/// Each byte takes 2 µs to encode and 3 to decode in the compact codec, or 5 and 7 in JSON.
 const ROUND: [(&str, i64); 10] = [
     ("transport-cost.message", 1_000),
     ("transport-cost.compact-write", 2_000_000),

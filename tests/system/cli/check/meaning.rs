@@ -2,8 +2,9 @@
 
 use super::*;
 
-/// Builds an EDN history of invocation and response pairs. Each operation is `process fields`, or
-/// `process fields -> type fields` if the response differs.
+/// Builds a Jepsen history in EDN, with an invocation and a response for each operation. An operation is
+/// written `PROCESS FIELDS` if its response is `:ok` with the same fields, and
+/// `PROCESS FIELDS -> TYPE FIELDS` otherwise.
 fn calls(operations: &[&str]) -> String {
     let both = |operation: &&str| {
         let (process, rest) = operation.split_once(' ').expect("a process");

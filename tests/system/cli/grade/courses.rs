@@ -32,8 +32,8 @@ fn has(text: &str, part: &str) {
     assert!(text.contains(part), "no {part:?} in:\n{text}");
 }
 
-/// Fails if a lesson task changed without getting a new ID. All files are graded by one command, so that runs
-/// they share are replayed only once.
+/// Grades a full-marks hand-in from each release. This fails if a lesson task has changed without getting a
+/// new ID. One command grades all the files, so that shared runs are replayed only once.
 #[test]
 fn perfect_hand_ins_of_all_releases_get_full_marks() {
     let releases = &RELEASES[1..];
@@ -63,8 +63,8 @@ fn perfect_hand_ins_of_all_releases_get_full_marks() {
     }
 }
 
-/// Release `d223fa9d` has the same steps in this lesson, but choosing it would give a course total of 263
-/// points.
+/// Grades a one-lesson hand-in from release `448f7403`, whose course has 268 points. The later release
+/// `d223fa9d` has the same steps in that lesson, but must not be chosen: its course has 263 points.
 #[test]
 fn hand_in_without_a_course_is_matched_to_an_older_release() {
     let whole =
