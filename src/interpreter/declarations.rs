@@ -93,7 +93,8 @@ pub(crate) struct Declarations {
     pub(crate) functions: BTreeMap<(Name, Name), Signature>,
     /// The top-level `use` declarations.
     pub(crate) imports: Imports,
-    /// The types with non-structural ordering or equality, and the types that contain them.
+    /// The types that cannot simply be compared field by field, for example because they implement `Ord` or
+    /// `PartialEq` manually. Includes the types that contain them.
     pub(crate) ordered: Vec<Name>,
     /// The types with a manual `PartialEq`, and the types that contain them.
     pub(crate) equated: Vec<Name>,
@@ -194,7 +195,8 @@ impl Declarations {
         matches!(ty, Ty::Named(name, _) if self.types.get(name).is_some_and(|own| own.at.line > 0))
     }
 
-    /// Computes `ordered` and `equated`. Must be called after all items are declared.
+    /// Finds the types that need a custom comparison, such as a manual `Ord` or `PartialEq`, and stores them
+    /// in `ordered` and `equated`. Must be called after all items are declared.
     pub(crate) fn find_ordered(&mut self) {
         self.equated = self.containing(|ty| ty.written("eq").is_some());
         self.ordered = self.containing(|ty| {
@@ -373,8 +375,8 @@ impl Declarations {
         }
     }
 
-    /// Returns a type's manual `Display`, `Debug` or `PartialEq` implementation, whose bounds apply instead
-    /// of a derive's.
+    /// Returns the manual `Display`, `Debug` or `PartialEq` implementation of the type `name`, if any. Such
+    /// an `impl` has its own bounds, instead of those that `derive` would generate.
     fn written_for(&self, name: &str, trait_name: &str) -> Option<&ManualImpl> {
         let method = match trait_name {
             "Display" => "fmt",
@@ -417,8 +419,8 @@ impl Declarations {
         }
     }
 
-    /// Returns the item type when iterating over `ty`, and the name of the conversion that creates the
-    /// iterator.
+    /// Returns the item type of a `for` loop over `ty`, or `None` if `ty` is not iterable. Also returns a
+    /// tag, such as `"values"` or `"pairs"`, that tells the interpreter how to create the iterator.
     pub(crate) fn items(&self, ty: &Ty) -> Option<(Ty, &'static str)> {
         let of = |ty: &Ty| match ty {
             Ty::Array(of, _) | Ty::Slice(of) => Some((**of).clone()),

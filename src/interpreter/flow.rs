@@ -71,10 +71,11 @@ fn check_body(
 struct State {
     /// The places that may have been moved out of, each with the position of the move.
     moved: BTreeMap<Path, SourcePos>,
-    /// The variables that may have been assigned. `unset` holds those that may still be uninitialised.
+    /// The variables that have been assigned on at least one path to this point. `unset` holds those that are
+    /// uninitialised on at least one path, so a variable can be in both.
     set: BTreeSet<Var>,
     unset: BTreeSet<Var>,
-    /// The indices of the loans that each variable may hold.
+    /// The borrows that each variable's value may contain, as indices into `Graph::loans`.
     held: BTreeMap<Var, BTreeSet<usize>>,
 }
 
@@ -297,8 +298,8 @@ impl Flow<'_, '_> {
         if !is_inner && ty.any(&mut can_lend) { state.of(path.root) } else { BTreeSet::new() }
     }
 
-    /// Returns whether a value of this type may hold a loan. If any user-defined type has a reference field,
-    /// all of them are assumed to.
+    /// Returns whether a value of this type may contain a borrow. This is conservative: if any user-defined
+    /// type has a reference field, every user-defined type is assumed to have one.
     fn can_borrow(&self, ty: &Ty) -> bool {
         let types = &self.graph.world.types;
         let is_own = |part: &Ty| matches!(part, Ty::Named(name, _) if types.get(name).is_some_and(|own| own.at.line > 0));
@@ -524,7 +525,8 @@ fn keeps_references(ty: &Ty) -> bool {
     }
 }
 
-/// Returns whether an access to `path` conflicts with a live loan.
+/// Returns whether accessing the memory location `path` conflicts with the active borrow `loan`, as when
+/// assigning to `x` while `&x` is in use.
 fn clashes(path: &Path, access: AccessKind, loan: &graph::Loan) -> bool {
     let is_mutable = loan.is_mutable && !loan.is_two_phase;
     if path.root != loan.path.root || !is_mutable && matches!(access, AccessKind::Read | AccessKind::Borrow) {

@@ -55,7 +55,8 @@ fn attribute<'a>(attrs: &'a [syn::Attribute], name: &str) -> Option<&'a syn::Att
     attrs.iter().find(|attr| attr.path().is_ident(name))
 }
 
-/// Runs the tests in `items` and its submodules. `helpers` holds the helper items of the enclosing modules.
+/// Runs the tests in the module `items` and its submodules, appending the results to `tested`. `rest` is the
+/// program's non-test code. `helpers` holds the imports and helper items of the enclosing test modules.
 fn run_module(rest: &[&Item], items: &[&Item], mut helpers: Vec<Item>, tested: &mut Vec<Tested>) {
     helpers.extend(items.iter().copied().filter_map(helper));
     for item in items {

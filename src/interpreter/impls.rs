@@ -11,7 +11,8 @@ use crate::types::{Int, MAX_TYPE_PARTS, Name, Ty};
 
 pub(crate) const FROM: &str = "std::From";
 
-/// The name of a type equality bound, as in `Add<Output = u64>`.
+/// The internal name for a constraint on an associated type, such as the `Output = u64` in
+/// `Add<Output = u64>`.
 pub(crate) const EQUALS: &str = "=";
 
 /// The placeholder type of an integer literal whose type is not yet inferred.
@@ -113,19 +114,20 @@ impl Ty {
         Self::named(&format!("<{trait_name}>"), args)
     }
 
-    /// Returns the trait name and arguments, if this type was created by [`Ty::bound`].
+    /// Decodes a trait bound such as `Add<u64>`, which [`Ty::bound`] encodes as a type. Returns the trait's
+    /// name and type arguments, or `None` for any other type.
     pub(crate) fn as_bound(&self) -> Option<(&str, &[Self])> {
         let Self::Named(name, args) = self else { return None };
         Some((name.strip_prefix('<')?.strip_suffix('>')?, args))
     }
 
-    /// Builds the type that encodes the trait member `<self as of<args>>::name`.
+    /// Encodes the associated type or method `<T as Trait<Args>>::name` as a `Ty`, where `T` is `self`.
     pub(crate) fn member(&self, trait_name: &str, args: &[Self], name: &str) -> Self {
         Self::named(&format!("<{trait_name}>::{name}"), self.followed_by(args))
     }
 
-    /// Returns the trait, the member name and the [`Impl::types`], if this type was created by
-    /// [`Ty::member`].
+    /// Decodes a path `<T as Trait<A>>::name`, which [`Ty::member`] encodes as a type. Returns the trait, the
+    /// name and the types `[T, A]` (as in [`Impl::types`]), or `None` for any other type.
     pub(crate) fn as_member(&self) -> Option<(&str, &str, &[Self])> {
         let Self::Named(name, types) = self else { return None };
         name.strip_prefix('<')?.split_once(">::").map(|(of, name)| (of, name, types.as_slice()))

@@ -34,7 +34,8 @@ pub(crate) enum Ir {
     If(Box<Ir>, Box<Ir>, Box<Ir>),
     /// Tests whether a place matches a pattern, and binds the pattern's variables if it does.
     Is(PlaceExpr, Box<Pat>, SourcePos),
-    /// `matches!` with a guard: an [`Ir::Is`] test, followed by the guard expression.
+    /// `matches!(value, pattern if guard)`. Holds the pattern test, which is an [`Ir::Is`], and then the
+    /// guard.
     Guarded(Box<Ir>, Box<Ir>),
     Match(PlaceExpr, Vec<Arm>, SourcePos),
     Loop(Label, Box<Ir>, SourcePos),
@@ -79,7 +80,8 @@ pub(crate) enum BorrowKind {
     Mutable,
     /// A two-phase mutable borrow of a method's receiver, which the other arguments may still read.
     Receiver,
-    /// A borrow as `&str`, which is represented by the string value itself.
+    /// A borrow that produces a `&str`. The interpreter represents a `&str` as the string value itself rather
+    /// than as a reference.
     Text,
 }
 
@@ -93,13 +95,15 @@ impl BorrowKind {
 #[derive(Clone, Debug)]
 pub(crate) enum PlaceExpr {
     Slot(u16),
-    /// A borrowed constant in a static slot, which lives as long as the program.
+    /// A constant that is borrowed, such as the `5` in `&5`. Holds the index of its storage slot, which lives
+    /// as long as the program.
     Static(u16),
     /// A borrowed constant expression, which is evaluated into the given static slot.
     Promoted(u16, Box<Ir>),
     Part(Box<PlaceExpr>, u16),
     Index(Box<PlaceExpr>, Box<Ir>, SourcePos),
-    /// A subslice of a list. The expression gives the start and, optionally, the exclusive end.
+    /// A subslice, `list[a..b]`. Holds the list, and an expression that evaluates to `[start]` or
+    /// `[start, exclusive end]`.
     Stretch(Box<PlaceExpr>, Box<Ir>, SourcePos),
     /// The target of the reference stored at the inner place.
     Deref(Box<PlaceExpr>),
@@ -176,9 +180,11 @@ pub(crate) struct CallSite {
     pub(crate) name: &'static str,
     /// The arguments from which the result may borrow.
     pub(crate) holds: ReturnBorrows,
-    /// Whether `holds` may overestimate what the result borrows.
+    /// Whether the call's result might borrow less than the `holds` field says, so that `holds` is only an
+    /// upper bound.
     pub(crate) may_hold_less: bool,
-    /// A scratch slot for a value that the result refers to but that has no other storage, as for `peek`.
+    /// A stack slot in which the call can store a value in order to return a reference to it. `peek` uses
+    /// this for the peeked item.
     pub(crate) spare: u16,
 }
 
@@ -195,7 +201,8 @@ pub(crate) struct Function {
     pub(crate) params: Vec<Pat>,
     /// A bit mask of the parameters from which the return value may borrow.
     pub(crate) borrowed_params: u32,
-    /// For each parameter, a bit mask of the parameters whose references may be stored in it.
+    /// Which references the signature allows to be stored in which parameters. Bit `j` of `takers[i]` is set
+    /// if a reference from parameter `j` may be stored in parameter `i`, as in `list.push(item)`.
     pub(crate) takers: Vec<u32>,
     pub(crate) body: Ir,
     pub(crate) uses: Uses,
@@ -241,8 +248,8 @@ pub(crate) struct Capture {
 pub(crate) enum CaptureMode {
     Copy,
     Move,
-    /// A non-`move` closure reborrows the target of a reference, so that it can outlive the variable that
-    /// holds the reference.
+    /// The captured variable holds a reference `r`, and a non-`move` closure captures `&*r` rather than `&r`.
+    /// This lets the closure outlive the variable.
     Lend,
 }
 
@@ -253,7 +260,8 @@ pub(crate) struct Lambda {
     /// The slot and pattern of each parameter.
     pub(crate) params: Vec<(u16, Pat)>,
     pub(crate) body: Ir,
-    /// The variables captured into the closure's own slots.
+    /// The captured variables of which the closure stores its own copy, instead of using them in the
+    /// enclosing function's frame.
     pub(crate) taken: Vec<Capture>,
     /// The range of slots that are local to the closure.
     pub(crate) own: Range<u16>,
@@ -266,8 +274,8 @@ pub(crate) enum Piece {
     Text(String),
     /// A placeholder: the argument's index and its format specification.
     Value(usize, Style<Count>),
-    /// A `debug_struct` or `debug_tuple` field, by argument index. It inherits the format specification of
-    /// the enclosing value.
+    /// A value passed to `.field(…)` of `debug_struct` or `debug_tuple`, as an index into the format
+    /// arguments. It is formatted with the same options, such as precision, as the struct that contains it.
     Field(usize),
 }
 

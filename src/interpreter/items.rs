@@ -44,7 +44,8 @@ pub(crate) struct Scope {
     pub(crate) expanding: Vec<String>,
     /// The `Self` type, or `None` outside an `impl` or trait.
     pub(crate) on: Option<Ty>,
-    /// The type parameters in scope. Those with a known type, such as closure parameters, are paired with it.
+    /// The type parameters in scope. A parameter whose bound determines its type for the interpreter, such as
+    /// `F: Fn(u64)`, is paired with that type. The others have `None`.
     pub(crate) generics: Vec<(Name, Option<Ty>)>,
     /// The definitions of the associated types (`Self::Name`) in the current trait `impl`.
     pub(crate) associated: Vec<(String, Ty)>,
@@ -68,12 +69,15 @@ pub(crate) enum Mode<'a> {
     /// Check the whole program, stopping at the first error.
     #[default]
     Whole,
-    /// Stop at the first error, but ignore `impl Debug` blocks, and let prelude variants take precedence over
-    /// imported ones.
+    /// A lenient fallback that keeps previously saved programs compiling. It ignores `impl Debug` blocks, and
+    /// names such as `Some` mean the prelude's variant even if another is imported. Checking stops at the
+    /// first error.
     WithoutDebug,
-    /// Like `WithoutDebug`, but also ignore `impl Display` blocks.
+    /// A lenient fallback for previously saved programs, like `WithoutDebug`, that also ignores
+    /// `impl Display` blocks.
     WithoutDisplay,
-    /// Continue after errors and collect them all: see `survey`.
+    /// Continue after errors, and collect them all in the given list. The `survey` module uses this to find
+    /// the unsupported features in a program.
     Survey(&'a RefCell<Vec<Diagnostic>>),
 }
 

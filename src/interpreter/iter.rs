@@ -18,8 +18,8 @@ pub(crate) use way::{hash_order, of};
 pub enum Iter {
     /// Yields owned values.
     Values(std::vec::IntoIter<Value>),
-    /// Yields references to list elements. Holds the list, the start index, the exclusive end index, and
-    /// optionally the index of the one field to yield from each element.
+    /// Yields references to the elements of a list. Holds `(list, start, exclusive end, field)`. If `field`
+    /// is set, each reference points to that field of the element, such as a map entry's key.
     Refs(Place, usize, usize, Option<usize>),
     /// Yields references to the key and value of each map entry. Holds the map and the remaining index range.
     Pairs(Place, usize, usize),
@@ -265,7 +265,8 @@ impl Iter {
         })
     }
 
-    /// Returns the next item from the front, for the iterators that do not handle both directions alike.
+    /// Implements `next` for adapters such as `take_while` and `scan`, which cannot share their code with
+    /// `next_back`.
     #[inline(never)]
     fn forward(&mut self, m: &mut Machine<'_>) -> EvalResult<Option<Value>> {
         Ok(match self {

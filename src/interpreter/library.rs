@@ -47,28 +47,31 @@ pub(crate) enum Code {
 
 type Block = BTreeMap<&'static str, Signature>;
 
-/// Looks up the standard library function `name` in the `std.txt` block named `owner`.
+/// Looks up the signature of the supported standard library function `owner::name`, such as `Vec::push`. The
+/// signatures are declared in `std.txt`.
 pub(crate) fn find(owner: &str, name: &str) -> Option<&'static Signature> {
     LIBRARY.get(owner)?.get(name)
 }
 
-/// Returns the names of all functions in the `std.txt` block named `owner`, for spelling suggestions.
+/// Returns the names of all supported functions of the standard library type or module `owner`, for spelling
+/// suggestions.
 pub(crate) fn all(owner: &str) -> impl Iterator<Item = &'static str> {
     LIBRARY.get(owner).into_iter().flat_map(|block| block.keys().copied())
 }
 
-/// Returns every function in `std.txt` as a (block name, function name) pair.
+/// Returns every supported standard library function as a pair such as `("Vec", "push")`.
 #[cfg(test)]
 pub(crate) fn names() -> Vec<(&'static str, &'static str)> {
     LIBRARY.iter().flat_map(|(of, block)| block.keys().map(move |name| (*of, *name))).collect()
 }
 
-/// Returns whether any block of `std.txt` declares a function called `name`.
+/// Returns whether the interpreter supports a standard library function called `name`, on any type or module.
 pub(crate) fn has_function_named(name: &str) -> bool {
     LIBRARY.values().any(|block| block.contains_key(name))
 }
 
-/// Maps a type name from `std.txt` to the internal name used in [`Ty`].
+/// Maps a standard library type's name to the internal name used in [`Ty`], such as `Duration` to
+/// `std::Duration`. Types without a special internal name keep their own.
 fn internal_name(name: &str) -> &str {
     builtin::find(name).map_or(name, |it| it.name)
 }

@@ -75,17 +75,19 @@ pub(crate) struct Machine<'p> {
     pub(crate) entered: Vec<Region>,
     /// The output printed so far by this call.
     pub(crate) printed: String,
-    /// A source line number. Calls made at or before this line to functions defined after it are recorded in
-    /// `traced`.
+    /// A source line that divides the program in two for call tracing. Calls from the code up to and
+    /// including this line to functions defined after it are recorded in `traced`. `u32::MAX` disables
+    /// tracing.
     pub(crate) traced_up_to: u32,
     pub(crate) traced: Vec<(&'p str, SourcePos)>,
-    /// The stack slot of a list whose reads are recorded in `last_read`.
+    /// The stack slot of a list argument whose reads are tracked in `last_read`, to find the elements
+    /// involved in a failed assertion. `None` disables tracking.
     pub(crate) watched: Option<u16>,
-    /// Indices of the last two distinct elements of the `watched` list that were read since an assertion last
-    /// passed, most recent first.
+    /// The indices of the last two distinct elements read from the `watched` list, most recent first. They
+    /// are cleared whenever an assertion passes, so after a failure they point to the elements involved.
     pub(crate) last_read: Cell<[Option<u16>; 2]>,
-    /// The field reads within elements of the `watched` list, in order, or `None` if they are not being
-    /// recorded.
+    /// Which fields the program has read from the elements of the tracked list argument (`watched`), in
+    /// order. `None` if field reads are not being recorded.
     pub(crate) field_reads: Option<Cell<Vec<places::FieldRead>>>,
 }
 

@@ -76,8 +76,8 @@ fn some(value: Option<Value>) -> EvalResult {
     Ok(Value::option(value))
 }
 
-/// Returns an interpreted `Option` holding a reference to element `index` of the value at `base`, or `None` if
-/// `index` is `None`.
+/// Builds the result of a method such as `get` for the interpreted program: `Some(&base[index])`, or `None`
+/// if `index` is `None`.
 fn part(m: &Machine<'_>, base: Place, index: Option<usize>) -> EvalResult {
     match index {
         Some(index) => some(Some(Value::Ref(m.part(base, index)?))),
@@ -90,14 +90,15 @@ fn amount(value: &Value) -> u64 {
     value.number().unwrap_or(u64::MAX)
 }
 
-/// Converts a number to a host index, saturating so that oversized values are out of bounds. The result
-/// depends on the host, so never print it.
+/// Converts an interpreted number to a native `usize` index. A number that does not fit becomes `usize::MAX`,
+/// which is always out of bounds. That value differs between platforms, so never print the result.
 fn index(value: &Value) -> usize {
     value.number().and_then(|index| usize::try_from(index).ok()).unwrap_or(usize::MAX)
 }
 
-/// Calls the `key` closure on `item`. The interpreter's borrow checker accepts `|item| &item.name`, so
-/// anything that the key borrows from the item is copied.
+/// Computes an item's sort key by calling the closure `key`. Any part of the result that borrows from the
+/// item is copied. This is needed because the interpreter, unlike `rustc`, accepts a key such as
+/// `|item| &item.name`.
 fn sort_key(m: &mut Machine<'_>, item: &Value, key: &mut Closure) -> EvalResult {
     fn detach(m: &Machine<'_>, value: &mut Value, lent: usize) {
         match value {

@@ -115,8 +115,8 @@ impl Checker<'_> {
         self.recover(typed, want)
     }
 
-    /// Checks the type size limit before returning `done`, since a type mismatch may only be a consequence of
-    /// exceeding that limit.
+    /// Returns the type-checking result `done`, unless a type has grown beyond the interpreter's size limit.
+    /// The size error takes priority, since a type mismatch in `done` may only be a consequence of it.
     pub(super) fn within_size<T>(
         &mut self,
         done: Result<T, Diagnostic>,

@@ -115,7 +115,8 @@ impl Checker<'_> {
         })
     }
 
-    /// Returns whether `ty` has more levels of reference than `other` can have.
+    /// Returns whether `ty` certainly has more levels of reference than `other`, as with `&&u8` and `&u8`.
+    /// Returns `false` if inference could still make them equally deep.
     fn is_deeper(&self, ty: &Ty, other: &Ty) -> bool {
         match (self.look(ty), self.look(other)) {
             (Ty::Ref(_, ty), Ty::Ref(_, other)) => self.is_deeper(&ty, &other),
@@ -124,8 +125,9 @@ impl Checker<'_> {
         }
     }
 
-    /// Returns the expected type of a branch, given the type `so_far` of earlier branches. Falls back on
-    /// `want` if that type may still change, as when `&str` follows `&String`.
+    /// Returns the expected type for the next branch of an `if` or `match`. This is normally `so_far`, the
+    /// type of the earlier branches. If that could still change, as when `&str` follows `&String`, returns
+    /// `want`, the type expected of the whole expression.
     pub(super) fn wanted_after(&self, so_far: &Ty, want: Option<&Ty>) -> Option<Ty> {
         let is_open = *so_far == Ty::Never
             || matches!(self.look(so_far), Ty::Ref(_, to) if self.look(&to).is(STRING) || self.look(&to).is("Vec"))

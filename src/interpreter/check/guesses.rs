@@ -10,8 +10,9 @@ use crate::ir::Function;
 use crate::items::{Body, Declared, Mode};
 use crate::types::Ty;
 
-/// Number of `extend` calls per function whose item type is guessed independently. Later calls share the last
-/// guess.
+/// Limits backtracking over calls such as `a.extend(&b)`, where the checker must guess whether `a` holds
+/// references or copies. This many calls per function are guessed independently, and later ones share the
+/// last guess.
 const MAX_EXTENDS: u32 = 3;
 
 /// Maximum number of passes that infer closure parameter types from calls. Each pass resolves at least one
@@ -28,27 +29,31 @@ pub(super) struct Learnt {
     /// Whether this pass skips the bodies of closures with untyped parameters, to infer the types from their
     /// calls.
     is_probing: bool,
-    /// For each closure skipped in this pass: its position, its parameter types as a tuple, and a snapshot of
-    /// those types when it was skipped.
+    /// The closures whose bodies this pass skipped, in order to infer their parameter types from their calls.
+    /// Each entry is `(position, parameter types, those types at the time of skipping)`. Comparing the last
+    /// two shows whether anything was inferred.
     skipped: Vec<(SourcePos, Ty, Ty)>,
     /// Closure parameter types inferred from calls, keyed by the closure's position.
     closures: Vec<(SourcePos, Ty)>,
 }
 
-/// The inference choices made in one attempt to check a function.
+/// The guesses for one attempt to type-check a function. Where `rustc` would defer an inference decision,
+/// this checker guesses, and retries with other guesses if checking fails.
 #[derive(Default)]
 pub(super) struct Guesses {
-    /// Whether right operands, indices and later branches are checked without an expected type.
+    /// Whether this attempt withholds the usual type hints, such as expecting a right operand to have the
+    /// type of the left. This also applies to indices and to later branches of an `if` or `match`.
     is_unhinted: bool,
-    /// One bit per ambiguous `extend` call, which adds references to a collection of unknown item type. A set
-    /// bit means that the referents are copied.
+    /// The guesses for calls such as `a.extend(&b)` where the item type of `a` is still unknown, one bit per
+    /// call. A set bit means that `a` gets copies of the items, and a clear bit that it gets references.
     copying: u32,
-    /// Number of ambiguous `extend` calls encountered so far.
+    /// Number of calls such as `a.extend(&b)` seen so far for which the item type of `a` had to be guessed.
     extends: Cell<u32>,
 }
 
 impl Guesses {
-    /// Returns whether the next ambiguous `extend` call copies its items, and advances to the following one.
+    /// Consumes the guess for the next call such as `a.extend(&b)` where the item type of `a` is unknown.
+    /// Returns `true` if `a` should get copies of the items rather than references.
     pub(super) fn copies(&self) -> bool {
         let nth = self.extends.replace(self.extends.get() + 1);
         self.copying >> nth.min(MAX_EXTENDS - 1) & 1 == 1
@@ -56,14 +61,16 @@ impl Guesses {
 }
 
 impl Checker<'_> {
-    /// Returns `usual` as the expected type of a right operand, index or later branch, unless this attempt
-    /// disables such hints.
+    /// Returns `usual` as a hint for type inference, or `None` if the function is being rechecked without
+    /// such hints. Hints give the expected type of a right operand, an index, or a later branch of an `if` or
+    /// `match`.
     pub(super) fn hint<'t>(&self, usual: &'t Ty) -> Option<&'t Ty> {
         (!self.made.guesses.is_unhinted).then_some(usual)
     }
 
-    /// Applies the parameter types that earlier passes inferred for a closure. Returns `true` if this pass
-    /// should skip the closure's body instead.
+    /// Returns whether to skip a closure's body in this type-checking pass, so that its unknown parameter
+    /// types can first be inferred from its calls. If an earlier pass has already inferred them, applies them
+    /// to `params` and returns `false`.
     pub(super) fn postpones(
         &mut self,
         closure: &syn::ExprClosure,
@@ -99,7 +106,8 @@ impl Checker<'_> {
         Ok(self.made.learnt.is_probing)
     }
 
-    /// Saves the parameter types inferred for the closures that this pass skipped.
+    /// Saves the closure parameter types that this pass inferred from calls. The bodies of those closures
+    /// were skipped, and the next type-checking pass checks them with these types.
     pub(super) fn learn_closures(&mut self) {
         for (at, params, before) in std::mem::take(&mut self.made.learnt.skipped) {
             let params = self.erased(&params);
@@ -161,7 +169,8 @@ pub(super) fn check(
     })
 }
 
-/// Tries each combination of inference guesses. If all fail, returns the error on the latest line.
+/// Type-checks a function by running `pass` with each combination of inference guesses until one succeeds. If
+/// all fail, returns the error of the attempt that got furthest in the source.
 fn guess(
     made: &mut ProgramTables,
     pass: &impl Fn(&mut ProgramTables, u32) -> Result<Function, Diagnostic>,

@@ -36,15 +36,15 @@ impl Checker<'_> {
         self.mark(ir, || (keyword.span.into(), end(branch)))
     }
 
-    /// Adds a coverage marker to each statement of a block. `steps` has one entry per statement, excluding
-    /// empty statements and items, plus an optional final `()`.
+    /// Adds a coverage marker to each statement of `block`. `steps` holds the compiled statements in order,
+    /// and may end with an extra `()`. It has no entries for lone semicolons or nested items.
     pub(super) fn mark_statements(&mut self, steps: Vec<Ir>, block: &syn::Block) -> Vec<Ir> {
         let mut bounds = block.stmts.iter().filter_map(statement_bounds);
         steps.into_iter().map(|step| self.mark(step, || bounds.next().unwrap_or_default())).collect()
     }
 
-    /// Adds coverage markers to a match arm. The pattern counts as covered when it matches, so it shares the
-    /// guard's region, or else the body's.
+    /// Adds coverage markers to a match arm. The pattern should count as executed only when it matches. It is
+    /// therefore included in the guard's source range, or in the body's if there is no guard.
     pub(super) fn mark_arm(&mut self, Arm { pat, guard, body }: Arm, arm: &syn::Arm) -> Arm {
         let arrow = || SourcePos::from(arm.fat_arrow_token.spans[0]);
         let pattern = || match &arm.pat {

@@ -278,8 +278,8 @@ impl Checker<'_> {
         }
     }
 
-    /// Wraps an iterator method call on a range, so that the range is updated to the iterator's remaining
-    /// items afterwards.
+    /// Makes a call such as `range.next()` advance the range itself. The call runs on a temporary iterator in
+    /// the stack slot `iter`, so this appends code that copies the remaining bounds back to the range.
     fn advance_range(
         &mut self,
         called: Typed,
@@ -392,8 +392,8 @@ impl Checker<'_> {
         self.known(&known, start(callee))
     }
 
-    /// Returns whether a member that was not found is certainly missing in real Rust too. Standard library
-    /// types and traits have more members than the interpreter supports.
+    /// Returns whether `rustc` would also fail to find the method or other member `name` on `ty`. If not, the
+    /// code may be valid Rust, since the interpreter supports only part of the standard library.
     pub(super) fn is_certainly_missing(&self, ty: &Ty, name: &str) -> bool {
         self.declared.world.is_user_defined(ty)
             && !matches!(

@@ -70,7 +70,8 @@ impl Checker<'_> {
         Ok(Typed { ir: Ir::Math(math, id, Box::new(a.ir), Box::new(b.ir), at), ty })
     }
 
-    /// Returns whether an expression consists of unsuffixed float literals and its context makes it an `f32`.
+    /// Returns whether an expression such as `1.0 + 2.0` should have the type `f32`. It must consist only of
+    /// float literals without a suffix, and the type `context` must be `f32`.
     fn is_f32_literal(&self, callee: &Expr, context: &Ty) -> bool {
         self.look(context).is(FLOAT32)
             && match strip_parens(callee) {
@@ -137,8 +138,8 @@ impl Checker<'_> {
         Ok(Typed { ir: Ir::SetMath(math, id, placed.at, Box::new(b.ir), at), ty: Ty::unit() })
     }
 
-    /// Returns the result type of an operator if one operand is a float or `Duration` and the other is
-    /// compatible.
+    /// Returns the result type of arithmetic on floats or `Duration`s, such as `Duration * u32`. Returns
+    /// `None` if neither operand has such a type, or if the operands are incompatible.
     fn float_or_duration_result(&mut self, math: Math, a: &Ty, b: &Ty) -> Result<Option<Ty>, Diagnostic> {
         let is_open = |ty: &Ty| matches!(self.look(ty), Ty::Var(_)) && !self.infer.is_number(ty);
         if is_open(a) || is_open(b) {

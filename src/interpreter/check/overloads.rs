@@ -98,8 +98,8 @@ impl Checker<'_> {
         Ok(self.deref_place(item).expect("it is a reference"))
     }
 
-    /// Returns whether a mutated place is reached through `Index`. If so, records that the next pass must use
-    /// `IndexMut` there.
+    /// Returns whether the target of a mutation, such as `a[i].x`, was compiled with a user-defined `Index`.
+    /// If so, records that it must use `IndexMut` when the function is checked again.
     pub(super) fn needs_index_mut(&self, place: &PlaceExpr) -> bool {
         match place {
             PlaceExpr::Part(of, _)

@@ -162,7 +162,9 @@ impl Checker<'_> {
         self.with_auto_deref(ty, mode, |checker, ty, mode| checker.shape(text, ty, mode, first))
     }
 
-    /// Implicitly dereferences `ty`, then calls `read` with the inner type and the adjusted binding mode.
+    /// Implements match ergonomics, which lets a pattern such as `Some(x)` match a `&Option<T>`. Strips the
+    /// references from `ty`, then calls `read` to check the pattern with the inner type and the adjusted
+    /// binding mode.
     fn with_auto_deref(
         &mut self,
         ty: &Ty,

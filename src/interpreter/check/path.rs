@@ -22,7 +22,8 @@ pub(super) enum Target {
     Constant(String),
     /// A constant of the standard library.
     Value(Value, Ty),
-    /// `Default::default`, for the type before `::`, or the expected type if `None`.
+    /// The `default` function. `Some(T)` stands for `T::default`. `None` stands for `Default::default`, whose
+    /// type is inferred from the context.
     Default(Option<Ty>),
 }
 
@@ -45,10 +46,10 @@ const MODULES: [&str; 14] = [
 ];
 
 impl Checker<'_> {
-    /// Resolves a variable name to its slot.
+    /// Resolves a variable name to its slot in the stack frame.
     ///
-    /// Inside a `move` closure, returns the slot of the captured copy. Other closures also copy immutable
-    /// variables of reference type, so that they can outlive those variables.
+    /// Inside a `move` closure, returns the slot of the closure's own copy. A non-`move` closure also gets a
+    /// copy of any immutable variable that holds a reference, so that the closure can outlive that variable.
     pub(super) fn variable(&mut self, name: &str) -> Option<u16> {
         let index = self.names.iter().rposition(|(it, _)| it == name)?;
         let mut slot = self.names[index].1;

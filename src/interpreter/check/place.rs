@@ -21,8 +21,8 @@ pub(super) enum Owner {
     Variable(u16),
     /// The value is a temporary.
     Nobody,
-    /// The value is behind a reference. Holds whether it is mutable, and the reference's slot if it is a
-    /// variable.
+    /// The value is behind a reference. The `bool` says whether it may be mutated through that reference. The
+    /// `u16` is the stack slot of the variable that holds the reference, if there is one.
     Lender(bool, Option<u16>),
     /// The value is a list element, which cannot be moved out. Holds the list's owner.
     List(Box<Owner>),
@@ -305,7 +305,8 @@ impl Checker<'_> {
         Ok(self.deref_place(found).expect("it is a reference"))
     }
 
-    /// Lowers a slicing range to a list of its start and, if present, its exclusive end.
+    /// Compiles the range in `list[a..b]` to code that evaluates to `[start, exclusive end]`, or just
+    /// `[start]` if the range has no end.
     pub(super) fn slice_bounds(&mut self, range: &syn::ExprRange) -> Result<Ir, Diagnostic> {
         let usize = Ty::Int(Int::Usize);
         let first = match &range.start {

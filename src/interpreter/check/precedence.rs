@@ -10,7 +10,8 @@ use super::{Checker, strip_parens};
 use crate::library::{self, Signature};
 use crate::types::Ty;
 
-/// Which of two methods with the same name, inherent or from a standard trait, is ignored during resolution.
+/// The outcome of a name clash between a type's inherent method and a standard trait method, such as `max`.
+/// It says which of the two, if either, method lookup must ignore.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Skipped {
     Neither,
@@ -53,7 +54,9 @@ impl Checker<'_> {
 }
 
 impl Skipped {
-    /// Applies this precedence rule to `found`, the result of normal method lookup.
+    /// Resolves a name clash between an inherent method and a standard trait method. `found` is the result of
+    /// normal lookup. If inherent methods are skipped, returns the trait's method instead. If `found` is the
+    /// trait's method and that is skipped, returns `None`.
     pub(super) fn choose(self, found: &Signature) -> Option<&Signature> {
         let standard = || library::find("Any", &found.name);
         match self {

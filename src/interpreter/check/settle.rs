@@ -34,8 +34,9 @@ impl Checker<'_> {
         }
     }
 
-    /// Like `known`, but for positions where `rustc` could infer the type later. An unknown type is therefore
-    /// reported as unsupported.
+    /// Resolves a type that the interpreter needs to know now, although `rustc` could infer it later. Unlike
+    /// `Checker::known`, this reports an unknown type as an unsupported feature, since the code may be valid
+    /// Rust.
     pub(super) fn inferred(&mut self, ty: &Ty, at: SourcePos) -> Result<Ty, Diagnostic> {
         self.known(ty, at).map_err(|fault| match fault.what.as_str() {
             "type annotations needed" => {
@@ -54,8 +55,8 @@ impl Checker<'_> {
         })
     }
 
-    /// Returns whether `?` can convert the error type `from` to `to`. Defers the check if `to` is a fresh
-    /// variable or still depends on inference.
+    /// Returns whether `?` can convert the error type `from` to `to`. If that still depends on inference,
+    /// queues the check for later and returns `true`. `is_new` means that `to` is a fresh inference variable.
     pub(super) fn check_error_conversion(&mut self, from: &Ty, to: &Ty, is_new: bool, at: SourcePos) -> bool {
         let to = self.look(to);
         if is_new
@@ -390,8 +391,8 @@ impl Checker<'_> {
         }
     }
 
-    /// Evaluates the type projections `Item<…>`, `Target<…>`, `Unsigned<…>` and `Dereferenced<…>` in a
-    /// signature's return type.
+    /// Evaluates the pseudo-types that built-in signatures use in their return types: `Item<…>`, `Target<…>`,
+    /// `Unsigned<…>` and `Dereferenced<…>`. For example, `Item<Vec<u8>>` and `Unsigned<i8>` both become `u8`.
     pub(super) fn project(&mut self, ty: &Ty, at: SourcePos) -> Result<Ty, Diagnostic> {
         let mut fault = None;
         let ty = ty.map(&mut |it| {

@@ -11,8 +11,9 @@ use crate::ir::{Ir, PlaceExpr};
 use crate::types::{Name, Ty};
 
 impl Checker<'_> {
-    /// Like [`Checker::fields`], but defers associated types, since the type arguments may be inferred from
-    /// the field values.
+    /// Returns the names and types of a struct's or variant's fields, for constructing it. Unlike
+    /// [`Checker::fields`], this leaves associated types such as `T::Item` to be resolved later, since `T`
+    /// may only be inferred from the field values.
     fn open_fields(&mut self, ty: &Ty, type_name: &Name, variant: usize, at: SourcePos) -> Vec<(Name, Ty)> {
         self.fields(ty, type_name, variant)
             .into_iter()

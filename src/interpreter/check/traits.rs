@@ -29,15 +29,17 @@ impl Obligation {
 }
 
 impl Checker<'_> {
-    /// Resolves a type as far as it is inferred, with [`INTEGER`] in place of unresolved integer variables.
+    /// Returns `ty` with everything inferred so far filled in. An integer whose exact type is still unknown
+    /// appears as the placeholder [`INTEGER`].
     pub(super) fn outlined(&self, ty: &Ty) -> Ty {
         self.infer
             .resolve_deep(ty)
             .map(&mut |part| self.infer.is_open_number(part).then(|| Ty::named(INTEGER, [])))
     }
 
-    /// Returns the candidates that may implement the trait `trait_name` for `types`: the matching bounds in scope, or
-    /// else the matching `impl`s.
+    /// Returns the ways in which a trait could be implemented for `types`, which holds `Self` and then the
+    /// trait's type arguments. Matching bounds in scope, such as `T: Add`, take precedence. If there are
+    /// none, returns the matching `impl` blocks.
     pub(super) fn candidates(&self, trait_name: &str, types: &[Ty]) -> Vec<Impl> {
         let applies = |block: &Impl| {
             block.arguments(&types.iter().map(|ty| self.outlined(ty)).collect::<Vec<_>>()).is_some()
@@ -65,8 +67,8 @@ impl Checker<'_> {
         found
     }
 
-    /// Registers the obligation `ty: of`. A trait bound is tried immediately, since it may determine argument
-    /// types.
+    /// Requires `ty` to satisfy the bound passed as `owner`. A trait bound is tried immediately instead of
+    /// just being queued, since it may determine argument types.
     pub(super) fn require(&mut self, ty: &Ty, owner: &Ty, at: SourcePos) {
         let question = Obligation { ty: self.normalised(ty, at), bound: self.normalised(owner, at), at };
         self.try_now(question);
@@ -111,8 +113,8 @@ impl Checker<'_> {
         }
     }
 
-    /// Selects the unique `impl` of the trait `trait_name` for `types`. If given, `member` names an associated type
-    /// and the type that it must equal.
+    /// Selects the one `impl` of a trait that applies to `types`, which holds `Self` and then the trait's
+    /// type arguments. `member` is an optional constraint on an associated type, such as `Output = u64`.
     fn select(
         &mut self,
         trait_name: &str,
@@ -196,8 +198,9 @@ impl Checker<'_> {
         Ok(())
     }
 
-    /// Checks a conversion from `from` to `to` through a user's `impl From` or a bound. Returns `None` to
-    /// defer to the standard library.
+    /// Checks whether the type `from` converts to `to` through the program's own `impl From`, or through a
+    /// bound such as `T: Into<U>`. Returns `None` if the standard library's conversions should be tried
+    /// instead.
     pub(super) fn own_conversion(&mut self, from: &Ty, to: &Ty, at: SourcePos) -> Option<Answer> {
         let (source, target) = (self.outlined(from), self.outlined(to));
         let is_open = matches!(source, Ty::Var(_)) || matches!(target, Ty::Var(_)) && !source.is_opaque();
@@ -256,8 +259,9 @@ impl Checker<'_> {
         }
     }
 
-    /// Looks up the method `name` through bounds and trait `impl`s. Returns `usual`, the result of normal
-    /// lookup, if that has priority or no trait applies.
+    /// Looks up `name` among the trait methods that `ty` gets from bounds in scope and from `impl` blocks.
+    /// `usual` is the method that ordinary lookup found, if any. It is returned instead if it takes
+    /// precedence or no trait method applies.
     pub(super) fn method_or(
         &self,
         ty: &Ty,

@@ -15,8 +15,9 @@ use crate::types::{Int, Ty};
 use crate::value::Value;
 
 impl Checker<'_> {
-    /// Checks a format string and its arguments. Returns the string's pieces, and the arguments as a tuple.
-    /// `is_value` means that the program can observe the result.
+    /// Type-checks a format string and its arguments. Returns the string's pieces, and the arguments as a
+    /// tuple. `is_value` means that the program can read the formatted text, as with `format!` but not
+    /// `println!`.
     pub(super) fn template(
         &mut self,
         parts: &[Expr],

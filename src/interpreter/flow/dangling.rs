@@ -13,16 +13,18 @@ use crate::types::Ty;
 /// Maximum number of parameters whose lifetimes are tracked.
 const PARAMS: usize = 32;
 
-/// Returns whether a loan borrows a variable selected by `is_there` directly, rather than through a
-/// reference, and so ends with that variable.
+/// Returns whether `loan` borrows the storage of a variable whose slot satisfies `is_there`. Such a borrow,
+/// like `&x.field`, dangles once the variable is dropped. A borrow through a reference, like `&*x`, does not
+/// count.
 fn is_of(loan: &Loan, is_there: impl Fn(usize) -> bool) -> bool {
     is_there(loan.path.root) && !loan.path.way.contains(&Projection::Deref)
 }
 
-/// Gives reference parameters placeholder loans, to track where their references flow.
+/// Attaches a placeholder borrow (loan) to each reference parameter, to track where that reference ends up.
 ///
-/// A parameter whose bit is clear in `lenders` gets a loan that must not be returned. The others get one only
-/// if storing into parameters is restricted.
+/// `lenders` is a bit mask of the parameters that the return value may borrow from. Returning the placeholder
+/// of any other parameter is an error. Those in `lenders` need one only if the signature limits which
+/// references may be stored in its parameters.
 pub(super) fn add_parameter_loans(graph: &mut Graph<'_>, lenders: u32) {
     let has_takers = graph.takers.iter().any(|bits| *bits < u32::MAX);
     for slot in 0..graph.params.min(PARAMS) {
@@ -47,8 +49,8 @@ pub(super) fn add_parameter_loans(graph: &mut Graph<'_>, lenders: u32) {
     }
 }
 
-/// Checks that the return value of a function or closure borrows neither a local nor a parameter that the
-/// signature excludes.
+/// Checks that a function or closure returns no dangling reference. The return value must not borrow a local
+/// variable, and may borrow from a parameter only if the signature's lifetimes allow it.
 pub(super) fn check_return(flow: &Flow<'_, '_>, state: &State, value: Var) -> Result<(), Diagnostic> {
     let slots = &flow.graph.slots;
     let is_own = |slot: usize| {
@@ -83,8 +85,8 @@ pub(super) fn check_return(flow: &Flow<'_, '_>, state: &State, value: Var) -> Re
     )))
 }
 
-/// Checks that references stored behind the parameter `into` live long enough, since its referent outlives
-/// the function.
+/// Checks that references stored through the parameter `into`, as in `into.push(&x)`, live long enough. They
+/// end up in the caller's data, which outlives the function. `put` holds the borrows being stored.
 pub(super) fn check_stored_references(
     flow: &Flow<'_, '_>,
     into: Var,
@@ -133,7 +135,8 @@ fn parameter_error(flow: &Flow<'_, '_>, slot: usize) -> Diagnostic {
     ))
 }
 
-/// Returns whether a loan directly borrows one of these slots.
+/// Returns whether the borrow `loan` dangles once the variables in `slots` go out of scope. A borrow through
+/// a reference in such a variable, like `&*x`, does not.
 pub(super) fn is_ended(loan: &Loan, slots: &Range<u16>) -> bool {
     is_of(loan, |slot| u16::try_from(slot).is_ok_and(|slot| slots.contains(&slot)))
 }

@@ -52,10 +52,11 @@ pub(super) struct Loan {
     /// Whether this is a two-phase borrow, which becomes mutable only after the call's other arguments are
     /// evaluated.
     pub(super) is_two_phase: bool,
-    /// Whether the borrow is captured by a closure whose return value cannot hold references.
+    /// Whether the borrow stays inside the closure that captured it. This is the case if the closure's return
+    /// type cannot hold references.
     pub(super) is_kept: bool,
-    /// Set if a closure captured this borrow. Says whether the closure refers to the variable itself rather
-    /// than to a copy of the reference in it.
+    /// How a closure captured this borrow, or `None` if none did. `Yes` means that the closure borrows the
+    /// variable itself. `No` means that it has its own copy of the reference that the variable holds.
     pub(super) closure: Option<BorrowsVariable>,
     pub(super) at: SourcePos,
 }
@@ -71,14 +72,16 @@ pub(super) enum Step {
     /// Copies the value at a place into a variable.
     Copy(Path, Var, SourcePos),
     Move(Path, Var, SourcePos),
-    /// Creates a reference for the loan with this index, and stores it in a variable.
+    /// Takes a reference, as in `v = &x`. Holds the borrow's index in `Graph::loans` and the destination
+    /// variable.
     Lend(usize, Var),
     /// Assigns a variable's value to a place.
     Set(Path, Var, SourcePos),
-    /// Gives the destination variable the union of the source variables' loans.
+    /// Merges values: the destination (second field) may contain any borrow that one of the sources (first
+    /// field) contains.
     Join(Vec<Var>, Var),
-    /// Builds a tuple, struct or list. The destination holds the loans of all parts, without distinguishing
-    /// them.
+    /// Builds a tuple, struct or list from the parts (first field) in the destination (second field). The
+    /// result contains the borrows of all parts, without tracking which part has which.
     Build(Vec<Var>, Var),
     /// A function call, whose result may hold the loans of some arguments.
     Call {
@@ -92,7 +95,8 @@ pub(super) enum Step {
         /// The receiver's two-phase loan, if any, which becomes mutable at this call.
         begins: Option<usize>,
     },
-    /// Stores the listed values in the collection that the first variable refers to.
+    /// Stores values in a collection, as in `list.push(x)`. Holds the variable that refers to the collection,
+    /// and then the values.
     Put(Var, Vec<Var>, SourcePos),
     Use(Var),
     /// Returns the variable's value from the function.
@@ -112,9 +116,11 @@ pub(super) struct Graph<'a> {
     pub(super) slots: &'a [Slot],
     /// Number of parameters, which occupy the first slots.
     pub(super) params: usize,
-    /// The initial placeholder loans of reference parameters, which represent the caller's data.
+    /// The borrows that each reference parameter holds on entry, as indices into `loans`. They are
+    /// placeholders for the caller's data.
     pub(super) parameter_loans: BTreeMap<Var, BTreeSet<usize>>,
-    /// For each parameter, a bit mask of the parameters whose references may be stored in it.
+    /// Which references the signature allows to be stored in which parameters. Bit `j` of `takers[i]` is set
+    /// if a reference from parameter `j` may be stored in parameter `i`, as in `list.push(item)`.
     pub(super) takers: Vec<u32>,
     lambdas: &'a [Lambda],
     pub(super) blocks: Vec<Block>,
@@ -122,7 +128,8 @@ pub(super) struct Graph<'a> {
     /// The closures created in this body, which are checked separately.
     pub(super) closures: Vec<u32>,
     pub(super) vars: usize,
-    /// Whether to track only the loans that a value definitely holds, rather than all that it may hold.
+    /// Whether to assume that a call's result borrows nothing when that is uncertain. The borrow checker then
+    /// tracks only definite borrows, rather than all possible ones.
     pub(super) is_lenient: bool,
     here: usize,
     is_guard: bool,
@@ -193,7 +200,8 @@ impl<'a> Graph<'a> {
         into
     }
 
-    /// Evaluates and uses the operands, and returns a result that holds no loans.
+    /// Adds the steps for an operation, such as arithmetic, that uses the operands `parts` and whose result
+    /// borrows nothing. Returns the variable for that result.
     fn plain(&mut self, parts: &[&Ir]) -> Var {
         let parts: Vec<Var> = parts.iter().map(|part| self.value(part)).collect();
         parts.into_iter().for_each(|part| self.add(Step::Use(part)));
@@ -541,8 +549,8 @@ pub(crate) enum ReturnBorrows {
     First,
     /// The result may borrow from the arguments in this bit mask.
     Of(u32),
-    /// The result may borrow from the arguments in this bit mask, but possibly only from the data that they
-    /// refer to.
+    /// The result borrows at most from the arguments in this bit mask. This may be an overestimate:
+    /// `fn(&[&'a T]) -> &'a T` borrows what the slice's items refer to, but not the slice.
     AtMost(u32),
     /// The result borrows what the receiver borrows, but not the receiver itself, like an iterator's
     /// `next()`.

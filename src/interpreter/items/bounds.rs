@@ -99,7 +99,8 @@ impl<'a> Declared<'a> {
         item.generics.type_params().map(read).collect()
     }
 
-    /// Adds the trait bound `subject: of<…>` to a scope.
+    /// Adds the bound `subject: Trait<…>` to `scope`. `written` is the trait as it appears in the source,
+    /// with its arguments.
     pub(super) fn trait_bound(
         &self,
         subject: &Ty,

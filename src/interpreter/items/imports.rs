@@ -117,7 +117,8 @@ impl Declared<'_> {
         self.check_imported(first, name, module, scope)
     }
 
-    /// Rejects a path to the `builtin` type `ty`, such as `Duration`, if that type has not been imported.
+    /// Fails if `path` uses a standard library type such as `Duration` without importing it. `ty` is the type
+    /// that the path resolved to.
     pub(crate) fn check_builtin(&self, path: &syn::Path, ty: &Ty, scope: &Scope) -> Result<(), Diagnostic> {
         let Some(first) = path.segments.first() else { return Ok(()) };
         match builtin::find(&first.ident.to_string()).filter(|it| ty.is(it.name) && !it.module.is_empty()) {
@@ -205,7 +206,8 @@ impl Declared<'_> {
         }
     }
 
-    /// Checks that one segment of a `use` path exists, if its parent's contents are known.
+    /// Checks that the segment `word` of a `use` path exists. `before` holds the preceding segments. Any name
+    /// is accepted in a module whose contents the interpreter does not know.
     fn check_word(&self, word: &syn::Ident, before: &[String]) -> Result<(), Diagnostic> {
         let name = word.to_string();
         let fault = |help: String| {

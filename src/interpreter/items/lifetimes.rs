@@ -65,8 +65,9 @@ fn has_bounds(sig: &syn::Signature) -> bool {
     sig.generics.where_clause.is_some() || sig.generics.params.iter().any(is_bound)
 }
 
-/// Returns, for each parameter, a bit mask of the parameters whose references may be stored in it. For
-/// example, `&mut Vec<&'a T>` accepts references with the lifetime `'a`.
+/// Determines which references a signature allows to be stored in which parameters. Bit `j` of entry `i` is
+/// set if a reference from parameter `j` may be stored in parameter `i`. For example, a `&mut Vec<&'a T>`
+/// accepts references with the lifetime `'a`.
 pub(crate) fn takers(sig: &syn::Signature) -> Vec<u32> {
     let all: Vec<Lifetimes> = sig.inputs.iter().map(Lifetimes::of).collect();
     let takes = |(place, input): (usize, &FnArg)| {
@@ -143,8 +144,9 @@ pub(super) fn lenders(
     Ok(mask)
 }
 
-/// Returns whether the result may outlive the outer borrow of one of its [`lenders`], as in
-/// `fn(&[&'a T]) -> &'a T`.
+/// Returns whether [`lenders`], the bit mask of parameters that the return value borrows from, may be an
+/// overestimate. For example, the result of `fn(&[&'a T]) -> &'a T` comes from the parameter but may outlive
+/// the borrow of the slice.
 pub(crate) fn may_lend_less(sig: &syn::Signature, lenders: u32) -> bool {
     let ReturnType::Type(_, ty) = &sig.output else { return false };
     if let Type::ImplTrait(opaque) = &**ty {

@@ -17,8 +17,8 @@ pub(super) const WRITABLE: [(&str, &str, &str); 5] = [
     ("Display", "fmt", "fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result"),
 ];
 
-/// Returns the name under which an `impl`'s functions are registered. `Debug` gets a separate name, since
-/// `Display` also has a `fmt`.
+/// Returns the key under which an `impl` block's functions are registered, which is normally the type's name.
+/// `impl Debug` uses `Type#Debug`, so that its `fmt` does not clash with that of `Display`.
 pub(super) fn owner(ty: &str, trait_name: Option<&str>) -> String {
     if trait_name == Some("Debug") { format!("{ty}#Debug") } else { ty.to_owned() }
 }

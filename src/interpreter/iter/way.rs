@@ -5,8 +5,9 @@ use crate::machine::{EvalResult, Machine};
 use crate::types::{Int, Ty};
 use crate::value::Value;
 
-/// Describes how to convert a value into an iterator. `how` is the name of the conversion from
-/// `Declarations::items`, and `int_type` is the integer type of an unbounded range.
+/// The run-time equivalent of `IntoIterator` for one type. `how` is a tag from `Declarations::items`, such as
+/// `"values"` or `"pairs"`, that selects the conversion. `int_type` is the integer type of an unbounded range
+/// such as `0..`.
 #[derive(Clone, Copy, Debug)]
 #[doc(hidden)]
 pub struct IterConversion {

@@ -8,15 +8,16 @@ use crate::ir::CallSite;
 use crate::types::Ty;
 use crate::value::Value;
 
-/// Maximum number of characters shown of a value or key. `MAX_PATH` is the limit for the path to it.
+/// Maximum number of characters of a value or key shown when explaining a failed `assert_eq!`. `MAX_PATH`
+/// limits the text that says where the two sides differ, such as `.log[3]`.
 const MAX_VALUE: usize = 40;
 const MAX_PATH: usize = 80;
 
-/// Reports a failed `assert_eq!` through [`super::words::stop`]. The two sides are the last two format
-/// arguments.
+/// Makes the interpreted program panic for a failed `assert_eq!`, using [`super::words::stop`]. The compared
+/// values are the last two format arguments.
 ///
-/// The first difference is described in the help text and costs no steps, because a run's hash depends on the
-/// message and the step count.
+/// Their first difference is described in the diagnostic's help text. This leaves the panic message and the
+/// interpreter's step count unchanged, because the hash of a simulated run depends on both.
 pub(crate) fn stop_unequal(m: &mut Machine<'_>, args: Vec<Value>, site: &CallSite) -> EvalResult {
     let (values, types) = (args[1].clone(), m.resolved(&m.program.types[site.on as usize]));
     let mut stopped = super::words::stop(m, args, site);
@@ -48,8 +49,9 @@ fn sentence(path: &str, left: &str, right: &str) -> String {
 }
 
 impl Machine<'_> {
-    /// Describes the first difference between two unequal values located at `path`. Returns an empty string
-    /// if there is nothing more specific to show than the two whole values.
+    /// Describes the first difference between two unequal values, for a failed `assert_eq!`. `path` says
+    /// where they are within the asserted values, such as `.log[3]`. Returns an empty string if there is
+    /// nothing more specific to show than the two whole values.
     fn difference(&mut self, left: &Value, right: &Value, ty: &Ty, path: &str) -> EvalResult<String> {
         let (world, ty) = (&self.program.declarations, ty.pointee());
         let (left, right) = (self.dereferenced(left)?, self.dereferenced(right)?);

@@ -8,8 +8,8 @@ use crate::ir::CallSite;
 use crate::types::Ty;
 use crate::value::Value;
 
-/// Calls the trait method identified by `site.on`, which is a [`Ty::member`]. `site.key` is a tuple of the
-/// method's own type arguments.
+/// Calls a trait method, choosing its `impl` at run time. `site.on` names the method as `<T as Trait>::name`,
+/// encoded by [`Ty::member`]. `site.key` is a tuple of the method's own type arguments.
 pub(crate) fn dispatch(m: &mut Machine<'_>, args: Vec<Value>, site: &CallSite) -> EvalResult {
     let program = m.program;
     let method = m.resolved(&program.types[site.on as usize]);

@@ -27,8 +27,9 @@ impl Machine<'_> {
     }
 }
 
-/// A nesting depth checker that counts the values it visits. Each method returns whether its argument is at
-/// most `levels` deep.
+/// Checks how deeply iterators, closures and lists are nested. Each method returns whether its argument is at
+/// most `levels` deep. The field counts the values visited, so that the work can be charged to the step
+/// budget.
 struct DepthChecker(usize);
 
 impl DepthChecker {

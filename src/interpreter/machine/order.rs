@@ -14,8 +14,8 @@ use crate::value::Value;
 /// Number of string bytes that can be compared for the cost of one interpreter step.
 const BYTES_PER_STEP: usize = 256;
 
-/// Selects how values are compared. Holds their type if it has custom ordering or equality, and `None` for
-/// the derived comparison.
+/// How to compare interpreted values. `None` compares them field by field, as the derived traits do.
+/// `Some(ty)` means that their type has a custom ordering or equality.
 pub(crate) struct ComparisonType(Option<Ty>);
 
 impl ComparisonType {

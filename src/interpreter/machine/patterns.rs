@@ -5,7 +5,8 @@ use crate::diagnostic::SourcePos;
 use crate::ir::{Binding, Ir, Pat};
 use crate::value::{Place, Value};
 
-/// Enumerates the combinations of matching alternatives in a pattern's or-patterns, from left to right.
+/// Enumerates the ways in which a pattern such as `(x, _) | (_, x)` can match a value, from left to right. A
+/// match guard is tried with each of them.
 #[derive(Default)]
 struct Choices {
     /// For each or-pattern visited, the index of the chosen alternative and the number of matching
@@ -97,8 +98,8 @@ impl Machine<'_> {
         self.bind_chosen(&mut None, pat, place)
     }
 
-    /// Binds each matching combination of or-pattern alternatives in turn until `guard` is true. Returns
-    /// whether the guard accepted one.
+    /// Binds the variables of `pat` and evaluates the match guard, returning whether it passed. If an
+    /// or-pattern such as `(x, _) | (_, x)` matches in several ways, each is tried until the guard passes.
     pub(super) fn bind_guarded(&mut self, pat: &Pat, place: Place, guard: &Ir) -> EvalResult<bool> {
         let mut choices = Some(Choices::default());
         loop {

@@ -5,7 +5,8 @@ use crate::diagnostic::SourcePos;
 use crate::ir::{CaptureMode, PlaceExpr};
 use crate::value::{Place, Value};
 
-/// A recorded read: the index of the field, and the index of its subfield if only that was read.
+/// A field that the interpreted program has read, given by field indices: `(a, None)` for `x.a`, and
+/// `(a, Some(b))` for `x.a.b`.
 pub(crate) type FieldRead = (u16, Option<u16>);
 
 impl Machine<'_> {

@@ -86,7 +86,8 @@ impl Heap<'_, '_> {
     }
 }
 
-/// Applies `work` to an owned heap by putting it on the stack temporarily, and returns the resulting list.
+/// Runs `work` on the elements of a `BinaryHeap`, given by value as `list`, and returns them. Heap operations
+/// need an addressable location, so the list is temporarily pushed onto the interpreter's stack.
 fn with_owned_heap(
     m: &mut Machine<'_>,
     list: Value,

@@ -306,8 +306,8 @@ fn search(
     })
 }
 
-/// Implements `min`, `max`, `min_by` and `max_by`. Given how the best item so far compares with the next,
-/// `takes` returns whether the next replaces it.
+/// Implements `min`, `max`, `min_by` and `max_by`. `takes` receives the result of `best_so_far.cmp(&item)`,
+/// and returns whether `item` becomes the new best.
 fn best(m: &mut Machine<'_>, a: Vec<Value>, site: &CallSite, takes: fn(Ordering) -> bool) -> EvalResult {
     let mut a = a.into_iter();
     let (of, mut f, by) = (items(a.next().unwrap_or_default()), a.next().map(closure), m.comparison_at(site));
@@ -498,14 +498,15 @@ pub(super) fn free(owner: &str, name: &str) -> Option<Native> {
     })
 }
 
-/// Converts a value of type `site.on` into an iterator. Applied to the operand of `for` and to arguments
-/// declared as `Each<T>` in `std.txt`.
+/// Implements `IntoIterator::into_iter` for a value of type `site.on`. It is applied to the operand of `for`,
+/// and to iterable arguments of built-in functions, which `std.txt` declares as `Each<T>`.
 pub(crate) const INTO_ITER: Native = |m, a, site| {
     let [of] = args(a);
     iter_value(IterConversion::of(&m.program.types[site.on as usize], m).begin(of, m)?)
 };
 
-/// Updates a range's bounds to the remaining part of the iterator that was created from it.
+/// Copies an iterator's remaining bounds back to the range that it was created from, so that a call such as
+/// `range.next()` advances the range.
 pub(crate) const UPDATE_RANGE: Native = |m, a, site| {
     let (Value::Ref(range), Value::Ref(iter)) = (&a[0], &a[1]) else { unreachable!("both are references") };
     let (at, end) = match m.value_at(*iter) {

@@ -55,8 +55,8 @@ fn captures(mut inside: Graph<'_>, body: &Ir) -> Vec<(Path, CaptureAccess)> {
     all
 }
 
-/// Returns the fields that a closure's body uses, each as a variable's slot and a field path up to the first
-/// dereference.
+/// Returns the variables and fields that a closure's body uses, such as `a.b.c`. Each is given as
+/// `(variable's stack slot, field indices)`. The list of fields stops at the first dereference.
 pub(crate) fn named_fields(
     body: &Ir,
     slots: &[Slot],
