@@ -5,7 +5,8 @@ use lightcone_diagram::event_diagram::Layout;
 use lightcone_diagram::instruments::Rect;
 use lightcone_diagram::shape::Point;
 
-/// Width in pixels of the label column in the box that shows the correct calculation after a mistake.
+/// Width in pixels of the label column in the box that shows the correct calculation after a mistake. `CELL`
+/// and `PADDING` are that box's other dimensions.
 const LABELS: f64 = 126.0;
 const CELL: f64 = 30.0;
 const PADDING: f64 = 8.0;

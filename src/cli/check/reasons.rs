@@ -16,8 +16,8 @@ const MAX_EXAMINED: usize = 30;
 /// quadratic.
 const MAX_BANDED: usize = 20_000;
 
-/// Maximum length of one word, such as a list value, in text output, in characters. JSON output is not
-/// shortened.
+/// Maximum length of one word, such as a list value, in text output, in characters. The next two constants
+/// limit an operation and an explanation. JSON output is not shortened.
 const MAX_WORD: usize = 80;
 const MAX_OPERATION: usize = 160;
 pub(super) const MAX_REASON: usize = 800;

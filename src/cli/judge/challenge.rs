@@ -37,8 +37,8 @@ struct Report<'a> {
     row: Row<'a>,
     workload: &'static str,
     score: Option<Score>,
-    /// Number of runs for which the consistency checker reached no verdict. `None` if the program did not
-    /// pass.
+    /// Number of runs for which the consistency checker reached no verdict. The next field counts runs
+    /// stopped by a limit. Both are `None` if the program did not pass.
     undecided_runs: Option<u64>,
     cut_short_runs: Option<u64>,
     /// One-based number of the failing run, if any.
@@ -55,7 +55,7 @@ struct Score {
     ms: u32,
     bytes: Option<u32>,
     /// The denominator of the score's message count: `call` for messages per client call, or `change` for
-    /// messages per change of state.
+    /// messages per update.
     per: &'static str,
 }
 

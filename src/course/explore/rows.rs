@@ -123,8 +123,8 @@ impl Row {
         format!("{id} | {title} | {} {} | {} | {until}", scene.id, claim.id, sets.join(" "))
     }
 
-    /// Creates a row that tests `claim` with the settings of `spec`. It reproduces those settings in a column
-    /// that adds no faults.
+    /// Creates a matrix row that tests `claim` with the faults and parameters of `spec`. A matrix column may
+    /// enable further faults.
     pub fn of_run(id: String, title: String, spec: &RunSpec, claim: &'static Claim) -> Self {
         let all = spec.all_settings();
         let is_broken = |id: &str| !all.assume[id];
@@ -137,14 +137,14 @@ impl Row {
         Self { id, title, scene: spec.scene, claim, breaks, dials, until: None }
     }
 
-    /// Returns the row's run at the scene's default seed, with exactly the faults in `broken` and the row's
-    /// own faults enabled.
+    /// Returns the run for this row, with the scene's default seed. Only the faults in `broken` and the row's
+    /// own faults are enabled.
     ///
-    /// An enabled fault uses the row's dial values or its own defaults. The scene's overrides are ignored,
-    /// because the matrix tests the fault itself rather than the scene's use of it.
+    /// Fault parameters come from the row, or else from the fault's defaults. The scene's overrides are
+    /// ignored, because the matrix tests the fault itself rather than the scene's use of it.
     ///
     /// # Errors
-    /// Fails if one of the row's dials is not valid.
+    /// Fails if one of the row's parameters is not valid.
     pub fn spec(&self, broken: &[&'static str]) -> Result<RunSpec, BadSetting> {
         let mut settings = Settings { assume: BTreeMap::new(), dials: self.dials.clone() };
         for entry in faults::ALL {

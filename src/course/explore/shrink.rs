@@ -26,7 +26,8 @@ use crate::scenes::{Claim, Evidence, RunSpec, Verdict};
 /// time gives the same result on every machine. A browser needs a few seconds for this many.
 const MAX_EVENTS: u64 = 2_000_000;
 
-/// The maximum number of parts in a passing candidate that is cached to avoid running it again.
+/// Candidate runs that pass are cached, so that they are not run twice. Those with more than this many fault
+/// effects and actions are not cached.
 const MAX_CACHED_PARTS: usize = 100;
 
 /// The cost of starting a run, expressed in events.
@@ -48,8 +49,8 @@ pub struct Shrunk {
     pub of: usize,
     /// The number of candidate runs executed.
     pub tries: u32,
-    /// Whether the run is known to be minimal. This is `false` if the budget ran out, as it can for claims
-    /// about rates, which need many effects in long runs.
+    /// Whether the run is known to be minimal. This is `false` if the shrinking budget ran out, as it can
+    /// when a claim about a rate takes a long run with many faults to violate.
     pub is_least: bool,
     /// The unused part of the shrinking budget, in events.
     budget: u64,
@@ -175,8 +176,8 @@ struct Shrinking {
     actions: Vec<Action>,
     /// The fault effects and interventions that have not been removed.
     parts: Vec<Part>,
-    /// The IDs of the faults that have been split into individual effects. They are restricted to the effects
-    /// in `parts`.
+    /// The IDs of the faults whose effects, such as each dropped packet, can be removed individually. Such a
+    /// fault has only the effects listed in `parts`.
     split: Vec<&'static str>,
     /// The number of fault effects and interventions before shrinking.
     of: usize,
@@ -221,8 +222,9 @@ impl Shrinking {
         }
     }
 
-    /// Splits each fault into its individual effects, provided that the run still fails with exactly those
-    /// effects. This ignores the budget, because an unsplit fault's effects cannot be counted or removed.
+    /// Replaces each random fault with the list of its effects, such as the packets it dropped, provided that
+    /// the run still fails. This runs even if the budget is spent, because effects cannot otherwise be
+    /// counted or removed.
     fn split_faults(&mut self, held_back: &[Action]) {
         // A run that has been shrunk before already lists each fault's remaining effects.
         for action in held_back {

@@ -25,10 +25,11 @@ use crate::scenes::sandbox;
 /// The maximum number of states that one pass of the solver visits.
 pub const MAX_STATES: usize = 200_000;
 
-/// The maximum length of a counterexample to replay on the engine, which limits the number of events in a
-/// run.
+/// The maximum length, in moves, of a counterexample that is verified by replaying it. The engine limits the
+/// number of events in a run.
 const MAX_PLAYED: usize = 6_000;
-/// The number of moves above which a failed replay is attributed to the engine's event limit.
+/// Counterexamples of up to this many moves are assumed to fit within the engine's event limit. If a longer
+/// one cannot be replayed, it is reported as too long.
 const ALWAYS_REPLAYABLE: usize = 1_000;
 
 /// The solver's result. [`Solving::sentence`] describes it for the learner.
@@ -61,14 +62,15 @@ pub struct Solving {
     passing: Option<RunningPass>,
     /// The last pass that explored its whole state space, with the number of states that it visited.
     proof: Option<(Pass, usize)>,
-    /// The move limits that actually prevented a move in the last complete pass.
+    /// Which of the solver's own move limits cut off part of the search in the last completed pass.
     reached: Limit,
     series: Rc<RefCell<TimeoutSeries>>,
     is_shortest: bool,
     is_game_safe: bool,
     /// Whether a failure was found that needs timers to fire in an order that the player cannot produce.
     has_unplayable: bool,
-    /// Whether the pass with exact times completed, following every timing of every state to its end.
+    /// Whether the search pass that models exact due times ran to completion, so that every timing was
+    /// checked to the end of the run.
     has_all_times: bool,
     states: usize,
 }
@@ -83,8 +85,7 @@ impl Solver {
         Self::checking(board, AtEnd::Ends)
     }
 
-    /// Creates a solver that requires the program's `at_end` check to hold in the states selected by the
-    /// `at_end` argument.
+    /// Like `new`, but `at_end` selects the states in which the program's final check must hold.
     pub(crate) fn checking(board: &Board, at_end: AtEnd) -> Result<Self, &'static str> {
         let run = board.run();
         let source = run.program().map(|_| sandbox::source(run.dials()));
@@ -116,8 +117,8 @@ impl Solver {
         solving
     }
 
-    /// Returns the failing run that results if the player stops and everything happens when it is due, if
-    /// there is one.
+    /// Checks whether the program fails if the player makes no more moves, and messages and timers are
+    /// handled when due. Returns the failing run, if any.
     pub fn continuation(&self, board: &Board) -> Option<Continuation> {
         let position = self.position(board).filter(|_| self.0.has_at_end())?;
         let Ending::Fails { rest, close } = self.0.ending(&position) else { return None };
@@ -125,8 +126,8 @@ impl Solver {
         replay_on_engine(&self.0, (board, &position), &[], &rest, close).filter(|_| is_sure)
     }
 
-    /// Returns whether the solver considers the board's position failed and, if not, its legal moves. Tests
-    /// use this to compare the solver with the engine.
+    /// Returns the solver's view of the position on `board`, as (whether it has failed, legal moves). A
+    /// failed position has no moves. Tests use this to compare the solver with the engine.
     pub fn view(&self, board: &Board) -> Option<(bool, Vec<Move>)> {
         let position = self.position(board)?;
         if self.0.is_broken(&position) {
@@ -194,7 +195,8 @@ impl Solving {
         }
     }
 
-    /// Returns the move limits that the search added, including the moves already played on the board.
+    /// Returns the extra limits on timer firings and deliveries that the search imposed. They are counted
+    /// from the start of the game, so they include moves already played.
     fn own_limit(&self) -> Limit {
         let (moves, Limit { rings, deliveries }) = (self.board.moves(), self.pass.limit);
         let with_made = |limit: Option<u8>, verb: MoveKind| {
@@ -217,8 +219,8 @@ impl Solving {
         self.games.has_timers()
     }
 
-    /// Returns whether no game within the board's budget fails, ignoring what would happen after its last
-    /// move.
+    /// Returns whether the search has shown that the program cannot fail within the game's move budget. It
+    /// might still fail if left to run afterwards.
     pub fn is_game_safe(&self) -> bool {
         self.is_game_safe
     }
@@ -357,8 +359,8 @@ impl Solving {
         self.has_timers() && self.board.budget().rings.is_none()
     }
 
-    /// Returns the verdict when no pass has found a failure. If long series of timeouts remain to be tried,
-    /// starts that pass and returns `None`.
+    /// Returns the verdict after all search passes so far have found no failure. If long series of
+    /// consecutive timeouts still need to be tried, starts that pass instead and returns `None`.
     fn conclude(&mut self) -> Option<Verdict> {
         let is_complete = self.proof.is_some() && self.reached == Limit::NONE;
         if !is_complete && self.has_free_timers() && !self.pass.is_series() {

@@ -127,8 +127,8 @@ impl Sweep {
         self.seed_independent_findings.is_some()
     }
 
-    /// Returns the engine at the end of the last executed run. If one run stands for all seeds, it keeps its
-    /// original seed.
+    /// Returns the engine at the end of the last executed run. A run that uses no randomness is executed only
+    /// once, so the engine may have an earlier seed than the last one requested.
     pub fn last(&self) -> Option<&Engine> {
         self.engine.as_ref()
     }

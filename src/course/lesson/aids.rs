@@ -128,8 +128,8 @@ impl Aids {
         !self.fuses.is_empty() || !self.marks.is_empty() || self.deadline.is_some() || self.has_ribbons
     }
 
-    /// Returns the maximum number of outcomes displayed at once. All conditional outcomes together count as
-    /// one.
+    /// Returns the maximum number of results that the lesson step displays at once. Its `outcome if` lines
+    /// count as one in total, since at most one is shown.
     pub fn outcome_count(&self) -> usize {
         let conditional = self.outcomes.iter().filter(|spec| spec.is_conditional()).count();
         self.outcomes.len() - conditional.saturating_sub(1)

@@ -18,14 +18,17 @@ use crate::scenes::RunSpec;
 const PARTS: &str =
     "term, votes, timer, hearts, masks, log, index, committed, fuse, outcome, limit, answers, legend, figure";
 
-/// The first words of the `run` block keys that define a step's task. Introductory beats do not inherit them.
+/// The `run` block keys that define a lesson step's task, each identified by its first word. The step's
+/// introductory segments (beats) do not inherit them.
 const TASK_KEYS: &str = "scene asked before until caption board search finds searches quiz line pick drag odds button beat lost \
                          controls range by tap flip matrix answer solved hint miss shows otherwise";
 
-/// The highlighting keys, which apply to one beat and are not inherited by the next.
+/// The lesson keys that highlight part of the picture. They apply to one segment (beat) of a step's
+/// introduction, and the next does not inherit them.
 const HIGHLIGHT_KEYS: [&str; 4] = ["ring", "spotlight", "select", "about"];
 
-/// The keys specific to beats. In a `run` block they are invalid or have a different meaning.
+/// The keys specific to a segment (beat) of a step's introduction. In a `run` block they are invalid or have
+/// a different meaning.
 const OWN_KEYS: [&str; 4] = ["to", "from", "appears", "shows"];
 
 const MAX_BEATS: usize = 20;
@@ -33,14 +36,15 @@ const MAX_BEATS: usize = 20;
 /// One segment of a step's introduction: a sentence shown while part of a run plays.
 #[derive(Clone, Debug)]
 pub struct Beat {
-    /// The beat represented as a lesson step. Its run plays from `asked_at` to `until`, and its `result` is
-    /// the beat's sentence.
+    /// This introductory segment in the form of a lesson step. The step's run plays from `asked_at` to
+    /// `until`, and its `result` holds the sentence to display.
     pub staged: StagedStep,
     /// The 1-based line number of the beat's sentence.
     pub line: usize,
     /// The beat's `key: value` lines as written.
     pub keys: Vec<(String, String)>,
-    /// Whether this beat shows the same run and time window as the previous one.
+    /// Whether this segment (beat) of the introduction shows the same run and time window as the previous
+    /// segment.
     pub is_continued: bool,
     pub(super) facts: Vec<StatedFact>,
 }
@@ -61,15 +65,16 @@ impl Beat {
     }
 }
 
-/// An unparsed beat: its sentence, its line offset in the block, and its `key: value` lines.
+/// The source of one segment (beat) of a step's introduction: its line offset in the block, its sentence, and
+/// its `key: value` lines.
 struct RawBeat<'t> {
     index: usize,
     sentence: &'t str,
     lines: Vec<Line<'t>>,
 }
 
-/// Parses a `beats` block that starts at `first_line`. `own` is the step's run before any settings are
-/// applied.
+/// Parses a `beats` block, which introduces a lesson step one sentence at a time. The block starts at
+/// `first_line`. `own` is the step's run before any settings are applied.
 pub(super) fn read(
     block: &str,
     first_line: usize,
@@ -104,7 +109,7 @@ pub(super) fn read(
     if bad.is_empty() { beats } else { Vec::new() }
 }
 
-/// Returns the first word of `key`, which omits any conditions.
+/// Returns the first word of a lesson key, such as `outcome` for `outcome if …`.
 fn family(key: &str) -> &str {
     key.split(' ').next().unwrap_or(key)
 }
@@ -139,8 +144,8 @@ fn split<'t>(block: &'t str, bad: &mut Vec<BlockError>) -> Vec<RawBeat<'t>> {
     all
 }
 
-/// Overrides the inherited `lines` with the beat's lines of the same key. Returns whether the picture may
-/// have changed.
+/// Applies the `key: value` lines of an introductory segment (`beat`) to the inherited `lines`, replacing
+/// those with the same key. Returns whether the picture may have changed.
 fn replace_lines<'t>(
     lines: &mut Vec<Line<'t>>,
     beat: &RawBeat<'t>,
@@ -174,8 +179,8 @@ fn replace_lines<'t>(
 }
 
 impl RawBeat<'_> {
-    /// Builds the beat for the given run and view. Anything listed under its `appears` key is hidden in the
-    /// `earlier` beats.
+    /// Builds one segment (beat) of a step's introduction from its source. Items listed under its `appears`
+    /// key are first shown in this segment, so they are hidden in the `earlier` ones.
     fn beat(
         &self,
         first_line: usize,
@@ -229,7 +234,8 @@ fn is_same(one: &RunSpec, other: &RunSpec) -> bool {
     (one.seed, one.settings(), &one.tape) == (other.seed, other.settings(), &other.tape)
 }
 
-/// Hides the items listed in an `appears` line in each of `beats`.
+/// Hides the comma-separated items of `list` in the given introductory segments. Used for items that first
+/// appear in a later segment.
 fn hide(beats: &mut [Beat], run: &RunSpec, names: &Names, list: &str) -> Result<(), String> {
     for word in list.split(',').map(str::trim).filter(|word| !word.is_empty()) {
         let label = word.trim_matches(['"', '“', '”']);
@@ -247,7 +253,8 @@ fn hide(beats: &mut [Beat], run: &RunSpec, names: &Names, list: &str) -> Result<
     Ok(())
 }
 
-/// Parses a comma-separated list of nodes, state rows and picture parts into the IDs used to hide them.
+/// Parses a comma-separated list of things to hide, and returns their IDs. Each may be a node, a row of a
+/// node's state panel, or one of `PARTS`.
 pub(super) fn absent(run: &RunSpec, names: &Names, list: &str) -> Result<Vec<String>, String> {
     let cards = run.start().cards(TrueTime::ZERO);
     let rows = cards.iter().flat_map(|card| &card.rows).map(|row| row.label.as_str());

@@ -9,7 +9,8 @@ use crate::scenes::{RunSpec, sandbox};
 /// The programming task defined by a step's `challenge` block.
 #[derive(Clone, Debug)]
 pub struct Challenge {
-    /// The first run of the starter code. Every submission uses its seed.
+    /// The challenge's first test run, with the starter code as its program. Every submission is tested with
+    /// this run's seed.
     pub given: RunSpec,
     /// The workload named in the starter code.
     pub workload: &'static Workload,

@@ -12,7 +12,7 @@ pub(super) struct AnswerProgram {
     pub answer: usize,
     /// The 1-based line number of the block that modifies the program.
     pub line: usize,
-    /// The run of the modified program, before any settings are applied.
+    /// A run of this answer's version of the program, before the lesson step's settings are applied.
     pub run: RunSpec,
     pub changed: Vec<Lines>,
 }
@@ -54,8 +54,8 @@ impl DesignLine {
 }
 
 impl Staging {
-    /// Returns `moment` adapted to the run of the answer choice at index `answer`, or `None` if that choice
-    /// has no run of its own.
+    /// Returns the run and view to show when the learner picks the choice with index `answer`, based on the
+    /// step's own `moment`. Returns `None` if that choice has no run of its own.
     #[doc(hidden)]
     pub fn moment_of_answer(&self, moment: &Moment, answer: usize) -> Option<Moment> {
         let (_, run) = moment.tried.iter().find(|(place, _)| *place == answer)?;

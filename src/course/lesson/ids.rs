@@ -19,10 +19,10 @@ const MAX_LENGTH: usize = 40;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct StepIds {
     own: Vec<String>,
-    /// The step IDs in their originally released order. Empty if the lesson has none of those steps or their
-    /// successors.
+    /// The step IDs in their originally released order, used to resolve old step numbers. Empty if the lesson
+    /// no longer contains any of those steps or their replacements.
     released: Vec<&'static str>,
-    /// The lesson's retired goals, whose IDs now refer to the steps that replaced them.
+    /// Tasks that have been removed from the lesson. Their IDs now resolve to the steps that replaced them.
     retired: Vec<&'static Retired>,
     /// The IDs of the lesson's retired and moved steps, each with the address to which it redirects.
     redirects: Vec<(&'static str, Address)>,
@@ -69,8 +69,8 @@ impl StepIds {
         1 + self.own.get(index).and_then(released).unwrap_or_else(|| self.released.len() + added())
     }
 
-    /// Returns the index of the step with the given ID or [number](Self::number). A retired goal's ID
-    /// resolves to its successor.
+    /// Returns the index of the step with the given ID or [number](Self::number). The ID of a removed task
+    /// resolves to the step that replaced it.
     pub fn place(&self, name: &str) -> Option<usize> {
         match name.parse::<usize>() {
             Ok(number) => (0..self.own.len()).find(|place| self.number(*place) == number),

@@ -24,7 +24,8 @@ pub enum StepKind {
         /// Whether the learner has a goal condition to meet.
         is_goal: bool,
     },
-    /// The learner advances the run one `beat` event at a time, and delays messages in between.
+    /// The learner plays the network. The run pauses at the events selected by the step's `beat` key, and the
+    /// learner can delay messages before continuing.
     Game {
         /// Whether the learner has a goal condition to meet.
         is_goal: bool,
@@ -80,7 +81,8 @@ impl StepKind {
         }
     }
 
-    /// Returns whether the step is a game, in which each click advances the run to the next `beat` event.
+    /// Returns whether the step is a game, in which the learner advances the run click by click and delays
+    /// messages in between.
     pub fn is_game(self) -> bool {
         matches!(self, Self::Game { .. })
     }

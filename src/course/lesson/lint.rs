@@ -38,8 +38,8 @@ const NUMBERS: [&str; 11] =
 
 /// Checks a lesson file. Returns the report, and the lesson if it parsed without errors.
 ///
-/// `is_drawn` must return whether the goal step at a given index displays every message that its solution
-/// acts on. `search` finds the counterexample for a step with a `finds` key.
+/// `is_drawn(lesson, index)` must return whether that step's picture shows every message that the learner
+/// must act on to solve it. `search` is called for steps that ask for a counterexample with the `finds` key.
 pub fn lint(
     name: &str,
     text: &str,
@@ -121,8 +121,8 @@ struct Check<'a> {
     step: &'a Step,
     source: &'a StepSource,
     staging: &'a super::Staging,
-    /// The event labels already reported as occurring in no run, each with whether it was reported as an
-    /// error.
+    /// Event labels that the lesson uses but no run produces. They have already been reported, as an error if
+    /// the value is `true` and as a warning otherwise.
     unknown_labels: &'a BTreeMap<String, bool>,
     report: &'a mut Report,
 }
@@ -178,8 +178,8 @@ impl Check<'_> {
         }
     }
 
-    /// Returns whether a false assertion deserves its own error, rather than following from an unknown label
-    /// that was already reported.
+    /// Returns whether to report the failed assertion `stated`. It is not reported if it uses an unknown
+    /// event label that has already caused an error.
     fn is_founded(&self, stated: &StatedFact) -> bool {
         labels::of_fact(&stated.fact).iter().all(|label| self.unknown_labels.get(*label) != Some(&true))
     }
@@ -188,8 +188,8 @@ impl Check<'_> {
         self.step.choices.iter().position(|choice| choice.is_right)
     }
 
-    /// Executes and checks the step's run. Returns whether the step is a goal that is solved by dropping or
-    /// delaying messages.
+    /// Executes and checks the step's run. Returns `true` if the learner must drop or delay messages to solve
+    /// the step.
     fn moment(&mut self, moment: &Moment) -> bool {
         let source = self.source;
         let asked = moment.reach_question();
@@ -307,7 +307,8 @@ impl Check<'_> {
         moment.solving_actions().iter().any(|action| matches!(action.act, Act::Drop(_) | Act::Delay(..)))
     }
 
-    /// Warns if an event named by `ring`, `select` or `drag` never occurs in the run.
+    /// Warns if an event that the step circles (`ring`), selects (`select`) or makes draggable (`drag`) never
+    /// occurs in the run.
     fn pointers(&mut self, moment: &Moment, run: &RunSpec, trace: &Trace) {
         let rings = moment.look.rings.iter().map(|(pick, _)| pick).zip(self.source.lines("ring"));
         let dragged = moment.drag.iter().map(|(pick, _)| pick).zip(self.source.lines("drag"));
@@ -378,8 +379,8 @@ impl Check<'_> {
         }
     }
 
-    /// Returns whether a `shows` line measures the number given in the answer `other`, while none supports
-    /// the answer `marked`. Applies only to numeric answers.
+    /// Returns whether the author seems to have marked the wrong numeric answer as correct. This is so if one
+    /// of the step's assertions measures the number in choice `other`, and none supports choice `marked`.
     fn counts_for(&self, other: usize, marked: usize, evidence: &Evidence<'_>) -> bool {
         let is_counted = |choice: &Choice| {
             let number = Value::Number(number(&choice.text)?);

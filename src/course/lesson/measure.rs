@@ -167,7 +167,8 @@ fn first_digits(length: Duration) -> Duration {
 pub enum Fact {
     /// The scene's claim with this ID holds (`true`) or is violated (`false`).
     Claim(&'static str, bool),
-    /// Comparing the first measure with the second gives one of the listed orderings.
+    /// A comparison of two measured values, as (left, accepted orderings, right). For example,
+    /// `[Less, Equal]` means `left <= right`.
     Compare(Measure, &'static [Ordering], Measure),
     /// The node cannot distinguish this run from the given one: up to the current time, its local events are
     /// identical in both.
@@ -176,12 +177,14 @@ pub enum Fact {
     Concurrent(Pick, Pick),
     /// The first of two events happened before the second.
     Before(Pick, Pick),
-    /// The inner assertion holds at the end of the given alternative run, executed with the current program.
+    /// A what-if assertion. The current program is executed with the setup of the given run, and the inner
+    /// assertion must hold at its end.
     If(Box<RunSpec>, Box<Fact>),
     /// The inner assertion holds in the step's comparison run.
     #[doc(hidden)]
     InTwin(std::sync::Arc<super::aids::Twins>, Box<Fact>),
-    /// The run differs from the given one only in its program, whose header and checks are unchanged.
+    /// The learner has changed only the program's code, compared with the given original run. The program's
+    /// header and checks must be unchanged.
     Mended(Box<RunSpec>),
     /// The run's program is eligible for submission to this challenge.
     #[doc(hidden)]

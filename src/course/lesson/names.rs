@@ -22,7 +22,8 @@ use crate::scenes::{self, RunSpec};
 /// marks a state or belief rather than an event.
 const WORDS: &str = include_str!("names/by_scene.txt");
 
-/// The placeholders in a label: for a node, for a node's 1-based number, and for a plain number.
+/// The placeholders in an event label: `{}` for a node, `{nth}` for a node's 1-based number, and `{n}` for
+/// any other number.
 const PLACEHOLDERS: [&str; 3] = ["{}", "{nth}", "{n}"];
 
 /// Old display names of nodes that lesson files may still use, each with the current name.
@@ -114,8 +115,8 @@ impl Names {
         self.resolve(text, false)
     }
 
-    /// Resolves an entry of a lesson's `without` key to the program's label. The entry may also name a state,
-    /// or be prefixed with an event kind or `idle`.
+    /// Converts an entry of a lesson's list of things to hide (`without`) from display text to the program's
+    /// own label. The entry may also name a node state, or start with an event kind or `idle`.
     pub fn hidden(&self, text: &str) -> String {
         let is_id = self.is_id(text, true) || EventKind::named(text).is_some();
         let whole = if is_id { text.to_owned() } else { self.resolve(text, true) };
@@ -130,8 +131,8 @@ impl Names {
         }
     }
 
-    /// Returns a warning if an entry of a lesson's `without` key hides nothing and looks like a misspelt
-    /// label.
+    /// Returns a warning if `text`, an entry in a lesson's list of things to hide (`without`), matches
+    /// nothing and looks like a misspelt label.
     pub(super) fn why_not_hidden(&self, text: &str) -> Option<String> {
         let is_kind =
             |word: &str| EventKind::named(word).is_some() || SpanKind::ALL.iter().any(|it| it.name() == word);
@@ -205,8 +206,8 @@ impl Names {
     }
 }
 
-/// Matches `text` against a label pattern, and returns the placeholder with the text that fills it. A pattern
-/// without a placeholder is treated as ending in ` {n}`.
+/// Matches `text` against a label pattern, and returns (placeholder, matched text). For example, `wrote {n}`
+/// and `wrote 3` give `("{n}", "3")`. A pattern without a placeholder is treated as ending in ` {n}`.
 fn match_placeholder<'t>(pattern: &str, text: &'t str) -> Option<(&'static str, &'t str)> {
     match PLACEHOLDERS.into_iter().find_map(|hole| Some((hole, pattern.split_once(hole)?))) {
         Some((hole, (before, after))) => Some((hole, text.strip_prefix(before)?.strip_suffix(after)?)),

@@ -14,7 +14,8 @@ const MAX_LINES: usize = 4;
 pub struct Offer {
     /// The line of code, without indentation.
     pub code: String,
-    /// The step's program with the reference fix applied, using this line instead of the fix's added line.
+    /// The complete program that results from picking this line. It is the reference solution with this line
+    /// in place of the one that the solution adds.
     pub program: String,
     /// Whether the lesson marks this line as correct. Only the linter uses this, because a learner's pick is
     /// judged by running its program.

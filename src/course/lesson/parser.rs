@@ -59,7 +59,8 @@ struct InheritedState {
     reader: Reader,
     staging: Staging,
     figure: Option<Arc<Figure>>,
-    /// The default sandbox run of the lesson's program, with all changes so far applied.
+    /// The lesson's program with all earlier steps' changes applied, as a run with default settings. `None`
+    /// until a step defines a program.
     program: Option<RunSpec>,
 }
 

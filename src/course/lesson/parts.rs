@@ -33,8 +33,8 @@ pub struct Step {
     pub choices: Vec<Choice>,
     /// The step's run and view settings, or `None` to keep the previous step's picture.
     pub moment: Option<Moment>,
-    /// The ID of the step's programming exercise, or [`DRAWS`] for a drawing exercise. For a step with a
-    /// `problem` block, this is `problem` followed by a description.
+    /// The step's exercise, if any. This is the ID of a programming exercise, [`DRAWS`] for a drawing
+    /// exercise, or the word `problem` followed by a description for a practice problem.
     pub exercise: Option<String>,
     /// The text that replaces the heading once the run reaches its stopping point. May be empty.
     pub result: Said,
@@ -73,8 +73,7 @@ pub struct Moment {
     /// An event that the learner can drag along its node's timeline, and the name of the parameter (dial)
     /// that this adjusts.
     pub drag: Option<(Pick, String)>,
-    /// For a step with a goal, a reference solution: a run that reaches `until`, which the initial run does
-    /// not.
+    /// The reference solution, if the step sets a task. Unlike `run`, this run reaches the goal `until`.
     pub solution: Option<RunSpec>,
     /// The runs of the answer choices that have their own, each with the choice's index. A learner who picks
     /// such a choice sees its run.
@@ -86,13 +85,14 @@ pub struct Moment {
     /// In a step where the learner plays the network, the events at which the run pauses. Each click advances
     /// to the next one, and the learner can delay messages in between.
     pub beat: Option<Pick>,
-    /// The event at which the learner loses the step's game and starts again, if any.
+    /// The event that means the learner has lost and must start again, if the step is a game that can be
+    /// lost.
     pub lost_at: Option<Pick>,
     /// The names of up to two settings that the learner can change: assumptions such as `reliable`, or dials
     /// such as `thruster.remedy`.
     pub controls: Vec<String>,
-    /// The assumptions shown as independent switches, each with the text to display when it is broken. The
-    /// text describes the resulting fault, and the coding habit that ignores it.
+    /// The network assumptions that the learner can switch off independently, as (ID, text shown while it is
+    /// off). The text describes the resulting fault, and the coding habit that overlooks it.
     pub flips: Vec<(&'static str, Said)>,
     /// The table of measured results to show above the picture, if any.
     pub board: Option<&'static Board>,
@@ -138,8 +138,8 @@ pub enum Along {
 /// The view settings of a lesson step. The page chooses defaults for anything left unset.
 #[derive(Clone, Debug, Default)]
 pub struct Look {
-    /// The node from whose point of view the question is shown. Answering reveals the whole run, but a step
-    /// without a question keeps this view.
+    /// The node from whose perspective the run is shown, if any. The whole run is revealed once the step's
+    /// question is answered. A step without a question keeps the node's perspective.
     pub view_as: Option<String>,
     /// The quantity shown on the time axis.
     pub along: Along,
@@ -147,8 +147,8 @@ pub struct Look {
     pub window: Option<(TrueTime, TrueTime)>,
     /// The names of the nodes to show, in order. If empty, the scene's default is used.
     pub lanes: Vec<String>,
-    /// Whether to show only the visible nodes' decisions and their messages to each other, omitting their
-    /// messages to and from hidden nodes.
+    /// Whether to omit messages to and from hidden nodes. Only the visible nodes' decisions and their
+    /// messages to each other are then drawn.
     pub only_conversation: bool,
     /// The labels of the messages and events to hide.
     pub without: Vec<String>,
@@ -161,16 +161,16 @@ pub struct Look {
     pub select: Option<Pick>,
     /// The events to circle once the step is answered, each with a short caption.
     pub rings: Vec<(Pick, String)>,
-    /// An event label that defines a cut to draw. The cut crosses each node just before the turn in which
-    /// that node first has this label.
+    /// An event label that positions a cut (a snapshot line) on the diagram. On each node, the cut falls just
+    /// before the simulation step that first produces an event with this label.
     pub cut: Option<String>,
     /// The ID of the clock whose timestamps are shown next to events, or `None` for no timestamps.
     pub clock: Option<&'static str>,
-    /// The ID of the claim whose probability of not being violated is plotted below the diagram once the
-    /// step is answered.
+    /// The ID of a correctness claim to plot below the diagram once the step is answered. The plot shows the
+    /// probability that the claim will not be violated.
     pub odds: Option<&'static str>,
-    /// The ID of a chart to use as the main picture, for a step about a rate. The nodes' current messages are
-    /// shown below it.
+    /// The ID of a chart to use as the main picture, for a step that is about a rate rather than single
+    /// events. The nodes' current messages are shown below the chart.
     pub chart: Option<String>,
     /// The counters to show below the picture, each with its name and the measure that it displays.
     pub tally: Vec<(String, Measure)>,

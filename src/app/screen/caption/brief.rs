@@ -9,7 +9,8 @@ use crate::Model;
 use crate::subject::Subject;
 
 const MAX_WORDS: usize = 10;
-/// Maximum number of words that a caption quotes from an event or message label.
+/// Maximum number of words that a caption quotes from an event or message label. `MAX_NAME` does the same for
+/// a node name, and `MAX_CHARACTERS` limits the length of either.
 const MAX_LABEL: usize = 5;
 const MAX_NAME: usize = 2;
 const MAX_CHARACTERS: usize = 32;

@@ -25,7 +25,7 @@ const MAX_NODES: usize = 7;
 /// The maximum number of messages delivered in one exchange between two nodes.
 const MAX_DELIVERIES: u8 = 12;
 
-/// Marks the absence of a delayed message.
+/// The value of `State::delayed` when no message is being delayed.
 const NONE: u32 = u32::MAX;
 
 /// A reduced state space in which each move is an exchange between two nodes. Messages sent at start-up are
@@ -49,7 +49,8 @@ const ORDERS: usize = 0;
 const RESTARTS: usize = 1;
 const DELAYS: usize = 2;
 
-/// One input to a node, the exchange with a partner that follows, and the resulting state.
+/// One transition of the search: `node` receives `input`, then exchanges messages with `partner`, which leads
+/// to the state `end`.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Move {
     node: NodeId,
@@ -84,8 +85,9 @@ impl Conversations {
         invariants(&state.nodes.map(|node| &*tables.nodes[node as usize])[..self.node_count()])
     }
 
-    /// Returns whether `node` can be skipped by symmetry, because both it and a lower-numbered node other
-    /// than `except` are in their initial states.
+    /// Returns whether the search can skip `node` by symmetry. Nodes that are still in their initial states
+    /// are interchangeable, so only the lowest-numbered of them is tried. The node `except` does not count as
+    /// a substitute.
     fn is_redundant(&self, state: &State, node: usize, except: usize) -> bool {
         let is_unused = |node: usize| state.nodes[node] == self.start.nodes[node];
         self.bounds.is_symmetric
@@ -106,8 +108,8 @@ impl Conversations {
         end
     }
 
-    /// Adds all moves that start by giving `input` to `node`. The input must already be counted in
-    /// `state.used`.
+    /// Appends to `moves` every two-node message exchange that can follow from giving `input` to `node`. The
+    /// caller must already have counted the input in `state.used`.
     fn converse(
         &self,
         tables: &mut Tables,
@@ -195,7 +197,8 @@ impl Conversations {
         Ok((engine.tape().clone(), turns))
     }
 
-    /// Makes `engine` give one input to `node`, or deliver `message` if it is set.
+    /// Replays one search input on the real `engine`. Delivers `message` if it is `Some`, and otherwise
+    /// applies `input` to `node`.
     fn play(
         &self,
         engine: &mut Engine,

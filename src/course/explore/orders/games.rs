@@ -27,7 +27,8 @@ use crate::board::{Board, Budget, FailureEnding, MoveKey, MoveKind};
 use crate::scenes::sandbox::isolated::{self, Check};
 use crate::scenes::sandbox::{self, Source};
 
-/// The state space of all move sequences that can be played on a board.
+/// The state space of a game in which the player schedules a program's messages, timers and faults move by
+/// move.
 pub(crate) struct Games {
     orders: Orders,
     pub(crate) source: Arc<Source>,
@@ -38,15 +39,16 @@ pub(crate) struct Games {
     endings: RefCell<Endings>,
 }
 
-/// The states in which a program's `at_end` check must hold. All variants except `Ends` are for puzzle goals.
+/// Selects the states in which a program's `at_end` check must hold. `Ends` is the normal mode. The other
+/// variants are used to check puzzle goals.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum AtEnd {
     /// The `at_end` check must hold at the end of a run.
     Ends,
     /// The `at_end` check must hold whenever no message is in flight, even if timers are pending.
     Rests,
-    /// The `at_end` check must hold in the first state in which [`Check::Marker`] fails, and in all later
-    /// ones.
+    /// The `at_end` check must hold from a marked state onwards. The program marks that state by failing
+    /// [`Check::Marker`] for the first time.
     AfterMarker,
 }
 
@@ -68,13 +70,15 @@ pub(crate) struct Position {
     pub(crate) left: Budget,
     /// Whether the program's `always` check failed between a crash and its restart.
     has_halted: bool,
-    /// Whether the marker state of [`AtEnd::AfterMarker`] has been reached.
+    /// Whether the run has reached the state from which [`AtEnd::AfterMarker`] requires the `at_end` check to
+    /// hold.
     is_marked: bool,
-    /// Whether the run stopped at a late arithmetic [`Overflow`], which does not count as a failure.
+    /// Whether the program stopped on an arithmetic [`Overflow`] so far into the run that it does not count
+    /// as a failure.
     pub(crate) has_overflowed: bool,
     /// The number of moves that led to this position. Not part of its digest.
     pub(crate) moves: usize,
-    /// A summary of the timeouts that led to this position. Not part of its digest.
+    /// A summary of the timers fired on the way to this position. It is not included in the position's hash.
     timeouts: Timeouts,
 }
 
@@ -90,7 +94,7 @@ struct Timer {
 /// The rule for which of a node's timers may fire next.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Timing {
-    /// Any timer may fire that would be the earliest under some choice of message delays.
+    /// A timer may fire if some choice of message delays would make it the node's earliest.
     Any,
     /// Only the timer with the earliest due time may fire. Positions with different due times are distinct.
     Exact,
@@ -114,7 +118,8 @@ impl Position {
         self.agenda.as_ref().expect("endings and series start from a position with times")
     }
 
-    /// Returns a hash of everything that determines the further moves under `timing`.
+    /// Returns a hash that identifies this position in the search. Due times are included only if `timing` is
+    /// exact.
     pub(crate) fn digest(&self, timing: Timing) -> u64 {
         let Self { indices, timers, left, .. } = self;
         let flags = u8::from(self.has_halted)
@@ -187,7 +192,8 @@ impl Games {
                 || is_end && self.fails(position, Check::AtEnd))
     }
 
-    /// Returns how a board must end the run to reproduce the failure at `position`.
+    /// Returns how a replay must end to reproduce the failure at `position`. Either the last move fails by
+    /// itself, or the `at_end` check must be called explicitly.
     pub(crate) fn close(&self, position: &Position) -> FailureEnding {
         let halts = self.at_end == AtEnd::Ends || position.has_halted || self.fails(position, Check::Always);
         if halts { FailureEnding::Halt } else { FailureEnding::Check }
@@ -233,8 +239,8 @@ impl Games {
         self.marked(position)
     }
 
-    /// Adds the legal moves at `position` to `choices`. Unless timing is exact, adjacent identical messages
-    /// yield only one move of each kind.
+    /// Appends the legal moves at `position` to `choices`. Adjacent identical messages are interchangeable
+    /// unless `timing` is exact, so moves are generated only for the first of them.
     pub(crate) fn choices(&self, position: &Position, timing: Timing, choices: &mut Vec<Choice>) {
         let Position { indices, timers, left, .. } = position;
         let (tables, nodes) = (self.orders.tables.borrow(), self.nodes());

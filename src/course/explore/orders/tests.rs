@@ -153,8 +153,8 @@ fn participants_disagree(orders: &Orders, moment: &Moment) -> bool {
     decided.contains(&Some(true)) && decided.contains(&Some(false))
 }
 
-/// The state space of commit participants that decide by consensus after all have voted yes. Each times out
-/// at most once, or the terms would grow without bound.
+/// The state space of an atomic commit in which all participants have voted yes and then decide by consensus.
+/// Each participant times out at most once, to keep the term numbers bounded.
 struct Settling<'o> {
     orders: &'o Orders,
     /// The highest ID of a participant that may time out.

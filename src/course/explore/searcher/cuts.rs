@@ -9,8 +9,8 @@ use lightcone_engine::sim::{Act, Action, Engine, PlannedFault, PlannedFaultKind,
 
 use crate::scenes::RunSpec;
 
-/// The maximum number of partitions in a run for merging to be attempted. Each merge enumerates all candidate
-/// pairs again.
+/// Runs with more network partitions than this are not simplified by merging them. It would be slow, because
+/// each merge enumerates all candidate pairs again.
 const MAX_CUTS: usize = 60;
 
 /// Returns whether `run` has enough partitions to merge, but not too many.
@@ -65,8 +65,8 @@ fn merge_greedily(mut actions: Vec<Action>, fails: &mut dyn FnMut(&[Action]) -> 
     actions
 }
 
-/// Replaces an ambush, which picks its victim at run time, with a fixed isolation of the node that it hit in
-/// `ended`. Changing other faults then cannot redirect it.
+/// Replaces an `Ambush` fault, which chooses a node to isolate at run time, with a fixed isolation of the
+/// node that it chose in the finished run `ended`. Changing other faults then cannot change the victim.
 fn pinned(action: &Action, ended: &Engine) -> Action {
     let Act::Plan(PlannedFault { from, until, fault: PlannedFaultKind::Ambush { .. } }) = action.act else {
         return action.clone();
@@ -100,8 +100,9 @@ fn cuts(actions: &[Action]) -> Vec<(usize, &PlannedFault)> {
     all
 }
 
-/// Returns the candidate merges, in each of which the first partition would be extended to cover the second.
-/// Consecutive partitions of identical shape come first, then all other neighbours.
+/// Returns the pairs of network partitions to try merging. A merge extends the first partition's duration to
+/// cover the second's. Successive partitions that cut the same links are listed first, then all other
+/// neighbours in time.
 fn pairs(actions: &[Action]) -> Vec<[(usize, &PlannedFault); 2]> {
     let cuts = cuts(actions);
     let alike = cuts.iter().enumerate().filter_map(|(nth, one)| {

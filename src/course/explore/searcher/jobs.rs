@@ -13,13 +13,13 @@ use crate::explore::shrink::{Shrunk, shrink_within};
 use crate::scenes::sandbox::workload::referee::{RunDetail, is_judged_in_full};
 use crate::scenes::{Claim, RunSpec};
 
-/// The budget in (events, interpreter steps) for the quick shrinking used to compare failing runs. The run
-/// that is shown gets the `THOROUGH` budget.
+/// The budget for roughly shrinking each failing run, as (events, interpreter steps). The best result is then
+/// shrunk further with the `THOROUGH` budget.
 const QUICK: (u64, u64) = (60_000, 30_000_000);
 const THOROUGH: (u64, u64) = (2_000_000, 1_000_000_000);
 
-/// The maximum number of delayed messages to convert into individual faults. Beyond this they stay one fault,
-/// because the number of planned faults in a run is limited.
+/// The maximum number of delayed messages that shrinking turns into separately removable faults. If there are
+/// more, they remain one fault, because a run can hold only a limited number.
 const MAX_STRAGGLERS: usize = 400;
 
 /// A unit of work in a random-fault search.
@@ -140,8 +140,8 @@ pub(super) fn run_to_end(run: &RunSpec) -> Engine {
     engine
 }
 
-/// Rewrites `run` with a separate fault for each randomly delayed message, and without the faults planned for
-/// after its end.
+/// Prepares `run` for shrinking. Each randomly delayed message becomes a fault that can be removed
+/// separately, and faults planned for after the run's end are dropped.
 fn itemised(run: &RunSpec, ended: &Engine) -> RunSpec {
     let trace = ended.trace();
     let stragglers: Vec<PlannedFaultKind> =
@@ -172,8 +172,8 @@ fn itemised(run: &RunSpec, ended: &Engine) -> RunSpec {
     itemised
 }
 
-/// Returns `run` with the rate `dial` set to zero, or `None` unless the run has both duplication and
-/// reordering enabled.
+/// Returns a copy of `run` with the fault rate named `dial` set to zero. Returns `None` unless `run` has both
+/// duplication and reordering enabled.
 fn without_rate(run: &RunSpec, dial: &str) -> Option<RunSpec> {
     let all = run.all_settings();
     let has_both =

@@ -52,8 +52,8 @@ impl MendSearch {
         self.solution.program() != Some(text)
     }
 
-    /// Returns a run in which the program `text` fails, if one is found. Returns `None` if the reference fix
-    /// also fails the search, because then only the step's own checks count.
+    /// Searches for a run in which the learner's program `text` fails under random faults. If the lesson's
+    /// reference solution fails this search too, the search does not count and `None` is returned.
     pub fn refute(&self, text: &str) -> Option<Failure> {
         let run = self.solution.clone().with_program(text).ok().filter(|_| self.is_needed(text))?;
         first_failure(&run).filter(|_| *self.applies.get_or_init(|| first_failure(&self.solution).is_none()))

@@ -23,8 +23,8 @@ use crate::scenes::sandbox::{self, CRASH_STOP, PARTITIONS, Source};
 /// each turn as one state.
 pub const TURNS: u64 = 300_000;
 
-/// The budget in interpreter steps for a search of [`TURNS`] turns, which keeps a slow program's search from
-/// taking much longer.
+/// The maximum number of interpreter steps in a search of the default length, [`TURNS`]. This bounds the
+/// search time for a slow program.
 const STEPS: u64 = 500_000_000;
 
 /// The faults in a program's header that the random fault generator (`Storm`) can produce.
@@ -50,15 +50,16 @@ pub struct Attempts {
     /// The base run that each attempt varies, without its recorded interventions.
     run: RunSpec,
     source: Arc<Source>,
-    /// The program's settings without `crashes`, if crashes can be planned at fixed times instead. Unplanned
-    /// crashes shrink poorly: they are numbered, so removing one shifts the others.
+    /// The program settings used when sampling a mixture of faults. The `crashes` fault is removed if crashes
+    /// can be scheduled at fixed times instead. Unscheduled crashes shrink poorly, because removing one
+    /// renumbers the others.
     mixed: Source,
     /// The program's settings with only the faults that `Storm` cannot generate, such as `pauses`.
     others: Source,
     allowed: Vec<StormFaultKind>,
     kinds: Vec<String>,
-    /// For a program with a workload, the runs to use instead: those of its submission, followed by further
-    /// ones.
+    /// The test runs that replace the random attempts if the program declares a client workload. They start
+    /// with the runs used to judge a submission, and continue beyond them.
     submitted: Option<Runs>,
 }
 
@@ -86,9 +87,12 @@ impl Attempts {
 
     /// Returns the run for attempt `nth`. Attempt 0 is the base run.
     ///
-    /// Of every four attempts, one uses the basic fault mixture, one a `Storm` of several fault kinds, and
-    /// two a `Storm` of a single kind. Single kinds matter: Raft's Figure 8 bug is ten times as frequent with
-    /// ambushes alone. If the program declares faults that `Storm` lacks, two of the four use the mixture.
+    /// Of every four attempts, one samples faults with the `mixture` module, one uses a `Storm` of several
+    /// fault kinds, and two use a `Storm` of a single kind. If the program declares faults that `Storm`
+    /// cannot generate, two of the four use `mixture`.
+    ///
+    /// Single kinds matter: the bug in Figure 8 of the Raft paper appears ten times as often with `Ambush`
+    /// faults alone.
     pub fn run(&self, nth: u64) -> RunSpec {
         if let Some(runs) = &self.submitted {
             return runs.run(nth + 1);
@@ -136,8 +140,9 @@ impl Attempts {
         storm.draw(&base, seed, &[storm::pick(&mut draw, &weighted)])
     }
 
-    /// Configures the random fault generator. Its time unit follows either the link delay or the run's
-    /// length, because a protocol's timers may scale with either.
+    /// Configures the random fault generator. Fault durations scale with the run's length if
+    /// `is_scaled_by_length`, and otherwise with the link delay. Both are useful, because a protocol's timers
+    /// may scale with either.
     fn storm(&self, is_scaled_by_length: bool) -> Storm<'_> {
         let Source { delay, ends, calm, .. } = *self.source;
         let length = calm.unwrap_or(ends).min(ends);

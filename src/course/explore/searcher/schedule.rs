@@ -18,18 +18,20 @@ use crate::scenes::sandbox::workload::referee::RunDetail;
 /// The cost of starting a run, expressed in engine turns.
 const RUN_START_COST: u64 = 10;
 
-/// The number of failing runs to collect and shrink. They must be found within `FURTHER_TURNS` turns of the
-/// first.
+/// The number of failing runs to collect and shrink, so that the smallest can be reported. Collection stops
+/// `FURTHER_TURNS` simulation steps after the first failure.
 const FAILURES_TO_SHRINK: usize = 6;
 const FURTHER_TURNS: u64 = 6_000;
 
-/// The number of faults above which the search is extended to find a smaller counterexample. Each of at most
-/// `MAX_EXTENSIONS` extensions allows one more failure and `FURTHER_TURNS` more turns.
+/// The largest number of faults in a counterexample that counts as small enough.
+///
+/// With more, the search is extended, at most `MAX_EXTENSIONS` times. Each extension allows one more failing
+/// run and `FURTHER_TURNS` more simulation steps.
 const ACCEPTABLE_FAULTS: usize = 4;
 const MAX_EXTENSIONS: usize = 6;
 
-/// The extra budget, about a second's worth, for finding a wrong reply after a missing one was found. A wrong
-/// reply says more about the bug.
+/// The extra budget, about a second's worth, after finding a run in which a client gets no reply. It is spent
+/// looking for an incorrect reply, which says more about the bug.
 const FOR_WRONG_ANSWER: Budget = Budget { attempts: 150, turns: 40_000, steps: 50_000_000 };
 
 /// The target size of a job in engine turns. Together with `JOB_STEPS`, it keeps a job to tens of
@@ -58,14 +60,15 @@ pub struct Schedule {
     /// The number of attempts whose operation history the consistency checker could not decide.
     pub(super) undecided: u64,
     pub(super) cut_short: u64,
-    /// The budget spent up to the first failure, if that failure is a missing reply. That run is shrunk only
-    /// if no wrong reply is found later.
+    /// The budget spent when the first failure was found, if that failure was an unanswered client call. Such
+    /// a run is only a fallback, shrunk if no incorrect reply is found later.
     missing: Option<Budget>,
     /// The number of attempts issued as jobs so far.
     handed_out: u64,
     /// Results that arrived out of order and are waiting for those of earlier attempts, by attempt number.
     early: BTreeMap<u64, AttemptResult>,
-    /// For each failing attempt counted, the total number of engine turns spent when it ended.
+    /// One entry per failing run found: the total number of simulation steps that the search had spent by
+    /// then.
     failures: Vec<u64>,
     /// The shrinking jobs that have not been issued yet.
     shrinks: VecDeque<Job>,
@@ -77,7 +80,8 @@ pub struct Schedule {
     extensions: usize,
     /// Whether the final, thorough shrinking of the best counterexample has been scheduled.
     is_finishing: bool,
-    /// Whether the search has accepted a missing reply as its result, and counts no more attempts.
+    /// Whether the search has stopped looking for an incorrect reply and settled for a run with an unanswered
+    /// call. Further attempts are then ignored.
     is_closed: bool,
 }
 
@@ -103,7 +107,8 @@ impl Schedule {
         }
     }
 
-    /// Sets the number of failing runs to collect. More are collected if none shrinks to a few faults.
+    /// Sets the number of failing runs to collect and shrink. The search may collect more if even the
+    /// smallest result still has many faults.
     pub(super) fn with_failures(self, wanted: usize) -> Self {
         Self { wanted, ..self }
     }
@@ -231,8 +236,8 @@ impl Schedule {
         }
     }
 
-    /// Returns whether to keep searching for a smaller counterexample. This is skipped for a slow program
-    /// that has used a quarter of its step budget.
+    /// Returns whether to keep searching for a smaller counterexample. Always `false` once a quarter of the
+    /// interpreter step budget is spent, which indicates a slow program.
     fn wants_smaller(&self) -> bool {
         !self.is_finishing
             && self.extensions < MAX_EXTENSIONS

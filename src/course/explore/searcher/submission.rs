@@ -85,7 +85,8 @@ impl Runs {
         Self { first, hazards, kinds: source.kinds() }
     }
 
-    /// Executes a scheduled job. Attempts are numbered from 0, whereas runs are numbered from 1.
+    /// Executes a scheduled job. A job's attempt `n` is test run `n + 1`, because test runs are numbered from
+    /// 1.
     pub(super) fn work(&self, job: Job) -> JobResult {
         match job {
             Job::Try(_) => jobs::work(job, &|attempt| self.run(attempt + 1)),
@@ -96,8 +97,8 @@ impl Runs {
         }
     }
 
-    /// Returns the run with the given 1-based number. Past the end of a normal submission, blocks of
-    /// random-fault runs and stress runs alternate.
+    /// Returns the test run with the given 1-based number. Numbers beyond the standard set are valid, and
+    /// alternate between blocks of random-fault runs and stress runs.
     pub(super) fn run(&self, number: u64) -> RunSpec {
         if number <= 1 {
             return self.first.clone();
@@ -144,8 +145,9 @@ impl Runs {
         run
     }
 
-    /// Configures `run` if `number` is a stress run, and returns those of its faults that the program's
-    /// header allows. Returns `None` for other runs.
+    /// Applies the stress test settings for test run `number` to `run`, and returns the faults to inject.
+    /// Faults that the program's header does not allow are omitted. Returns `None` if that run is not a
+    /// stress test.
     fn stress(&self, run: &mut RunSpec, number: u64) -> Option<Vec<stress::Fault>> {
         let (load, faults) = run.workload()?.stress(number)?;
         let (mut faults, mut settings) = (faults.to_vec(), run.settings().clone());

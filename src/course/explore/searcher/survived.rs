@@ -13,7 +13,7 @@ const MAX_ATTEMPTS: u64 = 32;
 const MAX_TURNS: u64 = 8_000;
 const MAX_STEPS: u64 = 3_000_000;
 
-/// The number of faults beyond which more do not make a run a better example.
+/// The cap on the fault count when ranking example runs. Additional faults do not improve a run's rank.
 const ENOUGH_FAULTS: usize = 8;
 
 /// The number of times each kind of fault occurred in a run.
@@ -66,8 +66,9 @@ impl FaultCounts {
     }
 }
 
-/// Replays the first few of a search's `tried` attempts, and returns the earliest passing run with the
-/// greatest variety of faults. Returns `None` if none has a fault.
+/// Picks an example of a run with faults that the program survived, or returns `None` if it finds none.
+/// Replays the first few of the search's `tried` attempts, and takes the earliest with the most kinds of
+/// fault.
 pub fn stormy_run(searched: &RunSpec, tried: u64) -> Option<RunSpec> {
     let attempts = Attempts::new(searched);
     let (mut best, mut best_rank, mut turns, mut steps) = (None, (0, 0), 0, 0);

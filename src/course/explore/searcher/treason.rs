@@ -11,12 +11,13 @@ use crate::explore::storm::{pick, stream};
 use crate::scenes::RunSpec;
 use crate::scenes::sandbox::{self, ByzantineConfig, Source};
 
-/// The choices for which of a traitor's two program instances a node talks to: the first, the second, both or
-/// neither, weighted 2:2:1:1.
+/// A Byzantine node is simulated by two instances of the program. Each entry says which of them a peer talks
+/// to, and one entry is drawn at random. The first, the second, both and neither are weighted 2:2:1:1.
 const FACES: [[bool; 2]; 6] =
     [[true, false], [true, false], [false, true], [false, true], [true, true], [false, false]];
 
-/// The maximum number of times per run that nodes are reassigned between a traitor's two program instances.
+/// The maximum number of times per run that a Byzantine node changes which of its two program instances each
+/// peer talks to.
 const MAX_CHANGES: u64 = 2;
 
 /// Adds random Byzantine behaviour to `run`, determined by its seed. Does nothing if the program declares no

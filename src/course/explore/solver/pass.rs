@@ -15,13 +15,16 @@ use crate::explore::search::{Outcome, Search, System};
 /// The increasing limits on (timer firings, deliveries) to try when an unlimited search has too many states.
 const LIMITS: [(u8, u8); 5] = [(1, 20), (2, 30), (3, 40), (5, 60), (8, 80)];
 
-/// The maximum number of timers that may fire before a probed series of timeouts begins.
+/// The solver tries long series of consecutive timeouts only from states in which at most this many timers
+/// have fired.
 const MAX_BEFORE_SERIES: u8 = 2;
 
-/// The number of moves that a pass may spend on following runs to their end, per state in its state limit.
+/// Sets a search pass's budget for simulating runs to their end. The budget in moves is this factor times the
+/// pass's state limit.
 const FOLLOWED_PER_STATE: usize = 40;
 
-/// The number of moves in a series of timeouts that take about as long as expanding one state.
+/// The cost of expanding one search state, expressed in moves of a series of consecutive timeouts. Used to
+/// limit the work done per call.
 const SERIES_MOVES_PER_STATE: usize = 4;
 
 /// The purpose of a solver pass.
@@ -29,14 +32,17 @@ const SERIES_MOVES_PER_STATE: usize = 4;
 pub(super) enum Stage {
     /// Searches for failures within the board's move budget.
     Games,
-    /// Searches within the board's move budget, and also continues from each state to the end of the run.
+    /// Searches within the game's move budget, and also checks how the run would end from each state if the
+    /// player stopped there.
     Endings,
-    /// Searches games and their endings under an extra [`Limit`], after an earlier pass had too many states.
+    /// Repeats the search under an extra [`Limit`] on moves, after an earlier pass had too many states. Also
+    /// checks how each run would end.
     Limited,
-    /// Searches the first states again with exact times, because a failure in an endless run may depend on
-    /// timing.
+    /// Searches the states nearest the start again, this time modelling exact due times. A failure in an
+    /// endless run may depend on them.
     Times,
-    /// Tries long series of timeouts, starting from the states in which at most this many timers have fired.
+    /// Tries firing many timeouts in a row, for example to exhaust a retry limit. Starts from each state in
+    /// which at most the given number of timers have fired.
     Series(u8),
 }
 
@@ -57,7 +63,8 @@ pub(super) struct Pass {
 impl Limit {
     pub(super) const NONE: Self = Self { rings: None, deliveries: None };
 
-    /// Returns the smallest limit for the selected kinds of move.
+    /// Returns the tightest entry of `LIMITS`. It restricts timer firings if `on_rings` is set, and
+    /// deliveries if `on_deliveries` is set.
     pub(super) fn smallest(on_rings: bool, on_deliveries: bool) -> Self {
         Self { rings: on_rings.then_some(LIMITS[0].0), deliveries: on_deliveries.then_some(LIMITS[0].1) }
     }
@@ -168,7 +175,7 @@ pub(super) struct RunningPass {
     followed: usize,
     /// The move limits of this pass that have actually prevented a move.
     reached: Rc<Cell<Limit>>,
-    /// The search's shared state for probing series of timeouts, or `None` if this pass does not probe them.
+    /// The shared state for trying many timeouts in a row, or `None` if this pass does not do that.
     series: Option<Rc<RefCell<TimeoutSeries>>>,
 }
 
@@ -224,8 +231,10 @@ impl RunningPass {
         self.states().max(followed / FOLLOWED_PER_STATE) < self.max_states / 5
     }
 
-    /// Expands up to `states` more states. A path in `Outcome::Bad` leads to a failure, to a position not
-    /// known to end well, or to one where a resource limit was reached.
+    /// Expands up to `states` more states, and returns the outcome once the pass has finished.
+    ///
+    /// `Outcome::Bad` does not always mean a failure. Its path may also lead to a position whose ending is in
+    /// doubt, or at which a resource limit was reached.
     pub(super) fn advance(&mut self, states: usize) -> Option<Outcome<Choice>> {
         let Some(series) = &self.series else { return self.search.advance(states) };
         // One state may take thousands of moves, and the page must stay responsive.

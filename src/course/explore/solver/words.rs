@@ -59,7 +59,7 @@ pub(crate) struct Proof {
 }
 
 impl Proof {
-    /// Adopts the limits of another search of the same program wherever they are tighter.
+    /// Combines this result with another search of the same program, keeping the tighter of each move limit.
     pub(crate) fn restrict(&mut self, other: &Self) {
         let min = |one: Option<u8>, other: Option<u8>| one.into_iter().chain(other).min();
         self.limit.rings = min(self.limit.rings, other.limit.rings);
@@ -111,7 +111,8 @@ impl Solving {
         }
     }
 
-    /// Returns whether a [`Verdict::Safe`] result depends on a limit that the search had to add.
+    /// Returns whether a [`Verdict::Safe`] result holds only under extra move limits, which the solver adds
+    /// when there are too many states.
     pub fn is_limited(&self) -> bool {
         self.proof().own_limit().is_some()
     }

@@ -17,7 +17,7 @@ const FORMS: &str =
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FuseSpec {
     start: Start,
-    /// An additional event that stops the timeout bars of its node, if any.
+    /// An optional event that ends the timeout bars drawn on its node, set with `until EVENT`.
     until: Option<Pick>,
     /// The name of the parameter (dial) that sets the timeout's length, if any.
     pub dial: Option<String>,

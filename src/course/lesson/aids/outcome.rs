@@ -13,16 +13,18 @@ use crate::scenes::Evidence;
 
 const OPTIONS: [&str; 7] = ["icon", "should be", "at most", "at least", "good", "bad", "too few"];
 
-/// A target value, and the results of comparing with it that count as good.
+/// A target for a measured value, with the acceptable results of comparing against it. For example,
+/// `[Less, Equal]` means "at most the target".
 type Target = (Measure, &'static [Ordering]);
 
 /// A parsed `outcome` or `outcome if` line, which defines a result to display.
 #[derive(Clone, Debug, Default)]
 pub struct OutcomeSpec {
-    /// The line's key as written, including any conditions.
+    /// The text before the colon in the lesson line: `outcome`, or `outcome if` with its conditions.
     key: String,
     pub(in crate::lesson) conditions: Vec<Fact>,
-    /// The value to display, or `None` for an `outcome if` line.
+    /// The expression whose value is displayed. `None` for an `outcome if` line, which displays a text
+    /// instead.
     measure: Option<Measure>,
     /// The singular and plural forms of the outcome's label.
     words: [Said; 2],
@@ -44,7 +46,7 @@ pub struct Reading {
     pub note: String,
     /// Whether the outcome is good, or `None` if there is no verdict yet.
     pub is_good: Option<bool>,
-    /// The icon's name, and how many icons to draw as correct, missing and surplus.
+    /// Icons that illustrate a count against its target, as (icon name, `[correct, missing, surplus]`).
     pub icons: Option<(&'static str, [usize; 3])>,
 }
 
@@ -108,7 +110,8 @@ impl OutcomeSpec {
         self.measure.is_none()
     }
 
-    /// Returns the parts that determine the outcome's value and verdict, without its wording.
+    /// Returns everything except the wording, for comparing two outcomes. The tuple is (key, measure, target,
+    /// whether this is an `outcome if` line marked as good).
     pub(super) fn rule(&self) -> (&str, Option<&Measure>, Option<&Target>, bool) {
         (&self.key, self.measure.as_ref(), self.target.as_ref(), self.is_conditional() && self.good.is_some())
     }
@@ -123,14 +126,16 @@ impl OutcomeSpec {
         !self.is_conditional() && self.measures().all(|measure| measure.is_own(node))
     }
 
-    /// Returns the outcome's label in the plural, which does not reveal the value. It is empty for a
-    /// conditional outcome.
+    /// Returns the plural form of this result's label, for use while the value must stay hidden. Returns an
+    /// empty string for an `outcome if` line.
     pub fn plural(&self, run: &Evidence<'_>, now: TrueTime) -> String {
         if self.is_conditional() { String::new() } else { text(&self.words[1], run, now) }
     }
 
-    /// Evaluates the outcome, or returns `None` if a condition fails. Unless `is_final` is true, a value gets
-    /// a verdict only if it is too high, because it may still rise.
+    /// Evaluates this result on `run`, or returns `None` if one of its conditions fails.
+    ///
+    /// Until `is_final`, the value may still rise. It is then marked as bad if it is already too high, and
+    /// otherwise left unjudged.
     pub(in crate::lesson) fn reading(
         &self,
         run: &Evidence<'_>,

@@ -64,8 +64,8 @@ impl Twins {
         acts::repeat(&own, run, &acts)
     }
 
-    /// Returns whether `fact` holds in the comparison run, at the point that corresponds to the state of
-    /// `own`.
+    /// Returns whether `fact` holds in the run that is shown for comparison with `own`, at the corresponding
+    /// point in time.
     pub(in crate::lesson) fn shows(&self, fact: &Fact, own: &Evidence<'_>) -> bool {
         let until = match self.until {
             Until::Time(at) => Until::Time(at),

@@ -27,14 +27,15 @@ const BLOCKS: [&str; 16] = [
     "cheat",
 ];
 
-/// The only block name that is followed by a number. The parser validates that number.
+/// The prefix of a block name such as `change for answer 2`. No other block name takes a number. The parser
+/// validates the number.
 const FOR_ANSWER: &str = "change for answer";
 
 /// Names that authors commonly use by mistake, each with the correct block name.
 const SYNONYMS: [(&str, &str); 3] = [("fix", "mend"), ("exercise", "write"), ("fig", "figure")];
 
-/// Names that authors use by mistake for the `figure` block before a `problem`, which would then get a
-/// generated figure instead. Elsewhere they are valid as plain code.
+/// Block names that authors mistakenly write instead of `figure` before a `problem` block. The problem would
+/// then use a generated figure instead of theirs. Elsewhere these names are valid for plain code blocks.
 const FIGURE_MISNOMERS: [&str; 4] = ["log", "logs", "raft-logs", "history"];
 
 /// Programming language names that resemble a lesson block's name, and must not be flagged as typos.

@@ -36,8 +36,8 @@ impl Check<'_> {
     }
 }
 
-/// Returns the runs that a step defines, plus variants of its main run with each control set to sample
-/// values.
+/// Returns a sample of the runs that a learner could see in a step. It contains the runs that the step
+/// defines, and its main run with each control set to several values.
 pub(super) fn runs(moment: &Moment) -> Vec<RunSpec> {
     let named = moment.solution.iter().chain([&moment.run]).chain(&moment.before);
     let mut runs: Vec<RunSpec> = named.chain(moment.tried.iter().map(|(_, run)| run)).cloned().collect();

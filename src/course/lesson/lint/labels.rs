@@ -14,8 +14,8 @@ use crate::lesson::syntax::suggestions::{self, Candidate};
 use crate::lesson::{Fact, Measure, Problem, Said, StagedLesson, Step, Until};
 use crate::scenes::RunSpec;
 
-/// Returns the event labels that occur in no run, each with whether that is an error, and a diagnostic for
-/// every line that uses one.
+/// Finds event labels that the lesson uses but no run produces. Returns them, each mapped to `true` for an
+/// error or `false` for a warning, and a diagnostic for every line that uses one.
 pub(super) fn unknown(staged: &StagedLesson) -> (BTreeMap<String, bool>, Vec<Problem>) {
     let steps = || staged.lesson.steps.iter().zip(&staged.sources);
     let named = steps().flat_map(|(step, source)| of_step(step, source)).map(|(_, label)| label);
@@ -66,8 +66,9 @@ pub(super) fn unknown(staged: &StagedLesson) -> (BTreeMap<String, bool>, Vec<Pro
     (unknown, problems)
 }
 
-/// Warns about each entry of a step's `without` key that hides nothing and resembles one of the scene's
-/// labels. Other entries are accepted, because they may name an event kind, a span or a caption.
+/// Warns about likely typos in a step's `without` key, which lists things to hide. An unknown entry is
+/// flagged only if it resembles one of the scene's labels, because it could also name an event kind, a span
+/// or a caption.
 fn misspelt_without(step: &Step, source: &StepSource) -> Vec<Problem> {
     let Some(moment) = step.moment.as_ref().filter(|it| !it.look.without.is_empty()) else {
         return Vec::new();
@@ -80,7 +81,8 @@ fn misspelt_without(step: &Step, source: &StepSource) -> Vec<Problem> {
 /// The state of a search through runs for the event labels that a lesson uses.
 struct Search {
     missing: BTreeSet<String>,
-    /// The event labels seen so far, without their numbers, each mapped to its spelling in lessons.
+    /// The event labels seen so far. Maps each internal label, without its number, to the text that a lesson
+    /// author would write.
     seen: BTreeMap<String, String>,
 }
 
@@ -154,8 +156,10 @@ fn variants(run: &RunSpec) -> Vec<RunSpec> {
     changes.into_iter().filter_map(changed).collect()
 }
 
-/// Returns each event label that a step refers to, with its line number. Labels in `until`, `asked at` and
-/// `pick` are included only if the step cannot be run, because running it checks those.
+/// Returns the event labels that a step refers to, as (line number, label).
+///
+/// Running a step already checks the labels in its `until`, `asked at` and `pick` keys, so those are included
+/// only if the step cannot be run.
 fn of_step<'s>(step: &'s Step, source: &'s StepSource) -> Vec<(usize, &'s str)> {
     let mut all = Vec::new();
     let mut add =
@@ -244,7 +248,8 @@ fn catalogue_word(label: &str) -> Option<String> {
     })
 }
 
-/// Suggests the underlying event label if `text` is what a message arrow displays in the step's run.
+/// Returns a hint if the author wrote the text drawn on a message's arrow, `text`, where the event's label
+/// was needed.
 fn as_chip(step: &Step, text: &str) -> Option<String> {
     let run = &step.moment.as_ref()?.run;
     Names::of(run).advice_for_chip(&Until::End.reach(run)?.engine, text)

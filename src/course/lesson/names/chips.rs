@@ -16,7 +16,8 @@ pub(super) fn text(engine: &Engine, event: EventId) -> Option<String> {
 }
 
 impl Names {
-    /// Returns a hint that names the real label, if an author mistook the arrow text `chip` for a label.
+    /// Returns a hint with the correct event label, if `chip` is instead the text drawn on a message's arrow.
+    /// Lessons can refer only to labels.
     pub(in crate::lesson) fn advice_for_chip(&self, engine: &Engine, chip: &str) -> Option<String> {
         let trace = engine.trace();
         let event = in_english(|| trace.events().find(|it| text(engine, *it).is_some_and(|it| it == chip)))?;

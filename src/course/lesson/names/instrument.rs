@@ -22,7 +22,8 @@ impl Names {
         names.into_iter().filter_map(|name| self.node(name).err().filter(|_| !is_agent(name))).collect()
     }
 
-    /// Replaces the display names of nodes, labels and state rows in `spec` with their IDs.
+    /// Converts display names to IDs in `spec`, the settings of a specialised view (instrument). This covers
+    /// nodes, event labels and state rows.
     pub(in crate::lesson) fn resolve_instrument(&self, run: &RunSpec, spec: &mut InstrumentSpec) {
         use InstrumentKind::{Cluster, Cut, Logs, Queue, Roles};
         // A sandbox program's labels are displayed verbatim, so its rows need no resolving.

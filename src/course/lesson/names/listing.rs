@@ -29,11 +29,11 @@ pub struct Name {
 pub struct Listing {
     /// The nodes' display names, with their IDs as alternatives.
     pub nodes: Vec<Name>,
-    /// A selector for each distinct event other than receives, at the node where it first occurs. The
-    /// alternatives are a full example label and the program's own label.
+    /// The run's distinct events other than receives, written as `KIND "LABEL" at NODE` for their first
+    /// occurrence. Each also lists a complete example label and the program's own label.
     pub events: Vec<Name>,
-    /// The scene's labels that no event in this run has: those of states, and of events that need other
-    /// settings.
+    /// The scene's remaining labels, which no event in this run has. They name node states, or events that
+    /// occur only with other settings.
     pub labels: Vec<Name>,
     /// The rows of each node's state panel, in the syntax of the `cards` key.
     pub cards: Vec<Name>,
@@ -103,8 +103,8 @@ impl Listing {
     }
 }
 
-/// Lists the distinct events in the trace, each with the text on its message arrow if that differs from its
-/// label.
+/// Lists the distinct events in the trace, as (name, arrow text). The arrow text is what the diagram draws on
+/// the event's message, and is given only if it differs from the label.
 fn events(names: &Names, engine: &Engine) -> Vec<(Name, Option<String>)> {
     let (trace, mut seen, mut rows) = (engine.trace(), Vec::new(), Vec::new());
     for event in trace.events() {

@@ -50,8 +50,8 @@ impl LessonParser<'_> {
     }
 }
 
-/// Parses the assertion in a `shows` line. For `shows N`, `nth` holds the answer's number, and is otherwise
-/// empty.
+/// Parses the assertion in a lesson's `shows` line. `nth` is the `N` of `shows N`, which ties the assertion
+/// to an answer choice. It is empty for a plain `shows`.
 pub(super) fn stated(
     line: usize,
     nth: &str,

@@ -16,8 +16,8 @@ use crate::lesson::{Fact, Moment, Problem};
 /// The `run` block keys that only a challenge step accepts.
 const OWN_KEYS: [&str; 2] = ["par", "seed"];
 
-/// The ordinary `run` block keys that a challenge step also accepts. Its workload determines everything else
-/// about its runs.
+/// The ordinary `run` block keys that are also allowed in a programming challenge. All other settings come
+/// from the challenge's test workload.
 const SHARED_KEYS: [&str; 3] = ["hint", "line", "cards"];
 
 impl LessonParser<'_> {

@@ -33,7 +33,7 @@ pub(super) fn is_whole_text(piece: &Piece<'_>) -> bool {
 /// The lesson's program as defined or modified by one step's blocks.
 #[derive(Default)]
 pub(super) struct Program {
-    /// The default sandbox run of the step's program, if there is a program.
+    /// The step's program as a run with default settings, or `None` if it has no program.
     pub run: Option<RunSpec>,
     /// The byte offset of the step's last program-related block, if it has one.
     pub at: Option<usize>,
@@ -54,8 +54,8 @@ impl Program {
 }
 
 impl LessonParser<'_> {
-    /// Applies the step's program blocks, and returns the result and the section without those blocks. Later
-    /// steps inherit the program with the reference fix applied.
+    /// Applies the code blocks that define or change a step's program. Returns the program and the rest of
+    /// the step's Markdown. Later steps inherit the program with the reference solution applied.
     pub(super) fn program<'t>(
         &self,
         section: &[Piece<'t>],
@@ -112,8 +112,8 @@ impl LessonParser<'_> {
         Ok((program, section))
     }
 
-    /// Parses the candidate lines that the learner can pick instead of the line added by `diff`. Returns them
-    /// and the section without their block.
+    /// Parses the step's `mend choices` block, which offers the learner alternatives for the line that the
+    /// solution `diff` adds. Returns the choices and the rest of the step's Markdown.
     fn offers<'t>(
         &self,
         section: &[Piece<'t>],
@@ -152,8 +152,8 @@ impl LessonParser<'_> {
         Ok((run, changed))
     }
 
-    /// Adds the program's highlighted lines to a step, and the goal defined by its `mend` or `challenge`
-    /// block.
+    /// Configures a step that has a program. Sets the source lines to highlight, and the learner's task if
+    /// the step has a `mend` (fix the code) or `challenge` block.
     pub(super) fn stage_program(
         &self,
         program: &Program,
@@ -201,7 +201,8 @@ impl LessonParser<'_> {
     }
 }
 
-/// Returns, for each conditional (`if`) assertion, the HTML feedback for a program that fails it.
+/// Returns the HTML feedback to show when a learner's program fails each `shows: … if …` assertion. An
+/// `otherwise` line directly below an assertion replaces the default text.
 fn otherwise(lines: &[Line<'_>]) -> Result<Vec<String>, BlockError> {
     let (mut replies, mut follows_fact) = (Vec::new(), false);
     for &(place, key, value) in lines {

@@ -93,7 +93,8 @@ impl LessonParser<'_> {
     }
 }
 
-/// Derives a later round from the previous step's puzzle. `rest` is the new step without its `puzzle` block.
+/// Builds the puzzle for a step that continues the previous step's puzzle with another round. `block` is the
+/// new step's `puzzle` block, and `rest` is its remaining Markdown.
 fn later_round(
     round: StepRound,
     block: &str,

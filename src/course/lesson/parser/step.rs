@@ -167,8 +167,8 @@ impl LessonParser<'_> {
         Ok(summary)
     }
 
-    /// Parses what a step displays: a new figure, the previous figure, or a run. Returns `Some` only for a
-    /// run.
+    /// Parses the step's picture, and records it in `shown`. Returns `Some` if the picture is a new simulated
+    /// run, and `None` if it is a static figure or is inherited from the previous step.
     fn picture(
         &self,
         figure: Option<(usize, String)>,

@@ -8,8 +8,8 @@ use crate::board::MoveKind;
 /// The pending messages and timers, ordered by due time and then by insertion.
 #[derive(Clone, Default)]
 pub(super) struct Agenda {
-    /// The current time in nanoseconds. It never decreases, so an entry that a later one has overtaken is
-    /// overdue.
+    /// The current time in nanoseconds. It never decreases, so handling entries out of order leaves the
+    /// skipped ones overdue.
     pub(super) now: u64,
     entries: Vec<Entry>,
 }
@@ -82,8 +82,8 @@ impl Agenda {
         })
     }
 
-    /// Returns the number of the earliest move that still has a message or timer pending, or `usize::MAX` if
-    /// none does.
+    /// Returns the number of the move that created the oldest pending message or timer, or `usize::MAX` if
+    /// nothing is pending.
     pub(super) fn oldest(&self) -> usize {
         self.entries.iter().map(|it| it.added).min().unwrap_or(usize::MAX)
     }

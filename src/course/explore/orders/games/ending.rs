@@ -14,22 +14,24 @@ use crate::board::{Budget, FailureEnding};
 use crate::explore::search::Digests;
 use crate::scenes::sandbox::isolated::Check;
 
-/// The number of moves after which a run that neither ends nor cycles is first evaluated. The number doubles
-/// until the result is conclusive.
+/// The number of moves to simulate before first judging a run that has neither ended nor repeated a state.
+/// The length is doubled until the result is conclusive.
 pub(crate) const MIN_FOLLOWED: usize = 200;
-/// The number of moves after which a run may pass if `at_end` holds, even before the program's time limit.
+/// The number of moves after which an unfinished run counts as long. A long run may be accepted if its
+/// `at_end` check holds, even before the program's time limit.
 const LONG: usize = 8 * MIN_FOLLOWED;
-/// The number of moves after which the search stops following a run. It exceeds the number of events in an
+/// The maximum number of moves simulated to find out how a run ends. It exceeds the number of events in an
 /// ordinary run.
 const MAX_FOLLOWED: usize = 8 * LONG;
-/// The maximum number of moves to follow a run if the program is known to have finitely many states.
+/// Replaces `MAX_FOLLOWED` if the program is known to have finitely many states. Every run then ends or
+/// cycles, so simulating for longer pays off.
 const MAX_FOLLOWED_IF_FINITE: usize = 16 * MAX_FOLLOWED;
 
-/// The total number of moves spent on checking the first endless runs thoroughly, which means for at least
-/// [`LONG`] moves and up to their time limit.
+/// The total budget, in moves, for checking endless runs thoroughly. Until it is spent, each such run is
+/// simulated for at least [`LONG`] moves and up to its time limit.
 const THOROUGH_MOVES: usize = 16 * LONG;
 
-/// The number of messages in flight above which the search stops following a long run.
+/// The search stops simulating a long run once more than this many messages are in flight.
 pub(crate) const MAX_WAITING: usize = 100;
 
 /// The maximum size of the cache of positions known to end without a failure.
@@ -41,16 +43,17 @@ pub(crate) enum Ending {
     Good,
     /// A check fails after the moves in `rest`.
     Fails { rest: Vec<Choice>, close: FailureEnding },
-    /// The run neither ends nor cycles within this number of moves, and `at_end` fails somewhere in their
-    /// second half.
+    /// Inconclusive: the run has neither ended nor cycled after this many moves, and the `at_end` check
+    /// failed at some point in its second half.
     Unsettled(usize),
-    /// A timer is still not due after this number of moves, although time is advancing.
+    /// Inconclusive: after this many moves a pending timer is still not due, although time is advancing.
     Slow(usize),
     /// Time advances so slowly that some message or timer never becomes due.
     Starved,
 }
 
-/// Cached results and statistics from following positions to their end, shared by all searches of a board.
+/// Cached results and statistics from simulating game positions to the end of the run. Shared by all searches
+/// of the same game.
 #[derive(Default)]
 pub(super) struct Endings {
     good: Digests,
@@ -82,12 +85,13 @@ impl Run {
 }
 
 impl Games {
-    /// Returns the total number of moves simulated while following positions to their end.
+    /// Returns the total number of moves simulated so far to find out how runs end.
     pub(crate) fn moves_followed(&self) -> usize {
         self.endings.borrow().moves
     }
 
-    /// Returns whether any passing run ended in a cycle, and whether any neither ended nor cycled.
+    /// Returns which kinds of endless run have passed so far, as (some run entered a cycle, some run neither
+    /// ended nor cycled).
     pub(crate) fn endless_runs(&self) -> (bool, bool) {
         let endings = self.endings.borrow();
         (endings.has_cycle, endings.has_unfinished)
@@ -192,8 +196,8 @@ impl Games {
         !self.has_at_end() || !self.fails(position, Check::AtEnd)
     }
 
-    /// Returns the failure of a run that ends in a late arithmetic overflow, or `None` if the overflow
-    /// deserves only a warning.
+    /// Decides whether a long run that ends in an arithmetic overflow counts as failed. Returns the failure,
+    /// or `None` if the overflow deserves only a warning.
     fn failure_by_overflow(&self, run: &mut Run) -> Option<Ending> {
         let halt = Ending::Fails { rest: run.choices.clone(), close: FailureEnding::Halt };
         let (last, moves) = (run.positions.pop()?, run.choices.len());
@@ -212,8 +216,10 @@ impl Games {
         is_stuck.then(|| self.failure_at_time_limit(run, moves / 2).unwrap_or(halt))
     }
 
-    /// Reports a failure at the program's time limit if `at_end` fails continuously from move `tail` or
-    /// earlier. The reported run extends to that limit, or to the start of the failure if that is later.
+    /// Returns a time-limit failure if the `at_end` check fails at move `tail` and never recovers.
+    ///
+    /// The reported run stops at the program's time limit. If the check starts failing for good only after
+    /// that, the run stops there instead.
     fn failure_at_time_limit(&self, run: &Run, tail: usize) -> Option<Ending> {
         let held = run.positions.iter().rposition(|it| self.holds(it));
         let fails_from = Some(held.map_or(0, |last| last + 1)).filter(|first| *first <= tail)?;
@@ -222,7 +228,8 @@ impl Games {
         Some(Ending::Fails { rest: run.choices[..moves].to_vec(), close: FailureEnding::TimeUp })
     }
 
-    /// Finds the first fair cycle through a state that fails `at_end` and still occurs after move `tail`.
+    /// Finds the first fair cycle through a state that fails the `at_end` check. A cycle is fair if it leaves
+    /// no message or timer waiting forever. Only states that occur from move `tail` onwards are considered.
     ///
     /// Times are ignored, because timers of different lengths may take thousands of moves to repeat exactly.
     fn failing_cycle(&self, run: &Run, tail: usize) -> Option<Ending> {

@@ -7,10 +7,11 @@ use super::{Games, Position};
 use crate::board::MAX_MOVES;
 use crate::scenes::sandbox::isolated;
 
-/// The number of timeouts from which an arithmetic overflow is a warning rather than a failure.
+/// An arithmetic overflow after at least this many timeouts is only a warning, not a failure. A doubling
+/// backoff is a typical cause.
 const MANY_TIMEOUTS: usize = 24;
-/// The number of timeouts from which an overflow is only a warning, if one of them lasted at least [`LONG`].
-/// It is lower because a delay that grows tenfold overflows sooner.
+/// Replaces `MANY_TIMEOUTS` if one of the timeouts lasted at least [`LONG`]. The threshold is lower because a
+/// fast-growing backoff, such as a tenfold one, overflows sooner.
 const SOME_TIMEOUTS: usize = 6;
 const LONG: Duration = Duration::secs(3_600);
 
@@ -21,13 +22,14 @@ pub(super) struct Timeouts {
     has_long: bool,
 }
 
-/// The first arithmetic overflow that a search found too late in a run to count as a failure.
+/// An arithmetic overflow that occurs so far into a run that it is reported as a warning, not a failure. A
+/// search keeps the first that it finds.
 #[derive(Clone, Copy)]
 pub(crate) struct Overflow {
     pub(crate) line: u32,
     pub(crate) moves: usize,
-    /// The number of timeouts before the overflow, or `None` if it takes few timeouts but more moves than a
-    /// game allows.
+    /// The number of timeouts before the overflow. `None` if there were only a few, and the overflow is
+    /// tolerated because it lies beyond the game's move limit.
     pub(crate) timeouts: Option<usize>,
 }
 
@@ -46,8 +48,8 @@ impl Games {
         self.overflow.get()
     }
 
-    /// Marks `position` as overflowed if the last handler of `node` overflowed after many timeouts or beyond
-    /// the game's move limit.
+    /// Records a tolerated arithmetic overflow in `position`, if the last handler of `node` had one. An
+    /// overflow is tolerated after many timeouts or beyond the game's move limit.
     pub(super) fn note_overflow(&self, node: usize, position: &mut Position) {
         let timeouts = position.timeouts.are_many().then_some(position.timeouts.count);
         if timeouts.is_none() && position.moves <= MAX_MOVES {

@@ -10,10 +10,11 @@ use super::{Choice, Ending, Games, Item, Position, Timing, digest, link};
 use crate::board::MoveKind;
 use crate::explore::search::Digests;
 
-/// The maximum number of distinct combined node states that a series of timeouts passes through.
+/// A series of consecutive timeouts is cut off once it has visited more than this many distinct combinations
+/// of node states.
 const MAX_CHANGES: usize = 110;
-/// The minimum number of distinct states for a series of timeouts to be followed to the end of the run. The
-/// exhaustive search already covers shorter series.
+/// The number of distinct states that a series of timeouts must visit before the rest of the run is worth
+/// simulating. The exhaustive search already covers shorter series.
 const MIN_CHANGES: usize = 3;
 /// The maximum number of moves in one series of timeouts.
 const MAX_LENGTH: usize = 600;
@@ -22,7 +23,7 @@ const MAX_WAITING: usize = 350;
 
 /// The maximum total number of moves in all timeout series of one search.
 const MAX_MOVES: usize = 200_000;
-/// The maximum total number of moves spent on continuing runs after their series of timeouts.
+/// The total budget, in moves, for simulating how runs end after a series of consecutive timeouts.
 const MAX_FOLLOWED: usize = 100_000;
 
 /// Selects which messages sent during a series of timeouts are delivered immediately.
@@ -40,8 +41,8 @@ pub(crate) struct TimeoutSeries {
     tried: Digests,
     moves: usize,
     followed: usize,
-    /// The moves from the last probed position to a failure, or to a position whose continuation fails.
-    /// `None` if no failure was found.
+    /// The result of the last probe: moves that make the program fail, either immediately or when it is left
+    /// to run. `None` if no failure was found.
     pub(crate) found: Option<Vec<Choice>>,
 }
 
@@ -57,8 +58,8 @@ impl MovePath {
         Self { choices: Vec::new(), end: position.clone() }
     }
 
-    /// Plays a move and returns `true`, unless it leads to a late arithmetic overflow that counts only as a
-    /// warning.
+    /// Appends the move `choice` and returns `true`. If the move would cause a tolerated arithmetic overflow,
+    /// leaves the path unchanged and returns `false`.
     fn play(&mut self, games: &Games, choice: Choice) -> bool {
         let next = games.next(&self.end, choice);
         let is_played = !next.has_overflowed;
@@ -102,8 +103,8 @@ impl TimeoutSeries {
         self.followed < MAX_FOLLOWED
     }
 
-    /// Fires the timers of `node`, or of all nodes for `None`, until the state repeats or a limit is reached.
-    /// Returns the moves that lead to a failure, if any.
+    /// Fires timers repeatedly until the state repeats or a limit is reached, and returns the moves if they
+    /// lead to a failure. `node` selects whose timers fire, with `None` meaning all nodes.
     fn failure(
         &mut self,
         games: &Games,
@@ -146,9 +147,11 @@ impl TimeoutSeries {
         shortest.or(Some(longest))
     }
 
-    /// Continues the run after a series of timeouts, and returns the moves that lead to a failure, if any.
-    /// First tries delivering all messages when due, and then delivering the series' own messages first,
-    /// newest to oldest.
+    /// Simulates the rest of the run after a series of timeouts, and returns the moves that lead to a
+    /// failure, if any.
+    ///
+    /// Two delivery orders are tried. In the first, every message arrives when due. In the second, the
+    /// messages sent during the series arrive first, newest to oldest.
     fn failure_after(&mut self, games: &Games, from: &Position, series: &MovePath) -> Option<Vec<Choice>> {
         let (before, mut way) = (games.moves_followed(), series.clone());
         let fails = |way: &MovePath| matches!(games.ending(&way.end), Ending::Fails { .. });

@@ -30,12 +30,12 @@ const IDLE: Load = Load { calls: 2, pause: 200, changes: 85, ..LONG };
 /// A client load with the minimum duration that the `LostAnswers` script needs.
 const MINUTE: Load = Load { storm: 63_000, ..SHORT };
 
-/// A client load long enough for slow gossip to spread the shared posts of the `EqualDigests` script. All
-/// amounts are 1, so the nodes' totals are equal too.
+/// The client load for the `EqualDigests` test. It lasts long enough for slow gossip to spread the values
+/// that all nodes must share first. Every counter increment is 1, so that the nodes' totals are equal too.
 const DIGESTS: Load = Load { storm: 2_000, values: 1, ..SHORT };
 
-/// A client load with enough rounds of the `ReturningValue` script for the last interrupted write to get two
-/// round trips.
+/// The client load for the `ReturningValue` test, which interrupts a write slightly later in each round. With
+/// eight rounds, the last such write has time for two round trips.
 const ROUNDS: Load = Load { storm: 8 * ROUND, ..SHORT };
 
 const ONCE: &[Profile] = &[
@@ -142,8 +142,9 @@ const CAS: &[Profile] = &[
     ),
 ];
 
-/// A sequence of partitions that isolates a leader with uncommitted calls. It rejoins under a new leader,
-/// which is in turn isolated just after its first replies.
+/// A sequence of partitions that forces two leader changes. The first leader is isolated while it has
+/// uncommitted calls, and rejoins under a new leader. The new leader is then isolated just after its first
+/// replies.
 const SHORT_REIGN: Fault = Phases(&[
     (Through(0), 400, 600),
     (Blackout, 600, 800),
@@ -152,8 +153,7 @@ const SHORT_REIGN: Fault = Phases(&[
 ]);
 
 /// A sequence of partitions that isolates a leader with many uncommitted calls while the other two nodes
-/// continue. It then forms a majority with each of them in turn, while their logs are still shorter than its
-/// own.
+/// continue. The old leader is then connected to each of them in turn, while it still has the longer log.
 const LONG_BACKLOG: Fault = Phases(&[
     (Without(2), 900, 1_200),
     (Blackout, 5_000, 5_500),
@@ -162,8 +162,8 @@ const LONG_BACKLOG: Fault = Phases(&[
     (Without(1), 2_000, 2_000),
 ]);
 
-/// A run with repeated values in which calls must be answered. It catches programs that drop a call because
-/// an earlier one had the same value, which violates no safety rule.
+/// A stress run in which clients repeat values and their calls must be answered. It catches programs that
+/// mistake a repeated value for a duplicate call and drop it, which safety checks alone would miss.
 const REPEATS_WITH_LIVENESS: Profile = (1, Load { values: 2, changes: 85, has_turns: true, ..SHORT }, &[]);
 
 const LATE_REPLY: Profile = (1, ROUNDS, &[Scripted(LateReply)]);

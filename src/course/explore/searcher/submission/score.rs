@@ -19,8 +19,8 @@ pub struct Score {
     pub tenths: u32,
     /// The median response time in milliseconds.
     pub ms: u32,
-    /// The mean number of bytes sent between nodes per client call. May be `None` in a target score or a
-    /// stored one.
+    /// The mean number of bytes sent between nodes per client call. Always set in a freshly measured score,
+    /// but a lesson's target or a saved score may omit it.
     pub bytes: Option<u32>,
     /// Whether the metrics are per update rather than per call. An update's latency lasts until every client
     /// has read it.
@@ -71,8 +71,11 @@ impl Score {
     }
 }
 
-/// Returns the time by which every client had read the update at the given index, or `None` if one never did.
-/// A counter only grows, so a read includes an addition once it reaches the sum up to that addition.
+/// Returns the time by which every client had seen the update `calls[index]`, or `None` if some client never
+/// did.
+///
+/// A counter only grows, so a read counts as seeing an increment if it returns at least the sum of all
+/// increments up to that one.
 fn read_by_all(trace: &Trace, workload: &Workload, calls: &[Call], index: usize) -> Option<TrueTime> {
     let sum: i128 = calls[..=index].iter().map(|it| it.asked.value(0)).sum();
     let shows = |read: &&Call| match workload.rule {

@@ -15,46 +15,51 @@ use crate::scenes::sandbox::workload::workload_plan::{LITERALS, MAX_LAG, PinnedC
 /// A scripted pattern of calls and faults that fills a stress run's fault period.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Script {
-    /// Exposes deduplication state that expires too early. A node receives updates while it cannot send, so
-    /// the senders must retry. The target node is then isolated for 60 s, until 1 s before the faults end.
+    /// Catches programs that forget too early which updates they have already applied. A node receives
+    /// updates but cannot reply, so the senders must retry. The target node is then isolated for 60 s, until
+    /// 1 s before the faults end.
     LostAnswers,
-    /// Exposes programs that compare sets by a weak digest. All nodes share the smallest and largest post.
-    /// While all links are down, each node then receives one of these lists.
+    /// Catches programs that compare replicated sets by a weak checksum. All three nodes first receive the
+    /// same smallest and largest value. Then, while all links are down, each node receives one of these
+    /// lists, which are chosen to have equal checksums.
     EqualDigests([&'static [u64]; 3]),
-    /// Exposes programs that compare values instead of versions (the ABA problem).
+    /// Catches programs that compare values instead of versions (the ABA problem).
     ///
-    /// The target node writes `a` everywhere, `b` without node 2, and then `a` again. That write is
-    /// interrupted, and may reach only `holder`. Next `reader`, which is the holder or node 2, reads while
-    /// only those two are connected. Finally node 2 reads without the holder.
+    /// The target node writes `a` to all nodes, `b` to all but node 2, and then `a` again. The third write is
+    /// interrupted, and may reach only the node `holder`.
+    ///
+    /// Next, `reader` (either `holder` or node 2) reads while only `holder` and node 2 are connected.
+    /// Finally, node 2 reads while cut off from `holder`.
     ReturningValue { holder: u16, reader: u16 },
-    /// Exposes programs that match replies to requests by value.
+    /// Catches programs that match replies to requests by value.
     ///
-    /// The target node writes `a`, `b` and `a`. A reply to the first write may arrive during the last, in
-    /// which the target soon loses the ability to send. The other nodes then read without it.
+    /// One node writes `a`, `b` and `a` again, and its sends are blocked soon after the third write begins. A
+    /// late reply to the first write may then be mistaken for a reply to the third. The other nodes then read
+    /// while cut off from the writer.
     LateReply,
 }
 
-/// Three sets of posts with equal length, sum, and bitwise XOR, AND and OR, which defeat digests built on
-/// those.
+/// Three different sets that a weak checksum cannot tell apart. They have the same size, sum, and bitwise
+/// XOR, AND and OR.
 pub(super) const PAIRS: Script = Script::EqualDigests([&[8, 15], &[9, 14], &[10, 13]]);
 
-/// Three sets of posts with equal length, sum and product.
+/// Three different sets that a weak checksum cannot tell apart. They have the same size, sum and product.
 pub(super) const TRIPLES: Script = Script::EqualDigests([&[14, 50, 54], &[15, 40, 63], &[18, 30, 70]]);
 
-/// Three sets of posts that agree in everything that `PAIRS` does, and also in their sums of squares and of
-/// cubes.
+/// Three different sets that collide under the same checksums as `PAIRS`, and also have equal sums of squares
+/// and of cubes.
 pub(super) const QUADRUPLES: Script =
     Script::EqualDigests([&[3, 13, 18, 28], &[4, 10, 21, 27], &[6, 7, 24, 25]]);
 
-/// The posts, one per client, that all nodes receive before the `EqualDigests` script partitions them.
+/// The values that all nodes receive before the `EqualDigests` test partitions them. Each client adds one.
 const SHARED: [u64; 3] = [1, 2, LITERALS - 1];
 
-/// The length in milliseconds of one round of the `ReturningValue` and `LateReply` scripts. Each round uses
-/// fresh values, because an unanswered write from an earlier round could justify a stale read.
+/// The length in milliseconds of one round of the `ReturningValue` and `LateReply` tests. Each round writes
+/// new values. Otherwise an unfinished write from an earlier round could make a stale read look valid.
 pub(super) const ROUND: u64 = 2_000;
 
-/// The extra time in milliseconds that each successive round gives a write before interrupting it. It is less
-/// than a message's delay, so no protocol step is skipped.
+/// How much longer a write may run before it is interrupted, from one test round to the next, in
+/// milliseconds. This is less than a message's delay, so the rounds skip no protocol step.
 const INTERRUPT_STEP: u64 = 12;
 
 /// The client calls and planned faults of a scripted stress run.

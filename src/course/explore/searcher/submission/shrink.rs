@@ -15,20 +15,22 @@ use crate::scenes::sandbox::HANDLERS;
 use crate::scenes::sandbox::workload::referee;
 use crate::scenes::sandbox::workload::workload_plan::{PinnedCall, WorkloadPlan, with_pins};
 
-/// The quick budget in (events, interpreter steps), used to compare failing runs. It applies separately to
-/// removing calls and to each pass over the faults. The run that is shown gets the `THOROUGH` budget.
+/// The budget for roughly shrinking each failing run, as (events, interpreter steps). It applies separately
+/// to removing calls and to each pass over the faults. The best result is then shrunk further with the
+/// `THOROUGH` budget.
 pub(super) const QUICK: (u64, u64) = (60_000, 30_000_000);
 pub(super) const THOROUGH: (u64, u64) = (300_000, 150_000_000);
 
-/// The number of client calls that count as one fault when comparing the sizes of runs.
+/// The weight of client calls when choosing the smallest failing run: this many calls count as much as one
+/// fault.
 const CALLS_PER_FAULT: usize = 4;
 
-/// A stress run's shrinking budget is divided by `1 + calls / CALLS_A_BUDGET`, because the checker rereads
-/// all calls at each reply.
+/// Scales down the shrinking budget of stress runs with many client calls, by a factor of
+/// `1 + calls / CALLS_A_BUDGET`. Such runs are slow, because the checker rereads all calls at each reply.
 const CALLS_A_BUDGET: u64 = 25;
 
-/// The size penalty, in faults, for a run that panics or exceeds a limit. That is less informative than a
-/// rule violation, which may be its cause.
+/// The number of faults added to a failing run's size if it fails by panicking or exceeding a limit. This
+/// favours runs that violate a correctness rule, which are more informative and may show the underlying bug.
 const LIMIT_PENALTY: usize = 5;
 
 /// The time to which shrinking tries to move a run's first call.
@@ -38,8 +40,8 @@ const FIRST_CALL: Duration = Duration::millis(10);
 struct Shrinking {
     run: RunSpec,
     claim: &'static str,
-    /// The time before which a candidate run must fail. This keeps a failure in the random calls from being
-    /// replaced by one in the later liveness phase, whose calls cannot be removed.
+    /// The time before which a candidate run must fail to be accepted. This stops shrinking from moving the
+    /// failure into the test's final liveness phase, whose client calls cannot be removed.
     before: TrueTime,
     /// The remaining budget in (events, interpreter steps).
     left: (u64, u64),
@@ -119,8 +121,8 @@ impl Shrinking {
         fails
     }
 
-    /// Tries removing each kind of fault entirely. This comes first, because removing a call would make
-    /// per-message faults hit different messages.
+    /// Tries removing each kind of fault entirely. This is done before client calls are removed, because
+    /// removing a call changes which messages the random faults hit.
     fn drop_kinds_of_fault(&mut self) {
         for dial in ["reliable.loss", "reliable.reorder", "reliable.duplicate"] {
             if self.run.settings().dials.get(dial).is_some_and(|rate| *rate > 0)

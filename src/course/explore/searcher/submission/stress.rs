@@ -29,14 +29,14 @@ pub(super) enum Fault {
     Partitions(u64),
     /// Isolates the target node from shortly after the start until the end of the fault period.
     LongCut,
-    /// Leaves the other two nodes connected only to the target node, so that every majority depends on its
-    /// state.
+    /// Cuts the link between two of the three nodes. Every majority must then include the third, which is the
+    /// run's target node.
     Bridge,
     /// Applies a sequence of partitions, each given as the working links and a minimum and maximum duration
     /// in milliseconds. None outlasts the fault period.
     Phases(&'static [(Links, u64, u64)]),
-    /// In each interval of about `every` milliseconds, isolates the first node that broadcasts, `after`
-    /// milliseconds later.
+    /// Isolates a node `after` milliseconds after it broadcasts. The victim is the first node to broadcast in
+    /// each interval of about `every` milliseconds.
     Ambush { every: u64, after: u64 },
     /// Crashes a random node at this mean interval in milliseconds. The node restarts faster than a message
     /// can travel.
@@ -57,8 +57,8 @@ pub(super) enum Links {
     Through(u16),
     /// This node is isolated, and the other two stay connected.
     Without(u16),
-    /// No link between nodes works. A leader still accepts its own client's calls, which accumulate
-    /// uncommitted.
+    /// All links between nodes are down. A leader can still accept calls from its client, but cannot commit
+    /// them.
     Blackout,
 }
 
@@ -69,8 +69,8 @@ pub(super) const DOWN: Duration = Duration::millis(4);
 const CUT_BY: Duration = Duration::millis(100);
 
 impl Fault {
-    /// Returns the kind of fault that the program's header must allow for this one to apply, or `None` if
-    /// there is no requirement.
+    /// Returns this fault's category, which a program's header must allow for the fault to be injected.
+    /// `None` means that no permission is needed.
     pub(super) fn hazard(self) -> Option<StormFaultKind> {
         Some(match self {
             Self::Lag(_) | Self::Scripted(_) => return None,
