@@ -99,7 +99,7 @@ impl Segment {
     }
 }
 
-/// The progress of the call in the application at one end of the connection.
+/// The state of the client or server application during its one request-reply exchange over TCP.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 enum State {
     Idle,
@@ -109,7 +109,8 @@ enum State {
     Ended(&'static str),
 }
 
-/// One end of the connection, with the program that uses it.
+/// A node at one end of a TCP connection. It simulates both the TCP stack and the client or server
+/// application.
 #[derive(Clone, Debug, Serialize)]
 pub struct Endpoint {
     next_hop: NodeId,

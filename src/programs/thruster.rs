@@ -41,7 +41,8 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("thruster.rs"),
 };
 
-/// The label of a thruster burn, which is either a local event or the disk write that triggers it.
+/// The label of the event in which the thruster fires. If firing and recording it are one atomic step, that
+/// event is the disk write.
 pub const BURNED: &str = "burned";
 
 /// The label of a disk write that records an idempotency key separately from the burn.
@@ -53,7 +54,7 @@ pub const SET: &str = "set";
 /// The increase in the thrust level from one command to the next.
 pub const STEP: u32 = 10;
 
-/// The maximum number of empty slots displayed in the list of idempotency keys.
+/// The maximum number of empty boxes drawn to show the free capacity of the idempotency key list.
 const MAX_EMPTY_SLOTS: usize = 8;
 
 /// Formats the speed gained from `burns` burns, as in `+20 m/s`.
@@ -68,7 +69,8 @@ pub enum Command {
     Burn {
         /// The command's idempotency key. Commands are numbered from 1.
         key: u32,
-        /// Whether the command is incremental, conditional or absolute.
+        /// What the command asks for: one more firing, one more firing if a precondition holds, or an
+        /// absolute thrust level.
         form: Form,
     },
     /// An acknowledgement that the command was executed, either now or earlier.
@@ -90,9 +92,9 @@ pub enum Command {
 pub enum Form {
     /// Perform one more burn, unconditionally.
     Add,
-    /// Perform one more burn, but only if the burn count equals the number of earlier commands.
+    /// Fire the thruster once more, but only if it has fired exactly once for each earlier command.
     AddIf,
-    /// Set the thrust to an absolute level derived from the command's key.
+    /// Set the thrust to an absolute level: the command's sequence number (`key`) times `STEP`.
     Set,
 }
 
@@ -101,17 +103,22 @@ pub enum Form {
 pub enum Remedy {
     /// No protection: duplicate commands are executed again.
     None,
-    /// Idempotency keys, each persisted atomically with its burn.
+    /// Detect duplicates by idempotency key. Saving the key to disk and firing the thruster are one atomic
+    /// step.
     KeysInOneStep,
-    /// Idempotency keys, each persisted after its burn.
+    /// Detect duplicates by idempotency key. The thruster fires first and the key is saved afterwards, so a
+    /// crash in between can lead to a second firing.
     BurnThenRecord,
-    /// Idempotency keys, each persisted before its burn.
+    /// Detect duplicates by idempotency key. The key is saved before the thruster fires, so a crash in
+    /// between loses the firing.
     RecordThenBurn,
-    /// A conditional write: a command is executed only if the burn count is as expected.
+    /// A conditional write: command n is executed only if the thruster has fired exactly n - 1 times.
     Condition,
-    /// Commands set an absolute level, which makes them idempotent.
+    /// Each command sets an absolute thrust level instead of adding to it, which makes the command
+    /// idempotent.
     Level,
-    /// Compare-and-set: a command sets its level only if it finds the previous command's level.
+    /// Compare-and-set: a command sets the thrust level only if the current level is the one set by the
+    /// preceding command.
     LevelIf,
 }
 
@@ -186,7 +193,8 @@ impl Thruster {
         }
     }
 
-    /// Executes a command. The deduplication mechanism determines the order of the burn and the disk write.
+    /// Fires the thruster for the command `key`. `self.remedy` determines whether this is recorded on disk
+    /// before, after or atomically with the firing, or not at all.
     fn burn(&mut self, key: u32, cx: &mut Context<'_>) {
         self.log.burns += 1;
         self.log.keys.insert(key, self.window);

@@ -36,8 +36,8 @@ pub struct Timekeeper {
     counts: Vec<u32>,
     /// The index of the counter that this node's events increment.
     own: usize,
-    /// The received timestamp and the clock before the merge, if the last event was a receive. Used only for
-    /// display.
+    /// The two inputs of the last clock merge: the received timestamp, and this node's previous clock value.
+    /// `None` unless the last event was a receive. Used only for display.
     #[serde(skip)]
     merged: Option<[Vec<u32>; 2]>,
 }

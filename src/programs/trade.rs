@@ -43,8 +43,8 @@ pub const HAS: &str = "has";
 const TIMEOUT_TIMER: &str = "timeout";
 const THINKS: &str = "thinks";
 
-/// The default number of purchases displayed. `MAX_SLOTS` caps the number, because a corrupted purchase
-/// number can be arbitrarily large.
+/// The default number of boxes, one per purchase, in a node's state panel. The row grows only up to
+/// `MAX_SLOTS`, because a corrupted purchase number can be arbitrarily large.
 const SLOTS: u32 = 4;
 const MAX_SLOTS: u32 = 16;
 
@@ -98,7 +98,8 @@ pub struct Trader {
     part: Part,
     /// The time taken to process a request.
     thinks: Duration,
-    /// The purchases in progress, each with the requesting node, or `None` at the customer.
+    /// The purchases in progress. Maps each purchase number to the node that awaits a reply, or to `None` if
+    /// this node is the customer.
     open: BTreeMap<u32, Option<NodeId>>,
     /// The numbers of the purchases that have been charged.
     charged: BTreeSet<u32>,
@@ -106,7 +107,7 @@ pub struct Trader {
     /// display.
     #[serde(skip)]
     handled: Vec<u32>,
-    /// The number of purchase slots initially shown. Used only for display.
+    /// The initial number of boxes, one per purchase, in the node's state panel. Used only for display.
     #[serde(skip)]
     slots: u32,
 }
@@ -124,7 +125,7 @@ impl Trader {
         }
     }
 
-    /// Sets the number of purchase slots initially shown in the node's state panel.
+    /// Sets the initial number of boxes, one per purchase, in the node's state panel.
     #[doc(hidden)]
     #[must_use]
     pub fn with_slots(self, slots: u32) -> Self {

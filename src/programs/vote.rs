@@ -36,16 +36,19 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
 /// The label of a vote in the first phase of a round. It is followed by the value.
 pub const FOR: &str = "for";
 
-/// The label of a second-phase message that backs a value. It is followed by that value.
+/// The label of a message saying that its sender saw a majority vote for a value in this round's first phase.
+/// It is followed by that value.
 pub const BACKS: &str = "backs";
 
-/// The label of a second-phase message that backs no value.
+/// The label of a message saying that its sender saw no majority for either value in this round's first
+/// phase.
 pub const BACKS_NONE: &str = "backs none";
 
 /// The label of a decision. It is followed by the decided value.
 pub const DECIDES: &str = "decides";
 
-/// The name of the span during which a node's value comes from a coin toss. It is followed by the value.
+/// The label shown along a node's timeline while it votes for a randomly chosen value. It is followed by that
+/// value.
 const TOSSED: &str = "coin toss:";
 
 /// The minimum duration of each of a round's two phases, which keeps nodes in step when messages arrive on
@@ -59,7 +62,8 @@ const PHASE_TIMER: TimerId = TimerId::new("talk", 0);
 pub struct Told {
     /// The round number, starting at 1.
     pub round: u32,
-    /// The sender's vote or backed value.
+    /// The message's content: a vote in the round's first phase, or in the second phase the majority value
+    /// that the sender saw.
     pub says: Says,
 }
 
@@ -89,8 +93,8 @@ pub struct Vote {
     value: u8,
     /// The last message that this node broadcast.
     told: Told,
-    /// The messages received for the current and later phases, with their senders. Each phase keeps only the
-    /// first ones needed, at most one per node.
+    /// The messages received for the current phase or a later one, as (sender, message). A phase keeps at
+    /// most one message per sender, and ignores further messages once it has enough.
     heard: Vec<(NodeId, Told)>,
     /// The decided value and the round of the decision, or `None` if undecided.
     decided: Option<(u8, u32)>,
@@ -147,15 +151,16 @@ impl Vote {
         self.decided.is_some_and(|(_, round)| self.told.round > round + 1)
     }
 
-    /// Returns whether a message is no longer needed, because its phase is over or has enough messages, or
-    /// the node has stopped.
+    /// Returns whether `message` comes too late to count. That is so if its protocol phase is over, if that
+    /// phase already has enough messages, or if this node has stopped.
     pub fn is_late(&self, message: Told) -> bool {
         self.is_silent()
             || message.half() < self.told.half()
             || self.heard_in(message.half()).count() >= self.peers_needed()
     }
 
-    /// Returns the number of peers to wait for in each phase: all but one.
+    /// Returns how many peers must be heard from before a protocol phase can end. This is all but one,
+    /// because one may have crashed.
     fn peers_needed(&self) -> usize {
         self.others.len() - 1
     }
@@ -289,7 +294,8 @@ impl Actor for Vote {
         self.is_late(*message)
     }
 
-    /// Simulates a Byzantine node by flipping the value, or by backing a value when none is backed.
+    /// Simulates a Byzantine node by flipping the value (0 or 1) in an outgoing message. A message that
+    /// reports no majority is changed to claim one for this node's value.
     fn forge(&self, sent: &mut Told, _: &mut Draw) -> Option<()> {
         match &mut sent.says {
             Says::For(value) | Says::Backs(Some(value)) => *value = u8::from(*value == 0),

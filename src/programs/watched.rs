@@ -37,10 +37,11 @@ pub const BEAT: &str = "beat";
 /// The label of the worker's reply to a request.
 pub const DONE: &str = "done";
 
-/// The command that blocks the server's worker, and the label of that event.
+/// The command that makes the server stop processing requests, while it still answers pings and sends
+/// heartbeats. Also the label of that event.
 pub const WEDGE: &str = "gets stuck";
 
-/// The command that unblocks the server's worker, and the label of that event.
+/// The command that makes a stuck server resume processing requests. Also the label of that event.
 pub const MEND: &str = "is freed";
 
 const HEART: TimerId = TimerId::new(BEAT, 0);

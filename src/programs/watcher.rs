@@ -52,11 +52,12 @@ pub const WORK: &str = "work";
 const ROUND: TimerId = TimerId::new("round", 0);
 const TIMEOUT_TIMER: &str = "timeout";
 
-/// The name of the trace note that records a timeout in microseconds, for display in the `waits` view.
+/// The name of the trace annotation that holds the failure detector's current timeout, in microseconds. The
+/// view named `waits` displays it.
 const TIMEOUT_NOTE: &str = "timeout-us";
 
-/// The number of recent rounds with a repeated probe that are remembered. Replies to older rounds are not
-/// expected.
+/// The maximum length of a peer's `repeated` list, which records the rounds in which a probe was retried.
+/// Older rounds can be forgotten, because no replies to them are expected.
 const REMEMBERED: usize = 64;
 
 /// The settings for monitoring other nodes.
@@ -69,7 +70,8 @@ pub struct Watch {
     /// The maximum delay before the first probe. The delay is sampled uniformly, so that the rounds are not
     /// synchronised with anything else.
     pub first: Duration,
-    /// The maximum number of retries of the probe whose timeout starts a suspicion.
+    /// The maximum number of times to resend a probe. Only the probe whose timeout first made the peer
+    /// suspected is resent.
     pub again: u32,
     /// Whether the failure detector also learns from replies that arrive after their timeout.
     pub learns_late: bool,
@@ -90,7 +92,7 @@ pub enum By {
 #[derive(Clone, Debug, Serialize)]
 pub struct Watcher {
     watch: Watch,
-    /// The labels for the start and the end of a suspicion.
+    /// The two event labels recorded when a peer is suspected of failure and when it is trusted again.
     words: [&'static str; 2],
     round: u32,
     peers: Vec<Peer>,
@@ -135,8 +137,8 @@ impl Watcher {
         Self { watch, words: [SUSPECT, TRUST], round: 0, peers: peers.into_iter().map(peer).collect() }
     }
 
-    /// Sets the labels for the start and the end of a suspicion, for example to make the watcher appear as an
-    /// ordinary client.
+    /// Replaces the event labels recorded when a peer is suspected of failure and when it is trusted again. A
+    /// scene can use this to present the monitor as an ordinary client.
     #[must_use]
     pub fn saying(self, words: [&'static str; 2]) -> Self {
         Self { words, ..self }
@@ -193,8 +195,8 @@ impl Watcher {
     }
 }
 
-/// Records in the trace the timeout that starts at the last event. The note is ended immediately, so that it
-/// does not appear in the diagram or the node's state panel.
+/// Annotates the node's last event with the length of the timeout that starts there. The annotation is closed
+/// immediately, so it stays in the trace but appears in neither the diagram nor the node's state panel.
 fn record_timeout(timeout: Duration, cx: &mut Context<'_>) {
     cx.believe(TIMEOUT_NOTE, u32::try_from(timeout.0 / 1_000).unwrap_or(u32::MAX));
     cx.doubt(TIMEOUT_NOTE, None);
@@ -213,8 +215,11 @@ impl Peer {
         record_timeout(patience, cx);
     }
 
-    /// Handles the heartbeat timeout. The silence is measured again, because after a process pause the timer
-    /// may fire even though a heartbeat has just been processed.
+    /// Handles the heartbeat timer by suspecting this peer, with the event label `word`, if it really has
+    /// been silent for too long.
+    ///
+    /// The elapsed time is checked again because, after a process pause, the timer can fire just after a
+    /// heartbeat was processed.
     fn on_heartbeat_timeout(&mut self, word: &'static str, cx: &mut Context<'_>) {
         let silence = self.heard.map(|heard| cx.monotonic().since(heard));
         let left = silence.map_or(0, |silence| self.detector.patience().0.saturating_sub(silence.0));

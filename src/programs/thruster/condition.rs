@@ -7,7 +7,8 @@
 //! Compare and swap: M. Herlihy, *Wait-Free Synchronization* (1991). Preconditions on a version: RFC 9110,
 //! section 13.1.1.
 
-/// Returns whether the command numbered `key` is the next to execute after `burns` burns.
+/// Checks a command's precondition. Commands are numbered from 1, so command `key` may run only if the number
+/// of thruster firings so far, `burns`, is `key - 1`.
 pub(super) const fn holds(burns: u32, key: u32) -> bool {
     burns == key.saturating_sub(1)
 }

@@ -32,7 +32,8 @@ thread_local! {
 pub struct CodeField {
     /// The editor's current text.
     pub text: RwSignal<String>,
-    /// A callback that returns the errors to mark. Column 0 marks only the line.
+    /// A callback that returns the errors to highlight. An error with column 0 marks its line, but no
+    /// position within the line.
     pub mistakes: Box<dyn Fn() -> Vec<SourceError>>,
     /// A callback that returns the ranges to highlight, each as its first and last line.
     pub marked: Box<dyn Fn() -> Vec<(u32, u32)>>,
@@ -144,7 +145,8 @@ fn editor_element(tag: &str) -> El {
     element
 }
 
-/// Returns the editor's UI strings as `name: text` lines, using the names in `www/editor/setup.js`.
+/// Returns the UI labels to pass to the JavaScript editor, one `name: text` pair per line. The names must
+/// match those in `www/editor/setup.js`.
 fn words() -> String {
     let words = [
         ("keys", say!("write.keys")),

@@ -174,10 +174,10 @@ pub fn size_of(element: &El) -> Size {
     measured(element).0
 }
 
-/// Returns a signal that tracks an element's size, and a function that updates it immediately.
+/// Returns a signal that tracks an element's size, and a function that forces a new measurement.
 ///
-/// The browser reports a resize only just before painting, so a caller that waited for it would have to draw
-/// twice.
+/// Call that function to get the current size before drawing. The browser reports resizes only just before
+/// painting, so waiting for it would mean drawing twice.
 pub fn measured(element: &El) -> (Size, Rc<dyn Fn()>) {
     let (size, set_size) = signal((0.0, 0.0));
     let measured = element.raw().clone();
@@ -204,7 +204,8 @@ pub fn measured(element: &El) -> (Size, Rc<dyn Fn()>) {
 /// `clientHeight` rounds to the nearest pixel. A picture of that height could overflow, and the resulting
 /// scrollbars would cause an endless resize loop.
 fn inner_size(element: &Element) -> (f64, f64) {
-    /// Upper bound on the rounding error of a whole-pixel length on a scaled display, in pixels.
+    /// Tolerance in pixels when comparing lengths. On a scaled display, a whole-pixel length can be measured
+    /// with an error of up to this much.
     const NOISE: f64 = 0.05;
     let down = |inner: i32, side: &str, outer: fn(&HtmlElement) -> i32| {
         // Unlike the bounding rectangle, the computed style ignores transforms.

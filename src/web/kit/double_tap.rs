@@ -17,8 +17,8 @@ pub fn is_repeat(click: &MouseEvent) -> bool {
     click.detail() >= 2
 }
 
-/// Returns whether `click` is exactly the second in a rapid series. Use it for a button that users may
-/// deliberately click many times.
+/// Returns whether `click` is the second in a rapid series, but not the third or later. This lets a button
+/// ignore an accidental double click while still allowing deliberate repeated clicking.
 pub fn is_second(click: &MouseEvent) -> bool {
     click.detail() == 2
 }

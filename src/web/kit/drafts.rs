@@ -8,10 +8,12 @@ use lightcone_engine::base::Sort;
 use crate::kit::menu::Item;
 use crate::kit::storage;
 
-/// The editor ID for the sandbox's programs.
+/// The ID under which drafts are saved for the sandbox, the editor in which users write their own node
+/// programs.
 pub const SANDBOX: &str = "sandbox";
 
-/// The editor ID for the figures of the Draw screen.
+/// The ID under which drafts are saved for the Draw screen, the editor in which users create their own
+/// diagrams (figures).
 pub const DRAW: &str = "draw";
 
 /// Returns the prefix of the storage keys for an editor's drafts.
@@ -19,7 +21,7 @@ fn prefix(editor_id: &str) -> &'static str {
     if editor_id == DRAW { "figure-" } else { "program-" }
 }
 
-/// A saved program or figure.
+/// The saved text of an editor: the source of a user's program or diagram (figure).
 pub struct Draft {
     id: String,
     /// The time of the last change, in milliseconds since the Unix epoch.
@@ -39,7 +41,8 @@ impl Draft {
     }
 }
 
-/// Returns all drafts of the kind (figures or programs) that the given editor uses, newest first.
+/// Returns the saved drafts that the given editor can open, newest first: all diagrams for the Draw editor,
+/// and all programs for any other.
 fn all(editor_id: &str) -> Vec<Draft> {
     let dated = |id: String| Some((format!("{:015}", Draft::of(editor_id, &id)?.at as u64), id));
     let mut ids: Vec<(String, String)> =
@@ -48,8 +51,8 @@ fn all(editor_id: &str) -> Vec<Draft> {
     ids.iter().rev().filter_map(|(_, id)| Draft::of(editor_id, id)).collect()
 }
 
-/// Returns a menu item for each draft of the kind that an editor uses, labelled with `name` and the time.
-/// Identical texts are listed once.
+/// Builds a menu of the saved drafts that an editor can open. Each item shows the result of `name` and the
+/// time of saving, and passes the draft's text to `open`. Identical texts are listed once.
 pub fn items(
     editor_id: &str,
     name: fn(&Draft) -> String,
@@ -101,8 +104,8 @@ pub fn newest(editor_id: &str) -> Option<Draft> {
     all(editor_id).into_iter().find(|draft| draft.editor_id == scoped_editor_id(editor_id))
 }
 
-/// Imports a draft that was written elsewhere at the time `at`, unless it is a duplicate. Returns whether it
-/// became the newest draft, which the editor will open next.
+/// Imports `text`, written outside this browser at the time `at`, as a draft for the given editor. Duplicates
+/// are skipped. Returns whether it is now the newest draft, which the editor will open next.
 pub fn adopt(editor_id: &str, at: u64, text: &str) -> bool {
     let (own, at) = (scoped_editor_id(editor_id), at.min(js_sys::Date::now() as u64));
     let there: Vec<Draft> = all(editor_id).into_iter().filter(|draft| draft.editor_id == own).collect();
@@ -122,8 +125,10 @@ pub fn adopt(editor_id: &str, at: u64, text: &str) -> bool {
     is_newest
 }
 
-/// Returns the editor ID as stored in a draft. In a SCORM package, lesson editors are scoped to the attempt,
-/// so that a fix from another attempt cannot solve a step automatically.
+/// Returns the ID under which an editor's drafts are stored.
+///
+/// In a SCORM package, the ID of a lesson's editor gets a prefix for the learner's current attempt. Otherwise
+/// code saved in another attempt could solve a lesson step automatically.
 fn scoped_editor_id(editor_id: &str) -> String {
     if [SANDBOX, DRAW].contains(&editor_id) {
         editor_id.to_owned()
@@ -132,7 +137,8 @@ fn scoped_editor_id(editor_id: &str) -> String {
     }
 }
 
-/// Returns the draft ID (possibly empty) and the text that an editor has in this tab.
+/// Returns what an editor last showed in this browser tab, as (draft ID, text). The ID is empty if the text
+/// is not linked to a saved draft.
 fn of_tab(editor_id: &str) -> Option<(String, String)> {
     let stored = storage::of_tab(&format!("editor-{editor_id}"))?;
     stored.split_once('\n').map(|(id, text)| (id.to_owned(), text.to_owned()))

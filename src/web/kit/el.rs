@@ -35,8 +35,8 @@ pub fn svg(tag: &str) -> El {
     wrap_created(document().create_element_ns(Some("http://www.w3.org/2000/svg"), tag))
 }
 
-/// Wraps the result of creating an element. Creation fails only for an invalid tag name, and the wrapped
-/// error can then not be inserted into a document.
+/// Converts the result of a DOM element creation call to an `El` without panicking. The call fails only for
+/// an invalid tag name. In that case the `El` wraps the error value, and inserting it into a document fails.
 fn wrap_created(element: Result<Element, JsValue>) -> El {
     El(element.unwrap_or_else(JsCast::unchecked_into))
 }
@@ -347,7 +347,8 @@ impl El {
         self
     }
 
-    /// Appends a reactive list whose rows `list` keeps or creates on each update.
+    /// Appends a reactive list of child elements (rows). On each update, the callback `list` builds the new
+    /// list by reusing old rows or creating new ones. Rows that it does not reuse are removed.
     fn lists(&self, mut list: Box<dyn FnMut(&mut Rows)>) {
         let end: Node = document().create_comment("").into();
         let _ = self.0.append_child(&end);
@@ -380,7 +381,8 @@ impl Rows {
         self.new.extend(self.old.get_mut(index).and_then(Option::take));
     }
 
-    /// Creates a row in a child scope of `around` and appends it to the updated list.
+    /// Creates a row with `make` and appends it to the list being built. The row gets its own reactive scope,
+    /// a child of `around`. Returns the extra value that `make` produced.
     fn make<S>(&mut self, around: &Owner, make: &mut dyn FnMut() -> (El, S)) -> S {
         let owner = around.child();
         let (element, item) = owner.with(|| untrack(make));

@@ -42,8 +42,8 @@ pub fn focus_in_place(element: &Element) {
     }
 }
 
-/// Focuses a new screen's title and scrolls to the top, since the previously focused link is gone. In an
-/// iframe, it does not take focus from the host page.
+/// Moves focus to `title` and scrolls to the top after navigating to a new screen, where the previously
+/// focused link no longer exists. In an iframe, focus is not taken from the host page.
 pub fn start_at(title: &Element) {
     let title = title.clone();
     when_settled(move || {
@@ -125,8 +125,9 @@ fn scroll_inside_frame(element: &Element, block: ScrollLogicalPosition) {
     }
 }
 
-/// Returns the shorter of the scroll distances that align an element's start or end with its container.
-/// Returns 0 if the element lies inside the container or covers it.
+/// Returns the smallest scroll offset that brings an element into view. `to_start` and `to_end` are the
+/// offsets that would align its start or end with the container's. Returns 0 if the element already lies
+/// inside the container or covers it.
 fn nearest(to_start: f64, to_end: f64) -> f64 {
     0.0_f64.clamp(to_start.min(to_end), to_start.max(to_end))
 }
