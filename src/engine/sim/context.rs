@@ -89,8 +89,8 @@ impl Context<'_> {
         Codec::Compact.decode(self.disk.get(key)?)
     }
 
-    /// Returns the Byzantine behaviours that are scheduled for this node and currently active, in the order
-    /// in which they were recorded.
+    /// Returns the run's scheduled Byzantine behaviours that are active now, in the order in which they were
+    /// recorded. The list is the same on every node.
     #[doc(hidden)]
     pub fn treason(&self) -> impl Iterator<Item = &PlannedFaultKind> {
         in_force(self.treason, self.local.at)

@@ -15,7 +15,8 @@ use super::script::ScriptStep;
 use super::tape::Act;
 use crate::base::{Chance, Duration, NodeId, Sort, TrueTime};
 
-/// A node without network, trace or time, which a search drives one input at a time.
+/// A single node without network, trace or time. An exhaustive search gives it one input at a time to explore
+/// a program's states.
 #[derive(Clone)]
 pub struct IsolatedNode {
     id: NodeId,
@@ -44,13 +45,13 @@ pub struct Turn {
     pub sent: Vec<Sent>,
     /// Whether the program read a clock. Readings are meaningless here, because no time passes.
     pub has_read_clock: bool,
-    /// Whether the program used randomness other than nonces, so that this is only one of several possible
-    /// outcomes.
+    /// Whether the program drew random numbers, not counting nonces. If so, this result is only one of
+    /// several possible outcomes.
     pub has_drawn: bool,
 }
 
 impl Turn {
-    /// Creates a turn that results in `node` and sends no messages.
+    /// Creates the result of a step that sends no messages and ends in the state `node`.
     pub fn still(node: IsolatedNode) -> Self {
         Self { node, sent: Vec::new(), has_read_clock: false, has_drawn: false }
     }
@@ -125,7 +126,8 @@ impl IsolatedNode {
         crashed
     }
 
-    /// Returns a copy of the node that will crash in its next turn, after executing `commands` commands.
+    /// Returns a copy of the node that will crash while handling its next input. `commands` is how many of
+    /// the handler's commands, such as sends, take effect first.
     #[must_use]
     pub fn crash_after(&self, commands: u16) -> Self {
         let mut doomed = self.clone();

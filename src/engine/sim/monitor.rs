@@ -31,10 +31,10 @@ pub trait Monitor: Send + Sync {
     }
 }
 
-/// The reason why a monitor halted a run.
+/// The reason why the invariant checker (monitor) halted a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Halt {
-    /// The ID of the violated claim.
+    /// The ID of the checked property (claim) that was violated.
     pub claim: &'static str,
     /// The line number in the program's source code, or 0 if there is none.
     pub line: u32,
@@ -44,7 +44,7 @@ pub struct Halt {
     pub sentence: String,
 }
 
-/// A monitor's view of the run.
+/// The state of the run, as passed to the invariant checker (monitor).
 pub struct Observed<'a> {
     /// The node that just ran or crashed; `None` at the end of the run.
     pub node: Option<NodeId>,
@@ -55,11 +55,11 @@ pub struct Observed<'a> {
     /// The trace recorded so far.
     #[doc(hidden)]
     pub trace: &'a Trace,
-    /// The tape's actions that have been applied so far.
+    /// The recorded interventions, such as crashes, that have been applied so far.
     #[doc(hidden)]
     pub actions: &'a [Action],
-    /// Interventions that the monitor requests. They are applied like the script's, unless the run halts or
-    /// has ended.
+    /// A list to which the monitor can add interventions, such as a crash. They are applied as if the scene's
+    /// script had requested them, unless the run halts or has ended.
     #[doc(hidden)]
     pub acts: Vec<Act>,
     /// A flag that the monitor sets to end the run now, as if its time were up.
@@ -94,7 +94,8 @@ impl<'a> Observed<'a> {
     }
 }
 
-/// A shared handle to a script's monitor, compared by pointer.
+/// A shared handle to a scene's invariant checker (monitor). Two handles are equal if they point to the same
+/// monitor.
 #[derive(Clone)]
 pub(crate) struct Shared(pub(crate) Arc<dyn Monitor>);
 

@@ -42,18 +42,21 @@ pub(crate) trait NetworkContext {
     fn next_copy(&self, message: MessageId) -> u16;
     /// Returns whether any enabled or planned fault may affect packets.
     fn has_faults(&self) -> bool;
-    /// Records and returns the delay in nanoseconds that planned faults add to a packet leaving its sender.
+    /// Returns the delay in nanoseconds that scheduled faults add to a packet as it leaves its sender. Also
+    /// records the delay in the trace.
     fn lateness(&mut self, packet: &Packet) -> u64;
-    /// Passes a packet through its remaining faults, recording their effects and accumulating the delay.
+    /// Passes a packet to each fault that has not yet seen it on this hop. Records their effects and adds up
+    /// the delay.
     ///
-    /// Stops after the first fault whose [`Effects`] must be applied immediately, and returns that fault's
-    /// catalogue index. Returns `None` once the packet has passed all faults.
+    /// Stops early if a fault's [`Effects`] must be applied at once, such as a drop, and returns that fault's
+    /// index in the catalogue. Returns `None` once all faults have seen the packet.
     fn offer(&mut self, hopping: &mut PendingHop, link: &Link) -> Option<u16>;
     /// Returns the pending effects from the last call to `offer`, which the caller must apply and clear.
     fn effects(&mut self) -> &mut Effects;
     /// Returns the ID of the fault with the index `slot`.
     fn fault(&self, slot: u16) -> &'static str;
-    /// Passes an intercepted packet to the agent of the fault with the index `slot`.
+    /// Passes an intercepted packet to the extra node, such as an attacker, that the fault with index `slot`
+    /// has added.
     fn overhear(&mut self, slot: u16, tapped: Interception);
     /// Returns the sequence number that the next entry in the event queue will get.
     fn next_seq(&self) -> u64;
@@ -63,7 +66,7 @@ pub(crate) trait NetworkContext {
     fn schedule_reassembly_timeout(&mut self, at: TrueTime, parts: (MessageId, u16));
 }
 
-/// The state of the network: links, routes, barriers and packets in flight.
+/// The state of the network: its links and routes, any cuts and partitions, and the packets in flight.
 #[derive(Clone)]
 pub(crate) struct Network {
     pub(crate) topology: Arc<Topology>,
@@ -80,18 +83,20 @@ pub(crate) struct Network {
     nodes: usize,
     /// Whether links deliver packets in the order in which they entered.
     is_fifo: bool,
-    /// The lowest node ID that is exempt from faults. No fault affects the links of this or any higher node.
+    /// The first node that is exempt from faults. No fault affects the links of a node with this ID or a
+    /// higher one.
     first_exempt: NodeId,
     /// A stack of the current packet's duplicates and fragments that have yet to pass the faults. Empty
     /// between hops.
     copies: Vec<PendingHop>,
 }
 
-/// A packet that is about to enter a link, with its progress through the faults.
+/// A packet that is about to enter a link. The enabled faults process it one after another, and this tracks
+/// how far they have got.
 #[derive(Clone, Debug)]
 pub(crate) struct PendingHop {
     pub(crate) packet: Packet,
-    /// The position of the packet's next fault in the processing order.
+    /// The next fault to process the packet, as an index into the ordered list of enabled faults.
     pub(crate) index: usize,
     /// The hop's delay accumulated so far, in nanoseconds.
     pub(crate) delay: u64,
@@ -113,7 +118,7 @@ pub(crate) struct Delivery {
     pub(crate) from: NodeId,
     pub(crate) to: NodeId,
     pub(crate) copy: u16,
-    /// The altered payload, or `None` if the message arrived as sent.
+    /// The payload as corrupted or replaced in transit, or `None` if the message arrived as sent.
     pub(crate) flipped: Option<Box<AlteredFrame>>,
 }
 
@@ -150,8 +155,8 @@ impl Network {
         self.continue_hop(packet, 0, run);
     }
 
-    /// Sends a packet along its link, checking barriers and then applying the faults from the given position
-    /// in their order. Any resulting duplicates and fragments are sent after it.
+    /// Sends a packet along its link, unless a cut or partition blocks it. The enabled faults process it in
+    /// order, starting at position `index`. Any duplicates and fragments that they create are sent after it.
     #[inline(always)]
     pub(crate) fn continue_hop(&mut self, mut packet: Packet, index: usize, run: &mut impl NetworkContext) {
         let delay = packet.held.take().map_or(Duration::MICROSECOND.0, |held| held.delay);

@@ -82,7 +82,8 @@ pub(crate) struct Timer {
     pub(crate) length: Duration,
     /// The deadline in true time, assuming that the clock's rate does not change.
     pub(crate) at: TrueTime,
-    /// The sequence number of the timer's entry in the event queue. Its entries with other numbers are stale.
+    /// The sequence number of the timer's current entry in the event queue. Any other entry for this timer is
+    /// stale.
     pub(crate) seq: u64,
 }
 
@@ -93,15 +94,16 @@ pub(crate) enum Input {
     Message { message: MessageId, from: NodeId, copy: u16, at: TrueTime, flipped: Option<Box<AlteredFrame>> },
     /// An expired timer.
     Timer(TimerId),
-    /// The command in the script step with this index.
+    /// An external command from the scene's script. Holds the index of the script step.
     Order(u32),
-    /// A message between other nodes that an agent intercepted.
+    /// A message between other nodes that this node intercepted. Only a node added by a fault, such as an
+    /// attacker, gets these.
     Overheard(Box<Interception>),
-    /// A command from the user, or from a fault to its agent.
+    /// An external command from the user, or from a fault to the node that the fault added.
     Asked(Order),
 }
 
-/// The input passed to a program in one turn.
+/// The input passed to a node's program in one handler call (turn).
 pub(crate) enum TurnInput<'a> {
     /// The node starts or restarts.
     Start,
@@ -134,15 +136,15 @@ pub(crate) struct Node {
     pub(crate) inbox: VecDeque<Input>,
     /// Whether the event queue already has an entry to process this node's inbox.
     pub(crate) is_waking: bool,
-    /// Whether processing time has already been charged for the first input in the inbox. It has not for an
-    /// input that arrived during a pause.
+    /// Whether the processing time of the first input in the inbox has already been accounted for. This is
+    /// `false` for an input that arrived while the node was paused.
     pub(crate) is_first_served: bool,
     /// The processing time per input.
     pub(crate) cost: Duration,
     /// The time until which the processor is busy sending messages.
     pub(crate) busy_until: TrueTime,
-    /// The number of commands after which the node will crash in its next turn, or `None` if no crash is
-    /// pending.
+    /// If set, the node crashes during its next handler call, after this many commands (such as sends) have
+    /// taken effect.
     pub(crate) crash_after: Option<u16>,
     /// The number of random streams that the node's program has requested.
     pub(crate) draws: u64,
@@ -152,9 +154,10 @@ pub(crate) struct Node {
     pub(crate) time_source_offset: i64,
     /// The node's software version.
     pub(crate) version: u16,
-    /// The span and start time of the current pause or outage, if any.
+    /// The node's current pause or outage, if any, as the ID of its interval in the trace and its start time.
     pub(crate) span: Option<(SpanId, TrueTime)>,
-    /// The planned Byzantine behaviours, which the program itself implements.
+    /// The run's scheduled Byzantine behaviours. The engine only stores them, and it is up to the program to
+    /// act them out.
     pub(crate) treason: Vec<PlannedFault>,
 }
 

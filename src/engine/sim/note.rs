@@ -10,7 +10,8 @@ use serde::{Deserialize, Serialize};
 use super::word::{Label, Word};
 use crate::base::{EventId, NodeId, TrueTime};
 
-/// The kind of a note: a span, a belief or a client operation.
+/// What a trace annotation (note) records: an activity such as holding a lease, a node's belief, or a client
+/// operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum NoteKind {
@@ -33,16 +34,17 @@ impl NoteKind {
     pub const ALL: [Self; 6] =
         [Self::Stretch, Self::Belief, Self::Write, Self::Read, Self::Cas, Self::Append];
 
-    /// Returns whether this is a client operation rather than a span or belief.
+    /// Returns whether this kind is a client operation: a read, write, compare-and-swap or append.
     pub const fn is_operation(self) -> bool {
         matches!(self, Self::Write | Self::Read | Self::Cas | Self::Append)
     }
 }
 
-/// A span, belief or client operation that a node recorded in the trace.
+/// An annotation that a node's program added to the trace. It covers a time interval, and records an activity
+/// (such as holding a lease), a belief or a client operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Note<'a> {
-    /// Whether the note is a span, a belief or a particular kind of operation.
+    /// What this annotation records: an activity, a belief or a particular kind of client operation.
     pub kind: NoteKind,
     /// The node that recorded the note. For an operation, this is the client.
     pub node: NodeId,
@@ -56,19 +58,20 @@ pub struct Note<'a> {
     pub value: &'a str,
     /// Whether the operation is known to have failed without taking effect.
     pub is_refused: bool,
-    /// The simulated time at which the note began.
+    /// The simulated time at which the recorded activity, belief or operation began.
     pub from: TrueTime,
     /// The time at which the note ended, or `None` if it is still open, like an unanswered operation.
     pub to: Option<TrueTime>,
-    /// The event at which the note began: the node's preceding event in that turn, or else its next one.
-    /// `None` if the turn had no event.
+    /// The event that marks the start of this annotation (note). It is the last event before the note in the
+    /// same handler call, or else the first one after it. `None` if that call recorded no event.
     pub began: Option<EventId>,
     /// The event at which the note ended, if any, chosen in the same way as `began`.
     pub ended: Option<EventId>,
 }
 
 impl Note<'_> {
-    /// Creates a note with no label, value or associated events.
+    /// Creates a trace annotation (note) for the given time interval, with no label, value or associated
+    /// events.
     pub const fn new(kind: NoteKind, node: NodeId, from: TrueTime, to: Option<TrueTime>) -> Self {
         Self {
             kind,
@@ -92,12 +95,14 @@ pub struct Call {
     pub(crate) nth: u32,
 }
 
-/// A program's request to record a span, belief or client operation in the trace.
+/// A program's request to start or end a trace annotation (note), which records an activity, a belief or a
+/// client operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum NoteCommand {
-    /// Starts a span or belief.
+    /// Records the start of an activity, such as holding a lease, or of a belief.
     Begin(NoteKind, Label),
-    /// Ends a span or belief. A label without a number ends all those with the same text.
+    /// Records the end of an activity or a belief. If the label has no number, this ends all of them that
+    /// have the label's text.
     End(NoteKind, Label),
     /// Starts a client operation.
     Call(Call, NoteKind, Label),

@@ -80,7 +80,7 @@ impl FateUnit {
     }
 }
 
-/// The effect of one fate entry on a packet.
+/// What happened to a packet at one entry of its hop-by-hop history (its fate).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Outcome {
     /// The packet continued, possibly delayed or modified.
@@ -120,7 +120,8 @@ pub struct FateEntry<'a> {
 }
 
 impl FateEntry<'static> {
-    /// Creates an entry without a size for an effect at the message's sender or receiver.
+    /// Creates a history entry for something that happened to a message at its sender or receiver, rather
+    /// than on a link. Its `size` is 0.
     pub(crate) fn at_node(
         message: MessageId,
         copy: u16,
@@ -158,8 +159,8 @@ pub(crate) struct Packet {
     pub(crate) since: TrueTime,
     /// The time at which the packet reaches the next node.
     pub(crate) at: TrueTime,
-    /// The sequence number of the packet's entry in the event queue. Its entries with other numbers are
-    /// stale.
+    /// The sequence number of the packet's current entry in the event queue. Any other entry for this packet
+    /// is stale.
     pub(crate) seq: u64,
     /// The altered payload and the fault responsible, or `None` if the payload is as sent.
     pub(crate) flipped: Option<Box<AlteredFrame>>,
@@ -312,7 +313,8 @@ impl Packet {
         self.held.as_ref().is_some_and(|held| held.slot == slot)
     }
 
-    /// Creates a fate entry without a size for this packet's current hop.
+    /// Creates an entry for the message's history (its fate) that records `effect` on this packet's current
+    /// hop. Its `size` is 0.
     pub fn fate_entry(
         &self,
         at: TrueTime,
@@ -334,7 +336,8 @@ impl Packet {
         }
     }
 
-    /// Creates a fate entry without a size for an effect at this packet's sender or receiver.
+    /// Creates an entry for the message's history (its fate) that records `effect` at this packet's sender or
+    /// receiver. Its `size` is 0.
     pub(crate) fn fate_at_node(
         &self,
         at: TrueTime,

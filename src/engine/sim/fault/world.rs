@@ -82,7 +82,7 @@ impl<'a> World<'a> {
 /// The details to record, and any delay to add, when a held packet is released.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Release {
-    /// The effect name under which the packet's waiting time is recorded.
+    /// The name under which the trace records how long the packet was held.
     pub effect: &'static str,
     /// An optional extra delay for the hop, as `(effect name, duration)`.
     pub delay: Option<(&'static str, Duration)>,
@@ -97,7 +97,8 @@ pub struct Gauge {
     pub link: Option<LinkId>,
     /// The measured node, or the node at which the measured link starts.
     pub node: NodeId,
-    /// The name of the measured quantity, matching the effect name in the trace.
+    /// The name of the measured quantity. The fault uses the same name when it records that effect in the
+    /// trace.
     pub effect: &'static str,
     /// The measured amount.
     pub size: u64,
@@ -137,8 +138,8 @@ impl WorldActs {
         self.acts.push(WorldAct::Act(act));
     }
 
-    /// Releases a packet that this fault holds, and records its waiting time under `effect`. Does nothing if
-    /// the user has taken the packet in the meantime.
+    /// Releases a packet that this fault is holding back, and records its waiting time under the name
+    /// `effect`. Does nothing if the user has delivered or dropped the packet in the meantime.
     pub fn release(&mut self, packet: MessageRef, effect: &'static str) {
         self.release_with(packet, Release { effect, delay: None, note: None });
     }
@@ -180,19 +181,21 @@ impl WorldActs {
         self.acts.push(WorldAct::Drift(node, ppb));
     }
 
-    /// Makes a node encode messages with `writes` and decode all messages with `reads`, even if they use
-    /// another codec. If `reads` is `None`, each message is decoded with its own codec.
+    /// Sets a node's serialisation formats. The node encodes outgoing messages with `writes`. It decodes
+    /// every incoming message with `reads`, even one that was encoded differently. If `reads` is `None`, it
+    /// uses the format in which each message was encoded.
     pub fn set_codec(&mut self, node: NodeId, writes: Codec, reads: Option<Codec>) {
         self.acts.push(WorldAct::Codec(node, writes, reads));
     }
 
-    /// Makes a node follow a time source that is `ahead` nanoseconds ahead of true time. The node's clock is
-    /// stepped accordingly, and counts as correct when it matches that source.
+    /// Synchronises a node to a time source that is `ahead` nanoseconds ahead of true time. The node's clock
+    /// jumps accordingly. From then on, the clock counts as correct when it matches that source.
     pub fn follow_time(&mut self, node: NodeId, ahead: i64) {
         self.acts.push(WorldAct::Source(node, ahead));
     }
 
-    /// Sends a command to the fault's agent node: see [`Program::order`](crate::sim::Program::order).
+    /// Sends a command to the extra node (agent) that this fault has added: see
+    /// [`Program::order`](crate::sim::Program::order).
     pub fn ask(&mut self, what: impl Into<Word>, number: u64) {
         self.acts.push(WorldAct::Ask(Order { what: what.into(), number }));
     }
@@ -209,7 +212,7 @@ impl WorldActs {
         self.acts.push(WorldAct::Wake(at, token));
     }
 
-    /// Cancels all wake-ups requested so far.
+    /// Cancels all calls to `Fault::wake` that this fault has scheduled so far.
     pub fn sleep(&mut self) {
         self.acts.push(WorldAct::Sleep);
     }

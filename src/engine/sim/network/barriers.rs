@@ -46,7 +46,8 @@ impl Barrier {
         }
     }
 
-    /// Returns the name under which the trace records packets lost at this barrier.
+    /// Returns `"cut"` or `"partition"`, the name under which the trace records the packets that this barrier
+    /// blocks.
     pub(crate) fn name(&self) -> &'static str {
         match self.what {
             BarrierScope::Link(..) => "cut",

@@ -75,7 +75,7 @@ impl Network {
         node >= self.first_exempt
     }
 
-    /// Adds an agent node, which can send messages but has no links.
+    /// Adds a fault's extra node (agent), such as an attacker. It can send messages but has no links.
     pub(crate) fn add_agent(&mut self, place: Place) {
         self.topology_mut().guests.push(place);
         self.sent.resize(self.sent.len() + self.nodes, 0);
@@ -112,7 +112,7 @@ impl Network {
         self.routes.next(at, to)
     }
 
-    /// Returns the first barrier that blocks `link`, if any.
+    /// Returns the first cut or partition that blocks `link`, if any.
     #[inline]
     pub(crate) fn barrier(&self, link: &Link) -> Option<&Barrier> {
         let exempt = Some(link.from.max(link.to)).filter(|node| self.is_exempt(*node));
@@ -121,12 +121,13 @@ impl Network {
             .find(|barrier| barrier.stops(link) && exempt.is_none_or(|node| barrier.involves(node)))
     }
 
-    /// Adds a barrier without a recorded span or start time, for reachability checks.
+    /// Adds a link cut or partition (a barrier) for use in reachability checks. It has no start time and is
+    /// not recorded in the trace.
     pub(crate) fn raise(&mut self, what: BarrierScope, one_way: bool) {
         self.barriers.push(Barrier { what, one_way, span: SpanId(0), since: TrueTime::ZERO, by: "script" });
     }
 
-    /// Returns whether there is a route from `from` to `to` and no barrier blocks it.
+    /// Returns whether there is a route from `from` to `to`, and no cut or partition blocks that route.
     pub(crate) fn reaches(&self, from: NodeId, to: NodeId) -> bool {
         let mut at = from;
         while at != to {
@@ -172,7 +173,7 @@ impl Network {
         held.into_iter().map(Packet::name).collect()
     }
 
-    /// Removes and returns the packet `name`, if the fault `slot` is holding it.
+    /// Removes and returns the packet `name`, if the fault with index `slot` is holding it back.
     pub(crate) fn take_held(&mut self, slot: u16, name: MessageRef) -> Option<Packet> {
         let is_it = |packet: &Packet| packet.is_held_by(slot) && packet.is_named(name);
         let place = self.packets_with_slots().find(|(_, packet)| is_it(packet)).map(|(place, _)| place)?;
