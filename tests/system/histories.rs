@@ -51,8 +51,8 @@ fn key_value_fixtures_are_linearizable_exactly_when_their_path_contains_ok() {
     }
 }
 
-/// Builds a history of sequential operations, each given as the EDN fields `call` or `call -> response`. The
-/// prefix `info` marks an unknown outcome.
+/// Builds a Jepsen history in which no operations overlap. Each step gives an operation's EDN fields,
+/// followed by ` -> ` and the response's fields if they differ. The prefix `info` marks an unknown outcome.
 fn sequential_history(steps: &[&str]) -> History {
     let both = |(process, step): (usize, &&str)| {
         let (kind, step) = step.strip_prefix("info ").map_or(("ok", *step), |step| ("info", step));

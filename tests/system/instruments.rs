@@ -38,8 +38,8 @@ pub fn solved(lesson: &str, step: &str) -> Model {
     model
 }
 
-/// Runs each scene to the end in the Lab with its default settings. Yields a case name and a model for each
-/// instrument that is then available.
+/// Yields a test case name and a model for each specialised state view (instrument) that each scene offers.
+/// The scene has been run to its end in the Lab with default settings, and the view is showing.
 fn labs() -> impl Iterator<Item = (String, Model)> {
     scenes::ALL.iter().flat_map(|scene| {
         let at_end = move || {

@@ -18,8 +18,8 @@ use crate::source::files;
 /// Words that are never translated: unit symbols and the ID of the attacker node.
 const SYMBOLS: &[&str] = &["ms", "ns", "kB", "kbit", "MB", "GB", "ppm", "lbf", "kg", "attacker"];
 
-/// IDs of the scenes whose lessons draw an operation history. There, `read` and `write` are identifiers and
-/// are not translated.
+/// IDs of the scenes whose lessons draw a history of operations. In these scenes, the operation names `read`
+/// and `write` may stay untranslated.
 const WITH_HISTORY: [&str; 5] = ["deposed", "promises", "raft", "two-questions", "vendor"];
 
 /// Maximum number of simulation turns to inspect in each variant of a scene.
@@ -177,8 +177,8 @@ fn svg_texts(svg: &str) -> impl Iterator<Item = &str> {
     tags.filter_map(|tag| Some(tag.split_once('>')?.1)).chain(spoken)
 }
 
-/// Extracts the display text from a `twin`, `outcome` or `harm` line of a lesson file, omitting keys,
-/// settings and placeholders.
+/// Extracts the user-visible text from a lesson file's line with the key `twin`, `outcome` or `harm`. Keys,
+/// settings and `{placeholders}` are left out.
 fn shown_parts(line: &str) -> Vec<&str> {
     let mut parts = line.split_once(": ").map_or("", |(_, value)| value).split(';');
     let title = parts.next().and_then(|first| first.split(" = ").next());

@@ -128,8 +128,8 @@ fn reference_to_a_higher_web_layer_is_detected() {
     assert!(found("session/a", "use crate::screens::puzzle;\nuse lightcone_app::Model;").is_empty());
 }
 
-/// Nearly every file in `session` imports `page`, so an import in the other direction would create a
-/// dependency cycle.
+/// Checks that `session::page` imports none of its sibling modules. Nearly all of them import it, so such an
+/// import would create a dependency cycle.
 #[test]
 fn page_module_does_not_depend_on_other_session_modules() {
     let others = |file: &File| {

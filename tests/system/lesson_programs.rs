@@ -16,8 +16,8 @@ use lightcone::scenes::{self, sandbox};
 const LESSON: &str = include_str!("../../examples/counter.md");
 const WRONG: &str = "self.count += 1;";
 const RIGHT: &str = "self.count = self.count.max(number);";
-/// An incorrect fix that only the random fault search catches: it ignores the first retry but counts a later
-/// one.
+/// An incorrect fix for a program that counts a retried message twice. It ignores the first retry but counts
+/// a later one, so only the random fault search catches it.
 const SEARCH_REFUTES: &str = "if self.count == 0 || net.now > 600 { self.count += 1; }";
 
 /// Opens a lesson at its second step, where the learner must fix a program. Returns the model and the source

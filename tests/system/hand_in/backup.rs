@@ -92,8 +92,9 @@ fn backup_restores_all_work_but_no_settings_or_teacher_drafts() {
     assert_eq!(restored(Browser::default(), &as_mail), browser(&WORK));
 }
 
-/// Released graders reject a newer format version. After the `end` line, they reject only a second `end` or
-/// another hand-in header.
+/// Checks that older graders accept a hand-in file that includes a backup. They reject newer format versions,
+/// so the backup goes after the `end` line. There, they ignore everything except a second `end` or another
+/// hand-in header.
 #[test]
 fn backup_is_compatible_with_released_graders() {
     let text = saved(&browser(&WORK));

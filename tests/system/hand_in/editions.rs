@@ -85,8 +85,9 @@ fn a_lesson_finished_in_any_release_stays_finished_with_full_marks() {
     }
 }
 
-/// Stored progress has no release tag until the lesson changes, so the release must be inferred from its step
-/// IDs.
+/// Adds a step to a lesson that the learner finished in the last release, and checks that it still counts as
+/// passed. The stored progress does not name its release until the lesson changes, so the release must be
+/// inferred from the step IDs.
 #[test]
 fn a_lesson_of_the_last_release_stays_finished_when_it_gains_a_step() {
     let release = RELEASES[RELEASES.len() - 1];

@@ -104,7 +104,8 @@ fn ui_and_grader_give_the_same_score_after_the_student_name_changes() {
     assert!(shared.remarks()[1][0].starts_with("the same personal problems as Ada"));
 }
 
-/// The golden file must not change, or learners' stored work would lose its points.
+/// Pins the problems that are generated for a given learner. The golden file must never change, because
+/// learners' stored answers would no longer earn their points.
 #[test]
 fn problems_generated_from_name_and_student_number_are_pinned() {
     let set = lesson("practice-lamport");

@@ -29,8 +29,8 @@ const STORIES: [Story; 8] = [
 /// A function that appends one event to a log, given its host, JSON clock, text and one-based number.
 type Writer = fn(&mut String, &str, &str, &str, usize);
 
-/// A log layout: the format ID, header, event writer, footer, and the offset of the line that holds an
-/// event's clock.
+/// How to write a test log in one format: `(format ID, header, event writer, footer, clock line)`. The last
+/// field is the offset of the line that holds an event's clock.
 type Form = (&'static str, &'static str, Writer, &'static str, usize);
 
 const FORMS: [Form; 12] = [

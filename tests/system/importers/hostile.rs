@@ -29,7 +29,8 @@ static LOGS: LazyLock<Vec<&str>> = LazyLock::new(|| {
     story.chain(others).collect()
 });
 
-/// The fuzzer uses the same sample logs as its seed corpus.
+/// Checks that `LOGS` has a sample of every log format. The samples are mutated by these tests, and are also
+/// the fuzzer's seed corpus.
 #[test]
 fn every_format_has_a_sample_log_to_mutate() {
     for format in ALL {

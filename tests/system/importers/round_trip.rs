@@ -153,8 +153,8 @@ fn check_json_round_trip(scene: &str, trace: &Trace, found: &Execution) {
     assert!(report.edges <= trace.messages());
 }
 
-/// Checks that duplicates are numbered in arrival order, ignoring eavesdropped messages. Returns the number
-/// of messages overheard before delivery, and the number of duplicate deliveries.
+/// Checks that the copies of a duplicated message are numbered in arrival order, not counting a copy that an
+/// eavesdropper receives. Returns `[messages eavesdropped before delivery, duplicate deliveries]`.
 fn check_duplicate_numbering(scene: &str, found: &Trace) -> [usize; 2] {
     let (mut overheard_first, mut again) = (0, 0);
     for message in found.message_ids() {

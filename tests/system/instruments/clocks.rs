@@ -10,7 +10,8 @@ use proptest::prelude::*;
 use super::{DESKTOP, PHONE, asked, faults, shown, solved, texts};
 use crate::lessons::pictures::wait;
 
-/// Returns the trailing number and the centre point of each text drawn with the given class.
+/// Parses the number at the end of each text that is drawn with the given class. Returns each number with the
+/// centre of its text.
 fn numbers(instrument: &Instrument, class: &str) -> Vec<(f64, Point)> {
     let number = |text: &str| text.trim_end_matches(" ms").rsplit(' ').next()?.replace('−', "-").parse().ok();
     let all = texts(&instrument.drawing, class).into_iter();
@@ -31,7 +32,8 @@ fn wall(model: &Model, node: &str, label: &str) -> Option<f64> {
     Some(trace.wall(event).0 as f64 / 1e6)
 }
 
-/// Asserts that the tile with the higher timestamp is drawn above the other tile, or to its right on a phone.
+/// Asserts that the `clocks` view places its two timestamps in order. The higher one must be above the other,
+/// or to its right on a phone.
 fn assert_ordered(instrument: &Instrument, is_phone: bool) {
     if let [(one, here), (other, there)] = numbers(instrument, "order-stamp")[..]
         && one != other
@@ -136,8 +138,9 @@ proptest! {
     }
 }
 
-/// Drags the `nth` handle by `by` pixels, and asserts that the ruler moves equally far, to within 10 pixels
-/// because a handle moves in steps. `share` is the point measured, as a fraction of the handle's width.
+/// Drags the `nth` handle of the `clocks` view by `by` pixels, and asserts that the clock's scale moves with
+/// it. The tolerance is 10 pixels, because a handle moves in steps. `share` selects the point to track, as a
+/// fraction of the handle's width.
 fn assert_follows(mut model: Model, nth: usize, share: f64, by: f64) {
     let before = shown(&model, DESKTOP);
     let handle = &before.handles[nth];

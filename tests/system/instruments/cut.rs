@@ -39,8 +39,9 @@ fn drag(model: &mut Model, pixels: &[f64]) {
     }
 }
 
-/// Asserts that the drawn cut matches an independent calculation. Each node starts with 100 kg, and transfers
-/// are replayed up to the position of its handle. Messages whose label is in `hidden` are ignored.
+/// Asserts that the balances and arrows drawn for a cut match an independent calculation. Each node starts
+/// with a balance of 100 kg, and its transfers are replayed up to where the cut crosses its lane. Messages
+/// whose label is in `hidden` are ignored.
 fn check(model: &Model, hidden: &[&str]) {
     let (trace, instrument) = (model.trace(), shown(model, DESKTOP));
     let counted = trace.message_ids().filter_map(|it| Some((trace.sent(it)?, trace.first_arrival(it))));

@@ -47,9 +47,9 @@ fn is_linearizable(model: &Model) -> bool {
     History::of(model.trace()).judge(Level::Linearizable).is_kept()
 }
 
-/// Returns whether some ordering of the remaining linearization points (`rest`) explains every read. Each
-/// point is dragged to the earliest position that its operation and the previous point allow. `after` is the
-/// x coordinate of the previous point.
+/// Returns whether the linearization points in `rest` can be arranged so that every read returns the right
+/// value. Tries every ordering, dragging each point to the earliest position allowed. `after` is the x
+/// coordinate of the last point placed.
 fn can_explain(model: &mut Model, rest: &[Handle], after: f64) -> bool {
     if rest.is_empty() {
         return is_explained(&shown(model, DESKTOP));

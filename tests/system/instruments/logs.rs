@@ -73,7 +73,8 @@ pub fn boxes(instrument: &Instrument, node: NodeId, class: &str) -> Vec<usize> {
     all
 }
 
-/// Returns the log indices after which a commit marker is drawn in a server's row.
+/// Returns the commit indices that are drawn in a server's log. Each appears as a line just after that log
+/// entry.
 pub fn commit_marks(instrument: &Instrument, node: NodeId) -> Vec<usize> {
     let row =
         instrument.targets.iter().find(|target| target.action == Action::Node(node)).expect("a row").area;

@@ -158,8 +158,8 @@ fn server_queue(trace: &Trace, server: &str, leaves: &str) -> VecDeque<EventId> 
     queue
 }
 
-/// Asserts that the instrument shows the requests in `queue`, and returns the instrument. `closes` lists the
-/// labels of the events at which a client stops waiting for a request.
+/// Asserts that the queue view shows exactly the requests in `queue`, and returns the drawn view. `closes`
+/// lists the labels of the events at which a client stops waiting for a request.
 fn check_server(model: &Model, queue: &[EventId], closes: &[&str]) -> Instrument {
     let trace = model.trace();
     let class = |&send: &EventId| {

@@ -9,8 +9,8 @@ use crate::lessons::pictures::wait;
 
 const NAMES: [&str; 3] = ["Vega", "Lyra", "Orion"];
 const VOTES: [u8; 3] = [0, 1, 1];
-/// For each node, the index of the sender whose message arrives first:
-/// `[with the default link latencies, after swapping the delivery order]`.
+/// `SENDERS[node][0]` is the node whose message reaches `node` first with the default link latencies.
+/// `SENDERS[node][1]` is the one whose message is first after the delivery order is swapped.
 const SENDERS: [[usize; 2]; 3] = [[1, 2], [0, 2], [0, 1]];
 
 #[test]

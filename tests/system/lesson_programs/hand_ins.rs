@@ -11,8 +11,8 @@ pub fn goal<'l>(lesson: &'l StagedLesson, step: &str) -> &'l Moment {
     lesson.lesson.steps[lesson.ids.place(step).expect("a step")].moment.as_ref().expect("a run")
 }
 
-/// Returns the evidence string that the page stores for grading when a learner answers `goal` with the
-/// program `text`.
+/// Serialises the program `text` as a learner's answer to `goal`, in the form that the page stores for
+/// grading (the evidence).
 pub fn evidence(goal: &Moment, text: &str) -> String {
     assert_eq!(sandbox::check(text), Ok(()), "{text}");
     let mut acts = Vec::new();

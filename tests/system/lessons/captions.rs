@@ -35,11 +35,12 @@ struct Screen {
     spec: RunSpec,
     position: Position,
     has_ended: bool,
-    /// Whether the step's captions must be hidden, because its question is unanswered or the learner's fix
-    /// was refuted.
+    /// Whether the lesson step's captions must be hidden. This is so while its question is unanswered, or
+    /// after a counterexample to the learner's fix has been found.
     is_withheld: bool,
     is_miss: bool,
-    /// Whether a failure event listed in the lesson step's `harm` lines has occurred.
+    /// Whether an event has occurred that the lesson step declares to be a failure, with a `harm` line in its
+    /// source.
     has_harm: bool,
     /// Number of visible assumption switches that are off, each of which enables a fault.
     switches_off: usize,
@@ -184,8 +185,8 @@ pub fn a_steps_caption_is_on_screen_exactly_while_its_conditions_hold(sight: &Si
     }
 }
 
-/// Checks that an answered step shows the caption whose conditions hold, both after each of the learner's
-/// [`changes`] and while rewinding by up to 40 turns.
+/// Checks that an answered step's caption stays true of the run on screen. It is checked after each of the
+/// possible [`changes`] to the run, and while rewinding by up to 40 turns.
 pub fn a_steps_caption_follows_changes_and_steps_back(visit: &mut Visit<'_>) {
     let (at, captions) = (visit.at, &visit.at.staging.captions);
     if captions.is_empty() {

@@ -105,7 +105,7 @@ pub fn commit_marks_match_the_run(sight: &Sight<'_>) -> Vec<String> {
     wrong.0
 }
 
-/// Returns the nodes that an instrument shows, in display order.
+/// Returns the nodes that a specialised state view (instrument) shows, in display order.
 fn nodes(instrument: &Instrument) -> impl Iterator<Item = NodeId> {
     instrument.targets.iter().filter_map(|target| match target.action {
         Action::Node(node) => Some(node),
@@ -129,8 +129,8 @@ fn on_cards(model: &Model, run: &Run, differences: &mut Differences) {
     }
 }
 
-/// Checks the entries drawn as committed for a sandbox program that implements its own log. `label` names the
-/// state field that lists its committed entries.
+/// Checks that the right log entries are drawn as committed, for a sandbox program that implements its own
+/// log. `label` names the field of the program's state that lists the committed entries.
 fn in_lists(model: &Model, label: &str, differences: &mut Differences) {
     let instrument = shown(model, DESKTOP);
     for node in nodes(&instrument) {

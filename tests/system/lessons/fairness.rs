@@ -10,8 +10,8 @@ use lightcone::base::TrueTime;
 
 use super::walk::{Sight, Stop};
 
-/// Prefixes of the `lesson/step` IDs that ask which fault causes a failure. Their answers may be simulated
-/// with different faults.
+/// The lesson steps that ask which fault causes a failure, as prefixes of `lesson/step`. Unlike other steps,
+/// they may simulate each answer with different faults.
 const FAULT_IS_THE_ANSWER: [&str; 3] = ["code-review/", "code-reading/power-cut", "telemetry/mss-23"];
 
 /// The faults that have occurred in a run so far, as a map from description to start time.
@@ -39,8 +39,8 @@ impl Faults {
     }
 }
 
-/// Reports the faults that differ between the runs of a wrong answer and the correct answer. Faults that
-/// start after the wrong answer's run has ended are ignored.
+/// Checks that a wrong answer is simulated with the same faults as the correct answer, and reports each
+/// difference. Faults that would start after the wrong answer's run has ended are ignored.
 pub fn wrong_and_right_answers_run_under_the_same_faults(sight: &Sight<'_>) -> Vec<String> {
     let (at, now) = (sight.at, sight.model.shown_now());
     let address = format!("{}/{}", at.lesson.topic.id, at.id());

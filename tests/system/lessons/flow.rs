@@ -95,8 +95,9 @@ pub fn next_after_a_wrong_answer_records_and_shows_what_the_right_one_does(visit
     assert_eq!(seen(model), before);
 }
 
-/// Checks that pressing *Next* during the playback of a wrong answer skips to its result and awards the
-/// point. Only steps that have such a playback are counted as checked.
+/// Chooses a wrong answer and presses *Next* while its animation is playing. Checks that this skips to the
+/// result and still awards the step's point. Steps without such an animation are skipped, and not counted as
+/// tested.
 fn next_earns_the_point_while_the_run_still_plays(visit: &mut Visit<'_>, wrong: usize) {
     let at = visit.at;
     let has_point = |model: &Model| model.guide().progress.has_point(model.lesson_id(), at.id());

@@ -34,7 +34,7 @@ pub fn a_lesson_opens_with_beats(Walked { staged, .. }: &Walked) -> Option<Strin
     staged.staging[0].beats.is_empty().then(|| "its first step has none".to_owned())
 }
 
-/// Checks that the beats or prose of a lesson mention Rust no later than the first step that shows a program.
+/// Checks that a lesson's text or narration mentions Rust no later than the first step that shows a program.
 pub fn rust_is_announced_before_it_is_shown(sight: &Sight<'_>) -> Option<String> {
     let is_announced = || {
         let source = source(sight.at.lesson.topic.id);

@@ -6,15 +6,16 @@ use lightcone::diagram::Stage;
 
 use super::walk::Sight;
 
-/// Width and height in pixels available to the lanes in a 760 × 450 frame, below the header of a SCORM
-/// package. A row of counters, if shown, takes `TALLY` pixels of the height.
+/// The width and height available to the diagram when a SCORM package runs in a 760 × 450 iframe, in pixels.
+/// A row of counters, if shown, takes `TALLY` pixels of the height.
 const ROOM: (f64, f64) = (494.0, 336.0);
 const TALLY: f64 = 26.0;
 
 /// Width and height in pixels available to the lanes on a full-size screen.
 const SCREEN: (f64, f64) = (1_000.0, 700.0);
 
-/// Returns the visible rows of the node cards that the step selects, or of all cards if it selects none.
+/// Returns the visible rows of the nodes' state panels (cards), each as `node: label`. If the lesson step
+/// selects particular nodes' panels, only those are included.
 fn rows(model: &Model, stage: &Stage) -> Vec<String> {
     let picked = model.guide().staging().map_or(&[][..], |it| &it.cards);
     let is_picked = |node| picked.is_empty() || picked.iter().any(|(id, _)| id == model.name(node));

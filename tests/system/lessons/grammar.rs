@@ -29,8 +29,9 @@ pub fn a_fix_offers_three_or_four_lines(at: At<'_>) -> Option<String> {
         .then(|| "offer three or four lines in `mend choices`, with that of the `mend` block".to_owned())
 }
 
-/// Checks that choosing any wrong line of code shows a caption. A wrong line may change the whole run, so
-/// that the step's prose no longer describes the picture.
+/// Checks that each wrong line of code that a step offers as a fix produces a caption when chosen. A caption
+/// is needed because the line may change the whole run, so that the step's text no longer describes the
+/// picture.
 pub fn each_offered_line_has_a_caption(at: At<'_>) -> Vec<String> {
     if at.staging.offers.is_empty() {
         return Vec::new();
@@ -45,8 +46,8 @@ pub fn each_offered_line_has_a_caption(at: At<'_>) -> Vec<String> {
     failed
 }
 
-/// Checks that a lesson never plays more than `MAX_BEATS` beats in a row. A step without interaction counts
-/// as one more beat, unless it ends the lesson.
+/// Checks that a lesson never plays more than `MAX_BEATS` narrated animations (beats) without asking the
+/// learner to act. A step without interaction counts as one more beat, unless it ends the lesson.
 pub fn at_most_four_beats_play_without_interaction(Walked { staged, .. }: &Walked) -> Vec<String> {
     let (mut failed, mut watched) = (Vec::new(), 0);
     for (index, (step, staging)) in staged.lesson.steps.iter().zip(&staged.staging).enumerate() {

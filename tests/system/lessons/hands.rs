@@ -9,12 +9,12 @@ use lightcone::sim::{Act, Settings};
 use super::walk::{At, Sight, Stop};
 use crate::players::pictures::{DESKTOP, shown};
 
-/// Space-separated IDs of the main lessons outside the learning path. Their goals must be solvable without a
-/// menu.
+/// Space-separated IDs of important lessons that are not on the recommended learning path. Like the lessons
+/// on the path, they must have goals that are solvable without opening a menu.
 const MAIN: &str = "timeouts herd cascade gossip ntp phone-call audit raft-votes raft-commit deposed paxos zab models pbft promises";
 
-/// Returns the step's `Moment` if the step is a goal in a lesson on the learning path or in `MAIN`. Returns
-/// `None` for multiple-choice questions and code fixes.
+/// Returns the step's run configuration if its goal must be solvable by interacting with the picture. That
+/// applies to lessons on the learning path or in `MAIN`, except for multiple-choice questions and code fixes.
 fn goal(at: At<'_>) -> Option<&Moment> {
     let (topic, moment) = (at.lesson.topic, at.moment());
     let is_main = topic.is_on_path() || MAIN.split_whitespace().any(|main| main == topic.id);
@@ -30,7 +30,8 @@ fn changed(goal: &Moment) -> Vec<String> {
     dials.map(|it| it.0.clone()).chain(faults.map(|it| it.0.clone())).collect()
 }
 
-/// The drag handles that the most recent goal's instrument showed before the goal was solved.
+/// The drag handles that were on screen before the latest goal was solved, in the step's specialised state
+/// view (instrument).
 #[derive(Default)]
 struct Handles(Vec<Handle>);
 

@@ -55,8 +55,8 @@ pub fn layout_flaws_match_the_known_list(lesson: &Walked) -> Vec<String> {
     lesson.with_state(|Flaws(all)| known_flaws::compare(lesson.topic.id, all))
 }
 
-/// Reports each message drawn on top of a node that is neither its sender nor its receiver. A chip that
-/// belongs to no message of the run is reported only if its centre is on a node.
+/// Reports each message that is drawn on top of a node other than its sender or receiver. If a label cannot
+/// be matched to a message of the run, it is reported only if its centre is on a node.
 fn messages_on_unrelated_nodes(model: &Model, drawing: &Drawing) -> Vec<String> {
     let (trace, mut found) = (model.trace(), Vec::new());
     for chip in figures(drawing).filter(|figure| matches!(figure.class, "chip" | "packet")) {
@@ -125,8 +125,8 @@ fn messages_between_participants_move_smoothly_around_the_coordinator() {
     }
 }
 
-/// Tries dropping each message in turn, because the test of all lessons covers only the drop that solves the
-/// goal.
+/// Drops each message of one lesson step in turn, and checks that the lines from labels to their arrows never
+/// cross. The general lesson test covers only the drop that solves the goal.
 #[test]
 fn label_leader_lines_do_not_cross_whichever_message_is_dropped() {
     let asked = || crate::instruments::asked("thruster", "key-window");
@@ -154,7 +154,8 @@ fn resting_labels(drawing: &Drawing) -> BTreeMap<String, Rect> {
     all.into_iter().filter_map(|(name, area)| Some((name, area?))).collect()
 }
 
-/// During the animation, a label may move only if a mark or a node card would otherwise be underneath it.
+/// Checks that labels stay in place while an answer is animated. A label may move only if it would otherwise
+/// cover a marker or a node's state panel.
 #[test]
 fn labels_do_not_jump_during_the_answer_animation() {
     let (mut jumps, mut compared) = ([Vec::new(), Vec::new()], 0);

@@ -15,12 +15,13 @@ use super::{
 };
 use crate::source::{code_of, files};
 
-/// Maximum number of lesson checks that modify the model, each of which has to enter the steps again. Lower
-/// this limit when such a check is removed, and never raise it.
+/// Maximum number of lesson checks that may modify the model. Such checks are slow, because each has to
+/// reopen the lesson steps. Lower this limit when one is removed, and never raise it.
 const MAX_MOVING_LAWS: usize = 9;
 
-/// Maximum number of lines in `tests/system` that list the course's lessons, for any purpose. Lower this
-/// limit when such a line is removed, and never raise it.
+/// Maximum number of places in `tests/system` that enumerate all lessons, for any purpose. A new check should
+/// join the shared pass over the lessons instead. Lower this limit when such a place is removed, and never
+/// raise it.
 const MAX_COURSE_LOOPS: usize = 31;
 
 /// Returns all the checks that a lesson must pass. Keep each check on one line.
@@ -112,8 +113,8 @@ fn every_lesson_keeps_every_law() {
     report(&failed);
 }
 
-/// The module's final quiz consists only of questions, so the checks for an introduction, goals and a summary
-/// card are skipped.
+/// Runs the lesson checks on the course's final quiz. It consists only of questions, so the checks for an
+/// introduction, goals and a summary card are skipped.
 #[test]
 fn final_quiz_passes_the_checks_for_lesson_steps() {
     let of_lessons =

@@ -73,8 +73,9 @@ fn change_all_view_settings(model: &mut Model) {
     }
 }
 
-/// Checks that each step and beat looks the same in a used session as in a fresh one. Visits the steps in
-/// reverse, because a text step deliberately keeps the picture of an answer just before it.
+/// Checks that each lesson step and each of its narrated animations (beats) looks the same in a used session
+/// as in a fresh one. Steps are visited in reverse because, going forwards, a text-only step deliberately
+/// keeps the previous answer's picture.
 pub fn no_state_leaks_between_steps_or_beats(walked: &Walked) -> Vec<String> {
     let (id, staged, mut found) = (walked.topic.id, &walked.staged, Vec::new());
     let mut used = learner_at(id, 0);

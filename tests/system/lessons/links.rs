@@ -65,8 +65,8 @@ fn disc(figure: &Figure, trace: &Trace) -> Option<(NodeId, Point)> {
     Some((node, figure.shapes.iter().find_map(ink)?.middle()))
 }
 
-/// Reports the messages in one run's picture that are neither on their own link nor labelled with their
-/// sender.
+/// Reports the messages whose origin is unclear in a picture of the network. Each message must be drawn on
+/// the link that it travelled along, or be labelled with its sender.
 fn misplaced(sight: &Sight<'_>, picture: &[&Figure], trace: &Trace) -> Vec<String> {
     let of_class = |class: &'static str| picture.iter().filter(move |figure| figure.class == class);
     let discs = Vec::from_iter(picture.iter().filter_map(|figure| disc(figure, trace)));

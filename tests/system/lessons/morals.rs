@@ -36,7 +36,7 @@ fn failure(model: &Model) -> Option<String> {
     model.broken().into_iter().find(Broken::is_failure).map(|mark| mark.says)
 }
 
-/// Checks that no failure is marked after solving a goal that requires a claim to hold. Goals that also
+/// Checks that a solved goal shows no failure marker if the goal was to make a claim hold. Goals that also
 /// require a claim to be violated are exempt, because their failure is intended.
 pub fn goal_to_satisfy_a_claim_shows_no_failure_when_solved(sight: &Sight<'_>) -> Option<String> {
     let moment = sight.at.moment();

@@ -52,13 +52,15 @@ fn numbers(text: &str) -> impl Iterator<Item = String> {
 struct Written {
     /// The literal numbers in the step's sentences, outside `{...}` placeholders.
     typed: BTreeSet<String>,
-    /// The numbers in the step's settings and in its assertions about its own run.
+    /// The numbers that are known to be true of the step's run, because they occur in its settings or
+    /// assertions.
     checked: BTreeSet<String>,
 }
 
 impl Written {
-    /// Collects the numbers in a step's source. If `beat` is given, only the step's settings and the
-    /// assertions up to and including that beat count as checked.
+    /// Collects the numbers in a lesson step's source. `beat` optionally gives the index of one narrated
+    /// animation in the step. In that case, only the settings and the assertions up to and including that
+    /// animation count as verifying a number.
     fn of(source: &str, beat: Option<usize>) -> Self {
         let (mut written, mut block, mut beats) = (Self::default(), "", 0);
         for line in source.lines() {

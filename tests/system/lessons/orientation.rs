@@ -26,8 +26,8 @@ type Side = [i8; 2];
 #[derive(Default)]
 struct Seen {
     runs_down: Option<(bool, String)>,
-    /// Where in the lesson each relative position of two nodes first appeared. The outer key is the kind of
-    /// picture and the two node names. The inner key is the relative position and the picture's node count.
+    /// Records where in the lesson two nodes were first drawn in each relative position. Maps
+    /// `[kind of picture, node, other node]`, and then `(relative position, node count)`, to that location.
     sides: BTreeMap<[String; 3], BTreeMap<(Side, usize), String>>,
 }
 

@@ -35,7 +35,8 @@ fn unframed(model: &Model, drawing: &Drawing) -> Option<String> {
     }
 }
 
-/// Draws the current step's picture, without the strip of lanes that may accompany an instrument.
+/// Draws the current lesson step's main picture. If that is a specialised state view (instrument), any
+/// space-time diagram below it is left out.
 fn drawing(model: &Model, size: (f64, f64)) -> Drawing {
     let mut cache = PictureCache::default();
     match cache.instrument(model, size) {
@@ -51,8 +52,9 @@ fn names(model: &Model, drawing: &Drawing) -> BTreeMap<String, Rect> {
     texts(drawing, "").into_iter().rev().filter(|(text, _)| is_name(text)).collect()
 }
 
-/// Checks that a picture without lanes marks the subject of a question only while it is unanswered. A mark is
-/// expected if the picture is a chart, the step has an `about` line, or the heading names a drawn node.
+/// Checks the marker that points out a question's subject in a picture without lanes, and returns any error.
+/// The marker must appear only while the question is unanswered. It is expected if the picture is a chart,
+/// the step has an `about` line, or the heading names a drawn node.
 fn unmarked(model: &Model, drawing: &Drawing) -> Option<String> {
     let (guide, staging) = (model.guide(), model.guide().staging().filter(|_| model.guide().asks())?);
     let heading = &guide.lesson(model.lesson_id())?.steps[guide.step].heading;
@@ -64,8 +66,8 @@ fn unmarked(model: &Model, drawing: &Drawing) -> Option<String> {
     (is_drawn != (is_wanted && guide.phase == Phase::Asked)).then(|| format!("`about` is drawn: {is_drawn}"))
 }
 
-/// Returns the first text in the picture or caption that cites the line number at which the program halted.
-/// Applies only when the program is shown as an excerpt.
+/// Finds a text in the picture or caption that mentions the line number at which the program halted. Returns
+/// `None` if the learner is editing the whole program, because this check applies only to excerpts.
 fn cites_line(model: &Model, drawing: &Drawing) -> Option<String> {
     let (_, halt) = model.engine().halt().filter(|_| model.text_to_mend().is_none())?;
     let mut all = texts(drawing, "").into_iter().map(|(text, _)| text).chain([screen::caption(model).text]);

@@ -22,7 +22,8 @@ pub fn each_step_highlights_causes_and_labels_what_it_mentions(sight: &Sight<'_>
     wrong
 }
 
-/// A lazily created model of the same lesson, with its `shows` assertions and highlight rings removed.
+/// A lazily created model of the lesson under test, for comparison. Its steps have no highlight rings and no
+/// `shows` lines, which assert facts about the run.
 #[derive(Default)]
 struct Bare(Option<Model>);
 

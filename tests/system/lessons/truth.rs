@@ -44,8 +44,8 @@ pub(super) fn false_arrivals(model: &Model, picture: &Picture) -> Vec<String> {
     wrong
 }
 
-/// Returns whether a question's run is paused before the step's stopping point. Used after changing a switch
-/// or dial.
+/// Returns whether a question's run has paused earlier than the point at which the lesson step says it should
+/// stop. Tests check this after changing a setting.
 pub(super) fn stops_short(model: &Model) -> bool {
     let moment = model.present_moment().filter(|_| model.guide().kind() == StepKind::Question);
     let moment = moment.filter(|moment| matches!(moment.until, Until::End) || !moment.controls.is_empty());

@@ -30,13 +30,15 @@ pub enum Stop {
     Asked,
     /// The correct answer has been given, or the goal has been solved.
     Answered,
-    /// The step has been answered, and its instrument, if any, has been switched to the lane diagram.
+    /// The step has been answered, and any specialised state view (instrument) has been replaced by the
+    /// space-time diagram.
     Lanes,
     /// The answered step has been opened in the Lab. Skipped if the step has no run or shows a search result.
     Lab,
-    /// A wrong answer has been chosen. Occurs once per wrong choice, and in a goal also for the correct one.
+    /// One of the step's answers has been chosen. Checks run here once for each wrong choice. If the step is
+    /// a goal, they also run for the correct choice.
     Chosen,
-    /// One of the step's beats has finished playing.
+    /// One of the step's narrated animations (beats) has finished playing.
     Beat,
 }
 
@@ -119,8 +121,8 @@ struct Pictures {
 }
 
 impl Sight<'_> {
-    /// Returns the name of the current `Stop` with the 1-based number of its answer or beat, if any, such as
-    /// "Beat 2".
+    /// Returns a name for the current point in the lesson step, such as "Asked" or "Beat 2". The number is
+    /// the 1-based position of the chosen answer or of the narrated animation (beat).
     pub fn name(&self) -> String {
         let nth = match self.stop {
             Stop::Chosen => self.model.guide().chosen,
@@ -313,8 +315,8 @@ impl Law {
         Self { needs_run: false, ..self }
     }
 
-    /// Requires the check to cover a minimum number of cases over the whole course. The given function
-    /// computes the minimum from the number of lessons.
+    /// Sets the minimum number of cases that the check must cover over the whole course, so that it cannot
+    /// pass vacuously. `min` computes that number from the number of lessons.
     pub fn counting(self, min: fn(usize) -> usize) -> Self {
         Self { min, ..self }
     }
