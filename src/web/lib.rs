@@ -26,7 +26,8 @@ pub use kit::{dom, el, keys, memo, menu, prelude};
 pub use session::exports::script;
 pub use session::page;
 
-/// Paints a drawing on an HTML canvas, resolving its tones to the page's colours.
+/// Paints a drawing on an HTML canvas, mapping its abstract colour roles (tones) to the page's actual
+/// colours.
 pub mod painter {
     pub use crate::kit::painter::*;
 

@@ -16,15 +16,16 @@ thread_local! {
         RefCell::new(window().history().and_then(|it| it.state()).ok().and_then(|it| it.dyn_into().ok()));
 }
 
-/// Writes the latest state to the current history entry. Needed after a link, Back or Forward, because the
-/// new entry has stale state or none.
+/// Copies the values that this module stores into the current browser history entry. Call it after the user
+/// follows a link or goes Back or Forward, because the new entry has stale values or none.
 pub fn carry_over() {
     if let (Some(latest), Ok(history)) = (LATEST.with_borrow(Clone::clone), window().history()) {
         let _ = history.replace_state(&latest, "");
     }
 }
 
-/// Returns the whole stored state, for callers that push or replace a history entry.
+/// Returns all stored values as one JavaScript object, or `null` if there is none. Pass it to `pushState` or
+/// `replaceState` so that the values are kept.
 pub fn all() -> JsValue {
     LATEST.with_borrow(Clone::clone).map_or(JsValue::NULL, Into::into)
 }

@@ -2,7 +2,8 @@
 
 use crate::kit::prelude::*;
 
-/// Iframe height below which only one lesson step and its picture are shown, in pixels.
+/// Minimum iframe height for the full page layout, in pixels. A shorter iframe shows only one lesson step and
+/// its diagram.
 const MIN_FULL_HEIGHT: f64 = 560.0;
 
 /// The name of an iframe that always shows the full page regardless of its height. The SCORM launch page uses

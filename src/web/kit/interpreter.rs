@@ -26,28 +26,32 @@ struct Exports {
 thread_local! {
     static MODULE: RefCell<JsValue> = const { RefCell::new(JsValue::UNDEFINED) };
     static EXPORTS: RefCell<Option<Exports>> = const { RefCell::new(None) };
-    /// The programs that the worker has compiled in time, and that may therefore run on this thread.
+    /// The source of each learner program that is safe to run on this thread. A web worker has compiled it
+    /// within a time limit, so compiling it here will not freeze the page.
     static ADMITTED: RefCell<Vec<String>> = const { RefCell::new(Vec::new()) };
-    /// The last program that the worker compiled speculatively while the learner was typing. Only one is
-    /// stored, because most never run.
+    /// The source of the last program that a web worker test-compiled in advance, while the learner was still
+    /// typing. Only one is kept, because most such versions never run.
     static READ_AHEAD: RefCell<Option<String>> = const { RefCell::new(None) };
     /// The program currently loaded in the interpreter instance, so that each call need not copy its source.
     static HELD: RefCell<Option<String>> = const { RefCell::new(None) };
-    /// The programs that a caller tried to run before the worker had checked them.
+    /// The sources of programs that were denied execution because a web worker had not test-compiled them
+    /// yet. `admitting` checks these programs and then retries.
     static REFUSED: RefCell<Vec<String>> = const { RefCell::new(Vec::new()) };
     /// The source of the last program that failed to load or run, and the error message.
     static FAILED: RefCell<Option<(String, String)>> = const { RefCell::new(None) };
-    /// Whether programs may run without a prior check. This is true in a worker, which the page can
-    /// terminate.
+    /// Whether learner programs may run without first being test-compiled under a time limit. True inside a
+    /// web worker, because the page can terminate a worker that hangs.
     static ADMITS_ALL: Cell<bool> = const { Cell::new(false) };
 }
 
-/// Registers this module as the sandbox's interpreter, without loading anything.
+/// Makes the simulator use this module to execute learner-written (sandbox) programs. The interpreter itself
+/// is not loaded yet.
 pub fn install() {
     sandbox::install(answer);
 }
 
-/// Returns whether the interpreter is loaded and the program `text` is cleared to run on this thread.
+/// Returns whether the program with the source `text` may run on this thread. The interpreter must be loaded
+/// and, except inside a web worker, `admit` must have approved the program.
 pub fn is_admitted(text: &str) -> bool {
     EXPORTS.with_borrow(Option::is_some)
         && (ADMITS_ALL.get() || ADMITTED.with_borrow(|all| all.iter().rev().any(|known| known == text)))
@@ -63,8 +67,11 @@ pub fn forget_failure() {
     FAILED.take();
 }
 
-/// Clears the program `text` to run on this thread, by compiling it in the worker first. Loads the
-/// interpreter if necessary. Compile errors in the program do not make this fail.
+/// Approves the program with the source `text` for running on this thread, and loads the interpreter if
+/// necessary.
+///
+/// A web worker compiles the program first, to check that compiling will not freeze the page. Compile errors
+/// in the program do not make this fail.
 ///
 /// # Errors
 ///
@@ -107,7 +114,8 @@ async fn read(text: &str) -> Result<(), String> {
     loaded.inspect_err(|why| FAILED.set(Some((text.to_owned(), why.clone()))))
 }
 
-/// Calls `attempt`, loads any programs that it could not run yet, and retries until there are none.
+/// Calls `attempt`, which may run learner programs, and returns its result. If it tried programs that were
+/// not yet approved to run on this thread, approves them and calls it again, as often as needed.
 ///
 /// # Errors
 ///

@@ -19,7 +19,8 @@ use crate::kit::worker_client::WorkerClient;
 /// URL of the worker's script, relative to the page.
 const SCRIPT: &str = "judge.js";
 
-/// The worker's name. A named worker receives its module from the page, which may already have fetched it.
+/// The name of the web worker that checks the learner's code. Having a name tells the worker to get its
+/// WebAssembly module from the page, which may already have fetched it.
 const NAME: &str = "lightcone-judge";
 
 /// Timeout for the worker's reply. Any program exhausts its step budget long before this.
@@ -92,15 +93,16 @@ pub async fn ask(asked: &Ask) -> Result<Answer, String> {
         .map_err(|_| say!("write.stopped").to_owned())
 }
 
-/// Waits until the worker is idle. It stays idle until the caller's next `await`.
+/// Waits until the code-checking web worker has no request in progress. No other task can start a request
+/// before the caller's next `await`.
 pub async fn when_free() {
     while IS_BUSY.get() {
         crate::kit::texts::sleep(POLL).await;
     }
 }
 
-/// Waits until the worker is idle, then has it compile a sandbox program. Returns the worker's own
-/// WebAssembly module.
+/// Has the web worker test-compile the learner's program `text`, once the worker is idle. Returns the
+/// WebAssembly module that contains the interpreter, so that the page can instantiate its own copy.
 ///
 /// # Errors
 ///

@@ -38,9 +38,9 @@ impl Place {
 /// The action that a keyboard shortcut triggers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Command {
-    /// Advances the simulation by one turn.
+    /// Advances the simulation by one engine step (turn).
     Step,
-    /// Rewinds the simulation by one turn.
+    /// Rewinds the simulation by one engine step (turn).
     StepBack,
     /// Starts or pauses playback.
     RunOrPause,
@@ -52,9 +52,9 @@ pub enum Command {
     RunUntil,
     /// Opens or closes the inspector.
     Inspector,
-    /// Switches between the picture and the table.
+    /// Switches between showing the simulation as a diagram and as a table.
     Table,
-    /// Switches between the picture and the metrics.
+    /// Switches between the simulation's diagram and its metrics panel.
     Measures,
     /// Opens the help dialog.
     Help,
@@ -108,13 +108,17 @@ pub enum Command {
     Menu,
     /// Opens the event search.
     Search,
-    /// Shows the earliest consistent cut that includes the focused event.
+    /// Shows the earliest consistent cut that includes the focused event. A cut is a line across all node
+    /// timelines that separates past events from future ones.
     CutHere,
-    /// Moves the cut backwards on the focused event's lane.
+    /// Moves the cut, the diagram's line between past and future events, earlier on the timeline of the
+    /// focused event's node.
     CutBack,
-    /// Moves the cut forwards on the focused event's lane.
+    /// Moves the cut, the diagram's line between past and future events, later on the timeline of the focused
+    /// event's node.
     CutOn,
-    /// Advances the cut to the first consistent one at or after its current position.
+    /// Moves the cut, the diagram's line between past and future events, forwards just enough to make it
+    /// consistent. Every message received before the cut is then also sent before it.
     CutWhole,
     /// Undoes the last change to the view.
     UndoView,

@@ -13,8 +13,8 @@ fn call(name: &str, arguments: &[&str]) -> Option<JsValue> {
     function.apply(&loader, &arguments.iter().copied().map(JsValue::from).collect::<Array>()).ok()
 }
 
-/// Loads the code chunks of a split point. The promise never rejects: after a failure, the user is offered
-/// *Try again*.
+/// Loads the WebAssembly chunks of `point`, a part of the app that is loaded on demand. The promise never
+/// rejects: after a failure, the user is offered *Try again*.
 pub fn load(point: &str) -> Promise {
     Promise::resolve(&call("load", &[point]).unwrap_or_default())
 }
@@ -24,13 +24,14 @@ pub fn dismiss() {
     call("dismiss", &[]);
 }
 
-/// Reloads the page with a notice if the site has been redeployed, because the new workers would not match
-/// the loaded modules.
+/// Checks whether the site has been redeployed since this page loaded and, if so, reloads with a notice.
+/// Otherwise new web workers would run a different build from the page.
 pub fn check_build() {
     call("checkBuild", &[]);
 }
 
-/// Returns the compiled chunks of an already loaded split point, to pass to a worker.
+/// Returns the compiled WebAssembly chunks of `point`, an on-demand part of the app, for passing to a web
+/// worker. That part must already be loaded.
 pub fn chunks(point: &str) -> JsValue {
     call("chunks", &[point]).unwrap_or_default()
 }
@@ -45,8 +46,8 @@ pub fn is_prefetch_disabled() -> bool {
     call("isThrifty", &[]).is_none_or(|it| it.is_truthy())
 }
 
-/// Waits for the other screens' modules to load. Returns whether they include the judge's module, or `None`
-/// on failure.
+/// Waits until the WebAssembly code of the remaining screens has loaded. Returns `Some(true)` if that
+/// included the exercise checker (judge), `Some(false)` if it did not, and `None` on failure.
 pub async fn load_remaining() -> Option<bool> {
     JsFuture::from(Promise::resolve(&call("rest", &[])?)).await.ok()?.as_bool()
 }

@@ -94,8 +94,8 @@ impl Painter {
         self.put(canvas, drawing, if ratio < 0.95 { 2.0 * ratio } else { ratio });
     }
 
-    /// Renders `drawing` to a new canvas with an opaque panel background, at up to double resolution. If
-    /// `is_for_paper` is set, the text and background are black and white regardless of the theme.
+    /// Renders `drawing` to a new canvas for export, with an opaque background and at up to double
+    /// resolution. Uses the theme's colours, except that `is_for_paper` forces black text on white.
     pub fn poster(drawing: &Drawing, is_for_paper: bool) -> Option<HtmlCanvasElement> {
         let canvas: HtmlCanvasElement = document().create_element("canvas").ok()?.dyn_into().ok()?;
         let mut painter = Self::default();

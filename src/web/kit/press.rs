@@ -15,7 +15,8 @@ type Follower = Rc<dyn Fn(&PointerEvent)>;
 #[derive(Clone, Copy)]
 pub struct Press(StoredValue<Option<(i32, Option<Follower>)>, LocalStorage>);
 
-/// Returns the closest element at or above the event's target that matches the selector `pictures`.
+/// Returns the diagram element on which `event` occurred: the target or its nearest ancestor that matches the
+/// CSS selector `pictures`.
 pub fn picture_of(event: &Event, pictures: &str) -> Option<Element> {
     event.target()?.dyn_into::<Element>().ok()?.closest(pictures).ok()?
 }

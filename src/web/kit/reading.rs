@@ -27,12 +27,13 @@ fn why_lost(loss: WorkerFailure) -> &'static str {
     }
 }
 
-/// Maximum number of bytes that the page pre-touches for the worker's reply, in steps of `WARM_STEP`.
+/// Maximum size in bytes of the memory prepared for the log parser's reply. The page writes to it in advance,
+/// `WARM_STEP` bytes at a time, because first use of a memory page is slow.
 const MAX_WARM: usize = 48 << 20;
 const WARM_STEP: usize = 2 << 20;
 
-/// Number of bytes that a worker preallocates when a log is expected. If none arrives within `EXPECTED_FOR`,
-/// the worker is dropped.
+/// Number of bytes that the parser worker preallocates while the user is choosing a log file. The worker is
+/// dropped if no file arrives within `EXPECTED_FOR`.
 const PREALLOCATED_BYTES: u32 = 64 << 20;
 const EXPECTED_FOR: Duration = Duration::from_secs(60);
 
@@ -58,11 +59,12 @@ impl From<&str> for Failure {
 struct Reader {
     worker: WorkerClient,
     ready: Promise,
-    /// Whether the worker has preallocated memory for an expected log.
+    /// Whether this worker has been told to preallocate memory, because the user is about to open a log file.
     is_warm: bool,
 }
 
-/// Starts the worker and has it preallocate memory while the user is still choosing a file.
+/// Prepares to parse a log file that the user is still choosing. Starts the parser's web worker and has it
+/// preallocate memory.
 pub fn expect_log() {
     prepare();
     let Some(ready) = IDLE.with_borrow(|idle| Some(idle.as_ref()?.ready.clone())) else { return };
@@ -88,7 +90,7 @@ pub async fn preload() -> bool {
     IDLE.with_borrow(Option::is_some)
 }
 
-/// Starts a worker unless an idle one exists.
+/// Starts a web worker for parsing files, unless an idle one already exists.
 fn prepare() {
     IDLE.with_borrow_mut(|idle| {
         if idle.is_none() {
@@ -152,10 +154,10 @@ pub async fn read_all(asked: &Ask, parts: Array) -> Result<Answer, Failure> {
     unpack(&answer.to_vec()).ok_or_else(|| say!("reader.garbled").into())
 }
 
-/// Extracts the files that contain `marker` near their start from a zip archive.
+/// Reads a zip archive and extracts only the files that have the text `marker` near their start.
 ///
-/// The result lists each path, followed by at most `limit` + 1 bytes or an error message. Other files are
-/// listed without contents.
+/// The result lists every file's path. For an extracted file, the path is followed by an error message or by
+/// the contents, truncated to `limit + 1` bytes.
 ///
 /// # Errors
 ///
@@ -170,10 +172,10 @@ pub async fn unzip(zip: &JsValue, marker: &str, limit: usize) -> Result<Array, S
     JsFuture::from(answer).await.and_then(JsCast::dyn_into).map_err(failure)
 }
 
-/// Writes to the buffer `room` in steps until it is full or dropped.
+/// Gradually fills the buffer `room` with dummy bytes, until it is full or dropped.
 ///
-/// The first write to a memory page is slow, so this happens while the worker is parsing. The reply is then
-/// decoded into the same memory.
+/// The first write to a memory page is slow, so this pays that cost while the web worker is still parsing.
+/// The worker's reply is then decoded into the same memory.
 fn warm(room: Weak<RefCell<Vec<u8>>>) {
     let Some(bytes) = room.upgrade() else { return };
     let mut bytes = bytes.borrow_mut();
@@ -184,7 +186,7 @@ fn warm(room: Weak<RefCell<Vec<u8>>>) {
     }
 }
 
-/// Returns the display name of the text format for figures.
+/// Returns the display name of the app's own text notation for diagrams (figures).
 pub fn figure_format() -> &'static str {
     say!("log.figure-format")
 }

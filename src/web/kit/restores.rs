@@ -6,12 +6,14 @@ thread_local! {
     static RESTORED: ArcRwSignal<()> = ArcRwSignal::new(());
 }
 
-/// Notifies subscribers that a hand-in was restored. Call it after the restored work has been stored.
+/// Tells the screens to reload the learner's work, which has been restored from a submission (hand-in) file.
+/// Call it after that work has been written to storage.
 pub fn notify() {
     RESTORED.with(|restored| restored.set(()));
 }
 
-/// Makes the current effect run again whenever a hand-in is restored.
+/// Makes the current reactive effect run again whenever the learner's work is restored from a submission
+/// (hand-in) file.
 pub fn track() {
     RESTORED.with(Track::track);
 }

@@ -35,8 +35,8 @@ pub fn learner_scope() -> String {
     text("learner").map(|id| format!("lms/{id}/")).unwrap_or_default()
 }
 
-/// Returns the part of a storage key that separates activities and attempts. It follows the learner's prefix,
-/// and is empty outside a SCORM package.
+/// Returns the storage key segment that identifies the current SCORM activity and attempt, so that each has
+/// its own saved data. It follows the learner's prefix in a key, and is empty outside a SCORM package.
 pub fn attempt_scope() -> String {
     text("attempt").map(|id| format!("{id}/")).unwrap_or_default()
 }

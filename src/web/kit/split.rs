@@ -16,8 +16,8 @@ use crate::kit::loader;
 /// A boxed future, whose code may be in a separately loaded chunk.
 pub type BoxedFuture<T> = Pin<Box<dyn Future<Output = T>>>;
 
-/// Defines a function whose body goes into the chunks of a split point. Calling it before that point has
-/// loaded is a bug.
+/// Defines a function whose code is loaded on demand, in the group of WebAssembly chunks (split point) named
+/// by `$point`. Calling the function before that group has loaded is a bug.
 macro_rules! split {
     (
         $point:ident:
@@ -41,8 +41,8 @@ macro_rules! split {
 
 pub(crate) use split;
 
-/// Runs a split function synchronously. The splitting library makes it `async`, but `www/linker.js` resolves
-/// it during the call.
+/// Polls a call to a `split!` function until it finishes. The code-splitting library makes such functions
+/// `async`, but `www/linker.js` resolves them during the call, so they can run synchronously.
 #[cfg(feature = "split")]
 pub fn poll_to_completion<T>(call: impl Future<Output = T>) -> T {
     use std::task::{Context, Poll, Waker};
@@ -62,9 +62,9 @@ pub enum SplitPoint {
     Play,
     /// The Draw screen.
     Draw,
-    /// The Step screen.
+    /// The code of the puzzle screen, which the UI calls Step.
     Step,
-    /// Everything else, including lessons and the Lab.
+    /// The code of all remaining screens, including lessons and the full simulator view (the Lab).
     Session,
 }
 
@@ -92,18 +92,19 @@ impl SplitPoint {
         }
     }
 
-    /// Returns whether this split point has loaded, so that its functions may be called.
+    /// Returns whether this on-demand part of the app has loaded, so that its functions may be called.
     pub fn is_loaded(self) -> bool {
         !cfg!(feature = "split") || LOADED.get() & (1 << self as u8) != 0
     }
 
-    /// Returns whether this split point's chunks have been instantiated, either by the page or by a script
-    /// that called `init()`.
+    /// Returns whether the WebAssembly chunks of this on-demand part of the app have been instantiated.
+    /// Unlike `is_loaded`, this also counts chunks that an external script loaded by calling `init()`.
     pub fn is_linked(self) -> bool {
         !cfg!(feature = "split") || is_linked(self.name())
     }
 
-    /// Loads this split point, waiting through any retries.
+    /// Loads this on-demand part of the app, unless it is already loaded. If the download fails, waits until
+    /// a retry succeeds.
     pub async fn load(self) {
         if self.is_loaded() {
             return;
@@ -132,8 +133,8 @@ split! { step:
 }
 
 split! { session:
-    /// Registers all scenes for lookup. The JavaScript exports need it, because their callers load the chunks
-    /// themselves.
+    /// Registers every simulation scenario (scene) so that it can be looked up. The JavaScript API must call
+    /// this explicitly, because its users load the code without going through `SplitPoint::load`.
     pub fn provide_all_scenes() {
         loaded::provide(CATALOGUE);
     }

@@ -34,8 +34,8 @@ const TAB: &str = "lightcone-tab";
 const BUG: &str = "lightcone-bug";
 /// Number of recent session records retained. Older ones are deleted unless their tab is still open.
 const MAX_RECORDS: usize = 16;
-/// Name prefixes of the settings that all of a learner's SCORM attempts share. Every other setting belongs to
-/// one attempt.
+/// The settings that persist across all of a learner's SCORM attempts, given as name prefixes. All other
+/// settings are stored separately for each attempt.
 const OF_LEARNER: [&str; 10] = [
     "theme",
     "single-keys",
@@ -94,9 +94,9 @@ pub struct Record {
 /// A note about a panic, saved for the next page load.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct BugNote {
-    /// The number of consecutive panics with no successfully handled message in between.
+    /// The number of panics in a row. The count resets when the app successfully handles a UI message.
     pub times: u32,
-    /// The last simulation turn that completed before the panic.
+    /// The number of the last simulation step (turn) that completed before the panic.
     pub turn: u64,
 }
 
@@ -114,8 +114,10 @@ impl Record {
     }
 }
 
-/// Assigns this tab's ID and loads its saved state. If `brings_link` is set, the tab shows the link's
-/// contents and does not adopt a closed tab's session.
+/// Assigns this browser tab its ID and loads its saved state.
+///
+/// A new tab normally takes over the session of a closed tab. Set `brings_link` to prevent that when the URL
+/// is a shared link with its own content.
 pub async fn find(brings_link: bool) -> StartupState {
     let tab = tab_name();
     writes::resume();
@@ -174,7 +176,8 @@ pub fn has_record_in_history() -> bool {
     entry::item(RECORD).is_some()
 }
 
-/// Claims the newest session record that no open tab holds, and returns its key and value.
+/// Takes over the most recently saved session that no open browser tab is using. Returns its storage key and
+/// stored text.
 async fn adopt(local: &Storage) -> Option<(String, String)> {
     for (name, stored) in records(local) {
         let is_free = match locks::take(&name).await {
@@ -291,7 +294,8 @@ fn setting_key(name: &str) -> String {
     SETTINGS.with(|start| [start, &attempt, name].concat())
 }
 
-/// Calls `read` with the settings temporarily switched to the SCORM attempt `scope`.
+/// Runs `read` against the stored settings of another SCORM attempt, identified by `scope`, and then switches
+/// back to the current attempt.
 pub fn in_attempt<T>(scope: &str, read: impl FnOnce() -> T) -> T {
     let own = ATTEMPT.replace(scope.to_owned());
     let result = read();

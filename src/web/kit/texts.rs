@@ -17,8 +17,8 @@ use crate::kit::words::say;
 /// Delay before a failed fetch is retried.
 const RETRY_AFTER: Duration = Duration::from_secs(1);
 
-/// The lesson files that supply the sandbox's example programs. An archived edition is used where the current
-/// lesson's programs are tailored to its pictures.
+/// The lesson files from which the program editor (sandbox) takes its examples. Paths under `editions/` are
+/// older versions of a lesson, used where the current programs are tailored to that lesson's diagrams.
 pub const GALLERY: [&str; 6] = [
     "editions/d223fa9d/gossip.md",
     "editions/d223fa9d/crdts.md",

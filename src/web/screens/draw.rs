@@ -90,8 +90,8 @@ pub fn view(drawing: DrawScreen) -> El {
     screen.shows_if(move || shows_source.get(), move || vec![source::panel(editor)])
 }
 
-/// Passes the source to the log parser if it may be another tool's output, that is, if it has errors or any
-/// line starts with a digit (a timestamp).
+/// Tries to import the editor's text as another tool's log, using the log parser. This happens only if the
+/// text has errors as a native diagram, or if a line starts with a digit, which suggests a timestamp.
 fn read_foreign(drawing: DrawScreen) {
     let source = drawing.source();
     let has_times =

@@ -12,7 +12,8 @@ use web_sys::Storage;
 use super::{checksum, local, own};
 use crate::kit::prelude::*;
 
-/// Key prefix for the session storage copies of settings that could not be written.
+/// Key prefix for fallback copies of settings. If local storage rejects a write, the value is kept in session
+/// storage under this prefix so that it survives a reload.
 const COPY: &str = "refused-";
 
 /// The choice between local storage, which all tabs share, and this tab's session storage.
@@ -26,8 +27,9 @@ thread_local! {
     /// The keys whose most recent write failed.
     static FAILED: RefCell<BTreeSet<String>> = RefCell::default();
     static IS_FULL: ArcRwSignal<bool> = ArcRwSignal::new(false);
-    /// The values that could not be written, each prefixed with the [`Area::version`] of the value it was
-    /// meant to replace.
+    /// The writes that browser storage rejected, by (storage area, key), kept for a retry. Each value starts
+    /// with a checksum ([`Area::version`]) of the stored value that it should replace, to detect changes by
+    /// other tabs.
     static REFUSED: RefCell<BTreeMap<(Area, String), String>> = RefCell::default();
 }
 
@@ -90,7 +92,8 @@ impl Area {
         self.storage().map_or_else(|| crate::kit::entry::item(key), |it| it.get_item(key).ok().flatten())
     }
 
-    /// Returns a checksum of the value stored under `key`, followed by a newline.
+    /// Returns a checksum of the value stored under `key`, used to detect whether another tab changes it.
+    /// Ends with a newline, so that it can be used as a prefix.
     fn version(self, key: &str) -> String {
         format!("{:x}\n", checksum(&self.stored(key).unwrap_or_default()))
     }

@@ -24,8 +24,8 @@ struct Editing {
     text_action: RwSignal<Option<Action>>,
 }
 
-/// Builds a figure editor that is bound in both directions to `source`, which another view owns. `decorate`
-/// may modify the diagram before it is drawn.
+/// Builds a diagram editor for use inside another view. Edits update the `source` signal, and changes to
+/// `source` update the editor. `decorate` may modify the diagram before it is drawn.
 pub fn embedded(
     source: RwSignal<String>,
     editor: Editor,
