@@ -54,12 +54,13 @@ fn interval_counts_sum_to_the_totals_in_every_scene() {
     }
 }
 
-/// The labels of requests that keep their number when they are retried.
+/// The labels of the requests whose retries can be recognised, because a retry carries the same number in its
+/// label as the original.
 const ASKING: [&str; 9] =
     ["burn", "ask", "ask for all", "call", "produce", "transaction", "commit", "ping", "work"];
 
-/// The IDs of the scenes that replicate a record. Their message payloads contain the number of the request
-/// round.
+/// The IDs of the scenes that simulate a replicated store. In these scenes, a message's payload says which
+/// round of requests it belongs to.
 const STORES: [&str; 5] = ["antarctica", "deposed", "two-questions", "promises", "vendor"];
 
 /// Infers from message labels which messages are retries, without using the retry flag that senders set.

@@ -54,7 +54,7 @@ struct Seen {
     words: BTreeSet<String>,
     /// Display names that do not resolve to the event or node that they belong to.
     shadowed: BTreeSet<String>,
-    /// Label IDs that no longer resolve to themselves.
+    /// The event label IDs that resolve to something other than themselves when looked up by name.
     changed: BTreeSet<String>,
     reworded: usize,
 }

@@ -26,8 +26,8 @@ struct Profile {
     listed: Vec<&'static str>,
     /// The puzzles that the test plays move by move. All other puzzles are only marked as won.
     puzzles: Vec<Puzzle>,
-    /// The IDs of the assumptions that the learner switched off. `drawn` counts the messages that the learner
-    /// drew, and `stepped` the puzzle moves played.
+    /// The IDs of the network assumptions that the simulated learner switched off. The next two fields count
+    /// the messages that they drew (`drawn`) and the puzzle moves that they played (`stepped`).
     switched: BTreeSet<&'static str>,
     drawn: usize,
     stepped: usize,
@@ -97,8 +97,9 @@ impl Profile {
         self.stored.insert(name, value);
     }
 
-    /// Completes each Lab task and presses the caption's button, until that button leads to
-    /// `CaptionTarget::Harness`. Returns the space-separated IDs of the completed tasks.
+    /// Plays through the tasks of the Lab's opening scene, pressing the caption's button after each. Stops
+    /// when the button leads to `CaptionTarget::Harness`, the clock test dialog. Returns the space-separated
+    /// IDs of the completed tasks.
     fn rescue(&mut self) -> String {
         let mut model = Model::new(&SCENE);
         debris::show_whole(&mut model);

@@ -41,7 +41,8 @@ fn first(play: &Playground, outcome: Outcome) -> Order {
     play.ledger().orders().iter().find(|order| order.outcome == outcome).expect("such an order").clone()
 }
 
-/// Returns the outcomes of the finished orders in the row of tiles that started after the last switch change.
+/// Returns the outcomes of the finished purchase orders that the playground displays as tiles. Only orders
+/// placed after the last change of a fault or defence are included.
 fn counted(play: &Playground) -> Vec<Outcome> {
     let tiles = play.tiles(18).tiles.into_iter().filter(|tile| tile.is_counted);
     tiles.map(|tile| tile.outcome).filter(|&outcome| outcome != Outcome::Open).collect()
@@ -51,8 +52,8 @@ fn remark(play: &Playground) -> String {
     play.remark(&play.tiles(18)).unwrap_or_default()
 }
 
-/// Replays the selected order with the suggested defence, and returns that defence and the order's new
-/// outcome.
+/// Replays the selected purchase order with the defence that the caption suggests, such as retries. Returns
+/// that defence and the order's new outcome.
 fn again(play: &mut Playground) -> (Defence, Outcome) {
     let remedy = play.caption().remedy.expect("a remedy");
     play.update(PlayMsg::Again(remedy));
@@ -62,7 +63,8 @@ fn again(play: &mut Playground) -> (Defence, Outcome) {
     (remedy, play.open_order().unwrap().outcome)
 }
 
-/// Run with `UPDATE_EXPECT=1` to regenerate the SVG files of the page's opening picture.
+/// Checks that the static SVGs shown while the page loads match the playground's first frame.
+/// `UPDATE_EXPECT=1` regenerates them.
 #[test]
 fn prerendered_opening_svgs_match_the_first_frame() {
     let play = flipped(&[]);

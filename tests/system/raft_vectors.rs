@@ -90,7 +90,8 @@ fn figure_8(bug: Option<Bug>) -> Cluster {
     cluster
 }
 
-/// Crashes and restarts server S1, then has S5 run for election in terms 4 and 5.
+/// Tries to replace the leader S1 with S5, as in Figure 8 of the Raft paper. S1 crashes and restarts, and S5
+/// then runs for election in terms 4 and 5.
 fn replace_s1(cluster: &mut Cluster) {
     cluster.restart(0);
     cluster.elect(4, &[1, 2, 3]);

@@ -9,7 +9,8 @@ use lightcone::scenes::{self, Claim, RunSpec};
 
 use crate::guided::watch;
 
-/// A lesson with one search task, whose view settings hide most of the run.
+/// A test lesson whose only step asks the learner to search for a counterexample. The step's view settings
+/// hide most of the run.
 const TASK: &str = "# Votes\n\nscene: antarctica\n\n## Elect two leaders {#two}\n\nSearch.\n\n```run\n\
     set: antarctica.satellites = 3\nuntil: 1 s\nwindow: 0.9 s to 1 s\nlanes: S2\nonly: conversation\nwithout: leads\n\
     search: any\nsearches: antarctica.votes\ncontrols: antarctica.votes\n\

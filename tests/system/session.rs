@@ -339,8 +339,8 @@ fn node_view_does_not_report_turns_that_the_node_cannot_observe() {
     assert_eq!((rows.rows.len(), rows.all), (0, 0));
 }
 
-/// The frame loop fills a frame with ticks only while the model reports background work, so recomputing a run
-/// must report it.
+/// Checks that the model reports background work for as long as it is recomputing a long run. The page relies
+/// on this to decide whether to fill each animation frame with ticks.
 #[test]
 fn long_run_is_recomputed_in_the_background_over_many_ticks() {
     let mut model = Model::new(scenes::find("telemetry").expect("a scene"));

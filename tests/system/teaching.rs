@@ -32,8 +32,8 @@ fn every_lesson_appears_once_in_the_planning_table() {
     assert_eq!(planning::rows(TOPICS).count(), lines.count());
 }
 
-/// Checks the planning table against a golden file, which `tests/browser/teach.test.mjs` also compares with
-/// the page.
+/// Compares the teacher's course planning table with a golden file. `tests/browser/teach.test.mjs` compares
+/// the rendered page with the same file.
 #[test]
 fn planning_table_lists_the_duration_of_each_topic() {
     let mut table = String::new();

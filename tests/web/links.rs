@@ -21,8 +21,8 @@ fn golden_links_reproduce_their_trace_hashes() {
     lines.iter().for_each(|line| check(line));
 }
 
-/// With `UPDATE_EXPECT=1`, adds a golden link for each scene that lacks one. The link points to the end of
-/// the scene's default run.
+/// Checks that `tests/golden/links.txt` has a share link for every scene. `UPDATE_EXPECT=1` adds the missing
+/// ones, each pointing to the end of the scene's default run.
 #[cfg(not(target_arch = "wasm32"))]
 #[test]
 fn every_scene_has_a_golden_link() {

@@ -21,8 +21,8 @@ fn identity(problem: &Problem) -> String {
     format!("{names} {} {given} {}", Answer::Run(problem.run.clone()).to_text(), problem.key().to_text())
 }
 
-/// `UPDATE_EXPECT` does not rewrite this test's golden file, because a change would invalidate work that
-/// learners have handed in.
+/// Compares hashes of generated problems with a golden file. `UPDATE_EXPECT` does not rewrite that file,
+/// because a change would invalidate work that learners have handed in.
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen_test)]
 #[cfg_attr(not(target_arch = "wasm32"), test)]
 fn generated_practice_problems_never_change() {

@@ -34,7 +34,8 @@ use plan::{Plan, Step};
 use report::Report;
 use workspace::Workspace;
 
-/// Name of the background job that installs the tools for `test`. `ALL_TOOLS` is the one for `ci`.
+/// Name of the background job that installs the tools for `cargo xtask test`. The job for `cargo xtask ci` is
+/// `ALL_TOOLS`.
 const TEST_TOOLS: &str = "test-tools";
 const ALL_TOOLS: &str = "tools";
 

@@ -6,8 +6,8 @@ use lightcone_course::board::Move;
 
 use super::*;
 
-/// The shortest sequence of moves that wins the example puzzle, in serialised form. The next constant is a
-/// longer win that duplicates a message.
+/// The shortest sequence of moves that wins the example puzzle, in serialised form. `LONGER` is a longer win
+/// that duplicates a message.
 const WIN: &str = "d0.1.1-d0.1.0";
 const LONGER: &str = "c0.1.0-d0.1.0-d0.1.1-d0.1.0.1";
 

@@ -32,7 +32,8 @@ fn box_of(picture: &Picture, label: &Label) -> [f64; 4] {
     [left, left + width, at.y - 0.7 * size, at.y]
 }
 
-/// Returns a band's bounding box in screen coordinates, as `[left, right, top, bottom]`.
+/// Returns the bounding box of a rectangular area on or between lanes (a band). The result is in screen
+/// coordinates, as `[left, right, top, bottom]`.
 fn box_of_band(picture: &Picture, band: &Band) -> [f64; 4] {
     let far = Point { x: band.at.x + band.width, y: band.at.y + band.height };
     let [near, far] = [band.at, far].map(|corner| picture.frame.turned(corner));
@@ -42,8 +43,8 @@ fn box_of_band(picture: &Picture, band: &Band) -> [f64; 4] {
 /// Width and height of the picture on the smallest phones, in the picture's own pixels.
 const NARROW: (f64, f64) = (292.0, 330.0);
 
-/// Reports layout errors: events or bands outside the picture, callouts without a label, and labels that
-/// cover `point`, the step's key event.
+/// Reports layout errors: events or rectangular areas (bands) outside the picture, failure callouts without a
+/// label, and labels that cover `point`, the lesson step's key event.
 fn misplaced(picture: &Picture, point: Option<EventId>) -> Vec<String> {
     let (width, height) = match picture.frame.is_vertical {
         true => (picture.frame.height, picture.frame.width),

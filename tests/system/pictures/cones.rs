@@ -44,9 +44,9 @@ fn contains(shape: &Shape, at: Point) -> bool {
     }
 }
 
-/// Checks the causal cones of `chosen`, both the shaded areas and the thick lane segments, at sample points
-/// on each lane. Returns an error for each wrongly tinted point, and the number of sample points inside the
-/// cones.
+/// Checks that the drawing highlights exactly the causal past and future (the cones) of the event `chosen`.
+/// Samples points on each lane, for both the shaded areas and the thick lane segments. Returns an error for
+/// each wrong point, and the number of sampled points inside the cones.
 pub fn cone_errors(
     trace: &Trace,
     chosen: EventId,

@@ -14,8 +14,8 @@ use crate::players::flaws::{Flaw, Found, Rules, flaws, hard_to_hit, missing_labe
 use crate::players::known_flaws::{counted, differences, listed};
 use crate::players::pictures::is_of_path;
 
-/// Maximum number of known lesson flaws in `tests/golden/flaws.txt`. `MAX_OF_SCREENS` limits the total for
-/// the other screens. Lower both limits when the list shrinks, and never raise them.
+/// Maximum number of known layout flaws that `tests/golden/flaws.txt` may list for lessons. `MAX_OF_SCREENS`
+/// is the limit for all other screens. Lower both when the list shrinks, and never raise them.
 const MAX_LISTED: usize = 34;
 const MAX_OF_SCREENS: usize = 108;
 

@@ -87,8 +87,8 @@ fn cut_handles_separate_events_inside_the_cut_from_those_outside() {
     }
 }
 
-/// Causal paths that pass only through hidden lanes are drawn as indirect arrows, which must form the
-/// transitive reduction of those paths.
+/// Checks the indirect arrows that replace causal paths through hidden lanes. They must form the transitive
+/// reduction of those paths, as computed by a graph search.
 #[test]
 fn arrows_through_hidden_lanes_match_a_graph_search() {
     let mut found = 0;
@@ -112,8 +112,9 @@ fn arrows_through_hidden_lanes_match_a_graph_search() {
     assert!(found > 20, "{found}");
 }
 
-/// Returns the pairs of visible events on different lanes that are connected by a causal path through hidden
-/// events only. Omits pairs that have another visible event causally between them.
+/// Returns the pairs of events that an indirect arrow should join. Both events are visible and on different
+/// lanes, and a causal path connects them through hidden events only. A pair is omitted if another visible
+/// event lies causally between them.
 fn expected_indirect_arrows(
     case: &Case,
     is_hidden: &dyn Fn(EventId) -> bool,

@@ -14,7 +14,8 @@ use super::{LATENCY, RETRY, flipped, remark, watch};
 const SIGN: Flip = Flip::Defence(Defence::Sign, true);
 const NARROW: Flip = Flip::Fault(2, true);
 
-/// Returns a playing playground at the start of a round with the given seed and switches.
+/// Returns a playground that has just started playing a new shop simulation, with the given seed, faults and
+/// defences.
 pub fn round(seed: u64, switches: Switches) -> Playground {
     let (mut play, spec) = (flipped(&[]), shop::round(seed, switches));
     let hash = spec.start().trace().hash().short();
@@ -23,8 +24,8 @@ pub fn round(seed: u64, switches: Switches) -> Playground {
     play
 }
 
-/// Simulates the first 36 seconds of a shop round, applying each switch change at its time, and returns the
-/// resulting orders.
+/// Simulates the shop for 36 seconds and returns its purchase orders. Each entry of `flips` changes a fault
+/// or defence at the given time.
 fn orders(seed: u64, flips: &[(TrueTime, Flip)]) -> Vec<Order> {
     let mut engine = shop::round(seed, Switches::default()).start();
     let end = (TrueTime::ZERO + Duration::secs(36), Vec::new());
@@ -45,8 +46,9 @@ fn harm(order: &Order) -> (Outcome, u32, Option<Duration>, u64) {
     (order.outcome, order.charges, lateness, order.cents)
 }
 
-/// Checks the remark on what would have happened without the defence `name` against the runs with and without
-/// that defence. Returns whether a remark is shown.
+/// Verifies the playground's remark about what would have happened without the defence `name`. `with` and
+/// `without` are the purchase orders of runs with and without that defence. Returns whether a remark is
+/// shown.
 fn check_remark(play: &Playground, name: &str, with: &[Order], without: &[Order], case: &str) -> bool {
     let tiles =
         play.tiles(18).tiles.into_iter().filter(|tile| tile.is_counted && tile.outcome != Outcome::Open);

@@ -18,8 +18,9 @@ pub const DESK: Viewport = Viewport { size: (830.0, 480.0), is_vertical: false, 
 pub const STRIP: Viewport = Viewport { size: (830.0, 170.0), is_vertical: false, can_scroll: false };
 pub const PHONE: Viewport = Viewport { size: (374.0, 420.0), is_vertical: true, can_scroll: true };
 
-/// Returns the switch combinations to test: each fault alone, with a tempting but inadequate defence, and
-/// with the defences that help. The last combination enables every fault and defence.
+/// Returns the combinations of faults and defences to test. Each fault appears three times: alone, with a
+/// tempting but inadequate defence, and with the defences that help. The last combination enables every fault
+/// and defence.
 pub fn cases() -> Vec<Vec<Flip>> {
     use Defence::{Backoff, Batch, Compress, Key, Lookup, Negotiate, Retry, Sign};
     let defences: [[&[Defence]; 3]; 8] = [
@@ -40,8 +41,8 @@ pub fn cases() -> Vec<Vec<Flip>> {
     singles.chain([case(0..8, &Defence::ALL)]).collect()
 }
 
-/// Calls `check` with the compact diagram of each settled order in a seeded run, as of that order's last
-/// event.
+/// Runs the shop with the faults and defences in `flips`, and calls `check` with the compact diagram (strip)
+/// of each finished purchase order. Each diagram is drawn as of that order's last event.
 fn for_each_strip(seed: u64, flips: &[Flip], mut check: impl FnMut(&Playground, &Exchange)) {
     let mut switches = Switches::default();
     flips.iter().for_each(|&flip| switches.apply(flip));
@@ -118,7 +119,8 @@ fn compact_diagram_counts_every_attempt_and_marks_shortened_waits() {
     assert!(folded > 50, "{folded}");
 }
 
-/// Runs the shop with the given switch changes, then opens each settled order and calls `check`.
+/// Runs the shop with the faults and defences in `flips`. Then opens each finished purchase order in turn and
+/// calls `check`.
 fn for_each_order(flips: &[Flip], mut check: impl FnMut(&Playground)) {
     let mut play = flipped(flips);
     play.update(PlayMsg::Tick(Duration::secs(70)));

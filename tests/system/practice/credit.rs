@@ -9,8 +9,8 @@ use super::addresses;
 /// The source of a figure whose events `a` to `f` form a single causal chain.
 const CHAIN: &str = "lanes P, Q, R\nP [a]\nP [b] -> Q [c]\nQ [d] -> R [e]\nR [f]";
 
-/// Grades `answer` and returns `[parts earned, total parts, follow-on errors]`. Letters in `answer` are event
-/// names.
+/// Grades `answer` with partial credit, and returns `[parts earned, total parts, follow-on errors]`. A
+/// follow-on error is one that results from an earlier mistake. Letters in `answer` are event names.
 fn credit(problem: &Problem, answer: &str) -> [usize; 3] {
     let events = problem.run.events.iter().enumerate();
     let text = events.fold(answer.to_owned(), |text, (nth, it)| text.replace(&it.name, &nth.to_string()));

@@ -43,8 +43,8 @@ fn generated_problem_round_trips_through_the_figure_notation() {
     }
 }
 
-/// Node Q sends message `d` while message `b` is still in its hold-back queue, so `d` does not causally
-/// depend on `b`.
+/// Answers a causal delivery problem by tapping events, and checks the feedback. In the problem, node Q sends
+/// message `d` while `b` is still in its hold-back queue, so `d` does not causally depend on `b`.
 #[test]
 fn hold_back_problem_takes_answers_by_tapping_and_buffered_messages_add_no_dependency() {
     let source = "lanes P, Q, R\nP [a] -> Q, R as one\nP [b] -> Q, R as two\nQ [c] receives two\nQ [d] -> P, R as three\n\

@@ -12,7 +12,8 @@ fn followers(log: &str) -> Cluster {
     Cluster::new(Config::new(3), 2, &[log; 3])
 }
 
-/// Uses the cases of etcd's `TestVoter`, except its tenth row, which repeats the third.
+/// Checks that a server votes only for a candidate whose log is at least as up to date as its own. The cases
+/// come from etcd's `TestVoter`, except its tenth row, which repeats the third.
 #[test]
 fn a_voter_compares_last_terms_and_then_lengths() {
     let rows = [
@@ -37,7 +38,8 @@ fn a_voter_compares_last_terms_and_then_lengths() {
     }
 }
 
-/// Uses the cases of etcd's `TestFollowerAppendEntries`.
+/// Checks that `AppendEntries` truncates a follower's log only where the entries conflict. The cases come
+/// from etcd's `TestFollowerAppendEntries`.
 #[test]
 fn a_follower_deletes_only_entries_that_conflict() {
     let rows = [((2, 2), "3", "123"), ((1, 1), "34", "134"), ((0, 0), "1", "12"), ((0, 0), "3", "3")];
@@ -50,7 +52,8 @@ fn a_follower_deletes_only_entries_that_conflict() {
     }
 }
 
-/// Uses the cases of etcd's `TestHandleMsgApp`.
+/// Checks a follower's log length, commit index and reply after `AppendEntries`. The cases come from etcd's
+/// `TestHandleMsgApp`.
 #[test]
 fn append_entries_updates_follower_log_and_commit_index() {
     // Each row has the request's previous entry, new entries and commit index, followed by the expected (log
@@ -92,7 +95,8 @@ fn committed(log: &str, term: u32, acknowledged: &[u32]) -> u32 {
     cluster.server(0).commit_index()
 }
 
-/// Uses the cases of etcd's `TestCommit`, except its four single-server clusters.
+/// Checks the leader's commit index after various acknowledgements from followers. The cases come from etcd's
+/// `TestCommit`, except its four single-server clusters.
 #[test]
 fn leader_commits_entries_replicated_on_a_majority() {
     let rows: [(&[u32], &str, u32, u32); 10] = [
@@ -112,7 +116,8 @@ fn leader_commits_entries_replicated_on_a_majority() {
     }
 }
 
-/// Uses the cases of etcd's `TestLeaderOnlyCommitsLogFromCurrentTerm`.
+/// Checks that reaching a majority does not by itself commit an entry from an earlier term. The cases come
+/// from etcd's `TestLeaderOnlyCommitsLogFromCurrentTerm`.
 #[test]
 fn leader_counts_replicas_only_for_entries_of_its_own_term() {
     assert_eq!([1, 2, 3].map(|index| committed("123", 3, &[index])), [0, 0, 3]);
@@ -135,8 +140,9 @@ fn state(cluster: &Cluster) -> (Option<usize>, [u32; 3]) {
     (leader, [0, 1, 2].map(|node| cluster.server(node).term()))
 }
 
-/// Follows etcd's `testdata/prevote.txt`. etcd's voters disregard a recently heard leader unless check-quorum
-/// is on, so this test restarts the servers to make them forget the leader.
+/// Reproduces the scenario of etcd's `testdata/prevote.txt`. Without check-quorum, etcd's servers grant
+/// pre-votes even if they have just heard from a leader. This test gets the same effect by restarting the
+/// servers, so that they forget the leader.
 #[test]
 fn pre_vote_with_a_stale_log_fails_without_raising_the_term() {
     let mut cluster = cluster_with_leader(true, false);
@@ -149,7 +155,8 @@ fn pre_vote_with_a_stale_log_fails_without_raising_the_term() {
     assert_eq!(state(&cluster), (Some(1), [2, 2, 2]));
 }
 
-/// Follows etcd's `testdata/prevote_checkquorum.txt`.
+/// Checks that a pre-vote succeeds only once a majority has timed out on the leader. The scenario comes from
+/// etcd's `testdata/prevote_checkquorum.txt`.
 #[test]
 fn a_pre_vote_fails_while_a_majority_hears_the_leader() {
     let mut cluster = cluster_with_leader(true, true);
@@ -161,7 +168,8 @@ fn a_pre_vote_fails_while_a_majority_hears_the_leader() {
     assert_eq!(state(&cluster), (Some(2), [2, 2, 2]));
 }
 
-/// Follows etcd's `testdata/checkquorum.txt`, from the point where the leader stops receiving replies.
+/// Checks that an isolated leader steps down only if check-quorum is enabled. The scenario is etcd's
+/// `testdata/checkquorum.txt`, from the point where the leader stops receiving replies.
 #[test]
 fn with_check_quorum_a_leader_steps_down_after_two_timeouts_without_an_answer() {
     // An election timeout lasts three heartbeat intervals.

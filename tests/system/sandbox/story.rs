@@ -257,8 +257,9 @@ fn atoms(text: &str) -> Vec<&str> {
     all
 }
 
-/// Checks a story sentence about a handler call against the engine's JSON for the received message and the
-/// node's state. Returns the number of field changes checked.
+/// Verifies a sentence that describes a handler call in the explanation of a failing run. The message and
+/// state changes that it quotes must match the engine's own JSON. Returns the number of field changes
+/// checked.
 fn compare_with_memory(run: &RunSpec, ended: &Engine, sentence: &Sentence) -> usize {
     let (trace, Sentence { event, text, .. }) = (ended.trace(), sentence);
     let node = trace.node(*event);

@@ -73,7 +73,8 @@ fn heard(state: &Value, from: u16) -> Vec<u64> {
     all.filter(|it| it[0] == json!(from)).map(|it| it[1].as_u64().expect("a number")).collect()
 }
 
-/// Returns the random numbers picked by the two program instances of the traitor `node`.
+/// Returns the two random numbers that the Byzantine `node` picked. Such a node runs two instances of the
+/// program, and each picks its own number.
 fn drawn(ended: &Engine, node: u16) -> [u64; 2] {
     let state = memory(ended, node);
     [&state, &state["second face"]].map(|face| face["own"].as_u64().expect("a number"))

@@ -8,8 +8,8 @@ use lightcone::sim::{Act, Engine, EventKind, Face};
 
 use super::{SHIPPED, TOUR, finish, spec, stormy};
 
-/// A program whose handlers print their input, and their fields before and after the call. The test replaces
-/// each `LINE` with its line number.
+/// A test program whose handlers print their input, and the node's fields on entry and on exit. The test
+/// replaces each `LINE` in it with the number of that line.
 const REPORTER: &str = r#"// nodes: 3
 // ends: 6 s
 #[derive(Clone, Debug)]
@@ -130,8 +130,9 @@ fn last_change_finds_the_latest_turn_that_modified_the_field() {
     assert_eq!((turns.last_change(9, 3), turns.last_change(usize::MAX, 0)), (None, None));
 }
 
-/// While this test runs, the judge also asserts that each handler call recorded for the debugger has the same
-/// outcome and steps as the ordinary call.
+/// Runs every shipped program under faults, and compares the debugger's view of each turn with the trace.
+/// This also exercises an assertion in the judge: recording a handler call for the debugger must not change
+/// its outcome or steps.
 #[test]
 fn debugger_agrees_with_the_trace_for_every_shipped_program() {
     let mut requests = 0;

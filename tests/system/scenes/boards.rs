@@ -6,8 +6,8 @@ use lightcone::explore::matrix::Worker;
 use lightcone::explore::{Matrix, Tally};
 use lightcone::scenes::board::{self, Board};
 
-/// Simulates `runs` runs for each cell of a settings table. Returns the tally of each cell's first
-/// measurement, indexed by row and column.
+/// Computes a table that compares combinations of settings (a board), with `runs` runs per cell. Returns the
+/// outcome counts for each cell's first measurement, indexed by row and column.
 fn measured(board: &Board, runs: u64) -> Vec<Vec<Tally>> {
     let mut matrix = Matrix::of_board(board).expect("settings that fit");
     matrix.seeds = 0..runs;
@@ -25,8 +25,8 @@ fn measured(board: &Board, runs: u64) -> Vec<Vec<Tally>> {
     tallies
 }
 
-/// The expected table shows which mitigation tolerates which failure. It comes from a separate timing model
-/// that does not use the simulator.
+/// Compares the simulated table of which lease mitigation tolerates which failure with an expected table. The
+/// latter comes from a separate timing model that does not use the simulator.
 #[test]
 fn only_fencing_both_reads_and_writes_tolerates_all_failures() {
     let expected = [
@@ -56,8 +56,8 @@ fn with_three_backends_only_hedging_meets_the_target_in_every_run() {
     assert_eq!(found, [[false, false], [false, true], [false, false], [true, true]]);
 }
 
-/// Returns, for each row and column of a settings table, in how many of `runs` runs the cell's first claim
-/// held.
+/// Computes a table that compares combinations of settings (a board), with `runs` runs per cell. Returns the
+/// number of runs in which each cell's first claim held, indexed by row and column.
 fn held(board: &Board, runs: u64) -> Vec<Vec<u64>> {
     let row = |row: Vec<Tally>| row.iter().map(|tally| tally.held).collect();
     measured(board, runs).into_iter().map(row).collect()
@@ -121,8 +121,9 @@ fn only_deterministic_consensus_under_an_adversarial_network_never_terminates() 
     assert_eq!(held(board, 40), [[40, 40], [40, 40], [0, 40]]);
 }
 
-/// By the FLP result, no deterministic protocol always agrees and terminates under asynchrony with one crash.
-/// The table must show this even though sampled runs do not reveal it.
+/// Checks that the table of consensus protocols respects the FLP result: no deterministic protocol always
+/// agrees and terminates under asynchrony with one crash. The table must say so even though its sampled runs
+/// do not reveal it.
 #[test]
 fn results_table_shows_no_guarantee_that_theory_rules_out() {
     let board = board::find("models", "models").expect("a board");

@@ -15,8 +15,8 @@ fn run_until(engine: &mut Engine, millis: u64) {
     {}
 }
 
-/// Formats the row `label` of a node's card as text. `_` is an empty slot, and `!` follows an item that is
-/// drawn as a failure.
+/// Formats the row named `label` in the state panel (card) of node `id`. `_` stands for an empty slot, and
+/// `!` follows an item that is drawn as a failure.
 fn row(engine: &Engine, id: &str, label: &str) -> String {
     let card = engine.cards(engine.now()).into_iter().find(|card| engine.trace().name(card.node) == id);
     let row = card.expect("a node").rows.into_iter().find(|row| row.label == label).expect("a row");

@@ -11,15 +11,16 @@ use serde::Serialize;
 
 use super::*;
 
-/// A wrapper around a scene's program that records spans, beliefs and operations around each of its handler
-/// calls.
+/// A wrapper that adds annotations (notes) to the trace around each handler call of another program. It
+/// records time spans, the node's beliefs, and client operations.
 #[derive(Clone, Serialize)]
 struct Talkative {
     #[serde(skip)]
     program: Box<dyn Program>,
     turns: u32,
     call: Option<Call>,
-    /// Whether to record a `delivers` event for each received message in the node's next turn.
+    /// Whether each received message is followed, in the node's next turn, by a local event labelled
+    /// `delivers`.
     delivers: bool,
     kept: Option<Received>,
 }

@@ -12,11 +12,12 @@ use super::*;
 const G1: NodeId = NodeId(1);
 const G2: NodeId = NodeId(3);
 
-/// Runs the `phone-call` scene and returns the timestamps of its two commands, and whether they were executed
-/// in order. The timestamps are relative to the true time of the first command.
+/// Runs the `phone-call` scene, in which two stations with skewed clocks each timestamp a command. Returns
+/// both timestamps, relative to the true time of the first command, and whether the commands were executed in
+/// order.
 ///
-/// `admits` is the assumed clock error bound, and `g1` and `g2` are the stations' clock offsets. All times
-/// are in nanoseconds.
+/// `admits` is the assumed clock error bound, `g1` and `g2` are the stations' clock offsets, and `waits`
+/// enables commit wait. All times are in nanoseconds.
 fn stamps(admits: i64, (g1, g2): (i64, i64), waits: bool) -> (i64, i64, bool) {
     let dials = [
         ("phone-call.admits".to_owned(), admits),

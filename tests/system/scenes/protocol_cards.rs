@@ -170,8 +170,8 @@ fn the_deposed_leaders_log_strikes_out_the_write_that_was_never_confirmed() {
     }
 }
 
-/// Checks the Log Matching property: a log entry shows the same term on every node's card at all times, and a
-/// committed entry stays committed.
+/// Checks Raft's Log Matching property in the nodes' state panels (cards). A log entry must show the same
+/// term on every node at all times, and a committed entry must stay committed.
 #[test]
 fn entry_replicated_again_by_a_new_leader_keeps_its_term() {
     for reads in ["memory", "majority", "lease"] {

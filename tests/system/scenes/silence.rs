@@ -21,8 +21,8 @@ mod worlds {
         (0..7).map(world).collect()
     }
 
-    /// Returns the first event at which the ground station hears from the silent satellite after 03:47:00 (30
-    /// s into the run).
+    /// Returns the event at which the ground station first hears again from the satellite that fell silent.
+    /// Only events more than 30 s into the run (03:47:00 in the scene) count.
     pub fn first_reply_after_silence(trace: &Trace) -> EventId {
         let from = |event| trace.message(event).is_some_and(|message| trace.sender(message) == SILENT);
         let mut events = trace.events().filter(|&event| trace.node(event) == GROUND && from(event));

@@ -15,8 +15,9 @@ const R2: NodeId = NodeId(2);
 /// The dial values that select the wall clock and the monotonic clock.
 const CLOCKS: [i64; 2] = [0, 1];
 
-/// Runs the `stopwatch` scene to its end with a custom script and the one-way latency `way`. Sets `dial` to
-/// `clock`, and gives every node the clock parameters `spec`.
+/// Runs the `stopwatch` scene to its end with a custom script. The scene's parameter named `dial` is set to
+/// `clock`, which selects the wall or monotonic clock. `spec` configures every node's clock, and `way` is the
+/// one-way latency.
 fn engine(dial: &str, clock: i64, spec: ClockSpec, script: &Script, way: Duration) -> Engine {
     let settings = Settings { dials: [(format!("stopwatch.{dial}"), clock)].into(), ..Settings::default() };
     let spec_of = RunSpec::new("stopwatch", None, settings, Tape::default()).expect("a dial of the scene");

@@ -14,8 +14,8 @@ fn spec(scene: &str, dials: &[(&str, &str)]) -> RunSpec {
     RunSpec::of(scenes::find(scene).expect("a scene")).with_dials(dials).expect("its dials")
 }
 
-/// Uses the run from Gilbert and Lynch's CAP proof: a write on one side of a partition, then a read on the
-/// other.
+/// Checks that each store loses either linearizability or availability in a partition. The run is the one
+/// from Gilbert and Lynch's CAP proof: a write on one side, then a read on the other.
 #[test]
 fn partitioned_store_is_either_stale_or_unavailable() {
     for store in ["nearest", "majority", "leader", "own-reads"] {
@@ -26,7 +26,8 @@ fn partitioned_store_is_either_stale_or_unavailable() {
     }
 }
 
-/// With several writers, ABD is linearizable only if a write first queries a quorum.
+/// Checks that the ABD quorum register with two writers is linearizable only if each write first queries a
+/// quorum.
 #[test]
 fn abd_with_two_writers_needs_the_query_phase() {
     let broken = |query: &str| {

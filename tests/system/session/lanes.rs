@@ -110,8 +110,9 @@ fn event_table_lists_only_events_of_visible_lanes() {
     assert_eq!(listed, own, "nothing of that lane is known, and whoever looks has a lane");
 }
 
-/// In the inspector, each vector clock entry links to the event that has that count, and every linked cause
-/// is in the selected event's causal past.
+/// Checks the links on an event's timestamps in the inspector. A vector clock entry with the value n must
+/// link to the nth event of that entry's node. Every linked cause must be in the selected event's causal
+/// past.
 #[test]
 fn each_timestamp_entry_links_to_the_event_that_incremented_it() {
     let mut model = telemetry();

@@ -43,7 +43,8 @@ fn paths_in_hidden_lines_and_prose_are_ignored() {
     assert_eq!(visible_paths(&source), ["lightcone::sim", "lightcone::sim::Act", "lightcone_engine::label"]);
 }
 
-/// Returns the paths into this workspace that the examples of a source file show, with `{…}` groups expanded.
+/// Returns the `lightcone…` paths in the visible lines of a source file's doc examples. Groups such as
+/// `a::{b, c}` are expanded.
 fn visible_paths(source: &str) -> Vec<String> {
     let (mut paths, mut in_example) = (Vec::new(), false);
     for line in source.lines().map(str::trim_start) {

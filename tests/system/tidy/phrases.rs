@@ -24,8 +24,8 @@ const EXEMPT_FILES: [&str; 5] = [
     "src/course/explore/rows.rs",
 ];
 
-/// Code fragments that exempt the string literal after them from translation in the lower-level packages.
-/// Such a string is an assertion message, Rust source, the name of a random stream, or part of a trace.
+/// Code fragments after which a string literal needs no translation, in the packages below the UI. Such a
+/// string is an assertion message, Rust source, the name of a random stream, or part of a trace.
 const BEFORE_CODE: [&str; 9] = [
     "panic!(",
     "unreachable!(",

@@ -78,7 +78,8 @@ fn mismatch(call: &Call<'_>, strings: &BTreeMap<&str, &str>) -> Option<String> {
     (passed != expected).then(|| format!("`{key}` has the placeholders {expected:?}, but gets {passed:?}"))
 }
 
-/// Finds the calls in a Rust source file, except those that only forward another macro's arguments.
+/// Finds the `say!` and `fill_parts!` calls with arguments in a Rust source file. Calls that only forward
+/// another macro's arguments are skipped.
 fn calls(source: &str) -> Vec<Call<'_>> {
     const OPENINGS: [&str; 2] = ["say!(", "fill_parts!("];
     if !OPENINGS.iter().any(|opening| source.contains(opening)) {

@@ -15,8 +15,8 @@ const REPLACED: [&str; 11] = [
 /// linter.
 const MESSAGES: [&str; 3] = ["src/cli/", "src/course/lesson/", "src/course/puzzle/"];
 
-/// Prefixes of string literals that are exempt because they are not prose: a lesson block's name, and a list
-/// of keys.
+/// The starts of the string literals that may say "mend" instead of "fix", because they are not prose. One is
+/// a lesson block's name, and the other is a list of keys.
 const NAMES: [&str; 2] = ["\"mend choices\"", "\"mend. "];
 
 #[test]

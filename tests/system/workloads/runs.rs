@@ -50,8 +50,9 @@ fn each_node_is_isolated_or_stopped_in_turn_and_scored_runs_are_fault_free() {
     }
 }
 
-/// A call takes two round trips to two other nodes, which is 8 messages. Its latency is four hops of 20 ms
-/// between nodes plus two hops of 5 ms for the client.
+/// Checks the quorum register's score against a manual calculation. Each call makes two round trips to two
+/// other nodes, which is 8 messages. It takes 90 ms: four hops of 20 ms between nodes, and two of 5 ms for
+/// the client.
 #[test]
 fn quorum_register_score_equals_the_cost_of_two_round_trips() {
     let score = challenge::score(&spec(&text("register", "right")));

@@ -60,8 +60,8 @@ const PANELS: [&str; 21] = [
     "worlds",
 ];
 
-/// Viewport width in pixels at which a reduced run of [`ALL_LESSONS`] plays the lessons of the learning path.
-/// `cargo xtask test` plays lessons only at this width.
+/// The viewport width, in pixels, at which the reduced version of the [`ALL_LESSONS`] test plays the core
+/// lessons (the learning path). `cargo xtask test` uses only this width for lessons.
 const CORE_WIDTH: u32 = 1366;
 
 /// A test file's name, with an optional pattern that filters its tests by name.
@@ -241,8 +241,9 @@ fn files_of(part: TestGroup, share: TestScope, names: &[String]) -> Vec<File<'_>
     names.iter().map(String::as_str).filter(|name| TestGroup::of(name) == part).flat_map(files).collect()
 }
 
-/// Returns the test files in `names`, plus a run of `ALL_LESSONS` filtered to `lessons` unless that file is
-/// already included.
+/// Returns the browser test files to run: those in `names`, plus whatever is needed to play through
+/// `lessons`. Unless `names` already includes `ALL_LESSONS`, that file is added with a filter for those
+/// lessons.
 fn with_lessons<'a>(names: &'a [String], lessons: &[String]) -> Vec<File<'a>> {
     let mut files: Vec<_> = names.iter().map(|name| (name.as_str(), None)).collect();
     if !lessons.is_empty() && !names.iter().any(|name| name == ALL_LESSONS) {

@@ -5,8 +5,9 @@ use crate::{TaskResult, shell};
 /// Maximum number of changed files to print.
 const MAX_LISTED: usize = 12;
 
-/// Returns a description of the comparison and the files that differ from `revision`, including untracked
-/// ones. Without a revision, uses the uncommitted changes, or those of the last commit if the tree is clean.
+/// Lists the files that differ from `revision`, including untracked ones. Without a revision, lists the
+/// uncommitted changes, or those of the last commit if the tree is clean. Also returns a phrase for messages,
+/// such as "since the last commit".
 ///
 /// # Errors
 /// Fails if the revision is unknown or this is not a git repository.
