@@ -29,8 +29,8 @@ use crate::kit::{dom, panic, restores, storage};
 use crate::shell::address;
 use crate::shell::host::Host;
 
-/// The setting that stores the completed dares (the playground's challenges) and the best score for the day
-/// challenge.
+/// The browser storage key for progress in the playground: the completed challenges (dares), and the best
+/// score in the final one, a simulated day of shop orders.
 const DARES: &str = "dares";
 
 /// A handle to the playground, whose simulation persists while other screens are shown. Copies of this handle
@@ -73,8 +73,8 @@ impl Play {
         play
     }
 
-    /// Opens a shared run. A link that the playground cannot show is redirected to the Lab, which also
-    /// reports malformed links.
+    /// Opens the simulation run encoded in a shared link. If the playground cannot show it, redirects to the
+    /// full simulator view (the Lab), which also reports malformed links.
     fn open_link(self, run: &str) {
         if let Some(to_beat) = day::read(run) {
             return self.send(PlayMsg::BeginDay(to_beat));
@@ -98,8 +98,8 @@ impl Play {
         self.host.show(Screen::Play(PlayRoute { run: None, is_lecture }));
     }
 
-    /// Returns the URL fragment for sharing the current run or, during the day challenge, the user's best
-    /// score.
+    /// Returns the URL fragment for the playground's share link. It normally encodes the current run. In the
+    /// final challenge, a scored day of shop orders, it encodes the user's best score instead.
     fn fragment(self) -> String {
         let link =
             self.read(
@@ -202,8 +202,8 @@ pub fn view(play: Play, frame: El) -> El {
         .child(main)
 }
 
-/// Merges the completed dares into storage rather than overwriting it, because another tab may have completed
-/// others.
+/// Saves completed challenges (dares), given in `met` as space-separated IDs. Adds to the stored list rather
+/// than overwriting it, because another tab may have completed others.
 fn store_dares(met: &str) {
     let mut stored = storage::setting(DARES).unwrap_or_default();
     for id in met.split_whitespace() {

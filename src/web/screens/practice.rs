@@ -99,7 +99,8 @@ fn next_button(address: Address) -> El {
     button("", move || crate::shell::address::go(&fragment)).text(name)
 }
 
-/// Builds links to the three sizes of a problem or, for construction problems, to each level.
+/// Builds the links for choosing a practice problem's difficulty. Most kinds of problem have three sizes. The
+/// kind in which the learner draws a run (`Kind::Construct`) has numbered levels instead.
 fn variants(address: Address, solved: &Solved) -> El {
     let variant = |to: Address, is_current: bool| {
         link(Some(to)).attr("aria-current", if is_current { "true" } else { "false" })

@@ -15,16 +15,18 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::shell::next::{self, Next};
 
-/// The element ID of the button that opens the list of dares.
+/// The element ID of the button that opens the menu of playground challenges (dares).
 const LIST: &str = "play-dares";
 
-/// The state of the greeting that suggests a returning user's next activity, unless that activity is a dare.
+/// The state of the welcome message that tells a returning user what to do next. It is not shown if the next
+/// activity is one of the playground's own challenges (dares).
 #[derive(Clone, Copy)]
 pub(super) struct Welcome {
     pub next: Memo<Option<Next>>,
     /// The suggested activity, or `None` while the greeting is hidden.
     pub shown: Memo<Option<Next>>,
-    /// Whether the user has chosen a dare or changed the simulation, which dismisses the greeting.
+    /// Whether the welcome message has been dismissed. That happens when the user picks a challenge (dare) or
+    /// changes the simulation.
     is_dismissed: RwSignal<bool>,
 }
 
@@ -44,7 +46,8 @@ pub(super) fn welcome(play: Play, is_touched: Memo<bool>) -> Welcome {
     Welcome { next, shown, is_dismissed }
 }
 
-/// Builds the greeting for returning users and the current dare's card. Only one is visible at a time.
+/// Builds the two alternative banners above the playground: a welcome for returning users, and a description
+/// of the current challenge (dare). Only one is visible at a time.
 pub(super) fn headlines(play: Play, Welcome { shown, is_dismissed, .. }: Welcome) -> [El; 2] {
     let greeting = move |next: Next| {
         let [stay, list] = dares(play, is_dismissed, button("link", || {}).text(say!("front.stay")));
@@ -63,8 +66,11 @@ pub(super) fn headlines(play: Play, Welcome { shown, is_dismissed, .. }: Welcome
     [greeting, card(play, is_dismissed).has_by("hidden", move || shown.with(Option::is_some))]
 }
 
-/// Builds the buttons for continuing after a completed dare. While dares remain, only the next dare is
-/// offered in an embedded page, in lecture mode, or if the user has left the learning path.
+/// Builds the buttons shown after the user completes a playground challenge (dare).
+///
+/// They normally lead to the next item in the recommended course order. If challenges remain, only the next
+/// challenge is offered in three cases: in an embedded page, in lecture mode, or when the user is not
+/// following that order.
 fn continue_buttons(play: Play, dare: Option<Dare>, are_all_met: bool) -> Vec<El> {
     let (host, ended) = (play.host, dare.map(PathItem::Dare));
     let to_dare = |class, msg| {
@@ -153,7 +159,8 @@ fn card(play: Play, stays: RwSignal<bool>) -> El {
         })
 }
 
-/// Attaches the menu of all dares to the button `opener`.
+/// Attaches a menu of all playground challenges (dares) to the button `opener`, and returns both. Choosing a
+/// challenge sets `stays`, which dismisses the welcome message.
 fn dares(play: Play, stays: RwSignal<bool>, opener: El) -> [El; 2] {
     let item = move |(index, (text, is_met)): (usize, (String, bool))| {
         let name = format!("{}. {text}{}", index + 1, if is_met { " ✓" } else { "" });

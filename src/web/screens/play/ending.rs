@@ -7,7 +7,8 @@ use super::{Play, bar, stage};
 use crate::kit::el::{El, button, el};
 use crate::kit::words::say;
 
-/// Adds the results panel to `stage`. It is visible while the day challenge is at its end.
+/// Adds a score panel to `stage`, the playground's main area. The panel is visible while the final challenge,
+/// a simulated day of shop orders, is at its end.
 pub(super) fn add_to(stage: El, play: Play) -> El {
     let ending = play.part(Playground::ending);
     stage.shows(move || Vec::from_iter(ending.get().map(|ending| panel(play, ending))))

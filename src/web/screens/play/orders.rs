@@ -10,12 +10,13 @@ use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 
-/// Minimum width of a tile including its gap, in pixels. `SLOTS` is the minimum and maximum number of tiles
-/// in the row.
+/// Minimum width in pixels of the tile that represents one purchase, including its gap. `SLOTS` below gives
+/// the (minimum, maximum) number of tiles in the row.
 const SLOT: f64 = 38.0;
 const SLOTS: (usize, usize) = (6, 18);
 
-/// Returns the stylesheet name of an order's outcome, and the symbol for its tile.
+/// Returns how to display a purchase's outcome, as (`data-outcome` value for CSS, symbol on the purchase's
+/// tile).
 fn look(outcome: Outcome) -> (&'static str, &'static str) {
     match outcome {
         Outcome::Open => ("open", "…"),
@@ -27,7 +28,8 @@ fn look(outcome: Outcome) -> (&'static str, &'static str) {
     }
 }
 
-/// Builds the row of order tiles. Returns the element and a memo of its contents.
+/// Builds a row with one tile per purchase in the simulated shop, showing its outcome. Returns the element
+/// and a memo of its contents.
 pub(super) fn tiles(play: Play) -> (El, Memo<Tiles>) {
     let row =
         el("div").class("play-tiles").attrs(&[("role", "group"), ("aria-label", say!("playground.orders"))]);
@@ -65,8 +67,8 @@ pub(super) fn tiles(play: Play) -> (El, Memo<Tiles>) {
     (row.shows(move || flips.with(|flips| flip_markers(flips))), tiles)
 }
 
-/// Builds a divider before the first order after each switch change, and one row of non-overlapping labels
-/// for the changes.
+/// Builds the markers that show where, in the row of purchases, the user changed a simulation setting. Each
+/// change gets a divider before the next purchase. The changes' labels share one row without overlapping.
 fn flip_markers(flips: &[FlipLabel]) -> Vec<El> {
     let sized = |part: El, name, slots: usize| {
         dom::set_style(part.raw(), name, &slots.to_string());

@@ -16,7 +16,7 @@ use crate::kit::words::say;
 
 /// Radius within which a tap drops the nearest message, in pixels. It is large because messages move fast.
 const REACH: f64 = 110.0;
-/// Width below which an order's diagram may be drawn vertically, in pixels.
+/// Width in pixels below which the space-time diagram of a purchase may switch to a vertical layout.
 const NARROW: f64 = 480.0;
 
 /// Returns a new canvas and a function that paints a drawing on it.

@@ -21,7 +21,8 @@ pub(super) fn pitch(host: Host) -> El {
         .child(link_to(host, &Route::Debris { is_lecture: false }.to_fragment()).text(say!("front.to-lab")))
 }
 
-/// Builds the links to Step, Draw and the course that appear below the playground.
+/// Builds the front page's links to the puzzles (Step), the diagram editor (Draw) and the course. They appear
+/// below the playground.
 pub(super) fn navigation(host: Host, welcome: Welcome) -> El {
     let link = move |to: Route, name| link_to(host, &to.to_fragment()).text(name);
     let way = |to, name, says| el("div").child(el("h2").child(link(to, name))).child(el("p").text(says));

@@ -12,7 +12,7 @@ use crate::kit::memo::Memo;
 use crate::kit::menu::{Item, menu_button};
 use crate::kit::words::say;
 
-/// The element ID of the button that closes an order's detail view.
+/// The element ID of the button that closes the detail view of a purchase in the simulated shop.
 const BACK: &str = "play-back";
 
 pub(super) fn stage(play: Play, is_open: Memo<bool>) -> El {
@@ -39,7 +39,8 @@ pub(super) fn open(play: Play, number: u32) {
     focus(BACK);
 }
 
-/// Closes an order's detail view and moves focus to the play button, since the view's controls disappear.
+/// Closes the detail view of a purchase. Moves focus to the play button, because the view's own controls
+/// disappear.
 pub(super) fn close(play: Play) {
     play.send(PlayMsg::Close);
     focus(bar::TOGGLE);
@@ -53,8 +54,8 @@ pub(super) fn focus(id: &'static str) {
     });
 }
 
-/// Builds the caption. During playback, a screen reader announces only its main sentence, not the remark
-/// after it.
+/// Builds the caption that narrates the playground's simulation: a main sentence, related buttons and an
+/// optional `remark`. During playback, a screen reader announces only the main sentence.
 fn sentence(play: Play, caption: Memo<Caption>, remark: Memo<Option<String>>, is_open: Memo<bool>) -> El {
     let mood = move || match caption.with(|caption| caption.mood) {
         Mood::Good => "good",
@@ -100,7 +101,8 @@ fn actions(play: Play, caption: Memo<Caption>) -> El {
         .shows(move || lesson.get().and_then(to_lesson).into_iter().collect())
 }
 
-/// Builds the button that replays the caption's order with the defence that counters its failure.
+/// Builds a button that replays the failed purchase described in the caption. The replay enables the
+/// protective measure (defence) that counters the failure, such as retrying.
 fn replay_button(play: Play, caption: Memo<Caption>) -> El {
     let fix = move || {
         if let Caption { order: Some(number), remedy: Some(defence), .. } = caption.get_untracked() {
@@ -114,8 +116,8 @@ fn replay_button(play: Play, caption: Memo<Caption>) -> El {
         .text_by(move || remedy().map(name).unwrap_or_default())
 }
 
-/// Builds a menu for replaying the order with any defence. It is shown while the correct defence is not
-/// revealed.
+/// Builds a menu for replaying the open purchase with a protective measure (defence) of the user's choice. It
+/// is shown while the caption withholds which measure would help.
 fn replay_menu(play: Play, caption: Memo<Caption>) -> [El; 2] {
     let used = play.part(|state| state.open_order().map(|order| (order.number, order.switches)));
     let item = |defence: Defence| {

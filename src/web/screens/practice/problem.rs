@@ -220,8 +220,8 @@ fn mistake_anchor(attempt: RwSignal<Attempt>, surface: Surface) -> El {
     spot
 }
 
-/// Builds the figure editor in which the learner constructs an answer. `has_aids` enables timestamps and
-/// causal cones.
+/// Builds the diagram editor in which the learner draws a run that has `property`. If `has_aids` is true, the
+/// editor can show timestamps and an event's causal past and future.
 fn drawing(attempt: RwSignal<Attempt>, source: RwSignal<String>, property: Property, has_aids: bool) -> El {
     // Skip the initial source, because setting it again would clear the grading of a saved answer.
     let mut known = source.get_untracked();

@@ -19,8 +19,8 @@ const DOTS: usize = 3;
 /// Maximum seed of a suggested problem. Four digits are easy to announce to a class.
 const MAX_SEED: u64 = 9_999;
 
-/// Prefix of the setting that lists a kind's solved problems. `TRIED` is the prefix for the results of first
-/// attempts.
+/// Storage key prefix for the list of solved practice problems. Each kind of problem has its own list.
+/// `TRIED` below is the equivalent for the results of first attempts.
 const SOLVED: &str = "practised-";
 const TRIED: &str = "tried-";
 
@@ -29,8 +29,8 @@ pub struct Solved {
     kind: Kind,
     /// The solved problems, each as `SEED/SIZE` or, for construction problems, as a level number.
     entries: Vec<String>,
-    /// The results of first attempts: a problem as in `entries`, prefixed with `+` if correct or `-` if not.
-    /// Older releases did not store these.
+    /// The result of the first attempt at each problem: `+` for correct or `-` for wrong, followed by the
+    /// problem's ID in the format of `entries`. Older releases did not store these.
     tries: Vec<String>,
 }
 
@@ -133,8 +133,10 @@ impl Solved {
         self.tries.iter().find(|tried| tried.get(1..) == Some(entry)).map(|tried| tried.starts_with('+'))
     }
 
-    /// Returns the problem to suggest next: the lowest unsolved level for construction problems, or else a
-    /// random problem, which is small until one has been solved.
+    /// Returns the practice problem to suggest next.
+    ///
+    /// For problems in which the learner draws a run, this is the lowest unsolved level. For other kinds it
+    /// is a random problem: small at first, and medium once the learner has solved one.
     pub fn offer(&self) -> Address {
         let (size, seed) = match self.kind {
             Kind::Construct => (Size::default(), rungs().find(|&rung| !self.has_rung(rung)).unwrap_or(1)),

@@ -51,7 +51,8 @@ pub(super) fn primary(table: GameHandle, class: &str) -> El {
     next_action_button(table, class, to_fixes)
 }
 
-/// Builds the button for the game's next action. It calls `choose` when that action is to pick a fix.
+/// Builds the button that advances a puzzle to whatever comes next. If the learner must next pick a bug fix,
+/// clicking it calls `choose` with the button's element.
 fn next_action_button(table: GameHandle, class: &str, choose: impl Fn(&Element) + 'static) -> El {
     let (own, name) = (button(class, || {}), table.part(name));
     let at = own.raw().clone();
@@ -134,7 +135,8 @@ fn open_above(own: &El, opener: &Element) {
     }
 }
 
-/// Focuses the controls for choosing or writing a fix. They also flash, since they may already be visible.
+/// Moves focus to the controls for choosing or writing a fix for the puzzle's bug. Also flashes them, so that
+/// the user notices even if nothing scrolls.
 fn to_fixes(from: &Element) {
     let find = |selector: &str| from.closest(".game").ok()??.query_selector(selector).ok()?;
     FIXES.into_iter().find_map(find).iter().for_each(dom::focus);

@@ -14,7 +14,7 @@ use crate::kit::words::say;
 use crate::shell::host::Host;
 use crate::shell::{address, next};
 
-/// Side length of a bug's picture, in pixels.
+/// Side length in pixels of the thumbnail beside each bug in the final summary of the puzzles.
 const PICTURE: f64 = 64.0;
 
 fn is_found(puzzle: &Puzzle) -> bool {

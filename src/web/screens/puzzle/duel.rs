@@ -42,8 +42,11 @@ pub(super) fn rounds(table: GameHandle) -> Option<El> {
     })
 }
 
-/// Builds the task and explanation for a round. If `is_folded` is set or the puzzle has rounds, the bug's
-/// name stays collapsed until it is no longer a spoiler.
+/// Builds the side panel's content for one stage (round) of a puzzle: the learner's task, and an explanation
+/// of the bug.
+///
+/// If `is_folded` is true or the puzzle has several rounds, the bug's name stays collapsed while it would be
+/// a spoiler.
 pub(super) fn text(table: GameHandle, round: Round, is_folded: bool) -> Vec<El> {
     let Some(spec) = table.read(|game| game.spec().cloned()) else { return Vec::new() };
     let has_rounds = !table.read(Game::rounds).is_empty();
@@ -67,8 +70,9 @@ fn bug(spec: &PuzzleSpec, prose: El) -> El {
     el("div").class("game-bug").maybe(name).child(prose.class("game-prose").html(&spec.answer))
 }
 
-/// Builds a collapsed section with the bug's name and explanation, which would give away the fix. While the
-/// learner is still assembling a fix, expanding it shows only the name.
+/// Builds a spoiler section that names and explains the puzzle's bug. It starts collapsed, because it would
+/// give away the fix. While the learner is still filling in the blanks of a fix, expanding it shows only the
+/// name.
 pub(super) fn folded(table: GameHandle, spec: &PuzzleSpec) -> El {
     let has_slots = spec.has_slots();
     let prose = el("div")
@@ -86,8 +90,8 @@ pub(super) fn note(table: GameHandle, class: &str, html: impl Fn(&Game) -> Optio
     el("p").class(class).attr("role", "status").prop_by("innerHTML", move || html.get())
 }
 
-/// Builds a note that quotes the rule at which an attack on the fix has paused, since the list of rules may
-/// be off screen.
+/// Builds a note that quotes the faulty protocol rule while the puzzle shows how a proposed fix fails. The
+/// quote is needed because the full list of rules may be off screen.
 pub(super) fn rule(table: GameHandle, class: &str) -> El {
     note(table, class, |game| {
         let version = game.version().filter(|_| game.is_fix_on_board() && !game.is_defended())?;
@@ -137,14 +141,15 @@ fn slots(table: GameHandle, spec: &PuzzleSpec) -> El {
     ])
 }
 
-/// Builds the text between two blanks of the fix sentence. Leading punctuation is removed, because the text
-/// gets its own line.
+/// Builds a fixed piece of the fill-in-the-blanks sentence with which the learner describes a bug fix.
+/// Leading punctuation is removed, because each piece gets its own line. Returns `None` if no text remains.
 fn words(text: &str) -> Option<El> {
     let text = text.trim_start_matches([',', '.', ' ']);
     (!text.is_empty()).then(|| el("p").text(text))
 }
 
-/// Builds the checklist of requirements that a fix must meet.
+/// Builds the checklist of requirements for the learner's bug fix, each marked as met, failed or not yet
+/// checked.
 pub(super) fn checklist(table: GameHandle) -> El {
     let items = table.part(Game::checklist);
     let item = |(item, has_passed): (String, Option<bool>)| {

@@ -23,8 +23,8 @@ use crate::shell::address;
 use crate::shell::host::Host;
 
 thread_local! {
-    /// The run most recently passed to [`open`], as identified by [`run_of`], and the screen from which it
-    /// was opened.
+    /// Where the back button of free play leads. Holds the ID ([`run_of`]) of the run last passed to
+    /// [`open`], and the screen that was showing at that time.
     static ORIGIN: RefCell<Option<(String, Screen)>> = const { RefCell::new(None) };
 }
 
@@ -141,8 +141,9 @@ fn board(step: Step, play: &FreePlay) -> El {
     game::view(step.host, table, head, &about(&play.run).raw().inner_html(), None)
 }
 
-/// Builds the description of a run: its rules if it is a featured run, and otherwise the claims or assertions
-/// that the player can try to violate.
+/// Builds the text that introduces a simulation in free play. A simulation from the built-in list shows its
+/// protocol rules. Any other shows the correctness properties or assertions that the player can try to
+/// violate.
 fn about(run: &RunSpec) -> El {
     let list =
         |lead: &str, items: Vec<El>| [el("p").text(lead), el("ul").class("game-rules").children(items)];

@@ -18,18 +18,17 @@ use crate::shell::navigation;
 /// The media query for screens on which the text and the board are stacked in one column.
 const NARROW: &str = "(max-width: 900px)";
 
-/// Binds `heading` to the goal of the fix being played, or else to the puzzle's own goal `given`, which is
-/// HTML.
+/// Makes `heading` show the player's current goal. That is the goal for the bug fix being tested, if it has
+/// one, and otherwise `given`, the puzzle's original goal as HTML.
 pub fn goal(heading: El, table: GameHandle, given: String) -> El {
     let goal = table.part(move |game| game.goal().unwrap_or(&given).to_owned());
     heading.prop_by("innerHTML", move || goal.get())
 }
 
-/// Builds the full game view with the heading `head`. `text` is the lesson's HTML, and `onward` is the button
-/// for leaving a solved puzzle.
+/// Builds the complete view of a puzzle. `head` is its heading, and `text` is its introduction as HTML.
 ///
-/// If `onward` is given, the game belongs to the Step screen's puzzle list, where the bug's name stays
-/// collapsed until a fix has been judged.
+/// `onward` is the button for leaving a solved puzzle, and is given only on the standalone puzzle screen
+/// (Step). There, the name of the puzzle's bug stays collapsed until a fix has been judged.
 pub fn view(host: Host, table: GameHandle, head: El, text: &str, onward: Option<El>) -> El {
     let has_program = RwSignal::new(false);
     let is_won = table.part(|game| game.won().is_some());
@@ -96,8 +95,8 @@ pub fn view(host: Host, table: GameHandle, head: El, text: &str, onward: Option<
         .children([side, stage])
 }
 
-/// In the one-column layout, scrolls to the board and its caption whenever an outcome or a replay starts or
-/// ends. While a fix is being drafted, it scrolls to the fix instead.
+/// Keeps the relevant part of a puzzle in view on narrow screens. When a result or replay appears or ends,
+/// scrolls to the diagram and its caption. If the learner is composing a bug fix, scrolls to the fix instead.
 fn follow_ending(table: GameHandle, stage: &El, is_ending: Memo<bool>, is_drafting: Memo<bool>) {
     let (stage, mut was_ending) = (stage.raw().clone(), false);
     let state = table.part(|game| (game.fix(), game.is_running(), game.is_writing(), game.mistake()));
@@ -237,8 +236,11 @@ fn program(table: GameHandle) -> El {
     })
 }
 
-/// Builds the secondary controls: show the program, watch the fault-free run, open the Lab, and choose
-/// timestamps. In lessons and on the learning path, the advanced ones share a menu.
+/// Builds a puzzle's secondary controls. They show the program, play the fault-free run, open the full
+/// simulator (the Lab), and select the displayed timestamps.
+///
+/// The advanced controls are grouped in one menu if the puzzle is in a lesson or was reached by following the
+/// recommended course order.
 fn secondary_controls(host: Host, table: GameHandle, has_program: RwSignal<bool>) -> El {
     let is_cure = move || table.get(|game| game.round() != Round::Break && game.rounds().is_empty());
     // Use one button for both actions, so that it keeps focus.

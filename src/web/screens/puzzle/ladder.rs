@@ -35,8 +35,8 @@ pub(super) fn record_round(id: &str, round: Round, mark: &str) {
     storage::set_setting(&round_key(id, round), mark);
 }
 
-/// Returns whether the learner reached this puzzle from the learning path, rather than by working through the
-/// puzzle list.
+/// Returns whether the learner reached the puzzle `id` by following the recommended course order (learning
+/// path), rather than through the list of puzzles.
 pub(super) fn is_on_path(id: &str) -> bool {
     PUZZLES.iter().any(|drill| drill.id == id && next::has_led_to(PathItem::Puzzle(drill.id)))
 }

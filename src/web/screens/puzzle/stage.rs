@@ -23,7 +23,8 @@ const NEXT_FOCUS: [&str; 3] = [".game-bar .primary", ".game-target[aria-disabled
 /// Side length of the button over an event, in pixels.
 const EVENT_BUTTON_SIZE: f64 = 24.0;
 
-/// Builds the puzzle board. `onward` is the button for leaving a solved puzzle.
+/// Builds a puzzle's playing area: the interactive diagram with its caption and toolbar. `onward` is the
+/// button for leaving a solved puzzle.
 pub fn view(table: GameHandle, onward: Option<El>) -> El {
     let stage = el("section").class("game-stage").attr("aria-label", say!("puzzles.board"));
     let own = stage.raw().clone();

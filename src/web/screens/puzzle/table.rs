@@ -18,8 +18,8 @@ use crate::kit::{drafts, interpreter, panic};
 /// Delay between moves when the fault-free run is played. `REPLAY_PACE` is the delay in a replay.
 const HEALTHY_PACE: Duration = Duration::from_millis(1_300);
 const REPLAY_PACE: Duration = Duration::from_millis(700);
-/// Time for which a search may block the page, in milliseconds. The clock is checked after every `STATES`
-/// states.
+/// Maximum time in milliseconds that a puzzle's state-space search runs before yielding to the browser. The
+/// time is checked after each batch of `STATES` states.
 const SLICE: f64 = 25.0;
 const STATES: usize = 8;
 
@@ -34,8 +34,8 @@ pub struct Hooks {
     pub on_win: Option<OnWin>,
     /// Called instead of giving a hint. To allow the hint, the callback sends [`GameMsg::Hint`].
     pub on_hint: Option<Rc<dyn Fn(GameHandle)>>,
-    /// Whether the game is a lesson step. If so, the controls for timestamps, the program and the Lab share
-    /// one menu.
+    /// Whether the puzzle is embedded in a lesson. If so, its advanced controls (choose timestamps, show the
+    /// program, open the full simulator) are grouped in one menu.
     pub is_in_lesson: bool,
     /// The editor ID under which drafts of the learner's own fix are saved.
     pub draft_id: String,
@@ -66,7 +66,8 @@ pub async fn admit(spec: &PuzzleSpec) -> Result<(), String> {
     Ok(())
 }
 
-/// Fills a newly opened fix editor with the latest draft, or else with the puzzle's original program.
+/// Sets the initial text when the learner starts writing their own bug fix. Uses their latest saved draft, or
+/// else the puzzle's original program.
 fn load_draft(game: &mut Game, editor_id: &str) {
     if let Some(spec) = game.spec().filter(|_| game.is_writing() && game.own().is_none()) {
         let text = drafts::last(editor_id).unwrap_or_else(|| spec.given.text.clone());
@@ -74,7 +75,8 @@ fn load_draft(game: &mut Game, editor_id: &str) {
     }
 }
 
-/// Returns the program that must be loaded before the game's search can continue, if any.
+/// Returns the source of the bug fix that the puzzle is about to test, if `interpreter::admit` has yet to
+/// approve it for running on this thread.
 fn unadmitted(game: &Game) -> Option<String> {
     game.program_to_search().filter(|text| !interpreter::is_admitted(text)).map(str::to_owned)
 }
@@ -182,7 +184,8 @@ impl GameHandle {
         }
     }
 
-    /// Loads the program `text` in the background, pausing the search until it is ready.
+    /// Has the interpreter load and approve the program `text` in the background. The puzzle's state-space
+    /// search pauses until that has finished.
     fn admit_later(self, text: String) {
         if self.has_slice.get_value() {
             return;

@@ -20,16 +20,18 @@ const MAX_TEXT: f64 = 16e6;
 /// File extensions of Mermaid and PlantUML. Such files are recognised even without a diagram header.
 const DIAGRAM_ENDINGS: [&str; 6] = [".mmd", ".mermaid", ".puml", ".plantuml", ".pu", ".iuml"];
 
-/// The code block types that identify a Markdown file as a lesson, as a `scene:` line also does. Other
-/// Markdown is treated as notes.
+/// The code fence tags that are specific to lesson files. A Markdown file counts as a lesson if it has such a
+/// fence or a `scene:` line. Other Markdown is treated as notes.
 const LESSON_BLOCKS: [&str; 7] = ["run", "figure", "problem", "program", "write", "puzzle", "challenge"];
 
-/// Opens lessons, exams and diagrams, and grades hand-ins. Any other file is opened as a log.
+/// Opens files that the user dropped or picked. Lessons, exams and diagrams are displayed, and student
+/// submissions (hand-ins) are graded. Any other file is opened as a log.
 pub fn open(page: Page, files: Vec<File>) {
     open_with(page, files, Vec::new());
 }
 
-/// Opens dropped files according to their type, and searches the dropped `folders` for hand-ins.
+/// Opens dropped files according to their type. Also searches the dropped `folders` for student submissions
+/// (hand-ins) to grade.
 pub fn open_with(page: Page, files: Vec<File>, folders: Vec<JsValue>) {
     let is_lesson =
         |file: &File| lesson::is_file_name(&file.name()) || library::made::is_file_name(&file.name());

@@ -9,8 +9,10 @@ use lightcone_app::{Model, Phase};
 use crate::kit::prelude::*;
 use crate::session::page::Page;
 
-/// Returns a function that gives the session's JSON fields for a status message to the host page. It gives
-/// `None` while the lesson is loading, because the step and its height are not yet known.
+/// Returns a closure that describes the current lesson and step as JSON fields, for status messages to the
+/// page that embeds this app.
+///
+/// The closure returns `None` while the lesson is loading, because the step and its height are not yet known.
 pub fn fields(page: Page) -> impl Fn() -> Option<String> {
     let (of_lesson, has_text) = (page.part(status_fields), page.part(is_loaded));
     move || (has_text.get() || page.lesson_failed.with(Option::is_some)).then(|| of_lesson.get())

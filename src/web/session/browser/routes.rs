@@ -16,8 +16,8 @@ use crate::session::lesson::guided;
 use crate::session::page::Page;
 use crate::shell::address::{base, fragment, parse, write};
 
-/// Returns a URL for opening the current content in a new tab: the lesson step if the guided view is shown,
-/// or else a link to the exact state.
+/// Returns a URL that opens the current content in a new tab. If the user is following a lesson, the URL
+/// names the lesson step. Otherwise it encodes the simulation's exact state.
 pub fn new_tab_url(page: Page) -> String {
     let step = page.part(|model| {
         (model.guide().is_shown && Subject::of(model).has_steps())

@@ -61,7 +61,8 @@ struct OpenExercise {
     task: RwSignal<Option<Task>>,
     text: RwSignal<String>,
     which: RwSignal<CodeOrigin>,
-    /// Whichever of the learner's code and the linked code is not in the editor. `None` if there is no link.
+    /// The version of the code that is currently hidden. After opening a shared link, the learner can switch
+    /// between the link's code and their own. `None` if no link was opened.
     other: StoredValue<Option<String>>,
     /// The code that *Start over* or the solution replaced, saved for undo.
     before: RwSignal<Option<String>>,
@@ -267,7 +268,8 @@ impl OpenExercise {
         });
     }
 
-    /// Builds the buttons that switch between the linked code and the learner's own.
+    /// Builds the two buttons that switch the editor between the code from a shared link and the learner's
+    /// own code.
     fn choice(self) -> El {
         let one = |which: CodeOrigin, words: &str| {
             let show = move || {

@@ -44,7 +44,8 @@ thread_local! {
     static UNRUN: RefCell<Option<String>> = const { RefCell::new(None) };
 }
 
-/// Opens the sandbox with the learner's own program, in the guided layout or in the Lab.
+/// Opens the program editor (sandbox) with the learner's own program. Uses the lesson-style layout if
+/// `is_guided` is true, and otherwise the full simulator view (the Lab).
 pub fn open(page: Page, is_guided: bool) {
     // A restored session does not record whether its program came from a lesson.
     let is_of_lesson = address::borrowed().is_some_and(|(_, scene)| scene == ID);
@@ -63,8 +64,9 @@ pub fn program_of(link: &str) -> Option<String> {
     Link::parse(link).ok()?.spec.program().map(str::to_owned)
 }
 
-/// Loads a link's program `text`, then calls `follow` whether or not loading succeeded. On failure, the
-/// editor shows the reason.
+/// Opens a shared `link` that contains a program with the source `text`. First loads the program into the
+/// interpreter, then passes the link to `follow`, even if loading failed. On failure, the editor shows the
+/// reason.
 pub fn follow_link(page: Page, link: String, text: String, follow: fn(Page, &str)) {
     let is_decided = interpreter::is_admitted(&text) || interpreter::failure(&text).is_some();
     let show = move |text: &str| {
@@ -95,8 +97,8 @@ pub fn follow_link(page: Page, link: String, text: String, follow: fn(Page, &str
     });
 }
 
-/// Reopens the link that contained the program `text`, if the program failed to load earlier and loads now.
-/// Returns whether it was reopened.
+/// Retries a shared link whose program, with the source `text`, previously failed to load. Returns `true` if
+/// the program now loads and the link was reopened.
 async fn follow_again(page: Page, text: &str) -> bool {
     if interpreter::admit(text).await.is_ok()
         && let Some(link) = UNRUN.take().filter(|link| program_of(link).as_deref() == Some(text))
@@ -144,8 +146,8 @@ pub fn panel(page: Page) -> El {
         .maybe(foot)
 }
 
-/// Returns a reactive view of the editor for a lesson step that runs a program, below any lines of code that
-/// the step offers as a fix.
+/// Returns a reactive view of the code editor for the current lesson step. It is empty if the step has no
+/// program. Any lines of code that the step suggests as a fix appear above the editor.
 pub fn of_step(page: Page) -> impl Fn() -> Vec<El> {
     let place = page.part(move |model| model.has_step_program().then(|| editor::draft_key(page, model)));
     move || place.get().map(|place| untrack(|| beside_step(page, place.is_some()))).unwrap_or_default()

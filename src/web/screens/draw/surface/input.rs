@@ -197,8 +197,10 @@ impl Surface {
     }
 }
 
-/// Returns the cursor position for the "next arrow" key. From an event, it moves onto that event's arrow,
-/// near the event. Otherwise it moves near the head of the next arrow.
+/// Returns where the keyboard cursor goes when the user jumps to the next message arrow.
+///
+/// If the cursor is on a send or receive event, it moves onto that event's arrow, close to the event.
+/// Otherwise it moves close to the head of the next arrow.
 fn next_arrow(layout: &Layout, from: Place) -> Place {
     let arrows = &layout.figure.arrows;
     let found = match from.target {

@@ -39,8 +39,10 @@ fn sheet(desk: ExamScreen, is_key: bool) -> El {
         .children(desk.problems.get_value().into_iter().enumerate().map(section))
 }
 
-/// Builds the printed section for one problem: either `rule` and blank answer boxes or, if `is_key` is set,
-/// the solution. `notes` are appended to the heading.
+/// Builds the printable section for one exam problem. `notes` are appended to its heading.
+///
+/// If `is_key` is true, the section is for the answer key and shows the solution. Otherwise it shows blank
+/// answer boxes and `rule`, an optional reminder of the rule being tested.
 pub fn section(index: usize, problem: &Problem, is_key: bool, rule: Option<&str>, notes: Vec<El>) -> El {
     let (picture, end) = if is_key {
         let key = [with_remark(problem, &problem.key_text())].into_iter().chain(room::accepted(problem));

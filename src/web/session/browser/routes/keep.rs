@@ -69,8 +69,10 @@ pub fn keep(page: Page) {
     });
 }
 
-/// Returns the session's current route and the value for [`BORROWED`], or `None` if the URL should stay
-/// unchanged.
+/// Returns the route that the address bar should show, or `None` if the URL should stay unchanged.
+///
+/// The string is for saving under [`BORROWED`]. It is empty unless the lesson step simulates a scenario other
+/// than the lesson's own.
 fn current_route(page: Page, model: &Model) -> Option<(Route, String)> {
     let Screen::Session(form) = page.screen() else { return None };
     // An embedded page shows a link in the guided layout without entering a lesson step.
@@ -89,8 +91,9 @@ fn current_route(page: Page, model: &Model) -> Option<(Route, String)> {
     has_place.then(|| (Route::of_model(model, form), borrowed(model)))
 }
 
-/// Returns whether no step of the current lesson uses the current scene, as with the playground's shop. A
-/// step's URL would then open a different scene.
+/// Returns whether the running scenario (scene) appears in no step of the current lesson. The playground's
+/// shop is an example. The URL must then not name a lesson step, because that would open a different
+/// scenario.
 fn is_without_step(model: &Model) -> bool {
     let (scene, lesson) = (model.scene().id, model.guide().lesson(model.lesson_id()));
     let mut moments = lesson.into_iter().flat_map(|it| &it.steps).filter_map(|step| step.moment.as_ref());
@@ -99,8 +102,10 @@ fn is_without_step(model: &Model) -> bool {
         && moments.all(|moment| moment.run.scene.id != scene)
 }
 
-/// Returns whether `wanted` is just a more explicit form of the route `now`, or the same step in another
-/// layout. A step's number or former ID counts as an alias.
+/// Returns whether changing the URL from `now` to `wanted` leaves the user in the same place.
+///
+/// That is so if `wanted` merely spells out `now` more fully, or shows the same lesson step in another
+/// layout. `now` may name the step by its number or a former ID.
 fn is_same_location(model: &Model, now: &Route, wanted: &Route) -> bool {
     let is_id = |name: &str| model.guide().ids().all().iter().any(|id| id == name);
     let is_other_step = now.step_name().is_some_and(is_id) && now.step_name() != wanted.step_name();
@@ -109,8 +114,9 @@ fn is_same_location(model: &Model, now: &Route, wanted: &Route) -> bool {
         || now.lesson_id().is_some_and(|id| Some(id) == wanted.lesson_id()) && !is_other_step
 }
 
-/// Returns the value to store in [`BORROWED`]: the step's URL fragment and the scene's ID, or an empty string
-/// if the scene has the lesson's own ID.
+/// Describes a lesson step that borrows a scenario (scene) other than its lesson's own, for saving under
+/// [`BORROWED`]. Returns the step's URL fragment and the scene's ID, separated by a space. Returns an empty
+/// string if the scene has the same ID as the lesson.
 fn borrowed(model: &Model) -> String {
     let (id, scene) = (model.lesson_id(), model.scene().id);
     if id == scene {

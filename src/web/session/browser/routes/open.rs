@@ -16,7 +16,8 @@ use crate::session::page::grading::Grading;
 use crate::session::page::{Page, saving};
 use crate::shell::address::{borrowed, parse};
 
-/// Opens a route that the shell has delegated to the session.
+/// Navigates to a route that needs the main simulation session, such as a lesson or a shared run. The
+/// top-level router (shell) handles all other routes itself.
 pub fn open(page: Page, route: Route) {
     match route {
         Route::Lab => {
@@ -95,7 +96,8 @@ fn request_lesson(page: Page, route: &LessonRoute) {
     page.change(|model| model.open_lesson(route.id));
 }
 
-/// Returns a restored session to its lesson, if it was saved in a step that uses a different scene.
+/// Reopens the lesson step that a restored session was in. This is needed only if the step used a scenario
+/// (scene) other than its lesson's own.
 pub fn resume(page: Page) {
     let step = borrowed().filter(|(_, scene)| scene == page.read(|model| model.scene().id));
     if let Some(Route::Lesson(route)) = step.map(|(fragment, _)| parse(&fragment)) {
@@ -111,7 +113,8 @@ pub fn follow(page: Page, fragment: &str) {
     }
 }
 
-/// Opens a run from another screen. `fragment` is an internal link that the learner has not seen.
+/// Continues a simulation run that began on another screen, such as a puzzle. `fragment` encodes the run like
+/// a shared link, but was generated internally and never shown to the learner.
 pub fn continue_from(page: Page, fragment: &str) {
     // Offer to restore the old session only if it has changes from the Lab, which are saved nowhere else.
     let is_own = |model: &Model| {
@@ -176,7 +179,8 @@ fn replace_session(page: Page, fragment: &str) {
     }
 }
 
-/// Returns the saved session of a previously opened link, if the learner changed its run or position.
+/// Returns the progress saved when the learner last opened the shared link `fragment`. Returns `None` if
+/// there is none, or if the learner neither changed the simulation nor moved to another point in it.
 fn modified_session(fragment: &str) -> Option<Model> {
     let (model, link) = (app::restore(&storage::of_link(fragment)?).ok()?, Link::parse(fragment).ok()?);
     let is_as_it_was = model.history().branches().len() == 1

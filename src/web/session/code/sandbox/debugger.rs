@@ -63,8 +63,8 @@ fn invite(page: Page, invitation: Invitation) -> El {
         .child(el("span").text(say!("debugger.invite")))
 }
 
-/// Scrolls the stage to the top of the window in the one-column layout, where the open debugger and the
-/// editor are docked at the bottom.
+/// Scrolls the simulation's diagram area (stage) to the top of the window. Applies only in the one-column
+/// layout, where the open debugger and the editor cover the bottom of the window.
 pub fn reveal_stage(page: Page) {
     dom::when_settled(move || {
         if page.is_one_column.get_untracked()

@@ -188,13 +188,14 @@ impl Editor {
         });
     }
 
-    /// Runs the editor's program asynchronously, unless it is edited in the meantime. With `is_fresh`, the
-    /// run's settings and acts are cleared.
+    /// Starts simulating the editor's program asynchronously. The request is dropped if the code is edited
+    /// first. If `is_fresh` is true, the simulation's settings and the user's recorded actions are cleared.
     fn run(self, is_fresh: bool) {
         self.run_then(is_fresh, |_| {});
     }
 
-    /// Runs the program immediately, and submits it if it has a workload.
+    /// Runs the program immediately. If the program serves simulated client requests (a workload), also
+    /// submits it for checking.
     pub(super) fn submit(self) {
         self.run_then(false, Model::submit);
     }
