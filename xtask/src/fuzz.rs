@@ -64,8 +64,9 @@ pub fn run(arguments: &[&str]) -> TaskResult {
 /// The folder with sample logs in every supported format.
 const LOGS: &str = "tests/logs";
 
-/// Sample logs that are also seeded with a field mapping, as (file name, header). The header's first byte
-/// selects that mode of the fuzz target.
+/// Sample logs that are added to the fuzz corpus a second time, with a header that says which log fields to
+/// read. Each entry is (file name, header). The header's first byte tells the fuzz target to expect such a
+/// field mapping.
 const WITH_FIELDS: [(&str, &str); 7] = [
     ("causes.json", "4node,,id,,,,causes\n"),
     ("events.json", "4meta.node,stamp,what\n"),
@@ -76,8 +77,8 @@ const WITH_FIELDS: [(&str, &str); 7] = [
     ("tlc-clocks.log", "4,vc\n"),
 ];
 
-/// Seeds the corpus with a log in every format, which random input would not discover. Each is prefixed with
-/// the byte that selects the target's mode.
+/// Adds a sample log of every format to the fuzz corpus, because random input would not discover the formats.
+/// Each log is prefixed with a byte that selects the fuzz target's mode.
 fn seed_logs(corpus: &Path) -> TaskResult {
     let logs = shell::root().join(LOGS);
     let cannot =

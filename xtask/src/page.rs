@@ -67,8 +67,8 @@ pub enum BuildMode {
     Release,
     /// A release build for distribution, which fails if the optimiser or another tool is missing.
     Optimised,
-    /// Like `Optimised`, but for the checks. Also fails if code splitting fails or a size limit is exceeded,
-    /// and spends less time on compression.
+    /// The release build used by automated checks. Unlike `Optimised`, it also fails if code splitting fails
+    /// or a size limit is exceeded, and it spends less time on compression.
     Checked,
 }
 

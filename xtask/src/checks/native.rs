@@ -44,8 +44,8 @@ pub fn doc_tests() -> TaskResult<Counts> {
     run_and_count(cargo_test().args(["--doc", "--no-fail-fast"]).args(packages), Counts::read_cargo)
 }
 
-/// Runs a test command without counting ignored tests as skipped, because the `sweeps` check runs all of
-/// them.
+/// Runs a test command without counting `#[ignore]`d tests as skipped. They are the slow tests, and the
+/// separate `sweeps` check runs all of them.
 fn run_allowing_ignored(command: &mut Command) -> TaskResult<Counts> {
     Ok(Counts { skipped: 0, ..run_and_count(command, Counts::read_cargo)? })
 }
@@ -88,7 +88,8 @@ pub fn program() -> TaskResult<PathBuf> {
     Ok(shell::target_dir().join("debug").join(format!("lightcone{}", std::env::consts::EXE_SUFFIX)))
 }
 
-/// Creates a `cargo test` command with no arguments that would trigger a different build.
+/// Creates a basic `cargo test` command. It selects no packages or features, so that it reuses the build of a
+/// plain `cargo test`.
 pub fn cargo_test() -> Command {
     let mut command = shell::cargo();
     command.args(["test", "--locked"]);

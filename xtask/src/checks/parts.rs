@@ -13,7 +13,8 @@ use crate::dist::program::Build;
 pub enum Size {
     /// Runs every kind of product test, with a reduced set of cases.
     Small,
-    /// The small size plus more seeds, themes and window sizes, and every lesson in the browser.
+    /// Everything in `Small`, plus more seeds, themes and window sizes, and a browser playthrough of every
+    /// lesson.
     Extended,
     /// Tests every case, package and download.
     All,
@@ -51,7 +52,8 @@ impl TestScope {
     }
 }
 
-/// The commands that run a check by default. `test --all` runs every check.
+/// Which xtask commands include a check by default: `test`, `ci`, both, or only `test --all`, which runs
+/// every check.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Tier {
     Test,
@@ -121,12 +123,13 @@ const PARTS: &[Part] = {
     ]
 };
 
-/// Name of the group of CI checks that compile no product code; `LONG` names the rest. `.ci/run` runs
-/// `cargo test` between the two.
+/// Name of the group of CI checks that compile no product code. `.ci/run` runs this group first, then
+/// `cargo test`, and then the remaining checks, which form the group `LONG`.
 const QUICK: &str = "quick";
 pub const LONG: &str = "long";
 
-/// The group that runs in [`Size::Extended`]. `.github/workflows/extended.yml` runs it on a schedule.
+/// Name of the group of checks that run with the larger case set of [`Size::Extended`].
+/// `.github/workflows/extended.yml` runs this group on a schedule.
 const EXTENDED: &str = "extended";
 
 /// Named groups of checks that `--only` accepts.

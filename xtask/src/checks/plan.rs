@@ -34,7 +34,8 @@ const RELEASE_ONLY: [&str; 6] = ["chunks", "compression", "loading", "previews",
 const SPLIT: [&str; 5] =
     ["src/web/kit/split.rs", "www/linker.js", "www/loader.js", "xtask/splitter/", "xtask/src/page/split.rs"];
 
-/// Maps a word in a source path to the browser test file that covers it, where the two names differ.
+/// Pairs of a word in a source path and the browser test file to run when that source changes. A word that is
+/// itself the name of its test file needs no entry.
 const TOPICS: [(&str, &str); 24] = [
     ("api", "script"),
     ("comparing", "compare"),
@@ -62,10 +63,11 @@ const TOPICS: [(&str, &str); 24] = [
     ("tokens", "access"),
 ];
 
-/// Maximum number of browser test files selected by matching source paths. Edited test files run in addition.
+/// Maximum number of browser test files that run because their names match the paths of changed source files.
+/// Test files that were themselves edited do not count towards this limit.
 const MAX_TOPICS: usize = 3;
 
-/// A check that runs either completely or not at all.
+/// A check, such as formatting or Clippy, that always runs in full rather than on selected files or tests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Step {
     Format,
@@ -98,8 +100,8 @@ const STEPS: [(Step, &str); 12] = [
     (Step::Archive, "the program's archive"),
 ];
 
-/// Checks that normally run only in `test --all`, with the path prefixes whose changes trigger them. Any
-/// `lib.rs` also triggers rustdoc.
+/// Checks that normally run only in `test --all`, but also when certain files change. Each is listed with the
+/// path prefixes of those files. A change to any `lib.rs` also triggers rustdoc.
 const BY_PATH: [(Step, &[&str]); 4] = [
     (Step::Benches, &["benches/"]),
     (Step::Docs, &["src/legacy.rs"]),
@@ -137,7 +139,7 @@ pub enum Modules {
 /// The checks to run for a set of changed files.
 pub struct Plan<'a> {
     workspace: &'a Workspace,
-    /// The selected checks that cannot be narrowed down, such as formatting or Clippy.
+    /// The selected checks that always run in full, such as formatting or Clippy.
     pub steps: BTreeSet<Step>,
     /// The packages whose unit tests run.
     pub units: BTreeSet<String>,
@@ -390,7 +392,8 @@ impl<'a> Plan<'a> {
         self.lesson(OPENING_LESSON.trim_start_matches("lessons/"));
     }
 
-    /// Adds the browser tests for release downloads and for packages created in the page.
+    /// Adds the browser tests of the packaged app: the release downloads, and the course packages that
+    /// teachers create in the page.
     fn downloads(&mut self) {
         ["maker", "single", "zips"].into_iter().for_each(|name| self.browser_file(name));
     }

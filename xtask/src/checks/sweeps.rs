@@ -11,10 +11,12 @@ use crate::counts::Counts;
 /// other slow tests together, so they form a separate check.
 const CHALLENGES: &str = "challenges::";
 
-/// Cargo configuration that sets `RUSTC_BOOTSTRAP`, without which the test harness does not report timings.
+/// Cargo configuration that sets `RUSTC_BOOTSTRAP` for test binaries, so that the test harness can report
+/// timings.
 ///
-/// A runner sets the variable, because Cargo would recompile if it saw it. The value is not 1, which would
-/// also unlock unstable features in the `rustc` that some tests invoke.
+/// The variable is set through a target runner, because setting it in Cargo's own environment would trigger a
+/// rebuild. The value is not 1, which would also unlock unstable features in the `rustc` that some tests
+/// invoke.
 const TIMING_RUNNER: &str = "target.'cfg(unix)'.runner=['env', 'RUSTC_BOOTSTRAP=harness']";
 
 /// Runs the slow native tests. With `Size::All`, omits those that [`challenges`] runs.

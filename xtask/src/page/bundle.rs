@@ -16,7 +16,7 @@ use crate::{TaskResult, say, shell};
 
 /// A JavaScript project in `www`, with a `main.js` and a lock file, that is bundled into one script.
 pub struct Bundle {
-    /// The folder's name in `www` and in the target folder.
+    /// The name of the bundle's source folder in `www`, and of its build folder in Cargo's target folder.
     name: &'static str,
     /// The warning to print if the bundle cannot be built, which says what the page will lack.
     missing_warning: &'static str,
@@ -31,7 +31,8 @@ pub const EDITOR: Bundle = Bundle {
     fallback: "// This page was built without its code editor.\n",
 };
 
-/// The course search bundle. With its fallback, the course map reports that search is unavailable.
+/// The JavaScript bundle for searching the course. If it cannot be built, a stub replaces it, and the page
+/// reports that search is unavailable.
 pub const SEARCH: Bundle = Bundle {
     name: "search",
     missing_warning: "no search: the page works, but its course cannot be searched.",

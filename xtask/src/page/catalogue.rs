@@ -18,8 +18,9 @@ const HEAD: &str = "\
 const PACKAGES: [&str; 9] =
     ["course", "faults", "programs", "engine", "analysis", "diagram", "app", "exercises", "judge"];
 
-/// Builds the complete English string catalogue. Labels come first, because they are looked up by their
-/// English text and the first translation wins.
+/// Builds the complete English string catalogue. The labels of events and messages come first. They are
+/// looked up by English text rather than by key, and if several entries share a text, the first one's
+/// translation is used.
 ///
 /// # Errors
 /// Fails if a source file cannot be read.

@@ -26,7 +26,8 @@ const LISTED: [&str; 12] = [
     "docs/README.md",
 ];
 
-/// Pages whose name in an address is not their file name, which is either taken or differs from the released name.
+/// Overrides for the URL names of manual pages, as (path, name). A page normally uses its file name. It needs
+/// an override if that name is taken, or if an earlier release used another one.
 const ADDRESS_NAMES: [(&str, &str); 3] = [
     ("docs/README.md", "manual"),
     ("docs/guide/grading.md", "grading-guide"),
@@ -44,7 +45,8 @@ pub fn guides() -> TaskResult<BTreeMap<String, String>> {
     build(&LISTED)
 }
 
-/// Converts the `listed` files and everything that they link to. Paths are relative to the repository.
+/// Converts the `listed` manual pages, and every file that they link to, for display in the app. Paths are
+/// relative to the repository.
 fn build(listed: &[&str]) -> TaskResult<BTreeMap<String, String>> {
     let (mut all, mut sources) = (BTreeMap::new(), BTreeMap::new());
     let mut wanted = Vec::from_iter(listed.iter().map(|&path| path.to_owned()));
@@ -108,7 +110,8 @@ fn picture(line: &str) -> Option<&str> {
     line.strip_prefix("![")?.split_once("](")?.1.strip_suffix(')').filter(|path| path.ends_with(".webp"))
 }
 
-/// Returns a file's name in an address. It omits the manual's folders, so moving a page breaks no link.
+/// Returns the name that identifies a manual page in URLs. It omits the page's folder within the manual, so
+/// moving a page breaks no link.
 fn name(path: &str) -> String {
     if let Some(&(_, name)) = ADDRESS_NAMES.iter().find(|(file, _)| *file == path) {
         return name.to_owned();

@@ -9,8 +9,9 @@ pub use lightcone_pack::html::{escape, inline_scripts, put_into_head, style_shee
 use lightcone_pack::html::{hash_source, sheets, tags};
 use sha2::{Digest as _, Sha384};
 
-/// The page's Content Security Policy without `script-src`, which allows same-origin scripts and hashed
-/// inline ones. Everything unlisted is forbidden, in particular requests to other hosts.
+/// The fixed part of the page's Content Security Policy. Everything unlisted is forbidden, in particular
+/// requests to other hosts. `script-src` is added separately, and allows same-origin scripts and hashed
+/// inline ones.
 const POLICY: &str = "default-src 'none'; style-src 'self'; img-src 'self' data: blob:; font-src 'self'; \
                       connect-src 'self'; worker-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'";
 

@@ -17,11 +17,12 @@ pub const MAKER: &str = "maker.js";
 /// File name of the worker script that receives and runs the page's own WebAssembly module.
 const CREW: &str = "crew.js";
 
-/// The bundler entry point for the start-up scripts of the single HTML file.
+/// File name of the esbuild entry point that combines the start-up scripts for the single-file HTML version
+/// of the app.
 const START: &str = "single.js";
 
-/// Adds `pack.json` to an otherwise complete site. Without Node, prints a warning and omits the script
-/// bundles.
+/// Adds `pack.json`, the data from which downloads are packaged, to an otherwise complete site. Without Node,
+/// prints a warning and omits the script bundles for the single-file HTML version.
 ///
 /// # Errors
 /// Fails if a source cannot be read or bundling fails.

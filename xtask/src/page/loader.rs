@@ -19,8 +19,8 @@ pub fn chunks(files: &Files, point: &str) -> Vec<String> {
     files.0.keys().filter(|name| is_needed_by(point, name)).cloned().collect()
 }
 
-/// Returns the lesson files fetched for a route whose first segment is `name`. A teacher's lesson may share a
-/// screen's name, so the page also requests that file.
+/// Returns the lesson files that the page fetches for a route whose first segment is `name`. It requests
+/// `lessons/NAME.md` even if `name` is a screen, because a teacher's lesson may have the same name.
 fn texts(files: &Files, name: &str) -> Vec<String> {
     let is_needed = |file: &&String| {
         file.starts_with(&format!("lessons/{name}.md"))

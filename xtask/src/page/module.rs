@@ -44,8 +44,8 @@ pub const PROGRAMS: [&str; 4] = ["lightcone", "reader", "judge", "packer"];
 /// Environment variable that makes the development page compile in the test profile, with [`SHARED_BUILD`].
 pub const AS_TESTS: &str = "LIGHTCONE_PAGE_AS_TESTS";
 
-/// Environment for the single WebAssembly build that Clippy, the tests and the trunk check share when run
-/// without `--all`.
+/// Environment variables that let Clippy, the WebAssembly tests and the trunk check share one WebAssembly
+/// build. They are not used with `--all`.
 pub const SHARED_BUILD: [(&str, &str); 2] = [
     // The profile's optimisation level suits the native tests. The WebAssembly tests run for seconds, and
     // optimising them would take minutes.
@@ -61,8 +61,8 @@ pub const DEVELOPMENT: &str = "page-dev";
 /// `error` event.
 const RETHROW: &str = "(why) => setTimeout(() => { throw why; })";
 
-/// Compiles the page and its workers to WebAssembly. With `is_for_splitter`, the main binary must be split
-/// before it can run.
+/// Compiles the page and its workers to WebAssembly. `is_for_splitter` enables code splitting, in which case
+/// the main binary cannot run until it has been split into chunks.
 ///
 /// # Errors
 /// Fails if compilation fails.
@@ -104,7 +104,8 @@ fn profile(form: BuildMode) -> (&'static str, &'static str) {
 
 impl Module {
     /// Runs wasm-bindgen on a compiled binary. `is_bare` strips function names, which only the optimiser
-    /// needs. `has_chunks` keeps the exports that split chunks import.
+    /// needs. Set `has_chunks` if the binary has been split, to keep the exports that its lazily loaded
+    /// chunks use.
     ///
     /// # Errors
     /// Fails if wasm-bindgen rejects the module.
@@ -150,8 +151,9 @@ impl Program {
         )
     }
 
-    /// Generates a script that starts this binary in a web worker. A named worker receives the compiled
-    /// module from the page instead of fetching it.
+    /// Generates a script that starts this binary in a web worker. By default, the script fetches the
+    /// WebAssembly module. If the worker was created with a `name`, it waits for the page to send the
+    /// compiled module instead.
     pub fn worker(&self) -> String {
         let Self { script, wasm } = self;
         format!(
@@ -162,7 +164,8 @@ impl Program {
         )
     }
 
-    /// Generates a worker script that receives the page's compiled main module and session chunks, and starts
+    /// Generates the start-up script for pool workers, which run the same code as the page. The script waits
+    /// for the page to send its compiled main module and the session's WebAssembly chunks, and then starts
     /// them.
     pub fn crew(&self) -> String {
         let Self { script, .. } = self;

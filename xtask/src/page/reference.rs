@@ -78,7 +78,8 @@ mod tests {
         assert_eq!(without_links(text), "a `#[test]`, `f[0](x)` and [1] d");
     }
 
-    /// The editor's autocompletion for `net.` uses the manual's table, so that table must match the source.
+    /// Checks that the manual's table of `net` members matches the definition of `Net`. The editor's
+    /// autocompletion is built from that table.
     #[test]
     fn documented_net_members_match_the_source() {
         let reference = reference().unwrap();

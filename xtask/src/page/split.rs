@@ -10,7 +10,8 @@ use super::module::Module;
 use crate::shell::Scratch;
 use crate::{TaskResult, say, shell};
 
-/// The split point whose chunks contain the JavaScript API.
+/// Name of the lazily loaded part of the code (split point) for the simulation session. It also contains the
+/// JavaScript API.
 pub const SESSION: &str = "session";
 
 /// Prefix of chunk file names. It is followed by the split points that need the chunk, and a content hash.
@@ -19,7 +20,8 @@ const STEM: &str = "chunk";
 /// The quoted module specifier from which the splitter's output imports its chunk loaders.
 const LOADERS: &str = "\"./__wasm_split.js\"";
 
-/// A lazily loaded WebAssembly module with the code shared by one set of split points.
+/// A lazily loaded WebAssembly module. It holds the code that is shared by one particular set of split
+/// points, the places at which the app loads code on demand.
 pub struct Chunk {
     /// The split points that need this chunk, in alphabetical order.
     pub points: Vec<String>,
@@ -39,8 +41,9 @@ pub fn is_needed_by(point: &str, file: &str) -> bool {
     file.starts_with(STEM) && file.ends_with(".wasm") && file.split('-').any(|word| word == point)
 }
 
-/// Calls `split` for a release build. Returns `None` if the page should be a single module instead: in
-/// development, or after a failure, since a newer compiler can break the splitter or its macros.
+/// Tries to build the page as lazily loaded chunks by calling `split`. Returns `None` if the page should be a
+/// single module instead. That is so in development builds, and if splitting fails, which can happen when a
+/// newer compiler breaks the splitter or its macros.
 ///
 /// # Errors
 /// Returns the error from `split` only for `BuildMode::Checked`. Other builds warn instead.
@@ -83,10 +86,10 @@ pub fn split(name: &'static str, path: &Path, is_bare: bool) -> TaskResult<(Modu
     Ok((Module::of(name, &folder.0.join("main.wasm"), is_bare, true)?, chunks.collect::<TaskResult<_>>()?))
 }
 
-/// Prepends `www/linker.js` to wasm-bindgen's script, and uses its chunk loaders instead of the splitter's.
+/// Makes wasm-bindgen's script load WebAssembly chunks through `www/linker.js`, which is prepended to it.
 ///
-/// The splitter's loaders import the script by a fixed name, which the *Try again* button changes, and they
-/// expect chunk names without hashes.
+/// The loaders that the splitting tool generates cannot be used. They expect chunk names without hashes. They
+/// also import the script by a fixed name, but the *Try again* button reloads it under another.
 pub fn with_linker(linker: &str, script: &str) -> String {
     // wasm-bindgen repeats the import and its entry for each split point.
     let mut entry = Some(format!("{LOADERS}: __loaders,\n"));

@@ -44,8 +44,9 @@ pub fn put_all(files: &mut Files) -> TaskResult {
     Ok(())
 }
 
-/// Adds the lessons from earlier releases that have a step missing from the current version. Only those are
-/// needed to grade old work.
+/// Adds earlier releases' versions of lessons to the site, so that old work can be graded. A version is
+/// needed only if it has a step that the current lesson lacks. The closing quiz is always included, because
+/// saved exams use its questions.
 fn put_editions(files: &mut Files) -> TaskResult {
     // Skip stray files, such as those left by a file manager.
     for release in names("editions")?.iter().filter(|name| !name.contains('.')) {

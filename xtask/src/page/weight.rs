@@ -12,9 +12,9 @@ use super::BuildMode;
 use super::files::Files;
 use crate::{TaskResult, say, shell};
 
-/// Download size limits per route, in KB after Brotli, counting everything loaded before the route is
-/// interactive. `#play` loads the same as the front page, and `#thruster` represents lessons that do not need
-/// the judge.
+/// Download size limits per route, in KB after Brotli. They cover everything that is loaded before the route
+/// is interactive. `#play` also stands for the front page, and `#thruster` for any lesson that does not need
+/// the code-checking worker (the judge).
 pub const LIMITS: [(&str, u64); 4] = [("#play", 850), ("#draw", 650), ("#step", 1_950), ("#thruster", 3_100)];
 
 /// For each route in [`LIMITS`], the names of the files that it loads.

@@ -12,7 +12,7 @@ use crate::say::{self, Stopwatch};
 /// The build status of the page being served.
 #[derive(Clone)]
 pub enum State {
-    /// The first build is running.
+    /// The first build is running. Holds its mode and a stopwatch of the time that it has taken so far.
     Building(BuildMode, Stopwatch),
     /// The first build has failed with this error.
     Failed(String),

@@ -12,19 +12,20 @@ const FIREFOX_ADVICE: &str = "The smoke test needs Firefox: install it, and name
 const FONT_ADVICE: &str =
     "The browser tests need Arial or a font of the same widths: install Liberation Sans, and fontconfig.";
 
-/// Name of the Chromium build without a UI. The full browser renders its UI again for each test's profile.
+/// Name of the Chromium executable that has no UI. Tests prefer it, because the full browser spends time
+/// rendering its UI for each test's new profile.
 const HEADLESS_SHELL: &str = "chromium-headless-shell";
 
-/// Name of the ChromeDriver executable. `.cargo/config.toml` sets `CHROMEDRIVER` to this by default, which
-/// also affects xtask.
+/// Name of the ChromeDriver executable. `.cargo/config.toml` makes this the default value of `CHROMEDRIVER`,
+/// so xtask treats that value as if the variable were unset.
 const DRIVER: &str = "chromedriver";
 
 /// The paths of Chromium and ChromeDriver.
 pub struct Browser {
     /// Path of the full Chromium or Chrome executable.
     pub chromium: PathBuf,
-    /// Path of the browser for `tests/browser`, which creates many profiles. This is the headless shell,
-    /// unless that is missing or `CHROMIUM` is set.
+    /// Path of the browser that runs `tests/browser`. Those tests create many profiles, so Chromium's lighter
+    /// headless shell is used, unless it is missing or `CHROMIUM` is set.
     pub headless: PathBuf,
     /// Path of the ChromeDriver executable.
     pub driver: PathBuf,

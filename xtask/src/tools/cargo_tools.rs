@@ -11,12 +11,12 @@ use crate::tools::conda;
 use crate::tools::rust::cargo_home;
 use crate::{TaskResult, say, shell};
 
-/// The trunk version to install: the oldest that the project supports, and the newest that compiles with its
-/// minimum Rust version. The manual also names it.
+/// The version of trunk to install. Older versions are unsupported, and newer ones do not compile with this
+/// project's minimum Rust version. The manual also names this version.
 const TRUNK: &str = "0.21.14";
 
-/// C flags for building trunk. They disable the AVX-512 code in its locked libdeflate 1.23, which GCC 16
-/// rejects.
+/// C flags for building trunk. Trunk's lock file pins libdeflate 1.23, whose AVX-512 code GCC 16 rejects.
+/// These flags disable that code.
 const TRUNK_C_FLAGS: &str =
     "-DLIBDEFLATE_ASSEMBLER_DOES_NOT_SUPPORT_VPCLMULQDQ -DLIBDEFLATE_ASSEMBLER_DOES_NOT_SUPPORT_AVX512VNNI";
 
@@ -30,7 +30,7 @@ struct Tool {
     options: &'static [&'static str],
     /// Flags appended to `CFLAGS` when compiling the tool.
     c_flags: &'static str,
-    /// Whether conda-forge has this version, under the crate's name.
+    /// Whether conda-forge has a prebuilt package of this version, with the same name as the crate.
     is_prebuilt: bool,
     /// The approximate compile time on two cores, for the progress message.
     duration: &'static str,

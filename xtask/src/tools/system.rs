@@ -2,7 +2,8 @@
 
 use crate::{TaskResult, say, shell};
 
-/// Installs packages with apt, as root or through passwordless `sudo`.
+/// Installs packages with apt, as root or through passwordless `sudo`. `saying` is printed as the progress
+/// heading.
 ///
 /// # Errors
 /// Fails on systems other than Debian, without sufficient privileges, or if apt fails. The error includes
