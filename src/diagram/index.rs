@@ -190,7 +190,7 @@ impl Index {
         match trace.kind(event) {
             // There are few enough suspect events to draw each individually.
             _ if trace.suspects().len() <= MAX_SUSPECTS && trace.is_suspect(event) => {
-                lane.always_drawn.push(place)
+                lane.always_drawn.push(place);
             }
             EventKind::Crash
             | EventKind::Restart

@@ -82,7 +82,7 @@ impl LabelPlacer {
             for (shape, _) in figure.shapes.iter().filter(|(_, style)| style.opacity > 0.5) {
                 match (shape, figure.class) {
                     (&Shape::Line(from, to), "leader") => {
-                        field.add(Obstacle::Line(from, to, MISLEADING_COST))
+                        field.add(Obstacle::Line(from, to, MISLEADING_COST));
                     }
                     (&Shape::Line(from, to), _) if is_arrow => {
                         field.add(Obstacle::Arrow(from, to, figure.hit));

@@ -144,7 +144,7 @@ fn sixteen_bit_overflow_is_detected_in_few_steps() {
         let exercise = Exercise::find(id).expect("it is there");
         let wrong = load_solutions(exercise, "wrong").into_iter().find(|it| it.title.ends_with(title));
         let program = Program::read(&wrong.expect("it is there").text).expect("it can be read");
-        assert!(matches!((exercise.judge)(&program, SEEDS), Ok(crate::Found::Broken(_))), "{title}");
+        assert!(matches!((exercise.judge)(&program, SEEDS), Ok(crate::JudgeOutcome::Broken(_))), "{title}");
         assert!(program.spent() < 800_000, "{title}: {} steps", program.spent());
     }
 }

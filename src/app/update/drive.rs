@@ -147,7 +147,7 @@ impl Model {
                 self.notice(say!("drive.the-run-ends-before", ended));
             }
             (SeekReason::Turn | SeekReason::Session | SeekReason::Branch(_), Err(ended)) => {
-                self.status = ended.to_string()
+                self.status = ended.to_string();
             }
             (SeekReason::Link(hash), Ok(())) if *hash != NO_HASH && self.trace().hash().short() != *hash => {
                 self.notice(say!("drive.this-run-differs-from").to_owned());

@@ -187,7 +187,7 @@ impl Check<'_> {
                 self.warn("par", &format!("the minimum number of moves is {par}; write `par: {par}`"));
             }
             Some(_) => {
-                self.error("par", &format!("the minimum number of moves is {par}; write `par: {par}`"))
+                self.error("par", &format!("the minimum number of moves is {par}; write `par: {par}`"));
             }
             None => self.warn("puzzle", &format!("the puzzle has no par; write `par: {par}`")),
         }

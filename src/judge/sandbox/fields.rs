@@ -193,7 +193,7 @@ fn format_short(value: &Value, shape: &Shape) -> String {
         Shape::Fields(fields) if fields.iter().map(|(name, _)| name).eq(["client", "number"]) => {
             brief(value, shape)
         }
-        _ => named(value, shape, written, MAX_ITEMS),
+        _ => named(value, shape, format_short, MAX_ITEMS),
     }
 }
 
@@ -204,7 +204,7 @@ fn format_full(value: &Value, shape: &Shape) -> String {
         (Value::Str(text), ..) => format!("{text:?}"),
         (Value::Int(code), Shape::Char, _) => format!("{:?}", letter(*code)),
         (_, Shape::Reverse(of), [held]) => format!("Reverse({})", format_full(held, of)),
-        _ => named(value, shape, in_full, usize::MAX),
+        _ => named(value, shape, format_full, usize::MAX),
     }
 }
 

@@ -228,7 +228,7 @@ fn press_key(model: &mut Model, run: &Run, key: Key) {
             }
         }
         (Key::Enter, None) => {
-            draft = message_to_neighbour(run, (node, at), 1).or(message_to_neighbour(run, (node, at), -1))
+            draft = message_to_neighbour(run, (node, at), 1).or(message_to_neighbour(run, (node, at), -1));
         }
         (Key::Enter, Some(added)) => {
             draft = None;

@@ -119,7 +119,7 @@ pub fn watch(page: Page) {
     dom::follow_media(ONE_COLUMN, move |is_one_column| page.is_one_column.set(is_one_column));
     let is_framed = crate::kit::frame::is_framed();
     dom::follow_media(SHORT_FRAME, move |is_low| {
-        page.is_compact.set(page.is_embedded || is_framed && is_low)
+        page.is_compact.set(page.is_embedded || is_framed && is_low);
     });
     crate::session::page::gesture::watch(page);
     let way = page.part(|model| {

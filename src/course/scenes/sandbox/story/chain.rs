@@ -107,7 +107,7 @@ impl Chain {
                 }
             }
             None => {
-                chain.0.extend(replay.steps.len().checked_sub(1).map(|last| (last, Dependency::default())))
+                chain.0.extend(replay.steps.len().checked_sub(1).map(|last| (last, Dependency::default())));
             }
         }
         chain.follow(&mut experiments);

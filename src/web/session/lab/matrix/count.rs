@@ -180,7 +180,7 @@ impl Counting {
                 self.stop();
             }
             WorkerEvent::Gone | WorkerEvent::Found(_) => {
-                self.on_worker_failure(id, say!("count.they-stop-before-they"))
+                self.on_worker_failure(id, say!("count.they-stop-before-they"));
             }
             WorkerEvent::Absent => self.on_worker_failure(id, say!("count.their-script-could-not")),
         }

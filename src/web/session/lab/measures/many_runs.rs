@@ -79,7 +79,7 @@ fn advance(measured: Measuring, is_working: RwSignal<bool>) {
     });
     match is_done {
         Some(false) => {
-            set_timeout(move || advance(measured, is_working), std::time::Duration::from_millis(1))
+            set_timeout(move || advance(measured, is_working), std::time::Duration::from_millis(1));
         }
         Some(true) | None => drop(is_working.try_set(false)),
     }

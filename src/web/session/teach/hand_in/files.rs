@@ -62,7 +62,10 @@ pub async fn gather(files: &[File], folders: &[JsValue]) -> Gradebook {
         match file {
             Some(file) if is_zip(&path) => add_zip(&mut book, path, &file).await,
             file => {
-                book.add_found(path, read_prefix(file).await.ok_or_else(|| say!("hand-in.unread").to_owned()))
+                book.add_found(
+                    path,
+                    read_prefix(file).await.ok_or_else(|| say!("hand-in.unread").to_owned()),
+                );
             }
         }
     }
