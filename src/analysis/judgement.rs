@@ -42,11 +42,11 @@ impl Tally {
         self.causal - self.reversed - self.tied - self.untold
     }
 
-    /// Returns the number of pairs that count as errors for a clock with the given guarantee.
+    /// Returns the number of event pairs that count as errors for a clock with the given guarantee.
     ///
-    /// For a physical clock, only reversed pairs count: equal readings or overlapping intervals make no
-    /// claim. A clock that puts causes first must always do so. An exact clock must also leave concurrent
-    /// events unordered.
+    /// An effect ordered before its cause always counts. Nothing else counts for a physical clock. A clock
+    /// that promises to put causes first must not leave them tied or unordered either. A clock that captures
+    /// causality exactly must also leave concurrent events unordered.
     pub const fn violations(&self, guarantee: Guarantee) -> u64 {
         match guarantee {
             Guarantee::Nothing | Guarantee::WithinBounds => self.reversed,
@@ -88,7 +88,8 @@ pub struct Judgement {
     /// For a totally ordered clock, the limit is about a million events with 4 nodes, or 60,000 with 60.
     /// Other clocks are compared pair by pair, up to 3,000 events.
     pub pairs: Option<Tally>,
-    /// The wrongly ordered edge with the earliest effect, as `(cause, effect)`, or `None` if there is none.
+    /// The first direct `(cause, effect)` pair that the clock orders wrongly, or `None` if there is none.
+    /// Pairs are examined in the order of their effects.
     pub first: Option<(EventId, EventId)>,
 }
 
@@ -180,7 +181,7 @@ mod tests {
     }
 
     #[test]
-    fn skew_larger_than_the_delay_reverses_a_causal_edge() {
+    fn wall_clock_orders_receive_before_send_when_skew_exceeds_delay() {
         // a's clock is 25 ms ahead and the message takes 10 ms. b's local event comes 20 ms after the send.
         let (_, all) = judge(2, &[25], "0 a>b, 20 b, 40 a");
         let wall = find(&all, "wall");
@@ -202,13 +203,13 @@ mod tests {
     }
 
     #[test]
-    fn no_clock_has_violations_without_skew() {
+    fn no_clock_contradicts_causal_order_when_skew_is_zero() {
         let (_, all) = judge(3, &[], "0 a>b, 1 b>c, 15 b>c, 16 c>a, 40 a, 41 a>b twice");
         assert!(all.iter().all(|it| it.violations() == 0 && it.first.is_none()));
     }
 
     #[test]
-    fn equal_readings_are_no_violation_of_a_wall_clock() {
+    fn equal_wall_clock_readings_do_not_count_as_a_causality_violation() {
         // Both of a's events happen at one instant.
         let (_, all) = judge(2, &[], "5 a, 5 a");
         let wall = find(&all, "wall");

@@ -20,8 +20,9 @@ pub fn marked_with(text: &str, options: Options) -> Vec<Piece<'_>> {
     sanitised(Parser::new_ext(text, options).into_offset_iter().map(|(event, range)| (event, range.start)))
 }
 
-/// Replaces raw HTML with text, images with their descriptions, and links with their text unless they start
-/// with `http://`, `https://` or `#`. `render` checks the `#` links further.
+/// Removes unsafe content from Markdown events. Raw HTML becomes text, and an image becomes its description.
+/// A link becomes plain text unless its target starts with `http://`, `https://` or `#`. `render` checks the
+/// `#` links further.
 fn sanitised<'t>(pieces: impl Iterator<Item = Piece<'t>>) -> Vec<Piece<'t>> {
     let mut links = Vec::new();
     pieces
@@ -112,7 +113,7 @@ pub fn with_units_joined(html: &str) -> String {
 #[cfg(test)]
 mod tests {
     #[test]
-    fn numbers_are_joined_only_to_units_and_not_in_code_blocks() {
+    fn numbers_are_kept_together_with_their_units_except_in_code_blocks() {
         let joined = super::with_units_joined("G1 says 30\nms, in ms.");
         assert_eq!(joined, "G1 says <span class=\"quantity\">30 ms</span>, in ms.");
         let code = "<pre><code>n = 1\ns.read()</code></pre>";

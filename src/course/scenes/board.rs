@@ -17,7 +17,8 @@ pub fn find(scene: &str, id: &str) -> Option<&'static Board> {
 }
 
 impl Ask {
-    /// Returns the claim whose verdicts this measurement counts, if any.
+    /// Returns the claim (a property checked on each run) whose passes or failures are counted in the results
+    /// table `board`. Returns `None` for other kinds of measurement.
     pub fn claim(self, board: &Board) -> Option<&'static Claim> {
         match self {
             Self::Breaks(claim, _) | Self::Holds(claim, _) | Self::Counts(claim) => {
@@ -33,7 +34,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn no_board_needs_more_than_a_thousand_runs() {
+    fn no_results_table_needs_more_than_a_thousand_runs() {
         for board in crate::scenes::CATALOGUE.iter().flat_map(|entry| entry.boards) {
             let claims = |(_, column): (usize, usize)| {
                 board.asks(column).iter().filter_map(|ask| ask.claim(board)).count() as u64

@@ -8,10 +8,12 @@ use lightcone_engine::sim::Trace;
 pub use super::extras::Breach;
 use super::{Finding, Scene, Verdict, entry};
 
-/// An event that violates a claim, the earlier event that it conflicts with (if any), and the caption.
+/// A violation of one of a scene's claims, as
+/// `(violating event, earlier conflicting event if any, caption to show in the diagram)`.
 pub type Broken = (EventId, Option<EventId>, &'static str);
 
-/// Returns the events that violate a claim for which the scene defines a caption, without duplicates.
+/// Returns the violations in `findings` to annotate in the diagram, at most one per event. Violations for
+/// which `scene` defines no caption are skipped.
 pub fn broken(scene: &Scene, findings: &[Finding], trace: &Trace) -> Vec<Broken> {
     let breaches = entry(scene.id).map_or(&[][..], |entry| entry.breaches);
     let mut all: Vec<Broken> = Vec::new();
@@ -49,7 +51,7 @@ mod tests {
     use crate::scenes::{CATALOGUE, RunSpec, find};
 
     #[test]
-    fn every_breach_caption_names_an_existing_claim() {
+    fn every_violation_caption_refers_to_an_existing_claim() {
         for entry in CATALOGUE {
             for breach in entry.breaches {
                 let (scene, claim) = breach.name.split_once('.').expect("a scene and its claim");
@@ -60,7 +62,7 @@ mod tests {
     }
 
     #[test]
-    fn duplicate_burn_is_linked_to_the_first_burn() {
+    fn duplicate_execution_caption_points_to_the_first_execution() {
         let spec = RunSpec::of(find("thruster").expect("a scene"));
         let mut engine = spec.start();
         while engine.step().is_ok() {}

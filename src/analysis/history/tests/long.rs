@@ -107,8 +107,8 @@ impl Store {
         }
     }
 
-    /// Executes a script such as `0( 0rx 0wy 0)` without conflict checks, on two keys that the other
-    /// transactions also use.
+    /// Executes scripted transactions without conflict checks. For example, `0( 0rx 0wy 0)` makes client 0
+    /// begin, read `x`, write `y` and commit. `x` and `y` are two keys that the random transactions also use.
     fn play(&mut self, steps: &str) {
         let level = std::mem::replace(&mut self.level, Level::ReadCommitted);
         for step in steps.split(' ').map(str::as_bytes) {
@@ -182,27 +182,27 @@ fn assert_named(steps: &str, level: Level, name: Anomaly) {
 
 #[test]
 #[ignore = "a sweep: slow, so CI runs it after the plain tests"]
-fn one_read_skew_is_found_and_named() {
+fn single_read_skew_is_identified_in_a_long_history() {
     let steps = "0( 0wx 0wy 0) 1( 1rx 2( 2wx 2wy 2) 1ry 1)";
     assert_named(steps, Level::SnapshotIsolation, Anomaly::ReadSkew);
 }
 
 #[test]
 #[ignore = "a sweep: slow, so CI runs it after the plain tests"]
-fn one_write_skew_is_found_and_named() {
+fn single_write_skew_is_identified_in_a_long_history() {
     let steps = "0( 0wx 0wy 0) 1( 2( 1ry 2rx 1wx 2wy 1) 2)";
     assert_named(steps, Level::Serializable, Anomaly::WriteSkew);
 }
 
 #[test]
 #[ignore = "a sweep: slow, so CI runs it after the plain tests"]
-fn one_lost_update_is_found_and_named() {
+fn single_lost_update_is_identified_in_a_long_history() {
     assert_named("1( 2( 1rx 2rx 1wx 2wx 1) 2)", Level::SnapshotIsolation, Anomaly::LostUpdate);
 }
 
 #[test]
 #[ignore = "a sweep: slow, so CI runs it after the plain tests"]
-fn store_satisfies_its_own_level_and_the_next_stronger_is_decided() {
+fn store_passes_its_isolation_level_and_gets_a_verdict_for_the_next_stronger_level() {
     for workload in WORKLOADS {
         let history = simulated(Level::Serializable, workload, None);
         let Verdict::Kept(lines) = history.judge(Level::StrictlySerializable) else { panic!("{workload:?}") };
