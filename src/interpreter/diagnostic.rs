@@ -33,7 +33,7 @@ pub enum DiagnosticKind {
     Deep,
     /// The call exceeded the interpreter's memory limit. The compiled program might continue.
     Full,
-    /// Execution reached a placeholder such as `todo!()`, so the code is unfinished rather than wrong.
+    /// Execution reached a placeholder such as the `todo` macro, so the code is unfinished rather than wrong.
     Unwritten,
 }
 

@@ -231,7 +231,10 @@ impl Declared<'_> {
                 return Err(fault.help("write `&`, or store the value directly in the struct"));
             }
             _ => {
-                return Err(Diagnostic::compile_error(SourcePos::default(), "this type isn't supported here"));
+                return Err(Diagnostic::compile_error(
+                    SourcePos::default(),
+                    "this type isn't supported here",
+                ));
             }
         })
     }

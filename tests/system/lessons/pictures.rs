@@ -140,7 +140,7 @@ fn callout_is_visible_for_every_switch_combination_that_solves_the_goal() {
         let flips = step.moment.expect("a run").flips;
         show_lanes(&mut model);
         let (mut broken, mut solved) = (0_u32, 0);
-        // Visit the switch combinations in Gray code order, so that each needs only one flip.
+        // Visit the switch combinations in reflected binary order, so that each needs only one flip.
         for switch in (1..1_u32 << flips.len()).map(u32::trailing_zeros) {
             broken ^= 1 << switch;
             model.update(Msg::Assume(flips[switch as usize].0.to_owned(), broken >> switch & 1 == 0));

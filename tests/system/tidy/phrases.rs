@@ -100,7 +100,7 @@ pub const NO_PROSE: &[(&str, &str)] = &[
     ("src/engine/sim/engine/turns.rs", "run queue"),
     ("src/engine/sim/engine/turns.rs", "node down"),
     ("src/engine/sim/network.rs", "node down"),
-    ("src/faults/lines.rs", "left in queue"),
+    ("src/faults/link_queues.rs", "left in queue"),
     ("src/faults/transport_cost.rs", "run queue"),
     ("src/analysis/measures.rs", "left in queue"),
     // Labels and log lines in a trace, and the operations of a history.
