@@ -1,7 +1,7 @@
 //! A deterministic network simulator and a library of logical clocks, for teaching distributed systems.
 //!
-//! Programs run on simulated nodes while the network loses, delays or reorders their messages. The same inputs
-//! and random seed always produce the same run, which you can step through, rewind, analyse and draw.
+//! Programs run on simulated nodes while the network loses, delays or reorders their messages. The same
+//! inputs and random seed always produce the same run, which you can step through, rewind, analyse and draw.
 //!
 //! # Examples
 //!

@@ -198,7 +198,7 @@ impl Pattern {
             )
     }
 
-    /// Returns whether two trace events with the causal relation `relation` can match the pattern elements
+    /// Returns whether two trace events with the given causal `relation` can match the pattern elements
     /// `one` and `other`.
     fn fits(&self, one: usize, other: usize, relation: Relation) -> bool {
         match self.relations[one][other] {

@@ -10,7 +10,7 @@
 //! | `kinds` | one struct for each kind of step |
 //! | `scene`, `lab` | switching between a lesson's scenes; opening a lesson in the Lab |
 //! | `frame`, `plan` | the visible time range of a run, and its playback |
-//! | `telling`, `credit`, `drag`, `flips` | a step's texts, grading evidence, drag point and switch labels |
+//! | `feedback`, `credit`, `drag`, `flips` | a step's texts, grading evidence, drag point and switch labels |
 //! | `cell`, `counterexample`, `quizzing` | a table cell's run, a search result and a quiz within a step |
 //! | `pending_fix` | a fix whose verification may continue after its step is left |
 //! | `screen` | the view-models |

@@ -11,14 +11,14 @@
 //!
 //! | part | state | routed in |
 //! |---|---|---|
-//! | `session` | the run, its [`History`] and its analyses | `update`, `drive`, `rerun`, `presets` |
+//! | `session` | the run, its [`History`] and its analyses | `update`, `update::{drive, rerun, presets}` |
 //! | `lesson` | the [`Guide`], the kind of its current step, and the [`Quiz`] | the same module |
 //! | `comparing::runs` | each [`ComparedRun`] | `comparing` |
 //! | `imported_log::state` | the executions in a [`LogFile`] | `imported_log` |
 //! | `page_state` | the open panels and tabs: [`PageState`] | `update` |
 //! | `sandbox::submission` | a program's submission to a workload, and its failing run | the same module |
 //! | `sandbox::debugger` | the turns of a program's run, and the selected turn | the same module |
-//! | `looks`, `finder` | undo for view changes, and the search | the same modules |
+//! | `update::view_changes`, `update::finder` | undo for view changes, and the search | the same modules |
 //!
 //! The session's analyses are causality, timestamps and claim verdicts. It also holds the ghost (an
 //! alternative future of the run) and the state of a rerun.

@@ -100,7 +100,8 @@ pub fn save(model: &Model) -> String {
         is_adversary: model.is_adversary,
         left: model.saved_sessions.clone().into_iter().collect(),
     };
-    // After a reload, a survived run would count as the learner's own, and the next search would keep its dials.
+    // After a reload, a survived run would count as the learner's own, and the next search would keep its
+    // dials.
     let (spec, view) = match crate::survived::replaced(model) {
         Some((spec, position, view)) => {
             let link = Link {

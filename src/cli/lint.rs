@@ -171,7 +171,8 @@ pub(crate) fn of_list(path: &Path) -> Result<(Report, Vec<PathBuf>), CliError> {
         } else if let Some(like) =
             like.filter(|_| file.is_none() && !path.with_file_name("index.html").exists())
         {
-            // `pack`, `grade` and `serve` find a lesson by its id. Only a site's web server needs the file's name.
+            // `pack`, `grade` and `serve` find a lesson by its id. Only a site's web server needs the file's
+            // name.
             files.push(like.clone());
         } else if file.is_none() && derived::source(entry.id).is_none() {
             let way_out = match like.and_then(|file| file.file_name()) {

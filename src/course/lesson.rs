@@ -6,6 +6,8 @@
 //! setting. [`StagedLesson::read`] accepts a file of any name, and [`lint()`] checks a lesson against its
 //! runs. `docs/reference/lesson-format.md` describes the format and lists the keys.
 //!
+//! The `parser` module builds the steps, using the parsers in `syntax` for blocks, settings and expressions.
+//!
 //! A lesson is untrusted input: [`sanitize`] escapes HTML, keeps only web links, and replaces images with
 //! their descriptions.
 

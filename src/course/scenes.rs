@@ -1,9 +1,9 @@
 //! The catalogue of scenes. A [`Scene`] consists of a topology, programs, a script, dials and [`Claim`]s. A
 //! [`RunSpec`] adds the seed, settings and tape that determine one run of it.
 //!
-//! To add a scene, create its file, and add a `mod` line and an entry in `CATALOGUE` below. Its lesson is
-//! `www/lessons/ID.md`. The file defines `SCENE` and `ENTRY`, which lists the scene's optional features.
-//! These modules look the features up:
+//! To add a scene, create its file in `scenes/catalogue/`, and add a `mod` line in `scenes/catalogue.rs` and
+//! an entry in `CATALOGUE` below. Its lesson is `www/lessons/ID.md`. The scene's file defines `SCENE` and
+//! `ENTRY`, which lists the scene's optional features. These modules look the features up:
 //!
 //! | module | feature |
 //! |---|---|

@@ -1,5 +1,5 @@
-//! Finds positions for labels. A `LabelPlacer` records what a picture contains: occupied areas rule out a position,
-//! and obstacles such as arrows add to its cost.
+//! Finds positions for labels. A `LabelPlacer` records what a picture contains: occupied areas rule out a
+//! position, and obstacles such as arrows add to its cost.
 //!
 //! Callers supply the candidate positions, and decide what to do with a label that has no clear one. All
 //! coordinates are screen pixels.
@@ -172,8 +172,8 @@ impl LabelPlacer {
         self.obstacles.iter().map(cost).sum()
     }
 
-    /// Returns the cost of a label's distance from its own arrows. It is `MISLEADING_COST` if another arrow is as close,
-    /// and infinite if the label is too far away.
+    /// Returns the cost of a label's distance from its own arrows. It is `MISLEADING_COST` if another arrow
+    /// is as close, and infinite if the label is too far away.
     pub(crate) fn distance_cost(&self, area: Rect, request: &LabelRequest<'_>) -> f64 {
         if request.arrows.is_empty() || request.is_passing {
             return 0.0;

@@ -1,4 +1,4 @@
-//! The lanes, arrows and causal cones shared by `lettered`, `exchange`, `board` and `timetable`. *Along*
+//! The lanes, arrows and causal cones shared by `event_diagram`, `exchange`, `board` and `debris`. *Along*
 //! means in the direction of time, and *across* means perpendicular to it.
 
 use crate::draw::head;

@@ -18,10 +18,10 @@
 //! | [`text`] | a run as text for a terminal |
 //! | `instruments` | large views of one kind of state, such as logs or a queue |
 //! | `aids` | a lesson's timeout indicators, outcomes and two-run comparisons |
-//! | `lettered` | the diagrams of the Draw and Practice screens |
+//! | `event_diagram` | the diagrams of the Draw and Practice screens |
 //! | `board` | the diagrams of the Step screen |
 //! | `exchange` | a few messages with all their labels |
-//! | `place` | label placement |
+//! | `label_placement` | label placement |
 //!
 //! # Example
 //! ```

@@ -5,8 +5,8 @@
 //! assumption off injects its fault. [`presets`] has fault settings modelled on real incidents.
 //!
 //! To add a fault, add a file, a `mod` line and an entry in [`ALL`]. The page shows the file's opening
-//! comment to learners. Faults do not import one another, but share the helper modules `dials`, `lines` and
-//! `stays`.
+//! comment to learners. Faults do not import one another, but share the helper modules `dials`, `link_queues`
+//! and `durations`.
 
 // This package's tests run only natively. The WebAssembly tests are in `tests/web`.
 #![cfg(not(all(any(test, doctest), target_arch = "wasm32")))]

@@ -80,7 +80,8 @@ pub fn process(line: &str) -> Option<(&str, &str)> {
     with_colon.or_else(|| {
         let (name, rest) = split_word(line.trim_start_matches(is_filler));
         let rest = rest.trim_start_matches(is_filler);
-        // Without a colon, only names such as `A` and `P1` are certain. `t1` and `1` number the rows of a table.
+        // Without a colon, only names such as `A` and `P1` are certain. `t1` and `1` number the rows of a
+        // table.
         let stem = name.trim_end_matches(char::is_numeric);
         let is_name = stem.starts_with(char::is_alphabetic)
             && !["t", "time", "step"].contains(&stem)

@@ -1,4 +1,5 @@
-//! Limits on a log's size, which bound time and memory use. They are listed in `docs/reference/log-formats.md`.
+//! Limits on a log's size, which bound time and memory use. They are listed in
+//! `docs/reference/log-formats.md`.
 //!
 //! Each limit is checked before the memory that it guards is allocated.
 

@@ -212,7 +212,7 @@ struct BreakScope {
     is_loop: bool,
 }
 
-/// A deferred trait obligation: `ty` must satisfy the bound `bound` once it is inferred.
+/// A deferred trait obligation: `ty` must satisfy `bound` once it is inferred.
 struct Obligation {
     ty: Ty,
     bound: Ty,

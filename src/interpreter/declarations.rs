@@ -289,8 +289,8 @@ impl Declarations {
         blocks.iter().find_map(|block| library::find(block, name))
     }
 
-    /// Returns whether `ty` implements the trait `trait_name`. `params` lists the bounds of the type parameters in
-    /// scope. Types that are not yet inferred are assumed to implement the trait.
+    /// Returns whether `ty` implements the trait `trait_name`. `params` lists the bounds of the type
+    /// parameters in scope. Types that are not yet inferred are assumed to implement the trait.
     pub(crate) fn has(&self, ty: &Ty, trait_name: &str, params: &[(Name, Name)]) -> bool {
         let each = |parts: &[Ty]| parts.iter().all(|part| self.has(part, trait_name, params));
         if ty.as_member().is_some() {

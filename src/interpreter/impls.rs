@@ -148,7 +148,8 @@ impl Ty {
 }
 
 impl Declarations {
-    /// Finds the program's `impl` of the trait `trait_name` for `types`, and returns it with its type arguments.
+    /// Finds the program's `impl` of the trait `trait_name` for `types`, and returns it with its type
+    /// arguments.
     pub(crate) fn find_impl(&self, trait_name: &str, types: &[Ty]) -> Option<(&Impl, Vec<Ty>)> {
         self.impls
             .iter()

@@ -76,8 +76,8 @@ pub(crate) enum Mode<'a> {
     /// A lenient fallback for previously saved programs, like `WithoutDebug`, that also ignores
     /// `impl Display` blocks.
     WithoutDisplay,
-    /// Continue after errors, and collect them all in the given list. The `survey` module uses this to find
-    /// the unsupported features in a program.
+    /// Continue after errors, and collect them all in the given list. The `unsupported` module uses this to
+    /// find the unsupported features in a program.
     Survey(&'a RefCell<Vec<Diagnostic>>),
 }
 

@@ -154,8 +154,8 @@ impl Iter {
         })
     }
 
-    /// Returns the number of remaining items like [`Iter::remaining_len`], but fails if it is unknown. Used for `len`
-    /// and for reverse iteration.
+    /// Returns the number of remaining items like [`Iter::remaining_len`], but fails if it is unknown. Used
+    /// for `len` and for reverse iteration.
     pub(crate) fn length(&self, m: &Machine<'_>) -> EvalResult<u64> {
         match self.remaining_len() {
             Some(left) => Ok(left),

@@ -14,7 +14,7 @@
 //! | `text` | length and nesting limits, unbalanced brackets, `cfg` and inline modules, before parsing with `syn` |
 //! | `items`, `declarations`, `impls` | declared types, functions, constants and trait implementations |
 //! | `check`, `types`, `ir` | name resolution, type inference, and the intermediate representation (IR) |
-//! | `survey` | a list of all unsupported features that a rejected program uses |
+//! | `unsupported` | a list of all unsupported features that a rejected program uses |
 //! | `flow` | move and borrow checking |
 //! | `std.txt`, `library`, `builtin`, `natives` | the supported part of the standard library |
 //! | `machine`, `iter`, `value` | execution |

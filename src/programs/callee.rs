@@ -34,7 +34,7 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
 /// followed by the call's number.
 pub const RAN: &str = "ran";
 
-/// Returns the event label for executing the remote call `call`, such as `ran 2 for {}`. The `{}` stands for
+/// Returns the event label for executing the given remote `call`, such as `ran 2 for {}`. The `{}` stands for
 /// the caller, whose node ID must be recorded as the event's number.
 pub fn ran_for(call: u32) -> String {
     format!("{RAN} {} for {{}}", nth(call))

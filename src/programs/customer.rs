@@ -87,7 +87,7 @@ struct PendingOperation {
 }
 
 impl Customer {
-    /// Creates a client that sends requests to `members` in round-robin order, with the timeout `timeout`.
+    /// Creates a client that sends requests to `members` in round-robin order, with the given `timeout`.
     pub fn new(members: Vec<NodeId>, timeout: Duration) -> Self {
         Self {
             members,

@@ -65,7 +65,7 @@ pub struct Reader {
 }
 
 impl Reader {
-    /// Creates a client that reads the sensors of `satellite`, and retries after the timeout `timeout`.
+    /// Creates a client that reads the sensors of `satellite`, and retries after `timeout`.
     pub fn new(satellite: NodeId, manner: Manner, timeout: Duration) -> Self {
         Self { satellite, manner, patience: timeout, wanted: 0, known: Vec::new() }
     }

@@ -11,7 +11,7 @@
 //! *Topology doesn't change*: a service is still at the address where it was last found.
 //!
 //! # What to look for
-//! The number of consecutive `fail_pending_call` calls before a new record arrives. With a static list they never end,
+//! The number of consecutive failed calls before a new record arrives. With a static list they never end,
 //! with a TTL they last until it expires, and with a lookup after each failure there is just one.
 //!
 //! # Sources

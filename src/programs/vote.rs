@@ -103,7 +103,7 @@ pub struct Vote {
 }
 
 impl Vote {
-    /// Creates a node with the initial value `value` (0 or 1) and the peers `others`.
+    /// Creates a node with the given initial `value` (0 or 1) and the peers `others`.
     pub fn new(others: Vec<NodeId>, value: u8, has_coin: bool) -> Self {
         let told = Told { round: 1, says: Says::For(value) };
         Self { others, has_coin, value, told, heard: Vec::new(), decided: None, is_due: false }

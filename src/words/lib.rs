@@ -4,8 +4,8 @@
 //! own `words.txt` as a [`Catalogue`] and reads it with [`say!`], so changing a string rebuilds only that
 //! package and its dependents. The page's own strings, in `www/words/en.txt`, are [`load`]ed at run time.
 //!
-//! A [translation](install_translation) replaces strings at run time. `docs/reference/languages.md` lists the strings
-//! that stay in English in the source code.
+//! A [translation](install_translation) replaces strings at run time. `docs/reference/languages.md` lists the
+//! strings that stay in English in the source code.
 
 // The tests of this package are native. Those for WebAssembly are in `tests/web`.
 #![cfg(not(all(any(test, doctest), target_arch = "wasm32")))]

@@ -1,4 +1,5 @@
-//! Checks that the answer key of an exam's multiple-choice questions survives changes to the lesson that they come from.
+//! Checks that the answer key of an exam's multiple-choice questions survives changes to the lesson that they
+//! come from.
 
 use lightcone::app::lesson_file;
 use lightcone::app::paper::Print;

@@ -22,7 +22,7 @@ use crate::players::learner::lesson;
 use answers::Answers;
 use hand_ins::{book, edited, evidence, goal};
 
-/// Grades each program in `texts` as an answer to the lesson step `step`. All are graded together, so that
+/// Grades each program in `texts` as an answer to the given lesson `step`. All are graded together, so that
 /// the counterexample search runs at most once on the lesson's reference solution.
 pub fn grades(lesson: &StagedLesson, step: &str, texts: &[String]) -> Vec<Outcome> {
     // Cache the results, because most goals use the same search in every edition.

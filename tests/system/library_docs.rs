@@ -37,7 +37,8 @@ fn the_guide_has_no_untested_program() {
     assert_eq!(GUIDE.matches("```rust").count(), 2);
 }
 
-/// Asserts that the guide lists the program in `module`, and that the next `text` block is the captured output.
+/// Asserts that the guide lists the program in `module`, and that the next `text` block is the captured
+/// output.
 fn assert_matches_guide(module: &str) {
     let (_, code) = module.split_once("\n\n").expect("an opening comment");
     let (program, _) = code.split_once("\npub const MAIN").expect("the exported entry point");

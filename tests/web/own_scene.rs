@@ -1,6 +1,7 @@
 //! Tests that a scene outside the catalogue gives the same run natively and in a browser.
 //!
-//! This file uses only the public API, so you can copy it to test your own scenes. See `docs/reference/scripting.md`.
+//! This file uses only the public API, so you can copy it to test your own scenes. See
+//! `docs/reference/scripting.md`.
 
 use std::sync::Arc;
 

@@ -44,8 +44,8 @@ const COMPILE_PAGE: &str = "compile-page";
 
 /// Starts compiling the release page in the background, and returns at once.
 ///
-/// Much of that build uses one core, so starting it before `cargo test` fills idle time. The later build of the page waits for
-/// cargo's lock, reuses the result, and reports any compile error.
+/// Much of that build uses one core, so starting it before `cargo test` fills idle time. The later build of
+/// the page waits for cargo's lock, reuses the result, and reports any compile error.
 ///
 /// # Errors
 /// When the WebAssembly target cannot be installed, or the job cannot start.

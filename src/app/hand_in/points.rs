@@ -139,8 +139,8 @@ impl Tasks {
 }
 
 impl EarlierScore {
-    /// Returns whether this score has more points or a higher percentage than `points` out of `total`. A perfect
-    /// score can be beaten only by another perfect score.
+    /// Returns whether this score has more points or a higher percentage than `points` out of `total`. A
+    /// perfect score can be beaten only by another perfect score.
     fn beats(self, points: usize, total: usize) -> bool {
         (points < total || self.points == self.total)
             && (self.points > points || self.points * total > points * self.total)

@@ -11,7 +11,7 @@ use crate::{LessonMsg, Model, Msg};
 const RUN: &str = include_str!("front.txt");
 
 impl Model {
-    /// Creates a demo in which two letters cross in transit. With `reduces_motion` (reduced motion), both have
+    /// Creates a demo in which two letters cross in transit. If `reduces_motion` is set, both have
     /// already arrived. Otherwise they are about to be sent.
     ///
     /// # Panics

@@ -159,7 +159,8 @@ mod tests {
 
     #[test]
     fn playback_skips_the_start_of_a_long_run_to_fit_the_maximum_duration() {
-        // An event with the pause before it takes at most 600 ms, and the pause at the end 250 ms: 19 fit into 12 s.
+        // An event with the pause before it takes at most 600 ms, and the pause at the end 250 ms: 19 fit
+        // into 12 s.
         for count in [1, 2, 19, 20, 5_000] {
             let events: Vec<TrueTime> = (1..=count).map(|nth| at(nth * nth)).collect();
             let end = at(count * count + 700);

@@ -1,6 +1,6 @@
 //! Free play, which steps through a scene or program without a puzzle, at `#step/free/RUN[/BUDGET][/MOVES]`.
 //!
-//! `RUN` is a scene ID or a link without its `#`. `DEFAULT_BUDGET` has the form `lose-1,copy-0,restart-0,ring-3`.
+//! `RUN` is a scene ID or a link without its `#`. `BUDGET` has the form `lose-1,copy-0,restart-0,ring-3`.
 
 pub mod goals;
 

@@ -1,4 +1,5 @@
-//! Shows a run with faults that a program has survived, after a search that found nothing or a submission that passed.
+//! Shows a run with faults that a program has survived, after a search that found nothing or a submission
+//! that passed.
 
 use lightcone_course::explore::searcher::survived::{FaultCounts, stormy_run};
 use lightcone_course::scenes::RunSpec;

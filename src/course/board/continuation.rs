@@ -75,8 +75,8 @@ impl Board {
         (self.left.deliveries, self.left.rings, self.max_moves) = (None, None, usize::MAX);
     }
 
-    /// Ends the run by calling the program's `at_end` check. Does nothing for `FailureEnding::Halt`, where the last
-    /// move has already failed.
+    /// Ends the run by calling the program's `at_end` check. Does nothing for `FailureEnding::Halt`, where
+    /// the last move has already failed.
     pub fn end(&mut self, close: FailureEnding) {
         if close != FailureEnding::Halt && choose_and_step(&Act::End, &mut self.engine).is_ok() {
             self.close = close;

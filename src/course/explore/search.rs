@@ -82,7 +82,8 @@ pub struct Search<S: System, B> {
     seen: Digests,
     /// For each visited state, the index of its parent and the index of the transition taken from there.
     parents: Vec<(u32, u32)>,
-    /// The frontier of states that have not been expanded yet. They correspond to the last entries of `parents`.
+    /// The frontier of states that have not been expanded yet. They correspond to the last entries of
+    /// `parents`.
     frontier: VecDeque<S::State>,
     choices: Vec<S::Choice>,
     /// Whether a new state was found after the state limit had been reached.

@@ -149,8 +149,8 @@ mod tests {
 
     #[test]
     fn wilson_interval_matches_published_values() {
-        // Newcombe, Two-sided confidence intervals for the single proportion, Statistics in Medicine 17 (1998),
-        // table I: 81 of 263, 15 of 148, 0 of 20 and 1 of 29, to four places.
+        // Newcombe, Two-sided confidence intervals for the single proportion, Statistics in Medicine 17
+        // (1998), table I: 81 of 263, 15 of 148, 0 of 20 and 1 of 29, to four places.
         for (held, runs, low, high) in
             [(81, 263, 2553, 3662), (15, 148, 624, 1605), (0, 20, 0, 1611), (1, 29, 61, 1718)]
         {

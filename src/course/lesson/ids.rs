@@ -30,7 +30,7 @@ pub struct StepIds {
 }
 
 impl StepIds {
-    /// Creates the ID table for the lesson `lesson`, whose current steps have the IDs in `own`.
+    /// Creates the ID table for the given `lesson`, whose current steps have the IDs in `own`.
     pub(super) fn new(lesson: &str, own: Vec<String>) -> Self {
         let mut released: Vec<&str> = released_ids(lesson).collect();
         let is_own = |id: &str| own.iter().any(|own| own == id);

@@ -122,8 +122,8 @@ pub struct Version {
     pub effect: Mark,
     /// The state values to draw along the nodes' timelines.
     pub bands: Vec<Band>,
-    /// The plain-text headline to show once a fix is verified. May be empty. [`Self::success_headline`] fills in its
-    /// placeholders.
+    /// The plain-text headline to show once a fix is verified. May be empty. [`Self::success_headline`] fills
+    /// in its placeholders.
     pub good: String,
 }
 

@@ -269,7 +269,7 @@ fn write(sheet: &mut PictureBuilder<'_>, is_wanted: &dyn Fn(&PictureBuilder<'_>,
     }
 }
 
-/// Returns candidate positions for a label of the given size on the arrow with index `index`, best first.
+/// Returns candidate positions for a label of the given size on the arrow at `index`, best first.
 fn positions(sheet: &PictureBuilder<'_>, index: usize, size: (f64, f64)) -> Vec<Point> {
     let Arrow { kind, from, to, received, .. } = sheet.picture.arrows[index];
     let mut places = match kind {

@@ -83,7 +83,7 @@ fn count(sheet: &mut PictureBuilder<'_>, events: &[EventId]) {
     }
 }
 
-/// Labels the arrow with index `index` with its negative latency, if the wall clocks say that it arrived
+/// Labels the arrow at `index` with its negative latency, if the wall clocks say that it arrived
 /// before it was sent.
 fn mark_if_backward(sheet: &mut PictureBuilder<'_>, index: usize) {
     let trace = sheet.source.trace;

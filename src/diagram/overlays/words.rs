@@ -85,7 +85,7 @@ fn draw(sheet: &mut PictureBuilder<'_>) {
     draw_counts(sheet);
 }
 
-/// Places a note on or beside the arrow with index `index`.
+/// Places a note on or beside the arrow at `index`.
 fn remark(sheet: &mut PictureBuilder<'_>, index: usize, text: Text<'_>) {
     let hit = Hit::Message(sheet.picture.arrows[index].message, sheet.picture.arrows[index].copy);
     let (mut places, feet) = (letters::along(sheet, index, text.1.extent(text.0)), sheet.on_arrow(index));
@@ -151,8 +151,8 @@ pub(crate) fn draw_pointed(sheet: &mut PictureBuilder<'_>) {
     }
 }
 
-/// Truncates an event label to `MAX_TAG_WIDTH` pixels. In a lesson, labels are never truncated, and one wider than
-/// the picture is not shown.
+/// Truncates an event label to `MAX_TAG_WIDTH` pixels. In a lesson, labels are never truncated, and one wider
+/// than the picture is not shown.
 fn fitted(sheet: &PictureBuilder<'_>, text: &str) -> String {
     if sheet.is_sparse() { text.to_owned() } else { Font::Tag.truncate(text, MAX_TAG_WIDTH) }
 }

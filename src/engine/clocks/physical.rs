@@ -163,12 +163,12 @@ impl Oscillator {
         piece.count + elapsed + of_seconds + of_the_rest
     }
 
-    /// Returns the unrounded wall-clock reading at the tick count `count`.
+    /// Returns the unrounded wall-clock reading at the given tick `count`.
     fn exact_wall(&self, count: i64) -> i64 {
         count + self.0.offset + self.slewed(count)
     }
 
-    /// Returns how many nanoseconds of the slew have been applied at the tick count `count`. Slews progress
+    /// Returns how many nanoseconds of the slew have been applied at the given tick `count`. Slews progress
     /// by ticks because a machine has no access to true time.
     fn slewed(&self, count: i64) -> i64 {
         let piece = &self.0;

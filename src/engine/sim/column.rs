@@ -128,7 +128,7 @@ pub(crate) struct ByteArena {
     chunks: Vec<Vec<u8>>,
 }
 
-/// The position of a byte string in a `ByteArena` arena: the chunk in the high 16 bits, and the offset in the low
+/// The position of a byte string in a `ByteArena`: the chunk in the high 16 bits, and the offset in the low
 /// 16.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct BytesAt(u32);

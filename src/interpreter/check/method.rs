@@ -93,8 +93,8 @@ const UNSUPPORTED_METHODS: &[(&str, &[&str], &str)] = &[
     ("f", &["trunc"], "write `as i64`"),
 ];
 
-/// Returns the suggested alternative to an unsupported method. `kind` is a receiver kind from [`UNSUPPORTED_METHODS`], or
-/// empty for any receiver.
+/// Returns the suggested alternative to an unsupported method. `kind` is a receiver kind from
+/// [`UNSUPPORTED_METHODS`], or empty for any receiver.
 pub(crate) fn absent_method(kind: &str, name: &str) -> Option<&'static str> {
     UNSUPPORTED_METHODS
         .iter()

@@ -27,8 +27,8 @@ impl Checker<'_> {
         matches!(ty, Ty::Int(_) | Ty::Bool | Ty::Var(_)) || ty.is_float() || ty.is(DURATION)
     }
 
-    /// Checks the right operand for the operator trait `trait_name`. Also returns whether the operator is overloaded
-    /// rather than built in.
+    /// Checks the right operand for the operator trait `trait_name`. Also returns whether the operator is
+    /// overloaded rather than built in.
     pub(super) fn right_operand(
         &mut self,
         trait_name: &str,

@@ -485,8 +485,8 @@ impl Checker<'_> {
         if self.infer.unify(found, item) { Ok(ir) } else { Err(self.mismatch(item, found, at)) }
     }
 
-    /// Converts a value to an iterator like [`Checker::coerce_to_iterator`], but copies the items if they are references to
-    /// a `Copy` type.
+    /// Converts a value to an iterator like [`Checker::coerce_to_iterator`], but copies the items if they are
+    /// references to a `Copy` type.
     pub(super) fn copies(&mut self, value: Typed, item: &Ty, at: SourcePos) -> Result<Ir, Diagnostic> {
         let found = self.infer.fresh();
         let ir = self.coerce_to_iterator(value, &found, at)?;
@@ -504,8 +504,8 @@ impl Checker<'_> {
         self.same_items(ir, &found, &item, at)
     }
 
-    /// Converts a value to an iterator of map entries like [`Checker::coerce_to_iterator`], but copies borrowed keys and
-    /// values, as in `mine.extend(&theirs)`.
+    /// Converts a value to an iterator of map entries like [`Checker::coerce_to_iterator`], but copies
+    /// borrowed keys and values, as in `mine.extend(&theirs)`.
     pub(super) fn copied_pairs(
         &mut self,
         value: Typed,

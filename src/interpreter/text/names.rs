@@ -1,8 +1,8 @@
 //! Prevents clashes between a program's own types and the built-in types that the checker recognises by name,
 //! such as `Range` or `Ordering`.
 //!
-//! Wherever the program's declaration shadows the library's, the name gets a prefix. [`demangle`] removes it for
-//! display.
+//! Wherever the program's declaration shadows the library's, the name gets a prefix. [`demangle`] removes it
+//! for display.
 
 use proc_macro2::{Ident, TokenStream, TokenTree};
 

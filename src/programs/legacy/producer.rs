@@ -52,7 +52,7 @@ pub struct Producer {
 }
 
 impl Producer {
-    /// Creates a producer for `broker`, with the retry timeout `timeout`.
+    /// Creates a producer for `broker` that retries after `timeout`.
     pub fn new(broker: NodeId, policy: Policy, timeout: Duration) -> Self {
         Self { broker, policy, patience: timeout, outbox: VecDeque::new() }
     }

@@ -71,7 +71,8 @@ impl Member {
         // A follower knows of two copies: the leader's and its own.
         let copies = if version.writer == me { 1 } else { 2 };
         let state = if copies >= self.rules.holds { EntryState::Committed } else { EntryState::Stored };
-        // A new leader writes the newest value again. As in Raft, the entry keeps its term, and stays committed if it was.
+        // A new leader writes the newest value again. As in Raft, the entry keeps its term, and stays
+        // committed if it was.
         if let Some(same) = newest(&mut self.log).filter(|last| last.command == command) {
             if state == EntryState::Committed {
                 same.state = state;

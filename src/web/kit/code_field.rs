@@ -46,7 +46,7 @@ pub struct CodeField {
 }
 
 impl CodeField {
-    /// Builds an editor for text that is not Rust, with the accessible name `name`.
+    /// Builds an editor for text that is not Rust, with the given accessible `name`.
     pub fn plain(self, name: &str) -> El {
         let editor = self.view().attr("data-plain", "");
         let _ = editor.raw().first_element_child().map(|field| field.set_attribute("aria-label", name));

@@ -35,7 +35,7 @@ pub fn icon(path: &str) -> El {
     svg("svg").attrs(&[("viewBox", "0 0 16 16"), ("aria-hidden", "true")]).child(svg("path").attr("d", path))
 }
 
-/// Builds an icon button with the accessible name `name` and the tooltip `hint`.
+/// Builds an icon button with the given accessible `name` and the tooltip `hint`.
 pub fn icon_button(class: &str, name: &str, hint: &str, path: &str, then: impl Fn() + 'static) -> El {
     crate::kit::el::button(class, then).attrs(&[("aria-label", name), ("title", hint)]).child(icon(path))
 }

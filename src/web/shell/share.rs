@@ -36,7 +36,7 @@ pub fn dialog(sharing: RwSignal<Option<Sharing>>) -> El {
     dialog::sheet(ID, move || sharing.with(Option::is_some), move || sharing.set(None), content)
 }
 
-/// Builds the content of the *Share* dialog with the element id `id`. A screen's `own` elements follow the
+/// Builds the content of the *Share* dialog with the given element `id`. A screen's `own` elements follow the
 /// main link.
 pub fn sheet(id: &str, Sharing { title, links, framed }: &Sharing, own: Vec<El>) -> Vec<El> {
     let [src, name] = [&format!("{}?embed{framed}", address::base()), title]

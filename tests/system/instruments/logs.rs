@@ -23,7 +23,7 @@ pub(super) fn open(name: &str, text: &str, reduces_motion: bool) -> Model {
     model
 }
 
-/// Opens the free-play Raft cluster with the `logs` instrument shown. `reduces_motion` enables reduced motion.
+/// Opens the free-play Raft cluster with the `logs` instrument shown, optionally with reduced motion.
 fn open_cluster_with_logs(reduces_motion: bool) -> Model {
     let mut model = open("cluster.md", CLUSTER_LESSON, reduces_motion);
     model.update(Msg::Instrument(InstrumentMsg::Show(Some(InstrumentKind::Logs))));

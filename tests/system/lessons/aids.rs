@@ -1,5 +1,5 @@
 //! Tests the visual aids of lessons against precomputed times and counts: timeout bars (`fuse`), event icons
-//! (`mark`), result summaries (`outcome`) and comparison runs (`text_table`). Also checks that the aids and
+//! (`mark`), result summaries (`outcome`) and comparison runs (`twin`). Also checks that the aids and
 //! instruments fit on screen.
 
 use lightcone::app::aids::{self, RestCache};

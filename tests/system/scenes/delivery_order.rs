@@ -14,8 +14,8 @@ const A: NodeId = NodeId(0);
 const B: NodeId = NodeId(1);
 const C: NodeId = NodeId(2);
 
-/// Builds the state space of all message interleavings for three nodes that deliver by `rule`. `commands` lists
-/// the scripted broadcasts as (sender, value) pairs.
+/// Builds the state space of all message interleavings for three nodes that deliver by `rule`. `commands`
+/// lists the scripted broadcasts as (sender, value) pairs.
 fn orders(rule: Rule, commands: &[(NodeId, u64)]) -> Orders {
     let mut setup = RunSpec::of(scenes::find("answer-first").expect("a scene")).setup();
     let mut script = Script::default();

@@ -33,8 +33,8 @@ fn stress_plans(run: &RunSpec) -> impl Iterator<Item = &PlannedFault> {
     plans(run, dial(run, "workload.storm"))
 }
 
-/// Finds the table row for `workload` under `heading` in `docs/reference/challenges.md`, and returns its cells except
-/// the first.
+/// Finds the table row for `workload` under `heading` in `docs/reference/challenges.md`, and returns its
+/// cells except the first.
 fn row(heading: &str, workload: &Workload) -> Vec<String> {
     let manual = std::fs::read_to_string("docs/reference/challenges.md").expect("the manual");
     let section = manual.split_once(heading).expect("the heading").1;

@@ -1,6 +1,8 @@
-//! Background work. A job is a second xtask process that writes to a log file, so that outputs do not interleave.
+//! Background work. A job is a second xtask process that writes to a log file, so that outputs do not
+//! interleave.
 //!
-//! Cargo locks each profile's folder separately, so a job that builds with its own profile does not block the others.
+//! Cargo locks each profile's folder separately, so a job that builds with its own profile does not block the
+//! others.
 
 use std::fs::{self, File};
 use std::path::PathBuf;

@@ -1,5 +1,5 @@
-//! Builds the examples of `docs/reference/scripting.md` in a crate outside this workspace. The crate's manifest,
-//! configuration and expected output are taken from that page.
+//! Builds the examples of `docs/reference/scripting.md` in a crate outside this workspace. The crate's
+//! manifest, configuration and expected output are taken from that page.
 
 use std::fs;
 use std::process::Command;

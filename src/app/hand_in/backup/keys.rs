@@ -64,8 +64,8 @@ pub(super) const CARRIED: &[(&str, MergePolicy)] = &[
     ("unforced", MergePolicy::Graded),
 ];
 
-/// The storage key patterns that a hand-in omits. The hand-in dialog and `docs/reference/grading.md` list the same
-/// groups.
+/// The storage key patterns that a hand-in omits. The hand-in dialog and `docs/reference/grading.md` list the
+/// same groups.
 const LEFT_OUT: &[&str] = &[
     // Settings.
     "theme",

@@ -1,7 +1,7 @@
 //! A step that is solved by submitting a program that passes all test runs. The best program is stored with
 //! its score.
 //!
-//! `crate::submission` executes the runs and judges the program.
+//! `crate::sandbox::submission` executes the runs and judges the program.
 
 use lightcone_course::challenge::Score;
 use lightcone_course::lesson::{self, Moment};

@@ -22,8 +22,8 @@ impl Progress {
         self.ids.get(lesson).cloned().unwrap_or_else(numbers)
     }
 
-    /// Returns a step's grading evidence as one line, or an empty string if there is none. `docs/reference/grading.md`
-    /// lists the formats.
+    /// Returns a step's grading evidence as one line, or an empty string if there is none.
+    /// `docs/reference/grading.md` lists the formats.
     pub fn evidence(&self, lesson: &str, step: &str) -> &str {
         self.evidence.get(&[lesson, "/", step].concat()).map_or("", String::as_str)
     }

@@ -1,6 +1,7 @@
 //! Editions of the module's ending, the lesson from which an exam takes its multiple-choice questions.
 //!
-//! An exam's file names an edition, so that its answer key still matches the printed sheets after the lesson has changed.
+//! An exam's file names an edition, so that its answer key still matches the printed sheets after the lesson
+//! has changed.
 
 use std::fmt;
 

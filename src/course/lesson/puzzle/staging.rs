@@ -31,7 +31,7 @@ pub struct Mark {
 }
 
 impl Band {
-    /// Returns the text to draw along the node's timeline for the state value `value`. For `true`, this is
+    /// Returns the text to draw along the node's timeline for the given state `value`. For `true`, this is
     /// the value's label (`row`). Returns `None` if `value` is empty, `false`, `0` or equal to `except`.
     pub fn text(&self, value: &str) -> Option<String> {
         match value {

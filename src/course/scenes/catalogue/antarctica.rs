@@ -350,7 +350,8 @@ fn labelled<'t>(trace: &'t Trace, word: &'static str) -> impl Iterator<Item = Ev
     trace.events().filter(move |&event| trace.label_word(event) == word)
 }
 
-/// Returns whether a satellite became leader between the start of the partition and the deadline `ELECTION_DEADLINE`.
+/// Returns whether a satellite became leader between the start of the partition and the deadline
+/// `ELECTION_DEADLINE`.
 fn leads_in_time(trace: &Trace) -> bool {
     labelled(trace, LEADS).any(|event| (CUT..ELECTION_DEADLINE).contains(&trace.at(event).since_epoch()))
 }

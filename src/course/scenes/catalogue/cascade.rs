@@ -148,8 +148,8 @@ const MEAN: Duration = Duration::millis(200);
 const TIMEOUT: Duration = Duration::secs(2);
 const POOL_SIZE: usize = 9;
 
-/// The time at which one backend slows down. It recovers at `WELL`, new requests stop at `LAST`, and the run
-/// ends at `END`.
+/// The time at which one backend slows down. It recovers at `RECOVERS_AT`, new requests stop at `LAST`, and
+/// the run ends at `END`.
 const SLOWS_AT: Duration = Duration::secs(4);
 const RECOVERS_AT: Duration = Duration::secs(12);
 const LAST: Duration = Duration::secs(18);

@@ -1,15 +1,17 @@
 //! One call over TCP through a firewall, and what the client learns when the firewall or the server fails.
 //!
 //! # What it does
-//! Client N has a connection to server R through firewall F. It sends a request at 0.5 s and waits for the reply without a
-//! timeout. The dial `trouble` says what fails and `at` when; `keepalive` lets N's TCP probe the idle connection.
+//! Client N has a connection to server R through firewall F. It sends a request at 0.5 s and waits for the
+//! reply without a timeout. The dial `trouble` says what fails and `at` when; `keepalive` lets N's TCP probe
+//! the idle connection.
 //!
 //! # The assumption it breaks
 //! The network is reliable: a connection either works or reports an error.
 //!
 //! # What to look for
-//! If the firewall restarts before the request's acknowledgement has passed, N resends and gets an error. If it restarts between
-//! the acknowledgement and the reply, N waits for ever. Keepalives find that, and a restarted server, but not a stuck program.
+//! If the firewall restarts before the request's acknowledgement has passed, N resends and gets an error. If
+//! it restarts between the acknowledgement and the reply, N waits for ever. Keepalives find that, and a
+//! restarted server, but not a stuck program.
 //!
 //! # Sources
 //! RFC 9293 (2022), sections 3.5.1 and 3.8.4.

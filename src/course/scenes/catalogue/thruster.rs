@@ -299,7 +299,7 @@ fn commands(run: &Evidence<'_>) -> u32 {
     run.dial(COMMANDS) as u32
 }
 
-/// Returns the send events at `node` that are labelled with the command key `key`.
+/// Returns the send events at `node` that are labelled with the given command `key`.
 fn sends(trace: &Trace, node: NodeId, key: u32) -> impl Iterator<Item = EventId> {
     let is_it = move |event: &EventId| {
         trace.node(*event) == node

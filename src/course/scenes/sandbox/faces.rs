@@ -99,7 +99,8 @@ impl HandlerRole {
 }
 
 impl Source {
-    /// Splits a payload produced by [`HandlerRole::with_face_tag`] into the message and the sending program instance.
+    /// Splits a payload produced by [`HandlerRole::with_face_tag`] into the message and the sending program
+    /// instance.
     pub(super) fn split_face_tag<'m>(&self, sent: &'m [u8]) -> (&'m [u8], Option<Face>) {
         match sent.split_last().filter(|_| self.traitors.is_some()) {
             Some((face, message)) => (message, face_of((*face).into())),

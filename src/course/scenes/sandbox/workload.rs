@@ -2,12 +2,12 @@
 //!
 //! | module | purpose |
 //! |---|---|
-//! | `timetable` | derives a run's phases and calls from its hidden dials |
+//! | `workload_plan` | derives a run's phases and calls from its hidden dials |
 //! | `load` | the dials of a stress run |
 //! | `client` | the client program |
 //! | `calls` | extracts the calls and their replies from a trace |
 //! | `rules` | safety: which replies are valid |
-//! | `owed` | liveness: which calls must be answered |
+//! | `liveness` | liveness: which calls must be answered |
 //! | `referee` | the monitor, which halts a run at the first violation |
 
 pub(crate) mod calls;

@@ -24,7 +24,8 @@ const GRAVITY: f64 = 398_600.441_8;
 /// The speed of light in km/s.
 const LIGHT_KM_PER_S: f64 = 299_792.458;
 
-/// A point in kilometres from the Earth's centre: x toward longitude 0 on the equator, z toward the north pole.
+/// A point in kilometres from the Earth's centre: x toward longitude 0 on the equator, z toward the north
+/// pole.
 pub type Point = [f64; 3];
 
 /// A satellite constellation on circular orbits, in the Walker delta pattern `i: t/p/f`.

@@ -133,7 +133,7 @@ pub fn buttons(page: Page, dial: &DialRow, value: impl Fn() -> Option<i64> + Cop
         .children((0..).zip(dial.choices).map(one))
 }
 
-/// Makes the element id `id` unique in the document by appending suffixes. This is needed because the same
+/// Makes the given element `id` unique in the document by appending suffixes. This is needed because the same
 /// dial may appear both in the drawer and beside the lesson.
 fn free_id(id: String) -> String {
     if dom::by_id(&id).is_some() { free_id(id + "-2") } else { id }

@@ -61,7 +61,8 @@ pub struct MatrixDialog {
     runs: RwSignal<u64>,
     current: RwSignal<Cell>,
     chosen: RwSignal<Option<Cell>>,
-    /// The worker that is searching for the smallest failing run, if any. `finder_status` holds its status text.
+    /// The worker that is searching for the smallest failing run, if any. `finder_status` holds its status
+    /// text.
     finder: StoredValue<Option<PoolWorker>, LocalStorage>,
     finder_status: RwSignal<String>,
 }

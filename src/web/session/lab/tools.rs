@@ -1,4 +1,5 @@
-//! The Lab's controls around the run: *Share*, the clock, *Tools*, and the row that *Tools* adds above the picture.
+//! The Lab's controls around the run: *Share*, the clock, *Tools*, and the row that *Tools* adds above the
+//! picture.
 
 use lightcone_app::lab::clock;
 use lightcone_app::screen::{self, Choices};

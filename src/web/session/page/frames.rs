@@ -1,5 +1,5 @@
-//! The playback loop. It works for at most 8 milliseconds a frame, so that the page stays responsive, and stops while the
-//! run is paused or the tab is hidden.
+//! The playback loop. It works for at most 8 milliseconds a frame, so that the page stays responsive, and
+//! stops while the run is paused or the tab is hidden.
 
 use std::time::Duration as Wait;
 

@@ -44,7 +44,8 @@ const ONCE: &[Profile] = &[
     (16, Load { calls: 10, values: 3, ..SHORT }, &[Loss(25), Copies(30), Lag(600), Restarts(60)]),
     (8, MEDIUM, &[Copies(30), Lag(3_000)]),
     (1, MINUTE, &[Scripted(LostAnswers)]),
-    // A table that is rotated every 40 to 50 s keeps an entry for less than 60 s only if it comes late in a period.
+    // A table that is rotated every 40 to 50 s keeps an entry for less than 60 s only if it comes late in a
+    // period.
     (1, Load { storm: 100_000, ..MINUTE }, &[Scripted(LostAnswers)]),
     (1, Load { storm: 110_000, ..MINUTE }, &[Scripted(LostAnswers)]),
     (2, Load { pause: 100, ..LONG }, &[Copies(30), Lag(30_000)]),

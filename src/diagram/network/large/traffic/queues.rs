@@ -6,8 +6,8 @@ use super::{Endpoints, Trip, ratio};
 use crate::network::NetworkBuilder;
 use crate::shape::Rect;
 
-/// Gap between two queued messages, in pixels. `COUNTER_OVERLAP` is how far the overflow counter may overlap the last
-/// message.
+/// Gap between two queued messages, in pixels. `COUNTER_OVERLAP` is how far the overflow counter may overlap
+/// the last message.
 const GAP: f64 = 4.0;
 const COUNTER_OVERLAP: f64 = 3.0;
 

@@ -25,8 +25,8 @@ use crate::session::page::Page;
 /// The number of states that are expanded between progress reports.
 const SLICE: usize = 256;
 
-/// Runs the worker side of a counterexample search, starting from the run that the share link `link` encodes.
-/// Passes progress messages to `report`, and returns the message with the result.
+/// Runs the worker side of a counterexample search, starting from the run that the given share `link`
+/// encodes. Passes progress messages to `report`, and returns the message with the result.
 pub(super) fn serve(link: &str, report: &dyn Fn(&Array)) -> Result<Array, String> {
     let link = Link::parse(link).map_err(|bad| bad.to_string())?;
     let mut search = searcher::start(&link.spec).map_err(|bad| bad.0)?.ok_or_else(String::new)?;
@@ -93,7 +93,7 @@ impl Search {
         Self { state, progress, worker: StoredValue::new_local(None), parallel: StoredValue::new_local(None) }
     }
 
-    /// Starts a counterexample search from the run that the share link `link` encodes. Calls `then` when the
+    /// Starts a counterexample search from the run that the given share `link` encodes. Calls `then` when the
     /// search ends.
     pub fn start(self, link: &str, then: impl Fn() + 'static) {
         if let Ok(link) = Link::parse(link)

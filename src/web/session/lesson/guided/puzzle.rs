@@ -143,7 +143,7 @@ fn play(page: Page, spec: &Arc<PuzzleSpec>) -> El {
         .child(foot(page))
 }
 
-/// Builds the notice that this round is locked until the round at step index `index` has been won.
+/// Builds the notice that this round is locked until the round at step `index` has been won.
 fn locked(page: Page, index: usize) -> El {
     let go = move || {
         page.send(Msg::Guide(LessonMsg::Visit(index)));

@@ -44,7 +44,7 @@ pub fn with_tooltip(around: El) -> El {
     with_tooltip_id(around, TOOLTIP)
 }
 
-/// Adds a tooltip with the element id `id` to the glossary terms inside `around`, for pages that need a
+/// Adds a tooltip with the given element `id` to the glossary terms inside `around`, for pages that need a
 /// second tooltip.
 pub fn with_tooltip_id(around: El, id: &'static str) -> El {
     let shown = RwSignal::new(None::<String>);
