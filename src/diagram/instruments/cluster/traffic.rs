@@ -82,8 +82,8 @@ fn has_fields(input: &Input<'_>) -> bool {
     input.spec.option("fields").is_some()
 }
 
-/// Draws the messages between visible nodes. Messages to a crashed node are omitted, unless the scene has a
-/// custom layout (the `seats` option).
+/// Draws the messages between visible nodes. Messages to a crashed node are omitted, unless the lesson gives
+/// a custom layout (the `seats` option).
 ///
 /// `look` chooses each message's style. It receives the message's label, without its number, and the content
 /// to display. It returns a style with empty text for a heartbeat or a heartbeat reply.

@@ -23,7 +23,7 @@ const PLACES: [Rect; 2] = [
 /// Maximum number of identical items drawn individually. More are drawn as one item with a count.
 const MAX_COUNT: u64 = 24;
 
-/// Returns the illustration to draw for `name`, which is the label of a state row or of a message. The scene
+/// Returns the illustration to draw for `name`, which is the label of a state row or of a message. The lesson
 /// assigns illustrations with the `draws` option.
 pub(super) fn illustration_for(input: &Input<'_>, name: &str) -> Option<&'static str> {
     let (_, drawing) =
