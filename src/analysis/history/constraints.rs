@@ -8,8 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Action, Level, Operation, Value};
 
-/// The maximum number of direct predecessors that real-time order gives an operation or transaction. Any more
-/// are routed through one empty join node, which keeps the number of edges linear.
+/// The maximum number of direct predecessors that real-time order gives an operation or transaction. If there
+/// are more, they are all routed through one empty join node, which keeps the number of edges linear.
 const MAX_PREDECESSORS: usize = 64;
 
 /// One access to a key, such as a read or a write.

@@ -10,7 +10,8 @@ use super::solver::{BUILD_COST, Solver};
 use super::{Action, Budget, ELEMENT_TERMINATOR, Operation, Value};
 
 /// Returns the writes to `key` that could have produced the read results in `found`. A `None` result stands
-/// for a failed compare-and-swap, and makes every write a candidate.
+/// for a failed compare-and-swap. Any value but the expected one explains that failure, so every write is
+/// then a candidate.
 fn visible_writes(
     whole: &Solver<'_>,
     key: u32,
