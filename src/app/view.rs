@@ -38,7 +38,8 @@ pub struct View {
     pub lanes: Vec<NodeId>,
     /// Layout options for the lanes and the time axis.
     pub look: Look,
-    /// The cut (a global snapshot of the run) that is drawn on the diagram, if any.
+    /// The cut that is drawn on the diagram, if any. A cut divides each node's events into those before it
+    /// and those after it.
     pub cut: Option<Frontier>,
     /// The IDs of the enabled overlays, in catalogue order.
     pub overlays: Vec<&'static str>,

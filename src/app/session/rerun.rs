@@ -235,8 +235,9 @@ impl Rerun {
 }
 
 impl RepeatedAct {
-    /// Returns whether to repeat this action now. It is normally due at its original time. An action on a
-    /// message is due earlier if the message is about to arrive.
+    /// Returns whether to repeat this action now. It is normally due at its original time, after the same
+    /// number of engine steps at that time. An action on a message is due earlier if the message is about to
+    /// arrive.
     fn is_due(&self, engine: &Engine) -> bool {
         let (now, next) = (engine.now(), engine.next_at());
         let here = (0..=engine.turns()).rev().take_while(|turn| engine.trace().turn_at(*turn) == self.at);
