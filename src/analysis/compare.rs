@@ -154,7 +154,7 @@ mod tests {
     }
 
     #[test]
-    fn events_causally_after_a_difference_are_similar_and_others_stay_identical() {
+    fn lost_message_marks_only_causally_dependent_events_as_changed() {
         // In the right run, the message to b is lost. b still sends, but with a smaller past. c's local event
         // is unaffected.
         let (left, right, comparison) = compared("0 a>b, 5 c, 20 b>c", "0 a>b lost, 5 c, 20 b>c");
@@ -175,7 +175,7 @@ mod tests {
     }
 
     #[test]
-    fn identical_events_form_a_consistent_cut() {
+    fn events_shared_by_two_runs_form_a_consistent_cut() {
         let (left, _, comparison) =
             compared("0 a>b, 1 b>c, 12 b>a, 30 c>a", "0 a>b, 1 b>c lost, 12 b>a, 30 c>a");
         let causality = Causality::of(&left);

@@ -296,7 +296,7 @@ mod tests {
     }
 
     #[test]
-    fn send_without_its_receive_is_in_flight() {
+    fn message_is_in_flight_when_a_cut_contains_only_the_send_event() {
         let (trace, causality) = letters();
         let cut = Frontier::new(&causality, &[1, 0, 0]);
         assert!(cut.is_consistent(&causality) && cut.breach(&trace, &causality).is_none());
@@ -308,7 +308,7 @@ mod tests {
     }
 
     #[test]
-    fn moving_a_cut_is_clamped_at_both_ends() {
+    fn cut_cannot_move_past_the_start_or_end_of_the_trace() {
         let (_, causality) = letters();
         let cut = Frontier::new(&causality, &[]);
         assert_eq!(cut.moved(&causality, NodeId(0), -3).counts(), [0, 0, 0]);

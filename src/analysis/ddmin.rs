@@ -73,7 +73,7 @@ mod tests {
     }
 
     #[test]
-    fn result_fails_and_no_single_item_can_be_removed() {
+    fn reduction_returns_a_minimal_failing_input() {
         let all: Vec<u32> = (0..60).collect();
         // Failures that need a whole set, two items out of three, or a minimum sum that many sets reach.
         let conditions: [fn(&[u32]) -> bool; 5] = [
@@ -111,7 +111,7 @@ mod tests {
     }
 
     #[test]
-    fn attempts_scale_with_the_number_of_relevant_items() {
+    fn number_of_attempts_is_at_most_linear_in_the_items_needed_to_fail() {
         let all: Vec<u32> = (0..4_096).collect();
         for matters in [2, 10, 100] {
             let needed: Vec<u32> = (0..matters).map(|nth| nth * 4_096 / matters + 7).collect();

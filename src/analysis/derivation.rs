@@ -212,7 +212,7 @@ mod tests {
     }
 
     #[test]
-    fn a_first_event_has_no_cause() {
+    fn timestamps_of_the_initial_event_depend_on_no_other_event() {
         let why = why(0);
         assert_eq!(
             (why.lamport, why.lamport_before(), why.stamps.lamport.0),
@@ -225,7 +225,7 @@ mod tests {
     }
 
     #[test]
-    fn receive_event_derives_its_timestamps_from_a_message_with_higher_ones() {
+    fn receive_timestamps_come_from_the_message_when_the_sender_is_ahead() {
         let why = why(5);
         // c's counter is 2, and the message carries 3.
         assert_eq!((why.lamport, why.lamport_before().0, why.stamps.lamport.0), (Decided::Message, 3, 4));

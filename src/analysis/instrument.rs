@@ -143,7 +143,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn fields_and_options_are_parsed() {
+    fn view_specification_is_parsed_into_fields_and_options() {
         let spec: InstrumentSpec = "waits ping, no answer ; timeout G = a.b;".parse().expect("a spec");
         assert_eq!((spec.kind, spec.option("timeout G")), (InstrumentKind::Waits, Some("a.b")));
         assert_eq!(spec.fields, ["ping", "no answer"]);

@@ -218,7 +218,7 @@ mod tests {
     }
 
     #[test]
-    fn rank_based_and_pairwise_counts_agree() {
+    fn counting_misordered_events_by_rank_matches_checking_every_pair() {
         let text = "0 a>b, 2 b>c, 3 c>a, 13 a>c, 14 b>a 30, 20 c>b twice, 31 a>b, 32 b, 33 c, 34 c>a";
         let (trace, all) = judge(3, &[40, -7, 3], text);
         let (causality, stamps) = (Causality::of(&trace), fold::run_all(&trace).collect::<Vec<_>>());

@@ -306,7 +306,7 @@ mod tests {
     use crate::{Statistics, test_traces};
 
     #[test]
-    fn interval_lengths_are_round_and_give_at_most_40_intervals() {
+    fn run_is_divided_into_at_most_40_intervals_of_rounded_length() {
         for (length, expected) in [(0, 1), (39, 1), (41, 2), (1_000, 50), (80_000_000_000, 2_000_000_000)] {
             assert_eq!(stretch(Duration(length)), Duration(expected), "{length}");
         }

@@ -219,7 +219,7 @@ mod tests {
     }
 
     #[test]
-    fn correct_answers_are_spread_over_the_choices() {
+    fn position_of_the_correct_answer_varies_between_questions() {
         let (trace, causality, seen) = run();
         for (kind, name) in Kind::ALL {
             assert_eq!(Kind::named(name), Some(kind));
@@ -242,7 +242,7 @@ mod tests {
     }
 
     #[test]
-    fn every_inconsistent_cut_has_an_offending_message() {
+    fn cut_is_inconsistent_exactly_when_a_message_is_received_but_not_sent() {
         let (trace, causality, seen) = run();
         for nth in 0..100 {
             let Some(Question::Cut(cut)) = Question::draw(Kind::Cut, &trace, &causality, &seen, nth) else {

@@ -193,7 +193,7 @@ mod tests {
     }
 
     #[test]
-    fn outcomes_classify_requests_by_timeout() {
+    fn timeout_length_determines_whether_a_reply_counts_as_late() {
         let trips =
             [trip(0, Some(50)), trip(0, Some(51)), trip(0, Some(500)), trip(10, None), trip(960, None)];
         let at = |timeout| outcomes(&trips, Duration(timeout), TrueTime(1_000));
@@ -204,7 +204,7 @@ mod tests {
     }
 
     #[test]
-    fn histogram_bins_are_logarithmic_and_cover_every_trip() {
+    fn histogram_counts_every_round_trip_in_a_logarithmic_bin() {
         assert_eq!((edge(0), edge(8), edge(16)), (1, 10, 100));
         assert_eq!((edge(17), edge(20), edge(23), edge(24)), (133, 316, 750, 1_000));
         assert!((0..BIN_COUNT).all(|index| edge(index) <= edge(index + 1)));

@@ -227,7 +227,7 @@ mod tests {
     }
 
     #[test]
-    fn action_at_the_end_extends_the_branch_and_an_earlier_action_forks_it() {
+    fn action_creates_a_new_branch_only_when_taken_in_the_past() {
         let mut history = History::new(Settings::default(), Tape::default());
         assert_eq!(history.act(at(5, 0), at(5, 0), &crash(1)), None);
         assert_eq!(history.act(at(3, 0), at(9, 1), &crash(2)), Some(BranchId(1)));
@@ -240,7 +240,7 @@ mod tests {
     }
 
     #[test]
-    fn repeating_an_action_reuses_its_branch() {
+    fn repeating_an_action_reuses_the_existing_branch() {
         let mut history = History::new(Settings::default(), Tape::default());
         history.act(at(5, 0), at(5, 0), &crash(1));
         history.act(at(5, 0), at(9, 1), &crash(2));

@@ -178,7 +178,7 @@ mod tests {
     }
 
     #[test]
-    fn cell_name_gives_row_column_and_results() {
+    fn cell_description_includes_the_row_the_column_and_the_pass_rate() {
         let rows = Row::read("letters | Letters: answered | crossed-letters both-answered").expect("a row");
         let columns = vec![Column { faults: vec!["reliable", "crashes"] }];
         let matrix = Matrix { rows, columns, seeds: 0..100 };

@@ -261,7 +261,7 @@ mod tests {
     }
 
     #[test]
-    fn page_state_survives_a_new_seed_and_an_imported_log() {
+    fn open_panels_stay_open_after_changing_the_seed_or_importing_a_log() {
         let mut model = model_after([PageMsg::Open(Panel::Table)]);
         model.update(Msg::Seed("12345".to_owned()));
         let trace = Trace::of_log(vec!["a".to_owned()]);

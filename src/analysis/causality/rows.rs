@@ -298,7 +298,7 @@ mod tests {
     }
 
     #[test]
-    fn rows_round_trip_at_every_width() {
+    fn stored_rows_read_back_unchanged_for_small_and_large_deltas() {
         for step in [1, 50, 3_000, 1_000_000] {
             check(step, 0);
             check(step, 20_000);

@@ -16,7 +16,7 @@ fn e(id: u32) -> EventId {
 }
 
 #[test]
-fn ring_of_messages_has_the_expected_vectors_and_cones() {
+fn causal_relations_in_a_ring_of_messages_match_known_values() {
     let trace = test_traces::trace(4, &[], ROUND);
     let causality = Causality::of(&trace);
     assert_eq!(causality.len(), 9);
@@ -96,7 +96,7 @@ fn assert_same(one: &Causality, other: &Causality, trace: &Trace) {
 }
 
 #[test]
-fn extended_index_matches_a_fresh_one_after_rewinds_and_branches() {
+fn incremental_causality_index_matches_a_rebuilt_index_after_rewinding() {
     let setup = test_traces::engine(4, &[], ROUND).setup().clone();
     let mut run = Recording::new(setup);
     while run.step().is_ok() {}

@@ -229,7 +229,7 @@ mod tests {
     }
 
     #[test]
-    fn result_is_independent_of_the_step_size() {
+    fn incremental_comparison_gives_the_same_result_for_any_step_size() {
         let [left, right] = traces();
         let whole = Comparison::of(&left, &right);
         assert!(whole.counts().iter().all(|count| *count > 0), "{:?}", whole.counts());
@@ -254,7 +254,7 @@ mod tests {
     }
 
     #[test]
-    fn counts_and_divergence_agree_with_per_event_results() {
+    fn comparison_summary_agrees_with_the_per_event_results() {
         let [left, right] = traces();
         let done = Comparison::of(&left, &right);
         let alike = left.events().filter(|event| matches!(done.left(*event), Standing::Alike(_))).count();

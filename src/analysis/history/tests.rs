@@ -42,7 +42,7 @@ fn levels(history: &History) -> String {
 }
 
 #[test]
-fn known_histories_get_the_expected_verdicts() {
+fn example_histories_satisfy_exactly_the_listed_consistency_levels() {
     for (text, expected) in [
         ("A w1 0-10; B r0 20-30", "nyyyyyy"),
         ("A w1 0-90; B r1 10-20; C r0 30-40", "nyyyyyy"),
@@ -68,7 +68,7 @@ fn known_histories_get_the_expected_verdicts() {
 }
 
 #[test]
-fn many_unread_writes_do_not_exhaust_the_search() {
+fn many_unread_writes_do_not_exhaust_the_search_budget() {
     let writes = (1..=22).map(|nth| format!("{} w{nth} 0-99", char::from(b'A' + nth)));
     let reads = "A r1 1-2; A r2 3-4; A r1 5-6".to_owned();
     let text = writes.chain([reads]).collect::<Vec<_>>().join("; ");
@@ -109,7 +109,7 @@ fn transactions_are_checked_as_atomic_units() {
 }
 
 #[test]
-fn witness_contains_only_the_conflicting_operations() {
+fn counterexample_contains_only_the_conflicting_operations() {
     let text = "A w1 0-1; B r1 2-3; A w2 4-5; B r2 6-7; C w3 8-9; D r3 10-11; B r2 12-13; A r3 14-15";
     let history = history(text);
     let min: Vec<String> = history.least(Level::Linearizable).iter().map(|&it| history.says(it)).collect();
@@ -166,7 +166,7 @@ fn linearizability_violation_is_explained_by_conflicting_time_intervals() {
 }
 
 #[test]
-fn each_contradiction_reports_its_time_interval() {
+fn each_linearizability_violation_is_reported_with_a_time_interval() {
     // B makes two stale reads, far apart in time.
     let history = history("A w1 0-1; B r0 2-3; A w2 10-11; B r1 12-13");
     let bands = history.bands(0).expect("each value is written once");
@@ -175,7 +175,7 @@ fn each_contradiction_reports_its_time_interval() {
 }
 
 #[test]
-fn initial_value_is_inferred_as_zero_if_read_before_written() {
+fn initial_value_is_inferred_as_zero_when_zero_is_read_before_being_written() {
     let initial = |text: &str| {
         let history = history(text);
         history.text(history.initial().0).to_owned()

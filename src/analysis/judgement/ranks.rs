@@ -138,7 +138,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn merge_sort_is_stable_and_detects_incomparable_pairs() {
+    fn merge_sort_returns_a_stable_order_unless_two_items_are_incomparable() {
         let key = |n: u32| n.wrapping_mul(2_654_435_761) >> 28;
         let line = sorted(1_000, |one, other| Some(key(one).cmp(&key(other)))).expect("a line");
         assert!(line.is_sorted_by_key(|&n| (key(n), n)), "and equal ones stay as they were");

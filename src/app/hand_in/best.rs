@@ -71,7 +71,7 @@ mod tests {
     }
 
     #[test]
-    fn scores_that_meet_the_target_rank_first_then_by_message_count_times_latency() {
+    fn score_that_meets_the_target_outranks_scores_that_miss_the_target() {
         let ranked =
             [evidence("a", 60, 70), evidence("b", 85, 100), evidence("c", 0, 101), evidence("d", 86, 20)];
         for (index, one) in ranked.iter().enumerate() {

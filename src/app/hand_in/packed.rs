@@ -145,7 +145,7 @@ mod tests {
     }
 
     #[test]
-    fn unpack_accepts_an_optional_attempt_prefix() {
+    fn packed_submission_can_be_unpacked_with_or_without_an_attempt_id() {
         let own = work("lesson a\n- >one+ answer 1");
         let packed = own.clone().pack(200).expect("it fits");
         assert_eq!(HandIn::unpack(&format!("0a1b.{packed}")).as_ref(), Some(&own));
@@ -153,7 +153,7 @@ mod tests {
     }
 
     #[test]
-    fn details_omitted_from_a_record_are_restored_from_the_browser_without_changing_results() {
+    fn details_missing_from_the_platform_record_are_restored_from_the_browser() {
         let browser = work(
             "lesson a\n- >one+ answer 1\n- two+ run x=held\n- three+ run y=held\n\
              program lamport solved\npassed\n| a\ndraft\n| b\nprogram vector solved\npassed\n| c",

@@ -144,7 +144,7 @@ mod tests {
     }
 
     #[test]
-    fn time_between_events_stays_within_bounds() {
+    fn playback_shows_consecutive_events_350_to_600_ms_apart() {
         let events = [10, 13, 50, 53, 9_000].map(at);
         let plan = Plan::new(events, TrueTime::ZERO, at(9_000), MAX);
         assert_eq!((plan.start(), plan.instant(plan.length())), (TrueTime::ZERO, at(9_000)));
@@ -172,7 +172,7 @@ mod tests {
     }
 
     #[test]
-    fn full_playback_skips_nothing_and_is_slowest_before_the_last_event() {
+    fn full_playback_covers_the_whole_run_within_the_duration_limits() {
         for count in [1, 2, 19, 5_000] {
             let events: Vec<TrueTime> = (1..=count).map(|nth| at(900 + nth)).collect();
             let plan = Plan::whole(&events, at(5), at(9_000), (Duration::secs(1), MAX));

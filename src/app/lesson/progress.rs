@@ -160,7 +160,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn progress_round_trips_through_its_stored_line() {
+    fn progress_round_trips_through_a_line_of_text() {
         let mut progress = Progress::default();
         progress.begin("thruster", 5);
         progress.done("thruster", 0, Some(true));
@@ -189,7 +189,7 @@ mod tests {
     }
 
     #[test]
-    fn progress_follows_steps_that_were_moved_added_and_deleted() {
+    fn saved_progress_is_preserved_when_the_steps_of_a_lesson_change() {
         let mut progress = Progress::default();
         // The released steps were: silence retry keys key-window write-order absolute summary.
         progress.read("thruster", "3/7 0! 1 2");

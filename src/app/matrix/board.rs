@@ -198,7 +198,7 @@ mod tests {
     }
 
     #[test]
-    fn chunks_of_dead_or_stopped_workers_are_reassigned_and_counted_once() {
+    fn work_assigned_to_a_dead_worker_is_redone_without_double_counting() {
         let mut board = Board::new(matrix(50));
         let first = board.take(1).expect("work");
         board.take(2).expect("work");
@@ -218,7 +218,7 @@ mod tests {
     }
 
     #[test]
-    fn chunk_that_kills_every_worker_is_abandoned_and_reported() {
+    fn work_chunk_is_abandoned_after_crashing_three_workers() {
         let mut board = Board::new(matrix(4));
         // The first chunk has two runs, and is attempted three times.
         for worker in 0..3 {
@@ -235,7 +235,7 @@ mod tests {
     }
 
     #[test]
-    fn raising_the_run_count_keeps_results_and_lowering_it_discards_them() {
+    fn results_are_discarded_only_when_the_number_of_runs_is_lowered() {
         let mut board = Board::new(matrix(30));
         finish(&mut board);
         board.resize(200);

@@ -113,7 +113,7 @@ mod tests {
     use lightcone_course::scenes::board;
 
     #[test]
-    fn cell_text_marks_success_with_a_tick_and_counts_only_failing_runs() {
+    fn cell_shows_a_check_mark_only_when_no_run_fails() {
         for (words, is_bad, broken, said, count) in [
             ("", true, 0, "✓ yes", ""),
             ("", false, 0, "✓ yes", ""),

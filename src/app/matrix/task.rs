@@ -190,7 +190,7 @@ mod tests {
     }
 
     #[test]
-    fn shrink_summary_says_whether_the_run_is_minimal() {
+    fn summary_of_a_shrunk_failing_run_says_whether_the_run_is_minimal() {
         let says =
             |left, of, is_least| Smallest { link: String::new(), left, of, tries: 4_321, is_least }.says();
         assert_eq!(

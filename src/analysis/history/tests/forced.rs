@@ -98,7 +98,7 @@ pub(super) fn assert_serial(history: &History, order: &[usize], is_strict: bool)
 
 #[test]
 #[ignore = "a sweep: slow, so CI runs it after the plain tests"]
-fn isolation_verdicts_and_their_evidence_match_brute_force() {
+fn isolation_verdicts_match_brute_force_when_written_values_are_unique() {
     // For each level, the numbers of histories that satisfy it, violate it, and are refuted without any
     // search step.
     let mut counts = [[0; 3]; 4];
@@ -181,7 +181,7 @@ fn concurrent(text: &str) -> History {
 }
 
 #[test]
-fn only_read_skew_write_skew_and_lost_update_get_an_anomaly_name() {
+fn anomaly_is_named_only_when_the_history_matches_a_known_pattern() {
     use Anomaly::{LostUpdate, ReadSkew, WriteSkew};
     use Level::{ReadCommitted, Serializable, SnapshotIsolation};
     for (text, level, anomaly) in [

@@ -142,7 +142,7 @@ fn isolation_verdicts_match_the_brute_force_oracle() {
 
 #[test]
 #[ignore = "a sweep: slow, so CI runs it after the plain tests"]
-fn padding_a_history_preserves_its_verdict_and_a_valid_witness() {
+fn adding_unrelated_reads_does_not_change_the_isolation_verdict() {
     for (nth, mut draw) in draws("padded", 200).enumerate() {
         let core = random(&mut draw, nth % 2 == 0);
         let mut history = core.clone();
@@ -164,7 +164,7 @@ fn padding_a_history_preserves_its_verdict_and_a_valid_witness() {
 }
 
 #[test]
-fn anomalies_have_their_usual_names() {
+fn textbook_isolation_anomalies_are_reported_by_name() {
     for (text, groups, level, anomaly) in [
         ("A wx1 0-9; A wx2 0-9; B rx1 0-9", &[0, 0, 1][..], Level::ReadCommitted, Anomaly::DirtyRead),
         (

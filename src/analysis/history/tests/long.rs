@@ -202,7 +202,7 @@ fn single_lost_update_is_identified_in_a_long_history() {
 
 #[test]
 #[ignore = "a sweep: slow, so CI runs it after the plain tests"]
-fn store_passes_its_isolation_level_and_gets_a_verdict_for_the_next_stronger_level() {
+fn long_history_satisfies_the_isolation_level_that_the_store_implements() {
     for workload in WORKLOADS {
         let history = simulated(Level::Serializable, workload, None);
         let Verdict::Kept(lines) = history.judge(Level::StrictlySerializable) else { panic!("{workload:?}") };

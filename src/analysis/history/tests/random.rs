@@ -186,7 +186,7 @@ fn pruned_search_matches_brute_force() {
 }
 
 #[test]
-fn every_consistency_level_matches_its_definition() {
+fn verdict_for_every_consistency_level_matches_brute_force() {
     let mut broken = [0; 7];
     for mut draw in draws("plain", 4_000) {
         let history = random(&mut draw, 7, false);
@@ -276,7 +276,7 @@ fn interval_based_linearizability_check_agrees_with_the_search() {
 }
 
 #[test]
-fn witness_violates_linearizability_and_is_minimal() {
+fn linearizability_counterexample_is_minimal() {
     for mut draw in draws("least", 500) {
         let history = random(&mut draw, 9, true);
         let min = history.least(Level::Linearizable);

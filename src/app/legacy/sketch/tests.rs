@@ -73,7 +73,7 @@ fn drawing_never_moves_or_renames_existing_events() {
 }
 
 #[test]
-fn events_appear_under_the_pointer_and_do_not_move() {
+fn drawn_events_stay_where_the_pointer_placed_them() {
     for viewport in [WIDE, TALL] {
         let empty = viewport.stage(&read(EMPTY)).picture;
         let point = |spot| place(&empty, &read(EMPTY).trace, spot).expect("a lane");
@@ -102,7 +102,7 @@ fn events_appear_under_the_pointer_and_do_not_move() {
 }
 
 #[test]
-fn drag_ending_between_lanes_draws_a_lost_message_in_that_direction() {
+fn drag_that_ends_between_lanes_draws_a_lost_message() {
     for viewport in [WIDE, TALL] {
         let figure = read(EMPTY);
         let picture = viewport.stage(&figure).picture;
@@ -127,7 +127,7 @@ fn drag_ending_between_lanes_draws_a_lost_message_in_that_direction() {
 }
 
 #[test]
-fn reply_drawn_from_a_receive_event_is_sent_after_it() {
+fn reply_drawn_from_a_receive_event_happens_after_the_request() {
     let asked = pin(Stroke::Message(spot(0, 0), spot(1, 2)), EMPTY).expect("it is drawn");
     let trace = read(&pin(Stroke::Message(spot(1, 2), spot(0, 5)), &asked).expect("it is drawn")).trace;
     let [ask, answer] = [spot(0, 0), spot(1, 3)].map(|spot| event_at(&trace, spot).expect("an event"));
@@ -137,14 +137,14 @@ fn reply_drawn_from_a_receive_event_is_sent_after_it() {
 }
 
 #[test]
-fn drawing_rejects_backward_messages_self_messages_and_overlapping_events() {
+fn drawing_an_impossible_message_or_event_returns_an_error() {
     assert_eq!(pin(Stroke::Message(spot(0, 3), spot(1, 2)), EMPTY), Err(say!("sketch.not-back")));
     assert_eq!(pin(Stroke::Message(spot(0, 3), spot(0, 5)), EMPTY), Err(say!("sketch.two-lanes")));
     assert_eq!(pin(Stroke::Event(spot(0, 0)), "a does"), Err(say!("sketch.taken")));
 }
 
 #[test]
-fn drawing_works_when_lane_names_resemble_syntax_or_contain_spaces() {
+fn events_can_be_drawn_on_lanes_with_unusual_names() {
     for name in ["wait", "Title", "pinned", "1.", "ground station", "m1"] {
         let text = empty(&[name.to_owned(), "b".to_owned()]);
         let text = pin(Stroke::Event(spot(0, 0)), &text).expect("it is drawn");
@@ -154,7 +154,7 @@ fn drawing_works_when_lane_names_resemble_syntax_or_contain_spaces() {
 }
 
 #[test]
-fn a_lane_is_added_below_the_others() {
+fn new_lane_is_added_below_the_existing_lanes() {
     let names = |text: &str| read(text).trace.names().to_vec();
     for text in ["Lanes: alice bob\n", "title A\nlanes alice, bob # two\nalice -> bob\n", "alice -> bob\n"] {
         let three = with_lane(text, &names(text));

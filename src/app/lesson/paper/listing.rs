@@ -87,7 +87,7 @@ mod tests {
     use super::changed;
 
     #[test]
-    fn diff_finds_replaced_added_and_deleted_lines() {
+    fn diff_returns_the_numbers_of_the_changed_lines() {
         let lines = |letters: &str| letters.chars().flat_map(|it| [it, '\n']).collect::<String>();
         for (text, wanted) in [
             ("abcdefg", &[][..]),

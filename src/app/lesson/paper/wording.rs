@@ -75,7 +75,7 @@ mod tests {
     use super::without_gestures;
 
     #[test]
-    fn removes_only_sentences_that_start_with_a_gesture_verb() {
+    fn printed_text_omits_instructions_such_as_tap_or_drag() {
         for (given, printed) in [
             ("<p>Why? <strong>Tap a ring</strong> at 1.5 s. Ça va.</p>", "<p>Why? Ça va.</p>"),
             ("<p>A.</p>\n<p><strong>Drag it.\nTap it.</strong></p>", "<p>A.</p>"),
