@@ -46,7 +46,7 @@ fn run_comparison_matches_a_brute_force_comparison() {
 }
 
 #[test]
-fn random_cases_are_varied_and_detect_buggy_clocks() {
+fn random_runs_are_varied_enough_to_expose_buggy_clocks() {
     // Without enough variety in the cases, the other tests would pass vacuously.
     let all: Vec<Run> = (0..CASES.count).map(Run::of).collect();
     runs::assert_variety(&all);

@@ -218,7 +218,7 @@ fn concurrent_pattern_events_match_only_concurrent_events() {
 }
 
 #[test]
-fn patterns_match_on_labels_losses_and_event_kinds() {
+fn pattern_matches_only_events_with_the_requested_kind_and_label() {
     let run = figure("a -> b: ASK one\nb -> a: reply\na -x b by storm: ask two\nb decides: enough\nb: rests");
     let label = |first: &EventId| run.label(*first);
     let found = |shape: &str| firsts(&figure(shape), &run).iter().map(label).collect::<Vec<_>>();
@@ -244,7 +244,7 @@ fn one_log_event_can_match_a_receive_and_the_following_send() {
 }
 
 #[test]
-fn oversized_pattern_error_names_the_limit() {
+fn oversized_pattern_returns_an_error_that_states_the_size_limit() {
     let large = figure(&"a -> b\n".repeat(9));
     let why = Pattern::of(&large).expect_err("eighteen events").to_string();
     assert!(why.contains("16") && why.contains("18"), "{why}");

@@ -71,7 +71,7 @@ fn interrupted_sweep_reports_the_completed_seeds() {
 }
 
 #[test]
-fn text_output_and_claims_command_report_interruption() {
+fn interrupted_commands_report_how_many_runs_were_completed() {
     let output = cancelled(&["sweep", SCENE, "--seeds", ENDLESS]);
     assert_eq!(output.status.code(), Some(130));
     let text = String::from_utf8(output.stdout).expect("it is text");
@@ -93,7 +93,7 @@ fn interrupted_search_reports_its_state_count() {
 }
 
 #[test]
-fn interrupted_matrix_reports_partial_cells() {
+fn interrupted_matrix_command_reports_the_results_of_the_completed_runs() {
     let args = ["matrix", "--row", "generals", "--row", "lww", "--column", "reliable", "--seeds", ENDLESS];
     let output = cancelled(&[&args[..], &["--json"]].concat());
     let report: Value = serde_json::from_slice(&output.stdout).expect("it is JSON");

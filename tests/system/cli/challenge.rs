@@ -6,7 +6,7 @@ const RIGHT: &str = "tests/challenges/ids/right.txt";
 const WRONG: &str = "tests/challenges/register/wrong-local-read.txt";
 
 #[test]
-fn passing_submission_reports_a_score_and_the_exercise_fields() {
+fn json_report_of_a_passing_submission_includes_a_score() {
     let row = json(&["judge", RIGHT, "--json"]);
     let exercise = lightcone(&["judge", "examples/lamport-wrong.txt", "--json"]).out;
     assert!(keys(&serde_json::from_str(&exercise).expect("JSON")).is_subset(&keys(&row)));
@@ -60,7 +60,7 @@ fn all_steps_flag_prints_every_step_and_its_executed_lines() {
 }
 
 #[test]
-fn runs_flag_with_the_count_of_an_older_release_still_selects_all_runs() {
+fn runs_option_is_raised_to_the_current_minimum_when_given_an_older_minimum() {
     let told = lightcone(&["judge", "tests/challenges/cas/wrong-register-only.txt", "--runs", "750"]).out;
     assert!(told.starts_with("Failed in run 1 of 850."), "{told}");
 }
@@ -75,7 +75,7 @@ fn run_command_executes_the_first_run_of_the_workload() {
 }
 
 #[test]
-fn seed_and_run_options_are_validated_per_program_kind() {
+fn judge_command_rejects_invalid_seed_and_run_count_options() {
     assert_rejected(&["judge", RIGHT, "--seeds", "0..5"], &["--seed N"]);
     for runs in ["119", "-1", "many", "99999999999999"] {
         assert_rejected(&["judge", RIGHT, "--runs", runs], &["--runs", "from 120"]);

@@ -55,7 +55,7 @@ fn stale_read_is_reported_with_line_numbers_and_a_reason() {
 }
 
 #[test]
-fn verdict_explains_its_evidence() {
+fn failed_check_explains_why_the_history_is_inconsistent() {
     // With --strict-cas, a failed CAS implies that the key held a different value.
     let refused = ["0 invoke write 1", "0 ok write 1", "1 invoke cas [1 2]", "1 fail cas [1 2]"];
     let answer = lightcone(&["check", &file("refused.edn", &edn(&refused)), "--strict-cas"]);
@@ -78,7 +78,7 @@ fn verdict_explains_its_evidence() {
 }
 
 #[test]
-fn history_exported_as_a_run_gets_the_same_verdicts() {
+fn consistency_verdicts_are_unchanged_after_converting_a_history_to_a_run_file() {
     // No store scene is needed: import a history, export it as a run, and check that file.
     let history = file(
         "again.edn",
@@ -155,7 +155,7 @@ fn operations_are_extracted_from_a_full_jepsen_log() {
 }
 
 #[test]
-fn explanation_lists_all_relevant_operations() {
+fn explanation_of_a_violation_lists_every_operation_involved() {
     let told = |name: &str, steps: &[&str]| lightcone(&["check", &file(name, &edn(steps))]).out;
     // A transaction's writes must be visible atomically, even if it has no reads.
     let half = [
@@ -198,7 +198,7 @@ fn explanation_lists_all_relevant_operations() {
 }
 
 #[test]
-fn history_with_a_truncated_start_gets_a_verdict_where_possible() {
+fn history_with_a_truncated_start_can_be_checked_for_linearizability() {
     let linearizable = |last: &str| {
         let steps = ["0 ok write 1", "1 invoke write 2", "1 ok write 2", "1 invoke read nil", last];
         let answer = lightcone(&["check", &file("tail.edn", &edn(&steps))]);
@@ -218,7 +218,7 @@ fn history_with_a_truncated_start_gets_a_verdict_where_possible() {
 }
 
 #[test]
-fn versions_that_appear_only_in_responses_are_checked() {
+fn consistency_check_uses_version_numbers_that_appear_only_in_responses() {
     let judged = |steps: &[&str]| {
         let answer = lightcone(&["check", &file("versions.edn", &edn(steps))]);
         assert_eq!(answer.err, "");
@@ -248,7 +248,7 @@ fn versions_that_appear_only_in_responses_are_checked() {
 }
 
 #[test]
-fn non_register_operations_are_rejected_by_name() {
+fn unsupported_operation_is_rejected_with_an_error_that_names_the_operation() {
     for (steps, why) in [
         (&["0 invoke add 1", "0 ok add 1", "1 invoke read nil", "1 ok read #{1}"][..], "line 1: \"add 1\""),
         (
@@ -282,7 +282,7 @@ fn non_register_operations_are_rejected_by_name() {
 }
 
 #[test]
-fn transactions_labelled_read_or_write_are_recognised() {
+fn list_of_operations_labelled_read_or_write_is_checked_as_a_transaction() {
     // As in Jepsen's long-fork test, two readers see two writes in different orders.
     let fork = [
         "0 invoke write [[:w 0 1]]",

@@ -4,7 +4,7 @@
 use super::lightcone;
 
 #[test]
-fn claims_command_fails_only_when_a_claim_is_violated() {
+fn claims_command_fails_only_when_a_checked_property_is_violated() {
     assert_eq!(lightcone(&["claims", "crossed-letters"]).status, 0);
     let answer = lightcone(&["claims", "last-write-wins"]);
     assert_eq!(answer.status, 1, "by wall clocks the later write loses, which is what the scene shows");

@@ -78,7 +78,7 @@ fn figure_shows_all_logical_timestamps_but_no_physical_times() {
 }
 
 #[test]
-fn logs_render_as_figures() {
+fn draw_command_renders_a_log_file_as_a_diagram() {
     let log = "a {\"a\":1}\nasks\nb {\"b\":1,\"a\":1}\nanswers\n";
     let text = lightcone(&["draw", &file("log", log), "--text"]);
     assert!(text.status == 0 && text.out.contains("b · 1 receives “answers” from a"), "{}", text.out);
@@ -226,7 +226,7 @@ fn long_node_name_does_not_produce_a_label_that_is_only_an_ellipsis() {
 }
 
 #[test]
-fn sequence_diagrams_in_markdown_are_drawn_with_warnings() {
+fn draw_command_renders_sequence_diagrams_embedded_in_markdown() {
     let notes = "```mermaid\nsequenceDiagram\nloop daily\nShop->>Depot: Send parcel\nend\n```\nProse.\n## Return\n\
                  ```plantuml\nDepot <- Van ++: Deliver parcel\n```\n";
     let from = file("notes.md", notes);

@@ -52,7 +52,7 @@ const RIGHT: &str = "lesson thruster\n- silence+ answer 3";
 const THRUSTER: (&str, &[u8]) = ("lessons/course.txt", b"thruster\n");
 
 #[test]
-fn built_in_course_is_graded_and_damaged_files_are_reported() {
+fn valid_submission_is_graded_even_when_other_files_are_damaged() {
     let whole = fs::read("tests/golden/whole-course.hand-in.txt").expect("a golden file");
     let files = [("cut.txt", &whole[..300]), ("all.txt", &whole), ("photo.txt", b"\x89PNG\r\n\x1a\n\0")];
     let answer = Folder::new("all", &files).grade(&["cut.txt", "all.txt", "photo.txt", "gone.txt", "--csv"]);
@@ -90,7 +90,7 @@ fn student_names_are_escaped_for_spreadsheets_and_terminals() {
 }
 
 #[test]
-fn programs_are_rejudged_and_revealed_solutions_earn_no_points() {
+fn program_earns_points_only_if_it_passes_and_is_not_a_revealed_solution() {
     let quoted =
         |args: &[&str]| lightcone(args).out.lines().map(|line| format!("| {line}\n")).collect::<String>();
     let (right, given) = (quoted(&["exercise", "lamport", "--solution"]), quoted(&["exercise", "lamport"]));
@@ -112,7 +112,7 @@ fn programs_are_rejudged_and_revealed_solutions_earn_no_points() {
 }
 
 #[test]
-fn challenge_earns_a_point_only_if_the_course_lists_it() {
+fn coding_challenge_earns_a_point_only_when_listed_in_the_course() {
     let right = fs::read_to_string("tests/challenges/once/right.txt").expect("a solution");
     let work = file("Ada", &format!("text challenge-once/solve 1\n| {}", right.replace('\n', "\n| ")));
     let folder = Folder::new("challenge", &[("lessons/course.txt", b"challenge-once\n"), ("a.txt", &work)]);
@@ -124,7 +124,7 @@ fn challenge_earns_a_point_only_if_the_course_lists_it() {
 }
 
 #[test]
-fn a_teachers_lessons_are_graded_from_their_folder() {
+fn submission_is_graded_against_custom_lessons_from_the_given_folder() {
     let lesson = "# Week 3\r\n\r\n## Twice? {#twice}\r\n\r\n- No\r\n- **Yes**\r\n\r\n```run\r\nscene: thruster\r\nuntil: the end\r\n```\r\n";
     let work = file("Ada", &format!("{RIGHT}\nlesson week-3\n- twice+ answer 2"));
     let folder = Folder::new("own", &[("lessons/Week 3.md", lesson.as_bytes()), ("a.txt", &work)]);
@@ -148,7 +148,7 @@ fn a_teachers_lessons_are_graded_from_their_folder() {
 }
 
 #[test]
-fn hand_in_with_bom_crlf_or_utf16_gets_the_same_grade() {
+fn text_encoding_of_a_submission_does_not_affect_the_grade() {
     let text = String::from_utf8(file("Zoë", RIGHT)).expect("UTF-8").replace('\n', " \r\n");
     let utf_16: Vec<u8> = format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect();
     let marked = format!("\u{feff}{text}");
@@ -163,7 +163,7 @@ fn graded(answer: &CommandOutput) -> Vec<&str> {
 }
 
 #[test]
-fn folders_are_graded_recursively_and_skipped_files_are_reported() {
+fn grading_a_folder_includes_submissions_in_subfolders() {
     let files = [
         THRUSTER,
         ("class/bob_17/b.hand-in (1).txt", &file("Bob", RIGHT)),
@@ -247,7 +247,7 @@ fn grading_a_zip_reports_student_numbers_and_first_attempt_results() {
 }
 
 #[test]
-fn damaged_or_oversized_files_are_reported_and_the_rest_graded() {
+fn damaged_or_oversized_files_do_not_prevent_grading_the_other_files() {
     let (whole, name) = (class_zip(), b"101/week-1.hand-in.txt");
     let mut changed = whole.clone();
     changed[whole.windows(name.len()).position(|it| it == name).expect("an entry") + name.len() + 20] ^= 0xff;

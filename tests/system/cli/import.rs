@@ -21,7 +21,7 @@ const FIELDS: &str =
     "name hosts events edges ordered_pairs concurrent_pairs longest_chain unparsed_lines gaps errors";
 
 #[test]
-fn valid_log_reports_its_statistics() {
+fn importing_a_valid_log_prints_statistics() {
     let report = json(&["import", &file("sound", VALID_LOG), "--json"]);
     assert_eq!(keys(&report).len(), FIELDS.split(' ').count(), "{report}");
     assert_has_fields(&report, FIELDS);
@@ -52,7 +52,7 @@ fn errors_and_skipped_lines_are_reported() {
 }
 
 #[test]
-fn log_with_several_executions_lists_them_all_unless_one_is_selected() {
+fn import_reports_every_execution_in_a_log_unless_an_execution_is_selected() {
     let log =
         file("executions", "== one ==\na|{\"a\":1}|x\n== two ==\na|{\"a\":1}|x\nb|{\"b\":1,\"a\":1}|y\n");
     let parser = r"(?<host>\w)\|(?<clock>{.*})\|(?<event>.*)";
@@ -92,7 +92,7 @@ fn unreadable_files_and_invalid_regexes_are_rejected() {
 }
 
 #[test]
-fn run_exports_to_mermaid() {
+fn run_can_be_exported_as_a_mermaid_diagram() {
     let out = file("letters.mmd", "");
     assert_eq!(lightcone(&["run", "crossed-letters", "--mermaid", &out]).status, 0);
     let text = std::fs::read_to_string(&out).expect("it was written");
@@ -124,7 +124,7 @@ fn log_round_trips_through_the_run_format() {
 }
 
 #[test]
-fn log_exports_to_shiviz_and_mermaid() {
+fn log_can_be_exported_to_shiviz_and_mermaid() {
     let (log, out) = (file("others", VALID_LOG), file("others.out", ""));
     let written = |option: &str| {
         assert_eq!(lightcone(&["import", &log, option, &out]).status, 0, "{option}");

@@ -76,7 +76,7 @@ fn compile_errors_and_bad_arguments_are_reported() {
 }
 
 #[test]
-fn learner_prints_and_tests_are_shown_without_affecting_exit_status() {
+fn failing_test_written_by_the_learner_is_reported_without_changing_the_exit_status() {
     let text = lightcone(&["exercise", "lamport", "--solution"]).out.replace("max(seen)", "max(dbg!(seen))");
     let file = TempFile::new("printing.rs", &format!("{text}#[test] fn mine() {{ assert!(false); }}"));
     let answer = lightcone(&["judge", file.path(), "--seeds", "0..5"]);

@@ -29,7 +29,7 @@ fn assert_says(answer: &CommandOutput, parts: &[&str]) {
 }
 
 #[test]
-fn complete_string_translation_passes_lint_and_missing_files_are_only_warnings() {
+fn lint_only_warns_about_missing_files_when_all_strings_are_translated() {
     let words = pseudo(&catalogue());
     let lines: BTreeSet<&str> = words.lines().collect();
     let answer = lint("complete", &[("words.txt", &Vec::from_iter(lines).join("\n"))]);
@@ -45,7 +45,7 @@ fn complete_string_translation_passes_lint_and_missing_files_are_only_warnings()
 }
 
 #[test]
-fn missing_and_unknown_texts_and_wrong_placeholders_are_listed() {
+fn lint_reports_each_invalid_entry_in_a_translation_file() {
     let words = "\u{feff}top.course: Kurs\r\nlesson.step: Schritt {nr}\r\ntop.kurs: Kurs\r\ntop.course: Lehrgang\r\nKurs\r\ntop.help:\r\n";
     let answer = lint("faulty", &[("words.txt", words)]);
     assert_says(
@@ -65,7 +65,7 @@ fn missing_and_unknown_texts_and_wrong_placeholders_are_listed() {
 }
 
 #[test]
-fn translated_lesson_must_keep_the_original_steps_answers_and_runs() {
+fn lint_rejects_a_translated_lesson_whose_structure_differs_from_the_original() {
     let original = fs::read_to_string("www/lessons/thruster.md").expect("a lesson");
     let words = Vec::from_iter(BTreeSet::from_iter(catalogue().lines())).join("\n");
     let changed = |from: &str, to: &str| {
@@ -86,7 +86,7 @@ fn translated_lesson_must_keep_the_original_steps_answers_and_runs() {
 }
 
 #[test]
-fn words_lists_the_strings_of_a_lesson_and_lint_reports_missing_ones() {
+fn words_command_lists_only_the_translatable_strings_that_a_lesson_needs() {
     let words = lightcone(&["words", "examples/retries.md"]).out;
     let lines = || words.lines().filter(|line| !line.starts_with('#') && !line.is_empty());
     let all = catalogue();

@@ -21,7 +21,7 @@ fn session() -> Model {
 }
 
 #[test]
-fn a_link_gives_the_run_that_was_shared() {
+fn running_a_share_link_reproduces_the_original_run() {
     let mut model = session();
     let link = model.link().write();
     let turns = model.position().turn.to_string();
@@ -41,7 +41,7 @@ fn a_link_gives_the_run_that_was_shared() {
 }
 
 #[test]
-fn text_output_uses_the_observer_stored_in_the_link() {
+fn text_output_shows_the_run_from_the_viewpoint_stored_in_the_link() {
     let lines = |sight: Option<Sight>, axis: Axis| -> Vec<String> {
         let mut link = session().link();
         link.view.view_as = sight.map_or(ViewAs::Outside, |sight| ViewAs::Node(NodeId(1), sight));

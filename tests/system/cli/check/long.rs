@@ -57,7 +57,7 @@ fn long_output_is_truncated_in_text_but_complete_in_json() {
 }
 
 #[test]
-fn history_excerpt_gets_a_working_hint_about_initial_values() {
+fn check_suggests_setting_initial_values_when_a_history_looks_truncated() {
     let told = |operations: &[&str], flags: &[&str]| {
         let path = file("middle.edn", &serial(operations.iter().map(|&it| it.to_owned())));
         lightcone(&[&["check", &path], flags].concat())

@@ -34,7 +34,7 @@ fn status(name: &str, history: &str, flags: &[&str]) -> i32 {
 }
 
 #[test]
-fn failed_cas_is_ignored_without_strict_cas() {
+fn failed_cas_is_ignored_unless_the_strict_cas_flag_is_set() {
     let history = |error| {
         edn(&["0 invoke write 1", "0 ok write 1", "1 invoke cas [1 2]", &format!("1 fail cas [1 2]{error}")])
     };
@@ -44,7 +44,7 @@ fn failed_cas_is_ignored_without_strict_cas() {
 }
 
 #[test]
-fn reads_match_writes_by_edn_value_equality() {
+fn read_matches_a_write_only_if_the_edn_values_are_equal() {
     let values = [
         &["nil"][..],
         &["1", "1N"],
@@ -188,7 +188,7 @@ fn malformed_entry_is_detected_after_long_unrelated_text() {
 }
 
 #[test]
-fn cas_accepts_a_key_old_new_triple() {
+fn cas_value_can_be_a_list_of_key_old_value_and_new_value() {
     let history = |kind: &str, found: u32| {
         let cas = format!("1 :f :cas :value [:b 2 3] -> :{kind} :f :cas :value [:b 2 3]");
         let read = format!("1 :f :read :value [:b nil] -> :ok :f :read :value [:b {found}]");
@@ -227,7 +227,7 @@ fn response_without_a_process_is_paired_with_the_matching_invocation() {
 }
 
 #[test]
-fn requested_level_is_printed_first_with_its_anomaly() {
+fn verdict_for_the_requested_isolation_level_is_printed_before_other_levels() {
     let overlapping = |one: &str, kind: &str, other: &str| {
         let steps = [("0 invoke", one), ("1 invoke", other), (&format!("0 {kind}"), one), ("1 ok", other)];
         steps.map(|(who, value)| edn(&[&format!("{who} txn [{value}]")])).concat()
@@ -289,7 +289,7 @@ fn main_verdict_is_flushed_before_other_consistency_levels_are_printed() {
 }
 
 #[test]
-fn serial_order_that_violates_session_order_is_noted() {
+fn report_warns_when_the_serial_order_reverses_transactions_of_the_same_client() {
     let told = |reader: u32| {
         let history =
             calls(&["0 :f :txn :value [[:w :x 1]]", &format!("{reader} :f :txn :value [[:r :x nil]]")]);
@@ -306,7 +306,7 @@ fn serial_order_that_violates_session_order_is_noted() {
 }
 
 #[test]
-fn single_line_history_gets_the_same_verdict() {
+fn removing_line_breaks_from_a_history_does_not_change_the_verdict() {
     let lines = write_and_read("1", "1").repeat(10_000) + &write_and_read("2", "1");
     let report = |text: &str| lightcone(&["check", &file("layout.edn", text), "--only"]).out;
     assert!(
@@ -329,7 +329,7 @@ fn read_of_zero_after_a_failed_write_of_zero_requires_an_initial_value() {
 }
 
 #[test]
-fn keyed_read_may_return_plain_nil() {
+fn read_response_may_be_a_bare_nil_instead_of_a_key_value_pair() {
     let history = |key| {
         calls(&[
             "0 :f :write :value [1 2]",
@@ -363,7 +363,7 @@ fn read_invoked_with_nil_takes_its_key_from_the_response() {
 }
 
 #[test]
-fn deeply_nested_value_error_names_the_limit() {
+fn too_deeply_nested_value_returns_an_error_that_states_the_depth_limit() {
     let deep = write_and_read("1", "1").repeat(2) + &edn(&[&format!("0 invoke write {}", "[".repeat(70))]);
     assert_rejected(&["check", &file("deep.edn", &deep)], &["more than 64 deep"]);
 }

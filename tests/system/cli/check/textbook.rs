@@ -12,7 +12,7 @@ fn verdicts(name: &str, text: &str) -> [Option<bool>; 3] {
 }
 
 #[test]
-fn the_classic_histories_get_their_verdicts_in_any_order_of_lines() {
+fn textbook_histories_get_their_known_verdicts_regardless_of_line_order() {
     let cases = [
         ("P1: W(x)a\nP2: R(x)NIL R(x)a", true, true),
         ("P1: W(x)a\nP2: W(x)b\nP3: R(x)b R(x)a\nP4: R(x)b R(x)a", true, true),
@@ -72,7 +72,7 @@ fn an_operation_without_its_value_is_refused() {
 }
 
 #[test]
-fn draw_accepts_textbook_histories() {
+fn draw_command_accepts_a_history_in_textbook_notation() {
     let (source, svg) = (file("figure.txt", "A: W(x)1\nB: R(x)1"), file("figure.svg", ""));
     let answer = lightcone(&["draw", &source, "--svg", &svg]);
     assert!(answer.status == 0 && answer.err.contains("`lightcone check`"), "{}", answer.err);
@@ -80,7 +80,7 @@ fn draw_accepts_textbook_histories() {
 }
 
 #[test]
-fn timelines_titles_and_tables_do_not_affect_the_verdict() {
+fn decorative_formatting_of_a_history_does_not_affect_the_verdict() {
     for form in [
         "P1: W(x)1 W(x)2----\nP2: R(x)A R(x)B",
         "P1: --W(x)1----W(x)2--->\nP2: ____R(x)A__R(x)B__",

@@ -35,7 +35,7 @@ fn has(text: &str, part: &str) {
 /// Grades a full-marks hand-in from each release. This fails if a lesson task has changed without getting a
 /// new ID. One command grades all the files, so that shared runs are replayed only once.
 #[test]
-fn perfect_hand_ins_of_all_releases_get_full_marks() {
+fn perfect_submissions_from_past_releases_get_full_marks() {
     let releases = &RELEASES[1..];
     let fixture = |release, name| {
         fs::read_to_string(format!("tests/released/data/{release}/whole-course.{name}.txt"))
@@ -66,7 +66,7 @@ fn perfect_hand_ins_of_all_releases_get_full_marks() {
 /// Grades a one-lesson hand-in from release `448f7403`, whose course has 268 points. The later release
 /// `d223fa9d` has the same steps in that lesson, but must not be chosen: its course has 263 points.
 #[test]
-fn hand_in_without_a_course_is_matched_to_an_older_release() {
+fn submission_that_names_no_course_is_graded_against_the_course_of_an_older_release() {
     let whole =
         fs::read_to_string("tests/released/data/448f7403/whole-course.hand-in.txt").expect("a fixture");
     let first = whole.split("\nlesson answer-first").next().expect("a lesson").to_owned() + "\nend\n";
@@ -102,7 +102,7 @@ fn submission_for_an_earlier_lesson_version_is_graded_against_that_version() {
 }
 
 #[test]
-fn each_file_is_graded_against_its_own_course_unless_the_teacher_gives_one() {
+fn submission_is_graded_against_the_course_it_names_by_default() {
     let [thruster, herd] = ["thruster", "herd"].map(|id| released("448f7403", id));
     let ada = file("Ada", &format!("course Week 3\n{thruster}{RIGHT}"));
     let bob =
@@ -134,7 +134,7 @@ fn missing_or_changed_custom_lesson_is_reported() {
 }
 
 #[test]
-fn duplicate_programs_and_restored_work_are_flagged_but_keep_points() {
+fn signs_of_copied_work_are_reported_without_deducting_points() {
     let right = fs::read_to_string("tests/challenges/once/right.txt").expect("a solution");
     let work = |more: &str| format!("text challenge-once/solve 1\n| {}{more}", right.replace('\n', "\n| "));
     let files: [(&str, &[u8]); 7] = [
@@ -160,7 +160,7 @@ fn duplicate_programs_and_restored_work_are_flagged_but_keep_points() {
 }
 
 #[test]
-fn a_hand_in_pasted_into_a_text_box_is_graded() {
+fn submission_embedded_in_an_html_page_is_graded() {
     let lines = [
         "lightcone-hand-in 2",
         "name Zo&#235; &amp; Co",
