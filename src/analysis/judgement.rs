@@ -44,9 +44,10 @@ impl Tally {
 
     /// Returns the number of event pairs that count as errors for a clock with the given guarantee.
     ///
-    /// An effect ordered before its cause always counts. Nothing else counts for a physical clock. A clock
-    /// that promises to put causes first must not leave them tied or unordered either. A clock that captures
-    /// causality exactly must also leave concurrent events unordered.
+    /// An effect ordered before its cause always counts. Nothing else counts for a physical clock, because
+    /// equal readings or overlapping intervals make no claim about order. A clock that promises to put causes
+    /// first must not leave them tied or unordered either. A clock that captures causality exactly must also
+    /// leave concurrent events unordered.
     pub const fn violations(&self, guarantee: Guarantee) -> u64 {
         match guarantee {
             Guarantee::Nothing | Guarantee::WithinBounds => self.reversed,
