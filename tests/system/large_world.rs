@@ -78,7 +78,7 @@ fn assert_within_frame(drawing: &Drawing, case: &str) {
 }
 
 #[test]
-fn the_shop_stays_within_its_frame() {
+fn shop_scene_is_drawn_within_the_frame_at_every_size() {
     for size in [(374.0, 150.0), (374.0, 250.0), DEFAULT_SIZE, (1300.0, 460.0), (374.0, 420.0)] {
         play(switches(&shop::FALLACIES, &Defence::ALL), size, 25, |_, world| {
             assert_within_frame(&world.drawing, "shop");
@@ -87,7 +87,7 @@ fn the_shop_stays_within_its_frame() {
 }
 
 #[test]
-fn messages_of_concurrent_orders_rarely_overlap() {
+fn messages_of_concurrent_purchases_rarely_overlap() {
     for size in [DEFAULT_SIZE, (374.0, 250.0)] {
         let (mut drawn, mut covered) = (0, 0);
         play(switches(&["reliable", "latency"], &[Defence::Retry, Defence::Key]), size, 30, |_, world| {
@@ -138,7 +138,7 @@ fn only_delivered_messages_are_drawn_reaching_the_receiver() {
 }
 
 #[test]
-fn each_switch_has_an_immediate_distinct_and_reversible_visual_effect() {
+fn each_fault_or_defence_makes_a_distinct_and_reversible_change_to_the_drawing() {
     let flips = (0..8).flat_map(|nth| {
         [
             [true, false].map(|on| Flip::Fault(nth, on)),

@@ -65,7 +65,7 @@ fn file(path: &str, text: &str) -> File {
 }
 
 #[test]
-fn packages_depend_only_on_what_the_table_allows() {
+fn packages_have_only_allowed_dependencies() {
     let manifests: Vec<&File> =
         files(&["toml"]).into_iter().filter(|it| !package_of(&it.path).is_empty()).collect();
     let found: BTreeSet<&str> = manifests.iter().map(|it| package_of(&it.path)).collect();

@@ -36,7 +36,7 @@ fn count(model: &Model, label: &str) -> usize {
 }
 
 #[test]
-fn later_steps_and_the_gallery_use_the_fixed_program() {
+fn lesson_uses_the_corrected_program_after_the_bug_fixing_step() {
     let staged = lesson_file::read("counter.md", LESSON).expect("a lesson");
     let text = |step: usize| staged.lesson.steps[step].moment.as_ref().and_then(|it| it.run.program());
     let given = text(0).expect("a program");
@@ -59,7 +59,7 @@ fn any_program_that_satisfies_the_assertions_solves_the_goal() {
 }
 
 #[test]
-fn doing_nothing_or_weakening_the_checks_does_not_solve_the_goal() {
+fn cheating_edits_do_not_solve_the_exercise() {
     let (mut model, given) = goal(LESSON);
     let check = &given[given.find("fn always").expect("a check")..];
     let mended = given.replace(WRONG, RIGHT);
@@ -103,7 +103,7 @@ fn run_that_fails_an_assertion_is_shown_with_feedback() {
 }
 
 #[test]
-fn counterexample_from_the_search_is_shown_and_no_point_is_awarded() {
+fn fix_that_fails_under_random_faults_is_rejected_with_a_counterexample() {
     for is_guided in [true, false] {
         let (mut model, given) = goal(LESSON);
         model.update(Msg::Guide(LessonMsg::Show(is_guided)));
@@ -121,7 +121,7 @@ fn counterexample_from_the_search_is_shown_and_no_point_is_awarded() {
 }
 
 #[test]
-fn editing_the_counterexample_neither_solves_the_goal_nor_blocks_the_solution() {
+fn editing_the_counterexample_run_does_not_solve_the_exercise() {
     let (mut model, given) = goal(LESSON);
     model.run_program(&given.replace(WRONG, SEARCH_REFUTES), false);
     let request = model.trace().message_ids().next().expect("a request");
@@ -165,7 +165,7 @@ fn restoring_the_lost_message_does_not_solve_the_goal() {
 }
 
 #[test]
-fn recorded_drop_targets_the_same_message_after_an_edit_adds_others() {
+fn same_message_is_dropped_after_the_program_is_edited_to_send_more_messages() {
     let (mut model, given) = goal(LESSON);
     let text = given.replace("Counted }", "Counted, Hello }");
     let text = text.replace("if net.me == 0 {", "if net.me == 1 { net.send(0, Message::Hello); } else {");
@@ -190,7 +190,7 @@ fn assertion_for_a_different_seed_is_checked_against_the_learners_program() {
 }
 
 #[test]
-fn hand_in_is_graded_on_the_fixed_program_that_it_contains() {
+fn submission_that_contains_a_correct_fix_passes_grading() {
     let (mut model, given) = goal(LESSON);
     let own = given.replace(WRONG, "self.count = number;");
     model.run_program(&own, false);
@@ -206,7 +206,7 @@ fn hand_in_is_graded_on_the_fixed_program_that_it_contains() {
 }
 
 #[test]
-fn linter_reports_the_line_and_suggests_a_fix() {
+fn linter_reports_program_errors_with_line_numbers() {
     assert_eq!(lesson_file::lint("counter.md", LESSON).problems, []);
     let line = |words: &str| LESSON.lines().position(|line| line.contains(words)).expect(words) + 1;
     let cases = [
@@ -233,7 +233,7 @@ fn linter_reports_the_line_and_suggests_a_fix() {
 }
 
 #[test]
-fn recorded_drop_survives_an_edit_that_temporarily_removes_its_message() {
+fn dropped_message_stays_dropped_when_the_send_call_is_removed_and_restored() {
     let (mut model, given) = goal(LESSON);
     model.open_sandbox();
     assert!(Subject::of(&model).own_program().is_some() && model.text_to_mend().is_none());

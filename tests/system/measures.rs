@@ -40,7 +40,7 @@ fn runs() -> Vec<(&'static str, Engine)> {
 }
 
 #[test]
-fn interval_counts_sum_to_the_totals_in_every_scene() {
+fn message_counts_per_interval_add_up_to_the_totals_in_every_scene() {
     for (scene, engine) in runs() {
         let trace = engine.trace();
         let flows = Flows::of(trace, &trips(trace));
@@ -137,7 +137,7 @@ fn retry_and_duplicate_counts_match_the_raw_trace_in_every_scene() {
 }
 
 #[test]
-fn plotted_queue_depths_match_the_engine_gauges_at_every_turn() {
+fn plotted_queue_depths_match_the_engine_at_every_simulation_step() {
     let settings = Settings {
         assume: [("bandwidth".to_owned(), false)].into(),
         dials: [("bandwidth.capacity".to_owned(), 2_000), ("bandwidth.queue".to_owned(), 100_000)].into(),
@@ -287,7 +287,7 @@ impl Program for IntermittentResponder {
 }
 
 #[test]
-fn unnumbered_request_is_paired_with_the_reply_sent_on_its_arrival() {
+fn request_without_an_id_is_paired_with_the_reply_that_it_triggered() {
     let beacon =
         crate::players::beacon(Topology::mesh(2, Duration::millis(2)), Duration::millis(1), 500, Vec::new());
     let setup = Setup { spawn: Arc::new(|_| Box::new(IntermittentResponder { asked: 0 })), ..beacon };

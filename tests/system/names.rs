@@ -144,7 +144,7 @@ fn label_table_matches_the_labels_used_by_each_scene() {
 }
 
 #[test]
-fn ids_and_display_names_resolve_correctly_in_every_scene() {
+fn display_names_do_not_conflict_with_ids_in_any_scene() {
     let mut shadowed = String::new();
     for (scene, seen) in SEEN.iter() {
         assert!(seen.changed.is_empty(), "{scene}: {:?}", seen.changed);
@@ -155,7 +155,7 @@ fn ids_and_display_names_resolve_correctly_in_every_scene() {
 }
 
 #[test]
-fn labels_in_built_in_and_released_lessons_resolve_to_themselves() {
+fn name_resolution_leaves_the_labels_in_existing_lessons_unchanged() {
     let (mut read, mut changed) = (0, BTreeSet::new());
     for (file, staged) in lessons() {
         let text = std::fs::read_to_string(&file).expect("a lesson");
@@ -329,7 +329,7 @@ fn former_display_names_of_nodes_and_labels_still_resolve() {
 }
 
 #[test]
-fn linter_suggests_the_message_label_when_given_its_arrow_text() {
+fn linter_suggests_the_message_label_when_a_lesson_uses_the_message_content() {
     let listing = Listing::of(&RunSpec::of(scenes::find("addresses").unwrap()));
     let record = listing.events.iter().find(|it| it.written == "send \"record\" at Directory").unwrap();
     assert_eq!(record.about, "its arrow says “address”");

@@ -89,7 +89,7 @@ fn links_do_not_cross_labels_in_scenes_with_fixed_node_positions() {
 }
 
 #[test]
-fn every_queue_has_a_size_gauge_that_is_hidden_in_the_node_view() {
+fn network_diagram_shows_the_size_of_every_queue() {
     let mut model = model("clock-sync");
     model.update(Msg::Assume("bandwidth".to_owned(), false));
     model.update(Msg::Dial("bandwidth.capacity".to_owned(), 400));
@@ -198,7 +198,7 @@ fn world(model: &Model, size: (f64, f64)) -> World {
 }
 
 #[test]
-fn in_every_scene_no_card_covers_a_node_or_leaves_the_picture() {
+fn node_state_panels_fit_in_the_diagram_without_covering_a_node() {
     for (scene, size) in scenes::ALL.iter().flat_map(|scene| STAGES.map(|size| (scene, size))) {
         let mut model = Model::new(scene);
         steps(&mut model, 12);
@@ -249,7 +249,7 @@ fn partition_line_separates_the_two_node_groups() {
 }
 
 #[test]
-fn message_is_clickable_and_its_loss_mark_is_hidden_in_the_node_view() {
+fn dropped_message_is_marked_in_the_global_view_but_not_in_a_node_view() {
     let mut model = model("crossed-letters");
     steps(&mut model, 1);
     let (shown, flight) = (world(&model, STAGES[0]), model.engine().in_flight()[0]);

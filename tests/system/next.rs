@@ -192,7 +192,7 @@ fn next_button_leads_through_every_activity_of_the_learning_path() {
 }
 
 #[test]
-fn lab_is_suggested_until_all_eight_tasks_are_done_but_can_be_skipped() {
+fn unfinished_lab_is_suggested_but_can_be_skipped() {
     let mut profile = Profile::of(&[(debris::TICKS, &Vec::from_iter(fallacies().skip(1)).join(" "))]);
     profile.finish(PathItem::Lesson("vendor"));
     assert_eq!(profile.next(None), PathItem::Lab);
@@ -200,7 +200,7 @@ fn lab_is_suggested_until_all_eight_tasks_are_done_but_can_be_skipped() {
 }
 
 #[test]
-fn each_incident_has_a_question_naming_it_with_at_most_three_narration_segments() {
+fn each_incident_on_the_learning_path_is_named_in_a_question_heading() {
     let incidents = Vec::from_iter(path::parts().into_iter().filter_map(|part| part.incident));
     assert_eq!(incidents.len(), 3);
     for ((id, step), name) in incidents.into_iter().zip(["MSS-23", "MSS-17", "Antarctica"]) {
@@ -213,7 +213,7 @@ fn each_incident_has_a_question_naming_it_with_at_most_three_narration_segments(
 }
 
 #[test]
-fn learning_outcome_needs_a_correct_first_answer_and_links_to_a_step() {
+fn learning_outcome_is_met_only_if_the_first_attempt_is_correct() {
     let ending = lesson(ENDING.id);
     assert_eq!(Vec::from_iter(OUTCOMES.iter().map(|outcome| outcome.question)), ending.ids.all());
     assert_eq!(ENDING.steps(), OUTCOMES.len());
@@ -233,7 +233,7 @@ fn learning_outcome_needs_a_correct_first_answer_and_links_to_a_step() {
 }
 
 #[test]
-fn predefined_short_courses_add_up_to_the_full_one_and_use_only_built_in_lessons() {
+fn predefined_short_courses_together_equal_the_full_course() {
     let ids = |(title, text): (String, String)| {
         let list = List::parse(&text);
         assert_eq!((&list.title, &list.problems[..], list.write()), (&title, &[][..], text));
@@ -279,7 +279,7 @@ fn returning_learner_resumes_the_lesson_in_progress() {
 }
 
 #[test]
-fn finishing_a_lesson_skips_playground_challenges_but_not_the_core_lessons() {
+fn optional_challenges_are_not_suggested_once_a_lesson_is_finished() {
     for done in ["gossip", "raft"] {
         let progress = format!("progress-{done}");
         assert_eq!(

@@ -37,7 +37,7 @@ fn assert_lint_reports(lesson: &str, from: &str, to: &str, wanted: &str) {
 }
 
 #[test]
-fn tutorial_lesson_lints_cleanly_at_each_stage_and_matches_the_example() {
+fn lesson_from_the_tutorial_passes_the_linter_after_each_addition() {
     let manual = std::fs::read_to_string("docs/guide/lessons.md").expect("the manual");
     let pieces = manual.split("````markdown\n").skip(1).filter_map(|rest| rest.split("````").next());
     let pieces: Vec<&str> = pieces.collect();
@@ -68,7 +68,7 @@ fn custom_lesson_is_playable_and_stores_its_own_progress() {
 }
 
 #[test]
-fn lesson_scene_comes_from_its_header_file_name_or_a_step() {
+fn lesson_can_select_a_scene_in_the_header_or_the_file_name_or_a_step() {
     let scene = |name, text: &str| lesson_file::read(name, text).map(|it| it.scene.id).map_err(|bad| bad.0);
     let bare = RETRIES.replace("scene: thruster\n", "");
     assert_eq!(scene("timeouts.md", RETRIES), Ok("thruster"));
@@ -93,7 +93,7 @@ fn file_names_map_to_valid_unreserved_lesson_ids() {
 }
 
 #[test]
-fn figure_question_reveals_timestamps_after_the_answer() {
+fn figure_shows_timestamps_only_after_the_question_is_answered() {
     let mut model = opened("rumour.md", RUMOUR);
     let picture = |model: &Model| figure::of_lesson(model, (860.0, 590.0), false);
     let asked = picture(&model);
@@ -109,7 +109,7 @@ fn figure_question_reveals_timestamps_after_the_answer() {
 }
 
 #[test]
-fn lesson_can_alternate_between_figures_and_runs() {
+fn lesson_can_alternate_between_static_figures_and_simulations() {
     let (_, steps) = RUMOUR.split_once('\n').expect("a title");
     let again = "\n## Again? {#again}\n\n- **Yes**\n- No\n\nSo it is.\n";
     let run = "\n## Run {#run}\n\n```run\nuntil: the end\n```\n";
@@ -119,7 +119,7 @@ fn lesson_can_alternate_between_figures_and_runs() {
 }
 
 #[test]
-fn linter_reports_a_marked_answer_that_contradicts_the_run() {
+fn linter_reports_an_answer_key_that_contradicts_the_simulation() {
     let moved = RETRIES.replace("- Once", "- **Once**");
     let false_fact = "line 17: error: the marked answer is not what the run shows: `count \"burned 1\" at Vega = 1` is false; the measured value is 2";
     assert_lint_reports(&moved, "**Twice**", "Twice", false_fact);
@@ -141,7 +141,7 @@ fn linter_reports_a_marked_answer_that_contradicts_the_run() {
 }
 
 #[test]
-fn linter_reports_run_goal_and_figure_errors_with_line_numbers() {
+fn linter_reports_lesson_errors_with_line_numbers() {
     let solution = "solved by: thruster.remedy = keys-in-one-step";
     for (from, to, wanted) in [
         ("scene: thruster", "scene: moon", "line 3: error: there is no scene \"moon\""),
@@ -220,7 +220,7 @@ fn lesson_counting_label(label: &str) -> String {
 }
 
 #[test]
-fn linter_reports_an_unknown_label_without_suggesting_another_answer() {
+fn linter_reports_an_unknown_label_without_blaming_the_answer_key() {
     let unknown = "error: no event of this lesson is labelled \"failed\"; perhaps write \"call failed\"";
     assert_lint_reports(&lesson_counting_label("failed"), "", "", &format!("line 14: {unknown}"));
     let rightly_marked = lesson_counting_label("failed").replace("**No**", "No").replace("Yes", "**Yes**");
@@ -297,7 +297,7 @@ fn error_in_one_step_does_not_hide_errors_in_another() {
 }
 
 #[test]
-fn lesson_files_accept_windows_encodings_line_endings_and_curly_quotes() {
+fn lesson_files_saved_by_windows_editors_are_accepted() {
     let text = RETRIES.replace("Choose a fix.", "Wähle – „jetzt“, für 5 €.");
     let crlf = text.replace('\n', "\r\n");
     let marked = format!("\u{feff}{crlf}");

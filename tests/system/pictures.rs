@@ -59,7 +59,7 @@ fn check(engine: &Engine, view: &View, name: &str) {
 }
 
 #[test]
-fn six_node_run_matches_golden_files_on_three_axes() {
+fn six_node_diagram_matches_the_golden_file_for_three_kinds_of_time_axis() {
     let engine = runs::relay();
     let mut view = View::new(780.0, 420.0);
     view.selection = Selection::Event(event(&engine, "S23", 3));
@@ -150,7 +150,7 @@ fn diagrams_of_all_message_outcomes_match_golden_files() {
 }
 
 #[test]
-fn node_views_of_own_events_and_causal_past_match_golden_files() {
+fn diagrams_from_the_viewpoint_of_one_node_match_golden_files() {
     let engine = runs::troubles();
     let mut view = View::new(1000.0, 360.0);
     view.view_as = ViewAs::Node(NodeId(1), Sight::Saw);
@@ -160,7 +160,7 @@ fn node_views_of_own_events_and_causal_past_match_golden_files() {
 }
 
 #[test]
-fn network_map_and_fixed_layout_match_golden_files() {
+fn network_diagrams_match_golden_files() {
     let engine = runs::constellation();
     let draw = |engine: &Engine, view: &NetworkView| {
         let state = NetworkState::of(engine);

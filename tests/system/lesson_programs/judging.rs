@@ -26,7 +26,7 @@ fn grade_edit(lesson: &StagedLesson, step: &str, old: &str, new: &str) -> Outcom
 }
 
 #[test]
-fn every_fix_goal_has_at_least_two_right_and_three_wrong_answers() {
+fn every_exercise_has_at_least_two_right_and_three_wrong_sample_answers() {
     let mut goals = Vec::new();
     for topic in syllabus::topics() {
         let text = std::fs::read_to_string(format!("www/lessons/{}.md", topic.id)).expect("a lesson");
@@ -43,7 +43,7 @@ fn every_fix_goal_has_at_least_two_right_and_three_wrong_answers() {
 /// Checks that every extra grading case in `setups.txt` is used. A case is silently skipped if it cannot be
 /// parsed or if the lesson's own fix fails it.
 #[test]
-fn every_goal_has_extra_grading_cases_and_none_is_skipped() {
+fn built_in_exercises_use_all_of_their_extra_grading_cases() {
     let list = include_str!("../../../src/course/lesson/setups.txt");
     let mut unused = Vec::new();
     for answers in &answers::ALL {
@@ -68,14 +68,14 @@ fn every_goal_has_extra_grading_cases_and_none_is_skipped() {
 }
 
 #[test]
-fn custom_lesson_reusing_built_in_ids_skips_grading_cases_its_reference_fix_fails() {
+fn correct_fix_passes_in_a_custom_lesson_that_reuses_built_in_ids() {
     let staged =
         lesson_file::read("chain.md", &LESSON.replace("{#mend}", "{#confirm-last}")).expect("a lesson");
     assert_eq!(grade_edit(&staged, "confirm-last", WRONG, RIGHT), Outcome::Passed);
 }
 
 #[test]
-fn grading_uses_only_assertions_if_the_reference_fix_fails_the_search() {
+fn grading_skips_random_faults_if_the_reference_solution_fails_under_them() {
     let sound = lesson_file::read("counter.md", LESSON).expect("a lesson");
     assert_eq!(grade_edit(&sound, "mend", WRONG, SEARCH_REFUTES), Outcome::Failed);
 
@@ -91,7 +91,7 @@ fn grading_uses_only_assertions_if_the_reference_fix_fails_the_search() {
 }
 
 #[test]
-fn correct_answers_to_the_former_gossip_goal_still_pass() {
+fn correct_answers_to_a_removed_gossip_exercise_still_pass() {
     const LIMIT: &str = "if self.rounds < 2 { net.timer(\"round\", 300); }";
     let staged = lesson("d223fa9d/gossip");
     // The preceding step still runs the starter program of the former goal.
@@ -140,7 +140,7 @@ fn answers_to_removed_gossip_tasks_are_graded_against_the_first_lesson_version()
 }
 
 #[test]
-fn progress_on_the_former_gossip_goal_migrates_to_its_successor() {
+fn progress_on_a_removed_gossip_exercise_carries_over_to_the_replacement() {
     let staged = lesson("d223fa9d/gossip");
     assert_eq!(staged.ids.nearest("anti-entropy"), Some(step_index("d223fa9d/gossip", "fill-gap")));
     let mut stored = Progress::default();

@@ -33,7 +33,7 @@ fn fixes_that_assume_the_node_count_fail_with_more_nodes() {
 }
 
 #[test]
-fn node_count_parameter_can_only_add_nodes_and_is_reset_by_a_new_program_header() {
+fn node_count_parameter_can_add_nodes_but_not_remove_them() {
     let run = |header: &str, count: &str| {
         let run = RunSpec::of(&sandbox::SCENE).with_program(header).expect("a header");
         run.with_dials(&[("sandbox.nodes", count)])

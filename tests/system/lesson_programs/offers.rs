@@ -38,7 +38,7 @@ fn chosen_line_is_graded_by_running_the_resulting_program() {
 }
 
 #[test]
-fn linter_requires_exactly_the_marked_choices_to_pass() {
+fn linter_requires_a_choice_to_pass_if_and_only_if_it_is_marked_correct() {
     for (line, why) in [
         (format!("[ ] {IDLE}"), None),
         (format!("[ ] {SEARCH_REFUTES}"), None),
@@ -58,7 +58,7 @@ fn linter_requires_exactly_the_marked_choices_to_pass() {
 }
 
 #[test]
-fn choices_require_a_marked_answer_and_a_single_line_fix() {
+fn multiple_choice_exercise_is_rejected_without_a_correct_choice_or_a_one_line_fix() {
     let (text, _) = offering(&[format!("[x] {RIGHT}"), format!("[ ] {IDLE}")]);
     for (old, new, why) in [
         ("[x]", "[ ]", "mark at least one"),

@@ -86,7 +86,7 @@ fn bars(model: &Model) -> Vec<(&'static str, [i64; 3])> {
 }
 
 #[test]
-fn timeout_bar_shows_expiry_or_cancellation_only_once_it_happens() {
+fn timeout_bar_shows_the_state_of_the_timer_at_the_playback_time() {
     let mut model = opened(&[FUSE]);
     assert_eq!(bars(&model), [("burnt", [1_000, 3_000, 3_000]), ("put-out", [3_000, 3_200, 5_000])]);
     assert!(staged(&model, DESKTOP).picture.description.contains("Kourou's timeout of 2 s has run out."));
@@ -108,7 +108,7 @@ fn timeout_bar_is_draggable_only_if_the_step_lets_the_user_change_the_timeout() 
 }
 
 #[test]
-fn result_summary_flags_too_many_executions_at_once_and_other_results_at_the_end() {
+fn result_summary_shows_the_outcome_known_at_the_playback_time() {
     let mut model = opened(&[BURNS]);
     for (millis, says) in [(3_100, "2 burns ✕ too far"), (2_000, "1 burn"), (1_000, "0 burns")] {
         look_at(&mut model, millis);
@@ -126,7 +126,7 @@ fn result_summary_flags_too_many_executions_at_once_and_other_results_at_the_end
 }
 
 #[test]
-fn each_icon_is_drawn_at_matching_events_and_as_an_outline_for_lost_messages() {
+fn every_icon_is_drawn_for_both_delivered_and_lost_messages() {
     for icon in ICONS {
         let drawing = staged(&opened(&[&format!("mark: {icon} = receive \"done\" at G")]), DESKTOP).draw();
         let drawn =
@@ -160,7 +160,7 @@ fn timeout_control_is_offered_only_after_the_question_is_answered() {
 }
 
 #[test]
-fn compared_runs_share_playback_time_parameter_changes_and_user_actions() {
+fn side_by_side_runs_both_respond_to_user_input() {
     let mut model = opened(&[TWINS, BURNS, FUSE]);
     assert_eq!(beside_twins(&model), "1 burn ✓ on target 2 burns ✕ too far");
     look_at(&mut model, 2_000);
@@ -192,7 +192,7 @@ fn goal_can_be_checked_against_the_comparison_run() {
 }
 
 #[test]
-fn small_screen_shows_one_compared_run_at_a_time_with_both_outcomes() {
+fn small_screen_shows_only_one_of_two_compared_runs_at_a_time() {
     let (mut model, small) = (opened(&[TWINS, BURNS, FUSE]), (378.0, 300.0));
     let said = |model: &Model, size, wanted: &str| {
         texts(&shown(model, size).drawing, "").iter().filter(|(text, _)| text == wanted).count()
@@ -213,7 +213,7 @@ fn small_screen_shows_one_compared_run_at_a_time_with_both_outcomes() {
 }
 
 #[test]
-fn print_and_text_alternative_show_both_runs_but_node_view_shows_one() {
+fn printout_and_text_alternative_include_both_compared_runs() {
     let printed = |lines: &[&str]| paper::step(&lesson(lines), 0, Print::Key).expect("a step").picture;
     let both = printed(&[TWINS, BURNS, FUSE]);
     for text in [">Command lost<", ">Answer lost<", ">✓ on target<", ">✕ too far<", ">timeout 2 s<"] {
@@ -320,7 +320,7 @@ fn diagram_shows_latency_and_transmission_time_separately() {
 }
 
 #[test]
-fn compared_runs_both_show_the_deadline_and_only_drag_tasks_show_drag_handles() {
+fn only_steps_that_require_dragging_show_drag_handles() {
     assert_eq!(count_of(&shown(&asked("2acc4a78/fallacies", "lost-or-slow"), PHONE).drawing, "deadline"), 2);
     let knobs = |step| count_of(&staged(&asked("2acc4a78/fallacies", step), DESKTOP).draw(), "arrival-grip");
     assert_eq!(["spare-copy", "break"].map(knobs), [4, 0]);
@@ -341,7 +341,7 @@ fn dropped_message_is_never_in_flight_during_the_replay() {
 }
 
 #[test]
-fn enabling_a_fault_marks_the_affected_node_before_the_goal_is_reached() {
+fn enabling_a_fault_marks_the_affected_node_as_failed() {
     let mut model = asked("fallacies", "two-faults");
     let victims = |model: &Model| {
         let cards = model.world(&model.world_view(DESKTOP)).cards.into_iter();

@@ -57,7 +57,7 @@ pub fn answered_diagram_extends_to_the_node_cards(sight: &Sight<'_>) -> Vec<Stri
 }
 
 #[test]
-fn time_scale_is_constant_while_the_answer_plays() {
+fn time_scale_is_constant_during_the_answer_animation() {
     let mut model = at_step("answer-first", "cut-link");
     model.update(Msg::Guide(LessonMsg::Calm(false)));
     model.update(Msg::Guide(LessonMsg::Choose(1)));
@@ -176,7 +176,7 @@ pub fn lanes_keep_their_order_and_none_with_an_event_is_left_out(sight: &Sight<'
 }
 
 #[test]
-fn empty_state_panel_row_is_hidden_so_that_it_does_not_reveal_the_answer() {
+fn empty_row_of_a_node_state_panel_is_hidden_until_the_answer_is_revealed() {
     let holding = |model: &Model| {
         let cards = staged(model, SIZES[0].0).cards.into_iter();
         let holding = cards.filter(|card| card.rows().iter().any(|row| row.label == "held back"));

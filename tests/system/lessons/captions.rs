@@ -346,7 +346,7 @@ pub(super) fn one_step(lines: &str) -> String {
 }
 
 #[test]
-fn answered_step_shows_its_result_caption_until_single_stepped() {
+fn result_caption_is_shown_until_the_user_steps_through_events() {
     let keys = "set: thruster.remedy = keys, in one step\n";
     let overtaken = "set: thruster.commands = 3; thruster.remedy = set, not add; thruster.lost = nothing\n\
                      set: delay send \"burn 2\" at G by 1.4 s\n";
@@ -371,7 +371,7 @@ fn answered_step_shows_its_result_caption_until_single_stepped() {
 }
 
 #[test]
-fn caption_about_a_satisfied_claim_is_not_red_when_another_is_violated() {
+fn caption_about_a_satisfied_property_is_not_red_when_another_property_is_violated() {
     for (condition, is_red) in [("pays-once holds", false), ("count send > 0", true)] {
         let caption = screen::caption(&with_text(&format!(
             "# Own\n\nscene: fallacies\n\n## Look {{#look}}\n\n```run\nset: drop send \"goods 2\" at shop\n\
@@ -410,7 +410,7 @@ fn linter_reports_invalid_unreachable_and_overlong_captions() {
 }
 
 #[test]
-fn caption_is_hidden_until_answered_even_if_its_conditions_hold() {
+fn result_caption_is_hidden_until_the_question_is_answered() {
     let mut model = asked("thruster", "silence");
     let due = screen::caption(&solved("thruster", "silence")).text;
     assert_eq!(due, "Two worlds, and Kourou's line is the same in both.");

@@ -9,7 +9,7 @@ use crate::instruments::{DESKTOP, asked, shown};
 use crate::players::learner::{lesson, lesson_path, step_index};
 
 #[test]
-fn printed_matrix_has_headings_and_only_the_answer_key_marks_a_cell() {
+fn printed_choice_matrix_marks_the_correct_cell_only_in_the_answer_key() {
     let (staged, step) = (lesson("two-questions"), step_index("two-questions", "place"));
     for (print, marked) in [(Print::Worksheet, None), (Print::Key, Some(1))] {
         let printed = paper::step(&staged, step, print).expect("a step");
@@ -37,7 +37,7 @@ fn linter_reports_a_matrix_with_missing_headings_or_the_wrong_size() {
 }
 
 #[test]
-fn cut_off_step_allows_dropping_only_messages_between_replicas() {
+fn partition_exercise_lets_the_user_drop_only_messages_between_replicas() {
     let model = asked("two-questions", "cut-off");
     let trace = model.trace();
     let losses = shown(&model, DESKTOP).targets.into_iter().filter_map(|target| match target.action {

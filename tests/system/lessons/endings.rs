@@ -103,7 +103,7 @@ fn seen(model: &Model) -> (String, String) {
 }
 
 #[test]
-fn summary_shows_the_answered_diagram_however_it_is_reached() {
+fn summary_shows_the_same_diagram_regardless_of_the_previously_visited_step() {
     for (place, id) in ["ask", "mend", "letters"].map(|id| (lesson("").ids.place(id).expect(id), id)) {
         let lesson = lesson(&format!("ends on: {id}"));
         let wanted = seen(&answered(&lesson, place));
@@ -121,13 +121,13 @@ fn summary_shows_the_answered_diagram_however_it_is_reached() {
 }
 
 #[test]
-fn summary_can_show_an_earlier_figure() {
+fn summary_can_reuse_the_figure_of_a_previous_step() {
     let lesson = lesson("ends on: figure");
     assert_eq!(seen(&at(&lesson, SUMMARY, true)).1, seen(&answered(&lesson, 2)).1);
 }
 
 #[test]
-fn summary_does_not_complete_the_step_that_it_shows() {
+fn showing_a_steps_diagram_in_the_summary_does_not_mark_the_step_complete() {
     for (index, id) in ["ask", "mend"].into_iter().enumerate() {
         let mut model = at(&lesson(&format!("ends on: {id}")), SUMMARY, false);
         let progress = &model.guide().progress;
@@ -141,7 +141,7 @@ fn summary_does_not_complete_the_step_that_it_shows() {
 }
 
 #[test]
-fn summary_with_a_diagram_is_collapsible_open_in_answer_keys_and_blank_in_worksheets() {
+fn summary_text_is_printed_in_the_answer_key_but_not_in_the_worksheet() {
     let (plain, ending) = (lesson(""), lesson("ends on: ask"));
     assert!(!plain.lesson.steps[SUMMARY].text.contains(FOLD));
     assert_eq!(at(&plain, SUMMARY, true).scene().id, "crossed-letters");
@@ -153,7 +153,7 @@ fn summary_with_a_diagram_is_collapsible_open_in_answer_keys_and_blank_in_worksh
 }
 
 #[test]
-fn linter_requires_the_summary_diagram_to_come_from_an_earlier_step_that_has_one() {
+fn linter_requires_the_summary_diagram_to_come_from_a_previous_step() {
     let line = LESSON.lines().position(|line| line == "LAST").expect("a line") + 1;
     let said = |text: &str| lesson_file::lint("burns.md", text).to_string();
     for id in ["nothing", "summary", ""] {
@@ -172,7 +172,7 @@ fn linter_requires_the_summary_diagram_to_come_from_an_earlier_step_that_has_one
 }
 
 #[test]
-fn settings_table_appears_only_in_the_summary_and_must_exist() {
+fn settings_table_is_shown_in_the_summary_but_not_in_the_first_step() {
     let lesson = crate::course::lesson("2acc4a78/two-questions");
     let board = |step| screen::board(&at(&lesson, step, true)).map(|view| view.board);
     assert_eq!([0, lesson.staging.len() - 1].map(board), [None, Some("choices")]);
@@ -204,7 +204,7 @@ fn recap_shows_the_final_diagram_and_summary_of_a_lesson() {
 }
 
 #[test]
-fn recap_text_outside_pictures_blocks_is_parsed_as_prose() {
+fn recap_parser_separates_prose_from_picture_blocks() {
     let plain = "# Zeit\n\n- [Uhren](#stopwatch)\n\n```\ncode\n```\n";
     assert_eq!(recap::read(plain), [Section::Prose(plain.to_owned())]);
     let mixed = recap::read("A\r\n```pictures\r\nntp: When: now?\r\nnone: What?\r\n\r\n```\r\nB");

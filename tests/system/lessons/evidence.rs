@@ -43,7 +43,7 @@ fn votes_for_the_initial_leader_are_shown() {
 }
 
 #[test]
-fn wrong_tap_shows_its_result_and_the_next_tap_replaces_it() {
+fn tapping_the_wrong_node_shows_a_result_that_the_next_tap_undoes() {
     for (lesson, step, result) in [("raft", "elect", "term 2"), ("in-doubt", "freeze", "aborts")] {
         for wrong in [NodeId(1), NodeId(2)] {
             let mut model = asked(lesson, step);
@@ -84,7 +84,7 @@ fn single_stepping_keeps_the_caption_in_sync_with_the_diagram() {
 }
 
 #[test]
-fn step_with_a_table_of_searches_does_not_start_playback() {
+fn opening_the_table_of_raft_bugs_does_not_start_playback() {
     let mut model = learner("raft-bugs");
     model.update(Msg::Guide(LessonMsg::Calm(false)));
     model.update(Msg::Guide(LessonMsg::Step(step_index("raft-bugs", "board"))));
@@ -93,7 +93,7 @@ fn step_with_a_table_of_searches_does_not_start_playback() {
 }
 
 #[test]
-fn task_text_says_that_it_uses_a_different_run_from_the_introduction() {
+fn partition_exercise_tells_the_learner_that_a_new_run_has_started() {
     let mut model = asked("two-questions", "cut-off");
     assert!(!words(&model, "value").contains(&"0".to_owned()));
     let text = &lesson("two-questions").lesson.steps[step_index("two-questions", "cut-off")].text;
@@ -126,7 +126,7 @@ fn message_labelled_as_slow_takes_over_five_times_as_long_as_the_request() {
 }
 
 #[test]
-fn chart_marks_the_release_that_starts_the_outage() {
+fn chart_marks_the_software_release_that_starts_the_outage() {
     let drawn = texts(&shown(&solved("chaos-day", "find-bug"), DESKTOP).drawing, "");
     let labels = ["25 s", "version 2", "30 s"];
     let places = labels.iter().flat_map(|label| drawn.iter().filter(move |(text, _)| text == label));
@@ -145,7 +145,7 @@ fn reasons_for_the_missing_reply_are_hidden_until_the_question_is_answered() {
 }
 
 #[test]
-fn notes_show_timestamps_and_the_failed_assertion_is_in_the_row_header() {
+fn log_diagram_shows_the_timestamps_that_the_caption_quotes() {
     let model = solved("frozen/constellation", "crash");
     assert!(screen::caption(&model).text.starts_with("The stamps are 1, 1, 2, 3."));
     assert_eq!(words(&model, "log-stamp"), ["stamp 1", "stamp 1", "stamp 2", "stamp 3"].repeat(3));

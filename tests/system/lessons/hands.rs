@@ -128,7 +128,7 @@ pub fn each_step_with_a_run_has_a_caption(at: At<'_>) -> Option<String> {
 }
 
 #[test]
-fn learning_path_lessons_have_at_most_7_steps_and_core_lessons_80_in_total() {
+fn learning_path_lessons_stay_within_the_step_count_limits() {
     let lessons = syllabus::path_lessons().map(|it| (it, crate::course::lesson(it.id).ids.all().len()));
     let mut module = Vec::new();
     for (topic, steps) in lessons {

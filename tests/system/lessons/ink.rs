@@ -128,7 +128,7 @@ fn messages_between_participants_move_smoothly_around_the_coordinator() {
 /// Drops each message of one lesson step in turn, and checks that the lines from labels to their arrows never
 /// cross. The general lesson test covers only the drop that solves the goal.
 #[test]
-fn label_leader_lines_do_not_cross_whichever_message_is_dropped() {
+fn lines_that_point_to_labels_do_not_cross_when_any_message_is_dropped() {
     let asked = || crate::instruments::asked("thruster", "key-window");
     let first = asked();
     for name in first.trace().message_ids().map(|message| first.trace().message_ref(message, 0)) {

@@ -139,7 +139,7 @@ fn every_puzzle_passes_the_puzzle_checks() {
 }
 
 #[test]
-fn violations_name_their_check_and_step_even_if_another_check_panics() {
+fn lesson_violations_are_still_reported_when_one_check_panics() {
     fn panics(visit: &mut Visit<'_>) {
         assert!(visit.answered().guide().step_id() != "silence", "broken");
     }
@@ -173,7 +173,7 @@ fn violations_name_their_check_and_step_even_if_another_check_panics() {
 }
 
 #[test]
-fn number_of_test_passes_over_the_course_stays_within_limits() {
+fn number_of_tests_that_iterate_over_all_lessons_is_limited() {
     let moving = laws().iter().filter(|law| law.makes_moves()).count();
     assert!(
         moving <= MAX_MOVING_LAWS,

@@ -141,7 +141,7 @@ pub fn numbers_in_sentences_are_backed_by_the_run(sight: &Sight<'_>) -> Vec<Stri
 }
 
 #[test]
-fn number_in_prose_counts_as_verified_only_once_asserted_for_the_same_run() {
+fn number_in_lesson_text_is_verified_only_by_an_assertion_about_the_same_run() {
     let source = "```beats\nFour know.\nNow 1,500 do.\n  shows: count send = 4\n```\nIn {time 7th send}.\n\
                   ```run\nshows: count send = 6\nshows: count send = 19 if seed = 2\nwindow: 8 s to 9 s\n```";
     assert_eq!(Vec::from_iter(Written::of(source, None).typed), ["1500", "4"]);

@@ -102,7 +102,7 @@ fn at_step(lesson: &str, id: &str) -> (Model, Step) {
 }
 
 #[test]
-fn highlight_ring_appears_only_after_the_answer_and_in_the_original_run() {
+fn event_is_highlighted_only_in_the_unmodified_run_of_an_answered_question() {
     let (mut model, step) = at_step("thruster", "keys");
     let is_ringed = |model: &Model| model.broken().iter().any(|it| it.says == "no second burn");
     model.update(Msg::Step);
@@ -135,7 +135,7 @@ fn each_fallacy_has_its_own_label_and_colour() {
 }
 
 #[test]
-fn callout_is_visible_for_every_switch_combination_that_solves_the_goal() {
+fn failure_label_is_visible_for_every_fault_combination_that_solves_the_exercise() {
     for nth in ["pay-twice", "break-again"] {
         let (mut model, step) = at_step("frozen/fallacies", nth);
         let flips = step.moment.expect("a run").flips;

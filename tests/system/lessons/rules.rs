@@ -218,7 +218,7 @@ pub fn no_lane_moves_when_a_node_appears(visit: &mut Visit<'_>) -> Vec<String> {
 }
 
 #[test]
-fn axes_of_the_waits_chart_stay_fixed_when_the_answer_is_revealed() {
+fn axes_of_the_waiting_time_chart_stay_fixed_when_the_answer_is_revealed() {
     let lesson = crate::course::lesson("timeouts").lesson;
     let (mut model, mut compared) = (learner("timeouts"), 0);
     let scale = |model: &Model| -> Vec<f64> {
@@ -246,7 +246,7 @@ fn axes_of_the_waits_chart_stay_fixed_when_the_answer_is_revealed() {
 }
 
 #[test]
-fn time_axis_stays_fixed_when_answering_switches_from_node_view_to_global_view() {
+fn time_axis_stays_fixed_when_the_node_view_changes_to_the_global_view() {
     let text = one_step("asked at: 1.5 s\nas: G\nabout: S\nwindow: 0.9 s to 2.5 s\nuntil: 2.5 s");
     let mut model = with_text(&text.replace("Text.", "- No\n- **Yes**"));
     let places = |model: &Model| SIZES.map(|(size, _)| staged(model, size).picture.frame.x(1.2e9).round());
@@ -260,7 +260,7 @@ fn time_axis_stays_fixed_when_answering_switches_from_node_view_to_global_view()
 }
 
 #[test]
-fn message_points_to_a_question_mark_only_while_in_flight() {
+fn message_that_a_question_asks_about_has_a_question_mark_only_while_in_flight() {
     for (asked, kind, says) in
         [("send at G", "open", "next at Vega"), ("receive at S", "ring", "is about Kourou")]
     {
@@ -274,7 +274,7 @@ fn message_points_to_a_question_mark_only_while_in_flight() {
 }
 
 #[test]
-fn failed_delivery_is_marked_on_the_customer_lane_no_earlier_than_the_message_loss() {
+fn lost_delivery_is_marked_on_the_timeline_of_the_customer() {
     let model = with_text(
         "# Own\n\nscene: fallacies\n\n## Look\n\n```run\nset: drop send \"goods 2\" at shop\nuntil: the end\n```\n",
     );
@@ -288,7 +288,7 @@ fn failed_delivery_is_marked_on_the_customer_lane_no_earlier_than_the_message_lo
 }
 
 #[test]
-fn lesson_can_override_the_failure_marker_and_linter_rejects_invalid_markers() {
+fn lesson_can_choose_which_event_is_marked_as_the_failure() {
     let model = with_lines("until: the end\nharm: misled = decide at G");
     let marks = model.broken();
     let [mark] = &marks[..] else { panic!("{marks:?}") };

@@ -50,7 +50,7 @@ pub fn spotlight_does_not_give_away_the_answer(sight: &Sight<'_>) {
 }
 
 #[test]
-fn loss_highlights_related_messages_and_hover_labels_a_dimmed_one() {
+fn messages_related_to_a_lost_message_are_highlighted() {
     let model = super::captions::with_text(
         "# Own\n\nscene: fallacies\n\n## Look\n\n```run\nset: drop send \"goods 2\" at shop\nwindow: 0 s to 9 s\nuntil: the end\n```\n",
     );

@@ -86,7 +86,7 @@ fn message_to_a_crashed_node_is_drawn_as_lost_once_it_is_due() {
 }
 
 #[test]
-fn leaving_a_solved_goal_during_playback_still_awards_the_point() {
+fn point_is_awarded_even_if_the_learner_leaves_a_solved_step_during_playback() {
     let mut model = asked("d223fa9d/models", "spoil");
     assert_eq!(model.shown_name(model.hand_node()), "Lyra");
     model.update(Msg::Guide(LessonMsg::Calm(false)));
@@ -98,7 +98,7 @@ fn leaving_a_solved_goal_during_playback_still_awards_the_point() {
 }
 
 #[test]
-fn pbft_decision_names_its_phase_and_view_if_its_votes_are_not_shown() {
+fn pbft_result_states_the_phase_and_view_when_the_votes_are_not_shown() {
     let results = |step| -> Vec<String> {
         shown(&solved("d223fa9d/pbft", step), DESKTOP)
             .text_table
@@ -174,7 +174,7 @@ fn message_quoted_in_a_fault_caption_is_labelled_in_the_diagram() {
 }
 
 #[test]
-fn answering_makes_the_cut_consistent_despite_earlier_drags() {
+fn answering_the_question_shows_a_consistent_cut_even_if_the_user_moved_the_cut() {
     let mut model = asked("audit", "mend-the-cut");
     let sum = |model: &Model| shown(model, DESKTOP).text_table.rows.pop().expect("a sum");
     assert_eq!(sum(&model), ["Sum", "inconsistent cut", "330 kg"]);
@@ -198,7 +198,7 @@ fn repaired_raft_log_shows_an_acknowledgement() {
 }
 
 #[test]
-fn an_overwritten_entry_shows_its_command_on_a_phone() {
+fn overwritten_log_entry_shows_its_command_on_a_phone_screen() {
     assert_eq!(drawn(&solved("448f7403/raft", "overwritten"), PHONE, "log-overwritten"), ["1  x=2"]);
 }
 
@@ -212,7 +212,7 @@ fn heartbeat_reply_is_called_ack_in_labels_and_descriptions() {
 }
 
 #[test]
-fn state_hidden_by_a_step_is_omitted_from_world_view_cards() {
+fn node_state_panels_omit_the_fields_that_a_lesson_step_hides() {
     let model = solved("448f7403/cascade", "places");
     let mut view = model.world_view(DESKTOP);
     let is_told =

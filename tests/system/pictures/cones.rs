@@ -101,7 +101,7 @@ pub fn cone_errors_on_stage(model: &Model, view: &View, chosen: EventId) -> (Vec
 }
 
 #[test]
-fn lane_tint_matches_the_causal_cones_in_random_runs_and_views() {
+fn shading_matches_the_causal_past_and_future_in_random_runs() {
     let mut all = 0;
     for case in cases().take(3) {
         case.each(8, |view, picture, _| {
@@ -117,7 +117,7 @@ fn lane_tint_matches_the_causal_cones_in_random_runs_and_views() {
 }
 
 #[test]
-fn lane_tint_matches_the_causal_cones_in_every_lab_scene() {
+fn shading_matches_the_causal_past_and_future_in_every_scene() {
     let mut all = 0;
     for (nth, scene) in (0..).zip(lightcone::scenes::ALL) {
         let cause = Cause { from: NodeId(0), to: NodeId(0), nth, copy: 0, hop: 0 };

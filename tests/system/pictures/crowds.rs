@@ -67,7 +67,7 @@ fn self_message_is_clickable_along_its_whole_arrow() {
 }
 
 #[test]
-fn messages_that_are_not_drawn_are_counted() {
+fn dense_diagram_reports_the_number_of_omitted_messages() {
     // Use so many events that the layout skips most messages entirely.
     let case = Case::new(64, 120_000, 9);
     let trace = case.trace();

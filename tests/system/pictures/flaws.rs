@@ -165,7 +165,7 @@ fn new_flaws_are_reported_and_never_added_to_the_known_list() {
 }
 
 #[test]
-fn known_flaws_stay_within_limits_and_off_the_learning_path() {
+fn list_of_known_layout_flaws_stays_within_its_limits() {
     let (of_screens, listed): (Vec<_>, Vec<_>) = listed().into_iter().partition(|line| line.starts_with('#'));
     let count: usize = of_screens.iter().map(|line| counted(line).1).sum();
     assert!(count <= MAX_OF_SCREENS, "{count} flaws of {MAX_OF_SCREENS}: mend the picture instead");

@@ -151,7 +151,7 @@ fn in_window(case: &Case, view: &View, picture: &Picture) -> BTreeSet<EventId> {
 }
 
 #[test]
-fn every_event_of_the_window_is_drawn_or_counted() {
+fn every_event_in_the_visible_time_range_is_drawn_or_counted_in_a_group() {
     let mut told = 0;
     for case in cases() {
         case.each(12, |view, picture, _| {
@@ -197,7 +197,7 @@ fn arrows_point_forwards_except_on_the_wall_clock_axis() {
 }
 
 #[test]
-fn every_lost_message_of_the_window_is_drawn_or_counted() {
+fn every_lost_message_in_the_visible_time_range_is_drawn_or_counted_as_omitted() {
     for case in cases() {
         case.each(12, |view, picture, index| {
             let trace = case.trace();
@@ -243,7 +243,7 @@ fn every_lost_message_of_the_window_is_drawn_or_counted() {
 }
 
 #[test]
-fn selection_partitions_events_into_past_future_and_concurrent() {
+fn every_other_event_is_before_or_after_or_concurrent_with_the_selected_event() {
     for case in cases() {
         case.each(6, |view, picture, _| {
             let Some(selected) = view.selected_event() else { return };
@@ -325,7 +325,7 @@ fn node_view_shows_only_what_the_node_can_know() {
 }
 
 #[test]
-fn frame_stays_within_the_drawing_budget_at_every_zoom_level() {
+fn number_of_drawn_shapes_stays_within_the_limit_at_every_zoom_level() {
     let case = Case::new(64, 120_000, 9);
     for axis in Axis::ALL.map(|(axis, _)| axis) {
         let index = case.index(axis);
@@ -375,7 +375,7 @@ fn incremental_index_matches_a_fresh_one_after_rewinding() {
 }
 
 #[test]
-fn overview_strip_counts_every_event_and_loss() {
+fn timeline_overview_includes_every_event_and_lost_message() {
     for case in cases() {
         let index = case.index(Axis::TrueTime);
         for pieces in [1, 7, 100, 5_000] {

@@ -13,7 +13,7 @@ use lightcone::sim::{EventKind, Trace};
 use super::laws::{Case, cases, value};
 
 #[test]
-fn folded_axis_is_monotonic_and_invertible() {
+fn time_axis_with_collapsed_idle_periods_is_monotonic_and_invertible() {
     let mut folded = 0;
     for case in cases() {
         case.each(12, |view, picture, _| {
@@ -90,7 +90,7 @@ fn cut_handles_separate_events_inside_the_cut_from_those_outside() {
 /// Checks the indirect arrows that replace causal paths through hidden lanes. They must form the transitive
 /// reduction of those paths, as computed by a graph search.
 #[test]
-fn arrows_through_hidden_lanes_match_a_graph_search() {
+fn arrows_through_hidden_nodes_match_the_paths_found_by_a_graph_search() {
     let mut found = 0;
     for seed in 1..6 {
         let case = Case::new(6, 160, seed);
@@ -144,7 +144,7 @@ fn expected_indirect_arrows(
 }
 
 #[test]
-fn messages_that_go_back_in_wall_clock_time_are_drawn_or_counted() {
+fn diagram_accounts_for_every_message_that_goes_back_in_wall_clock_time() {
     let mut clustered = 0;
     for case in cases() {
         case.each(8, |view, picture, _| {
@@ -173,7 +173,7 @@ fn messages_that_go_back_in_wall_clock_time_are_drawn_or_counted() {
 }
 
 #[test]
-fn vertical_diagram_keeps_all_events_and_has_clickable_lane_names() {
+fn vertical_diagram_has_as_many_events_as_the_horizontal_diagram() {
     let case = Case::new(5, 400, 4);
     let index = case.index(Axis::TrueTime);
     let flat = case.picture(&index, &View::new(900.0, 600.0));
@@ -195,7 +195,7 @@ fn vertical_diagram_keeps_all_events_and_has_clickable_lane_names() {
 }
 
 #[test]
-fn legend_is_omitted_when_the_lanes_need_the_space() {
+fn legend_is_omitted_when_the_diagram_is_too_short() {
     // This scene has replies, whose arrows need a legend.
     let mut engine =
         lightcone::scenes::RunSpec::of(lightcone::scenes::find("fallacies").expect("a scene")).start();
@@ -211,7 +211,7 @@ fn legend_is_omitted_when_the_lanes_need_the_space() {
 }
 
 #[test]
-fn talks_with_filter_shows_only_a_node_and_its_peers() {
+fn peer_filter_shows_only_the_chosen_node_and_its_peers() {
     let case = Case::new(12, 120, 7);
     let trace: &Trace = case.trace();
     let index = case.index(Axis::Causal);
@@ -294,7 +294,7 @@ fn message_is_described_as_late_exactly_when_it_was_overtaken() {
 }
 
 #[test]
-fn event_description_has_lane_kind_message_timestamp_and_causal_relation() {
+fn every_drawn_event_has_a_full_screen_reader_description() {
     let mut relations = [0; 3];
     for case in cases() {
         let (trace, index) = (case.trace(), case.index(Axis::TrueTime));
