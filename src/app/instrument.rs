@@ -156,7 +156,8 @@ impl Model {
     }
 
     /// Returns the value and range of the parameter `name`, for drawing its drag handle. During a lesson
-    /// step, the handle can move only if the step lists the parameter in its `controls`.
+    /// step, the handle can move only if the step lists the parameter in its `controls`, so that dragging
+    /// cannot bypass the step's restrictions.
     pub(crate) fn dial_state(&self, name: &str) -> Option<DialState> {
         let spec = self.spec();
         let (owner, dial) = spec.find_dial(name).ok().filter(|_| Subject::of(self).can_run())?;

@@ -23,7 +23,7 @@ pub(crate) const RUN: &str = "run";
 pub(crate) const SOLVED: &str = "solved";
 /// The completion record for a lesson step whose solution was revealed before the learner solved it.
 pub(crate) const SHOWN: &str = "shown";
-/// The completion record for a lesson step that was solved by means other than the step's own controls.
+/// The completion record for a lesson step that was solved by a change that the step does not offer.
 pub(crate) const OTHER: &str = "other";
 
 const ACTS: &str = "acts";

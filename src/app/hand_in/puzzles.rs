@@ -19,8 +19,8 @@ pub(crate) fn moves(evidence: &str) -> Option<Vec<Move>> {
     Move::read(evidence.strip_prefix(RUN)?.trim_start().strip_prefix(MOVES)?)
 }
 
-/// Grades a puzzle solution by replaying its `moves` against the puzzle's program. The solution passes if
-/// every move is legal and the program fails as a result.
+/// Grades a puzzle solution by replaying its `moves` against the version of the program that the learner had
+/// to break. The solution passes if every move is legal and the program fails as a result.
 pub(crate) fn replay(spec: &PuzzleSpec, moves: &[Move]) -> Outcome {
     let start = spec.board(spec.attacked());
     // The program has an error, or the interpreter is not loaded.

@@ -29,8 +29,8 @@ const FAULT_LABELS: [(&str, FateUnit, &str); 5] = [
     ("homogeneous", FateUnit::Nanos, english!("flip.homogeneous")),
 ];
 
-/// Returns whether the learner may freely toggle faults and see their effect on the whole run. A lesson step
-/// allows this only once its question is answered.
+/// Returns whether the current lesson step lets the learner toggle its faults freely and see their effect on
+/// the whole run. A step allows this only once its question is answered.
 pub(super) fn are_free(model: &Model) -> bool {
     let guide = model.guide();
     guide.is_shown
