@@ -53,8 +53,8 @@ pub(crate) fn find(owner: &str, name: &str) -> Option<&'static Signature> {
     LIBRARY.get(owner)?.get(name)
 }
 
-/// Returns the names of all supported functions of the standard library type or module `owner`, for spelling
-/// suggestions.
+/// Returns the names of all supported standard library functions of `owner`, for spelling suggestions.
+/// `owner` names a block in `std.txt`, such as `Vec`.
 pub(crate) fn all(owner: &str) -> impl Iterator<Item = &'static str> {
     LIBRARY.get(owner).into_iter().flat_map(|block| block.keys().copied())
 }

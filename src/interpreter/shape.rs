@@ -33,8 +33,8 @@ pub enum Shape {
     Enum(Vec<(String, Fields)>),
     /// A `Vec`, `VecDeque`, `BinaryHeap` or array: the element type and, for an array, the length.
     List(Box<Shape>, Option<usize>),
-    /// A sorted set, with its element type. The flag is `true` if the elements use the derived `Ord`, and
-    /// `false` if they use a custom one.
+    /// A set stored in sorted order, with its element type. The flag is `true` if the elements are sorted by
+    /// the derived `Ord`, and `false` if by a custom one.
     Set(Box<Shape>, bool),
     /// A map stored as sorted key-value pairs, with its key and value types. The flag is `true` if the keys
     /// use the derived `Ord`, and `false` if they use a custom one.

@@ -29,8 +29,9 @@ const STATES: usize = 1_500;
 /// Maximum number of nodes in a random run.
 const NODES: usize = 5;
 
-/// Number of election timeouts allowed per node before the liveness check fails for lack of a leader. The
-/// limit is generous, because solutions with staggered or growing backoff need more than a few.
+/// Number of election timeouts that each node of a connected majority gets before the liveness check fails
+/// for lack of a leader. The limit is generous, because solutions with staggered or growing backoff need more
+/// than a few.
 const TRIES: usize = 20;
 
 /// How many times an isolated node's election timer expires before the node is reconnected. Each entry is one

@@ -114,11 +114,12 @@ pub(super) fn judge(program: &Program, seeds: Range<u64>) -> Result<JudgeOutcome
     }
 }
 
-/// Tests the learner's delivery rule for counter overflow. `notes` is a message count that does not fit in a
-/// 16-bit or 32-bit integer.
+/// Tests the learner's delivery rule for counter overflow. `notes` is a message count that overflows 16 or 32
+/// bits.
 ///
 /// The test skips ahead to about that count by setting the `delivered` counters directly. This is valid if
-/// the rule takes `&self`, because delivering the skipped messages would change nothing else.
+/// the rule takes `&self`: a correct rule would deliver all the skipped messages, which changes only those
+/// counters.
 fn check_overflow(program: &Program, notes: u64) -> Result<Option<FailedClaim>, Diagnostic> {
     let after = |nodes, notes| World::new(program, nodes).map(|world| world.begin(notes));
     let mut found = check_long_stream(after(2, notes - 3)?, notes + 2, STEPS)?;

@@ -116,8 +116,8 @@ impl<'a> Line<'a> {
         Some(Stamped { line: self.text, stated: self.stated, clock, words: words(self.text, &all) })
     }
 
-    /// Returns whether the line is just a row of vector clocks, such as `P1 [1, 0] [2, 0]`. It may have at
-    /// most one other word.
+    /// Returns whether the line is just a row of adjacent list-style vector clocks, such as
+    /// `P1 [1, 0] [2, 0]`. It may have at most one other word.
     pub(super) fn is_row_of_clocks(&self) -> bool {
         let [first, next, ..] = self.clocks.as_slice() else { return false };
         let is_beside = || self.text[first.at.end..next.at.start].trim_matches([' ', ',', ';']).is_empty();
