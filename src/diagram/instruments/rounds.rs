@@ -47,7 +47,7 @@ impl RoundMessage {
         })
     }
 
-    /// Returns the text with which the lesson step annotates this message, if any. Scene files set it with
+    /// Returns the text with which the lesson step annotates this message, if any. Lesson files set it with
     /// the `ring` key.
     fn note<'a>(&self, input: &'a Input<'_>) -> Option<&'a str> {
         let trace = input.trace();

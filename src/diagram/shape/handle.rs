@@ -28,7 +28,8 @@ pub enum Effect {
     Dial(String),
     /// The total delay added to a message, in nanoseconds.
     Delay(MessageRef),
-    /// A display setting that does not affect the run. Holds the setting's key in the view's `positions` map.
+    /// A display setting that does not affect the run. Holds the setting's key in the `positions` map of the
+    /// instrument (a specialised view, such as a queue or a log).
     View(String),
 }
 
@@ -124,8 +125,8 @@ pub enum Action {
     Node(NodeId),
     /// Drops the message, or restores it if it was dropped.
     Lose(MessageRef),
-    /// Highlights the given element, as hovering or focusing would, by storing it in the view's `pointed`
-    /// field. Playback pauses while it is highlighted.
+    /// Highlights the given element, as hovering or focusing would, by storing it in the `pointed` field of
+    /// the instrument's input. Playback pauses while it is highlighted.
     Point(Hit),
     /// Changes a setting to the given value.
     Set(Effect, i64),

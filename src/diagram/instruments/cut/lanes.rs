@@ -61,7 +61,7 @@ pub(super) struct Lane {
     pub(super) track: Vec<(i64, f64)>,
     pub(super) value: i64,
     pub(super) x: f64,
-    /// The event at which the scene initially places the cut on this node, if any. It is the node's first
+    /// The event at which the lesson initially places the cut on this node, if any. It is the node's first
     /// event whose label matches the `at` option.
     pub(super) named: Option<EventId>,
 }

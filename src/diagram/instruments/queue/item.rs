@@ -58,8 +58,7 @@ impl Queued {
         self.deadline == Deadline::Abandoned
     }
 
-    /// Returns the class name of the item's box while it is queued. Tests and style sheets select shapes by
-    /// class.
+    /// Returns the class name of the item's box while it is queued. Tests select shapes by class.
     pub(super) fn class(&self) -> &'static str {
         match (self.is_abandoned(), self.is_repeat) {
             (true, _) => "queue-abandoned",
