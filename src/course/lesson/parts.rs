@@ -91,8 +91,8 @@ pub struct Moment {
     /// The names of up to two settings that the learner can change: assumptions such as `reliable`, or dials
     /// such as `thruster.remedy`.
     pub controls: Vec<String>,
-    /// The network assumptions that the learner can switch off independently, as (ID, text shown while it is
-    /// off). The text describes the resulting fault, and the coding habit that overlooks it.
+    /// The assumptions that the learner can switch off independently, as (ID, text shown while it is off).
+    /// The text describes the resulting fault, and the coding habit that overlooks it.
     pub flips: Vec<(&'static str, Said)>,
     /// The table of measured results to show above the picture, if any.
     pub board: Option<&'static Board>,

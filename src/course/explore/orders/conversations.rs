@@ -85,9 +85,9 @@ impl Conversations {
         invariants(&state.nodes.map(|node| &*tables.nodes[node as usize])[..self.node_count()])
     }
 
-    /// Returns whether the search can skip `node` by symmetry. Nodes that are still in their initial states
-    /// are interchangeable, so only the lowest-numbered of them is tried. The node `except` does not count as
-    /// a substitute.
+    /// Returns whether the search can skip `node` by symmetry. If the protocol is symmetric and no message is
+    /// delayed, nodes that are still in their initial states are interchangeable, so only the lowest-numbered
+    /// of them is tried. The node `except` does not count as a substitute.
     fn is_redundant(&self, state: &State, node: usize, except: usize) -> bool {
         let is_unused = |node: usize| state.nodes[node] == self.start.nodes[node];
         self.bounds.is_symmetric

@@ -118,8 +118,8 @@ impl Position {
         self.agenda.as_ref().expect("endings and series start from a position with times")
     }
 
-    /// Returns a hash that identifies this position in the search. Due times are included only if `timing` is
-    /// exact.
+    /// Returns a hash of everything that determines the further moves from this position. Due times are
+    /// included only if `timing` is exact.
     pub(crate) fn digest(&self, timing: Timing) -> u64 {
         let Self { indices, timers, left, .. } = self;
         let flags = u8::from(self.has_halted)

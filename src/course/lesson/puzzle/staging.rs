@@ -18,7 +18,7 @@ pub struct Band {
     except: String,
 }
 
-/// An annotation on one of the moves that made a fix fail. By default, it is attached to the last move that
+/// An annotation on one move of a game in which a fix fails. By default, it is attached to the last move that
 /// ran the code responsible for the bug.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Mark {

@@ -91,8 +91,9 @@ impl SinglePuzzle {
         extra(self.id(), title)
     }
 
-    /// Estimates how long the learner needs for this puzzle, in units of 30 seconds. As in the estimates for
-    /// puzzle sets, each move of the shortest solution adds one unit.
+    /// Estimates how long the learner needs for the puzzle's assigned rounds, in units of 30 seconds. As in
+    /// the estimates for puzzle sets, each move of the shortest solution adds one unit to a round in which
+    /// the learner breaks a program.
     pub(super) fn half_minutes(self) -> usize {
         let of = |round: &StepRound| match round {
             Break | Patch => 4 + self.par,

@@ -33,9 +33,9 @@ pub(super) enum Script {
     ReturningValue { holder: u16, reader: u16 },
     /// Catches programs that match replies to requests by value.
     ///
-    /// One node writes `a`, `b` and `a` again, and its sends are blocked soon after the third write begins. A
-    /// late reply to the first write may then be mistaken for a reply to the third. The other nodes then read
-    /// while cut off from the writer.
+    /// The target node writes `a`, `b` and `a` again, and its sends are blocked soon after the third write
+    /// begins. A late reply to the first write may then be mistaken for a reply to the third. Another node
+    /// then reads while the writer is isolated.
     LateReply,
 }
 
