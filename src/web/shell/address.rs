@@ -151,8 +151,8 @@ pub fn clear_fragment() {
     write(&Route::Start, true);
 }
 
-/// Returns the step id and scene id at which the stored session was left. Returns `None` unless that step
-/// borrows a scene other than the lesson's main one.
+/// Returns the URL fragment of the step at which the stored session was left, and the id of that step's
+/// scene. Returns `None` unless the step borrows a scene other than the lesson's main one.
 pub fn borrowed() -> Option<(String, String)> {
     storage::setting(BORROWED)?.split_once(' ').map(|(step, scene)| (step.to_owned(), scene.to_owned()))
 }

@@ -51,8 +51,8 @@ pub enum Request {
 
 /// The interface through which the page shell controls the session, which runs the simulation.
 ///
-/// The session starts lazily, and only a request for [`Self::execute`] starts it. Until then, there is no
-/// screen to correct, run to pause or dialog to close.
+/// The session starts lazily. Of these methods, only [`Self::execute`] makes it start. Without a session,
+/// there is no screen to correct, run to pause or dialog to close.
 pub trait Session {
     /// Handles a request from the shell or a screen.
     fn execute(&self, request: Request);

@@ -11,7 +11,7 @@ use crate::kit::storage;
 const STORED: &str = "own-lesson-";
 
 thread_local! {
-    /// The id and source text of each lesson that the user added by drag and drop, sorted by id.
+    /// The id and source text of each lesson file that the user dropped or picked, sorted by id.
     static TEXTS: RefCell<Vec<(&'static str, String)>> = RefCell::new(stored());
 }
 
@@ -44,7 +44,7 @@ fn put(all: &mut Vec<(&'static str, String)>, id: &'static str, text: String) {
     all.insert(all.partition_point(|(known, _)| *known < id), (id, text));
 }
 
-/// Returns the sorted ids of the lessons that the user added by drag and drop.
+/// Returns the sorted ids of the lessons whose files the user dropped or picked.
 pub fn ids() -> Vec<&'static str> {
     TEXTS.with_borrow(|all| all.iter().map(|(id, _)| *id).collect())
 }
@@ -54,7 +54,7 @@ pub fn text(id: &str) -> Option<String> {
     TEXTS.with_borrow(|all| all.iter().find(|(known, _)| *known == id).map(|(_, text)| text.clone()))
 }
 
-/// Stores the source text of a lesson that the user added by drag and drop.
+/// Stores the source text of a lesson file that the user dropped or picked.
 pub fn keep(id: &'static str, text: String) {
     storage::set_setting(&format!("{STORED}{id}"), &text);
     TEXTS.with_borrow_mut(|all| put(all, id, text));

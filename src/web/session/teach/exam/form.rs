@@ -139,8 +139,8 @@ fn task(
     })
 }
 
-/// Finds an earlier version of the exam `draft`: the newest stored exam with the same title and size. The
-/// size must match because the same seeds generate different problems at another size.
+/// Returns the newest stored exam with the same title and size as `draft`, which may be a correction of that
+/// exam. The size must match because the same seeds generate different problems at another size.
 fn earlier(draft: &RoomExam) -> Option<RoomExam> {
     super::numbers()
         .rev()
