@@ -74,7 +74,7 @@ fn syllabus_lists_the_step_count_and_key_terms_of_every_lesson() {
 }
 
 #[test]
-fn lesson_text_keeps_named_links_but_drops_encoded_run_links() {
+fn lesson_parser_removes_links_that_contain_encoded_state() {
     let text = "# T\n\n## Last\n\n[a](#ghost/numbered), [b](#write=lease.abc), [c](#), [d](#v1.Ab_c), \
                 [e](#write=lease), [f](#write=)\n";
     let lesson = Lesson::parse("t", text, scene("thruster")).expect("a lesson");
@@ -85,7 +85,7 @@ fn lesson_text_keeps_named_links_but_drops_encoded_run_links() {
 }
 
 #[test]
-fn core_path_contains_all_core_lessons() {
+fn recommended_lesson_sequence_contains_every_core_lesson() {
     let core = syllabus::PARTS.iter().flat_map(|part| part.topics).filter(|topic| topic.is_core).count();
     assert_eq!((syllabus::core_path().filter(|topic| topic.is_core).count(), core), (12, 12));
 }
@@ -113,7 +113,7 @@ fn next_button_at_the_end_of_a_lesson_follows_the_syllabus() {
 }
 
 #[test]
-fn recap_has_a_question_per_lesson_and_links_optional_ones() {
+fn recap_page_has_one_question_for_each_lesson_it_covers() {
     for recap in syllabus::Recap::all() {
         let text = read(&format!("www/recaps/{}.md", recap.id()));
         let asked = recap::read(&text).into_iter().flat_map(|section| match section {
@@ -138,7 +138,7 @@ fn recap_has_a_question_per_lesson_and_links_optional_ones() {
 
 #[test]
 #[expect(deprecated, reason = "the released model must keep working")]
-fn front_page_demo_plays_and_only_marked_events_are_selectable() {
+fn only_highlighted_events_can_be_selected_in_the_front_page_demo() {
     let mut model = Model::of_front_page(false);
     let claims = |model: &Model| {
         format!("{:?}", model.engine().cards(model.shown_now())).matches("I was first").count()
@@ -160,7 +160,7 @@ fn front_page_demo_plays_and_only_marked_events_are_selectable() {
 }
 
 #[test]
-fn lecture_mode_can_advance_to_the_end_of_every_lesson_on_the_core_path() {
+fn lecture_mode_can_advance_to_the_end_of_every_recommended_lesson() {
     for topic in syllabus::path_lessons() {
         let mut model = crate::players::learner::learner(topic.id);
         for _ in 0..2 * topic.steps() {
@@ -176,7 +176,7 @@ fn ids(model: &Model) -> (&'static str, &'static str, usize) {
 }
 
 #[test]
-fn step_can_switch_scene_without_leaving_the_lesson() {
+fn lesson_step_can_use_a_different_scene_from_the_rest_of_the_lesson() {
     let mut model = begun("thruster", TWO_SCENES, true, Some(1));
     assert_eq!(ids(&model), ("thruster", "crossed-letters", 1));
     guide(&mut model, LessonMsg::Choose(1));
@@ -194,7 +194,7 @@ fn step_can_switch_scene_without_leaving_the_lesson() {
 }
 
 #[test]
-fn lab_restores_a_step_with_another_scene_after_reload() {
+fn reloading_restores_a_lesson_step_that_uses_a_different_scene() {
     let mut model = begun("thruster", TWO_SCENES, false, Some(1));
     assert_eq!(ids(&model), ("thruster", "crossed-letters", 1));
     model.update(Msg::Seek(3));

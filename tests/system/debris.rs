@@ -56,7 +56,7 @@ fn stroke(model: &mut Model, points: &[Point]) {
 }
 
 #[test]
-fn each_fault_has_its_own_outcome_caption() {
+fn each_fault_produces_a_different_caption() {
     let verdicts = Vec::from_iter(fallacies().map(|fault| caption(&with(&[fault])).headline));
     expect_test::expect![[r#"
         Draco is hit. Lyra's warning is lost on the way to Orion.
@@ -71,7 +71,7 @@ fn each_fault_has_its_own_outcome_caption() {
 }
 
 #[test]
-fn solutions_tolerate_a_24_pixel_offset_and_none_overcomes_more_than_two_faults() {
+fn solution_is_accepted_when_drawn_up_to_24_pixels_off_target() {
     let mut rescues = Vec::new();
     for fault in fallacies().filter(|it| *it != "secure") {
         let run = Run::of(with(&[fault]).spec()).expect("a readable run");
@@ -95,7 +95,7 @@ fn solutions_tolerate_a_24_pixel_offset_and_none_overcomes_more_than_two_faults(
 }
 
 #[test]
-fn task_is_completed_only_by_a_newly_drawn_message_with_a_single_fault_enabled() {
+fn completing_a_task_requires_drawing_a_new_message_with_exactly_one_fault_enabled() {
     let mut model = with(&["reliable"]);
     debris::add(&mut model, message(2, 3, 50));
     assert!(caption(&model).headline.contains("Orion had not heard yet"));
@@ -122,7 +122,7 @@ fn task_is_completed_only_by_a_newly_drawn_message_with_a_single_fault_enabled()
 }
 
 #[test]
-fn attacker_task_is_solved_only_by_selecting_the_tampered_receive() {
+fn attacker_task_is_solved_only_by_selecting_the_arrival_of_the_tampered_message() {
     for event in 0..12 {
         let mut model = with(&["secure"]);
         let picture = debris::picture(&model).expect("a picture");
@@ -137,7 +137,7 @@ fn attacker_task_is_solved_only_by_selecting_the_tampered_receive() {
 }
 
 #[test]
-fn dragging_tapping_and_keyboard_add_the_same_message() {
+fn message_can_be_added_by_dragging_or_tapping_or_with_the_keyboard() {
     let [mut dragged, mut tapped, mut typed] = [(); 3].map(|()| with(&["latency"]));
     let [from, to] = [2, 3].map(|lane| layout(&dragged).point(lane, 6.0));
     for input in [Input::Press(layout(&dragged).spot(from)), Input::Move(layout(&dragged).spot(to))] {
@@ -161,7 +161,7 @@ fn dragging_tapping_and_keyboard_add_the_same_message() {
 }
 
 #[test]
-fn user_edits_survive_stepping_fault_toggles_reload_and_sharing() {
+fn user_edits_to_the_diagram_are_kept_across_reloads_and_fault_changes() {
     let mut model = with(&[]);
     debris::toggle_partition(&mut model);
     let [start, end] = layout(&model).handles().expect("two handles");
@@ -217,7 +217,7 @@ fn clock_explanation_states_only_what_the_timestamps_imply() {
 }
 
 #[test]
-fn each_violated_clock_property_opens_a_counterexample() {
+fn counterexample_can_be_opened_for_each_violated_clock_property() {
     let mut harness = Harness { has_attacker: true, ..Harness::default() };
     harness.count::<Lamport, Vector>(500);
     let mut model = with(&["secure", "topology"]);
@@ -242,7 +242,7 @@ fn each_violated_clock_property_opens_a_counterexample() {
 }
 
 #[test]
-fn next_button_leads_through_all_tasks_to_the_test_harness() {
+fn next_button_visits_every_task_in_turn() {
     let (mut model, mut asked) = (with(&["reliable"]), Vec::new());
     for _ in 0..14 {
         let run = Run::of(model.spec()).expect("a readable run");
@@ -267,7 +267,7 @@ fn next_button_leads_through_all_tasks_to_the_test_harness() {
 }
 
 #[test]
-fn dragging_from_a_loss_marker_resends_the_message() {
+fn dragging_from_the_point_where_a_message_was_lost_resends_the_message() {
     let mut model = with(&["reliable"]);
     let [lyra, orion] = [1, 2].map(|lane| layout(&model).point(lane, 3.7));
     stroke(&mut model, &[lyra.toward(orion, 0.55), orion]);

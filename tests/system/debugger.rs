@@ -91,7 +91,7 @@ fn gets(amount: u64) -> String {
 }
 
 #[test]
-fn debugger_opens_at_the_failure_and_steps_in_both_directions() {
+fn debugger_steps_backward_and_forward_through_a_failed_run() {
     let mut model = sandbox(PROGRAM);
     assert_eq!((debugger::view(&model), debugger::invitation(&model)), (None, Some(Invitation::Failure)));
     debugger::open(&mut model);
@@ -110,7 +110,7 @@ fn debugger_opens_at_the_failure_and_steps_in_both_directions() {
 }
 
 #[test]
-fn fields_link_to_their_last_change_and_messages_to_their_other_end() {
+fn debugger_links_each_field_to_the_step_that_last_changed_the_field() {
     let mut model = sandbox(PROGRAM);
     debugger::open(&mut model);
     assert_eq!(view(&model).fields[0].1[0].last_change, Some(6), "Ada's `sent`, seen from the check");
@@ -152,7 +152,7 @@ fn executed_lines_are_highlighted_only_in_unedited_source() {
 }
 
 #[test]
-fn debugger_follows_playback_controls_and_run_changes() {
+fn debugger_stays_in_sync_when_the_run_is_rewound_or_changed() {
     let mut model = sandbox(PROGRAM);
     let first = model.trace().message_ref(model.trace().message_ids().next().expect("a message"), 0);
     model.update(Msg::Select(Selection::Node(NodeId(1))));
@@ -187,7 +187,7 @@ fn debugger_updates_during_playback() {
 }
 
 #[test]
-fn failed_submission_shows_its_verdict_and_links_history_to_handlers() {
+fn debugger_links_each_operation_of_a_failed_submission_to_its_handler() {
     let mut model = sandbox(include_str!("../challenges/counter/wrong-max-of-sums.txt"));
     judged::submit(&mut model);
     let verdict = screen::caption(&model).text;
@@ -260,7 +260,7 @@ fn selecting_a_sentence_of_the_failure_explanation_opens_the_debugger() {
 }
 
 #[test]
-fn stepping_does_not_answer_an_open_question() {
+fn stepping_in_the_debugger_leaves_the_current_lesson_question_unanswered() {
     let mut model = lesson(0);
     let asked = model.position();
     debugger::open(&mut model);
@@ -269,7 +269,7 @@ fn stepping_does_not_answer_an_open_question() {
 }
 
 #[test]
-fn a_failed_comparison_says_where_its_sides_differ() {
+fn failed_assert_eq_reports_where_the_two_values_differ() {
     let mut model =
         sandbox(&PROGRAM.replace("assert!(nodes[1].sum == 6", "assert_eq!([1, nodes[1].sum], [1, 6]"));
     debugger::open(&mut model);
@@ -278,7 +278,7 @@ fn a_failed_comparison_says_where_its_sides_differ() {
 }
 
 #[test]
-fn debugger_rewinds_to_the_selected_event_and_restores_the_position_on_close() {
+fn closing_the_debugger_restores_the_previous_playback_position() {
     let mut model = sandbox(PROGRAM);
     let send = model.trace().message_ids().find_map(|message| model.trace().sent(message)).expect("a send");
     model.update(Msg::Select(Selection::Event(send)));
@@ -289,7 +289,7 @@ fn debugger_rewinds_to_the_selected_event_and_restores_the_position_on_close() {
 }
 
 #[test]
-fn debugger_keeps_its_position_after_an_edit_and_closes_once_fixed() {
+fn debugger_stays_at_the_same_step_when_an_edited_program_still_fails() {
     let mut model = sandbox(PROGRAM);
     debugger::go_to(&mut model, 3);
     debugger::run_edited(&mut model, &PROGRAM.replace("+= amount;", "+= amount; println!(\"adds\");"), false);

@@ -28,7 +28,7 @@ fn page(path: &str) -> String {
 }
 
 #[test]
-fn commands_do_what_the_manual_shows() {
+fn example_commands_in_the_manual_produce_the_documented_output() {
     let mut count = 0;
     for page in pages() {
         // One folder for each page, so that a command can read what an earlier one wrote.
@@ -45,7 +45,7 @@ fn commands_do_what_the_manual_shows() {
 /// Runs the README's `--svg` command, and compares its output with the image that the README displays.
 /// `UPDATE_EXPECT=1` rewrites the image.
 #[test]
-fn the_readme_shows_the_picture_that_its_command_draws() {
+fn readme_image_matches_the_output_of_the_documented_command() {
     let readme = page("README.md");
     let image =
         readme.lines().find(|line| line.starts_with("![") && line.ends_with(".svg)")).expect("a picture");
@@ -70,7 +70,7 @@ fn documented_minimum_rust_version_matches_the_manifest() {
 }
 
 #[test]
-fn the_performance_page_names_every_benchmark_and_no_other() {
+fn performance_page_lists_exactly_the_benchmarks_in_the_manifest() {
     let (manifest, text) = (page("benches/Cargo.toml"), page("docs/development/performance.md"));
     let declared = manifest.split("[[bench]]").skip(1).filter_map(|table| table.split('"').nth(1));
     let named = text.split("cargo bench --bench ").skip(1).filter_map(|rest| rest.split('`').next());
@@ -88,7 +88,7 @@ fn doc_example_checker_detects_a_wrong_exit_status_or_output() {
 }
 
 #[test]
-fn every_sample_file_is_used() {
+fn every_example_file_is_mentioned_in_the_manual() {
     let manual: String = pages().into_iter().map(|page| page.text.as_str()).collect();
     for sample in samples() {
         assert!(manual.contains(&format!("examples/{sample}")), "no page uses examples/{sample}");
@@ -96,7 +96,7 @@ fn every_sample_file_is_used() {
 }
 
 #[test]
-fn xtask_has_the_commands_that_the_manual_names() {
+fn every_xtask_command_mentioned_in_the_manual_exists() {
     let source = page("xtask/src/main.rs");
     let help = source.split("Usage: cargo xtask").nth(1).and_then(|rest| rest.split("\";").next());
     let commands =
@@ -135,7 +135,7 @@ fn relative_links_resolve() {
 }
 
 #[test]
-fn named_paths_exist() {
+fn every_file_path_mentioned_in_the_manual_exists() {
     const FOLDERS: [&str; 9] =
         [".cargo", "benches", "docs", "examples", "fuzz", "src", "tests", "www", "xtask"];
     for page in pages() {
@@ -153,7 +153,7 @@ fn named_paths_exist() {
 }
 
 #[test]
-fn lesson_reference_documents_every_key() {
+fn reference_page_documents_every_configuration_key_of_a_lesson() {
     let text = page("docs/reference/lesson-runs.md");
     let scene = lightcone::scenes::find("thruster").expect("a scene");
     let refusal = Lesson::parse("keys", "# T\n\n## S\n\n```run\nweather: 1\n```", scene).expect_err("no key");

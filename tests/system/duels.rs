@@ -44,7 +44,7 @@ fn in_words(verdict: FixVerdict) -> String {
 }
 
 #[test]
-fn every_multi_round_puzzle_can_be_completed_and_each_fix_is_judged_correctly() {
+fn every_multi_round_puzzle_can_be_played_to_completion() {
     let (mut duels, mut patches, mut found) = (0, 0, std::collections::BTreeSet::new());
     let (mut survey, mut forks) = (Survey::new("#step duel", 5), Vec::new());
     for Puzzle { id, spec, .. } in puzzles().into_iter().filter(|puzzle| puzzle.spec.has_slots()) {
@@ -120,7 +120,7 @@ fn every_multi_round_puzzle_can_be_completed_and_each_fix_is_judged_correctly() 
 }
 
 #[test]
-fn genuine_fixes_pass_and_cheats_are_rejected() {
+fn verifier_accepts_genuine_fixes_and_rejects_fixes_that_cheat() {
     let (puzzles, mut lines) = (puzzles(), Vec::new());
     for file in std::fs::read_dir("tests/cures").expect("a folder").flatten() {
         let name = file.file_name().to_string_lossy().into_owned();
@@ -139,7 +139,7 @@ fn genuine_fixes_pass_and_cheats_are_rejected() {
 }
 
 #[test]
-fn user_fix_must_not_modify_the_header_the_assertions_or_the_inputs() {
+fn fix_is_rejected_if_it_modifies_protected_parts_of_the_puzzle_program() {
     let spec = example();
     let right = &spec.fixes[2].version.text;
     let cases = [
@@ -174,7 +174,7 @@ fn user_fix_must_not_modify_the_header_the_assertions_or_the_inputs() {
 }
 
 #[test]
-fn url_restores_each_round_without_awarding_credit() {
+fn resuming_a_puzzle_from_a_url_restores_the_round_without_marking_it_solved() {
     let (spec, mut game) = (example(), Game::new(&example()));
     let is_kept = |game: &mut Game| {
         settle(game);
@@ -216,7 +216,7 @@ fn url_restores_each_round_without_awarding_credit() {
 }
 
 #[test]
-fn unwinnable_position_is_reported_two_moves_later_and_a_hint_offers_undo() {
+fn hint_offers_to_undo_moves_when_the_puzzle_can_no_longer_be_won() {
     let mut game = puzzle("handshake");
     // The fourth move delivers *Pay* before it has been duplicated.
     let moves = Move::read("c0.1.0-d0.1.0-d1.0.0-d0.1.1-d1.0.1-d0.1.2").expect("moves");
@@ -234,7 +234,7 @@ fn unwinnable_position_is_reported_two_moves_later_and_a_hint_offers_undo() {
 }
 
 #[test]
-fn linter_reports_invalid_puzzle_and_fix_definitions_at_their_line() {
+fn linter_reports_the_line_of_each_error_in_a_puzzle_definition() {
     let text = text_of(EXAMPLE);
     assert_eq!(lesson_file::lint("p.md", &text).problems, []);
     // Columns: old text, new text, part of the reported source line, and part of the error message.
@@ -288,7 +288,7 @@ fn linter_reports_invalid_puzzle_and_fix_definitions_at_their_line() {
 }
 
 #[test]
-fn cli_prints_a_puzzle_and_succeeds_only_for_a_correct_fix() {
+fn judge_command_succeeds_only_for_a_correct_puzzle_fix() {
     let file = format!("{}/cure.rs", env!("CARGO_TARGET_TMPDIR"));
     let judge = ["judge", &file, "--puzzle", "commit", "--json"];
     let given = lightcone(&["exercise", "commit"]).out;
@@ -312,7 +312,7 @@ fn cli_prints_a_puzzle_and_succeeds_only_for_a_correct_fix() {
 }
 
 #[test]
-fn predefined_fixes_are_verified_like_user_written_ones() {
+fn predefined_fix_is_rejected_when_it_fails_on_other_inputs() {
     let mut game = Game::new(&example());
     // This fix passes the assertion, and fails only with the varied inputs.
     game.resume(&format!("{WIN}/cure-2")).expect("a cure");
@@ -324,7 +324,7 @@ fn predefined_fixes_are_verified_like_user_written_ones() {
 }
 
 #[test]
-fn fix_that_uses_features_outside_the_system_model_is_reported_at_its_line() {
+fn fix_that_uses_an_unsupported_feature_gets_an_error_at_the_offending_line() {
     let mut game = puzzle("vote");
     follow_hints(&mut game, &mut |_| {});
     game.update(GameMsg::Write);

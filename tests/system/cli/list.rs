@@ -3,7 +3,7 @@
 use super::{assert_has_fields, json, lightcone, number, rows, word};
 
 #[test]
-fn list_prints_every_scene_fault_preset_clock_program_and_parameter() {
+fn list_command_prints_the_same_entries_as_text_and_as_json() {
     let list = json(&["list", "--json"]);
     let text = lightcone(&["list"]);
     assert_eq!((text.status, text.err.as_str()), (0, ""));
@@ -28,7 +28,7 @@ fn list_prints_every_scene_fault_preset_clock_program_and_parameter() {
 }
 
 #[test]
-fn scene_listing_uses_display_names() {
+fn listing_a_scene_prints_the_display_names_of_its_nodes_and_events() {
     let (list, text) = (json(&["list", "addresses", "--json"]), lightcone(&["list", "addresses"]).out);
     for (table, written) in
         [("nodes", "Carol"), ("events", "send \"lookup\" at Bob"), ("dials", "addresses.ttl = 5 s")]

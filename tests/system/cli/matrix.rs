@@ -8,7 +8,7 @@ const TWO: [&str; 8] =
     ["--row", "calls-naive", "--row", "replicas", "--column", "reliable", "--column", "topology+crashes"];
 
 #[test]
-fn matrix_cell_matches_the_equivalent_sweep() {
+fn matrix_command_reports_the_same_counts_as_the_sweep_command() {
     let report = json(&[&["matrix", "--json", "--seeds", "5..45"], &TWO[..]].concat());
     assert_eq!(report["columns"], serde_json::json!(["reliable", "topology+crashes"]));
     assert_eq!((number(&report, "runs"), &report["seeds"]), (40, &serde_json::json!(["5", "45"])));

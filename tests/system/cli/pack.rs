@@ -65,7 +65,7 @@ impl Drop for PackFixture {
 }
 
 #[test]
-fn course_list_selects_the_lessons_and_title() {
+fn packed_site_takes_the_lessons_and_title_from_the_course_file() {
     let list = "\u{feff}Title: Week #3 \r\nghost\r\n[C# & more]\r\nÜbung 3.md # ours\r\n";
     let desk = PackFixture::new(
         "list",
@@ -86,7 +86,7 @@ fn course_list_selects_the_lessons_and_title() {
 }
 
 #[test]
-fn assignment_csv_has_columns_for_assigned_or_submitted_exercises() {
+fn grade_csv_has_a_column_for_each_assigned_or_submitted_exercise() {
     let columns = |list: &str, work: &str| {
         let desk = PackFixture::new("columns", &[("course.txt", list)]);
         desk.save("a.hand-in.txt", &format!("lightcone-hand-in 1\nname Ada\n{work}end\n"));
@@ -109,7 +109,7 @@ fn course_defaults_to_all_lessons_in_the_folder() {
 }
 
 #[test]
-fn lint_errors_are_reported_and_nothing_is_written() {
+fn pack_command_writes_no_files_when_the_course_has_lint_errors() {
     let wrong = RETRIES.replace("until: decide", "till: decide");
     let desk = PackFixture::new(
         "errors",
@@ -152,7 +152,7 @@ fn invalid_pack_input_is_rejected_with_a_hint() {
 }
 
 #[test]
-fn zip_is_dated_by_source_date_epoch_or_the_current_time() {
+fn zip_timestamps_use_the_source_date_epoch_variable_when_set() {
     let desk = PackFixture::new("dates", &[("course.txt", "ghost")]);
     let [own, site, zip] = ["own", "site", "out.zip"].map(|name| desk.path(name));
     let year = |epoch: &str| {

@@ -15,7 +15,7 @@ fn help_and_version_go_to_stdout() {
 }
 
 #[test]
-fn broken_pipe_exits_quietly() {
+fn cli_exits_quietly_on_a_broken_pipe() {
     // The largest scene writes far more than a pipe buffer holds, so a write is certain to fail.
     let list = json(&["list", "--json"]);
     let largest = rows(&list, "scenes").iter().max_by_key(|scene| rows(scene, "nodes").len());

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::{assert_rejected, lightcone};
 
 #[test]
-fn vector_answers_match_the_events_and_messages_in_the_json() {
+fn vector_clock_answers_can_be_recomputed_from_the_json_output() {
     let printed = lightcone(&["practice", "vector", "--seed", "4711", "--size", "large", "--json"]).out;
     let problem: Value = serde_json::from_str(&printed).expect("it is JSON");
     let list = |name: &str| problem[name].as_array().expect("a list").iter();
@@ -34,7 +34,7 @@ fn list(value: &Value) -> &[Value] {
 }
 
 #[test]
-fn raft_and_history_answers_can_be_derived_from_the_json() {
+fn answers_to_raft_and_consistency_problems_can_be_recomputed_from_the_json_output() {
     for seed in 1..=6 {
         let problem = json_of("raft-logs", seed);
         let rank = |log: &Value| (list(log).last().and_then(Value::as_u64), list(log).len());
@@ -61,7 +61,7 @@ fn raft_and_history_answers_can_be_derived_from_the_json() {
 }
 
 #[test]
-fn broadcast_problems_include_self_delivery_but_holdback_problems_do_not() {
+fn sender_gets_its_own_message_in_broadcast_problems_but_not_in_holdback_problems() {
     for (kind, sends, copies) in [("broadcast", 3, 3), ("holdback", 4, 2)] {
         let problem = json_of(kind, 1);
         assert_eq!(["events", "messages"].map(|name| list(&problem[name]).len()), [12, sends * copies]);
@@ -69,7 +69,7 @@ fn broadcast_problems_include_self_delivery_but_holdback_problems_do_not() {
 }
 
 #[test]
-fn solution_arrows_appear_only_with_the_key_flag() {
+fn solution_is_drawn_only_when_the_answer_key_is_requested() {
     let file = format!("{}/practice.svg", env!("CARGO_TARGET_TMPDIR"));
     for (more, arrows) in [(&[][..], 0), (&["--key"], 4)] {
         let answer = lightcone(&[&["practice", "arrows", "--svg", &file], more].concat());

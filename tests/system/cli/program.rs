@@ -11,7 +11,7 @@ fn file(name: &str, bytes: &[u8]) -> String {
 }
 
 #[test]
-fn program_file_and_its_link_produce_the_same_run() {
+fn running_a_program_from_a_file_or_a_share_link_gives_the_same_run() {
     let run = json(&["run", "--program", LOCK, "--json"]);
     assert_eq!(word(&run, "program"), std::fs::read_to_string(LOCK).expect("the example"));
     let windows = format!("\u{feff}{}", word(&run, "program").replace('\n', "\r\n"));
@@ -53,7 +53,7 @@ fn search_prints_a_link_that_reproduces_the_failure() {
 }
 
 #[test]
-fn all_steps_flag_shows_prints_and_partially_executed_lines() {
+fn all_steps_flag_includes_the_text_printed_by_the_program() {
     let text = std::fs::read_to_string(LOCK).expect("the example");
     let text = text.replace(
         "self.holds = true;",

@@ -6,7 +6,7 @@ use std::process::Command;
 use super::assert_rejected;
 
 #[test]
-fn argument_errors_name_the_option_value_and_fix() {
+fn invalid_argument_is_rejected_with_an_error_that_suggests_a_fix() {
     let scene = "crossed-letters";
     assert_rejected(&[], &["list", "run", "claims"]);
     assert_rejected(&["walk"], &["walk", "--help"]);

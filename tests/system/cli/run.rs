@@ -8,7 +8,7 @@ use serde_json::Value;
 use super::{json, lightcone, number, rows, scenes, word};
 
 #[test]
-fn output_is_deterministic_and_a_shorter_run_is_a_prefix() {
+fn shorter_run_is_a_prefix_of_a_longer_run_with_the_same_seed() {
     let scene = &scenes()[0];
     let args = |turns| ["run", scene, "--seed", "5", "--turns", turns, "--json"];
     assert_eq!(lightcone(&args("4")).out, lightcone(&args("4")).out);
@@ -25,7 +25,7 @@ fn largest_seed_is_exported_without_precision_loss() {
 }
 
 #[test]
-fn parameter_values_are_converted_from_their_unit_and_bare_numbers_are_not_scaled() {
+fn parameter_value_is_converted_according_to_its_unit_suffix() {
     for (name, written, value) in [
         ("latency.jitter", "40ms", 40_000_000),
         ("latency.jitter", "0.25 s", 250_000_000),
@@ -150,7 +150,7 @@ fn svg_uses_the_requested_width_and_theme() {
 }
 
 #[test]
-fn until_idle_fails_if_the_scene_ends_before_going_idle() {
+fn until_idle_flag_causes_a_failure_when_the_simulation_never_becomes_idle() {
     let mut statuses = BTreeSet::new();
     for scene in scenes() {
         // Derive the expected status by simulating the same run through the library.
@@ -171,7 +171,7 @@ fn until_idle_fails_if_the_scene_ends_before_going_idle() {
 }
 
 #[test]
-fn requesting_too_many_turns_only_warns() {
+fn requesting_more_steps_than_the_run_has_only_prints_a_warning() {
     let answer = lightcone(&["run", "crossed-letters", "--turns", "1000000", "--json"]);
     assert_eq!(answer.status, 0);
     assert_eq!(answer.err.lines().count(), 1, "{}", answer.err);

@@ -11,7 +11,7 @@ fn found(args: &[&str]) -> Value {
 }
 
 #[test]
-fn the_link_of_a_counterexample_replays_to_the_broken_claim() {
+fn replaying_a_counterexample_link_reproduces_the_violation() {
     for (scene, dial, turns) in [
         ("ghost", "ghost.remedy=none", 19),
         ("answer-first", "answer-first.reads=as-it-comes", 3),
@@ -34,7 +34,7 @@ fn the_link_of_a_counterexample_replays_to_the_broken_claim() {
 }
 
 #[test]
-fn text_output_describes_the_counterexample_with_a_link_and_svg() {
+fn search_prints_the_counterexample_followed_by_a_replay_link() {
     let file = std::env::temp_dir().join(format!("lightcone-search-{}.svg", std::process::id()));
     let args = ["antarctica", "--dial", "antarctica.votes=memory"];
     let answer = lightcone(&[&["search", "--svg", file.to_str().expect("text")], &args[..]].concat());
@@ -60,7 +60,7 @@ fn non_exhaustive_search_does_not_claim_a_shortest_counterexample() {
 }
 
 #[test]
-fn without_a_counterexample_the_status_is_0_and_nothing_is_drawn() {
+fn search_succeeds_without_writing_an_svg_when_no_counterexample_exists() {
     let args = ["search", "answer-first", "--dial", "answer-first.reads=causes-first"];
     let report = json(&[&args[..], &["--json"]].concat());
     assert_eq!((word(&report, "result"), &report["counterexample"]), ("proven", &Value::Null));
@@ -72,14 +72,14 @@ fn without_a_counterexample_the_status_is_0_and_nothing_is_drawn() {
 }
 
 #[test]
-fn unsearchable_scene_error_lists_the_searchable_ones() {
+fn searching_an_unsupported_scene_fails_with_a_list_of_supported_scenes() {
     assert_rejected(&["search", "thruster"], &["\"thruster\"", "ghost", "antarctica"]);
     assert_rejected(&["search", "nowhere"], &["\"nowhere\"", "ghost"]);
     assert_rejected(&["search", "ghost", "--dial", "ghost.remedy=luck"], &["--dial", "luck"]);
 }
 
 #[test]
-fn orders_flag_searches_all_interleavings_within_the_budget() {
+fn exhaustive_search_finds_a_bug_only_when_the_move_budget_is_large_enough() {
     let lock = ["--program", "examples/lock.txt", "--orders", "--moves"];
     // Two lock requests and grants, with an expiry between them: three timers and four messages.
     let report = found(&[&lock[..], &["ring 3"]].concat());
@@ -97,7 +97,7 @@ fn orders_flag_searches_all_interleavings_within_the_budget() {
 }
 
 #[test]
-fn counterexamples_describe_restarts_and_infinite_cycles() {
+fn counterexample_text_describes_node_restarts_and_infinite_loops() {
     let orders = |file: &str, moves: &str| {
         let file = format!("tests/system/verdicts/{file}.txt");
         let answer = lightcone(&["search", "--orders", "--program", &file, "--moves", moves]);
@@ -121,7 +121,7 @@ fn counterexamples_describe_restarts_and_infinite_cycles() {
 }
 
 #[test]
-fn prove_flag_fails_on_an_undecided_search() {
+fn inconclusive_search_fails_when_the_prove_flag_is_set() {
     let status = |text: &str, flags: &[&str]| {
         let file = std::env::temp_dir().join(format!("lightcone-prove-{}.rs", std::process::id()));
         std::fs::write(&file, text).expect("a temporary file");

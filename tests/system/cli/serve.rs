@@ -70,7 +70,7 @@ impl Drop for Serving {
 }
 
 #[test]
-fn a_site_is_served_on_loopback_unchanged_and_without_its_compressed_copies() {
+fn site_files_are_served_unchanged_on_the_loopback_address() {
     let serving = Serving::start("site", &[]);
     assert!(serving.address.starts_with("127.0.0.1:"), "{}", serving.address);
     assert_eq!(serving.get("/"), "<body></body>");
@@ -82,7 +82,7 @@ fn a_site_is_served_on_loopback_unchanged_and_without_its_compressed_copies() {
 }
 
 #[test]
-fn custom_lessons_override_the_site_and_define_the_course() {
+fn custom_lessons_take_precedence_over_built_in_lessons() {
     let serving = Serving::start("lessons", &["--lessons", "own"]);
     assert_eq!(serving.get("/course.txt"), "site course.txt");
     for file in ["c.md", "b.md", "README.md", ".#b.md", "grades.csv", "drafts/d.md"] {
@@ -101,7 +101,7 @@ fn custom_lessons_override_the_site_and_define_the_course() {
 }
 
 #[test]
-fn reload_version_changes_only_with_lessons_or_the_course_list() {
+fn live_reload_is_triggered_only_by_changes_to_lessons_or_the_course_file() {
     let serving = Serving::start("reload", &["--lessons", "own"]);
     for (file, text, is_change) in [
         ("a.md", "one", true),

@@ -12,7 +12,7 @@ fn sweep(scene: &str, seeds: &str, settings: &[&str]) -> Value {
 }
 
 #[test]
-fn sweep_counts_match_individual_runs() {
+fn sweep_totals_equal_the_results_of_running_each_seed_separately() {
     let report = sweep("crossed-letters", "0..12", &LOSSY);
     assert_eq!((word(&report, "scene"), number(&report, "runs")), ("crossed-letters", 12));
     assert_eq!(report["seeds"], serde_json::json!(["0", "12"]));
@@ -43,7 +43,7 @@ fn sweep_counts_match_individual_runs() {
 }
 
 #[test]
-fn default_sweep_matches_the_claims_command() {
+fn sweep_and_claims_commands_report_the_same_counts_by_default() {
     let claims = lightcone(&["claims", "last-write-wins", "--seeds", "0..20"]);
     let claims: Value = serde_json::from_str(&claims.out).expect("it is JSON");
     let report = sweep("last-write-wins", "0..20", &[]);
@@ -65,7 +65,7 @@ fn more_runs_narrow_the_confidence_interval() {
 }
 
 #[test]
-fn text_output_prints_one_line_per_claim() {
+fn text_output_shows_the_pass_rate_of_each_checked_property() {
     let args = [&["sweep", "crossed-letters", "--seeds", "0..100"], &LOSSY[..]].concat();
     let answer = lightcone(&args);
     assert_eq!((answer.status, answer.err.as_str()), (0, ""));
