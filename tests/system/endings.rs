@@ -147,7 +147,7 @@ pub fn ending_faults(
 }
 
 #[test]
-fn final_pictures_are_complete_and_free_of_layout_flaws() {
+fn final_diagram_of_every_puzzle_has_no_missing_parts_or_layout_defects() {
     let (mut survey, mut found) = (Survey::new("#step ending", 1), Vec::new());
     for (id, spec) in puzzles() {
         let win = won(&spec);
@@ -200,7 +200,7 @@ fn undelivered_message_is_drawn_if_it_would_have_prevented_the_failure() {
 }
 
 #[test]
-fn reordered_messages_are_drawn_crossing_and_the_result_poster_omits_the_solution() {
+fn reordered_messages_are_drawn_as_crossing_arrows() {
     let game = won(&puzzle("oven"));
     let history = game.shown().view.picture(ROOMS[0].0, ROOMS[0].1).history;
     let tail = |arrow: &Figure| match &arrow.shapes[0].0 {
@@ -215,7 +215,7 @@ fn reordered_messages_are_drawn_crossing_and_the_result_poster_omits_the_solutio
 }
 
 #[test]
-fn core_and_multi_round_puzzles_all_define_an_outcome_illustration() {
+fn every_recommended_or_multi_round_puzzle_has_an_illustration_of_the_outcome() {
     for (id, spec) in puzzles() {
         let is_on_path =
             include_str!("../../src/app/next.txt").lines().any(|it| it == format!("puzzle {id}"));
@@ -227,7 +227,7 @@ fn core_and_multi_round_puzzles_all_define_an_outcome_illustration() {
 }
 
 #[test]
-fn node_state_bar_ends_at_the_move_that_caused_the_failure() {
+fn diagram_shows_that_node_state_is_lost_at_the_move_that_caused_the_failure() {
     let cases = [
         ("twice", 4, "Bank", "keys: a"),
         ("vote", 3, "Lyra", "vote for Vega"),
@@ -246,7 +246,7 @@ fn node_state_bar_ends_at_the_move_that_caused_the_failure() {
 }
 
 #[test]
-fn replay_on_the_patched_program_recovers_before_the_delayed_message_arrives() {
+fn patched_commit_protocol_recovers_before_the_delayed_commit_message_arrives() {
     let mut game = Game::new(&puzzle("commit"));
     game.resume("d1.0.0-d1.2.0-d0.1.0-d2.1.0-d1.0.1-t2/cure-3").expect("a patch");
     let senders = game.board().columns()[6..].iter().filter_map(|it| Some(it.made.message()?.from.0));
@@ -258,7 +258,7 @@ fn replay_on_the_patched_program_recovers_before_the_delayed_message_arrives() {
 }
 
 #[test]
-fn only_the_event_causing_the_failure_is_circled_and_node_state_uses_plain_words() {
+fn last_event_is_not_circled_when_it_did_not_cause_the_failure() {
     let mut chat = Game::new(&puzzle("chat"));
     chat.resume("d0.1.0-d1.2.0-d0.2.0-d1.0.0").expect("moves");
     let history = chat.shown().view.picture(ROOMS[0].0, ROOMS[0].1).history;

@@ -25,7 +25,7 @@ fn exam(fragment: &str) -> Result<Exam, String> {
 /// Pins the list of problems that each exam URL generates. Never change these cases, because users have saved
 /// the URLs. Comparing the problems' URLs is enough, since each determines its problem.
 #[test]
-fn exam_urls_map_to_pinned_problems() {
+fn exam_url_always_selects_the_same_problems() {
     let pinned = [
         (
             "7",
@@ -46,7 +46,7 @@ fn exam_urls_map_to_pinned_problems() {
 }
 
 #[test]
-fn invalid_exam_url_error_names_the_invalid_segment() {
+fn error_for_an_invalid_exam_url_quotes_the_invalid_segment() {
     for (path, says) in [
         ("seven", "“seven” is not a seed"),
         ("-1/cut", "“-1” is not a seed"),
@@ -86,7 +86,7 @@ fn answers_of_every_problem_kind_are_stored_and_graded() {
 }
 
 #[test]
-fn graded_exam_explains_mistakes_and_is_read_only() {
+fn answers_cannot_be_changed_after_an_exam_is_graded() {
     let exam = Exam::parse("7/small/lamport,cut").unwrap();
     let problem = exam.addresses().next().unwrap().problem();
     let stored = |first: u8| format!("marked {first}{} ?", ",_".repeat(problem.run.events.len() - 1));
@@ -127,7 +127,7 @@ const SAVED: &str = "lightcone-exam: 1\ntitle: Prüfung: <b>1\nsize: large\nvect
                      seed: ffffffffffffffff\nseed: 0000000000000007\nend\n";
 
 #[test]
-fn a_saved_exam_keeps_its_problems() {
+fn loading_a_saved_exam_restores_the_same_problems() {
     let exam = RoomExam::read(SAVED).unwrap();
     assert_eq!((exam.title.as_str(), exam.points(), exam.write().as_str()), ("Prüfung: <b>1", 15, SAVED));
     let paths = |seed| Vec::from_iter(exam.problems.iter().map(|it| exam.address(it.0, seed).path()));
@@ -158,7 +158,7 @@ fn shuffled_choices_match_between_exam_sheet_and_answer_key() {
 }
 
 #[test]
-fn a_damaged_exam_is_refused() {
+fn loading_a_corrupt_exam_file_returns_an_error() {
     for (old, new, says) in [
         ("end\n", "", "incomplete"),
         ("size: large\n", "", "incomplete"),

@@ -31,7 +31,7 @@ fn signs(drawing: &Drawing, kind: &str) -> usize {
 }
 
 #[test]
-fn lab_starts_with_a_finished_demo_unless_the_user_has_customised_the_run() {
+fn playground_opens_with_a_completed_demo_run_by_default() {
     let mut fresh = Model::new(scenes::OPENING);
     fill_lab(&mut fresh);
     fresh.begin_lesson(crate::course::lesson(fresh.lesson_id()), None);
@@ -53,7 +53,7 @@ fn lab_starts_with_a_finished_demo_unless_the_user_has_customised_the_run() {
 }
 
 #[test]
-fn each_fallacy_has_a_unique_visual_indicator() {
+fn each_network_fault_has_a_unique_visual_indicator() {
     let look = |model: &Model| -> BTreeSet<String> {
         let drawing = stage(model).draw();
         let kinds =
@@ -98,7 +98,7 @@ fn one_fault_icon_is_drawn_per_affected_message() {
 }
 
 #[test]
-fn displayed_cost_equals_the_price_of_the_bytes_and_frames_a_node_sent() {
+fn displayed_cost_of_a_node_equals_the_price_of_the_traffic_it_sent() {
     let model = lab_without(&["transport-cost"]);
     let trace = model.trace();
     for card in stage(&model).cards {

@@ -29,7 +29,7 @@ fn drawn() -> Editor {
 }
 
 #[test]
-fn drag_previews_timestamps_and_causal_cones_without_editing_the_source() {
+fn dragging_an_event_shows_a_preview_without_editing_the_source() {
     let mut editor = drawn();
     let (source, from, to) = (editor.source().to_owned(), at(&editor, (1.0, 2.0)), at(&editor, (1.0, 8.0)));
     editor.gesture(Gesture::Drag(from, to));
@@ -42,7 +42,7 @@ fn drag_previews_timestamps_and_causal_cones_without_editing_the_source() {
 }
 
 #[test]
-fn an_arrow_into_the_past_is_refused_with_the_reason() {
+fn drawing_a_message_that_arrives_before_it_is_sent_shows_an_error() {
     for (from, to) in [((2.0, 9.0), (0.0, 7.0)), ((0.75, 4.0), (2.0, 0.0)), ((0.0, 1.0), (0.0, 6.0))] {
         let mut editor = drawn();
         drag(&mut editor, from, to);
@@ -52,7 +52,7 @@ fn an_arrow_into_the_past_is_refused_with_the_reason() {
 }
 
 #[test]
-fn drag_action_depends_on_its_starting_point() {
+fn edit_made_by_a_drag_depends_on_where_the_drag_starts() {
     for (from, to, statement) in [
         ((0.75, 4.0), (2.0, 6.0), "R [b] receives a"),
         ((0.75, 4.0), (1.0, 2.0), "Q [c] receives a"),
@@ -70,7 +70,7 @@ fn drag_action_depends_on_its_starting_point() {
 }
 
 #[test]
-fn inconsistent_cut_names_the_offending_message() {
+fn caption_of_an_inconsistent_cut_identifies_the_offending_message() {
     let mut editor = drawn();
     editor.add_cut();
     drag(&mut editor, (1.0, 3.5), (1.0, 7.0));
@@ -81,7 +81,7 @@ fn inconsistent_cut_names_the_offending_message() {
 }
 
 #[test]
-fn typing_is_one_undo_step_and_syntax_errors_block_gestures() {
+fn tap_is_ignored_while_the_source_has_a_syntax_error() {
     let mut editor = drawn();
     ["lanes P", "lanes P,"].into_iter().for_each(|source| editor.type_source(source));
     tap(&mut editor, (0.0, 9.0));
@@ -107,7 +107,7 @@ fn monochrome_setting_is_stored_in_the_source() {
 /// Draws Figure 1 of Lamport's "Time, Clocks, and the Ordering of Events in a Distributed System", and checks
 /// the relations that the paper states.
 #[test]
-fn lamports_first_figure_is_drawn_and_named_as_in_the_paper() {
+fn figure_1_of_the_lamport_paper_can_be_reproduced_with_gestures() {
     let mut editor = Editor::new("lanes P, Q, R", Stamps::Lamport);
     for place in [(0.0, 5.0), (1.0, 3.0), (1.0, 8.0), (2.0, 0.0)] {
         tap(&mut editor, place);
@@ -128,7 +128,7 @@ fn lamports_first_figure_is_drawn_and_named_as_in_the_paper() {
 }
 
 #[test]
-fn naming_all_events_changes_nothing_else() {
+fn automatic_event_naming_leaves_arrows_and_timestamps_unchanged() {
     for source in guide().into_iter().chain(["P1 -> P11, \"7 up\"\nP11 -> P1"]) {
         let mut editor = Editor::new(source, Stamps::Vector);
         let before = editor.diagram();
@@ -149,7 +149,7 @@ fn naming_all_events_changes_nothing_else() {
 }
 
 #[test]
-fn message_to_a_crashed_lane_is_drawn_as_lost() {
+fn message_to_a_crashed_node_is_drawn_as_lost() {
     let mut editor =
         Editor::new("lanes P, Q\nwait 2\nQ crashes\nwait 3\nQ restarts\nQ crashes", Stamps::None);
     editor.gesture(Gesture::Drag(at(&editor, (0.0, 1.0)), at(&editor, (1.0, 4.0))));
@@ -181,7 +181,7 @@ fn statements(editor: &Editor) -> String {
 }
 
 #[test]
-fn inserted_crash_drops_arrivals_and_restarts_before_later_sends() {
+fn inserting_a_crash_adjusts_later_events_to_keep_the_diagram_valid() {
     let request = "P [a] -> Q; Q [b]; Q [c] receives a";
     let reply = "P [a] -> Q; Q [b] receives a; Q [c] -> P; P [d] receives c; cut C: P 1, Q 2";
     for (before, place, after) in [
@@ -212,7 +212,7 @@ fn inserted_crash_drops_arrivals_and_restarts_before_later_sends() {
 }
 
 #[test]
-fn label_action_on_a_send_or_receive_labels_the_message() {
+fn labelling_a_send_or_receive_event_edits_the_message_label() {
     let mut editor = Editor::new("P [a] -> Q [b]: write\nQ [c]", Stamps::None);
     for (event, title) in ["Label message", "Label message", "Label"].into_iter().enumerate() {
         editor.select(Some(Target::Event(event)));
@@ -222,7 +222,7 @@ fn label_action_on_a_send_or_receive_labels_the_message() {
 }
 
 #[test]
-fn tapping_a_lane_after_its_last_crash_inserts_a_restart_event() {
+fn tapping_the_timeline_of_a_crashed_node_inserts_a_restart_event() {
     let source = "lanes P, Q\npinned\nQ [a] crashes";
     let mut editor = Editor::new(source, Stamps::None);
     for (column, wait) in [(1.0, ""), (2.0, "wait; "), (4.0, "wait 3; ")] {

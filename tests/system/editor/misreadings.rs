@@ -16,7 +16,7 @@ fn read(source: &str) -> Result<String, String> {
 }
 
 #[test]
-fn arrow_characters_are_not_parsed_into_lane_names() {
+fn arrow_characters_are_not_parsed_as_part_of_a_node_name() {
     for arrow in ["->>+", "-->>-", "->+", "-->-", " ->> +", "->>- ", "-->", "--->", "-->>", "==>", "⟶", "--x"]
     {
         let source = format!("app{arrow}till: pay\ntill->>app: receipt");
@@ -25,7 +25,7 @@ fn arrow_characters_are_not_parsed_into_lane_names() {
 }
 
 #[test]
-fn likely_notation_mistakes_are_rejected_with_line_and_advice() {
+fn common_syntax_mistakes_are_rejected_with_a_suggested_fix() {
     for (line, advice) in [
         ("cut: P 1, Q 1", "`cut C: P 2, Q 1`"),
         ("Cut2: P=1 Q=0", "`cut C: P 2, Q 1`"),
@@ -124,7 +124,7 @@ fn valid_input_that_resembles_a_mistake_is_accepted() {
 }
 
 #[test]
-fn the_text_of_a_multicast_names_each_receiver_and_each_lost_copy() {
+fn text_description_of_a_multicast_says_which_copies_were_lost() {
     for (statement, said) in [
         ("Pia -> Quin, Sam: news", "sends “news” to Quin, Sam\n"),
         ("Pia -> Quin -x Sam: news", "sends “news” to Quin, Sam; the copy to Sam is lost\n"),

@@ -7,7 +7,7 @@ use lightcone_formats::notation;
 use lightcone_import::{Text, packet_capture};
 
 #[test]
-fn event_names_and_cuts_appear_in_the_trace_and_its_renderings() {
+fn event_names_and_cuts_from_the_source_appear_in_the_rendered_diagram() {
     let source = "cut none: a 0\na [x] -> b [\"<y>\"]: m\nb: works\ncut C: a 1, b 1";
     let trace = notation::read(source).unwrap().trace;
     assert_eq!(Vec::from_iter(trace.events().map(|event| lettered::name(&trace, event))), ["x", "<y>", ""]);
@@ -19,7 +19,7 @@ fn event_names_and_cuts_appear_in_the_trace_and_its_renderings() {
 }
 
 #[test]
-fn lane_named_cut_and_bracketed_tcp_flags_are_not_misparsed() {
+fn text_that_only_resembles_a_cut_or_an_event_name_is_not_parsed_as_such() {
     let trace = notation::read("cut does: a 1\ncut: b 2\ncut -> b: a 1").unwrap().trace;
     assert!(trace.len() == 4 && !lettered::is_lettered(&trace));
     let trace = packet_capture::read(&Text::new("10:00:01.100 a -> b [SYN]\n10:00:01.200 b -> a [ACK]"))
@@ -29,7 +29,7 @@ fn lane_named_cut_and_bracketed_tcp_flags_are_not_misparsed() {
 }
 
 #[test]
-fn name_and_cut_errors_have_a_position_and_advice() {
+fn invalid_event_name_or_cut_is_reported_with_a_line_and_column() {
     for (last, column, advice) in [
         ("b [x]", 4, "another name"),
         ("b [y", 5, "in brackets"),

@@ -9,7 +9,7 @@ use super::Dice;
 use crate::players::flaws::{Rules, Survey, extent};
 
 #[test]
-fn timestamps_never_overlap_and_every_event_is_tappable() {
+fn timestamp_labels_never_overlap_in_random_diagrams() {
     let mut survey = Survey::new("#draw stamps", 9);
     for seed in 0..120 {
         let mut dice = Dice::new(seed);
@@ -32,7 +32,7 @@ fn timestamps_never_overlap_and_every_event_is_tappable() {
 }
 
 #[test]
-fn an_outage_without_a_restart_lasts_to_the_end_of_its_lane() {
+fn outage_without_a_restart_is_drawn_to_the_end_of_the_timeline() {
     for (source, lasts) in [("P -> Q\nQ crashes", true), ("P -> Q\nQ crashes\nQ restarts", false)] {
         let editor = Editor::new(source, Stamps::None);
         let on_screen = |width| editor.diagram().lay_out(&Viewport::new(width, 600.0)).draw();
@@ -76,7 +76,7 @@ fn adding_a_crash_does_not_shift_events_on_a_phone() {
 }
 
 #[test]
-fn an_arrow_bends_around_an_event_on_a_lane_between_its_ends() {
+fn message_arrow_bends_around_an_event_that_lies_in_its_path() {
     for (lanes, waits) in
         [("P, Q, R", [0, 0]), ("P, Q, R", [3, 3]), ("P, Q, S, R", [0, 1]), ("R, S, Q, P", [1, 3])]
     {
@@ -154,7 +154,7 @@ fn bounds(figure: &Figure) -> Rect {
 const WORDS: [&str; 5] = ["stamp", "label", "chip", "callout", "lane-name"];
 
 #[test]
-fn dense_figures_have_no_overlaps_and_export_with_the_same_layout() {
+fn dense_diagrams_have_no_overlapping_labels() {
     let (mut survey, mut distances) = (Survey::new("#draw", 5), Vec::new());
     for (seed, stamps) in (0..60).flat_map(|seed| [(seed, Stamps::Lamport), (seed, Stamps::Vector)]) {
         let editor = crowded(&mut Dice::new(seed), stamps);
@@ -201,7 +201,7 @@ fn screen_and_file(editor: &Editor, room: (f64, f64)) -> [Drawing; 2] {
 }
 
 #[test]
-fn concurrent_events_are_dashed_and_outside_the_shaded_causal_past_and_future() {
+fn concurrent_events_are_drawn_outside_the_shaded_causal_past_and_future() {
     let mut concurrent = 0;
     for seed in 0..150 {
         let mut dice = Dice::new(seed);

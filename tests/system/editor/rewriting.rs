@@ -16,7 +16,7 @@ fn slot(lane: usize, instant: u32) -> Slot {
 }
 
 #[test]
-fn an_edit_rewrites_only_its_own_statements() {
+fn graphical_edit_rewrites_only_the_affected_source_statements() {
     for (before, edit, after) in [
         (
             "- a => b :x   # one\nc:y # two",
@@ -60,7 +60,7 @@ fn impossible_edits_are_refused() {
 }
 
 #[test]
-fn rewriting_statements_preserves_the_meaning_of_every_guide_figure() {
+fn renaming_nodes_leaves_the_rest_of_each_example_diagram_unchanged() {
     for source in guide() {
         let mut renamed = document(source);
         let mut expected = EventDiagram::of_trace(&renamed.figure().trace);
@@ -73,7 +73,7 @@ fn rewriting_statements_preserves_the_meaning_of_every_guide_figure() {
 }
 
 #[test]
-fn run_round_trips_through_figure_source() {
+fn run_is_unchanged_after_conversion_to_diagram_source_and_back() {
     let run =
         to_run("lanes P, \"Q 1\", R\nP -> \"Q 1\", R +3: a & R [a]\nwait 2\nR -> P\ncut C: R 2").unwrap();
     assert_eq!((run.events.len(), run.messages.len(), &run.cuts[0].counts[..]), (6, 3, &[0, 0, 2][..]));

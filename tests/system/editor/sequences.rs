@@ -128,7 +128,7 @@ fn mermaid_and_plantuml_statements_convert_to_equivalent_figures() {
 }
 
 #[test]
-fn control_flow_blocks_yield_one_path_with_explanatory_warnings() {
+fn converting_loops_and_branches_keeps_one_execution_path_with_warnings() {
     let text = mermaid(
         "loop twice\nA->>+B: ask\nalt yes\nB->>A: yes\nelse no\nloop unseen\nB->>A: no\nend\nend\nend\n\
          break on failure\nA->>B: stop\nend\nopt later\nrect red\nA-xB: bye\nend\nend\nNote over A,B: over",
@@ -170,7 +170,7 @@ fn parallel_branches_are_concurrent() {
 }
 
 #[test]
-fn embedded_diagrams_are_detected_and_never_imported_as_logs() {
+fn sequence_diagram_is_detected_when_embedded_in_other_text() {
     let body = "Shop->>Depot: Send parcel\nactivate Depot\nDepot->>Van: Deliver parcel [1,1,0]";
     let (of_mermaid, of_plantuml) = (mermaid(body), plantuml(body));
     for text in [
@@ -244,7 +244,7 @@ fn native_figure_notation_is_not_converted() {
 }
 
 #[test]
-fn mutated_diagram_parses_or_reports_a_valid_line_number() {
+fn parse_errors_in_randomly_mutated_diagrams_have_valid_line_numbers() {
     let mut dice = Dice::new(1);
     let signs = Vec::from_iter("\n\"“;:#&<>-[]{}()\\'!x é\u{1b}".chars());
     let texts =
@@ -283,7 +283,7 @@ fn editor_keeps_mermaid_source_until_the_first_graphical_edit() {
 }
 
 #[test]
-fn textbook_history_is_detected_in_figure_source() {
+fn read_write_history_in_textbook_notation_is_detected_in_the_editor_source() {
     let source = "# view: vector\nlanes P, Q, R\nA: W(x)a W(x)b\nB: R(x)b from 1 to 2";
     assert_eq!(textbook::in_source(source).as_deref(), Some("\n\nA: W(x)a W(x)b\nB: R(x)b from 1 to 2"));
     for source in super::guide().into_iter().chain(["a: write(x)", "a: W(x)1\nb: waits"]) {

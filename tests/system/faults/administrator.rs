@@ -43,7 +43,7 @@ fn refused(engine: &Engine, effect: &str) -> Vec<bool> {
 }
 
 #[test]
-fn fault_has_no_effect_with_neutral_parameters_or_a_single_organisation() {
+fn administrator_fault_has_no_effect_within_a_single_organisation() {
     assert_eq!(run(border(500, &[])).trace().fates().count(), 0);
     let mut setup = border(500, &[("administrator.rate", 1), ("administrator.filter", 1_000_000)]);
     assert!(refused(&run(setup.clone()), "filtered").into_iter().all(|refused| refused));
@@ -52,7 +52,7 @@ fn fault_has_no_effect_with_neutral_parameters_or_a_single_organisation() {
 }
 
 #[test]
-fn border_rate_limit_behaves_as_a_token_bucket() {
+fn rate_limit_between_organisations_behaves_as_a_token_bucket() {
     let engine = run(border(3_000, &[("administrator.rate", 200), ("administrator.burst", 30)]));
     // Model the bucket with the generic cell rate algorithm: one message is due every 5 ms, and may be up to
     // 29 intervals early.
@@ -95,7 +95,7 @@ fn rate_limit_shrinks_by_a_fixed_factor_from_one_organisation_to_the_next() {
 }
 
 #[test]
-fn filter_blocks_all_or_none_of_a_message_kind() {
+fn filter_treats_all_messages_of_the_same_type_alike() {
     let mut engine = Engine::new(Arc::new(border(20, &[("administrator.filter", 300_000)])));
     let mut filtered = 0;
     for seed in 0..600 {
@@ -203,7 +203,7 @@ impl Program for Clerk {
 }
 
 #[test]
-fn version_upgrade_reaches_one_organisation_at_a_time_and_survives_a_crash() {
+fn version_upgrade_reaches_one_organisation_at_a_time() {
     let dials = [("administrator.rollout", 250 * MILLISECOND), ("administrator.lag", 400 * MILLISECOND)];
     let setup = beacon(Topology::mesh(4, Duration::millis(1)), Duration::millis(100), 14, only(&dials));
     let mut setup = Setup { spawn: Arc::new(|_| Box::new(Clerk)), ..setup };

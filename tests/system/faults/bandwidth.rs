@@ -75,7 +75,7 @@ fn priority_queueing_reorders_frames_without_preemption() {
 }
 
 #[test]
-fn background_flood_starves_urgent_traffic_unless_it_has_priority() {
+fn background_traffic_starves_urgent_messages_without_priority_queueing() {
     let flood = |dials: &[(&str, i64)]| {
         let mut first = vec![(Class::Background, "debug", 1_000); 1_000];
         first.push((Class::Urgent, "command", 100));
@@ -114,7 +114,7 @@ fn naive(frames: &[(u64, u64)], room: u64) -> Vec<Option<u64>> {
 }
 
 #[test]
-fn bounded_queue_delays_and_drops_exactly_match_a_reference_model() {
+fn bounded_queue_behaves_exactly_like_a_reference_model() {
     let mut lost = 0;
     for seed in 0..20 {
         let (every, lengths) = (Duration::micros(210), Lengths::Exponential(200));
@@ -142,7 +142,7 @@ fn bounded_queue_delays_and_drops_exactly_match_a_reference_model() {
 }
 
 #[test]
-fn queue_gauge_matches_the_queued_bytes_and_the_trace() {
+fn queue_gauge_equals_the_number_of_queued_bytes() {
     let dials = [CAPACITY, ("bandwidth.queue", 1_500)];
     let setup = poisson(Duration::micros(210), Lengths::Exponential(200), Duration::millis(100), 3, &dials);
     let mut engine = Engine::new(Arc::new(setup));
@@ -178,7 +178,7 @@ fn queue_gauge_matches_the_queued_bytes_and_the_trace() {
 }
 
 #[test]
-fn link_keeps_working_after_a_capacity_change_and_a_manual_drop() {
+fn queued_frame_is_transmitted_at_the_new_rate_after_a_capacity_change() {
     let mut engine = Engine::new(Arc::new(burst(&THREE, 1, &[CAPACITY, ROOMY])));
     let second = engine.in_flight()[1].name;
     engine.act(&Act::Drop(second)).expect("it waits");
@@ -189,7 +189,7 @@ fn link_keeps_working_after_a_capacity_change_and_a_manual_drop() {
 }
 
 #[test]
-fn seeking_restores_queue_state() {
+fn seeking_in_a_recording_restores_the_queue_state() {
     let setup = || {
         let dials = [CAPACITY, ("bandwidth.queue", 1_500), ("bandwidth.discipline", 1)];
         Arc::new(poisson(Duration::micros(210), Lengths::Exponential(200), Duration::millis(40), 5, &dials))

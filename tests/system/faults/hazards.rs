@@ -81,7 +81,7 @@ fn clock_sync_corrects_large_offsets_at_once_and_small_offsets_gradually() {
 }
 
 #[test]
-fn clocks_follow_parameter_changes_and_reset_when_the_fault_is_disabled() {
+fn changing_the_clock_fault_settings_updates_the_clocks_immediately() {
     let dials = [("clocks.offset", SECOND), ("clocks.sync", SECOND), ("clocks.method", 2)];
     let mut engine = many(faults_with(&["clocks"], &dials), Duration::secs(60));
     let before = engine.clock(B).ahead_ns(engine.now());
@@ -156,7 +156,7 @@ fn messages_to_a_paused_process_are_delivered_on_resume() {
 }
 
 #[test]
-fn crashes_have_the_configured_frequency_and_downtime_and_preserve_the_disk() {
+fn crashes_have_the_configured_frequency_and_downtime() {
     let dials = [("crashes.every", SECOND), ("crashes.down", 250 * MILLISECOND)];
     let mut engine = many(faults_with(&["crashes"], &dials), Duration::secs(80));
     finish(&mut engine);
@@ -190,7 +190,7 @@ fn configured_fraction_of_crashes_is_permanent() {
 }
 
 #[test]
-fn crash_can_interrupt_a_handler_between_two_of_its_effects() {
+fn node_can_crash_partway_through_a_handler() {
     let dials = [("crashes.every", 50 * MILLISECOND), ("crashes.torn", 1_000_000)];
     let setup = gossip(
         Topology::mesh(4, Duration::millis(1)),
@@ -211,7 +211,7 @@ fn crash_can_interrupt_a_handler_between_two_of_its_effects() {
 }
 
 #[test]
-fn disabling_the_fault_cancels_pending_crashes() {
+fn disabling_the_crash_fault_cancels_pending_crashes() {
     let dials = [("crashes.every", MILLISECOND), ("crashes.torn", 1_000_000)];
     let mut engine = many(faults_with(&["crashes"], &dials), Duration::secs(2));
     let script = Act::Assume { fault: "crashes".into(), held: true };

@@ -53,7 +53,7 @@ fn arrived(engine: &Engine, message: MessageId) -> Option<u64> {
 const FIRST: MessageId = MessageId(0);
 
 #[test]
-fn long_message_is_fragmented_and_arrives_with_its_last_fragment() {
+fn fragmented_message_is_delivered_when_the_last_fragment_arrives() {
     let engine = run(one(250, 1, &[], &[]));
     // Frames of 112, 112 and 62 bytes, one after the other.
     assert_eq!((arrived(&engine, FIRST), engine.trace().arrivals(FIRST).len()), (Some(287), 1));
@@ -66,7 +66,7 @@ fn long_message_is_fragmented_and_arrives_with_its_last_fragment() {
 }
 
 #[test]
-fn one_lost_fragment_loses_the_message() {
+fn message_is_lost_when_any_fragment_is_lost() {
     for (bytes, parts) in [(100, 1), (300, 3), (1_000, 10)] {
         let loss = 30_000;
         let engine = run(several(500, bytes, 1, &["reliable"], &[("reliable.loss", loss)]));
@@ -98,7 +98,7 @@ fn duplicated_and_reordered_fragments_are_reassembled() {
 }
 
 #[test]
-fn corrupt_fragment_is_dropped_or_affects_only_its_own_bytes() {
+fn corrupt_fragment_causes_message_loss_only_when_checksums_are_enabled() {
     let garbled = |checksum| {
         let dials = [("reliable.corrupt", 100_000), ("reliable.checksum", checksum)];
         run(several(500, 500, 1, &["reliable"], &dials))
@@ -165,7 +165,7 @@ fn crash_discards_partially_reassembled_messages() {
 }
 
 #[test]
-fn fragments_can_be_dropped_manually_and_survive_seeking() {
+fn manually_dropping_a_fragment_loses_the_whole_message() {
     let setup = || Arc::new(several(20, 450, 2, &["reliable"], &[("reliable.reorder", 300_000)]));
     let mut engine = Engine::new(setup());
     let third = engine.in_flight().into_iter().find(|packet| packet.name.copy == 2).expect("five parts");
@@ -219,7 +219,7 @@ fn versions(readers: i64) -> Setup {
 }
 
 #[test]
-fn two_versions_understand_each_other_if_each_reads_both_codecs() {
+fn nodes_with_different_versions_can_communicate_when_they_support_both_codecs() {
     let engine = run(versions(0));
     let trace = engine.trace();
     let written = |codec| trace.message_ids().filter(|&m| trace.codec(m) == codec).count();

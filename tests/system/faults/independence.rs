@@ -46,7 +46,7 @@ fn setup(faults: Vec<FaultSetting>) -> Setup {
 }
 
 #[test]
-fn disabled_fault_is_equivalent_to_an_absent_one() {
+fn disabling_a_fault_gives_the_same_run_as_removing_the_fault() {
     for held in faults::ALL {
         let broken: Vec<&str> = all_broken().into_iter().filter(|id| *id != held.id).collect();
         let with_it = faults_with(&broken, WILD);
@@ -172,7 +172,7 @@ fn pause_and_crash_times_are_independent_of_network_faults() {
 }
 
 #[test]
-fn changing_one_parameter_does_not_change_the_random_values_of_other_effects() {
+fn changing_a_fault_parameter_does_not_change_unrelated_random_outcomes() {
     let effects = |dial: (&str, i64)| {
         let mut dials = WILD.to_vec();
         dials.push(dial);
@@ -196,7 +196,7 @@ fn changing_one_parameter_does_not_change_the_random_values_of_other_effects() {
 }
 
 #[test]
-fn disabling_all_faults_ends_their_effects() {
+fn no_new_fault_effects_occur_after_all_faults_are_disabled() {
     let calm = faults_with(&[], WILD);
     let mut engine = Engine::new(Arc::new(setup(calm)));
     let assume = |engine: &mut Engine, held| {

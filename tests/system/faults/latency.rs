@@ -31,7 +31,7 @@ fn sizes(engine: &Engine, effect: &str) -> Vec<f64> {
 }
 
 #[test]
-fn hop_delay_is_the_propagation_time_or_one_microsecond_if_the_fault_is_disabled() {
+fn each_hop_adds_propagation_delay_only_when_the_latency_fault_is_enabled() {
     let held =
         beacon(Topology::grid(4, 1, Duration::micros(1_234)), Duration::millis(1), 50, faults_with(&[], &[]));
     assert!(delays(&run(held)).iter().all(|&delay| delay == 3_000));
@@ -97,7 +97,7 @@ fn normal_jitter_follows_a_truncated_normal_distribution() {
 }
 
 #[test]
-fn exponential_jitter_has_the_expected_mean_and_median() {
+fn exponential_jitter_has_the_theoretical_mean_and_median() {
     let jitter = jitter(2);
     assert_mean(&jitter, JITTER, JITTER, "exponential jitter");
     let beyond = jitter.iter().filter(|&&size| size > JITTER * std::f64::consts::LN_2).count();
@@ -132,7 +132,7 @@ fn jitter_and_tail_latency_are_sampled_independently() {
 }
 
 #[test]
-fn background_load_adds_fifo_queueing_with_the_predicted_mean_delay() {
+fn mean_delay_under_background_load_matches_queueing_theory() {
     let load = |share: i64| {
         let dials = [("latency.load", share), ("latency.load-frame", MILLISECOND / 10)];
         run(chain(1, 30_000, &dials))
