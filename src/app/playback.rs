@@ -76,7 +76,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn playback_advances_simulated_time_by_speed_times_elapsed_time() {
+    fn simulated_time_advances_in_proportion_to_the_playback_speed() {
         let shown = Pace::after(TrueTime(5), Duration::millis(500), Speed(Duration::millis(10)));
         assert_eq!(shown, TrueTime(5) + Duration::millis(5));
     }

@@ -422,7 +422,7 @@ mod tests {
     }
 
     #[test]
-    fn routes_round_trip_through_fragments() {
+    fn routes_round_trip_through_url_fragments() {
         let cases = [
             ("", Route::Start),
             ("#home", Route::Front),
@@ -481,7 +481,7 @@ mod tests {
     }
 
     #[test]
-    fn lesson_file_with_any_name_has_a_working_route() {
+    fn lesson_file_named_like_a_built_in_route_is_still_reachable() {
         for name in [
             FRONT, COURSE, TEACH, DRAW, SANDBOX, LAB, PLAY, PRACTICE, STEP, CHALLENGES, CLUSTER, LECTURE,
             "write", "figure", "v2",

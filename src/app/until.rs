@@ -159,7 +159,7 @@ mod tests {
     }
 
     #[test]
-    fn comparison_operators_match_their_symbols() {
+    fn stop_conditions_compare_a_json_number_with_the_entered_text() {
         let found = Value::from(7);
         for (compare, of) in [
             (Compare::Equal, [false, true, false]),

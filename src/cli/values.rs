@@ -187,7 +187,7 @@ mod tests {
     }
 
     #[test]
-    fn assume_accepts_only_true_or_false() {
+    fn assume_option_accepts_only_true_or_false() {
         assert_eq!(assumption("reliable=false"), Ok(("reliable", false)));
         assert_eq!(assumption("clocks=true"), Ok(("clocks", true)));
         for wrong in ["reliable", "reliable=", "reliable=no", "reliable=true=false", "=", ""] {

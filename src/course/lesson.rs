@@ -207,7 +207,7 @@ until: the end
     }
 
     #[test]
-    fn parses_a_lesson_into_steps_with_their_runs() {
+    fn lesson_markdown_is_parsed_into_steps() {
         let lesson = parse(BURNS).expect("a lesson");
         assert_eq!((lesson.title.as_str(), lesson.steps.len()), ("One command, two burns", 2));
         let step = &lesson.steps[0];

@@ -274,7 +274,7 @@ mod tests {
     };
 
     #[test]
-    fn step_plots_add_corners_and_curves_do_not() {
+    fn step_plot_has_twice_as_many_vertices_as_a_line_plot() {
         let corners = |form| chart(&plot(form, false), VIEW).lines[0].points.len();
         assert_eq!((corners(Form::Curve), corners(Form::Steps)), (3, 6));
     }
@@ -292,7 +292,7 @@ mod tests {
     }
 
     #[test]
-    fn bar_is_split_at_the_marker() {
+    fn bar_is_split_in_two_where_the_marker_line_crosses() {
         let view = ChartView { marker: Some(3_000), ..VIEW };
         let chart = chart(&plot(Form::Bars, true), view);
         let behind: Vec<bool> = chart.bars.iter().map(|bar| bar.is_behind).collect();
@@ -302,7 +302,7 @@ mod tests {
     }
 
     #[test]
-    fn chart_stops_at_the_current_time_and_stacks_overlapping_interval_labels() {
+    fn chart_draws_no_data_beyond_the_current_time() {
         let stretch = |says: &str, from, to| Stretch { says: says.to_owned(), from, to };
         let all = [
             stretch("one is slow", 1_000, Some(20_000)),

@@ -68,7 +68,7 @@ mod tests {
     use lightcone_engine::base::Duration;
 
     #[test]
-    fn action_on_another_owners_node_is_rejected_with_both_owner_names() {
+    fn user_cannot_act_on_a_node_that_belongs_to_another_administrator() {
         let mut model = Model::new(scenes::find("last-write-wins").expect("a scene"));
         let nodes: Vec<NodeId> = NodeId::first(model.trace().nodes()).collect();
         let touch = |node: NodeId| Act::SetSpeed(node, Duration::ZERO);

@@ -86,7 +86,7 @@ mod tests {
     }
 
     #[test]
-    fn no_liars_assumption_is_flagged_as_violated_until_the_traitor_is_removed() {
+    fn honesty_assumption_is_flagged_as_violated_while_a_node_lies() {
         let mut model = Model::new(scenes::find("traitor").expect("a scene"));
         assert!(of(&model, "liars").is_some_and(|says| says.contains("lies")));
         model.update(Msg::Dial("traitor.liar".to_owned(), 0));
@@ -109,7 +109,7 @@ mod tests {
     }
 
     #[test]
-    fn unanswered_question_hides_only_violations_that_its_diagram_hides() {
+    fn assumption_warnings_do_not_reveal_what_an_unanswered_question_hides() {
         assert!(of(&asked("two-questions", "asked at: 3 s"), "reliable").is_some());
         assert_eq!(of(&asked("two-questions", "asked at: 3 s\nas: B"), "reliable"), None);
         let says = of(&asked("traitor", "as: L1"), "liars").expect("somebody lies");

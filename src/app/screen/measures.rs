@@ -120,7 +120,7 @@ mod tests {
     use lightcone_engine::base::NodeId;
 
     #[test]
-    fn metrics_are_hidden_before_the_first_message_and_when_viewing_as_a_node() {
+    fn metrics_appear_once_a_message_has_been_sent() {
         let mut model = Model::new(scenes::find("telemetry").expect("a scene"));
         assert!(measures(&model).hidden.is_some_and(|why| why.contains("No message")));
         (0..200).for_each(|_| model.update(Msg::Step));

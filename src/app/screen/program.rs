@@ -83,7 +83,7 @@ mod tests {
     use super::excerpt;
 
     #[test]
-    fn an_excerpt_has_the_marked_lines_without_their_indentation() {
+    fn code_excerpt_contains_the_selected_lines_with_common_indentation_removed() {
         let text = "fn a() {\n    if x {\n        y();\n    }\n}\n  z();";
         assert_eq!(excerpt(text, &[(6, 9), (2, 4)]), "if x {\n    y();\n}\n⋯\nz();");
         assert_eq!(excerpt(text, &[]), "");

@@ -361,7 +361,7 @@ mod tests {
     use lightcone_course::scenes;
 
     #[test]
-    fn true_time_and_clock_readings_share_one_format() {
+    fn times_are_formatted_as_time_of_day_only_if_the_scene_has_a_start_time() {
         let model = |id| Model::new(scenes::find(id).expect("a scene"));
         // The scene starts at 09:59:59.
         let write = model("last-write-wins");

@@ -94,7 +94,7 @@ mod tests {
     }
 
     #[test]
-    fn true_outcomes_are_revealed_row_by_row_and_hidden_when_viewing_as_a_node() {
+    fn selecting_a_table_row_reveals_the_true_outcome_of_that_row() {
         let mut model = model("six-worlds", 80);
         let found = worlds(&model).expect("it has worlds");
         assert!(found.says.contains("all 7 records are equal"), "{}", found.says);
@@ -111,7 +111,7 @@ mod tests {
     }
 
     #[test]
-    fn comparison_table_is_empty_before_the_timeouts_and_absent_in_other_scenes() {
+    fn comparison_table_is_empty_until_the_clients_time_out() {
         let found = worlds(&model("six-worlds", 3)).expect("it has worlds");
         assert!(found.rows.is_empty() && found.says.starts_with("Run until"));
         assert_eq!(worlds(&model("telemetry", 3)), None);

@@ -198,7 +198,7 @@ mod tests {
     }
 
     #[test]
-    fn action_between_events_applies_at_the_displayed_time_and_is_undone_in_one_step() {
+    fn action_taken_between_events_applies_at_the_displayed_time() {
         let mut model = model();
         (0..2).for_each(|_| model.update(Msg::Step));
         let (was, now) = (model.position(), model.engine().now());
@@ -252,7 +252,7 @@ mod tests {
     }
 
     #[test]
-    fn preset_is_active_only_while_all_its_settings_match() {
+    fn preset_becomes_inactive_when_any_preset_value_is_changed() {
         for preset in presets::ALL {
             let settings = preset.settings();
             let mut model = model();
@@ -274,7 +274,7 @@ mod tests {
     }
 
     #[test]
-    fn preset_at_the_start_matches_the_command_line_settings() {
+    fn preset_applied_before_the_run_starts_becomes_the_initial_settings() {
         let preset = presets::find("s-band").expect("a preset");
         let mut model = model();
         set(&mut model, preset);

@@ -158,7 +158,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_pattern_matches_a_catalogue_key() {
+    fn every_key_pattern_matches_at_least_one_english_string() {
         let english = crate::words::english();
         let all = [
             ALWAYS,

@@ -181,7 +181,7 @@ mod tests {
     }
 
     #[test]
-    fn only_fencing_both_reads_and_writes_prevents_lost_updates() {
+    fn lost_updates_are_prevented_only_by_fencing_both_reads_and_writes() {
         let remedies = [
             ("none", Some(19)),
             ("looks-again", Some(19)),
@@ -218,7 +218,7 @@ mod tests {
     /// Checks three statements of the lessons: unpersisted votes allow two leaders in one term, a read
     /// without write-back lets a later read return an older value, and consensus never decides two values.
     #[test]
-    fn search_confirms_the_lessons_statements_about_all_interleavings() {
+    fn exhaustive_search_finds_violations_only_where_the_lessons_say_they_exist() {
         let broken = |scene, dials: &[(&str, &str)]| match search(scene, dials) {
             (_, Found::Broken { steps, run: Ok(_), .. }) => Some(steps),
             (states, Found::Nothing) if states > 500 => None,
@@ -234,7 +234,7 @@ mod tests {
     }
 
     #[test]
-    fn only_unilateral_abort_is_found_to_violate_agreement() {
+    fn search_finds_a_disagreement_only_when_participants_abort_unilaterally() {
         let told = [("in-doubt.crash", "told-one")];
         let search = |doubt| search("in-doubt", &[("in-doubt.doubt", doubt), told[0]]).1;
         assert!(matches!(search("give-up"), Found::Broken { steps: 9, run: Ok(_), .. }));

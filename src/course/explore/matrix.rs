@@ -283,7 +283,7 @@ mod tests {
     }
 
     #[test]
-    fn cell_tally_equals_a_sweep_with_the_same_settings() {
+    fn matrix_cell_reports_the_same_counts_as_running_each_seed_directly() {
         let matrix = small(0..60);
         let figures = count(&matrix, &matrix.chunks());
         let mut has_both = false;
@@ -301,7 +301,7 @@ mod tests {
     }
 
     #[test]
-    fn chunks_cover_each_seed_once_and_start_with_one_small_chunk_per_cell() {
+    fn work_chunks_cover_every_seed_of_every_cell_exactly_once() {
         for seeds in [0..1, 0..4, 7..1_007, 0..333] {
             let matrix = small(seeds.clone());
             let chunks = matrix.chunks();

@@ -177,7 +177,7 @@ mod tests {
     }
 
     #[test]
-    fn two_sends_are_concurrent_with_probability_one_half_until_the_second_happens() {
+    fn messages_cross_in_about_half_of_the_sampled_runs() {
         // Once Alice has written, either her letter arrives next or Bob writes, so the letters cross in half
         // of the continuations.
         let odds = odds("crossed-letters", "concurrent");

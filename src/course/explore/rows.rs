@@ -177,7 +177,7 @@ mod tests {
     const LINE: &str = "cut | A call: it ends | calls careful-ends | calls.trouble=2 latency.extra=5 | 15 s";
 
     #[test]
-    fn parses_all_fields_of_a_row() {
+    fn matrix_row_is_parsed_from_one_line_of_text() {
         let rows = Row::read(&format!("# A remark.\n\n{LINE}\n")).expect("a row");
         let [row] = rows.as_slice() else { panic!("{rows:?}") };
         assert_eq!(
@@ -189,7 +189,7 @@ mod tests {
     }
 
     #[test]
-    fn row_round_trips_through_its_text_form() {
+    fn matrix_row_round_trips_through_text() {
         let broken = "lost | Letters: lost | crossed-letters both-answered | reliable=broken reliable.loss=9";
         for line in [LINE, broken, "answered | Letters: answered | crossed-letters both-answered"] {
             let row = Row::read(line).expect("a row").remove(0);
@@ -199,7 +199,7 @@ mod tests {
     }
 
     #[test]
-    fn invalid_row_reports_its_line_number_and_a_hint() {
+    fn error_for_an_invalid_row_includes_the_line_number_and_a_hint() {
         for (line, part) in [
             ("cut", "three parts"),
             ("cut | A call", "three parts"),
@@ -221,7 +221,7 @@ mod tests {
     }
 
     #[test]
-    fn column_enables_only_its_own_faults_and_ignores_the_scenes_fault_settings() {
+    fn faults_of_a_matrix_column_replace_the_default_faults_of_the_scene() {
         let row = &Row::read(LINE).expect("a row")[0];
         let broken = |faults: &[&'static str]| -> Vec<String> {
             let all = row.spec(faults).expect("a run").all_settings();

@@ -419,7 +419,7 @@ mod tests {
     use crate::explore::Row;
 
     #[test]
-    fn exhausted_budget_is_reported_and_the_result_still_fails() {
+    fn shrinking_still_returns_a_failing_run_when_the_budget_runs_out() {
         let row =
             Row::read("letters | Both are answered | crossed-letters both-answered | reliable.loss=400000")
                 .expect("a row")

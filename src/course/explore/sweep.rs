@@ -150,7 +150,7 @@ mod tests {
     }
 
     #[test]
-    fn sweep_runs_match_fresh_runs_with_the_same_seed() {
+    fn run_in_a_batch_matches_a_standalone_run_with_the_same_seed() {
         for scene in scenes::ALL {
             let mut sweep = Sweep::new(with_all_faults(scene));
             let mut hashes = Vec::new();

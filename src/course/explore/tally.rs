@@ -130,7 +130,7 @@ mod tests {
     }
 
     #[test]
-    fn merged_tallies_sum_their_counts_and_keep_the_smallest_failing_seed() {
+    fn merging_two_tallies_sums_the_verdict_counts() {
         let mut odd = Tally::default();
         let mut even = Tally::default();
         let verdict = |seed| match seed % 4 {
@@ -171,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn rate_claims_are_judged_by_threshold_and_other_claims_by_the_worst_run() {
+    fn single_failing_run_violates_a_property_unless_only_a_pass_rate_is_required() {
         let rate = Scope::Rate(Ratio::percent(90));
         for (counts, of_all, of_rate) in [
             (tally(10, 0, 0), Judgement::Holds, Judgement::Holds),

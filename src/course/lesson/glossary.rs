@@ -114,7 +114,7 @@ mod tests {
     }
 
     #[test]
-    fn a_term_is_found_once_as_a_whole_word_in_its_longest_form() {
+    fn glossary_matches_only_the_first_whole_word_occurrence_of_each_term() {
         assert_eq!(
             terms("<p>Vector\nclocks, a <em>clock</em>, a clock. Retries!</p>"),
             ["Vector\nclocks", "clock", "Retries"]

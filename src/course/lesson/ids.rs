@@ -166,7 +166,7 @@ mod tests {
 
     // The released order is: silence, retry, keys, key-window, write-order, absolute, summary.
     #[test]
-    fn released_steps_keep_their_numbers_and_new_steps_get_later_ones() {
+    fn inserting_lesson_steps_does_not_renumber_previously_published_steps() {
         let ids = thruster("lose-one silence keys retry compare summary");
         assert_eq!(["1", "2", "3", "7", "8", "9"].map(|name| ids.place(name)), [1, 3, 2, 5, 0, 4].map(Some));
         assert_eq!([0, 1, 2, 3, 4, 5].map(|place| ids.number(place)), [8, 1, 3, 2, 9, 7]);
@@ -175,14 +175,14 @@ mod tests {
     }
 
     #[test]
-    fn deleted_step_resolves_to_its_replacement_or_the_next_step() {
+    fn link_to_a_deleted_step_resolves_to_the_nearest_remaining_step() {
         let ids = thruster("lose-one keys evict crash summary");
         let nearest = ["1", "2", "4", "key-window", "5", "6"].map(|name| ids.nearest(name));
         assert_eq!(nearest, [0, 1, 2, 2, 3, 4].map(Some));
     }
 
     #[test]
-    fn lesson_without_released_ids_is_numbered_by_position() {
+    fn steps_with_no_previously_published_ids_are_numbered_by_position() {
         let ids = thruster("1 mine 3");
         assert_eq!(["1", "2", "mine", "3", "4"].map(|name| ids.nearest(name)), [0, 1, 1, 2, 2].map(Some));
     }

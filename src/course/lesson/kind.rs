@@ -136,7 +136,7 @@ mod tests {
     use crate::scenes::find;
 
     #[test]
-    fn step_kind_is_derived_from_its_keys() {
+    fn kind_of_a_lesson_step_is_inferred_from_the_step_settings() {
         const ANSWERS: &str = "- a\n- **b**\n\n";
         let cases = [
             ("", "", StepKind::Question),

@@ -113,7 +113,7 @@ pub fn with_units_joined(html: &str) -> String {
 #[cfg(test)]
 mod tests {
     #[test]
-    fn numbers_are_kept_together_with_their_units_except_in_code_blocks() {
+    fn line_breaks_between_a_number_and_a_unit_are_prevented_outside_code_blocks() {
         let joined = super::with_units_joined("G1 says 30\nms, in ms.");
         assert_eq!(joined, "G1 says <span class=\"quantity\">30 ms</span>, in ms.");
         let code = "<pre><code>n = 1\ns.read()</code></pre>";

@@ -45,7 +45,7 @@ mod tests {
     }
 
     #[test]
-    fn every_board_cell_has_valid_settings_and_references() {
+    fn every_cell_of_every_results_table_has_valid_settings() {
         for board in crate::scenes::CATALOGUE.iter().flat_map(|entry| entry.boards) {
             for column in 0..board.columns.len() {
                 for ask in board.asks(column) {

@@ -51,7 +51,7 @@ mod tests {
     use crate::scenes::{CATALOGUE, RunSpec, find};
 
     #[test]
-    fn every_violation_caption_refers_to_an_existing_claim() {
+    fn every_violation_caption_refers_to_a_property_that_the_scene_checks() {
         for entry in CATALOGUE {
             for breach in entry.breaches {
                 let (scene, claim) = breach.name.split_once('.').expect("a scene and its claim");
@@ -62,7 +62,7 @@ mod tests {
     }
 
     #[test]
-    fn duplicate_execution_caption_points_to_the_first_execution() {
+    fn caption_for_a_command_executed_twice_points_to_the_original_execution() {
         let spec = RunSpec::of(find("thruster").expect("a scene"));
         let mut engine = spec.start();
         while engine.step().is_ok() {}

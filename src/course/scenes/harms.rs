@@ -52,7 +52,7 @@ mod tests {
     use crate::scenes::CATALOGUE;
 
     #[test]
-    fn every_failure_caption_refers_to_an_existing_claim() {
+    fn every_failure_caption_refers_to_a_property_that_the_scene_checks() {
         for entry in CATALOGUE {
             for harm in entry.harms {
                 let claim = harm.name.rsplit('.').next().and_then(|id| entry.scene.claim(id));

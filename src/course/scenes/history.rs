@@ -74,7 +74,7 @@ mod tests {
     }
 
     #[test]
-    fn local_history_reflects_lost_messages_and_clock_changes_but_not_brief_pauses() {
+    fn local_history_changes_only_for_faults_that_the_node_can_observe() {
         let plain = with(&[]);
         assert_eq!(with(&[Act::Pause(BOB), Act::Resume(BOB)]), plain);
         assert_ne!(with(&[Act::SetClock(BOB, WallReading(5))]), plain, "its clock shows it");

@@ -23,7 +23,7 @@ mod tests {
     use crate::scenes::{RunSpec, find};
 
     #[test]
-    fn circuit_plot_shows_a_constant_delay() {
+    fn plot_of_the_circuit_scene_shows_a_constant_delay() {
         let mut engine = RunSpec::of(find("circuit").expect("a scene")).start();
         while engine.step().is_ok() {}
         let plots = of("circuit", engine.trace());
@@ -34,7 +34,7 @@ mod tests {
     }
 
     #[test]
-    fn stopwatch_plots_show_rerouting_after_the_leap_second() {
+    fn plots_of_the_stopwatch_scene_show_rerouting_after_the_leap_second() {
         let mut engine = RunSpec::of(find("stopwatch").expect("a scene")).start();
         while engine.step().is_ok() {}
         let plots = of("stopwatch", engine.trace());

@@ -53,7 +53,7 @@ fn reached_by_runs(spec: &RunSpec) -> usize {
 }
 
 #[test]
-fn search_visits_as_many_states_as_the_full_engine_reaches() {
+fn search_visits_the_same_number_of_states_as_the_full_simulator() {
     for (scene, dials) in
         [("crossed-letters", &[][..]), ("thruster", &[("thruster.commands", 1), ("thruster.lost", 1)])]
     {
@@ -67,7 +67,7 @@ fn search_visits_as_many_states_as_the_full_engine_reaches() {
 }
 
 #[test]
-fn shortest_duplicate_execution_counterexample_replays_in_the_engine() {
+fn counterexample_found_by_the_search_can_be_replayed_in_the_simulator() {
     let one = [("thruster.commands", 1), ("thruster.lost", 1)];
     let burns_twice = |orders: &Orders, moment: &Moment| {
         orders.node(moment, NodeId(1)).program::<Thruster>().is_some_and(|satellite| satellite.burns() > 1)
@@ -99,7 +99,7 @@ fn shortest_duplicate_execution_counterexample_replays_in_the_engine() {
 /// Checks that a message that a program declares obsolete has no effect, and stays obsolete in all later
 /// states.
 #[test]
-fn obsolete_messages_stay_obsolete_and_have_no_effect() {
+fn delivering_an_obsolete_message_never_has_an_effect() {
     let dials = [("thruster.commands", 2), ("thruster.lost", 1), ("thruster.remedy", 4)];
     let orders = Orders::new(spec("thruster", &dials).setup(), Powers { losses: 1, crashes: 1 });
     assert!(check_obsolete_messages(&orders, "thruster") > 100);
@@ -204,7 +204,7 @@ impl System for Settling<'_> {
 /// may crash at any time while one proposes. The combined case has 13,324,493 states and takes two minutes,
 /// so it runs only if `LIGHTCONE_ALL_ORDERS` is set.
 #[test]
-fn consensus_commit_agrees_in_every_interleaving() {
+fn participants_never_disagree_when_the_commit_is_decided_by_consensus() {
     let long = std::env::var_os("LIGHTCONE_ALL_ORDERS").map(|_| (4, 2, false));
     for (crash, last, is_gone) in [(2, 2, true), (4, 1, false)].into_iter().chain(long) {
         let spec = spec("in-doubt", &[("in-doubt.doubt", 3), ("in-doubt.crash", crash)]);

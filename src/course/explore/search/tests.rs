@@ -10,7 +10,7 @@ fn commit(participants: u8, is_bad: fn(&State) -> bool, max: usize) -> (usize, O
 }
 
 #[test]
-fn two_phase_commit_has_known_state_counts_and_stays_consistent() {
+fn search_of_two_phase_commit_visits_the_known_number_of_states() {
     // The model checker Stateright also counts 288 and 8,832 states for this model.
     for (participants, states) in [(2, 56), (3, 288), (4, 1_568), (5, 8_832)] {
         assert_eq!(commit(participants, State::is_torn, 1_000_000), (states, Outcome::Complete));
@@ -18,7 +18,7 @@ fn two_phase_commit_has_known_state_counts_and_stays_consistent() {
 }
 
 #[test]
-fn search_stopped_by_its_limit_is_not_reported_as_complete() {
+fn search_that_hits_the_state_limit_is_not_reported_as_complete() {
     for max in [1, 55, 56, 57] {
         let expected = if max < 56 { (max, Outcome::Stopped) } else { (56, Outcome::Complete) };
         assert_eq!(commit(2, State::is_torn, max), expected);
@@ -69,7 +69,7 @@ impl System for Jugs {
 }
 
 #[test]
-fn full_and_incremental_search_solve_the_jug_puzzle_in_six_steps() {
+fn search_solves_the_water_jug_puzzle_in_six_steps() {
     let has_four = |jugs: &[u8; 2]| jugs[1] == 4;
     let way = ["fill 5", "5 into 3", "empty 3", "5 into 3", "fill 5", "5 into 3"];
     assert_eq!(Search::new(Jugs, has_four, 100).run(), Outcome::Bad(way.to_vec()));

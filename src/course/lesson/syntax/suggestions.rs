@@ -74,7 +74,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn suggestions_prefer_typos_then_shared_words_then_list_all_names() {
+    fn closest_known_names_are_suggested_for_a_misspelled_name() {
         let known = [("Carol", "C"), ("Host 1", "R1"), ("Host 2", "R2"), ("Directory", "D")];
         let known = known.map(|(name, id)| (name.to_owned(), id.to_owned()));
         for (wrong, advised) in [

@@ -371,14 +371,14 @@ mod tests {
     }
 
     #[test]
-    fn a_coordinator_with_a_timeout_still_commits_on_three_yeses() {
+    fn coordinator_with_a_timeout_commits_when_all_participants_vote_yes() {
         for doubt in ["wait", "settle"] {
             assert_eq!(done(&spec(doubt, "never", &[("in-doubt.overdue", "aborts")])), "ggg", "{doubt}");
         }
     }
 
     #[test]
-    fn each_timeout_strategy_gives_the_expected_decisions() {
+    fn commit_outcome_after_a_coordinator_crash_depends_on_the_timeout_strategy() {
         let no = &[("in-doubt.third", "no")][..];
         let back = &[("in-doubt.returns", "after-20-s")][..];
         let cases = [

@@ -362,7 +362,7 @@ mod tests {
     }
 
     #[test]
-    fn decisions_match_an_independent_model() {
+    fn decisions_of_loyal_nodes_match_an_independent_model() {
         let cases = [
             ("three", "c", "burn", &["stay", "burn"][..], "ss"),
             ("three", "c", "burn", &["burn", "stay"], "ss"),

@@ -393,7 +393,7 @@ mod tests {
     }
 
     #[test]
-    fn nodes_decide_0_by_default_and_1_when_s1_is_silent() {
+    fn silencing_one_node_changes_the_consensus_value_from_0_to_1() {
         let (_, alone) = run(35, &[]);
         assert!(!nobody_backed(alone.trace()), "in the second round all back 0");
         let mut engine = RunSpec::of(&SCENE).start();
@@ -407,7 +407,7 @@ mod tests {
     }
 
     #[test]
-    fn delaying_two_messages_per_round_prevents_any_decision() {
+    fn delaying_two_messages_per_round_prevents_consensus() {
         let (_, engine) = run(35, &[("network", 1)]);
         let trace = engine.trace();
         assert!(decided(&engine).is_empty());
@@ -427,7 +427,7 @@ mod tests {
     }
 
     #[test]
-    fn decision_becomes_fixed_when_the_last_node_receives_its_first_message() {
+    fn consensus_value_stays_open_until_every_node_has_received_a_message() {
         // Until S3 has heard S1, it could hear S2 first and back 1.
         let (spec, engine) = run(35, &[]);
         let found = critical_ms(&Evidence::new(&engine, &spec, true));

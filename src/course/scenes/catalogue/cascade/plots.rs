@@ -183,7 +183,7 @@ mod tests {
     use crate::scenes::{Evidence, RunSpec};
 
     #[test]
-    fn plots_match_program_state_under_every_mitigation() {
+    fn plotted_queue_lengths_match_the_node_state_under_every_mitigation() {
         let mut most_held = 0;
         for remedy in 0..7 {
             let mut settings = Settings::default();

@@ -211,7 +211,7 @@ mod tests {
     }
 
     #[test]
-    fn hedging_helps_at_low_load_and_hurts_at_high_load() {
+    fn hedged_requests_help_at_low_load_but_hurt_at_high_load() {
         let mut all = Remedies::new(6);
         while !all.is_done() {
             all.measure_next();

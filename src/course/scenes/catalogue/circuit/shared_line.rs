@@ -193,7 +193,7 @@ mod tests {
     use crate::scenes::extras::measured::measure_all;
 
     #[test]
-    fn circuit_delay_is_constant_while_packets_queue_or_drop() {
+    fn load_degrades_a_shared_link_but_not_a_reserved_circuit() {
         let mut all = SharedLine::new(2);
         measure_all(&mut all);
         let [delays, mean, lost] = &all.plots()[..] else { panic!("three plots") };

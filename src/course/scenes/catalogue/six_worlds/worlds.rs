@@ -93,7 +93,7 @@ mod tests {
     use crate::scenes::RunSpec;
 
     #[test]
-    fn client_histories_are_identical_although_the_causes_differ() {
+    fn client_observes_the_same_history_whatever_caused_the_timeout() {
         let mut engine = RunSpec::of(&SCENE).start();
         assert_eq!(worlds(engine.trace()), [], "nobody has given up yet");
         while engine.step().is_ok() {}

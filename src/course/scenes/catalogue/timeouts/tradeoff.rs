@@ -87,7 +87,7 @@ mod tests {
     }
 
     #[test]
-    fn unknown_detector_or_invalid_value_gives_a_helpful_error() {
+    fn error_for_an_invalid_detector_setting_quotes_the_invalid_input() {
         let unknown = curve("crystal ball", &[1], 0..1).unwrap_err().0;
         assert!(unknown.contains("crystal ball") && unknown.contains("rfc-6298"), "{unknown}");
         let much = curve("phi", &[1_000_000], 0..1).unwrap_err().0;

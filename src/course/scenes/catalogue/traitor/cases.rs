@@ -70,7 +70,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn failing_case_counts_match_an_independent_model() {
+    fn number_of_cases_where_a_traitor_succeeds_matches_an_independent_model() {
         // The expected counts come from an independently written model.
         assert_eq!((failing_cases(4, false).0, failing_cases(4, false).1.len()), (32, 0));
         assert_eq!((failing_cases(5, false).0, failing_cases(5, false).1.len()), (80, 0));

@@ -65,7 +65,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn some_loss_causes_disagreement_for_any_number_of_acknowledgements() {
+    fn message_loss_can_make_the_generals_disagree_for_any_number_of_acknowledgements() {
         for acknowledgements in 0..=9 {
             let all = acknowledgements + 1;
             // Generals who require all messengers disagree only if exactly the last one is lost.
@@ -85,7 +85,7 @@ mod tests {
     }
 
     #[test]
-    fn repeating_the_plan_fails_only_when_every_messenger_is_captured() {
+    fn generals_who_resend_the_plan_disagree_only_if_every_message_is_lost() {
         for repeats in 0..=5 {
             assert_eq!(disagreeing_patterns(repeats, Rule::Repeat), [(2 << repeats) - 1], "{repeats}");
         }

@@ -149,7 +149,7 @@ mod tests {
     }
 
     #[test]
-    fn both_decisions_are_reachable_exactly_when_two_nodes_start_with_value_1() {
+    fn either_value_can_win_only_when_exactly_two_nodes_start_with_value_1() {
         for bits in 0..8_u8 {
             let values = [bits >> 2 & 1, bits >> 1 & 1, bits & 1];
             let ends = search(round_of(values, false));
@@ -162,7 +162,7 @@ mod tests {
     }
 
     #[test]
-    fn no_delivery_order_leads_to_different_decisions() {
+    fn nodes_never_decide_different_values_under_any_delivery_order() {
         let (mut seen, mut open) = (BTreeSet::new(), VecDeque::new());
         open.extend((0..8_u8).map(|bits| round_of([bits >> 2 & 1, bits >> 1 & 1, bits & 1], false)));
         while let Some(state) = open.pop_front() {
@@ -202,7 +202,7 @@ mod tests {
     }
 
     #[test]
-    fn round_results_match_an_independent_model() {
+    fn results_of_a_voting_round_match_an_independent_model() {
         let rounds = [
             ("011", "211", "211", "––– 000 –––"),
             ("011", "212", "211", "––1 001 –––"),

@@ -154,7 +154,7 @@ fn until(calls: &[Call], event: EventId) -> Vec<Call> {
 }
 
 #[test]
-fn exhausted_budget_never_gives_a_wrong_verdict() {
+fn checker_never_gives_a_wrong_verdict_when_the_search_budget_runs_out() {
     let mut undecided = 0;
     for seed in 0..100 {
         let calls = history(&WORKLOADS[6], &mut stream(seed, "budget", 0));
@@ -168,7 +168,7 @@ fn exhausted_budget_never_gives_a_wrong_verdict() {
 }
 
 #[test]
-fn each_rule_agrees_with_the_brute_force_oracle() {
+fn each_safety_check_agrees_with_the_brute_force_oracle() {
     for workload in &WORKLOADS {
         let mut broken = 0;
         for seed in 0..HISTORIES {
@@ -198,7 +198,7 @@ fn each_rule_agrees_with_the_brute_force_oracle() {
 }
 
 #[test]
-fn impossible_counter_read_is_reported_with_all_valid_totals_or_the_nearest() {
+fn report_of_an_impossible_counter_value_lists_values_that_were_possible() {
     let call = |client: u16, nth: u32, (variant, values), (answer, found)| Call {
         client: NodeId(client),
         node: NodeId(0),
