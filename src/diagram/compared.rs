@@ -377,7 +377,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn compared_runs_use_at_most_two_columns_or_three_in_vertical_layout() {
+    fn comparison_uses_a_third_column_only_in_the_vertical_layout() {
         let all = |is_vertical| (1..=6).map(|runs| columns(runs, is_vertical)).collect::<Vec<_>>();
         assert_eq!(all(false), [1, 1, 2, 2, 2, 2]);
         assert_eq!(all(true), [1, 2, 3, 3, 3, 3]);

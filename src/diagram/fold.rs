@@ -181,7 +181,7 @@ mod tests {
     }
 
     #[test]
-    fn only_long_idle_ranges_between_events_are_folded() {
+    fn time_axis_collapses_only_long_gaps_between_events() {
         let all: Vec<(f64, f64)> =
             folds(&[10.0, 12.0, 500.0, 520.0, 990.0]).iter().map(|fold| (fold.from, fold.to)).collect();
         assert_eq!(all, [(12.0, 500.0), (520.0, 990.0)]);
@@ -191,7 +191,7 @@ mod tests {
     }
 
     #[test]
-    fn folding_is_monotonic_and_invertible() {
+    fn mapping_onto_a_collapsed_time_axis_is_monotonic_and_invertible() {
         let folds = folds(&[10.0, 12.0, 500.0, 520.0, 990.0]);
         let places: Vec<f64> = (-10..1100).map(|value| folds.folded(f64::from(value))).collect();
         assert!(places.windows(2).all(|pair| pair[0] < pair[1]));
@@ -207,7 +207,7 @@ mod tests {
     }
 
     #[test]
-    fn isolated_events_are_evenly_spaced_after_folding() {
+    fn isolated_events_are_evenly_spaced_after_idle_time_is_collapsed() {
         let folds = folds(&[0.0, 300.0, 1000.0]);
         let [a, b, c] = [0.0, 300.0, 1000.0].map(|value| folds.folded(value));
         assert!(((b - a) / (c - b) - 1.0).abs() < 0.01, "{a} {b} {c}");

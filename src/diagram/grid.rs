@@ -206,7 +206,7 @@ mod tests {
     }
 
     #[test]
-    fn shapes_stay_in_bounds_and_svg_contains_labels() {
+    fn all_shapes_of_the_grid_stay_inside_the_drawing() {
         let drawing = grid().draw();
         for (shape, _) in drawing.shapes() {
             let points = match shape {

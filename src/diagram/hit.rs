@@ -119,7 +119,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn segment_distance_is_clamped_to_the_endpoints() {
+    fn distance_to_a_segment_is_measured_to_the_nearest_point_on_the_segment() {
         let (a, b) = (Point::new(0.0, 0.0), Point::new(10.0, 0.0));
         assert_eq!(distance_to_segment(Point::new(5.0, 3.0), a, b), 3.0);
         assert_eq!(distance_to_segment(Point::new(-3.0, 4.0), a, b), 5.0);

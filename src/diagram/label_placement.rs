@@ -268,7 +268,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn label_avoids_crossings_and_arrowheads_and_stays_near_its_arrow() {
+    fn label_is_placed_at_an_unobstructed_position_near_the_labelled_arrow() {
         let [own, other] = [0, 1].map(|nth| Hit::Message(MessageId(nth), 0));
         let mut field = LabelPlacer::new(400.0, 200.0);
         field.add(Obstacle::Arrow(Point::new(100.0, 0.0), Point::new(300.0, 200.0), Some(own)));

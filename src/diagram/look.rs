@@ -171,13 +171,13 @@ mod tests {
     }
 
     #[test]
-    fn nodes_are_grouped_by_name_without_trailing_digits() {
+    fn nodes_are_grouped_when_their_names_differ_only_in_trailing_digits() {
         let names = ["G1", "S1", "G2", "bob", "S22"].map(str::to_owned);
         assert_eq!(groups_by_name(&names), [vec![NodeId(0), NodeId(2)], vec![NodeId(1), NodeId(4)]]);
     }
 
     #[test]
-    fn lane_group_is_placed_at_its_first_member_and_has_no_duplicates() {
+    fn group_of_lanes_takes_the_position_of_the_topmost_member() {
         let trace = trace(&["a", "b", "c", "d"]);
         let mut index = Index::new();
         index.follow(&trace, crate::Axis::TrueTime);

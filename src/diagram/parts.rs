@@ -163,7 +163,7 @@ mod tests {
     }
 
     #[test]
-    fn element_list_flags_covered_and_out_of_bounds_elements() {
+    fn covered_or_out_of_bounds_elements_of_a_drawing_are_flagged() {
         let disc = Shape::Circle { at: Point::new(50.0, 50.0), radius: 5.0 };
         let mark = Figure::new("event", "send", Tone::Ink).with(disc, Style::fill(Tone::Ink));
         let layers = vec![

@@ -213,7 +213,7 @@ mod tests {
     }
 
     #[test]
-    fn decimal_step_is_the_smallest_sufficient_round_step() {
+    fn tick_spacing_is_rounded_up_to_1_2_or_5_times_a_power_of_ten() {
         // The reference uses logarithms, which the page avoids.
         for nth in 0..2_600 {
             let min = libm::pow(10.0, f64::from(nth) / 100.0 - 8.0);

@@ -209,7 +209,7 @@ mod tests {
     }
 
     #[test]
-    fn text_and_marks_meet_wcag_contrast_ratios() {
+    fn foreground_colours_meet_wcag_contrast_ratios_in_both_themes() {
         assert!((contrast("#ffffff", "#000000") - 21.0).abs() < 1e-9);
         for theme in [Theme::Light, Theme::Dark] {
             let against_panel = |tone| contrast(theme.colour(tone), theme.colour(Tone::Panel));
@@ -227,7 +227,7 @@ mod tests {
     }
 
     #[test]
-    fn stage_text_meets_the_wcag_contrast_ratio() {
+    fn text_on_illustrated_backgrounds_meets_the_wcag_contrast_ratio() {
         let lines = [Tone::Past, Tone::Future, Tone::Lost, Tone::Accent]
             .into_iter()
             .chain((0..7).map(Tone::conversation));

@@ -294,13 +294,13 @@ mod tests {
     }
 
     #[test]
-    fn window_is_never_empty_or_reversed() {
+    fn visible_time_range_is_never_empty_or_reversed() {
         assert_eq!(Window::new(5.0, 2.0), Window::new(2.0, 5.0));
         assert!(Window::new(3.0, 3.0).length() > 0.0);
     }
 
     #[test]
-    fn viewing_as_a_node_replaces_the_true_time_axis_with_wall_clock_time() {
+    fn view_from_a_single_node_uses_wall_clock_time_on_the_axis() {
         let mut view = View::new(100.0, 100.0);
         view.view_as = ViewAs::Node(NodeId(0), Sight::Saw);
         assert_eq!(view.drawn_axis(), Axis::Wall);

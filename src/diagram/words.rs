@@ -252,7 +252,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn assumptions_are_negated_grammatically() {
+    fn negating_an_assumption_produces_a_grammatical_sentence() {
         let cases = [
             ("The network is reliable", "the network is not reliable"),
             ("Topology doesn't change", "topology does change"),
@@ -267,7 +267,7 @@ mod tests {
     }
 
     #[test]
-    fn exact_times_keep_all_digits_without_trailing_zeros() {
+    fn exact_times_are_printed_with_all_significant_digits() {
         let shown = [0, 7, 1_500, 26_400_000_000, 1_002_000_500].map(|n| exact(TrueTime(n)));
         assert_eq!(shown, ["0 ns", "7 ns", "1.5 µs", "26.4 s", "1.002 000 5 s"]);
         assert_eq!(wall(WallReading(-1_500)), "−1.5 µs");

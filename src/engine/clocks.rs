@@ -303,7 +303,7 @@ mod tests {
     }
 
     #[test]
-    fn clock_ids_resolve_and_include_those_in_shared_links() {
+    fn clock_ids_used_in_shared_links_remain_valid() {
         let ids: Vec<_> = ALL.iter().map(|entry| entry.id).collect();
         assert!(ids.iter().all(|id| find(id).is_some_and(|entry| entry.id == *id)));
         // Shared links contain these IDs, so they must not change.

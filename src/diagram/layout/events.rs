@@ -208,7 +208,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn run_length_matches_a_linear_scan() {
+    fn length_of_the_matching_prefix_agrees_with_a_linear_scan() {
         let all: Vec<u32> = (0..40).collect();
         for length in 0..=all.len() {
             for end in 0..45 {

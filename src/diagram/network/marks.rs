@@ -282,7 +282,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn line_intersects_a_label_only_if_it_passes_through_the_text() {
+    fn line_collides_with_a_label_only_when_passing_through_the_text() {
         let place = (Point::new(100.0, 50.0), Anchor::Start);
         let through = |a: (f64, f64), b: (f64, f64)| {
             crosses((Point::new(a.0, a.1), Point::new(b.0, b.1)), "S23", Font::Words, place)
@@ -296,7 +296,7 @@ mod tests {
     }
 
     #[test]
-    fn gauge_level_is_logarithmic_and_amount_has_a_unit() {
+    fn queue_gauge_fills_logarithmically_with_the_queue_size() {
         let gauge = |size, unit| Gauge {
             link: None,
             node: lightcone_engine::base::NodeId(0),

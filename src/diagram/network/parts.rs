@@ -315,7 +315,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn outline_encloses_its_points_with_padding() {
+    fn padded_convex_hull_encloses_all_input_points() {
         let points = [Point::new(0.0, 0.0), Point::new(100.0, 0.0), Point::new(50.0, 80.0)];
         let outline = padded_hull(&points, 20.0);
         let is_left_of =

@@ -277,7 +277,7 @@ mod tests {
     }
 
     #[test]
-    fn line_wraps_around_the_map_edge_when_shorter() {
+    fn line_wraps_around_the_map_edge_when_that_path_is_shorter() {
         let (_, plan) = plan();
         let pieces = plan.line(NodeId(48), NodeId(49));
         assert_eq!(pieces.len(), 2);
@@ -289,7 +289,7 @@ mod tests {
     }
 
     #[test]
-    fn satellites_stay_on_the_track_of_their_plane() {
+    fn moving_satellites_stay_on_the_drawn_orbits() {
         let (topology, plan) = plan();
         let later = TrueTime::ZERO + Duration::secs(777);
         let moved = Plan::new(&topology, (760.0, 360.0), later, &[]);

@@ -164,14 +164,14 @@ mod tests {
     }
 
     #[test]
-    fn drag_snaps_to_steps_and_clamps_to_the_track() {
+    fn dragged_handle_snaps_to_the_nearest_allowed_value() {
         let handle = handle(50, &[(0, 100.0), (100, 200.0), (1_100, 300.0)]);
         assert_eq!([0.0, 12.0, -900.0, 60.0, 900.0].map(|by| handle.dragged(by)), [50, 60, 0, 200, 1_100]);
         assert_eq!([1, -9].map(|presses| handle.stepped(presses)), [60, 0]);
     }
 
     #[test]
-    fn moving_down_a_reversed_track_decreases_the_value() {
+    fn dragging_a_handle_down_a_reversed_slider_decreases_the_value() {
         let handle = handle(50, &[(0, 400.0), (100, 200.0)]);
         assert_eq!((handle.dragged(40.0), handle.stepped(1)), (30, 40));
     }

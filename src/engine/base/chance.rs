@@ -172,7 +172,7 @@ mod tests {
     }
 
     #[test]
-    fn scramble_agrees_with_the_published_splitmix64() {
+    fn scramble_function_matches_the_splitmix64_reference_values() {
         // First outputs of SplitMix64 from state 0 and 1234567 (reference implementation by Vigna).
         assert_eq!(scramble(0), 0xe220_a839_7b1d_cdaf);
         assert_eq!(scramble(1_234_567), 6_457_827_717_110_365_317);

@@ -126,7 +126,7 @@ mod tests {
     }
 
     #[test]
-    fn module_doc_extracts_only_the_opening_comment() {
+    fn module_doc_macro_extracts_only_the_comment_at_the_top_of_the_file() {
         let text = crate::module_doc!("doc.rs");
         assert!(text.starts_with("//! The text of a catalogue entry"));
         assert!(!text.contains("pub struct"));

@@ -148,7 +148,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn durations_print_in_the_unit_a_reader_would_choose() {
+    fn durations_are_printed_in_the_largest_unit_that_fits() {
         let shown = [0, 999, 1_000, 3_250_000, 48_000_000_000].map(|n| Duration(n).to_string());
         assert_eq!(shown, ["0 ns", "999 ns", "1 µs", "3.25 ms", "48 s"]);
     }

@@ -223,7 +223,7 @@ mod tests {
     }
 
     #[test]
-    fn forged_context_does_not_overflow_the_counter() {
+    fn forged_version_vector_does_not_overflow_the_write_counter() {
         let mut record = Siblings::default();
         let forged = Context(BTreeMap::from([(NodeId(0), u32::MAX)]));
         record.write(NodeId(0), &forged, 'v');

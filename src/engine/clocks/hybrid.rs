@@ -218,7 +218,7 @@ mod tests {
     }
 
     #[test]
-    fn timestamps_match_figure_6_of_the_paper() {
+    fn timestamps_match_figure_6_of_the_hybrid_logical_clock_paper() {
         // Process 0's clock reads 10 while the others read about 0. Its reading propagates through process 1
         // to process 2. Their own clocks stay behind, so the counter climbs.
         let mut clocks = [Hybrid::default(); 3];
@@ -245,7 +245,7 @@ mod tests {
     }
 
     #[test]
-    fn a_stamp_from_the_far_future_can_be_refused() {
+    fn bounded_merge_rejects_a_timestamp_from_the_far_future() {
         let mut clock = Hybrid::default();
         let before = clock.tick(WallReading(100));
         let hour = HybridStamp { wall: WallReading(3_600_000_000_000), logical: 0 };

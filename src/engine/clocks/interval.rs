@@ -240,7 +240,7 @@ mod tests {
     }
 
     #[test]
-    fn uncertainty_follows_the_sawtooth_of_the_spanner_paper() {
+    fn uncertainty_grows_linearly_until_the_clock_is_synchronised() {
         let mut clock = IntervalClock::default();
         let at = |secs: u64| clock.uncertainty(MonotonicReading(secs * 1_000_000_000));
         assert_eq!([at(0), at(15), at(30)].map(|u| u.0), [1_000_000, 4_000_000, 7_000_000]);
@@ -275,7 +275,7 @@ mod tests {
         }
 
         #[test]
-        fn disjoint_intervals_are_in_their_true_order(
+        fn non_overlapping_intervals_never_contradict_the_real_order_of_events(
             one in honest(), other in honest(), at in 0..1_u64 << 40, apart in 0..60_000_000_u64,
         ) {
             let (first, second) = (one.now(TrueTime(at)), other.now(TrueTime(at + apart)));
@@ -293,7 +293,7 @@ mod tests {
         }
 
         #[test]
-        fn commit_wait_is_sufficient_and_minimal(
+        fn commit_wait_ends_as_soon_as_the_timestamp_is_certainly_in_the_past(
             node in honest(), at in 0..1_u64 << 40, ahead in -20_000_000_i64..20_000_000,
         ) {
             let (wall, monotonic) = (node.hardware.wall(TrueTime(at)), node.hardware.monotonic(TrueTime(at)));

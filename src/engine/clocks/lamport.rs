@@ -168,7 +168,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn three_processes_exchange_messages_as_in_the_paper() {
+    fn timestamps_of_three_communicating_processes_follow_the_lamport_rules() {
         // Processes P, Q and R exchange p1→q2, q1→p2, q4→r3 and r4→p4. As in the paper's Figure 1, p1 happens
         // before r4, p3 and q3 are concurrent, and P cannot know of q3 before p4. The timestamps follow from
         // rules IR1 and IR2, counting from 1.

@@ -205,7 +205,7 @@ proptest! {
     }
 
     #[test]
-    fn vector_clock_satisfies_the_strong_clock_condition(run in runs()) {
+    fn vector_timestamp_order_is_exactly_the_causal_order(run in runs()) {
         causes_exactly::<Vector>(&run)?;
         // Each entry counts one node's events in the causal past, including the event itself.
         for (place, stamp) in run.stamps::<Vector>().iter().enumerate() {
@@ -219,12 +219,12 @@ proptest! {
     }
 
     #[test]
-    fn hybrid_clock_satisfies_the_clock_condition_and_its_bounds(run in runs()) {
+    fn hybrid_clock_respects_causality_while_staying_close_to_wall_time(run in runs()) {
         hybrid_law::<Hybrid>(&run)?;
     }
 
     #[test]
-    fn each_clock_of_the_catalogue_keeps_its_guarantee(run in runs()) {
+    fn every_clock_type_provides_the_ordering_guarantee_that_it_declares(run in runs()) {
         let lamport = run.stamps::<Lamport>();
         let vector = run.stamps::<Vector>();
         let hybrid = run.stamps::<Hybrid>();
@@ -258,7 +258,7 @@ proptest! {
     }
 
     #[test]
-    fn hybrid_clock_respects_causality_under_drift_and_steps(
+    fn hybrid_clock_respects_causality_when_wall_clocks_drift_or_jump_back(
         drifts in vec((-50_000_000_i64..50_000_000, -200_000_i64..200_000), 2..5), run in runs(),
     ) {
         // Replay the exchanges seconds apart on drifting clocks, one of which is stepped back halfway
@@ -315,7 +315,7 @@ fn is_caught(check: impl Fn(&Run) -> Result<(), TestCaseError>) -> bool {
 }
 
 #[test]
-fn broken_clocks_are_caught_and_sound_ones_are_not() {
+fn property_tests_reject_only_the_faulty_clock_implementations() {
     assert!(is_caught(causes_come_first::<Deaf>));
     assert!(is_caught(causes_exactly::<Gullible>));
     assert!(is_caught(hybrid_law::<EarlyResetHybrid>));

@@ -289,7 +289,7 @@ mod tests {
     }
 
     #[test]
-    fn slew_stops_once_the_error_is_corrected() {
+    fn gradual_clock_adjustment_stops_once_the_error_is_corrected() {
         let mut clock = Oscillator::new(ClockSpec { offset_ns: 1_000_000, ..ClockSpec::default() });
         assert_eq!(clock.correct(secs(10), -1_000_000), Correction::Slewed);
         assert_eq!(clock.ahead_ns(secs(11)), 500_000);
@@ -299,7 +299,7 @@ mod tests {
     }
 
     #[test]
-    fn second_slew_replaces_the_first_and_returns_its_remainder() {
+    fn new_gradual_clock_adjustment_cancels_the_adjustment_in_progress() {
         let mut clock = Oscillator::new(ClockSpec::default());
         clock.slew(secs(0), 1_000_000, SLEW_PPM_NTP);
         assert_eq!(clock.slew(secs(1), 0, SLEW_PPM_NTP), 500_000);

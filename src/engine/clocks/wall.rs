@@ -53,7 +53,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn a_message_arrives_before_it_was_sent_when_the_skew_is_more_than_the_delay(
+        fn message_appears_to_arrive_before_being_sent_when_skew_exceeds_delay(
             sender in clocks(), receiver in clocks(), sent in 0..1_u64 << 45, delay in 1..3_000_000_000_u64,
         ) {
             let sent = TrueTime(sent);

@@ -101,7 +101,7 @@ mod tests {
     }
 
     #[test]
-    fn both_codecs_round_trip_and_reject_invalid_input() {
+    fn both_codecs_decode_only_well_formed_messages() {
         for codec in [Codec::Compact, Codec::Json] {
             let mut bytes = vec![9];
             codec.encode(&Letter::Ping { nth: 300 }, &mut bytes);

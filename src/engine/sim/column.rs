@@ -186,7 +186,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn column_behaves_like_a_vec_across_chunks() {
+    fn chunked_column_behaves_like_a_vec() {
         let (mut column, mut plain) = (Column::default(), Vec::new());
         for n in 0..3 * CHUNK as u32 + 5 {
             column.push(n);
@@ -209,7 +209,7 @@ mod tests {
     }
 
     #[test]
-    fn byte_strings_stay_contiguous_and_can_be_truncated() {
+    fn truncating_the_byte_arena_leaves_the_remaining_strings_intact() {
         let mut bytes = ByteArena::default();
         let runs: Vec<Vec<u8>> = (0..2_000_u32).map(|n| vec![n as u8; (n % 97) as usize]).collect();
         let places: Vec<BytesAt> = runs.iter().map(|run| bytes.push(run)).collect();
@@ -221,7 +221,7 @@ mod tests {
     }
 
     #[test]
-    fn oversized_byte_string_gets_its_own_chunk() {
+    fn byte_string_larger_than_a_chunk_is_stored_intact() {
         let mut bytes = ByteArena::default();
         bytes.push(&[1; 10]);
         let large = vec![7; 3 * BYTES_CHUNK];

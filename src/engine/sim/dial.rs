@@ -293,7 +293,7 @@ mod tests {
     }
 
     #[test]
-    fn out_of_range_error_names_the_dial_value_and_allowed_range() {
+    fn error_for_an_out_of_range_parameter_states_the_allowed_range() {
         assert_eq!(LOSS.parse("reliable", "5"), Ok(5));
         assert_eq!(
             ["crash", "lost", "request lost", "1"].map(|text| CAUSE.parse("telemetry", text)),

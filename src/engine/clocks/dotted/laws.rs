@@ -125,7 +125,7 @@ impl Store for WithoutDots {
 
 proptest! {
     #[test]
-    fn unseen_writes_are_kept_and_superseded_writes_are_dropped(steps in steps()) {
+    fn write_replaces_only_the_values_that_the_writer_had_seen(steps in steps()) {
         check::<Siblings<usize>>(&steps)?;
     }
 
@@ -155,7 +155,7 @@ proptest! {
 }
 
 #[test]
-fn property_test_fails_for_plain_version_vectors() {
+fn plain_version_vectors_lose_concurrent_writes() {
     let mut runner = TestRunner::new_with_rng(
         Config { failure_persistence: None, ..Config::default() },
         proptest::test_runner::TestRng::deterministic_rng(proptest::test_runner::RngAlgorithm::ChaCha),

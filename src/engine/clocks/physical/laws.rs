@@ -127,7 +127,7 @@ proptest! {
     }
 
     #[test]
-    fn monotonic_clock_never_decreases_and_wall_clock_does_only_when_set_or_stepped(
+    fn readings_never_decrease_unless_the_wall_clock_is_explicitly_changed(
         spec in specs(), life in vec((gaps(), changes()), 0..12), fine in vec(0..5_u64, 0..40),
     ) {
         let mut clock = Oscillator::new(spec);
@@ -164,7 +164,7 @@ proptest! {
     }
 
     #[test]
-    fn timer_expires_at_the_earliest_valid_instant(
+    fn timer_expires_as_soon_as_the_duration_has_elapsed_on_the_local_clock(
         spec in specs(), set_at in gaps(), drift in -MAX_DRIFT_PPB..=MAX_DRIFT_PPB, now in gaps(), local in gaps(),
     ) {
         let mut clock = Oscillator::new(spec);
@@ -177,7 +177,7 @@ proptest! {
     }
 
     #[test]
-    fn wall_clock_reading_maps_to_the_earliest_true_time_that_reaches_it(
+    fn converting_a_wall_clock_reading_to_true_time_gives_the_earliest_match(
         spec in specs(), now in gaps(), by in -(1_i64 << 30)..(1 << 30), ahead in -(1_i64 << 40)..(1 << 45),
     ) {
         let mut clock = Oscillator::new(spec);

@@ -103,7 +103,7 @@ fn kinds_of(engine: &Engine, node: NodeId) -> Vec<EventKind> {
 }
 
 #[test]
-fn trace_hash_is_reproducible_and_depends_on_the_time_limit() {
+fn identical_setups_produce_the_same_trace_hash() {
     let hash = |setup: Setup| {
         let mut engine = Engine::new(Arc::new(setup));
         assert_eq!(finish(&mut engine), Ended::Horizon);
@@ -158,7 +158,7 @@ fn dropped_message_is_lost_again_on_replay() {
 }
 
 #[test]
-fn a_duplicate_is_a_second_receive_of_the_same_message() {
+fn duplicated_message_is_received_twice() {
     let mut engine = served();
     engine.act(&Act::Duplicate(ball(0))).expect("it is in flight");
     (0..2).for_each(|_| drop(engine.step()));
@@ -168,7 +168,7 @@ fn a_duplicate_is_a_second_receive_of_the_same_message() {
 }
 
 #[test]
-fn delay_and_deliver_actions_change_the_arrival_time_of_a_message() {
+fn user_can_change_the_arrival_time_of_a_message_in_flight() {
     let mut engine = served();
     let sent = engine.now();
     engine.act(&Act::Delay(ball(0), Duration::micros(10))).expect("it is in flight");
@@ -182,7 +182,7 @@ fn delay_and_deliver_actions_change_the_arrival_time_of_a_message() {
 }
 
 #[test]
-fn a_crash_loses_memory_and_keeps_the_disk() {
+fn crash_erases_memory_but_preserves_data_on_disk() {
     let mut engine = served();
     (0..6).for_each(|_| drop(engine.step()));
     let seen = engine.memory(B).expect("it is up")["seen"].as_u64();
@@ -231,7 +231,7 @@ fn paused_node_handles_queued_messages_on_resume() {
 }
 
 #[test]
-fn slow_processor_adds_its_processing_delay_to_each_input() {
+fn slow_node_adds_a_processing_delay_to_each_input() {
     let mut engine = served();
     engine.act(&Act::SetSpeed(B, Duration::micros(7))).expect("there is such a node");
     engine.act(&Act::Duplicate(ball(0))).expect("it is in flight");
@@ -245,7 +245,7 @@ fn slow_processor_adds_its_processing_delay_to_each_input() {
 }
 
 #[test]
-fn partition_drops_crossing_messages_for_its_minimum_duration() {
+fn partition_healed_immediately_still_drops_messages_for_a_minimum_time() {
     let mut engine = served();
     (0..4).for_each(|_| drop(engine.step()));
     let group = vec![B];
@@ -261,7 +261,7 @@ fn partition_drops_crossing_messages_for_its_minimum_duration() {
 }
 
 #[test]
-fn timer_can_be_forced_to_fire_before_an_earlier_message_arrives() {
+fn timer_can_be_forced_to_fire_ahead_of_a_message_that_is_due_sooner() {
     let mut engine = served();
     let sent = engine.now();
     assert_eq!(engine.choices(), [Choice::Message(ball(0)), Choice::Timer(A)]);
@@ -287,7 +287,7 @@ fn timer_can_be_forced_to_fire_before_an_earlier_message_arrives() {
 }
 
 #[test]
-fn setting_a_wall_clock_leaves_earlier_readings_unchanged() {
+fn setting_a_wall_clock_does_not_change_the_timestamps_of_past_events() {
     let mut engine = served();
     let before = engine.trace().last_of(A).expect("events of a");
     engine.act(&Act::SetClock(A, WallReading(-5))).expect("a fitting reading");
@@ -299,7 +299,7 @@ fn setting_a_wall_clock_leaves_earlier_readings_unchanged() {
 }
 
 #[test]
-fn acting_after_a_rewind_discards_the_later_trace() {
+fn user_action_after_a_rewind_discards_the_rest_of_the_recorded_run() {
     let mut recording = Recording::new(Arc::new(setup()));
     recording.seek(Position { turn: 3_000, actions: 0 }).expect("long enough");
     recording.seek(Position { turn: 2, actions: 0 }).expect("back");
@@ -314,7 +314,7 @@ fn acting_after_a_rewind_discards_the_later_trace() {
 }
 
 #[test]
-fn invalid_action_changes_nothing_and_is_skipped_in_lenient_replay() {
+fn invalid_action_is_rejected_without_changing_the_run() {
     let mut engine = served();
     let before = (engine.trace().hash(), engine.tape().clone());
     assert!(engine.act(&Act::Restart(B)).is_err());
@@ -334,7 +334,7 @@ fn invalid_action_changes_nothing_and_is_skipped_in_lenient_replay() {
 }
 
 #[test]
-fn event_limit_ends_the_run_with_a_message() {
+fn reaching_the_event_limit_ends_the_run_with_an_explanation() {
     let limits = Limits { events: 500, ..Limits::default() };
     let mut engine = Engine::new(Arc::new(Setup { limits, ..setup() }));
     assert!(matches!(finish(&mut engine), Ended::Limit(why) if why.contains("500 events")));
@@ -360,7 +360,7 @@ fn stepping_a_finished_run_changes_nothing() {
 }
 
 #[test]
-fn run_that_hit_the_memory_limit_can_seek_to_its_end() {
+fn seeking_to_the_end_succeeds_after_a_run_hits_the_memory_limit() {
     let long = || Setup { horizon: TrueTime(20_000_000), ..setup() };
     let mut whole = Engine::new(Arc::new(long()));
     finish(&mut whole);
@@ -380,7 +380,7 @@ fn run_that_hit_the_memory_limit_can_seek_to_its_end() {
 }
 
 #[test]
-fn payloads_are_decoded_by_the_sender_or_receiver() {
+fn engine_decodes_a_message_payload_for_display() {
     let engine = served();
     let message = engine.trace().message_ids().next().expect("a ball");
     let shown = engine.explain(message, engine.trace().payload(message)).expect("a ball is a ball");
@@ -424,7 +424,7 @@ impl Program for Misled {
 }
 
 #[test]
-fn send_to_an_unknown_node_is_logged_and_ignored() {
+fn message_to_an_unknown_node_is_logged_instead_of_sent() {
     let mut engine = Engine::new(Arc::new(Setup { spawn: Arc::new(|_| Box::new(Misled)), ..setup() }));
     assert!(matches!(finish(&mut engine), Ended::Idle | Ended::Horizon));
     assert_eq!(engine.trace().messages(), 0);

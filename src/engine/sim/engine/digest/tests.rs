@@ -26,7 +26,7 @@ fn bent(bend: impl Fn(&mut Engine)) -> StateDigest {
 }
 
 #[test]
-fn different_user_acts_give_different_digests() {
+fn different_user_actions_give_different_state_digests() {
     let cut = || Act::Cut { from: A, to: B, one_way: false };
     let one_way = || Act::Cut { from: A, to: B, one_way: true };
     let heal = || Act::Heal { from: A, to: B };
@@ -79,7 +79,7 @@ fn independent_actions_give_the_same_state_digest_in_either_order() {
 }
 
 #[test]
-fn digest_covers_clock_drift_and_slew() {
+fn state_digest_changes_when_the_rate_of_a_clock_is_adjusted() {
     let now = |engine: &Engine| engine.now();
     let slew = |by: i64, ppm: u32| {
         bent(|engine| {
@@ -98,7 +98,7 @@ fn digest_covers_clock_drift_and_slew() {
 }
 
 #[test]
-fn digest_covers_link_connectivity_and_delay() {
+fn state_digest_changes_when_a_network_link_is_modified() {
     let apart = bent(|engine| engine.network.topology_mut().disconnect(B, C));
     let longer = bent(|engine| engine.network.topology_mut().links[0].delay = Duration::millis(9));
     // Mutable access without a change.
@@ -145,7 +145,7 @@ impl Fault for Keeper {
 }
 
 #[test]
-fn digest_depends_on_each_faults_enabled_flag_parameters_timers_and_state() {
+fn state_digest_changes_when_the_settings_or_state_of_a_fault_change() {
     let fault = |is_held, wake| FaultSetting { entry: &KEEPER, is_held, dials: vec![wake] };
     let start = |is_held, wake| {
         let faults = vec![fault(is_held, wake)];
