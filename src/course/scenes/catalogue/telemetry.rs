@@ -150,8 +150,8 @@ const STATIONS: [(f64, f64); 12] = [
 const PERIOD: Duration = Duration::secs(6);
 const TIMEOUT: Duration = Duration::secs(2);
 
-/// The time at which the fault that silences the satellite starts. It lies between two of the ground
-/// station's periodic requests.
+/// The time at which the fault that silences the satellite starts. It lies between the ground station's last
+/// answered request and its first unanswered one.
 const FALLS_SILENT: Duration = Duration::secs(30);
 /// The time at which the fault that silences the satellite ends. By then, the ground station's last
 /// unanswered request has timed out, and the next has not been sent.
@@ -204,9 +204,9 @@ fn agency(node: NodeId) -> usize {
 /// Returns the schedule on which a ground station polls its satellites.
 ///
 /// Two organisations each own half of the satellites and stations. Each satellite is polled by two of its
-/// owner's stations. The exception is S23, the satellite that stops replying, which is polled by one station
-/// from each organisation. Those two stations share no other satellite, so news about S23 cannot pass between
-/// them that way.
+/// owner's stations. The exception is S23, the satellite that stops replying. It is being handed over, so one
+/// station from each organisation polls it. Those two stations share no other satellite, so news about S23
+/// cannot pass between them that way.
 fn plan(station: usize) -> Plan {
     let (satellites, stations) = (SATELLITES / 2, STATIONS.len() / 2);
     let (agency, own) = (station / stations, station % stations);

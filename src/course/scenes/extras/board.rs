@@ -43,11 +43,11 @@ pub struct Line {
 /// verb is empty.
 #[derive(Clone, Copy, Debug)]
 pub enum Ask {
-    /// Shows whether any run violates a claim. The fields are the claim's ID and a verb that describes a
-    /// violation. With the verb "disagree", the cell reads "✗ disagree" or "✓ don't disagree".
+    /// Shows whether any run violates a claim. The fields are the claim's ID and a plural verb that describes
+    /// a violation. With the verb "disagree", the cell reads "✗ disagree" or "✓ don't disagree".
     Breaks(&'static str, &'static str),
-    /// Shows whether every run satisfies a claim. The fields are the claim's ID and a verb that describes
-    /// success. With the verb "finish", the cell reads "✓ finish" or "✗ don't finish".
+    /// Shows whether every run satisfies a claim. The fields are the claim's ID and a plural verb that
+    /// describes success. With the verb "finish", the cell reads "✓ finish" or "✗ don't finish".
     Holds(&'static str, &'static str),
     /// A text such as "2 / 42 ms", computed from the final state of the run with the scene's default seed.
     Reads(fn(&Evidence<'_>) -> String),

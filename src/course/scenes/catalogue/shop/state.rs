@@ -8,7 +8,8 @@ use super::ledger::{Ledger, fault_dial};
 use super::order::Kind;
 use super::switches::{FALLACIES, Flip};
 
-/// The state of the bank's network address, which changes periodically while the `topology` fault is enabled.
+/// The changes to the bank's network address since the `topology` fault was enabled. That fault moves the
+/// bank periodically.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Address {
     /// The number of times that the bank has moved. Always at least one.
