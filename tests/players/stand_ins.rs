@@ -28,7 +28,7 @@ pub fn broken(entry: &'static FaultEntry) -> FaultSetting {
     FaultSetting { entry, is_held: false, dials: Vec::new() }
 }
 
-/// The time that the test link takes to transmit one frame.
+/// The time that the test link takes to transmit one frame. `QUEUE_CAPACITY` is the capacity of its queue.
 pub const FRAME: Duration = Duration::micros(2_500);
 pub const QUEUE_CAPACITY: usize = 2;
 

@@ -159,8 +159,8 @@ fn lesson_steps_that_still_exist_keep_their_saved_progress_and_answers() {
     }
 }
 
-/// Restores a completed course from each release's SCORM `suspend_data`. The longest solutions did not fit in
-/// that field, so their steps are expected to be marked as solved without the solution itself.
+/// Restores a completed course from the SCORM `suspend_data` of four releases. The longest solutions did not
+/// fit in that field, so their steps are expected to be marked as solved without the solution itself.
 #[test]
 fn scorm_suspend_data_restores_every_completed_step_and_point_of_the_course() {
     for (release, too_long) in [("9f2a4489", 20), ("448f7403", 27), ("d223fa9d", 38), ("9f7210a0", 28)] {

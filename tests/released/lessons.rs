@@ -154,7 +154,8 @@ fn task_index_of_earlier_lesson_versions_is_up_to_date() {
         .assert_eq(&index);
 }
 
-/// Lints the sample teacher's course of each release. Warnings are allowed, but errors are not.
+/// Lints the sample teacher's course of each release from `9f2a4489` onwards. Warnings are allowed, but
+/// errors are not.
 #[test]
 fn a_teachers_course_lints_without_errors() {
     for release in since("9f2a4489") {

@@ -4,8 +4,8 @@ use std::fs;
 
 use crate::fixture::{path, run_with, since, temporary};
 
-/// Lints the translation file of each earlier release. The test fails if a key is no longer known or a
-/// string's placeholders have changed. Strings added since the release only cause warnings.
+/// Lints the translation file of each release from `9f2a4489` onwards. The test fails if a key is no longer
+/// known or a string's placeholders have changed. Strings added since the release only cause warnings.
 #[test]
 fn translations_of_earlier_releases_lint_without_errors() {
     for release in since("9f2a4489") {

@@ -19,7 +19,7 @@ use crate::source::files;
 const SYMBOLS: &[&str] = &["ms", "ns", "kB", "kbit", "MB", "GB", "ppm", "lbf", "kg", "attacker"];
 
 /// IDs of the scenes whose lessons draw a history of operations. In these scenes, the operation names `read`
-/// and `write` may stay untranslated.
+/// and `write` are identifiers, so they are not translated.
 const WITH_HISTORY: [&str; 5] = ["deposed", "promises", "raft", "two-questions", "vendor"];
 
 /// Maximum number of simulation turns to inspect in each variant of a scene.

@@ -10,8 +10,8 @@ use crate::source::{File, code_of, files, strings_of};
 /// The functions that write to browser storage. Their first argument is the key.
 const WRITERS: [&str; 3] = ["set_setting(", "set_if_absent(", "store_result("];
 
-/// The storage keys that are computed at run time, and so cannot be read from the source. Each entry is
-/// `(key expression, number of occurrences, sample keys)`. The expression omits module paths, and there is
+/// The storage keys that are computed at run time instead of starting with a literal or constant. Each entry
+/// is `(key expression, number of occurrences, sample keys)`. The expression omits module paths, and there is
 /// one sample for each kind of key that it produces.
 const COMPUTED: &[(&str, usize, &str)] = &[
     ("[prefix(editor_id),&id].concat()", 2, "figure-1 program-1"),

@@ -48,8 +48,8 @@ fn is_linearizable(model: &Model) -> bool {
 }
 
 /// Returns whether the linearization points in `rest` can be arranged so that every read returns the right
-/// value. Tries every ordering, dragging each point to the earliest position allowed. `after` is the x
-/// coordinate of the last point placed.
+/// value. Tries every ordering, dragging each point to the earliest position that its operation and the
+/// previous point allow. `after` is the x coordinate of the last point placed.
 fn can_explain(model: &mut Model, rest: &[Handle], after: f64) -> bool {
     if rest.is_empty() {
         return is_explained(&shown(model, DESKTOP));

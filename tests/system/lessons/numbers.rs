@@ -52,8 +52,8 @@ fn numbers(text: &str) -> impl Iterator<Item = String> {
 struct Written {
     /// The literal numbers in the step's sentences, outside `{...}` placeholders.
     typed: BTreeSet<String>,
-    /// The numbers that are known to be true of the step's run, because they occur in its settings or
-    /// assertions.
+    /// The numbers that are known to be true of the step's run, because they occur in the step's settings or
+    /// in its assertions about that run.
     checked: BTreeSet<String>,
 }
 

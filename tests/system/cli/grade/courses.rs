@@ -32,8 +32,9 @@ fn has(text: &str, part: &str) {
     assert!(text.contains(part), "no {part:?} in:\n{text}");
 }
 
-/// Grades a full-marks hand-in from each release. This fails if a lesson task has changed without getting a
-/// new ID. One command grades all the files, so that shared runs are replayed only once.
+/// Grades a full-marks hand-in from each release in `RELEASES` except the first. This fails if a lesson task
+/// has changed without getting a new ID. One command grades all the files, so that shared runs are replayed
+/// only once.
 #[test]
 fn perfect_submissions_from_past_releases_get_full_marks() {
     let releases = &RELEASES[1..];
