@@ -86,8 +86,8 @@ impl Retry {
 pub struct Commander {
     satellite: NodeId,
     retry: Retry,
-    /// How commands express their change to the satellite's state: as a compare-and-set, an absolute value or
-    /// an increment.
+    /// How commands express their change to the satellite's state: as an increment, a conditional increment
+    /// or an absolute value.
     form: Form,
     /// The unacknowledged commands, by key.
     open: BTreeMap<u32, PendingCommand>,

@@ -44,7 +44,8 @@ pub const REPORT: &str = "report";
 /// The command to send a large message: the usual timestamped report plus a 4 KiB dummy photo. Also the label
 /// of that message.
 pub const PHOTO: &str = "photo";
-/// The label of a message whose sender knows of approaching space debris and passes the warning on.
+/// The label of a message sent by the `report` command if its sender knows of approaching space debris and
+/// passes the warning on.
 pub const WARNING: &str = "warning";
 
 /// A 4 KiB attachment. The arrays are nested because serde supports at most 32 items per array.

@@ -23,8 +23,8 @@ const NODES: usize = 4;
 /// Number of messages in the single-sender test: enough to overflow a `u8` counter.
 const MANY: u64 = 300;
 
-/// Number of messages that the overflow test checks in detail, both in order and reordered, after
-/// fast-forwarding through the earlier ones.
+/// Number of messages that the overflow test for stateful delivery rules checks in detail, both in order and
+/// reordered, after fast-forwarding through the earlier ones.
 const LAST: u64 = 8;
 
 /// Maximum number of messages that one message overtakes in the scripted test runs.

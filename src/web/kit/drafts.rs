@@ -104,8 +104,8 @@ pub fn newest(editor_id: &str) -> Option<Draft> {
     all(editor_id).into_iter().find(|draft| draft.editor_id == scoped_editor_id(editor_id))
 }
 
-/// Imports `text`, written outside this browser at the time `at`, as a draft for the given editor. Duplicates
-/// are skipped. Returns whether it is now the newest draft, which the editor will open next.
+/// Imports `text`, written elsewhere at the time `at`, as a draft for the given editor. Duplicates are
+/// skipped. Returns whether it became the newest draft, which the editor will open next.
 pub fn adopt(editor_id: &str, at: u64, text: &str) -> bool {
     let (own, at) = (scoped_editor_id(editor_id), at.min(js_sys::Date::now() as u64));
     let there: Vec<Draft> = all(editor_id).into_iter().filter(|draft| draft.editor_id == own).collect();

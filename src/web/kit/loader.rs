@@ -25,7 +25,7 @@ pub fn dismiss() {
 }
 
 /// Checks whether the site has been redeployed since this page loaded and, if so, reloads with a notice.
-/// Otherwise new web workers would run a different build from the page.
+/// Without the reload, new web workers would run a different build from the page.
 pub fn check_build() {
     call("checkBuild", &[]);
 }

@@ -125,9 +125,9 @@ fn scroll_inside_frame(element: &Element, block: ScrollLogicalPosition) {
     }
 }
 
-/// Returns the smallest scroll offset that brings an element into view. `to_start` and `to_end` are the
-/// offsets that would align its start or end with the container's. Returns 0 if the element already lies
-/// inside the container or covers it.
+/// Returns the shortest distance to scroll to bring an element into view. `to_start` and `to_end` are the
+/// signed distances that would align its start or end with the container's. Returns 0 if the element already
+/// lies inside the container or covers it.
 fn nearest(to_start: f64, to_end: f64) -> f64 {
     0.0_f64.clamp(to_start.min(to_end), to_start.max(to_end))
 }
