@@ -66,7 +66,7 @@ fn again(play: &mut Playground) -> (Defence, Outcome) {
 /// Checks that the static SVGs shown while the page loads match the playground's first frame.
 /// `UPDATE_EXPECT=1` regenerates them.
 #[test]
-fn prerendered_opening_svgs_match_the_first_frame() {
+fn prerendered_svgs_match_the_first_animation_frame() {
     let play = flipped(&[]);
     let world = play.world(WORLD);
     assert_eq!((world.messages.len(), play.caption().mood, play.is_touched()), (1, Mood::Good, false));
@@ -116,7 +116,7 @@ fn the_run_does_not_depend_on_the_frame_rate_or_on_rewinding() {
 }
 
 #[test]
-fn link_reproduces_the_run_in_playground_and_lab_after_random_input() {
+fn shared_link_reproduces_the_run_after_random_user_input() {
     for seed in 0..6_u64 {
         let (mut play, mut state) = (flipped(&[]), seed);
         let mut below = |bound: usize| {
@@ -174,7 +174,7 @@ fn playground_rejects_links_that_it_cannot_reproduce() {
 }
 
 #[test]
-fn with_and_without_comparison_counts_visible_orders_since_the_defence_was_toggled() {
+fn effect_of_a_defence_is_measured_only_on_purchases_made_after_toggling_it() {
     let mut play = flipped(&[LATENCY]);
     watch(&mut play, 20);
     let begun = play.ledger().orders().len() as u32;
@@ -195,7 +195,7 @@ fn with_and_without_comparison_counts_visible_orders_since_the_defence_was_toggl
 }
 
 #[test]
-fn order_history_labels_only_the_last_two_fault_or_defence_toggles() {
+fn purchase_history_shows_only_the_last_two_setting_changes() {
     let labels = |play: &Playground| Vec::from_iter(play.tiles(18).flips.into_iter().map(|flip| flip.text));
     let mut play = flipped(&[LOSS, LATENCY, RETRY]);
     assert_eq!(labels(&play), ["+ Latency + Retry"]);
@@ -205,7 +205,7 @@ fn order_history_labels_only_the_last_two_fault_or_defence_toggles() {
 }
 
 #[test]
-fn caption_stays_on_the_first_failed_order_until_the_outcome_changes() {
+fn caption_keeps_describing_the_same_failed_purchase_until_the_outcome_changes() {
     for fault in 0..8 {
         let mut play = flipped(&[Flip::Fault(fault, true)]);
         // Select the last dare, because the first would switch the caption to the order that completes it.
@@ -234,7 +234,7 @@ fn caption_stays_on_the_first_failed_order_until_the_outcome_changes() {
 }
 
 #[test]
-fn caption_callouts_and_diagram_all_refer_to_the_focused_shop_order() {
+fn caption_and_diagrams_all_refer_to_the_same_purchase() {
     let (mut badges, mut pinned, mut faint) = (0, 0, 0);
     for flips in lanes::cases() {
         let mut play = flipped(&flips);
@@ -273,7 +273,7 @@ fn caption_callouts_and_diagram_all_refer_to_the_focused_shop_order() {
 }
 
 #[test]
-fn irrelevant_defence_is_not_credited_when_orders_succeed_because_the_firewall_opened() {
+fn defence_gets_no_credit_when_purchases_succeed_because_the_firewall_opened() {
     let mut play = flipped(&[Flip::Fault(5, true)]);
     watch(&mut play, 17);
     play.update(PlayMsg::Flip(Flip::Defence(Defence::Compress, true)));
@@ -291,7 +291,7 @@ fn irrelevant_defence_is_reported_as_unhelpful_rather_than_harmful() {
 }
 
 #[test]
-fn failed_order_that_started_before_the_switch_change_is_not_counted() {
+fn statistics_exclude_a_purchase_that_started_before_the_settings_changed() {
     let mut play = flipped(&[Flip::Fault(5, true)]);
     watch(&mut play, 6);
     let tile = play.tiles(18).tiles[7];
@@ -320,7 +320,7 @@ fn long_session_restarts_with_the_same_settings_to_keep_the_trace_bounded() {
 }
 
 #[test]
-fn completed_challenge_is_saved_and_shown_until_the_user_advances() {
+fn completed_challenge_stays_on_screen_until_the_user_advances() {
     let mut play = Playground::new(Dares::restore("of-another-version"), true);
     let number = |play: &Playground| play.dares().card(play.ledger()).number;
     watch(&mut play, 10);
@@ -340,7 +340,7 @@ fn completed_challenge_is_saved_and_shown_until_the_user_advances() {
 }
 
 #[test]
-fn correct_defence_is_suggested_only_after_another_has_failed() {
+fn correct_defence_is_suggested_only_after_the_user_tries_a_wrong_defence() {
     let mut play = flipped(&[LATENCY]);
     let offer = |play: &Playground| (play.caption().remedy, play.caption().hides_remedy);
     watch(&mut play, 20);
@@ -400,7 +400,7 @@ fn fast_forwarding_does_not_change_the_run() {
 }
 
 #[test]
-fn orders_stay_pending_while_in_flight_and_failures_start_at_the_fault_marker() {
+fn purchase_is_shown_as_pending_while_its_messages_are_in_flight() {
     let mut play = flipped(&[]);
     for _ in 0..50 {
         play.update(PlayMsg::Tick(FRAME));
@@ -416,7 +416,7 @@ fn orders_stay_pending_while_in_flight_and_failures_start_at_the_fault_marker() 
 }
 
 #[test]
-fn first_challenges_reset_faults_suggest_settings_and_show_the_orders_that_met_them() {
+fn advancing_from_the_first_challenge_disables_all_faults() {
     let mut play = flipped(&[LOSS]);
     play_until_dare_is_met(&mut play);
     play.update(PlayMsg::NextDare);

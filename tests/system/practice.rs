@@ -98,7 +98,7 @@ fn every_problem_kind_can_be_solved_on_a_phone() {
 }
 
 #[test]
-fn timestamps_and_events_do_not_overlap_and_all_lanes_fit_a_phone() {
+fn problem_diagrams_fit_every_screen_width_without_overlaps() {
     let mut survey = Survey::new("#practice", 13);
     for address in figures(20) {
         let mut attempt = Attempt::new(address.problem());
@@ -114,7 +114,7 @@ fn timestamps_and_events_do_not_overlap_and_all_lanes_fit_a_phone() {
 }
 
 #[test]
-fn no_arrow_runs_through_another_event() {
+fn no_arrow_passes_through_an_unrelated_event() {
     for address in figures(20) {
         let mut attempt = Attempt::new(address.problem());
         attempt.toggle(Feedback::Key);
@@ -134,7 +134,7 @@ fn no_arrow_runs_through_another_event() {
 }
 
 #[test]
-fn explanation_does_not_cover_the_wrong_timestamp_and_stays_until_retyped() {
+fn feedback_box_does_not_cover_the_incorrect_timestamp() {
     for address in addresses(1).filter(|address| address.kind == Kind::Vector) {
         let mut attempt = Attempt::new(address.problem());
         for (event, right) in attempt.problem.vectors().into_iter().enumerate() {
@@ -156,7 +156,7 @@ fn explanation_does_not_cover_the_wrong_timestamp_and_stays_until_retyped() {
 }
 
 #[test]
-fn an_arrow_into_the_past_is_refused() {
+fn drawing_a_message_that_goes_back_in_time_is_rejected() {
     let mut attempt = Attempt::new(on_figure(Kind::Arrows, RELAY, "").expect("it suits"));
     tap(&mut attempt, 1);
     tap(&mut attempt, 0);
@@ -182,7 +182,7 @@ fn undo_restores_a_replaced_arrow() {
 }
 
 #[test]
-fn authored_figure_yields_a_problem_or_an_actionable_error() {
+fn custom_diagram_becomes_an_exercise_or_gives_a_helpful_error() {
     let with_cut = format!("{RELAY}cut C: P 2, Q 1, R 1\n");
     let overtaken = "P [a] -> Q as one\nP [b] -> Q as two\nQ [c] receives two\nQ [d] receives one\n";
     let late_marker = "P -> Q: marker\nQ -> P: money\nQ -> P: marker\n";
@@ -239,7 +239,7 @@ fn corrupt_answer_is_rejected_or_graded_without_panicking() {
 }
 
 #[test]
-fn practice_routes_round_trip_and_yield_to_a_lesson_named_practice() {
+fn practice_routes_round_trip_through_url_fragments() {
     let parse = |fragment: &str| Route::parse(fragment, &|_| None);
     let beside_lesson =
         |fragment: &str| Route::parse(fragment, &|name| (name == "practice").then_some("practice"));

@@ -14,7 +14,7 @@ fn ladder() -> Ladder {
 }
 
 #[test]
-fn main_and_side_puzzles_form_separate_sequences_in_the_expected_order() {
+fn main_puzzles_and_optional_puzzles_form_two_separate_sequences() {
     let ladder = ladder();
     let from =
         |id: &'static str| Vec::from_iter(std::iter::successors(Some(id), |id| ladder.after(id))).join(" ");
@@ -36,7 +36,7 @@ fn main_and_side_puzzles_form_separate_sequences_in_the_expected_order() {
 }
 
 #[test]
-fn learner_resumes_at_the_first_unsolved_puzzle_then_the_first_unfinished_round() {
+fn learner_resumes_at_the_first_unfinished_puzzle() {
     let (ladder, mut stored) = (ladder(), BTreeMap::new());
     let next = |stored: &BTreeMap<String, &str>| {
         let read = |key: &str| stored.get(key).map(|value| (*value).to_owned());

@@ -97,7 +97,7 @@ fn assert_solver_matches_engine(start: &Board, games: usize) -> Vec<&'static str
 }
 
 #[test]
-fn the_search_and_the_engine_agree_on_random_games() {
+fn solver_agrees_with_the_simulator_on_random_games() {
     let [plain, fifo] = awkward_boards();
     let claims =
         [assert_solver_matches_engine(&plain, 200), assert_solver_matches_engine(&fifo, 100)].concat();
@@ -129,7 +129,7 @@ fn fewest(board: &Board, max: usize) -> Option<usize> {
 }
 
 #[test]
-fn the_search_finds_the_shortest_win_from_any_position() {
+fn solver_finds_the_shortest_solution_from_a_game_in_progress() {
     let (mut safe, mut breakable) = (0, 0);
     for text in [EDGE_CASE_PROGRAM.to_owned(), format!("// links: fifo\n{EDGE_CASE_PROGRAM}")] {
         let start = board(&text, "restart 1 B");
@@ -172,7 +172,7 @@ fn solver_proves_nothing_if_the_program_uses_time_or_randomness() {
 }
 
 #[test]
-fn game_enforces_its_fault_budget_and_rejected_moves_change_nothing() {
+fn illegal_moves_are_rejected_without_changing_the_game() {
     let [start, fifo] = awkward_boards();
     let after = |board: &Board, moves| board.after(&Move::read(moves).expect(moves));
     for moves in
@@ -196,7 +196,7 @@ fn game_enforces_its_fault_budget_and_rejected_moves_change_nothing() {
 }
 
 #[test]
-fn built_in_puzzles_are_solvable_complete_and_hard_enough() {
+fn built_in_puzzles_are_solvable_and_not_too_easy() {
     let (mut ids, mut hard, mut long) = (Vec::new(), 0, 0);
     for name in GROUPS {
         let mut is_hard = false;
@@ -240,7 +240,7 @@ fn built_in_puzzles_are_solvable_complete_and_hard_enough() {
 }
 
 #[test]
-fn final_puzzle_needs_a_loss_a_duplicate_and_a_restart() {
+fn final_puzzle_cannot_be_solved_without_all_three_kinds_of_fault() {
     let (_, spec) = group("finale").remove(0);
     for moves in ["copy 1, restart 1 Oven", "lose 1, restart 1 Oven", "lose 1, copy 1"] {
         let examined = SearchedProgram::of(board(&spec.given.text, moves)).expect("a plain program");
@@ -297,7 +297,7 @@ fn lab_after_win(spec: PuzzleSpec) -> (Game, Model) {
 }
 
 #[test]
-fn won_puzzle_keeps_its_nodes_and_failure_in_lab_and_free_play() {
+fn solved_puzzle_shows_the_same_failure_when_opened_in_the_simulator() {
     for (id, spec) in group("messages").into_iter().chain(group("data")) {
         let (game, lab) = lab_after_win(spec);
         let (board, harm) = (game.shown().view, game.board().failed_assertion().expect("a harm").what);

@@ -19,7 +19,7 @@ fn figure_7() -> Cluster {
 }
 
 #[test]
-fn in_figure_7_only_c_and_d_refuse_their_votes() {
+fn only_followers_with_more_up_to_date_logs_refuse_their_votes() {
     let mut cluster = figure_7();
     cluster.elect(0, &[1, 2, 3, 4, 5, 6]);
     let granted = Message::Vote { term: 8, is_granted: true, is_pre_vote: false };
@@ -29,7 +29,7 @@ fn in_figure_7_only_c_and_d_refuse_their_votes() {
 }
 
 #[test]
-fn figure_7_leader_backtracks_to_the_common_log_prefix() {
+fn leader_backtracks_to_the_log_prefix_shared_with_each_follower() {
     let mut cluster = figure_7();
     cluster.elect(0, &[1, 2, 3, 4, 5, 6]);
     cluster.settle(&[0, 1, 2, 3, 4, 5, 6]);
@@ -55,7 +55,7 @@ fn figure_7_leader_backtracks_to_the_common_log_prefix() {
 }
 
 #[test]
-fn without_the_leader_of_figure_7_only_a_c_and_d_can_win() {
+fn candidate_wins_only_if_its_log_is_as_up_to_date_as_a_majority() {
     let wins = |candidate| {
         let mut cluster = figure_7();
         cluster.elect(candidate, &[1, 2, 3, 4, 5, 6]);
@@ -100,7 +100,7 @@ fn replace_s1(cluster: &mut Cluster) {
 }
 
 #[test]
-fn figure_8_old_term_entry_on_a_majority_is_uncommitted_and_overwritten() {
+fn entry_from_an_old_term_can_be_overwritten_even_if_a_majority_stores_it() {
     let mut cluster = figure_8(None);
     assert_eq!(cluster.server(0).commit_index(), 0);
     replace_s1(&mut cluster);
@@ -108,7 +108,7 @@ fn figure_8_old_term_entry_on_a_majority_is_uncommitted_and_overwritten() {
 }
 
 #[test]
-fn in_figure_8_an_entry_of_term_4_commits_the_older_one_and_keeps_s5_from_winning() {
+fn committing_an_entry_of_the_current_term_also_commits_older_entries() {
     let mut cluster = figure_8(None);
     cluster.write(0);
     cluster.settle(&[0, 1, 2]);
@@ -119,7 +119,7 @@ fn in_figure_8_an_entry_of_term_4_commits_the_older_one_and_keeps_s5_from_winnin
 }
 
 #[test]
-fn figure_8_old_term_commit_bug_loses_a_committed_entry() {
+fn committing_old_term_entries_by_counting_replicas_loses_a_committed_entry() {
     let mut cluster = figure_8(Some(Bug::OldTermCommit));
     assert_eq!(cluster.server(0).commit_index(), 2);
     replace_s1(&mut cluster);

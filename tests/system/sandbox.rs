@@ -46,7 +46,7 @@ fn search(run: &RunSpec) -> (Searched, usize) {
 }
 
 #[test]
-fn program_commands_become_events_with_the_configured_delays() {
+fn program_actions_appear_in_the_trace_with_the_configured_delays() {
     assert_eq!(sandbox::check(TOUR), Ok(()));
     let engine = finish(&spec(TOUR));
     let trace = engine.trace();
@@ -79,7 +79,7 @@ fn program_commands_become_events_with_the_configured_delays() {
 }
 
 #[test]
-fn node_cards_message_labels_and_json_show_program_fields() {
+fn program_fields_are_shown_in_node_state_panels_and_json() {
     let engine = finish(&spec(TOUR));
     let rows = engine.cards(engine.now()).remove(1).rows;
     let rows: Vec<(&str, &Widget)> = rows.iter().map(|row| (&*row.label, &row.widget)).collect();
@@ -100,7 +100,7 @@ fn node_cards_message_labels_and_json_show_program_fields() {
 }
 
 #[test]
-fn message_label_omits_trailing_empty_collections_and_truncates_long_text() {
+fn message_labels_are_shortened_for_display() {
     let engine = finish(&spec(
         "// nodes: A, B
 #[derive(Clone)]
@@ -125,7 +125,7 @@ impl Node {
 }
 
 #[test]
-fn always_check_sees_only_a_crashed_nodes_disk_and_records_its_failure() {
+fn invariant_check_sees_only_the_disk_state_of_a_crashed_node() {
     let run = spec(TOUR);
     let mut engine = finish(&run);
     assert_eq!(verdicts(&run, &engine), "+++");
@@ -143,7 +143,7 @@ fn always_check_sees_only_a_crashed_nodes_disk_and_records_its_failure() {
 }
 
 #[test]
-fn final_check_runs_at_the_end_and_no_crash_occurs_in_the_fault_free_period() {
+fn final_check_passes_when_nodes_have_time_to_recover_from_crashes() {
     let short = spec(&COUNTER.replace("ends: 12 s", "ends: 100 ms"));
     assert_eq!(verdicts(&short, &finish(&short)), "+-+");
     let run = stormy(COUNTER).with_dials(&[("crashes.every", "300000000")]).expect("a dial");
@@ -155,7 +155,7 @@ fn final_check_runs_at_the_end_and_no_crash_occurs_in_the_fault_free_period() {
 }
 
 #[test]
-fn links_sessions_and_json_exports_contain_the_program() {
+fn shared_and_saved_runs_include_the_program_source() {
     let run = stormy(PAXOS);
     let engine = finish(&run);
     let (position, hash) = (Position { turn: engine.turns(), actions: 0 }, engine.trace().hash());

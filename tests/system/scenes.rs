@@ -71,7 +71,7 @@ fn scenes_are_sorted_by_topic() {
 }
 
 #[test]
-fn catalogue_entries_are_unique_documented_and_have_valid_references() {
+fn every_scene_has_valid_metadata() {
     for scene in scenes::ALL {
         let id = scene.id;
         assert!(
@@ -99,7 +99,7 @@ fn catalogue_entries_are_unique_documented_and_have_valid_references() {
 }
 
 #[test]
-fn every_scene_builds_with_each_parameters_minimum_maximum_and_enum_values() {
+fn every_scene_builds_with_extreme_parameter_values() {
     for scene in scenes::ALL {
         for dial in scene.dials {
             let choices = 0..dial.choices.len() as i64;

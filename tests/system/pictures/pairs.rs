@@ -66,7 +66,7 @@ fn compared_diagrams_share_their_time_window_and_margins() {
 }
 
 #[test]
-fn common_events_have_the_same_position_on_the_causal_axis() {
+fn event_common_to_both_runs_has_the_same_position_in_both_causal_diagrams() {
     let mut held = 0;
     each(|_, comparison, [here, there]| {
         if here.picture.frame.axis != Axis::Causal {
@@ -83,7 +83,7 @@ fn common_events_have_the_same_position_on_the_causal_axis() {
 }
 
 #[test]
-fn only_events_unique_to_one_run_are_framed_and_described_as_unique() {
+fn event_is_marked_as_unique_only_if_the_other_run_lacks_it() {
     let mut framed = 0;
     each(|_, comparison, [here, there]| {
         let left = |event: EventId| comparison.left(event);
@@ -126,7 +126,7 @@ fn texts(half: &Half) -> Vec<(String, Point, f64)> {
 }
 
 #[test]
-fn difference_labels_adjoin_their_frames_without_overlap_in_vertical_diagrams() {
+fn labels_for_differences_are_drawn_beside_the_events_that_differ() {
     let mut written = 0;
     each_turned(true, |_, _, both| {
         for half in both {
@@ -160,7 +160,7 @@ fn difference_labels_adjoin_their_frames_without_overlap_in_vertical_diagrams() 
 }
 
 #[test]
-fn divergence_label_is_left_of_the_lanes_and_clear_of_axis_ticks() {
+fn label_for_the_divergence_point_does_not_overlap_timelines_or_axis_ticks() {
     let mut said = 0;
     each_turned(true, |_, _, both| {
         for half in both {
@@ -183,7 +183,7 @@ fn divergence_label_is_left_of_the_lanes_and_clear_of_axis_ticks() {
 }
 
 #[test]
-fn lane_names_never_overlap_and_share_a_row_if_they_fit() {
+fn node_names_do_not_overlap_in_vertical_diagrams() {
     let (mut one, mut several) = (0, 0);
     each_turned(true, |_, _, both| {
         for half in both {

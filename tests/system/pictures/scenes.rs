@@ -44,7 +44,7 @@ fn each(mut check: impl FnMut(&str, &Trace, &Index, &Picture)) {
 }
 
 #[test]
-fn events_are_drawn_within_one_mark_width_of_their_time() {
+fn event_positions_match_event_times_to_within_one_dot_width() {
     let (mut alone, mut piled) = (0, 0);
     each(|scene, trace, index, picture| {
         let place = |event: EventId| picture.frame.x(index.place(trace, event));
@@ -74,7 +74,7 @@ fn events_are_drawn_within_one_mark_width_of_their_time() {
 }
 
 #[test]
-fn event_marks_on_the_same_lane_do_not_overlap() {
+fn event_dots_of_the_same_node_do_not_overlap() {
     each(|scene, trace, _, picture| {
         let mut dots: Vec<_> = picture.dots.iter().map(|dot| (trace.node(dot.event), dot)).collect();
         dots.sort_by(|(a, one), (b, other)| a.cmp(b).then(one.at.x.total_cmp(&other.at.x)));
@@ -149,7 +149,7 @@ fn timestamp_label_is_nearest_to_its_own_event() {
 }
 
 #[test]
-fn state_label_is_nearest_to_its_own_lane_in_vertical_diagrams() {
+fn state_label_is_drawn_nearest_to_the_node_that_it_describes() {
     let mut seen = 0;
     for scene in scenes::ALL {
         let mut engine = RunSpec::of(scene).start();

@@ -87,7 +87,7 @@ fn check_remark(play: &Playground, name: &str, with: &[Order], without: &[Order]
 }
 
 #[test]
-fn captions_about_a_defences_effect_agree_with_a_run_without_that_defence() {
+fn caption_credits_or_blames_a_defence_only_if_the_run_differs_without_it() {
     let (mut credited, mut blamed, mut remarks) = (BTreeSet::new(), BTreeSet::new(), 0);
     for (seed, fault) in (1..=3).flat_map(|seed| (0..8).map(move |fault| (seed, fault))) {
         for defence in Defence::ALL {
@@ -202,7 +202,7 @@ fn comparison_run_drops_the_messages_that_the_user_dropped() {
 }
 
 #[test]
-fn on_time_order_is_not_attributed_to_an_unnecessary_defence() {
+fn successful_purchase_is_not_attributed_to_an_unnecessary_defence() {
     let [batch, compress] = [Defence::Batch, Defence::Compress].map(|defence| Flip::Defence(defence, true));
     for (flips, is_credited) in [(&[NARROW, compress][..], true), (&[NARROW, compress, batch], false)] {
         let mut switches = Switches::default();

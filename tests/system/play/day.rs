@@ -24,7 +24,7 @@ fn ended(play: &mut Playground) -> Ending {
 }
 
 #[test]
-fn only_one_non_obvious_set_of_defences_reaches_the_best_score() {
+fn only_one_combination_of_defences_reaches_the_best_score() {
     let (mut play, mut scores) = (begun("", &[]), Vec::new());
     for choice in (0..256_u32).filter(|choice| choice.count_ones() <= 3) {
         let chosen =
@@ -90,7 +90,7 @@ fn scored_game_has_the_same_result_whether_watched_or_skipped_to_the_end() {
 }
 
 #[test]
-fn scored_game_is_the_eighth_challenge_and_saves_the_best_score() {
+fn scored_game_saves_the_best_score() {
     let seven = Dare::ALL.map(Dare::id).join(" ");
     let card = |stored: &str| {
         let play = Playground::new(Dares::restore(stored), false);
@@ -115,7 +115,7 @@ fn scored_game_is_the_eighth_challenge_and_saves_the_best_score() {
 }
 
 #[test]
-fn any_challenge_can_be_selected_and_switching_exits_the_scored_game() {
+fn selecting_another_challenge_exits_the_scored_game() {
     let mut play = begun(Dare::PayTwice.id(), &[]);
     let met = play.dares().list().into_iter().map(|(_, is_met)| is_met);
     assert!(met.eq((0..Dares::COUNT).map(|place| place == 1)));
@@ -128,7 +128,7 @@ fn any_challenge_can_be_selected_and_switching_exits_the_scored_game() {
 }
 
 #[test]
-fn negative_score_is_saved_and_a_shared_score_is_shown_before_and_after_the_game() {
+fn score_from_a_shared_link_is_shown_before_and_after_the_game() {
     let mut play = begun("", &[]);
     assert_eq!((play.challenge(), ended(&mut play).score), (None, -11));
     let link = day::write(Dares::restore(&play.dares().store()).record());
@@ -147,7 +147,7 @@ fn negative_score_is_saved_and_a_shared_score_is_shown_before_and_after_the_game
 }
 
 #[test]
-fn captions_name_the_worst_outcome_and_the_wrongly_charged_attempt() {
+fn final_caption_reports_the_worst_purchase_outcome() {
     for (defences, says) in [
         ([Retry, Backoff, Compress], "11 × “paid twice”"),
         ([Retry, Key, Sign], "20 × “late”"),

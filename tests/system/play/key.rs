@@ -20,7 +20,7 @@ fn shows(drawing: &Drawing, wanted: [&str; 2]) -> bool {
 }
 
 #[test]
-fn focused_order_shows_that_the_idempotency_key_prevented_a_double_charge() {
+fn playground_shows_when_the_idempotency_key_prevents_a_double_charge() {
     for (seed, fault) in (1..=6).map(|seed| (seed, LOSS)).chain([(1, LATENCY)]) {
         let (mut play, mut held) = (round(seed, Switches::default()), Vec::new());
         [fault, RETRY, KEY].into_iter().for_each(|flip| play.update(PlayMsg::Flip(flip)));
@@ -51,7 +51,7 @@ fn focused_order_shows_that_the_idempotency_key_prevented_a_double_charge() {
 }
 
 #[test]
-fn packet_loss_challenge_explains_why_progress_stalls_at_nine_of_ten_orders() {
+fn packet_loss_challenge_explains_why_progress_stalls_at_nine_of_ten_purchases() {
     let mut were_lucky = BTreeSet::new();
     for seed in 1..=24 {
         let mut play = round(seed, Switches::default());

@@ -95,7 +95,7 @@ fn compact_diagram_is_legible_with_each_fault_and_defence() {
 }
 
 #[test]
-fn compact_diagram_counts_every_attempt_and_marks_shortened_waits() {
+fn compact_diagram_states_how_many_retries_are_hidden() {
     let mut folded = 0;
     for flips in [&[LOSS, RETRY][..], &[Flip::Fault(7, true), RETRY]] {
         for_each_strip(1, flips, |play, exchange| {
@@ -134,7 +134,7 @@ fn for_each_order(flips: &[Flip], mut check: impl FnMut(&Playground)) {
 }
 
 #[test]
-fn every_message_loss_and_note_has_a_non_overlapping_label() {
+fn purchase_diagram_shows_all_labels_without_overlap() {
     let mut survey = Survey::new("#play order", 7);
     let faults: Vec<Flip> = (0..8).map(|fault| Flip::Fault(fault, true)).collect();
     let defences = Defence::ALL.map(|defence| Flip::Defence(defence, true));
@@ -183,7 +183,7 @@ fn compact_diagram_labels_do_not_cover_neighbouring_arrows() {
 }
 
 #[test]
-fn diagram_of_an_abandoned_order_fits_a_desktop_without_scrolling() {
+fn diagram_of_an_abandoned_purchase_fits_a_desktop_screen_without_scrolling() {
     let mut given_up = 0;
     for_each_order(&[Flip::Fault(0, true)], |play| {
         given_up += usize::from(play.open_order().unwrap().took.is_none());
@@ -193,7 +193,7 @@ fn diagram_of_an_abandoned_order_fits_a_desktop_without_scrolling() {
 }
 
 #[test]
-fn order_diagrams_with_time_axis_ticks_all_use_the_same_scale() {
+fn all_purchase_diagrams_with_a_time_axis_use_the_same_scale() {
     let (narrow, batch) = (Flip::Fault(2, true), Flip::Defence(Defence::Batch, true));
     let mut scales = [Vec::new(), Vec::new(), Vec::new()];
     for flips in [&[LATENCY][..], &[LATENCY, batch], &[narrow], &[narrow, batch], &[batch]] {
@@ -221,7 +221,7 @@ fn order_diagrams_with_time_axis_ticks_all_use_the_same_scale() {
 }
 
 #[test]
-fn causal_cones_are_always_sound_and_are_complete_for_isolated_orders() {
+fn highlighted_causal_future_contains_only_causally_later_events() {
     let mut concurrent = 0;
     for_each_order(&[LATENCY, Flip::Fault(3, true), RETRY], |play| {
         let (exchange, causality) = (play.lanes().unwrap(), Causality::of(play.round().engine().trace()));

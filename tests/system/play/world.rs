@@ -49,7 +49,7 @@ fn no_text_is_covered_in_any_frame_under_heavy_traffic() {
 }
 
 #[test]
-fn world_view_has_no_layout_flaws_with_any_fault_or_defence() {
+fn shop_diagram_has_no_layout_flaws_with_any_fault_or_defence() {
     let mut survey = Survey::new("#play", 1);
     let all = Vec::from_iter((0..8).map(|fault| Flip::Fault(fault, true)).chain([RETRY]));
     let crowds = [vec![LOSS, LATENCY, NARROW, RETRY, Flip::Defence(Defence::Key, true)], all];

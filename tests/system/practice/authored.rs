@@ -54,7 +54,7 @@ fn timestamp_problem_accepts_only_the_correct_lamport_rule() {
 }
 
 #[test]
-fn feedback_rings_use_the_colour_of_the_relevant_causal_cone() {
+fn feedback_highlights_past_and_future_events_in_different_colours() {
     let problem = of_step("crossed-letters", "find-concurrent", Kind::Relation, "concurrent g");
     let event = |name: &str| problem.run.events.iter().position(|it| it.name == name).expect("an event");
     for (chosen, ringed, tone, word) in [("f", "c", Tone::Future, "Amber"), ("b", "e", Tone::Past, "Blue")] {
@@ -67,7 +67,7 @@ fn feedback_rings_use_the_colour_of_the_relevant_causal_cone() {
 }
 
 #[test]
-fn delivery_order_answer_key_respects_explicit_deliver_events() {
+fn expected_delivery_order_follows_the_explicit_deliver_events() {
     let in_order = "P -> Q as one\nP -> Q as two\nQ receives one\nQ receives two\n";
     for (figure, deliveries, wanted) in [
         (OVERTAKEN, "", [true, false, true]),
@@ -87,7 +87,7 @@ fn delivery_order_answer_key_respects_explicit_deliver_events() {
 }
 
 #[test]
-fn linter_quotes_figure_elements_that_a_problem_rejects_or_omits() {
+fn linter_reports_diagram_elements_that_an_exercise_cannot_use() {
     let overtaking = "P -> Q as first: marker\nQ -> P: note\nP -> Q: coins\nQ receives first\nQ -> P: marker";
     let twice = format!("{OVERTAKEN}Sam delivers call\nSam delivers call");
     for (kind, figure, wanted) in [
@@ -120,7 +120,7 @@ fn linter_quotes_figure_elements_that_a_problem_rejects_or_omits() {
 }
 
 #[test]
-fn feedback_explains_total_order_without_causal_order() {
+fn feedback_adds_a_note_when_total_order_holds_but_causal_order_does_not() {
     let has_remark = |attempt: &Attempt| attempt.caption().contains("its sender too");
     let mut remarks = 0;
     for seed in 1..=12 {
@@ -143,7 +143,7 @@ fn feedback_explains_total_order_without_causal_order() {
 }
 
 #[test]
-fn correct_drawing_highlights_the_events_that_show_the_required_property() {
+fn checking_a_correct_drawing_highlights_the_relevant_events() {
     for seed in 1..=10 {
         let mut attempt = Attempt::new(Problem::generate(Kind::Construct, Size::Medium, seed));
         let coloured =

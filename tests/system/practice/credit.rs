@@ -19,7 +19,7 @@ fn credit(problem: &Problem, answer: &str) -> [usize; 3] {
 }
 
 #[test]
-fn follow_on_errors_are_not_penalised_again() {
+fn errors_that_follow_from_a_previous_mistake_are_not_penalised() {
     let (logs, in_order) = ("S1: 5 6 7\nS2: 5 8\nS3: 5 8", "P [a] -> Q [c]\nP [b] -> Q [d]");
     let history = "A: W(x)1 from 0 to 3\nB: W(x)2 from 4 to 7, R(x)2 from 8 to 9";
     let held = "P [a] -> Q as m1\nP [b] -> Q as m2\nP [c] -> Q as m3\nP [d] -> Q as m4\n\
@@ -54,7 +54,7 @@ fn follow_on_errors_are_not_penalised_again() {
 }
 
 #[test]
-fn blank_answer_earns_nothing_and_only_a_correct_one_earns_full_credit() {
+fn only_a_correct_answer_earns_full_credit() {
     for address in addresses(3) {
         let problem = address.problem();
         let share = |answer: &Answer| Credit::of(&problem, answer).hundredths();

@@ -28,7 +28,7 @@ fn verdicts(problem: &Problem) -> [bool; 3] {
 }
 
 #[test]
-fn example_lesson_has_the_expected_answer_keys() {
+fn answer_keys_of_the_example_lesson_match_independently_derived_answers() {
     assert_eq!(lesson_file::lint("t.md", EXAMPLE).to_string(), "t.md: no problems\n");
     // S2 and S3 deny their votes to S1, whose last term is lower, but vote for each other. Both have the
     // entries of terms 5 and 8.

@@ -46,7 +46,7 @@ fn generated_problem_round_trips_through_the_figure_notation() {
 /// Answers a causal delivery problem by tapping events, and checks the feedback. In the problem, node Q sends
 /// message `d` while `b` is still in its hold-back queue, so `d` does not causally depend on `b`.
 #[test]
-fn hold_back_problem_takes_answers_by_tapping_and_buffered_messages_add_no_dependency() {
+fn message_buffering_exercise_can_be_answered_by_tapping_events() {
     let source = "lanes P, Q, R\nP [a] -> Q, R as one\nP [b] -> Q, R as two\nQ [c] receives two\nQ [d] -> P, R as three\n\
                   R [e] receives three\nR [f] receives one\nR [g] receives two\nQ [h] receives one\nP [i] receives three\n";
     let mut attempt = Attempt::new(on_figure(Kind::Holdback, source, "").expect("it suits"));
@@ -75,7 +75,7 @@ fn hold_back_problem_takes_answers_by_tapping_and_buffered_messages_add_no_depen
 }
 
 #[test]
-fn answering_not_sequential_asks_for_one_operation_instead_of_an_ordering() {
+fn user_can_select_only_one_operation_as_a_violation_of_sequential_consistency() {
     let mut attempt = Attempt::new(Problem::generate(Kind::History, Size::Small, 0));
     let chosen =
         |attempt: &Attempt| Vec::from_iter((0..5).filter(|&part| attempt.has_part(&attempt.answer, part)));

@@ -15,7 +15,7 @@ fn followers(log: &str) -> Cluster {
 /// Checks that a server votes only for a candidate whose log is at least as up to date as its own. The cases
 /// come from etcd's `TestVoter`, except its tenth row, which repeats the third.
 #[test]
-fn a_voter_compares_last_terms_and_then_lengths() {
+fn voter_compares_logs_by_last_term_and_then_by_length() {
     let rows = [
         ("1", 1, 1, true),
         ("1", 1, 2, true),

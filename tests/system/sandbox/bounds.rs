@@ -25,7 +25,7 @@ fn text(start: &str, timer: &str, message: &str, rest: &str) -> String {
 }
 
 #[test]
-fn exceeding_a_limit_halts_the_run_with_a_message_and_line() {
+fn exceeding_a_resource_limit_halts_the_run_with_an_error_and_line_number() {
     let (tick, ping) = ("net.timer(\"tick\", 1);", "net.send_all(Message::Ping);");
     let busy = "for i in 0..9000 { self.count += i; } net.timer(name, 1);";
     let cases = [
@@ -59,7 +59,7 @@ fn exceeding_a_limit_halts_the_run_with_a_message_and_line() {
 }
 
 #[test]
-fn invalid_program_is_rejected_with_its_line_and_its_run_halts() {
+fn invalid_program_is_rejected_with_a_line_number() {
     let good = text("", "", "", "");
     let cases = [
         (text("let a: u8 = true;", "", "", ""), 6, "mismatched types"),
@@ -84,7 +84,7 @@ fn invalid_program_is_rejected_with_its_line_and_its_run_halts() {
 }
 
 #[test]
-fn arguments_of_net_send_may_borrow_net() {
+fn arguments_of_a_send_call_may_borrow_the_network_handle() {
     let next = "fn next(net: &Net) -> usize { (net.me + 1) % net.nodes }";
     let text = text("net.send(next(net), Message::Many(vec![]));", "", "", next);
     assert_eq!(sandbox::check(&text), Ok(()));
@@ -94,7 +94,7 @@ fn arguments_of_net_send_may_borrow_net() {
 }
 
 #[test]
-fn invalid_header_is_rejected_with_its_line_and_help() {
+fn invalid_header_is_rejected_with_a_line_number_and_help_text() {
     let lines = [
         "nodes: 1",
         "nodes: 8",

@@ -26,7 +26,7 @@ fn text(check: &str) -> String {
 }
 
 #[test]
-fn failed_final_check_blames_the_offending_node_without_changing_the_hash() {
+fn failed_final_check_identifies_the_offending_node() {
     for (check, culprit) in [
         ("assert!(nodes[2].value == 1);", Some(2)),
         ("assert!(nodes[0].value == 0);", Some(0)),
@@ -53,7 +53,7 @@ fn failed_final_check_blames_the_offending_node_without_changing_the_hash() {
 }
 
 #[test]
-fn failure_is_labelled_once_and_marked_on_each_affected_lane() {
+fn failure_message_is_drawn_once_even_if_several_nodes_are_affected() {
     for (check, marks) in [("nodes[2].value == 1", 1), ("nodes.len() == 3", 4)] {
         let run = spec(&text(&format!("assert!({check}, \"oops\");")));
         let engine = finish(&run);

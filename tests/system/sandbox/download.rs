@@ -20,7 +20,7 @@ fn downloaded_program_compiles_without_flags_and_gives_the_same_trace() {
 }
 
 #[test]
-fn every_draft_protocol_compiles_and_runs() {
+fn every_sample_protocol_compiles_with_rustc_and_runs_in_the_sandbox() {
     let (folder, mut modules) = (folder("sandbox-drafts"), String::new());
     for name in DRAFTS.split(' ') {
         let text =

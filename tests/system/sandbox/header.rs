@@ -25,7 +25,7 @@ fn read(text: &str) -> (usize, u64, Vec<u32>) {
 }
 
 #[test]
-fn directives_ignore_case_and_may_appear_anywhere_before_the_first_item() {
+fn header_directives_are_recognised_in_any_letter_case_or_line_comment_style() {
     for header in [
         "// Nodes: 5\n// ENDS: 2 S",
         "//! nodes: 5\n/// Ends : 2s",
@@ -40,7 +40,7 @@ fn directives_ignore_case_and_may_appear_anywhere_before_the_first_item() {
 }
 
 #[test]
-fn comment_resembling_a_directive_warns_and_has_no_effect() {
+fn comment_that_resembles_a_directive_is_ignored_with_a_warning() {
     for (header, line) in [
         ("// Nodes: 9", 1),
         ("// Nodes: one leader and two followers", 1),
@@ -88,7 +88,7 @@ fn help_for_an_unknown_fault_lists_the_valid_names() {
 }
 
 #[test]
-fn loss_and_delay_are_aliases_of_their_fault_ids() {
+fn fault_aliases_produce_the_same_runs_as_fault_ids() {
     use lightcone::explore::searcher::random_faults::Attempts;
     let plain = sandbox::DEFAULT.replace("// faults: loss, delay\n", "");
     for code in [&plain, include_str!("../../challenges/counter/right.txt")] {
@@ -111,7 +111,7 @@ fn loss_and_delay_are_aliases_of_their_fault_ids() {
 }
 
 #[test]
-fn learner_fix_cannot_add_header_directives_in_any_form() {
+fn learner_solution_is_rejected_if_it_adds_a_header_directive() {
     assert!(keeps_checks(CODE, &format!("// My mend\n{CODE}")));
     for header in ["// Ends: 1 ms", "use std::collections::BTreeSet;\n// calm: 1 ms"] {
         assert!(!keeps_checks(CODE, &format!("{header}\n{CODE}")), "{header}");

@@ -44,7 +44,7 @@ fn compile_error_lists_every_unsupported_method() {
 }
 
 #[test]
-fn maximum_length_program_survives_a_link_and_a_saved_session() {
+fn program_of_maximum_length_round_trips_through_a_link_and_a_saved_session() {
     // Pseudo-random characters, which barely compress.
     let noise = std::iter::successors(Some(1_u64), |it| {
         Some(it.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1))

@@ -15,7 +15,7 @@ use super::unchecked::command;
 use super::{finish, spec};
 
 #[test]
-fn search_command_accepts_a_seed_and_a_turn_limit() {
+fn search_command_accepts_a_seed_and_a_step_limit() {
     let search = |name: &str, args: &[&str]| {
         command("storm-flags", &[&["search", "--json"], args].concat(), &known_bug_program(name))
     };
@@ -46,7 +46,7 @@ fn search_command_accepts_a_seed_and_a_turn_limit() {
 }
 
 #[test]
-fn planned_faults_survive_links_saved_sessions_and_json_export() {
+fn scheduled_faults_are_preserved_when_a_run_is_shared_or_saved() {
     let (a, b, ms) = (NodeId(0), NodeId(1), Duration::millis);
     let message = MessageRef { from: b, to: a, nth: 0, copy: 0 };
     let faults = [
@@ -83,7 +83,7 @@ fn planned_faults_survive_links_saved_sessions_and_json_export() {
 }
 
 #[test]
-fn crash_stop_never_restarts_spares_one_node_and_is_visible_to_checks() {
+fn crashed_nodes_never_restart_in_crash_stop_mode() {
     let program = |parameters: &str| {
         format!(
             "// faults: crash-stop\n// calm: 1 s\n// skew: 0, 5, 10

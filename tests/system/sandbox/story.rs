@@ -101,7 +101,7 @@ fn failure_explanation_reports_a_clock_jump_and_the_handler_it_affects() {
 }
 
 #[test]
-fn failure_explanation_does_not_blame_a_clock_jump_for_later_timestamps() {
+fn failure_explanation_does_not_blame_a_clock_jump_for_a_lease_granted_after_the_jump() {
     // Ada acquires her lease after the jump, and it has expired by any clock when Bo requests the lock.
     let text = LEASE.replace("net.wall / 1000 * 1000 + 2000", "net.wall + 200");
     let engine = run_with_acts(&text, &[(50, Act::SetClock(LOCK_NODE, WallReading(350_000_000)))]);
@@ -134,7 +134,7 @@ fn failure_explanation_reports_a_delay_even_if_a_crash_drops_the_message() {
 }
 
 #[test]
-fn failure_explanation_reports_a_crash_with_its_erased_state_and_lost_messages() {
+fn failure_explanation_reports_the_state_that_a_crash_erased() {
     let engine = run_with_acts(LEASE, &[(200, Act::Crash(LOCK_NODE)), (350, Act::Restart(LOCK_NODE))]);
     let story = sandbox::story(&engine, None);
     let crash = story.short().find(|it| it.has_fault).expect("a fault");
@@ -145,7 +145,7 @@ fn failure_explanation_reports_a_crash_with_its_erased_state_and_lost_messages()
 }
 
 #[test]
-fn failure_explanation_reports_each_partition_and_message_fault_once() {
+fn failure_explanation_reports_each_network_fault_once() {
     let (ada, bo) = (NodeId(1), NodeId(2));
     let beat = |from, nth| MessageRef { from, to: LOCK_NODE, nth, copy: 0 };
     let acts = [
@@ -193,7 +193,7 @@ fn failure_explanation_merges_partitions_of_different_nodes_unless_they_overlap(
 }
 
 #[test]
-fn explanation_of_given_events_includes_their_causes_but_not_unrelated_crashes() {
+fn explanation_of_selected_events_omits_unrelated_crashes() {
     let unchecked = LEASE.replace("nodes[2].holds", "nodes[0].holds");
     let engine = run_with_acts(
         &unchecked,
@@ -229,7 +229,7 @@ fn failure_explanation_reports_the_write_that_led_to_a_panic() {
 }
 
 #[test]
-fn failure_explanation_ends_with_the_assertion_message_and_omits_long_values() {
+fn failure_explanation_ends_with_the_assertion_message() {
     let last = |check: &str| {
         let text =
             LEASE.replace("assert!(!(nodes[1].holds && nodes[2].holds), \"both hold the lock\");", check);
@@ -299,7 +299,7 @@ fn compare_with_memory(run: &RunSpec, ended: &Engine, sentence: &Sentence) -> us
 }
 
 #[test]
-fn failure_explanation_lists_all_faults_in_order_with_accurate_state_changes() {
+fn failure_explanation_matches_the_trace_under_random_faults() {
     let no_promise = PAXOS.replace("if b >= self.disk.promised", "");
     let doubling = COUNTER.replace("*mine = theirs.max(*mine)", "*mine += theirs");
     let (mut failures, mut changes, mut kinds) = (0, 0, BTreeSet::new());
@@ -355,7 +355,7 @@ fn failure_explanation_lists_all_faults_in_order_with_accurate_state_changes() {
 }
 
 #[test]
-fn failure_explanation_highlights_its_messages_and_each_sentence_selects_its_event() {
+fn diagram_highlights_the_messages_mentioned_in_the_failure_explanation() {
     let (run, mut model) = open_counterexample(LOCK);
     let story = sandbox::story(&finish(&run), None).sentences;
     assert!(screen::caption(&model).is_failure, "it opens at the failure");
@@ -383,7 +383,7 @@ fn failure_is_explained_even_when_no_fault_was_injected() {
 }
 
 #[test]
-fn a_counterexample_stays_while_its_program_is_edited() {
+fn editing_the_program_keeps_the_faults_of_the_counterexample() {
     let (Searched::Counterexample { run, claim, .. }, _) = search(&spec(sandbox::DEFAULT)) else {
         panic!("none found")
     };

@@ -21,7 +21,7 @@ fn open_counterexample(text: &str) -> Model {
 }
 
 #[test]
-fn debugger_hides_state_changes_that_could_be_misattributed_to_its_event() {
+fn debugger_hides_state_changes_that_could_be_misattributed_to_the_selected_event() {
     let text = "// nodes: 2
         // faults: delay
         #[derive(Clone)] enum Message { Add, Look, Check }
@@ -64,7 +64,7 @@ fn rows(model: &Model) -> Vec<String> {
 }
 
 #[test]
-fn state_panels_list_checked_fields_before_changed_fields() {
+fn node_state_panel_lists_fields_used_in_assertions_before_other_fields() {
     let text = "// nodes: 2
         #[derive(Clone)] enum Message { Ping }
         #[derive(Default)] struct Node { a: u8, b: u8, c: u8, pings: u8, limit: u8, excess: u8 }
@@ -82,7 +82,7 @@ fn state_panels_list_checked_fields_before_changed_fields() {
 }
 
 #[test]
-fn fields_read_by_a_check_are_detected_for_any_access_form() {
+fn fields_that_an_assertion_reads_are_detected_regardless_of_syntax() {
     let code = "#[derive(Clone)] enum Message { Ping }
         #[derive(Default, PartialEq)] struct Disk { term: u8, log: Vec<u8> }
         #[derive(Default)] struct Node { a: u8, b: u8, c: u8, on: bool, vote: Option<u8>, seen: BTreeSet<u8>, disk: Disk }

@@ -37,7 +37,7 @@ fn assert_counts_crashes(model: &Model) {
 }
 
 #[test]
-fn showing_a_passing_sample_run_does_not_affect_the_users_run_or_the_next_search() {
+fn showing_a_sample_run_does_not_modify_the_users_own_run() {
     let mut model = sandbox_with_program(REDLOCK);
     model.update(Msg::Seek(6));
     model.update(Msg::Act(Act::Crash(NodeId(1))));
@@ -61,7 +61,7 @@ fn showing_a_passing_sample_run_does_not_affect_the_users_run_or_the_next_search
 }
 
 #[test]
-fn search_after_an_edit_excludes_the_faults_of_the_shown_run() {
+fn search_after_an_edit_does_not_inherit_the_faults_of_the_sample_run() {
     let (mut model, edited) = (sandbox_with_program(REDLOCK), format!("{REDLOCK}// x"));
     let own = model.spec();
     survived::show(&mut model, &own, 20);
@@ -74,7 +74,7 @@ fn search_after_an_edit_excludes_the_faults_of_the_shown_run() {
 }
 
 #[test]
-fn passing_sample_run_is_shown_only_in_guided_mode_for_the_same_program_with_faults() {
+fn sample_run_is_not_shown_for_a_different_program_or_without_faults() {
     let calm = sandbox_with_program(&REDLOCK.replace("reliable, latency, crashes", "none"));
     let (mut lab, run) = (sandbox_with_program(REDLOCK), sandbox_with_program(REDLOCK).spec());
     lab.update(Msg::Guide(LessonMsg::Show(false)));
@@ -88,7 +88,7 @@ fn passing_sample_run_is_shown_only_in_guided_mode_for_the_same_program_with_fau
 }
 
 #[test]
-fn passed_submission_shows_a_sample_run_and_can_return_to_the_first() {
+fn passing_submission_shows_a_sample_run_with_faults() {
     for text in
         [include_str!("../../challenges/once/right.txt"), include_str!("../../challenges/counter/right.txt")]
     {

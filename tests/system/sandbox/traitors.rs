@@ -81,7 +81,7 @@ fn drawn(ended: &Engine, node: u16) -> [u64; 2] {
 }
 
 #[test]
-fn traitor_uses_its_first_instance_for_even_nodes_and_its_second_for_odd() {
+fn byzantine_node_sends_different_values_to_even_and_odd_nodes() {
     let ended = finish(&spec(GOSSIP));
     let ([first, second], traitor) = (drawn(&ended, 0), memory(&ended, 0));
     assert_ne!(first, second);
@@ -92,7 +92,7 @@ fn traitor_uses_its_first_instance_for_even_nodes_and_its_second_for_odd() {
 }
 
 #[test]
-fn planned_faults_select_the_traitor_and_its_instances_even_after_an_edit() {
+fn scheduled_byzantine_faults_still_apply_after_the_program_is_edited() {
     let other = PlannedFaultKind::Traitor { nth: 0, node: NodeId(2) };
     // Messages leave at 10 ms and arrive at 110 ms.
     let plans =
@@ -112,21 +112,21 @@ fn planned_faults_select_the_traitor_and_its_instances_even_after_an_edit() {
 }
 
 #[test]
-fn two_traitors_communicate_between_corresponding_instances() {
+fn each_instance_of_a_byzantine_node_talks_to_the_same_instance_of_a_byzantine_peer() {
     let ended = finish(&spec(&GOSSIP.replace("traitors: 1", "traitors: N1, N2")));
     let state = memory(&ended, 1);
     assert_eq!([heard(&state, 2), heard(&state["second face"], 2)], drawn(&ended, 2).map(|it| [it]));
 }
 
 #[test]
-fn each_traitor_instance_has_its_own_disk() {
+fn each_program_instance_on_a_byzantine_node_has_its_own_disk() {
     let crash = PlannedFaultKind::Crash { node: NodeId(0), sends: None, down: Some(Duration::millis(50)) };
     let state = memory(&finish(&planned(GOSSIP, &[(500, crash)])), 0);
     assert_eq!([&state["before"], &state["second face"]["before"]], drawn(&finish(&spec(GOSSIP)), 0));
 }
 
 #[test]
-fn only_the_second_traitor_instance_lies_and_no_message_is_forged() {
+fn byzantine_node_cannot_forge_messages_from_honest_nodes() {
     let (attempts, mut kinds) = (Attempts::new(&spec(&format!("{GOSSIP}{LIE}"))), BTreeSet::new());
     for nth in 0..80 {
         let ended = finish(&attempts.run(nth));
@@ -155,7 +155,7 @@ fn only_the_second_traitor_instance_lies_and_no_message_is_forged() {
 }
 
 #[test]
-fn search_keeps_the_named_traitor_and_checks_see_who_is_honest() {
+fn invariant_check_is_told_which_nodes_are_honest() {
     let check =
         "fn always(nodes: &[Node], up: &[bool], honest: &[bool]) { assert!(up[2] && honest == EXPECTED); }";
     for (header, expected) in [("// traitors: N2", "[true, true, false, true]"), ("", "[true; 4]")] {
@@ -168,7 +168,7 @@ fn search_keeps_the_named_traitor_and_checks_see_who_is_honest() {
 }
 
 #[test]
-fn failure_explanation_distinguishes_and_follows_both_instances_of_a_byzantine_node() {
+fn failure_explanation_distinguishes_the_two_instances_of_a_byzantine_node() {
     let told = |run: &RunSpec| {
         let story = sandbox::story(&finish(run), None);
         story.sentences.into_iter().map(|it| it.text).collect::<Vec<_>>().join("\n")
@@ -204,7 +204,7 @@ fn failure_explanation_distinguishes_and_follows_both_instances_of_a_byzantine_n
 }
 
 #[test]
-fn invalid_traitors_directive_or_lie_function_is_reported_with_help() {
+fn invalid_byzantine_configuration_is_reported_with_help_text() {
     let warnings = |text: &str| sandbox::Review::of(&spec(text)).warnings;
     for value in ["0", "4", "N7", "N1, N1", "N0, N1, N2, N3", "99999999999999999999", "some"] {
         let text = GOSSIP.replace("traitors: 1", &format!("traitors: {value}"));
@@ -231,7 +231,7 @@ fn invalid_traitors_directive_or_lie_function_is_reported_with_help() {
 }
 
 #[test]
-fn traitors_cannot_be_combined_with_a_workload() {
+fn program_with_both_byzantine_nodes_and_a_workload_is_rejected() {
     let text = std::fs::read_to_string("tests/challenges/register/right.txt").expect("a program");
     let mistake = sandbox::check(&format!("// traitors: 1\n{text}")).expect_err("it has both");
     assert!(
@@ -241,7 +241,7 @@ fn traitors_cannot_be_combined_with_a_workload() {
 }
 
 #[test]
-fn learner_fix_cannot_change_the_traitor_or_the_lie_function() {
+fn learner_solution_is_rejected_if_it_changes_the_byzantine_behaviour() {
     let lesson = format!("{GOSSIP}{LIE}fn always(nodes: &[Node]) {{}}");
     assert!(keeps_checks(&lesson, &lesson.replace("\"speak\", 10", "\"speak\", 20")));
     for (old, new) in
@@ -252,7 +252,7 @@ fn learner_fix_cannot_change_the_traitor_or_the_lie_function() {
 }
 
 #[test]
-fn downloaded_pbft_program_compiles_and_cli_search_finds_its_bug() {
+fn cli_search_finds_the_bug_in_a_downloaded_pbft_program() {
     let (folder, download) = (folder("traitors"), sandbox::standalone(&pbft("wrong-trusts-primary")));
     std::fs::write(folder.join("pbft.rs"), &download).expect("it is written");
     rustc(&folder, "pbft.rs", &["--edition", "2024", "--emit", "metadata"]);

@@ -79,7 +79,7 @@ fn with_last(engine: &Engine) -> (Turns, usize) {
 }
 
 #[test]
-fn debugger_lines_inputs_and_fields_match_the_programs_output() {
+fn debugger_shows_the_same_values_that_the_program_prints() {
     for header in ["", "// traitors: 1\n"] {
         let text = [header, REPORTER].concat();
         let lines = || (1_u32..).zip(text.lines());
@@ -115,7 +115,7 @@ fn debugger_lines_inputs_and_fields_match_the_programs_output() {
 }
 
 #[test]
-fn last_change_finds_the_latest_turn_that_modified_the_field() {
+fn last_change_returns_the_latest_step_that_modified_the_field() {
     let turns = Turns::of(&finish(&stormy(&["// traitors: 1\n", REPORTER].concat())));
     let mut latest = std::collections::BTreeMap::new();
     for (index, turn) in turns.all().iter().enumerate() {
@@ -174,7 +174,7 @@ fn debugger_agrees_with_the_trace_for_every_shipped_program() {
 }
 
 #[test]
-fn debugger_shows_disk_state_after_a_crash_and_all_nodes_at_a_failed_check() {
+fn debugger_shows_that_only_disk_state_survives_a_crash() {
     let mut engine = spec(TOUR).start();
     (0..2).for_each(|_| assert!(engine.step().is_ok()));
     engine.act(&Act::Crash(NodeId(1))).expect("it is up");
@@ -194,7 +194,7 @@ fn debugger_shows_disk_state_after_a_crash_and_all_nodes_at_a_failed_check() {
 }
 
 #[test]
-fn disk_write_interrupted_by_a_crash_is_lost_without_an_event() {
+fn debugger_shows_that_a_disk_write_interrupted_by_a_crash_is_lost() {
     let mut engine = spec(TOUR).start();
     engine.act(&Act::CrashAfter(NodeId(1), 1)).expect("it is up");
     (0..2).for_each(|_| assert!(engine.step().is_ok()));
@@ -206,7 +206,7 @@ fn disk_write_interrupted_by_a_crash_is_lost_without_an_event() {
 }
 
 #[test]
-fn debugger_shows_lines_fields_and_output_up_to_a_panic() {
+fn debugger_shows_what_a_handler_did_before_panicking() {
     let engine = finish(&spec(&TOUR.replace("self.last = Some(from)", "self.last = Some(from - 1)")));
     let (turns, last) = with_last(&engine);
     assert_eq!(engine.halt().and_then(|(event, _)| turns.of_event(event)), Some(last));
@@ -217,7 +217,7 @@ fn debugger_shows_lines_fields_and_output_up_to_a_panic() {
 }
 
 #[test]
-fn long_field_is_truncated_around_its_change() {
+fn truncating_a_long_field_value_keeps_the_changed_part_visible() {
     let text = TOUR
         .replace("if net.me == 0", "self.seen = (0..900).collect(); if net.me == 0")
         .replace("seen.insert(key)", "seen.remove(&890)");
@@ -233,7 +233,7 @@ fn long_field_is_truncated_around_its_change() {
 }
 
 #[test]
-fn debugger_handles_workload_violations_compile_errors_and_other_scenes() {
+fn debugger_shows_failures_that_occur_outside_any_handler() {
     for text in [include_str!("../../challenges/broadcast/wrong-keeps-to-itself.txt"), "fn"] {
         let engine = finish(&spec(text));
         let (turns, (event, failure)) = (Turns::of(&engine), sandbox::failure(&engine).expect("it fails"));

@@ -40,7 +40,7 @@ pub(super) fn command(name: &str, args: &[&str], text: &str) -> (u8, String, Str
 }
 
 #[test]
-fn a_check_inside_impl_node_is_called() {
+fn invariant_defined_as_an_associated_function_is_checked() {
     for (signature, claim) in [
         ("always(nodes: &[Node])", "always"),
         ("always(nodes: &[Self], skews: &[i64])", "always"),
@@ -52,7 +52,7 @@ fn a_check_inside_impl_node_is_called() {
 }
 
 #[test]
-fn uncalled_check_or_handler_is_rejected_with_its_line() {
+fn check_or_handler_that_would_never_be_called_is_rejected() {
     let renamed = |name: &str| text("", PASSING_CHECK).replace("fn timer", &format!("fn {name}"));
     let without_timer = text("", "fn timer(node: &mut Node, name: &str, net: &mut Net) {}")
         .replace("fn timer(&mut self, name: &str, net: &mut Net) { self.count += 1; }", "");
@@ -132,7 +132,7 @@ fn program_with_uncalled_helpers_or_ineffective_checks_runs_with_a_warning() {
 }
 
 #[test]
-fn shipped_programs_have_assertions_and_no_warnings_or_failing_tests() {
+fn built_in_programs_have_no_warnings_or_failing_tests() {
     for (name, text) in SHIPPED.iter() {
         let review = Review::of(&spec(text));
         assert_eq!(

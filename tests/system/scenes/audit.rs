@@ -4,7 +4,7 @@
 use super::*;
 
 #[test]
-fn clock_snapshot_miscounts_and_marker_snapshot_is_consistent_but_never_occurred() {
+fn snapshot_total_is_correct_with_markers_but_wrong_with_wall_clocks() {
     let with = |markers| verdicts(&run("audit", None, &[("audit.writes-down", markers)]));
     assert_eq!([with(0), with(1)], ["-++", "++-"]);
 }

@@ -28,7 +28,7 @@ fn measured(board: &Board, runs: u64) -> Vec<Vec<Tally>> {
 /// Compares the simulated table of which lease mitigation tolerates which failure with an expected table. The
 /// latter comes from a separate timing model that does not use the simulator.
 #[test]
-fn only_fencing_both_reads_and_writes_tolerates_all_failures() {
+fn all_failures_are_tolerated_only_when_both_reads_and_writes_are_fenced() {
     let expected = [
         // Columns: no mitigation, check the lease again, power off then hand over, hand over then power off,
         // fencing tokens on writes, fencing tokens on reads and writes.
@@ -49,7 +49,7 @@ fn only_fencing_both_reads_and_writes_tolerates_all_failures() {
 }
 
 #[test]
-fn with_three_backends_only_hedging_meets_the_target_in_every_run() {
+fn three_backends_always_meet_the_service_target_only_with_hedged_requests() {
     let board = board::find("chaos-day", "days").expect("a board");
     let always = |row: Vec<u64>| row.iter().map(|&held| held == board.runs).collect::<Vec<_>>();
     let found: Vec<_> = held(board, board.runs).into_iter().map(always).collect();
@@ -77,7 +77,7 @@ fn counted(board: &Board) -> Count {
 /// Checks one example of each of the four PACELC classes in Abadi's paper. The response times follow from
 /// one-way latencies of 1 ms and 20 ms.
 #[test]
-fn each_store_falls_in_its_expected_pacelc_class() {
+fn four_sample_stores_cover_all_four_pacelc_classes() {
     let board = board::find("two-questions", "stores").expect("a board");
     let count = counted(board);
     let says = |row, column| matrix::measured(board, &count, row, column).figures[0].0.clone();
@@ -89,7 +89,7 @@ fn each_store_falls_in_its_expected_pacelc_class() {
 }
 
 #[test]
-fn each_store_violates_exactly_the_expected_consistency_levels() {
+fn weaker_stores_violate_more_consistency_levels() {
     // Columns: linearizable, sequential, causal, read your writes. A client that reads the newer of two
     // replicas can see values go backwards, which violates every level except read your writes.
     let expected = ["xxxx", "xxx.", "xxx.", "xx..", "x...", "...."];

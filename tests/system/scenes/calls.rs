@@ -4,7 +4,7 @@
 use super::*;
 
 #[test]
-fn fixed_timeout_keeps_suspecting_live_nodes_but_adaptive_detectors_stop() {
+fn adaptive_detectors_stop_suspecting_live_nodes_but_a_fixed_timeout_does_not() {
     let with = |dials: &[(&str, i64)]| verdicts(&run("timeouts", None, dials));
     let found: Vec<String> = (0..6).map(|detector| with(&[("timeouts.detector", detector)])).collect();
     // Detectors: fixed, mean × k, RFC 6298, p99, φ accrual, and φ accrual with exponential intervals. The
@@ -29,7 +29,7 @@ fn only_a_synthetic_transaction_detects_a_stuck_worker() {
 }
 
 #[test]
-fn remote_call_has_four_outcomes_and_fewer_on_a_reliable_network() {
+fn remote_call_has_fewer_possible_outcomes_on_a_reliable_network() {
     assert_eq!(verdicts(&run("local-and-remote", None, &[])), "++++++");
     let assume = [("reliable".to_owned(), true)].into();
     let held =
@@ -40,7 +40,7 @@ fn remote_call_has_four_outcomes_and_fewer_on_a_reliable_network() {
 }
 
 #[test]
-fn naive_call_hangs_while_careful_call_reports_the_failed_step() {
+fn remote_call_with_timeouts_reports_which_phase_failed() {
     let with = |trouble| run("calls", None, &[("calls.trouble", trouble)]);
     let found: Vec<String> = (0..7).map(|trouble| verdicts(&with(trouble))).collect();
     // Failures: none, cut before connecting, cut after connecting, crash, pause, cut during the reply,
@@ -66,7 +66,7 @@ fn naive_call_hangs_while_careful_call_reports_the_failed_step() {
 }
 
 #[test]
-fn each_deduplication_strategy_gives_exactly_its_expected_guarantees() {
+fn idempotency_keys_ensure_one_execution_across_a_crash_only_if_stored_atomically() {
     let with = |remedy, crash, window| {
         let dials = [("thruster.remedy", remedy), ("thruster.crash", crash), ("thruster.window", window)];
         verdicts(&run("thruster", None, &dials))
@@ -82,7 +82,7 @@ fn each_deduplication_strategy_gives_exactly_its_expected_guarantees() {
 }
 
 #[test]
-fn delivery_policies_lose_duplicate_or_process_exactly_once_as_expected() {
+fn delivery_policy_determines_whether_a_crash_loses_or_duplicates_messages() {
     let all = |crash: i64| {
         let with = |policy| [("delivery.policy", policy), ("delivery.crash", crash)];
         (0..4).map(|policy| verdicts(&run("delivery", None, &with(policy)))).collect::<Vec<_>>()
@@ -170,7 +170,7 @@ fn tcp_call(trouble: i64, at_millis: i64, keepalive: i64) -> Option<(String, u64
 }
 
 #[test]
-fn tcp_reports_a_broken_connection_only_to_an_end_that_sends() {
+fn tcp_endpoint_detects_a_broken_connection_only_by_sending() {
     // The request leaves at 500 ms, a hop takes 150 ms, and the server works for 1 s. So the acknowledgement
     // passes the firewall at 950 ms and arrives at 1,100 ms, and the reply passes the firewall at 1,950 ms.
     let ends = |how: &str, millis| Some((how.to_owned(), millis));

@@ -33,7 +33,7 @@ fn row(engine: &Engine, id: &str, label: &str) -> String {
 }
 
 #[test]
-fn database_row_survives_a_crash_and_shows_duplicates_and_gaps() {
+fn database_panel_shows_duplicate_and_missing_records_after_a_crash() {
     for (policy, while_down, afterwards) in [
         ("at-least-once", "1 2 3", "1 2 3 3! 4"),
         ("at-most-once", "1 2", "1 2 _ 4"),
@@ -89,7 +89,7 @@ fn state_panel_shows_what_a_node_knew_when_sending_and_what_it_knows_now() {
 }
 
 #[test]
-fn bytes_sent_row_equals_the_total_reply_size() {
+fn displayed_count_of_bytes_sent_equals_the_total_size_of_the_replies() {
     for codec in ["json", "compact"] {
         let (_, engine) = finish(spec("batch", &[("batch.codec", codec)]));
         let trace = engine.trace();
@@ -101,7 +101,7 @@ fn bytes_sent_row_equals_the_total_reply_size() {
 }
 
 #[test]
-fn customer_panel_shows_one_placeholder_until_its_single_order_arrives() {
+fn customer_panel_shows_a_placeholder_until_the_purchase_arrives() {
     let mut engine = spec("switches", &[("switches.orders", "1")]).start();
     assert_eq!(row(&engine, "Ann", "has"), "_");
     run_until(&mut engine, 5_000);

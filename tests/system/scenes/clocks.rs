@@ -9,7 +9,7 @@ fn wall_and_hybrid_clocks_lose_writes_but_version_vectors_do_not() {
 }
 
 #[test]
-fn clock_skew_loses_a_write_once_it_exceeds_the_gap_between_writes() {
+fn write_is_lost_when_clock_skew_exceeds_the_gap_between_writes() {
     let with = |skew| verdicts(&run("last-write-wins", None, &[("last-write-wins.skew", skew)]));
     // The writes are 1 ms apart: three hops of 300 µs plus 100 µs of processing. The second station wins a
     // tie.
@@ -20,7 +20,7 @@ fn clock_skew_loses_a_write_once_it_exceeds_the_gap_between_writes() {
 }
 
 #[test]
-fn accumulated_drift_loses_a_write_once_it_exceeds_the_gap_between_writes() {
+fn write_is_lost_when_accumulated_drift_exceeds_the_gap_between_writes() {
     for (ppm, limit_ms) in [(50, 20_000), (10, 100_000), (500, 2_000)] {
         let after = |millis: i64| {
             let dials = [
@@ -36,7 +36,7 @@ fn accumulated_drift_loses_a_write_once_it_exceeds_the_gap_between_writes() {
 }
 
 #[test]
-fn node_logical_clocks_match_the_causality_analysis() {
+fn logical_clocks_kept_by_nodes_match_those_computed_from_the_trace() {
     for clock in ["lamport", "vector"] {
         let scene = scenes::find("logical-clocks").expect("a scene");
         let spec = RunSpec::of(scene).with_dials(&[("logical-clocks.clock", clock)]).expect("its dial");
@@ -55,7 +55,7 @@ fn node_logical_clocks_match_the_causality_analysis() {
 }
 
 #[test]
-fn later_write_has_a_timestamp_two_milliseconds_earlier() {
+fn clock_skew_gives_the_second_write_an_earlier_timestamp_than_the_first() {
     let (spec, engine) = run("last-write-wins", None, &[]);
     let trace = engine.trace();
     let stamp = |write: &str| {

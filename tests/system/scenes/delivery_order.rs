@@ -50,7 +50,7 @@ fn steps_to(
 }
 
 #[test]
-fn unordered_and_fifo_delivery_have_short_counterexamples_but_causal_has_none() {
+fn unordered_and_fifo_delivery_can_violate_causal_order() {
     // A broadcasts 1 and then 2, and 2 reaches C first. With unordered delivery, C delivers 2 at once, and 1
     // only when it arrives later.
     let twice = [(A, 1), (A, 2)];
@@ -128,7 +128,7 @@ fn causal_delivery_is_safe_and_live_in_all_interleavings_of_three_messages() {
 }
 
 #[test]
-fn causal_delivery_preserves_order_but_is_late_during_a_partition() {
+fn causal_delivery_delays_messages_during_a_partition_to_preserve_order() {
     let with = |reads, trouble| {
         verdicts(&run(
             "answer-first",
