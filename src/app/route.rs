@@ -279,8 +279,8 @@ impl Route {
         Self::Lesson(LessonRoute { id, step: Some(step.to_owned()), run: None, form })
     }
 
-    /// Returns the route to the sandbox or the current lesson step. If the learner is operating a cluster by
-    /// hand and has paused it, the route also encodes the run.
+    /// Returns the route to the sandbox or the current lesson step. In the cluster playground, the route also
+    /// encodes the run while it is paused.
     pub fn of_model(model: &Model, form: Form) -> Self {
         if let Subject::Sandbox { .. } = Subject::of(model) {
             return Self::Sandbox(if form == Form::Lab { form } else { Form::Guided });

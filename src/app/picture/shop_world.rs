@@ -52,8 +52,8 @@ pub struct ShopWorld {
 #[derive(Clone, Copy)]
 pub(crate) struct Focus<'a> {
     pub order: &'a Order,
-    /// Whether this customer order is pinned. If so, its popups do not expire, and the messages of other
-    /// orders are faded.
+    /// Whether this customer order's popups stay on screen instead of expiring. If so, the messages of other
+    /// orders are also faded.
     pub is_held: bool,
     /// Whether to present the purchase as saved from a double charge. The customer's popup then says that she
     /// paid only once, rather than that the goods are late.

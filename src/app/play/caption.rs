@@ -243,8 +243,8 @@ fn with_verdict(round: &Round, order: &Order, why: &Explanation) -> String {
     verdict().filter(|text| text.chars().count() <= MAX_CHARS).unwrap_or_else(|| why.sentence.clone())
 }
 
-/// Returns a caption that says whether the newly enabled defence helped the recent orders or was unnecessary.
-/// Returns `None` if there is no such defence or its effect is unclear.
+/// Returns a caption for a series of on-time orders, which says whether the newly enabled defence helped them
+/// or was unnecessary. Returns `None` if there is no such defence or its effect is unclear.
 fn verdict_on_all(round: &Round, sentence: &str) -> Option<String> {
     let name = newly_enabled_defence(round.ledger())?;
     let compared: Vec<_> = comparisons(round).collect();

@@ -21,7 +21,8 @@ const STANDARD: [Kind; 11] = [
     Kind::Construct,
 ];
 
-/// The token that marks a stored exam attempt as not yet graded.
+/// The token that marks a stored exam attempt as not yet graded. `MARKED` denotes a graded attempt, and
+/// `NO_ANSWER` is the placeholder for a missing answer.
 const OPEN: &str = "open";
 const MARKED: &str = "marked";
 const NO_ANSWER: &str = "?";

@@ -27,7 +27,7 @@ const LOOP_LANE: f64 = 120.0;
 const LARGER: [(f64, f64); 6] = [(1.0, 1.3), (1.15, 1.3), (1.15, 1.45), (1.3, 1.45), (1.3, 1.8), (1.45, 1.8)];
 
 /// Height in pixels of one time step in the vertical layout. The second value applies when events carry
-/// vector timestamps.
+/// vector timestamps. `MARGINS` is the total height of that layout's margins.
 const COLUMN: [f64; 2] = [44.0, 84.0];
 const MARGINS: f64 = 136.0;
 

@@ -16,7 +16,8 @@ use crate::{FORMAT, Link};
 
 /// Maximum number of rows on a node's card, unless the puzzle selects the rows.
 const MAX_ROWS: usize = 5;
-/// Maximum total number of rows across all nodes' state panels, chosen so that five panels fit on a screen.
+/// Maximum total number of rows across the node state panels of a built-in scene, chosen so that five panels
+/// fit on a screen.
 const MAX_SCENE_ROWS: usize = 16;
 
 /// The view-model of a game.

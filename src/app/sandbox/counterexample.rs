@@ -55,7 +55,8 @@ impl Counterexample {
     /// Returns a description of `run` if it is a counterexample.
     ///
     /// The scene must support searching, and the run's recorded actions must dictate the event order or the
-    /// faults. A correctness claim must be violated by the end of the run.
+    /// faults. A correctness claim must be violated by the end of the part of the run that those actions
+    /// dictate.
     pub fn of(run: &RunSpec) -> Option<Self> {
         let last = run.tape.actions().last().filter(|last| last.after_turn <= MAX_TURNS)?;
         // The sandbox's search restricts the faults instead of choosing an interleaving, and its run halts at
