@@ -24,9 +24,10 @@ pub struct Report {
     pub events: usize,
     /// Number of causal edges between different hosts, excluding edges that are implied by others.
     pub edges: usize,
-    /// Number of event pairs ordered by happens-before. Events with a clock error in the log are excluded.
+    /// Number of event pairs ordered by happens-before. Events that are inconsistent with the rest of the log
+    /// are excluded.
     pub ordered_pairs: u64,
-    /// Number of concurrent event pairs. Events with a clock error in the log are excluded.
+    /// Number of concurrent event pairs. Events that are inconsistent with the rest of the log are excluded.
     pub concurrent_pairs: u64,
     /// Number of events in the longest causal chain.
     pub longest_chain: u64,
@@ -87,9 +88,10 @@ pub struct Counts {
     pub events: usize,
     /// Number of direct causal edges between different hosts.
     pub edges: usize,
-    /// Number of event pairs ordered by happens-before. Events with a clock error in the log are excluded.
+    /// Number of event pairs ordered by happens-before. Events that are inconsistent with the rest of the log
+    /// are excluded.
     pub ordered_pairs: u64,
-    /// Number of concurrent event pairs. Events with a clock error in the log are excluded.
+    /// Number of concurrent event pairs. Events that are inconsistent with the rest of the log are excluded.
     pub concurrent_pairs: u64,
     /// Number of events in the longest causal chain.
     pub longest_chain: u64,
@@ -132,7 +134,8 @@ impl Report {
     }
 }
 
-/// Counts the event pairs ordered by happens-before. Events with a clock error in the log are excluded.
+/// Counts the event pairs ordered by happens-before. Events that are inconsistent with the rest of the log
+/// are excluded.
 fn ordered_pairs(trace: &Trace, causality: &Causality) -> u64 {
     if trace.suspects().is_empty() {
         return causality.ordered_pairs();

@@ -18,7 +18,8 @@ pub struct Link {
     pub from: NodeId,
     /// The receiving end of the link.
     pub to: NodeId,
-    /// The link's base propagation delay. It applies only while the `latency` fault is enabled.
+    /// The link's base propagation delay. It applies only while the `latency` fault is enabled, or if the
+    /// link is exempt from faults.
     pub delay: Duration,
 }
 

@@ -141,7 +141,7 @@ enum Block {
     Loop,
     Parallel,
     Break,
-    /// A block that only groups messages visually, without affecting their order.
+    /// A block, such as `group` or `critical`, that does not affect the order of its messages.
     Frame,
 }
 

@@ -354,7 +354,8 @@ impl Lanes {
 }
 
 /// Sorts the events so that causes precede their effects. Each host's events stay in the order of their sort
-/// `keys` wherever that is possible. If the edges in `arrows` form a cycle, they are removed and reported.
+/// `keys` wherever that is possible. If `arrows` contains a cycle, the edges that point backward in the
+/// resulting order are removed and reported.
 fn order(
     log: &Log,
     (keys, by_key): (&[Key], &[u32]),

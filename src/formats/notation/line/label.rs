@@ -2,8 +2,8 @@
 
 use super::{INSIDE_QUOTES, LineError, ParsedAction, ParsedActionKind, Reader};
 
-/// Limits the search for a statement inside a label. Only the positions after this many separators (such as
-/// `;`) and this many spaces are tried.
+/// Limits the search for a statement inside a label. A statement is looked for only after each of the first
+/// `MAX_SIGNS` separators (such as `;`) and the first `MAX_SIGNS` spaces.
 const MAX_SIGNS: usize = 8;
 
 /// Finds text inside `label` that looks like another statement, such as `b -> c` in `hello; b -> c`. Any
