@@ -14,8 +14,8 @@ use crate::words::rough;
 use crate::{ViewAs, decimal_step};
 
 const AMBER: Tone = Tone::Stage(Colour::Amber);
-/// Maximum number of timeout bars drawn for one kind of timer. The most recent are kept. `MAX_DESCRIBED` is
-/// the corresponding limit for the text description.
+/// Maximum number of timeout bars drawn for one `FuseSet`. The most recent are kept. `MAX_DESCRIBED` is the
+/// corresponding limit for the text description.
 const MAX_DRAWN: usize = 200;
 const MAX_DESCRIBED: usize = 6;
 

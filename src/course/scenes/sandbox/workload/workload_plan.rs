@@ -47,8 +47,8 @@ pub(super) const CLIENT_TIMEOUT: Duration = Duration::millis(500);
 /// The maximum number of attempts that a client makes for each required reply in the final liveness test.
 pub(super) const TRIES: usize = 10;
 
-/// The length of the liveness phase (siege) that follows the random faults. With `Liveness::Local`, each node
-/// must answer on its own during this phase. With `Liveness::All`, every call must be answered by its end.
+/// The length of the liveness phase (siege) with `Liveness::Local`, during which each node must answer on its
+/// own. With `Liveness::All`, every call must be answered within this time after the random faults end.
 const SIEGE: Duration = Duration::secs(1);
 
 /// The time allowed for updates to propagate before the final reads.
