@@ -127,7 +127,7 @@ fn check_game(run: &RunSpec, name: &str, moves: usize) {
 }
 
 #[test]
-fn moves_in_small_scenes_have_no_side_effects_and_replay_in_the_lab() {
+fn manually_played_moves_can_be_replayed_in_the_simulator_for_every_small_scene() {
     let all = Vec::from_iter(
         scenes::CATALOGUE
             .iter()
@@ -158,7 +158,7 @@ fn moves_in_small_scenes_have_no_side_effects_and_replay_in_the_lab() {
 }
 
 #[test]
-fn free_play_supports_programs_with_fault_free_periods_byzantine_nodes_or_workloads() {
+fn every_kind_of_user_program_can_be_played_move_by_move() {
     let calm = program(&format!("// calm: 300 ms\n{}", sandbox::DEFAULT));
     check_game(&with_all_faults(calm.clone()), "calm", 30);
     for name in ["pbft", "pbft-named-fifo", "once", "broadcast", "register"] {
@@ -172,7 +172,7 @@ fn free_play_supports_programs_with_fault_free_periods_byzantine_nodes_or_worklo
 }
 
 #[test]
-fn default_program_fails_if_a_timer_fires_early_or_the_player_follows_the_hints() {
+fn following_the_hints_makes_the_default_program_fail_an_assertion() {
     let (game, problem) = FreePlay::read("sandbox/t0-d0.1.0-d0.1.1").expect("a scene").game();
     assert!(problem.is_none() && game.shown().view.harm.is_some());
     let mut game = FreePlay::read("sandbox").expect("a scene").game().0;
@@ -186,7 +186,7 @@ fn default_program_fails_if_a_timer_fires_early_or_the_player_follows_the_hints(
 }
 
 #[test]
-fn full_inbox_is_paginated_and_game_length_is_capped() {
+fn every_message_in_a_full_inbox_is_reachable_through_pagination() {
     let mut game = open(free::address(&scene("heartbeats"))).1;
     while let Some(made) =
         game.board().legal_moves().into_iter().rfind(|offer| offer.kind() == MoveKind::Ring)
@@ -214,7 +214,7 @@ fn full_inbox_is_paginated_and_game_length_is_capped() {
 }
 
 #[test]
-fn caption_reports_a_violated_claim() {
+fn caption_reports_a_failure_when_a_move_violates_a_checked_property() {
     let mood = |game: &str| FreePlay::read(game).expect("a scene").game().0.caption().mood;
     // With a non-default dial, the run has no predefined goal.
     let run = free::address(&scene("thruster").with_dials(&[("thruster.window", "1")]).expect("a dial")).game;
@@ -243,7 +243,7 @@ fn every_predefined_goal_is_reachable_in_a_few_moves() {
 }
 
 #[test]
-fn move_budget_is_stored_in_the_url_and_bounds_the_hint_search() {
+fn move_budget_round_trips_through_the_game_url() {
     let budget = Budget { losses: 1, rings: Some(2), ..Budget::default() };
     let play = FreePlay::read("sandbox/t0-c0.1.0-d0.1.0").expect("a scene");
     let address = play.address_within(budget, &play.game().0);
@@ -265,7 +265,7 @@ fn move_budget_is_stored_in_the_url_and_bounds_the_hint_search() {
 }
 
 #[test]
-fn a_programs_assertions_are_found_outside_comments_and_strings() {
+fn assertion_scanner_ignores_comments_and_string_literals() {
     let text =
         "// assert!(a)\nf(\"assert!(é)\", '\"'); /* panic!() */\nassert_eq!(f(a),\n  b, \"\\\")\"); assert!(";
     assert_eq!(assertions::of(text), [(3, r#"assert_eq!(f(a), b, "\")")"#.to_owned())]);
@@ -285,7 +285,7 @@ fn invalid_game_url_gives_a_descriptive_error() {
 }
 
 #[test]
-fn free_play_continues_an_unfinished_lab_run() {
+fn manual_play_starts_from_the_current_state_of_an_unfinished_simulation() {
     let mut lab = Model::new(scenes::find("crossed-letters").expect("a scene"));
     let arrived =
         |trace: &lightcone::sim::Trace| trace.message_ids().flat_map(|it| trace.arrivals(it)).count();

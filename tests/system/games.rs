@@ -127,7 +127,7 @@ fn seats(game: &Game, (width, height): (f64, f64)) -> Vec<(String, Point)> {
 }
 
 #[test]
-fn following_hints_solves_every_puzzle_optimally_and_each_fix_is_judged_correctly() {
+fn following_the_hints_solves_every_puzzle_in_the_minimum_number_of_moves() {
     let mut survey = Survey::new("#step", 5);
     let mut endings = Vec::new();
     for Puzzle { id, spec, .. } in puzzles() {
@@ -211,7 +211,7 @@ fn following_hints_solves_every_puzzle_optimally_and_each_fix_is_judged_correctl
 }
 
 #[test]
-fn game_with_many_pending_messages_stays_legible_and_tap_targets_do_not_move() {
+fn tap_targets_stay_in_place_in_a_game_with_many_pending_messages() {
     let budget = Budget { losses: 2, copies: 2, restarts: 1, ..Budget::default() };
     let mut spec = PuzzleSpec { budget, ..PuzzleSpec::default() };
     spec.given.text = CROWD.to_owned();
@@ -240,7 +240,7 @@ fn game_with_many_pending_messages_stays_legible_and_tap_targets_do_not_move() {
 }
 
 #[test]
-fn timestamps_and_causal_cones_treat_each_move_as_one_event() {
+fn logical_clocks_count_each_game_move_as_one_event() {
     let run = RunSpec::of(&sandbox::SCENE).with_program(CROWD).expect("a header");
     let mut game = Game::bare(&Board::new(&run, Budget { losses: 1, ..Budget::default() }));
     game.resume("d1.0.0-l3.0.0-d2.0.0-d0.1.0").expect("moves");
@@ -261,7 +261,7 @@ fn timestamps_and_causal_cones_treat_each_move_as_one_event() {
 }
 
 #[test]
-fn plain_scene_is_playable_without_hints_rules_or_a_target_move_count() {
+fn scene_without_a_puzzle_definition_can_be_played_as_a_game() {
     let scene = scenes::find("thruster").expect("a scene");
     let mut game = Game::bare(&Board::new(&RunSpec::of(scene), Budget::default()));
     for _ in 0..6 {
@@ -274,7 +274,7 @@ fn plain_scene_is_playable_without_hints_rules_or_a_target_move_count() {
 }
 
 #[test]
-fn unwinnable_position_is_reported_on_a_hint_or_when_no_moves_remain() {
+fn player_who_asks_for_hints_is_told_when_the_puzzle_can_no_longer_be_won() {
     let mut game = puzzle("oven");
     let is_said = |game: &mut Game| {
         settle(game);
@@ -293,7 +293,7 @@ fn unwinnable_position_is_reported_on_a_hint_or_when_no_moves_remain() {
 }
 
 #[test]
-fn url_restores_the_game_and_invalid_urls_are_explained() {
+fn game_state_round_trips_through_the_url() {
     let mut game = puzzle("twice");
     let won = Move::write(&follow_hints(&mut game, &mut |_| {}).expect("a win"));
     game.update(GameMsg::Cure(0));
@@ -325,7 +325,7 @@ fn url_restores_the_game_and_invalid_urls_are_explained() {
 }
 
 #[test]
-fn failed_node_is_highlighted_regardless_of_the_last_move() {
+fn failed_node_is_highlighted_even_if_the_last_move_was_on_another_node() {
     let mut game = puzzle("chat");
     game.resume("d0.1.0-d1.2.0-d0.2.0-d1.0.0").expect("moves");
     let view = game.shown().view;
@@ -333,7 +333,7 @@ fn failed_node_is_highlighted_regardless_of_the_last_move() {
 }
 
 #[test]
-fn replaying_an_attack_on_a_fixed_program_reports_whether_it_still_works() {
+fn caption_says_whether_a_fix_stops_the_replayed_attack() {
     for (id, fix, lead) in [
         ("oven", 0, "The fix survives your run"),
         ("chat", 1, "The same run"),
@@ -368,7 +368,7 @@ fn pending_messages_are_shown_in_send_order_on_a_phone() {
 }
 
 #[test]
-fn message_template_rewords_only_matching_labels() {
+fn label_template_rewrites_only_the_message_labels_that_match_its_pattern() {
     let game = puzzle("deposit");
     let spec = game.spec().expect("a puzzle");
     assert_eq!(spec.reworded("Set 100 110").as_deref(), Some("Set 110 if 100"));

@@ -81,7 +81,7 @@ fn texts(figure: &Figure) -> impl Iterator<Item = &str> {
 }
 
 #[test]
-fn out_of_bounds_and_covered_elements_are_detected() {
+fn layout_check_detects_labels_that_are_covered_or_out_of_bounds() {
     use lightcone::diagram::Tone;
     use lightcone::diagram::shape::{Anchor, Font, Point, Style};
     let label = |text: &str, x| {

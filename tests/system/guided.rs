@@ -81,7 +81,7 @@ fn answer_and_leave(model: &mut Model, name: &str) {
 }
 
 #[test]
-fn every_lesson_can_be_completed_with_the_controls_its_steps_offer() {
+fn every_lesson_can_be_completed_using_only_the_visible_controls() {
     let mut played = 0;
     for topic in scenes::lesson::syllabus::topics() {
         let staged = crate::course::lesson(topic.id);
@@ -145,7 +145,7 @@ fn every_lesson_can_be_completed_with_the_controls_its_steps_offer() {
 }
 
 #[test]
-fn turn_based_step_shows_feedback_when_the_goal_is_missed() {
+fn lesson_shows_feedback_when_a_game_ends_without_reaching_the_goal() {
     const GAME: &str = "# Two generals\n\n## Capture one.\n\n```run\nset: two-generals.acknowledgements = 4\n\
         button: Send the next\nbeat: send \"messenger\"\nuntil: both-or-neither breaks\n\
         solved by: drop send \"messenger 5\" at A\nmiss: Both decide alike.\n\
@@ -201,7 +201,7 @@ fn shared_game_resumes_at_its_saved_position() {
 }
 
 #[test]
-fn text_only_step_keeps_showing_the_snapshot_cut_of_the_previous_step() {
+fn text_only_lesson_step_keeps_showing_the_snapshot_from_the_previous_step() {
     let mut model = begun(scenes::find("audit").expect("a scene")).expect("a lesson");
     let mut lesson = lesson(model.scene()).expect("a lesson");
     lesson.steps.retain(|step| step.moment.as_ref().is_none_or(|moment| moment.look.cut.is_some()));
@@ -224,7 +224,7 @@ fn event_chosen_as_an_answer_becomes_the_diagram_selection() {
 }
 
 #[test]
-fn answering_in_the_lab_plays_the_run_before_giving_feedback() {
+fn answering_a_question_outside_guided_mode_runs_the_simulation() {
     let scene = scenes::find("thruster").expect("a scene");
     let mut model = Model::new(scene);
     model.begin_lesson(lesson(scene).expect("a lesson"), None);
@@ -267,7 +267,7 @@ fn dragging_a_message_updates_whether_the_goal_is_met() {
 }
 
 #[test]
-fn dragged_parameter_is_graded_only_on_its_value_at_release() {
+fn slider_value_is_graded_only_when_the_drag_ends() {
     let mut model = learner("cascade");
     model.update(Msg::Guide(LessonMsg::Step(crate::course::step_index("cascade", "bulkhead"))));
     let mut drag_through = |limits: &[i64]| {
@@ -288,7 +288,7 @@ fn dragged_parameter_is_graded_only_on_its_value_at_release() {
 }
 
 #[test]
-fn crashing_a_node_after_a_task_run_ends_applies_the_crash_from_the_start() {
+fn crashing_a_node_after_the_simulation_ends_reruns_it_with_the_node_down() {
     use lightcone::sim::{Act, NodeStatus};
     for backend in ["W2", "W3"] {
         let mut model = learner("chaos-day");
@@ -308,7 +308,7 @@ fn crashing_a_node_after_a_task_run_ends_applies_the_crash_from_the_start() {
 }
 
 #[test]
-fn reduced_motion_shows_results_immediately() {
+fn results_appear_immediately_when_reduced_motion_is_enabled() {
     let mut model = begun(scenes::find("thruster").expect("a scene")).expect("a lesson");
     model.update(Msg::Guide(LessonMsg::Calm(true)));
     model.update(Msg::Guide(LessonMsg::Step(0)));
@@ -319,7 +319,7 @@ fn reduced_motion_shows_results_immediately() {
 }
 
 #[test]
-fn violations_are_hidden_during_questions_but_shown_during_tasks() {
+fn property_violations_are_hidden_while_a_question_is_unanswered() {
     let calm = |scene| {
         let mut model = learner(&format!("448f7403/{scene}"));
         model.update(Msg::Guide(LessonMsg::Calm(true)));
@@ -413,7 +413,7 @@ fn quiz_feedback_names_the_specific_mistake_in_a_wrong_answer() {
 }
 
 #[test]
-fn quiz_uses_the_current_run_without_changing_it() {
+fn taking_a_quiz_does_not_change_the_simulation() {
     for (id, step, questions) in
         [("crossed-letters", "quiz", 4), ("clock-sync", "stamp-by-hand", 3), ("audit", "quiz", 3)]
     {
@@ -438,7 +438,7 @@ fn in_released_promises(step: &str) -> Model {
 }
 
 #[test]
-fn changing_a_parameter_during_playback_still_completes_the_step() {
+fn lesson_step_completes_even_if_a_parameter_changes_during_playback() {
     let mut model = in_released_promises("every-order");
     model.update(Msg::Tick { passed: FRAME, turns_most: 64 });
     assert_eq!(model.guide().phase, Phase::Playing, "it has only begun");
@@ -449,7 +449,7 @@ fn changing_a_parameter_during_playback_still_completes_the_step() {
 }
 
 #[test]
-fn table_cell_is_checked_against_the_consistency_level_of_its_column() {
+fn selecting_a_table_cell_switches_to_the_consistency_level_of_that_column() {
     let mut model = in_released_promises("local-reads");
     for (column, level) in [(0, Level::Linearizable), (1, Level::Sequential), (2, Level::Causal)] {
         model.update(Msg::Guide(LessonMsg::Cell(CellRun { row: 1, column, seed: None })));
@@ -475,7 +475,7 @@ fn seeking_never_overshoots_the_requested_time() {
 }
 
 #[test]
-fn lab_task_is_solved_once_its_goal_occurs_and_unsolved_after_reset() {
+fn resetting_the_simulation_marks_a_solved_task_as_unsolved() {
     let lesson = crate::course::lesson("released/fallacies");
     let (mut model, place) = (Model::new(lesson.scene), lesson.ids.place("pay-twice").expect("a step"));
     model.begin_lesson(lesson, Some(place));
@@ -497,7 +497,7 @@ pub fn seen(model: &Model) -> impl PartialEq + std::fmt::Debug + use<> {
 }
 
 #[test]
-fn attempt_survives_navigation_until_the_step_is_restarted() {
+fn work_on_a_lesson_step_is_kept_after_navigating_away_and_back() {
     let (mut model, lesson) =
         (learner("d223fa9d/two-generals"), crate::course::lesson("d223fa9d/two-generals"));
     model.update(Msg::Guide(LessonMsg::Visit(2)));

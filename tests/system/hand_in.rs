@@ -91,7 +91,7 @@ fn outcomes_of(model: &Model) -> Vec<Outcome> {
 }
 
 #[test]
-fn completed_course_gets_full_marks_and_fits_into_scorm_suspend_data() {
+fn completing_every_lesson_earns_full_marks() {
     let (lessons, mut model, mut tasks) = (&*COURSE, learner(), 0);
     for staged in lessons {
         model.begin_lesson(staged.clone(), Some(0));
@@ -180,7 +180,7 @@ fn completed_course_gets_full_marks_and_fits_into_scorm_suspend_data() {
 }
 
 #[test]
-fn solution_too_large_to_store_keeps_its_point_in_the_ui_but_grades_as_unverified() {
+fn solution_too_large_to_store_is_graded_as_unverified() {
     let noise: String = (0..400_u32).map(|nth| (nth * nth * 7_919 % 997).to_string()).collect();
     let long = HandIn::read(&file(&format!("lesson herd\n- jitter+ run acts={noise}"))).expect("a hand-in");
     let short = HandIn::unpack(&long.pack(200).expect("it fits")).expect("it unpacks");
@@ -189,7 +189,7 @@ fn solution_too_large_to_store_keeps_its_point_in_the_ui_but_grades_as_unverifie
 }
 
 #[test]
-fn revealed_solution_earns_no_point_even_if_repeated() {
+fn solving_a_task_after_revealing_the_solution_earns_no_point() {
     let mut model = learner_at("herd", "jitter");
     send(&mut model, &[LessonMsg::Advance]);
     assert_eq!((model.guide().phase, outcomes_of(&model)), (Phase::Answered, vec![Outcome::Shown]));
@@ -200,7 +200,7 @@ fn revealed_solution_earns_no_point_even_if_repeated() {
 }
 
 #[test]
-fn solved_step_stays_passed_after_revealing_the_solution_or_replaying_it() {
+fn solved_task_stays_passed_after_the_solution_is_revealed() {
     let mut model = learner_at("herd", "jitter");
     solve_present(&mut model);
     send(&mut model, &[LessonMsg::Again, LessonMsg::Step(step_index("herd", "jitter")), LessonMsg::Advance]);
@@ -208,7 +208,7 @@ fn solved_step_stays_passed_after_revealing_the_solution_or_replaying_it() {
 }
 
 #[test]
-fn latest_answer_is_graded_and_advancing_in_lecture_mode_is_not_an_answer() {
+fn grader_uses_the_latest_answer_to_a_question() {
     let mut model = learner_at("thruster", "silence");
     send(&mut model, &[LessonMsg::Advance]);
     assert_eq!(outcomes_of(&model), [Outcome::Shown]);
@@ -230,7 +230,7 @@ fn picking_an_event_is_recorded_as_an_answer() {
 }
 
 #[test]
-fn grader_ignores_claimed_marks_and_rejects_disallowed_settings() {
+fn grader_rechecks_solutions_instead_of_trusting_the_submitted_marks() {
     let acts = |act: Act| {
         let mut bytes = Vec::new();
         Codec::Compact.encode(&vec![Action { after_turn: 0, act }], &mut bytes);
@@ -269,7 +269,7 @@ fn grader_ignores_claimed_marks_and_rejects_disallowed_settings() {
 }
 
 #[test]
-fn goal_reached_with_a_disallowed_setting_is_flagged_and_can_be_retried() {
+fn solution_that_uses_a_disallowed_setting_is_rejected() {
     let mut model = learner_at("herd", "jitter");
     let dial = &lightcone::faults::find("secure").expect("a fault").dials[0];
     model.update(Msg::Dial(format!("secure.{}", dial.id), dial.most));
@@ -298,7 +298,7 @@ fn old_progress_without_recorded_answers_is_graded_as_unverified() {
 }
 
 #[test]
-fn merging_keeps_the_better_result_of_each_step() {
+fn merging_progress_keeps_the_better_result_for_each_lesson_step() {
     let progress = |lines| HandIn::read(&file(lines)).expect("a hand-in").progress;
     let mut here =
         progress("lesson a\n- one+ answer 1\n- >two! answer 1\n- three+ shown\n- four+ run x.y=1\n- five");
@@ -310,7 +310,7 @@ fn merging_keeps_the_better_result_of_each_step() {
 }
 
 #[test]
-fn text_after_the_end_marker_is_ignored_unless_it_looks_like_submission_data() {
+fn email_signature_after_the_end_of_a_submission_is_ignored() {
     let text = file("lesson herd\n- >jitter+ run\nprogram lease\ndraft\n| a\n| b");
     let whole = HandIn::read(&text).expect("a hand-in");
     for signature in [
@@ -328,7 +328,7 @@ fn text_after_the_end_marker_is_ignored_unless_it_looks_like_submission_data() {
 }
 
 #[test]
-fn corrupt_or_truncated_hand_in_is_rejected() {
+fn corrupt_or_truncated_submission_is_rejected() {
     let text =
         file("lesson herd\n- >jitter+ run\nprogram lease shown\npassed\n| a\n|\n|     b\ndraft\n| end");
     let whole = HandIn::read(&text).expect("a hand-in");

@@ -32,7 +32,7 @@ fn lies(engine: &Engine) -> Vec<(NodeId, NodeId, [u8; 8])> {
 }
 
 #[test]
-fn configured_number_of_nodes_lie_and_raising_it_keeps_the_existing_liars() {
+fn number_of_lying_nodes_matches_the_configuration() {
     let mut before = BTreeSet::new();
     for count in 1..=4 {
         let liars: BTreeSet<NodeId> =
@@ -54,7 +54,7 @@ fn nodes_lie_with_the_configured_probability() {
 }
 
 #[test]
-fn liar_tells_one_lie_to_all_or_a_different_lie_to_each() {
+fn lying_node_tells_each_receiver_a_different_lie_only_when_configured_to() {
     let faces = |dial: i64| {
         let mut told: BTreeMap<NodeId, BTreeMap<NodeId, BTreeSet<[u8; 8]>>> = BTreeMap::new();
         for (from, to, digest) in lies(&talk(&[("liars.liars", 2), ("liars.faces", dial)], &["liars"])) {
@@ -76,7 +76,7 @@ fn liar_tells_one_lie_to_all_or_a_different_lie_to_each() {
 }
 
 #[test]
-fn lies_pass_the_checksum_unless_also_corrupted() {
+fn falsified_message_passes_the_checksum_unless_corrupted_in_transit() {
     let corrupt = [("reliable.corrupt", 300_000), ("reliable.loss", 0), ("liars.liars", 64)];
     let engine = talk(&corrupt, &["liars", "reliable"]);
     let trace = engine.trace();

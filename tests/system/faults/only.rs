@@ -60,7 +60,7 @@ fn restricted_fault_affects_only_the_listed_packets_and_actions() {
 }
 
 #[test]
-fn fault_restricted_to_nothing_equals_a_disabled_fault() {
+fn fault_with_an_empty_allowlist_behaves_as_if_disabled() {
     let none = ["reliable", "crashes", "clocks"].map(|fault| only(fault, &[], &[])).to_vec();
     let mut held = spec(Vec::new());
     held.set(Settings::default()).expect("the scene's own settings");
@@ -68,7 +68,7 @@ fn fault_restricted_to_nothing_equals_a_disabled_fault() {
 }
 
 #[test]
-fn restriction_added_mid_run_applies_from_then_on() {
+fn restricting_the_crash_fault_during_a_run_prevents_further_crashes() {
     let mut engine = spec(Vec::new()).start();
     while engine.now() < TrueTime::ZERO + Duration::secs(2) && engine.step().is_ok() {}
     let (before, _) = count(&engine);
@@ -79,7 +79,7 @@ fn restriction_added_mid_run_applies_from_then_on() {
 }
 
 #[test]
-fn initial_fault_restriction_survives_a_rewind_but_not_replacing_the_action_log() {
+fn fault_restriction_set_at_startup_still_applies_after_a_rewind() {
     let (held, free) = (spec(vec![only("crashes", &[], &[])]), spec(Vec::new()));
     let hash = |spec: &RunSpec| run(spec).trace().hash();
     let mut recording = Recording::with_tape(Arc::new(held.setup()), held.tape.clone());

@@ -33,7 +33,7 @@ fn count_effect(engine: &Engine, effect: &str) -> usize {
 }
 
 #[test]
-fn zero_probabilities_cause_no_effects() {
+fn no_packet_is_affected_when_all_fault_probabilities_are_zero() {
     let engine = run(pair(Duration::millis(1), 2_000, &[]));
     assert_eq!((engine.trace().messages(), engine.trace().fates().count()), (2_000, 0));
 }
@@ -122,7 +122,7 @@ fn burst_timing_is_independent_of_traffic() {
 }
 
 #[test]
-fn partial_burst_loss_combines_with_independent_loss() {
+fn total_loss_rate_combines_the_burst_and_random_loss_rates() {
     let dials = [("reliable.burst", 500_000), ("reliable.loss", 100_000), BURSTS[1], BURSTS[2]];
     let lost = losses(&run(pair(Duration::millis(400), 30_000, &dials)));
     // Messages are 40 slots apart, so their correlation r^40 is negligible.
@@ -131,7 +131,7 @@ fn partial_burst_loss_combines_with_independent_loss() {
 }
 
 #[test]
-fn a_duplicate_is_a_second_receive_of_the_same_message_a_little_later() {
+fn duplicated_message_arrives_a_second_time_after_a_delay() {
     let dials = [("reliable.duplicate", 300_000), ("reliable.lag", 5 * MILLISECOND)];
     let engine = run(pair(Duration::millis(1), 10_000, &dials));
     let trace = engine.trace();
@@ -153,7 +153,7 @@ fn a_duplicate_is_a_second_receive_of_the_same_message_a_little_later() {
 }
 
 #[test]
-fn reordered_packets_are_overtaken_but_not_lost() {
+fn reordering_changes_the_arrival_order_without_losing_packets() {
     let order = |share| {
         let dials = [("reliable.reorder", share), ("reliable.lag", 10 * MILLISECOND)];
         let engine = run(pair(Duration::millis(1), 5_000, &dials));
@@ -189,7 +189,7 @@ fn checksum_detects_every_corrupt_packet() {
 }
 
 #[test]
-fn without_a_checksum_garbage_reaches_the_program_and_may_fail_to_decode() {
+fn corrupt_payload_reaches_the_program_when_checksums_are_disabled() {
     for (codec, least_garbled) in [(Codec::Compact, 0), (Codec::Json, 300)] {
         let dials = [("reliable.corrupt", 200_000), ("reliable.flips", 3), ("reliable.checksum", 1)];
         let setup = pair(Duration::millis(1), 5_000, &dials);
@@ -249,7 +249,7 @@ fn flapping_link_has_the_configured_mean_up_and_down_times() {
 }
 
 #[test]
-fn manual_changes_and_link_flapping_do_not_undo_each_other() {
+fn manually_cut_link_stays_down_despite_link_flapping() {
     let mut engine = Engine::new(Arc::new(pair(Duration::millis(5), 2_000, &FLAPS)));
     engine.act(&Act::Cut { from: A, to: B, one_way: false }).expect("there is such a link");
     finish(&mut engine);

@@ -94,7 +94,7 @@ fn queued_packets_resume_when_the_fault_is_disabled() {
 }
 
 #[test]
-fn seeking_restores_packets_queued_by_a_fault() {
+fn seeking_in_a_recording_restores_the_packets_queued_by_a_fault() {
     let straight = run(queue());
     let mut recording = Recording::new(Arc::new(queue()));
     for turn in [25, 3, 14, 2, 40, 9] {
@@ -136,7 +136,7 @@ static QUEUE: FaultEntry = entry("queue", |_| Box::new(StageProbe(Stage::Queue))
 static LATER_WAY: FaultEntry = entry("later-way", |_| Box::new(StageProbe(Stage::Way)));
 
 #[test]
-fn faults_apply_in_stage_order_regardless_of_activation_order() {
+fn faults_are_applied_in_a_fixed_order_regardless_of_when_they_were_enabled() {
     let faults = [&HARM, &WAY, &GATE, &QUEUE, &LATER_WAY].map(broken).to_vec();
     let setup = beacon(Topology::mesh(2, Duration::ZERO), Duration::millis(1), 5, faults);
     let mut engine = Engine::new(Arc::new(Setup { nodes: names(2, Codec::Json), ..setup }));

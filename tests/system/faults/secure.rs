@@ -84,7 +84,7 @@ fn overheard_messages_are_recorded_without_affecting_delivery() {
 }
 
 #[test]
-fn replay_originates_at_the_attacker_and_spoofs_the_sender() {
+fn attacker_replays_messages_with_a_spoofed_sender() {
     let dials = [("secure.replay", 300_000), ("secure.again", 250 * MILLISECOND)];
     let engine = run(pair(3_000, &dials));
     let trace = engine.trace();
@@ -138,7 +138,7 @@ fn attacker_delays_and_modifies_messages_at_the_configured_rates() {
 }
 
 #[test]
-fn forgeries_match_the_configured_rate_and_resemble_overheard_messages() {
+fn attacker_forges_messages_at_the_configured_rate() {
     let engine = run(pair(15_000, &[("secure.inject", 100 * MILLISECOND)]));
     let trace = engine.trace();
     let sends = by(&engine, EVE, EventKind::Send);
@@ -178,7 +178,7 @@ fn attacker_affects_only_wiretapped_links() {
 }
 
 #[test]
-fn seeking_works_across_enabling_and_disabling_the_attacker() {
+fn recording_can_seek_across_points_where_the_attacker_was_enabled_or_disabled() {
     let mut setup = pair(200, &[("secure.replay", 1_000_000), ("secure.again", 5 * MILLISECOND)]);
     setup.faults.iter_mut().for_each(|fault| fault.is_held = true);
     let setup = Arc::new(setup);

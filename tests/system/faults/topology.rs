@@ -36,7 +36,7 @@ fn contacts(engine: &Engine, station: NodeId) -> Vec<NodeId> {
 }
 
 #[test]
-fn station_with_enough_antennas_links_to_every_visible_satellite() {
+fn ground_station_with_enough_antennas_connects_to_every_visible_satellite() {
     let dials = [("topology.antennas", 16), ("topology.handover", 0), SELDOM];
     let mut engine = Engine::new(std::sync::Arc::new(sky(100, &dials)));
     let passes = engine.topology().passes();
@@ -54,7 +54,7 @@ fn station_with_enough_antennas_links_to_every_visible_satellite() {
 }
 
 #[test]
-fn single_antenna_tracks_one_satellite_until_it_sets() {
+fn antenna_tracks_the_same_satellite_until_the_satellite_is_out_of_view() {
     let dials = [("topology.antennas", 1), ("topology.handover", 2 * SECOND), SELDOM];
     let mut engine = Engine::new(std::sync::Arc::new(sky(100, &dials)));
     let passes = engine.topology().passes();
@@ -93,7 +93,7 @@ fn satellite_link_is_unavailable_until_the_handover_completes() {
 }
 
 #[test]
-fn link_delays_follow_the_orbits_and_reset_when_disabled() {
+fn link_delays_track_the_distance_between_moving_satellites() {
     let dials = [("topology.refresh", SECOND)];
     let mut engine = Engine::new(std::sync::Arc::new(sky(6, &dials)));
     let start = Topology::orbiting(Constellation::MERIDIAN, &STATIONS);
@@ -183,7 +183,7 @@ fn node_movement_changes_link_delays_and_routes() {
 }
 
 #[test]
-fn address_record_stays_stale_until_the_next_lookup() {
+fn stale_address_is_used_until_the_cached_record_expires() {
     // Only the receiver's own moves invalidate its address.
     let dials = |ttl: i64, sticky: i64| {
         [

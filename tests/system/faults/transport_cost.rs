@@ -63,7 +63,7 @@ fn encoding_and_decoding_time_depends_on_the_codec() {
 }
 
 #[test]
-fn meters_count_exactly_what_was_sent_and_received() {
+fn metered_costs_match_totals_computed_from_the_message_sizes() {
     for codec in [Codec::Compact, Codec::Json] {
         let engine = run(chain(codec, 3, Duration::millis(20), 40, &[]));
         let trace = engine.trace();
@@ -93,7 +93,7 @@ fn meters_count_exactly_what_was_sent_and_received() {
 }
 
 #[test]
-fn frames_lost_in_transit_are_charged_but_queue_drops_are_not() {
+fn sender_is_charged_only_for_frames_that_were_transmitted() {
     let dials = [&ROUND[..], &[("reliable.loss", 1_000_000), ("bandwidth.capacity", 100)]].concat();
     let lossy = |broken: &[&str], queue: i64| {
         let dials = [&dials[..], &[("bandwidth.queue", queue)]].concat();

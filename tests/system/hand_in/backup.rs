@@ -84,7 +84,7 @@ const WORK: [(&str, &str); 16] = [
 ];
 
 #[test]
-fn backup_restores_all_work_but_no_settings_or_teacher_drafts() {
+fn backup_restores_only_student_work() {
     let left_out = [("theme", "dark"), ("own-lesson-a", "# A"), ("made-course", "a"), ("session-1", "1")];
     let text = saved(&browser(&[&WORK[..], &left_out].concat()));
     assert_eq!(restored(Browser::default(), &text), browser(&WORK));
@@ -96,7 +96,7 @@ fn backup_restores_all_work_but_no_settings_or_teacher_drafts() {
 /// so the backup goes after the `end` line. There, they ignore everything except a second `end` or another
 /// hand-in header.
 #[test]
-fn backup_is_compatible_with_released_graders() {
+fn file_with_a_backup_stays_readable_by_older_graders() {
     let text = saved(&browser(&WORK));
     let rest = text.strip_prefix(&file(ANSWERED)).expect("the same lines up to `end`");
     assert!(rest.lines().map(str::trim).all(|line| line != "end" && !line.starts_with("lightcone-hand-in")));
@@ -104,7 +104,7 @@ fn backup_is_compatible_with_released_graders() {
 }
 
 #[test]
-fn restore_merges_with_existing_storage() {
+fn restoring_a_backup_merges_with_the_data_already_in_storage() {
     const EXAM: &str = "exam-7/lamport,cut,vector";
     for (key, own, theirs, merged) in [
         ("dares", "pay-twice day:12", "day:20 pay-twice end-storm", "pay-twice day:12 day:20 end-storm"),
@@ -125,7 +125,7 @@ fn restore_merges_with_existing_storage() {
 }
 
 #[test]
-fn restore_keeps_the_better_puzzle_result_and_completed_fixes() {
+fn restoring_a_backup_keeps_the_better_of_two_puzzle_scores() {
     let with = |win, moves| browser(&[("puzzle-a", win), ("puzzle-a/moves", moves), ("puzzle-a/cured", "1")]);
     for (own, theirs, is_replaced) in [
         ("10", "9", true),
@@ -182,7 +182,7 @@ fn restore_ignores_disallowed_storage_keys() {
 }
 
 #[test]
-fn damaged_backup_is_detected_without_losing_points_or_intact_items() {
+fn damaged_backup_still_restores_the_intact_items() {
     let text = saved(&browser(&WORK));
     let start = text.find("item ").expect("an item");
     let cuts = (start..text.trim_end().len()).filter_map(|length| text.get(..length));
@@ -224,7 +224,7 @@ fn backup_is_excluded_from_scorm_suspend_data() {
 }
 
 #[test]
-fn assignment_backup_omits_unassigned_lessons_and_exercises() {
+fn backup_for_an_assignment_omits_work_on_unassigned_lessons() {
     let lost = |course: Course| {
         let mut work = hand_in(&browser(&WORK));
         work.keep_only(course);
@@ -238,7 +238,7 @@ fn assignment_backup_omits_unassigned_lessons_and_exercises() {
 }
 
 #[test]
-fn restored_challenge_progress_is_merged_into_the_open_playground() {
+fn restored_challenge_progress_is_merged_with_the_current_progress() {
     let mut playground = Playground::new(Dares::restore("day:12"), false);
     playground.merge_dares("pay-for-nothing day:12 day:20");
     assert_eq!(playground.dares().store(), "day:12 pay-for-nothing day:20");
@@ -246,7 +246,7 @@ fn restored_challenge_progress_is_merged_into_the_open_playground() {
 }
 
 #[test]
-fn every_released_storage_key_has_a_backup_policy() {
+fn every_storage_key_from_past_releases_is_backed_up_or_explicitly_excluded() {
     for release in &lightcone::app::hand_in::editions::RELEASES[1..] {
         let text = std::fs::read_to_string(format!("tests/released/data/{release}/local-storage.txt"));
         let items: BTreeMap<String, String> = serde_json::from_str(&text.expect("a fixture")).expect("JSON");
