@@ -27,7 +27,7 @@ fn read(file: &Path) -> History {
 }
 
 #[test]
-fn etcd_verdicts_match_porcupine() {
+fn linearizability_results_for_etcd_histories_match_the_porcupine_checker() {
     let files = files("etcd");
     assert_eq!(files.len(), 67);
     for file in files {
@@ -41,7 +41,7 @@ fn etcd_verdicts_match_porcupine() {
 }
 
 #[test]
-fn key_value_fixtures_are_linearizable_exactly_when_their_path_contains_ok() {
+fn key_value_histories_get_their_known_linearizability_results() {
     let files = files("kv");
     assert_eq!(files.len(), 3);
     for file in files {
@@ -69,7 +69,7 @@ fn sequential_history(steps: &[&str]) -> History {
 }
 
 #[test]
-fn list_append_supports_all_key_and_element_types() {
+fn list_append_histories_can_use_integers_strings_and_keywords() {
     for (one, other) in [("1", "12"), ("-1", "5000000000"), ("\"a\"", "\"b\""), (":a", ":b")] {
         for key in [":x", "5", "\"x\""] {
             let append = |it: &str| format!(":f :txn, :value [[:append {key} {it}]]");
@@ -87,7 +87,7 @@ fn list_append_supports_all_key_and_element_types() {
 }
 
 #[test]
-fn indeterminate_transaction_does_not_absorb_later_operations() {
+fn operation_after_a_transaction_with_an_unknown_outcome_is_checked_separately() {
     let log = "{:process 0, :type :invoke, :f :txn, :value [[:w :x 1]]}\n\
                {:process 0, :type :info, :f :txn, :value [[:w :x 1]]}\n\
                {:process 0, :type :invoke, :f :read, :key :x, :value nil}\n\
@@ -122,7 +122,7 @@ fn entries_are_ordered_by_their_index_or_time_field() {
 }
 
 #[test]
-fn transactions_can_be_given_without_invocations() {
+fn history_with_only_transaction_responses_can_be_checked() {
     let judged = |last: &str| {
         let log = format!(
             "{{:type :ok, :value [[:append :x 1] [:r :y [1]]]}}\n{{:type :ok, :value [[:append :x 2] [:append :y 1]]}}\n\

@@ -89,7 +89,7 @@ fn a_lesson_finished_in_any_release_stays_finished_with_full_marks() {
 /// passed. The stored progress does not name its release until the lesson changes, so the release must be
 /// inferred from the step IDs.
 #[test]
-fn a_lesson_of_the_last_release_stays_finished_when_it_gains_a_step() {
+fn finished_lesson_stays_passed_when_an_update_adds_a_step() {
     let release = RELEASES[RELEASES.len() - 1];
     let stored = HandIn::read(&perfect(release)).expect("a hand-in").progress;
     let text = fs::read_to_string(format!("www/editions/{release}/raft.md")).expect("an edition");
@@ -103,7 +103,7 @@ fn a_lesson_of_the_last_release_stays_finished_when_it_gains_a_step() {
 }
 
 #[test]
-fn lesson_added_in_a_later_release_counts_towards_the_grade_only_once_attempted() {
+fn newly_added_lesson_is_excluded_from_the_grade_until_attempted() {
     let stored = HandIn::read(&perfect("9f2a4489")).expect("a hand-in").progress;
     let mut new: Vec<&str> =
         COURSE.iter().map(|lesson| lesson.id).filter(|id| !stored.has_work(id)).collect();
@@ -120,7 +120,7 @@ fn lesson_added_in_a_later_release_counts_towards_the_grade_only_once_attempted(
 }
 
 #[test]
-fn wrong_answer_gets_credit_if_an_old_release_made_it_unavoidable() {
+fn wrong_answer_forced_by_a_bug_in_an_old_release_gets_credit() {
     let lessons = [lesson(forced::LESSON)];
     for release in ["9f2a4489", "448f7403"] {
         for (version, answer, wanted) in [(1, 1, 4), (2, 2, 4), (2, 4, 3), (3, 1, 3)] {
@@ -142,7 +142,7 @@ fn wrong_answer_gets_credit_if_an_old_release_made_it_unavoidable() {
 }
 
 #[test]
-fn a_new_learner_cannot_skip_a_step_that_was_added() {
+fn new_learner_must_complete_a_newly_added_step_to_finish_the_lesson() {
     let batch = lesson("batch");
     let text = fs::read_to_string("tests/golden/whole-course.hand-in.txt").expect("a golden file");
     let added = text.lines().find(|line| line.starts_with("- pipeline+")).expect("the added step");
@@ -152,7 +152,7 @@ fn a_new_learner_cannot_skip_a_step_that_was_added() {
 }
 
 #[test]
-fn score_from_an_older_lesson_version_is_used_until_the_new_score_reaches_it() {
+fn learner_keeps_the_score_from_an_older_lesson_version_until_the_new_score_is_as_high() {
     let lessons = [lesson("fallacies")];
     let begun = "lesson fallacies\n- working+\n- break\n- delay+ answer 3\n- pay-twice\n- retries+ answer 3\n\
         - break-again\n- remedy! answer 1\n- >summary";
@@ -171,7 +171,7 @@ fn score_from_an_older_lesson_version_is_used_until_the_new_score_reaches_it() {
 }
 
 #[test]
-fn a_lesson_finished_before_steps_had_ids_stays_finished() {
+fn finished_lesson_stays_finished_when_loaded_from_the_legacy_progress_format() {
     for (line, is_finished) in [("6/7 0 1 2 3 4 5 6", true), ("6/7 0 1 2 3 4 6", false)] {
         let mut progress = Progress::default();
         progress.read("thruster", line);

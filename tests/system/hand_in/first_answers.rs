@@ -26,7 +26,7 @@ fn result(model: &Model) -> (usize, Option<First>) {
 }
 
 #[test]
-fn last_answer_is_graded_and_first_answer_is_preserved() {
+fn answering_a_question_again_keeps_the_record_of_the_first_attempt() {
     for (answers, wanted) in [([0, 2], (1, Some(First::Wrong))), ([2, 0], (0, Some(First::Right)))] {
         let mut model = learner_at("thruster", "silence");
         answer(&mut model, answers[0]);
@@ -38,7 +38,7 @@ fn last_answer_is_graded_and_first_answer_is_preserved() {
 }
 
 #[test]
-fn continuing_after_a_wrong_answer_is_recorded_as_a_correct_second_attempt() {
+fn accepting_the_correction_of_a_wrong_answer_counts_as_a_correct_second_attempt() {
     let handed_in = |messages: &[LessonMsg]| {
         let mut model = learner_at("thruster", "silence");
         send(&mut model, &[LessonMsg::Correct]);
@@ -57,7 +57,7 @@ fn continuing_after_a_wrong_answer_is_recorded_as_a_correct_second_attempt() {
 }
 
 #[test]
-fn only_the_correct_event_stays_marked_after_a_wrong_pick() {
+fn only_the_correct_event_stays_highlighted_after_a_wrong_answer() {
     let mut model = learner();
     let mut picked = lesson("crossed-letters");
     picked.lesson.steps[0].choices.swap(1, 2);
@@ -75,7 +75,7 @@ fn only_the_correct_event_stays_marked_after_a_wrong_pick() {
 }
 
 #[test]
-fn first_answer_is_recorded_before_playback_ends() {
+fn first_attempt_is_recorded_before_the_animation_finishes() {
     let mut model = learner_at("thruster", "silence");
     for msg in [LessonMsg::Calm(false), LessonMsg::Choose(1), LessonMsg::Commit] {
         model.update(Msg::Guide(msg));
@@ -105,7 +105,7 @@ fn answer_is_not_a_first_attempt_if_the_step_was_already_tried_or_revealed() {
 }
 
 #[test]
-fn conflicting_first_answers_merge_to_unknown() {
+fn merging_conflicting_records_marks_the_first_attempt_as_unknown() {
     for (there, first) in [
         ("a+ answer 3 first 1", "1"),
         ("a", "1"),
@@ -124,7 +124,7 @@ fn conflicting_first_answers_merge_to_unknown() {
 }
 
 #[test]
-fn first_attempts_dropped_to_fit_the_size_limit_are_recovered_from_local_storage() {
+fn first_attempts_omitted_to_save_space_are_recovered_from_the_full_local_copy() {
     let steps: String =
         (0..60).map(|nth| format!("\n- s{nth}+ answer 1 first {}", 1 + nth * nth * 7 % 11)).collect();
     let whole = HandIn::read(&file(&format!("lesson l{steps}"))).expect("a hand-in");
@@ -139,7 +139,7 @@ fn first_attempts_dropped_to_fit_the_size_limit_are_recovered_from_local_storage
 }
 
 #[test]
-fn format_version_2_is_used_only_for_student_numbers_or_first_answers() {
+fn submission_is_written_in_format_version_2_only_when_it_needs_the_new_fields() {
     for (version, lines) in [
         (1, "lesson l\n- >a+ answer 1\n- b+ run x.y=first z=held"),
         (2, "number 00 42"),
@@ -191,7 +191,7 @@ fn ui_and_grader_agree_on_the_score_and_on_why_points_are_missing() {
 }
 
 #[test]
-fn metadata_files_are_skipped_but_student_folders_are_not() {
+fn os_and_git_metadata_paths_are_treated_as_hidden() {
     for path in ["__MACOSX/a/b.txt", "a/._b.hand-in.txt", ".git/a.txt", "a/.DS_Store"] {
         assert!(is_hidden(path), "{path}");
     }

@@ -55,7 +55,7 @@ fn points(book: &Gradebook) -> Vec<usize> {
 }
 
 #[test]
-fn problem_set_answers_count_only_for_the_learner_who_solved_them() {
+fn answers_to_personalised_problems_earn_no_points_under_another_name() {
     for (kind, topic) in Kind::KNOWN.into_iter().zip(syllabus::problem_sets::all()) {
         let set = lesson(topic.id);
         assert_eq!((topic.title(), topic.steps()), (Some(set.lesson.title.as_str()), set.staging.len()));
@@ -107,7 +107,7 @@ fn ui_and_grader_give_the_same_score_after_the_student_name_changes() {
 /// Pins the problems that are generated for a given learner. The golden file must never change, because
 /// learners' stored answers would no longer earn their points.
 #[test]
-fn problems_generated_from_name_and_student_number_are_pinned() {
+fn personalised_problems_match_the_golden_file() {
     let set = lesson("practice-lamport");
     let files = ["", "1815"]
         .map(|number| signed(&solved(&set, "Ada Lovelace", number), "Ada Lovelace", number).write());
@@ -116,7 +116,7 @@ fn problems_generated_from_name_and_student_number_are_pinned() {
 }
 
 #[test]
-fn revealing_the_solution_forfeits_the_point_except_for_per_student_problems() {
+fn revealing_a_solution_forfeits_the_point_unless_the_problem_is_personalised() {
     for (seed, wanted) in [("seed: 3\n", Outcome::Shown), ("", Outcome::Passed)] {
         let text = format!("# T\n\n## A {{#a}}\n\n```problem\nkind: cut\n{seed}```\n");
         let (own, mut model) = (lesson_file::read("own.md", &text).expect("a lesson"), learner());
@@ -128,7 +128,7 @@ fn revealing_the_solution_forfeits_the_point_except_for_per_student_problems() {
 }
 
 #[test]
-fn every_personalised_problem_has_a_similar_one_with_a_different_answer() {
+fn every_personalised_problem_has_a_variant_with_a_different_answer() {
     for set in syllabus::problem_sets::all().map(|topic| lesson(topic.id)) {
         for (spec, nth) in
             set.staging.iter().flat_map(|step| &step.problem).flat_map(|it| (0..8).map(move |nth| (it, nth)))
@@ -158,7 +158,7 @@ fn dealt(model: &Model, name: &str, number: &str) -> ProblemInstance {
 }
 
 #[test]
-fn name_spelling_variants_keep_the_point_but_other_names_are_flagged() {
+fn grader_accepts_alternative_spellings_of_the_same_student_name() {
     let set = lesson("practice-lamport");
     let (jorg, kim) = (("Jörg Müller", ""), ("Kim Lee", "4718"));
     for (solver, (name, number), point, is_reported) in [
@@ -204,7 +204,7 @@ fn editing_the_name_in_copied_answers_earns_no_points() {
 }
 
 #[test]
-fn additional_problem_set_has_new_problems_and_separate_points() {
+fn answers_to_one_problem_set_earn_no_points_in_another_set() {
     let id = "practice-vector-set-2";
     let (origin, n) = sets::origin(id).expect("a set");
     let text = sets::text(include_str!("../../../www/lessons/practice-vector.md"), n);
@@ -220,7 +220,7 @@ fn additional_problem_set_has_new_problems_and_separate_points() {
 }
 
 #[test]
-fn problem_created_from_a_figure_is_a_gradable_lesson() {
+fn problem_created_from_a_diagram_can_be_graded() {
     let source = format!("# ```\n{FIGURE}");
     let problem =
         Problem::on_figure(Kind::Lamport, to_run(&source).expect("a figure"), "").expect("a problem");
@@ -241,7 +241,7 @@ fn problem_created_from_a_figure_is_a_gradable_lesson() {
 }
 
 #[test]
-fn the_linter_names_the_line_of_a_mistake_in_a_problem() {
+fn linter_reports_the_line_of_an_error_in_a_problem_definition() {
     let figure = format!("```figure\n{FIGURE}\n```");
     for (keys, rest, wanted) in [
         ("kind: vectr", "", "line 6: error: \"vectr\" is not a known kind"),

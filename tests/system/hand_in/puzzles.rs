@@ -40,7 +40,7 @@ fn claimed(lesson: &StagedLesson, step: &str, evidence: &str) -> Vec<Outcome> {
 }
 
 #[test]
-fn puzzle_passes_only_with_legal_moves_that_make_the_original_program_fail() {
+fn puzzle_solution_is_accepted_only_if_its_moves_legally_trigger_the_bug() {
     let run = |moves: &str| format!("run moves={moves}");
     let cases = [
         (run(WIN), Outcome::Passed),
@@ -114,7 +114,7 @@ fn hint_used_after_solving_a_puzzle_does_not_reduce_the_grade() {
 }
 
 #[test]
-fn using_a_hint_or_solution_forfeits_the_point_even_after_a_restore() {
+fn using_a_hint_forfeits_the_point_even_after_progress_is_saved_and_restored() {
     let own = example();
     let mut model = at_start(&own);
     puzzle_step::note_hint(&mut model);
@@ -133,7 +133,7 @@ fn using_a_hint_or_solution_forfeits_the_point_even_after_a_restore() {
 }
 
 #[test]
-fn text_only_step_hides_the_run_and_printed_program_output_is_escaped() {
+fn program_output_is_html_escaped_in_the_answer_key() {
     let own = example_with("## Leave", "## Before {#before}\n\nRead this.\n\n## Leave");
     assert!(problem_step::hides_run(&at_start(&own)));
     let own =

@@ -36,7 +36,7 @@ fn opened(model: &Model, stored: &str) -> Game {
 }
 
 #[test]
-fn each_puzzle_can_be_assigned_with_the_rounds_it_supports() {
+fn every_puzzle_can_be_assigned_as_a_standalone_lesson() {
     let puzzles = crate::games::puzzles();
     assert_eq!(SinglePuzzle::all().count(), puzzles.len());
     for (first, puzzle) in SinglePuzzle::all().zip(puzzles) {
@@ -57,7 +57,7 @@ fn each_puzzle_can_be_assigned_with_the_rounds_it_supports() {
 }
 
 #[test]
-fn each_round_earns_a_point_that_survives_reload_and_scorm_storage() {
+fn solving_each_round_of_a_puzzle_earns_one_point() {
     for id in ["puzzle-oven-fix", "puzzle-twice-fix", "puzzle-deposit-write", "puzzle-commit-fix"] {
         let (own, mut model) = (single(id), learner());
         let last = own.staging.len() - 1;
@@ -150,7 +150,7 @@ fn incorrect_or_cheating_solution_to_a_puzzle_round_earns_no_point() {
 }
 
 #[test]
-fn the_command_line_grades_a_listed_puzzle_and_prints_each_written_fix() {
+fn grade_command_prints_the_puzzle_fix_written_by_each_student() {
     let folder = format!("{}/rounds", env!("CARGO_TARGET_TMPDIR"));
     std::fs::create_dir_all(format!("{folder}/class")).expect("a folder");
     let write = |name: &str, text: &str| std::fs::write(format!("{folder}/{name}"), text).expect("a file");
@@ -178,7 +178,7 @@ fn the_command_line_grades_a_listed_puzzle_and_prints_each_written_fix() {
 }
 
 #[test]
-fn unsupported_round_is_rejected_with_a_hint() {
+fn invalid_puzzle_round_in_a_lesson_file_is_rejected_with_an_explanation() {
     let text = text_of("puzzle-oven-fix");
     for (old, new, why) in [
         ("round: fix", "round: mend", "is not a round"),

@@ -122,7 +122,7 @@ fn every_storage_key_is_backed_up_or_explicitly_excluded() {
 }
 
 #[test]
-fn scanner_detects_unlisted_keys_in_every_call_form() {
+fn source_scanner_detects_writes_to_unlisted_storage_keys() {
     let count = |path: &str, text: &str| {
         mistakes(&[&File { path: path.into(), text: text.into() }], &[("name(id)", 1, "dares")]).len()
     };

@@ -22,7 +22,7 @@ fn work(shape: Shape, is_stale: bool) -> u64 {
 }
 
 #[test]
-fn stale_read_costs_no_more_to_check_than_a_valid_history() {
+fn history_with_a_stale_read_costs_no_more_to_check_than_a_valid_history() {
     for workload in WORKLOADS {
         for (operations, clients, keys) in [(10_000, 5, 1), (2_000, 50, 10)] {
             let shape = Shape { workload, operations, clients, keys };
@@ -48,7 +48,7 @@ fn cost_of_checking_register_histories_grows_linearly() {
 }
 
 #[test]
-fn expensive_key_does_not_delay_finding_a_violation_on_another() {
+fn key_that_is_slow_to_check_does_not_delay_finding_a_violation_on_another_key() {
     let mut history = History::default();
     // Concurrent writes, each with a matching read, followed by two reads whose contradiction takes an
     // exhaustive search to prove.
@@ -73,7 +73,7 @@ fn expensive_key_does_not_delay_finding_a_violation_on_another() {
 }
 
 #[test]
-fn checking_all_consistency_levels_shares_one_work_budget_and_reports_progress() {
+fn checks_of_all_consistency_levels_share_one_work_budget() {
     const LIMIT: u64 = 20_000_000;
     let history =
         read(&Shape { workload: Workload::FewValues, operations: 3_000, clients: 5, keys: 1 }.history(true));

@@ -6,7 +6,7 @@ use lightcone::formats::{Fields, Options, import};
 use super::messages::check;
 
 #[test]
-fn non_clock_lists_and_maps_are_ignored() {
+fn lists_and_maps_that_are_not_vector_clocks_are_ignored() {
     check(&[
         (
             r"P0 neighbours [1, 2]
@@ -75,7 +75,7 @@ P1 final clock [1, 2]
 }
 
 #[test]
-fn clocks_are_found_within_records_and_under_any_name() {
+fn vector_clock_is_found_inside_a_record_regardless_of_the_field_name() {
     check(&[
         (
             r#"a {"a": 1}
@@ -315,7 +315,7 @@ print(err)
 }
 
 #[test]
-fn message_and_cause_field_names_are_configurable() {
+fn json_fields_that_hold_message_ids_and_cause_ids_are_configurable() {
     let read = |log: &str, fields: Fields| {
         let options = Options { fields, ..Options::default() };
         import(log.as_bytes(), &options).expect("a log").executions.remove(0).trace.messages()

@@ -157,7 +157,7 @@ fn terse_send_and_receive_lines_are_recognised() {
 }
 
 #[test]
-fn per_host_files_are_merged_and_named_after_the_file() {
+fn separate_log_files_for_each_host_are_merged_into_one_trace() {
     for [one, other] in [
         ["sent hi to ben\nreceived ho from ben\n", "received hi from ann\nsent ho to ann\n"],
         ["[1, 0] hi\n[2, 2] ho\n", "[1, 1] hi\n[1, 2] ho\n"],
@@ -175,7 +175,7 @@ fn per_host_files_are_merged_and_named_after_the_file() {
 }
 
 #[test]
-fn skewed_wall_clocks_are_preserved() {
+fn import_keeps_timestamps_unchanged_despite_clock_skew() {
     let log = r#"[{"traceId":"1","id":"b","parentId":"a","kind":"SERVER","name":"post","timestamp":1700000000000000,"duration":9000,
                    "localEndpoint":{"serviceName":"back"}},
                   {"traceId":"1","id":"a","kind":"CLIENT","name":"get","timestamp":1700000000060000,"duration":20000,
@@ -247,7 +247,7 @@ fn logged_lamport_timestamps_are_validated_against_messages() {
 }
 
 #[test]
-fn missing_causes_are_gaps_and_cycles_are_errors() {
+fn reference_to_a_missing_event_is_reported_as_a_gap_instead_of_an_error() {
     let part = r#"{"id":1,"node":"a","event":"x","parent":"gone"}
                   {"id":2,"node":"b","event":"y","parent":1}
                   {"node":"b","event":"receive","message":"m"}"#;
@@ -314,7 +314,7 @@ fn opentelemetry_console_and_debug_output_is_parsed() {
 }
 
 #[test]
-fn cause_fields_of_tracing_tools_and_event_stores_are_recognised() {
+fn parent_id_fields_of_common_tracing_tools_are_recognised() {
     for log in [
         // Honeycomb, Elastic, Datadog, Application Insights.
         r#"{"trace.trace_id":"t","trace.span_id":"1","service.name":"a","name":"x"}
@@ -424,7 +424,7 @@ fn spans_are_found_in_nested_vendor_formats() {
 }
 
 #[test]
-fn kafka_and_tracing_logs_parse_but_spans_without_parents_do_not() {
+fn sends_are_matched_to_receives_in_kafka_and_rust_tracing_logs() {
     for log in [
         // A Kafka message is identified by its topic, partition and offset.
         "node=a event=produced topic=t partition=0 offset=7\nnode=b event=consumed topic=t partition=0 offset=7\n",
@@ -441,7 +441,7 @@ fn kafka_and_tracing_logs_parse_but_spans_without_parents_do_not() {
 }
 
 #[test]
-fn pid_is_added_only_when_host_names_collide() {
+fn pid_is_appended_to_the_host_name_only_when_processes_share_a_host() {
     let log = |hosts: [&str; 2], pids: [u32; 2]| {
         format!(
             "{{\"hostname\":\"{}\",\"pid\":{},\"msg\":\"x\",\"id\":\"1\"}}\n{{\"hostname\":\"{}\",\"pid\":{},\"msg\":\"y\",\"parent\":\"1\"}}\n",

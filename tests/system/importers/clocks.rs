@@ -32,7 +32,7 @@ fn summarise(import: &lightcone::formats::Import) -> String {
 }
 
 #[test]
-fn host_is_inferred_from_the_token_consistent_with_the_clocks() {
+fn host_name_is_inferred_from_free_form_log_lines() {
     for line in [
         "HOST VERB CLOCK",
         "HOST:VERB hello CLOCK",
@@ -98,7 +98,7 @@ fn hosts_are_inferred_in_partial_and_unusual_logs() {
 }
 
 #[test]
-fn event_clock_is_chosen_when_a_line_has_two_clocks() {
+fn importer_uses_the_updated_clock_when_a_line_has_two_clocks() {
     for log in [
         "P1 send clock [1, 0]\nP2 recv [1, 0], clock after merge [1, 1]\nP2 send clock [1, 2]\n\
          P1 recv [1, 2], clock after merge [2, 2]\n",
@@ -117,7 +117,7 @@ fn event_clock_is_chosen_when_a_line_has_two_clocks() {
 }
 
 #[test]
-fn host_can_come_from_a_preceding_line() {
+fn host_name_can_be_taken_from_a_preceding_log_line() {
     for clock in ["Updated vector clock: ", "    Clock: ", "\n"] {
         let log = format!(
             "Node 0: SEND → Node 1\n{clock}[1, 0]\nNode 1: RECEIVE ← Node 0\n{clock}[1, 1]\n\
@@ -135,7 +135,7 @@ fn host_can_come_from_a_preceding_line() {
 }
 
 #[test]
-fn file_name_is_the_host_when_lines_do_not_name_one() {
+fn host_name_defaults_to_the_log_file_name() {
     for line in [
         "VERB CLOCK",
         "10:00:01 INFO VERB CLOCK",
@@ -169,7 +169,7 @@ fn file_name_is_the_host_when_lines_do_not_name_one() {
 }
 
 #[test]
-fn separate_runs_are_distinguished_from_out_of_order_lines() {
+fn out_of_order_lines_are_not_mistaken_for_separate_runs() {
     let run = exchange("HOST VERB CLOCK", ["P0", "P1"]);
     let reversed: String = run.lines().rev().map(|line| format!("{line}\n")).collect();
     assert_eq!(summarise(&read(&reversed)), "P0:2 P1:2 2");
@@ -190,7 +190,7 @@ fn consistent_clocks_are_found_among_unrelated_lines() {
 }
 
 #[test]
-fn processes_on_one_machine_are_told_apart_by_another_field() {
+fn processes_with_the_same_hostname_are_distinguished_by_pid_or_worker_name() {
     let log =
         exchange("{\"hostname\":\"laptop\",\"pid\":HOST,\"vc\":CLOCK,\"msg\":\"VERB\"}", ["100", "101"]);
     assert_eq!(summarise(&read(&log)), "100:2 101:2 2");
@@ -201,14 +201,14 @@ fn processes_on_one_machine_are_told_apart_by_another_field() {
 }
 
 #[test]
-fn unknown_host_field_suggests_the_fields_option() {
+fn error_for_an_unrecognised_host_field_suggests_the_fields_option() {
     let log = "{\"origin\":\"A\",\"clock\":{\"A\":1}}\n{\"origin\":\"B\",\"clock\":{\"A\":1,\"B\":1}}\n";
     let bad = import(log.as_bytes(), &Options::default()).expect_err("no known name");
     assert!(bad.0.contains("`--fields host=origin`"), "{bad}");
 }
 
 #[test]
-fn clocks_that_count_only_broadcasts_fall_back_to_message_matching() {
+fn importer_matches_messages_by_name_when_clocks_count_only_broadcasts() {
     let log = "P0: broadcast m1 [1, 0, 0]\nP1: deliver m1 [1, 0, 0]\nP2: deliver m1 [1, 0, 0]\n\
                P1: broadcast m2 [1, 1, 0]\nP0: deliver m2 [1, 1, 0]\nP2: deliver m2 [1, 1, 0]\n";
     assert_eq!(summarise(&read(log)), "P0:2 P1:2 P2:2 4");
@@ -242,7 +242,7 @@ fn unparsable_clock_causes_no_errors_on_other_lines() {
 }
 
 #[test]
-fn empty_host_cell_inherits_the_host_above() {
+fn csv_row_with_an_empty_host_uses_the_host_of_the_previous_row() {
     let log = "Process,Event,VC\nP1,a,\"(1,0)\"\n,d,\"(2,2)\"\nP2,b,\"(1,1)\"\n,c,\"(1,2)\"\n";
     assert_eq!(summarise(&read(log)), "P1:2 P2:2 2");
 }

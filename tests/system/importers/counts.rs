@@ -143,7 +143,7 @@ impl Run {
 }
 
 #[test]
-fn report_statistics_match_the_oracle() {
+fn import_statistics_match_a_brute_force_computation() {
     for (seed, hosts, events) in
         [(1, 1, 5), (2, 2, 30), (3, 3, 60), (4, 5, 90), (5, 8, 120), (6, 13, 120), (7, 40, 60)]
     {
@@ -163,7 +163,7 @@ fn report_statistics_match_the_oracle() {
 }
 
 #[test]
-fn imported_trace_preserves_happens_before_for_every_pair() {
+fn import_preserves_the_causal_order_of_every_pair_of_events() {
     let run = Run::random(11, 6, 150);
     let trace = only(&run.log(Some(3))).trace;
     let causality = lightcone::analysis::Causality::of(&trace);
@@ -178,7 +178,7 @@ fn imported_trace_preserves_happens_before_for_every_pair() {
 }
 
 #[test]
-fn partial_log_preserves_happens_before_and_timestamps() {
+fn importing_a_partial_log_preserves_the_causal_order() {
     for seed in 1..12 {
         let (part, log) = Run::random(seed, 5, 60).part(seed);
         let execution = only(&log);
@@ -204,7 +204,7 @@ fn partial_log_preserves_happens_before_and_timestamps() {
 }
 
 #[test]
-fn replayed_clocks_match_on_demand_timestamps() {
+fn timestamps_computed_on_demand_equal_those_from_a_full_replay() {
     let run = Run::random(8, 8, 400);
     let trace = only(&run.log(Some(2))).trace;
     let several = trace.events().filter(|&event| trace.more_causes(event).next().is_some()).count();
@@ -238,7 +238,7 @@ fn ten_thousand_events_are_analysed_at_linear_cost() {
 }
 
 #[test]
-fn one_wrong_clock_entry_gives_one_error_on_a_plausible_line() {
+fn corrupting_one_clock_entry_produces_at_most_one_error() {
     // The extra seeds are hard cases, whose list clocks are easily assigned to the wrong hosts or split into
     // two runs.
     for seed in (0..250).chain([530, 553, 730, 1_424]) {
@@ -281,7 +281,7 @@ fn one_wrong_clock_entry_in_a_long_log_gives_one_error() {
 }
 
 #[test]
-fn missing_lines_cause_no_errors_and_preserve_causal_order() {
+fn log_with_missing_lines_is_imported_without_errors() {
     // The extra seeds are hard cases, whose list clocks are easily assigned to the wrong hosts.
     for seed in (0..120).chain([519, 537, 849]) {
         let mut dice = Dice(seed);

@@ -109,7 +109,7 @@ fn single_wrong_entry_is_reported_once_on_its_own_line() {
 }
 
 #[test]
-fn repeated_or_decreasing_counters_are_non_monotone_errors() {
+fn repeated_or_decreasing_clock_counter_is_an_error() {
     check("a a1; a a1", &[(2, "non-monotone", "\"a\":2")]);
     check("b b1; b b2; a a1 b2; a a2 b1", &[(4, "non-monotone", "\"b\" falls from 2 (line 5) to 1")]);
     check("b b1; b b2; a a1 b2; a a2; a a3", &[(4, "non-monotone", "\"b\":2 or more")]);
@@ -120,7 +120,7 @@ fn repeated_or_decreasing_counters_are_non_monotone_errors() {
 }
 
 #[test]
-fn clock_below_that_of_its_cause_is_a_transitivity_error() {
+fn receiver_clock_lower_than_the_sender_clock_is_a_transitivity_error() {
     check(
         "a a1; b b1 a1; c c1 b1",
         &[(3, "intransitive", "\"b\":1 (line 3), whose clock is higher for other hosts")],
@@ -160,13 +160,13 @@ fn misspelt_hosts_are_reported_as_unknown() {
 }
 
 #[test]
-fn clock_entry_beyond_the_event_count_of_a_host_is_an_error() {
+fn clock_that_counts_more_events_than_a_host_logged_is_an_error() {
     check("a a1; b b1 a5", &[(2, "too-much", "\"a\":1 or less")]);
     check("a a1; b b1 a5; b b2 a5; c c1 a5 b2", &[(2, "too-much", "5 events of \"a\", which has only 1")]);
 }
 
 #[test]
-fn one_line_may_be_wrong_in_several_ways() {
+fn multiple_errors_on_the_same_line_are_all_reported() {
     check(
         "gate gate1; gate gate1 gaet1; web web1 gate7",
         &[(2, "non-monotone", ""), (2, "unknown-host", ""), (3, "too-much", "")],
@@ -174,7 +174,7 @@ fn one_line_may_be_wrong_in_several_ways() {
 }
 
 #[test]
-fn pair_counts_exclude_invalid_events() {
+fn invalid_events_are_excluded_when_counting_ordered_and_concurrent_pairs() {
     // c1 is invalid and excluded. a1 → b1 is ordered, and d1 is concurrent with both.
     let found = report(&log("a a1; b b1 a1; c c1 b1; d d1"));
     assert_eq!((found.ordered_pairs, found.concurrent_pairs, found.edges, found.events), (1, 2, 2, 4));
@@ -190,7 +190,7 @@ fn clock_entry_that_contradicts_several_other_clocks_is_reported_once() {
 }
 
 #[test]
-fn the_last_lines_of_a_host_may_be_missing() {
+fn truncated_host_log_is_reported_as_a_gap_instead_of_an_error() {
     missing("a a1; b b1 a2", &[(2, "no event of that host beyond 1")]);
     missing("a a1; b b1 a50; b b2 a60", &[(2, "counts 50"), (3, "counts 60")]);
     check("a a1; a a2; b b1 a2; b b2 a2; b b3 a5", &[(5, "too-much", "which has only 2")]);
@@ -204,7 +204,7 @@ fn swapped_lines_are_not_errors() {
 }
 
 #[test]
-fn one_wrong_lamport_clock_is_one_error_and_moves_no_event() {
+fn single_wrong_lamport_timestamp_produces_exactly_one_error() {
     let events = ["a,local,", "a,send,m", "b,local,", "b,recv,m", "c,recv,m", "a,local,", "b,local,"];
     let with = |clocks: [u32; 7]| {
         let rows = events.iter().zip(clocks).map(|(event, clock)| format!("{event},{clock}\n"));
