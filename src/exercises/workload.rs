@@ -187,7 +187,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn command_enum_gains_an_answer_variant_with_either_line_ending() {
+    fn answer_variant_is_inserted_into_source_code_with_lf_or_crlf_line_endings() {
         for line_end in ["\n", "\r\n"] {
             let net = with_answers(&Vec::from_iter(NET.lines()).join(line_end));
             let lines = net.lines().skip_while(|line| *line != "enum NetCommand {");

@@ -69,12 +69,12 @@ mod tests {
     }
 
     #[test]
-    fn fixed_durations_equal_the_mean() {
+    fn fixed_distribution_always_returns_the_mean() {
         assert!(stays(Distribution::Fixed).iter().all(|&stay| stay == MEAN.0 as f64));
     }
 
     #[test]
-    fn exponential_durations_have_the_given_mean_and_are_memoryless() {
+    fn sampled_durations_follow_the_requested_exponential_distribution() {
         let stays = stays(Distribution::Exponential);
         let n = stays.len() as f64;
         let mean = stays.iter().sum::<f64>() / n;

@@ -70,7 +70,7 @@ mod tests {
     }
 
     #[test]
-    fn ids_are_unique_and_dial_defaults_are_in_range() {
+    fn every_fault_parameter_has_a_unique_id_and_a_valid_default() {
         for (index, entry) in ALL.iter().enumerate() {
             assert!(ALL[..index].iter().all(|other| other.id != entry.id), "{} twice", entry.id);
             for (index, dial) in entry.dials.iter().enumerate() {

@@ -31,7 +31,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn presets_use_existing_faults_and_valid_dial_values() {
+    fn every_preset_contains_only_valid_fault_settings() {
         for (index, preset) in ALL.iter().enumerate() {
             assert!(ALL[..index].iter().all(|other| other.id != preset.id), "{} twice", preset.id);
             assert!(!preset.breaks.is_empty() && !preset.story.is_empty());

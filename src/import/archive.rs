@@ -198,7 +198,7 @@ mod tests {
     }
 
     #[test]
-    fn names_are_read_in_western_and_cyrillic_code_pages() {
+    fn legacy_file_names_are_decoded_from_western_and_cyrillic_code_pages() {
         // Encoded by Python's codecs.
         let names: [(&[u8], &str); 6] = [
             (b"J\x81rgen Gr\x94\xe1e", "Jürgen Größe"),
@@ -214,7 +214,7 @@ mod tests {
     }
 
     #[test]
-    fn only_files_containing_the_marker_are_extracted_up_to_the_size_limit() {
+    fn only_files_that_contain_the_search_string_are_extracted() {
         let long = [b"MARK".as_slice(), &[b' '; 100_000]].concat();
         let inner = zip(&[("a", b"M\0A\0R\0K\0"), ("deep.zip", &zip(&[("a", b"MARK")]))]);
         let all = zip(&[("same", b"MARK 1"), ("same", &long), ("other", &long[1..]), ("in.ZIP", &inner)]);
@@ -244,7 +244,7 @@ mod tests {
     }
 
     #[test]
-    fn limits_apply_to_the_total_of_all_entries() {
+    fn archive_is_rejected_when_the_total_size_or_entry_count_exceeds_the_limit() {
         let one = zip(&[("a", b"MARK")]);
         let read =
             |entries, inflated| Search { marker: b"MARK", limit: 9, entries, inflated }.files(&one, true);

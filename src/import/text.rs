@@ -287,7 +287,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn line_endings_indentation_and_ansi_colour_codes_are_normalised() {
+    fn log_yields_the_same_lines_regardless_of_line_endings_or_terminal_formatting() {
         for text in [
             "> a\n> b\n",
             "  a\n  b",
@@ -304,7 +304,7 @@ mod tests {
     }
 
     #[test]
-    fn utf_16_input_has_its_bom_removed_and_line_endings_normalised() {
+    fn utf_16_input_is_decoded_to_normalised_text() {
         for text in ["\u{feff}a\u{e9}\r\nb", "\u{feff}a\u{e9}\nb"] {
             let bytes: Vec<u8> = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
             assert_eq!(Text::of_bytes(&bytes).expect("a text").whole(), "a\u{e9}\nb");
@@ -312,7 +312,7 @@ mod tests {
     }
 
     #[test]
-    fn binary_input_is_rejected_and_invalid_utf8_is_replaced() {
+    fn binary_input_is_rejected_but_a_stray_invalid_byte_is_tolerated() {
         assert!(Text::of_bytes(b"a\0b").is_err_and(|bad| bad.0.contains("NUL bytes")));
         assert!(Text::of_bytes(b"\x1f\x8b\0\0").is_err_and(|bad| bad.0.contains("gzip")));
         let garbled = Text::of_bytes(b"a\xff\r\nb").expect("a log with one bad byte");

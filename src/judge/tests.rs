@@ -101,7 +101,7 @@ fn slow_solutions_either_pass_or_get_a_step_limit_error() {
 
 /// Covers two common learner mistakes: giving `Message` named fields, and numbering nodes from 1.
 #[test]
-fn errors_explain_the_expected_message_type_and_node_numbering() {
+fn solution_that_misuses_the_exercise_api_gets_an_explanatory_error() {
     let elector = Exercise::find("elector").expect("it is there");
     let named = elector.solution.replace("Ask(u64)", "Ask { term: u64 }");
     let named =
@@ -115,7 +115,7 @@ fn errors_explain_the_expected_message_type_and_node_numbering() {
 
 /// An interpreted `usize` has 64 bits even on a 32-bit host.
 #[test]
-fn invalid_node_index_is_reported_without_truncation() {
+fn error_for_a_huge_node_index_shows_the_untruncated_value() {
     let elector = Exercise::find("elector").expect("it is there");
     let text = elector.given.replacen(GAP, "net.send(1 << 40, Message::Ask(1));", 1);
     let Verdict::Broken(broken) = elector.judge(&text, SEEDS) else { panic!("it passes") };
@@ -124,7 +124,7 @@ fn invalid_node_index_is_reported_without_truncation() {
 
 /// A loop that is infinite only for larger inputs must count as a failure, not as a slow solution.
 #[test]
-fn infinite_loop_on_large_timestamps_is_detected() {
+fn solution_that_loops_forever_on_large_timestamps_is_rejected() {
     let lamport = Exercise::find("lamport").expect("it is there");
     let merge = "fn merge(&mut self, seen: u64) -> u64 {";
     let text = lamport.solution.replace(merge, &format!("{merge} while seen > 20 {{}}"));
@@ -135,7 +135,7 @@ fn infinite_loop_on_large_timestamps_is_detected() {
 
 /// The judge injects large counters directly instead of calling the solution 65,536 times.
 #[test]
-fn sixteen_bit_overflow_is_detected_in_few_steps() {
+fn solution_with_overflowing_16_bit_counters_is_rejected_quickly() {
     for (id, title) in [
         ("causal", "compares counts of two bytes"),
         ("elector", "terms of two bytes"),
@@ -151,7 +151,7 @@ fn sixteen_bit_overflow_is_detected_in_few_steps() {
 
 #[test]
 #[ignore = "a sweep: slow, so CI runs it after the plain tests"]
-fn correct_solutions_pass() {
+fn judge_accepts_every_correct_sample_solution() {
     let mut failed = Vec::new();
     for exercise in ALL {
         let reference = SampleSolution { title: "solution".to_owned(), text: exercise.solution.to_owned() };

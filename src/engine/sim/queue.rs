@@ -130,7 +130,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn simultaneous_items_pop_in_scheduling_order() {
+    fn items_due_at_the_same_time_are_popped_in_insertion_order() {
         let mut queue = Queue::default();
         for n in 0..100_u64 {
             queue.push(TrueTime(n % 3), n);
@@ -143,7 +143,7 @@ mod tests {
     }
 
     #[test]
-    fn interleaved_pushes_and_pops_match_a_sorted_set() {
+    fn event_queue_behaves_like_a_sorted_set() {
         let (mut queue, mut sorted, mut state) = (Queue::default(), BTreeSet::new(), 1_u64);
         for step in 0..20_000 {
             state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);

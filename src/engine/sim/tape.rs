@@ -247,7 +247,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn out_of_order_tape_is_rejected_with_the_action_number() {
+    fn recorded_actions_are_rejected_when_not_in_chronological_order() {
         let action = |after_turn| Action { after_turn, act: Act::Crash(NodeId(1)) };
         assert!(Tape::new(vec![action(1), action(1), action(2)]).is_ok());
         let refused = Tape::new(vec![action(1), action(3), action(2)]).unwrap_err();

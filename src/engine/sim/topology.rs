@@ -263,7 +263,7 @@ mod tests {
     const HOP: Duration = Duration::millis(1);
 
     #[test]
-    fn without_forwarding_only_direct_links_are_used() {
+    fn routes_use_only_direct_links_when_forwarding_is_disabled() {
         let mut topology = Topology::unlinked(vec![Place::at(0.0, 0.0); 3]);
         topology.join(NodeId(0), NodeId(1), HOP);
         topology.join(NodeId(1), NodeId(2), HOP);
@@ -288,7 +288,7 @@ mod tests {
     }
 
     #[test]
-    fn standard_topologies_have_the_expected_link_counts() {
+    fn standard_topologies_have_two_directed_links_per_edge() {
         let links = |topology: Topology| topology.links.len();
         assert_eq!(links(Topology::mesh(5, HOP)), 20);
         assert_eq!(links(Topology::star(5, HOP)), 8);

@@ -132,7 +132,7 @@ mod tests {
     }
 
     #[test]
-    fn delays_preserve_order_and_do_not_depend_on_earlier_queries() {
+    fn queueing_delays_never_reorder_packets() {
         let queue = Load::new(900_000, FRAME).expect("there is traffic");
         let draws = draws(4);
         let (mut known, mut last) = (None, 0);
@@ -148,7 +148,7 @@ mod tests {
     }
 
     #[test]
-    fn zero_load_or_frame_time_disables_background_traffic() {
+    fn background_traffic_is_disabled_when_the_load_or_transmission_time_is_zero() {
         assert_eq!(Load::new(0, FRAME), None);
         assert_eq!(Load::new(500_000, Duration::ZERO), None);
     }

@@ -81,7 +81,7 @@ mod tests {
     }
 
     #[test]
-    fn backward_lookup_matches_forward_simulation() {
+    fn link_state_computed_on_demand_matches_a_step_by_step_simulation() {
         let bursts = Bursts::new(Duration(LENGTH), Duration(GAP));
         let states = forward(&bursts, 20_000);
         for (slot, is_bad) in states.into_iter().enumerate() {
@@ -91,7 +91,7 @@ mod tests {
     }
 
     #[test]
-    fn burst_fraction_and_mean_length_match_theory() {
+    fn statistics_of_error_bursts_match_the_gilbert_elliott_model() {
         let bursts = Bursts::new(Duration(LENGTH), Duration(GAP));
         let states = forward(&bursts, 400_000);
         let n = states.len() as f64;
@@ -112,7 +112,7 @@ mod tests {
     }
 
     #[test]
-    fn lookup_needs_few_samples_even_with_extreme_settings() {
+    fn computing_the_link_state_needs_few_random_numbers_even_with_extreme_settings() {
         for (length, gap) in [(1_000, 1_000), (1_000, u64::MAX / 4), (u64::MAX / 4, 1_000), (4, 4)] {
             let bursts = Bursts::new(Duration(length), Duration(gap));
             let asked = std::cell::Cell::new(0);

@@ -81,7 +81,7 @@ fn messages_can_be_delayed_duplicated_or_lost() {
 }
 
 #[test]
-fn copies_of_a_broadcast_arrive_at_different_times() {
+fn broadcast_can_have_a_different_delay_for_each_receiver() {
     check(
         "a -> b, c +3: come\nb -> c: no",
         "0 a send come\n8 b receive from a come\n12 b send no\n20 c receive from b no\n32 c receive from a come",
@@ -97,7 +97,7 @@ fn slower_message_arrives_last_when_two_are_due_at_the_same_time() {
 }
 
 #[test]
-fn named_message_arrives_at_the_statement_that_receives_it() {
+fn named_message_arrives_at_the_matching_receives_statement() {
     check(
         "a -> b as m: slow\na -> b: fast\nb: works\nb receives m\nb delivers m",
         "0 a send slow\n12 a send fast\n20 b receive from a fast\n24 b local works\n36 b receive from a slow\n\
@@ -109,12 +109,12 @@ fn named_message_arrives_at_the_statement_that_receives_it() {
 }
 
 #[test]
-fn messages_can_enter_and_leave_the_figure() {
+fn message_may_omit_the_sender_or_the_receiver() {
     check("-> b: ask\nb ->: answer", "0 b receive ask\n12 b send answer");
 }
 
 #[test]
-fn clock_readings_and_time_intervals_are_recorded() {
+fn clock_readings_and_named_intervals_are_parsed_into_the_trace() {
     let figure = read("a @10:05: looks\na begins lease\nwait 2\na ends lease\na @17 -> b: x").expect("fine");
     let readings: Vec<Vec<(&str, &str)>> =
         figure.trace.events().map(|event| figure.trace.fields(event).collect()).collect();
@@ -131,7 +131,7 @@ fn clock_readings_and_time_intervals_are_recorded() {
 }
 
 #[test]
-fn event_keywords_produce_local_events_and_outages() {
+fn keywords_such_as_crashes_produce_the_corresponding_events() {
     check(
         "a: thinks\nwait 2\na decides: enough\na writes\na timer: t\na crashes\na restarts\na pauses\na resumes",
         "0 a local thinks\n36 a decide enough\n48 a write\n60 a timer t\n72 a crash\n84 a restart\n96 a pause\n108 a resume",
@@ -143,7 +143,7 @@ fn event_keywords_produce_local_events_and_outages() {
 }
 
 #[test]
-fn quoted_names_labels_and_comments_are_parsed() {
+fn special_characters_inside_quotes_are_parsed_as_plain_text() {
     let text = "# a figure\ntitle Two & two # no more\nlanes \"ground station\", b-1 c\n\n\"ground station\"->b-1:\"a & b # c\" # said\n\
                 b-1->c: #1 & c: b#2";
     let figure = read(text).expect("fine");
@@ -189,7 +189,7 @@ fn errors_report_their_line_and_column() {
 }
 
 #[test]
-fn events_are_moved_off_arrows_that_cross_their_lane() {
+fn event_is_shifted_to_avoid_overlapping_a_message_arrow() {
     check(
         "lanes a, b, c\na -> c as m: far\nb: near\nc receives m\nb: later",
         "0 a send far\n15 b local near\n24 c receive from a far\n36 b local later",
@@ -197,7 +197,7 @@ fn events_are_moved_off_arrows_that_cross_their_lane() {
 }
 
 #[test]
-fn textbook_style_receiver_clocks_and_message_names_are_parsed() {
+fn message_can_specify_a_clock_reading_for_each_receiver() {
     let figure =
         read("P1 @6 -> P2 @16, P3 @20 +2: m1\nP2 @24 -> P1 as m'\nP1 @30 receives m'").expect("a figure");
     let trace = &figure.trace;
@@ -220,7 +220,7 @@ fn pinned_keyword_stops_events_from_being_moved_to_avoid_arrows() {
 }
 
 #[test]
-fn after_keyword_sets_the_time_of_a_loss() {
+fn the_after_keyword_specifies_when_a_message_is_lost() {
     let trace = read("wait\na -x b by rain after 3: gone\nb does").expect("a figure").trace;
     let loss = trace.fate(trace.message_ids().next().expect("a message"))[0];
     assert_eq!((loss.at.0, loss.fault), (4 * INSTANT, "rain"));
@@ -233,7 +233,7 @@ fn after_keyword_sets_the_time_of_a_loss() {
 }
 
 #[test]
-fn following_each_errors_advice_gives_a_valid_source() {
+fn applying_the_fix_suggested_by_a_parse_error_gives_valid_input() {
     for (wrong, advice, mended) in [
         ("P begins hard work", "`a begins \"hard work\"`", "P begins \"hard work\""),
         ("P begins: work", "without a `:`", "P begins work"),

@@ -134,7 +134,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn capture_lines_are_converted_to_figure_notation() {
+    fn packet_capture_lines_are_converted_to_diagram_source() {
         for (line, expected) in [
             ("10:00:01.100 alice -> proxy: INVITE", Some("\"alice\" -> \"proxy\": \"INVITE\"")),
             ("2024/05/01 10:00:00 S0 -> S1 Vote \"x\" & y", Some("\"S0\" -> \"S1\": \"Vote 'x' & y\"")),

@@ -315,7 +315,7 @@ mod tests {
     }
 
     #[test]
-    fn json_clocks_are_parsed() {
+    fn vector_clocks_are_parsed_from_json_objects() {
         check("{}", Ok(""));
         check("{\"a\":1}", Ok("a 1"));
         check(" { \"a\" : 1 ,\t\"b\":0, \"c d\":17 } ", Ok("a 1, c d 17"));
@@ -359,7 +359,7 @@ mod tests {
     }
 
     #[test]
-    fn clocks_are_parsed_in_the_syntax_of_many_languages() {
+    fn vector_clocks_are_parsed_as_printed_by_common_programming_languages() {
         for text in [
             "{'A': 1, 'n 2': 17}", // Python
             "OrderedDict([('A', 1), ('n 2', 17)])",

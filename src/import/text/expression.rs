@@ -400,7 +400,7 @@ mod tests {
     }
 
     #[test]
-    fn translated_expressions_keep_javascript_semantics() {
+    fn translated_regexes_match_the_same_text_as_in_javascript() {
         assert_eq!(found("(?<clock>{.*})", "x {\"a\":1} y"), Some("{\"a\":1}"));
         assert_eq!(found("a{2}b{,3}", "aab{,3}"), Some("aab{,3}"));
         assert_eq!(found("{2}", "{2}"), Some("{2}"));
@@ -426,7 +426,7 @@ mod tests {
     }
 
     #[test]
-    fn unsupported_and_invalid_syntax_is_rejected_with_its_column() {
+    fn error_for_unsupported_regex_syntax_reports_the_column() {
         let check = |written: &str, expected: &str| {
             let bad = Expression::new("the expression", written).expect_err(written);
             assert!(bad.0.contains(expected), "{bad}");
@@ -454,7 +454,7 @@ mod tests {
     }
 
     #[test]
-    fn maximum_newline_count_of_a_regex_match_is_computed_if_bounded() {
+    fn regex_analysis_finds_how_many_newlines_a_match_can_contain() {
         let lines = |written: &str| Expression::new("", written).expect("fine").line_feeds;
         assert_eq!(lines("(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)"), Some(1));
         assert_eq!(lines("a\\nb\\n?"), Some(2));

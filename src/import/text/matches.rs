@@ -155,7 +155,7 @@ mod tests {
     }
 
     #[test]
-    fn quadratic_rescanning_exceeds_the_search_budget() {
+    fn regex_search_that_takes_quadratic_time_is_aborted_with_an_error() {
         let text = "a".repeat(3 << 10);
         for written in ["a(?:.*b)?", "a(?:[^b]*b)?", "a(?:\\s*.*b)?"] {
             let bad = all(1 << 20, written, &text).expect_err("a square");

@@ -263,7 +263,7 @@ mod tests {
     }
 
     #[test]
-    fn members_and_elements_are_returned_as_raw_slices() {
+    fn values_inside_a_json_object_or_array_are_returned_as_unparsed_text() {
         let found =
             members(" {\"a\": 1, \"b\\u0063\":[1, {\"x\": 2}],\n\"c\":\"q\\\"\"} ").expect("an object");
         assert_eq!(found, ["a=1", "bc=[1, {\"x\": 2}]", "c=\"q\\\"\""]);
@@ -282,7 +282,7 @@ mod tests {
     }
 
     #[test]
-    fn deep_nesting_uses_no_stack_and_errors_have_positions() {
+    fn deeply_nested_json_does_not_overflow_the_stack() {
         let deep = format!("{{\"a\":{}{}}}", "[".repeat(1 << 20), "]".repeat(1 << 20));
         assert_eq!(members(&deep).map(|found| found.len()), Ok(1));
         assert!(

@@ -211,7 +211,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn phrases_are_parsed_into_direction_name_and_peer() {
+    fn log_phrase_yields_the_direction_the_message_name_and_the_peer() {
         for (text, expected) in [
             ("sends m1 to P2", Some((Role::Sends, "m1", Some("P2")))),
             ("Received message 17 from Process 2.", Some((Role::Receives, "17", Some("2")))),

@@ -300,7 +300,7 @@ mod tests {
     }
 
     #[test]
-    fn numbers_are_read_as_spreadsheets_write_them() {
+    fn numbers_are_parsed_in_regional_spreadsheet_formats() {
         for texts in [
             ["1204.5", "3.25", "1400"],
             ["1204,5", "3,25", "1400"],
@@ -320,7 +320,7 @@ mod tests {
     }
 
     #[test]
-    fn one_unambiguous_date_determines_day_and_month_order() {
+    fn date_format_of_a_column_is_inferred_from_a_single_unambiguous_date() {
         // `date -u -d '2024-03-05 10:00' +%s`, and nine days later.
         let expected = (vec![Some(1_709_632_800_000), Some(1_710_410_400_000)], vec![]);
         for texts in [

@@ -90,7 +90,7 @@ mod tests {
     use super::hash_order;
 
     #[test]
-    fn hash_order_is_a_permutation_and_never_sorted() {
+    fn simulated_hash_map_iteration_visits_every_item_in_unsorted_order() {
         for length in 0..200 {
             let mut order: Vec<usize> = hash_order(length).collect();
             assert!(length < 2 || order[0] != 0 && order[length - 1] != length - 1, "{order:?}");

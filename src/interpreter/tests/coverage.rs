@@ -70,7 +70,7 @@ fn recorded_coverage_matches_the_lines_reported_by_an_instrumented_program() {
 }
 
 #[test]
-fn partly_executed_lines_report_their_skipped_columns() {
+fn coverage_reports_the_skipped_columns_of_a_partly_executed_line() {
     let text = r#"fn f(a: u8) -> u8 {
         if "ä" == "ö" { return 9; }
         // A comment.
@@ -95,14 +95,14 @@ fn partly_executed_lines_report_their_skipped_columns() {
 }
 
 #[test]
-fn empty_arm_after_a_failed_guard_counts_as_skipped() {
+fn empty_match_arm_is_reported_as_not_executed_when_the_guard_is_false() {
     let recorder = Recorder::read("fn f(a: u8) { match a {\n_ if a > 5 => {}\n_ => {}\n} }").expect("valid");
     let traced = recorder.program().call_traced("f", &mut [Value::Int(1)], u32::MAX);
     assert_eq!(recorder.coverage(&traced.entered).skipped, [(2, 12..17)]);
 }
 
 #[test]
-fn recording_coverage_does_not_change_when_limits_are_hit() {
+fn recording_coverage_does_not_affect_the_execution_limits() {
     let nested = format!("fn f() {{ {} f(); {} }}", "if true { ".repeat(8), "}".repeat(8));
     for text in ["fn f() { let mut a = 0; loop { if a < 9 { a += 1; } } }", "fn f() { f(); }", &nested] {
         let program = Program::read(text).expect("valid");

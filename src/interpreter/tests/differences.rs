@@ -18,7 +18,7 @@ fn asserting(sides: &str) -> Program {
 }
 
 #[test]
-fn failed_assert_eq_reports_the_first_index_key_or_field_that_differs() {
+fn failed_assert_eq_reports_where_the_two_values_first_differ() {
     let at = |path: &str, left: &str, right: &str| {
         format!("the sides first differ at `{path}`: {left} on the left, {right} on the right")
     };
@@ -46,7 +46,7 @@ fn failed_assert_eq_reports_the_first_index_key_or_field_that_differs() {
 }
 
 #[test]
-fn finding_the_difference_takes_no_steps_and_prints_nothing() {
+fn explaining_a_failed_assert_eq_has_no_side_effects() {
     let run = |name: &str, second: u8| {
         let program =
             Program::read(&format!("{ITEMS} fn f() {{ {name}!([Loose(1, 1)], [Loose(1, {second})]); }}"))

@@ -77,7 +77,7 @@ fn exercise(source: &str) -> bool {
 }
 
 #[test]
-fn no_mutant_of_our_programs_makes_the_interpreter_panic() {
+fn randomly_mutated_programs_never_make_the_interpreter_panic() {
     let count = if super::size::is_all() { 100_000 } else { 4_000 };
     let refused =
         include_str!("refused.txt").split("//// ").filter_map(|case| Some(case.split_once('\n')?.1));

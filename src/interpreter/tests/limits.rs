@@ -20,7 +20,7 @@ fn hash_set_iteration_order_is_the_same_for_all_methods() {
 }
 
 #[test]
-fn string_operations_respect_size_and_step_limits() {
+fn oversized_string_operations_fail_with_a_resource_limit_error() {
     let long = r#"let long = format!("{:60000}", 1); let list = vec![vec![long.clone(); 10_000]];"#;
     for (body, when) in [
         (r#"let mut a = "a".to_string(); loop { a = a.clone() + &a; }"#, DiagnosticKind::Full),
@@ -78,7 +78,7 @@ fn else_if_chain_too_deep_for_the_stack_is_rejected() {
 }
 
 #[test]
-fn a_sort_key_that_borrows_its_item_does_not_dangle() {
+fn sort_key_may_borrow_from_the_item_being_sorted() {
     let text = "fn f() -> u8 { let mut all = [2, 3, 1]; all.sort_by_key(|n| (0, n)); all[0] + all.iter().max_by_key(|n| n).unwrap() }";
     assert_eq!(Program::read(text).unwrap().call("f", None, &mut []).unwrap().number(), Some(4));
 }

@@ -15,7 +15,7 @@ fn printed(body: &str) -> Vec<String> {
 }
 
 #[test]
-fn lines_are_formatted_as_the_compiler_formats_them() {
+fn print_macros_produce_the_same_output_as_in_compiled_rust() {
     let (a, list) = (7, vec![Some(1), None]);
     let lines = printed(
         r#"let list = vec![Some(1), None];
@@ -28,7 +28,7 @@ fn lines_are_formatted_as_the_compiler_formats_them() {
 }
 
 #[test]
-fn dbg_prints_line_and_expression_and_returns_the_value() {
+fn dbg_macro_prints_the_line_number_and_value_of_an_expression() {
     let lines = printed(
         "let mut c = dbg!(C { at: vec![a] }); dbg!(&mut c.at).push(dbg!(a.max(9) + 1));
         let (x, y): (u8, bool) = dbg!(255, c.at.is_empty(),); dbg!(); dbg!(&c);

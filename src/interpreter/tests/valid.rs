@@ -46,7 +46,7 @@ fn compiled() -> String {
 }
 
 #[test]
-fn valid_rust_agrees_with_rustc_or_is_refused_as_unsupported() {
+fn valid_program_gives_the_same_result_as_rustc_unless_rejected_as_unsupported() {
     let compiled = compiled();
     assert_eq!(compiled.lines().count(), cases().count());
     let mut different = Vec::new();

@@ -214,14 +214,14 @@ mod tests {
     const WALKER: Constellation = Constellation::MERIDIAN;
 
     #[test]
-    fn period_matches_the_published_value_for_iridium() {
+    fn orbital_period_matches_the_published_value_for_iridium() {
         // 780 km: Iridium's altitude, whose period is given as 100.4 minutes.
         let minutes = WALKER.period().0 as f64 / 60e9;
         assert!((minutes - 100.4).abs() < 0.2, "{minutes}");
     }
 
     #[test]
-    fn satellites_stay_on_their_sphere_and_below_their_inclination() {
+    fn satellites_keep_a_constant_altitude() {
         for (plane, slot, at) in [(0, 0, 0), (3, 5, 1_000_000_000_000), (5, 7, 9_999_999_999_999)] {
             let point = WALKER.satellite(plane, slot, TrueTime(at));
             assert!((length(point) - WALKER.radius_km()).abs() < 1e-6);
@@ -237,7 +237,7 @@ mod tests {
     }
 
     #[test]
-    fn a_satellite_overhead_is_seen_and_one_behind_the_earth_is_not() {
+    fn ground_station_cannot_see_a_satellite_behind_the_earth() {
         let overhead = WALKER.satellite(0, 0, TrueTime::ZERO);
         let (latitude, longitude) = below(overhead);
         assert!(WALKER.sees(ground(latitude, longitude), overhead));
@@ -245,7 +245,7 @@ mod tests {
     }
 
     #[test]
-    fn visibility_ends_at_the_closed_form_central_angle() {
+    fn satellite_becomes_invisible_below_the_minimum_elevation_angle() {
         // cos(central + elevation) = R / r · cos(elevation), by the law of sines in the triangle of the
         // Earth's centre, the station and the satellite.
         let elevation = WALKER.least_elevation * PI / 180.0;

@@ -445,7 +445,7 @@ mod tests {
     }
 
     #[test]
-    fn span_has_no_end_time_until_the_read_position_passes_its_end() {
+    fn time_span_appears_unfinished_when_the_trace_is_rewound_to_before_the_span_ends() {
         let mut trace = Trace::new(vec!["a".to_owned()], vec![Oscillator::new(ClockSpec::default())]);
         // The spans begin in the order 0, 1, 2, 3 and end in the order 2, 0, 3, two of them simultaneously.
         // Span 1 stays open.

@@ -205,7 +205,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn rows_are_preserved_across_chunks_and_truncation() {
+    fn truncating_a_multi_chunk_table_preserves_the_remaining_rows() {
         let row = |n: u32| TurnRow { at: n.into(), first: n + 1 };
         let mut table = TurnTable::default();
         (0..3 * ROWS as u32 + 7).for_each(|n| table.push(row(n)));

@@ -41,7 +41,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn typos_are_detected_but_names_like_node_1_and_node_2_are_distinct() {
+    fn typo_detection_distinguishes_misspellings_from_deliberately_similar_names() {
         for (name, right) in [
             ("gaet", "gate"),
             ("Gate", "gate"),

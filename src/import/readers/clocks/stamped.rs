@@ -210,7 +210,7 @@ mod tests {
     }
 
     #[test]
-    fn the_clock_may_come_first_or_last() {
+    fn vector_clock_line_may_precede_or_follow_the_event_text() {
         check("a {\"a\":1}\nx\nb {\"b\":1}\ny y\n", true, false, &["1: a \"x\"", "3: b \"y y\""], &[]);
         check("x\na {\"a\":1}\ny y\nb {\"b\":1}\n", false, false, &["2: a \"x\"", "4: b \"y y\""], &[]);
         check("a {\"a\":1}\n\nb {\"b\":1}", true, false, &["1: a \"\"", "3: b \"\""], &[]);
@@ -219,14 +219,14 @@ mod tests {
     }
 
     #[test]
-    fn only_long_leading_numbers_are_timestamps() {
+    fn leading_number_is_read_as_a_timestamp_only_if_it_has_many_digits() {
         check("1234567890 a {\"a\":1}\nx\n", true, true, &["1: a \"x\" at 1234567890"], &[]);
         check("1234567890 x y\na {\"a\":1}\n", false, true, &["2: a \"x y\" at 1234567890"], &[]);
         check("3 ballots\na {\"a\":1}\n", false, false, &["2: a \"3 ballots\""], &[]);
     }
 
     #[test]
-    fn lines_outside_events_are_listed_as_unparsed() {
+    fn lines_that_belong_to_no_event_are_reported_as_unparsed() {
         check(
             "# hello\n\na {\"a\":1}\nx\nnoise\nb {\"b\":1}\ny\n",
             true,

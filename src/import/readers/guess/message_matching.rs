@@ -257,7 +257,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn message_names_are_chosen_to_match_sends_with_receives() {
+    fn message_names_are_inferred_so_that_send_and_receive_lines_pair_up() {
         let own = |log: &[(&'static str, &'static str)]| {
             let sentence = |&(host, text): &(&'static str, &'static str)| Sentence {
                 host,

@@ -285,7 +285,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn rows_are_parsed_from_quoted_csv_semicolon_csv_and_markdown_tables() {
+    fn csv_and_markdown_tables_are_parsed_into_rows() {
         let all = |text: &str| {
             records(text).map(|(line, row)| format!("{line}: {}", row.join("/"))).collect::<Vec<_>>()
         };

@@ -241,7 +241,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn payload_decoding_stops_at_the_first_invalid_digit() {
+    fn hex_decoding_stops_at_the_first_invalid_digit() {
         assert_eq!((bytes("00ff1"), bytes("0g"), bytes("é00")), (vec![0, 255], vec![], vec![]));
     }
 }

@@ -75,7 +75,7 @@ fn walk(text: &str) -> Vec<(Request, Outcome)> {
 }
 
 #[test]
-fn cached_and_uncached_replies_are_equal() {
+fn sandbox_gives_the_same_replies_with_a_warm_or_an_empty_cache() {
     // In the second program, the same bytes decode to a different node. The third has a key type that forces
     // decoding.
     let signed = TEXT.replace("Vec<u64>", "Vec<i64>").replace("push(net.now)", "push(net.now as i64)");

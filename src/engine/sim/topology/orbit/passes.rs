@@ -194,7 +194,7 @@ mod tests {
     }
 
     #[test]
-    fn satellite_rise_and_set_times_alternate() {
+    fn satellite_visibility_flips_exactly_at_each_predicted_time() {
         let topology = Topology::orbiting(WALKER, &STATIONS);
         for pass in topology.passes() {
             let mut at = TrueTime::ZERO;
@@ -208,7 +208,7 @@ mod tests {
     }
 
     #[test]
-    fn passes_agree_with_geometric_visibility() {
+    fn predicted_visibility_windows_agree_with_the_satellite_positions() {
         let topology = Topology::orbiting(WALKER, &STATIONS);
         for at in [0, 333_000_000_000, 12_345_678_901_234].map(TrueTime) {
             let up = topology.passes().into_iter().filter(|pass| pass.is_up(at));

@@ -14,7 +14,7 @@ fn map(text: &str) -> Edn {
 }
 
 #[test]
-fn spellings_of_one_value_are_equal_and_different_values_are_not() {
+fn edn_literals_are_equal_exactly_when_they_denote_the_same_value() {
     let classes: &[&[&str]] = &[
         &["nil"],
         &["\"\""],
