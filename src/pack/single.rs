@@ -106,7 +106,7 @@ mod tests {
     }
 
     #[test]
-    fn single_file_is_self_contained_and_allows_only_its_own_scripts() {
+    fn single_file_page_has_a_security_policy_that_allows_only_the_inlined_code() {
         let page = "<head><meta charset=\"utf-8\"><meta http-equiv=\"Content-Security-Policy\" content=\"'self'\">\
             <link rel=\"stylesheet\" href=\"./a.css\"></head><body><script>last()</script></body>";
         let page = inline().into_page(page).unwrap();
@@ -119,7 +119,7 @@ mod tests {
     }
 
     #[test]
-    fn external_script_is_rejected() {
+    fn page_with_an_external_script_cannot_be_packed_into_a_single_file() {
         let refused = inline().into_page("<head></head><script src=\"a.js\"></script>").unwrap_err();
         assert!(refused.contains("another file"), "{refused}");
     }

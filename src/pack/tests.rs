@@ -59,7 +59,7 @@ fn names(files: &Files) -> String {
 }
 
 #[test]
-fn zip_keeps_added_files_and_has_precompressed_copies_only_of_code() {
+fn zip_package_includes_precompressed_copies_only_for_code_files() {
     let zip = unzip(pack(site(None), None, Format::Zip, MODIFIED, None));
     let all = "a.css a.wasm a.wasm.br course.txt icon.svg index.html languages/de/course.txt languages/de/words.txt \
                lessons/Exam ü.md lessons/ghost.md pack.json";
@@ -72,7 +72,7 @@ fn zip_keeps_added_files_and_has_precompressed_copies_only_of_code() {
 }
 
 #[test]
-fn new_course_replaces_the_previous_course_and_its_lessons() {
+fn repacking_with_a_new_course_removes_the_lessons_of_the_old_course() {
     let first = unzip(pack(site(None), Some(&course("week-1")), Format::Zip, MODIFIED, None));
     let second = unzip(pack(first, Some(&course("week-2")), Format::Zip, MODIFIED, None));
     let all = "a.css a.wasm a.wasm.br course.txt icon.svg index.html languages/de/words.txt lessons/ghost.md \
@@ -83,7 +83,7 @@ fn new_course_replaces_the_previous_course_and_its_lessons() {
 }
 
 #[test]
-fn course_text_is_escaped_and_invalid_ids_are_rejected() {
+fn course_text_is_escaped_in_the_generated_html_and_xml() {
     let scorm = unzip(pack(site(None), Some(&course("a")), Format::Scorm, MODIFIED, None));
     let html =
         pack(site(Some(Bundles::default())), Some(&course("a")), Format::Html, MODIFIED, None).unwrap();
@@ -104,7 +104,7 @@ fn course_text_is_escaped_and_invalid_ids_are_rejected() {
 }
 
 #[test]
-fn missing_bundles_or_manifest_give_clear_errors() {
+fn packing_an_incomplete_site_returns_an_error_that_names_the_cause() {
     assert!(pack(site(None), None, Format::Html, MODIFIED, None).unwrap_err().contains("built without Node"));
     let mut old = site(None);
     old.0.remove(kit::FILE);
@@ -143,7 +143,7 @@ fn hosted(site: Files, course: Option<&Course>, base: Option<&str>) -> Files {
 }
 
 #[test]
-fn base_url_adds_absolute_urls_and_a_sitemap_and_repacking_without_it_removes_them() {
+fn site_has_absolute_urls_and_a_sitemap_only_when_packed_with_a_base_url() {
     let site = hosted(site_with_pages(), None, Some("https://a.example/q&a"));
     let base = "https://a.example/q&amp;a/";
     for (folder, picture) in
@@ -178,7 +178,7 @@ fn base_url_adds_absolute_urls_and_a_sitemap_and_repacking_without_it_removes_th
 }
 
 #[test]
-fn course_sets_preview_title_and_removes_stale_lesson_pages() {
+fn packing_a_course_removes_the_static_pages_of_replaced_lessons() {
     let course = Course { title: "\"Q\" & <A>".to_owned(), ..course("ghost") };
     let site = hosted(site_with_pages(), Some(&course), Some("http://localhost:8000"));
     let page = site.text(INDEX).unwrap();
@@ -196,7 +196,7 @@ fn course_sets_preview_title_and_removes_stale_lesson_pages() {
 }
 
 #[test]
-fn glossary_page_is_removed_when_its_source_changes() {
+fn generated_glossary_page_is_removed_when_the_glossary_is_edited() {
     for (text, stays) in [("terms", true), ("edited", false)] {
         let mut site = site_with_pages();
         let head = format!(
@@ -256,7 +256,7 @@ fn generated_pages_are_reachable_without_dead_links() {
 }
 
 #[test]
-fn html_and_scorm_ignore_lesson_pages_and_base_url() {
+fn html_and_scorm_packages_do_not_depend_on_static_pages_or_the_base_url() {
     let base = "https://a.example".parse().unwrap();
     let with = hosted(site_with_pages(), None, Some("https://b.example"));
     let mut without = site_with_pages();
@@ -269,7 +269,7 @@ fn html_and_scorm_ignore_lesson_pages_and_base_url() {
 }
 
 #[test]
-fn invalid_base_url_error_gives_a_reason_and_an_example() {
+fn error_for_an_invalid_base_url_gives_a_reason_and_an_example() {
     for (address, fault) in [
         ("", "does not begin"),
         ("example.org/course", "does not begin"),
@@ -288,7 +288,7 @@ fn invalid_base_url_error_gives_a_reason_and_an_example() {
 }
 
 #[test]
-fn puzzle_page_is_removed_when_its_lesson_changes() {
+fn generated_puzzle_page_is_removed_when_the_source_lesson_is_edited() {
     for (replaced, stays) in [("herd", true), ("ghost", false)] {
         let (mut site, name) = (site_with_pages(), "learn/step-oven/index.html");
         let page = site.text("learn/ghost/index.html").unwrap();

@@ -133,7 +133,7 @@ mod tests {
     }
 
     #[test]
-    fn timeouts_grow_with_the_parameter_and_all_but_the_fixed_detector_adapt_to_delays() {
+    fn timeout_adapts_to_observed_delays_in_every_detector_except_the_fixed_timeout() {
         for entry in ALL {
             let patience = |value, gap| {
                 let mut detector = (entry.make)(value, START);

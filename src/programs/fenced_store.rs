@@ -194,7 +194,7 @@ mod tests {
     }
 
     #[test]
-    fn store_votes_once_per_term_and_rejects_older_terms() {
+    fn store_rejects_requests_that_conflict_with_a_term_already_promised() {
         let cases = [
             ("ask 1 S1 · keep 1.1 x · ask", "votes, holds nothing · keeps · holds x of 1.1"),
             ("ask 1 S1 · ask 1 S2", "votes, holds nothing · refuses: the vote of term 1 is S1's"),
@@ -249,7 +249,7 @@ mod tests {
     }
 
     #[test]
-    fn fencing_token_protects_only_after_the_store_has_seen_it() {
+    fn store_rejects_a_stale_fencing_token_only_after_seeing_a_newer_token() {
         const Y: bool = true;
         const N: bool = false;
         let cases: [(&str, &[bool], &[bool]); 10] = [

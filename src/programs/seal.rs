@@ -260,7 +260,7 @@ mod tests {
     }
 
     #[test]
-    fn channel_accepts_valid_frames_rejects_forgeries_and_needs_a_window_to_stop_replays() {
+    fn authenticated_channel_rejects_forged_frames() {
         for guard in [Guard::Tag, Guard::Window, Guard::Encryption] {
             let (mut from, mut to) = ends(guard);
             let frame = from.wrap(b"fire for three seconds");
@@ -275,7 +275,7 @@ mod tests {
     }
 
     #[test]
-    fn every_flipped_bit_is_detected() {
+    fn frame_with_any_single_bit_flipped_is_rejected() {
         for guard in [Guard::Tag, Guard::Window, Guard::Encryption] {
             let (mut from, to) = ends(guard);
             let frame = from.wrap(b"fire");
@@ -291,7 +291,7 @@ mod tests {
     }
 
     #[test]
-    fn encryption_hides_all_but_the_length() {
+    fn encryption_hides_the_message_content_but_not_the_length() {
         let (mut from, _) = ends(Guard::Encryption);
         let (one, other) = (from.wrap(b"fire"), from.wrap(b"fire"));
         assert_ne!(one, other, "the same message twice looks like two");
@@ -303,7 +303,7 @@ mod tests {
     }
 
     #[test]
-    fn replay_window_agrees_with_an_unbounded_set() {
+    fn replay_window_accepts_only_recent_counters_that_were_not_seen_before() {
         let mut draw = Chance::new(Seed(1), "window")
             .draw("counters", Cause { from: NodeId(0), to: NodeId(0), nth: 0, copy: 0, hop: 0 });
         let (mut fresh, mut again, mut old) = (0, 0, 0);

@@ -41,7 +41,7 @@ fn ask(address: SocketAddr, request: &str, accepted: &str) -> String {
 }
 
 #[test]
-fn negotiates_content_encoding_and_injects_the_reload_script() {
+fn server_chooses_the_precompressed_file_that_the_client_accepts() {
     let server = start(Some(7), true);
     for (path, accepted, file, encoding) in [
         ("/a.wasm?1", "gzip, deflate, br, zstd", "a.wasm.br", Some("br")),
@@ -61,7 +61,7 @@ fn negotiates_content_encoding_and_injects_the_reload_script() {
 }
 
 #[test]
-fn files_are_unmodified_without_live_reload_or_precompression() {
+fn files_are_served_unchanged_when_live_reload_and_compression_are_off() {
     let server = start(None, false);
     for (path, file) in [("/?a", "index.html"), ("/a/", "a/index.html"), ("/%C3%A4%20b.md", "ä b.md")] {
         let answer = ask(server, &format!("GET {path}"), "br");
@@ -70,7 +70,7 @@ fn files_are_unmodified_without_live_reload_or_precompression() {
 }
 
 #[test]
-fn hidden_files_and_paths_outside_the_site_are_not_found() {
+fn requests_for_hidden_files_or_paths_outside_the_site_return_404() {
     let server = start(None, false);
     for path in
         ["/../a", "/%2e%2e/a", "/a/..%2Fb", "//a", "/a/..\\b", "/a%5Cb", "/C:/a", "/.git/config", "/%", "a"]
@@ -81,7 +81,7 @@ fn hidden_files_and_paths_outside_the_site_are_not_found() {
 }
 
 #[test]
-fn head_has_no_body_and_other_methods_are_refused() {
+fn head_request_returns_headers_without_a_body() {
     let server = start(None, false);
     let head = ask(server, "HEAD /a", "");
     assert!(head.contains("Content-Length: 8\r\n") && head.ends_with("\r\n\r\n"), "{head}");

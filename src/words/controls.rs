@@ -61,7 +61,7 @@ mod tests {
     const TEXT: &str = "é\u{1b}[1m\t\u{7f}\u{9b}\n\u{202e}👩\u{200d}🔧";
 
     #[test]
-    fn printable_replaces_control_characters_but_keeps_joiners() {
+    fn sanitising_replaces_control_characters_but_keeps_zero_width_joiners() {
         assert_eq!(printable(TEXT), "é\u{fffd}[1m \u{fffd}\u{fffd} \u{fffd}👩\u{200d}🔧");
     }
 

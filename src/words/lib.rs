@@ -134,7 +134,7 @@ const WORDS: Catalogue = catalogue!("# a: comment\nstep: Step\r\n\nbranch: Branc
 #[cfg(test)]
 mod tests {
     #[test]
-    fn say_macro_looks_up_strings_and_fills_placeholders() {
+    fn say_macro_fills_the_placeholders_of_the_named_string() {
         const STEP: &str = say!("step");
         assert_eq!(STEP, "Step");
         assert_eq!(crate::WORDS.find("# a"), None);

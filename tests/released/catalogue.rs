@@ -35,7 +35,7 @@ fn every_released_id_is_still_in_the_catalogue() {
 /// Checks that every released parameter (dial) stays compatible. Links and saved sessions omit values that
 /// equal the default, so changing a default would change their meaning.
 #[test]
-fn parameters_keep_their_unit_and_default_and_their_ranges_never_shrink() {
+fn parameter_definitions_stay_backward_compatible_with_past_releases() {
     let catalogue = run("list --json").json();
     let owners = rows(&catalogue["scenes"]).iter().chain(rows(&catalogue["faults"]));
     let dials: BTreeMap<&str, &Value> =

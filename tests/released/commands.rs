@@ -17,7 +17,7 @@ fn released_command_lines_still_return_the_same_exit_status() {
 /// Checks that these released command lines still parse. They are not executed, because `serve` never
 /// returns, `pack` needs a built page, and `words` is slow on many lessons.
 #[test]
-fn flags_of_serve_pack_and_words_still_parse() {
+fn command_line_flags_from_past_releases_are_still_accepted() {
     for line in [lines("9f2a4489/serve.txt"), lines("448f7403/parsed-only.txt")].concat() {
         assert_eq!(lightcone::cli::check(["lightcone"].into_iter().chain(line.split(' '))), Ok(()), "{line}");
     }
@@ -35,7 +35,7 @@ fn released_scenes_and_presets_still_produce_the_same_trace_hashes() {
 }
 
 #[test]
-fn enum_parameter_can_be_set_by_number_id_or_title() {
+fn enum_parameter_can_be_set_by_number_or_by_name() {
     for line in lines_since("a87a7fd8", "choices.txt") {
         let [scene, dial, number, id, title] = split(&line);
         for value in BTreeSet::from([number, id, title]) {

@@ -3,7 +3,7 @@
 use crate::fixture::{assert_contains, lines_since, run, split};
 
 #[test]
-fn sequence_diagrams_keep_their_lanes_events_and_causes() {
+fn sequence_diagrams_from_past_releases_still_import_as_the_same_events() {
     for line in lines_since("60d23731", "diagrams.txt") {
         let [file, number, released] = split(&line);
         let drawn = run(&format!("draw {file} --execution {number} --run OUT")).json();

@@ -20,7 +20,7 @@ fn released_ending(edition: EndingEdition) -> StagedLesson {
 }
 
 #[test]
-fn exam_file_without_a_lesson_version_still_matches_its_printed_answer_key() {
+fn exam_file_without_a_lesson_version_still_produces_the_same_answer_key() {
     let exam = RoomExam::read(&text("60d23731/room.exam.txt")).expect("an exam");
     assert!(exam.omits_rules && exam.edition.is_none());
     let ending = released_ending(exam.ending_edition().expect("questions"));
@@ -35,7 +35,7 @@ fn exam_file_without_a_lesson_version_still_matches_its_printed_answer_key() {
 }
 
 #[test]
-fn final_lesson_of_every_release_can_be_looked_up_by_its_version_id() {
+fn final_lesson_of_every_release_can_be_looked_up_by_version_id() {
     for release in since("60d23731") {
         let named = EndingEdition::of(edition(release, ENDING.id));
         assert_eq!(EndingEdition::of(&released_ending(named)), named, "{release}");

@@ -17,7 +17,7 @@ fn renamed_parameter_values_are_still_accepted_by_their_old_titles() {
 }
 
 #[test]
-fn link_warns_when_its_run_has_changed() {
+fn opening_an_old_link_shows_a_warning_if_the_simulation_now_differs() {
     for link in lines("a3efe764/changed-links.txt") {
         assert_eq!(Model::open(Link::parse(&link).expect("it opens")).notices.len(), 1, "{link}");
         let output = run(&format!("run --link {link} --json"));
@@ -27,7 +27,7 @@ fn link_warns_when_its_run_has_changed() {
 }
 
 #[test]
-fn json_output_reports_no_mismatch_when_a_link_reproduces_its_run() {
+fn json_output_reports_no_mismatch_when_an_old_link_replays_identically() {
     for line in lines("a3efe764/links.txt") {
         let [link, _] = split(&line);
         assert_eq!(run(&format!("run --link {link} --json")).json().get("link_differs"), None, "{link}");
@@ -35,7 +35,7 @@ fn json_output_reports_no_mismatch_when_a_link_reproduces_its_run() {
 }
 
 #[test]
-fn link_position_past_the_end_is_reported_as_a_changed_run() {
+fn link_that_points_past_the_end_of_the_run_is_reported_as_a_mismatch() {
     let mut link = Model::new(lightcone::scenes::find("crossed-letters").expect("a scene")).link();
     link.position.turn = 1_000;
     assert_eq!(run(&format!("run --link {} --json", link.write())).json()["link_differs"], true);
@@ -62,7 +62,7 @@ fn correct_answers_in_the_old_progress_format_stay_correct_after_migration() {
 }
 
 #[test]
-fn migration_marks_wrong_predictions_as_missed_and_keeps_newer_answers() {
+fn migrating_old_progress_does_not_overwrite_newer_answers() {
     let carry = |now: &str, stored: &str| {
         let mut progress = Progress::default();
         progress.read("thruster", now);

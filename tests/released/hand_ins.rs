@@ -58,7 +58,7 @@ fn check_grades(release: &str, hand_in: &str, lessons: Option<&str>) {
 }
 
 #[test]
-fn right_answers_earn_every_point_of_the_released_lessons() {
+fn correct_submissions_from_past_releases_still_earn_full_marks() {
     for release in ["9f2a4489", "448f7403"] {
         check_grades(release, "whole-course", Some("lessons"));
     }
@@ -82,24 +82,24 @@ fn right_answers_earn_every_point_of_the_released_lessons() {
 /// Regrades a released hand-in whose problems were generated from the learner's identity. Half of them were
 /// solved under the name alone, before the learner added a student number.
 #[test]
-fn grades_of_per_student_problems_of_every_kind_and_size_are_unchanged() {
+fn old_answers_to_personalised_problems_still_get_the_same_grades() {
     check_grades("d223fa9d", "problems", None);
 }
 
 /// Regrades a released hand-in whose problems were generated from the learner's name. The learner changed the
 /// name's spelling afterwards, which must not affect the grades.
 #[test]
-fn grades_of_problem_kinds_and_sets_added_in_a_later_release_are_unchanged() {
+fn old_answers_to_the_extended_problem_sets_still_get_the_same_grades() {
     check_grades("9f7210a0", "problems", None);
 }
 
 #[test]
-fn released_puzzle_solutions_keep_their_points() {
+fn old_puzzle_solutions_still_get_the_same_grades() {
     check_grades("9f7210a0", "puzzles", None);
 }
 
 #[test]
-fn released_puzzle_rounds_keep_their_points() {
+fn old_solutions_to_multi_round_puzzles_still_get_the_same_grades() {
     check_grades("2acc4a78", "rounds", None);
 }
 
@@ -111,7 +111,7 @@ fn browser_submission_for_a_custom_course_still_gets_the_same_grades() {
 }
 
 #[test]
-fn hand_in_round_trip_preserves_every_line() {
+fn reading_and_rewriting_an_old_submission_preserves_every_line() {
     for release in since("448f7403") {
         let released = text(&format!("{release}/page.hand-in.txt"));
         let written = HandIn::read(&released).expect("a hand-in").write();
@@ -162,7 +162,7 @@ fn lesson_steps_that_still_exist_keep_their_saved_progress_and_answers() {
 /// Restores a completed course from the SCORM `suspend_data` of four releases. The longest solutions did not
 /// fit in that field, so their steps are expected to be marked as solved without the solution itself.
 #[test]
-fn scorm_suspend_data_restores_every_completed_step_and_point_of_the_course() {
+fn scorm_data_from_past_releases_restores_every_completed_step() {
     for (release, too_long) in [("9f2a4489", 20), ("448f7403", 27), ("d223fa9d", 38), ("9f7210a0", 28)] {
         let work =
             HandIn::unpack(&text(&format!("{release}/whole-course.suspend-data.txt"))).expect("it unpacks");

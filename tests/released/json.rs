@@ -13,7 +13,7 @@ const MAPS: [&str; 4] = ["assume", "dials", "fields", "vector"];
 type Shape = BTreeMap<String, BTreeSet<&'static str>>;
 
 #[test]
-fn released_fields_keep_their_names_and_types() {
+fn json_output_keeps_the_field_names_and_types_of_past_releases() {
     let mut outputs = BTreeMap::new();
     for file in files_since("a87a7fd8", "json.txt") {
         check_fields(&text(&file), &mut outputs);

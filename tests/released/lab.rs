@@ -6,7 +6,7 @@ use crate::fixture::{lines_since, split};
 use crate::stored::open;
 
 #[test]
-fn released_links_to_debris_scene_solutions_still_overcome_their_fault() {
+fn solutions_shared_in_old_links_still_solve_the_debris_scene() {
     for line in lines_since("60d23731", "rescues.txt") {
         let [fault, link] = split(&line);
         let run = Run::of(open(link).spec()).expect("a run of the scene");

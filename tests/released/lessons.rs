@@ -48,7 +48,7 @@ pub fn edition(release: &str, id: &str) -> &'static StagedLesson {
 /// Checks that each released URL fragment still parses to a known route. Parsing never fails: an unknown
 /// fragment becomes `Route::Link`, so that variant counts as a failure here.
 #[test]
-fn released_url_fragments_are_recognised_and_round_trip() {
+fn url_fragments_from_past_releases_still_round_trip() {
     for address in lines_since("448f7403", "addresses.txt") {
         let route = Route::parse(&address, &|_| None);
         assert!(!matches!(route, Route::Link(_)), "{address} is unknown");
@@ -57,7 +57,7 @@ fn released_url_fragments_are_recognised_and_round_trip() {
 }
 
 #[test]
-fn released_step_number_resolves_to_a_step_of_the_same_kind_or_to_a_replacement() {
+fn old_step_numbers_still_resolve_to_a_corresponding_lesson_step() {
     let (steps, mut kept) = (lines("a87a7fd8/steps.txt"), 0);
     for line in &steps {
         let [address, released] = split(line);
@@ -103,7 +103,7 @@ fn task(step: &Step) -> String {
 }
 
 #[test]
-fn released_step_ids_resolve_and_keep_their_tasks() {
+fn published_step_id_is_never_reused_for_a_different_task() {
     let mut broken = Vec::new();
     for line in lines_since("9f2a4489", "steps.txt") {
         let [address, released] = split(&line);
@@ -142,7 +142,7 @@ fn released_lesson_files_parse_to_the_same_steps() {
 /// Checks `src/app/hand_in/editions.txt`, which lists the tasks of each released lesson version. That file is
 /// part of the product rather than a frozen fixture, and `UPDATE_EXPECT=1` regenerates it.
 #[test]
-fn task_index_of_earlier_lesson_versions_is_up_to_date() {
+fn generated_index_of_tasks_in_older_lesson_versions_is_up_to_date() {
     let mut index = String::new();
     for (file, _) in EDITIONS {
         let name = file.trim_start_matches("editions/").trim_end_matches(".md");
@@ -157,7 +157,7 @@ fn task_index_of_earlier_lesson_versions_is_up_to_date() {
 /// Lints the sample teacher's course of each release from `9f2a4489` onwards. Warnings are allowed, but
 /// errors are not.
 #[test]
-fn a_teachers_course_lints_without_errors() {
+fn custom_courses_from_past_releases_still_pass_the_linter() {
     for release in since("9f2a4489") {
         let output = run(&format!("lint @{release}/course"));
         assert_eq!(output.status, 0, "\n{}", output.without_warnings());
@@ -165,7 +165,7 @@ fn a_teachers_course_lints_without_errors() {
 }
 
 #[test]
-fn released_course_file_parses_to_the_same_title_and_lesson_entries() {
+fn old_course_file_still_parses_to_the_same_list_of_lessons() {
     assert_eq!(List::parse(&text("448f7403/course/course.txt")).title, "Week 3: Q&A, größer");
     let list = List::parse(&text("9f2a4489/course/course.txt"));
     let entries: Vec<_> = list.entries.iter().map(|it| (it.id, it.file.as_str(), it.part.as_str())).collect();

@@ -10,7 +10,7 @@ use crate::fixture::{lines_since, split};
 /// Checks that released playground links still open. Opening would fail if a link now produced a different
 /// run, or had settings that the playground's switches cannot represent.
 #[test]
-fn playground_links_restore_their_settings_and_the_selected_shop_order() {
+fn old_playground_links_restore_the_same_run_and_selected_purchase() {
     for line in lines_since("d223fa9d", "play-links.txt") {
         let [address, order, hash] = split(&line);
         let Route::Play(PlayRoute { run: Some(run), .. }) = Route::parse(address, &|_| None) else {
@@ -32,7 +32,7 @@ fn released_playground_challenge_ids_still_exist() {
 }
 
 #[test]
-fn released_shop_games_get_the_same_score_with_the_same_defences() {
+fn replaying_a_shop_game_from_a_past_release_gives_the_same_score() {
     for line in lines_since("9f7210a0", "days.txt") {
         let [address, chosen] = split(&line);
         let Route::Play(PlayRoute { run: Some(stored), .. }) = Route::parse(address, &|_| None) else {

@@ -35,7 +35,7 @@ fn learner(kind: &str, text: &str) -> Learner {
 }
 
 #[test]
-fn name_student_number_and_variant_generate_the_same_problems() {
+fn each_student_gets_the_same_generated_problems_as_in_past_releases() {
     for line in lines_since("d223fa9d", "personal-problems.txt") {
         let [address, released, kind, text] = split(&line);
         let (id, step) = address.split_once('/').expect("a lesson and a step");
@@ -55,7 +55,7 @@ fn name_student_number_and_variant_generate_the_same_problems() {
 }
 
 #[test]
-fn an_exam_keeps_its_problems_and_stored_answers_keep_their_marks() {
+fn exam_answers_saved_by_past_releases_still_get_the_same_marks() {
     for line in lines_since("9f7210a0", "exams.txt") {
         let [address, problems, marks, stored] = split(&line);
         let Route::Exam(path) = Route::parse(address, &|_| None) else {
@@ -83,7 +83,7 @@ fn printed(exam: &RoomExam) -> Vec<String> {
 }
 
 #[test]
-fn printed_exam_file_keeps_its_problems_points_and_answer_keys() {
+fn old_exam_file_still_produces_the_same_printed_exam() {
     let exam = RoomExam::read(&text("2acc4a78/room.exam.txt")).expect("an exam");
     assert_eq!(exam.title, "Final: größer");
     assert_eq!(printed(&exam), lines("2acc4a78/room-problems.txt"));

@@ -31,7 +31,7 @@ fn won(fragment: &str) -> Game {
 }
 
 #[test]
-fn released_puzzle_links_still_earn_their_star_or_give_the_same_fix_outcome() {
+fn old_puzzle_links_still_replay_to_the_same_outcome() {
     for line in lines_since("9f7210a0", "games.txt") {
         let [fragment, released] = split(&line);
         let game = won(fragment);
@@ -69,7 +69,7 @@ fn link_to_a_puzzle_fix_restores_the_chosen_options_or_program() {
 }
 
 #[test]
-fn free_play_link_restores_all_moves() {
+fn old_link_to_a_game_in_free_play_mode_restores_all_moves() {
     for fragment in lines_since("9f7210a0", "free-play.txt") {
         let released = address(&fragment);
         let free = FreePlay::read(&released.game).expect("a run");
@@ -79,7 +79,7 @@ fn free_play_link_restores_all_moves() {
 }
 
 #[test]
-fn exhaustive_search_keeps_its_budget_syntax_and_exit_status() {
+fn old_exhaustive_search_commands_still_return_the_same_exit_status() {
     for line in lines_since("9f7210a0", "orders.txt") {
         let [status, program, budget] = split(&line);
         let output = run_with(["search", "--program", program, "--orders", "--moves", budget]);

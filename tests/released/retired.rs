@@ -46,7 +46,7 @@ fn every_removed_step_redirects_to_an_existing_step() {
 }
 
 #[test]
-fn moved_step_redirects_to_its_new_lesson_by_id_or_number() {
+fn url_of_a_moved_step_redirects_to_the_lesson_that_now_contains_the_step() {
     for name in ["crash", "5"] {
         let Route::Lesson(mut route) = Route::parse(&format!("#clock-sync/{name}/show"), &|_| None) else {
             panic!("a lesson");
@@ -61,7 +61,7 @@ fn moved_step_redirects_to_its_new_lesson_by_id_or_number() {
 }
 
 #[test]
-fn answers_in_old_submissions_survive_opening_the_current_lessons() {
+fn opening_the_current_lessons_preserves_answers_from_old_submissions() {
     for (release, opened) in &*OPENED {
         let before = whole_course(release);
         let after = HandIn::read(&handed_in_again(opened)).expect("a hand-in").progress;
@@ -76,7 +76,7 @@ fn answers_in_old_submissions_survive_opening_the_current_lessons() {
 }
 
 #[test]
-fn old_submissions_still_pass_each_step_unless_it_is_reported_as_removed() {
+fn old_submissions_still_pass_every_step_that_has_not_been_removed() {
     let mut book = Gradebook::default();
     for (release, opened) in &*OPENED {
         book.add("again".to_owned(), Ok(handed_in_again(opened)));

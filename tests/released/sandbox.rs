@@ -36,7 +36,7 @@ fn released_programs_still_produce_the_same_trace_hashes() {
 }
 
 #[test]
-fn links_restore_their_program_and_reproduce_their_hash() {
+fn old_links_to_sandbox_programs_still_reproduce_the_same_trace() {
     for release in since("9f2a4489") {
         for line in lines(&format!("{release}/program-links.txt")) {
             let [hash, name, link] = split(&line);

@@ -20,7 +20,7 @@ pub fn open(link: &str) -> Model {
 }
 
 #[test]
-fn golden_links_reproduce_their_hash() {
+fn links_from_past_releases_still_produce_the_recorded_trace_hashes() {
     for line in lines_since("a3efe764", "golden-links.txt") {
         let [hash, link] = split(&line);
         assert_eq!(open(link).trace().hash().to_string(), hash, "{link}");
@@ -28,7 +28,7 @@ fn golden_links_reproduce_their_hash() {
 }
 
 #[test]
-fn released_links_restore_their_settings_recorded_actions_and_view() {
+fn links_from_past_releases_restore_the_same_application_state() {
     for line in lines_since("a3efe764", "links.txt") {
         let [link, state] = split(&line);
         assert_eq!(describe(&open(link)), state, "{link}");
@@ -36,7 +36,7 @@ fn released_links_restore_their_settings_recorded_actions_and_view() {
 }
 
 #[test]
-fn actions_in_released_links_decode_unchanged() {
+fn user_actions_stored_in_old_links_still_decode_to_the_same_values() {
     for release in WITH_TAPE_AND_RUN {
         let lines = lines(&format!("{release}/tape.txt"));
         let now = run(&format!("run --link {} --turns 0 --json", lines[0])).json();
@@ -74,7 +74,7 @@ fn check_sessions(fixture: &str, restore: fn(&str) -> Result<Model, app::BadSess
 }
 
 #[test]
-fn exported_run_imports_without_loss() {
+fn run_exported_by_a_past_release_can_be_imported_without_loss() {
     for release in WITH_TAPE_AND_RUN {
         let stored: Value = serde_json::from_str(&text(&format!("{release}/run.json"))).expect("JSON");
         let read = run(&format!("import @{release}/run.json --run OUT")).json();
@@ -85,7 +85,7 @@ fn exported_run_imports_without_loss() {
 }
 
 #[test]
-fn stored_progress_restores_the_current_completed_and_missed_steps() {
+fn progress_saved_in_the_old_format_restores_the_status_of_each_step() {
     let mut progress = Progress::default();
     progress.read("thruster", "3/7 0 1! 2 5!");
     let way = progress.way("thruster");
@@ -94,7 +94,7 @@ fn stored_progress_restores_the_current_completed_and_missed_steps() {
 }
 
 #[test]
-fn released_exercise_solutions_load_and_still_pass() {
+fn exercise_solutions_from_a_past_release_still_pass() {
     for line in lines("a87a7fd8/exercise-links.txt") {
         let [file, link] = split(&line);
         let id = file.trim_start_matches("exercises/").trim_end_matches(".txt");
@@ -106,7 +106,7 @@ fn released_exercise_solutions_load_and_still_pass() {
 }
 
 #[test]
-fn released_figure_links_decode_and_give_the_same_event_and_message_counts() {
+fn old_diagram_links_still_decode_to_the_same_diagrams() {
     for release in ["a87a7fd8", "d223fa9d"] {
         for line in lines(&format!("{release}/figure-links.txt")) {
             let [file, link, counts] = split(&line);
@@ -121,7 +121,7 @@ fn released_figure_links_decode_and_give_the_same_event_and_message_counts() {
 }
 
 #[test]
-fn released_figures_parse_to_the_same_event_names_messages_and_cuts() {
+fn old_diagram_files_still_parse_to_the_same_named_events() {
     for line in lines("d223fa9d/figure-names.txt") {
         let [file, released] = split(&line);
         let figure = to_run(&text(&format!("d223fa9d/{file}"))).expect("a figure");

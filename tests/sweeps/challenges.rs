@@ -109,7 +109,7 @@ macro_rules! for_each_workload {
 for_each_workload!(once ids broadcast counter chat register cas);
 
 #[test]
-fn basic_bugs_are_caught_with_other_seeds() {
+fn buggy_programs_are_also_rejected_with_non_default_random_seeds() {
     let (workloads, seeds) = if is_all() { (&WORKLOADS[..], 2..12) } else { (&WORKLOADS[..1], 2..3) };
     for (name, mut base) in workloads.iter().flat_map(|workload| programs(BASIC, workload, "wrong")) {
         for seed in seeds.clone() {
@@ -120,7 +120,7 @@ fn basic_bugs_are_caught_with_other_seeds() {
 }
 
 #[test]
-fn every_stress_run_is_judged_in_full() {
+fn every_stress_run_is_subject_to_all_correctness_checks() {
     for (name, base) in WORKLOADS.iter().flat_map(|workload| programs(BASIC, workload, "right")) {
         for run in stress_runs(&base) {
             assert!(challenge::is_judged_in_full(&run), "{name}: {:?}", run.settings());
@@ -129,7 +129,7 @@ fn every_stress_run_is_judged_in_full() {
 }
 
 #[test]
-fn minimised_failure_replays_from_its_link_and_passes_with_a_correct_program() {
+fn link_to_a_minimised_failure_reproduces_the_same_violation() {
     for (workload, name) in
         [("once", "wrong-last-16"), ("broadcast", "wrong-first-20"), ("register", "wrong-old-reply")]
     {

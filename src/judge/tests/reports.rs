@@ -22,7 +22,7 @@ fn stamps(run: &Run) -> String {
 /// Checks what each exercise's example run displays. The expected timestamps were worked out from the run's
 /// actions, independently of the judge.
 #[test]
-fn example_run_shows_the_solutions_timestamps_and_decisions() {
+fn example_run_shows_the_values_computed_by_the_solution() {
     assert_eq!(stamps(&example("lamport")), "1, 2, 1, 3, 2, 4, 3, 5, 4, 6, 5");
     let vector = "[0 1 0 0], [0 1 1 0], [1 0 0 0], [0 1 2 0], [1 2 0 0], [0 1 2 1], [1 3 0 0], [0 1 2 2], \
         [1 4 0 0], [2 1 2 2], [1 4 3 0]";
@@ -37,13 +37,13 @@ fn example_run_shows_the_solutions_timestamps_and_decisions() {
 }
 
 #[test]
-fn example_run_uses_the_learners_own_clock() {
+fn example_run_uses_the_clock_implementation_that_the_learner_submitted() {
     let run = report("lamport", "+= 1", "+= 10").example.expect("it is right");
     assert_eq!(stamps(&run), "10, 11, 10, 21, 11, 22, 21, 32, 31, 33, 32");
 }
 
 #[test]
-fn no_message_crosses_the_example_partition_until_it_heals() {
+fn no_message_crosses_an_active_network_partition_in_the_example_run() {
     for id in ["lamport", "vector", "causal"] {
         let run = example(id);
         assert_eq!(run.nodes, ["Vega", "Lyra", "Orion", "Draco"]);
@@ -71,7 +71,7 @@ const FUNCTIONS: [(&str, &str); 5] = [
 ];
 
 #[test]
-fn printed_output_is_attached_to_its_event_for_any_verdict() {
+fn printed_output_is_attached_to_the_event_being_handled() {
     let first = ["1", "[0, 1, 0, 0]", "[1, 0, 0, 0]", "2", "0"];
     for ((exercise, (head, name)), first) in ALL.into_iter().zip(FUNCTIONS).zip(first) {
         let (id, printing) = (exercise.id, format!("{head} println!(\"{{{name}:?}}\");"));
@@ -88,7 +88,7 @@ fn printed_output_is_attached_to_its_event_for_any_verdict() {
 }
 
 #[test]
-fn panic_reports_its_line_and_earlier_output() {
+fn panic_report_includes_the_line_number_and_the_output_printed_so_far() {
     for (exercise, (head, _)) in ALL.into_iter().zip(FUNCTIONS) {
         let id = exercise.id;
         let line = exercise.solution.lines().position(|line| line.contains(head)).expect("it is there") + 2;
@@ -100,14 +100,14 @@ fn panic_reports_its_line_and_earlier_output() {
 }
 
 #[test]
-fn constructor_output_appears_before_the_first_event() {
+fn output_printed_by_a_constructor_is_included_in_the_report() {
     let head = "nodes: usize) -> Self {";
     let run = report("vector", head, &format!("{head} println!(\"{{me}}\");")).example.expect("it is right");
     assert_eq!(run.printed, ["0", "1", "2", "3"]);
 }
 
 #[test]
-fn failing_test_is_reported_without_changing_the_verdict() {
+fn failing_test_written_by_the_learner_does_not_change_the_verdict() {
     let test = "#[test] fn first() { assert_eq!(Lamport::default().tick(), 0); }";
     let report = report("lamport", "// exercise: lamport", test);
     assert!(matches!(report.verdict, Verdict::Kept { .. }));

@@ -190,7 +190,7 @@ mod tests {
     }
 
     #[test]
-    fn timeout_is_the_silence_at_which_phi_reaches_the_threshold() {
+    fn timeout_expires_exactly_when_phi_reaches_the_threshold() {
         for (gaps, threshold) in [(Gaps::Normal, 500), (Gaps::Normal, 8_000), (Gaps::Exponential, 8_000)] {
             let phi = trained_detector(gaps, threshold);
             let (at, threshold) = (phi.patience(), threshold as f64 / 1e3);
@@ -205,7 +205,7 @@ mod tests {
     }
 
     #[test]
-    fn old_heartbeat_intervals_leave_the_window() {
+    fn timeout_depends_only_on_recent_heartbeat_intervals() {
         let mut phi = trained_detector(Gaps::Normal, 8_000);
         let before = phi.patience();
         (0..WINDOW).for_each(|_| phi.heard(Duration::secs(3)));

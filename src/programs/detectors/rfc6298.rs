@@ -145,7 +145,7 @@ mod tests {
     }
 
     #[test]
-    fn reply_to_a_retransmission_is_ignored_and_keeps_the_backoff() {
+    fn reply_to_a_retransmission_does_not_change_the_timeout() {
         let mut rfc = Rfc6298::new(4_000, Duration::ZERO, Duration::secs(1));
         rfc.heard(Duration::millis(100), false);
         rfc.timed_out();
@@ -158,7 +158,7 @@ mod tests {
     }
 
     #[test]
-    fn timeout_respects_the_floor_and_backoff_stops_at_one_minute() {
+    fn timeout_stays_between_the_configured_minimum_and_one_minute() {
         let mut rfc = Rfc6298::new(4_000, Duration::secs(1), Duration::millis(1));
         assert_eq!(rfc.patience(), Duration::secs(1));
         rfc.heard(Duration::millis(10), false);

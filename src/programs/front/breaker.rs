@@ -83,7 +83,7 @@ mod tests {
     }
 
     #[test]
-    fn breaker_opens_after_consecutive_failures_and_allows_one_trial_after_cooldown() {
+    fn circuit_breaker_temporarily_blocks_requests_after_three_consecutive_failures() {
         let mut breaker = Breaker::NEW;
         assert_eq!(breaker.record_outcome(false, at(1)), None);
         assert_eq!(breaker.record_outcome(false, at(2)), None);

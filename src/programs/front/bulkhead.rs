@@ -29,7 +29,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn slots_are_divided_equally_and_rounded_down() {
+    fn each_backend_is_limited_to_an_equal_share_of_the_request_slots() {
         let of_nine = Bulkhead::of(9, 3);
         assert_eq!([0, 2, 3, 9].map(|has| of_nine.lets_pass(has)), [true, true, false, false]);
         assert!(Bulkhead::of(8, 3).lets_pass(1) && !Bulkhead::of(8, 3).lets_pass(2), "rounded down");

@@ -34,7 +34,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn admits_a_burst_of_three_and_then_follows_the_rate() {
+    fn rate_limiter_enforces_the_rate_after_an_initial_burst_of_three_requests() {
         let mut limit = RateLimit::new();
         let came: Vec<u64> = (0..200)
             .map(|tick| tick * 10_000_000)

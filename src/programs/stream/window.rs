@@ -74,7 +74,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn window_doubles_until_the_threshold_and_then_grows_linearly() {
+    fn congestion_window_grows_exponentially_only_below_the_threshold() {
         let mut window = Window::new(8);
         let mut rounds = vec![window.frames()];
         for _ in 0..6 {
@@ -86,7 +86,7 @@ mod tests {
     }
 
     #[test]
-    fn loss_halves_the_window_and_timeout_restarts_slow_start() {
+    fn timeout_shrinks_the_congestion_window_more_than_a_single_loss_does() {
         let mut window = Window::new(64);
         (0..14).for_each(|_| window.grow());
         assert_eq!(window.frames(), 16);

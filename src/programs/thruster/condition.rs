@@ -18,7 +18,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_command_executes_once_and_in_order() {
+    fn conditional_write_ignores_duplicate_and_out_of_order_commands() {
         let mut burns = 0;
         let carried_out: Vec<u32> = [1, 1, 3, 2, 1, 2, 3, 3]
             .into_iter()
