@@ -27,7 +27,7 @@ fn open_log(model: &mut Model) {
 
 #[test]
 #[expect(deprecated, reason = "the released methods must agree with the subject")]
-fn imported_log_replaces_the_sandbox_until_it_is_closed() {
+fn closing_an_imported_log_returns_to_the_sandbox() {
     let mut model = guided();
     assert!(matches!(Subject::of(&model), Subject::Scene { scene, .. } if scene.id == scenes::OPENING.id));
     assert_eq!((model.is_sandbox(), model.is_log()), (false, false));
@@ -41,7 +41,7 @@ fn imported_log_replaces_the_sandbox_until_it_is_closed() {
 }
 
 #[test]
-fn opening_a_log_switches_only_session_screens_to_the_lab() {
+fn opening_a_log_switches_the_lecture_screen_to_the_lab_screen() {
     let (mut model, lecture, lab) = (guided(), Screen::Session(Form::Lecture), Screen::Session(Form::Lab));
     model.update(Msg::Page(PageMsg::Embed));
     assert_eq!(lecture.corrected(&model), None);
@@ -52,13 +52,13 @@ fn opening_a_log_switches_only_session_screens_to_the_lab() {
 }
 
 #[test]
-fn leaving_draw_returns_to_the_screen_that_first_opened_it() {
+fn closing_the_diagram_editor_returns_to_the_original_screen() {
     let twice = Screen::Challenges.draw(None).draw(Some("a -> b".to_owned()));
     assert_eq!(*twice.without_draw(), Screen::Challenges);
 }
 
 #[test]
-fn sandbox_and_challenges_belong_to_the_code_section() {
+fn each_screen_maps_to_its_navigation_section() {
     let section = |model: &Model| Screen::session(model).section(model);
     let mut model = guided();
     assert_eq!(section(&model), Section::Course);

@@ -78,7 +78,7 @@ fn search_table_has_a_row_for_each_parameter_value() {
 }
 
 #[test]
-fn linter_verifies_search_tasks_by_running_them() {
+fn linter_reports_an_invalid_or_unsolvable_counterexample_exercise() {
     let report = |from: &str, to: &str| lesson_file::lint("votes.md", &TASK.replace(from, to)).to_string();
     assert!(report("", "").contains("no problems"), "{}", report("", ""));
     for (from, to, error) in [
@@ -94,7 +94,7 @@ fn linter_verifies_search_tasks_by_running_them() {
 }
 
 #[test]
-fn linked_counterexample_is_narrated_sentence_by_sentence() {
+fn counterexample_opened_from_a_link_is_explained_one_sentence_at_a_time() {
     let raft = RunSpec::of(scenes::find("raft").expect("a scene"));
     let (run, claim) =
         search(&screen::run_link(raft.with_dials(&[("raft.bug", "volatile-vote")]).expect("a bug")));
@@ -123,7 +123,7 @@ fn linked_counterexample_is_narrated_sentence_by_sentence() {
 }
 
 #[test]
-fn shared_sandbox_counterexample_is_narrated_in_guided_mode() {
+fn shared_counterexample_for_a_user_program_is_shown_with_an_explanation() {
     let lesson = crate::course::lesson("d223fa9d/paxos");
     let place = (0..lesson.lesson.steps.len()).find(|place| lesson.kind(*place) == StepKind::Mend);
     let faulty = lesson.lesson.steps[place.expect("a mend")].moment.as_ref().and_then(|it| it.run.program());

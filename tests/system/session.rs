@@ -68,7 +68,7 @@ fn stepping_forward_and_back_updates_the_position_and_status() {
 }
 
 #[test]
-fn seeking_playing_and_stepping_to_the_end_give_the_same_trace() {
+fn trace_is_the_same_whether_the_user_seeks_or_plays_or_steps_to_the_end() {
     let (mut ran, mut stepped, mut played) = (letters(), letters(), letters());
     ran.update(Msg::ToEnd);
     settle(&mut ran);
@@ -107,7 +107,7 @@ fn stepping_back_restores_a_dropped_message() {
 }
 
 #[test]
-fn intervening_after_a_rewind_creates_a_branch_and_keeps_the_original() {
+fn injecting_a_different_fault_after_a_rewind_creates_a_new_branch() {
     let mut model = crossing();
     let names: Vec<_> = screen::in_flight(&model).into_iter().map(|flight| flight.name).collect();
     model.update(Msg::Act(Act::Drop(names[0])));
@@ -125,7 +125,7 @@ fn intervening_after_a_rewind_creates_a_branch_and_keeps_the_original() {
 }
 
 #[test]
-fn switching_branches_restores_their_exact_state() {
+fn switching_to_a_branch_restores_the_exact_state_of_that_branch() {
     let mut model = letters();
     steps(&mut model, 4);
     model.update(Msg::Act(Act::Pause(BOB)));
@@ -155,7 +155,7 @@ fn switching_branches_restores_their_exact_state() {
 }
 
 #[test]
-fn branches_that_reach_the_same_state_are_shown_as_such() {
+fn status_reports_when_two_branches_reach_the_same_state() {
     let mut model = crossing();
     let names: Vec<_> = screen::in_flight(&model).into_iter().map(|flight| flight.name).collect();
     model.update(Msg::Act(Act::Drop(names[0])));
@@ -169,7 +169,7 @@ fn branches_that_reach_the_same_state_are_shown_as_such() {
 }
 
 #[test]
-fn manual_interventions_are_recorded_or_rejected_with_a_reason() {
+fn valid_manual_interventions_are_recorded() {
     let mut model = crossing();
     let name = screen::in_flight(&model)[0].name;
     let acts = [
@@ -210,7 +210,7 @@ fn chosen_message_is_delivered_next() {
 }
 
 #[test]
-fn run_until_stops_at_each_kind_of_condition() {
+fn simulation_stops_when_the_requested_stop_condition_is_met() {
     let until = |until: Until| {
         let mut model = letters();
         model.update(Msg::Until(until));
@@ -246,7 +246,7 @@ fn run_until_stops_at_each_kind_of_condition() {
 }
 
 #[test]
-fn node_view_shows_only_its_own_events_or_its_causal_past() {
+fn viewing_as_a_node_hides_events_that_the_node_cannot_know_about() {
     let mut model = letters();
     model.update(Msg::ToEnd);
     settle(&mut model);
@@ -264,7 +264,7 @@ fn node_view_shows_only_its_own_events_or_its_causal_past() {
 }
 
 #[test]
-fn inspector_shows_causes_timestamps_payload_and_message_hops() {
+fn inspector_shows_the_details_of_a_selected_receive_event() {
     let mut model = letters();
     model.update(Msg::ToEnd);
     settle(&mut model);
@@ -329,7 +329,7 @@ fn inspector_in_a_node_view_hides_what_the_node_cannot_know() {
 }
 
 #[test]
-fn node_view_does_not_report_turns_that_the_node_cannot_observe() {
+fn viewing_as_a_node_hides_steps_that_the_node_cannot_observe() {
     let mut model = letters();
     model.update(Msg::ViewAs(ViewAs::Node(BOB, Sight::Saw)));
     model.update(Msg::Step);
@@ -358,7 +358,7 @@ fn long_run_is_recomputed_in_the_background_over_many_ticks() {
 }
 
 #[test]
-fn distant_seek_is_incremental_and_can_be_cancelled() {
+fn seeking_far_ahead_is_spread_over_several_frames() {
     let mut there = Model::new(scenes::find("telemetry").expect("a scene"));
     there.update(Msg::Seek(5_000));
     settle(&mut there);

@@ -47,7 +47,7 @@ fn at_fault(model: &Model) -> Vec<(String, String)> {
 }
 
 #[test]
-fn entering_a_program_shows_its_first_run_with_a_bar_per_client_request() {
+fn entering_a_program_draws_one_bar_for_each_client_request() {
     let mut model = sandbox_with_solution("register/right");
     assert_eq!((view(&model).standing, view(&model).is_other_run), (SubmissionStatus::Open, false));
     // Each client makes three calls, followed by the read and the write that must be answered for liveness.
@@ -64,7 +64,7 @@ fn entering_a_program_shows_its_first_run_with_a_bar_per_client_request() {
 }
 
 #[test]
-fn a_stale_read_is_drawn_after_the_call_that_saw_the_newer_value() {
+fn diagram_of_a_stale_read_shows_that_the_value_had_already_been_replaced() {
     let mut model = submitted("register/wrong-local-read");
     assert_eq!(view(&model).standing, SubmissionStatus::Fails);
     assert!(screen::caption(&model).is_failure && screen::sentences(&model).is_empty());
@@ -90,7 +90,7 @@ fn a_stale_read_is_drawn_after_the_call_that_saw_the_newer_value() {
 }
 
 #[test]
-fn failure_diagram_of_each_workload_fits_and_labels_partitions_and_crashes() {
+fn failure_diagram_has_a_label_for_each_partition_and_crash() {
     let names = [
         "once/wrong-table-in-memory",
         "ids/wrong-counter-in-memory",
@@ -158,7 +158,7 @@ fn passed_submission_shows_its_score_until_the_program_changes() {
 }
 
 #[test]
-fn passed_submission_can_be_tested_with_more_runs_and_stays_passed_if_cancelled() {
+fn passing_submission_can_be_tested_with_additional_runs() {
     let mut model = submitted("ids/right");
     let passed = view(&model);
     submission::search_longer(&mut model);
@@ -199,7 +199,7 @@ fn submission_result_is_discarded_after_cancelling_or_editing() {
 }
 
 #[test]
-fn failure_callout_line_touches_only_the_offending_request() {
+fn failure_label_points_only_to_the_offending_request() {
     for name in ["once/wrong-fresh-answer", "once/wrong-no-memory", "once/wrong-table-in-memory"] {
         let model = submitted(name);
         for size in [DESKTOP, PHONE] {

@@ -46,7 +46,7 @@ fn planning_table_lists_the_duration_of_each_topic() {
 }
 
 #[test]
-fn worksheet_shows_the_question_state_and_answer_key_the_outcome() {
+fn outcome_of_a_run_is_printed_in_the_answer_key_but_not_in_the_worksheet() {
     // The question uses the view of the ground station, which has not seen the thruster burn.
     let burns = |step, print| printed("thruster", step, print).picture.contains("pictogram flame");
     assert_eq!([burns("silence", Print::Worksheet), burns("silence", Print::Key)], [false, true]);
@@ -55,7 +55,7 @@ fn worksheet_shows_the_question_state_and_answer_key_the_outcome() {
 }
 
 #[test]
-fn printed_goal_step_includes_its_highlighted_code_lines() {
+fn printed_coding_exercise_includes_the_highlighted_code_lines() {
     let marked = |print| {
         let lines = printed("ntp", "four-stamps", print).excerpt.into_iter().filter(|it| it.is_marked);
         lines.map(|it| format!("{} {}", it.number, it.text.trim())).collect::<Vec<_>>()
@@ -65,7 +65,7 @@ fn printed_goal_step_includes_its_highlighted_code_lines() {
 }
 
 #[test]
-fn worksheet_gives_paper_instructions_and_answer_key_gives_the_solution() {
+fn interactive_exercises_are_printed_with_instructions_for_solving_on_paper() {
     for (id, step, pencil, solution) in [
         ("thruster", "key-window", "cross out the one message", "Lose the “done 1” from Vega to Kourou"),
         ("thruster", "overtake", "draw the arrow", "Delay the “set to 20” from Kourou to Vega by 1.4 s."),
@@ -87,7 +87,7 @@ fn worksheet_gives_paper_instructions_and_answer_key_gives_the_solution() {
 }
 
 #[test]
-fn worksheet_lists_available_switches_and_answer_key_the_correct_one() {
+fn answer_key_lists_only_the_fault_that_solves_the_exercise() {
     assert_eq!(printed("released/fallacies", "pay-twice", Print::Worksheet).changes.len(), 8);
     assert_eq!(
         printed("released/fallacies", "pay-twice", Print::Key).changes,
@@ -96,7 +96,7 @@ fn worksheet_lists_available_switches_and_answer_key_the_correct_one() {
 }
 
 #[test]
-fn answer_key_feedback_uses_numbers_from_each_choices_own_run() {
+fn feedback_for_each_choice_uses_numbers_from_the_simulation_of_that_choice() {
     let text = "# T\n\n## How?\n\n- Keys\n\n  {count \"burned 1\" at S}\n- **None**\n\n  {count \"burned 1\" at S}\n\n\
                 ```run\nanswer 1: thruster.remedy = keys, in one step\nuntil: the end\n```\n";
     let lesson = StagedLesson::parse("thruster.md", text, scene("thruster")).expect("a lesson");
@@ -117,7 +117,7 @@ fn custom_lesson_shows_timestamps_and_answers_only_in_the_answer_key() {
 }
 
 #[test]
-fn second_observer_suspects_a_node_only_if_it_has_paused_or_crashed() {
+fn second_observer_suspects_only_a_paused_or_crashed_node() {
     let lesson = std::fs::read_to_string(lesson_path("frozen/telemetry")).expect("a lesson");
     let step = lesson.split("\n## ").find(|step| step.contains("{#both-stations}")).expect("the step");
     // Show Perth as the only station. Its lane also has alarms about satellites that are not drawn.

@@ -109,12 +109,12 @@ fn words_are_spelt_the_british_way() {
 }
 
 #[test]
-fn test_size_variable_is_read_in_only_one_file() {
+fn environment_variable_for_test_size_is_read_in_only_one_file() {
     assert_no_violations(&files(&["rs"]), size_readers);
 }
 
 #[test]
-fn every_file_is_compiled() {
+fn every_rust_file_belongs_to_a_compiled_target() {
     let files = files(&["rs"]);
     let manifests = concat!(include_str!("../../Cargo.toml"), include_str!("../../benches/Cargo.toml"));
     let orphans = orphans(&files, manifests);
@@ -122,7 +122,7 @@ fn every_file_is_compiled() {
 }
 
 #[test]
-fn each_rule_detects_planted_violations() {
+fn each_lint_rule_detects_a_deliberate_violation() {
     let undone = [concat!("// TO", "DO: later"), concat!("to", "do!()"), concat!("#[ig", "nore]")];
     let places_told = [concat!("/wo", "rk/main"), concat!("/ro", "ot/.cargo"), concat!("crates", ".io")];
     check(opening, "src/a.rs", "use a;\n//! Late.", 1);

@@ -57,7 +57,7 @@ const HI: &str = "net.send(1, Message::Hi);";
 const TICK: &str = "net.timer(\"tick\", 100);";
 
 #[test]
-fn final_check_is_evaluated_for_infinite_runs_and_exhausted_budgets() {
+fn solver_checks_the_final_assertion_even_if_the_run_never_ends() {
     let echo = "net.send(from, Message::Hi);";
     let (flip, twice) = (format!("self.n = 1 - self.n; {TICK}"), format!("{HI} {HI}"));
     // Each case is (program, move budget, length of the repeating cycle or 0 if the run halts).
@@ -89,7 +89,7 @@ fn final_check_is_evaluated_for_infinite_runs_and_exhausted_budgets() {
 }
 
 #[test]
-fn correct_programs_with_heartbeats_and_retries_are_proved() {
+fn solver_verifies_correct_programs_that_use_heartbeats_or_retries() {
     assert_verdict_contains(
         &format!("// links: fifo\n{LAMP}"),
         "",
@@ -112,7 +112,7 @@ fn correct_programs_with_heartbeats_and_retries_are_proved() {
 }
 
 #[test]
-fn non_repeating_run_is_simulated_to_a_limit_stated_in_the_verdict() {
+fn verdict_states_the_step_limit_when_a_run_neither_ends_nor_repeats() {
     let counting = |first: u8| {
         program(&format!("self.n = {first}; {TICK}"), &format!("self.now += 1; {TICK}"), "", ENDS_AT_ONE)
     };
@@ -138,7 +138,7 @@ fn non_repeating_run_is_simulated_to_a_limit_stated_in_the_verdict() {
 }
 
 #[test]
-fn failure_beyond_the_move_limit_is_found_and_replayed() {
+fn solver_finds_an_overflow_that_occurs_beyond_the_exhaustive_search_limit() {
     let counting = program(TICK, &format!("self.n += 1; {TICK}"), "", "");
     assert_verdict_contains(
         &counting,
@@ -178,7 +178,7 @@ fn timers_of_one_node_fire_only_in_feasible_orders() {
 }
 
 #[test]
-fn only_values_read_from_net_count_as_clock_or_randomness_use() {
+fn variable_names_alone_do_not_count_as_using_clocks_or_randomness() {
     let verdict =
         |timer: &str, parts| assert_verdict_contains(&program(TICK, timer, "", NEVER_TWO), "", parts);
     verdict("let (wall, seed) = (1, 2); self.now = wall + seed; println!(\"now at random\");", &["Proved"]);
@@ -212,7 +212,7 @@ fn lamp_puzzle(lesson: &str) -> Game {
 }
 
 #[test]
-fn fix_that_loops_forever_gets_a_lint_warning_and_shows_its_cycle() {
+fn linter_warns_about_a_puzzle_solution_that_loops_forever() {
     let report = lesson_file::lint("lamp.md", LESSON).to_string();
     assert!(report.contains("warning") && !report.contains("error:"), "{report}");
     assert!(report.contains("a run breaks this fix") && report.contains("repeats for ever"), "{report}");
@@ -250,7 +250,7 @@ fn fix_that_loops_forever_gets_a_lint_warning_and_shows_its_cycle() {
 }
 
 #[test]
-fn free_play_hints_lead_to_a_livelock_that_does_not_count_as_a_win() {
+fn following_hints_to_a_livelock_does_not_count_as_a_win() {
     let mut game = Game::bare(&board(RETRY, "lose 1, ring 1"));
     while game.board().failed_assertion().is_none() {
         game.update(GameMsg::Hint);

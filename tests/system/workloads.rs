@@ -86,7 +86,7 @@ macro_rules! verdicts {
 verdicts!(once ids broadcast counter chat register cas);
 
 #[test]
-fn the_outcome_is_the_same_on_any_number_of_threads() {
+fn submission_has_the_same_outcome_on_any_number_of_threads() {
     for (workload, name) in [
         ("ids", "right"),
         ("once", "wrong-ignores-repeats"),

@@ -61,7 +61,7 @@ impl LogicalClock for Misindexed {
 
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen_test)]
 #[cfg_attr(not(target_arch = "wasm32"), test)]
-fn logical_clocks_meet_their_clock_conditions_unless_attacked() {
+fn logical_clocks_satisfy_the_clock_condition_unless_an_attacker_is_present() {
     assert_eq!(holds::<Lamport, Vector>(RUNS, false), [false, false, true, false, true, true]);
     assert_eq!(holds::<Lamport, Vector>(RUNS / 2, true), [false; 6]);
 }

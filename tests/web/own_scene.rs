@@ -58,7 +58,7 @@ fn stage(_: Dials<'_>) -> Stage {
 
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen_test::wasm_bindgen_test)]
 #[cfg_attr(not(target_arch = "wasm32"), test)]
-fn custom_scene_satisfies_its_claim_and_has_a_stable_hash() {
+fn custom_scene_produces_the_same_trace_hash_on_every_platform() {
     let spec = RunSpec::of(&SCENE);
     let mut engine = spec.start();
     while engine.step().is_ok() {}

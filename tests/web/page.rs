@@ -28,7 +28,7 @@ fn heading() -> Option<String> {
 }
 
 #[wasm_bindgen_test]
-async fn page_mounts_at_its_boot_element_and_shows_a_dialog_on_panic() {
+async fn mounted_page_shows_an_error_dialog_after_a_panic() {
     // Only the first interpreter installed takes effect. If that were the page's own, later tests would have
     // no working interpreter.
     crate::install_interpreter();

@@ -103,7 +103,7 @@ mod tests {
     use super::Counts;
 
     #[test]
-    fn cargo_reports_add_up_over_binaries() {
+    fn cargo_test_counts_are_summed_across_test_binaries() {
         let mut counts = Counts::default();
         for line in [
             "running 5 tests",
@@ -118,7 +118,7 @@ mod tests {
     }
 
     #[test]
-    fn filtered_run_counts_only_ignored_tests_as_skipped() {
+    fn tests_excluded_by_a_deliberate_filter_are_not_counted_as_skipped() {
         let line =
             "test result: ok. 5 passed; 0 failed; 1 ignored; 0 measured; 7 filtered out; finished in 0.01s";
         let [mut whole, mut filtered] = [Counts::default(); 2];

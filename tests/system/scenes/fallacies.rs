@@ -24,7 +24,7 @@ fn run_with_faults(broken: &[&str], care: i64) -> (RunSpec, Engine) {
 }
 
 #[test]
-fn each_fallacy_is_recorded_in_the_trace_and_changes_the_run() {
+fn each_of_the_eight_network_faults_changes_the_timing_of_events() {
     let (_, calm) = run_with_faults(&[], 0);
     let calm = calm.trace();
     for id in EIGHT {
@@ -41,7 +41,7 @@ fn each_fallacy_is_recorded_in_the_trace_and_changes_the_run() {
 }
 
 #[test]
-fn careful_program_survives_any_single_fallacy_but_not_every_pair() {
+fn defensive_program_survives_any_single_fault_but_not_every_pair_of_faults() {
     let is_broken = |broken: &[&str]| verdicts(&run_with_faults(broken, 1)).starts_with('-');
     assert!(EIGHT.iter().all(|id| !is_broken(&[id])), "no single one does");
     let pairs = EIGHT.iter().flat_map(|a| EIGHT.iter().map(move |b| [*a, *b])).filter(|[a, b]| a < b);

@@ -3,7 +3,7 @@
 use super::*;
 
 #[test]
-fn slow_node_causes_a_cascade_that_every_mitigation_but_hedging_prevents() {
+fn every_mitigation_except_hedging_prevents_a_cascading_failure() {
     let with = |remedy| verdicts(&run("cascade", None, &[("cascade.remedy", remedy)]));
     let found: Vec<String> = (0..7).map(with).collect();
     // Mitigations: none, circuit breaker, bulkhead, backpressure, load shedding, rate limit, hedged request.
@@ -13,7 +13,7 @@ fn slow_node_causes_a_cascade_that_every_mitigation_but_hedging_prevents() {
 }
 
 #[test]
-fn circuits_have_constant_delay_packets_use_all_capacity_and_streams_lose_nothing() {
+fn circuit_switching_gives_constant_delay_but_wastes_capacity_unlike_packet_switching() {
     let with = |sharing, sender, load| {
         let dials = [("circuit.sharing", sharing), ("circuit.sender", sender), ("circuit.load", load)];
         verdicts(&run("circuit", None, &dials))
@@ -56,7 +56,7 @@ fn unversioned_value_is_misinterpreted_during_a_rollout() {
 }
 
 #[test]
-fn each_real_incident_violates_the_expected_claims() {
+fn each_simulated_incident_violates_at_least_one_service_guarantee() {
     let with = |cause, obeys| {
         verdicts(&run("real-causes", None, &[("real-causes.cause", cause), ("real-causes.obeys", obeys)]))
     };
@@ -68,7 +68,7 @@ fn each_real_incident_violates_the_expected_claims() {
 }
 
 #[test]
-fn each_real_incident_applies_its_fault_preset_temporarily() {
+fn each_simulated_incident_enables_its_faults_only_temporarily() {
     let causes = scenes::real_causes::CAUSE.dial.choices;
     assert_eq!((causes[0].id, causes.len()), ("none", 9), "eight causes");
     for id in causes[1..].iter().map(|choice| choice.id) {

@@ -89,7 +89,7 @@ fn talkative(scene: &'static Scene, delivers: bool) -> Arc<Setup> {
 }
 
 #[test]
-fn recording_notes_does_not_change_the_trace_hash() {
+fn recording_annotations_does_not_change_the_trace_hash() {
     for scene in scenes::ALL {
         let plain = finish(RunSpec::of(scene)).1;
         let mut engine = Engine::new(talkative(scene, false));
@@ -115,7 +115,7 @@ fn recording_notes_does_not_change_the_trace_hash() {
 }
 
 #[test]
-fn notes_match_a_fresh_run_after_rewinding_and_branching() {
+fn annotations_after_a_rewind_match_those_of_a_fresh_run() {
     // In this scene a node crashes and restarts.
     let setup = talkative(scenes::find("thruster").expect("a scene"), false);
     let notes = |engine: &Engine| engine.trace().notes().map(|note| format!("{note:?}")).collect::<Vec<_>>();
@@ -145,7 +145,7 @@ fn notes_match_a_fresh_run_after_rewinding_and_branching() {
 }
 
 #[test]
-fn deferred_event_is_linked_to_the_message_that_it_handles() {
+fn deferred_delivery_event_refers_to_the_message_that_was_received() {
     let mut engine = Engine::new(talkative(scenes::find("crossed-letters").expect("a scene"), true));
     while engine.step().is_ok() {}
     let trace = engine.trace();

@@ -48,7 +48,7 @@ fn stamps(admits: i64, (g1, g2): (i64, i64), waits: bool) -> (i64, i64, bool) {
 }
 
 #[test]
-fn command_timestamps_match_the_calculated_values() {
+fn commit_wait_orders_timestamps_correctly_when_clock_error_is_within_the_bound() {
     const MS: i64 = 1_000_000;
     let cases = [
         (0, (0, 0), false, (0, 3 * MS, true)),
@@ -73,7 +73,7 @@ fn command_timestamps_match_the_calculated_values() {
 }
 
 #[test]
-fn out_of_band_causality_needs_a_forwarded_timestamp_or_commit_wait() {
+fn ordering_events_linked_by_a_phone_call_requires_commit_wait_or_a_shared_timestamp() {
     let with = |stamps, reads_out| {
         verdicts(&run(
             "phone-call",

@@ -28,7 +28,7 @@ fn events<'a>(trace: &'a Trace, kind: EventKind, word: &'a str) -> impl Iterator
 }
 
 #[test]
-fn vector_clocks_in_state_panels_agree_with_happened_before() {
+fn displayed_vector_clocks_agree_with_the_happened_before_relation() {
     let mut engine = start("clock-sync", &[]);
     let mut observed: Vec<(EventId, Vec<u64>)> = Vec::new();
     while engine.step().is_ok() && engine.now().since_epoch() < Duration::secs(20) {
@@ -55,7 +55,7 @@ fn vector_clocks_in_state_panels_agree_with_happened_before() {
 }
 
 #[test]
-fn list_sorted_by_wall_time_marks_an_effect_before_its_cause() {
+fn event_that_wall_clock_order_places_before_its_cause_is_marked_as_wrong() {
     let mut engine = start("clock-sync", &[]);
     let draco = NodeId(3);
     while !events(engine.trace(), EventKind::Local, "observes").any(|it| engine.trace().node(it) == draco) {
@@ -67,7 +67,7 @@ fn list_sorted_by_wall_time_marks_an_effect_before_its_cause() {
 }
 
 #[test]
-fn lease_counts_down_from_the_grant_and_expires_first_at_its_holder() {
+fn lease_expires_on_the_holder_before_it_expires_on_the_lock_server() {
     let mut engine = start("ghost", &[("ghost.trouble", "none")]);
     let (lock, holder) = (NodeId(0), NodeId(1));
     while engine.now().since_epoch() < Duration::secs(3) && engine.next_at() < Some(TrueTime(3_000_000_000)) {
@@ -88,7 +88,7 @@ fn lease_counts_down_from_the_grant_and_expires_first_at_its_holder() {
 }
 
 #[test]
-fn a_candidates_tally_counts_its_own_vote_and_those_received() {
+fn vote_count_of_a_candidate_is_its_own_vote_plus_the_votes_received() {
     let mut max = 0;
     for spread in ["0", "200000000"] {
         let mut engine = start("antarctica", &[("antarctica.spread", spread)]);
@@ -113,7 +113,7 @@ fn a_candidates_tally_counts_its_own_vote_and_those_received() {
 }
 
 #[test]
-fn the_coordinators_tally_counts_the_votes_received() {
+fn coordinator_displays_the_number_of_yes_votes_received() {
     let mut engine = start("in-doubt", &[("in-doubt.crash", "never")]);
     while engine.step().is_ok() {
         let received = events(engine.trace(), EventKind::Receive, "yes").count();
@@ -125,7 +125,7 @@ fn the_coordinators_tally_counts_the_votes_received() {
 }
 
 #[test]
-fn commit_decision_has_the_same_label_on_message_send_and_receive() {
+fn commit_or_abort_message_has_the_same_label_when_sent_and_received() {
     for (vote, word, shown) in [("yes", "go", "commit"), ("no", "stay", "abort")] {
         let mut engine = start("in-doubt", &[("in-doubt.crash", "never"), ("in-doubt.third", vote)]);
         while engine.step().is_ok() {}
@@ -141,7 +141,7 @@ fn commit_decision_has_the_same_label_on_message_send_and_receive() {
 }
 
 #[test]
-fn displayed_stocks_plus_payments_in_flight_stay_constant() {
+fn sum_of_displayed_balances_and_transfers_in_flight_is_constant() {
     let mut engine = start("audit", &[("audit.writes-down", "when-a-marker-comes")]);
     let fuel = |text: &str| text.strip_suffix(" kg").map_or(0, |amount| amount.parse().expect("an amount"));
     let sum = |engine: &Engine, label| -> u32 {
@@ -156,7 +156,7 @@ fn displayed_stocks_plus_payments_in_flight_stay_constant() {
 }
 
 #[test]
-fn the_deposed_leaders_log_strikes_out_the_write_that_was_never_confirmed() {
+fn unconfirmed_write_is_shown_as_overwritten_in_the_log_of_a_deposed_leader() {
     let (_, engine) = run("deposed", None, &[]);
     let Widget::Log(log) = row(&engine, NodeId(1), "log") else { panic!("no log") };
     let confirmed = |command: &str| {

@@ -32,7 +32,7 @@ mod worlds {
 }
 
 #[test]
-fn six_causes_of_silence_are_indistinguishable_to_the_ground_station() {
+fn ground_station_cannot_distinguish_six_causes_of_a_missing_reply() {
     let runs = worlds::all(&[]);
     let history = |trace: &Trace, node| local_history(trace, node, None);
     let ground: Vec<_> = runs.iter().map(|trace| history(trace, worlds::GROUND)).collect();
@@ -55,7 +55,7 @@ fn six_causes_of_silence_are_indistinguishable_to_the_ground_station() {
 }
 
 #[test]
-fn causes_of_silence_stay_indistinguishable_with_jitter_until_a_reply() {
+fn causes_of_a_missing_reply_are_indistinguishable_even_with_jitter() {
     let runs = worlds::all(&[("latency.jitter", 5_000_000), ("latency.tail", 20_000)]);
     let until =
         |trace: &Trace| local_history(trace, worlds::GROUND, Some(worlds::first_reply_after_silence(trace)));
@@ -63,7 +63,7 @@ fn causes_of_silence_stay_indistinguishable_with_jitter_until_a_reply() {
 }
 
 #[test]
-fn no_information_from_the_silent_satellite_reaches_the_ground() {
+fn ground_station_learns_nothing_new_about_a_satellite_while_it_is_unresponsive() {
     for (cause, trace) in worlds::all(&[]).iter().enumerate().take(6) {
         let last = trace.previous(worlds::first_reply_after_silence(trace)).expect("the ground asked before");
         let past = Causality::of(trace);
@@ -74,7 +74,7 @@ fn no_information_from_the_silent_satellite_reaches_the_ground() {
 }
 
 #[test]
-fn each_cause_of_silence_gives_the_expected_verdicts() {
+fn cause_of_a_missing_reply_determines_which_properties_hold() {
     let found: Vec<String> =
         (0..7).map(|cause| verdicts(&run("telemetry", None, &[("telemetry.cause", cause)]))).collect();
     let expected = ["+++++++", "++++-++", "+++++--", "++++---", "+++++--", "+++++++", "+++----"];
@@ -100,7 +100,7 @@ fn six_different_failures_look_alike_to_the_client_under_any_jitter() {
 }
 
 #[test]
-fn observer_lanes_are_drawn_identically_for_all_seven_failures() {
+fn client_timeline_looks_the_same_for_all_seven_failures_until_the_timeout() {
     let (_, engine) = run("six-worlds", None, &[]);
     let trace = engine.trace();
     let causality = Causality::of(trace);

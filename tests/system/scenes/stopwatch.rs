@@ -48,7 +48,7 @@ fn measured_round_trips(spec: ClockSpec, (at, way): (u64, u64), set_by: i64) -> 
 }
 
 #[test]
-fn measured_round_trip_reflects_clock_jumps_drift_and_resolution() {
+fn clock_errors_distort_the_measured_round_trip_time() {
     const MS: i64 = 1_000_000;
     let right = ClockSpec::default();
     let drifting = |ppm: i64| ClockSpec { drift_ppb: ppm * 1_000, ..right };
@@ -107,7 +107,7 @@ fn moving_average_needs_nineteen_samples_to_recover_from_a_negative_duration() {
 }
 
 #[test]
-fn stopwatch_verdicts_depend_on_the_selected_clocks() {
+fn leap_second_breaks_timing_with_the_wall_clock_but_not_with_the_monotonic_clock() {
     let with = |dials: &[(&str, i64)]| verdicts(&run("stopwatch", None, dials));
     assert_eq!(with(&[]), "--+-+-", "the wall clock for all three, and a leap second");
     let monotonic = [("stopwatch.measures", 1), ("stopwatch.gives-up", 1)];

@@ -29,7 +29,7 @@ fn partitioned_store_is_either_stale_or_unavailable() {
 /// Checks that the ABD quorum register with two writers is linearizable only if each write first queries a
 /// quorum.
 #[test]
-fn abd_with_two_writers_needs_the_query_phase() {
+fn abd_register_with_two_writers_is_not_linearizable_without_the_query_phase() {
     let broken = |query: &str| {
         let mut spec = spec(
             "promises",

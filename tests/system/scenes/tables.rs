@@ -6,7 +6,7 @@
 use lightcone::scenes::{CATALOGUE, board, breaches, every_order};
 
 #[test]
-fn deprecated_lists_of_result_tables_and_searches_keep_their_released_order() {
+fn deprecated_public_lists_keep_the_order_of_previous_releases() {
     let boards = [
         "ghost",
         "antarctica",
@@ -24,7 +24,7 @@ fn deprecated_lists_of_result_tables_and_searches_keep_their_released_order() {
 }
 
 #[test]
-fn every_caption_is_listed_once() {
+fn deprecated_caption_list_contains_every_caption_exactly_once() {
     let mut listed: Vec<_> = breaches::ALL.iter().map(|breach| breach.name).collect();
     let released = ["telemetry.none-carried-out", "calls.naive-ends", "clock-sync.lamport-order"];
     assert_eq!([listed[0], listed[6], listed[47]], released);

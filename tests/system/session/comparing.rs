@@ -108,7 +108,7 @@ fn run_compared_with_itself_never_diverges() {
 }
 
 #[test]
-fn intervention_at_the_current_turn_applies_to_both_runs_or_neither() {
+fn identical_runs_with_an_injected_crash_do_not_diverge_while_stepping_back() {
     let mut model = letters();
     steps(&mut model, 2);
     model.update(Msg::Act(Act::Crash(BOB)));
@@ -129,7 +129,7 @@ fn intervention_at_the_current_turn_applies_to_both_runs_or_neither() {
 }
 
 #[test]
-fn comparison_accepts_another_seed_and_rejects_invalid_targets() {
+fn invalid_comparison_target_leaves_the_current_comparison_unchanged() {
     let mut model = Model::new(scenes::find("telemetry").expect("it exists"));
     model.update(Msg::Assume("reliable".to_owned(), false));
     steps(&mut model, 60);
@@ -150,7 +150,7 @@ fn comparison_accepts_another_seed_and_rejects_invalid_targets() {
 }
 
 #[test]
-fn selecting_an_event_also_selects_its_counterpart_if_any() {
+fn selecting_an_event_also_selects_the_matching_event_in_the_other_run() {
     let mut model = letter_lost();
     let there: Vec<EventId> = other(&model).trace().events().collect();
     let mut alone = 0;
@@ -207,7 +207,7 @@ fn node_with_identical_observations_cannot_distinguish_the_runs() {
 }
 
 #[test]
-fn comparison_uses_the_causal_axis_and_restores_the_previous_one() {
+fn ending_a_comparison_restores_the_previous_time_axis() {
     let mut model = letter_lost();
     assert_eq!(model.view.axis, Axis::Causal);
     model.update(Msg::Compare(Comparing::Stop));

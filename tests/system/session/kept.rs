@@ -75,7 +75,7 @@ fn returning_to_a_scene_restores_its_state() {
 }
 
 #[test]
-fn link_beyond_the_end_opens_at_the_end_with_a_notice() {
+fn link_to_a_step_past_the_end_of_the_run_opens_the_last_step_with_a_notice() {
     let mut model = letters();
     steps(&mut model, 3);
     let mut link = model.link();
@@ -91,7 +91,7 @@ fn link_beyond_the_end_opens_at_the_end_with_a_notice() {
 }
 
 #[test]
-fn excessively_costly_link_pauses_with_a_notice() {
+fn link_that_is_too_expensive_to_replay_pauses_with_a_notice() {
     let mut spec = scenes::RunSpec::of(scenes::find("telemetry").expect("a scene"));
     let mut settings = lightcone::sim::Settings::default();
     for fault in ["reliable", "secure"] {

@@ -56,7 +56,7 @@ fn lanes_can_be_grouped_and_ungrouped() {
 }
 
 #[test]
-fn hidden_lane_keeps_its_position_and_the_last_lane_cannot_be_hidden() {
+fn hiding_and_then_showing_a_lane_restores_its_position() {
     let mut model = telemetry();
     let all: Vec<NodeId> = NodeId::first(model.trace().nodes()).collect();
     model.update(Msg::Lane(all[1], false));
@@ -155,7 +155,7 @@ fn each_timestamp_entry_links_to_the_event_that_incremented_it() {
 }
 
 #[test]
-fn inspector_shows_a_nodes_beliefs_next_to_the_facts() {
+fn inspector_compares_what_a_node_believes_with_the_actual_state() {
     let mut model = letters();
     steps(&mut model, 2);
     let letter = model.engine().in_flight().into_iter().find(|flight| flight.name.from == ALICE);
@@ -179,7 +179,7 @@ fn inspector_shows_a_nodes_beliefs_next_to_the_facts() {
 }
 
 #[test]
-fn node_knows_of_an_arrival_exactly_when_it_is_in_its_causal_past() {
+fn sender_knows_that_a_message_arrived_only_if_the_receipt_is_in_its_causal_past() {
     let mut model = Model::new(scenes::find("thruster").expect("it exists"));
     let (mut believed, mut doubted) = (0, 0);
     for _ in 0..60 {
@@ -223,7 +223,7 @@ fn node_knows_of_an_arrival_exactly_when_it_is_in_its_causal_past() {
 }
 
 #[test]
-fn node_view_omits_pauses_crashes_and_clock_jumps() {
+fn viewing_as_a_node_hides_faults_that_the_node_cannot_observe() {
     let mut model = Model::new(scenes::find("clock-sync").expect("it exists"));
     steps(&mut model, 30);
     let nodes: Vec<NodeId> = NodeId::first(model.trace().nodes()).collect();

@@ -67,7 +67,7 @@ fn imported_log_can_be_searched_and_inspected_like_a_run() {
 }
 
 #[test]
-fn log_errors_have_line_numbers_and_link_to_their_events() {
+fn import_error_identifies_the_log_line_and_the_event() {
     let mut model = session();
     model.open_log(file(LOG));
     assert_eq!(log_view(&model).map(|log| (log.error_count, log.chosen)), Some((0, 0)));
@@ -278,7 +278,7 @@ fn two_executions_of_a_log_can_be_compared() {
 }
 
 #[test]
-fn long_executions_are_compared_incrementally_with_a_status_message() {
+fn comparison_of_long_executions_is_computed_incrementally() {
     // Each execution has two hosts with 10,000 events each. If `asleep` is given, that event of b is "sleeps"
     // instead of "works".
     let long = |name: &str, asleep: Option<u32>| {

@@ -85,7 +85,7 @@ fn overlay_changes_are_stored_in_links_and_can_be_undone() {
 }
 
 #[test]
-fn selecting_two_events_shows_their_relation_and_causal_chain() {
+fn selecting_two_events_shows_how_they_are_causally_related() {
     let mut model = model();
     let (trace, causality) = (model.trace(), model.causality());
     let pairs = trace.events().flat_map(|one| trace.events().map(move |other| (one, other)));
@@ -166,7 +166,7 @@ fn undoing_a_view_change_keeps_the_selection() {
 }
 
 #[test]
-fn inconsistent_cut_is_reported_and_can_be_extended_to_a_consistent_one() {
+fn inconsistent_cut_can_be_extended_to_a_consistent_cut() {
     let mut model = model();
     assert_eq!(screen::cut(&model), None);
     let trace = model.trace();
@@ -201,7 +201,7 @@ fn out_of_range_view_options_in_a_link_are_rejected_or_clamped() {
 }
 
 #[test]
-fn event_search_counts_matches_and_cycles_through_them() {
+fn event_search_cycles_through_all_matches() {
     let mut model = model();
     model.update(Msg::Find(Find::Text("kind:receive".to_owned())));
     let trace = model.trace();

@@ -6,7 +6,7 @@ use lightcone::sim::Settings;
 use super::*;
 
 #[test]
-fn toggling_a_fault_applies_to_the_whole_run_or_from_the_current_turn() {
+fn toggling_a_fault_applies_to_the_whole_run_by_default() {
     let mut model = letters();
     model.update(Msg::Assume("latency".into(), true));
     assert!(model.engine().tape().actions().is_empty());
@@ -33,7 +33,7 @@ fn ended() -> Model {
 }
 
 #[test]
-fn changing_a_parameter_recomputes_the_run_and_keeps_the_previous_trace() {
+fn changing_a_parameter_recomputes_the_run_from_the_start() {
     let mut model = ended();
     let before = hash(&model);
     model.update(Msg::Dial("crossed-letters.later".into(), 60_000_000));
@@ -82,7 +82,7 @@ fn changing_settings_mid_run_keeps_the_displayed_time() {
 }
 
 #[test]
-fn changing_settings_keeps_the_selection_and_replays_interventions() {
+fn changing_a_parameter_preserves_the_selected_event_and_manual_faults() {
     let mut model = crossing();
     let letter = screen::in_flight(&model)[1].clone();
     assert_eq!(letter.name.from, BOB);
@@ -118,7 +118,7 @@ fn intervention_that_cannot_be_replayed_is_reported() {
 }
 
 #[test]
-fn toggling_a_fault_changes_the_run_or_explains_why_not() {
+fn status_explains_when_toggling_a_fault_has_no_effect() {
     for entry in lightcone::faults::ALL {
         let mut model = ended();
         let is_held = model.engine().fault(entry.id).expect("a fault").0;
@@ -147,7 +147,7 @@ fn reset_restores_the_scene_defaults() {
 }
 
 #[test]
-fn attacker_gets_a_lane_that_disappears_on_rewinding() {
+fn enabling_the_security_fault_adds_an_attacker_node() {
     let mut model = Model::new(scenes::find("telemetry").expect("a scene"));
     let nodes = model.trace().nodes();
     let eve = NodeId(nodes as u16);

@@ -161,7 +161,7 @@ fn history(trace: &Trace, node: NodeId) -> Vec<u8> {
 }
 
 #[test]
-fn runs_are_indistinguishable_to_a_node_exactly_when_its_histories_match() {
+fn node_can_distinguish_two_runs_if_and_only_if_its_local_histories_differ() {
     let mut verdicts = BTreeMap::new();
     for (scene, turns) in [("crossed-letters", 8), ("telemetry", 60), ("six-worlds", 60), ("clock-sync", 50)]
     {
@@ -195,7 +195,7 @@ fn runs_are_indistinguishable_to_a_node_exactly_when_its_histories_match() {
 }
 
 #[test]
-fn timing_difference_in_a_node_view_lists_both_clock_readings() {
+fn comparison_shows_both_clock_readings_when_the_time_of_an_event_differs() {
     let mut model = Model::new(scenes::find("clock-sync").expect("it exists"));
     model.update(Msg::Assume("latency".to_owned(), false));
     steps(&mut model, 60);
@@ -216,7 +216,7 @@ fn timing_difference_in_a_node_view_lists_both_clock_readings() {
 }
 
 #[test]
-fn node_view_of_a_comparison_uses_only_its_lane_and_wall_clock() {
+fn comparison_from_the_viewpoint_of_a_node_shows_only_that_node() {
     let mut model = telemetry();
     let g2 = model.view.lanes[0];
     let stranger = NodeId::first(model.trace().nodes()).find(|node| !model.view.lanes.contains(node));

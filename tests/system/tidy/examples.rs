@@ -11,7 +11,7 @@ use crate::source::files;
 const INTERNAL: [&str; 3] = ["src/interpreter/", "src/judge/", "src/words/"];
 
 #[test]
-fn rustdoc_examples_use_public_paths_of_lightcone() {
+fn rustdoc_examples_use_only_public_paths() {
     let public: BTreeSet<&str> = include_str!("../../golden/facade.txt").lines().collect();
     let (mut checked, mut errors) = (0, Vec::new());
     for file in files(&["rs"]) {

@@ -18,7 +18,7 @@ struct Call<'a> {
 }
 
 #[test]
-fn arguments_of_every_call_match_the_placeholders() {
+fn arguments_of_every_translation_macro_call_match_the_placeholders() {
     let catalogues = files(&["txt"]).into_iter().filter(|file| {
         (file.path.starts_with("src/") && file.path.ends_with("words.txt")) || file.path == "www/words/en.txt"
     });
@@ -39,7 +39,7 @@ fn arguments_of_every_call_match_the_placeholders() {
 }
 
 #[test]
-fn renamed_missing_and_surplus_arguments_are_reported() {
+fn arguments_that_do_not_match_the_placeholders_are_reported() {
     let strings = BTreeMap::from([("lost", "{count} lost: {why}")]);
     let error_count = |source: &str| calls(source).iter().filter_map(|call| mismatch(call, &strings)).count();
     for valid in [

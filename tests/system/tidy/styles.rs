@@ -4,7 +4,7 @@ use super::{assert_no_violations, check};
 use crate::source::{File, files};
 
 #[test]
-fn styles_have_their_fallbacks_for_safari() {
+fn css_that_safari_does_not_support_has_a_fallback() {
     assert_no_violations(&files(&["css"]), fallbacks);
     check(fallbacks, "a.css", "p { user-select: none; align-content: safe center; }", 2);
     check(fallbacks, "a.css", "p { -webkit-user-select: all; user-select: none; }", 1);

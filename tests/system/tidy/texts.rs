@@ -9,7 +9,7 @@ use crate::source::{File, files, strings_of};
 const PAGE_TEXTS: &str = "www/words/en.txt";
 
 #[test]
-fn every_catalogue_key_is_used_and_has_exactly_one_text() {
+fn translation_catalogues_match_the_keys_used_in_the_code() {
     let files = files(&["rs", "txt"]);
     assert!(files.iter().filter(|it| user_of(it).is_some()).count() > 10, "the texts have moved");
     let calls: usize = files.iter().map(|it| run_time_names(it).len()).sum();
@@ -19,7 +19,7 @@ fn every_catalogue_key_is_used_and_has_exactly_one_text() {
 }
 
 #[test]
-fn unused_conflicting_duplicate_and_missing_keys_are_detected() {
+fn checker_detects_deliberate_errors_in_a_translation_catalogue() {
     let files = [
         ("src/app/words.txt", "# a: comment\nshared: One\nunused: Two"),
         ("src/app/a.rs", r#"say!("shared") // "unused""#),

@@ -20,7 +20,7 @@ const MESSAGES: [&str; 3] = ["src/cli/", "src/course/lesson/", "src/course/puzzl
 const NAMES: [&str; 2] = ["\"mend choices\"", "\"mend. "];
 
 #[test]
-fn user_facing_text_uses_no_synonyms_for_fix() {
+fn user_facing_text_uses_no_synonyms_of_the_word_fix() {
     assert_no_violations(&files(&["txt", "md", "rs"]), replaced_words);
     check(replaced_words, "src/a/words.txt", "a.cure: Cure:\nb.remedy: the {remedy} is secure", 1);
     check(replaced_words, "www/lessons/a.md", "## **Mend** it {#mend}\n```cure\nset: a.remedy = none", 1);

@@ -27,7 +27,7 @@ fn fails(text: &str, moves: &str, words: &str) -> usize {
 }
 
 #[test]
-fn backoff_overflow_after_many_timeouts_is_reported_without_masking_other_failures() {
+fn overflow_of_a_backoff_delay_does_not_hide_other_failures() {
     let narrow =
         replace_existing(BACK_OFF, "wait: u64", "wait: u32").replace("self.wait);", "self.wait as u64);");
     for (right, moves, limit, timeouts) in [
@@ -55,12 +55,12 @@ fn backoff_overflow_after_many_timeouts_is_reported_without_masking_other_failur
 }
 
 #[test]
-fn solver_follows_the_default_run_to_its_end() {
+fn solver_finds_a_failure_that_takes_thousands_of_steps() {
     assert!(fails(include_str!("wrapping-beat.txt"), "", "used again") > 2_000);
 }
 
 #[test]
-fn solver_follows_a_long_run_until_the_verdict_is_decided() {
+fn solver_reaches_a_verdict_for_long_running_programs() {
     assert_verdict_contains(include_str!("long-transfer.txt"), "", &["Proved by trying every order"]);
     let start = board(include_str!("late-expiry.txt"), "lose 1, ring 3");
     assert!(matches!(search(&start).0, Verdict::BreakableLater(run) if run.close == FailureEnding::TimeUp));

@@ -25,7 +25,7 @@ fn line_of(text: &str, part: &str) -> Option<u32> {
 }
 
 #[test]
-fn fixes_relying_on_clocks_randomness_or_expiry_are_rejected_with_a_line() {
+fn fix_that_depends_on_time_or_randomness_is_rejected_with_a_line_number() {
     let printing = fix("deposit-honest-prints-time");
     for (id, text, part) in [
         (
@@ -53,7 +53,7 @@ fn fixes_relying_on_clocks_randomness_or_expiry_are_rejected_with_a_line() {
 }
 
 #[test]
-fn verifier_quotes_a_modified_read_only_line_and_lists_the_inputs_it_varies() {
+fn editing_a_read_only_line_gives_an_error_that_quotes_the_original_line() {
     let official = fix("mutex-official");
     let FixVerdict::Refused(mistake) =
         FixVerifier::new(&spec("mutex"), &replace_existing(&official, "(0, 2)", "(0, 3)")).run()
@@ -70,7 +70,7 @@ fn verifier_quotes_a_modified_read_only_line_and_lists_the_inputs_it_varies() {
 }
 
 #[test]
-fn locked_code_detection_ignores_braces_and_slashes_in_strings() {
+fn check_for_edits_to_read_only_code_is_not_confused_by_string_literals() {
     let lesson = "impl Node { fn a() {} }\nfn always(nodes: &[Node]) { assert!(false, \"see http://a\"); }\n";
     assert!(keeps_checks(lesson, &replace_existing(lesson, "fn a() {}", "fn a() { println!(\"{{ //\"); }")));
     assert!(!keeps_checks(lesson, &replace_existing(lesson, "//a\"); }", "//a\"); return; }")));
@@ -78,7 +78,7 @@ fn locked_code_detection_ignores_braces_and_slashes_in_strings() {
 }
 
 #[test]
-fn cli_states_the_search_limit_first_and_suggests_the_matching_puzzle() {
+fn cli_verdict_for_a_bounded_proof_starts_with_the_bound() {
     let file = format!("{}/limited-cure.rs", env!("CARGO_TARGET_TMPDIR"));
     std::fs::write(&file, fix("deposit-honest-backoff").replace('\n', "\r")).expect("a file");
     let answer = lightcone(&["judge", &file, "--puzzle", "deposit"]);

@@ -23,7 +23,7 @@ fn failure_explanation_names_the_message_that_overtook_another() {
 }
 
 #[test]
-fn deadlock_and_livelock_explanations_include_changes_the_assertion_does_not_read() {
+fn explanation_of_a_deadlock_or_livelock_includes_the_messages_that_caused_it() {
     for flags in [&["--orders"][..], &[]] {
         let told = story("both-busy", flags);
         assert!(told.contains("Ada gets Call") && told.contains("Bo gets Call"), "{told}");

@@ -51,7 +51,7 @@ fn longest(times: impl Iterator<Item = u64>) -> String {
 }
 
 #[test]
-fn stress_runs_match_the_table_in_the_manual() {
+fn faults_in_stress_tests_match_the_table_in_the_manual() {
     for workload in &WORKLOADS {
         let (name, (basic, stress)) = (workload.name, runs(workload));
         let counts = format!("{} + {}", basic.len(), stress.len());

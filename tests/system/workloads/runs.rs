@@ -30,7 +30,7 @@ fn network_faults_do_not_affect_client_links() {
 }
 
 #[test]
-fn each_node_is_isolated_or_stopped_in_turn_and_scored_runs_are_fault_free() {
+fn successive_runs_isolate_or_crash_each_node_in_turn() {
     let base = spec(&text("broadcast", "right"));
     let siege = |number| match nth_run(&base, number).tape.actions().last().map(|it| it.act.clone()) {
         Some(Act::Plan(PlannedFault { until, fault, .. })) if until.0 > 500_000_000 => match fault {
@@ -107,7 +107,7 @@ fn manually_modified_run_is_checked_for_safety_only() {
 }
 
 #[test]
-fn failing_run_ends_at_the_offending_reply_and_has_no_redundant_calls() {
+fn failing_run_is_shrunk_to_the_calls_needed_for_the_failure() {
     let failure = failure(&spec(&text("register", "wrong-no-write-back")));
     let ended = finish(&failure.run);
     let offending = failure.calls[*failure.breach.calls.last().expect("a call")].answered;
@@ -123,7 +123,7 @@ fn failing_run_ends_at_the_offending_reply_and_has_no_redundant_calls() {
 }
 
 #[test]
-fn search_of_a_workload_program_finds_a_safety_violation() {
+fn random_search_finds_duplicate_ids_when_the_counter_is_not_persisted() {
     let mut search =
         searcher::start(&spec(&text("ids", "wrong-counter-in-memory"))).expect("a run").expect("a search");
     let searched = std::iter::repeat_with(|| search.advance(1_000)).flatten().next();
@@ -131,7 +131,7 @@ fn search_of_a_workload_program_finds_a_safety_violation() {
 }
 
 #[test]
-fn removing_the_workload_discards_the_failing_run() {
+fn removing_the_workload_directive_clears_the_faults_of_the_failing_run() {
     let run = failure(&spec(&text("ids", "wrong-counter-in-memory"))).run;
     let other = run.rewritten(lightcone::scenes::sandbox::DEFAULT).expect("a text");
     assert!(

@@ -53,7 +53,7 @@ fn reply_of_the_wrong_variant_fails_the_submission() {
 }
 
 #[test]
-fn only_the_first_reply_counts_and_replies_to_unknown_calls_are_ignored() {
+fn duplicate_and_unsolicited_replies_are_ignored() {
     let strays = "net.answer(Call { client: 9, number: call.number }, Answer::Id(0));
         net.answer(Call { client: call.client, number: 0 }, Answer::Id(0));";
     let right =
@@ -75,7 +75,7 @@ fn panic_or_failed_assertion_fails_the_submission() {
 }
 
 #[test]
-fn wrong_reply_is_reported_in_preference_to_a_missing_reply_in_an_earlier_run() {
+fn wrong_reply_is_reported_in_preference_to_a_missing_reply() {
     // Run 1 has too few calls to produce a duplicate id.
     let body = "self.disk += 1;
         if call.client == 0 && self.disk == 2 { return; }
@@ -87,7 +87,7 @@ fn wrong_reply_is_reported_in_preference_to_a_missing_reply_in_an_earlier_run() 
 }
 
 #[test]
-fn resource_limit_ends_a_stress_run_early_but_a_panic_fails_it() {
+fn reaching_a_resource_limit_in_a_stress_test_does_not_fail_the_submission() {
     let after = |calls: u64, action: &str| {
         spec(&alone("ids", &format!("{COUNT} if self.disk > {calls} {{ {action} }} net.answer(call, id);")))
     };
@@ -99,7 +99,7 @@ fn resource_limit_ends_a_stress_run_early_but_a_panic_fails_it() {
 }
 
 #[test]
-fn invalid_workload_header_is_rejected_with_its_line() {
+fn invalid_workload_header_is_rejected_with_a_line_number() {
     let right = text("register", "right");
     let with = |line: &str| right.replace("// workload: register", &format!("// workload: register\n{line}"));
     for (text, line, told) in [
@@ -124,14 +124,14 @@ fn invalid_workload_header_is_rejected_with_its_line() {
 }
 
 #[test]
-fn unrelated_workload_comment_does_not_affect_an_ordinary_program() {
+fn comment_that_names_an_unknown_workload_is_ignored_in_an_ordinary_program() {
     let run = spec(&format!("// workload: heavy\n{}\nstruct Call;", sandbox::DEFAULT));
     assert!(run.workload().is_none());
     assert_eq!(finish(&run).trace().hash(), finish(&spec(sandbox::DEFAULT)).trace().hash());
 }
 
 #[test]
-fn faults_directive_restricts_the_faults_and_the_result_reports_it() {
+fn header_directive_can_exclude_crashes_from_the_injected_faults() {
     let text = text("ids", "wrong-counter-in-memory").replace(": ids", ": ids\n// faults: reliable");
     let tried = challenge::passes(&spec(&text), None).expect("nothing crashes").tried;
     assert!(

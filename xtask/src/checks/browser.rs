@@ -291,7 +291,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_test_file_runs_once_except_the_lesson_tests_which_are_split_in_two() {
+    fn full_browser_suite_schedules_every_test_file() {
         let names = names().expect("the test files");
         let all = |share| {
             [TestGroup::Screens, TestGroup::Lessons, TestGroup::Panels].map(|it| files_of(it, share, &names))
@@ -312,7 +312,7 @@ mod tests {
     }
 
     #[test]
-    fn longest_test_files_start_first_and_selected_lessons_become_a_name_filter() {
+    fn slowest_test_files_are_scheduled_first() {
         let queue = |names, lessons| {
             let mut files = with_lessons(names, lessons);
             longest_first(&mut files, |name| name.len() as u64);

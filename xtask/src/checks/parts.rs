@@ -260,7 +260,7 @@ mod tests {
     }
 
     #[test]
-    fn test_and_ci_select_the_expected_parts() {
+    fn test_and_ci_commands_select_different_sets_of_checks() {
         assert_eq!(
             chosen(&[]),
             Ok((TestScope::Quick, "xtask, cargo-test, wasm, screens, lessons".to_owned()))
@@ -273,7 +273,7 @@ mod tests {
     }
 
     #[test]
-    fn ci_script_runs_each_ci_part_once() {
+    fn ci_script_runs_each_ci_check_exactly_once() {
         let script = std::fs::read_to_string(crate::shell::root().join(".ci/run")).expect("the script");
         let calls = script.lines().filter_map(|line| line.strip_prefix("step cargo xtask ci"));
         let parts = calls.flat_map(|options| {
@@ -296,7 +296,7 @@ mod tests {
     }
 
     #[test]
-    fn only_option_selects_any_part_or_group() {
+    fn any_check_or_group_of_checks_can_be_selected_by_name() {
         let parts = PARTS.iter().map(|part| (part.name, part.name.to_owned()));
         for (name, parts) in parts.chain(GROUPS.map(|(name, parts)| (name, parts.join(", ")))) {
             let size = if name == EXTENDED { Size::Extended } else { Size::Small };
@@ -307,7 +307,7 @@ mod tests {
     }
 
     #[test]
-    fn released_part_names_are_still_accepted() {
+    fn check_names_from_previous_releases_are_still_accepted() {
         let released = "format javascript workflows clippy benches docs native facade wasm trunk outside browser panels \
                         webkit archive install";
         for name in released.split(' ') {
@@ -316,7 +316,7 @@ mod tests {
     }
 
     #[test]
-    fn unknown_options_and_parts_are_refused() {
+    fn unknown_options_and_check_names_are_rejected() {
         assert!(chosen(&["--only", "brwoser"]).is_err_and(|why| why.contains("native, browser")));
         for options in [&["--al"][..], &["--only"], &["browser"], &["--only", "docs", "--only", "wasm"]] {
             assert!(chosen(options).is_err_and(|why| why.contains("--all and --only PART")), "{options:?}");
@@ -324,7 +324,7 @@ mod tests {
     }
 
     #[test]
-    fn contributing_guide_lists_each_part_with_its_command() {
+    fn contributing_guide_lists_the_command_that_runs_each_check() {
         let manual = std::fs::read_to_string(crate::shell::root().join("docs/development/contributing.md"));
         let manual = manual.expect("the manual");
         for Part { name, tier, .. } in PARTS {

@@ -67,7 +67,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn recorded_pass_is_invalidated_by_changed_files_or_output() {
+    fn cached_check_result_is_invalidated_when_files_change() {
         let scratch = shell::Scratch::new("passed").unwrap();
         let (root, page) = (&scratch.0, scratch.0.join("target/page"));
         let write = |name: &str, text: &str| fs::write(root.join(name), text).unwrap();

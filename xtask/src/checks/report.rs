@@ -117,7 +117,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn check_that_errors_or_runs_no_tests_fails_without_stopping_later_checks() {
+    fn report_lists_every_check_that_failed_or_ran_no_tests() {
         let mut report = Report::start();
         report.part("broken", "", || Err("made up".to_owned()));
         report.part("good", "", || Ok(Counts::check(true)));

@@ -129,7 +129,7 @@ mod tests {
     use crate::checks::native::{IN_UNITS, SWEEPS, UNITS};
 
     #[test]
-    fn plain_cargo_test_covers_all_native_tests_except_sweeps() {
+    fn plain_cargo_test_runs_all_native_tests_except_the_slow_suite() {
         let metadata = metadata().expect("the manifests");
         let defaults = metadata["workspace_default_members"].as_array().expect("a list");
         for package in metadata["packages"].as_array().expect("a list") {
@@ -148,7 +148,7 @@ mod tests {
     }
 
     #[test]
-    fn combined_unit_test_package_includes_every_target_of_the_packages_it_covers() {
+    fn combined_test_package_has_the_same_targets_as_the_original_packages() {
         let metadata = metadata().expect("the manifests");
         let roots = |names: &[&str]| {
             let packages = metadata["packages"].as_array().expect("a list").iter();

@@ -55,7 +55,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn chunk_section_starts_with_its_size_and_name() {
+    fn wasm_custom_section_starts_with_its_size_and_name() {
         let section = chunk_section(&[7; 200]);
         assert_eq!(section[..13], *b"\0\xce\x81\x80\x80\0\x05chunk\x07");
     }

@@ -200,7 +200,7 @@ mod tests {
     }
 
     #[test]
-    fn each_bundled_package_needs_its_licence() {
+    fn bundling_fails_if_a_package_has_no_licence_file() {
         let folder = Scratch::new("editor-notices").unwrap();
         let lock = r#"{"packages": {"": {}, "node_modules/a": {}, "node_modules/@b/c": {}, "node_modules/tool": {"dev": true}}}"#;
         let mut files = Files::default();

@@ -179,7 +179,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn headings_and_links_are_rewritten_outside_code() {
+    fn headings_and_links_are_rewritten_except_inside_code() {
         let code = "````\n```\n## A [b](c.md)\n```\n````\n`[d](#e)` [f](https://g.org/)\n";
         let mut wanted = Vec::new();
         assert_eq!(linked(code, "docs/own.md", &mut wanted), code);
@@ -212,7 +212,7 @@ mod tests {
     }
 
     #[test]
-    fn two_files_with_the_same_address_fail_the_build() {
+    fn two_guides_with_the_same_url_fail_the_build() {
         let error = build(&["docs/guide/cli.md", "docs/reference/cli.md"]).unwrap_err();
         assert!(error.contains("have the same address"), "{error}");
     }
@@ -225,7 +225,7 @@ mod tests {
     }
 
     #[test]
-    fn every_released_address_opens_its_guide_and_section() {
+    fn guide_urls_from_previous_releases_still_resolve() {
         let all = guides().unwrap();
         let moved = BTreeMap::from_iter(MOVED.lines().skip(1).filter_map(|line| line.split_once(' ')));
         let mut broken = Vec::new();

@@ -68,7 +68,7 @@ mod tests {
         <body><script>alert('Hello, world.');</script><script src=\"start.js\"></script></body>";
 
     #[test]
-    fn an_inline_script_is_allowed_by_its_hash() {
+    fn content_security_policy_contains_the_hash_of_an_inline_script() {
         // The example of the specification (CSP level 3, section 8.1) and of MDN's page on script-src.
         let hash = "'sha256-qznLcsROx4GACP2dm0UCKCzCG+HiZ1guq6ZZDob/Tng='";
         assert!(policy(PAGE).contains(hash), "{}", policy(PAGE));
@@ -89,7 +89,7 @@ mod tests {
     }
 
     #[test]
-    fn style_sheets_are_merged_and_the_start_script_inlined() {
+    fn built_html_has_one_style_sheet_and_an_inline_startup_script() {
         assert_eq!(style_sheets(PAGE), ["a.css", "b.css"]);
         let page = with_start(&with_style(PAGE, "all.css"), "go();\n");
         assert!(

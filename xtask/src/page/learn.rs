@@ -89,7 +89,7 @@ mod tests {
     }
 
     #[test]
-    fn only_the_static_page_generator_exports_are_removed_from_the_script() {
+    fn exports_used_only_to_generate_static_pages_are_removed_from_the_script() {
         let [own, other] = ["learn_ids", "main"]
             .map(|name| format!("export function {name}() {{\ntry {{\n}} catch {{\n}}\n}}\n"));
         assert_eq!(

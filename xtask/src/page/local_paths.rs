@@ -113,7 +113,7 @@ mod tests {
     }
 
     #[test]
-    fn path_remapping_keeps_existing_rustflags_and_puts_the_longest_prefix_last() {
+    fn path_remapping_flags_are_appended_to_existing_rustflags() {
         let ours = "--remap-path-prefix=/u/a b=~|--remap-path-prefix=/u/a b/.cargo=cargo";
         let flags = |cargo: Command| {
             let (_, value) = cargo.get_envs().next().expect("a variable is set");
@@ -125,7 +125,7 @@ mod tests {
     }
 
     #[test]
-    fn flags_use_cargo_config_when_rustflags_is_unset() {
+    fn path_remapping_flags_are_passed_as_cargo_config_when_rustflags_is_unset() {
         let cargo = remapped(None, None);
         assert_eq!(cargo.get_envs().count(), 0);
         let flags =
@@ -134,7 +134,7 @@ mod tests {
     }
 
     #[test]
-    fn a_local_path_fails_the_release_and_a_relative_one_does_not() {
+    fn release_fails_if_a_file_contains_an_absolute_path_of_the_build_machine() {
         let page = |content: &[u8]| Files([("a.wasm".to_owned(), content.to_vec())].into());
         let found = paths().check(&page(b"\xff\0overflow/u/a b/.cargo/x.rs\0"));
         assert!(found.is_err_and(|why| why.starts_with("a.wasm holds a path")));

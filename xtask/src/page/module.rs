@@ -184,7 +184,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn api_entry_references_the_script_module_and_chunks() {
+    fn javascript_entry_point_references_the_glue_script_and_every_wasm_file() {
         let program = Program { script: "lightcone-1.js".to_owned(), wasm: "lightcone-2.wasm".to_owned() };
         let entry = program.entry(&["chunk-3.wasm".to_owned()]);
         assert_eq!(entry.matches("./lightcone-1.js").count(), 2, "{entry}");

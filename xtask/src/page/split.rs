@@ -106,7 +106,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn splitter_failure_is_fatal_only_in_checked_builds() {
+    fn failure_to_split_the_wasm_module_is_fatal_only_in_the_checked_build_mode() {
         let broken = || TaskResult::<()>::Err("unknown relocation".to_owned());
         let silent = |warning: &str| panic!("{warning}");
         for form in [BuildMode::Release, BuildMode::Optimised] {
@@ -120,7 +120,7 @@ mod tests {
     }
 
     #[test]
-    fn chunk_file_name_identifies_its_split_points() {
+    fn file_name_of_a_wasm_chunk_identifies_the_screens_that_need_it() {
         let chunk = Chunk { points: vec!["play".into(), SESSION.into()], wasm: Vec::new() };
         let file = chunk.stem() + "-0f.wasm";
         assert_eq!(["play", "step", SESSION].map(|point| is_needed_by(point, &file)), [true, false, true]);
@@ -128,7 +128,7 @@ mod tests {
     }
 
     #[test]
-    fn only_the_splitters_imports_are_replaced() {
+    fn replacing_chunk_loader_imports_leaves_other_imports_unchanged() {
         let other = "import * as other from \"./a.js\"\n";
         let script =
             format!("import * as a from {LOADERS}\n{other}{{\n  {LOADERS}: a,\n  {LOADERS}: b,\n}}\n");

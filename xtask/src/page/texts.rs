@@ -127,7 +127,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn fault_docs_are_extracted_from_the_first_heading() {
+    fn extracted_module_documentation_starts_at_the_first_heading() {
         let rust =
             "//! Loses packets.\n//!\n//! # What it does\n//!\n//! It *loses*.\n\nuse x;\n//! # Not this\n";
         assert_eq!(sections(rust), "# What it does\n\nIt *loses*.\n");
@@ -139,7 +139,7 @@ mod tests {
     }
 
     #[test]
-    fn site_includes_strings_lessons_fault_docs_and_needed_editions() {
+    fn site_includes_the_text_files_that_are_fetched_at_run_time() {
         let mut files = Files::default();
         put_all(&mut files).expect("the sources are there");
         assert!(files.0.contains_key(WORDS) && files.0.contains_key(OPENING_LESSON));

@@ -81,7 +81,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn exceeding_a_size_limit_is_fatal_only_in_checked_builds() {
+    fn exceeding_a_download_size_limit_is_fatal_only_in_the_checked_build_mode() {
         let full = LIMITS.map(|(_, limit)| limit * 1_000);
         assert_eq!(check(&full, BuildMode::Checked), Ok(()));
         for (index, (address, _)) in LIMITS.into_iter().enumerate() {

@@ -105,7 +105,7 @@ mod tests {
     use crate::shell::Scratch;
 
     #[test]
-    fn server_returns_503_until_the_build_is_ready_and_state_changes_trigger_a_reload() {
+    fn server_returns_503_until_the_build_is_ready() {
         let folder = Scratch::new("served").unwrap();
         std::fs::write(folder.0.join("index.html"), "the shop").unwrap();
         let (server, site) =
@@ -140,7 +140,7 @@ mod tests {
     }
 
     #[test]
-    fn a_taken_port_is_refused() {
+    fn serving_on_a_port_that_is_in_use_returns_an_error() {
         let taken = TcpListener::bind("127.0.0.1:0").unwrap();
         let port = taken.local_addr().unwrap().port().to_string();
         assert!(crate::site::serve(&["--port", &port]).unwrap_err().contains("choose another with --port"));

@@ -143,7 +143,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn default_chromedriver_uses_path_and_a_missing_file_is_rejected() {
+    fn chromedriver_setting_is_rejected_if_it_points_to_a_missing_file() {
         let settings = include_str!("../../../.cargo/config.toml");
         let default = settings.lines().find_map(|line| line.strip_prefix("CHROMEDRIVER = ")).unwrap();
         let chosen = |value: &str| program_in("CHROMEDRIVER", Some(value.into()));

@@ -210,7 +210,7 @@ mod tests {
     use super::{locked_version, trunk};
 
     #[test]
-    fn documented_trunk_install_has_the_same_version_and_c_flags() {
+    fn documented_command_to_install_trunk_matches_the_automatic_installation() {
         let tool = trunk();
         let install = format!("cargo install --locked trunk --version {}", tool.version);
         let with_flags = format!("CFLAGS=\"{}\" \\\n  {install}", tool.c_flags);
@@ -219,7 +219,7 @@ mod tests {
     }
 
     #[test]
-    fn locked_version_matches_the_exact_package_name() {
+    fn version_lookup_in_the_lock_file_requires_an_exact_package_name() {
         let lock = "[[package]]\nname = \"wasm-bindgen-macro\"\nversion = \"9.9.9\"\n\n\
                     [[package]]\nname = \"wasm-bindgen\"\nversion = \"0.2.130\"\n";
         assert_eq!(locked_version(lock, "wasm-bindgen"), Some("0.2.130"));

@@ -52,7 +52,7 @@ fn chosen(files: &str) -> String {
 }
 
 #[test]
-fn package_change_selects_dependents_but_not_sweeps() {
+fn changing_a_package_selects_the_tests_of_dependent_packages() {
     assert_eq!(
         chosen("src/import/a.rs"),
         "formatting; native clippy; wasm clippy; unit tests: lightcone, cli, import; \
@@ -85,13 +85,13 @@ fn ui_change_selects_wasm_clippy_and_related_browser_tests() {
 }
 
 #[test]
-fn related_browser_tests_are_capped_and_exclude_release_only_files() {
+fn changing_many_ui_files_selects_a_limited_number_of_browser_tests() {
     let files = "src/web/write.rs src/web/write/a.rs src/web/session/lab/logs.rs src/web/session/lab/matrix.rs src/web/session/pictures/network.rs src/web/loading.rs";
     assert!(chosen(files).contains("development page: logs, matrix, page, write;"), "{}", chosen(files));
 }
 
 #[test]
-fn session_folder_name_does_not_select_the_session_tests() {
+fn changing_an_unrelated_file_in_the_session_folder_does_not_select_session_tests() {
     let mut workspace = workspace();
     workspace.browser.insert("session".to_owned());
     let browser = |file: &str| Plan::new(&workspace, &[file.to_owned()]).browser;
@@ -100,7 +100,7 @@ fn session_folder_name_does_not_select_the_session_tests() {
 }
 
 #[test]
-fn changing_a_lesson_selects_its_browser_test_but_deleting_it_does_not() {
+fn editing_a_lesson_selects_the_browser_test_for_that_lesson() {
     let native = "tests/released; tests/system: guided, lessons, tidy";
     assert_eq!(
         chosen("www/lessons/ghost.md"),
@@ -114,7 +114,7 @@ fn changing_a_lesson_selects_its_browser_test_but_deleting_it_does_not() {
 }
 
 #[test]
-fn edited_browser_test_selects_the_build_it_needs() {
+fn edited_browser_test_runs_against_the_build_profile_that_it_requires() {
     let lints = "ESLint and tsc; tests/system: tidy";
     assert_eq!(
         chosen("tests/browser/logs.test.mjs"),
@@ -129,7 +129,7 @@ fn edited_browser_test_selects_the_build_it_needs() {
 }
 
 #[test]
-fn edited_test_selects_its_module_and_a_helper_the_whole_binary() {
+fn editing_a_test_file_selects_the_tests_affected_by_that_file() {
     assert!(chosen("tests/system/cli/a.rs").ends_with("tests/system: cli, tidy"));
     assert!(chosen("tests/system/helper.rs").ends_with("clippy; tests/system"));
     assert!(chosen("tests/sweeps/swarm.rs").contains("tests/sweeps: swarm"));
@@ -138,7 +138,7 @@ fn edited_test_selects_its_module_and_a_helper_the_whole_binary() {
 }
 
 #[test]
-fn docs_tools_and_manifests_select_their_checks() {
+fn changing_docs_or_tooling_selects_only_the_related_checks() {
     assert_eq!(chosen("README.md docs/reference/cli.md"), "xtask's tests; tests/system: docs, tidy");
     assert_eq!(chosen("www/my-course/course.txt www/my-course/a.js"), "tests/system: tidy");
     assert_eq!(chosen("LICENSE-MIT"), "tests/system: tidy");
@@ -167,7 +167,7 @@ fn slow_checks_are_triggered_by_specific_paths() {
 }
 
 #[test]
-fn omitted_checks_are_listed() {
+fn plan_lists_the_checks_that_were_not_selected() {
     let workspace = workspace();
     let left = Plan::new(&workspace, &["www/lessons/ghost.md".to_owned()]).left_out();
     for name in ["trunk", "tests/sweeps", "the rest of tests/system", "9 browser test files"] {
@@ -177,7 +177,7 @@ fn omitted_checks_are_listed() {
 }
 
 #[test]
-fn hard_coded_names_exist_in_the_repository() {
+fn hard_coded_paths_and_package_names_exist_in_the_repository() {
     let real = Workspace::read().expect("the repository can be read");
     for name in
         TOPICS.map(|(_, name)| name).into_iter().chain(RELEASE_ONLY).chain([ALL_LESSONS, "harness", "page"])
