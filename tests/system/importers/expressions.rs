@@ -31,7 +31,7 @@ fn unread(import: &Import) -> Vec<u32> {
 }
 
 #[test]
-fn named_groups_are_extracted_from_any_position() {
+fn custom_regex_extracts_event_fields_through_named_groups() {
     let log = "# start\n[12:01] <node-1> v={\"node-1\": 1} :: sends\nnoise\n[12:02] <node-2> v={\"node-1\":1, \"node-2\":1} :: hears\n";
     let parser = r"^\[(?<time>\d+:\d+)\] <(?<host>[^>\n]+)> v=(?<clock>{[^}\n]*}) :: (?<event>.*)$";
     let found = read(log, &options(parser, ""));
@@ -70,7 +70,7 @@ fn log_header_can_define_the_parser_regex() {
 }
 
 #[test]
-fn delimiter_splits_executions_that_can_be_selected_by_name() {
+fn delimiter_regex_splits_a_log_into_named_executions() {
     let log = "junk\n=== first ===\na {\"a\":1}\nx\n=== ===\nb {\"b\":1}\ny\n=== first ===\nc {\"c\":1}\nz\nd {\"d\":2}\n!\n";
     let mut wanted = options("", "^===(?<trace>.*)===$");
     let found = read(log, &wanted);
@@ -103,7 +103,7 @@ fn regex_groups_can_capture_message_and_parent_ids() {
 }
 
 #[test]
-fn invalid_regex_or_unmatched_log_is_rejected_with_a_reason() {
+fn import_fails_when_the_regex_is_invalid_or_matches_nothing() {
     let log = "a {\"a\":1}\nx\n";
     let bad = |parser: &str, delimiter: &str| refusal(log, &options(parser, delimiter));
     assert!(bad("(?<host>a)", "").contains("no group clock"));
@@ -116,7 +116,7 @@ fn invalid_regex_or_unmatched_log_is_rejected_with_a_reason() {
 }
 
 #[test]
-fn a_clock_that_cannot_be_read_is_listed_with_the_reason() {
+fn line_with_an_unparsable_clock_is_skipped_with_a_warning() {
     let log = "a|{\"a\":1}|x\na|{\"a\":two}|y\na|{\"a\":2}|z\n|{\"a\":3}|w\n";
     let found = read(log, &options(r"(?<host>.*)\|(?<clock>{.*})\|(?<event>.*)", ""));
     assert_eq!(events(&found, 0), ["1 a x", "3 a z"]);

@@ -84,7 +84,7 @@ fn sample_execution_imports_identically_from_every_format() {
 }
 
 #[test]
-fn crlf_bom_and_trailing_newlines_are_tolerated() {
+fn line_endings_and_byte_order_marks_do_not_affect_the_import() {
     for (format, log) in STORY.into_iter().filter(|(_, log)| !log.is_empty()) {
         let changed = [
             log.replace('\n', "\r\n"),
@@ -100,7 +100,7 @@ fn crlf_bom_and_trailing_newlines_are_tolerated() {
 }
 
 #[test]
-fn wall_clock_times_are_preserved_and_events_are_placed_in_causal_order() {
+fn events_are_placed_in_causal_order_despite_skewed_wall_clocks() {
     for log in [include_str!("../../logs/tsviz.log"), include_str!("../../logs/govector-readings.log")] {
         let (_, Execution { trace, .. }) = find(log);
         let walls: Vec<i64> = trace.events().map(|event| trace.wall(event).0).collect();
@@ -143,7 +143,7 @@ fn extra_log_fields_are_preserved_on_imported_events() {
 }
 
 #[test]
-fn a_file_of_govector_may_hold_several_executions() {
+fn govector_log_can_contain_several_executions() {
     let runs = "alice {\"alice\":1}\nInitialization Complete\n \n=== Execution #Mon Jan  2  ===\nalice {\"alice\":1}\n\
                 Initialization Complete\nalice {\"alice\":2}\nINFO-works\n1500000000000000000  \n=== Execution #Tue Jan  3  ===\n\
                 bob {\"bob\":1}\nInitialization Complete\n";
@@ -195,7 +195,7 @@ fn non_event_json_entries_are_reported_as_skipped() {
 }
 
 #[test]
-fn json_syntax_errors_have_a_position() {
+fn json_syntax_error_reports_the_line_number() {
     let bad = |log: &str| {
         import(log.as_bytes(), &Options::default()).map_or_else(|bad| bad.0, |it| panic!("{it:?}"))
     };
@@ -205,7 +205,7 @@ fn json_syntax_errors_have_a_position() {
 }
 
 #[test]
-fn jepsen_history_imports_as_operations() {
+fn jepsen_history_is_imported_as_client_operations() {
     let edn = include_str!("../../logs/history.edn");
     let printed = "INFO  jepsen.util - 0\t:invoke\t:write\t3\nINFO  jepsen.util - 1\t:invoke\t:read\tnil\n\
                    INFO  jepsen.util - 0\t:ok\t:write\t3\nINFO  jepsen.util - 1\t:ok\t:read\t3\n\
@@ -322,7 +322,7 @@ fn zipkin_v1_span_yields_client_and_server_events() {
 }
 
 #[test]
-fn xray_remote_subsegment_ends_after_the_segment_it_calls() {
+fn xray_caller_segment_ends_after_the_remote_callee_segment() {
     let back = r#"{"id":"b","name":"back","trace_id":"1-5e-1","parent_id":"s","start_time":1.7E9,"end_time":1700000000.5}"#;
     let front = r#"{"id":"f","name":"front","trace_id":"1-5e-1","start_time":1700000000.0,"end_time":1700000001.0,
         "subsegments":[{"id":"s","name":"back","namespace":"remote","start_time":1700000000.2,"end_time":1700000000.8}]}"#;

@@ -52,7 +52,7 @@ fn xray_segment_with_an_out_of_range_timestamp_is_still_imported() {
 }
 
 #[test]
-fn text_renderer_handles_a_lost_self_message_on_the_first_node() {
+fn text_diagram_renders_when_a_message_from_a_node_to_itself_is_lost() {
     let run =
         include_str!("../../logs/run.json").replace(r#""id":2,"from":0,"to":1"#, r#""id":2,"from":0,"to":0"#);
     let found = read(run.as_bytes(), &Options::default()).expect("a run");
@@ -123,7 +123,7 @@ proptest! {
     }
 
     #[test]
-    fn random_regexes_work_or_fail_cleanly(
+    fn importing_with_a_random_regex_never_panics(
         expression in "[(){}\\[\\]?<>:=!*+|.^$\\\\dwsnSab0-9,-]{0,24}",
         delimiter in "[(){}\\[\\]?<>*+|.^$\\\\ab\\n=-]{0,12}",
     ) {
@@ -148,7 +148,7 @@ proptest! {
 }
 
 #[test]
-fn the_fuzzer_starts_from_a_log_of_every_format() {
+fn fuzzer_seed_corpus_contains_a_log_in_every_format() {
     let logs = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/logs")).expect("logs");
     let texts = logs.map(|log| std::fs::read(log.expect("a log").path()).expect("its text"));
     let read: Vec<_> =
@@ -158,7 +158,7 @@ fn the_fuzzer_starts_from_a_log_of_every_format() {
 }
 
 #[test]
-fn tensor_shapes_css_and_truncated_json_are_rejected() {
+fn text_that_only_resembles_a_log_is_rejected() {
     for (text, says) in [
         ("conv1 shape [1, 64, 112]\nconv2 shape [1, 128, 56]\nconv3 shape [1, 256, 28]\n", "no event"),
         ("a {order: 1}\nb {order: 2}\np {opacity: 1}\n", "no event was found"),

@@ -4,7 +4,7 @@ use lightcone::formats::mermaid::write;
 use lightcone::formats::{Options, import};
 
 #[test]
-fn log_exports_as_a_mermaid_sequence_diagram() {
+fn log_can_be_exported_as_a_mermaid_sequence_diagram() {
     let log = b"a {\"a\":1}\nask; now\na {\"a\":2}\nwait\nb {\"b\":1,\"a\":1}\nanswer\na {\"a\":3,\"b\":1}\n# done\n";
     let import = import(log, &Options::default()).expect("a log");
     let mut out = Vec::new();
@@ -26,7 +26,7 @@ fn log_exports_as_a_mermaid_sequence_diagram() {
 }
 
 #[test]
-fn long_delayed_message_gets_a_note_at_its_send() {
+fn export_adds_a_note_at_the_sender_when_a_message_arrives_much_later() {
     // Between the send and its receive, a third host has `events` unrelated events.
     let sequence = |events: u32| {
         let others: String = (1..=events).map(|nth| format!("c {{\"c\":{nth}}}\nworks\n")).collect();

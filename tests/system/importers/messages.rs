@@ -342,7 +342,7 @@ P0 RX m2
 }
 
 #[test]
-fn repeated_message_names_are_paired_in_order() {
+fn sends_and_receives_with_the_same_message_name_are_paired_in_order() {
     check(&[
         (
             r#"a sends m1 to b
@@ -442,7 +442,7 @@ mail id=e3 parent=e2 mailed
 }
 
 #[test]
-fn lamport_clock_is_validated_under_any_common_name() {
+fn lamport_timestamps_are_validated_regardless_of_how_the_log_labels_them() {
     for clock in [
         "Lamport clock: N",
         "Clock: N",
@@ -465,7 +465,7 @@ fn lamport_clock_is_validated_under_any_common_name() {
 }
 
 #[test]
-fn event_label_is_the_message_name_or_the_rest_of_the_line() {
+fn event_label_falls_back_to_the_line_text_when_there_is_no_message_name() {
     for (log, labels) in [
         (
             "P0 sending Message(sender=P0, receiver=P1, body='m1')\nP1 received Message(sender=P0, receiver=P1, body='m1')\n\

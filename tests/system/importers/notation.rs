@@ -79,7 +79,7 @@ fn every_example_in_the_notation_guide_renders_as_svg() {
 }
 
 #[test]
-fn first_example_has_crossing_overtaking_and_lost_messages() {
+fn crossed_letters_example_has_the_documented_causal_relations() {
     let Figure { title, trace } = figures().remove(0);
     assert_eq!(
         (title.as_str(), trace.names()),
@@ -99,7 +99,7 @@ fn first_example_has_crossing_overtaking_and_lost_messages() {
 }
 
 #[test]
-fn first_example_matches_its_golden_picture() {
+fn rendering_of_the_crossed_letters_example_matches_the_golden_file() {
     let Figure { title, trace } = figures().remove(0);
     crate::golden::check("notation", &log_figure::picture(&title, &trace, &form()).draw());
 }

@@ -89,7 +89,7 @@ fn json_export_includes_import_errors_and_line_numbers() {
 }
 
 #[test]
-fn events_with_multiple_sends_and_receives_round_trip() {
+fn json_round_trip_preserves_events_that_send_or_receive_several_messages() {
     let log = "a {\"a\":1}\ntells all\nb {\"b\":1, \"a\":1}\npasses on\nc {\"c\":1, \"a\":1}\nhears\n\
                d {\"d\":1, \"a\":1, \"b\":1}\nhears of it\na {\"a\":2, \"c\":1, \"d\":1, \"b\":1}\nall know\n";
     let execution = super::only(log);
@@ -102,7 +102,7 @@ fn events_with_multiple_sends_and_receives_round_trip() {
 }
 
 #[test]
-fn figure_with_losses_and_crashes_round_trips() {
+fn json_round_trip_preserves_lost_messages_and_crashes() {
     let text = "title T\nlanes a, b, c\na -> b +2 +1: twice & b -> a: x\na -> b, c: to both\nb pauses\nwait\nb resumes\n\
                 c crashes\na decides: so be it\na -x b by storm: gone";
     let figure = notation::read(text).expect("a figure");
@@ -151,7 +151,7 @@ fn large_log_keeps_its_causal_order_after_a_round_trip() {
 }
 
 #[test]
-fn inconsistent_json_record_is_rejected_with_its_location() {
+fn error_for_an_inconsistent_json_record_identifies_the_invalid_field() {
     let text = written(&super::only(MALFORMED_LOG));
     let check = |from, to, expected| super::assert_refused(&text, (from, to), expected);
     check("\"kind\":\"non-monotone\"", "\"kind\":\"hole\"", "line 1: log: unknown variant `hole`");

@@ -64,7 +64,7 @@ fn assert_same_order(scene: &str, trace: &Trace, other: &Trace) {
 }
 
 #[test]
-fn a_run_of_every_scene_is_written_in_each_format_and_read_back() {
+fn exported_run_of_every_scene_can_be_imported_again() {
     // One run enables every fault, so that its fate entries cover most units.
     let every: Vec<&str> = lightcone::faults::ALL.iter().map(|fault| fault.id).collect();
     let runs =
@@ -174,7 +174,7 @@ fn check_duplicate_numbering(scene: &str, found: &Trace) -> [usize; 2] {
 }
 
 #[test]
-fn shiviz_export_escapes_problematic_names_and_labels() {
+fn shiviz_export_sanitises_special_characters_in_host_names_and_labels() {
     let log = "[{\"host\":\"a b\",\"clock\":{\"a b\":1},\"event\":\"two\\nlines\"},{\"host\":\"a_b\",\"clock\":{\"a_b\":1}},\n\
                {\"host\":\"q\\\"{\\\\\",\"clock\":{\"q\\\"{\\\\\":1,\"a b\":1},\"event\":\"  \"}]";
     let trace = super::only(log).trace;
@@ -216,7 +216,7 @@ fn shiviz_export_is_not_misdetected_as_another_format() {
 }
 
 #[test]
-fn inconsistent_exported_run_is_rejected_with_its_location() {
+fn importing_a_corrupted_run_file_reports_which_entry_is_invalid() {
     let (scene, engine) = ("crossed-letters", run("crossed-letters", &["reliable"]));
     let spec = RunSpec::new(scene, None, Settings::default(), Tape::default()).expect("a scene");
     let mut file = Vec::new();

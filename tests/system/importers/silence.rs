@@ -48,7 +48,7 @@ fn time_format_is_inferred_from_the_whole_column() {
 }
 
 #[test]
-fn ambiguous_or_skipped_input_is_reported_with_its_line() {
+fn ambiguous_or_skipped_input_is_reported_with_a_line_number() {
     let good = table(["1", "2"]);
     let event = |host: &str| format!("[{{\"host\":\"{host}\",\"clock\":{{\"{host}\":1}}}}]");
     for (log, expected) in [
@@ -85,7 +85,7 @@ fn run_with_a_newer_format_version_is_rejected() {
 }
 
 #[test]
-fn errors_name_the_unsupported_file_type() {
+fn error_for_an_unsupported_file_states_the_detected_file_type() {
     let mermaid = "%% a comment\nsequenceDiagram\n    a->>b: hello\n    b-->>a: hi\n";
     assert!(refusal(mermaid, &Options::default()).contains("Mermaid"));
     let mistakes = notation::read(mermaid).expect_err("no figure");

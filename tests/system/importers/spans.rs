@@ -55,7 +55,7 @@ fn zipkin(name: &str, id: &str, address: &str, [begin, lasts]: [u32; 2], more: &
 }
 
 #[test]
-fn child_of_adds_a_reply_edge_but_follows_from_does_not() {
+fn reply_is_inferred_for_a_child_span_but_not_for_a_follows_from_reference() {
     let log = |relation: &str, begin: u32| {
         let references = json!([{"refType": relation, "traceID": "01", "spanID": "00A"}]);
         jaeger(&json!({"spanID": "b", "startTime": begin, "duration": 100, "references": references}))
@@ -72,7 +72,7 @@ fn child_of_adds_a_reply_edge_but_follows_from_does_not() {
 }
 
 #[test]
-fn span_link_adds_an_edge_to_the_end_of_the_linking_span() {
+fn linked_span_is_ordered_before_the_end_of_the_span_that_references_it() {
     let poll = otlp("x", "aa", [1000, 9000], &json!({"links": [{"traceId": "0a", "spanId": "bb"}]}));
     assert_eq!(
         arrows(&(poll.clone() + &otlp("y", "bb", [5000, 6000], &json!({"links": null})))),
@@ -122,7 +122,7 @@ fn several_zipkin_servers_may_share_one_span_id() {
 }
 
 #[test]
-fn late_zipkin_data_is_merged_into_its_span() {
+fn partial_zipkin_records_with_the_same_span_id_are_merged() {
     let log = json!([
         {"traceId": "7", "id": "2", "parentId": "1", "tags": {"error": ""}},
         zipkin("a", "1", "192.0.2.1", [1000, 5000], &json!({})),
@@ -145,7 +145,7 @@ fn skipped_otlp_lines_are_reported() {
 }
 
 #[test]
-fn service_instances_and_duplicate_spans_are_detected_across_files() {
+fn span_duplicated_across_files_is_reported() {
     let span = |id, address| json!([zipkin("s", id, address, [1000, 10], &json!({}))]).to_string();
     let texts = [span("1", "192.0.2.1"), span("2", "192.0.2.2"), span("2", "192.0.2.2")];
     let files =
@@ -170,7 +170,7 @@ fn untimed_span_does_not_affect_the_order_of_other_spans() {
 }
 
 #[test]
-fn durations_with_units_and_typed_references_are_parsed() {
+fn span_durations_with_unit_suffixes_are_parsed() {
     let log = r#"{"spans":[
         {"traceId":"AQ==","spanId":"AQ==","operationName":"x","startTime":"2017-01-26T16:46:31Z","duration":"100000ns",
          "kind":"client","process":{"serviceName":"a"}},
@@ -192,7 +192,7 @@ fn chrome(events: &[(&str, u32, Value)]) -> String {
 }
 
 #[test]
-fn chrome_flow_events_are_matched_by_any_kind_of_id() {
+fn chrome_flow_events_are_paired_by_global_local_or_bind_id() {
     let hosts = |log: &str| {
         let trace = only(log).trace;
         let ends = |message| {
@@ -222,7 +222,7 @@ fn chrome_flow_events_are_matched_by_any_kind_of_id() {
 }
 
 #[test]
-fn chrome_slices_are_imported_and_skipped_events_are_reported() {
+fn chrome_trace_slices_are_imported_as_start_and_end_events() {
     let name = |name: &str| json!({"name": name, "id": 1});
     let log = chrome(&[
         ("B", 1, name("outer")),

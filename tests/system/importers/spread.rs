@@ -88,7 +88,7 @@ fn google_cloud_spans_with_typed_values_are_imported() {
 }
 
 #[test]
-fn chrome_flows_between_threads_become_messages() {
+fn chrome_trace_flow_events_are_imported_as_messages() {
     let flow = r#"[{"name":"process_name","ph":"M","pid":1,"tid":1,"args":{"name":"Browser"}},
         {"name":"post","ph":"X","ts":100,"dur":20,"pid":1,"tid":1},
         {"name":"ipc","cat":"flow","ph":"s","id":17,"ts":105.5,"pid":1,"tid":1},
@@ -114,7 +114,7 @@ fn truncated_json_array_is_imported_up_to_the_truncation() {
 }
 
 #[test]
-fn error_names_a_recognised_but_unsupported_format() {
+fn importing_a_known_unsupported_format_reports_the_format_name() {
     for (text, name) in [
         ("services:\n  web:\n    image: nginx\n    ports:\n      - \"80:80\"\n", "YAML"),
         ("- host: a\n  clock: {a: 1}\n- host: b\n  clock: {a: 1, b: 1}\n", "YAML"),

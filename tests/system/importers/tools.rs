@@ -70,7 +70,7 @@ fn hosts_are_inferred_from_senders_and_receivers() {
 }
 
 #[test]
-fn composed_and_decomposed_accents_give_the_same_host() {
+fn host_names_that_differ_only_in_unicode_normalisation_are_merged() {
     let log = "Jos\u{e9} {\"Jos\u{e9}\":1}\nsends\nBen {\"Ben\":1,\"Jose\u{301}\":1}\nreceives\n";
     assert_eq!(events_and_messages(log), ("Jos\u{e9} sends, Ben receives".to_owned(), vec![(0, 1)]));
 }
@@ -89,7 +89,7 @@ fn lines_with_logger_prefixes_are_imported() {
 }
 
 #[test]
-fn host_of_a_line_is_inferred_from_its_arrow() {
+fn host_of_a_log_line_is_inferred_from_arrow_notation() {
     let expected = ("S0 Vote, S1 Vote".to_owned(), vec![(0, 1)]);
     for log in [
         "S0 -> S1 Vote\nS1 <- S0 Vote\n",
@@ -101,7 +101,7 @@ fn host_of_a_line_is_inferred_from_its_arrow() {
 }
 
 #[test]
-fn log_with_one_line_per_message_and_no_receives_is_rejected() {
+fn log_without_receive_events_is_rejected() {
     for log in [
         "10:00:01.100 alice -> proxy: INVITE\n10:00:01.150 proxy -> alice: 100 Trying\n10:00:01.151 proxy -> bob: INVITE\n",
         "    1   0.000000 10.0.0.1 → 10.0.0.2 TCP 74 51234 → 80 [SYN] Seq=0\n    2   0.000345 10.0.0.2 → 10.0.0.1 TCP 74 80 → 51234 [SYN, ACK]\n",
@@ -142,7 +142,7 @@ fn cassandra_query_traces_are_imported_with_their_messages() {
 }
 
 #[test]
-fn maelstrom_log_journal_and_svg_import_the_same_messages() {
+fn all_maelstrom_output_formats_yield_the_same_messages() {
     let expected = ("c5 echo, n1 echo, n1 echo_ok, c5 echo_ok".to_owned(), vec![(0, 1), (2, 3)]);
     let message = |id, src, dest, kind| {
         format!(
@@ -173,7 +173,7 @@ fn maelstrom_log_journal_and_svg_import_the_same_messages() {
 }
 
 #[test]
-fn receive_is_matched_with_the_sender_that_it_names() {
+fn receive_event_is_matched_to_the_sender_named_in_the_log_line() {
     let log = "A sent m1 to B\nB received m1 from A\nB forwarded m1 to C\nC received m1 from B\n";
     assert_eq!(events_and_messages(log), ("A m1, B m1, B m1, C m1".to_owned(), vec![(0, 1), (2, 3)]));
     // Delivering a message that was already received does not count as a second receive.
@@ -273,7 +273,7 @@ fn log_with_only_correlation_ids_is_rejected() {
 }
 
 #[test]
-fn tlc_counter_per_process_is_not_taken_for_a_vector_clock() {
+fn per_process_counters_in_a_tlc_trace_are_not_mistaken_for_a_vector_clock() {
     let state = |number: u32, action: &str, clock: &str| {
         format!("State {number}: <{action}>\n/\\ clock = {clock}\n\n")
     };
@@ -292,7 +292,7 @@ fn tlc_counter_per_process_is_not_taken_for_a_vector_clock() {
 }
 
 #[test]
-fn tlc_action_argument_is_not_assumed_to_be_the_process() {
+fn argument_of_a_tlc_action_is_not_mistaken_for_a_process_name() {
     let why = refused(
         "State 1: <Initial predicate>\n/\\ prepared = {}\n\n\
          State 2: <TMRcvPrepared(r1) line 50, col 3 to line 55, col 45 of module TwoPhase>\n/\\ prepared = {r1}\n",
@@ -307,7 +307,7 @@ fn log_with_several_clocks_per_line_is_rejected() {
 }
 
 #[test]
-fn rust_and_cpp_console_spans_are_imported() {
+fn opentelemetry_console_output_from_rust_and_cpp_is_imported() {
     let rust = include_str!("../../logs/console-rust.txt");
     for log in [rust, &rust.replace('\t', "    "), include_str!("../../logs/console-cpp.txt")] {
         let events = "shop buy, store get, store get ends, shop buy ends";
@@ -342,7 +342,7 @@ fn request_and_reply_are_found_in_student_log_formats() {
 }
 
 #[test]
-fn vector_entry_of_a_missing_process_is_not_given_to_another_host() {
+fn vector_clock_entries_map_to_the_right_hosts_when_one_host_logged_nothing() {
     let log = "bob [2, 1, 0] hears\nbob [2, 2, 0] asks\ncarol [2, 2, 2] hears\nbob [2, 3, 0] ends\n";
     let found = super::report(log);
     assert_eq!((found.ordered_pairs, found.errors), (5, Vec::new()));
@@ -351,7 +351,7 @@ fn vector_entry_of_a_missing_process_is_not_given_to_another_host() {
 }
 
 #[test]
-fn process_of_a_tlc_step_is_inferred_from_the_changed_entry() {
+fn tlc_step_is_attributed_to_the_process_whose_state_changed() {
     let mut options = Options::default();
     options.fields.host = Some("pc".to_owned());
     for (form, hosts) in [("(p :> X @@ q :> Y)", ["q", "p"]), ("<<X, Y>>", ["2", "1"])] {

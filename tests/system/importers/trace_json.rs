@@ -132,7 +132,7 @@ fn causes(event: &Value) -> Vec<usize> {
 }
 
 #[test]
-fn export_includes_the_scene_seed_settings_and_recorded_actions() {
+fn json_export_includes_the_configuration_of_the_run() {
     let engine = run(&acts());
     let object = export(&engine);
     assert_eq!(object["format"], 1);
@@ -161,7 +161,7 @@ fn export_includes_the_scene_seed_settings_and_recorded_actions() {
 }
 
 #[test]
-fn exported_timestamps_match_a_traversal_of_the_causes() {
+fn exported_logical_timestamps_match_those_recomputed_from_the_causal_graph() {
     let object = export(&run(&acts()));
     let events = rows(&object, "events");
     assert!(events.len() > 50, "{} events", events.len());
@@ -196,7 +196,7 @@ fn exported_timestamps_match_a_traversal_of_the_causes() {
 }
 
 #[test]
-fn exported_messages_include_their_events_delivery_state_and_fault_effects() {
+fn exported_messages_reference_their_send_and_receive_events() {
     let engine = run(&acts());
     let object = export(&engine);
     let events = rows(&object, "events");
@@ -236,7 +236,7 @@ fn exported_messages_include_their_events_delivery_state_and_fault_effects() {
 }
 
 #[test]
-fn exported_spans_include_their_kind_subject_and_end() {
+fn json_export_lists_pauses_partitions_and_outages_as_time_spans() {
     let object = export(&run(&acts()));
     let spans: Vec<(&str, &str, bool)> = rows(&object, "spans")
         .iter()
@@ -258,7 +258,7 @@ fn exported_spans_include_their_kind_subject_and_end() {
 }
 
 #[test]
-fn operations_and_beliefs_are_exported_and_reimported() {
+fn client_operations_and_node_beliefs_round_trip_through_json() {
     let object = export(&run(&acts()));
     let at = 500_000;
     let write = json!({
