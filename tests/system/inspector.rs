@@ -50,7 +50,7 @@ fn latency_breakdown_sums_to_the_total_latency() {
 }
 
 #[test]
-fn message_journey_lists_every_fragment() {
+fn inspector_lists_every_fragment_of_a_message() {
     let mut model = run("real-causes", &["homogeneous"], 0);
     model.update(Msg::Dial("homogeneous.narrow".to_owned(), 1_000_000));
     let mut in_fragments = 0;
@@ -69,7 +69,7 @@ fn message_journey_lists_every_fragment() {
 }
 
 #[test]
-fn attacker_knowledge_is_shown_only_to_the_outside_observer() {
+fn data_overheard_by_the_attacker_is_shown_only_in_the_global_view() {
     let mut model = run("last-write-wins", &["secure"], 120);
     let attacker = NodeId::first(model.trace().nodes())
         .find(|node| model.engine().spec(*node).role == Role::Attacker)

@@ -57,7 +57,7 @@ fn labs() -> impl Iterator<Item = (String, Model)> {
 }
 
 #[test]
-fn state_views_match_after_seeking_either_way_and_drag_handles_set_their_values() {
+fn state_view_is_the_same_after_seeking_forward_or_backward_to_a_step() {
     let mut count = 0;
     for (name, mut model) in labs() {
         count += 1;

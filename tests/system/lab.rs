@@ -34,7 +34,7 @@ fn after_hiding_lanes() -> impl Iterator<Item = Model> {
 }
 
 #[test]
-fn lab_keeps_the_lesson_step_view_until_the_run_is_modified() {
+fn nodes_hidden_by_a_lesson_stay_hidden_until_the_user_modifies_the_run() {
     let mut checked = 0;
     for mut model in after_hiding_lanes() {
         let (id, of_step) = (model.scene().id, model.view.lanes.clone());
@@ -52,7 +52,7 @@ fn lab_keeps_the_lesson_step_view_until_the_run_is_modified() {
 }
 
 #[test]
-fn shop_order_is_highlighted_and_explained_until_the_run_advances() {
+fn opening_a_link_to_a_purchase_highlights_the_messages_of_that_purchase() {
     let mut play = Playground::new(Dares::restore(""), true);
     play.update(PlayMsg::Flip(Flip::Fault(0, true)));
     (0..300).for_each(|_| play.update(PlayMsg::Tick(Duration::millis(100))));
@@ -77,7 +77,7 @@ fn shop_order_is_highlighted_and_explained_until_the_run_advances() {
 }
 
 #[test]
-fn lesson_program_keeps_its_icons_in_the_diagram_and_in_free_play() {
+fn custom_node_icons_are_kept_when_a_program_is_opened_outside_its_lesson() {
     let staged = crate::course::lesson("paxos");
     let mut model = crate::course::opening(&staged);
     let step = staged.ids.nearest("mend-acceptor");
@@ -115,7 +115,7 @@ fn play(model: &mut Model, mut look: impl FnMut(&Model)) -> u32 {
 }
 
 #[test]
-fn menu_lists_each_scene_and_lesson_once_and_starts_playback() {
+fn menu_lists_each_scene_and_lesson_exactly_once() {
     let groups = menu::groups(&Model::new(scenes::OPENING));
     let ids: Vec<&str> = groups.iter().flat_map(|(_, entries)| entries).map(|(id, _)| id.as_str()).collect();
     let mut all: BTreeSet<_> =
@@ -136,7 +136,7 @@ fn menu_lists_each_scene_and_lesson_once_and_starts_playback() {
 }
 
 #[test]
-fn a_legacy_scene_is_in_the_menu_while_it_is_on_screen() {
+fn menu_includes_a_legacy_scene_while_that_scene_is_open() {
     for scene in scenes::ALL.iter().filter(|scene| scenes::is_legacy(scene.id)) {
         let model = Model::new(scene);
         let entries = menu::groups(&model).into_iter().flat_map(|(_, entries)| entries);
@@ -145,7 +145,7 @@ fn a_legacy_scene_is_in_the_menu_while_it_is_on_screen() {
 }
 
 #[test]
-fn playback_and_forecast_match_a_direct_engine_run() {
+fn ui_playback_produces_the_same_trace_as_running_the_engine_directly() {
     for scene in scenes::ALL {
         let (mut model, mut plain) = (open_from_menu(scene.id, false), RunSpec::of(scene).start());
         if model.scene().id != scene.id {
@@ -171,7 +171,7 @@ fn playback_and_forecast_match_a_direct_engine_run() {
 }
 
 #[test]
-fn caption_reports_the_failure_once_the_command_has_executed_twice() {
+fn caption_reports_a_failure_when_a_command_is_executed_twice() {
     let mut seen = BTreeSet::new();
     play(&mut open_from_menu("thruster", false), |model| {
         let burns = model.trace().events().filter(|event| model.trace().label(*event) == "burned 1").count();
@@ -182,7 +182,7 @@ fn caption_reports_the_failure_once_the_command_has_executed_twice() {
 }
 
 #[test]
-fn violated_claims_are_reported_and_link_to_the_violating_turn() {
+fn selecting_a_violated_property_jumps_to_the_step_that_violated_it() {
     let mut checked = 0;
     for scene in scenes::ALL {
         let mut model = open_from_menu(scene.id, true);
@@ -220,7 +220,7 @@ fn caption_updates_when_faults_are_toggled() {
 }
 
 #[test]
-fn first_events_of_every_scene_are_spread_along_the_time_axis() {
+fn initial_events_of_every_scene_are_drawn_apart_on_the_time_axis() {
     let groups = menu::groups(&Model::new(scenes::OPENING));
     let mut crowded = Vec::new();
     for (id, _) in groups.iter().flat_map(|(_, entries)| entries) {
@@ -247,7 +247,7 @@ fn first_events_of_every_scene_are_spread_along_the_time_axis() {
 }
 
 #[test]
-fn diagram_notes_when_vector_timestamps_differ_from_program_vectors() {
+fn diagram_shows_a_note_when_its_vector_clocks_differ_from_those_kept_by_the_program() {
     for (id, clock, differs) in [
         ("clock-sync", "vector", true),
         ("clock-sync", "lamport", false),
@@ -278,7 +278,7 @@ fn switch_off(model: &mut Model, fault: &str) -> String {
 }
 
 #[test]
-fn undo_reverts_each_kind_of_change_and_preserves_the_time() {
+fn undo_restores_the_previous_state_after_each_kind_of_change() {
     let changes: [fn(&mut Model); 4] = [
         |model| _ = switch_off(model, "reliable"),
         |model| (1..4).for_each(|n| model.update(Msg::Dial("reliable.loss".to_owned(), n * 1_000))),
@@ -307,7 +307,7 @@ fn undo_reverts_each_kind_of_change_and_preserves_the_time() {
 }
 
 #[test]
-fn enabling_a_fault_reports_its_effect_on_messages_and_claims() {
+fn enabling_a_fault_shows_a_summary_of_how_the_run_changed() {
     for (id, fault, says) in [
         ("clock-sync", "secure", "delayed. Now broken: "),
         ("constellation", "administrator", "Orion's clock 18 s ahead. That hides the failure"),
@@ -324,7 +324,7 @@ fn enabling_a_fault_reports_its_effect_on_messages_and_claims() {
 }
 
 #[test]
-fn long_clock_sync_run_shows_one_uncluttered_round_at_a_time() {
+fn diagram_of_the_clock_sync_scene_stays_uncluttered_during_a_long_run() {
     let (mut model, mut cache) = (open_from_menu("clock-sync", true), PictureCache::default());
     clock::choose(&mut model, "vector".to_owned());
     for turn in [5, 8, 14, 200, 780] {
@@ -346,7 +346,7 @@ fn long_clock_sync_run_shows_one_uncluttered_round_at_a_time() {
 }
 
 #[test]
-fn lesson_program_uses_the_lesson_wording_and_the_selected_clock() {
+fn diagram_of_a_lesson_program_shows_timestamps_of_the_selected_clock_type() {
     let mut model = open_from_menu("constellation", true);
     assert_eq!(
         (menu::title(&model), clock::choices(&model).chosen.as_str()),
@@ -372,7 +372,7 @@ fn forged_message_is_not_labelled_as_a_replay() {
 }
 
 #[test]
-fn map_shows_a_card_for_the_satellite_named_in_the_caption() {
+fn map_shows_a_state_panel_for_the_satellite_named_in_the_caption() {
     let mut model = open_from_menu("telemetry", true);
     play(&mut model, |_| {});
     assert!(screen::caption(&model).text.contains("Vega"));

@@ -72,7 +72,7 @@ const MEND: &str = "```mend\n- struct Node { last: u64 }\n+ struct Node { disk: 
     + self.disk += 1;\n+ let id = self.disk * net.nodes as u64 + net.me as u64;\n```\n";
 
 #[test]
-fn each_workload_has_a_lesson_whose_starter_runs_but_violates_a_guarantee() {
+fn starter_code_of_every_challenge_violates_a_required_guarantee() {
     assert_eq!(syllabus::challenges().count(), WORKLOADS.len());
     for (topic, workload) in syllabus::challenges().zip(&WORKLOADS) {
         let (staged, file) = (lesson(topic.id), read(&lesson_path(topic.id)));
@@ -123,7 +123,7 @@ fn solution_that_sends_the_whole_log_exceeds_the_target_byte_count() {
 }
 
 #[test]
-fn courses_include_only_listed_challenges_and_next_follows_their_order() {
+fn course_includes_a_coding_challenge_only_when_explicitly_listed() {
     assert!(Course::default().topics().all(|topic| !topic.is_challenge()));
     let outline = |id: &str| Some(Outline::of(&read(&lesson_path(id))));
     let course = Course::new(&List::parse("challenge-ids\ngossip\n"), &[], &outline);
@@ -135,7 +135,7 @@ fn courses_include_only_listed_challenges_and_next_follows_their_order() {
 }
 
 #[test]
-fn best_score_and_its_program_survive_later_submissions_and_merges() {
+fn best_submission_is_not_replaced_by_a_worse_submission() {
     let (staged, right) = (lesson(IDS), text("ids", "right"));
     let best = |model: &Model| model.best_submission().map(|(score, text)| (score.tenths, text));
     let mut model = learner(&staged);
@@ -159,7 +159,7 @@ fn best_score_and_its_program_survive_later_submissions_and_merges() {
 }
 
 #[test]
-fn submission_with_a_modified_header_earns_no_point() {
+fn submission_that_changes_the_challenge_configuration_earns_no_point() {
     let staged = lesson(IDS);
     let forgetful = text("ids", "wrong-counter-in-memory");
     let sheltered = forgetful.replace("// workload: ids", "// workload: ids\n// faults: none");
@@ -231,7 +231,7 @@ fn grader_reruns_submissions_instead_of_trusting_stored_scores() {
 }
 
 #[test]
-fn hand_in_preserves_drafts_and_full_progress_fits_in_scorm_suspend_data() {
+fn draft_programs_round_trip_through_the_submission_file() {
     let mut work = HandIn::read(&read("tests/golden/whole-course.hand-in.txt")).expect("a hand-in");
     let mut model = learner(&lesson(IDS));
     submit(&mut model, &talkative());
@@ -258,7 +258,7 @@ fn hand_in_preserves_drafts_and_full_progress_fits_in_scorm_suspend_data() {
 }
 
 #[test]
-fn revealed_solution_earns_no_point_and_keeps_the_best_submission() {
+fn submitting_after_revealing_the_solution_earns_no_point() {
     let staged = lesson_file::read("mine.md", &custom_lesson(MEND)).expect("a lesson");
     let mut model = learner(&staged);
     model.update(Msg::Guide(LessonMsg::Advance));
@@ -275,7 +275,7 @@ fn revealed_solution_earns_no_point_and_keeps_the_best_submission() {
 }
 
 #[test]
-fn linter_runs_a_custom_challenge_and_reports_its_errors() {
+fn linter_reports_errors_in_a_custom_challenge() {
     let run = |lines: &str| format!("```run\nhint: Keep it.\n{lines}\n```\n");
     let whole = custom_lesson(&format!("{MEND}\n{}", run("seed: 9\npar: 0 messages, 0.02 s")));
     assert_eq!(lesson_file::lint("mine.md", &whole).to_string(), "mine.md: no problems\n");

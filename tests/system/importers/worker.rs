@@ -67,7 +67,7 @@ fn worker_returns_the_same_error_as_a_direct_import() {
 }
 
 #[test]
-fn worker_returns_parsed_figures_and_syntax_errors() {
+fn parsing_a_diagram_in_the_worker_gives_the_same_result_as_parsing_directly() {
     let text = "title T\na -> b +1 +4: twice & b -> a: x\na -x b by storm: gone\nwait 3\nb pauses\nwait\nb resumes\nb crashes";
     let direct = notation::read(text).expect("a figure");
     let asked = ask(&Ask::Figure);

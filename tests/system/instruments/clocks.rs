@@ -47,7 +47,7 @@ fn assert_ordered(instrument: &Instrument, is_phone: bool) {
 }
 
 #[test]
-fn drawn_timestamps_match_the_clock_readings_and_align_with_the_time_axes() {
+fn drawn_timestamps_match_the_clock_readings() {
     let writes = &[("G1", "write 11"), ("G2", "write 12")][..];
     let commands = &[("G1", "wheels off"), ("G2", "turn")][..];
     let exchange =
@@ -110,7 +110,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 40, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn clock_view_matches_the_configured_offset_drift_and_jump_even_after_rewinding(
+    fn displayed_clock_readings_reflect_the_configured_clock_errors(
         seed: u32, ahead in 0..=60_i64, drift in -30..=20_i64, jump in -60..=60_i64,
     ) {
         let mut model = lab(seed, [ahead, drift, jump]);
@@ -164,7 +164,7 @@ fn assert_follows(mut model: Model, nth: usize, share: f64, by: f64) {
 }
 
 #[test]
-fn clock_time_axis_moves_by_the_dragged_distance() {
+fn dragging_the_time_axis_of_a_clock_moves_the_axis_by_the_same_distance() {
     for by in [-50.0, -130.0] {
         for (lesson, step) in [
             ("frozen/last-write-wins", "drag-clock"),
@@ -213,7 +213,7 @@ fn only_version_vectors_keep_both_concurrent_writes() {
 }
 
 #[test]
-fn version_vectors_are_shown_with_the_writes_that_the_store_keeps() {
+fn concurrent_writes_are_displayed_with_their_version_vectors() {
     let words = |model: &Model, class| {
         Vec::from_iter(texts(&shown(model, DESKTOP).drawing, class).into_iter().map(|(text, _)| text))
     };
@@ -226,7 +226,7 @@ fn version_vectors_are_shown_with_the_writes_that_the_store_keeps() {
 }
 
 #[test]
-fn offset_outside_the_ntp_bounds_shows_a_negative_latency() {
+fn displayed_latency_is_negative_when_the_clock_offset_is_outside_the_ntp_bounds() {
     let mut model = solved("frozen/ntp", "range");
     assert_eq!(values(&shown(&model, DESKTOP), "offset"), [400.0, 200.0, 300.0]);
     for (offset, journeys) in [(250, [150.0, 50.0]), (450, [-50.0, 250.0]), (190, [210.0, -10.0])] {
@@ -258,7 +258,7 @@ fn clock_view_does_not_reveal_the_answer_to_an_unanswered_question() {
 }
 
 #[test]
-fn phone_call_label_is_placed_between_the_two_callers_and_their_two_events() {
+fn phone_call_label_is_drawn_between_the_two_callers() {
     let drawing = shown(&solved("phone-call", "clock-ahead"), DESKTOP).drawing;
     let at = |class, words: &str| {
         texts(&drawing, class).into_iter().find(|(text, _)| text == words).expect("it is drawn").1.middle()

@@ -52,7 +52,7 @@ fn drawn_leaders_and_log_entries_match_the_server_state_throughout_the_run() {
 }
 
 #[test]
-fn lesson_goals_are_solvable_by_tapping_and_complete_only_on_the_last_tap() {
+fn lesson_tasks_can_be_solved_by_tapping_the_cluster_view() {
     let commits = ["Vega", "Lyra", "Orion"].map(|name| format!("“commit” from Coordinator to {name}"));
     let cases: [(&str, &str, &[&str]); 9] = [
         ("antarctica", "elect-in-time", &["Time out: Lyra", "Time out: Draco"]),
@@ -80,13 +80,13 @@ fn lesson_goals_are_solvable_by_tapping_and_complete_only_on_the_last_tap() {
 }
 
 #[test]
-fn client_shows_the_outcome_of_its_write() {
+fn cluster_view_shows_whether_each_client_write_was_saved() {
     assert_eq!(words(&solved("raft", "two-leaders"), "cluster-answer"), ["waiting…", "✓ x=3 saved"]);
     assert_eq!(words(&solved("raft", "lose-write"), "cluster-answer"), ["x=2 not saved", "✓ x=3 saved"]);
 }
 
 #[test]
-fn satellites_collide_only_when_their_decisions_differ() {
+fn collision_is_drawn_only_when_nodes_disagree_on_whether_to_commit() {
     for name in ["Vega", "Lyra", "Orion"] {
         let mut model = asked("in-doubt", "impatient");
         tap(&mut model, &format!("“commit” from Coordinator to {name}"));
@@ -112,7 +112,7 @@ fn node_positions_stay_fixed_while_a_participant_asks_for_the_commit_decision() 
 }
 
 #[test]
-fn partitions_are_drawn_only_on_cut_links() {
+fn partition_markers_are_drawn_only_on_disconnected_links() {
     let parts = |model: &Model| ["node-card", "pipe", "partition"].map(|class| count(model, class));
     assert_eq!(parts(&asked("raft", "lose-write")), [5, 5, 2]);
     assert_eq!(parts(&solved("raft", "lose-write")), [5, 5, 0]);
@@ -135,7 +135,7 @@ fn cluster_recovers_from_a_split_vote_after_all_servers_time_out() {
 }
 
 #[test]
-fn leader_shows_actual_and_acknowledged_replica_counts() {
+fn leader_label_shows_how_many_replicas_exist_and_how_many_are_acknowledged() {
     let mut model = open_cluster_lesson(false);
     press(&mut model, "Write");
     wait_for(&mut model, 30);
@@ -154,7 +154,7 @@ fn cluster_shows_two_leaders_until_the_partition_heals() {
 }
 
 #[test]
-fn vote_request_plays_in_slow_motion_and_shows_its_fields() {
+fn hovering_over_a_vote_request_shows_the_request_fields() {
     let mut model = open_cluster_lesson(false);
     press(&mut model, "Time out all");
     let before = model.shown_now();
@@ -172,7 +172,7 @@ fn vote_request_plays_in_slow_motion_and_shows_its_fields() {
 }
 
 #[test]
-fn log_cells_do_not_overlap_each_other_or_the_servers() {
+fn drawn_log_entries_overlap_neither_each_other_nor_the_server_icons() {
     for set in ["nodes = 3", "nodes = 5", "nodes = 7; raft.clients = two", "logs = figure-7"] {
         let mut model =
             open("cluster.md", &CLUSTER_LESSON.replace("set: ", &format!("set: raft.{set}; ")), true);
@@ -197,7 +197,7 @@ fn log_cells_do_not_overlap_each_other_or_the_servers() {
 }
 
 #[test]
-fn the_commands_of_a_deposed_leader_are_counted_as_undone() {
+fn commands_of_a_deposed_leader_are_displayed_as_undone() {
     assert_eq!(words(&asked("antarctica", "why-vote"), "cluster-count"), ["13 confirmed", "11 confirmed"]);
     assert_eq!(words(&solved("antarctica", "why-vote"), "cluster-count"), ["12 undone", "11 confirmed"]);
     assert_eq!(words(&solved("2acc4a78/antarctica", "leader-cut-off"), "cluster-split"), ["split vote"]);

@@ -75,7 +75,7 @@ fn check(model: &Model, hidden: &[&str]) {
 }
 
 #[test]
-fn only_the_correct_drag_makes_the_recorded_cut_consistent() {
+fn dragging_the_cut_line_updates_the_snapshot_total() {
     for (pixels, sum) in
         [([120.0, 0.0, 0.0], "= 300 kg"), ([0.0, 900.0, 0.0], "= 330 kg"), ([0.0, 0.0, -900.0], "= 370 kg")]
     {
@@ -91,7 +91,7 @@ fn only_the_correct_drag_makes_the_recorded_cut_consistent() {
 }
 
 #[test]
-fn each_lesson_step_initially_shows_the_snapshot_amounts_and_total_from_the_trace() {
+fn displayed_snapshot_amounts_match_the_amounts_recorded_in_the_trace() {
     assert!(shows_summary(&shown(&asked("frozen/audit", "noon"), DESKTOP), "Sum = ?"), "it is the question");
     for step in ["noon", "marker", "slow-marker", "mend-the-cut", "when"] {
         let model = solved("frozen/audit", step);
@@ -111,7 +111,7 @@ fn each_lesson_step_initially_shows_the_snapshot_amounts_and_total_from_the_trac
 }
 
 #[test]
-fn cut_line_is_hidden_until_the_markers_arrive() {
+fn snapshot_line_is_hidden_until_the_marker_messages_arrive() {
     let has_line = |model: &Model| {
         let drawing = shown(model, PHONE).drawing;
         let mut past = drawing.layers.iter().flatten().filter(|it| it.class == "past");
@@ -122,7 +122,7 @@ fn cut_line_is_hidden_until_the_markers_arrive() {
 }
 
 #[test]
-fn cut_view_shows_consistency_but_no_totals_for_imported_logs_and_runs_with_crashes() {
+fn snapshot_totals_are_omitted_for_imported_logs_and_runs_with_crashes() {
     let mut model = Model::new(scenes::find("audit").expect("a scene"));
     model.update(Msg::Seek(12));
     model.update(Msg::Act(Act::Crash(NodeId(1))));
@@ -147,7 +147,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 60, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn random_cuts_show_correct_totals_and_orphan_messages_even_after_rewinding(
+    fn displayed_totals_match_an_independent_count_for_random_cuts_of_random_runs(
         seed in 0..1_000_u32,
         markers in 0..2_i64,
         back in 0..20_u64,
@@ -171,7 +171,7 @@ proptest! {
     }
 
     #[test]
-    fn random_cuts_in_lesson_steps_show_correct_totals_and_orphan_messages(pixels in vec(-900.0..900.0_f64, 3), step in 0..4_usize) {
+    fn displayed_totals_match_an_independent_count_for_random_cuts_in_lessons(pixels in vec(-900.0..900.0_f64, 3), step in 0..4_usize) {
         let mut model = solved("frozen/audit", ["marker", "slow-marker", "mend-the-cut", "when"][step]);
         drag(&mut model, &pixels);
         check(&model, if step < 2 { &["report"] } else { &["marker", "report"] });

@@ -88,7 +88,7 @@ fn check(model: &mut Model) {
 }
 
 #[test]
-fn violation_proof_appears_after_answering_and_disappears_with_write_back() {
+fn proof_of_a_linearizability_violation_is_hidden_until_the_question_is_answered() {
     let mut model = asked("frozen/promises", "find-an-order");
     let open = shown(&model, DESKTOP);
     assert!(!has_proof(&open) && !open.drawing.description.contains("No order") && open.handles.len() == 3);
@@ -102,7 +102,7 @@ fn violation_proof_appears_after_answering_and_disappears_with_write_back() {
 }
 
 #[test]
-fn lesson_histories_can_be_ordered_iff_linearizable_even_after_rewinding() {
+fn user_can_drag_operations_into_a_valid_order_iff_the_lesson_history_is_linearizable() {
     for (lesson, step) in [
         ("frozen/promises", "find-an-order"),
         ("frozen/promises", "repair"),
@@ -124,7 +124,7 @@ fn lesson_histories_can_be_ordered_iff_linearizable_even_after_rewinding() {
 }
 
 #[test]
-fn imported_history_shows_its_stale_read() {
+fn history_view_explains_the_stale_read_in_an_imported_file() {
     let mut model = opened(&std::fs::read_to_string("examples/stale-read.edn").expect("the example"));
     let instrument = shown(&model, DESKTOP);
     assert!(says(&instrument, "2 must be written here") && says(&instrument, "to read 1, write here"));
@@ -136,7 +136,7 @@ fn line(log: &mut String, client: usize, kind: &str, (function, value): (&str, &
 }
 
 #[test]
-fn long_history_shows_the_operations_around_the_violation_or_a_valid_tail() {
+fn view_of_a_long_history_focuses_on_the_operations_near_a_violation() {
     for stale in [None, Some(40)] {
         let mut log = String::new();
         for nth in 1..=150 {
@@ -184,7 +184,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 150, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn random_history_can_be_ordered_iff_it_is_linearizable(
+    fn user_can_drag_operations_into_a_valid_order_iff_a_random_history_is_linearizable(
         turns in vec((0..3_usize, 0..6_u8, 0..3_u8, 1..4_u8), 8..16),
     ) {
         let mut model = opened(&random_log(&turns));

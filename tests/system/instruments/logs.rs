@@ -239,7 +239,7 @@ fn drawn_raft_logs_match_the_server_state_throughout_random_runs() {
 }
 
 #[test]
-fn cluster_starts_playing_and_its_buttons_act_on_the_leader() {
+fn cluster_control_buttons_act_on_the_current_leader() {
     assert!(open_cluster_with_logs(false).is_moving());
     let mut model = open_cluster_with_logs(true);
     let state = |model: &Model| shown(model, DESKTOP).text_table.rows[0][..5].join("; ");
@@ -267,7 +267,7 @@ fn cluster_starts_playing_and_its_buttons_act_on_the_leader() {
 }
 
 #[test]
-fn index_heading_precedes_the_first_column_at_any_width() {
+fn index_label_is_drawn_left_of_the_log_columns_on_desktop_and_phone() {
     for model in [asked("raft-votes", "longest"), asked("raft-votes", "figure-7")] {
         for size in [DESKTOP, PHONE] {
             let all = texts(&shown(&model, size).drawing, "log-heading");
@@ -293,7 +293,7 @@ fn overwritten_log_entry_is_drawn_red_only_if_it_was_committed() {
 }
 
 #[test]
-fn replies_to_a_crashed_leader_disappear_and_do_not_slow_playback() {
+fn replies_to_a_crashed_leader_are_not_drawn() {
     let mut model = open_cluster_with_logs(false);
     press(&mut model, "Write");
     wait_for(&mut model, 30);
@@ -322,7 +322,7 @@ fn requests_are_drawn_in_the_receiver_row_and_replies_in_the_sender_row() {
 }
 
 #[test]
-fn a_long_log_shows_its_tail() {
+fn only_the_latest_entries_of_a_long_log_are_shown() {
     let mut model = open_cluster_with_logs(true);
     (0..30).for_each(|_| press(&mut model, "Write"));
     for size in [DESKTOP, PHONE] {
@@ -333,7 +333,7 @@ fn a_long_log_shows_its_tail() {
 }
 
 #[test]
-fn hovering_over_an_entry_in_flight_pauses_playback_and_shows_its_fields() {
+fn hovering_over_an_in_flight_log_entry_pauses_playback() {
     let mut model = open_cluster_with_logs(false);
     press(&mut model, "Write");
     let instrument = shown(&model, DESKTOP);
@@ -356,7 +356,7 @@ fn hovering_over_an_entry_in_flight_pauses_playback_and_shows_its_fields() {
 }
 
 #[test]
-fn program_list_field_is_shown_as_a_log_and_survives_a_crash() {
+fn log_of_a_custom_program_is_still_displayed_after_the_node_crashes() {
     let mut model = solved("zab", "discard");
     let vega = |model: &Model| shown(model, DESKTOP).text_table.rows[0].join("; ");
     let committed = |model: &Model| boxes(&shown(model, DESKTOP), NodeId(0), "log-committed");
@@ -396,7 +396,7 @@ fn state_panel_of_a_new_leader_counts_votes_and_replicas_separately() {
 }
 
 #[test]
-fn a_crashed_coordinator_shows_a_decision_only_if_it_had_one() {
+fn crashing_the_coordinator_does_not_change_the_displayed_commit_decision() {
     let (spec, mut kept) = (RunSpec::of(scenes::find("in-doubt").expect("a scene")), [0, 0]);
     let mut engine = spec.with_dials(&[("in-doubt.crash", "never")]).expect("its dial").start();
     let cards = engine.cards(TrueTime::ZERO);

@@ -16,7 +16,7 @@ fn count(model: &Model, class: &str) -> usize {
 }
 
 #[test]
-fn map_labels_all_stations_on_desktop_and_only_marked_nodes_on_phones() {
+fn ordinary_ground_stations_are_labelled_on_desktop_but_not_on_phones() {
     let model = asked("telemetry", "mss-23");
     assert_eq!(faults(&model), [""; 0]);
     assert_eq!(words(&model, DESKTOP, "map-legend"), ["48 satellites, 12 ground stations"]);
@@ -26,7 +26,7 @@ fn map_labels_all_stations_on_desktop_and_only_marked_nodes_on_phones() {
 }
 
 #[test]
-fn crash_pause_and_message_loss_look_the_same_until_the_question_is_answered() {
+fn map_hides_why_a_satellite_is_silent_until_the_question_is_answered() {
     let record = words(&asked("telemetry", "mss-23"), DESKTOP, "map-silence");
     assert_eq!(record, ["48 s of silence", "03:47:01", "03:47:49"]);
     for (answer, state) in ["crashed", "paused", "running"].into_iter().enumerate() {
@@ -42,7 +42,7 @@ fn crash_pause_and_message_loss_look_the_same_until_the_question_is_answered() {
 }
 
 #[test]
-fn lesson_start_time_matches_the_scene_epoch() {
+fn start_time_shown_on_the_map_matches_the_start_time_of_the_simulation() {
     let model = asked("telemetry", "mss-23");
     let epoch = model.scene().epoch.expect("a time of day");
     let time = format!("{:02}:{:02}:{:02}", epoch / 3_600, epoch / 60 % 60, epoch % 60);
@@ -50,7 +50,7 @@ fn lesson_start_time_matches_the_scene_epoch() {
 }
 
 #[test]
-fn locator_map_labels_the_region_and_the_satellites_above_it() {
+fn map_of_antarctica_shows_the_names_of_the_satellites_overhead() {
     let mut model = asked("antarctica", "pass-window");
     model.update(Msg::Guide(LessonMsg::Beat(BeatMsg::Go(0))));
     for size in [DESKTOP, PHONE] {
@@ -60,7 +60,7 @@ fn locator_map_labels_the_region_and_the_satellites_above_it() {
 }
 
 #[test]
-fn partition_is_drawn_once_and_the_satellite_contact_window_counts_down_to_closed() {
+fn countdown_shows_the_time_left_until_satellite_contact_ends() {
     let (open, closed) = (asked("antarctica", "pass-window"), solved("antarctica", "pass-window"));
     assert_eq!(count(&open, "partition"), 1);
     assert_eq!(words(&open, DESKTOP, "cluster-window"), ["Pass window", "9.8 s left"]);

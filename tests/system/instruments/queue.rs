@@ -205,7 +205,7 @@ fn drawn_server_queue_matches_the_trace_throughout_the_run() {
 }
 
 #[test]
-fn proxy_queue_distinguishes_clients_with_equal_request_numbers_under_every_mitigation() {
+fn drawn_proxy_queue_matches_the_trace_under_every_overload_mitigation() {
     let check = |model: &Model| {
         let queue = Vec::from(server_queue(model.trace(), "F", "work"));
         let instrument = check_server(model, &queue, &["served", "gave up"]);
@@ -220,7 +220,7 @@ fn proxy_queue_distinguishes_clients_with_equal_request_numbers_under_every_miti
 }
 
 #[test]
-fn pool_shows_pending_work_per_backend_within_its_limit() {
+fn pool_view_shows_the_pending_requests_of_each_backend() {
     for share in [2, 9] {
         let mut model = asked("cascade", "bulkhead");
         model.update(Msg::Dial("cascade.share".to_owned(), share));
@@ -270,7 +270,7 @@ fn inbox_view_shows_each_waiting_request_with_its_deadline() {
 }
 
 #[test]
-fn goal_is_reached_only_by_dragging_the_queue_limit_far_enough() {
+fn overload_task_is_solved_only_when_the_queue_limit_is_dragged_low_enough() {
     for size in [DESKTOP, PHONE] {
         let mut model = asked("cascade", "limit");
         assert!(screen::caption(&model).text.starts_with("The server works flat out"));
@@ -287,7 +287,7 @@ fn goal_is_reached_only_by_dragging_the_queue_limit_far_enough() {
 }
 
 #[test]
-fn trade_off_goal_needs_a_short_queue_and_a_long_enough_timeout() {
+fn solving_the_trade_off_task_requires_both_a_short_queue_and_a_long_timeout() {
     // The last request waits nearly a second for each queue slot, plus one second for its own processing.
     for (limit, seconds, is_solved) in [(18, 8, false), (3, 8, false), (2, 2, false), (2, 4, true)] {
         let mut model = asked("cascade", "trade-off");
@@ -300,7 +300,7 @@ fn trade_off_goal_needs_a_short_queue_and_a_long_enough_timeout() {
 }
 
 #[test]
-fn open_question_hides_callouts_and_future_queue_items() {
+fn queue_view_does_not_reveal_the_answer_to_an_unanswered_question() {
     let alarms = |model: &Model| written(&shown(model, DESKTOP), "callout");
     let clogged = solved("frozen/fallacies", "break-again");
     assert_eq!(alarms(&clogged), ["Ann is waiting for this one"]);
@@ -337,7 +337,7 @@ fn own_step(scene: &str, lines: &str) -> Model {
 }
 
 #[test]
-fn capacity_line_drops_while_the_server_is_slow() {
+fn chart_shows_lower_capacity_while_the_server_is_slow() {
     let heights = |model: &Model| {
         let figures = shown(model, DESKTOP).drawing.layers.into_iter().flatten();
         let line = figures.filter(|it| it.class == "queue-capacity").flat_map(|it| it.shapes).next();
@@ -353,7 +353,7 @@ fn capacity_line_drops_while_the_server_is_slow() {
 }
 
 #[test]
-fn lab_offers_the_link_queue_once_bandwidth_is_limited() {
+fn link_queue_view_is_available_only_when_bandwidth_is_limited() {
     assert!(lab("thruster", 1, &[], &[]).instrument().is_none());
     let model = lab("thruster", 1, &[("bandwidth.capacity", 100)], &["bandwidth"]);
     assert_eq!(faults(&model), [""; 0]);

@@ -44,7 +44,7 @@ fn check(model: &Model) -> bool {
 }
 
 #[test]
-fn split_brain_is_drawn_from_second_takeover_to_first_power_off_even_after_rewinding() {
+fn split_brain_is_drawn_for_exactly_the_period_when_both_nodes_are_active() {
     assert!(check(&solved("frozen/real-causes", "arrival")) && check(&solved("frozen/real-causes", "obey")));
     for seed in 0..6 {
         let mut model = Model::new(scenes::find("real-causes").expect("a scene"));
@@ -63,7 +63,7 @@ fn split_brain_is_drawn_from_second_takeover_to_first_power_off_even_after_rewin
 }
 
 #[test]
-fn delaying_both_commands_by_five_seconds_prolongs_split_brain_by_five_seconds() {
+fn delaying_the_power_off_commands_prolongs_split_brain_by_the_same_amount() {
     let mut model = solved("frozen/real-causes", "arrival");
     let (before, handles) = (split_brain(&model), shown(&model, DESKTOP).handles);
     assert_eq!(handles.len(), 2);
@@ -76,7 +76,7 @@ fn delaying_both_commands_by_five_seconds_prolongs_split_brain_by_five_seconds()
 }
 
 #[test]
-fn shortening_the_pause_below_the_lease_duration_leaves_only_one_lease_holder() {
+fn lease_holders_do_not_overlap_when_the_pause_is_shorter_than_the_lease() {
     let mut model = solved("448f7403/ghost", "wakes-up");
     let instrument = shown(&model, DESKTOP);
     assert!(!texts(&instrument.drawing, "length").is_empty());
@@ -87,7 +87,7 @@ fn shortening_the_pause_below_the_lease_duration_leaves_only_one_lease_holder() 
 }
 
 #[test]
-fn split_brain_and_drag_handles_are_hidden_until_the_question_is_answered() {
+fn split_brain_period_is_hidden_until_the_question_is_answered() {
     let instrument = shown(&asked("deposed", "drift"), DESKTOP);
     assert!(instrument.drawing.layers.iter().flatten().all(|it| !["overlap", "length"].contains(&it.class)));
     assert!(
@@ -104,7 +104,7 @@ fn has(model: &Model, class: &str) -> bool {
 }
 
 #[test]
-fn file_is_corrupted_only_by_two_consecutive_lost_heartbeats() {
+fn shared_file_is_corrupted_only_when_two_consecutive_heartbeats_are_lost() {
     let mut model = asked("real-causes", "wreck-the-file");
     for (nth, is_wrecked) in [(1, false), (3, false), (2, true), (2, false)] {
         let mut hearts = shown(&model, PHONE).targets.into_iter().filter_map(|target| match target.action {
@@ -131,7 +131,7 @@ fn failover_that_waits_for_confirmation_avoids_file_corruption_despite_delays() 
 }
 
 #[test]
-fn fencing_at_the_read_rejects_the_stale_write_and_a_retry_succeeds() {
+fn stale_write_is_rejected_when_reads_advance_the_fencing_token() {
     let mut model = asked("ghost", "raise-the-fence");
     assert_eq!(words(&model, "value"), ["0", "1", "2"]);
     assert!(!has(&model, "bounce"));
@@ -147,7 +147,7 @@ fn fencing_at_the_read_rejects_the_stale_write_and_a_retry_succeeds() {
 }
 
 #[test]
-fn reading_one_replica_is_stale_and_reading_all_three_blocks() {
+fn only_a_majority_read_returns_the_latest_value_without_blocking() {
     let mut model = asked("2acc4a78/two-questions", "ask-enough");
     for (choice, call) in [(2, "waits…"), (0, "reads 0"), (1, "reads 1")] {
         model.update(Msg::Dial("two-questions.reads".to_owned(), choice));
@@ -171,7 +171,7 @@ fn health_check_times_out_only_when_it_probes_the_worker_itself() {
 }
 
 #[test]
-fn transactions_preserve_the_one_guard_on_duty_invariant_for_any_message_delay() {
+fn transactions_prevent_write_skew_regardless_of_message_delay() {
     for (store, seconds) in (0..3).flat_map(|store| (1..5).map(move |seconds| (store, seconds))) {
         let mut model = asked("vendor", "both-leave");
         model.update(Msg::Dial("guards.store".to_owned(), store));

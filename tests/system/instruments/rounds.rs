@@ -14,7 +14,7 @@ const VOTES: [u8; 3] = [0, 1, 1];
 const SENDERS: [[usize; 2]; 3] = [[1, 2], [0, 2], [0, 1]];
 
 #[test]
-fn taps_reach_every_delivery_order_and_results_follow_the_voting_rules() {
+fn displayed_results_follow_the_voting_rules_for_every_delivery_order() {
     let (mut model, mut swapped, mut wins) = (asked("undecided", "adversary"), [0; 6], 0);
     // The taps follow a reflected binary code, so they visit each of the 64 delivery orders once.
     for tap in (1..64_u32).map(|nth| nth.trailing_zeros() as usize) {

@@ -71,7 +71,7 @@ fn has(model: &Model, text: &str) -> bool {
 }
 
 #[test]
-fn node_state_notes_and_retained_messages_update_without_moving_nodes() {
+fn nodes_keep_their_positions_when_the_displayed_state_changes() {
     for seats in ["Ann, Vega, Lyra", "Ann; seats = Vega, Lyra", "Lyra; seats = Ann; seats = Vega"] {
         let mut model =
             asked(&format!("cluster heard, was_asked; seats = {seats}; says = knows; keeps = Reply"));
@@ -114,7 +114,7 @@ fn icons_for_node_state_and_messages_update_as_the_run_advances() {
 }
 
 #[test]
-fn past_request_is_drawn_as_failed_unless_it_was_answered() {
+fn unanswered_request_is_drawn_as_failed() {
     let crossed = |step| {
         let figures = shown(&super::solved("addresses", step), DESKTOP).drawing.layers.into_iter().flatten();
         let chips = figures.filter(|it| matches!(it.hit, Some(Hit::Message(..))));
@@ -126,14 +126,14 @@ fn past_request_is_drawn_as_failed_unless_it_was_answered() {
 }
 
 #[test]
-fn illustrations_and_tiles_reflect_the_node_state() {
+fn icons_in_the_two_generals_lesson_reflect_the_node_state() {
     let counts = |model: &Model| ["camp", "taken-fort", "crown", "captured"].map(|name| count(model, name));
     assert_eq!(counts(&super::asked("two-generals", "best-odds")), [2, 0, 0, 12]);
     assert_eq!(counts(&super::solved("two-generals", "best-odds")), [0, 1, 7, 12]);
 }
 
 #[test]
-fn code_lines_stay_left_aligned_in_every_state() {
+fn code_lines_stay_left_aligned_before_and_after_the_question_is_answered() {
     let starts = [super::asked, super::solved].map(|open| {
         let all = texts(&shown(&open("code-reading", "power-cut"), PHONE).drawing, "cluster-code");
         Vec::from_iter(all.iter().filter(|(text, _)| text.ends_with(')')).map(|(_, area)| area.x))
@@ -142,7 +142,7 @@ fn code_lines_stay_left_aligned_in_every_state() {
 }
 
 #[test]
-fn node_viewpoint_hides_other_nodes_until_the_question_is_answered() {
+fn state_of_other_nodes_is_hidden_until_the_question_is_answered() {
     let mut model = asked("cluster was_asked; seats = Ann; seats = Vega, Lyra; eyes asked = Ann");
     assert_eq!(written(&model), ["?", "Vega", "?", "Lyra", "Ann"]);
     solve(&mut model);
@@ -150,7 +150,7 @@ fn node_viewpoint_hides_other_nodes_until_the_question_is_answered() {
 }
 
 #[test]
-fn dropping_the_wrong_message_plays_on_and_a_second_tap_undoes_it() {
+fn tapping_a_dropped_message_again_undoes_the_drop() {
     let mut model = super::asked("chain", "lose-seven");
     let (start, tap) = (model.shown_now(), |model: &mut Model| {
         let targets = shown(model, DESKTOP).targets;
@@ -166,7 +166,7 @@ fn dropping_the_wrong_message_plays_on_and_a_second_tap_undoes_it() {
 }
 
 #[test]
-fn linter_reports_invalid_node_positions_icons_and_field_names() {
+fn linter_reports_invalid_options_of_the_cluster_view() {
     for (picture, mistake) in [
         ("cluster", "add `seats`"),
         ("cluster; seats = Ann, Bob", "Bob"),

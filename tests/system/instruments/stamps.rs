@@ -3,7 +3,7 @@
 use super::{DESKTOP, asked, shown, solved};
 
 #[test]
-fn timestamp_result_is_hidden_until_the_question_is_answered() {
+fn answer_to_a_timestamp_question_is_hidden_until_the_learner_responds() {
     for (step, open, answered) in [
         (
             "count",

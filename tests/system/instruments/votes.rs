@@ -22,7 +22,7 @@ fn masks(drawing: &Drawing) -> Vec<&str> {
 }
 
 #[test]
-fn row_lists_each_vote_and_counts_the_matching_ones() {
+fn vote_table_lists_the_votes_received_by_each_node() {
     assert_eq!(
         rows(&solved("d223fa9d/pbft", "quorum"))[..2],
         [
@@ -33,7 +33,7 @@ fn row_lists_each_vote_and_counts_the_matching_ones() {
 }
 
 #[test]
-fn tap_drops_a_vote_and_a_second_tap_restores_it() {
+fn tapping_a_vote_toggles_whether_the_vote_is_lost() {
     let mut model = asked("pbft", "both-decided");
     let tap = |model: &mut Model| {
         let targets = shown(model, PHONE).targets;
@@ -50,7 +50,7 @@ fn tap_drops_a_vote_and_a_second_tap_restores_it() {
 }
 
 #[test]
-fn decisions_show_their_pbft_view_and_the_question_mark_is_beside_the_right_node() {
+fn each_decided_value_is_shown_with_its_pbft_view_number() {
     let words = |model: &Model, class| {
         Vec::from_iter(texts(&shown(model, DESKTOP).drawing, class).into_iter().map(|it| it.0)).join(" ")
     };
@@ -82,7 +82,7 @@ fn vote_counts_and_proof_text_are_not_truncated_in_a_short_viewport() {
 }
 
 #[test]
-fn diagram_shows_both_traitor_instances_except_from_a_node_viewpoint() {
+fn both_instances_of_a_byzantine_node_are_drawn_only_in_the_global_view() {
     for (size, is_vertical) in [(DESKTOP, false), (PHONE, true)] {
         let stage =
             |model: &Model| PictureCache::default().stage(model, &model.lesson_view(size, is_vertical), 0.0);
@@ -98,7 +98,7 @@ fn diagram_shows_both_traitor_instances_except_from_a_node_viewpoint() {
 }
 
 #[test]
-fn errors_for_invalid_settings_and_fault_plans_suggest_a_fix() {
+fn errors_for_invalid_lesson_settings_suggest_a_fix() {
     let lesson = std::fs::read_to_string("www/lessons/pbft.md").expect("the lesson");
     let start = &lesson[..lesson.find("## Orion joins").expect("the third step")];
     let picture = "picture: votes Prepare; quorum = quorum; result = decided";

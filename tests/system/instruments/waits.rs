@@ -57,7 +57,7 @@ fn lab(seed: u64, dial: &str, value: i64) -> Model {
 }
 
 #[test]
-fn bars_show_round_trips_and_false_alarms_even_after_rewinding() {
+fn displayed_round_trip_times_and_false_alarms_match_the_trace() {
     let mut alarms = 0;
     for seed in 0..8 {
         let timeout = Duration::millis(100 + 170 * seed);
@@ -72,7 +72,7 @@ fn bars_show_round_trips_and_false_alarms_even_after_rewinding() {
 }
 
 #[test]
-fn heartbeat_suspicions_occur_where_a_bar_reaches_the_timeout_curve() {
+fn failure_detector_suspects_a_node_when_the_displayed_wait_reaches_the_timeout() {
     for (seed, detector) in [(1, 4), (2, 4), (3, 4)] {
         let model = lab(seed, "timeouts.detector", detector);
         let (trace, rows) = (model.trace(), shown(&model, DESKTOP).text_table.rows);
@@ -104,7 +104,7 @@ fn displayed_detection_time_matches_the_trace() {
 }
 
 #[test]
-fn dragging_the_timeout_down_raises_false_alarms() {
+fn dragging_the_timeout_to_a_lower_value_causes_false_alarms() {
     let mut model = asked("frozen/timeouts", "faster");
     assert_eq!(figure(&model, "alarms").as_deref(), Some("0"));
     let handle = shown(&model, DESKTOP).handles.remove(0);
