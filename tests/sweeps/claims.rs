@@ -196,7 +196,7 @@ fn try_a_thousand_seeds(id: &str) {
 }
 
 #[test]
-fn message_reordering_makes_some_audit_totals_wrong() {
+fn message_reordering_sometimes_corrupts_the_snapshot_total_in_the_audit_scene() {
     const RUNS: u64 = 1_000;
     let sum = |seed| {
         let settings = Settings {

@@ -68,7 +68,7 @@ fn svg_export_is_self_contained_and_reproducible() {
 }
 
 #[test]
-fn sweep_failure_count_matches_individual_runs() {
+fn sweep_command_counts_the_same_failures_as_running_each_seed_separately() {
     let late = ["--program", "examples/lock.txt", "--dial", "latency.jitter=400000000"];
     let sweep = json(&[&["sweep", "--seeds", "0..60", "--json"], &late[..]].concat());
     let broken = number(&rows(&sweep, "claims")[0], "broken");
@@ -80,7 +80,7 @@ fn sweep_failure_count_matches_individual_runs() {
 }
 
 #[test]
-fn oversized_history_error_names_the_limit() {
+fn error_for_an_oversized_history_states_the_exceeded_limit() {
     let long = format!("0 :invoke :write \"{}\"\n", "x".repeat(1 << 20)).repeat(65);
     let wide = format!("0 :invoke :write [{}]\n", "1 ".repeat(900_000)).repeat(6);
     for (history, limit) in [

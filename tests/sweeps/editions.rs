@@ -9,7 +9,7 @@ use lightcone_www::{EDITIONS, LESSONS};
 /// Lints every released lesson that has since changed. Linting also runs each lesson step and checks its
 /// assertions. Warnings are allowed.
 #[test]
-fn released_lesson_files_run_and_lint_without_errors() {
+fn lesson_files_from_past_releases_still_pass_the_linter() {
     // Skip files that are still built in, because the system tests lint those.
     let mut linted: BTreeSet<&str> = LESSONS.iter().map(|(_, text)| *text).collect();
     let changed = EDITIONS.iter().filter(|(_, text)| linted.insert(text));

@@ -12,7 +12,7 @@ use lightcone::sim::{Role, Topology};
 use crate::players::{assert_proportion, faults_with, gossip, run};
 
 #[test]
-fn satellites_and_the_configured_fraction_of_nodes_have_slow_processors() {
+fn slow_processors_are_assigned_to_all_satellites_and_a_fraction_of_other_nodes() {
     const SATELLITES: u16 = 30;
     let dials = [
         ("homogeneous.narrow", 0),

@@ -271,7 +271,7 @@ fn refuse(text: &str) -> Result<(), TestCaseError> {
 }
 
 #[test]
-fn unmutated_sample_links_round_trip() {
+fn valid_sample_links_round_trip_through_the_parser() {
     for link in LINKS.iter() {
         assert_eq!(encode_link(&decode_link(link)), *link, "the tests know how a link is packed");
         assert!(refuse(link).is_err(), "a link does not pass for random text");
@@ -287,17 +287,17 @@ proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn random_arguments_parse_or_fail_cleanly(args in vec("\\PC{0,12}", 0..6)) {
+    fn random_command_line_arguments_never_cause_a_panic(args in vec("\\PC{0,12}", 0..6)) {
         check(&args)?;
     }
 
     #[test]
-    fn shuffled_tokens_parse_or_fail_cleanly(places in vec(any::<Index>(), 0..9)) {
+    fn random_sequences_of_known_command_line_words_never_cause_a_panic(places in vec(any::<Index>(), 0..9)) {
         check(&places.iter().map(|place| place.get(&WORDS).clone()).collect::<Vec<_>>())?;
     }
 
     #[test]
-    fn valid_commands_run_and_produce_output(args in valid_command()) {
+    fn valid_commands_always_produce_output(args in valid_command()) {
         let args = std::iter::once("lightcone".to_owned()).chain(args);
         let (mut out, mut err) = (Vec::new(), Vec::new());
         let status = cli::answer(args, &mut out, &mut err);
@@ -309,7 +309,7 @@ proptest! {
     }
 
     #[test]
-    fn mutated_argument_lists_parse_or_fail_cleanly(
+    fn randomly_edited_argument_lists_never_cause_a_panic(
         args in valid_command(),
         changes in vec(change(any::<Index>()), 1..4),
     ) {
@@ -328,7 +328,7 @@ proptest! {
     }
 
     #[test]
-    fn arguments_with_mutated_characters_parse_or_fail_cleanly(
+    fn arguments_with_corrupted_characters_never_cause_a_panic(
         args in valid_command(),
         word in any::<Index>(),
         changes in vec(change(any::<char>()), 1..4),
@@ -342,7 +342,7 @@ proptest! {
     }
 
     #[test]
-    fn random_text_is_rejected_as_a_link(text in "\\PC{0,40}", bytes in vec(any::<u8>(), 0..200)) {
+    fn link_parser_rejects_random_text(text in "\\PC{0,40}", bytes in vec(any::<u8>(), 0..200)) {
         refuse(&text)?;
         for prefix in ["#v1:", "#v2:", "#v3:"] {
             refuse(&format!("{prefix}{text}"))?;
@@ -351,7 +351,7 @@ proptest! {
     }
 
     #[test]
-    fn links_with_arbitrary_actions_run_or_fail_cleanly(
+    fn opening_a_link_with_arbitrary_user_actions_never_panics(
         scene in any::<Index>(),
         acts in vec((0..3_u64, hostile_act()), 1..12),
     ) {
@@ -372,19 +372,19 @@ proptest! {
     }
 
     #[test]
-    fn links_with_random_payloads_run_or_fail_cleanly(fields in vec(any::<u8>(), 0..200)) {
+    fn opening_a_link_with_a_random_payload_never_panics(fields in vec(any::<u8>(), 0..200)) {
         follow(&encode_link(&fields))?;
     }
 
     #[test]
-    fn links_with_mutated_characters_run_or_fail_cleanly(link in any::<Index>(), changes in vec(change(any::<char>()), 1..4)) {
+    fn opening_a_link_with_corrupted_characters_never_panics(link in any::<Index>(), changes in vec(change(any::<char>()), 1..4)) {
         let mut letters: Vec<char> = link.get(&LINKS).chars().collect();
         changes.iter().for_each(|change| apply(&mut letters, change));
         follow(&letters.into_iter().collect::<String>())?;
     }
 
     #[test]
-    fn links_with_mutated_fields_run_or_fail_cleanly(link in any::<Index>(), changes in vec(change(any::<u8>()), 1..4)) {
+    fn opening_a_link_with_a_corrupted_payload_never_panics(link in any::<Index>(), changes in vec(change(any::<u8>()), 1..4)) {
         let mut fields = decode_link(link.get::<String>(&LINKS));
         changes.iter().for_each(|change| apply(&mut fields, change));
         follow(&encode_link(&fields))?;
@@ -392,7 +392,7 @@ proptest! {
 }
 
 #[test]
-fn delays_and_clock_changes_are_limited_to_the_exportable_range() {
+fn message_delays_and_clock_values_beyond_50_days_are_rejected() {
     let max = Duration::secs(50 * 24 * 60 * 60);
     let mut model = Model::new(scenes::find("crossed-letters").expect("the smallest scene"));
     while model.engine().in_flight().is_empty() {
@@ -419,7 +419,7 @@ fn delays_and_clock_changes_are_limited_to_the_exportable_range() {
 }
 
 #[test]
-fn decompression_bomb_link_is_rejected() {
+fn link_that_contains_a_decompression_bomb_is_rejected() {
     let fields = vec![0; 64 << 20];
     let link = encode_link(&fields);
     assert!(link.len() < 100_000, "64 MiB in {} characters", link.len());

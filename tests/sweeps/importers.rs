@@ -27,7 +27,7 @@ fn parser(parser: &str) -> Options {
 const LARGE: usize = 1 << 20;
 
 #[test]
-fn pathological_regexes_have_linear_cost() {
+fn import_cost_stays_linear_for_pathological_regexes() {
     let log = format!("{}!\n", "a".repeat(3_000_000));
     for catastrophe in [
         "(?<host>(a+)+) (?<clock>{.*})(?<event>)",
@@ -43,7 +43,7 @@ fn pathological_regexes_have_linear_cost() {
 }
 
 #[test]
-fn very_long_lines_have_linear_cost() {
+fn import_cost_stays_linear_for_very_long_lines() {
     for part in
         ["a", " {", "{\"a\":1,", "\"", "\\", "[", "{\"a\":", "a {\"a\":1} ", "State 1: <", "/\\ x = (", "1 "]
     {
@@ -59,7 +59,7 @@ fn very_long_lines_have_linear_cost() {
 }
 
 #[test]
-fn deeply_nested_json_has_linear_cost() {
+fn import_cost_stays_linear_for_deeply_nested_json() {
     let deep = 1_000_000;
     let (open, close) = ("[".repeat(deep), "]".repeat(deep));
     let objects = "{\"a\":".repeat(deep);
@@ -87,7 +87,7 @@ fn log_with_too_many_hosts_is_rejected() {
 }
 
 #[test]
-fn events_with_many_direct_causes_have_linear_cost() {
+fn import_cost_stays_linear_when_events_have_many_direct_causes() {
     // Each listener event directly depends on new, concurrent events from hundreds of hosts.
     let hosts = 300;
     let mut log: String = (0..hosts)
@@ -105,7 +105,7 @@ fn events_with_many_direct_causes_have_linear_cost() {
 }
 
 #[test]
-fn errors_beyond_the_cap_are_only_counted() {
+fn import_errors_beyond_the_limit_are_counted_but_not_stored() {
     let many = 30_000;
     let log: String = (0..=many).map(|_| "a {\"a\":1}\nx\n").collect();
     let found = read_bounded(&log, &Options::default()).expect("it is a log");
@@ -119,7 +119,7 @@ fn errors_beyond_the_cap_are_only_counted() {
 }
 
 #[test]
-fn cost_check_detects_a_quadratic_parser() {
+fn linear_cost_check_fails_for_a_deliberately_quadratic_parser() {
     let log: String = (1..=400).map(|nth| format!("a {{\"a\":{nth}}}\nx\n")).collect();
     let quadratic = || {
         log.match_indices("x\n").for_each(|(at, end)| {
@@ -131,7 +131,7 @@ fn cost_check_detects_a_quadratic_parser() {
 }
 
 #[test]
-fn oversized_log_error_names_the_limit() {
+fn error_for_an_oversized_log_states_the_exceeded_limit() {
     let runs = |count: usize| {
         (0..count)
             .map(|run| format!("{{\"host\":\"a\",\"clock\":{{\"a\":1}},\"run\":{run}}}\n"))

@@ -13,7 +13,7 @@ fn rows() -> Vec<Row> {
 }
 
 #[test]
-fn every_protocol_in_the_matrix_satisfies_its_property_without_faults() {
+fn no_protocol_fails_when_all_faults_are_disabled() {
     for row in rows() {
         let spec = row.spec(&[]).expect("settings that fit");
         let mut sweep = Sweep::of_claim(spec, row.claim, row.until);
@@ -23,7 +23,7 @@ fn every_protocol_in_the_matrix_satisfies_its_property_without_faults() {
 }
 
 #[test]
-fn every_fault_breaks_some_protocol_and_mitigated_versions_fail_less_often() {
+fn mitigated_protocols_fail_less_often_than_naive_protocols_under_faults() {
     let matrix = Matrix { rows: rows(), columns: Column::singles(), seeds: 0..12 };
     let (mut figures, mut worker) = (Figures::new(&matrix), Worker::default());
     for chunk in matrix.chunks() {
@@ -51,7 +51,7 @@ fn every_fault_breaks_some_protocol_and_mitigated_versions_fail_less_often() {
 
 /// Runs every matrix row with every pair of faults. Each run must go idle or reach its time horizon.
 #[test]
-fn every_row_terminates_under_every_pair_of_faults() {
+fn simulation_of_every_protocol_terminates_under_every_pair_of_faults() {
     for row in rows() {
         for (nth, pair) in Column::pairs().iter().enumerate() {
             let mut spec = row.spec(&pair.faults).expect("settings that fit");
@@ -79,7 +79,7 @@ fn every_row_terminates_under_every_pair_of_faults() {
 /// Runs five mitigations, such as idempotency keys, under every pair of faults. They do not cover every
 /// fault, but may fail only if the pair lets an attacker forge unauthenticated messages.
 #[test]
-fn mitigations_survive_every_fault_pair_except_forgery() {
+fn mitigated_protocols_survive_every_pair_of_faults_that_involves_no_attacker() {
     let promised = ["keys", "calls-careful", "condition", "versions", "lamport-order"];
     let rows: Vec<Row> = rows().into_iter().filter(|row| promised.contains(&row.id.as_str())).collect();
     assert_eq!(rows.len(), promised.len());

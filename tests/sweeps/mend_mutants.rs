@@ -8,7 +8,7 @@ use crate::mutation;
 use crate::players::learner::lesson;
 
 #[test]
-fn every_mutant_of_a_reference_fix_fails_grading_or_is_explained_in_the_golden_file() {
+fn grader_rejects_every_mutant_of_a_reference_fix_except_the_listed_survivors() {
     if !crate::size::is_all() {
         return;
     }

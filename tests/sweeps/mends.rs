@@ -48,14 +48,14 @@ fn assert_graded(name: &str, answers: &Answers, right: &[&str], wrong: &[&str]) 
 }
 
 #[test]
-fn correct_program_fixes_pass_grading_and_incorrect_ones_fail() {
+fn grader_accepts_only_the_correct_program_fixes() {
     for answers in &answers::ALL {
         assert_graded(answers.lesson, answers, answers.right, answers.wrong);
     }
 }
 
 #[test]
-fn program_fixes_get_the_same_grades_in_an_earlier_lesson_version() {
+fn program_fixes_get_the_same_grades_in_older_lesson_versions() {
     let lessons = ["d223fa9d/chain", "d223fa9d/crdts", "ntp", "d223fa9d/paxos", "zab"];
     for answers in answers::ALL.iter().filter(|it| lessons.contains(&it.lesson)) {
         assert_graded(
@@ -78,7 +78,7 @@ fn fix_that_fails_only_in_a_larger_cluster_still_passes_grading() {
 /// Pins the runs against which a learner's fix is tested, because changing them could change grades. If this
 /// test fails after tuning another search, give that search its own fault mix or budget instead.
 #[test]
-fn runs_used_for_grading_match_their_recorded_count_and_hash() {
+fn simulation_runs_used_for_grading_match_the_recorded_snapshot() {
     const PINGS: &str = "
         #[derive(Clone)]
         enum Message { Ping }

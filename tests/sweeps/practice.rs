@@ -102,7 +102,7 @@ fn check_timestamp_grading(case: &Case, right: &[Vec<u32>]) {
 }
 
 #[test]
-fn lamport_timestamp_grading_matches_the_oracle() {
+fn answers_about_lamport_timestamps_are_graded_the_same_as_by_the_oracle() {
     each(Kind::Lamport, |case| {
         check_timestamp_grading(
             case,
@@ -126,7 +126,7 @@ fn lamport_timestamp_grading_matches_the_oracle() {
 }
 
 #[test]
-fn vector_timestamp_grading_matches_the_oracle() {
+fn answers_about_vector_timestamps_are_graded_the_same_as_by_the_oracle() {
     each(Kind::Vector, |case| {
         check_timestamp_grading(case, &case.oracle.vectors());
         let slip = |merge| case.expect(&learner(case, case.problem.run.lanes.len(), 1, merge), false);
@@ -141,7 +141,7 @@ fn vector_timestamp_grading_matches_the_oracle() {
 }
 
 #[test]
-fn happened_before_grading_matches_the_oracle() {
+fn answers_about_causal_order_are_graded_the_same_as_by_the_oracle() {
     each(Kind::Relation, |case @ Case { oracle, problem, name, .. }| {
         let Task::Relation(side, pivot) = problem.task else { panic!("{name}") };
         let right = oracle.events(|event| match side {
@@ -158,7 +158,7 @@ fn happened_before_grading_matches_the_oracle() {
 }
 
 #[test]
-fn message_reconstruction_grading_matches_the_oracle() {
+fn drawn_messages_are_accepted_only_if_they_produce_the_given_vector_timestamps() {
     let mut other_right_answers = 0;
     each(Kind::Arrows, |case @ Case { oracle, problem, name, seed }| {
         let (vectors, mut slips) = (oracle.vectors(), Vec::new());
@@ -181,7 +181,7 @@ fn message_reconstruction_grading_matches_the_oracle() {
 }
 
 #[test]
-fn consistent_cut_grading_matches_the_oracle() {
+fn answers_about_consistent_cuts_are_graded_the_same_as_by_the_oracle() {
     let mut consistent = 0;
     each(Kind::Cut, |case @ Case { oracle, problem, name, .. }| {
         let Task::Cut(given) = &problem.task else { panic!("{name}") };
@@ -209,7 +209,7 @@ fn consistent_cut_grading_matches_the_oracle() {
 }
 
 #[test]
-fn snapshot_grading_matches_the_oracle() {
+fn answers_about_distributed_snapshots_are_graded_the_same_as_by_the_oracle() {
     each(Kind::Snapshot, |case @ Case { oracle, problem, name, .. }| {
         assert!(oracle.orders()[0], "{name} is not FIFO");
         assert_eq!(
@@ -249,7 +249,7 @@ fn orders(kind: Kind, mut hold: impl FnMut(&Case, [bool; 3])) -> BTreeMap<[bool;
 }
 
 #[test]
-fn delivery_order_grading_matches_the_oracle() {
+fn answers_about_delivery_order_are_graded_the_same_as_by_the_oracle() {
     let seen = orders(Kind::Delivery, |_, _| ());
     assert!(seen.len() == 6 && seen.values().all(|count| *count > 80), "{seen:?}");
 }
@@ -261,7 +261,7 @@ fn received(oracle: &Oracle, lane: usize) -> Vec<usize> {
 }
 
 #[test]
-fn broadcast_order_grading_matches_the_oracle() {
+fn answers_about_broadcast_order_are_graded_the_same_as_by_the_oracle() {
     let seen = orders(Kind::Broadcast, |case @ Case { oracle, name, .. }, right| {
         let sends = oracle.events(|event| oracle.arrows.iter().any(|arrow| arrow.0 == event));
         let lanes = [0, 1, 2].map(|lane| received(oracle, lane));
@@ -282,7 +282,7 @@ fn broadcast_order_grading_matches_the_oracle() {
 /// oracle, a message depends on everything that its sender had sent or delivered, and is delivered once all
 /// of those have arrived.
 #[test]
-fn hold_back_queue_grading_matches_the_oracle() {
+fn answers_about_causal_delivery_are_graded_the_same_as_by_the_oracle() {
     each(Kind::Holdback, |case @ Case { oracle, problem, name, .. }| {
         let at = |send: usize, lane: usize| {
             let arrow = oracle.arrows.iter().find(|arrow| arrow.0 == send && oracle.lane(arrow.1) == lane);
@@ -319,7 +319,7 @@ fn hold_back_queue_grading_matches_the_oracle() {
 }
 
 #[test]
-fn consistency_model_grading_matches_the_oracle() {
+fn answers_about_consistency_models_are_graded_the_same_as_by_the_oracle() {
     let mut seen = [0; 4];
     each(Kind::History, |case @ Case { problem, name, .. }| {
         let Task::History(all) = &problem.task else { panic!("{name}") };
@@ -369,7 +369,7 @@ fn consistency_model_grading_matches_the_oracle() {
 }
 
 #[test]
-fn raft_log_grading_matches_the_oracle() {
+fn answers_about_raft_logs_are_graded_the_same_as_by_the_oracle() {
     let mut figures_8 = 0;
     each(Kind::RaftLogs, |case @ Case { problem, name, .. }| {
         let Task::RaftLogs(terms) = &problem.task else { panic!("{name}") };
@@ -406,7 +406,7 @@ fn raft_log_grading_matches_the_oracle() {
 /// tried are every model solution and the runs generated for other problem kinds. Each is tried with and
 /// without its last message.
 #[test]
-fn constructed_run_grading_matches_the_oracle() {
+fn diagrams_drawn_by_the_learner_are_graded_the_same_as_by_the_oracle() {
     let ladder = Vec::from_iter((1..=10).map(|seed| Problem::generate(Kind::Construct, Size::Medium, seed)));
     let keys = ladder.iter().map(|problem| match problem.key() {
         Answer::Run(run) => run,

@@ -190,7 +190,7 @@ fn random_game(start: &Board, solver: Option<&Solver>, draw: &mut Draw) -> Board
 }
 
 #[test]
-fn solver_matches_naive_enumeration_and_its_proofs_survive_random_runs() {
+fn exhaustive_solver_agrees_with_naive_enumeration_on_random_programs() {
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
     for seed in 0..if crate::size::is_all() { 3_000 } else { 250 } {
         let cause = Cause { from: NodeId(0), to: NodeId(0), nth: 0, copy: 0, hop: 0 };

@@ -145,7 +145,7 @@ impl Monitor {
 }
 
 #[test]
-fn correct_raft_is_safe_and_recovers_under_combined_faults() {
+fn correct_raft_stays_safe_and_live_under_random_faults() {
     let (mut elections, mut overwrites, mut reads, mut retried) = (0, 0, 0, 0);
     let seeds = seed_count(1_000);
     for seed in 0..seeds {
@@ -170,7 +170,7 @@ fn correct_raft_is_safe_and_recovers_under_combined_faults() {
 }
 
 #[test]
-fn claims_and_monitor_both_detect_a_planted_bug() {
+fn safety_checks_detect_servers_that_vote_without_comparing_logs() {
     let (mut lost, mut stale) = (0, 0);
     for seed in 0..100 {
         let (spec, mut monitor) = (stormy(seed, "no-log-check"), Monitor::default());
@@ -247,14 +247,14 @@ fn search_finds_no_violation_in_correct_raft() {
 }
 
 #[test]
-fn no_op_entry_masks_the_figure_8_bug_only_with_batched_entries() {
+fn no_op_entry_hides_the_bug_of_committing_old_terms_only_if_entries_are_batched() {
     let dials = |entries| [("raft.bug", "old-term-commit"), ("raft.no-op", "on"), ("raft.entries", entries)];
     assert!(matches!(search(&raft(&dials("all"))).0, Searched::NoneFound(_)));
     assert_eq!(counterexample(&dials("one")).0, "leader-completeness");
 }
 
 #[test]
-fn figure_8_counterexample_narration_matches_snapshot() {
+fn explanation_of_the_bug_in_figure_8_of_the_raft_paper_matches_the_snapshot() {
     expect_test::expect![[r#"
         Vega times out and runs for term 1.
         Lyra votes for Vega in term 1.
@@ -279,7 +279,7 @@ fn figure_8_counterexample_narration_matches_snapshot() {
 /// Reads a value that was in the servers' initial logs. No client wrote it, but this must not count as a
 /// linearizability violation.
 #[test]
-fn read_of_a_preloaded_log_value_is_linearizable() {
+fn reading_a_value_from_the_initial_log_is_linearizable() {
     let spec = raft(&[("raft.logs", "figure-7"), ("raft.clients", "one")]);
     let (mut engine, client) = (spec.start(), NodeId(7));
     // The client is down when its first write is due, so it begins with a read.
@@ -354,7 +354,7 @@ fn a_retried_write_is_logged_twice_and_applied_once() {
 }
 
 #[test]
-fn a_deposed_leader_answers_no_read() {
+fn deposed_leader_does_not_serve_stale_reads() {
     let mut engine = quiet_cluster();
     act_until(&mut engine, &order(ALICE, "write", 1), "wrote");
     let group = vec![VEGA, ALICE];

@@ -49,7 +49,7 @@ fn assert_story_contains(ended: &Engine, sentences: &[&[&str]]) {
 }
 
 #[test]
-fn detects_follower_that_forgets_its_vote() {
+fn judge_detects_a_follower_that_votes_twice_in_one_term() {
     let leader = "self.leader = Some(from);";
     let solution = changed(SOLUTION, &[(leader, "(self.leader, self.disk.voted) = (Some(from), None);")]);
     let paper = changed(PAPER, &[(leader, "(self.leader, self.disk.voted_for) = (Some(from), None);")]);
@@ -65,7 +65,7 @@ fn detects_follower_that_forgets_its_vote() {
 }
 
 #[test]
-fn detects_follower_that_keeps_entries_after_a_conflict() {
+fn judge_detects_a_follower_that_does_not_truncate_a_conflicting_log() {
     let solution = (
         "self.disk.log.truncate(place);",
         "if place < self.disk.log.len() { self.disk.log[place] = line; continue; }",
@@ -80,7 +80,7 @@ fn detects_follower_that_keeps_entries_after_a_conflict() {
 /// the leader's. The leader is patched to clamp the reported index, so that a mere panic does not reveal the
 /// bug.
 #[test]
-fn detects_follower_that_reports_its_whole_log_as_matched() {
+fn judge_detects_a_follower_that_acknowledges_unverified_log_entries() {
     let solution = [
         ("self.disk.log.push((term, None));", ""),
         ("ok: true, length }", "ok: true, length: self.disk.log.len() }"),

@@ -43,7 +43,7 @@ fn assert_distinguished(program: impl Fn(&str) -> RunSpec, right: &str, wrong: &
 }
 
 #[test]
-fn detects_cached_answers_that_expire() {
+fn judge_rejects_a_program_whose_deduplication_cache_expires() {
     let ages = ["*age <= 11", "*age <= 45", "*age < 60", "*age <= 60"];
     assert_distinguished(|is_kept| changed(EXPIRES, &[("*age <= 30", is_kept)]), "true", &ages);
     let answer = "net.answer(call, Answer::Balance(self.disk.answers[&call].0));";
@@ -53,7 +53,7 @@ fn detects_cached_answers_that_expire() {
 }
 
 #[test]
-fn detects_cached_replies_evicted_too_early_by_a_periodic_sweep() {
+fn judge_rejects_a_program_whose_periodic_cleanup_evicts_cached_replies_too_early() {
     let program = |period: &str| {
         let (first, next) = (format!("\"sweep\", {period}"), format!("name, {period}"));
         changed(EXPIRES, &[("\"sweep\", 1000", &first), ("name, 1000", &next), ("<= 30", "<= 1")])
@@ -62,7 +62,7 @@ fn detects_cached_replies_evicted_too_early_by_a_periodic_sweep() {
 }
 
 #[test]
-fn detects_eviction_of_idle_clients() {
+fn judge_rejects_a_program_that_discards_the_deduplication_state_of_idle_clients() {
     let request = "let Request::Deposit(amount) = request;";
     let program = |is_idle: &str| {
         let expiry = format!(
@@ -75,7 +75,7 @@ fn detects_eviction_of_idle_clients() {
 }
 
 #[test]
-fn detects_counter_that_forgets_applied_additions() {
+fn judge_rejects_a_counter_that_forgets_which_increments_were_applied() {
     let tick = "self.disk.ticks += 1;";
     let program = |is_kept: &str| {
         let expiry = format!("{tick} let now = self.disk.ticks; self.disk.seen.retain(|_, at| {is_kept});");
@@ -85,7 +85,7 @@ fn detects_counter_that_forgets_applied_additions() {
 }
 
 #[test]
-fn detects_broadcast_that_gives_up_on_a_silent_peer() {
+fn judge_rejects_a_broadcast_that_stops_resending_to_a_silent_peer() {
     let program = |is_alive: &str| {
         let condition = format!("self.silent[to] += 150; if {is_alive} && to != net.me &&");
         let changes = [
@@ -99,7 +99,7 @@ fn detects_broadcast_that_gives_up_on_a_silent_peer() {
 }
 
 #[test]
-fn detects_local_reads_after_a_long_silence() {
+fn judge_rejects_a_replica_that_serves_local_reads_while_isolated() {
     for (text, value) in [(REGISTER, "self.disk.2"), (PAXOS, "self.disk.accepted.1.0")] {
         let request = "request: Request, net: &mut Net) {";
         let program = |is_alone: &str| {
@@ -125,7 +125,7 @@ fn detects_local_reads_after_a_long_silence() {
 }
 
 #[test]
-fn detects_broadcast_sync_that_relies_on_a_collision_prone_digest() {
+fn judge_rejects_a_broadcast_that_compares_replicas_by_a_weak_checksum() {
     let parts = [
         "all.len() as u64",
         "all.iter().sum::<u64>()",
@@ -162,7 +162,7 @@ fn detects_broadcast_sync_that_relies_on_a_collision_prone_digest() {
 }
 
 #[test]
-fn detects_counter_merge_that_relies_on_a_collision_prone_digest() {
+fn judge_rejects_a_counter_that_compares_replicas_by_a_weak_checksum() {
     let merge = "for (mine, theirs) in";
     let program = |digest: &str| {
         let function = format!("fn digest(all: Sums) -> Vec<i64> {{ {digest} }}\nimpl Node {{");
@@ -177,7 +177,7 @@ fn detects_counter_merge_that_relies_on_a_collision_prone_digest() {
 }
 
 #[test]
-fn detects_read_that_skips_write_back_when_values_match() {
+fn judge_rejects_a_quorum_read_that_compares_values_instead_of_timestamps() {
     let by_values = "stamped.2 == job.best.2";
     assert_distinguished(
         |agree| changed(BY_VALUES, &[(by_values, agree)]),
@@ -208,7 +208,7 @@ fn detects_read_that_skips_write_back_when_values_match() {
 }
 
 #[test]
-fn detects_timestamp_not_updated_for_an_equal_value() {
+fn judge_rejects_a_replica_that_ignores_a_newer_write_of_the_same_value() {
     let store = "self.disk = self.disk.max(stamped);";
     let program = |is_new: &str| changed(REGISTER, &[(store, &format!("if {is_new} {{ {store} }}"))]);
     assert_distinguished(program, "stamped != self.disk", &["stamped.2 != self.disk.2"]);
@@ -220,7 +220,7 @@ fn detects_timestamp_not_updated_for_an_equal_value() {
 }
 
 #[test]
-fn detects_acks_matched_to_requests_by_value_without_the_timestamp() {
+fn judge_rejects_a_program_that_matches_acknowledgements_by_value_alone() {
     let program = |fits: &str| {
         let matched = format!(
             "Message::Stored(stamped) => {{
@@ -240,7 +240,7 @@ fn detects_acks_matched_to_requests_by_value_without_the_timestamp() {
 /// Plants a bug that mistakes a client's second, identical compare-and-set request for a duplicate. A run
 /// with no script and no faults must detect the missing reply.
 #[test]
-fn detects_identical_cas_request_dropped_as_a_duplicate() {
+fn judge_rejects_a_program_that_mistakes_a_new_identical_request_for_a_retry() {
     let is_copy = "line.1.is_some_and(|(old, asked)| {
         old == call || request != Request::Read && (old.client, asked) == (call.client, request)
     })";

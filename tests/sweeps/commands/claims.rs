@@ -36,7 +36,7 @@ fn counted(args: &[&str], runs: i64) -> Value {
 }
 
 #[test]
-fn claim_counts_match_the_default_run_of_each_scene() {
+fn claims_command_reports_the_same_verdicts_as_the_run_command() {
     for scene in scenes() {
         let report = counted(&["claims", &scene], 1);
         let run = json(&["run", &scene, "--json"]);
@@ -60,7 +60,7 @@ fn claim_counts_match_the_default_run_of_each_scene() {
 }
 
 #[test]
-fn seed_range_excludes_its_end() {
+fn seed_range_excludes_the_upper_bound() {
     let report = counted(&["claims", "crossed-letters", "--seeds", "3..9"], 6);
     assert_eq!(report["seeds"], serde_json::json!(["3", "9"]));
     // `first_broken_seed` must be the lowest seed that violates the claim when run on its own.

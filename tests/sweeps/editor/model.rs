@@ -158,7 +158,7 @@ fn inside(document: &Document) -> BTreeMap<(String, String, u64), bool> {
 }
 
 #[test]
-fn random_edits_match_the_reference_model_and_preserve_comments_and_cuts() {
+fn randomly_edited_diagram_matches_the_reference_model() {
     let start = "# note1\nlanes P, Q, R # note2\npinned\nP [a] -> Q as m1: hi & R [b] #note3\nwait 3 # note4\n\
                  // note5\nQ [c] receives m1   # note6\ncut C: P 1, R 1 # note7\n";
     let mut made = BTreeMap::<String, [usize; 2]>::new();

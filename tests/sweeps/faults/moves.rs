@@ -49,7 +49,7 @@ impl Program for LookupProgram {
 }
 
 #[test]
-fn lookup_refreshes_only_the_callers_address_for_the_target() {
+fn address_lookup_refreshes_only_the_requested_address_on_the_calling_node() {
     let dials = [
         ("topology.movers", 1_000_000),
         ("topology.every", SECOND),

@@ -52,7 +52,7 @@ fn link_queue_delay_matches_the_pollaczek_khinchine_formula() {
 }
 
 #[test]
-fn run_queue_delay_matches_the_pollaczek_khinchine_formula() {
+fn cpu_queueing_delay_matches_the_pollaczek_khinchine_formula() {
     const READ: Duration = Duration::micros(100);
     for load in [0.5, 0.8] {
         let every = Duration((READ.0 as f64 / load) as u64);

@@ -88,7 +88,7 @@ proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn planned_faults_apply_up_to_the_first_invalid_one(
+    fn scheduled_faults_in_a_link_are_applied_until_an_invalid_fault_is_reached(
         scene in option::of(any::<Index>()),
         plans in vec(plan(), 1..6),
         after_turn in 0..3_u64,

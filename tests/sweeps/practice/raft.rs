@@ -109,7 +109,7 @@ pub fn never_lost(logs: &Logs, appends: u64) -> BTreeSet<Log> {
 }
 
 #[test]
-fn oracle_handles_figure_8_and_rejects_unreachable_logs() {
+fn oracle_identifies_the_durable_entries_in_figure_8_of_the_raft_paper() {
     let (counted, committed) = ([0x124, 0x12, 0x12, 0x1, 0x13], [0x124, 0x124, 0x124, 0x1, 0x13]);
     assert!(is_reachable(&counted) && is_reachable(&committed));
     assert_eq!(never_lost(&counted, 1), [0x1].into());

@@ -69,7 +69,7 @@ fn thruster(remedy: Remedy, alone: &SingleFaultCase) -> (usize, usize, f64) {
 }
 
 #[test]
-fn each_fault_causes_duplicate_execution_unless_deduplication_is_atomic() {
+fn atomic_deduplication_prevents_duplicate_execution_under_each_single_fault() {
     for alone in &SINGLE_FAULT_CASES {
         let (twice, ..) = thruster(Remedy::None, alone);
         assert!(twice > 20, "{} alone: {twice} runs in which a command burned twice", alone.fault);
@@ -101,7 +101,7 @@ fn clients(fault: &str, dials: &[(&str, i64)], mut look: impl FnMut(u64, &Trace,
 }
 
 #[test]
-fn packet_loss_hangs_the_naive_client_but_not_the_careful_one() {
+fn packet_loss_hangs_only_the_client_without_timeouts() {
     const P: f64 = 0.1;
     let calm = [("reliable.duplicate", 0), ("reliable.reorder", 0), ("reliable.corrupt", 0)];
     let dials = [&[("reliable.loss", 100_000)][..], &calm].concat();
@@ -121,7 +121,7 @@ fn packet_loss_hangs_the_naive_client_but_not_the_careful_one() {
 }
 
 #[test]
-fn crashes_alone_hang_the_naive_client_and_not_the_careful_one() {
+fn server_crashes_hang_only_the_client_without_timeouts() {
     let dials = [("crashes.every", 4_000 * MILLI), ("crashes.down", 500 * MILLI), ("crashes.nodes", 500_000)];
     let mut hung = 0;
     clients("crashes", &dials, |seed, trace, verdicts| {
@@ -140,7 +140,7 @@ fn ends(trace: &Trace, node: NodeId) -> impl Iterator<Item = &str> {
 }
 
 #[test]
-fn only_atomic_deduplication_survives_every_crash_point() {
+fn deduplication_must_be_atomic_to_survive_a_crash_at_any_point() {
     // For each mitigation: whether a single crash can cause a duplicate burn, and whether it can cause an
     // acknowledged command never to run.
     let expected =

@@ -34,7 +34,7 @@ fn took(trace: &Trace) -> Option<Duration> {
 }
 
 #[test]
-fn sequential_calls_take_n_round_trips_and_concurrent_or_batched_take_one() {
+fn batched_or_concurrent_calls_finish_in_a_single_round_trip() {
     let held = ["bandwidth", "transport-cost"];
     for sensors in [1, 5, 40] {
         let of = |asks| {
@@ -50,7 +50,7 @@ fn sequential_calls_take_n_round_trips_and_concurrent_or_batched_take_one() {
 }
 
 #[test]
-fn transfer_time_scales_with_size_and_json_is_over_four_times_larger() {
+fn transfer_time_grows_linearly_with_the_encoded_message_size() {
     let bytes = |engine: &Engine| -> usize {
         engine.trace().message_ids().map(|message| engine.trace().payload(message).len()).sum()
     };
@@ -67,7 +67,7 @@ fn transfer_time_scales_with_size_and_json_is_over_four_times_larger() {
 }
 
 #[test]
-fn processor_energy_falls_with_fewer_and_smaller_messages() {
+fn sending_fewer_or_smaller_messages_uses_less_cpu_energy() {
     // Count only processor energy: 5 W while encoding and decoding.
     let spent = |asks, codec| {
         let engine = run(asks, codec, 50, &[], &[("transport-cost.radio", 0)], 1);

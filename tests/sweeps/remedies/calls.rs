@@ -29,7 +29,7 @@ fn runs(dials: &[(&str, i64)], mut look: impl FnMut(u64, &Trace)) {
 }
 
 #[test]
-fn local_calls_have_two_outcomes_and_remote_calls_four() {
+fn remote_calls_have_more_possible_outcomes_than_local_calls() {
     let mut local: BTreeMap<&str, u32> = BTreeMap::new();
     let mut remote: BTreeMap<Outcome, u32> = BTreeMap::new();
     runs(&[], |seed, trace| {

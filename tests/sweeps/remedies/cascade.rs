@@ -63,7 +63,7 @@ fn every_mitigation_except_hedging_raises_goodput() {
 }
 
 #[test]
-fn hedging_cuts_tail_latency_at_low_load_but_hurts_at_high_load() {
+fn hedged_requests_reduce_tail_latency_only_at_low_load() {
     let slowest = |remedy, load| {
         let took = |trace: &Trace| {
             let all = times(trace, "ask", "served").into_iter();
@@ -92,7 +92,7 @@ fn hedging_cuts_tail_latency_at_low_load_but_hurts_at_high_load() {
 }
 
 #[test]
-fn hedged_request_goes_to_another_backend_after_the_delay() {
+fn hedged_request_is_sent_to_a_different_backend_after_a_delay() {
     let mut hedges = 0;
     for sends in measure_runs(6, 10, |trace| {
         let sends = trace.message_ids().filter_map(|message| Some((message, trace.sent(message)?)));

@@ -126,7 +126,7 @@ fn authentication_tag_stops_forgeries_but_not_replays() {
 }
 
 #[test]
-fn replay_window_stops_replays_and_encryption_hides_contents() {
+fn channel_with_a_replay_window_rejects_replayed_commands() {
     for guard in [Guard::Window, Guard::Encryption] {
         let (mut done, mut forged, mut replayed) = (0, 0, 0);
         runs(guard, |seed, engine, came| {
@@ -151,7 +151,7 @@ fn replay_window_stops_replays_and_encryption_hides_contents() {
 }
 
 #[test]
-fn replay_counters_survive_a_crash_of_either_end() {
+fn replay_protection_survives_a_crash_of_the_sender_or_the_receiver() {
     for guard in [Guard::Window, Guard::Encryption] {
         let mut setup = setup(guard, &["secure"]);
         for (node, after) in [(COMMANDER, 450), (THRUSTER, 750), (THRUSTER, 1_350)] {

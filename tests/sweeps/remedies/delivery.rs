@@ -71,7 +71,7 @@ fn fates(spec: &RunSpec, faults: &[&str]) -> Fates {
 }
 
 #[test]
-fn at_most_once_loses_at_least_once_doubles_and_effectively_once_does_neither() {
+fn only_effectively_once_delivery_avoids_both_loss_and_duplication() {
     let of = |policy| fates(&spec(policy, &[], &[]), &[]);
     let (max, min) = (of(AT_MOST_ONCE), of(AT_LEAST_ONCE));
     let sent = RECORDS * SEEDS as u32;
@@ -86,7 +86,7 @@ fn at_most_once_loses_at_least_once_doubles_and_effectively_once_does_neither() 
 }
 
 #[test]
-fn each_policy_keeps_its_guarantee_under_heavy_faults() {
+fn every_delivery_guarantee_holds_under_heavy_faults() {
     let wild = [("reliable", false), ("pauses", false), ("crashes", false)];
     let dials = [
         ("delivery.crash", 0),
@@ -123,7 +123,7 @@ fn every_crash_point(policy: i64) -> (Fates, u32) {
 }
 
 #[test]
-fn each_policy_keeps_its_guarantee_at_every_crash_point() {
+fn every_delivery_guarantee_holds_wherever_a_node_crashes() {
     let (max, runs) = every_crash_point(AT_MOST_ONCE);
     assert!(runs > 100, "{runs} crash points");
     assert!(max.doubled == 0 && max.lost > 0, "{max:?}");
