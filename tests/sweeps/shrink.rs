@@ -94,7 +94,7 @@ fn assert_is_minimal(shrunk: &Shrunk, claim: &Claim, what: &str) {
 }
 
 #[test]
-fn failing_matrix_cells_shrink_to_minimal_runs() {
+fn failures_of_each_protocol_under_each_fault_shrink_to_minimal_runs() {
     let text = std::fs::read_to_string("www/matrix.txt").expect("the rows");
     let (mut shrunk_cells, mut unfinished) = (0, Vec::new());
     for row in Row::read(&text).expect("rows") {
@@ -116,7 +116,7 @@ fn failing_matrix_cells_shrink_to_minimal_runs() {
 }
 
 #[test]
-fn shrinking_isolates_a_planted_message_loss() {
+fn shrinking_keeps_only_the_message_loss_that_causes_the_failure() {
     // Drop the reply to the second command, among several harmless actions.
     let row = row("retry | Retry | thruster burns-once | thruster.lost=1");
     let planted = MessageRef { from: NodeId(1), to: NodeId(0), nth: 1, copy: 0 };
@@ -146,7 +146,7 @@ fn shrinking_isolates_a_planted_message_loss() {
 }
 
 #[test]
-fn random_failure_shrinks_to_one_affected_packet() {
+fn failure_caused_by_random_faults_shrinks_to_a_single_faulty_packet() {
     let row = row("retry | Retry | thruster burns-once | thruster.lost=1");
     let mut spec = row.spec(&["reliable", "latency", "pauses", "bandwidth"]).expect("settings that fit");
     let mut found = BTreeSet::new();
@@ -170,7 +170,7 @@ fn random_failure_shrinks_to_one_affected_packet() {
 }
 
 #[test]
-fn shrinking_isolates_one_crash_among_many() {
+fn shrinking_reduces_many_crashes_to_a_single_crash() {
     // Both generals crash repeatedly, but one crash is enough to violate the claim.
     let row = row("generals | Both | two-generals both-attack | crashes.every=3000000000");
     let spec = row.spec(&["crashes", "clocks"]).expect("settings that fit");
@@ -192,7 +192,7 @@ static FEW_ARE_LOST: Claim = Claim {
 };
 
 #[test]
-fn a_failure_of_two_thousand_events_is_shrunk_in_few_runs() {
+fn shrinking_a_long_run_takes_logarithmically_many_attempts_per_relevant_fault() {
     let counted = |dials: &[(&str, i64)]| {
         let assume =
             ["reliable", "latency", "transport-cost", "clocks"].map(|fault| (fault.to_owned(), false));

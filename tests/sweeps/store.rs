@@ -109,7 +109,7 @@ fn elect(members: usize, votes: usize, keeps_votes: bool, terms: u32, crashes: u
 }
 
 #[test]
-fn two_leaders_in_a_term_are_possible_only_without_quorum_intersection() {
+fn term_can_have_two_leaders_only_if_quorums_are_too_small_or_votes_are_forgotten() {
     // Columns: members, votes needed, whether votes are persisted, terms, crashes, and steps until there are
     // two leaders.
     let cases = [
@@ -135,7 +135,7 @@ fn two_leaders_in_a_term_are_possible_only_without_quorum_intersection() {
 }
 
 #[test]
-fn election_safety_holds_for_two_terms_with_a_crash() {
+fn no_term_has_two_leaders_when_a_node_crashes_during_two_elections() {
     let (_, found) = elect(3, 2, true, 2, 1);
     assert_eq!(found, None);
 }
@@ -165,7 +165,7 @@ fn leads_in_time(spread: i64, runs: u64) -> u64 {
 }
 
 #[test]
-fn wider_timeout_randomisation_elects_a_leader_more_often() {
+fn elections_succeed_more_often_when_timeouts_are_spread_more_widely() {
     // A separate model of the same rules gave 0, 21, 74, 99.8 and 100 % for increasing spreads, over 4,000
     // runs each.
     for (spread, min, max, runs) in
@@ -294,7 +294,7 @@ fn quorum_violations(holds: usize, read_quorum: usize, write_backs: usize) -> [b
 /// from the leader M1 while client B writes to server M3, and M2 may take over. With `LIGHTCONE_ALL_ORDERS`
 /// set, A reads twice, which takes minutes.
 #[test]
-fn majority_confirmed_reads_are_never_stale_in_any_interleaving() {
+fn reads_confirmed_by_a_majority_are_never_stale_in_any_interleaving() {
     for (reads, expected) in [("memory", [false, true]), ("majority", [false, false])] {
         let spec = RunSpec::of(scenes::find("deposed").expect("a scene"))
             .with_dials(&[("deposed.reads", reads)])
@@ -310,7 +310,7 @@ fn majority_confirmed_reads_are_never_stale_in_any_interleaving() {
 }
 
 #[test]
-fn overlapping_quorums_prevent_stale_reads_and_write_back_keeps_them_monotonic() {
+fn stale_reads_are_possible_only_when_read_and_write_quorums_do_not_overlap() {
     // Columns: write quorum, read quorum, and whether each anomaly is possible: new then old, old after the
     // write completed, and new then old despite write-back to a write quorum.
     let cases = [
@@ -348,7 +348,7 @@ struct ReadAt {
 }
 
 #[test]
-fn reads_from_a_deposed_leader_match_the_expected_table() {
+fn whether_a_deposed_leader_serves_stale_data_depends_on_the_read_strategy() {
     const NO: [bool; 3] = [false; 3];
     let row = |at, reads, is_stale| ReadAt {
         at,
@@ -450,7 +450,7 @@ fn store_invariants_hold_for_a_thousand_seeds() {
 }
 
 #[test]
-fn custom_quorum_sizes_reproduce_the_preset_stores() {
+fn setting_quorum_sizes_manually_gives_the_same_run_as_the_equivalent_preset() {
     for (ready, [writes, reads, told]) in [
         ("own-member", ["one", "one", "one"]),
         ("newest-of-two", ["two", "two", "one"]),

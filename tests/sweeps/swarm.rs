@@ -27,7 +27,7 @@ fn engine_invariants_hold_for_random_networks_faults_and_actions() {
 }
 
 #[test]
-fn cases_cover_every_pair_of_faults() {
+fn random_test_cases_cover_every_pair_of_faults() {
     let all: Vec<Setup> = (0..CASES.count).map(|seed| setup(seed, &mut CASES.draw(seed, "setup"))).collect();
     for (index, one) in faults::ALL.iter().enumerate() {
         for other in &faults::ALL[index + 1..] {
@@ -57,7 +57,7 @@ impl Fault for Leaky {
 static LEAKY: FaultEntry = entry("leaky", |_| Box::new(Leaky));
 
 #[test]
-fn non_deterministic_fault_is_detected() {
+fn invariant_checks_detect_a_nondeterministic_fault_implementation() {
     // Not every case can fail, because in some no packet reaches this fault.
     let caught = (0..12).filter(|&seed| catch_unwind(|| case(seed, &[broken(&LEAKY)])).is_err()).count();
     assert!(

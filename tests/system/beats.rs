@@ -59,7 +59,7 @@ fn diagram_elements_are_hidden_until_the_narration_introduces_them() {
 }
 
 #[test]
-fn narration_uses_values_and_colours_from_the_end_of_its_segment() {
+fn narration_text_shows_the_values_reached_at_the_end_of_the_animation() {
     let mut model = opened(0, true);
     send(&mut model, BeatMsg::Go(3));
     let sentence = beats::view(&model).expect("a beat").sentence;
@@ -69,7 +69,7 @@ fn narration_uses_values_and_colours_from_the_end_of_its_segment() {
 }
 
 #[test]
-fn question_follows_the_narration_and_back_returns_to_the_last_segment() {
+fn question_appears_after_the_last_narration_segment() {
     let (mut model, end) = (opened(0, true), TrueTime::ZERO + Duration::millis(2_500));
     send(&mut model, BeatMsg::Go(4));
     wait(&mut model);
@@ -86,7 +86,7 @@ fn question_follows_the_narration_and_back_returns_to_the_last_segment() {
 }
 
 #[test]
-fn leaving_the_narration_restores_the_settings_and_position_of_the_lesson_step() {
+fn leaving_the_intro_animation_restores_the_initial_state_of_the_lesson_step() {
     let own = opened(0, false);
     assert_eq!(place(&own), (0, None));
     let guide =
@@ -103,7 +103,7 @@ fn leaving_the_narration_restores_the_settings_and_position_of_the_lesson_step()
 }
 
 #[test]
-fn wrong_design_choice_is_simulated_and_recorded_without_failing_the_step() {
+fn choosing_a_wrong_design_simulates_that_design_without_failing_the_step() {
     let mut model = opened(0, false);
     for (answer, burned, heading) in [(0, 2, "How should"), (1, 1, "Asked twice")] {
         model.update(Msg::Guide(LessonMsg::Choose(answer)));
@@ -121,7 +121,7 @@ fn wrong_design_choice_is_simulated_and_recorded_without_failing_the_step() {
 }
 
 #[test]
-fn next_button_plays_the_correct_design_after_a_wrong_answer() {
+fn next_button_simulates_the_correct_answer_after_a_wrong_answer() {
     let mut model = opened(0, false);
     model.update(Msg::Guide(LessonMsg::Choose(0)));
     model.update(Msg::Guide(LessonMsg::Commit));
@@ -142,7 +142,7 @@ fn next_button_plays_the_correct_design_after_a_wrong_answer() {
 }
 
 #[test]
-fn lecture_mode_shows_the_correct_design_without_awarding_a_point() {
+fn lecture_mode_reveals_the_correct_answer_without_awarding_a_point() {
     let mut model = opened(0, false);
     for msg in [LessonMsg::Choose(0), LessonMsg::Commit, LessonMsg::Advance] {
         model.update(Msg::Guide(msg));
@@ -172,7 +172,7 @@ fn printed_worksheet_has_a_picture_for_each_narration_segment() {
 }
 
 #[test]
-fn the_linter_names_the_line_of_a_mistake() {
+fn linter_reports_the_line_number_of_each_error_in_a_narration_block() {
     assert_eq!(lesson_file::lint("beats.md", EXAMPLE).to_string().trim(), "beats.md: no problems");
     let cases = [
         ("appears: burns", "appears: bruns", "line 14: error: \"bruns\" is not a node, row or part"),
@@ -196,7 +196,7 @@ fn the_linter_names_the_line_of_a_mistake() {
 }
 
 #[test]
-fn node_names_in_the_narration_have_the_colours_of_their_diagram_rows() {
+fn narration_uses_the_same_node_colours_as_the_diagram() {
     let beats = "```beats\nServer A leads, and Server B waits.\n  to: 3 s\n```";
     let text = format!(
         "# Own\n\nscene: failover\n\n## Look\n\n{beats}\n\n```run\npicture: roles\nuntil: 3 s\n```\n"
@@ -230,7 +230,7 @@ fn code_change_made_by_choosing_an_answer_does_not_affect_later_steps() {
 }
 
 #[test]
-fn linter_reports_an_invalid_per_answer_code_change_at_its_code_block() {
+fn linter_reports_an_invalid_code_change_attached_to_an_answer() {
     let paxos = std::fs::read_to_string(crate::course::lesson_path("d223fa9d/paxos")).expect("a lesson");
     let text = paxos.split("\n## ").take(3).collect::<Vec<_>>().join("\n## ");
     let line = text.lines().position(|line| line.ends_with("change for answer 2")).expect("the block") + 1;

@@ -19,7 +19,7 @@ fn compiled(name: &str) -> (PathBuf, PathBuf) {
 }
 
 #[test]
-fn chromium_variable_sets_the_webdriver_browser_binary() {
+fn chromium_environment_variable_selects_the_browser_for_webdriver() {
     let (folder, script) = compiled("browser");
     let read =
         |path: &str| serde_json::from_str::<Value>(&fs::read_to_string(path).expect("a file")).expect("JSON");
@@ -44,7 +44,7 @@ fn chromium_variable_sets_the_webdriver_browser_binary() {
 }
 
 #[test]
-fn page_feature_reports_missing_prerequisites_and_accepts_a_prebuilt_site() {
+fn build_script_reports_missing_prerequisites_for_building_the_web_page() {
     let (folder, script) = compiled("page");
     let run = |target: &str, page: &str| {
         let output = Command::new(&script)

@@ -30,7 +30,7 @@ fn idle_until(engine: &mut Engine, at: TrueTime) {
 }
 
 #[test]
-fn manual_command_matches_a_scripted_command_and_replays() {
+fn manual_command_produces_the_same_events_as_a_scripted_command() {
     let (mut scripted, mut by_hand) = (thruster("2").start(), thruster("1").start());
     idle_until(&mut by_hand, millis(2_000));
     by_hand.act(&burn(2)).unwrap();
@@ -48,7 +48,7 @@ fn manual_command_matches_a_scripted_command_and_replays() {
 }
 
 #[test]
-fn manual_commands_and_timeouts_run_next_without_advancing_time() {
+fn manually_triggered_events_run_immediately_without_advancing_time() {
     let mut engine = thruster("1").start();
     idle_until(&mut engine, millis(300));
     engine.act(&burn(7)).unwrap();
@@ -76,7 +76,7 @@ fn invalid_commands_and_timeouts_are_rejected_with_a_reason() {
 }
 
 #[test]
-fn firing_a_timer_first_delays_an_earlier_message() {
+fn choosing_a_timer_as_the_next_event_delays_the_message_in_flight() {
     let mut engine = thruster("1").start();
     engine.step().unwrap();
     let message = engine.in_flight()[0].name;

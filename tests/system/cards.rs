@@ -123,7 +123,7 @@ fn state_panel_row_labels_never_change_during_a_run() {
 }
 
 #[test]
-fn seeking_back_restores_the_earlier_contents_of_state_panels() {
+fn rewinding_a_run_restores_the_contents_of_the_node_state_panels() {
     for scene in scenes::ALL {
         let mut recording = Recording::new(RunSpec::of(scene).setup().into());
         let mut seen = Vec::new();
@@ -156,7 +156,7 @@ fn reading_state_panels_and_message_labels_does_not_affect_the_run() {
 }
 
 #[test]
-fn display_names_are_unique_short_and_refer_to_existing_nodes() {
+fn every_node_in_a_scene_has_a_short_unique_display_name() {
     for entry in CATALOGUE {
         let scene = entry.scene.id;
         assert!(!entry.cast.is_empty(), "{scene} has no cast");
@@ -213,7 +213,7 @@ fn timer_widget_shows_the_remaining_time() {
 }
 
 #[test]
-fn ttl_widget_counts_down_from_the_arrival_of_the_record() {
+fn ttl_widget_starts_counting_down_when_an_address_record_arrives() {
     let ttl = Duration::secs(5);
     let mut lefts = BTreeSet::new();
     watch(&spec("addresses", &[]), |engine, cards| {
@@ -287,7 +287,7 @@ fn queue_and_pool_widgets_match_the_node_state() {
 }
 
 #[test]
-fn queue_widget_of_a_paused_or_busy_node_shows_its_inbox() {
+fn queue_widget_shows_the_number_of_inputs_waiting_at_a_stalled_node() {
     let paused = spec("telemetry", &[("telemetry.cause", "pause")]);
     for (spec, id) in [(spec("herd", &[]), "S"), (spec("six-worlds", &[]), "T7"), (paused, "S23")] {
         let mut max = 0;
@@ -303,7 +303,7 @@ fn queue_widget_of_a_paused_or_busy_node_shows_its_inbox() {
 }
 
 #[test]
-fn alarm_label_shows_the_satellite_name_instead_of_its_number() {
+fn alarm_label_identifies_the_satellite_by_name_instead_of_by_number() {
     let engine = watch(&spec("telemetry", &[]), |_, _| {});
     let (trace, hawaii) = (engine.trace(), node(&engine, "G2"));
     let alarm = trace.events().find(|&it| trace.node(it) == hawaii && trace.label_word(it) == "alarm");

@@ -33,7 +33,7 @@ fn pings_and_alarms(trace: &Trace) -> (usize, usize) {
 }
 
 #[test]
-fn adaptive_detectors_raise_fewer_false_alarms_at_equal_detection_delay() {
+fn adaptive_detectors_raise_fewer_false_alarms_than_an_equally_fast_fixed_timeout() {
     let curves: Vec<Vec<Point>> = detectors::ALL
         .iter()
         .zip(LADDERS)
@@ -85,7 +85,7 @@ fn detector_metrics_match_a_recount_from_the_trace() {
 }
 
 #[test]
-fn ignoring_late_replies_prevents_adaptation_except_with_backoff() {
+fn detector_that_ignores_late_replies_needs_backoff_to_avoid_false_alarms() {
     let alarms = |detector, late| {
         let engine = run(3, &[("detector", detector), ("late", late)]);
         pings_and_alarms(engine.trace()).1
@@ -124,7 +124,7 @@ fn most_false_alarms_cost_one_extra_ping() {
 }
 
 #[test]
-fn latency_increase_causes_only_transient_heartbeat_alarms() {
+fn false_alarms_stop_within_three_seconds_of_a_latency_increase() {
     for seed in 0..50 {
         let engine = run(seed, &[("detector", 4)]);
         let trace = engine.trace();

@@ -112,7 +112,7 @@ fn rolling_upgrade_corrupts_values_unless_messages_are_versioned() {
 }
 
 #[test]
-fn clock_skew_breaks_last_write_wins_but_not_version_vectors() {
+fn version_vectors_prevent_the_lost_writes_caused_by_clock_skew() {
     let with = |versions| {
         let offset = ("clocks.offset", 50 * MILLISECOND);
         let dials = [("last-write-wins.skew", 0), ("last-write-wins.versions", versions), offset];
@@ -158,7 +158,7 @@ fn moving(source: &Source) -> Setup {
 }
 
 #[test]
-fn moving_nodes_break_fixed_addresses_but_not_rediscovery() {
+fn service_discovery_keeps_calls_succeeding_when_nodes_change_address() {
     let of = |source: &Source| {
         let mut shares = Vec::new();
         let mut engine = Engine::new(Arc::new(moving(source)));

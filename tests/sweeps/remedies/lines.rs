@@ -139,7 +139,7 @@ fn packet_switching_delay_matches_the_pollaczek_khinchine_formula() {
 }
 
 #[test]
-fn a_finite_queue_turns_delay_into_loss() {
+fn bounding_the_queue_limits_delay_at_the_cost_of_packet_loss() {
     // Offer 1.5 times the link's capacity.
     let gap = Pace::Random(Duration((2.0 * SLOT.0 as f64 / 1.5) as u64));
     let of = |room| {
@@ -209,7 +209,7 @@ fn broken_and_delivered(is_stream: bool, broken: &[&str], dials: &[(&str, i64)])
 }
 
 #[test]
-fn a_stream_delivers_each_frame_once_and_in_order_in_every_run_and_datagrams_do_not() {
+fn reliable_stream_delivers_frames_in_order_without_duplicates_despite_faults() {
     let (bad, share) = broken_and_delivered(true, &WILD, &WILD_DIALS);
     assert_eq!(bad, 0, "a stream out of order");
     assert!(share > 0.9, "a stream delivered {share} of what was made up to a second before the end");

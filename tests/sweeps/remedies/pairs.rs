@@ -76,7 +76,7 @@ fn broken(promise: &Promise) -> Vec<(&'static str, &'static str, u64)> {
 }
 
 #[test]
-fn mitigations_hold_under_every_pair_of_faults() {
+fn guarantees_of_each_mitigation_hold_under_every_pair_of_faults() {
     for promise in &KEPT {
         let found = broken(promise);
         assert!(found.is_empty(), "{} {:?}: {found:?}", promise.scene, promise.dials);

@@ -114,7 +114,7 @@ fn retry_outcomes_match_closed_form_probabilities() {
 }
 
 #[test]
-fn compare_and_set_keeps_retried_commands_in_order_but_plain_set_does_not() {
+fn compare_and_set_prevents_retries_from_reordering_commands() {
     let in_order = |remedy, seed| {
         let engine =
             commands(remedy, Duration::millis(100), RETRY, &["reliable"], &[("reliable.loss", LOSS)], seed);
@@ -128,7 +128,7 @@ fn compare_and_set_keeps_retried_commands_in_order_but_plain_set_does_not() {
 }
 
 #[test]
-fn backoff_is_exponential_jittered_and_capped() {
+fn retry_delays_follow_capped_exponential_backoff_with_jitter() {
     let retry = Retry { attempts: 7, ..RETRY };
     let all_lost = [("reliable.loss", 1_000_000)];
     let mut pauses: BTreeMap<usize, Vec<f64>> = BTreeMap::new();
@@ -187,7 +187,7 @@ fn count_unsafe_runs(remedy: Remedy) -> (usize, usize) {
 }
 
 #[test]
-fn only_atomic_idempotency_keys_and_conditional_writes_are_always_safe() {
+fn retries_are_safe_only_with_atomic_deduplication_or_conditional_writes() {
     let (twice, never) = count_unsafe_runs(Remedy::None);
     assert!(twice > 500 && never == 0, "without a remedy: {twice} runs with two burns, {never} with none");
     assert_eq!(count_unsafe_runs(Remedy::KeysInOneStep), (0, 0));

@@ -46,7 +46,7 @@ fn unlabelled(model: &Model, stage: &Stage, chosen: usize) -> Vec<String> {
 }
 
 #[test]
-fn diagram_labels_every_message_mentioned_in_a_counterexample_narration() {
+fn every_message_mentioned_in_a_failure_explanation_is_labelled_in_the_diagram() {
     let mut missing = Vec::new();
     for name in bugs() {
         let (mut model, mut cache) = (Model::new(&sandbox::SCENE), PictureCache::default());

@@ -52,7 +52,7 @@ fn each_known_bug_yields_a_minimal_counterexample() {
 }
 
 #[test]
-fn search_finds_no_failure_in_fixed_programs() {
+fn search_finds_no_failure_in_programs_whose_bugs_were_fixed() {
     let turns = if is_all() { TURNS } else { 4_000 };
     for name in ["backup", "broadcast", "chord", "figure8", "kafka", "mutex", "paxos", "redlock", "snapshot"]
     {
@@ -74,7 +74,7 @@ fn search_result_is_independent_of_thread_count() {
 }
 
 #[test]
-fn figure_8_counterexample_is_small_and_independent_of_thread_count() {
+fn counterexample_for_the_raft_commit_bug_has_at_most_four_faults() {
     let run = found("figure8-bug").run;
     // Removing faults only one at a time from the first failing runs would leave nine.
     assert!(without_each(&run).len() <= 4, "{:?}", run.tape);

@@ -35,7 +35,7 @@ fn search(text: &str, seed: Seed, turns: u64) -> Option<RunSpec> {
 }
 
 #[test]
-fn each_buggy_pbft_fails_with_a_minimal_set_of_byzantine_faults() {
+fn search_finds_a_minimal_counterexample_for_each_buggy_pbft_implementation() {
     for (name, seed) in WRONG.into_iter().flat_map(|name| seeds().map(move |seed| (name, seed))) {
         let found = search(&pbft(&format!("wrong-{name}")), seed, TURNS);
         let found = found.unwrap_or_else(|| panic!("{name}, {seed:?}: nothing was found"));

@@ -39,7 +39,7 @@ fn assert_dare(dare: Dare, (solution, seconds, min_percent): (&str, u64, u64), w
 }
 
 #[test]
-fn pay_for_nothing_challenge_requires_a_message_loss_after_payment() {
+fn challenge_to_charge_without_delivering_requires_losing_a_message_after_payment() {
     assert_dare(Dare::PayForNothing, ("reliable", 45, 90), &["latency", "topology", "secure"]);
     for (kind, sentence) in [
         (Kind::Charge, "Order 1 failed: you dropped “charge”."),
@@ -63,7 +63,7 @@ fn pay_for_nothing_challenge_requires_a_message_loss_after_payment() {
 }
 
 #[test]
-fn pay_twice_challenge_is_met_by_latency_with_retries_but_not_by_loss_or_attacks() {
+fn challenge_to_charge_twice_is_solved_by_combining_latency_with_retries() {
     assert_dare(
         Dare::PayTwice,
         ("latency retry", 10, 100),
@@ -81,7 +81,7 @@ fn surviving_packet_loss_requires_retries_and_an_idempotency_key() {
 }
 
 #[test]
-fn ending_a_retry_storm_counts_only_if_bandwidth_stays_limited() {
+fn challenge_to_end_congestion_cannot_be_solved_by_lifting_the_bandwidth_limit() {
     let wrong = [
         "bandwidth retry key",
         "bandwidth, compress",
@@ -111,7 +111,7 @@ fn halving_the_transport_cost_requires_both_batching_and_compression() {
 }
 
 #[test]
-fn all_defences_together_survive_all_eight_faults() {
+fn challenge_to_survive_all_faults_is_solved_by_enabling_all_defences() {
     let all = format!("{ALL_FAULTS} {ALL_DEFENCES}");
     let wrong = ["latency", "negotiate", "retry"].map(|missing| format!("{all} -{missing}"));
     assert_dare(Dare::SurviveAll, (&all, 65, 70), &wrong.each_ref().map(String::as_str));

@@ -37,13 +37,13 @@ fn assert_outcome_rates(names: &str, expected: &[Percent; 3]) {
 }
 
 #[test]
-fn orders_are_on_time_without_faults() {
+fn purchases_complete_on_time_when_no_fault_is_enabled() {
     assert_outcome_rates("", &[NONE, NONE, NONE]);
     assert_outcome_rates(ALL_DEFENCES, &[NONE, NONE, NONE]);
 }
 
 #[test]
-fn retries_mitigate_packet_loss_but_double_charge_without_an_idempotency_key() {
+fn retrying_after_packet_loss_can_charge_twice_without_an_idempotency_key() {
     // One of six messages is lost: 1 - 0.88^6 = 54 %. One of the two after the charge is lost: 1 - 0.88^2 =
     // 23 %. All five attempts fail: 0.54^5 is about 4 %.
     assert_outcome_rates("reliable", &[NONE, 47..=61, NONE]);
@@ -52,7 +52,7 @@ fn retries_mitigate_packet_loss_but_double_charge_without_an_idempotency_key() {
 }
 
 #[test]
-fn retries_under_latency_double_charge_unless_batched() {
+fn batching_prevents_the_double_charges_caused_by_retrying_slow_requests() {
     assert_outcome_rates("latency", &[ALL, NONE, NONE]);
     assert_outcome_rates("latency retry", &[NONE, NONE, ALL]);
     assert_outcome_rates("latency batch", &[NONE, NONE, NONE]);
@@ -60,7 +60,7 @@ fn retries_under_latency_double_charge_unless_batched() {
 }
 
 #[test]
-fn retries_congest_a_narrow_link_and_backoff_only_partly_helps() {
+fn backoff_only_partly_relieves_the_congestion_caused_by_retries() {
     assert_outcome_rates("bandwidth", &[ALL, NONE, NONE]);
     assert_outcome_rates("bandwidth retry key", &[20..=50, 50..=80, NONE]);
     assert_outcome_rates("bandwidth retry key backoff", &[65..=95, 5..=35, NONE]);
@@ -78,7 +78,7 @@ fn stopping_the_attacker_needs_idempotency_keys_and_signatures() {
 }
 
 #[test]
-fn with_address_lookup_only_the_first_order_after_an_address_change_fails() {
+fn address_lookup_reduces_failed_purchases_when_addresses_change() {
     assert_outcome_rates("topology", &[NONE, 60..=80, NONE]);
     assert_outcome_rates("topology lookup", &[NONE, 10..=17, NONE]);
     assert_outcome_rates("topology lookup retry key", &[10..=17, NONE, NONE]);
@@ -102,14 +102,14 @@ fn transport_cost_depends_on_message_count_and_size() {
 }
 
 #[test]
-fn message_format_change_is_handled_by_negotiation_but_not_by_retries() {
+fn purchases_fail_after_a_message_format_change_unless_the_format_is_negotiated() {
     assert_outcome_rates("homogeneous", &[NONE, ALL, NONE]);
     assert_outcome_rates("homogeneous retry key", &[NONE, ALL, NONE]);
     assert_outcome_rates("homogeneous negotiate", &[NONE, NONE, NONE]);
 }
 
 #[test]
-fn some_orders_are_late_or_fail_under_all_faults_despite_all_defences() {
+fn some_purchases_still_fail_when_all_faults_and_all_defences_are_enabled() {
     assert_outcome_rates(&format!("{ALL_FAULTS} {ALL_DEFENCES}"), &[40..=70, 3..=15, NONE]);
 }
 
@@ -118,7 +118,7 @@ fn is_harmed(order: &Order) -> bool {
 }
 
 #[test]
-fn each_fault_takes_effect_promptly_and_stops_when_disabled() {
+fn fault_affects_new_purchases_only_while_enabled() {
     for fault in FALLACIES {
         let is_random = ["reliable", "secure"].contains(&fault);
         let mut misses = 0;
@@ -139,7 +139,7 @@ fn each_fault_takes_effect_promptly_and_stops_when_disabled() {
 }
 
 #[test]
-fn shop_recovers_from_all_faults_and_toggling_defences_is_safe() {
+fn shop_recovers_once_all_faults_are_disabled() {
     let back = |names: &str| format!("-{}", names.replace(' ', " -"));
     for seed in seeds() {
         let mut game = Game::flipped(seed, ALL_FAULTS);
@@ -157,7 +157,7 @@ fn shop_recovers_from_all_faults_and_toggling_defences_is_safe() {
 }
 
 #[test]
-fn default_seed_quickly_shows_failed_orders_and_double_charges() {
+fn packet_loss_makes_one_of_the_next_three_purchases_fail_with_the_default_seed() {
     let mut healthy = Game::new(shop::SCENE.seed.0, "");
     for nth in 1..=25 {
         let mut game = healthy.play(GAP).clone();
@@ -178,7 +178,7 @@ fn first_trouble(game: &Game, order: &Order) -> Option<(Option<Loss>, Option<sho
 }
 
 #[test]
-fn order_replayed_with_the_suggested_defence_encounters_the_same_fault() {
+fn purchase_replayed_with_the_suggested_defence_encounters_the_same_fault() {
     for names in [
         "reliable",
         "reliable retry",

@@ -171,7 +171,7 @@ fn evidence(trace: &Trace, events: &[EventId], sentence: &str) -> Vec<(&'static 
 }
 
 #[test]
-fn every_order_explanation_is_supported_by_the_trace() {
+fn explanation_of_every_purchase_outcome_agrees_with_the_trace() {
     let (mut used, mut phrases) = (BTreeSet::new(), BTreeSet::new());
     // Add cases that random switching rarely produces: a bank upgrade mid-call, compression during a retry
     // storm, and all retries blocked.
@@ -205,7 +205,7 @@ fn every_order_explanation_is_supported_by_the_trace() {
 }
 
 #[test]
-fn explanation_says_why_a_defence_was_not_enough() {
+fn explanation_of_a_failed_purchase_says_why_the_enabled_defence_was_not_enough() {
     for (names, cause, remedy) in [
         ("secure sign", "the charge was signed, but an attacker replayed it", Defence::Key),
         ("secure key", "an attacker forged a charge with a new key", Defence::Sign),
@@ -226,7 +226,7 @@ fn explanation_says_why_a_defence_was_not_enough() {
 }
 
 #[test]
-fn explanation_of_a_pending_order_still_gives_the_cause_during_retries() {
+fn status_of_a_pending_purchase_still_names_the_cause_of_the_delay_during_retries() {
     let told = |game: &Game, index: usize| game.explain(&game.ledger.orders()[index]).sentence;
     let mut game = Game::new(0, "administrator retry");
     let closed = "Ann is waiting for order 1: the bank's firewall was closed";
@@ -246,7 +246,7 @@ fn explanation_of_a_pending_order_still_gives_the_cause_during_retries() {
 }
 
 #[test]
-fn rounding_never_makes_a_late_order_look_on_time() {
+fn rounding_never_makes_a_late_delivery_look_on_time() {
     let order = Game::new(0, "").next_orders(1).remove(0);
     let tenths = |millis| Order { took: Some(Duration::millis(millis)), ..order.clone() }.tenths();
     assert_eq!([2_500, 2_501, 5_101, 5_160].map(tenths), [25, 26, 51, 52].map(Some));
@@ -288,7 +288,7 @@ fn bank_address_is_shown_as_stale_exactly_when_requests_go_to_the_old_address() 
 }
 
 #[test]
-fn short_run_terminates_and_reports_each_violation_at_its_event() {
+fn shop_scene_reports_each_violation_at_the_event_where_it_occurs() {
     for (faults, defences, expected) in [
         ("", "", &[][..]),
         ("latency", "", &["has 1: the goods are late"]),

@@ -47,7 +47,7 @@ fn press(model: &mut Model, node: u16, text: &str) {
 }
 
 #[test]
-fn scheduled_actions_run_in_time_order_regardless_of_source_order() {
+fn scheduled_actions_run_chronologically_even_when_listed_out_of_order() {
     let trace =
         run("at 1.013 s crash S2; at 0.777 s write 3 at S1; at 100 ms timeout S1; at 1.5s restart S2")
             .unwrap();
@@ -66,14 +66,14 @@ fn actions_scheduled_exactly_at_the_end_time_are_executed() {
 }
 
 #[test]
-fn message_drops_can_be_combined_with_scheduled_actions() {
+fn lesson_step_can_both_drop_messages_and_schedule_actions() {
     let drops = "drop 1st send \"RequestVote 1\" at S1; drop 2nd send \"RequestVote 1\" at S1";
     let trace = run(&format!("at 0.1 s timeout S1; at 1 s timeout S1; {drops}")).unwrap();
     assert_eq!((find(&trace, "leads 1"), find(&trace, "leads 2")), (vec![], vec![(millis(1_040), 0)]));
 }
 
 #[test]
-fn invalid_action_is_reported_with_its_line_and_a_hint() {
+fn error_for_an_invalid_action_includes_the_line_number_and_a_hint() {
     for (set, why) in [
         ("at 1 s explode", "is not an act; write `at 1 s` and then"),
         ("at 1 s crash at S1", "is not an act"),
@@ -90,7 +90,7 @@ fn invalid_action_is_reported_with_its_line_and_a_hint() {
 }
 
 #[test]
-fn link_changes_affect_only_the_specified_directions() {
+fn cutting_or_healing_a_link_affects_only_the_specified_directions() {
     let spec = RunSpec::of(scenes::find("raft").unwrap());
     let mut engine = spec.with_dials(&[("raft.nodes", "5"), ("raft.clients", "none")]).unwrap().start();
     let (mut cut, mut state, mut partitions) = ([[false; 5]; 5], 1_u64, 0);
@@ -118,7 +118,7 @@ fn link_changes_affect_only_the_specified_directions() {
 }
 
 #[test]
-fn cutting_each_direction_of_a_link_separately_leaves_both_cut() {
+fn two_opposite_one_way_cuts_block_a_link_in_both_directions() {
     for (first, second) in [("R1 to C", "C to R1"), ("C to R1", "R1 to C"), ("R1 to C", "R1 from C")] {
         for at in ["1 s", "1.1 s", "2 s"] {
             let sets = format!("set: at 1 s cut {first}; at {at} cut {second}; at {at} cut R3 to D");
@@ -158,7 +158,7 @@ fn lesson_goal_can_be_solved_with_the_manual_control_buttons() {
 }
 
 #[test]
-fn linter_flags_solutions_that_manual_controls_cannot_perform() {
+fn linter_reports_a_solution_that_cannot_be_entered_with_the_available_buttons() {
     let lint = |lines: String| lesson_file::lint("t.md", &text(&format!("{GOAL}\n{lines}"))).to_string();
     let all = "by hand: write, timeout, cut";
     assert!(lint(format!("{SOLUTION}\n{all}")).contains("no problems"));
@@ -185,7 +185,7 @@ fn changing_a_parameter_preserves_actions_scheduled_for_later() {
 }
 
 #[test]
-fn free_play_cluster_accepts_live_actions_and_saves_no_progress() {
+fn interactive_cluster_accepts_user_actions_during_playback() {
     let mut model = open("cluster.md", CLUSTER_LESSON);
     assert!(model.is_moving());
     for _ in 0..30 {
@@ -211,7 +211,7 @@ fn free_play_cluster_accepts_live_actions_and_saves_no_progress() {
 }
 
 #[test]
-fn changing_initial_logs_resets_the_cluster_but_selecting_a_planted_bug_does_not() {
+fn changing_the_initial_raft_logs_resets_the_cluster() {
     let mut model = open("cluster.md", CLUSTER_LESSON);
     let mut choose = |dial: &str, choice: &str| {
         press(&mut model, 0, "Write");
