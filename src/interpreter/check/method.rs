@@ -283,14 +283,14 @@ impl Checker<'_> {
     fn advance_range(
         &mut self,
         called: Typed,
-        (range, receiver): (PlaceExpr, &'static str),
+        (range, type_name): (PlaceExpr, &'static str),
         iter: u16,
         at: SourcePos,
     ) -> Typed {
         let slot = self.temp(&called.ty);
         let lent = |at_: PlaceExpr, how| Ir::Borrow(at_, how, at);
         let args = vec![lent(range, BorrowKind::Mutable), lent(PlaceExpr::Slot(iter), BorrowKind::Shared)];
-        let site = self.site(at, &Ty::unit(), &Ty::unit(), receiver);
+        let site = self.site(at, &Ty::unit(), &Ty::unit(), type_name);
         let steps = vec![
             Ir::Set(PlaceExpr::Slot(slot), Box::new(called.ir), at),
             Ir::Native(crate::natives::UPDATE_RANGE, args, Box::new(site)),

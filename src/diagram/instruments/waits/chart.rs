@@ -136,14 +136,14 @@ impl<'a> Chart<'a> {
         }
     }
 
-    /// Returns the legend label for the waits of node `by` for node `node_pair`, such as `A → B`. Names only
+    /// Returns the legend label for the waits of node `by` for node `target`, such as `A → B`. Names only
     /// one of the two nodes if that is unambiguous.
-    fn name(&self, (by, node_pair): (NodeId, NodeId)) -> String {
+    fn name(&self, (by, target): (NodeId, NodeId)) -> String {
         let trace = self.input.trace();
         match self.waits.pairs.iter().filter(|pair| pair.0 == by).count() {
-            count if count == self.waits.pairs.len() => trace.shown_name(node_pair).to_owned(),
+            count if count == self.waits.pairs.len() => trace.shown_name(target).to_owned(),
             1 => trace.shown_name(by).to_owned(),
-            _ => format!("{} → {}", trace.shown_name(by), trace.shown_name(node_pair)),
+            _ => format!("{} → {}", trace.shown_name(by), trace.shown_name(target)),
         }
     }
 
