@@ -34,7 +34,7 @@ macro_rules! split {
             #[wasm_split_helpers::wasm_split($point)]
             fn $name($($parameter: $kind),*) $(-> $result)? { $($body)* }
 
-            $crate::kit::split::at_once($name($($parameter),*))
+            $crate::kit::split::poll_to_completion($name($($parameter),*))
         }
     };
 }
