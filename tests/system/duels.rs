@@ -336,7 +336,7 @@ fn fix_that_uses_features_outside_the_system_model_is_reported_at_its_line() {
         (
             right.replace("self.voted = self.disk;", "self.voted = self.disk; net.random(9);"),
             "net.random",
-            "nor randomness",
+            "no randomness",
         ),
     ] {
         game.set_own(&text);

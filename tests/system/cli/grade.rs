@@ -259,7 +259,7 @@ fn damaged_or_oversized_files_are_reported_and_the_rest_graded() {
     for part in [
         "cut.zip: the zip is damaged or cut off",
         "101/week-1.hand-in.txt: its data in the zip is damaged",
-        "a.txt: it is larger than a hand-in’s 2 MiB",
+        "a.txt: it is larger than a hand-in’s limit of 2 MiB",
         "3 of 6",
     ] {
         assert!(answer.err.contains(part), "{part}: {}", answer.err);

@@ -151,7 +151,7 @@ fn causal_cycles_are_reported() {
 
 #[test]
 fn misspelt_hosts_are_reported_as_unknown() {
-    check("gate gate1; web web1 gaet1", &[(2, "unknown-host", "\"gate\" has")]);
+    check("gate gate1; web web1 gaet1", &[(2, "unknown-host", "you may mean \"gate\"")]);
     // The error is reported where the name first appears.
     check(
         "gate gate1; web web1; web web2 gaet1; web web3 gaet1; c c1 web3 gaet1",

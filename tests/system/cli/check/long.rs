@@ -63,7 +63,7 @@ fn history_excerpt_gets_a_working_hint_about_initial_values() {
         lightcone(&[&["check", &path], flags].concat())
     };
     let cut = ["read 4", "write 5", "read 5"];
-    assert!(told(&cut, &[]).out.contains("cut from a longer one, --initial 4 states"));
+    assert!(told(&cut, &[]).out.contains("cut from a longer one, --initial 4 sets"));
     assert_eq!(told(&cut, &["--initial", "4"]).status, 0);
     let two_keys = ["write [:a 1]", "write [:b 2]", "read [:a 4]", "read [:b 7]"];
     assert!(told(&two_keys[2..], &[]).out.contains("begin it with a write of each key's initial value"));
