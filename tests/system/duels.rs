@@ -336,7 +336,7 @@ fn fix_that_uses_an_unsupported_feature_gets_an_error_at_the_offending_line() {
         (
             right.replace("self.voted = self.disk;", "self.voted = self.disk; net.random(9);"),
             "net.random",
-            "nor randomness",
+            "no randomness",
         ),
     ] {
         game.set_own(&text);
