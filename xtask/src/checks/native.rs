@@ -44,7 +44,7 @@ pub fn doc_tests() -> TaskResult<Counts> {
     run_and_count(cargo_test().args(["--doc", "--no-fail-fast"]).args(packages), Counts::read_cargo)
 }
 
-/// Runs a test command without counting `#[ignore]`d tests as skipped. They are the slow tests, and the
+/// Runs a test command without counting ignored tests as skipped. They are the slow tests, and the
 /// separate `sweeps` check runs all of them.
 fn run_allowing_ignored(command: &mut Command) -> TaskResult<Counts> {
     Ok(Counts { skipped: 0, ..run_and_count(command, Counts::read_cargo)? })
