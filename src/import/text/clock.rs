@@ -413,19 +413,19 @@ mod tests {
     #[test]
     fn invalid_clocks_are_rejected_with_an_explanation() {
         check("", Err("is not a vector clock"));
-        check("7", Err("as Lamport's is"));
+        check("7", Err("like a Lamport clock"));
         check("soon", Err("is not a vector clock"));
-        check("<1;0>", Err("where a name or a number should"));
-        check("{\"a\":-1}", Err("a whole number"));
-        check("{\"a\":1.5}", Err("a whole number"));
-        check("{\"a\":1e3}", Err("a whole number"));
+        check("<1;0>", Err("expected a name or a number"));
+        check("{\"a\":-1}", Err("a non-negative whole number"));
+        check("{\"a\":1.5}", Err("a non-negative whole number"));
+        check("{\"a\":1e3}", Err("a non-negative whole number"));
         check("{\"a\":4294967295}", Err("the limit is 4294967294"));
         check("{\"a\":99999999999999999999}", Err("the limit is"));
         check("{\"a\":{\"b\":1},\"c\":2}", Err("is not a vector clock"));
-        check("{\"a\":1", Err("ends where"));
+        check("{\"a\":1", Err("ends before the closing"));
         check("{\"a", Err("no closing"));
         check("{\"a\\", Err("no closing"));
-        check("{\"\\x\":1}", Err("an escape that is not known"));
-        check("{\"a\":1}}", Err("where a name or a number should"));
+        check("{\"\\x\":1}", Err("an unknown escape"));
+        check("{\"a\":1}}", Err("expected a name or a number"));
     }
 }

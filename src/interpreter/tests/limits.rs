@@ -74,7 +74,7 @@ fn all_unsupported_features_are_reported_in_one_error() {
 #[test]
 fn else_if_chain_too_deep_for_the_stack_is_rejected() {
     let text = format!("fn f(a: bool) {{ {} {{}} }}", "if a {} else ".repeat(2_400));
-    assert!(Program::read(&text).unwrap_err().what.contains("more than 400 expressions"));
+    assert!(Program::read(&text).unwrap_err().what.contains("nested more than 400 levels"));
 }
 
 #[test]
