@@ -63,7 +63,7 @@ impl Value {
     pub const NOTHING: Self = Self(0);
 }
 
-/// What an operation does to its key.
+/// The action that an operation performs on its key, such as a read or a write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Action {
     /// A read that returned this value.

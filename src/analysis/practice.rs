@@ -160,7 +160,7 @@ impl Size {
     }
 }
 
-/// What a problem asks the learner to do: a [`Kind`] with its parameters.
+/// The task of a practice problem: a [`Kind`] with its parameters.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Task {
     /// Give every event its Lamport timestamp.
@@ -196,7 +196,7 @@ pub enum Task {
 pub struct Problem {
     /// The run that the figure shows, without any cuts.
     pub run: Run,
-    /// What the learner is asked to do.
+    /// The task that the learner must solve.
     pub task: Task,
 }
 

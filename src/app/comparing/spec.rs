@@ -62,7 +62,7 @@ pub enum CompareTarget {
     Branch(BranchId),
     /// A seed or a link to the same scene, as entered by the learner.
     Written(String),
-    /// The same settings with each of the next few random seeds, up to the limit on compared runs.
+    /// Runs with the current settings and the next few random seeds, up to the limit on compared runs.
     Seeds,
     /// One run for each other value of a scene parameter (dial), up to the limit on compared runs. Holds the
     /// parameter's name, as `scene.dial`.

@@ -19,9 +19,9 @@ const MAX_ROWS: usize = 8;
 pub struct Belief {
     /// The subject of the belief: the time, another node or a message.
     pub about: String,
-    /// What the node can conclude from its own observations.
+    /// The conclusion that the node can draw from its own observations.
     pub believes: String,
-    /// What is actually true.
+    /// The actual state, for comparison with the node's conclusion.
     pub so: String,
 }
 

@@ -22,7 +22,7 @@ pub struct WorldRow {
     pub record: String,
     /// Whether the requesting node observed exactly the same in this scenario as in the first scenario.
     pub is_like_first: bool,
-    /// What really happened in this world, or `None` until it is revealed.
+    /// A description of the actual events in this world, or `None` until it is revealed.
     pub truth: Option<String>,
     /// The nodes to draw once the user reveals what happened in this scenario. Includes those of scenarios
     /// that are already revealed.
