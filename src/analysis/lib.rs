@@ -40,6 +40,8 @@ pub mod judgement;
 pub mod lettered;
 pub mod measures;
 pub mod meters;
+#[doc(hidden)]
+pub mod outline;
 pub mod pattern;
 pub mod plots;
 #[doc(hidden)]

@@ -196,6 +196,14 @@ impl Context<'_> {
         self.outbox.commands.push(Command::Pose { pose, label: posing.label.0.clone(), start, end });
     }
 
+    /// Gives another node an order without a message, so that a script can span several nodes. That node
+    /// handles it within the current turn unless it is down, and can only set and cancel timers in response.
+    /// A cue records no event, no fault affects it, and it adds nothing to happens-before.
+    #[doc(hidden)]
+    pub fn cue(&mut self, to: NodeId, what: &'static str, number: u32) {
+        self.outbox.commands.push(Command::Cue { to, what, number });
+    }
+
     /// Sets a timer that expires once `after` has elapsed on the node's monotonic clock.
     pub fn set_timer(&mut self, timer: TimerId, after: Duration) {
         self.outbox.commands.push(Command::SetTimer { timer, after });
@@ -380,6 +388,8 @@ pub(crate) enum Command {
     CancelTimer(TimerId),
     /// Refreshes the cached address of a node.
     LookUp(NodeId),
+    /// Gives another node an order within the current turn.
+    Cue { to: NodeId, what: &'static str, number: u32 },
     /// Writes the range `start..end` of the outbox's bytes to disk, with the label's text as the key.
     Persist { label: Label, start: u32, end: u32 },
     /// Records a local event, optionally linked to a received message.

@@ -2,9 +2,10 @@
 //!
 //! Must not depend on why the program is run.
 
-use super::super::context::Command;
-use super::super::node::TurnInput;
+use super::super::context::{Command, Outbox};
+use super::super::node::{NodeStatus, TurnInput};
 use super::super::packet::Packet;
+use super::super::program::Order;
 use super::super::trace::{EventKind, LogLine, NewEvent};
 use super::{Engine, Pending, State};
 use crate::base::NodeId;
@@ -71,6 +72,9 @@ impl Engine {
                 self.set_out(Packet { class, ..Packet::new(message, (id, to), nth, id, at) });
             }
             Command::LookUp(whose) => self.look_up(id, whose),
+            Command::Cue { to, what, number } => {
+                self.cue(to, &Order { what: what.into(), number: number.into() })
+            }
             Command::Pose { pose, ref label, start, end } => {
                 if self.is_agent(id) {
                     let payload = bytes[start as usize..end as usize].to_vec();
@@ -96,6 +100,21 @@ impl Engine {
             Command::Log { start, end } => {
                 let text = String::from_utf8_lossy(&bytes[start as usize..end as usize]).into_owned();
                 self.trace.write_log(LogLine { node: id, at, text });
+            }
+        }
+    }
+
+    /// Lets a node handle another node's cue. It gets an outbox of its own, because the sender's is in use.
+    fn cue(&mut self, to: NodeId, order: &Order) {
+        let Some(node) = self.state.nodes.get_mut(to.index()) else { return };
+        if node.status == NodeStatus::Down {
+            return;
+        }
+        let mut outbox = Outbox::default();
+        node.run_handler(to, &TurnInput::Order(order), self.state.now, self.chance, &mut outbox);
+        for command in &outbox.commands {
+            if matches!(command, Command::SetTimer { .. } | Command::CancelTimer(_)) {
+                self.command(to, command);
             }
         }
     }
