@@ -6,6 +6,7 @@ mod sentences;
 
 use std::sync::Arc;
 
+use lightcone_analysis::outline::Outline;
 use lightcone_course::protocols::{self, Protocol};
 use lightcone_course::scenes::RunSpec;
 pub use lightcone_course::scenes::drawing::check_size;
@@ -38,15 +39,36 @@ pub fn current(model: &Model) -> Option<&Arc<Plan>> {
 /// # Errors
 /// Fails, and changes nothing, if the figure is empty or too large.
 pub fn run(model: &mut Model, figure: &Figure, source: &str, stamps: Stamps) -> Result<(), String> {
-    let plan = Arc::new(Plan::of(&figure.title, &figure.trace, source, stamps.id())?);
+    run_plan(model, Plan::of(&figure.title, &figure.trace, source, stamps.id())?)
+}
+
+/// Opens an imported sequence diagram like [`run`]. Its steps wait for their requests and calls.
+///
+/// # Errors
+/// Fails, and changes nothing, if the diagram is empty or too large.
+#[doc(hidden)]
+pub fn run_imported(
+    model: &mut Model,
+    figure: &Figure,
+    outline: &Outline,
+    stamps: Stamps,
+) -> Result<(), String> {
+    run_plan(model, Plan::of_import(&figure.title, &figure.trace, outline, stamps.id())?)
+}
+
+fn run_plan(model: &mut Model, plan: Plan) -> Result<(), String> {
+    let plan = Arc::new(plan);
     protocol::open(model, drawing::ID)?;
     let earlier = model.spec();
     let mut run = RunSpec::of_drawing(Arc::clone(&plan));
     run.seed = earlier.seed;
-    run.set(earlier.settings().clone()).map_err(|bad| bad.0)?;
+    let mut settings = earlier.settings().clone();
     if earlier.drawing().is_some_and(|old| has_same_events(old, &plan)) {
         run.tape = earlier.tape;
+    } else {
+        settings.dials.remove(drawing::FLIPPED_DIAL);
     }
+    run.set(settings).map_err(|bad| bad.0)?;
     open_plan(model, &plan);
     if !model.session.is_run_of(&run) {
         model.load_run(&run);
@@ -71,7 +93,11 @@ pub fn run(model: &mut Model, figure: &Figure, source: &str, stamps: Stamps) -> 
 
 fn has_same_events(one: &Plan, other: &Plan) -> bool {
     let events = |plan: &Plan| Vec::from_iter(plan.steps.iter().map(|it| (it.lane, it.kind)));
-    one.arrows == other.arrows && one.lanes.len() == other.lanes.len() && events(one) == events(other)
+    let waits = |plan: &Plan| Some(Vec::from_iter(plan.sequence()?.lines.iter().map(|it| it.waits.clone())));
+    waits(one) == waits(other)
+        && one.arrows == other.arrows
+        && one.lanes.len() == other.lanes.len()
+        && events(one) == events(other)
 }
 
 fn open_plan(model: &mut Model, plan: &Arc<Plan>) {

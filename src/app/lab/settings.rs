@@ -2,6 +2,7 @@
 
 use lightcone_course::protocols::Setting;
 use lightcone_course::scenes::RunSpec;
+use lightcone_course::scenes::drawing::FLIPPED_DIAL;
 use lightcone_faults::ids::LATENCY;
 use lightcone_words::translate;
 
@@ -38,6 +39,8 @@ pub fn omitted_from_setup(model: &Model) -> Vec<String> {
             |run: &RunSpec| run.find_dial(name).ok().map(|(owner, it)| run.settings().dial(owner, it));
         value(start) == value(run)
     };
+    // An imported diagram shows this dial as switches.
+    names.push(FLIPPED_DIAL.to_owned());
     names.extend(protocol.settings.iter().map(|it| it.name.to_owned()));
     names.extend(protocol.lesson_dials.iter().filter(is_unchanged).map(|name| (*name).to_owned()));
     names

@@ -2,7 +2,8 @@
 //!
 //! # What it does
 //! A node takes each step once the messages drawn just before it have arrived, and again if one of them
-//! arrives again. Without faults, the run has the events and the happens-before relation of the drawing.
+//! arrives again. In an imported sequence diagram, a step instead waits for its request and its handler's
+//! earlier calls. Without faults, the run has the events and the happens-before relation of the drawing.
 //!
 //! # The assumption it breaks
 //! A sequence diagram assumes that every message arrives once, at the drawn time.
@@ -16,19 +17,23 @@
 
 mod blocks;
 mod comparison;
+mod imported_node;
 mod node;
 mod plan;
+pub mod sequence;
 
 use std::sync::{Arc, LazyLock};
 
-use lightcone_engine::base::{Duration, Seed, TrueTime};
-use lightcone_engine::sim::{Act, Limits, NodeSpec, Role, Script, Topology, Trace};
+use lightcone_engine::base::{Duration, NodeId, Seed, TrueTime};
+use lightcone_engine::sim::{Act, Dial, Limits, NodeSpec, Program, Role, Script, Topology, Trace, Unit};
 use lightcone_words::say;
 
 pub use self::blocks::Block;
 pub use self::comparison::{Comparison, Swap};
+use self::imported_node::ImportedNode;
 use self::node::{Defences, DrawnNode};
 pub use self::plan::{Arrow, MAX_EVENTS, MAX_LANES, Plan, Step, StepKind, check_size};
+use self::sequence::Flipped;
 use super::dials::choices;
 use super::extras::Entry;
 use super::{Claim, DialOf, Dials, Evidence, Question, RunSpec, Scene, Scope, Stage, Verdict};
@@ -54,6 +59,22 @@ const DEDUPLICATE: DialOf<bool> = choices!(
     [("off", say!("dial.drawing.deduplicate.off"), false), ("on", say!("dial.drawing.deduplicate.on"), true)],
     "off",
 );
+
+/// The full name of the dial that holds the switches of an imported diagram.
+pub const FLIPPED_DIAL: &str = "drawing.flipped";
+
+/// A scene's dials are static, so all switches share one.
+const FLIPPED: DialOf<Flipped> = DialOf {
+    dial: Dial::number(
+        "flipped",
+        say!("dial.drawing.flipped"),
+        say!("dial.drawing.flipped.effect"),
+        Unit::Count,
+        (0, u16::MAX as i64),
+        0,
+    ),
+    read: |bits| Flipped(bits as u16),
+};
 
 const PERCENT: i64 = 10_000;
 const MILLISECOND: i64 = 1_000_000;
@@ -87,7 +108,7 @@ pub static SCENE: Scene = Scene {
         ("administrator.reach", 1),
         ("transport-cost.message", 2 * MILLISECOND),
     ],
-    dials: &[RETRY.dial, DEDUPLICATE.dial],
+    dials: &[RETRY.dial, DEDUPLICATE.dial, FLIPPED.dial],
     stage,
     claims: &[
         Claim {
@@ -142,9 +163,15 @@ pub fn retries(run: &RunSpec) -> bool {
     run.dials().get(RETRY)
 }
 
+/// Returns the switches that the user has flipped in `run`, which is a run of this scene.
+pub fn flipped(run: &RunSpec) -> Flipped {
+    run.dials().get(FLIPPED)
+}
+
 fn stage(dials: Dials<'_>) -> Stage {
     let plan = Arc::clone(plan(dials));
     let defences = Defences { retries: dials.get(RETRY), deduplicates: dials.get(DEDUPLICATE) };
+    let flipped = dials.get(FLIPPED);
     let mut script = Script::default();
     script.verbatim().silent_timers();
     for (index, step) in plan.steps.iter().enumerate() {
@@ -157,7 +184,9 @@ fn stage(dials: Dials<'_>) -> Stage {
             StepKind::Pause => script.act(at, Act::Pause(step.lane)),
             StepKind::Resume => script.act(at, Act::Resume(step.lane)),
             // A node could schedule these when it starts, but would then repeat them after every restart.
-            _ if plan.is_scheduled(index) => script.order(at, step.lane, node::STEP, index as u64),
+            _ if plan.starts_by_itself(index, flipped) => {
+                script.order(at, step.lane, node::STEP, index as u64)
+            }
             _ => continue,
         };
     }
@@ -170,7 +199,15 @@ fn stage(dials: Dials<'_>) -> Stage {
         horizon: TrueTime(16 * plan.duration().0) + Duration::secs(120),
         stay_least: Duration::ZERO,
         limits: Limits { events: 20_000, ..Limits::default() },
-        spawn: Arc::new(move |me| Box::new(DrawnNode::new(Arc::clone(&plan), me, defences))),
+        spawn: Arc::new(move |me| spawn(Arc::clone(&plan), me, defences, flipped)),
+    }
+}
+
+fn spawn(plan: Arc<Plan>, me: NodeId, defences: Defences, flipped: Flipped) -> Box<dyn Program> {
+    if plan.is_imported() {
+        Box::new(ImportedNode::new(plan, me, defences, flipped))
+    } else {
+        Box::new(DrawnNode::new(plan, me, defences))
     }
 }
 

@@ -5,6 +5,7 @@ use lightcone_engine::sim::{EventKind, Trace};
 
 use super::node::{LOG_PREFIX, Payload};
 use super::plan::{Plan, StepKind};
+use super::sequence::Role;
 
 /// A run so far, matched with its drawing.
 pub struct Comparison<'a> {
@@ -84,9 +85,12 @@ impl<'a> Comparison<'a> {
         (!trace.is_retry(message) && self.plan.sent_by(step).start == arrow).then_some(step)
     }
 
-    /// Iterates over the steps that the nodes' programs perform.
+    /// Iterates over the steps that the nodes' programs perform, except the notes of an imported diagram.
     pub fn steps(&self) -> impl DoubleEndedIterator<Item = usize> {
-        (0..self.plan.steps.len()).filter(|it| !self.plan.steps[*it].kind.is_external())
+        let lines = self.plan.sequence().map_or(&[][..], |sequence| &sequence.lines);
+        let is_note =
+            move |step: usize| lines.iter().any(|line| line.step == step && line.role == Role::Note);
+        (0..self.plan.steps.len()).filter(move |it| !self.plan.steps[*it].kind.is_external() && !is_note(*it))
     }
 
     /// Returns the steps that have not happened.
@@ -96,13 +100,39 @@ impl<'a> Comparison<'a> {
 
     /// Returns the steps that have happened more than once.
     pub fn repeated(&self) -> Vec<usize> {
-        let is_ignored = |it: &usize| self.deduplicates && self.plan.steps[*it].kind == StepKind::Receive;
-        self.steps().filter(|it| self.occurrences[*it].len() > 1 && !is_ignored(it)).collect()
+        self.steps().filter(|it| self.occurrences[*it].len() > 1 && !self.is_recognised(*it)).collect()
     }
 
-    /// Returns a repeated step and its second event. A local event comes first, because it is the harm that
-    /// the repeated messages do.
+    /// Returns whether `step` is a receive whose duplicates its node has all detected. A crash erases the
+    /// memory of the earlier arrivals.
+    fn is_recognised(&self, step: usize) -> bool {
+        let (drawn, arrivals) = (&self.plan.steps[step], &self.occurrences[step]);
+        let is_crash_between = |event: EventId| {
+            (self.trace.node(event), self.trace.kind(event)) == (drawn.lane, EventKind::Crash)
+                && arrivals.first() < Some(&event)
+                && Some(&event) < arrivals.last()
+        };
+        self.deduplicates && drawn.kind == StepKind::Receive && !self.trace.events().any(is_crash_between)
+    }
+
+    /// Returns the most telling effects of an imported diagram's `requests` that have happened more than once.
+    pub fn repeated_effects(&self, requests: std::ops::Range<usize>) -> Vec<usize> {
+        let Some(sequence) = self.plan.sequence() else { return Vec::new() };
+        let repeated = self.repeated();
+        let mut effects = Vec::from_iter(requests.flat_map(|line| sequence.effects(line)));
+        effects.retain(|line| repeated.contains(&sequence.lines[*line].end()));
+        sequence.most_telling(effects)
+    }
+
+    /// Returns a repeated step and its second event. An effect or a local event comes first, because it is the
+    /// harm that the repeated messages do.
     pub fn first_repetition(&self) -> Option<(usize, EventId)> {
+        if let Some(sequence) = self.plan.sequence()
+            && let Some(&effect) = self.repeated_effects(0..sequence.lines.len()).first()
+        {
+            let step = sequence.lines[effect].end();
+            return Some((step, self.occurrences[step][1]));
+        }
         let is_message = |it: usize| matches!(self.plan.steps[it].kind, StepKind::Send | StepKind::Receive);
         let repetitions = self.repeated().into_iter().map(|it| (it, self.occurrences[it][1]));
         repetitions.min_by_key(|(step, event)| (is_message(*step), *event))

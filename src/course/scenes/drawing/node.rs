@@ -11,19 +11,19 @@ use super::plan::{Plan, StepKind};
 
 /// The name of the command and of the timer that perform a step.
 pub(super) const STEP: &str = "step";
-const TIMEOUT: &str = "timeout";
-const ANSWER_AGAIN: &str = "answer again";
+pub(super) const TIMEOUT: &str = "timeout";
+pub(super) const ANSWER_AGAIN: &str = "answer again";
 
 /// The start of the log line that a node writes for each receive and local event. The step's number follows.
 /// Labels need not be unique, so only the log tells which drawn event happened.
 pub(super) const LOG_PREFIX: &str = "drawn event ";
 
 /// The maximum number of times that a block runs, so that duplicates cannot multiply without bound.
-const MAX_RUNS: u32 = 5;
+pub(super) const MAX_RUNS: u32 = 5;
 /// The maximum number of retries of one request.
-const MAX_RETRIES: u8 = 2;
+pub(super) const MAX_RETRIES: u8 = 2;
 /// The time between two runs of a block that become due together, and before an answer is repeated.
-const REACTION: Duration = Duration::millis(40);
+pub(super) const REACTION: Duration = Duration::millis(40);
 
 /// The user's choice of defences.
 #[derive(Clone, Copy, Debug)]
@@ -41,6 +41,10 @@ pub(super) struct Payload {
 }
 
 impl Payload {
+    pub const fn of(arrow: usize) -> Self {
+        Self { arrow: arrow as u16, check: !(arrow as u16) }
+    }
+
     /// Returns the index of the arrow, or `None` if the payload is not that of a message from `from` to `to`.
     pub fn arrow(self, plan: &Plan, from: NodeId, to: NodeId) -> Option<usize> {
         let index = usize::from(self.arrow);
@@ -119,7 +123,7 @@ impl DrawnNode {
         let arrow = &plan.arrows[index];
         let since_send = |step: usize| plan.time(step).since(plan.time(arrow.send));
         let times: Vec<Duration> = arrow.receives.iter().map(|it| since_send(*it)).collect();
-        let payload = Payload { arrow: index as u16, check: !(index as u16) };
+        let payload = Payload::of(index);
         cx.again(is_again).travel_times(&times).send(arrow.to, plan.send_of(index).label.clone(), &payload);
         if let Some(answer) = plan.answer(index).filter(|_| self.defences.retries && self.retries[index] > 0)
         {

@@ -4,12 +4,14 @@
 //! shared run.
 
 use lightcone_analysis::lettered;
+use lightcone_analysis::outline::Outline;
 use lightcone_engine::base::{Duration, EventId, MessageId, NodeId, TrueTime};
 use lightcone_engine::sim::{EventKind, Trace};
 use lightcone_words::say;
 use serde::{Deserialize, Serialize};
 
 use super::blocks::Blocks;
+use super::sequence::{self, Flipped, Sequence};
 
 /// The maximum number of lanes in a drawing that runs.
 pub const MAX_LANES: usize = 12;
@@ -19,8 +21,11 @@ pub const MAX_EVENTS: usize = 200;
 const MAX_SOURCE: usize = 20_000;
 /// The maximum length of an encoded plan in bytes.
 const MAX_ENCODED: usize = 400_000;
-/// The first line of an encoded plan, which gives the version of the format and of the rule.
-const VERSION: &str = "1";
+/// The first line of an encoded plan gives the version of the format and of the rule. This one is for a plan
+/// without a sequence.
+const DRAWN_VERSION: &str = "1";
+/// The version of a plan with a sequence.
+const IMPORTED_VERSION: &str = "2";
 
 /// The simulated time of one column of a drawing, in milliseconds.
 const COLUMN_MS: u64 = 120;
@@ -97,8 +102,10 @@ pub struct Plan {
     pub steps: Vec<Step>,
     /// The messages in the order of their send events.
     pub arrows: Vec<Arrow>,
-    /// The text that Draw edits.
+    /// The text that Draw edits. It is empty for an imported diagram, whose text is in its sequence.
     pub source: String,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    sequence: Option<Sequence>,
     #[serde(skip)]
     encoded: String,
     #[serde(skip)]
@@ -171,6 +178,17 @@ impl Plan {
         plan.validated().ok_or_else(|| lightcone_words::translate(say!("drawing.unsupported")).to_owned())
     }
 
+    /// Converts an imported sequence diagram, and infers what waits for what.
+    ///
+    /// # Errors
+    /// Fails if the diagram is empty or too large.
+    pub fn of_import(title: &str, figure: &Trace, outline: &Outline, clock: &str) -> Result<Self, String> {
+        let mut plan = Self::of(title, figure, &outline.text, clock)?;
+        plan.sequence = Some(sequence::infer(outline, figure, &plan));
+        plan.source.clear();
+        plan.validated().ok_or_else(|| lightcone_words::translate(say!("drawing.unsupported")).to_owned())
+    }
+
     fn new(lanes: Vec<String>, steps: Vec<Step>, arrows: Vec<Arrow>, source: &str) -> Self {
         Self {
             title: String::new(),
@@ -179,6 +197,7 @@ impl Plan {
             steps,
             arrows,
             source: source.to_owned(),
+            sequence: None,
             encoded: String::new(),
             times: Vec::new(),
             blocks: Blocks::default(),
@@ -218,12 +237,18 @@ impl Plan {
     pub(super) fn decode(text: &str) -> Result<Self, String> {
         let error = |english| lightcone_words::translate(english).to_owned();
         let (version, json) = text.split_once('\n').unwrap_or_default();
-        if version != VERSION && version.parse::<u32>().is_ok() {
+        let is_known = [DRAWN_VERSION, IMPORTED_VERSION].contains(&version);
+        if !is_known && version.parse::<u32>().is_ok() {
             return Err(error(say!("drawing.newer")));
         }
-        let is_readable = version == VERSION && json.len() <= MAX_ENCODED;
+        let is_readable = is_known && json.len() <= MAX_ENCODED;
         let plan = is_readable.then(|| serde_json::from_str::<Self>(json).ok()).flatten();
+        let plan = plan.filter(|it| it.version() == version);
         plan.and_then(Self::validated).ok_or_else(|| error(say!("drawing.damaged")))
+    }
+
+    const fn version(&self) -> &'static str {
+        if self.is_imported() { IMPORTED_VERSION } else { DRAWN_VERSION }
     }
 
     /// Checks every index and the order of the events, and computes the fields that links omit.
@@ -236,18 +261,20 @@ impl Plan {
             && self.steps.iter().all(is_step)
             && self.arrows.is_sorted_by_key(|it| it.send)
             && self.arrows.iter().all(|it| self.is_arrow(it))
-            && (0..self.steps.len()).all(|index| self.has_its_arrows(index));
+            && (0..self.steps.len()).all(|index| self.has_its_arrows(index))
+            && self.sequence.as_ref().is_none_or(|it| it.is_valid(&self));
         if !is_valid {
             return None;
         }
         let mut time = TrueTime::ZERO;
+        self.times.clear();
         for step in &self.steps {
             // The extra microsecond keeps simultaneous events in their drawn order.
             time = time + Duration::millis(step.gap.into()) + Duration::MICROSECOND;
             self.times.push(time);
         }
         self.blocks = Blocks::of(&self);
-        self.encoded = format!("{VERSION}\n{}", serde_json::to_string(&self).ok()?);
+        self.encoded = format!("{}\n{}", self.version(), serde_json::to_string(&self).ok()?);
         Some(self)
     }
 
@@ -270,6 +297,32 @@ impl Plan {
             }
             _ => true,
         }
+    }
+
+    /// Returns the calls and waits of an imported diagram, or `None` for a diagram that was drawn by hand.
+    pub const fn sequence(&self) -> Option<&Sequence> {
+        self.sequence.as_ref()
+    }
+
+    /// Returns whether the plan comes from a Mermaid or PlantUML diagram.
+    pub const fn is_imported(&self) -> bool {
+        self.sequence.is_some()
+    }
+
+    /// Returns the label of `step` as its author wrote it. A receive has the label of its message.
+    pub fn full_label(&self, step: usize) -> &str {
+        let written = self.sequence().and_then(|it| Some(&it.lines[it.line_of(step)?].label));
+        written
+            .unwrap_or_else(|| &self.received_by(step).map_or(&self.steps[step], |it| self.send_of(it)).label)
+    }
+
+    /// Returns whether `step` is a send or local event that happens at its drawn time, whatever else happens.
+    pub(super) fn starts_by_itself(&self, step: usize, flipped: Flipped) -> bool {
+        let Some(sequence) = self.sequence() else { return self.is_scheduled(step) };
+        let kind = self.steps[step].kind;
+        kind != StepKind::Receive
+            && !kind.is_external()
+            && sequence.line_of(step).is_none_or(|line| sequence.is_scheduled(&sequence.lines[line], flipped))
     }
 
     /// Returns the time at which a step happens without faults.
