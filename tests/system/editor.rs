@@ -1,5 +1,6 @@
 //! Tests the figure editor: notation, source edits, gestures and rendering.
 
+mod branches;
 mod figures;
 mod gestures;
 mod misreadings;

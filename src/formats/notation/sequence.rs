@@ -6,10 +6,14 @@
 //! | `mermaid`, `plantuml` | parse lines into statements |
 //! | `label`, `entities` | strip markup from labels |
 //! | `notes` | recognises notes that only give a timestamp |
+//! | `blocks` | finds blocks such as `alt`, and their default branches |
+//! | `choose` | resolves the branches that the user names |
 //! | `run` | turns statements into the source of one run, with notes on what it omits |
 //!
 //! [`super::read`] does not call this module, so the page loads it only with Draw.
 
+mod blocks;
+mod choose;
 mod entities;
 mod find;
 mod label;
@@ -18,11 +22,21 @@ mod notes;
 mod plantuml;
 mod run;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
+use lightcone_analysis::outline::{Choice, Line, Outline};
+use lightcone_engine::base::EventId;
+use lightcone_engine::sim::{EventKind, Trace};
+
+use self::choose::Offer;
+pub use self::choose::parse_branches;
 use self::find::{Lines, LocatedDiagram};
 use super::source::Document;
 use super::{Figure, MAX_LINES, MAX_MISTAKES, Mistake, lay};
+
+/// The branches to draw. Maps the line that opens a block to the index of a branch, as in [`Choice::taken`].
+/// Other blocks take their default branch.
+pub type Branches = BTreeMap<u32, usize>;
 
 /// The number of bytes at the start of a text that are searched for diagrams.
 pub const MAX_BYTES: usize = 1 << 20;
@@ -69,9 +83,60 @@ pub struct Diagram {
     /// The lines of the translated source, each with its line number in the original text, or the translation
     /// errors.
     source: Result<Vec<(u32, String)>, Vec<Mistake>>,
+    /// The outline without its event ids, or `None` if the diagram has errors or is only figure notation.
+    outline: Option<Outline>,
+    /// For each line of `outline`, the number of the line in `source` that draws it.
+    places: Vec<u32>,
+    offers: Vec<Offer>,
 }
 
 impl Diagram {
+    /// Returns the structure of the drawn path, whose event ids refer to [`Self::figure`]. Returns `None` if
+    /// the diagram has errors or is only figure notation.
+    pub fn outline(&self) -> Option<Outline> {
+        let mut outline = self.outline.clone()?;
+        let trace = self.read_with(super::read).ok()?.trace;
+        let mut events = BTreeMap::<u32, Vec<EventId>>::new();
+        for event in trace.events() {
+            events.entry(trace.line(event)?).or_default().push(event);
+        }
+        for (line, place) in std::mem::take(&mut outline.lines).into_iter().zip(&self.places) {
+            let (&event, arrivals) = events.get(place)?.split_first()?;
+            // The figure notation gives a message to its own sender a receive event, which does no work.
+            let own =
+                arrivals.first().filter(|it| arrivals.len() == 1 && trace.node(**it) == trace.node(event));
+            let own = own.map(|&event| Line { event, is_note: true, ..line.clone() });
+            outline.lines.push(Line { event, ..line });
+            outline.lines.extend(own);
+        }
+        let shift = outline.first_line - 1;
+        let branches = Branches::from_iter(outline.choices.iter().map(|it| (it.line - shift, it.taken)));
+        let alone = read_with(&outline.text, &branches).first().and_then(|it| it.figure().ok());
+        if alone.is_none_or(|alone| !described(&alone.trace).eq(described(&trace))) {
+            // Without its surroundings, the text is read as figure notation. A comment prevents that.
+            let sign = if self.language == Language::Mermaid { "%%" } else { "'" };
+            outline.text = format!("{}\n{sign} {}\n", outline.text.trim_end(), self.language.name());
+        }
+        Some(outline)
+    }
+
+    /// Returns whether the diagram is read as Mermaid or PlantUML, and so has an outline unless its figure
+    /// has errors.
+    pub fn is_imported(&self) -> bool {
+        self.outline.is_some()
+    }
+
+    /// Returns the blocks on the drawn path that offer a choice of branch.
+    pub fn choices(&self) -> &[Choice] {
+        self.outline.as_ref().map_or(&[], |outline| &outline.choices)
+    }
+
+    fn set_text(&mut self, first_line: u32, text: String) {
+        if let Some(outline) = &mut self.outline {
+            (outline.first_line, outline.text) = (first_line, text);
+        }
+    }
+
     /// Returns the translated figure as an editable document.
     ///
     /// # Errors
@@ -105,8 +170,16 @@ impl Diagram {
 
     fn new(found: &LocatedDiagram<'_>, source: Result<Vec<(u32, String)>, Vec<Mistake>>) -> Self {
         let LocatedDiagram { language, line, heading, .. } = *found;
-        Self { language, line, name: label::plain(heading), remarks: Vec::new(), source }
+        let (name, remarks) = (label::plain(heading), Vec::new());
+        Self { language, line, name, remarks, source, outline: None, places: Vec::new(), offers: Vec::new() }
     }
+}
+
+/// Returns the lane, kind and label of each event.
+fn described(trace: &Trace) -> impl Iterator<Item = String> {
+    trace.events().map(|event| {
+        format!("{} {} {}", trace.name(trace.node(event)), trace.kind(event).name(), trace.label(event))
+    })
 }
 
 /// A statement of a Mermaid or PlantUML diagram. Participants are identified by their ids.
@@ -114,6 +187,8 @@ enum Statement {
     Title(String),
     /// A participant's id, its display name if that differs, and its sort order among the lanes.
     Participant(String, Option<String>, i32),
+    /// The id of a participant that is a person.
+    Actor(String),
     Arrow(Arrow),
     Note(Vec<String>, String),
     /// The opening line of a block, such as `alt` or `loop`.
@@ -124,6 +199,17 @@ enum Statement {
     /// A feature that figures cannot show. Holds its name, such as `numbering`, for telling the user what was
     /// omitted.
     LeftOut(&'static str),
+    /// A sentence that tells the user how the line is interpreted.
+    Read(&'static str),
+}
+
+/// Returns the statements for the declaration of `participant` with a keyword such as `actor`.
+fn declaration(keyword: &str, participant: Statement) -> Vec<Statement> {
+    let actor = match &participant {
+        Statement::Participant(id, ..) if is_among(keyword, "actor") => Some(Statement::Actor(id.clone())),
+        _ => None,
+    };
+    [participant].into_iter().chain(actor).collect()
 }
 
 /// A message in a sequence diagram. It has no sender if it comes from outside, and no receiver if it leaves
@@ -134,6 +220,8 @@ struct Arrow {
     to: Vec<String>,
     label: String,
     is_lost: bool,
+    is_dashed: bool,
+    is_async: bool,
     /// Whether the message is simultaneous with the previous statement.
     is_parallel: bool,
 }
@@ -148,8 +236,10 @@ impl Arrow {
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Block {
-    /// An `alt` or `opt` block.
-    Choice,
+    Alt,
+    Opt,
+    /// A conditional of PlantUML's preprocessor, such as `!if`.
+    Condition,
     Loop,
     Parallel,
     /// PlantUML's `par2`, which draws its branches in one row.
@@ -157,10 +247,14 @@ enum Block {
     Break,
     /// A block, such as `group` or `critical`, that does not affect the order of its messages.
     Frame,
+    /// Mermaid's `rect` or `box`, which only colours the background.
+    Highlight,
 }
 
 const ACTIVATION: Statement = Statement::LeftOut("activation");
 const LIFE: Statement = Statement::LeftOut("creation and destruction");
+const DESTROYING: Statement =
+    Statement::Read("A message that destroys a participant arrives, despite its cross");
 const NUMBERS: Statement = Statement::LeftOut("numbering");
 const STYLE: Statement = Statement::LeftOut("styling");
 
@@ -253,6 +347,17 @@ pub fn language(text: &str) -> Option<Language> {
 /// a code fence or PlantUML would read it differently. If `text` contains only other kinds of diagram, returns
 /// the first of them with an error.
 pub fn read(text: &str) -> Vec<Diagram> {
+    read_all(text, &Branches::new(), false)
+}
+
+/// Finds and translates the sequence diagrams in `text` as [`read`] does, taking the given branches. It also
+/// returns a valid figure that has a diagram's header, if that has an [outline](Diagram::outline).
+pub fn read_with(text: &str, branches: &Branches) -> Vec<Diagram> {
+    read_all(text, branches, true)
+}
+
+fn read_all(original: &str, branches: &Branches, keeps_outlined_figure: bool) -> Vec<Diagram> {
+    let text = &*find::with_plain_spaces(original);
     let mut all = find::all(text);
     let has_head = !all.is_empty();
     if !has_head {
@@ -261,26 +366,30 @@ pub fn read(text: &str) -> Vec<Diagram> {
     let is_fence = |line: &str| line.starts_with("```");
     if let [only] = &all[..]
         && let Some(mut diagram) =
-            as_figure(only, (1..).zip(text.lines().map(|it| if is_fence(it) { "" } else { it })))
+            as_figure(only, (1..).zip(original.lines().map(|it| if is_fence(it) { "" } else { it })))
     {
-        diagram.remarks.extend(first_difference(only, &diagram).filter(|_| has_head).map(|line| {
-            format!(
-                "This text is also valid figure notation, and is drawn as such. PlantUML reads line {line} \
-                 differently; add a comment line that starts with ' to get PlantUML's reading."
-            )
-        }));
-        return Vec::from_iter(
-            (!diagram.remarks.is_empty() || text.lines().any(is_fence)).then_some(diagram),
-        );
+        if let Some(translation) = translated(only, branches).ok().filter(|_| has_head) {
+            compare_readings(&mut diagram, translation);
+            diagram.set_text(1, original.to_owned());
+        }
+        let is_kept = !diagram.remarks.is_empty()
+            || text.lines().any(is_fence)
+            || keeps_outlined_figure && diagram.is_imported();
+        return Vec::from_iter(is_kept.then_some(diagram));
     }
+    let raw_lines = if all.is_empty() { Vec::new() } else { find::raw_lines(original) };
     let (mut diagrams, mut others) = (Vec::new(), Vec::new());
     for found in &all {
-        match translated(found) {
+        match translated(found, branches) {
             // One of several diagrams may use statements that only the figure notation has.
             Ok(diagram) if diagram.source.is_err() && found.is_framed && all.len() > 1 => {
                 diagrams.push(as_figure(found, found.lines.iter().copied()).unwrap_or(diagram));
             }
-            Ok(diagram) => diagrams.push(diagram),
+            Ok(mut diagram) => {
+                let (first_line, text) = found.excerpt(&raw_lines, !has_head && all.len() > 1);
+                diagram.set_text(first_line, text);
+                diagrams.push(diagram);
+            }
             Err(other) => others.push(Diagram::new(found, Err(vec![other]))),
         }
     }
@@ -312,19 +421,39 @@ fn as_figure<'t>(found: &LocatedDiagram<'_>, lines: impl Iterator<Item = (u32, &
     (!has_deactivation).then_some(diagram)
 }
 
-/// Returns the first line that yields other events in PlantUML than in `figure`, its reading as a figure.
-/// Returns `None` if the readings agree, or if `found` is not valid PlantUML.
-fn first_difference(found: &LocatedDiagram<'_>, figure: &Diagram) -> Option<u32> {
-    let events = |diagram: &Diagram| {
-        let trace = diagram.figure().ok()?.trace;
-        let describe = |event| {
-            let (lane, kind) = (trace.name(trace.node(event)), trace.kind(event).name());
-            (trace.line(event), format!("{lane} {kind} {}", trace.label(event)))
-        };
-        Some(BTreeSet::from_iter(trace.events().map(describe)))
-    };
-    let translation = translated(found).ok().filter(|it| it.language == Language::PlantUml)?;
-    events(&translation)?.symmetric_difference(&events(figure)?).find_map(|(line, _)| *line)
+/// Compares the two readings of a text that is valid both as a figure and as a sequence diagram. `figure`
+/// gets a remark if PlantUML yields other events, and the outline of `translation` if the arrows agree.
+fn compare_readings(figure: &mut Diagram, translation: Diagram) {
+    let (Ok(own), Ok(other)) = (figure.figure(), translation.figure()) else { return };
+    let events =
+        |trace: &Trace| BTreeSet::from_iter(trace.events().map(|it| trace.line(it)).zip(described(trace)));
+    let difference =
+        events(&other.trace).symmetric_difference(&events(&own.trace)).find_map(|(line, _)| *line);
+    if let Some(line) = difference.filter(|_| translation.language == Language::PlantUml) {
+        figure.remarks.push(format!(
+            "This text is also valid figure notation, and is drawn as such. PlantUML reads line {line} \
+             differently; add a comment line that starts with ' to get PlantUML's reading."
+        ));
+    }
+    if let Some(outline) = translation.outline
+        && lanes_by_line(&own.trace) == lanes_by_line(&other.trace)
+        && outline.lines.windows(2).all(|pair| pair[0].number < pair[1].number)
+    {
+        figure.places = outline.lines.iter().map(|line| line.number).collect();
+        figure.outline = Some(outline);
+    }
+}
+
+/// Returns the names of the lanes on which each source line has events, starting with the lane that acts.
+fn lanes_by_line(trace: &Trace) -> BTreeMap<Option<u32>, Vec<&str>> {
+    let mut lanes = BTreeMap::<_, Vec<&str>>::new();
+    for event in trace.events() {
+        let (names, name) = (lanes.entry(trace.line(event)).or_default(), trace.name(trace.node(event)));
+        if trace.kind(event) != EventKind::Receive || !names.contains(&name) {
+            names.push(name);
+        }
+    }
+    lanes
 }
 
 /// Splits a diagram without a header into one diagram per code fence of `text`.
@@ -338,6 +467,7 @@ fn split_at_fences<'t>(text: &str, whole: &LocatedDiagram<'t>) -> Vec<LocatedDia
         .filter(|lines| lines.iter().any(|(_, line)| !line.is_empty()))
         .map(|lines| LocatedDiagram {
             lines: lines.to_vec(),
+            end: lines[lines.len() - 1].0,
             ..LocatedDiagram::new(whole.language, lines[0].0)
         })
         .collect()
@@ -372,7 +502,7 @@ fn parse(language: Language, lines: &[(u32, &str)]) -> Parsed {
 }
 
 /// Translates a sequence diagram, or returns an error if `found` is another kind of diagram.
-fn translated(found: &LocatedDiagram<'_>) -> Result<Diagram, Mistake> {
+fn translated(found: &LocatedDiagram<'_>, branches: &Branches) -> Result<Diagram, Mistake> {
     let language = found.language;
     let refusal = |(line, text): (u32, &str)| {
         let (text, language) = (label::quoted(text), language.name());
@@ -393,5 +523,9 @@ fn translated(found: &LocatedDiagram<'_>) -> Result<Diagram, Mistake> {
         return Err(refusal(*other));
     }
     let diagram = Diagram::new(found, Err(mistakes.clone()));
-    Ok(if mistakes.is_empty() { run::translate(diagram, found.title, statements) } else { diagram })
+    if !mistakes.is_empty() {
+        return Ok(diagram);
+    }
+    let translation = run::translate(&diagram, found.title, &statements, branches);
+    Ok(translation.unwrap_or_else(|mistake| Diagram::new(found, Err(vec![mistake]))))
 }

@@ -419,6 +419,14 @@ fn oversized_diagrams_are_shortened_or_refused() {
     }
     for (text, says) in [
         (mermaid(&format!("{}A->>B: m\n{}", "opt;".repeat(50_000), "end;".repeat(50_000))), "too many"),
+        (
+            mermaid(&format!("{}{}", "par\nA->>B: m\nand\n".repeat(1_240), "end\n".repeat(1_240))),
+            "nested more than 100",
+        ),
+        (
+            mermaid(&format!("par\n{}end", "A->>B: m\nand\nB->>A: m\nand\n".repeat(620))),
+            "more than 1000 messages",
+        ),
         (mermaid(&"A->>B: m;".repeat(6_000)), "more than 5000 messages"),
         (plantuml(&format!("A -> {long}\n{}", "return\n".repeat(4_900))), "shorten it"),
     ] {

@@ -1,5 +1,7 @@
 //! Locates the diagrams in a text, whether they stand alone or are embedded in Markdown, AsciiDoc or HTML.
 
+use std::borrow::Cow;
+
 use super::{Language, MAX_BYTES, first_word, is_among};
 
 /// The headers of diagrams other than sequence diagrams. Some are ordinary words, so they count only on a
@@ -20,6 +22,10 @@ pub(super) type Lines<'t> = Vec<(u32, &'t str)>;
 pub(super) struct LocatedDiagram<'t> {
     pub(super) language: Language,
     pub(super) line: u32,
+    /// The first line that is needed to read the diagram on its own, such as that of its front matter.
+    pub(super) start: u32,
+    /// The last line of the diagram, including `@enduml`.
+    pub(super) end: u32,
     /// The diagram's header line, if it is not a sequence diagram.
     pub(super) other_kind: Option<&'t str>,
     /// The last heading above the diagram.
@@ -39,12 +45,27 @@ impl<'t> LocatedDiagram<'t> {
         Self {
             language,
             line,
+            start: line,
+            end: line,
             other_kind: None,
             heading: "",
             title: "",
             lines: Vec::new(),
             is_first: false,
             is_framed: false,
+        }
+    }
+
+    /// Returns the number of the diagram's first line, and its text, given the [`raw_lines`] of the input. If
+    /// `needs_head`, a header takes the place of the line above it.
+    pub(super) fn excerpt(&self, raw_lines: &[&str], needs_head: bool) -> (u32, String) {
+        let lines = raw_lines.iter().take(self.end as usize).skip(self.start as usize - 1);
+        let text: String = lines.copied().collect();
+        let text = if text.contains('\n') { text } else { text.replace('\r', "\n") };
+        match self.language {
+            _ if !needs_head || self.start == 1 => (self.start, text),
+            Language::Mermaid => (self.start - 1, format!("sequenceDiagram\n{text}")),
+            Language::PlantUml => (self.start - 1, format!("@startuml\n{text}")),
         }
     }
 
@@ -106,6 +127,22 @@ pub(super) fn lines(text: &str) -> impl Iterator<Item = (u32, &str)> {
     (1..).zip(lines.map(move |line| line.trim_start_matches(is_margin).trim_end()))
 }
 
+/// Returns the unchanged lines of `text` with their terminators, split as by [`lines`].
+pub(super) fn raw_lines(text: &str) -> Vec<&str> {
+    text.split_inclusive(if searched(text).contains('\n') { '\n' } else { '\r' }).take(MAX_BYTES).collect()
+}
+
+/// Replaces no-break and other Unicode spaces with plain ones, and removes spaces without width. Text that is
+/// copied from a web page or a word processor often has them.
+pub(super) fn with_plain_spaces(text: &str) -> Cow<'_, str> {
+    let is_invisible = |it: char| matches!(it, '\u{200b}' | '\u{2060}' | '\u{feff}');
+    let is_space = |it: char| !it.is_ascii() && it.is_whitespace();
+    if !searched(text).contains(|it| is_invisible(it) || is_space(it)) {
+        return Cow::Borrowed(text);
+    }
+    text.chars().filter(|it| !is_invisible(*it)).map(|it| if is_space(it) { ' ' } else { it }).collect()
+}
+
 /// Recognises a code fence and its diagram language. Returns `None` if `line` is not a fence, and
 /// `Some(None)` if the fence names neither Mermaid nor PlantUML.
 fn fence(line: &str) -> Option<Option<Language>> {
@@ -121,19 +158,22 @@ pub(super) fn all(text: &str) -> Vec<LocatedDiagram<'_>> {
     let (mut fenced, mut is_first, mut heading, mut title) = (None, true, "", "");
     // The terminator of the front matter or directive that is being skipped.
     let mut until = None;
-    let mut is_in_note = false;
+    let (mut is_in_note, mut last_fence) = (false, 0);
     for (number, line) in lines(text).filter(|(_, line)| !line.is_empty()) {
         // The text of a note may contain a code fence or another diagram's header.
         let framed = all.last_mut().filter(|it| is_open && it.is_framed && !line.starts_with("@end"));
         is_in_note = framed.is_some() && continues_in_note(line, is_in_note);
         if let Some(open) = framed.filter(|_| is_in_note) {
             open.lines.push((number, line));
+            open.end = number;
             continue;
         }
         let mut found = LocatedDiagram::of_head(number, line);
+        let has_head = found.is_some();
         if let Some(language) = fence(line) {
             is_first = language.is_some() || is_first && all.is_empty();
             (fenced, is_open, title, until) = (language, false, "", None);
+            last_fence = number;
         } else if found.is_some() {
             until = None;
             // A comment or directive above `@startuml` is not a separate diagram.
@@ -143,6 +183,9 @@ pub(super) fn all(text: &str) -> Vec<LocatedDiagram<'_>> {
         } else if let Some(open) = all.last_mut().filter(|_| is_open) {
             is_open = !open.ends_at(line);
             open.lines.extend(is_open.then_some((number, line)));
+            if is_open || line.starts_with("@end") {
+                open.end = number;
+            }
         } else if let Some(end) = until {
             title = line.strip_prefix("title:").filter(|_| title.is_empty()).unwrap_or(title);
             until = until.filter(|_| !line.ends_with(end));
@@ -157,7 +200,9 @@ pub(super) fn all(text: &str) -> Vec<LocatedDiagram<'_>> {
             is_first = found.is_some();
         }
         if let Some(found) = found {
-            all.push(LocatedDiagram { heading, title, is_first, ..found });
+            // Without a header, only the code fence says that this is a diagram.
+            let start = if is_first { last_fence + u32::from(has_head || last_fence == 0) } else { number };
+            all.push(LocatedDiagram { start, heading, title, is_first, ..found });
             (is_open, is_first, title) = (true, false, "");
         }
     }

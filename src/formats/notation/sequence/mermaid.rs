@@ -1,7 +1,10 @@
 //! Parses the lines of a Mermaid sequence diagram into statements.
 
 use super::label::{plain, quoted, unquoted};
-use super::{ACTIVATION, Arrow, Block, LIFE, NUMBERS, Parsed, STYLE, Statement, first_word, is_among};
+use super::{
+    ACTIVATION, Arrow, Block, DESTROYING, LIFE, NUMBERS, Parsed, STYLE, Statement, declaration, first_word,
+    is_among,
+};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum ArrowDirection {
@@ -20,12 +23,14 @@ const ARROWS: [(&str, ArrowDirection); 4] = [
     ("-x -X", ArrowDirection::Lost),
 ];
 
-const BLOCKS: [(&str, Block); 5] = [
-    ("alt opt", Block::Choice),
+const BLOCKS: [(&str, Block); 7] = [
+    ("alt", Block::Alt),
+    ("opt", Block::Opt),
     ("loop", Block::Loop),
     ("par par_over", Block::Parallel),
     ("break", Block::Break),
-    ("critical rect box", Block::Frame),
+    ("critical", Block::Frame),
+    ("rect box", Block::Highlight),
 ];
 
 const SKIPPED: [(&str, Statement); 5] = [
@@ -38,6 +43,7 @@ const SKIPPED: [(&str, Statement); 5] = [
 
 pub(super) fn parse(lines: &[(u32, &str)]) -> Parsed {
     let (mut parsed, mut lines) = (Parsed::default(), lines.iter().copied());
+    let mut destroyed = None;
     while let Some((number, line)) = lines.next() {
         if line.starts_with("%% Made by Lightcone.") {
             parsed.add(
@@ -60,13 +66,33 @@ pub(super) fn parse(lines: &[(u32, &str)]) -> Parsed {
         } else if !line.starts_with("%%") && !line.starts_with('#') {
             for text in split(line.split(" %%").next().unwrap_or(line)) {
                 match statements(text) {
-                    Some(statements) => parsed.add(number, statements),
+                    Some(mut statements) => {
+                        follow_destruction(text, &mut statements, &mut destroyed);
+                        parsed.add(number, statements);
+                    }
                     None => parsed.refuse(number, refusal(text)),
                 }
             }
         }
     }
     parsed
+}
+
+/// Tracks the participant that a `destroy` statement names, which the next message ends. On that message, a
+/// cross marks the end of the participant and not a loss.
+fn follow_destruction<'t>(text: &'t str, statements: &mut Vec<Statement>, destroyed: &mut Option<&'t str>) {
+    let (word, rest) = first_word(text);
+    let Some(Statement::Arrow(arrow)) = statements.last_mut() else {
+        if is_among(word, "destroy") {
+            *destroyed = Some(rest.trim());
+        }
+        return;
+    };
+    let is_involved = |id: &str| arrow.from.iter().chain(&arrow.to).any(|it| it == id);
+    if destroyed.take().is_some_and(is_involved) && arrow.is_lost {
+        arrow.is_lost = false;
+        statements.push(DESTROYING);
+    }
 }
 
 fn refusal(text: &str) -> String {
@@ -106,10 +132,11 @@ fn statements(line: &str) -> Option<Vec<Statement>> {
 fn keyword(line: &str, word: &str, rest: &str) -> Option<Vec<Statement>> {
     let block = BLOCKS.iter().find(|(words, _)| is_among(word, words));
     let statement = match word.to_ascii_lowercase().as_str() {
-        "participant" | "actor" => participant(rest)?,
+        "participant" | "actor" => return Some(declaration(word, participant(rest)?)),
         "create" => {
-            let (_, rest) = Some(first_word(rest)).filter(|(kind, _)| is_among(kind, "participant actor"))?;
-            return Some(vec![participant(rest.trim())?, LIFE]);
+            let (kind, rest) =
+                Some(first_word(rest)).filter(|(kind, _)| is_among(kind, "participant actor"))?;
+            return Some(declaration(kind, participant(rest.trim())?).into_iter().chain([LIFE]).collect());
         }
         "title" => Statement::Title(text(rest.trim_start_matches(':'))),
         "note" => note(rest)?,
@@ -180,7 +207,12 @@ fn note(rest: &str) -> Option<Statement> {
 fn message(line: &str) -> Option<Vec<Statement>> {
     let (ends, label) = line.split_once(':')?;
     let mut arrows = ARROWS.iter().flat_map(|(signs, way)| signs.split(' ').map(move |sign| (sign, *way)));
-    let ((left, right), way) = arrows.find_map(|(sign, way)| Some((ends.split_once(sign)?, way)))?;
+    let ((left, right), sign, way) =
+        arrows.find_map(|(sign, way)| Some((ends.split_once(sign)?, sign, way)))?;
+    let is_dashed = match way {
+        ArrowDirection::Backward => right.starts_with('-'),
+        _ => left.ends_with('-') || sign.contains("--"),
+    };
     let right =
         if way == ArrowDirection::Backward { right.strip_prefix('-').unwrap_or(right) } else { right }
             .trim_start();
@@ -191,7 +223,8 @@ fn message(line: &str) -> Option<Vec<Statement>> {
     let mut all = Vec::from([&left, &receiver].map(|id| Statement::Participant(id.clone(), None, 0)));
     all.extend((bare.len() < right.len()).then_some(ACTIVATION));
     let (label, is_lost) = (text(label), way == ArrowDirection::Lost);
-    let arrow = Arrow { from: Some(left), to: vec![receiver], label, is_lost, is_parallel: false };
+    let (from, to, is_async) = (Some(left), vec![receiver], sign == "-)");
+    let arrow = Arrow { from, to, label, is_lost, is_dashed, is_async, is_parallel: false };
     let back = Arrow { is_parallel: way == ArrowDirection::Both, ..arrow.reversed() };
     all.extend((way != ArrowDirection::Backward).then_some(Statement::Arrow(arrow)));
     all.extend(

@@ -4,13 +4,16 @@ use std::rc::Rc;
 
 use super::label::{has_plantuml_tag, plain_in, quoted};
 use super::{
-    ACTIVATION, Arrow, Block, LIFE, Language, NUMBERS, Parsed, STYLE, Statement, first_word, is_among,
+    ACTIVATION, Arrow, Block, LIFE, Language, NUMBERS, Parsed, STYLE, Statement, declaration, first_word,
+    is_among,
 };
 
 const PARTICIPANTS: &str = "participant actor boundary control entity database collections queue";
 
-const BLOCKS: [(&str, Block); 6] = [
-    ("alt opt !if !ifdef !ifndef", Block::Choice),
+const BLOCKS: [(&str, Block); 8] = [
+    ("alt", Block::Alt),
+    ("opt", Block::Opt),
+    ("!if !ifdef !ifndef", Block::Condition),
     ("loop !while !foreach", Block::Loop),
     ("par", Block::Parallel),
     ("par2", Block::Row),
@@ -124,6 +127,14 @@ fn text(label: &str) -> String {
     plain_in(Language::PlantUml, &label)
 }
 
+/// Converts the text after a keyword such as `alt` to plain text, without the block's colours.
+pub(super) fn branch_text(mut rest: &str) -> String {
+    while let Some(colour) = rest.trim_start().strip_prefix('#') {
+        rest = colour.trim_start_matches(|it: char| !it.is_whitespace());
+    }
+    text(rest)
+}
+
 /// Consumes and returns the longest prefix of `rest` whose characters satisfy `is_wanted`.
 fn take<'t>(rest: &mut &'t str, is_wanted: impl Fn(char) -> bool) -> &'t str {
     let (taken, behind) = rest.split_at(rest.find(|it| !is_wanted(it)).unwrap_or(rest.len()));
@@ -180,6 +191,8 @@ struct Shape {
     has_head: [bool; 2],
     has_cross: [bool; 2],
     is_dotted: bool,
+    /// Whether a solid arrow has a thin head, as in `->>`. On a dotted arrow, that head marks a reply.
+    is_async: bool,
     is_hidden: bool,
     is_slanted: bool,
 }
@@ -205,7 +218,9 @@ fn take_arrow(rest: &mut &str) -> Option<Shape> {
     is_slanted |= rest.starts_with('(') && take_between(rest, "(", ")").is_some();
     let has_head = [!left.is_empty(), !right.is_empty() || left.is_empty() && has_cross[1]];
     let is_hidden = style.is_some_and(|style| style.contains("hidden"));
-    let shape = Shape { has_head, has_cross, is_dotted: dashes > 1, is_hidden, is_slanted };
+    let is_dotted = dashes > 1;
+    let is_async = !is_dotted && (left.len() > 1 || right.len() > 1);
+    let shape = Shape { has_head, has_cross, is_dotted, is_async, is_hidden, is_slanted };
     (dashes > 0 && has_head.contains(&true)).then_some(shape)
 }
 
@@ -245,7 +260,8 @@ impl Reader {
         }
         let (from, to) =
             (left.as_ref().map(|it| it.0.clone()), right.iter().map(|it| it.0.clone()).collect());
-        let forth = Arrow { from, to, label, is_lost: shape.has_cross[1], is_parallel };
+        let (is_dashed, is_async) = (shape.is_dotted, shape.is_async);
+        let forth = Arrow { from, to, label, is_lost: shape.has_cross[1], is_dashed, is_async, is_parallel };
         let is_parallel = is_parallel || shape.has_head[1];
         let back = Arrow { is_lost: shape.has_cross[0], is_parallel, ..forth.reversed() };
         self.last = Some(Rc::new(if shape.has_head[1] { forth.clone() } else { back.clone() }));
@@ -321,14 +337,15 @@ impl Reader {
         let (word, rest) = (word.as_str(), rest.trim());
         let block = BLOCKS.iter().find(|(words, _)| is_among(word, words));
         let statement = match word {
-            _ if is_among(word, PARTICIPANTS) => self.participant(opening, rest, lines)?,
+            _ if is_among(word, PARTICIPANTS) => {
+                return Some(declaration(word, self.participant(opening, rest, lines)?));
+            }
             "create" => {
                 let (kind, behind) = first_word(rest);
                 let has_kind = is_among(kind, PARTICIPANTS) && !behind.is_empty();
-                return Some(vec![
-                    self.participant(opening, if has_kind { behind } else { rest }, lines)?,
-                    LIFE,
-                ]);
+                let participant = self.participant(opening, if has_kind { behind } else { rest }, lines)?;
+                let kind = if has_kind { kind } else { "" };
+                return Some(declaration(kind, participant).into_iter().chain([LIFE]).collect());
             }
             "activate" | "deactivate" => {
                 self.activate(if word == "activate" { "++" } else { "--" });
@@ -346,7 +363,13 @@ impl Reader {
                 if label.starts_with('#') && label.contains(' ') {
                     take(&mut label, |it| it != ' ');
                 }
-                let answer = Arrow { label: text(label), is_parallel: false, ..call.reversed() };
+                let answer = Arrow {
+                    label: text(label),
+                    is_dashed: true,
+                    is_async: false,
+                    is_parallel: false,
+                    ..call.reversed()
+                };
                 self.last = Some(Rc::new(answer.clone()));
                 Statement::Arrow(answer)
             }

@@ -2,10 +2,17 @@
 //! omits.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 
-use super::label::{self, quoted};
+use lightcone_analysis::outline::{Choice, Line, Outline};
+use lightcone_engine::base::{EventId, NodeId};
+
+use super::blocks::{Blocks, Span};
+use super::choose::Offer;
+use super::label;
 use super::notes::{self, Calculation};
-use super::{Arrow, Block, Diagram, Language, Mistake, Statement, mistake, unclosed};
+use super::{Arrow, Block, Branches, Diagram, Mistake, Statement, mistake};
+use crate::notation::line::MAX_INSTANTS;
 use crate::notation::source::spell;
 use crate::notation::{MAX_LANES, MAX_LINES};
 
@@ -14,9 +21,6 @@ use crate::notation::{MAX_LANES, MAX_LINES};
 const MAX_BLOCKS: usize = 20;
 /// The maximum number of line numbers in each explanation.
 const MAX_LISTED: usize = 4;
-
-/// Controls the extra space for long labels: one empty time step is inserted for every this many characters.
-const LETTERS_PER_INSTANT: usize = 17;
 
 /// The number of preceding steps that are searched for the event to which a note refers.
 const MAX_LOOK_BACK: usize = 64;
@@ -34,16 +38,19 @@ struct Lane {
     id: String,
     name: String,
     order: i32,
+    is_person: bool,
 }
 
 /// One message of the sequence diagram. A message that a participant sends only to itself is drawn as a local
 /// event.
 struct Step {
-    line: u32,
+    /// The index of the statement.
+    index: usize,
     from: Option<usize>,
     to: Vec<usize>,
-    label: String,
     is_lost: bool,
+    /// The step's entry in the outline. Its event is not known yet.
+    line: Line,
 }
 
 impl Step {
@@ -55,13 +62,9 @@ impl Step {
 /// A branch of a block, or the whole diagram.
 #[derive(Default)]
 struct Branch {
-    line: u32,
-    /// The text of the line that opens the branch.
-    opening: String,
     /// The messages and local events in this part of the diagram, in consecutive groups. Those within one
     /// group happen concurrently.
     rounds: Vec<Vec<Step>>,
-    remarks: Vec<(Remark, u32)>,
 }
 
 /// Orders the branches of a `par2` block, which authors use to put the hops of one message in a row.
@@ -90,131 +93,197 @@ impl Relays {
     }
 }
 
-#[derive(Default)]
-struct Run {
+/// The blocks around a statement, in the form that [`Line`] records.
+#[derive(Clone, Default)]
+struct Context {
+    parallel: Vec<(u32, usize)>,
+    optional: Vec<u32>,
+    alternative: Option<String>,
+}
+
+/// How a sequence of statements ends.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Exit {
+    Normal,
+    /// The rest of the enclosing block is left out, as after a `break`.
+    Early,
+}
+
+struct Run<'d> {
+    blocks: &'d Blocks<'d>,
+    wanted: &'d Branches,
     title: String,
     lanes: Vec<Lane>,
     /// The branch to which statements are currently being added.
     branch: Branch,
-    /// The stack of open blocks, each with its enclosing branch and its finished branches.
-    open: Vec<(Block, Branch, Vec<Branch>)>,
+    /// The branches around `branch`, from the outermost inwards.
+    enclosing: Vec<Branch>,
+    /// The statements that follow the open block in each branch of `enclosing`.
+    later: Vec<Range<usize>>,
+    context: Context,
+    choices: Vec<Choice>,
+    remarks: Vec<(Remark, u32)>,
 }
 
-/// Translates `statements`, and returns `diagram` with the resulting source and notes filled in.
-pub(super) fn translate(diagram: Diagram, title: &str, statements: Vec<(u32, Statement)>) -> Diagram {
-    let mut run = Run { title: label::plain(title.trim().trim_matches(['"', '\''])), ..Run::default() };
-    if let Err(mistake) = run.add_all(&diagram, statements) {
-        return Diagram { source: Err(vec![mistake]), ..diagram };
-    }
-    let remarks = sentences(std::mem::take(&mut run.branch.remarks));
+/// Translates the path through `statements` that takes the `wanted` branches, and returns `diagram` with the
+/// resulting source, outline and notes filled in.
+pub(super) fn translate(
+    diagram: &Diagram,
+    title: &str,
+    statements: &[(u32, Statement)],
+    wanted: &Branches,
+) -> Result<Diagram, Mistake> {
+    let blocks = Blocks::of(diagram.language, statements)?;
+    let mut run = Run {
+        blocks: &blocks,
+        wanted,
+        title: label::plain(title.trim().trim_matches(['"', '\''])),
+        lanes: Vec::new(),
+        branch: Branch::default(),
+        enclosing: Vec::new(),
+        later: Vec::new(),
+        context: Context::default(),
+        choices: Vec::new(),
+        remarks: Vec::new(),
+    };
+    run.add_all(diagram.line)?;
+    let remarks = sentences(std::mem::take(&mut run.remarks));
     let mut source = Vec::from_iter(remarks.iter().map(|remark| (diagram.line, format!("# {remark}"))));
-    let comments = source.len();
-    run.write(diagram.line, true, &mut source);
-    if source.len() > MAX_LINES {
-        source.truncate(comments);
-        run.write(diagram.line, false, &mut source);
-    }
-    let name = if run.title.is_empty() { diagram.name } else { run.title };
-    Diagram { name, remarks, source: Ok(source), ..diagram }
+    let mut steps = run.write(diagram.line, &mut source)?;
+    steps.sort_by_key(|(_, step)| step.index);
+    let (places, lines) = steps.into_iter().map(|(place, step)| (place, step.line.clone())).unzip();
+    let people = (0..).zip(run.lane_order()).filter(|(_, lane)| run.lanes[*lane].is_person);
+    let people = people.map(|(node, _)| NodeId(node)).collect();
+    Ok(Diagram {
+        name: if run.title.is_empty() { diagram.name.clone() } else { run.title },
+        remarks,
+        source: Ok(source),
+        outline: Some(Outline { choices: run.choices, people, lines, ..Outline::default() }),
+        places,
+        offers: Offer::all(&blocks),
+        ..diagram.clone()
+    })
 }
 
-impl Run {
-    fn add_all(&mut self, diagram: &Diagram, statements: Vec<(u32, Statement)>) -> Result<(), Mistake> {
-        for (line, statement) in statements {
-            self.add(line, statement)?;
-            if self.lanes.len() > MAX_LANES {
-                let says =
-                    format!("there are more than {MAX_LANES} participants; split it into two diagrams");
-                return Err(mistake(line, says));
-            }
-        }
-        while let Some((.., finished)) = self.open.last() {
-            // PlantUML accepts an unclosed block, but Mermaid does not.
-            if diagram.language == Language::Mermaid {
-                let first = finished.first().unwrap_or(&self.branch);
-                return Err(unclosed(first.line, &first.opening, "end"));
-            }
-            self.add(diagram.line, Statement::End)?;
-        }
+impl Run<'_> {
+    fn add_all(&mut self, head: u32) -> Result<(), Mistake> {
+        self.walk(0..self.blocks.statements.len())?;
         if let Some(step) = self.branch.rounds.iter().flatten().nth(MAX_LINES) {
             let says =
                 format!("there are more than {MAX_LINES} messages and notes; split it into two diagrams");
-            return Err(mistake(step.line, says));
+            return Err(mistake(step.line.number, says));
         }
         if self.lanes.iter().map(|lane| &lane.name).chain([&self.title]).any(|name| label::is_truncated(name))
         {
-            self.branch.remarks.push((Remark::LeftOut("the ends of long names"), diagram.line));
+            self.remarks.push((Remark::LeftOut("the ends of long names"), head));
         }
         if self.lanes.is_empty() {
-            return Err(mistake(diagram.line, "this diagram has no participant; add a message".to_owned()));
+            return Err(mistake(head, "this diagram has no participant; add a message".to_owned()));
         }
         Ok(())
     }
 
-    fn add(&mut self, line: u32, statement: Statement) -> Result<(), Mistake> {
-        let stray = |text: &str| {
-            mistake(
-                line,
-                format!(
-                    "{} is outside any block; delete it, or begin one above, such as `alt`",
-                    quoted(text)
-                ),
-            )
-        };
-        match statement {
-            Statement::Title(title) => self.title = title,
-            Statement::Participant(id, name, order) => {
-                let lane = self.lane(&id);
-                let lane = &mut self.lanes[lane];
-                if let Some(name) = name.filter(|name| !name.is_empty()) {
-                    lane.name = name;
+    /// Adds the statements of one branch, or of the whole diagram.
+    fn walk(&mut self, mut rest: Range<usize>) -> Result<Exit, Mistake> {
+        let blocks = self.blocks;
+        while let Some(index) = rest.next() {
+            let Some(span) = blocks.spans.get(&index) else {
+                self.declare(index..index + 1)?;
+                self.add(index);
+                continue;
+            };
+            rest.start = rest.end.min(span.end() + 1);
+            self.later.push(rest.clone());
+            let exit = self.block(index as u32, span)?;
+            self.later.pop();
+            if exit == Exit::Early {
+                self.declare(rest)?;
+                return Ok(exit);
+            }
+        }
+        Ok(Exit::Normal)
+    }
+
+    /// Records the title and the participants of some statements. Lanes do not depend on the chosen branches.
+    fn declare(&mut self, statements: Range<usize>) -> Result<(), Mistake> {
+        let blocks = self.blocks;
+        for (line, statement) in &blocks.statements[statements] {
+            match statement {
+                Statement::Title(title) => self.title.clone_from(title),
+                Statement::Participant(id, name, order) => {
+                    let lane = self.lane(id);
+                    let lane = &mut self.lanes[lane];
+                    if let Some(name) = name.as_ref().filter(|name| !name.is_empty()) {
+                        lane.name.clone_from(name);
+                    }
+                    lane.order = if *order == 0 { lane.order } else { *order };
                 }
-                lane.order = if order == 0 { lane.order } else { order };
+                Statement::Actor(id) => {
+                    let lane = self.lane(id);
+                    self.lanes[lane].is_person = true;
+                }
+                Statement::Note(ids, _) => ids.iter().for_each(|id| _ = self.lane(id)),
+                _ => {}
             }
-            Statement::Arrow(arrow) => self.arrow(line, &arrow),
-            Statement::Note(ids, text) => {
-                let mut lanes = Vec::from_iter(ids.iter().map(|id| self.lane(id)));
-                lanes.dedup();
-                let remark = match lanes[..] {
-                    [] => Remark::LeftOut("notes without a lane"),
-                    [_] if notes::is_stamp(&text) => Remark::LeftOut("notes that are only a stamp"),
-                    [lane] if self.calculates_last_stamp(lane, &text) => {
-                        Remark::LeftOut("notes that calculate the preceding event's timestamp")
-                    }
-                    [lane] => {
-                        self.step(
-                            Step { line, from: Some(lane), to: lanes, label: text, is_lost: false },
-                            false,
-                        );
-                        Remark::Read("A note at one lane is a local event")
-                    }
-                    _ => Remark::LeftOut("notes over several lanes"),
-                };
-                self.branch.remarks.push((remark, line));
+            if self.lanes.len() > MAX_LANES {
+                let says =
+                    format!("there are more than {MAX_LANES} participants; split it into two diagrams");
+                return Err(mistake(*line, says));
             }
-            Statement::Open(block, opening) => {
-                let around =
-                    std::mem::replace(&mut self.branch, Branch { line, opening, ..Branch::default() });
-                self.open.push((block, around, Vec::new()));
-            }
-            Statement::Branch(opening) => {
-                let (.., finished) = self.open.last_mut().ok_or_else(|| stray(&opening))?;
-                finished
-                    .push(std::mem::replace(&mut self.branch, Branch { line, opening, ..Branch::default() }));
-            }
-            Statement::End => {
-                let (block, around, mut branches) = self.open.pop().ok_or_else(|| stray("end"))?;
-                branches.push(std::mem::replace(&mut self.branch, around));
-                self.close(block, branches);
-            }
-            Statement::LeftOut(what) => self.branch.remarks.push((Remark::LeftOut(what), line)),
         }
         Ok(())
+    }
+
+    fn add(&mut self, index: usize) {
+        let blocks = self.blocks;
+        match &blocks.statements[index] {
+            (_, Statement::Arrow(arrow)) => self.arrow(index, arrow),
+            (line, Statement::Note(ids, text)) => {
+                let remark = self.note(index, ids, text);
+                self.remarks.push((remark, *line));
+            }
+            (line, Statement::LeftOut(what)) => self.remarks.push((Remark::LeftOut(what), *line)),
+            (line, Statement::Read(says)) => self.remarks.push((Remark::Read(says), *line)),
+            _ => {}
+        }
+    }
+
+    fn note(&mut self, index: usize, ids: &[String], text: &str) -> Remark {
+        let mut lanes = Vec::from_iter(ids.iter().map(|id| self.lane(id)));
+        lanes.dedup();
+        match lanes[..] {
+            [] => Remark::LeftOut("notes without a lane"),
+            [_] if notes::is_stamp(text) => Remark::LeftOut("notes that are only a stamp"),
+            [lane] if self.calculates_last_stamp(lane, text) => {
+                Remark::LeftOut("notes that calculate the preceding event's timestamp")
+            }
+            [lane] => {
+                let line = Line { is_note: true, ..self.line(index, text) };
+                self.step(Step { index, from: Some(lane), to: lanes, is_lost: false, line }, false);
+                Remark::Read("A note at one lane is a local event")
+            }
+            _ => Remark::LeftOut("notes over several lanes"),
+        }
+    }
+
+    fn line(&self, index: usize, label: &str) -> Line {
+        let Context { parallel, optional, alternative } = self.context.clone();
+        Line {
+            number: self.blocks.statements[index].0,
+            event: EventId(0),
+            label: label.to_owned(),
+            is_note: false,
+            is_dashed: false,
+            is_async: false,
+            parallel,
+            optional,
+            alternative,
+        }
     }
 
     /// Returns whether `note` only calculates the timestamp of the latest event on `lane`.
     fn calculates_last_stamp(&self, lane: usize, note: &str) -> bool {
-        let enclosing = self.open.iter().rev().take(MAX_LOOK_BACK).map(|(_, around, _)| around);
+        let enclosing = self.enclosing.iter().rev();
         let steps =
             [&self.branch].into_iter().chain(enclosing).flat_map(|it| it.rounds.iter().flatten().rev());
         let is_on_lane = |step: &&Step| step.from == Some(lane) || !step.is_lost && step.to.contains(&lane);
@@ -224,7 +293,7 @@ impl Run {
         let is_known = |word: &str| {
             let ends = [Some(lane), last.from, last.to.first().copied()].into_iter().flatten();
             let names =
-                ends.flat_map(|end| [&self.lanes[end].id, &self.lanes[end].name]).chain([&last.label]);
+                ends.flat_map(|end| [&self.lanes[end].id, &self.lanes[end].name]).chain([&last.line.label]);
             names.flat_map(|name| name.split(|it: char| !it.is_alphabetic())).any(|it| it == word)
         };
         let kind = if last.from == Some(lane) { Calculation::Send } else { Calculation::Receive };
@@ -237,73 +306,112 @@ impl Run {
         let name = label::unquoted(id);
         let known = self.lanes.iter().position(|lane| lane.id == id || Some(lane.name.as_str()) == name);
         known.unwrap_or_else(|| {
-            self.lanes.push(Lane { id: id.to_owned(), name: label::plain(name.unwrap_or(id)), order: 0 });
+            let name = label::plain(name.unwrap_or(id));
+            self.lanes.push(Lane { id: id.to_owned(), name, order: 0, is_person: false });
             self.lanes.len() - 1
         })
     }
 
-    fn arrow(&mut self, line: u32, arrow: &Arrow) {
+    fn arrow(&mut self, index: usize, arrow: &Arrow) {
         let from = arrow.from.as_ref().map(|id| self.lane(id));
         let to = arrow.to.iter().map(|id| self.lane(id)).collect();
-        let step = Step { line, from, to, label: arrow.label.clone(), is_lost: arrow.is_lost };
+        let line =
+            Line { is_dashed: arrow.is_dashed, is_async: arrow.is_async, ..self.line(index, &arrow.label) };
+        let step = Step { index, from, to, is_lost: arrow.is_lost, line };
+        let line = step.line.number;
         let last = self.branch.rounds.last().and_then(|round| round.last());
-        let is_second_way = arrow.is_parallel && last.is_some_and(|last| last.line == line);
+        let is_second_way = arrow.is_parallel && last.is_some_and(|last| last.line.number == line);
         let remark = match from {
             _ if step.is_local() => Some(Remark::Read("A message to its own sender is a local event")),
             None if step.is_lost => Some(Remark::LeftOut("lost messages from outside")),
             _ if step.is_lost => Some(Remark::Read("An arrow that ends in a cross is a lost message")),
             _ => is_second_way.then_some(Remark::Read("A two-way arrow is two messages that cross")),
         };
-        self.branch.remarks.extend(remark.map(|remark| (remark, line)));
+        self.remarks.extend(remark.map(|remark| (remark, line)));
         if !(step.is_lost && from.is_none() || step.is_local() && is_second_way) {
             self.step(step, arrow.is_parallel);
         }
     }
 
     fn step(&mut self, mut step: Step, is_parallel: bool) {
-        let short = label::short(&step.label);
-        if short != step.label {
-            step.label = short;
-            self.branch.remarks.push((Remark::LeftOut("the ends of long labels"), step.line));
+        if label::short(&step.line.label) != step.line.label {
+            self.remarks.push((Remark::LeftOut("the ends of long labels"), step.line.number));
         }
-        match self.branch.rounds.last_mut().filter(|_| is_parallel) {
-            Some(round) => round.push(step),
-            None => self.branch.rounds.push(vec![step]),
+        let Some(round) = self.branch.rounds.last_mut().filter(|_| is_parallel) else {
+            return self.branch.rounds.push(vec![step]);
+        };
+        // Simultaneous steps count as the branches of a block, which is numbered after its first statement.
+        let block = round[0].index as u32;
+        if round[0].line.parallel.last() != Some(&(block, 0)) {
+            round.iter_mut().enumerate().for_each(|(nth, it)| it.line.parallel.push((block, nth)));
         }
+        step.line.parallel.push((block, round.len()));
+        round.push(step);
     }
 
-    /// Finishes a block such as `alt` or `loop`, and appends the branches to draw. A figure shows only one
-    /// execution, so it takes all branches of a parallel block, none of a `break`, and otherwise the first.
-    fn close(&mut self, block: Block, mut branches: Vec<Branch>) {
-        let (line, name) = (branches[0].line, quoted(&branches[0].opening));
-        let (taken, says) = match (block, branches.len()) {
-            (Block::Frame, 1) => (1, None),
-            (Block::Break, _) => (0, Some(format!("{name} is not taken, so its lines are left out"))),
-            (Block::Parallel | Block::Row, 1) => {
-                (1, Some(format!("{name} has one branch, which is drawn in order")))
+    /// Adds a block such as `alt` or `loop`, whose unique number is `id`. A figure shows only one execution,
+    /// so it takes all branches of a parallel block, and otherwise at most one.
+    fn block(&mut self, id: u32, span: &Span) -> Result<Exit, Mistake> {
+        let early_reply = self.blocks.early_reply(span, &self.later);
+        let taken = self.choose(span, early_reply.is_some());
+        // An `alt` that gives the only reply is an early return, which authors draw in place of a `break`.
+        let is_exit = span.block == Block::Break || span.block == Block::Alt && early_reply == Some(true);
+        let is_exit = is_exit && span.is_optional() && taken == 0;
+        let says = describe(span, taken, is_exit);
+        let remark = says.map_or(Remark::LeftOut("frames"), |says| Remark::Block(span.line, says));
+        self.remarks.push((remark, span.line));
+
+        let (outer, mut drawn, mut exit) = (self.context.clone(), Vec::new(), Exit::Normal);
+        for (index, branch) in span.branches.iter().enumerate() {
+            if index != taken && !span.is_parallel() {
+                self.declare(branch.statements.clone())?;
+                continue;
             }
-            (Block::Parallel | Block::Row, all) => (
-                all,
-                Some(format!("The {all} branches of {name} advance side by side, a line of each at a time")),
-            ),
-            (Block::Loop, 1) => (1, Some(format!("{name} is drawn once"))),
-            (Block::Choice, 1) => (1, Some(format!("{name} is taken"))),
-            (_, all) => {
-                let more = if all > 2 { format!(" and {} more are", all - 2) } else { " is".to_owned() };
-                (1, Some(format!("{name} is taken, and {}{more} left out", quoted(&branches[1].opening))))
+            if span.is_parallel() {
+                self.context.parallel.push((id, index));
+            } else if span.is_optional() && span.block != Block::Condition {
+                self.context.optional.push(id);
+            } else if let Some(other) = span.branches.get(usize::from(taken == 0)) {
+                self.context.alternative = Some(other.label.clone());
             }
+            self.enclosing.push(std::mem::take(&mut self.branch));
+            exit = self.walk(branch.statements.clone())?;
+            drawn.push(std::mem::replace(&mut self.branch, self.enclosing.pop().unwrap_or_default()));
+            self.context = outer.clone();
+        }
+        self.append(span.block, drawn);
+        Ok(match span.block {
+            _ if is_exit => Exit::Early,
+            // These blocks are not part of the interaction, so a `break` ends the block around them.
+            Block::Highlight | Block::Condition => exit,
+            _ => Exit::Normal,
+        })
+    }
+
+    /// Returns the index of the branch to draw, which is 1 if a single branch is skipped.
+    fn choose(&mut self, span: &Span, has_early_reply: bool) -> usize {
+        let default = match span.is_optional() {
+            true => usize::from(span.block == Block::Break || has_early_reply),
+            false => self.blocks.default_branch(span),
         };
-        let remark = says.map_or(Remark::LeftOut("frames"), |says| Remark::Block(line, says));
-        self.branch.remarks.push((remark, line));
-        branches.truncate(taken);
+        if !span.is_choice() {
+            return default;
+        }
+        let wanted = self.wanted.get(&span.line).filter(|index| **index < span.branches.len().max(2));
+        let taken = wanted.copied().unwrap_or(default);
+        self.choices.push(Choice { line: span.line, branches: span.labels(), taken });
+        taken
+    }
+
+    /// Appends the drawn branches of a block to the current branch, side by side.
+    fn append(&mut self, block: Block, branches: Vec<Branch>) {
         let start = self.branch.rounds.len();
         let mut relays = Relays::default();
-        for Branch { rounds, remarks, .. } in branches {
-            self.branch.remarks.extend(remarks);
+        for Branch { rounds } in branches {
             let delay = if block == Block::Row { relays.schedule(&rounds) } else { 0 };
             if delay > 0 {
                 let says = "In `par2`, a relay forwards a message after it has received it";
-                self.branch.remarks.push((Remark::Read(says), rounds[0][0].line));
+                self.remarks.push((Remark::Read(says), rounds[0][0].line.number));
             }
             for (place, round) in (start + delay..).zip(rounds) {
                 match self.branch.rounds.get_mut(place) {
@@ -312,6 +420,12 @@ impl Run {
                 }
             }
         }
+    }
+
+    /// Returns the indices of the lanes, in the order in which they are drawn.
+    fn lane_order(&self) -> Vec<usize> {
+        let keys = self.lanes.iter().enumerate().map(|(index, lane)| ((lane.order, index), index));
+        BTreeMap::from_iter(keys).into_values().collect()
     }
 
     /// Returns a unique name for each lane. Lanes with the same display name get their ids appended.
@@ -333,39 +447,66 @@ impl Run {
     /// Writes the diagram in the figure notation, appending `(original line number, text)` pairs to `source`.
     ///
     /// Concurrent messages are written one after another. If a message's receiver acts later in such a group,
-    /// the message is delayed until after the group. `pads_labels` adds empty time steps after long labels.
-    fn write(&self, head: u32, pads_labels: bool, source: &mut Vec<(u32, String)>) {
+    /// the message is delayed until after the group. Returns each step with its line number in `source`.
+    fn write(&self, head: u32, source: &mut Vec<(u32, String)>) -> Result<Vec<(u32, &Step)>, Mistake> {
         if !self.title.is_empty() {
             source.push((head, format!("title \"{}\"", self.title.replace('"', "'"))));
         }
         let names = self.names();
-        let ordered =
-            BTreeMap::from_iter(self.lanes.iter().zip(0..).map(|(it, nth)| (it.order, nth)).zip(&names));
-        source.push((head, spell::lanes(&Vec::from_iter(ordered.into_values().cloned()))));
+        let ordered = Vec::from_iter(self.lane_order().into_iter().map(|lane| names[lane].clone()));
+        source.push((head, spell::lanes(&ordered)));
+        let mut steps = Vec::new();
         for round in &self.branch.rounds {
             let mut delayed = 0;
             for (index, step) in round.iter().enumerate() {
                 let later = &round[index + 1..];
                 let is_awaited = later.iter().filter_map(|it| it.from).any(|lane| step.to.contains(&lane));
                 let is_delayed = is_awaited && step.from.is_some() && !step.is_local() && !step.is_lost;
-                let delay =
-                    if is_delayed { format!(" +{}", later.len() + 1 + delayed) } else { String::new() };
+                let instants = later.len() + 1 + delayed;
+                if is_delayed && instants > MAX_INSTANTS as usize {
+                    let says = format!("more than {MAX_INSTANTS} messages are parallel; split the block");
+                    return Err(mistake(step.line.number, says));
+                }
+                let delay = if is_delayed { format!(" +{instants}") } else { String::new() };
                 delayed += usize::from(is_delayed);
-                source.push((step.line, statement(step, &names, &delay)));
+                source.push((step.line.number, statement(step, &names, &delay)));
+                steps.push((source.len() as u32, step));
             }
-            let room = round.iter().map(|step| step.label.chars().count() / LETTERS_PER_INSTANT).max();
-            match room.filter(|_| pads_labels).unwrap_or(0).max(delayed.saturating_sub(1)) {
-                0 => {}
-                instants => source.push((round[0].line, format!("wait {instants}"))),
+            if delayed > 1 {
+                source.push((round[0].line.number, format!("wait {}", delayed - 1)));
             }
         }
+        Ok(steps)
     }
+}
+
+/// Tells the user how a block is drawn. Returns `None` for a mere frame.
+fn describe(span: &Span, taken: usize, is_exit: bool) -> Option<String> {
+    let (name, all) = (&span.branches[0].quoted, span.branches.len());
+    Some(match span.block {
+        Block::Parallel | Block::Row if all == 1 => format!("{name} has one branch, which is drawn in order"),
+        Block::Parallel | Block::Row => {
+            format!("The {all} branches of {name} advance side by side, a line of each at a time")
+        }
+        _ if all > 1 => {
+            let more = if all > 2 { format!(" and {} more are", all - 2) } else { " is".to_owned() };
+            let (name, other) =
+                (&span.branches[taken].quoted, &span.branches[usize::from(taken == 0)].quoted);
+            format!("{name} is taken, and {other}{more} left out")
+        }
+        Block::Frame | Block::Highlight => return None,
+        Block::Loop => format!("{name} is drawn once"),
+        _ if taken > 0 => format!("{name} is not taken, so its lines are left out"),
+        _ if is_exit => format!("{name} is taken, so the rest of the enclosing block or diagram is left out"),
+        _ => format!("{name} is taken"),
+    })
 }
 
 fn statement(step: &Step, names: &[String], delay: &str) -> String {
     let from = step.from.map_or(String::new(), |lane| spell::name(&names[lane]));
     let to = Vec::from_iter(step.to.iter().map(|&lane| spell::name(&names[lane]) + delay)).join(", ");
-    let label = if step.label.is_empty() { String::new() } else { spell::label(&step.label) };
+    let label = label::short(&step.line.label);
+    let label = if label.is_empty() { label } else { spell::label(&label) };
     let words = match step.is_local() {
         true if label.is_empty() => format!("{from} does"),
         true => from,
