@@ -10,7 +10,6 @@ use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 use lightcone_app::hand_in::courses::{GradedCourse, Scope};
-use lightcone_app::hand_in::roster::COLUMN;
 use lightcone_app::hand_in::weights::Weights;
 use lightcone_app::hand_in::{First, Gradebook, Mark, Outcome, Task, derived_lessons};
 use lightcone_course::lesson::id_of;
@@ -31,12 +30,8 @@ pub(crate) struct GradeCommand {
     /// Print CSV with one row per student: number, name, grade and warnings
     #[arg(long, conflicts_with = "csv")]
     gradebook: bool,
-    /// Print this gradebook export from Canvas or Moodle with a grade column added, and list unmatched students
-    #[arg(long, value_name = "FILE", conflicts_with_all = ["csv", "gradebook"])]
-    roster: Option<PathBuf>,
-    /// The name of the column that --roster adds
-    #[arg(long, value_name = "NAME", default_value = COLUMN, requires = "roster")]
-    column: String,
+    #[command(flatten)]
+    roster_options: roster::RosterOptions,
     /// The weights of tasks, first answers and exercises in the grade
     #[arg(long, value_name = "T,F,E", default_value_t, value_parser = Weights::parse, conflicts_with = "csv")]
     weights: Weights,
@@ -48,7 +43,7 @@ pub(crate) struct GradeCommand {
 
 impl GradeCommand {
     pub(crate) fn execute(self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, CliError> {
-        let roster = self.roster.as_deref().map(|file| roster::read(file, &self.column)).transpose()?;
+        let roster = self.roster_options.read(err)?;
         let mut book = files::gather(&self.files, err)?;
         let (course, own) = course(self.lessons.as_deref(), err)?;
         let scope = if self.lessons.is_some() { Scope::All } else { Scope::BuiltIn };
@@ -60,11 +55,14 @@ impl GradeCommand {
             }
         }
         if self.csv {
+            warn_of_partial_modules(&book, err);
             out.write_all(book.csv().as_bytes())?;
         } else if self.gradebook {
+            warn_of_partial_modules(&book, err);
+            book.describe_assignment().iter().for_each(|line| say(err, line));
             out.write_all(book.students_csv(self.weights).as_bytes())?;
         } else if let Some(roster) = &roster {
-            roster::print(roster, &book, self.weights, &self.column, out, err)?;
+            self.roster_options.print(roster, &book, self.weights, out, err)?;
         } else {
             module::overview(&book, self.weights, out)?;
             report(&book, out)?;
@@ -76,6 +74,14 @@ impl GradeCommand {
             damaged => {
                 Err(CliError::Refused(format!("files not graded: {damaged} of {}", book.rows().len())))
             }
+        }
+    }
+}
+
+fn warn_of_partial_modules(book: &Gradebook, err: &mut dyn Write) {
+    for row in book.rows() {
+        if let Some(warning) = row.partial_module_warning() {
+            say(err, &format!("{}: {warning}", printable(&row.file)));
         }
     }
 }

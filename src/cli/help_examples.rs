@@ -91,7 +91,9 @@ Examples:
   # Grade the hand-ins in class.zip, and save the marks for a spreadsheet
   lightcone grade class.zip --csv > marks.csv
   # Save one grade per student, without counting first answers
-  lightcone grade class.zip --gradebook --weights 60,0,40 > gradebook.csv";
+  lightcone grade class.zip --gradebook --weights 60,0,40 > gradebook.csv
+  # Grade against your course, and fill the empty cells of an assignment in Canvas's export
+  lightcone grade class.zip --lessons week-3 --roster export.csv --fill Homework > import.csv";
 
 pub(crate) const LINT: &str = "\
 Example:

@@ -25,6 +25,15 @@ export async function saved(control) {
   return { name: download.suggestedFilename(), text: readFileSync(await download.path(), "utf8") };
 }
 
+/** Saves the hand-in from the open dialog `sheet`, and declines an assignment's request for a missing student number. */
+export async function savedHandIn(sheet) {
+  const save = button(sheet, "Save the file");
+  await save.waitFor();
+  const isAsked = await sheet.getByLabel("Student number", { exact: true }).evaluateAll((inputs) => inputs.some((input) => input.value === ""));
+  if (isAsked) await save.click();
+  return saved(isAsked ? button(sheet, "Save without a number") : save);
+}
+
 /** Clicks the answer labelled `words` and waits for the feedback. */
 export async function answer(page, words) {
   await button(page, words).click();

@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { unzipSync } from "fflate";
 import { code } from "./editor.mjs";
-import { answer, openHandIn, restore, saved } from "./hand-in.mjs";
+import { answer, openHandIn, restore, saved, savedHandIn } from "./hand-in.mjs";
 import { ALL, CLI, openPage, pageTest } from "./harness.mjs";
 import * as sketch from "./sketch.mjs";
 import { GAP } from "./solutions.mjs";
@@ -43,7 +43,7 @@ async function closeEditor(page) {
 async function save(page, name) {
   const sheet = await openHandIn(page);
   await sheet.getByLabel("Your name").fill(name);
-  return saved(button(sheet, "Save the file"));
+  return savedHandIn(sheet);
 }
 
 pageTest("answers, goals and code are saved, graded, and merged with the work in another browser", at("#thruster/silence"), async ({ page, expectAccessible, screenshot }) => {
@@ -343,6 +343,41 @@ pageTest("the report leads with the module, tells three students apart and agree
   assert.deepEqual(await saved(button(page, "Save the CSV with grades")), { name: "class-graded.csv", text: "First name,ID number,Lightcone\nAda,1,-\n" });
   await page.setViewportSize({ width: 390, height: 664 });
   await eventually.ok(() => page.locator("#hand-in").evaluate((sheet) => sheet.scrollWidth <= sheet.clientWidth));
+});
+
+pageTest("an assignment asks for the student number before it saves", at("#course", WEEK), async ({ page }) => {
+  const sheet = await openHandIn(page);
+  let downloads = 0;
+  page.on("download", () => downloads++);
+  await sheet.getByLabel("Your name").fill("Ada");
+  await button(sheet, "Save the file").dblclick();
+  await sheet.getByText(/^Enter your student number/).waitFor();
+  await sheet.getByLabel("Student number", { exact: true }).fill("1815");
+  assert.match((await saved(button(sheet, "Save the file"))).text, /\nnumber 1815\n/);
+  assert.equal(downloads, 1);
+});
+
+pageTest("a roster's assignment, number column and code page are chosen in the report", at("#teach"), async ({ page, expectAccessible }) => {
+  const file = (name, buffer) => ({ name, mimeType: "text/plain", buffer });
+  const work = (name, number) => file(`${number}.txt`, Buffer.from(`lightcone-hand-in 3\nname ${name}\nnumber ${number}\ncourse C\nedition thruster\nlesson thruster\n- silence+ answer 3\nend\n`));
+  await page.getByLabel("Choose lesson files to check").setInputFiles([work("Łukasz Nowak", 7), work("Ada", 8)]);
+  await page.getByText(/^The grades are out of the 5 points in “C”/).waitFor({ timeout: 300_000 });
+  const roster = page.getByLabel(/^Or add the grades/);
+  await roster.setInputFiles(file("class.xlsx", Buffer.from("PK\x03\x04xl/workbook.xml")));
+  await page.getByText(/it is a spreadsheet workbook/).waitFor();
+
+  const csv = (name, cell) => `Student,ID,SIS User ID,Section,Quiz (1)\nPoints Possible,,,,20.00\n${name},7,,A,${cell}\nAda,8,,A,EX\n`;
+  await roster.setInputFiles(file("class.csv", Buffer.from(csv("\xa3ukasz", ""), "latin1")));
+  await page.getByText(/read as Windows-1252, which gives “£ukasz”/).waitFor();
+  await page.getByLabel("Code page of the file").selectOption("windows-1250: Łukasz");
+  await page.getByText(/the hand-in 7\.txt .* is in the column “ID”/).first().waitFor();
+  await page.getByLabel("Column with the student numbers").selectOption("ID");
+  await page.getByLabel("Column for the grades").selectOption("Quiz (1)");
+  await page.getByText(/^Ada, 8 keeps the existing entry “EX”/).waitFor();
+  assert.equal((await saved(button(page, "Save the CSV with grades"))).text, csv("Łukasz", "4.00"));
+  await expectAccessible({ include: "#hand-in" });
+  await page.setViewportSize({ width: 390, height: 664 });
+  await eventually.ok(() => page.locator("#hand-in .sheet-body").evaluate((body) => body.scrollWidth <= body.clientWidth));
 });
 
 pageTest("grading shows a count and can be cancelled", at("#teach"), async ({ page }) => {

@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after } from "node:test";
 import { strFromU8, unzipSync } from "fflate";
-import { answer, openHandIn, saved } from "./hand-in.mjs";
+import { answer, openHandIn, saved, savedHandIn } from "./hand-in.mjs";
 import { ALL, BLANK, CLI, DIST, openPage, pageTest } from "./harness.mjs";
 import { button, dialog, eventually } from "./words.mjs";
 
@@ -64,7 +64,7 @@ pageTest("selected lessons can be reordered and are saved, and the course link s
   await expectAccessible();
   const sheet = await openHandIn(page);
   await sheet.getByLabel("Your name").fill("Ada");
-  const { name, text } = await saved(button(sheet, "Save the file"));
+  const { name, text } = await savedHandIn(sheet);
   assert.equal(name, "Ada-Q-A-3-script-title-img-src-x-ü.hand-in.txt");
   // The lesson on leases leads to the exercise `lease`.
   assert.deepEqual(text.match(/^(lesson|program) .*/gm), ["lesson ghost", "program lease"]);

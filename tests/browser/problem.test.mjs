@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { code } from "./editor.mjs";
-import { openHandIn, restore, saved } from "./hand-in.mjs";
+import { openHandIn, restore, saved, savedHandIn } from "./hand-in.mjs";
 import { pageTest } from "./harness.mjs";
 import { MOUSE, middle, stamp } from "./player.mjs";
 import { button, dialog, eventually, started } from "./words.mjs";
@@ -71,7 +71,7 @@ pageTest("a personalised problem asks for a name, saves a partial answer, shows 
   await eventually.equal(() => field.inputValue(), "9");
   await stamp(page, stamps.split(","));
   const sheet = await openHandIn(page);
-  assert.ok((await saved(sheet.locator("form button"))).text.includes(evidence));
+  assert.ok((await savedHandIn(sheet)).text.includes(evidence));
   const name = sheet.locator("form input").first();
   await name.fill("Bob");
   await sheet.getByText("under another name or student number: 1").waitFor();
@@ -197,7 +197,7 @@ pageTest("a puzzle saves an unfinished game and warns before a hint, and can be 
 
   const sheet = await openHandIn(page);
   await sheet.locator("form input").first().fill("Ada");
-  const { text } = await saved(sheet.locator("form button"));
+  const { text } = await savedHandIn(sheet);
   assert.match(text, /oven\+ run moves=d0\.1\.1-d0\.1\.0\n- chat\n- twice\+ shown\n/);
   // Forge a win for a puzzle whose program this page has not run yet.
   const forged = text.replace("- door", "- door+ run moves=");
@@ -237,7 +237,7 @@ pageTest("individual puzzles are assigned, played round by round, handed in and 
 
   const sheet = await openHandIn(page);
   await sheet.locator("form input").first().fill("Ada");
-  const { text } = await saved(sheet.locator("form button"));
+  const { text } = await savedHandIn(sheet);
   const file = (/** @type {string} */ text, /** @type {number} */ nth) => ({ name: `${nth}.hand-in.txt`, mimeType: "text/plain", buffer: Buffer.from(text) });
   await sheet.getByLabel(/^Choose hand-in files/).setInputFiles([text, text.replace("cure=2", "cure=3")].map(file));
   const report = dialog(page, "Grading report");

@@ -12,7 +12,7 @@ import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { strFromU8, unzipSync } from "fflate";
 import { code } from "./editor.mjs";
-import { answer, openHandIn, saved } from "./hand-in.mjs";
+import { answer, openHandIn, savedHandIn } from "./hand-in.mjs";
 import { ALL, BLANK, CLI, DIST, pageTest } from "./harness.mjs";
 import * as sketch from "./sketch.mjs";
 import { MOUNT } from "./serve.mjs";
@@ -226,7 +226,7 @@ const STORED = storage("9f2a4489");
 const HAND_IN = fixture("9f2a4489/page.hand-in.txt");
 
 /** Saves a hand-in from a page or frame and returns its text. */
-const handIn = async (page) => (await saved(button(await openHandIn(page), "Save the file"))).text;
+const handIn = async (page) => (await savedHandIn(await openHandIn(page))).text;
 
 /** Asserts that a hand-in has the same steps, marks and evidence for a lesson as the released one. The current step may differ. */
 function assertHasLesson(text, release, id) {

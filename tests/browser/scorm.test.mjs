@@ -347,7 +347,7 @@ if (ALL) test("without a platform the course opens, and says that nothing is rep
 
 /**
  * Launches only the launch page, on a platform that behaves like Moodle: it sends each changed value once, whether or
- * not the request arrives, and reports success without a network.
+ * not the request arrives, and reports success without a network. With `isBeacon`, it also does so if the server is down.
  */
 async function onMoodle() {
   const page = await (await newProfile()).newPage();
@@ -356,12 +356,12 @@ async function onMoodle() {
   await page.goto(`${server.origin}${MOUNT}platform.html`);
   await page.evaluate((launch) => {
     const [values, sent] = [{}, {}];
-    const moodle = (globalThis.moodle = { stored: {}, isDown: false });
+    const moodle = (globalThis.moodle = { stored: {}, isDown: false, isBeacon: false });
     const commit = () => {
       const changed = Object.entries(values).filter(([element, value]) => sent[element] !== value);
       Object.assign(sent, values);
       if (!moodle.isDown && navigator.onLine) Object.assign(moodle.stored, Object.fromEntries(changed));
-      return String(!moodle.isDown);
+      return String(moodle.isBeacon || !moodle.isDown);
     };
     const set = (element, value) => {
       values[element] = element.includes(".score.") ? Number(value) : value;
@@ -373,7 +373,7 @@ async function onMoodle() {
     document.querySelector("iframe").src = launch;
   }, LAUNCH);
   const launcher = page.frameLocator("iframe");
-  const report = (work, scores) => launcher.locator("iframe").evaluate((frame, args) => frame.lightconeLms.report(...args), [work, scores]);
+  const report = (work, scores, grade = "") => launcher.locator("iframe").evaluate((frame, args) => frame.lightconeLms.report(...args), [work, scores, grade]);
   return { page, report, warning: launcher.locator("#not-saved") };
 }
 
@@ -399,3 +399,17 @@ for (const [name, [begin, end]] of Object.entries(OUTAGES)) {
     assert.deepEqual([stored["cmi.core.score.raw"], stored["cmi.core.lesson_status"], stored["cmi.suspend_data"].split(".")[1]], [100, "completed", "all"]);
   });
 }
+
+test("a commit that is lost although it reported success is sent again on leaving", async () => {
+  const { page, report } = await onMoodle();
+  const stored = () => page.evaluate(() => ["core.score.raw", "core.lesson_status", "suspend_data"].map((element) => String(globalThis.moodle.stored[`cmi.${element}`]).replace(/^\w{12}\./, "")));
+  await page.evaluate(() => (globalThis.moodle.isBeacon = true));
+  await report("almost", "homework 1 2 1 1 0 2", "90.81");
+  await setDown(page, true);
+  await report("all", "homework 2 2 2 2 0 2", "91.51");
+  await setDown(page, false);
+  await report("all", "homework 2 2 2 2 0 2", "91.51");
+  assert.deepEqual(await stored(), ["90.81", "incomplete", "almost"]);
+  await page.evaluate(() => document.querySelector("iframe").setAttribute("src", "about:blank"));
+  await eventually.deepEqual(stored, ["91.51", "completed", "all"]);
+});

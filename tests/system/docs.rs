@@ -263,16 +263,17 @@ fn samples() -> Vec<String> {
     entries.map(|entry| entry.expect("a sample").file_name().to_string_lossy().into_owned()).collect()
 }
 
-/// Creates a temporary folder with a copy of the files in `examples/`. Subfolders are skipped, because no
-/// command reads them.
+/// Creates a temporary folder with a copy of the files in `examples/`, and of each subfolder's `course.txt`.
 fn folder_with_examples(name: &str) -> PathBuf {
     let folder = std::env::temp_dir().join(format!("lightcone-docs-{}-{name}", std::process::id()));
-    fs::create_dir_all(folder.join("examples")).expect("a temporary folder");
     for sample in samples() {
-        let path = Path::new("examples").join(sample);
-        let source = Path::new(ROOT).join(&path);
-        if source.is_file() {
-            fs::copy(source, folder.join(path)).expect("a copy");
+        let sample = Path::new("examples").join(sample);
+        for path in [sample.join("course.txt"), sample] {
+            let (source, copy) = (Path::new(ROOT).join(&path), folder.join(&path));
+            if source.is_file() {
+                fs::create_dir_all(copy.parent().expect("a folder")).expect("a temporary folder");
+                fs::copy(source, copy).expect("a copy");
+            }
         }
     }
     folder

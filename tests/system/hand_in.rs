@@ -9,6 +9,7 @@ mod predictions;
 pub mod problems;
 mod puzzles;
 mod records;
+mod roster;
 mod rounds;
 mod scorm;
 mod students;

@@ -22,6 +22,9 @@
   /** Delay before a failed commit is repeated, in milliseconds. */
   const RETRY_DELAY = 10_000;
 
+  /** The elements that are sent again when the learner leaves. */
+  const RESULTS = ["cmi.core.score.raw", "cmi.core.lesson_status", "cmi.suspend_data", "cmi.core.lesson_location"];
+
   /** Format of `cmi.suspend_data`: the attempt id (absent in records from older packages), then the serialised progress. */
   const RECORD = /^(?:([0-9a-f]{12})\.)?([^]*)$/;
 
@@ -144,13 +147,14 @@
     }
 
     /**
-     * Makes the platform see every uncommitted value as changed. Moodle sends only the values that differ from those of
+     * Makes the platform see each of `values` as changed. Moodle sends only the values that differ from those of
      * its last request, even if that request failed, so a request with other values has to come between.
+     * @param {Map<string, string>} values
      */
-    function markChanged() {
-      for (const [element, value] of uncommitted) succeeds(() => api.LMSSetValue(element, nearby(element, value)));
+    function markChanged(values) {
+      for (const [element, value] of values) succeeds(() => api.LMSSetValue(element, nearby(element, value)));
       succeeds(() => api.LMSCommit(""));
-      for (const [element, value] of uncommitted) {
+      for (const [element, value] of values) {
         if (succeeds(() => api.LMSSetValue(element, value))) continue;
         accepted.delete(element);
         isRefused ||= !element.startsWith("cmi.objectives.");
@@ -164,7 +168,7 @@
       if (uncommitted.size > 0) {
         const isCommitted = succeeds(() => api.LMSCommit(""));
         if (!isCommitted) {
-          markChanged();
+          markChanged(uncommitted);
           retry = setTimeout(commit, RETRY_DELAY);
         }
         // Without a network, Moodle sends a beacon and reports success.
@@ -258,7 +262,7 @@
     addEventListener("online", () => {
       isOffline = false;
       if (isFinished || uncommitted.size === 0) return;
-      markChanged();
+      markChanged(uncommitted);
       commit();
     });
     addEventListener("pagehide", () => {
@@ -266,6 +270,8 @@
       isFinished = true;
       if (isRecorded) {
         setPlace();
+        // If the server is unreachable while the browser is online, Moodle loses a commit but reports success.
+        markChanged(new Map([...accepted].filter(([element]) => RESULTS.includes(element))));
         set("cmi.core.session_time", timespan(performance.now()));
         api.LMSCommit("");
       }

@@ -1,5 +1,6 @@
 //! Presents the results of grading: figures, remarks and CSV files.
 
+mod assignment;
 mod csv;
 pub mod first_answers;
 pub mod module_report;

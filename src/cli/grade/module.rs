@@ -30,6 +30,7 @@ pub(super) fn overview(book: &Gradebook, weights: Weights, out: &mut dyn Write) 
         writeln!(out, "{}: {}", metric.title(), metric.meaning())?;
     }
     writeln!(out, "Grade: out of 100, with the weights {weights} for tasks, first answers and exercises.")?;
+    book.describe_assignment().iter().try_for_each(|line| writeln!(out, "{line}"))?;
     writeln!(out, "{}", meaning_of_points())
 }
 

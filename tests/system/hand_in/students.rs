@@ -2,7 +2,7 @@
 
 use lightcone_app::hand_in::Gradebook;
 use lightcone_app::hand_in::module_report::Score;
-use lightcone_app::hand_in::roster::Roster;
+use lightcone_app::hand_in::roster::{Roster, Target};
 use lightcone_app::hand_in::weights::{Components, Weights};
 
 use super::driver::graded;
@@ -11,7 +11,7 @@ use super::driver::graded;
 const ANSWERS: [&str; 3] = ["fallacy+ answer 3", "clock+ answer 2", "stamps+ answer 3"];
 
 /// Returns a hand-in with the first `right` answers, each worth 20 of 100.
-fn work(name: &str, number: &str, right: usize) -> String {
+pub(super) fn work(name: &str, number: &str, right: usize) -> String {
     let steps = String::from_iter(ANSWERS[..right].iter().map(|answer| format!("- {answer}\n")));
     let lesson = if right == 0 { "" } else { "lesson five-outcomes\n" };
     format!(
@@ -81,14 +81,23 @@ fn unknown_first_answers_and_a_smaller_assignment_are_flagged() {
         .replace("answer 3", "answer 3 first 3")
         .replace("answer 2", "answer 2 first 2");
     let book = graded(&[marked("Ada", "1", "2 project"), first_known, marked("Cy", "3", "1 project")]);
+    let unknown = "questions that count as incorrect because the student's first answer was not recorded: 2";
+    let partial = |n| {
+        format!(
+            "this file holds only part of the module, so its grade is out of only {n} tasks. If you assigned more, grade it against your own course"
+        )
+    };
     assert_eq!(
         lines(&book),
         [
             // 50 × 2/16, and then also 10 × 2/5
-            "1,Ada,6.25,questions that count as incorrect because the student's first answer was not recorded: 2,'0.txt",
-            "2,Bob,10.25,,'1.txt",
+            format!("1,Ada,6.25,{unknown}. {},'0.txt", partial(16)),
+            format!("2,Bob,10.25,{},'1.txt", partial(16)),
             // 50 × 2/13 out of 60, since edition 1 has no exercises
-            "3,Cy,12.82,questions that count as incorrect because the student's first answer was not recorded: 2. the students did not all have the same assignment, this student was assigned 13 tasks,'2.txt",
+            format!(
+                "3,Cy,12.82,{unknown}. {}. the students did not all have the same assignment, this student was assigned 13 tasks,'2.txt",
+                partial(13)
+            ),
         ]
     );
 }
@@ -108,7 +117,7 @@ fn canvas_roster_gains_one_column_and_no_match_is_guessed() {
     ];
     let book = graded(&[
         work("Ada Lovelace", "41", 3),
-        work("Bob", "rsmith", 1),
+        work("Bob Smith", "rsmith", 1),
         work("Cy Young", "", 1),
         work("Cy Young", "0044", 2),
         work("Eve", "0041", 1),
@@ -116,28 +125,30 @@ fn canvas_roster_gains_one_column_and_no_match_is_guessed() {
         work("Fay", "13", 1),
     ]);
     let text = String::from_iter(roster.map(|(line, _)| format!("{line}\n")));
-    let filled =
-        Roster::read(&text).expect("a roster").fill(&book, Weights::default(), "Week 3").expect("grades");
+    let filled = Roster::read(&text)
+        .expect("a roster")
+        .fill(&book, Weights::default(), Target::New("Week 3"))
+        .expect("grades");
     assert_eq!(filled.csv, String::from_iter(roster.map(|(line, cell)| format!("{line},{cell}\n"))));
     assert_eq!(filled.summary, "Students with a grade: 2 of 6");
     assert_eq!(
         filled.notes,
         [
-            "check the name: the hand-in 1.txt (Bob, rsmith) was matched to Smith, Robert, 0042 on the roster by student number, but the names do not match",
+            "check the name: the hand-in 1.txt (Bob Smith, rsmith) was matched to Smith, Robert, 0042 on the roster by student number, but the names differ",
             "the hand-in 2.txt (Cy Young), with grade 20.00, was not matched to the roster: no student number",
             "the hand-in 3.txt (Cy Young, 0044), with grade 40.00, was not matched to the roster: the hand-in has the student number of Zed, Di, 0044, but the name of another student on the roster",
-            "the hand-in 4.txt (Eve, 0041), with grade 20.00, was not matched to the roster: another hand-in, with a different name or number, matches the same student on the roster",
+            "the hand-in 4.txt (Eve, 0041), with grade 20.00, was not matched to the roster: the student number belongs to Lovelace, Ada King, 0041, who has a different name",
             "the hand-in 5.txt (Li Wu, 0045), with grade 20.00, was not matched to the roster: several students on the roster have this student number",
             "the hand-in 6.txt (Fay, 13), with grade 20.00, was not matched to the roster: the student number is not on the roster",
-            "Young, Cy, 0043 is on the roster, but has no matching hand-in",
-            "Zed, Di, 0044 is on the roster, but has no matching hand-in",
-            "Wu, Li, 0045 is on the roster, but has no matching hand-in",
-            "Wu, Mei, 0045 is on the roster, but has no matching hand-in",
+            "Young, Cy, 0043 gets no grade, because no hand-in was found with this number. Check the unmatched hand-in 3.txt (Cy Young, 0044), which has a similar name",
+            "Zed, Di, 0044 gets no grade, because the hand-in 3.txt (Cy Young, 0044) with this number was not matched: the hand-in has the student number of Zed, Di, 0044, but the name of another student on the roster",
+            "Wu, Li, 0045 gets no grade, because the hand-in 5.txt (Li Wu, 0045) with this number was not matched: several students on the roster have this student number",
+            "Wu, Mei, 0045 gets no grade, because the hand-in 5.txt (Li Wu, 0045) with this number was not matched: several students on the roster have this student number",
         ]
     );
     let roster = Roster::read(&text).expect("a roster");
     for column in ["", "=1+1", "quiz", "Section", "My Final Grade", "two\nlines"] {
-        assert!(roster.check_column(column).is_err(), "{column}");
+        assert!(roster.check_target(Target::New(column)).is_err(), "{column}");
     }
 }
 
@@ -146,7 +157,10 @@ fn translated_moodle_roster_is_recognised_and_damaged_ones_are_refused() {
     let text = "Vorname;Nachname;ID-Nummer;Institution;Abteilung;E-Mail-Adresse;Test (Punkte);Zuletzt geladen\n\
                 Ada;Lovelace;;;;ada@uni.example;9,50;1790000000\nBob;Smith;2;;;bob@uni.example;-;1790000000\n";
     let book = graded(&[work("Ada", "Ada@uni.example", 2)]);
-    let filled = Roster::read(text).expect("a roster").fill(&book, Weights::default(), "L").expect("grades");
+    let filled = Roster::read(text)
+        .expect("a roster")
+        .fill(&book, Weights::default(), Target::New("L"))
+        .expect("grades");
     assert_eq!(
         Vec::from_iter(filled.csv.lines().skip(1)),
         [

@@ -7,9 +7,10 @@ use lightcone_words::controls::printable;
 
 use crate::hand_in::{HandIn, MAX_NAME};
 
-/// Comma-separated groups, each with a Latin letter followed by its accented forms.
+/// Comma-separated groups, each with a letter followed by its accented or final forms.
 const ACCENTED_LETTERS: &str = "aàáâãäåāăąæạảấầẩẫậắằẳẵặ,cçćĉċč,dďđð,eèéêëēĕėęěẹẻẽếềểễệ,gĝğġģ,hĥħ,iìíîïĩīĭįıỉị,jĵ,kķ,lĺļľł,nñńņň,\
-    oòóôõöøōŏőœơọỏốồổỗộớờởỡợ,rŕŗř,sśŝşšș,tţťț,uùúûüũūŭůűųưụủứừửữự,wŵ,yýÿŷỳỵỷỹ,zźżž";
+    oòóôõöøōŏőœơọỏốồổỗộớờởỡợ,rŕŗř,sśŝşšș,tţťț,uùúûüũūŭůűųưụủứừửữự,wŵ,yýÿŷỳỵỷỹ,zźżž,\
+    αά,εέ,ηή,ιίϊΐ,οό,υύϋΰ,ωώ,σς,её,ий";
 
 /// A learner's name and student number, as typed. Either may be empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -107,10 +108,22 @@ impl Spelling {
         }
     }
 
-    /// Returns whether the names match, and the numbers too unless one is missing.
+    /// Returns whether the numbers match and the names fit, or the names match and a number is missing.
     pub(crate) fn may_be(&self, other: &Self) -> bool {
-        self.has_name_of(other)
-            && (self.typed[1].is_empty() || other.typed[1].is_empty() || self.has_number_of(other))
+        match self.typed[1].is_empty() || other.typed[1].is_empty() {
+            true => self.has_name_of(other),
+            false => self.has_number_of(other) && self.may_have_name_of(other),
+        }
+    }
+
+    /// Returns the name's normalised words, without Latin initials.
+    pub(crate) fn words(&self) -> impl Iterator<Item = &str> {
+        self.name[0].split(' ').filter(|word| !word.is_empty())
+    }
+
+    /// Returns the name's letters, including its initials.
+    pub(crate) fn letters(&self) -> impl Iterator<Item = char> {
+        self.name.iter().flat_map(|words| words.chars()).filter(|sign| sign.is_alphabetic())
     }
 
     fn has_typed(&self, other: &Self, index: usize) -> bool {

@@ -136,6 +136,7 @@ impl Gradebook {
             let Ok(work) = &row.hand_in else { continue };
             let mut course = own.clone();
             if let Some(named) = work.course.as_ref().filter(|_| scope != Scope::All) {
+                row.has_own_course = true;
                 course.title.clone_from(&named.title);
                 course.lessons = named.lessons.iter().map(|(id, _)| id_of(id)).collect();
                 (course.module, course.is_built_in) = (work.module, named.is_built_in());

@@ -86,6 +86,8 @@ pub struct Row {
     pub(crate) titles: Vec<(String, String)>,
     /// The course that this hand-in is graded against. If `None`, every graded lesson counts.
     pub(crate) course: Option<GradedCourse>,
+    /// Whether that course is the one that the file names, and not the grader's.
+    pub(crate) has_own_course: bool,
     /// The release inferred from the hand-in's steps, if the file records no course.
     pub(crate) release: Option<usize>,
     /// The maximum points for this hand-in, given its course and the lesson editions that apply.
@@ -223,6 +225,7 @@ impl Row {
             firsts: Vec::new(),
             titles: Vec::new(),
             course: None,
+            has_own_course: false,
             tasks: 0,
             earlier: Vec::new(),
             mismatched: Vec::new(),

@@ -96,7 +96,7 @@ impl Row {
         self.module.as_ref()
     }
 
-    fn module_parts(&self) -> Vec<PathPart> {
+    pub(crate) fn module_parts(&self) -> Vec<PathPart> {
         let Some(course @ GradedCourse { module: Some(marker), .. }) = &self.course else {
             return Vec::new();
         };

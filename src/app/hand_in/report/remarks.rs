@@ -42,7 +42,7 @@ pub(super) struct Remark(Subject, String);
 
 impl Remark {
     /// Returns whether the remark is rare in honest work, and so belongs among the gradebook's warnings.
-    pub(super) fn is_notable(&self) -> bool {
+    fn is_notable(&self) -> bool {
         self.0 <= Subject::SameProgram
     }
 }
@@ -58,6 +58,13 @@ impl Gradebook {
     #[doc(hidden)]
     pub fn remarks(&self) -> Vec<Vec<String>> {
         self.ranked_remarks().into_iter().map(|own| own.into_iter().map(|it| it.1).collect()).collect()
+    }
+
+    /// Returns the remarks on each hand-in that suggest copying, in row order.
+    #[doc(hidden)]
+    pub fn notable_remarks(&self) -> Vec<Vec<String>> {
+        let notable = |own: Vec<Remark>| own.into_iter().filter(Remark::is_notable).map(|it| it.1).collect();
+        self.ranked_remarks().into_iter().map(notable).collect()
     }
 
     pub(super) fn ranked_remarks(&self) -> Vec<Vec<Remark>> {

@@ -6,7 +6,6 @@ use lightcone_words::say;
 
 use super::csv::{number_cell, text_cell, with_byte_order_mark};
 use super::module_report::{Metric, Score};
-use super::remarks::Remark;
 use crate::hand_in::identity::{Identity, Spelling};
 use crate::hand_in::weights::{Components, Grade, Weights};
 use crate::hand_in::{First, Gradebook, Outcome, Row};
@@ -44,8 +43,10 @@ impl Row {
         self.hand_in.as_ref().map(Identity::of).unwrap_or_default().spelling()
     }
 
-    fn completed_tasks(&self) -> usize {
-        self.module().map_or_else(|| self.points(), |report| report.score(Metric::Tasks).count)
+    /// Orders a student's files by their completed tasks. The default grade breaks a tie.
+    pub(super) fn rank(&self) -> (usize, Option<Grade>) {
+        let tasks = self.module().map_or_else(|| self.points(), |report| report.score(Metric::Tasks).count);
+        (tasks, self.grade(Weights::default()))
     }
 
     /// Returns the activities that the grade is computed from, in no particular order.
@@ -75,6 +76,7 @@ impl Row {
             self.student_number().is_empty().then(|| say!("student.no-number").to_owned()),
             first_answers,
             (unverified > 0).then(|| say!("student.unverified", n = unverified)),
+            self.partial_module_warning(),
         ];
         warnings.into_iter().flatten().collect()
     }
@@ -116,12 +118,9 @@ impl Gradebook {
         students
     }
 
-    /// Chooses the file with the most completed tasks. The default grade breaks a tie.
+    /// Chooses the file with the highest rank.
     fn student(&self, mut files: Vec<usize>) -> Student {
-        let rank = |index: &usize| {
-            (self.rows[*index].completed_tasks(), self.rows[*index].grade(Weights::default()))
-        };
-        files.order_by(|one, other| rank(other).cmp(&rank(one)));
+        files.order_by(|one, other| self.rows[*other].rank().cmp(&self.rows[*one].rank()));
         let row = files.remove(0);
         let mut warnings = Vec::new();
         if !files.is_empty() {
@@ -151,7 +150,7 @@ impl Gradebook {
     /// Exports one row per student, with the student's number, name, grade, warnings and file.
     #[doc(hidden)]
     pub fn students_csv(&self, weights: Weights) -> String {
-        let remarks = self.ranked_remarks();
+        let remarks = self.notable_remarks();
         let mut csv = "number,name,grade,warnings,file\n".to_owned();
         for Student { row: index, mut warnings, .. } in self.students() {
             let row = &self.rows[index];
@@ -160,7 +159,7 @@ impl Gradebook {
             warnings.extend(
                 (grade.is_none() && row.hand_in.is_ok()).then(|| say!("student.no-grade").to_owned()),
             );
-            warnings.extend(remarks[index].iter().filter(|it| it.is_notable()).map(Remark::to_string));
+            warnings.extend_from_slice(&remarks[index]);
             let cells = [
                 number_cell(&row.student_number()),
                 text_cell(&row.name()),

@@ -5,14 +5,16 @@ mod class;
 mod gradebook;
 mod module_table;
 mod report;
+mod roster;
 
 use lightcone_app::hand_in::{EXTENSION, HandIn, problems};
 use lightcone_app::{Dialog, Msg, PageMsg};
 use wasm_bindgen_futures::spawn_local;
-use web_sys::{Event, File, HtmlInputElement};
+use web_sys::{Event, File, HtmlInputElement, MouseEvent};
 
 use crate::kit::dialog::{close_button, head_with};
 use crate::kit::dom;
+use crate::kit::double_tap::FirstTap;
 use crate::kit::el::{El, button, el};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
@@ -117,8 +119,21 @@ fn own_work(page: Page) -> Vec<El> {
         }
     };
     let saving = RwSignal::new(Saving::Idle);
+    let is_assignment = page.read(|model| model.course().is_assignment());
+    let number_label = if is_assignment { say!("hand-in.assignment-number") } else { say!("hand-in.number") };
+    let submit = move || {
+        // Only the number can match a hand-in to a class list.
+        if is_assignment && !identity::get().1.contains(char::is_alphanumeric) {
+            saving.set(Saving::NeedsNumber);
+            identity::focus_number();
+        } else {
+            spawn_local(save(page, saving));
+        }
+    };
+    let first_tap = FirstTap::new();
     let form = el("div").shows(move || {
-        let form = identity::form(say!("hand-in.save"), move || spawn_local(save(page, saving)));
+        let form = identity::form_with(number_label, say!("hand-in.save"), submit)
+            .on("click", move |click: MouseEvent| first_tap.note(&click));
         // The button that restored the earlier identity has been removed, which lost the focus.
         if returned.get()
             && let Ok(Some(save)) = form.raw().query_selector("button")
@@ -139,11 +154,12 @@ fn own_work(page: Page) -> Vec<El> {
         (n > 0).then(warning).into_iter().chain(ways).chain([points]).collect()
     });
     let mut contents = el("p").class("muted small").text(say!("hand-in.contents"));
-    if page.read(|model| model.course().is_assignment()) {
+    if is_assignment {
         contents = contents.text(" ").text(say!("hand-in.only-course"));
     }
     let status = el("div").attr("role", "status").shows(move || match saving.get() {
         Saving::Idle => Vec::new(),
+        Saving::NeedsNumber => ask_for_number(page, saving, first_tap),
         Saving::Busy => vec![el("p").text(say!("hand-in.preparing"))],
         Saving::Done { left_out: 0 } => vec![el("p").text(say!("hand-in.downloaded"))],
         Saving::Done { left_out: n } => vec![el("p").class("field-error").text(&say!("hand-in.left-out", n))],
@@ -151,10 +167,24 @@ fn own_work(page: Page) -> Vec<El> {
     vec![el("p").text(say!("hand-in.about")), contents, form, status, points]
 }
 
+/// Builds the request for a student number. Learners who have none, or only want a backup, can still save.
+fn ask_for_number(page: Page, saving: RwSignal<Saving>, first_tap: FirstTap) -> Vec<El> {
+    let skip = el("button").class("link").attr("type", "button").on("click", move |click: MouseEvent| {
+        if !first_tap.is_repeated_by(&click) {
+            spawn_local(save(page, saving));
+        }
+    });
+    vec![
+        el("p").class("field-error").text(say!("hand-in.number-needed")),
+        skip.text(say!("hand-in.save-unnumbered")),
+    ]
+}
+
 /// The progress of a hand-in's download. `left_out` counts the programs and figures that did not fit in the file.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Saving {
     Idle,
+    NeedsNumber,
     Busy,
     Done { left_out: usize },
 }

@@ -87,7 +87,9 @@ fn roster_is_read_as_spreadsheets_save_it() {
         assert_eq!((answer.status, answer.out), (0, wanted), "variant {index}: {}", answer.err);
     }
     for (roster, more, error) in [
-        (&b"PK\x03\x04"[..], &[][..], "roster.csv: it is not a Canvas or Moodle gradebook"),
+        (&b"PK\x03\x04\xff xl/workbook.xml"[..], &[][..], "roster.csv: it is a spreadsheet workbook"),
+        (b"\xd0\xcf\x11\xe0", &[], "roster.csv: it is a spreadsheet workbook"),
+        (b"PK\x03\x04", &[], "roster.csv: it is a workbook or a zip archive"),
         (
             plain.as_bytes(),
             &["--column", "quiz"],
@@ -99,4 +101,96 @@ fn roster_is_read_as_spreadsheets_save_it() {
         assert_eq!((answer.status, answer.out.as_str()), (2, ""));
         has(&answer.err, error);
     }
+}
+
+#[test]
+fn guessed_code_page_is_reported_and_can_be_named() {
+    let folder =
+        Folder::new("code-page", &[THRUSTER, ("a.txt", &file("Nowak", &format!("number 7\n{RIGHT}")))]);
+    let grade = |name: &[u8], more: &[&str]| {
+        let roster = [b"First name;Last name;Album\r\n", name, b";Nowak;7\r\n"].concat();
+        std::fs::write(folder.0.join("r.csv"), roster).expect("a file");
+        let usual = ["a.txt", "--lessons", "lessons", "--roster", "r.csv", "--number-column", "album"];
+        folder.grade(&[&usual, more].concat())
+    };
+    has(&grade(b"\xa3ukasz", &[]).err, "read as Windows-1252, which gives “£ukasz Nowak”");
+    for (bytes, encoding, name) in [
+        (&b"\xa3ukasz"[..], "Windows-1250", "Łukasz"),
+        (b"\xa3ukasz", "cp1250", "Łukasz"),
+        (b"\x91\xbe\x98\x59", "932", "太郎"),
+        ("Łukasz".as_bytes(), "1250", "Łukasz"),
+    ] {
+        let answer = grade(bytes, &["--encoding", encoding]);
+        has(&answer.out, &format!("\n{name},Nowak,7,20.00\n"));
+        assert!(!answer.err.contains("Windows-1252"), "{}", answer.err);
+    }
+    for (encoding, error) in [("polish", "“polish” is unknown"), ("utf-8", "not valid in the code page")]
+    {
+        let answer = grade(b"\xa3ukasz", &["--encoding", encoding]);
+        assert_eq!((answer.status, answer.out.as_str()), (2, ""));
+        has(&answer.err, error);
+    }
+}
+
+/// Returns the work of the simulated student B (grade 29.50) or C (grade 4.93) under another name and number.
+fn renamed(student: char, name: &str, number: &str) -> Vec<u8> {
+    let work = std::fs::read_to_string(format!("{CLASS}/student-{student}.hand-in.txt")).expect("a file");
+    let rest = &work[work.find("\ncourse ").expect("a course")..];
+    format!("lightcone-hand-in 4\nname {name}\nnumber {number}{rest}").into_bytes()
+}
+
+#[test]
+#[ignore = "slow"]
+fn mistyped_and_missing_numbers_give_no_grade_but_a_fuller_name_does() {
+    let roster = "Student,ID,SIS User ID,SIS Login ID,Section,Lightcone module (12),Current Score\n    \
+        Points Possible,,,,,20.00,(read only)\n\"Straße, Noé\",1,004756,s1,A,,\n\"Miller, Robert\",2,4717,s2,A,,\n\
+        \"Test, Kim\",3,4718,s3,A,,\n\"Garcia Lopez, Maria\",4,1009,s4,A,,\n";
+    let files: [(&str, &[u8]); 6] = [
+        ("canvas.csv", roster.as_bytes()),
+        ("first.txt", &renamed('C', "Noé Straße", "004756")),
+        ("final.txt", &renamed('B', "Noé Straße", "")),
+        ("mistyped.txt", &renamed('B', "Bob Miller", "4718")),
+        ("short.txt", &renamed('C', "Maria Garcia", "1009")),
+        ("full.txt", &renamed('B', "Maria Garcia Lopez", "1009")),
+    ];
+    let folder = Folder::new("mix-ups", &files);
+    let added = folder.grade(&["*.txt", "--roster", "canvas.csv"]);
+    let grades = Vec::from_iter(added.out.lines().filter_map(|line| line.rsplit(',').next()));
+    assert_eq!(grades, ["Lightcone", "100.00", "", "", "", "29.50"]);
+    for reason in [
+        "Straße, Noé, 004756 gets no grade, because the hand-in final.txt (Noé Straße) may be this student's later work, but was not matched: no student number",
+        "Miller, Robert, 4717 gets no grade, because no hand-in was found with this number. Check the unmatched hand-in mistyped.txt",
+        "Test, Kim, 4718 gets no grade, because the hand-in mistyped.txt (Bob Miller, 4718) with this number was not matched: the student number belongs to Test, Kim, 4718, who has a different name",
+        "mistyped.txt: this learner handed in the same work as",
+        "The grades are out of the 97 module tasks in “Distributed systems fundamentals”",
+    ] {
+        has(&added.err, reason);
+    }
+    let filled = folder.grade(&["*.txt", "--roster", "canvas.csv", "--fill", "Lightcone module"]);
+    assert_eq!(filled.out, roster.replace("s4,A,", "s4,A,5.90"));
+}
+
+#[test]
+#[ignore = "slow"]
+fn file_with_part_of_the_module_is_flagged_unless_the_course_is_given() {
+    let work = String::from_utf8(renamed('C', "Zed", "1")).expect("UTF-8");
+    let marker = "module 2 networks time agreement project\n";
+    let course = std::fs::read("examples/module-course/course.txt").expect("a course");
+    let folder =
+        Folder::new("partial", &[("lessons/course.txt", &course), ("r.csv", b"First name,ID number\n")]);
+    let grade = |work: &str, more: &[&str]| {
+        std::fs::write(folder.0.join("a.txt"), work).expect("a file");
+        folder.grade(&[&["a.txt"], more].concat())
+    };
+    let shrunk = work.replace(marker, "module 2 networks\n");
+    for output in [&["--gradebook"][..], &["--roster", "r.csv"], &["--csv"], &[]] {
+        let answer = grade(&shrunk, output);
+        has(&(answer.err + &answer.out), "this file holds only part of the module");
+    }
+    has(&grade(&work.replace("edition ghost", "edition x"), &["--gradebook"]).out, "only part of the module");
+    has(&grade(&work.replace(marker, ""), &["--gradebook"]).out, "but holds only lessons");
+    let pinned = grade(&shrunk, &["--gradebook", "--lessons", "lessons"]);
+    has(&pinned.out, ",4.93,");
+    assert!(pinned.err.ends_with("97 module tasks in “Distributed systems fundamentals” (lessons: 16).\n"));
+    assert!(!pinned.out.contains("only part"), "{}", pinned.out);
 }

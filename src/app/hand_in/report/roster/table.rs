@@ -37,10 +37,10 @@ pub(super) fn read(text: &str, separator: char) -> (Vec<Record>, Option<usize>) 
 }
 
 /// Formats a comma-separated line. Unlike in Lightcone's own CSV files, the text of a cell never changes.
-pub(super) fn write(cells: &[String], last: &str) -> String {
+pub(super) fn write(cells: &[String]) -> String {
     let quoted = |cell: &str| match cell.contains([',', ';', '"', '\n']) {
         true => ["\"", &cell.replace('"', "\"\""), "\""].concat(),
         false => cell.to_owned(),
     };
-    Vec::from_iter(cells.iter().map(String::as_str).chain([last]).map(quoted)).join(",") + "\n"
+    Vec::from_iter(cells.iter().map(String::as_str).map(quoted)).join(",") + "\n"
 }

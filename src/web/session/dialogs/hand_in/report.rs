@@ -57,6 +57,7 @@ pub fn results(page: Page, Report { book, other }: &Report) -> Vec<El> {
         el("details").class("skipped muted small").child(summary).child(files)
     });
     let actions = [
+        el("p").class("small").text(&book.describe_assignment().unwrap_or_default()),
         gradebook::section(book, page.gradebook_settings),
         actions.maybe(restore).maybe(regrade),
         el("div").attr("role", "status").shows(report),

@@ -9,7 +9,7 @@ use crate::kit::el::{El, button, el};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
-use crate::kit::{double_tap, storage};
+use crate::kit::{dom, double_tap, storage};
 use crate::session::page::Page;
 
 static SETTINGS: [&Key; 2] = [&NAME, &STUDENT_NUMBER];
@@ -50,6 +50,18 @@ pub fn restore_button(earlier: Identity, then: impl Fn() + 'static) -> El {
 /// Builds the form for the name and student number, which are saved as they are typed. Submitting it calls
 /// `then`.
 pub fn form(label: &str, then: impl Fn() + 'static) -> El {
+    form_with(say!("hand-in.number"), label, then)
+}
+
+/// Moves the focus to the student number in the open dialog.
+pub fn focus_number() {
+    if let Ok(Some(input)) = document().query_selector("dialog[open] [name=student-number]") {
+        dom::focus(&input);
+    }
+}
+
+/// Like [`form`], but with `number_label` above the student number.
+pub fn form_with(number_label: &str, label: &str, then: impl Fn() + 'static) -> El {
     let field = |index: usize, label: &str, attributes: &[(&str, &str)]| {
         let keep = move |event: Event| storage::set_setting(SETTINGS[index], &event_target_value(&event));
         let input = el("input").attrs(&[("maxlength", &MAX_NAME.to_string()), ("value", &value(index))]);
@@ -68,6 +80,6 @@ pub fn form(label: &str, then: impl Fn() + 'static) -> El {
         .class("row")
         .on_submit(then)
         .child(field(0, say!("hand-in.name"), &name))
-        .child(field(1, say!("hand-in.number"), &[]))
+        .child(field(1, number_label, &[("name", "student-number")]))
         .child(el("button").class("primary").on("click", submit_once).text(label))
 }

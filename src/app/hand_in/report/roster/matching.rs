@@ -1,0 +1,200 @@
+//! Decides which hand-in counts for each student on a roster.
+//!
+//! The student number selects a student, and the name must not contradict it. Where a wrong grade is possible,
+//! the student gets none, because a missing grade is noticed and a wrong one is not.
+
+use lightcone_words::controls::printable;
+use lightcone_words::say;
+
+use super::{Roster, is_points_row, names};
+use crate::hand_in::Row;
+use crate::hand_in::identity::{Identity, Spelling};
+
+/// A student on the roster.
+pub(super) struct Entry {
+    /// The index in [`Roster::rows`].
+    pub(super) row: usize,
+    /// The name and first identifier, for messages.
+    pub(super) identity: Identity,
+    name: Spelling,
+    /// Each of the student's identifiers, normalised and in lower case.
+    numbers: Vec<(Spelling, String)>,
+}
+
+/// A hand-in with the result of looking it up on the roster.
+pub(super) struct Lookup<'a> {
+    pub(super) file: &'a Row,
+    spelling: Spelling,
+    /// The indices of the entries that have the hand-in's number.
+    numbered: Vec<usize>,
+    /// Whether the hand-in belongs to the only one of those entries.
+    pub(super) verdict: Verdict,
+}
+
+/// Whether a hand-in belongs to the student whose number it has.
+#[derive(PartialEq, Eq)]
+pub(super) enum Verdict {
+    /// The name confirms the number.
+    Confirmed,
+    /// The name neither confirms nor contradicts the number, like a nickname or a name in another script.
+    Plausible,
+    /// The hand-in is plausible, but another with a different name leads to the same student.
+    Contested,
+    /// The hand-in belongs to no student, for this reason.
+    Unmatched(String),
+}
+
+/// What the hand-ins mean for one student on the roster.
+pub(super) enum Finding<'a> {
+    /// The file `counted` gives the grade, and the student's files `unused` do not.
+    Graded { counted: &'a Lookup<'a>, unused: Vec<&'a Lookup<'a>> },
+    /// The file `matched` is the student's, but the unmatched file `fuller` may be their later work.
+    Superseded { matched: &'a Lookup<'a>, fuller: &'a Lookup<'a> },
+    /// This unmatched file has the student's number.
+    SameNumber(&'a Lookup<'a>),
+    /// This unmatched file has a name like the student's.
+    SimilarName(&'a Lookup<'a>),
+    /// No file leads to the student.
+    Missing,
+}
+
+impl Lookup<'_> {
+    /// Returns why the hand-in was not matched, or `None` if it was.
+    pub(super) fn why_unmatched(&self) -> Option<&str> {
+        match &self.verdict {
+            Verdict::Confirmed | Verdict::Plausible => None,
+            Verdict::Contested => Some(say!("roster.contested")),
+            Verdict::Unmatched(why) => Some(why),
+        }
+    }
+
+    /// Returns the index of the entry that the hand-in was matched to.
+    pub(super) fn entry(&self) -> Option<usize> {
+        self.numbered.first().copied().filter(|_| self.why_unmatched().is_none())
+    }
+}
+
+impl Roster {
+    pub(super) fn entries(&self) -> Vec<Entry> {
+        let mut entries = Vec::new();
+        // Canvas has rows for the assignments' maximum points and posting policies.
+        for (row, cells) in self.rows.iter().enumerate().filter(|(_, cells)| !is_points_row(cells)) {
+            let name = self.name_in(cells);
+            let mut numbers = Vec::from_iter(self.identifiers.iter().map(|at| cells[*at].trim()));
+            numbers.retain(|number| !number.is_empty());
+            if name.trim().is_empty() && numbers.is_empty() {
+                continue;
+            }
+            let identity = Identity { name, number: numbers.first().copied().unwrap_or_default().to_owned() };
+            let numbers = numbers.iter().map(|number| (number_spelling(number), number.to_lowercase()));
+            entries.push(Entry { row, name: identity.spelling(), identity, numbers: numbers.collect() });
+        }
+        entries
+    }
+
+    /// Looks up each of `files` among `entries`.
+    pub(super) fn look_up<'a>(&self, entries: &[Entry], files: &[&'a Row]) -> Vec<Lookup<'a>> {
+        let mut all = Vec::from_iter(files.iter().map(|file| self.look_up_one(entries, file)));
+        let is_contested = |own: &Lookup<'_>| {
+            let is_rival = |other: &Lookup<'_>| {
+                other.entry() == own.entry() && !names::fit(&own.spelling, &other.spelling)
+            };
+            own.verdict == Verdict::Plausible
+                && all.iter().any(|other| !std::ptr::eq(own, other) && is_rival(other))
+        };
+        for index in Vec::from_iter((0..all.len()).filter(|index| is_contested(&all[*index]))) {
+            all[index].verdict = Verdict::Contested;
+        }
+        all
+    }
+
+    /// Looks up a hand-in by its number. A name alone never matches.
+    fn look_up_one<'a>(&self, entries: &[Entry], file: &'a Row) -> Lookup<'a> {
+        let (spelling, number) = (file.spelling(), file.student_number().trim().to_lowercase());
+        let those = |fits: &dyn Fn(&Entry) -> bool| {
+            Vec::from_iter((0..entries.len()).filter(|index| fits(&entries[*index])))
+        };
+        let mut numbered = those(&|entry| entry.numbers.iter().any(|(_, known)| *known == number));
+        if numbered.is_empty() {
+            // Spreadsheets and students drop leading zeros, so a similar number counts if the name confirms it.
+            numbered = those(&|entry| {
+                entry.numbers.iter().any(|(known, _)| spelling.has_number_of(known))
+                    && names::fit(&spelling, &entry.name)
+            });
+        }
+        let verdict = match (&file.hand_in, &numbered[..]) {
+            (Err(why), _) => Verdict::Unmatched(why.clone()),
+            (_, []) if number.is_empty() => Verdict::Unmatched(say!("student.no-number").to_owned()),
+            (_, []) => Verdict::Unmatched(match self.column_with_number(entries, &spelling) {
+                Some(heading) => say!("roster.unsearched-number", heading = printable(heading)),
+                None => say!("roster.unknown-number").to_owned(),
+            }),
+            (_, [index]) => check_name(&spelling, &entries[*index], entries),
+            _ => Verdict::Unmatched(say!("roster.repeated-number").to_owned()),
+        };
+        Lookup { file, spelling, numbered, verdict }
+    }
+
+    /// Returns the heading of a column that has the hand-in's number in a row with the hand-in's name.
+    fn column_with_number(&self, entries: &[Entry], own: &Spelling) -> Option<&str> {
+        let mut named = entries.iter().filter(|entry| names::fit(own, &entry.name));
+        let has_number = |cell: &String| own.has_number_of(&number_spelling(cell));
+        let index = named.find_map(|entry| self.rows[entry.row].iter().position(has_number))?;
+        Some(&self.headings[index])
+    }
+}
+
+fn number_spelling(number: &str) -> Spelling {
+    Identity { name: String::new(), number: number.to_owned() }.spelling()
+}
+
+/// Judges whether a hand-in with the name `own` belongs to `entry`, whose number it has.
+fn check_name(own: &Spelling, entry: &Entry, entries: &[Entry]) -> Verdict {
+    if own.has_name_of(&entry.name) {
+        return Verdict::Confirmed;
+    }
+    let mut others = entries.iter().filter(|other| other.row != entry.row).map(|other| &other.name);
+    if names::fit(own, &entry.name) {
+        let has_namesake = others.any(|other| own.has_name_of(other));
+        return if has_namesake { Verdict::Plausible } else { Verdict::Confirmed };
+    }
+    let (shared, name) = (names::shared_words(own, &entry.name), entry.identity.says());
+    if others.any(|other| names::fit(own, other) || shared > 0 && names::shared_words(own, other) > shared) {
+        Verdict::Unmatched(say!("roster.foreign-number", name))
+    } else if names::contradict(own, &entry.name) {
+        Verdict::Unmatched(say!("roster.contradicting-name", name))
+    } else {
+        Verdict::Plausible
+    }
+}
+
+/// Returns what `lookups` mean for the entry with the given index.
+pub(super) fn finding<'a>(index: usize, entries: &[Entry], lookups: &'a [Lookup<'a>]) -> Finding<'a> {
+    let name = &entries[index].name;
+    let mut own = Vec::from_iter(lookups.iter().filter(|it| it.entry() == Some(index)));
+    let mut unmatched = lookups.iter().filter(|it| it.entry().is_none());
+    let Some(best) = (0..own.len()).rev().max_by_key(|at| own[*at].file.rank()) else {
+        if let Some(lookup) = unmatched.clone().find(|it| it.numbered.contains(&index)) {
+            return Finding::SameNumber(lookup);
+        }
+        let likeness =
+            |it: &Lookup<'_>| (names::fit(&it.spelling, name), names::shared_words(&it.spelling, name));
+        let closest = unmatched.map(|it| (likeness(it), it)).max_by_key(|(likeness, _)| *likeness);
+        return match closest {
+            Some(((false, 0), _)) | None => Finding::Missing,
+            Some((_, lookup)) => Finding::SimilarName(lookup),
+        };
+    };
+    let may_be_own = |it: &Lookup<'_>| {
+        let is_named_exactly = || entries.iter().any(|entry| it.spelling.has_name_of(&entry.name));
+        it.verdict == Verdict::Contested && it.numbered == [index]
+            || it.spelling.has_name_of(name)
+            || own.iter().any(|file| it.spelling.has_name_of(&file.spelling))
+            || names::fit(&it.spelling, name) && !is_named_exactly()
+    };
+    // A hand-in does not record when it was saved, but a student's later file has more work.
+    match unmatched.find(|it| may_be_own(it) && it.file.rank() > own[best].file.rank()) {
+        Some(fuller) => Finding::Superseded { matched: own[best], fuller },
+        None => Finding::Graded { counted: own.remove(best), unused: own },
+    }
+}
