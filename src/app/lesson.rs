@@ -12,6 +12,8 @@
 //! | `scene`, `lab` | switching between a lesson's scenes; opening a lesson in the Lab |
 //! | `frame`, `plan` | the visible time range of a run, and its playback |
 //! | `feedback`, `credit`, `drag`, `flips` | a step's texts, grading evidence, drag point and switch labels |
+//! | `explanation`, `sentences` | the part of an explanation that is shown at first; splitting HTML into sentences |
+//! | `pacing` | keeping words and targets in step with the picture |
 //! | `cell`, `counterexample`, `quizzing` | a table cell's run, a search result and a quiz within a step |
 //! | `pending_fix` | a fix whose verification may continue after its step is left |
 //! | `screen` | the view-models |
@@ -29,6 +31,8 @@ mod counterexample;
 mod credit;
 #[doc(hidden)]
 pub mod drag;
+#[doc(hidden)]
+pub mod explanation;
 mod feedback;
 pub mod file;
 mod flips;
@@ -38,6 +42,8 @@ mod kinds;
 mod lab;
 #[doc(hidden)]
 pub mod open_question;
+#[doc(hidden)]
+pub mod pacing;
 pub mod paper;
 #[doc(hidden)]
 pub mod pending_fix;
@@ -52,6 +58,7 @@ mod released;
 pub(crate) mod replay;
 mod scene;
 pub(crate) mod screen;
+mod sentences;
 mod state;
 pub(crate) mod tidying;
 

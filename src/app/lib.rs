@@ -120,8 +120,8 @@ pub use lesson::{
 };
 #[doc(hidden)]
 pub use lesson::{
-    beats, chapter, drag, open_question, pending_fix, problem_file, problem_step, puzzle_step, recap,
-    restore_solution, right_answer,
+    beats, chapter, drag, explanation, open_question, pacing, pending_fix, problem_file, problem_step,
+    puzzle_step, recap, restore_solution, right_answer,
 };
 pub use link::{BadLink, Link};
 pub use model::{Dialog, Model, Notice};

@@ -13,6 +13,7 @@ pub mod judged;
 mod kind;
 pub mod log_figure;
 mod own_vectors;
+mod pins;
 mod protocol;
 pub(crate) mod question;
 pub mod shop_world;
@@ -39,7 +40,7 @@ pub use self::kind::PictureKind;
 pub(crate) use self::view::hides_line_numbers;
 use crate::lab::camera;
 use crate::session::Revision;
-use crate::{Axis, Model, StagingCache, aids, screen, titles};
+use crate::{Axis, Model, StagingCache, aids, pacing, screen, titles};
 
 /// The cache key of a ghost (the previous run, drawn faintly): the current run's revision, and the ghost's
 /// event count and end time.
@@ -70,6 +71,7 @@ pub struct PictureCache {
     pointed: (Option<MessageId>, Option<EventId>),
     /// The previous label positions in the main diagram and in the two comparison runs.
     labels: [LabelMemory; 3],
+    pins: pins::Pins,
 }
 
 impl PictureCache {
@@ -112,6 +114,8 @@ impl PictureCache {
             staging.badges = badges::signs(model);
         }
         let mut memory = std::mem::take(&mut self.labels[0]);
+        let is_between_taps = pacing::awaits_further_tap(model) && pacing::added_acts(model) > 0;
+        memory.hold(is_between_taps && pacing::keeps_labels(model));
         let dots = staging.dots.as_deref();
         let mut stage =
             self.with_source(model, dots, |source| memory.stage(source, laid, &staging, model.is_moving()));

@@ -25,7 +25,7 @@ mod waits;
 use std::collections::BTreeMap;
 
 pub use lightcone_analysis::instrument::{InstrumentKind, InstrumentSpec};
-use lightcone_engine::base::{NodeId, TrueTime};
+use lightcone_engine::base::{MessageId, NodeId, TrueTime};
 use lightcone_engine::sim::{Engine, NodeCard, Trace, Widget};
 use lightcone_words::say;
 
@@ -76,6 +76,15 @@ pub struct Input<'a> {
     pub is_network: bool,
     /// Whether the learner reached this state by stepping a single turn, which the caption then describes.
     pub is_stepped: bool,
+}
+
+/// Returns the keys of [`Input::positions`] that pin the centre of a message's label, as x and y in pixels.
+#[doc(hidden)]
+pub fn label_keys(trace: &Trace, message: MessageId) -> [String; 2] {
+    let sent = trace.sent(message).map_or(0, |event| trace.at(event).0);
+    let (from, to) = (trace.sender(message).0, trace.receiver(message).0);
+    let nth = trace.message_ref(message, 0).nth;
+    ["x", "y"].map(|axis| format!("label {from} {to} {nth} {sent} {axis}"))
 }
 
 impl Input<'_> {

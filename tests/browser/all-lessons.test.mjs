@@ -1,5 +1,6 @@
 /*! Every lesson, played to its end through its own buttons, on a phone and on a laptop. The small size has only the
- * path's lessons on the laptop, and a sample of the others on the phone. The path's lessons must also fit both windows without scrolling.
+ * path's lessons on the laptop, and a sample of the others on the phone. The path's lessons must also fit both windows without scrolling,
+ * and the module's must fit the phone after every answer.
  *
  * Each goal is solved by hand, with a finger on the phone. What each step's picture holds is checked natively; here nothing
  * of the page may lie on that picture.
@@ -12,7 +13,7 @@ import { lessonsOffPath } from "./extended.mjs";
 import { ALL, pageTest, sharedPageTests } from "./harness.mjs";
 import { FINGER, MOUSE, isSolved, play, stamp, steps, win } from "./player.mjs";
 import { LAPTOP, PHONE, stepOutOfSight } from "./sight.mjs";
-import { CORE, PATH_LESSONS, openLesson } from "./syllabus.mjs";
+import { CORE, ENDING, PATH_LESSONS, openLesson } from "./syllabus.mjs";
 import { MAX_CONTROLS, controls, eventually, pictureShare } from "./words.mjs";
 
 const ROOT = resolve(fileURLToPath(import.meta.url), "../../..");
@@ -90,6 +91,30 @@ const moving = (page) =>
     return [...running.map((it) => it.animationName ?? it.transitionProperty), ...(isMoving ? ["the picture"] : [])];
   });
 
+/**
+ * Gives each answer to the question at `place` in turn, and returns what is then out of sight. Leaves the question open.
+ * @param {import("playwright-core").Page} page
+ * @param {number} place
+ */
+async function faultsAfterEachAnswer(page, place) {
+  const faults = [];
+  const [answers, marks] = [page.locator(".answer"), page.locator(".steps button")];
+  const count = await answers.count();
+  for (let nth = 0; nth < count; nth++) {
+    await answers.nth(nth).dispatchEvent("click");
+    await page.locator(".said").waitFor();
+    faults.push(...(await stepOutOfSight(page, true)).map((what) => `answer ${nth + 1}: ${what}`));
+    // A step that is visited again offers to start again.
+    for (const to of [place === 0 ? 1 : place - 1, place]) {
+      await marks.nth(to).dispatchEvent("click");
+      await page.locator(`.steps button:nth-child(${to + 1})[aria-current=step]`).waitFor({ state: "attached" });
+    }
+    await page.getByText("Start this step again").dispatchEvent("click");
+    await answers.first().waitFor();
+  }
+  return faults;
+}
+
 for (const [viewport, lessons] of PASSES) {
   const { width } = viewport;
   // Each width has one of the themes, so that no page is opened for a theme alone.
@@ -119,6 +144,9 @@ for (const [viewport, lessons] of PASSES) {
         // `step.test.mjs` measures a puzzle's board.
         await (step.win ? win(page, step.win) : measure(where, false));
         await eventually.equal(() => new URL(page.url()).hash, `#${id}/${step.id}`);
+        if (viewport === PHONE && [...CORE, ENDING].includes(id) && step.hasRun) {
+          missed.push(...(await faultsAfterEachAnswer(page, place)).map((what) => `${where}, ${what}`));
+        }
         if (step.stamps) {
           await stamp(page, step.stamps);
           if (PATH_LESSONS.includes(id)) missed.push(...(await stepOutOfSight(page, true)).map((what) => `${where}, answered: ${what}`));

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { fileURLToPath } from "node:url";
 import { code } from "./editor.mjs";
 import { BLANK, firstUnlessAll, pageTest } from "./harness.mjs";
-import { button, eventually } from "./words.mjs";
+import { button, eventually, settled } from "./words.mjs";
 
 const EXAMPLE = fileURLToPath(new URL("../../examples/beats.md", import.meta.url));
 
@@ -74,4 +74,42 @@ pageTest("Next stays in one place when an introduction ends", { guided: true, be
     const { x, y } = await page.locator(".step-ways > :is(.next, .skips)").boundingBox();
     return Math.hypot(x - before.x, y - before.y) < 10;
   }, "Next is in the same place below an editor");
+});
+
+/** Runs in the page. Nearly stops its clock, so that playback advances only when it is skipped. */
+function stopClock() {
+  let now = 0;
+  performance.now = () => (now += 0.01);
+}
+
+const PLAYING = { guided: true, beats: true, viewport: { width: 390, height: 664 }, reducedMotion: "no-preference", before: stopClock };
+
+pageTest("a beat's outcome and a question's answers wait for the picture, and the explanation opens below its lead", { ...PLAYING, hash: "#last-write-wins/lost-write" }, async ({ page, expectAccessible }) => {
+  const opacity = () => page.locator(".beat-outcome").evaluate((it) => getComputedStyle(it).opacity);
+  const next = () => page.locator(".beat-next").press("Enter");
+  while (!(await page.locator(".is-pending").count())) await next();
+  const sentence = await page.locator("#step-heading").textContent();
+  assert.equal(await opacity(), "0");
+  await next();
+  await eventually.equal(opacity, "1");
+  assert.equal(await page.locator("#step-heading").textContent(), sentence);
+
+  await button(page, "Skip").press("Enter");
+  const answer = page.locator(".answer").first();
+  await eventually.equal(() => answer.getAttribute("aria-disabled"), "true");
+  await answer.dblclick({ force: true });
+  await eventually.equal(() => answer.getAttribute("aria-disabled"), null);
+  assert.equal(await page.locator(".answer.is-chosen").count(), 0);
+
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await settled(page);
+  await answer.press("Enter");
+  const [more, card] = [button(page, "More"), page.getByRole("group", { name: "Explanation" })];
+  const place = await more.boundingBox();
+  assert.ok(await card.isHidden());
+  await more.click();
+  const [own, stage] = [await card.boundingBox(), await page.locator(".guided-stage").boundingBox()];
+  assert.deepEqual(await more.boundingBox(), place);
+  assert.ok(place.y + place.height <= own.y && own.y + own.height <= stage.y, "the card covers neither the lead nor the picture");
+  await expectAccessible();
 });

@@ -9,6 +9,7 @@ import { fileURLToPath } from "node:url";
 import { perform } from "./hand.mjs";
 import { ALL, sharedPageTests } from "./harness.mjs";
 import { FINGER, MOUSE, isSolved, middle, quantity, set, steps } from "./player.mjs";
+import { PHONE } from "./sight.mjs";
 import { LESSONS } from "./syllabus.mjs";
 import { eventually, settled } from "./words.mjs";
 
@@ -212,13 +213,31 @@ for (const [width, height] of [[390, 844], [1440, 900]]) {
     await eventually.match(() => label.getAttribute("aria-label"), /^Lose/);
   });
 
+  if (isFinger) test("feedback on a first tap moves neither the picture nor the other targets", async ({ page }) => {
+    await page.setViewportSize(PHONE);
+    for (const [address, first, others] of [
+      ["antarctica/elect-in-time", "[data-node=S2]", "[data-node=S3], [data-node=S4], [data-node=S5]"],
+      ["telemetry/alarm", ".of-message[aria-label*='frame 4']", ".of-message[aria-label*='frame 5']"],
+      ["two-questions/cut-off", "[data-message=message-3-1-2-0]", "[data-message=message-3-2-0-0], [data-message=message-2-3-0-0]"],
+    ]) {
+      await open(page, address);
+      const places = () => page.locator(`.pic, .hints .link, ${others}`).evaluateAll((all) => all.map((it) => it.getBoundingClientRect()).flatMap(({ x, y, bottom }) => [x, y, bottom]));
+      const before = await places();
+      await taps(page, await pointerOf(page, isFinger), [await middle(page.locator(first))]);
+      await page.locator(".miss p").waitFor();
+      const after = await places();
+      assert.ok(before.length > 6 && before.every((at, nth) => Math.abs(at - after[nth]) <= 3), `${address}: ${before} became ${after}`);
+    }
+    await page.setViewportSize({ width, height });
+  });
+
   if (isFinger) test("feedback on a failed attempt covers no control", async ({ page }) => {
     await open(page, "ghost/raise-the-fence");
     await page.getByText("give up", { exact: true }).click();
     await page.locator(".miss p").waitFor();
     await page.evaluate(() => scrollTo(0, 0));
     const [controls, miss] = [await page.locator(".controls").boundingBox(), await page.locator(".miss").boundingBox()];
-    assert.ok(miss.y + miss.height <= controls.y);
+    assert.ok(controls.y + controls.height <= miss.y);
   });
 
   if (isFinger) test("feedback on a failed drag neither moves the picture nor hides the instructions", async ({ page }) => {

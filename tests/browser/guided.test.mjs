@@ -160,7 +160,7 @@ pageTest("whoever answers wrongly sees that answer tried, and then the right one
   await answer(page, 1);
   const held = (name) => page.getByRole("switch", { name, exact: true }).getAttribute("aria-checked");
   await eventually.deepEqual(async () => [await held("There is one administrator"), await held("The network is reliable")], ["false", "true"]);
-  await eventually.match(() => page.locator(".step").innerText(), /Not quite\.\s+Right answer: None of the eight\..*\s+About your answer:\s+The bank blocks the network for a while/);
+  await eventually.match(() => page.locator(".step").innerText(), /Not quite\.\s+The bank blocks the network for a while.*\s+Right answer: None of the eight\./);
   assert.equal(await page.locator(".answer").count(), 0);
   await page.locator(".next").click();
   await page.getByText(/Ann asked \d+ times for four things/).waitFor();

@@ -57,32 +57,29 @@ function inspect({ needed, optional }) {
  */
 export const outOfSight = (page, needed, optional = []) => page.evaluate(inspect, { needed, optional });
 
-/** Runs in the page. If the explanation scrolls, returns the number of lines that its box has for prose. */
-async function scrollingExplanation() {
-  const box = document.querySelector(".explanation-text");
-  if (!box || box.scrollHeight - box.clientHeight <= 4) return undefined;
-  // The cue appears once the page has measured the box.
-  for (let frames = 0; frames < 2; frames++) await new Promise(requestAnimationFrame);
-  return { lines: (box.clientHeight - (box.querySelector("pre")?.offsetHeight ?? 0)) / parseFloat(getComputedStyle(box).lineHeight) };
+/** Runs in the page. Describes each visible part of the explanation that breaks off, and each that scrolls. */
+function brokenSentences() {
+  const parts = [...document.querySelectorAll(":is(.lead, .said) > .run-in")].filter((it) => it.textContent.trim() && it.checkVisibility());
+  const unfinished = parts.map((it) => it.textContent.trim()).filter((text) => !/[.!?][”’)]*$/.test(text));
+  const scrolling = [...document.querySelectorAll(".explanation, .lead")].filter((it) => it.scrollHeight - it.clientHeight > 6);
+  return [...unfinished.map((text) => `"…${text.slice(-30)}" is no whole sentence`), ...scrolling.map(() => "the explanation is cut off")];
 }
 
 const PICTURE = ".guided-stage :is(.pic, .step-figure, .board-place, .sketch)";
-const TOLD = [".step > :is(.said, .reached, .explanation, .prose:not(:has(.summary)))", ".repair", ".stage-caption:not(.is-unused, .is-repeated)", ".of-card", ".instrument-target[data-node]"];
+const TOLD = [".step > :is(.said, .reached, .explanation, .is-claim, .prose:not(:has(.summary)))", ".repair", ".stage-caption:not(.is-unused, .is-repeated)", ".of-card", ".instrument-target[data-node]"];
 const CONTROLS = [".answer", ".answers .primary", ".controls", ".flips .switch", ".hand .row", ".offer", ".program-excerpt", ".instrument-handle", ".pick", ".problem-actions .primary"];
 
 /**
  * Describes the parts of a lesson step that are not visible without scrolling. Checks the text and picture, plus the controls
- * before the step is answered or the Next button afterwards. An explanation may scroll within its own box, which must
- * then show a cue and at least two lines besides any code.
+ * before the step is answered or the Next button afterwards. The visible part of an explanation must end in a
+ * whole sentence.
  *
  * @param {Page} page
  * @param {boolean} isAnswered
  */
 export async function stepOutOfSight(page, isAnswered) {
   // Reset the scroll positions, because Playwright scrolls to whatever it clicks.
-  await page.evaluate(() => [document.scrollingElement, ...document.querySelectorAll(".step, .step-problem, .explanation-text")].forEach((it) => it.scrollTo(0, 0)));
-  const scrolling = await page.evaluate(scrollingExplanation);
-  const needed = ["#step-heading", PICTURE, ...(scrolling ? [".explanation-cue"] : [])];
-  const faults = await outOfSight(page, needed, [...TOLD, ...(isAnswered ? [".next"] : CONTROLS)]);
-  return scrolling && scrolling.lines < 2 ? [...faults, `the explanation has room for ${scrolling.lines.toFixed(1)} lines`] : faults;
+  await page.evaluate(() => [document.scrollingElement, ...document.querySelectorAll(".step, .step-problem")].forEach((it) => it.scrollTo(0, 0)));
+  const faults = await outOfSight(page, ["#step-heading", PICTURE], [...TOLD, ...(isAnswered ? [".next"] : CONTROLS)]);
+  return [...faults, ...(await page.evaluate(brokenSentences))];
 }

@@ -10,7 +10,7 @@ use lightcone_engine::base::{Duration, TrueTime};
 pub use self::sentence::Sentence;
 use super::frame::{self, Camera};
 use super::kinds::{Entry, Kind};
-use super::{LessonMsg, Phase, Stop};
+use super::{LessonMsg, Phase, Stop, pacing};
 use crate::{Model, Msg, Pace};
 
 /// Minimum and maximum duration of one introductory animation (beat) of a lesson step.
@@ -24,7 +24,8 @@ pub enum BeatMsg {
     Enable,
     /// Plays the introductory animation (beat) with this zero-based index.
     Go(usize),
-    /// Plays the next introductory animation (beat). After the last one, shows the lesson step's task.
+    /// Plays the next introductory animation (beat). After the last one, shows the lesson step's task. If a
+    /// part of the current caption is still held back, skips to the end of the current animation instead.
     Next,
     /// Plays the previous introductory animation (beat). If there is none, returns to the previous lesson
     /// step.
@@ -42,7 +43,7 @@ pub(super) struct BeatState {
     is_finished: bool,
     /// The simulation time at which the current introductory animation (beat) ends.
     end: TrueTime,
-    sentence: Sentence,
+    pub sentence: Sentence,
 }
 
 /// The view-model of a beat, one of a step's introductory animations.
@@ -80,6 +81,7 @@ pub(super) fn update(model: &mut Model, msg: BeatMsg) {
     match (msg, model.guide().beat.index) {
         (BeatMsg::Enable, _) => model.lesson.enable_beats(),
         (BeatMsg::Go(index), _) if index < count && model.guide().is_shown => show(model, step, index),
+        (BeatMsg::Next, Some(_)) if pacing::is_outcome_pending(model) => Beats.played(model),
         (BeatMsg::Next, Some(index)) if index + 1 < count => show(model, step, index + 1),
         (BeatMsg::Next, Some(_)) => finish(model),
         (BeatMsg::Skip, Some(_)) => model.enter(step),

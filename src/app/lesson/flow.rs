@@ -14,7 +14,7 @@ pub(super) use self::visits::Visits;
 use super::beats::{self, BeatMsg};
 use super::frame::{self, REVEAL_DURATION};
 use super::kinds::Entry;
-use super::{CellRun, Guide, Phase, Progress, Stop, tidying};
+use super::{CellRun, Guide, Phase, Progress, Stop, pacing, tidying};
 use crate::lab::continued;
 use crate::view::{Axis, Selection, Sight, ViewAs};
 use crate::{Dialog, Link, Model, Pace, Panel};
@@ -140,6 +140,7 @@ impl Model {
                     self.view.selection = Selection::Event(event);
                 }
             }
+            LessonMsg::Pick(_) if pacing::is_question_pending(self) => pacing::finish_playback(self),
             LessonMsg::Pick(event) => {
                 let picks = self.picks();
                 if let Some(nth) = picks.iter().position(|pick| *pick == Some(event)) {

@@ -243,7 +243,7 @@ fn start(model: &mut Model, plan: Plan, to: Position) {
 }
 
 /// Finishes playback at position `to`.
-fn arrive(model: &mut Model, to: Position) {
+pub(super) fn arrive(model: &mut Model, to: Position) {
     if !replay::finish(model) {
         model.pace = Pace::Still;
         model.seek(to);

@@ -8,7 +8,7 @@ use lightcone_engine::base::{Duration, EventId, NodeId, TrueTime};
 use lightcone_engine::sim::{EventKind, Trace};
 
 use super::drag::Drag;
-use super::{Phase, Stop, Told, frame};
+use super::{Phase, Stop, Told, frame, pacing};
 use crate::{Model, Msg, NetworkMsg, Pace, Selection};
 
 /// Minimum and maximum duration of a replay.
@@ -91,6 +91,10 @@ pub(crate) fn begin(model: &mut Model) {
     let (guide, trace) = (model.guide(), model.trace());
     let Replay::Due(old) = &guide.replay else { return };
     if model.session.is_rerunning() {
+        return;
+    }
+    if pacing::awaits_further_tap(model) {
+        *model.lesson.replay_mut() = Replay::None;
         return;
     }
     let common = trace.events().zip(old).take_while(|(event, old)| signature(trace, *event) == **old).count();

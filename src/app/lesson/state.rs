@@ -116,6 +116,8 @@ pub struct Guide {
     pub(super) is_credited: bool,
     /// The result and feedback texts, filled in once the step is answered.
     pub told: Told,
+    /// The feedback on the correct answer, as HTML. It precedes the explanation in some views of the step.
+    pub(super) right_reply: String,
     /// The range of simulation time that the picture shows.
     pub frame: Option<(TrueTime, TrueTime)>,
     /// Precomputed layout information for the current step.
@@ -459,11 +461,13 @@ impl LessonState {
         };
         // After a wrong answer the learner never selects the correct one, so show its feedback too.
         let right = guide.wrong_choice().and(guide.right_choice()).filter(|_| !guide.is_right_run_due());
+        let right_reply = reply(guide.right_choice());
         self.guide.told = Told {
             result: step.result.html(evidence),
             reply: reply(guide.prediction()),
             answer: reply(right) + &step.answer.html(evidence),
         };
+        self.guide.right_reply = right_reply;
     }
 
     /// Replaces the step's result texts, for example to describe a run other than its own.

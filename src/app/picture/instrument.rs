@@ -5,9 +5,9 @@ use lightcone_diagram::shape::Drawing;
 use lightcone_diagram::{Axis, Stage, View};
 
 use super::PictureCache;
-use crate::Model;
 use crate::lab::{camera, protocol};
 use crate::subject::Subject;
+use crate::{Model, pacing};
 
 impl PictureCache {
     /// Draws the model's instrument at `size` pixels. Returns `None` if no instrument is shown, and an error
@@ -44,7 +44,8 @@ impl PictureCache {
         // A protocol offers its diagram separately, so its lesson's picture gets the whole stage.
         let has_strip = model.guide().has_strip() && protocol::current(model).is_none();
         let state = &model.page().instrument;
-        Some(self.with_source(model, None, |source| {
+        let pinned = pacing::keeps_labels(model).then(|| self.pins.positions(model, size));
+        let drawn = self.with_source(model, None, |source| {
             instruments::draw(&Input {
                 spec,
                 source,
@@ -55,7 +56,7 @@ impl PictureCache {
                 seats: &crate::lesson::reserved_lanes(model),
                 is_in_seconds: model.guide().is_in_seconds(),
                 dial: &|name| model.dial_state(name),
-                positions: &state.positions,
+                positions: pinned.as_ref().unwrap_or(&state.positions),
                 taps: &crate::screen::node_taps(model),
                 pointed: state.pointed,
                 is_asking: model.has_open_question(),
@@ -64,7 +65,11 @@ impl PictureCache {
             })
             .map(|drawn| super::question::framed(model, model.trace(), drawn))
             .map(|drawn| if has_strip { drawn } else { Instrument { strip: 0.0, ..drawn } })
-        }))
+        });
+        if let (Some(_), Ok(drawn)) = (pinned, &drawn) {
+            self.pins.record(model, drawn);
+        }
+        Some(drawn)
     }
 
     /// Draws a workload's client calls. The layout covers the whole run, so that it does not shift during

@@ -8,7 +8,7 @@ use lightcone_diagram::network::large::{
     self, Decorations, Fuse, Glyph, MessageShape, MessageStyle, Mover, Popup,
 };
 use lightcone_diagram::network::{NetworkView, PacketMark, World, WorldView};
-use lightcone_diagram::shape::{Point, Shape, Style};
+use lightcone_diagram::shape::{Figure, Point, Shape, Style};
 use lightcone_diagram::{Colour, Drawing, Hit, Tone};
 use lightcone_engine::base::{Duration, MessageId, NodeId, Sort, TrueTime};
 use lightcone_engine::sim::{Engine, Icon};
@@ -83,12 +83,14 @@ pub(crate) fn shop_world_with_focus(
     }
     let mut world = frame(&world);
     let Some(focus) = focus.filter(|focus| focus.is_held) else { return world };
-    for figure in world.drawing.layers.iter_mut().flatten() {
-        let is_other = match figure.hit {
-            Some(Hit::Message(message, _)) => !focus.order.messages.contains(&message),
-            _ => figure.class == "fuse" && focus.order.outcome != OrderStatus::Open,
-        };
-        if is_other {
+    let is_other = |figure: &Figure| match figure.hit {
+        Some(Hit::Message(message, _)) => !focus.order.messages.contains(&message),
+        _ => figure.class == "fuse" && focus.order.outcome != OrderStatus::Open,
+    };
+    for layer in &mut world.drawing.layers {
+        // The label of another order's loss would be taken for the loss that the caption describes.
+        layer.retain(|figure| figure.class != "callout" || !is_other(figure));
+        for figure in layer.iter_mut().filter(|figure| is_other(figure)) {
             figure.shapes = figure.shapes.drain(..).flat_map(faint).collect();
         }
     }
@@ -154,7 +156,11 @@ fn decorated_world(
         mover: mover(engine, ledger, now),
         foreigner: Some(BANK),
         badges: worn.map(|(_, node, glyph)| (node, glyph)).collect(),
-        popups: popups(ledger, now, focus).into_iter().chain(stale_address(engine, ledger, now)).collect(),
+        popups: popups(ledger, now, focus)
+            .into_iter()
+            .chain(stale_address(engine, ledger, now))
+            .chain(focus.and_then(|focus| earlier_loss(engine, ledger, now, focus)))
+            .collect(),
         bill: ledger.orders().iter().map(|order| order.cents).sum(),
         fuses: fuses(engine, ledger, now),
     };
@@ -211,6 +217,23 @@ fn stale_address(engine: &Engine, ledger: &Ledger, now: TrueTime) -> Option<Popu
         text: say!("world.stale-address", seconds),
         glyph: Glyph::Pin,
         tone: Tone::Dim,
+        age: 1.0,
+    })
+}
+
+/// Returns a popup that keeps the last lost message of the caption's order in the picture, once the message
+/// itself has gone.
+fn earlier_loss(engine: &Engine, ledger: &Ledger, now: TrueTime, focus: Focus<'_>) -> Option<Popup> {
+    let is_lost = |(_, parcel): &(MessageId, &Parcel)| parcel.loss.is_some() && parcel.attack.is_none();
+    let (message, parcel) = ledger.parcels(focus.order).rfind(is_lost).filter(|_| focus.is_held)?;
+    let is_gone = engine.trace().fate(message).last()?.at + large::LINGER <= now;
+    let ends = [engine.trace().sender(message), engine.trace().receiver(message)];
+    is_gone.then(|| Popup {
+        // The space above the customer is taken by the order's outcome.
+        node: if ends.contains(&BANK) { BANK } else { SHOP },
+        text: say!("world.message-lost", message = parcel.kind.text(), number = parcel.order),
+        glyph: Glyph::Cross,
+        tone: Tone::Lost,
         age: 1.0,
     })
 }

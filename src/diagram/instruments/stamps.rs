@@ -128,7 +128,9 @@ impl Table<'_> {
                 events[1 - index],
             );
         }
-        if let ([Some(one), Some(other)], false) = (events, self.input.is_asking) {
+        // During playback the latest events are not yet those that the lesson compares.
+        let is_settled = self.input.view.speaks && !self.input.is_asking;
+        if let ([Some(one), Some(other)], true) = (events, is_settled) {
             let before = |first: usize| {
                 say!("stacked.before", first = self.rows[first].label, second = self.rows[1 - first].label)
             };

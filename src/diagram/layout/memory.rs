@@ -23,12 +23,19 @@ pub(crate) struct LabelPosition {
 pub struct LabelMemory {
     seats: Vec<LabelPosition>,
     was_moving: bool,
+    is_held: bool,
     /// The `[width, height, time]` of the previous picture, if playback was stopped and its labels kept their
     /// positions. They continue to keep them while these three values stay the same.
     kept: Option<[f64; 3]>,
 }
 
 impl LabelMemory {
+    /// Sets whether labels keep their positions even if others would give a cleaner picture.
+    #[doc(hidden)]
+    pub fn hold(&mut self, is_held: bool) {
+        self.is_held = is_held;
+    }
+
     /// Lays out a picture like [`stage`](crate::stage()), but keeps labels at their previous positions during
     /// playback (`is_moving`). When playback stops, labels move only if that gives a cleaner picture.
     pub fn stage(
@@ -39,10 +46,10 @@ impl LabelMemory {
         is_moving: bool,
     ) -> Stage {
         let key = [view.width, view.height, view.present(source.trace.now()).0 as f64];
-        let mut keeps = is_moving || self.was_moving || self.kept == Some(key);
+        let mut keeps = is_moving || self.is_held || self.was_moving || self.kept == Some(key);
         let mut stage =
             stage_keeping_labels(source, view, staging, if keeps { &self.seats } else { &[] }, is_moving);
-        if keeps && !is_moving && label_penalty(&stage) > 0 {
+        if keeps && !is_moving && !self.is_held && label_penalty(&stage) > 0 {
             let fresh = stage_keeping_labels(source, view, staging, &[], false);
             if label_penalty(&fresh) < label_penalty(&stage) {
                 (stage, keeps) = (fresh, false);

@@ -50,8 +50,9 @@ pub(super) struct Mark {
     pub(super) is_harmed: bool,
     /// Whether a client chose this event's write after the store returned both conflicting values.
     pub(super) is_picked: bool,
-    /// Whether a question is unanswered, so that the outcome must not read as a verdict.
-    is_asked: bool,
+    /// Whether the outcome must not read as a verdict, because a question is unanswered or the other write is
+    /// still on its way.
+    is_provisional: bool,
 }
 
 impl Mark {
@@ -69,7 +70,7 @@ impl Mark {
     pub(super) fn verdict(&self) -> &'static str {
         match self.outcome {
             EventOutcome::Open => "",
-            EventOutcome::Kept if self.is_asked => say!("clocks.arrived-first"),
+            EventOutcome::Kept if self.is_provisional => say!("clocks.arrived-first"),
             EventOutcome::Kept if self.is_picked => say!("clocks.picked"),
             EventOutcome::Kept => say!("clocks.kept"),
             EventOutcome::Replaced => say!("clocks.replaced"),
@@ -112,7 +113,7 @@ pub(super) fn find(input: &Input<'_>, settings: &Settings, scale: &Scale) -> Vec
                 outcome: EventOutcome::Open,
                 is_harmed: false,
                 is_picked: false,
-                is_asked: input.is_asking,
+                is_provisional: input.is_asking,
             });
         }
     }
@@ -196,6 +197,7 @@ fn assign_outcomes(input: &Input<'_>, marks: &mut [Mark]) {
         _ if noted(first, "kept") => (EventOutcome::Replaced, EventOutcome::Kept),
         _ => (EventOutcome::Open, EventOutcome::Kept),
     };
+    first.is_provisional = second.outcome == EventOutcome::Open && !input.view.speaks;
     (first.is_picked, second.is_picked) = (noted(first, "picked"), noted(second, "picked"));
     second.is_harmed = matches!(second.outcome, EventOutcome::Lost | EventOutcome::Ran { is_first: true });
 }

@@ -294,18 +294,24 @@ impl<'a> ClusterBuilder<'a> {
     /// triggers an action, also draws a button with the action's name. `button` is that button's distance
     /// below the node, in node radii.
     pub(super) fn describe(&mut self, card: &NodeCard, states: &[String], button: f64) {
+        let button = self.button(card.node, button);
+        self.describe_with(card, states, button);
+    }
+
+    /// Draws a node's button `distance` radii below it, if it has one. Returns the button's box and label.
+    pub(super) fn button(&mut self, node: NodeId, distance: f64) -> Option<(Rect, &'a str)> {
+        let (_, verb) = self.input.taps.iter().find(|(own, _)| *own == node)?;
+        self.pen.class("grip");
+        let at = self.beside(node, 0.0, distance);
+        Some((self.tag(at, verb, self.small_font(), Paint::Solid, Tone::Accent), verb))
+    }
+
+    /// Like [`Self::describe`], for a node whose button is already drawn.
+    pub(super) fn describe_with(&mut self, card: &NodeCard, states: &[String], button: Option<(Rect, &str)>) {
         let state = states.join(", ");
         let mut name = format!("{}: {state}", card.name);
         let mut area = Rect::around(self.centres[card.node.index()], (2.0 * self.radius, 2.0 * self.radius));
-        if let Some((_, verb)) = self.input.taps.iter().find(|(node, _)| *node == card.node) {
-            self.pen.class("grip");
-            let grip = self.tag(
-                self.beside(card.node, 0.0, button),
-                verb,
-                self.small_font(),
-                Paint::Solid,
-                Tone::Accent,
-            );
+        if let Some((grip, verb)) = button {
             let top = area.y.min(grip.y);
             area = Rect::new(area.x, top, area.width, area.bottom().max(grip.bottom()) - top);
             name = format!("{verb}: {}, {state}", card.name);

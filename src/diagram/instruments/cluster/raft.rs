@@ -63,9 +63,11 @@ pub(super) fn draw(input: &Input<'_>, count: usize, pass_ends: Option<Duration>)
         let is_replaced = handover.as_ref().is_some_and(|it| it.has_replaced(input, card.node));
         let may_lead = servers.len() > 1 && !is_replaced;
         let mut states = server(&mut board, card, may_lead, seats.sides[card.node.index()]);
+        // Draw the button first, or a count that appears below it would push it aside.
+        let button = board.button(card.node, 1.17);
         states.extend(shelf::draw(&mut board, card, &servers, &seats));
         states.extend(handover.as_ref().and_then(|it| it.draw(&mut board, card.node)));
-        board.describe(card, &states, 1.17);
+        board.describe_with(card, &states, button);
     }
     if let Some(handover) = &handover {
         handover.draw_votes(&mut board);

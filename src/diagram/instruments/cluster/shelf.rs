@@ -82,7 +82,8 @@ pub(super) fn draw(
     });
     let is_struck = log(board.input, node).iter().any(|entry| entry.state == EntryState::Overwritten);
     let lower = match side {
-        Side::Below if !has_cells && confirmed.is_none() => -0.2,
+        // A button needs the space directly below the node.
+        Side::Below if !has_cells && confirmed.is_none() && board.input.taps.is_empty() => -0.2,
         _ if !has_cells && confirmed.is_none() => 0.0,
         Side::Left | Side::Right if seats.is_ring => -0.85,
         _ => 0.8,

@@ -9,7 +9,7 @@ use super::rows::Rows;
 use super::{STEP, fuse};
 use crate::instruments::pen::{Pen, curve};
 use crate::instruments::timeline::{self, Flight};
-use crate::instruments::{Action, Direction, Effect, Handle, Input, Instrument, Rect, Target};
+use crate::instruments::{Action, Direction, Effect, Handle, Input, Instrument, Rect, Target, label_keys};
 use crate::kit::label_placement::{
     AMBIGUOUS_COST, LabelPlacer, LabelRequest, MISLEADING_COST, Obstacle, beside_arrow,
 };
@@ -57,7 +57,7 @@ pub(super) fn draw_arrows(
     let texts: Vec<Rect> = pen.text_boxes().collect();
     let mut labels: Vec<Label> =
         events.into_iter().rev().filter_map(|event| mark(pen, rows, event, [walls, &texts], taken)).collect();
-    labels.order_by_key(|label| label.form);
+    labels.order_by_key(|label| (label.form, label.pin(input).is_none()));
     labels
 }
 
@@ -213,6 +213,28 @@ fn heart(pen: &mut Pen, at: Point, size: f64, tone: Tone) -> Rect {
 }
 
 impl Label {
+    /// Returns the position at which the label must stay, if it has one.
+    fn pin(&self, input: &Input<'_>) -> Option<Point> {
+        let message = self.message.filter(|_| !input.positions.is_empty())?;
+        let [x, y] = label_keys(input.trace(), message).map(|key| input.positions.get(&key).copied());
+        Some(Point::new(x? as f64, y? as f64))
+    }
+
+    /// Returns the label's pinned position, unless a label of this `size` would cover text or its own cross
+    /// there. Draws a callout line if the arrow is no longer beside it.
+    fn place_at_pin(&self, pen: &mut Pen, input: &Input<'_>, size: (f64, f64)) -> Option<Point> {
+        let (area, (from, to)) = (Rect::around(self.pin(input)?, size), self.line);
+        if pen.overlaps_text(area.grown(-3.0, -3.0)) || self.is_lost && area.nearest(to) == to {
+            return None;
+        }
+        let gap = |foot: &Point| area.nearest(*foot).distance(*foot);
+        let feet = (0..=20).map(|nth| from.toward(to, f64::from(nth) / 20.0));
+        if let Some(foot) = feet.min_by(|a, b| gap(a).total_cmp(&gap(b))).filter(|it| gap(it) > TOUCH / 2.0) {
+            pen.leader(area, foot);
+        }
+        Some(area.middle())
+    }
+
     /// Returns the box of the cross that marks the message as lost, if it was.
     pub(super) fn cross(&self) -> Option<Rect> {
         self.is_lost.then(|| Rect::around(self.line.1, (TOUCH, TOUCH)))
@@ -351,14 +373,10 @@ impl Label {
             if font == Font::Reply { [0.5, 0.35, 0.65, 0.2, 0.8] } else { [0.5, 0.65, 0.35, 0.8, 0.2] };
         let places = shares.map(|share| sides.map(|side| place(share, side))).concat();
         let owner = self.message.map(|message| Hit::Message(message, 0));
-        let at = self.place(
-            pen,
-            (rows, field),
-            &LabelRequest { size, arrows: owner.as_slice(), ..LabelRequest::default() },
-            &places,
-            taken,
-            MAX_LEADER_COST,
-        )?;
+        let request = LabelRequest { size, arrows: owner.as_slice(), ..LabelRequest::default() };
+        let at = self
+            .place_at_pin(pen, rows.input, size)
+            .or_else(|| self.place(pen, (rows, field), &request, &places, taken, MAX_LEADER_COST))?;
         pen.with_owner(owner, |pen| pen.chip(at, text, font, self.tone));
         Some(Rect::around(at, (size.0, size.1.max(TOUCH))))
     }

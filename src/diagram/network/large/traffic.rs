@@ -27,7 +27,7 @@ use crate::words;
 /// Duration of a lost message's falling animation.
 const FALL: Duration = Duration::millis(400);
 /// How long a message stays visible after its loss.
-const LINGER: Duration = Duration::millis(1_600);
+pub const LINGER: Duration = Duration::millis(1_600);
 
 type Endpoints = (NodeId, NodeId);
 

@@ -2,7 +2,7 @@
 //! navigation below.
 
 use lightcone_app::beats::{self, BeatMsg};
-use lightcone_app::{LessonMsg, Msg};
+use lightcone_app::{LessonMsg, Msg, pacing};
 use lightcone_course::lesson::sanitize::with_units_joined;
 use lightcone_diagram::Theme;
 
@@ -36,10 +36,14 @@ pub fn sentence(page: Page) -> El {
         ("aria-live", "polite"),
         ("aria-atomic", "true"),
     ]);
+    let is_pending = page.part(pacing::is_outcome_pending);
+    let heading = heading.class_by("is-pending", move || is_pending.get());
     let own = heading.raw().clone();
     follow(move || {
         let sentence = sentence.get();
-        own.set_inner_html(&page.glossary.with(|all| all.mark(&with_units_joined(&sentence.html))));
+        let (start, outcome) = pacing::split_at_outcome(&sentence.html);
+        let html = [start, "<span class=\"beat-outcome\">", outcome, "</span>"].concat();
+        own.set_inner_html(&page.glossary.with(|all| all.mark(&with_units_joined(&html))));
         for tone in sentence.tones {
             if let Ok(Some(mark)) = own.query_selector("mark:not(.thing)") {
                 mark.set_class_name("thing");

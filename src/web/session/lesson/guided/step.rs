@@ -2,19 +2,21 @@
 //! run.
 
 use lightcone_app::badge::Badge;
+use lightcone_app::explanation::{Explanation, Summary};
 use lightcone_app::screen::{self, Outcome, StepView};
-use lightcone_app::{Dialog, LessonMsg, Msg, Phase, open_question};
+use lightcone_app::{Dialog, LessonMsg, Msg, Phase, open_question, pacing};
 use lightcone_course::lesson::sanitize::with_units_joined;
 use lightcone_course::lesson::syllabus::ENDING;
-use lightcone_course::lesson::{CLAIM, DRAWS, StepKind};
+use lightcone_course::lesson::{DRAWS, StepKind};
 use lightcone_diagram::{Theme, Tone};
+use web_sys::MouseEvent;
 
 use super::{ballot, challenge, explanation, hints, matrix, onward, orders, terms};
 use crate::kit::el::{El, button, el, follow};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
-use crate::kit::{dom, interpreter};
+use crate::kit::{dom, double_tap, interpreter};
 use crate::session::code::{exercise, sandbox};
 use crate::session::lab::switches;
 use crate::session::page::Page;
@@ -117,7 +119,7 @@ fn with_inputs(page: Page, Views { whole: view, shown }: Views, step: El) -> El 
     step.shows_if(move || has_badges.get(), || vec![badge_key()])
         .child(score(page))
         .shows(move || controls.get().map(|(_, _, names)| step_controls(page, &names)).unwrap_or_default())
-        .shows(move || shown.get().and_then(|step| summary_card(page, &step)).into_iter().collect())
+        .shows(move || shown.get().and_then(|step| summary_fold(page, &step)).into_iter().collect())
         .shows(hints)
         // The Lab's lesson panel places the search and the quiz itself.
         .maybe(page.is_guided.get_untracked().then(|| orders::search(page)))
@@ -211,23 +213,37 @@ fn waiting(page: Page) -> Vec<El> {
 fn heading_and_prose(page: Page, step: &StepView) -> Vec<El> {
     let heading =
         el("h1").attrs(&[("id", "step-heading"), ("tabindex", "-1")]).html(&with_units_joined(&step.heading));
-    let (text, summary) = split_at_summary(step);
-    let class = if summary.is_empty() { "prose" } else { "prose moral" };
     let has_result =
         step.phase == Phase::Answered && page.read(|model| model.guide().kind() != StepKind::Text);
-    let text = match has_result && summary.is_empty() {
-        true => explanation::explanation(page, step),
-        false => (!text.is_empty()).then(|| terms::prose(page, class, text.to_owned())),
+    let prose = |class, html: &str| (!html.is_empty()).then(|| terms::prose(page, class, html.to_owned()));
+    let explained = page.read(|model| Explanation::of_step(model, step));
+    let feedback = explained.feedback.clone();
+    let (text, key_idea) = match Summary::of(&step.text) {
+        Some(summary) => {
+            let is_ending = page.read(|model| model.guide().is_ending());
+            let text = prose(if is_ending { "prose moral" } else { "prose" }, summary.prose);
+            (text, Some(explanation::key_idea(page, summary)))
+        }
+        None if has_result => (explanation::of_step(page, step, explained), None),
+        None => (prose("prose", &step.text), None),
     };
-    let outcome = outcome(page, step).or_else(|| {
+    let outcome = outcome(page, step, &feedback).or_else(|| {
         let is_goal = page.read(|model| model.guide().kind().is_goal());
         (is_goal && step.phase == Phase::Answered || page.read(lightcone_app::Model::has_solved_search))
             .then(|| el("p").class("reached").text(say!("lesson.reached")))
     });
-    [Some(crumb(page)), super::path::cast(page), Some(heading), ballot::result(page, step), outcome, text]
-        .into_iter()
-        .flatten()
-        .collect()
+    [
+        Some(crumb(page)),
+        super::path::cast(page),
+        Some(heading),
+        ballot::result(page, step),
+        outcome,
+        text,
+        key_idea,
+    ]
+    .into_iter()
+    .flatten()
+    .collect()
 }
 
 /// Builds the line above the heading: the lesson's topic, and whether an answer would count as the first try.
@@ -244,20 +260,15 @@ fn crumb(page: Page) -> El {
         .shows(move || Vec::from_iter(note.get().map(|note| el("span").class("first-try").text(note))))
 }
 
-/// Splits a step's HTML into the main text and the summary card that ends a lesson, which may be
-/// empty. In the one-column layout, the picture goes between them.
-fn split_at_summary(step: &StepView) -> (&str, &str) {
-    step.text.split_at(step.text.find(CLAIM).unwrap_or(step.text.len()))
-}
-
-fn summary_card(page: Page, step: &StepView) -> Option<El> {
-    let (_, summary) = split_at_summary(step);
-    (!summary.is_empty()).then(|| terms::prose(page, "prose", summary.to_owned()))
+/// Builds a summary's collapsed assumptions and sources. In the one-column layout, they go below the picture.
+fn summary_fold(page: Page, step: &StepView) -> Option<El> {
+    let fold = Summary::of(&step.text)?.fold;
+    (!fold.is_empty()).then(|| terms::prose(page, "prose", fold.to_owned()))
 }
 
 /// Builds the verdict on the learner's answer: what they chose, whether it was correct and, if not, the
-/// correct answer.
-fn outcome(page: Page, step: &StepView) -> Option<El> {
+/// `feedback` on it and the correct answer.
+fn outcome(page: Page, step: &StepView, feedback: &str) -> Option<El> {
     // A lecture marks the correct answer in its list of answers instead.
     let right = page.read(lightcone_app::right_answer).filter(|_| !page.is_lecture());
     let right = right.map(|html| ["<span class=\"right-answer\">", &html, "</span>"].concat());
@@ -267,7 +278,8 @@ fn outcome(page: Page, step: &StepView) -> Option<El> {
     let said = said.strip_prefix(['"', '“']).and_then(|said| said.strip_suffix(['"', '”'])).unwrap_or(said);
     let said = said.replace('“', "‘").replace('”', "’");
     let said = say!("lesson.said", what = said.trim_end_matches('.'));
-    let html = format!("{said} <b>{verdict}</b> {}", right.unwrap_or_default());
+    let right = right.unwrap_or_default();
+    let html = format!("{said} <b>{verdict}</b> <div class=\"run-in\">{feedback}</div> {right}");
     Some(terms::prose(page, if *is_right { "said is-right" } else { "said" }, html))
 }
 
@@ -288,12 +300,24 @@ fn offers(page: Page, step: &StepView, view: Memo<Option<StepView>>) -> Vec<El> 
 /// question.
 fn answers(page: Page, step: &StepView, view: Memo<Option<StepView>>) -> El {
     let commit = move || page.send(Msg::Guide(LessonMsg::Commit));
+    let is_pending = page.part(pacing::is_question_pending);
+    let has_skipped = StoredValue::new(false);
     let choice = |(nth, html): (usize, &String)| {
-        let answer = move || {
-            page.send(Msg::Guide(LessonMsg::Choose(nth)));
-            commit();
+        // Until the picture is ready, a tap only completes it. So does a double tap.
+        let answer = move |click: MouseEvent| {
+            let is_double = has_skipped.get_value() && double_tap::is_second(&click);
+            let skips = page.read(pacing::is_question_pending);
+            has_skipped.set_value(skips);
+            if skips {
+                page.change(pacing::finish_playback);
+            } else if !is_double {
+                page.send(Msg::Guide(LessonMsg::Choose(nth)));
+                commit();
+            }
         };
-        button("answer", answer)
+        button("answer", || {})
+            .on("click", answer)
+            .attr_by("aria-disabled", move || is_pending.get().then(|| "true".to_owned()))
             .attr("value", &nth.to_string())
             .class_by("is-chosen", move || {
                 view.with(|view| view.as_ref().and_then(|it| it.chosen)) == Some(nth)
@@ -324,9 +348,12 @@ fn answers(page: Page, step: &StepView, view: Memo<Option<StepView>>) -> El {
 fn step_controls(page: Page, names: &[String]) -> Vec<El> {
     let rows: Vec<El> = names.iter().filter_map(|name| switches::named_control(page, name)).collect();
     let controls = (!rows.is_empty()).then(|| el("div").class("controls").children(rows));
-    let miss = page.part(screen::miss);
+    let miss = page.part(pacing::feedback);
     let says = move || miss.with(|miss| (!miss.is_empty()).then(|| el("p").html(miss)).into_iter().collect());
     let says = el("div").class("miss").attr("aria-live", "polite").shows(says);
+    // An invisible copy of the feedback reserves its room, so that the picture does not shrink when it appears.
+    let expected = page.part(pacing::expected_feedback);
+    let says = says.attr_by("data-expected", move || Some(expected.get()).filter(|text| !text.is_empty()));
     // The Lab shows the caveat in its status line, and the lesson's own feedback takes precedence.
     let caveat = page.part(|model| {
         if model.caveat.is_empty() && screen::is_told_of_another_run(model) {

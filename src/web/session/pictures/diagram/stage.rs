@@ -89,13 +89,14 @@ impl Diagram {
             (guide.present().is_some() && !guide.is_cluster())
                 .then(|| (model.lesson_id(), guide.step, is_answered))
         });
+        let is_expected = page.part(lightcone_app::pacing::expects_caption);
         let spoke_at = std::cell::Cell::new(None);
         let is_unused = move || {
             let place = text_place.get();
             if !is_repeated.get() && caption.with(|it| !it.text.is_empty()) {
                 spoke_at.set(place);
             }
-            place.is_some() && spoke_at.get() != place
+            place.is_some() && spoke_at.get() != place && !is_expected.get()
         };
         el("p")
             .class("stage-caption")
