@@ -3,6 +3,7 @@
 
 mod actions;
 mod diagrams;
+mod direction;
 mod drag;
 mod picture;
 mod view;
@@ -193,7 +194,9 @@ impl Editor {
 
     /// Returns the figure's display options: timestamps and colour mode.
     pub fn view(&self) -> View {
-        View::read(&self.source).unwrap_or(View { stamps: self.stamps, is_monochrome: false })
+        // Timestamps would take the space that a sequence diagram's labels need.
+        let stamps = if self.is_downward() && self.document.is_some() { Stamps::None } else { self.stamps };
+        View::read(&self.source).unwrap_or(View { stamps, is_monochrome: false })
     }
 
     /// Sets the figure's display options: timestamps and colour mode.

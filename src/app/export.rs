@@ -54,10 +54,11 @@ fn protocol_diagram(model: &Model, window: Option<Window>) -> Drawing {
         chosen => chosen,
     };
     let (along, across) = (figure::WIDTH, figure::height(lanes));
-    let mut view =
-        model.lab_view(if model.view.look.is_vertical { (across, along) } else { (along, across) });
+    let mut cache = PictureCache::still();
+    let fixed = if model.view.look.is_vertical { (across, along) } else { (along, across) };
+    let mut view = model.lab_view(cache.scrolled_size(model, along).unwrap_or(fixed));
     view.window = window.or(view.window);
-    PictureCache::still().stage(model, &view, 0.0).draw()
+    cache.stage(model, &view, 0.0).draw()
 }
 
 /// Exports the displayed trace in ShiViz's log format.

@@ -22,5 +22,7 @@ pub mod protocol;
 pub mod scenario;
 pub mod settings;
 pub mod undo;
+#[doc(hidden)]
+pub mod written;
 
 pub use crate::lesson::choose;

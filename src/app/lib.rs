@@ -135,6 +135,8 @@ pub use sandbox::counterexample::Counterexample;
 #[doc(hidden)]
 pub use sandbox::{debugger, submission, survived};
 pub use saved::{BadSession, restore, restore_first_release, save};
+#[doc(hidden)]
+pub use session::Revision;
 pub use until::{Compare, Until};
 pub use update::Msg;
 pub use update::drive::Journey;

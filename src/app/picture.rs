@@ -16,6 +16,7 @@ mod own_vectors;
 mod pins;
 mod protocol;
 pub(crate) mod question;
+mod scrolling;
 pub mod shop_world;
 pub(crate) mod spotlight;
 pub(crate) mod staging;
@@ -37,6 +38,8 @@ use lightcone_engine::sim::{Engine, InFlight, Setup, Trace};
 pub use self::interactive::{EventSpot, Interactive};
 #[doc(hidden)]
 pub use self::kind::PictureKind;
+#[doc(hidden)]
+pub use self::scrolling::{MAX_HEIGHT, scrolls};
 pub(crate) use self::view::hides_line_numbers;
 use crate::lab::camera;
 use crate::session::Revision;
@@ -56,6 +59,10 @@ pub struct PictureCache {
     staging: StagingCache,
     /// The whole run of the open protocol, if any.
     preview: Option<protocol::Preview>,
+    /// The time scale of a drawing that [`scrolls`].
+    rows: Option<diagram::Rows>,
+    /// Whether `rows` stays as it is when the run changes.
+    is_scale_held: bool,
     fuses: aids::FuseCache,
     rest: aids::RestCache,
     text_table: Option<twins::TwinRun>,
@@ -105,7 +112,7 @@ impl PictureCache {
         staging.spotlight = spotlight::of(model, view, &model.broken(), &mut self.timers);
         camera::mark_faults(model, &mut staging);
         if let Some(preview) = &mut self.preview {
-            preview.stage(model, view, &mut staging);
+            preview.stage(model, view, self.rows.as_ref(), &mut staging);
         }
         (staging.pointed_message, staging.pointed_event) = self.pointed;
         let noted = own_vectors::differ(model, view).then(|| own_vectors::above(view));
@@ -130,7 +137,9 @@ impl PictureCache {
     /// Returns `view` with the window and lanes that suit the open protocol's run, if there is one.
     fn framed(&mut self, model: &Model, view: &View) -> View {
         self.preview = protocol::Preview::of(model, self.preview.take());
-        self.preview.as_ref().map_or_else(|| view.clone(), |preview| preview.framed(model, view))
+        let view = self.preview.as_ref().map_or_else(|| view.clone(), |preview| preview.framed(model, view));
+        self.update_rows(model, &view);
+        view
     }
 
     /// Returns the highlighted messages and events of the most recent picture, if any.

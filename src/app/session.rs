@@ -15,7 +15,7 @@ use lightcone_engine::base::TrueTime;
 use lightcone_engine::sim::{Act, Ended, Engine, Position, Recording, Settings, Tape, Trace};
 
 pub(crate) use self::rerun::{Change, Rerun, RerunResult};
-pub(crate) use self::revision::Revision;
+pub use self::revision::Revision;
 pub(crate) use self::selection::StableSelection;
 use crate::Counterexample;
 use crate::card_rows::{self, CardRows};

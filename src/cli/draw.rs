@@ -20,6 +20,9 @@ use crate::import::{read_file, report_skew, report_unread};
 use crate::run::write_file;
 use crate::{CliError, Status, say, values};
 
+/// The maximum number of events for which a figure without timestamps grows to fit its labels.
+const MAX_WIDENED_EVENTS: usize = 400;
+
 /// The arguments of `draw`.
 #[derive(Debug, clap::Args)]
 #[command(group(clap::ArgGroup::new("figure").required(true)))]
@@ -87,13 +90,20 @@ impl DrawCommand {
         }
         if let Some(file) = &self.svg {
             let form = Form { clock, is_vertical: self.down, ..Form::new(width, theme, axis) };
-            let may_grow = clock.is_some() && self.width.is_none();
+            let may_grow =
+                self.width.is_none() && (clock.is_some() || drawn.trace.len() <= MAX_WIDENED_EVENTS);
             let form = may_grow.then(|| log_figure::widened(&drawn.trace, &form)).flatten().unwrap_or(form);
             let drawing = log_figure::drawing(&drawn.name, &drawn.trace, &form);
             write_file("--svg", file, svg::write(&drawing, theme).as_bytes())?;
             if let Some(label) = log_figure::shortened_label(&drawing, &drawn.trace).map(printable) {
                 let advice = "try a larger --width, or read them with --text";
                 say(err, &format!("--svg: labels such as “{label}” are shortened to fit; {advice}"));
+            }
+            let omitted = log_figure::omitted_labels(&drawn.trace, &form);
+            if omitted > 0 {
+                let remedy = if self.down { "a larger --width" } else { "--down or a larger --width" };
+                let advice = format!("try {remedy}, or read them with --text");
+                say(err, &format!("--svg: there is no space for {omitted} of the labels; {advice}"));
             }
         }
         if self.text {

@@ -29,6 +29,29 @@ impl Picture {
         self.labels.iter().any(|label| label.font == Font::Cells && cells(&label.text).len() > 1)
     }
 
+    /// Returns the height in pixels of the lane names at the top of a vertical picture.
+    #[doc(hidden)]
+    pub fn lane_names_height(&self) -> f64 {
+        self.frame.left - 9.0
+    }
+
+    /// Draws only the lane names of a vertical picture, so that a page can keep them in view while it scrolls.
+    #[doc(hidden)]
+    pub fn draw_lane_names(&self) -> Drawing {
+        let mut names = Vec::new();
+        for (own, (at, anchor)) in self.lanes.iter().zip(name_positions(&self.frame, &self.lanes)) {
+            let name = text(self.frame.turned(at), &own.text, anchor, Font::Bold);
+            let tone = if own.is_own { Tone::Accent } else { Tone::Ink };
+            let mut figure = Figure::new("lane-name", "", tone).with(name, Style::fill(tone));
+            if self.has_vectors() {
+                stamp::colour_name(&mut figure, &own.text, own.node.index());
+            }
+            names.push(figure);
+        }
+        let (width, height) = (self.frame.height, self.lane_names_height());
+        Drawing { width, height, layers: vec![names], ..Drawing::default() }
+    }
+
     /// Converts the picture to shapes. Use [`Stage::draw`](crate::Stage::draw) to include the node cards.
     pub fn draw(&self) -> Drawing {
         drawing(self, &Details::default(), Vec::new())

@@ -366,7 +366,7 @@ impl<'a> PictureBuilder<'a> {
         tone: Tone,
         positions: &[(Point, Anchor)],
     ) -> bool {
-        if self.picture.labels.len() >= MAX_TEXTS {
+        if !self.has_room_for_text() {
             return false;
         }
         let free = positions.iter().find(|(at, anchor)| self.field.take(text, font, *at, *anchor));
@@ -374,6 +374,11 @@ impl<'a> PictureBuilder<'a> {
         let at = self.frame.turned(at);
         self.picture.labels.push(Label { hit: None, at, text: text.to_owned(), anchor, font, tone });
         true
+    }
+
+    /// Returns whether the picture may have another label. One with rows shows only a few of them at a time.
+    fn has_room_for_text(&self) -> bool {
+        self.picture.labels.len() < if self.staging.has_rows { MAX_EVENTS } else { MAX_TEXTS }
     }
 
     /// Returns a node's lane, or `None` if it is not visible.

@@ -120,6 +120,8 @@ pub use stage::emblems::named_emblem;
 #[doc(hidden)]
 pub use stage::filter::EventFilter;
 #[doc(hidden)]
+pub use stage::rows::Rows;
+#[doc(hidden)]
 pub use stage::spotlight::Spotlight;
 pub use stage::stretch::stretched;
 #[doc(hidden)]

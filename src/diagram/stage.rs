@@ -8,6 +8,7 @@
 //! | `backdrop` | draws the stars and the Earth |
 //! | `filter` | selects what is hidden |
 //! | `fit` | computes how far the picture shrinks in a small space |
+//! | `rows` | gives each event of a tall diagram a row |
 //! | `spotlight` | selects what is highlighted |
 //! | `stretch` | gives fast messages and closely spaced events more of the axis |
 
@@ -18,6 +19,7 @@ pub(crate) mod faces;
 pub(crate) mod filter;
 mod fit;
 mod log;
+pub(crate) mod rows;
 pub(crate) mod spotlight;
 pub(crate) mod stretch;
 pub(crate) mod widgets;
@@ -159,6 +161,13 @@ pub struct Staging<'a> {
     /// Whether the ghost holds only messages that the run never sends. They then get heads and labels.
     #[doc(hidden)]
     pub is_ghost_unsent: bool,
+    /// Whether the labels are the user's own words. A shortened one then ends in an ellipsis, and none covers an
+    /// arrowhead.
+    #[doc(hidden)]
+    pub has_written_labels: bool,
+    /// Whether the time scale comes from [`Rows`](crate::Rows), so that there is space for every label.
+    #[doc(hidden)]
+    pub has_rows: bool,
 }
 
 impl<'a> Staging<'a> {

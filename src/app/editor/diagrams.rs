@@ -4,6 +4,7 @@
 use lightcone_formats::notation::sequence::{self, Diagram};
 use lightcone_words::say;
 
+use super::direction::DOWNWARDS;
 use super::{Editor, Stamps, View};
 
 impl Editor {
@@ -50,7 +51,8 @@ impl Editor {
         if self.diagrams.is_empty() {
             return self.replace(source);
         }
-        self.replace(&self.with_view(source));
+        let direction = if self.is_downward() { format!("{DOWNWARDS}\n") } else { String::new() };
+        self.replace(&self.with_view(&(direction + source)));
         self.remark = Some(say!("draw.rewritten"));
     }
 

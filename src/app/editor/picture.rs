@@ -2,6 +2,7 @@
 
 use lightcone_analysis::{Causality, Frontier, Relation};
 use lightcone_diagram::event_diagram::{Arrow, CutLine, End, EventDiagram, Target, Viewport, monochrome};
+use lightcone_diagram::shape::Font;
 use lightcone_diagram::{Drawing, Tone};
 use lightcone_engine::base::EventId;
 use lightcone_engine::sim::Trace;
@@ -13,6 +14,8 @@ use super::{Editor, Stamps};
 
 /// The maximum number of events that a caption lists by name.
 const MAX_LISTED: usize = 9;
+/// The width up to which a label is whole on the narrowest screen, in pixels.
+const MAX_WHOLE_LABEL: f64 = 270.0;
 
 /// A figure, with its diagram and causal order.
 pub(super) struct FigureView {
@@ -160,6 +163,9 @@ impl Editor {
             _ if self.pending.is_some() => say!("draw.choose-place"),
             (_, None) if let Some(remark) = self.remark => remark,
             (_, None | Some(Target::Event(_))) if !self.has_cones => say!("draw.invitation"),
+            (_, Some(_)) if let Some(label) = self.long_label() => {
+                return (say!("draw.whole-label", label), false);
+            }
             (_, Some(selected)) => return shown.caption(selected),
             _ if self.document.is_none() => say!("draw.foreign"),
             _ if shown.diagram.events.is_empty() => say!("draw.invitation"),
@@ -168,12 +174,32 @@ impl Editor {
         (hint.to_owned(), false)
     }
 
+    /// Returns the label of the selected event or arrow as its author wrote it, if it is so long that the picture
+    /// may shorten it.
+    #[doc(hidden)]
+    pub fn long_label(&self) -> Option<String> {
+        let diagram = &self.shown.diagram;
+        let (drawn, ends) = match self.selected()? {
+            Target::Event(event) => (&diagram.events.get(event)?.label, [End::Event(event); 2]),
+            Target::Arrow(arrow) => diagram.arrows.get(arrow).map(|it| (&it.label, [it.from, it.to]))?,
+            _ => return None,
+        };
+        if !drawn.ends_with('…') && Font::Reply.width(drawn) <= MAX_WHOLE_LABEL {
+            return None;
+        }
+        let lines = self.chosen_diagram().and_then(|(_, it)| it.outline()).unwrap_or_default().lines;
+        let written = lines.into_iter().find(|line| ends.contains(&End::Event(line.event.index())));
+        Some(written.map_or_else(|| drawn.clone(), |line| line.label))
+    }
+
     /// Renders the whole figure for a viewport of the given size, including the causal past and future of a
     /// selected event.
     pub fn drawing(&self, (width, height): (f64, f64)) -> Drawing {
         let selected = self.selected.filter(|target| matches!(target, Target::Event(_)));
         let diagram = self.shown.on_grid(self.view().stamps, selected, self.has_cones);
-        let drawing = diagram.lay_out(&Viewport::new(width, height)).draw_still();
+        let mut viewport = Viewport::new(width, height);
+        viewport.is_vertical |= self.is_downward();
+        let drawing = diagram.lay_out(&viewport).draw_still();
         if self.view().is_monochrome { monochrome(drawing) } else { drawing }
     }
 }

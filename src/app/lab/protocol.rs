@@ -107,6 +107,7 @@ pub(super) fn first_view(protocol: &Protocol) -> View {
     view.lanes = look.lanes.iter().filter_map(node).map(|index| NodeId(index as u16)).collect();
     look.clock.unwrap_or(run.scene.clock).clone_into(&mut view.clock);
     view.show_overlay("stamps", look.clock.is_some());
+    view.look.is_vertical = run.drawing().is_some_and(|plan| plan.is_imported());
     view
 }
 

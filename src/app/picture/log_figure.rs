@@ -133,13 +133,47 @@ pub fn picture(title: &str, trace: &Trace, form: &Form) -> Picture {
 
 fn stage(title: &str, trace: &Trace, form: &Form) -> diagram::Stage {
     let across = figure::height(trace.nodes());
-    // In the vertical layout, the height depends on the number of events.
-    let along = (trace.len() as f64 * EVENT_HEIGHT).clamp(across, form.width.max(across));
-    in_view(title, trace, form, diagram::View::new(form.width, if form.is_vertical { along } else { across }))
+    let mut view = diagram::View::new(form.width, across);
+    if !form.is_vertical {
+        return in_view(title, trace, form, view);
+    }
+    let has_rows = trace.is_timeless()
+        && form.axis == Axis::TrueTime
+        && form.window.is_none()
+        && trace.len() <= MAX_ROWS;
+    if !has_rows {
+        view.height = (trace.len() as f64 * EVENT_HEIGHT).clamp(across, MAX_HEIGHT.max(across));
+        return in_view(title, trace, form, view);
+    }
+    view.gap_most = super::scrolling::MAX_GAP;
+    view.overlays.extend(form.clock.map(|_| "stamps"));
+    let events = Vec::from_iter(trace.events().map(|event| (trace, event)));
+    let window = Window::new(-ROW_MARGIN, trace.now().0 as f64 + ROW_MARGIN);
+    let rows = diagram::Rows::of(&events, &view, window);
+    view.height = rows.height.clamp(across, MAX_HEIGHT.max(across));
+    let mut staging = diagram::Staging::of_log(trace);
+    (staging.stretch, staging.has_rows) = (Some(rows.scale), true);
+    staged(title, trace, &Form { window: Some(window), ..*form }, view, staging)
+}
+
+/// Returns the number of labels for which the figure has no space.
+#[doc(hidden)]
+pub fn omitted_labels(trace: &Trace, form: &Form) -> usize {
+    if is_lettered(trace) { 0 } else { picture("", trace, form).counts.unsaid }
 }
 
 /// Lays out a trace with the size and lane spacing of `view`.
 pub(crate) fn in_view(title: &str, trace: &Trace, form: &Form, view: diagram::View) -> diagram::Stage {
+    staged(title, trace, form, view, diagram::Staging::of_log(trace))
+}
+
+fn staged(
+    title: &str,
+    trace: &Trace,
+    form: &Form,
+    view: diagram::View,
+    mut staging: diagram::Staging<'_>,
+) -> diagram::Stage {
     let axis = form.axis;
     let mut seen = diagram::View { axis, stamps_first: true, ..view };
     seen.look.is_vertical = form.is_vertical;
@@ -162,7 +196,6 @@ pub(crate) fn in_view(title: &str, trace: &Trace, form: &Form, view: diagram::Vi
         let is_stamped = form.clock.is_some() || (!trace.states_walls() && has_readings());
         let title_of_clock = form.clock.map_or(say!("log.any-clock"), titles::clock);
         let stamps = is_stamped.then_some(diagram::Stamps { title: title_of_clock, of: &stamp });
-        let mut staging = diagram::Staging::of_log(trace);
         let mut lay_out = |width: f64| {
             staging.label_width = Some(width);
             diagram::stage(&Source { stamps, ..*source }, &seen, &staging)
@@ -203,6 +236,12 @@ pub fn widened(trace: &Trace, form: &Form) -> Option<Form> {
 
 /// Height per event in the vertical layout, in pixels.
 const EVENT_HEIGHT: f64 = 34.0;
+/// Maximum height of the vertical layout, in pixels.
+const MAX_HEIGHT: f64 = 20_000.0;
+/// Maximum number of events in a vertical figure that gives each event a row.
+const MAX_ROWS: usize = 400;
+/// The time that such a figure shows before its first and after its last event, in nanoseconds.
+const ROW_MARGIN: f64 = 1e6;
 
 /// Renders the trace as text, with one line per event and one column per lane.
 pub fn text(trace: &Trace, axis: Axis) -> String {

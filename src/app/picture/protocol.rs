@@ -11,12 +11,15 @@ use std::sync::Arc;
 use lightcone_analysis::dots::Dots;
 use lightcone_course::protocols::Property;
 use lightcone_course::scenes::{RunSpec, Verdict};
-use lightcone_diagram::{Broken, EventFilter, Folds, Spotlight, Staging, Tone, View, Window, stretched_for};
+use lightcone_diagram::{
+    Broken, EventFilter, Folds, Rows, Spotlight, Staging, Tone, View, Window, stretched_for,
+};
 use lightcone_engine::base::{EventId, NodeId, TrueTime};
 use lightcone_engine::sim::{Act, EventKind, Trace};
 use lightcone_words::{say, translate};
 
 use self::framing::{Framing, Outline, Space};
+use super::scrolling::{self, scrolls};
 use crate::lab::protocol::projection::{self, FilterKey, Projection};
 use crate::lab::scenario::KeyEvent;
 use crate::lab::{drawing, protocol};
@@ -119,9 +122,26 @@ impl Preview {
         })
     }
 
+    pub(super) fn trace(&self) -> &Trace {
+        &self.trace
+    }
+
+    /// Gives a row to each visible event of the whole run, and to the ends of each message that it never sends.
+    pub(super) fn rows(&self, model: &Model, view: &View) -> Rows {
+        let unsent = model.ghost().map(|(healthy, _)| healthy).zip(self.healthy_filter.as_ref());
+        let mut events = Vec::new();
+        for (trace, filter) in [(self.trace(), &self.filter)].into_iter().chain(unsent) {
+            events.extend(trace.events().filter(|event| !filter.hides(*event)).map(|event| (trace, event)));
+        }
+        Rows::of(&events, view, self.outline.whole(model.shown_now()).window)
+    }
+
     fn framing(&self, model: &Model, view: &View) -> Option<Framing> {
         if view.drawn_axis() != Axis::TrueTime {
             return None;
+        }
+        if scrolls(model) {
+            return Some(self.outline.whole(model.shown_now()));
         }
         let is_linear = aids::fixes_scale(model);
         let column = if is_linear { LINEAR_COLUMN_WIDTH } else { COLUMN_WIDTH };
@@ -144,6 +164,9 @@ impl Preview {
         let nodes = model.engine().setup().nodes.len();
         let mut view =
             View { window: view.window.or_else(|| Some(self.framing(model, view)?.window)), ..view.clone() };
+        if scrolls(model) {
+            view.gap_most = scrolling::MAX_GAP;
+        }
         view.stamps_first |= drawing::current(model).is_some() || view.shows("stamps");
         if view.selection == Selection::Nothing && view.view_as == ViewAs::Outside {
             // The latest key event gets a ring.
@@ -159,16 +182,28 @@ impl Preview {
         view
     }
 
-    /// Adds the protocol's time scale, filters and highlights to `staging`.
-    pub(super) fn stage(&mut self, model: &Model, view: &View, staging: &mut Staging<'_>) {
+    /// Adds the protocol's time scale, filters and highlights to `staging`. A picture that scrolls takes its
+    /// scale from `rows`.
+    pub(super) fn stage(
+        &mut self,
+        model: &Model,
+        view: &View,
+        rows: Option<&Rows>,
+        staging: &mut Staging<'_>,
+    ) {
         let framing = self.framing(model, view);
         let is_stretched = !model.page().is_open(Panel::TrueScale)
             && !model.has_timed_instrument()
             && !aids::fixes_scale(model);
         let is_drawing = drawing::current(model).is_some();
         let is_linear = |it: &Framing| is_drawing && super::drawing::fits_linear_axis(view, it.window);
-        let stretched = framing.as_ref().filter(|it| is_stretched && !is_linear(it));
-        staging.stretch = stretched.and_then(|framing| self.scale(framing, view));
+        staging.stretch = match (framing.as_ref().filter(|_| is_stretched), rows) {
+            (Some(_), Some(rows)) => Some(rows.scale),
+            (Some(framing), None) if !is_linear(framing) => self.scale(framing, view),
+            _ => None,
+        };
+        staging.has_rows = rows.is_some();
+        staging.has_written_labels = is_drawing;
         staging.is_ghost_unsent = is_drawing;
         staging.bends_arrows = is_drawing;
         // Cards at the current time would leave no space for the label of the latest key event.

@@ -4,7 +4,7 @@
 //! takes the nearest free position and gets a leader line to its anchor.
 
 use super::layout::{CLEARANCE, HANDLE, HEAD_WEIGHT, Layout};
-use super::{Arrow, End};
+use super::{Arrow, End, Target};
 use crate::kit::arrow::{Head, before_end};
 use crate::kit::obstacles::Obstacles;
 use crate::shape::{Font, Point, Rect, Style};
@@ -19,6 +19,8 @@ pub(super) struct Label {
     pub(super) rect: Rect,
     /// The end point of the label's leader line, if the label had to be moved away from what it describes.
     pub(super) anchor: Option<Point>,
+    /// The event or arrow that the label describes, if any.
+    pub(super) owner: Option<Target>,
 }
 
 impl Layout {
@@ -174,23 +176,25 @@ impl Layout {
 
     fn text_labels(&self, events: &[usize], obstacles: &mut Obstacles) -> Vec<Label> {
         let mut labels = Vec::new();
-        let mut place =
-            |text: &str, font: Font, tone: Tone, anchor: Point, usual: &dyn Fn((f64, f64)) -> Vec<Rect>| {
-                if text.is_empty() {
-                    return;
-                }
-                let text = font.truncate(text, self.size().0 - 24.0);
-                let size = font.extent(&text);
-                let usual =
-                    obstacles.best(usual(size).into_iter().map(|rect| obstacles.inside(rect)).collect());
-                let rect = usual.unwrap_or_else(|| obstacles.nearest(anchor, size, 3.0));
-                obstacles.boxes.push(rect);
-                let is_far = anchor.distance(rect.nearest(anchor)) > self.radius + 12.0;
-                // Only tags are offset from their line: an arrow's label is on the arrow, and a cut's is at
-                // its end.
-                let is_tied = usual.is_none() || is_far && font == Font::Tag;
-                labels.push(Label { text, font, tone, rect, anchor: is_tied.then_some(anchor) });
-            };
+        let mut place = |(text, owner): (&str, Option<Target>),
+                         font: Font,
+                         tone: Tone,
+                         anchor: Point,
+                         usual: &dyn Fn((f64, f64)) -> Vec<Rect>| {
+            if text.is_empty() {
+                return;
+            }
+            let text = font.truncate(text, self.size().0 - 24.0);
+            let size = font.extent(&text);
+            let usual = obstacles.best(usual(size).into_iter().map(|rect| obstacles.inside(rect)).collect());
+            let rect = usual.unwrap_or_else(|| obstacles.nearest(anchor, size, 3.0));
+            obstacles.boxes.push(rect);
+            let is_far = anchor.distance(rect.nearest(anchor)) > self.radius + 12.0;
+            // Only tags are offset from their line: an arrow's label is on the arrow, and a cut's is at
+            // its end.
+            let is_tied = usual.is_none() || is_far && font == Font::Tag;
+            labels.push(Label { text, font, tone, rect, anchor: is_tied.then_some(anchor), owner });
+        };
         let near = |middle: Point, size: (f64, f64)| {
             let distances = [4.0, 12.0 + self.cell.1, 38.0 + self.cell.1];
             let mut rings = distances.map(|distance| self.boxes_near(middle, self.radius + distance, size));
@@ -202,7 +206,7 @@ impl Layout {
         };
         for cut in &self.figure.cuts {
             if let [first, .., last] = self.cut_path(cut)[..] {
-                place(&cut.name, Font::Badge, cut.tone, first, &|size| {
+                place((&cut.name, None), Font::Badge, cut.tone, first, &|size| {
                     [first, last].map(|end| Rect::around(end, size)).into()
                 });
             }
@@ -210,7 +214,10 @@ impl Layout {
         for &event in events {
             let (dot, at) = (&self.figure.events[event], self.dot(event));
             let name = if self.name_font(event).is_some() { "" } else { &dot.name };
-            place(format!("{name} {}", dot.label).trim(), Font::Tag, Tone::Ink, at, &|size| near(at, size));
+            let text = format!("{name} {}", dot.label);
+            place((text.trim(), Some(Target::Event(event))), Font::Tag, Tone::Ink, at, &|size| {
+                near(at, size)
+            });
         }
         for (arrow, course @ [tail, middle, head]) in self.drawn_arrows() {
             let (straight, has_detour) = (tail.toward(head, 0.5), self.has_detour(arrow, course));
@@ -220,13 +227,14 @@ impl Layout {
                 false => tail.toward(head, share).moved(middle.x - straight.x, middle.y - straight.y),
             };
             let shares = [0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78, 0.14, 0.86];
-            place(&arrow.label, Font::Reply, arrow.tone, middle, &|size| {
+            let index = self.figure.arrows.iter().position(|other| std::ptr::eq(other, arrow));
+            place((&arrow.label, index.map(Target::Arrow)), Font::Reply, arrow.tone, middle, &|size| {
                 shares.map(|share| Rect::around(at(share), size)).into()
             });
         }
         for span in &self.figure.spans {
             let middle = self.lanes.on(span.lane, self.axis.pixel((span.columns.0 + span.columns.1) / 2.0));
-            place(&span.label, Font::Tag, span.tone, middle, &|size| near(middle, size));
+            place((&span.label, None), Font::Tag, span.tone, middle, &|size| near(middle, size));
         }
         labels
     }

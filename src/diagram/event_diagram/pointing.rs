@@ -104,6 +104,7 @@ impl Layout {
         nearest(handles.chain(events), self.radius + 6.0)
             .or(is_on_grid.then_some(Target::Lane(lane)))
             .or_else(|| self.stamps.iter().enumerate().find_map(stamp))
+            .or_else(|| self.labels.iter().find(|label| contains(label.rect))?.owner)
             .or_else(|| nearest(arrows.chain(lines), MAX_MISS))
             .or((off_lane < MAX_LANE_MISS.min(0.25 * self.lanes.gap)).then_some(Target::Lane(lane)))
     }

@@ -147,6 +147,11 @@ impl LabelPlacer {
         row(area.y)..=row(area.bottom())
     }
 
+    /// Returns whether a label in `area` would cover an arrowhead.
+    pub(crate) fn covers_head(&self, area: Rect) -> bool {
+        self.obstacles.iter().any(|obstacle| matches!(obstacle, Obstacle::Head(head) if head.overlaps(area)))
+    }
+
     /// Returns the total cost of the obstacles that a label in `area` would cover.
     pub(crate) fn overlap_cost(&self, area: Rect, request: &LabelRequest<'_>) -> f64 {
         let cost = |obstacle: &Obstacle| match *obstacle {

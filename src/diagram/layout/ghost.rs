@@ -68,13 +68,12 @@ pub(super) fn label_unsent(sheet: &mut PictureBuilder<'_>) {
     sheet.details.is_ghost_unsent = true;
     for arrow in sheet.picture.ghost.iter().flat_map(|it| it.arrows.clone()).collect::<Vec<_>>() {
         let label = former.trace.sent(arrow.message).map(|sent| former.trace.spoken_label(sent));
+        let width = if sheet.staging.has_rows { sheet.view.width - MAX_LABEL } else { MAX_LABEL };
         let says = match label.filter(|it| !it.is_empty()) {
-            Some(label) => say!("ghost.unsent-named", label = Font::Tag.truncate(&label, MAX_LABEL)),
+            Some(label) => say!("ghost.unsent-named", label = Font::Tag.truncate(&label, width)),
             None => say!("ghost.unsent").to_owned(),
         };
-        // The ghost is finished, so its points are already turned.
-        let places =
-            [0.5, 0.7, 0.3, 0.85].map(|share| sheet.frame.turned(arrow.from.toward(arrow.to, share)));
+        let places = [0.5, 0.7, 0.3, 0.85].map(|share| arrow.from.toward(arrow.to, share));
         sheet.put(Text(&says, Font::Tag, Tone::Dim), places);
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! In a lesson, a label must not mislead: if it has no clear position, it gets a leader line or is omitted.
 
-use super::{LabelPosition, MAX_TEXTS, PictureBuilder, VisibleLane};
+use super::{LabelPosition, PictureBuilder, VisibleLane};
 use crate::kit::label_placement::{AMBIGUOUS_COST, LabelRequest, MISLEADING_COST, Obstacle};
 use crate::kit::shorten::distinctly;
 use crate::picture::{Label, Leader};
@@ -18,6 +18,8 @@ const MAX_LEADER_COST: f64 = 60.0;
 const MIN_LEADER_WIDTH: f64 = 600.0;
 /// Distance from an event marker's centre at which a label's leader line ends, in pixels.
 const RIM: f64 = 12.0;
+/// The widths to which one of the user's own labels is shortened until it fits, in pixels.
+const ABBREVIATED_WIDTHS: [f64; 3] = [170.0, 100.0, 55.0];
 
 /// The text, font and colour of a label.
 #[derive(Clone, Copy)]
@@ -94,12 +96,8 @@ impl PictureBuilder<'_> {
         tie: LabelAttachment<'_>,
     ) -> Option<Point> {
         let frame = self.frame;
-        let origin = frame.turned(
-            *middles
-                .first()
-                .or(tie.leader_targets.first())
-                .filter(|_| self.picture.labels.len() < MAX_TEXTS)?,
-        );
+        let origin = frame
+            .turned(*middles.first().or(tie.leader_targets.first()).filter(|_| self.has_room_for_text())?);
         let wish = LabelRequest {
             size,
             owner: tie.owner,
@@ -154,7 +152,7 @@ impl PictureBuilder<'_> {
     /// line. This is allowed in pictures with few labels: lessons, and those that label every highlighted
     /// element.
     pub(crate) fn draws_leaders(&self) -> bool {
-        self.is_sparse() || self.labels_all()
+        self.is_sparse() || self.labels_all() || self.staging.has_rows
     }
 
     /// Returns whether a message label (chip) that does not fit beside its arrow is kept by giving it a
@@ -174,6 +172,12 @@ impl PictureBuilder<'_> {
         distinctly(text, font, width.max(min), others)
     }
 
+    /// Returns ever shorter forms of one of the user's own labels, for a picture with no space for all of it.
+    pub(crate) fn abbreviations(&self, text: &str, font: Font) -> Vec<String> {
+        let widths = ABBREVIATED_WIDTHS.into_iter().filter(|width| *width < font.width(text));
+        widths.filter(|_| self.staging.has_written_labels).map(|width| font.truncate(text, width)).collect()
+    }
+
     /// Chooses a new position for a label. Returns its centre, the end point of its leader line if it needs
     /// one, and its cost.
     fn chosen_position(
@@ -184,6 +188,9 @@ impl PictureBuilder<'_> {
     ) -> Option<(Point, Option<Point>, f64)> {
         let mut places = Vec::from_iter(middles.iter().flat_map(|&middle| self.inside(middle, request.size)));
         places.dedup();
+        if self.staging.has_written_labels && !request.is_passing {
+            places.retain(|&middle| !self.field.covers_head(Rect::around(middle, request.size)));
+        }
         let near = self.field.best(request, &places).map(|(middle, cost)| (middle, None, cost));
         let cost = near.map_or(f64::INFINITY, |near| near.2);
         let is_rescued = near.is_none() && !tie.arrows.is_empty() && self.gives_chips_leaders();
@@ -338,11 +345,12 @@ impl PictureBuilder<'_> {
         let place = |x: f64, side: f64| Point::new(at.x + x, at.y + side * row.outward);
         if self.frame.is_vertical {
             // A label that reaches another lane would appear to belong to it. A vector timestamp is exempt,
-            // because its filled cell identifies its lane.
+            // because its filled cell identifies its lane. So is a label in a row of its own.
             let is_own = |side: &f64| {
                 let reach = 0.0..across + size.y / 2.0 + clear + 7.0;
                 let way = side.signum() * row.outward;
                 lines[0].1 == Font::Cells
+                    || self.staging.has_rows
                     || self
                         .rows
                         .iter()

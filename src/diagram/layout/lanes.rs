@@ -12,12 +12,15 @@ use crate::overlays::spans::wires;
 use crate::picture::{Band, BandKind, Counts, FoldMark, Lane};
 use crate::shape::{Anchor, Font, Point, Rect};
 use crate::source::Source;
+use crate::stage::Staging;
 use crate::theme::Tone;
 use crate::view::{Axis, Selection, Sight, ViewAs};
 use crate::{look, scale, words};
 
 /// Maximum number of characters in a lane's name before it is shortened.
 const MAX_NAME_CHARS: usize = 14;
+/// Maximum width of a whole name in a picture with rows, as a multiple of the distance between lanes.
+const MAX_NAME_GAPS: f64 = 1.5;
 
 /// Finds the axis ranges in which no visible event occurs, so that they can be collapsed.
 pub(super) fn folds(source: &Source<'_>, y: &[Option<f64>], sight: &KnownEvents) -> Folds {
@@ -38,9 +41,16 @@ pub(super) fn folds(source: &Source<'_>, y: &[Option<f64>], sight: &KnownEvents)
     })
 }
 
+/// Returns the name to write above or beside a lane. A picture with rows keeps a long name whole, unless it is
+/// much wider than `gap`, the distance between lanes.
+pub(super) fn lane_name(name: &str, others: &[String], staging: &Staging<'_>, gap: f64) -> String {
+    let fits = staging.has_rows && Font::Bold.width(name) <= MAX_NAME_GAPS * gap;
+    if fits { name.to_owned() } else { shorten_name(name, others) }
+}
+
 /// Shortens a long lane name. Normally the end is cut off, but the middle is cut if the prefix would not
 /// distinguish the name from `others`.
-pub(super) fn shorten_name(name: &str, others: &[String]) -> String {
+fn shorten_name(name: &str, others: &[String]) -> String {
     let letters: Vec<char> = name.chars().collect();
     if letters.len() <= MAX_NAME_CHARS {
         return name.to_owned();
@@ -103,8 +113,8 @@ impl PictureBuilder<'_> {
                 let events = super::plural(count, say!("word.event"), say!("word.events"));
                 format!("{}, {count} {events}", trace.shown_name(node))
             });
-            let text =
-                shorten_name(names.get(&node).map_or(trace.shown_name(node), String::as_str), trace.names());
+            let whole = names.get(&node).map_or(trace.shown_name(node), String::as_str);
+            let text = lane_name(whole, trace.names(), self.staging, frame.gap);
             let (from, to) =
                 (frame.left, if self.card_size.is_some() { self.cards_begin } else { frame.right });
             if !frame.is_vertical {

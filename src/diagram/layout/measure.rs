@@ -2,7 +2,7 @@
 
 use lightcone_engine::base::NodeId;
 
-use super::lanes::shorten_name;
+use super::lanes::lane_name;
 use crate::draw::{NAME_ROW_HEIGHT, name_row_count};
 use crate::frame::Frame;
 use crate::look;
@@ -95,8 +95,9 @@ pub(super) fn measure(source: &Source<'_>, view: &View, staging: &Staging<'_>) -
         true => space_strip(&mut frame, &bands, view.below),
         false => space_lanes(&mut frame, &bands, (above, below), view.gap_most.max(MIN_GAP)),
     };
-    let name =
-        |band: &Vec<NodeId>| Font::Bold.width(&shorten_name(&look::band_name(trace, band), trace.names()));
+    let name = |band: &Vec<NodeId>| {
+        Font::Bold.width(&lane_name(&look::band_name(trace, band), trace.names(), staging, frame.gap))
+    };
     let names: Vec<(f64, f64)> =
         (0..).zip(&bands).map(|(nth, band)| (frame.gap * f64::from(nth), name(band))).collect();
     frame.left = match is_vertical {

@@ -24,7 +24,8 @@ const FUSE: f64 = 25.0;
 impl PictureBuilder<'_> {
     /// Returns whether there are few enough arrows for labels to avoid them.
     pub(crate) fn labels_avoid_arrows(&self) -> bool {
-        self.prominent_arrows() <= if self.is_sparse() { MAX_ARROWS.1 } else { MAX_ARROWS.0 }
+        let is_spacious = self.is_sparse() || self.staging.has_rows;
+        self.prominent_arrows() <= if is_spacious { MAX_ARROWS.1 } else { MAX_ARROWS.0 }
     }
 
     /// Registers the obstacles that labels should avoid. Must be called after the arrows are laid out.

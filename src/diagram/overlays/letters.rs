@@ -273,7 +273,8 @@ fn write(sheet: &mut PictureBuilder<'_>, is_wanted: &dyn Fn(&PictureBuilder<'_>,
                 && link(other.index) == link(it.index)
                 && !sheet.chipped.contains(&other.index)
         };
-        let series = sheet.is_sparse().then(|| all.iter().filter(is_equal).collect::<Vec<_>>());
+        let shares_labels = sheet.is_sparse() && !sheet.staging.has_rows;
+        let series = shares_labels.then(|| all.iter().filter(is_equal).collect::<Vec<_>>());
         let equal = series.filter(|series| series.len() >= MIN_SERIES).unwrap_or_else(|| vec![it]);
         // Chips are not shared in a log or a story, nor by in-flight messages outside lessons.
         let is_flying = arrow.kind == ArrowKind::InFlight;
@@ -281,12 +282,17 @@ fn write(sheet: &mut PictureBuilder<'_>, is_wanted: &dyn Fn(&PictureBuilder<'_>,
         let is_alike = |other: &&Candidate| !is_single && other.text == it.text && other.index != it.index;
         let broadcast = all.iter().filter(|other| other.origin == it.origin).filter(is_alike);
         let group = Vec::from_iter([it].into_iter().chain(broadcast).map(|own| own.index));
-        let need = Some(if it.is_named { LabelPriority::Named } else { LabelPriority::Wanted });
+        let is_needed = it.is_named || sheet.staging.has_rows;
+        let need = Some(if is_needed { LabelPriority::Named } else { LabelPriority::Wanted });
         let short = it.text.strip_suffix(say!("arrow.again-label")).and_then(|it| it.strip_suffix(", "));
         // A compact diagram may drop the contents after a message's type, but no remark such as "forged".
         let has_type = it.text.starts_with(char::is_uppercase) && !it.text.contains(',');
-        let short = short.or(it.text.split(' ').next().filter(|_| sheet.staging.is_compact && has_type));
-        if [it.text.as_str()].into_iter().chain(short).any(|text| put_chip(sheet, &group, text, need)) {
+        let drops_contents = sheet.staging.is_compact && has_type && !sheet.staging.has_written_labels;
+        let short = short.or(it.text.split(' ').next().filter(|_| drops_contents));
+        let abbreviations = sheet.abbreviations(short.unwrap_or(&it.text), font(sheet, arrow));
+        let mut texts =
+            [it.text.as_str()].into_iter().chain(short).chain(abbreviations.iter().map(String::as_str));
+        if texts.any(|text| put_chip(sheet, &group, text, need)) {
             let is_covered = |other: &&Candidate| equal.iter().any(|own| own.origin == other.origin);
             sheet.chipped.extend(all.iter().filter(is_covered).filter(is_alike).map(|other| other.index));
         }
@@ -297,6 +303,7 @@ fn write(sheet: &mut PictureBuilder<'_>, is_wanted: &dyn Fn(&PictureBuilder<'_>,
 fn is_needless_repeat(sheet: &PictureBuilder<'_>, arrow: &Arrow, text: &str) -> bool {
     let x = arrow.from.x.midpoint(arrow.to.x);
     sheet.staging.is_compact
+        && !sheet.staging.has_rows
         && CROWDED_PITCH * sheet.prominent_arrows() as f64 > sheet.frame.right - sheet.frame.left
         && sheet.picture.labels.iter().any(|it| it.text == text && (it.at.x - x).abs() < MIN_REPEAT_DISTANCE)
 }
@@ -320,6 +327,14 @@ pub(crate) fn along(sheet: &PictureBuilder<'_>, index: usize, size: (f64, f64)) 
     if via.is_none() && sheet.labels_avoid_arrows() {
         let beside = beside_arrow(frame.turned(*from), frame.turned(*to), size);
         places.extend(beside.into_iter().map(|at| frame.turned(at)));
+    }
+    if sheet.staging.has_rows {
+        // A label that is wider than its arrow goes above it: beside the send event, or else over that event.
+        let (above, beside) = (from.x - size.1 / 2.0, (size.0 / 2.0 + 12.0).copysign(to.y - from.y));
+        places.extend([
+            Point::new(above - 2.0, from.y + beside),
+            Point::new(above - 8.0, from.y.midpoint(to.y)),
+        ]);
     }
     places
 }

@@ -104,14 +104,23 @@ fn remark(sheet: &mut PictureBuilder<'_>, index: usize, text: Text<'_>) {
 
 /// Places a label beside an event marker. Returns whether there was space.
 fn put_tag(sheet: &mut PictureBuilder<'_>, text: Text<'_>, spot: &PlacedMark, is_named: bool) -> bool {
-    let need = if is_named { LabelPriority::Named } else { LabelPriority::Wanted };
+    let need = if is_named || sheet.staging.has_rows { LabelPriority::Named } else { LabelPriority::Wanted };
     let tie = LabelAttachment {
         owner: Some(Hit::Event(spot.events[0])),
         leader_targets: &[spot.at],
         need,
         ..LabelAttachment::default()
     };
-    sheet.put_tied(text, &sheet.beside(text, spot.row, spot.at, spot.clear), tie).is_some()
+    let (shorter, is_written) = (sheet.abbreviations(text.0, text.1), sheet.staging.has_written_labels);
+    for words in [text.0].into_iter().chain(shorter.iter().map(String::as_str)) {
+        let text = Text(words, text.1, text.2);
+        if let Some(label) = sheet.put_tied(text, &sheet.beside(text, spot.row, spot.at, spot.clear), tie) {
+            // A tap on the user's own label leads to its full text.
+            label.hit = tie.owner.filter(|_| is_written);
+            return true;
+        }
+    }
+    false
 }
 
 /// Labels the events of [`Staging::key_events`](crate::Staging), even if no position is free.

@@ -91,7 +91,8 @@ impl Painter {
         }
         let ratio = window().device_pixel_ratio() * dom::display_scale(canvas);
         // A scaled-down canvas is resampled again, so oversample to keep small text legible.
-        self.put(canvas, drawing, if ratio < 0.95 { 2.0 * ratio } else { ratio });
+        let ratio = if ratio < 0.95 { 2.0 * ratio } else { ratio };
+        self.put(canvas, drawing, ratio.min(max_ratio(drawing)));
     }
 
     /// Renders `drawing` to a new canvas for export, with an opaque background and at up to double
@@ -104,10 +105,7 @@ impl Painter {
             cached(&painter.colours, Tone::Ink, || "#000000".into());
             cached(&painter.colours, Tone::Panel, || "#ffffff".into());
         }
-        // Safari does not paint canvases above 16,777,216 pixels. The difference allows for rounding.
-        const MAX_AREA: f64 = 16_700_000.0;
-        let ratio = (MAX_AREA / (drawing.width * drawing.height)).sqrt().min(2.0);
-        let context = painter.put(&canvas, drawing, ratio)?;
+        let context = painter.put(&canvas, drawing, max_ratio(drawing).min(2.0))?;
         // Paint the background behind the existing content.
         context.set_global_composite_operation("destination-over").ok()?;
         context.unchecked_ref::<Context>().set_fill_style(&painter.colour(Tone::Panel));
@@ -166,6 +164,14 @@ impl Painter {
         };
         cached(&self.fonts, font, read)
     }
+}
+
+/// Returns the maximum number of canvas pixels per pixel of `drawing` at which all browsers paint it.
+fn max_ratio(drawing: &Drawing) -> f64 {
+    // Safari's limits are 16,777,216 pixels, and 16,384 on a side. The differences allow for rounding.
+    const MAX_AREA: f64 = 16_700_000.0;
+    const MAX_SIDE: f64 = 16_300.0;
+    (MAX_AREA / (drawing.width * drawing.height)).sqrt().min(MAX_SIDE / drawing.width.max(drawing.height))
 }
 
 /// A stroke style without its colour: width, dash pattern, and whether the caps are round.

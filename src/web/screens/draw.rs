@@ -165,7 +165,7 @@ fn controls(drawing: DrawScreen, surface: Surface) -> Vec<El> {
     controls.push(button("draw-wide", move || drawing.share()).text(say!("figure.share")));
     let run = move |click: MouseEvent| {
         drawing.run_tap.note(&click);
-        drawing.run();
+        drawing.run(surface);
     };
     let hint = say!("figure.run-hint");
     controls.push(

@@ -23,7 +23,9 @@ impl Session for Page {
             Request::Lab => guided::show(page, false),
             Request::LinkInLab(link) => routes::go_to_lab(page, &link),
             Request::Log(file, view) => logs::show(page, file, view),
-            Request::Drawing(figure, source, stamps) => drawing::open(page, &figure, &source, stamps),
+            Request::Drawing(figure, source, stamps, is_vertical) => {
+                drawing::open(page, &figure, &source, stamps, is_vertical)
+            }
             Request::Files(files, folders) => drops::open_with(page, files, folders),
         }
     }

@@ -44,8 +44,9 @@ pub enum Request {
     LinkInLab(String),
     /// Opens a log in the Lab, and then sends the messages that configure its view.
     Log(LogFile, Vec<Msg>),
-    /// Runs a figure in the Lab. Holds the figure, its source and the timestamps that it shows.
-    Drawing(Box<Figure>, String, Stamps),
+    /// Runs a figure in the Lab. Holds the figure, its source, the timestamps that it shows, and whether time
+    /// runs downwards in it.
+    Drawing(Box<Figure>, String, Stamps, bool),
     /// Opens dropped files and dropped folders. The folders are file system entries of the browser.
     Files(Vec<File>, Vec<JsValue>),
 }

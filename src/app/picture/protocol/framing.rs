@@ -84,7 +84,7 @@ impl Outline {
             (false, false) => (space.columns, 2 * space.columns / 3),
         };
         if self.columns.len() <= max_whole {
-            return Framing::between(TrueTime::ZERO, end);
+            return self.whole(now);
         }
         if !space.is_narrow && !self.keys.is_empty() {
             // One framing for all key events keeps the picture still while the user steps through them.
@@ -105,6 +105,11 @@ impl Outline {
             anchors.extend(self.action.map(|at| Anchor { at, costs: (6, 1) }));
         }
         self.around(&anchors, capacity, end)
+    }
+
+    /// Frames the whole run, of which `now` is the displayed time.
+    pub fn whole(&self, now: TrueTime) -> Framing {
+        Framing::between(TrueTime::ZERO, self.end.max(now))
     }
 
     fn columns_before(&self, at: TrueTime) -> usize {

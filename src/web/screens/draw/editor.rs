@@ -71,6 +71,7 @@ pub fn stage(
             diagram
         }),
         can_drag: Box::new(move |from| editor.with_untracked(|editor| editor.can_drag(from))),
+        downward_width: Box::new(move |width| editor.with(|editor| editor.downward_width(width))),
         on_gesture: Box::new(move |gesture| {
             // Tapping the selected element again edits its text.
             let selected = editor.with_untracked(Editor::selected);
@@ -97,6 +98,7 @@ pub fn stage(
         .class("draw-caption")
         .attr("role", "status")
         .text_by(move || editor.with(Editor::caption).0)
+        .class_by("is-label", move || editor.with(Editor::long_label).is_some())
         .class_by("is-bad", move || editor.with(Editor::caption).1);
     let keys =
         el("p").class("draw-keys").text(&[say!("figure.cursor-keys"), say!("figure.edit-keys")].join(" "));

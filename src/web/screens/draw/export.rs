@@ -18,7 +18,7 @@ use crate::kit::{dom, parser_client};
 use crate::shell::host::Request;
 
 /// Maximum side length of an exported PNG that all browsers can render, in drawing pixels.
-const MAX_PNG: f64 = 8_000.0;
+const MAX_PNG: f64 = 16_000.0;
 
 /// A message shown below the figure, such as an export error.
 #[derive(Clone)]
@@ -103,12 +103,13 @@ impl DrawScreen {
     }
 
     /// Runs the figure in the Lab, or says why it cannot run.
-    pub(super) fn run(self) {
+    pub(super) fn run(self, surface: Surface) {
+        let is_vertical = untrack(|| surface.layout()).is_some_and(|layout| layout.is_vertical);
         let request = self.editor.with_untracked(|editor| {
             let figure = editor.figure().ok_or_else(|| say!("figure.fix-first").to_owned())?;
             let source = editor.figure_source();
             drawing::check_size(&figure.trace, &source)?;
-            Ok(Request::Drawing(Box::new(figure.clone()), source, editor.view().stamps))
+            Ok(Request::Drawing(Box::new(figure.clone()), source, editor.view().stamps, is_vertical))
         });
         match request {
             Ok(request) => self.host.request(request),

@@ -23,6 +23,9 @@ pub struct Behaviour {
     pub can_drag: Box<dyn Fn(Place) -> bool>,
     /// Called for each gesture, such as a tap or a drop.
     pub on_gesture: Box<dyn Fn(Gesture)>,
+    /// A callback that maps the available width to that of a diagram that runs downwards on any screen. It
+    /// returns `None` for a diagram whose direction depends on the screen.
+    pub downward_width: Box<dyn Fn(f64) -> Option<f64>>,
 }
 
 /// A press or drag in progress.
@@ -47,6 +50,8 @@ pub struct Surface {
     /// key.
     cursor: RwSignal<Place>,
     uses_keys: RwSignal<bool>,
+    /// Whether the last press came from a finger or a pen.
+    is_touched: StoredValue<bool>,
     /// A description of the cursor's position, for screen readers.
     spoken: RwSignal<String>,
     /// Whether the diagram is drawn in black and white.
@@ -63,6 +68,7 @@ impl Surface {
             hold: StoredValue::new_local(None),
             cursor: RwSignal::default(),
             uses_keys: RwSignal::new(false),
+            is_touched: StoredValue::new(false),
             spoken: RwSignal::default(),
             is_monochrome: RwSignal::new(false),
         }
@@ -120,10 +126,14 @@ impl Surface {
             return;
         }
         let mut viewport = Viewport::new(width.floor(), height.floor());
+        if let Some(width) = (self.behaviour.get_value().downward_width)(width.floor()) {
+            (viewport.size.0, viewport.is_vertical) = (width, true);
+        }
         viewport.scroll = Some(f64::from(if viewport.is_vertical { top } else { left }));
         viewport.axis = self.hold.get_value().map(|hold| hold.layout.axis.clone());
         if viewport.axis.is_none() && crate::kit::frame::is_framed() {
-            let (_, min) = figure.clone().lay_out(&Viewport::new(width.floor(), 0.0)).size();
+            let flat = Viewport { size: (viewport.size.0, 0.0), scroll: None, ..viewport.clone() };
+            let (_, min) = figure.clone().lay_out(&flat).size();
             dom::set_style(self.frame.get_value().raw(), "--figure", &format!("{}px", min.ceil() + 1.0));
         }
         let layout = figure.lay_out(&viewport);

@@ -197,6 +197,7 @@ fn picture(attempt: RwSignal<Attempt>, check: &Rc<dyn Fn()>) -> El {
     let surface = Surface::new(Behaviour {
         figure: Box::new(move || attempt.with(Attempt::figure)),
         can_drag: Box::new(move |from| attempt.with_untracked(|attempt| attempt.can_drag(from))),
+        downward_width: Box::new(|_| None),
         on_gesture: Box::new(move |gesture| attempt.update(|attempt| attempt.apply(gesture))),
     });
     let frame = surface.view([

@@ -13,12 +13,11 @@ use crate::session::page::Page;
 use crate::shell::address;
 
 /// Opens a figure from Draw in the Lab.
-pub fn open(page: Page, figure: &Figure, source: &str, stamps: Stamps) {
+pub fn open(page: Page, figure: &Figure, source: &str, stamps: Stamps, is_vertical: bool) {
     opening::leave_link(page);
-    page.change(|model| {
-        if let Err(why) = drawing::run(model, figure, source, stamps) {
-            model.notice(why);
-        }
+    page.change(|model| match drawing::run(model, figure, source, stamps) {
+        Ok(()) => model.view.look.is_vertical = is_vertical,
+        Err(why) => model.notice(why),
     });
     guided::show(page, false);
     window().scroll_to_with_x_and_y(0.0, 0.0);

@@ -17,6 +17,7 @@ mod lanes;
 pub mod narration;
 mod odds;
 mod pointer;
+mod scroll_box;
 mod search;
 mod sight;
 mod speech;
@@ -58,6 +59,10 @@ pub(crate) struct Diagram {
     canvas: StoredValue<El, LocalStorage>,
     /// The overlay on the canvas that receives pointer events and the focus.
     pub(crate) stage: StoredValue<El, LocalStorage>,
+    /// The element that holds the picture, and scrolls it if it is larger.
+    body: StoredValue<El, LocalStorage>,
+    scroll_box: StoredValue<scroll_box::ScrollBox, LocalStorage>,
+    /// The size of the visible part of the picture, in pixels.
     size: ReadSignal<(f64, f64)>,
     /// A callback that measures the diagram's size immediately.
     measure: StoredValue<Rc<dyn Fn()>, LocalStorage>,
@@ -119,8 +124,8 @@ struct PaintCache {
 /// Builds the Lab's space-time diagram with its toolbars.
 pub fn diagram(page: Page, menus: Menus) -> El {
     let (diagram, body) = Diagram::with_body(page, menus, false);
-    let body = body
-        .class("pane-body")
+    let body = diagram
+        .make_scrollable(body.class("pane-body"))
         .child(odds(diagram))
         .child(tip::tip(diagram))
         .child(diagram.envelope())
@@ -143,13 +148,16 @@ impl Diagram {
     pub(crate) fn with_body(page: Page, menus: Menus, is_guided: bool) -> (Self, El) {
         let canvas = el("canvas").class("space-time-picture").attr("aria-hidden", "true");
         let stage = el("div").class("space-time-picture");
-        let (size, measure) = dom::measured(&stage);
+        let body = el("div");
+        let (size, measure) = dom::measured(if is_guided { &stage } else { &body });
         let diagram = Self {
             page,
             menus,
             is_guided,
             canvas: StoredValue::new_local(canvas.clone()),
             stage: StoredValue::new_local(stage.clone()),
+            body: StoredValue::new_local(body.clone()),
+            scroll_box: StoredValue::new_local(scroll_box::ScrollBox::default()),
             size,
             measure: StoredValue::new_local(measure),
             visible_range: RwSignal::new(VisibleRange::default()),
@@ -174,7 +182,7 @@ impl Diagram {
             diagram.picture(events).unwrap_or_default()
         })));
         page.revealer.set_value(Some(Rc::new(move |event| diagram.reveal(event))));
-        let body = el("div").child(diagram.backdrop()).child(canvas).child(diagram.set_up_overlay(stage));
+        let body = body.child(diagram.backdrop()).child(canvas).child(diagram.set_up_overlay(stage));
         (diagram, body.shows(anchors::marks(diagram)))
     }
 
@@ -273,6 +281,7 @@ impl Diagram {
             // The table and the measures cover the picture, so there is no need to paint it.
             if !self.page.is_table.get() && !self.page.is_measures.get() && width >= 1.0 && height >= 1.0 {
                 self.paint((width, height), view, is_focused, !is_moving.get(), colours.get());
+                untrack(|| self.follow_in_box());
                 painted_moment = moment;
                 self.painted.update(|n| *n = n.wrapping_add(1));
                 let lacks_stamps = self.picture(|picture| picture.counts.unstamped > 0) == Some(true);
@@ -306,6 +315,7 @@ impl Diagram {
     ) {
         self.kept.update_value(|kept| {
             self.page.read(|model| {
+                let (width, height) = self.size_picture(kept, model, (width, height));
                 let view = match self.is_guided {
                     true => model.lesson_view(
                         (width, height),
@@ -322,6 +332,7 @@ impl Diagram {
                     kept.follow_scale(model);
                 }
                 view.window = match range {
+                    VisibleRange::Whole | VisibleRange::Chosen(_) if self.is_scrolling() => None,
                     VisibleRange::Latest if self.is_guided || view.window.is_some() => view.window,
                     _ => kept.window(model, &view, range, is_following && !self.is_guided),
                 };

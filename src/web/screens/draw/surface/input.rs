@@ -39,6 +39,7 @@ impl Surface {
         let listening = picture
             .clone()
             .on("pointerdown", move |event: PointerEvent| {
+                self.is_touched.set_value(event.pointer_type() != "mouse");
                 drop(own.raw().set_pointer_capture(event.pointer_id()));
             })
             .on("pointerdown", on_pointer(Self::press))
@@ -70,7 +71,10 @@ impl Surface {
     }
 
     fn can_drag(self, from: Place) -> bool {
-        (self.behaviour.get_value().can_drag)(from)
+        let behaviour = self.behaviour.get_value();
+        // A sequence diagram leaves little empty space from which to scroll, so a finger never drags in it.
+        let scrolls = self.is_touched.get_value() && untrack(|| (behaviour.downward_width)(0.0)).is_some();
+        !scrolls && (behaviour.can_drag)(from)
     }
 
     fn emit(self, gesture: Gesture) {
@@ -153,6 +157,7 @@ impl Surface {
         let Some(layout) = self.input_layout().filter(|layout| !layout.figure.lanes.is_empty()) else {
             return false;
         };
+        self.is_touched.set_value(false);
         let held = self.hold.get_value().map(|hold| hold.from);
         let step = |right: isize, down: isize| layout.next_stop(self.cursor.get_untracked(), right, down);
         let here = self.under_cursor().unwrap_or_else(|| step(0, 0));

@@ -21,7 +21,8 @@ impl Diagram {
     pub(super) fn offer_dot(self, takes_focus: bool) {
         let Some((target, event)) = self.page.read(offered) else { return };
         let Some(dot) = self.window_position(event) else { return };
-        let stage = self.stage.with_value(|stage| stage.raw().get_bounding_client_rect());
+        let visible = if self.is_scrolling() { self.body } else { self.stage };
+        let stage = visible.with_value(|it| it.raw().get_bounding_client_rect());
         self.menus.open_row(target, dot, (stage.top(), stage.bottom()), takes_focus);
     }
 

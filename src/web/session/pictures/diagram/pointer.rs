@@ -18,9 +18,9 @@ use web_sys::{Event, MouseEvent, PointerEvent, WheelEvent};
 
 use super::Diagram;
 use super::beside::Tile;
-use crate::kit::dom;
 use crate::kit::el::El;
 use crate::kit::prelude::*;
+use crate::kit::{dom, menu};
 use crate::session::page::gesture;
 use crate::session::pictures::menus::Target;
 
@@ -79,8 +79,9 @@ impl Pointers {
         }
         let at = self.point(event);
         let handle = if self.beside.is_some() { None } else { self.diagram.handle_at(at) };
-        let name = if self.beside.is_some() { None } else { self.diagram.name_at(at) };
-        let arrival = if self.beside.is_some() { None } else { self.diagram.arrival_at(at) };
+        let can_grab = self.beside.is_none() && !self.is_scrolled_by(event);
+        let name = if can_grab { self.diagram.name_at(at) } else { None };
+        let arrival = if can_grab { self.diagram.arrival_at(at) } else { None };
         self.diagram.is_focused.set(false);
         self.fingers.update_value(|fingers| {
             if fingers.all.is_empty() {
@@ -118,6 +119,15 @@ impl Pointers {
             self.diagram.hold(true);
             return self.diagram.drag_arrival(name, due, at);
         }
+        if self.is_scrolled_by(event) {
+            return;
+        }
+        if self.diagram.is_scrolling() {
+            // Keep the point that was pressed under the pointer.
+            let (start, at) =
+                (self.fingers.with_value(|fingers| fingers.start), self.point_in_picture(event));
+            return self.diagram.scroll_by(start.x - at.x, start.y - at.y);
+        }
         // A lesson step fixes the visible time range, so only the lanes scroll.
         if self.diagram.is_guided {
             return self.diagram.drag(0.0, self.diagram.on_axis(Point::new(change.x, change.y)).y);
@@ -127,6 +137,12 @@ impl Pointers {
         }
         let by = self.diagram.on_axis(Point::new(change.x, change.y));
         self.diagram.drag(by.x, by.y);
+    }
+
+    /// Returns whether the browser scrolls the picture when this pointer moves. A finger would otherwise delay
+    /// a message whenever it starts near an arrowhead.
+    fn is_scrolled_by(self, event: &PointerEvent) -> bool {
+        self.diagram.is_scrolling() && event.pointer_type() != "mouse"
     }
 
     pub(super) fn up(self, event: &PointerEvent) {
@@ -146,6 +162,9 @@ impl Pointers {
     }
 
     pub(super) fn cancelled(self, event: &PointerEvent) {
+        if self.is_scrolled_by(event) {
+            menu::hide_open();
+        }
         self.diagram.hold(false);
         self.fingers.update_value(|fingers| fingers.all.retain(|finger| finger.id != event.pointer_id()));
     }
@@ -164,9 +183,16 @@ impl Pointers {
 
     /// Handles the mouse wheel, which zooms, or scrolls the lanes if they overflow. Scrolling sideways or
     /// with Shift pans. Ctrl or a touchpad pinch zooms even if the lanes overflow. In the lesson view, the
-    /// event is left to the browser if the lanes fit.
+    /// event is left to the browser if the lanes fit. A picture that scrolls in its box only zooms, with Ctrl.
     pub(super) fn wheel(self, event: &WheelEvent) {
         let Some(frame) = self.diagram.picture(|picture| picture.frame) else { return };
+        if self.diagram.is_scrolling() {
+            // A menu would stay behind when its dot or message moves away.
+            menu::hide_open();
+            if !event.ctrl_key() {
+                return;
+            }
+        }
         let scale = if event.delta_mode() == WheelEvent::DOM_DELTA_PIXEL { 1.0 } else { 24.0 };
         let (x, y) = (event.delta_x() * scale, event.delta_y() * scale);
         let has_more_lanes = frame.content_height > frame.height + 1.0;
@@ -276,8 +302,13 @@ impl Pointers {
         self.diagram.menus.open(target, f64::from(event.client_x()), f64::from(event.client_y()));
     }
 
-    /// Returns the position of a pointer event in the picture's coordinates.
+    /// Returns the position of a pointer event in the picture's coordinates, as if the fixed lane names of a
+    /// scrolled picture were at its top.
     fn point(self, event: &MouseEvent) -> Point {
+        self.diagram.unscrolled(self.point_in_picture(event))
+    }
+
+    fn point_in_picture(self, event: &MouseEvent) -> Point {
         let (x, y) = self.stage.with_value(|stage| dom::point_in(stage.raw(), event));
         Point::new(x, y)
     }

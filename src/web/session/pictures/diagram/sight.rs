@@ -37,6 +37,9 @@ impl Diagram {
     /// Scales the visible range by `factor` around the focused event, or else the current time if following
     /// it, or else the centre.
     pub(super) fn zoom(self, factor: f64) {
+        if self.is_scrolling() {
+            return self.zoom_box(factor, None);
+        }
         let Some(frame) = self.picture(|picture| picture.frame) else { return };
         let window = frame.window;
         let focused = self.tab_stop.get_untracked().filter(|_| self.is_focused.get_untracked());
@@ -50,7 +53,9 @@ impl Diagram {
 
     /// Scales the visible range by `factor` around the pixel position `x`.
     pub(super) fn zoom_at(self, factor: f64, x: f64) {
-        if let Some(frame) = self.picture(|picture| picture.frame) {
+        if self.is_scrolling() {
+            self.zoom_box(factor, Some(x));
+        } else if let Some(frame) = self.picture(|picture| picture.frame) {
             self.set_window(frame.zoomed(factor, frame.value(x)));
         }
     }
@@ -70,12 +75,19 @@ impl Diagram {
     /// Pans the visible range one step earlier or later.
     pub(super) fn pan(self, is_later: bool) {
         let Some(frame) = self.picture(|picture| picture.frame) else { return };
+        if self.is_scrolling() {
+            let step = PAN_STEP * self.size.get_untracked().1;
+            return self.scroll_by(0.0, if is_later { step } else { -step });
+        }
         let step = PAN_STEP * (frame.right - frame.left);
         self.drag(if is_later { -step } else { step }, 0.0);
     }
 
     /// Zooms to fit the whole run.
     pub(super) fn fit(self) {
+        if self.is_scrolling() {
+            return self.zoom_box(f64::INFINITY, None);
+        }
         self.visible_range.set(VisibleRange::Whole);
         self.scroll.set(0.0);
         self.is_following.set(false);
@@ -118,6 +130,9 @@ impl Diagram {
 
     /// Pans and scrolls so that `event` is visible.
     pub(super) fn reveal(self, event: EventId) {
+        if self.is_scrolling() {
+            return self.reveal_in_box(event);
+        }
         let (Some(frame), Some(at)) = (self.picture(|picture| picture.frame), self.axis_position(event))
         else {
             return;

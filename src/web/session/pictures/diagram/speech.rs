@@ -55,6 +55,7 @@ impl Diagram {
             .on("touchmove", move |event: web_sys::Event| pointers.touch_moved(event))
             .on("pointerleave", move |_: PointerEvent| pointers.left())
             .on("wheel", move |event: WheelEvent| pointers.wheel(&event))
+            .child(self.lane_names())
             .child(description)
             .child(names)
             .child(super::grips::grips(self))

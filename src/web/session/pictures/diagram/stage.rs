@@ -2,7 +2,7 @@
 //! replace the lanes.
 
 use lightcone_app::lab::{drawing, protocol};
-use lightcone_app::picture::PictureKind;
+use lightcone_app::picture::{PictureKind, scrolls};
 use lightcone_app::{Selection, screen};
 use lightcone_diagram::{Theme, svg};
 
@@ -170,7 +170,8 @@ impl Diagram {
         let (page, size, is_presented) = (self.page, dom::size_of(room), present::is_on(self.page));
         let is_drawing = page.part(|model| drawing::current(model).is_some());
         let is_alone = page.part(|model| model.instrument().is_none() && model.others().is_empty());
-        let lane_count = page.part(|model| model.trace().nodes());
+        // The lanes of a picture that scrolls stand side by side, and need no height.
+        let lane_count = page.part(|model| if scrolls(model) { 0 } else { model.trace().nodes() });
         let scale = Memo::new(move || {
             let (width, height) = size.get();
             let wanted = if !is_alone.get() || page.is_table.get() || page.is_measures.get() {

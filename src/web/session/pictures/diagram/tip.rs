@@ -116,7 +116,8 @@ impl Diagram {
         // The layout size is in the units of the picture, which may be magnified.
         let size = Point::new(tip.raw().client_width().into(), tip.raw().client_height().into());
         let x = if at.x + OFFSET + size.x < width { at.x + OFFSET } else { at.x - OFFSET - size.x };
-        let y = if at.y > size.y + OFFSET { at.y - OFFSET - size.y } else { at.y + OFFSET };
+        let y =
+            if at.y - self.visible_top() > size.y + OFFSET { at.y - OFFSET - size.y } else { at.y + OFFSET };
         dom::set_style(tip.raw(), "--x", &format!("{}px", x.clamp(4.0, (width - size.x - 4.0).max(4.0))));
         dom::set_style(tip.raw(), "--y", &format!("{}px", y.min(height - size.y - 4.0).max(4.0)));
     }

@@ -4,7 +4,7 @@
 //! is displayed.
 
 use lightcone_app::lab::protocol::edits::When;
-use lightcone_app::lab::{actions, protocol};
+use lightcone_app::lab::{actions, protocol, written};
 use lightcone_app::subject::Subject;
 use lightcone_app::{Model, Msg, NetworkMsg, Selection, Sight, ViewAs, ViewMsg, message_named, screen};
 use lightcone_engine::base::{Duration, NodeId, Sort};
@@ -39,13 +39,16 @@ pub(super) fn heading(menus: Menus, target: Target) -> MenuHeading {
         }
         Target::Message(name) => {
             let message = message_named(model.trace(), name);
-            let title = message.map(|it| lightcone_diagram::words::carried(model.engine(), it));
+            let whole = message.and_then(|it| written::label(model, model.trace().sent(it)?));
+            let title = whole.or_else(|| Some(lightcone_diagram::words::carried(model.engine(), message?)));
             let what = format!("{} → {}", model.shown_name(name.from), model.shown_name(name.to));
             MenuHeading { name: say!("menu.message").to_owned(), title: title.unwrap_or_default(), what }
         }
-        Target::Event(node, _) => {
+        Target::Event(node, event) => {
             let title = actions::menu_name(model, node);
-            MenuHeading { name: say!("menu.dot", title), title, what: String::new() }
+            // A message's label is in its own menu, and would only make this row longer.
+            let what = written::label(model, event).filter(|_| model.trace().message(event).is_none());
+            MenuHeading { name: say!("menu.dot", title), title, what: what.unwrap_or_default() }
         }
         Target::Partition(_, when) => {
             let title = say!("partition.partition").to_owned();
