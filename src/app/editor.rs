@@ -2,6 +2,7 @@
 //! becomes an edit of it.
 
 mod actions;
+mod branches;
 mod diagrams;
 mod direction;
 mod drag;
@@ -9,12 +10,14 @@ mod picture;
 mod view;
 
 use lightcone_diagram::event_diagram::{Gesture, Place, Target};
-use lightcone_formats::notation::sequence::Diagram;
+use lightcone_formats::notation::sequence::{Branches, Diagram};
 use lightcone_formats::notation::source::{Document, Edit, Naming, Refusal};
 use lightcone_formats::notation::{Figure, Mistake};
 use lightcone_words::say;
 
 pub use self::actions::Action;
+#[doc(hidden)]
+pub use self::branches::with_choices;
 use self::drag::ActiveDrag;
 use self::picture::FigureView;
 pub use self::view::{Stamps, View};
@@ -40,18 +43,20 @@ pub struct Editor {
     document: Option<Document>,
     mistakes: Vec<Mistake>,
     /// Finds the Mermaid and PlantUML sequence diagrams in a source text.
-    find_diagrams: fn(&str) -> Vec<Diagram>,
+    find_diagrams: fn(&str, &Branches) -> Vec<Diagram>,
     diagrams: Vec<Diagram>,
     /// The index of the displayed sequence diagram in `diagrams`.
     chosen: usize,
+    /// The branches that the user has chosen in `diagrams`.
+    branches: Branches,
     /// The displayed figure, which is the most recent one that parsed without errors.
     shown: FigureView,
     /// The kind of timestamps to show if the source does not specify one.
     stamps: Stamps,
     /// Whether selecting an event highlights its causal past and future, and lists them in the caption.
     has_cones: bool,
-    undo: Vec<String>,
-    redo: Vec<String>,
+    undo: Vec<(String, Branches)>,
+    redo: Vec<(String, Branches)>,
     /// Whether the last change was typed. If so, the next keystroke is merged into the same undo step.
     is_typing: bool,
     selected: Option<Target>,
@@ -67,10 +72,10 @@ pub struct Editor {
 impl Editor {
     /// Creates an editor for `source`, which may contain errors.
     pub fn new(source: &str, stamps: Stamps) -> Self {
-        Self::with(source, stamps, |_| Vec::new())
+        Self::with(source, stamps, |_, _| Vec::new())
     }
 
-    fn with(source: &str, stamps: Stamps, find_diagrams: fn(&str) -> Vec<Diagram>) -> Self {
+    fn with(source: &str, stamps: Stamps, find_diagrams: fn(&str, &Branches) -> Vec<Diagram>) -> Self {
         let mut editor = Self {
             source: String::new(),
             document: None,
@@ -78,6 +83,7 @@ impl Editor {
             find_diagrams,
             diagrams: Vec::new(),
             chosen: 0,
+            branches: Branches::new(),
             shown: FigureView::empty(),
             stamps,
             has_cones: true,
@@ -90,7 +96,8 @@ impl Editor {
             refusal: None,
             remark: None,
         };
-        editor.load(source);
+        let (source, branches) = editor.split_saved(source);
+        editor.load(source, branches);
         editor
     }
 
@@ -129,9 +136,9 @@ impl Editor {
         };
     }
 
-    /// Parses and displays `source`, and returns the previous source text.
-    fn load(&mut self, source: &str) -> String {
-        self.diagrams = (self.find_diagrams)(source);
+    /// Parses and displays `source`, and returns the previous source text and branches.
+    fn load(&mut self, source: &str, branches: Branches) -> (String, Branches) {
+        self.diagrams = (self.find_diagrams)(source, &branches);
         let read = self.chosen_diagram().map_or_else(|| Document::read(source), |(_, it)| it.document());
         (self.document, self.mistakes) = match read {
             Ok(document) => (Some(document), Vec::new()),
@@ -142,13 +149,21 @@ impl Editor {
         }
         (self.selected, self.draft, self.pending, self.refusal) = (None, None, None, None);
         (self.is_typing, self.remark) = (false, None);
-        std::mem::replace(&mut self.source, source.to_owned())
+        (
+            std::mem::replace(&mut self.source, source.to_owned()),
+            std::mem::replace(&mut self.branches, branches),
+        )
     }
 
     /// Replaces the source text as a single undo step.
     pub fn replace(&mut self, source: &str) {
-        if source != self.source {
-            let former = self.load(source);
+        let (source, branches) = self.split_saved(source);
+        self.change(source, branches);
+    }
+
+    fn change(&mut self, source: &str, branches: Branches) {
+        if source != self.source || branches != self.branches {
+            let former = self.load(source, branches);
             self.undo.drain(..self.undo.len().saturating_sub(MAX_UNDO - 1));
             self.undo.push(former);
             self.redo.clear();
@@ -157,12 +172,13 @@ impl Editor {
 
     /// Updates the source text after a keystroke. Consecutive keystrokes form one undo step.
     pub fn type_source(&mut self, source: &str) {
+        let branches = branches::moved(&self.branches, &self.source, source);
         if self.is_typing {
-            self.load(source);
+            self.load(source, branches.clone());
         } else if source == self.source {
             return;
         }
-        self.replace(source);
+        self.change(source, branches);
         self.is_typing = true;
     }
 
@@ -182,13 +198,13 @@ impl Editor {
 
     /// Undoes the last change.
     pub fn undo(&mut self) {
-        let former = self.undo.pop().map(|source| self.load(&source));
+        let former = self.undo.pop().map(|(source, branches)| self.load(&source, branches));
         self.redo.extend(former);
     }
 
     /// Redoes the last undone change.
     pub fn redo(&mut self) {
-        let former = self.redo.pop().map(|source| self.load(&source));
+        let former = self.redo.pop().map(|(source, branches)| self.load(&source, branches));
         self.undo.extend(former);
     }
 
@@ -207,13 +223,15 @@ impl Editor {
             return;
         }
         let selected = self.selected;
-        self.replace(&view.write(&self.source));
+        let source = view.write(&self.source);
+        self.change(&source, branches::moved(&self.branches, &self.source, &source));
         self.selected = selected;
     }
 
     /// Removes everything from the figure except its lanes.
     pub fn clear(&mut self) {
-        self.replace(&self.view().write(&sketch::empty(&self.shown.diagram.lanes)));
+        let view = View::read(&self.source).unwrap_or(View { stamps: self.stamps, is_monochrome: false });
+        self.replace(&view.write(&sketch::empty(&self.shown.diagram.lanes)));
     }
 
     /// Adds a lane after the others.

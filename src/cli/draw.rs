@@ -51,6 +51,10 @@ pub(crate) struct DrawCommand {
     /// If the file has several executions or diagrams, draw the one with this name (or number, for diagrams)
     #[arg(long, value_name = "NAME")]
     execution: Option<String>,
+    /// In a sequence diagram, draw the branch with this label, or branch N of the block on line LINE; repeat
+    /// it for several blocks
+    #[arg(long, value_name = "LABEL|LINE=N")]
+    branch: Vec<String>,
     #[command(flatten)]
     files: Files,
 }
@@ -120,7 +124,16 @@ impl DrawCommand {
         let bytes = read_file(&self.file)?;
         let refused = |bad: lightcone_formats::BadLog| CliError::Refused(format!("{name}: {bad}"));
         let text = Text::of_bytes(&bytes).map_err(refused)?;
-        if let Some(diagram) = self.choose(&sequence::read(text.whole()), err)? {
+        let branches = sequence::parse_branches(text.whole(), &self.branch)
+            .map_err(|why| CliError::Refused(format!("{name}: {why}")))?;
+        if let Some(diagram) = self.choose(&sequence::read_with(text.whole(), &branches), err)? {
+            let is_elsewhere = |line: &&u32| diagram.choices().iter().all(|it| it.line != **line);
+            if let Some(line) = branches.keys().find(is_elsewhere).filter(|_| diagram.is_imported()) {
+                return Err(CliError::Refused(format!(
+                    "--branch: the block on line {line} of {name} is in another diagram; choose that one \
+                     with --execution"
+                )));
+            }
             let figure = diagram.figure();
             for remark in diagram.remarks.iter().filter(|_| figure.is_ok()) {
                 say(err, &format!("{name}: {remark}"));

@@ -202,7 +202,7 @@ pageTest("a text over 1 MiB is refused with a message, and the figure stays", DR
 
 pageTest("pasted and dropped diagrams are drawn and saved, and a history can be checked for consistency", DRAW, async ({ page, expectAccessible }) => {
   const [events, report] = [page.locator(".sketch .event"), page.locator(".draw-report")];
-  const mermaid = "sequenceDiagram\nloop <img src=x> daily\nA->>B: ask\nend";
+  const mermaid = "sequenceDiagram\nloop <i id=x> daily\nA->>B: ask\nend";
   await page.locator("#boot").waitFor({ state: "detached" });
   await give(page, mermaid);
   await eventually.match(() => report.innerText(), /Imported from Mermaid.*is drawn once/s);
@@ -220,4 +220,25 @@ pageTest("pasted and dropped diagrams are drawn and saved, and a history can be 
   await give(page, "A: W(x)1 from 0 to 3\nB: R(x)0 from 4 to 5");
   await button(page, "Check consistency").click();
   await eventually.match(() => page.locator(".log-levels").innerText(), /Linearizable\s+✗.*Sequential\s+✓/s);
+});
+
+pageTest("a chosen branch survives a reload, a link and a run", DRAW, async ({ page, another }) => {
+  const text = "sequenceDiagram\nA->>B: ask\nalt cached\nB-->>A: old\nelse not cached\nB->>C: read\nopt audited\nC->>C: log\nend\nend\n";
+  const menu = (of) => of.getByRole("combobox", { name: "Branch of the block on line 3" });
+  await page.locator("#boot").waitFor({ state: "detached" });
+  await give(page, text);
+  await eventually.equal(() => page.locator(".draw-branches select").count(), 2);
+  await menu(page).selectOption({ label: "cached" });
+  await eventually.equal(() => page.locator(".sketch .event").count(), 4);
+  await page.reload();
+  await eventually.equal(() => menu(page).inputValue(), "0");
+  await button(page, "Share").click();
+  const link = dialog(page, /^Share: /).getByRole("textbox", { name: "Link", exact: true });
+  const other = await another({ hash: new URL(await link.inputValue()).hash });
+  await eventually.equal(() => menu(other).inputValue(), "0");
+  await button(other, "Run").click();
+  await button(other, "Edit drawing").click();
+  await eventually.equal(() => menu(other).inputValue(), "0");
+  await openSource(other);
+  assert.equal(await source(other), text);
 });

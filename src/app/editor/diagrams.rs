@@ -1,17 +1,18 @@
 //! Mermaid and PlantUML sources in the figure editor. They are converted for display, and stay unchanged
 //! until the figure is edited.
 
-use lightcone_formats::notation::sequence::{self, Diagram};
+use lightcone_analysis::outline::{Choice, Outline};
+use lightcone_formats::notation::sequence::{self, Branches, Diagram};
 use lightcone_words::say;
 
 use super::direction::DOWNWARDS;
-use super::{Editor, Stamps, View};
+use super::{Editor, Stamps, View, branches};
 
 impl Editor {
     /// Creates an editor that also parses Mermaid and PlantUML sequence diagrams. Only the Draw screen calls
     /// this, so that other screens need not load those parsers.
     pub fn with_diagrams(source: &str, stamps: Stamps) -> Self {
-        Self::with(source, stamps, sequence::read)
+        Self::with(source, stamps, sequence::read_with)
     }
 
     /// Returns the Mermaid and PlantUML sequence diagrams in the source.
@@ -28,7 +29,73 @@ impl Editor {
     /// Displays the sequence diagram with the given index.
     pub fn choose_diagram(&mut self, index: usize) {
         self.chosen = index;
-        self.load(&self.source.clone());
+        self.load(&self.source.clone(), self.branches.clone());
+    }
+
+    /// Returns the outline of the displayed sequence diagram, if there is one without errors.
+    #[doc(hidden)]
+    pub fn outline(&self) -> Option<Outline> {
+        self.chosen_diagram()?.1.outline()
+    }
+
+    /// Returns the blocks of the displayed sequence diagram that offer a choice of branch.
+    #[doc(hidden)]
+    pub fn choices(&self) -> &[Choice] {
+        self.chosen_diagram().map_or(&[], |(_, diagram)| diagram.choices())
+    }
+
+    /// Draws the branch `index` of the block on `line`, as a single undo step.
+    #[doc(hidden)]
+    pub fn choose_branch(&mut self, line: u32, index: usize) {
+        let mut branches = self.branches.clone();
+        branches.insert(line, index);
+        self.change(&self.source.clone(), branches);
+    }
+
+    /// Returns the source with the chosen branches, in the form that [`Self::replace`] restores.
+    #[doc(hidden)]
+    pub fn saved(&self) -> String {
+        branches::join(&self.source, &self.branches)
+    }
+
+    /// Separates the source from the branches that [`Self::saved`] has added to a sequence diagram.
+    pub(super) fn split_saved<'t>(&self, saved: &'t str) -> (&'t str, Branches) {
+        let (source, branches) = branches::split(saved);
+        let is_diagram = !branches.is_empty() && !(self.find_diagrams)(source, &branches).is_empty();
+        if is_diagram { (source, branches) } else { (saved, Branches::new()) }
+    }
+
+    /// Returns the text for a link. For a sequence diagram, that is its original text and its branches,
+    /// without the document around it.
+    #[doc(hidden)]
+    pub fn shared(&self) -> String {
+        let Some(Outline { text, first_line, choices, .. }) = self.outline() else {
+            return self.figure_source();
+        };
+        let viewed = self.with_view(&text);
+        branches::join(&viewed, &branches::moved(&branches::relative(first_line, &choices), &text, &viewed))
+    }
+
+    /// Shows the text of a link, and returns whether it replaced the source. If the Lab returns the displayed
+    /// diagram, the document around it stays, and only its branches can change.
+    #[doc(hidden)]
+    pub fn open_linked(&mut self, linked: &str) -> bool {
+        let (text, wanted) = branches::split(linked);
+        if let Some(outline) = self.outline().filter(|outline| outline.text == text) {
+            if wanted != branches::relative(outline.first_line, &outline.choices) {
+                let mut branches = self.branches.clone();
+                branches.retain(|line, _| outline.choices.iter().all(|choice| choice.line != *line));
+                let shift = outline.first_line - 1;
+                branches.extend(wanted.into_iter().map(|(line, index)| (line.saturating_add(shift), index)));
+                self.change(&self.source.clone(), branches);
+            }
+            return false;
+        }
+        let is_new = self.figure_source() != linked;
+        if is_new {
+            self.replace(linked);
+        }
+        is_new
     }
 
     /// Returns the source in Lightcone's figure notation, converting it from Mermaid or PlantUML if
@@ -51,9 +118,10 @@ impl Editor {
         if self.diagrams.is_empty() {
             return self.replace(source);
         }
+        let was_imported = self.chosen_diagram().is_some_and(|(_, diagram)| diagram.is_imported());
         let direction = if self.is_downward() { format!("{DOWNWARDS}\n") } else { String::new() };
         self.replace(&self.with_view(&(direction + source)));
-        self.remark = Some(say!("draw.rewritten"));
+        self.remark = Some(if was_imported { say!("draw.rewritten-rule") } else { say!("draw.rewritten") });
     }
 
     /// Copies the display options of the current source into the converted source `translation`.

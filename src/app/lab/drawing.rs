@@ -33,6 +33,17 @@ pub fn current(model: &Model) -> Option<&Arc<Plan>> {
     protocol::current(model)?.moment.run.drawing().filter(|_| model.log.is_none())
 }
 
+/// Returns the text with which Draw shows the open drawing. For an imported diagram, that is its original text
+/// with the chosen branches.
+#[doc(hidden)]
+pub fn editable_text(model: &Model) -> Option<String> {
+    let plan = current(model)?;
+    Some(match plan.sequence() {
+        Some(sequence) => crate::editor::with_choices(&sequence.text, sequence.first_line, &sequence.choices),
+        None => plan.source.clone(),
+    })
+}
+
 /// Opens a figure in the Lab, at the end of its run. The switches, defences and seed of the previous drawing
 /// are kept. So are the user's actions, if only labels or the clock have changed.
 ///

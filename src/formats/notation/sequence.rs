@@ -4,6 +4,7 @@
 //! |---|---|
 //! | `find` | locates the diagrams in a text |
 //! | `mermaid`, `plantuml` | parse lines into statements |
+//! | `preprocess`, `calls` | expand PlantUML's variables and macros |
 //! | `label`, `entities` | strip markup from labels |
 //! | `notes` | recognises notes that only give a timestamp |
 //! | `blocks` | finds blocks such as `alt`, and their default branches |
@@ -13,6 +14,7 @@
 //! [`super::read`] does not call this module, so the page loads it only with Draw.
 
 mod blocks;
+mod calls;
 mod choose;
 mod entities;
 mod find;
@@ -20,6 +22,7 @@ mod label;
 mod mermaid;
 mod notes;
 mod plantuml;
+mod preprocess;
 mod run;
 
 use std::collections::{BTreeMap, BTreeSet};

@@ -1,5 +1,6 @@
 //! The Draw screen: the figure editor, with its source panel, storage and exports.
 
+mod branches;
 pub mod editor;
 mod export;
 mod figures;
@@ -62,6 +63,11 @@ impl DrawScreen {
             is_reading: StoredValue::new(false),
             run_tap,
         }
+    }
+
+    /// Returns the text to store as a draft, which includes the chosen branches.
+    fn saved(self) -> String {
+        self.editor.with_untracked(Editor::saved)
     }
 
     fn source(self) -> String {

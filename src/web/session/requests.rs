@@ -19,6 +19,9 @@ impl Session for Page {
         let page = *self;
         match request {
             Request::Route(route) => routes::open(page, route),
+            Request::Imported(figure, outline, stamps) => {
+                drawing::open_imported(page, &figure, &outline, stamps)
+            }
             Request::Dialog(dialog) => page.open(dialog),
             Request::Lab => guided::show(page, false),
             Request::LinkInLab(link) => routes::go_to_lab(page, &link),

@@ -9,6 +9,7 @@ mod waiting;
 
 use std::rc::Rc;
 
+use lightcone_analysis::outline::Outline;
 use lightcone_app::editor::Stamps;
 use lightcone_app::practice::Address;
 use lightcone_app::route::{Form, Route};
@@ -42,6 +43,8 @@ pub enum Request {
     /// Opens a shared link in the Lab, even if its run has a custom program. Ordinary navigation would open
     /// such a link in the sandbox.
     LinkInLab(String),
+    /// Runs an imported sequence diagram in the Lab. Holds its figure, its outline and its timestamps.
+    Imported(Box<Figure>, Box<Outline>, Stamps),
     /// Opens a log in the Lab, and then sends the messages that configure its view.
     Log(LogFile, Vec<Msg>),
     /// Runs a figure in the Lab. Holds the figure, its source, the timestamps that it shows, and whether time

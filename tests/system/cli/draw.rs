@@ -266,3 +266,25 @@ fn draw_command_renders_sequence_diagrams_embedded_in_markdown() {
     assert_rejected(&["import", &from], &["Mermaid", "lightcone draw"]);
     assert_rejected(&["import", &from, &from], &["Mermaid", "lightcone draw"]);
 }
+
+#[test]
+fn branch_option_draws_either_branch_of_an_alt() {
+    let text = "sequenceDiagram\nKiosk->>Desk: price of seat 14\nalt price is cached\nDesk-->>Kiosk: cached price\n\
+                else price is not cached\nDesk->>Tariffs: look up seat 14\nTariffs-->>Desk: tariff\n\
+                Desk-->>Kiosk: fresh price\nend\n";
+    let from = file("branches.mmd", text);
+    for (branch, is_cached) in [("price is cached", true), ("price is not cached", false), ("3=1", true)] {
+        let out = lightcone(&["draw", &from, "--text", "--branch", branch]).out;
+        assert_eq!(
+            (out.contains("cached price"), out.contains("fresh price")),
+            (is_cached, !is_cached),
+            "{out}"
+        );
+    }
+    assert_rejected(&["draw", &from, "--text", "--branch", "free"], &["free", "3=2 “price is not cached”"]);
+    let second = file("branches.md", &format!("sequenceDiagram\nA->>B: m\n```\n{text}"));
+    assert_rejected(
+        &["draw", &second, "--text", "--execution", "1", "--branch", "6=1"],
+        &["another diagram"],
+    );
+}

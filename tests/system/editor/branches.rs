@@ -1,6 +1,7 @@
 //! Tests the choice of branches in a sequence diagram, and the outline of the chosen path.
 
 use lightcone_analysis::outline::Outline;
+use lightcone_app::editor::{self, Editor, Stamps, View};
 use lightcone_engine::base::NodeId;
 use lightcone_formats::notation::sequence::{self, Branches};
 
@@ -133,4 +134,45 @@ fn plantuml_that_is_also_a_figure_has_an_outline() {
     for figure in ["A -> B: x", "@startuml\nA -> B +2: x\n@enduml"] {
         assert!(sequence::read_with(figure, &Branches::new()).is_empty(), "{figure}");
     }
+}
+
+fn drawn(editor: &Editor) -> String {
+    labels(&editor.outline().expect("an outline"))
+}
+
+#[test]
+fn editor_keeps_branches_through_typing_saving_and_sharing() {
+    let (notes, cached) = (format!("Prose\n```mermaid\n{NESTED}```\n"), "price, old price, show");
+    let mut editor = Editor::with_diagrams(&notes, Stamps::Lamport);
+    assert_eq!(editor.view().stamps, Stamps::None);
+    editor.choose_branch(5, 0);
+    assert_eq!((drawn(&editor).as_str(), editor.source()), (cached, notes.as_str()));
+    editor.type_source(&format!("More\n{notes}"));
+    editor.set_view(View { stamps: Stamps::Vector, ..editor.view() });
+    assert!(editor.saved().contains("Prose") && !editor.shared().contains("Prose"));
+    for text in [editor.saved(), editor.shared()] {
+        let opened = Editor::with_diagrams(&text, Stamps::Lamport);
+        assert_eq!((drawn(&opened).as_str(), opened.view().stamps), (cached, Stamps::Vector));
+        assert!(opened.source().contains(NESTED) && !opened.source().contains("branches"));
+    }
+    editor.add_lane();
+    assert!(editor.outline().is_none() && editor.caption().0.contains("rule"));
+    editor.undo();
+    assert_eq!(drawn(&editor), cached);
+}
+
+#[test]
+fn diagram_from_the_lab_changes_only_the_branches_of_its_document() {
+    let notes = format!("Prose\n```mermaid\n{NESTED}```\n");
+    let mut editor = Editor::with_diagrams(&notes, Stamps::Lamport);
+    let returned = |options: &[&str]| {
+        let Outline { text, first_line, choices, .. } = outline(&notes, options).expect("a path");
+        editor::with_choices(&text, first_line, &choices)
+    };
+    assert!(!editor.open_linked(&returned(&[])) && !editor.history().0);
+    assert!(!editor.open_linked(&returned(&["timeout"])));
+    assert_eq!((drawn(&editor).as_str(), editor.source()), ("price, look up, error, show", notes.as_str()));
+    let mut other = Editor::with_diagrams("a -> b", Stamps::Lamport);
+    assert!(other.open_linked(&returned(&["timeout"])));
+    assert_eq!((drawn(&other), other.source()), (drawn(&editor), NESTED));
 }

@@ -355,6 +355,88 @@ fn less_common_syntax_is_read_as_mermaid_and_plantuml_read_it() {
 }
 
 #[test]
+fn plantuml_variables_and_macros_are_expanded() {
+    for (body, meant) in [
+        ("!$BUSY = \"#36A\"\nA -> B ++ $BUSY : m\nreturn r", "A -> B: m | B -> A: r"),
+        ("!include x\nactor A $C\nA -> B ++ $C : m\nnote over B $C: n", "lanes A, B | A -> B: m | B: n"),
+        ("!define RED #f00\n!define DB Store\nA -> DB ++ RED: DBA", "A -> Store: DBA"),
+        (
+            "!$n = 1\n!$n ?= 5\n!$m = \"v\" + $n\n!$n = $n + 1\nA -> B: $m $n $5 $other",
+            "A -> B: v1 2 $5 $other",
+        ),
+        (
+            "!procedure $ask($a, $b, $m=\"hi\")\n$a -> $b: $m\nreturn ok\n!endprocedure\n$ask(A, \"B\")",
+            "A -> B: hi | B -> A: ok",
+        ),
+        (
+            "!definelong ASK(x)\nA -> x: m\n!enddefinelong\n!define F(x) f of x\nASK(B)\nB -> A: F(1)",
+            "A -> B: m | B -> A: f of 1",
+        ),
+        ("!function $v($x) !return \"v\" + $x\nA -> B: $v(2)%newline()now", "A -> B: v2 now"),
+        (
+            "!$e = \"b\"\n!if ($e == \"a\")\nA -> B: a\n!elseif $e == \"b\"\nA -> B: b\n!else\nA -> B: c\n!endif",
+            "B | A -> B: b",
+        ),
+        ("!ifdef X\n!$m = \"a\"\n!else\n!$m = \"b\"\nA -> B: no\n!endif\nA -> B: $m", "B | A -> B: a"),
+        ("!$data = {\n\"a\": [1]\n}\nA -> B", "A -> B"),
+        ("!include x\nparticipant \"$PrinterIMG()\\nTicket printer\" as p", "lanes \"Ticket printer\""),
+        ("!include <awslib/Lambda>\nLambdaParticipant(f, \"Resize\", \"x\")\nA -> f", "A -> Resize"),
+        (
+            "!include <C4/C4_Sequence>\nPerson(u, \"Ann\")\nContainerDb(d, \"DB\")\nRel(u, d, \"a, b\")\nSHOW_LEGEND()",
+            "Ann -> DB: a, b",
+        ),
+    ] {
+        let translation = translation(&plantuml(body));
+        assert!(translation.ends_with(meant), "{body}\n{translation}");
+    }
+    let doubling = format!("!$a = \"x\"\n{}A -> B", "!$a = $a + $a\n".repeat(40));
+    for (body, says) in [("!procedure $p()\n$p()\n!endprocedure\n$p()", "20 deep"), (&doubling, "too much")] {
+        assert!(only(&plantuml(body)).document().expect_err(says)[0].says.contains(says), "{says}");
+    }
+}
+
+#[test]
+fn only_the_destroying_message_arrives_despite_its_cross() {
+    for (text, meant) in [
+        (mermaid("create participant B\nA->>B: m\ndestroy B\nA-xB: end\nA-xC: x"), "A -> B: end | A -x C: x"),
+        (mermaid("destroy A\nNote over B: n\nA--xB: end"), "A -> B: end"),
+        (mermaid("destroy C\nA-xB: x"), "A -x B: x"),
+        (plantuml("A ->x B !!: end"), "A -> B: end"),
+    ] {
+        assert!(translation(&text).ends_with(meant), "{text}\n{}", translation(&text));
+    }
+}
+
+#[test]
+fn removing_markup_keeps_the_meaning() {
+    for (label, meant) in [
+        ("fetch 10<sup>3</sup> rows", "fetch 10³ rows"),
+        ("2<SUP>k</SUP> x<sub>1</sub>2 t<sub>max</sub>", "2^(k) x₁2 t_(max)"),
+        ("pay <s>10</s>12", "pay ~~10~~12"),
+        ("//very slow// GET http://a//b __now__", "very slow GET http://a//b now"),
+        ("[[https://a.example{tip} docs]] [[1, 2]]", "docs [[1, 2]]"),
+        ("<:lock:> <#red$key> <$key,scale=2> open", "open"),
+    ] {
+        assert_eq!(
+            translation(&plantuml(&format!("A -> B: {label}"))),
+            format!("lanes A, B | A -> B: {meant}")
+        );
+    }
+    let text = mermaid("participant A as fa:fa-user <img src='a.png'/> Ann\nA->>B: 10<sup>3</sup>");
+    assert_eq!(translation(&text), "lanes Ann, B | Ann -> B: 10³");
+}
+
+#[test]
+fn unusual_spaces_count_as_spaces() {
+    let texts = MERMAID.iter().map(|it| mermaid(it.0)).chain(PLANTUML.iter().map(|it| plantuml(it.0)));
+    for text in texts {
+        for space in ["\u{a0}", "\u{202f}", "\u{3000}", " \u{200b}"] {
+            assert_eq!(translation(&text.replace(' ', space)), translation(&text));
+        }
+    }
+}
+
+#[test]
 fn every_omission_gets_a_remark() {
     for (text, says) in [
         (plantuml("A -> B: <&key> open"), "styling"),

@@ -5,13 +5,13 @@ use lightcone_words::controls::printable;
 use super::{Language, entities, first_word, is_among};
 
 /// PlantUML's formatting tags that need no argument, such as `<b>`.
-const PLAIN_TAGS: &str = "b i u s w del strike plain code sub sup";
+const PLAIN_TAGS: &str = "b i u s w del strike plain code sub sup math latex";
 
 /// PlantUML's formatting tags that take an argument, such as `<color:red>`.
 const ARGUMENT_TAGS: &str = "color size back font img";
 
-/// The maximum length of a tag or an entity, in bytes.
-const MAX_MARKUP: usize = 80;
+/// The maximum length of a tag or an entity, in bytes. An image's tag contains its address.
+const MAX_MARKUP: usize = 300;
 
 /// The maximum length of a label, in characters. A longer one would not fit between the lanes.
 const MAX_LETTERS: usize = 48;
@@ -19,6 +19,9 @@ const MAX_LETTERS: usize = 48;
 /// The number of characters of any text that the parsers keep. A name is repeated in every statement that
 /// uses it, so an unbounded one could exhaust memory.
 const MAX_KEPT: usize = 500;
+
+/// The characters that have a raised and a lowered form, and those forms.
+const SCRIPTS: [&str; 3] = ["0123456789+-=()ni", "⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻⁼⁽⁾ⁿⁱ", "₀₁₂₃₄₅₆₇₈₉₊₋₌₍₎ₙᵢ"];
 
 /// Returns whether `<inside>` is a PlantUML formatting tag, icon or sprite, rather than a tuple or a
 /// comparison. Directly after a word, `<S>` and `<&str>` are type arguments.
@@ -29,7 +32,12 @@ fn is_plantuml_tag(inside: &str, follows_word: bool) -> bool {
     if let Some(icon) = inside.strip_prefix(['&', '$']) {
         return !follows_word && !icon.is_empty() && !icon.contains(' ');
     }
+    // An emoji such as `<:lock:>`, or a coloured icon such as `<#red$lock>`.
+    if inside.starts_with([':', '#']) && !inside.contains(' ') {
+        return inside.len() > 2 && inside.ends_with(':') || inside.contains(['$', '&']);
+    }
     match first_word(inside) {
+        ("img", argument) if argument.starts_with(':') => true,
         (name, "") => is_among(name, PLAIN_TAGS) && !(follows_word && name.starts_with(char::is_uppercase)),
         (_, argument) if argument.contains(',') => false,
         (name, argument) if argument.starts_with(':') => {
@@ -56,6 +64,8 @@ fn markup<'t>(before: &str, text: &'t str, language: Language) -> Option<(Option
         let (inside, _) = tag.split_once('>')?;
         let letter = if inside.trim_matches(['/', ' ']).eq_ignore_ascii_case("br") {
             Some(' ')
+        } else if inside.starts_with("img ") && inside.contains("src=") {
+            None
         } else if language == Language::Mermaid {
             return None;
         } else if is_plantuml_tag(inside, before.ends_with(char::is_alphanumeric)) {
@@ -70,7 +80,28 @@ fn markup<'t>(before: &str, text: &'t str, language: Language) -> Option<(Option
     Some((Some(entities::decode(inside.trim_start_matches('#'))?), &text[inside.len() + 2..]))
 }
 
-/// Converts `text` to one line of plain text. Entities are decoded, and `<br>` is the only tag.
+/// If `text` starts with a superscript, a subscript or struck text, returns its plain form and the remaining
+/// text. Merely removing these tags would change the meaning, as in `10<sup>3</sup>`.
+fn marked_text(text: &str) -> Option<(String, &str)> {
+    let near = &text[..text.floor_char_boundary(MAX_MARKUP)];
+    let (name, rest) = near.strip_prefix('<')?.split_once('>')?;
+    let name = Some(name).filter(|name| is_among(name, "sup sub s del strike"))?.to_ascii_lowercase();
+    let closing = format!("</{name}>");
+    let length = rest.to_ascii_lowercase().find(&closing)?;
+    let inside = plain_in(Language::PlantUml, &rest[..length]);
+    let script = |forms: &str, sign: char| {
+        let form = |letter| SCRIPTS[0].chars().zip(forms.chars()).find(|it| it.0 == letter).map(|it| it.1);
+        inside.chars().map(form).collect::<Option<String>>().unwrap_or_else(|| format!("{sign}({inside})"))
+    };
+    let plain = match name.as_str() {
+        "sup" => script(SCRIPTS[1], '^'),
+        "sub" => script(SCRIPTS[2], '_'),
+        _ => format!("~~{inside}~~"),
+    };
+    Some((plain, &text[name.len() + 2 + length + closing.len()..]))
+}
+
+/// Converts `text` to one line of plain text. Entities are decoded, and only `<br>` and `<img>` are removed.
 pub(super) fn plain(text: &str) -> String {
     plain_in(Language::Mermaid, text)
 }
@@ -79,6 +110,11 @@ pub(super) fn plain(text: &str) -> String {
 pub(super) fn plain_in(language: Language, text: &str) -> String {
     let (mut out, mut rest) = (String::new(), text);
     while let Some(first) = rest.chars().next() {
+        if let Some((marked, behind)) = marked_text(rest) {
+            out += &marked;
+            rest = behind;
+            continue;
+        }
         let before = &text[..text.len() - rest.len()];
         let letter;
         (letter, rest) = markup(before, rest, language).unwrap_or((Some(first), &rest[first.len_utf8()..]));

@@ -161,7 +161,12 @@ fn is_message_from_keyword(line: &str, word: &str) -> bool {
 
 fn text(label: &str) -> String {
     let label = label.trim();
-    plain(["wrap:", "nowrap:"].iter().find_map(|prefix| label.strip_prefix(prefix)).unwrap_or(label))
+    let label =
+        plain(["wrap:", "nowrap:"].iter().find_map(|prefix| label.strip_prefix(prefix)).unwrap_or(label));
+    // A word such as `fa:fa-user` is an icon of Font Awesome.
+    let is_icon =
+        |word: &str| word.split_once(":fa-").is_some_and(|(set, _)| is_among(set, "fa fab fas far fal"));
+    Vec::from_iter(label.split(' ').filter(|word| !is_icon(word))).join(" ")
 }
 
 fn id(text: &str) -> Option<String> {

@@ -1,11 +1,11 @@
-//! Parses the lines of a PlantUML sequence diagram into statements. The preprocessor is not run.
+//! Parses the lines of a PlantUML sequence diagram into statements.
 
 use std::rc::Rc;
 
 use super::label::{has_plantuml_tag, plain_in, quoted};
 use super::{
-    ACTIVATION, Arrow, Block, LIFE, Language, NUMBERS, Parsed, STYLE, Statement, declaration, first_word,
-    is_among,
+    ACTIVATION, Arrow, Block, DESTROYING, LIFE, Language, NUMBERS, Parsed, STYLE, Statement, declaration,
+    first_word, is_among, preprocess,
 };
 
 const PARTICIPANTS: &str = "participant actor boundary control entity database collections queue";
@@ -55,8 +55,12 @@ pub(super) fn is_of_other_kind(line: &str) -> bool {
 }
 
 pub(super) fn parse(lines: &[(u32, &str)]) -> Parsed {
-    let (lines, mut reader) = (uncommented(lines), Reader::default());
-    let mut lines = lines.iter().map(|(number, line)| (*number, line.as_str()));
+    let lines = match preprocess::expand(&uncommented(lines)) {
+        Ok(lines) => lines,
+        Err(mistake) => return Parsed { mistakes: vec![mistake], ..Parsed::default() },
+    };
+    let mut reader = Reader::default();
+    let mut lines = lines.iter().map(|(number, line)| (*number, line.as_str())).filter(|it| !it.1.is_empty());
     while let Some((number, line)) = lines.next().filter(|_| !reader.parsed.is_oversized) {
         let bare = line.trim_start_matches(['&', '/']).trim_start();
         let statements = reader.message(bare, line.starts_with('&')).or_else(|| reader.activation(bare));
@@ -86,7 +90,9 @@ fn has_styles(line: &str) -> bool {
 fn refusal(line: &str) -> String {
     let advice = match first_word(line.trim_start_matches('$')) {
         ("return", _) => "there is no message above it",
-        (_, rest) if rest.starts_with('(') => "macros are not expanded, so write out what it stands for",
+        (_, rest) if rest.starts_with('(') => {
+            "macros of included files are unknown, so write out what it stands for"
+        }
         _ => "a message is written `A -> B: text`",
     };
     format!("{} is not a statement of a PlantUML sequence diagram; {advice}", quoted(line))
@@ -124,7 +130,47 @@ fn text(label: &str) -> String {
             label = label.replace(mark, "");
         }
     }
-    plain_in(Language::PlantUml, &label)
+    let label = without_emphasis(&without_emphasis(&label, "//"), "__");
+    plain_in(Language::PlantUml, &without_links(&label))
+}
+
+/// Removes each pair of `mark` that encloses whole words. The slashes of an address stay.
+fn without_emphasis(label: &str, mark: &str) -> String {
+    let mut words = Vec::from_iter(label.split(' '));
+    let mut opening = None;
+    for index in 0..words.len() {
+        if words[index].len() > mark.len() && words[index].starts_with(mark) {
+            opening = Some(index);
+        }
+        let closed =
+            words[index].strip_suffix(mark).filter(|it| it.len() > mark.len() || opening != Some(index));
+        if let (Some(first), Some(closed)) = (opening, closed) {
+            words[index] = closed;
+            words[first] = &words[first][mark.len()..];
+            opening = None;
+        }
+    }
+    words.join(" ")
+}
+
+/// Replaces each link of the form `[[ADDRESS{TOOLTIP} TEXT]]` with its text, or else with its address.
+fn without_links(mut rest: &str) -> String {
+    let mut out = String::new();
+    while let Some((before, behind)) = rest.split_once("[[")
+        && let Some((link, after)) = behind.split_once("]]")
+    {
+        let (address, text) = link.split_at(link.find([' ', '{']).unwrap_or(link.len()));
+        let text =
+            text.strip_prefix('{').and_then(|it| it.split_once('}')).map_or(text, |(_, text)| text).trim();
+        out += before;
+        // Nested lists such as `[[1, 2]]` are data.
+        match address.contains("://") || address.starts_with(['/', '#']) {
+            true => out += if text.is_empty() { address } else { text },
+            false => out.extend(["[[", link, "]]"]),
+        }
+        rest = after;
+    }
+    out + rest
 }
 
 /// Converts the text after a keyword such as `alt` to plain text, without the block's colours.
@@ -174,11 +220,11 @@ fn take_participant(rest: &mut &str) -> Option<(String, Option<String>)> {
     Some((id.to_owned(), Some(text(name))))
 }
 
-/// Skips colours, stereotypes and links.
+/// Skips colours, stereotypes and links. A variable from an included file can only be a colour here.
 fn skip_styles(rest: &mut &str) {
     loop {
         *rest = rest.trim_start();
-        if rest.starts_with('#') {
+        if rest.starts_with(['#', '$']) {
             take(rest, |it| !it.is_whitespace() && it != ':');
         } else if take_between(rest, "<<", ">>").or_else(|| take_between(rest, "[[", "]]")).is_none() {
             return;
@@ -243,7 +289,7 @@ impl Reader {
         take_between(rest, "{", "}");
         let left = take_participant(rest);
         *rest = rest.trim_start().strip_prefix(['[', ']', '?']).filter(|_| left.is_none()).unwrap_or(rest);
-        let shape = take_arrow(rest)?;
+        let mut shape = take_arrow(rest)?;
         let mut right = Vec::from_iter(take_participant(rest));
         *rest = rest.trim_start().strip_prefix(['[', ']', '?']).filter(|_| right.is_empty()).unwrap_or(rest);
         while let Some(behind) = rest.trim_start().strip_prefix('&') {
@@ -257,6 +303,10 @@ impl Reader {
         let label = text(if rest.is_empty() { "" } else { rest.strip_prefix(':')? });
         if left.is_none() && right.is_empty() {
             return has_anchor.then(|| vec![Statement::LeftOut("durations")]);
+        }
+        let is_destroying = marks.contains('!') && shape.has_cross.contains(&true);
+        if is_destroying {
+            shape.has_cross = [false; 2];
         }
         let (from, to) =
             (left.as_ref().map(|it| it.0.clone()), right.iter().map(|it| it.0.clone()).collect());
@@ -276,6 +326,7 @@ impl Reader {
         );
         all.extend(marks.contains(['+', '-']).then_some(ACTIVATION));
         all.extend(marks.contains(['*', '!']).then_some(LIFE));
+        all.extend(is_destroying.then_some(DESTROYING));
         all.extend(shape.is_slanted.then_some(Statement::LeftOut("slants")));
         all.extend(shape.is_hidden.then_some(Statement::LeftOut("hidden arrows")));
         all.extend((shape.has_head[1] && !shape.is_hidden).then_some(Statement::Arrow(forth)));
@@ -315,7 +366,7 @@ impl Reader {
         lines: &mut dyn Iterator<Item = (u32, &str)>,
     ) -> String {
         let mut is_closing = |line: &str| {
-            let line = line.to_ascii_lowercase().replace([' ', '!'], "");
+            let line = line.to_ascii_lowercase().replace(' ', "");
             line.strip_prefix("end").is_some_and(|it| {
                 it.len() <= word.len() + 1 && it.ends_with(word) || it.is_empty() && word == "ref"
             })
@@ -380,10 +431,6 @@ impl Reader {
             "end" | "!endif" | "!endwhile" | "!endfor" => Statement::End,
             "else" | "also" | "!else" | "!elseif" => Statement::Branch(line.to_owned()),
             _ if let Some((_, block)) = block => Statement::Open(*block, line.to_owned()),
-            "!procedure" | "!function" | "!definelong" if !rest.contains("!return") => {
-                self.until_end(opening, &word[1..], lines);
-                PREPROCESSOR
-            }
             _ if is_directive => PREPROCESSOR,
             _ if ["==", "...", "…", "||"].iter().any(|sign| line.starts_with(sign)) => DIVIDERS,
             _ if line.starts_with("<style>") => {
@@ -462,7 +509,8 @@ impl Reader {
         let mut ids = Vec::new();
         while let Some((id, _)) = take_name(&mut rest) {
             ids.push(id.to_owned());
-            rest = rest.trim_start().trim_start_matches(',');
+            let Some(behind) = rest.trim_start().strip_prefix(',') else { break };
+            rest = behind;
         }
         skip_styles(&mut rest);
         let label = match rest.split_once(':') {

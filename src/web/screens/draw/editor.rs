@@ -86,8 +86,8 @@ pub fn stage(
     let editing = Editing { editor, surface, text_action };
     let mut shown = String::new();
     follow(move || {
-        if editor.with(|editor| editor.source() != shown) {
-            shown = editor.with(|editor| editor.source().to_owned());
+        if editor.with(|editor| editor.saved() != shown) {
+            shown = editor.with(Editor::saved);
             // A drag's positions are invalid once the figure has changed.
             surface.cancel();
             text_action.set(None);

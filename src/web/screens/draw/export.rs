@@ -99,7 +99,7 @@ impl DrawScreen {
     pub(super) fn share(self) {
         let title = self.editor.with_untracked(|editor| editor.figure().map(|figure| figure.title.clone()));
         let title = title.as_deref().filter(|title| !title.is_empty()).unwrap_or(say!("share.figure"));
-        self.host.share(title, sketch::link(&self.editor.with_untracked(Editor::figure_source)));
+        self.host.share(title, sketch::link(&self.editor.with_untracked(Editor::shared)));
     }
 
     /// Runs the figure in the Lab, or says why it cannot run.
@@ -107,6 +107,14 @@ impl DrawScreen {
         let is_vertical = untrack(|| surface.layout()).is_some_and(|layout| layout.is_vertical);
         let request = self.editor.with_untracked(|editor| {
             let figure = editor.figure().ok_or_else(|| say!("figure.fix-first").to_owned())?;
+            if let Some(outline) = editor.outline() {
+                drawing::check_size(&figure.trace, &outline.text)?;
+                return Ok(Request::Imported(
+                    Box::new(figure.clone()),
+                    Box::new(outline),
+                    editor.view().stamps,
+                ));
+            }
             let source = editor.figure_source();
             drawing::check_size(&figure.trace, &source)?;
             Ok(Request::Drawing(Box::new(figure.clone()), source, editor.view().stamps, is_vertical))

@@ -31,7 +31,7 @@ impl DrawScreen {
             let last = drafts::last(DRAW).filter(|source| !source.is_empty());
             self.editor.set(Editor::with_diagrams(last.as_deref().unwrap_or(EXAMPLE), Stamps::Lamport));
         }
-        drafts::open(DRAW, &self.source());
+        drafts::open(DRAW, &self.saved());
         follow(move || {
             restores::track();
             // A restored figure replaces only the untouched example.
@@ -43,12 +43,12 @@ impl DrawScreen {
             }
         });
         follow(move || {
-            // The Lab returns a converted diagram, which must not replace the Mermaid or PlantUML text.
-            if let Screen::Draw { linked: Some(source), .. } = self.host.screen()
-                && self.editor.with_untracked(Editor::figure_source) != source
-            {
-                self.editor.update(|editor| editor.replace(&source));
-                drafts::open(DRAW, &source);
+            if let Screen::Draw { linked: Some(linked), .. } = self.host.screen() {
+                let mut is_replaced = false;
+                self.editor.update(|editor| is_replaced = editor.open_linked(&linked));
+                if is_replaced {
+                    drafts::open(DRAW, &self.saved());
+                }
             }
         });
         follow(move || {
@@ -57,11 +57,11 @@ impl DrawScreen {
                 self.open_text(&text);
             }
         });
-        let source = Memo::new(move || self.editor.with(|editor| editor.source().to_owned()));
+        let source = Memo::new(move || self.editor.with(Editor::saved));
         let mut was_diagram = false;
         follow(move || {
             source.with(|_| ());
-            let source = self.source();
+            let source = self.saved();
             let is_diagram = self.editor.with_untracked(|editor| !editor.diagrams().is_empty());
             // When an imported diagram is converted to figure notation, keep its original text as a separate
             // draft.
@@ -86,7 +86,7 @@ impl DrawScreen {
             let notice = Notice::Says(say!("figure.text-too-large"));
             return dom::when_settled(move || _ = self.notice.try_set(Some(notice)));
         }
-        if text != self.source() {
+        if text != self.saved() {
             drafts::open(DRAW, "");
         }
         self.editor.update(|editor| {
@@ -109,7 +109,7 @@ impl DrawScreen {
     /// restores it.
     pub(super) fn switch_figure(self, change: impl FnOnce(&mut Editor)) {
         self.editor.update(change);
-        drafts::open(DRAW, &self.source());
+        drafts::open(DRAW, &self.saved());
         self.leave_link();
     }
 

@@ -38,6 +38,7 @@ pub fn view(drawing: DrawScreen) -> El {
     el("div")
         .class("draw-report")
         .shows(move || Vec::from_iter(choice(editor, &names.get())))
+        .child(super::branches::view(editor))
         .shows(move || match said.get() {
             Some((_, _, Some(mistake))) => {
                 let place = say!("figure.place", line = mistake.line, column = mistake.column);

@@ -1,5 +1,7 @@
 //! The Lab's controls and texts for a drawing: its buttons and its rule.
 
+use lightcone_analysis::outline::Outline;
+use lightcone_app::Model;
 use lightcone_app::editor::Stamps;
 use lightcone_app::lab::drawing;
 use lightcone_formats::notation::Figure;
@@ -14,8 +16,17 @@ use crate::shell::address;
 
 /// Opens a figure from Draw in the Lab.
 pub fn open(page: Page, figure: &Figure, source: &str, stamps: Stamps, is_vertical: bool) {
+    open_with(page, is_vertical, |model| drawing::run(model, figure, source, stamps));
+}
+
+/// Opens an imported sequence diagram from Draw in the Lab.
+pub fn open_imported(page: Page, figure: &Figure, outline: &Outline, stamps: Stamps) {
+    open_with(page, true, |model| drawing::run_imported(model, figure, outline, stamps));
+}
+
+fn open_with(page: Page, is_vertical: bool, run: impl FnOnce(&mut Model) -> Result<(), String>) {
     opening::leave_link(page);
-    page.change(|model| match drawing::run(model, figure, source, stamps) {
+    page.change(|model| match run(model) {
         Ok(()) => model.view.look.is_vertical = is_vertical,
         Err(why) => model.notice(why),
     });
@@ -25,8 +36,7 @@ pub fn open(page: Page, figure: &Figure, source: &str, stamps: Stamps, is_vertic
 
 /// Builds the buttons *Edit drawing* and *Another outcome*.
 pub fn buttons(page: Page) -> Vec<El> {
-    let edit =
-        move || page.host.open_draw(page.read(|model| drawing::current(model).map(|it| it.source.clone())));
+    let edit = move || page.host.open_draw(page.read(drawing::editable_text));
     let another = button("drawing-command", move || page.act(drawing::another_outcome))
         .attr("title", say!("drawing.another-hint"))
         .text(say!("drawing.another"));
