@@ -378,6 +378,8 @@ fn plantuml_variables_and_macros_are_expanded() {
             "B | A -> B: b",
         ),
         ("!ifdef X\n!$m = \"a\"\n!else\n!$m = \"b\"\nA -> B: no\n!endif\nA -> B: $m", "B | A -> B: a"),
+        ("!include x\nactor A AWS_COLOR\nA -> B ++ AWS_COLOR: m", "lanes A, B | A -> B: m"),
+        ("note over A\n!urgent\nend note", "A: !urgent"),
         ("!$data = {\n\"a\": [1]\n}\nA -> B", "A -> B"),
         ("!include x\nparticipant \"$PrinterIMG()\\nTicket printer\" as p", "lanes \"Ticket printer\""),
         ("!include <awslib/Lambda>\nLambdaParticipant(f, \"Resize\", \"x\")\nA -> f", "A -> Resize"),
@@ -415,7 +417,7 @@ fn removing_markup_keeps_the_meaning() {
         ("pay <s>10</s>12", "pay ~~10~~12"),
         ("//very slow// GET http://a//b __now__", "very slow GET http://a//b now"),
         ("[[https://a.example{tip} docs]] [[1, 2]]", "docs [[1, 2]]"),
-        ("<:lock:> <#red$key> <$key,scale=2> open", "open"),
+        ("<:lock:> <#red$key> <$key,scale=2> open<$key>", "open"),
     ] {
         assert_eq!(
             translation(&plantuml(&format!("A -> B: {label}"))),

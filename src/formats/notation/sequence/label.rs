@@ -30,7 +30,7 @@ fn is_plantuml_tag(inside: &str, follows_word: bool) -> bool {
         return is_among(name, PLAIN_TAGS) || is_among(name, ARGUMENT_TAGS);
     }
     if let Some(icon) = inside.strip_prefix(['&', '$']) {
-        return !follows_word && !icon.is_empty() && !icon.contains(' ');
+        return (!follows_word || inside.starts_with('$')) && !icon.is_empty() && !icon.contains(' ');
     }
     // An emoji such as `<:lock:>`, or a coloured icon such as `<#red$lock>`.
     if inside.starts_with([':', '#']) && !inside.contains(' ') {

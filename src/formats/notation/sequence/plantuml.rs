@@ -220,11 +220,12 @@ fn take_participant(rest: &mut &str) -> Option<(String, Option<String>)> {
     Some((id.to_owned(), Some(text(name))))
 }
 
-/// Skips colours, stereotypes and links. A variable from an included file can only be a colour here.
+/// Skips colours, stereotypes and links. A variable from an included file, such as `$busy` or `AWS_COLOR`,
+/// can only be a colour here.
 fn skip_styles(rest: &mut &str) {
     loop {
         *rest = rest.trim_start();
-        if rest.starts_with(['#', '$']) {
+        if rest.starts_with(['#', '$']) || first_word(rest).0.contains("COLOR") {
             take(rest, |it| !it.is_whitespace() && it != ':');
         } else if take_between(rest, "<<", ">>").or_else(|| take_between(rest, "[[", "]]")).is_none() {
             return;

@@ -14,7 +14,7 @@ const MAX_DEPTH: usize = 20;
 const MAX_GROWTH: usize = 50;
 const FREE_BYTES: usize = 20_000;
 
-/// Replaces a line that draws nothing, so that the parser still reports it as left out.
+/// Replaces a condition that has been evaluated, so that the parser still reports it as left out.
 const PLACEHOLDER: &str = "!pragma";
 
 /// Expands the variables and macros in `lines`. The lines of a macro's body get the number of its call.
@@ -78,8 +78,7 @@ impl Preprocessor {
                     self.define(directive, &mut rest, depth)?;
                 }
                 let is_loop = is_among(&word, "while endwhile foreach endfor");
-                let shown = if is_loop { line } else { PLACEHOLDER };
-                out.extend((depth == 0 || is_loop).then(|| (self.line, shown.to_owned())));
+                out.extend((depth == 0 || is_loop).then(|| (self.line, line.clone())));
             } else {
                 out.extend(self.statement(line, depth)?);
             }
