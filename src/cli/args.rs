@@ -16,7 +16,7 @@ use crate::run::{Output, RunCommand, Shared, Until};
 use crate::settings::SettingArgs;
 use crate::{
     CliError, Status, check, claims, draw, grade, help_examples, import, judge, lint, list, matrix, pack,
-    practice, project, search, serve, sweep, values, words,
+    practice, project, review, search, serve, sweep, values, words,
 };
 
 /// The text of `--version`. Cargo version 0.1.N is release 0.N, so that every release satisfies a dependent
@@ -47,6 +47,7 @@ pub(crate) enum Command {
     Matrix(Box<matrix::MatrixCommand>),
     Import(import::ImportCommand),
     Draw(draw::DrawCommand),
+    Review(review::ReviewCommand),
     Practice(practice::PracticeCommand),
     Check(check::CheckCommand),
     Exercise(judge::Ask),
@@ -99,6 +100,7 @@ impl Command {
             Self::Matrix(order) => order.execute(out, err),
             Self::Import(order) => order.execute(out, err),
             Self::Draw(order) => order.execute(out, err),
+            Self::Review(order) => order.execute(out, err),
             Self::Practice(order) => order.execute(out),
             Self::Check(order) => order.execute(out, err),
             Self::Exercise(ask) => ask.execute(out),
@@ -122,7 +124,7 @@ pub(crate) fn parse<A: Into<OsString> + Clone>(
         Err(error) => match error.kind() {
             ErrorKind::DisplayHelp | ErrorKind::DisplayVersion => Ok(Command::Tell(error.to_string())),
             ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand => Err(CliError::Refused(
-                "no command was given; choose serve, list, run, claims, sweep, search, matrix, import, draw, practice, check, lint, pack, exercise, judge, project, grade or words, or see `lightcone --help`"
+                "no command was given; choose serve, list, run, claims, sweep, search, matrix, import, draw, review, practice, check, lint, pack, exercise, judge, project, grade or words, or see `lightcone --help`"
                     .to_owned(),
             )),
             _ => Err(CliError::Refused(in_one_sentence(&error, args.get(1)))),
@@ -220,6 +222,9 @@ enum CliCommand {
     /// Draw a space-time diagram from a text description or a log
     #[command(after_help = help_examples::DRAW)]
     Draw(draw::DrawCommand),
+    /// List what can go wrong in a Mermaid or PlantUML sequence diagram
+    #[command(after_help = help_examples::REVIEW)]
+    Review(review::ReviewCommand),
     /// Generate a practice problem on clocks, cuts, snapshots, delivery order, histories or Raft logs
     #[command(after_help = help_examples::PRACTICE)]
     Practice(practice::PracticeCommand),
@@ -392,6 +397,7 @@ impl CliCommand {
             Self::Matrix(args) => args.check().map(|order| Command::Matrix(Box::new(order))),
             Self::Import(order) => Ok(Command::Import(order)),
             Self::Draw(order) => Ok(Command::Draw(order)),
+            Self::Review(order) => Ok(Command::Review(order)),
             Self::Practice(order) => Ok(Command::Practice(order)),
             Self::Check(order) => Ok(Command::Check(order)),
             Self::Exercise(ask) => Ok(Command::Exercise(ask)),

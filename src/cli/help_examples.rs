@@ -53,6 +53,13 @@ Example:
   # Draw the log with vector timestamps
   lightcone draw letters.log --svg letters.svg --clock vector";
 
+pub(crate) const REVIEW: &str = "\
+Example:
+  # Write a run as a Mermaid diagram
+  lightcone run crossed-letters --mermaid letters.mmd
+  # List what can go wrong in it
+  lightcone review letters.mmd";
+
 pub(crate) const PRACTICE: &str = "\
 Example:
   # Print a small problem on vector clocks, with its answer

@@ -29,6 +29,7 @@ mod pack;
 mod practice;
 mod program;
 mod project;
+mod review;
 mod run;
 mod search;
 mod serve;

@@ -22,6 +22,7 @@ mod program;
 mod project;
 mod protocol;
 mod refused;
+mod review;
 mod run;
 mod search;
 mod serve;

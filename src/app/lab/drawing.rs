@@ -2,12 +2,16 @@
 //!
 //! The Lab treats a drawing as a protocol, so [`super::protocol`] steps it, saves it and applies actions.
 
+#[doc(hidden)]
+pub mod assumptions;
+#[doc(hidden)]
+pub mod review;
 mod sentences;
 
 use std::sync::Arc;
 
 use lightcone_analysis::outline::Outline;
-use lightcone_course::protocols::{self, Protocol};
+use lightcone_course::protocols::{self, Property, Protocol};
 use lightcone_course::scenes::RunSpec;
 pub use lightcone_course::scenes::drawing::check_size;
 use lightcone_course::scenes::drawing::{self, Comparison, Plan};
@@ -16,6 +20,7 @@ use lightcone_engine::sim::{FaultKind, Position};
 use lightcone_formats::notation::Figure;
 use lightcone_words::say;
 
+use self::sentences::Narrator;
 pub use self::sentences::Sentence;
 use super::effect::impact::impacts;
 use super::protocol::schedule::Schedule;
@@ -23,6 +28,7 @@ use super::undo::ChangeKind;
 use super::{effect, fit, protocol};
 use crate::editor::Stamps;
 use crate::link::NO_HASH;
+use crate::screen::Caption;
 use crate::{Link, Model, Msg, Selection, ViewAs, screen};
 
 /// The number of seeds that *Another outcome* tries with one choice of fault settings.
@@ -142,8 +148,25 @@ pub(crate) fn comparison(model: &Model) -> Option<Comparison<'_>> {
 pub fn sentences(model: &Model) -> Vec<Sentence> {
     let is_described = model.view.view_as == ViewAs::Outside && !protocol::is_unchanged(model);
     let Some(comparison) = comparison(model).filter(|_| is_described) else { return Vec::new() };
-    let retries = drawing::retries(model.session.spec());
-    sentences::of(&comparison, model.engine(), protocol::is_at_end(model), retries)
+    narrator(model, &comparison).sentences(protocol::is_at_end(model), drawing::retries(model.session.spec()))
+}
+
+fn narrator<'a>(model: &'a Model, run: &'a Comparison<'a>) -> Narrator<'a> {
+    Narrator { run, engine: model.engine(), flipped: drawing::flipped(model.session.spec()) }
+}
+
+/// Returns the headline at the end of the open drawing's run, if a drawing is open.
+pub(super) fn headline(model: &Model) -> Option<Caption> {
+    let comparison = comparison(model)?;
+    if let Some(news) = narrator(model, &comparison).headline() {
+        return Some(news);
+    }
+    let Some(violated) = protocol::properties(model).into_iter().find(Property::is_violated) else {
+        return Some(Caption { text: say!("drawing.all-hold").to_owned(), is_failure: false });
+    };
+    let mut letters = violated.detail.chars();
+    let what = String::from_iter(letters.next().into_iter().flat_map(char::to_uppercase).chain(letters));
+    Some(Caption { text: say!("caption.sentence", what), is_failure: true })
 }
 
 /// Pauses playback and selects what the sentence with this index is about.

@@ -20,7 +20,7 @@ use lightcone_engine::base::{Duration, NodeId, TrueTime};
 use lightcone_engine::sim::{Settings, Tape, Trace};
 use lightcone_words::say;
 
-pub(crate) use self::controls::{apply, intercept, play_to};
+pub(crate) use self::controls::{apply, intercept, play_from_first_action, play_to};
 use self::projection::Projection;
 use self::timeline::Timeline;
 pub(crate) use self::timeline::record_until;
@@ -292,20 +292,16 @@ pub(crate) fn caption(model: &Model) -> Option<Caption> {
     if !is_at_end(model) {
         return scenario::caption(model).map(|text| Caption { text: text.to_owned(), is_failure: false });
     }
+    if let Some(headline) = drawing::headline(model) {
+        return Some(headline);
+    }
     let all = properties(model);
     let failed = all.iter().find(|it| it.is_violated()).or_else(|| all.iter().find(|it| it.is_blocked));
     let Some(property) = failed.or_else(|| all.iter().find(|it| it.verdict == Verdict::Undecided)) else {
-        if drawing::current(model).is_some() {
-            return Some(Caption { text: say!("drawing.all-hold").to_owned(), is_failure: false });
-        }
         let news = current(model)?.news(&model.spec(), model.engine());
         let sentences: Vec<&str> = news.as_deref().into_iter().chain([say!("protocol.all-hold")]).collect();
         return Some(Caption { text: sentences.join(" "), is_failure: false });
     };
-    if drawing::current(model).is_some() {
-        let text = say!("caption.sentence", what = capitalised(&property.detail));
-        return Some(Caption { text, is_failure: failed.is_some() });
-    }
     let name = property.name;
     let verdict = match failed {
         Some(_) if property.is_blocked => say!("protocol.blocked", name),
@@ -321,9 +317,4 @@ pub(crate) fn caption(model: &Model) -> Option<Caption> {
         None => say!("protocol.with-detail", verdict, detail),
     };
     Some(Caption { text, is_failure: failed.is_some() })
-}
-
-fn capitalised(text: &str) -> String {
-    let mut letters = text.chars();
-    letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect()
 }

@@ -23,7 +23,13 @@ pub fn offered(model: &Model) -> Vec<ScenarioHeading> {
 /// Fails if the open protocol has no such scenario.
 pub fn open(model: &mut Model, id: &str) -> Result<(), String> {
     let open = protocol::current(model).cloned().ok_or(say!("scenario.no-protocol"))?;
-    let scenario = open.scenario(id)?;
+    play(model, open.scenario(id)?);
+    Ok(())
+}
+
+/// Replaces the run with that of `scenario`, as one undo step. Plays it up to its first key event, or to the
+/// end if it has none.
+pub(crate) fn play(model: &mut Model, scenario: &Scenario) {
     model.update(Msg::Pause);
     model.view.selection = Selection::Nothing;
     model.view.second = None;
@@ -34,9 +40,11 @@ pub fn open(model: &mut Model, id: &str) -> Result<(), String> {
     protocol::update_ghost(model);
     model.status = say!("scenario.opened", name = translate(scenario.heading.name));
     effect::record_status(model);
-    protocol::play_to(model, key_turns(model).first().copied().unwrap_or(0));
+    match key_turns(model).first() {
+        Some(&turn) => protocol::play_to(model, turn),
+        None => protocol::play_from_first_action(model),
+    }
     model.sync_compared_runs();
-    Ok(())
 }
 
 fn current(model: &Model) -> Option<&Scenario> {

@@ -30,6 +30,11 @@ pub(super) fn unsent(run: &RunSpec, trace: &Trace, healthy: &Trace) -> EventFilt
 /// Labels the named events, and every step that happens again.
 pub(super) fn label(run: &Comparison<'_>, light: &mut Spotlight) {
     let repeated = run.repeated();
+    // In an imported diagram, a label on every repeated step would bury the effects.
+    let effects = run.plan.sequence().map(|sequence| {
+        let effects = (0..sequence.lines.len()).flat_map(|line| sequence.effects(line));
+        Vec::from_iter(effects.map(|line| sequence.lines[line].end()))
+    });
     for (index, (step, events)) in run.plan.steps.iter().zip(&run.occurrences).enumerate() {
         let is_message = matches!(step.kind, StepKind::Send | StepKind::Receive);
         let name = match (step.name.as_str(), step.label.as_str()) {
@@ -40,7 +45,10 @@ pub(super) fn label(run: &Comparison<'_>, light: &mut Spotlight) {
         for (nth, event) in events.iter().enumerate() {
             // A repeated receive with later steps shows in those.
             let is_last = step.kind != StepKind::Receive || run.plan.block(index).actions.is_empty();
-            if nth > 0 && repeated.contains(&index) && is_last {
+            if nth > 0
+                && repeated.contains(&index)
+                && effects.as_ref().map_or(is_last, |it| it.contains(&index))
+            {
                 light.tags.insert(*event, say!("drawing.again", name).trim().to_owned());
             } else if !step.name.is_empty() {
                 light.tags.insert(*event, name.clone());

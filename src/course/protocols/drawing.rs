@@ -46,13 +46,13 @@ pub fn of_drawing(plan: &Arc<Plan>) -> Arc<Protocol> {
         staging,
         settings: vec![
             setting(
-                "drawing.retry",
+                drawing::RETRY_DIAL,
                 say!("dial.drawing.retry"),
                 say!("dial.drawing.retry.off"),
                 say!("dial.drawing.retry.on"),
             ),
             setting(
-                "drawing.deduplicate",
+                drawing::DEDUPLICATE_DIAL,
                 say!("dial.drawing.deduplicate"),
                 say!("dial.drawing.deduplicate.off"),
                 say!("dial.drawing.deduplicate.on"),

@@ -83,13 +83,7 @@ impl ScenarioSpec {
         }
         let run = run_with_sets(&protocol.moment.run, &sets).map_err(|(line, why)| located(line, &why))?;
         let reader = Reader::new(&run);
-        let mut scenario = Scenario {
-            heading: self.heading,
-            run,
-            violated: Vec::new(),
-            blocked: Vec::new(),
-            steps: Vec::new(),
-        };
+        let mut scenario = Scenario::of_run(self.heading, run);
         for &(line, key, value) in &self.lines {
             let result = match key {
                 "step" => scenario.read_step(&reader, value),
@@ -103,6 +97,12 @@ impl ScenarioSpec {
 }
 
 impl Scenario {
+    /// Returns a scenario without key events or expected verdicts.
+    #[doc(hidden)]
+    pub const fn of_run(heading: ScenarioHeading, run: RunSpec) -> Self {
+        Self { heading, run, violated: Vec::new(), blocked: Vec::new(), steps: Vec::new() }
+    }
+
     fn read_step(&mut self, reader: &Reader, text: &'static str) -> Result<(), String> {
         let [event, label, caption] = Vec::from_iter(text.split('|').map(str::trim))[..] else {
             return Err("write `step: EVENT | label | caption`".to_owned());

@@ -32,7 +32,7 @@ pub use self::blocks::Block;
 pub use self::comparison::{Comparison, Swap};
 use self::imported_node::ImportedNode;
 use self::node::{Defences, DrawnNode};
-pub use self::plan::{Arrow, MAX_EVENTS, MAX_LANES, Plan, Step, StepKind, check_size};
+pub use self::plan::{Arrow, MAX_EVENTS, MAX_LANES, MAX_SOURCE, Plan, Step, StepKind, check_size};
 use self::sequence::Flipped;
 use super::dials::choices;
 use super::extras::Entry;
@@ -60,6 +60,10 @@ const DEDUPLICATE: DialOf<bool> = choices!(
     "off",
 );
 
+/// The full name of the dial that turns on retries.
+pub const RETRY_DIAL: &str = "drawing.retry";
+/// The full name of the dial that turns on duplicate detection.
+pub const DEDUPLICATE_DIAL: &str = "drawing.deduplicate";
 /// The full name of the dial that holds the switches of an imported diagram.
 pub const FLIPPED_DIAL: &str = "drawing.flipped";
 

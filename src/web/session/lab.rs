@@ -22,6 +22,7 @@ pub mod opening;
 mod partition;
 pub mod present;
 mod properties;
+pub mod review;
 mod scenarios;
 mod settings;
 pub mod setup;
@@ -42,10 +43,10 @@ use crate::kit::el::{El, button, el};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
-use crate::session::lesson;
 use crate::session::page::{Page, Tab};
 use crate::session::pictures::diagram;
 use crate::session::pictures::menus::Menus;
+use crate::session::{lesson, on_demand};
 
 /// The side panel's tabs in display order, each with the suffix of its element ids.
 const TABS: [(Tab, &str); 3] = [(Tab::Switches, "switches"), (Tab::Setup, "setup"), (Tab::Lesson, "lesson")];
@@ -92,10 +93,16 @@ pub fn lab(page: Page, menus: Menus, frame: El) -> El {
         )
         .shows_if(move || is_debris.get(), move || vec![debris::card(page, testing)]);
     let is_gallery_open = RwSignal::new(false);
+    let is_imported =
+        page.part(|model| lightcone_app::lab::drawing::current(model).is_some_and(|it| it.is_imported()));
+    let review =
+        move || if is_imported.get() { on_demand::view(|extras| (extras.review)(page)) } else { Vec::new() };
     let bench = el("main")
         .class("bench")
         .has_by("inert", move || page.loading_protocols.get() > 0)
-        .children([gallery::title(page, is_gallery_open), side])
+        .child(gallery::title(page, is_gallery_open))
+        .shows(review)
+        .child(side)
         .shows(move || Vec::from_iter(protocol_id.get().map(|_| untrack(|| settings::settings(page)))))
         .child(stage)
         .shows_if(move || !is_debris.get(), move || vec![actions::actions(page, menus), views::views(page)])
@@ -107,6 +114,7 @@ pub fn lab(page: Page, menus: Menus, frame: El) -> El {
         .class_by("is-framed", move || is_framed.get())
         .class_by("is-protocol", move || protocol_id.get().is_some())
         .class_by("is-drawing", move || protocol_id.get() == Some(scenes::drawing::ID))
+        .class_by("is-imported", move || is_imported.get())
         .class_by("has-wide-stage", move || !has_tools.get() && !is_debris.get() && can_run.get())
         .class_by("is-projected", move || page.is_projected.get() && protocol_id.get().is_none())
         .class_by("is-debris", move || is_debris.get())

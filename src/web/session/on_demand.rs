@@ -1,5 +1,5 @@
 //! The parts of the session that most lessons do not need: Teach, grading, the linter, the code views,
-//! puzzle steps and the chapters. Their code is in the split point `extras`.
+//! puzzle steps, the chapters and the review of a diagram. Their code is in the split point `extras`.
 //!
 //! The rest of the session reaches them only through [`Extras`], which cannot be obtained before the code has
 //! loaded. Calling one of its functions directly is safe, but adds that code to every lesson's download.
@@ -17,7 +17,7 @@ use crate::session::browser::drops;
 use crate::session::code::{exercise, sandbox};
 use crate::session::lesson::{chapter, guided};
 use crate::session::page::Page;
-use crate::session::{dialogs, root, teach};
+use crate::session::{dialogs, lab, root, teach};
 
 /// The entry points of the code that is loaded on demand.
 #[derive(Clone, Copy)]
@@ -40,6 +40,8 @@ pub struct Extras {
     pub step_program: fn(Page, bool) -> Vec<El>,
     /// Builds a lesson step that is a puzzle.
     pub puzzle: fn(Page) -> El,
+    /// Builds the Lab's panels for an imported diagram.
+    pub review: fn(Page) -> Vec<El>,
 }
 
 split! { extras:
@@ -57,6 +59,7 @@ split! { extras:
             sandbox: sandbox::panel,
             step_program: sandbox::beside_step,
             puzzle: guided::puzzle_step_view,
+            review: lab::review::panels,
         }
     }
 }

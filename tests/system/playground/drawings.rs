@@ -54,7 +54,7 @@ fn named(model: &Model, label: &str) -> MessageRef {
     trace.message_ref(trace.message(send.expect(label)).unwrap(), 0)
 }
 
-fn lose(model: &mut Model, label: &str) {
+pub(super) fn lose(model: &mut Model, label: &str) {
     model.dispatch(Msg::Network(NetworkMsg::Toggle(named(model, label))));
 }
 
@@ -62,15 +62,15 @@ fn delay(model: &mut Model, label: &str) {
     model.dispatch(Msg::Network(NetworkMsg::Delay(named(model, label), Duration::millis(500))));
 }
 
-fn defend(model: &mut Model, defence: &str) {
+pub(super) fn defend(model: &mut Model, defence: &str) {
     model.dispatch(Msg::Dial(format!("drawing.{defence}"), 1));
 }
 
-fn story(model: &Model) -> String {
+pub(super) fn story(model: &Model) -> String {
     Vec::from_iter(drawing::sentences(model).into_iter().map(|it| it.text)).join(" ")
 }
 
-fn count(model: &Model, label: &str) -> usize {
+pub(super) fn count(model: &Model, label: &str) -> usize {
     let trace = model.trace();
     trace.events().filter(|it| trace.kind(*it) != EventKind::Receive && trace.label(*it) == label).count()
 }

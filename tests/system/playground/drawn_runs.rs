@@ -9,7 +9,7 @@ use lightcone_engine::base::{Cause, Chance, Draw, EventId, NodeId, Seed};
 use lightcone_engine::sim::{Ended, Engine, Trace};
 use lightcone_formats::notation::{self, Figure};
 
-fn finish(run: &RunSpec) -> Engine {
+pub(super) fn finish(run: &RunSpec) -> Engine {
     let mut engine = run.start();
     while engine.step().is_ok() {}
     engine
@@ -38,8 +38,10 @@ pub(crate) fn assert_runs_as_drawn(figure: &Figure, source: &str) {
             return assert!(drawn.is_empty() || why.contains("only drawings with up to"), "{why}\n{source}");
         }
     };
-    let engine = finish(&RunSpec::of_drawing(Arc::new(plan)));
-    let trace = engine.trace();
+    assert_same_causality(drawn, finish(&RunSpec::of_drawing(Arc::new(plan))).trace(), source);
+}
+
+pub(super) fn assert_same_causality(drawn: &Trace, trace: &Trace, source: &str) {
     let (expected, actual) = (Causality::of(drawn), Causality::of(trace));
     let fan_out = fan_out(drawn);
     let mut lengths = vec![0; drawn.nodes()];
@@ -149,7 +151,9 @@ fn a_damaged_plan_is_refused_or_runs() {
         }
     }
     assert!(refusals > 100, "{refusals}");
-    for (damaged, says) in [(&text[..text.len() / 2], "damaged"), ("", "damaged"), ("2\n{}", "newer")] {
+    for (damaged, says) in
+        [(&text[..text.len() / 2], "damaged"), ("", "damaged"), ("2\n{}", "damaged"), ("3\n{}", "newer")]
+    {
         assert!(run.clone().with_linked_program(damaged).unwrap_err().what.contains(says), "{damaged}");
     }
 }

@@ -2,6 +2,9 @@
 //!
 //! A cause is named only if the affected step waits for that message in the drawing.
 
+mod imported;
+
+use lightcone_course::scenes::drawing::sequence::{Flipped, Role};
 use lightcone_course::scenes::drawing::{Comparison, StepKind, Swap};
 use lightcone_diagram::words::rough;
 use lightcone_engine::base::{Duration, EventId, MessageId, NodeId};
@@ -10,6 +13,7 @@ use lightcone_faults::{fates, ids};
 use lightcone_words::say;
 
 use crate::Selection;
+use crate::screen::Caption;
 
 /// The maximum number of sentences.
 const MAX_SENTENCES: usize = 3;
@@ -44,29 +48,6 @@ fn plain(what: &str, subject: Selection) -> Sentence {
     Sentence { text: say!("caption.sentence", what), subject }
 }
 
-/// Describes a run so far. Only a run that `is_over` can be said to lack a step.
-pub(super) fn of(run: &Comparison<'_>, engine: &Engine, is_over: bool, retries: bool) -> Vec<Sentence> {
-    let narrator = Narrator { run, engine };
-    let mut kinds = [narrator.missing(is_over, retries), narrator.repeated(), narrator.reordered()];
-    let is_as_drawn = kinds.iter().all(Vec::is_empty) && run.missing().is_empty();
-    if is_over && is_as_drawn {
-        return narrator.as_drawn();
-    }
-    // Each kind of difference gets a sentence before any gets a second.
-    while kinds.iter().map(Vec::len).sum::<usize>() > MAX_SENTENCES {
-        kinds.iter_mut().max_by_key(|kind| kind.len()).and_then(Vec::pop);
-    }
-    kinds.concat()
-}
-
-fn quoted(text: &str) -> String {
-    let mut text = text.to_owned();
-    if let Some((end, _)) = text.char_indices().nth(MAX_LABEL) {
-        text.replace_range(end.., "…");
-    }
-    say!("drawing.quoted", text)
-}
-
 /// Joins alternatives, as in "a or b".
 fn either(mut items: Vec<String>) -> Option<String> {
     items.dedup();
@@ -78,12 +59,91 @@ fn either(mut items: Vec<String>) -> Option<String> {
     })
 }
 
-struct Narrator<'a> {
-    run: &'a Comparison<'a>,
-    engine: &'a Engine,
+/// Describes a run so far.
+pub(super) struct Narrator<'a> {
+    pub run: &'a Comparison<'a>,
+    pub engine: &'a Engine,
+    pub flipped: Flipped,
 }
 
 impl Narrator<'_> {
+    /// Returns the differences from the drawing. Only a run that `is_over` can be said to lack a step.
+    pub fn sentences(&self, is_over: bool, retries: bool) -> Vec<Sentence> {
+        let reordered = self.reordered();
+        if is_over && self.has_every_step_once() {
+            // That the defences worked matters more than a change of order.
+            let mut sentences = self.defences();
+            if reordered.is_empty() {
+                sentences.extend(self.timing(!sentences.is_empty()));
+            }
+            sentences.extend(reordered);
+            sentences.truncate(MAX_SENTENCES);
+            return sentences;
+        }
+        let mut kinds = match self.run.plan.sequence() {
+            Some(sequence) => {
+                [self.missing_in(sequence, is_over, retries), self.repeated_in(sequence), reordered]
+            }
+            None => [self.missing(is_over, retries), self.repeated(), reordered],
+        };
+        // Each kind of difference gets a sentence before any gets a second.
+        while kinds.iter().map(Vec::len).sum::<usize>() > MAX_SENTENCES {
+            kinds.iter_mut().max_by_key(|kind| kind.len()).and_then(Vec::pop);
+        }
+        kinds.concat()
+    }
+
+    /// Returns the headline of a finished run, or `None` if the verdicts of the properties say enough.
+    pub fn headline(&self) -> Option<Caption> {
+        if self.has_every_step_once() && !self.defences().is_empty() {
+            return Some(Caption { text: say!("drawing.defended").to_owned(), is_failure: false });
+        }
+        self.news(self.run.plan.sequence()?)
+    }
+
+    fn has_every_step_once(&self) -> bool {
+        self.run.missing().is_empty() && self.run.repeated().is_empty()
+    }
+
+    fn quoted(&self, text: &str) -> String {
+        let mut text = text.to_owned();
+        // The importer has shortened its labels already.
+        if let Some((end, _)) = text.char_indices().nth(MAX_LABEL).filter(|_| !self.run.plan.is_imported()) {
+            text.replace_range(end.., "…");
+        }
+        say!("drawing.quoted", text)
+    }
+
+    /// Says how often `step` has happened.
+    fn times(&self, step: usize) -> String {
+        match self.run.occurrences[step].len() {
+            2 => say!("drawing.twice").to_owned(),
+            n => say!("drawing.times", n),
+        }
+    }
+
+    /// Returns the receive for whose sake the sender retries `arrow`, if any.
+    fn answer(&self, arrow: usize) -> Option<usize> {
+        let Some(sequence) = self.run.plan.sequence() else { return self.run.plan.answer(arrow) };
+        let line = sequence.lines.iter().find(|line| line.arrow == Some(arrow))?;
+        match line.reply {
+            Some(reply) => sequence.lines[reply].arrival,
+            None => line.arrival.filter(|_| sequence.is_acknowledged(line, self.flipped)),
+        }
+    }
+
+    /// Returns the steps that `step` directly waits for.
+    fn awaited(&self, step: usize) -> Vec<usize> {
+        let plan = self.run.plan;
+        if let Some(arrow) = plan.received_by(step) {
+            return vec![plan.arrows[arrow].send];
+        }
+        let Some(sequence) = plan.sequence() else { return plan.block(step).receives.clone() };
+        let Some(line) = sequence.line_of(step).map(|it| &sequence.lines[it]) else { return Vec::new() };
+        let waits = sequence.waits(line, self.flipped).map(|wait| wait.step);
+        waits.chain(line.majorities.iter().flatten().copied()).collect()
+    }
+
     fn node(&self, node: NodeId) -> &str {
         self.run.trace.shown_name(node)
     }
@@ -109,11 +169,11 @@ impl Narrator<'_> {
         } else if send.label.is_empty() {
             say!("drawing.from-event", from, name = send.name)
         } else if namesakes.clone().next().is_none() {
-            quoted(&send.label)
+            self.quoted(&send.label)
         } else if namesakes.any(|it| plan.arrows[it].to == to) {
-            say!("drawing.from", label = quoted(&send.label), from)
+            say!("drawing.from", label = self.quoted(&send.label), from)
         } else {
-            say!("drawing.to", label = quoted(&send.label), to = self.node(to))
+            say!("drawing.to", label = self.quoted(&send.label), to = self.node(to))
         }
     }
 
@@ -127,10 +187,10 @@ impl Narrator<'_> {
                 it != arrow && plan.arrows[it].to == step.lane && plan.send_of(it).label == send.label
             };
             let is_clear = !send.label.is_empty() && !(0..plan.arrows.len()).any(is_namesake);
-            return if is_clear { quoted(&send.label) } else { self.message(arrow) };
+            return if is_clear { self.quoted(&send.label) } else { self.message(arrow) };
         }
         match plan.sent_by(index).next() {
-            _ if !step.label.is_empty() => quoted(&step.label),
+            _ if !step.label.is_empty() => self.quoted(&step.label),
             Some(arrow) => say!("drawing.its-message", to = self.node(plan.arrows[arrow].to)),
             None if step.name.is_empty() => say!("drawing.local-event").to_owned(),
             None => say!("drawing.event", name = step.name),
@@ -187,6 +247,18 @@ impl Narrator<'_> {
         Some(Cause { clause, message })
     }
 
+    /// Says why the missing step `receive` has not happened, if it is a receive whose last message has failed.
+    fn loss(&self, receive: usize) -> Option<Cause> {
+        let arrow = self.run.plan.received_by(receive)?;
+        let attempts = &self.run.transmissions[arrow];
+        let mut cause = self.failure(arrow, *attempts.last()?)?;
+        if attempts.len() > 1 && !self.run.plan.arrows[arrow].receives.iter().any(|it| self.has_happened(*it))
+        {
+            cause.clause = say!("drawing.all-failed", what = self.message(arrow), n = attempts.len());
+        }
+        Some(cause)
+    }
+
     /// Explains the missing steps that do not merely follow from other missing steps.
     fn missing(&self, is_over: bool, retries: bool) -> Vec<Sentence> {
         let plan = self.run.plan;
@@ -205,16 +277,14 @@ impl Narrator<'_> {
                 }
                 continue;
             };
-            let Some(&last) = self.run.transmissions[arrow].last() else { continue };
-            let Some(mut cause) = self.failure(arrow, last) else {
+            if self.run.transmissions[arrow].is_empty() {
+                continue;
+            }
+            let Some(cause) = self.loss(step) else {
                 let effect = say!("drawing.it-never", what = self.action(step));
                 sentences.extend(self.stopped(step, &effect).filter(|_| is_over));
                 continue;
             };
-            let attempts = self.run.transmissions[arrow].len();
-            if attempts > 1 && !plan.arrows[arrow].receives.iter().any(|it| self.has_happened(*it)) {
-                cause.clause = say!("drawing.all-failed", what = self.message(arrow), n = attempts);
-            }
             let subject = Selection::Message(cause.message);
             sentences.push(match omissions {
                 Some(what) => cause.leading_to(&say!("drawing.never", node, what)),
@@ -251,8 +321,13 @@ impl Narrator<'_> {
         let plan = self.run.plan;
         let node = self.node(plan.send_of(arrow).lane);
         let what = self.step(plan.arrows[arrow].send);
-        let Some(answer) = plan.answer(arrow) else {
-            return Cause { clause: say!("drawing.answered-again", node, what), message: retry };
+        let Some(answer) = self.answer(arrow) else {
+            let mut lines = plan.sequence().into_iter().flat_map(|sequence| &sequence.lines);
+            let clause = match lines.any(|line| line.arrow == Some(arrow) && line.role == Role::Request) {
+                true => say!("drawing.forwarded-again", node, what),
+                false => say!("drawing.answered-again", node, what),
+            };
+            return Cause { clause, message: retry };
         };
         // The answer depends on every message that leads to it, not only on the request.
         let failures = self.causes(answer).into_iter().flat_map(|other| {
@@ -269,8 +344,31 @@ impl Narrator<'_> {
                 let clause = say!("drawing.so-retried", cause = cause.clause, node, what);
                 Cause { clause, message: cause.message }
             }
-            None => Cause { clause: say!("drawing.timed-out", node, what), message: retry },
+            None => match self.crash_while_handling(arrow, retry) {
+                Some(cause) => {
+                    Cause { clause: say!("drawing.so-retried", cause, node, what), message: retry }
+                }
+                None => Cause { clause: say!("drawing.timed-out", node, what), message: retry },
+            },
         }
+    }
+
+    /// Says that the receiver of `arrow` crashed after its first arrival and before `retry` was sent, if it did.
+    fn crash_while_handling(&self, arrow: usize, retry: MessageId) -> Option<String> {
+        let (trace, drawn) = (self.run.trace, &self.run.plan.arrows[arrow]);
+        let between = *self.run.occurrences[*drawn.receives.first()?].first()?..trace.sent(retry)?;
+        let is_crash =
+            |event: EventId| (trace.node(event), trace.kind(event)) == (drawn.to, EventKind::Crash);
+        let has_crashed = trace.events().any(|event| between.contains(&event) && is_crash(event));
+        has_crashed.then(|| say!("drawing.crashed", node = self.node(drawn.to)))
+    }
+
+    /// Appends why duplicate detection, if it is on, has missed the second arrival of `receive`.
+    fn with_forgetting(&self, receive: usize, mut sentence: Sentence) -> Sentence {
+        if self.run.deduplicates && self.run.repeated().contains(&receive) {
+            sentence.text += &format!(" {}", say!("drawing.forgot", node = self.node_of(receive)));
+        }
+        sentence
     }
 
     /// Says why a message arrived again at `event`. Returns `None` if its sender simply repeated a step.
@@ -313,10 +411,7 @@ impl Narrator<'_> {
                 return Some(plain(&cause.clause, Selection::Message(cause.message)));
             }
             named.push(step);
-            let times = match self.run.occurrences[step].len() {
-                2 => say!("drawing.twice").to_owned(),
-                n => say!("drawing.times", n),
-            };
+            let times = self.times(step);
             let node = self.node_of(step);
             let effect = match local {
                 Some(_) => say!("drawing.happened", what = self.step(step), times, node),
@@ -326,7 +421,7 @@ impl Narrator<'_> {
                 2 => say!("drawing.as-a-result", cause = cause.clause, effect),
                 _ => say!("drawing.with-other-duplicates", cause = cause.clause, effect),
             };
-            Some(Sentence { text, subject: Selection::Message(cause.message) })
+            Some(self.with_forgetting(receive, Sentence { text, subject: Selection::Message(cause.message) }))
         };
         let mut sentences = Vec::from_iter(self.duplicates().into_iter().filter_map(sentence));
         sentences.dedup_by(|later, earlier| earlier.text.starts_with(&later.text));
@@ -335,17 +430,14 @@ impl Narrator<'_> {
 
     /// Returns the arrows that `step` waits for, directly or indirectly.
     fn causes(&self, step: usize) -> Vec<usize> {
-        let plan = self.run.plan;
+        let mut is_needed = vec![false; step + 1];
+        is_needed[step] = true;
         let mut arrows = Vec::new();
-        let mut queue = vec![step];
-        while let Some(step) = queue.pop() {
-            match plan.received_by(step) {
-                Some(arrow) if arrows.contains(&arrow) => {}
-                Some(arrow) => {
-                    arrows.push(arrow);
-                    queue.push(plan.arrows[arrow].send);
-                }
-                None => queue.extend(&plan.block(step).receives),
+        // A step waits only for earlier ones, so one backward pass is enough.
+        for later in (0..=step).rev() {
+            if is_needed[later] {
+                arrows.extend(self.run.plan.received_by(later));
+                self.awaited(later).into_iter().filter(|it| *it < later).for_each(|it| is_needed[it] = true);
             }
         }
         arrows
@@ -362,31 +454,35 @@ impl Narrator<'_> {
             .filter(|it| *it >= MIN_DELAY)
     }
 
-    /// Names the most delayed message that holds up the late step but not the early one.
-    fn lateness(&self, swap: Swap) -> Option<Cause> {
+    /// Names the most delayed arrow that holds up the late step but not the early one.
+    fn lateness(&self, swap: Swap) -> Option<(usize, Cause)> {
         let shared = self.causes(swap.early);
         let own = self.causes(swap.late).into_iter().filter(|it| !shared.contains(it));
         let (time, arrow) = own.filter_map(|it| Some((self.delay(it)?, it))).max()?;
         let message = self.run.transmissions[arrow][0];
         let what = self.message(arrow);
         let delayed = || Cause { clause: say!("drawing.delayed", what, time = rough(time)), message };
-        Some(self.failure(arrow, message).unwrap_or_else(delayed))
+        Some((arrow, self.failure(arrow, message).unwrap_or_else(delayed)))
+    }
+
+    /// Says which two steps have changed places.
+    fn swapped(&self, swap: Swap) -> String {
+        let steps = &self.run.plan.steps;
+        let (node, first) = (self.node_of(swap.late), self.action(swap.early));
+        match steps[swap.early].kind == steps[swap.late].kind {
+            true => say!("drawing.before", node, first, second = self.step(swap.late)),
+            false => say!("drawing.before-it", node, first, second = self.action(swap.late)),
+        }
     }
 
     fn reordered(&self) -> Vec<Sentence> {
         let mut named = Vec::new();
         let sentence = |swap: Swap| {
-            let steps = &self.run.plan.steps;
-            let node = self.node_of(swap.late);
-            let first = self.action(swap.early);
-            let effect = match steps[swap.early].kind == steps[swap.late].kind {
-                true => say!("drawing.before", node, first, second = self.step(swap.late)),
-                false => say!("drawing.before-it", node, first, second = self.action(swap.late)),
-            };
-            match self.lateness(swap).filter(|cause| !named.contains(&cause.message)) {
-                Some(cause) => {
+            let effect = self.swapped(swap);
+            match self.lateness(swap).filter(|(_, cause)| !named.contains(&cause.message)) {
+                Some((arrow, cause)) => {
                     named.push(cause.message);
-                    cause.leading_to(&effect)
+                    self.with_assumptions_between(arrow, swap.late, cause.leading_to(&effect))
                 }
                 None => plain(&effect, Selection::Event(swap.event)),
             }
@@ -394,15 +490,13 @@ impl Narrator<'_> {
         self.run.swaps().into_iter().map(sentence).collect()
     }
 
-    /// Describes a finished run whose steps all happened once and in order, and the defences that achieved it.
-    fn as_drawn(&self) -> Vec<Sentence> {
-        let plan = self.run.plan;
-        let trace = self.run.trace;
+    /// Describes the first retry and the first detected duplicate of a run whose steps all happened once.
+    fn defences(&self) -> Vec<Sentence> {
         let retried = |arrow: usize| {
-            let retry = self.run.transmissions[arrow].iter().find(|it| trace.is_retry(**it))?;
-            plan.answer(arrow).map(|_| (*retry, arrow))
+            let retry = self.run.transmissions[arrow].iter().find(|it| self.run.trace.is_retry(**it))?;
+            self.answer(arrow).map(|_| (*retry, arrow))
         };
-        let retry = (0..plan.arrows.len()).filter_map(retried).min();
+        let retry = (0..self.run.plan.arrows.len()).filter_map(retried).min();
         let retry = retry.map(|(message, arrow)| self.retry(arrow, message));
         let mut sentences =
             Vec::from_iter(retry.iter().map(|it| plain(&it.clause, Selection::Message(it.message))));
@@ -414,20 +508,26 @@ impl Narrator<'_> {
             };
             sentences.push(Sentence { text, subject: Selection::Event(self.run.occurrences[step][1]) });
         }
+        sentences
+    }
+
+    /// Compares the times of a run whose steps all happened once and in order with the drawn ones. A run that
+    /// `is_defended` has been described already, so only its delay is news.
+    fn timing(&self, is_defended: bool) -> Option<Sentence> {
+        let (plan, trace) = (self.run.plan, self.run.trace);
         let firsts = || self.run.steps().map(|it| (self.run.occurrences[it][0], it));
         let shift = |(event, step): (EventId, usize)| trace.at(event).0.abs_diff(plan.time(step).0);
-        let Some((last, _)) = firsts().max() else { return sentences };
+        let (last, _) = firsts().max()?;
         let drawn_end = self.run.steps().next_back().map_or(trace.at(last), |step| plan.time(step));
         let later = Some(trace.at(last).since(drawn_end)).filter(|it| *it >= MIN_DELAY).map(rough);
         let moved = firsts().find(|it| shift(*it) >= MIN_DELAY.0).map(|(event, _)| event);
         let text = match (later, moved) {
-            (Some(time), _) if sentences.is_empty() => say!("drawing.only-later", time),
-            (Some(time), _) => say!("drawing.cost", time),
-            (None, Some(_)) if sentences.is_empty() => say!("drawing.only-timing").to_owned(),
-            (None, None) if sentences.is_empty() => say!("drawing.as-drawn").to_owned(),
-            (None, _) => return sentences,
+            (Some(time), _) if is_defended => say!("drawing.cost", time),
+            (None, _) if is_defended => return None,
+            (Some(time), _) => say!("drawing.only-later", time),
+            (None, Some(_)) => say!("drawing.only-timing").to_owned(),
+            (None, None) => say!("drawing.as-drawn").to_owned(),
         };
-        sentences.push(Sentence { text, subject: Selection::Event(moved.unwrap_or(last)) });
-        sentences
+        Some(Sentence { text, subject: Selection::Event(moved.unwrap_or(last)) })
     }
 }

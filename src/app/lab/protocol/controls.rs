@@ -107,6 +107,15 @@ pub(crate) fn play_to(model: &mut Model, turn: u64) {
     }
 }
 
+/// Plays the consequences of the run's first action.
+pub(crate) fn play_from_first_action(model: &mut Model) {
+    let Some(timeline) = timeline(model) else { return };
+    let turn = model.engine().tape().actions().first().map_or(0, |action| action.after_turn);
+    model.seek(timeline.after(turn).min(timeline.last()));
+    model.session.rest_at(TrueTime::ZERO);
+    play_consequences(model);
+}
+
 /// Pauses at the displayed time, which may lie between two turns.
 pub(super) fn pause(model: &mut Model) {
     let shown = model.shown_now();

@@ -18,7 +18,7 @@ pub const MAX_LANES: usize = 12;
 /// The maximum number of events in a drawing that runs.
 pub const MAX_EVENTS: usize = 200;
 /// The maximum length of the source in bytes, which keeps a link below its own limit.
-const MAX_SOURCE: usize = 20_000;
+pub const MAX_SOURCE: usize = 20_000;
 /// The maximum length of an encoded plan in bytes.
 const MAX_ENCODED: usize = 400_000;
 /// The first line of an encoded plan gives the version of the format and of the rule. This one is for a plan

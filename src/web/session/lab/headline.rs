@@ -71,12 +71,14 @@ fn differences(page: Page) -> El {
     let selection = selection_sentence(page);
     let change = page.spoken_part(effect::change_to_drawing);
     let sentences = page.spoken_part(drawing::sentences);
+    let is_imported = page.part(|model| drawing::current(model).is_some_and(|plan| plan.is_imported()));
     let opening = move || match selection.get().or_else(|| change.get()) {
         Some(text) => {
             vec![el("p").class_by("is-selection", move || selection.with(Option::is_some)).text(&text)]
         }
         None if sentences.with(Vec::is_empty) => {
-            vec![el("p").class("is-rule").text(say!("drawing.rule")), el("p").text(say!("drawing.hint"))]
+            let rule = if is_imported.get() { say!("drawing.imported-rule") } else { say!("drawing.rule") };
+            vec![el("p").class("is-rule").text(rule), el("p").text(say!("drawing.hint"))]
         }
         None => Vec::new(),
     };
