@@ -47,6 +47,9 @@ pub struct DebrisDiagram {
     /// The index of the event at which the debris arrives. The layout never shifts it from its true time.
     /// `None` if the diagram omits the debris.
     pub impact: Option<usize>,
+    /// The indices of the events whose times a caption may quote, most important first. Where dots must be moved
+    /// apart, these stay at their true times if possible.
+    pub anchors: Vec<usize>,
     /// Whether the satellite dodges the debris.
     pub is_saved: bool,
     /// The text that says whether the satellite was hit.

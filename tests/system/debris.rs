@@ -246,6 +246,25 @@ fn counterexample_can_be_opened_for_each_violated_clock_property() {
 }
 
 #[test]
+fn each_task_has_its_own_number_whichever_is_tried_first() {
+    for (fault, number) in [("reliable", 1), ("bandwidth", 3), ("topology", 4), ("secure", 8)] {
+        let task = caption(&with(&[fault])).task;
+        assert!(task.starts_with(&format!("Task {number} of 8.")), "{fault}: {task}");
+    }
+}
+
+#[test]
+fn arrival_whose_time_the_caption_quotes_is_drawn_at_that_time() {
+    let mut model = with(&["bandwidth"]);
+    debris::add(&mut model, message(0, 1, 15));
+    assert!(caption(&model).headline.contains("It reaches Lyra at 5.3 s"));
+    let run = Run::of(model.spec()).expect("a readable run");
+    let arrival = run.newest().and_then(|flight| flight.received).expect("an arrival");
+    let layout = layout(&model);
+    assert!((layout.spot(layout.dot(arrival.index())).at - 5.3).abs() < 0.051);
+}
+
+#[test]
 fn next_button_visits_every_task_in_turn() {
     let (mut model, mut asked) = (with(&[]), Vec::new());
     assert!(caption(&model).headline.starts_with("Eight tasks"));

@@ -315,7 +315,12 @@ pub fn has_attacker(model: &Model) -> bool {
 /// Returns the ID of the next network fault whose task is unsolved. The attacker fault comes last, because
 /// its task requires understanding clocks.
 fn next_fault(model: &Model) -> Option<&'static str> {
-    fallacies().filter(|it| *it != SECURE).chain([SECURE]).find(|it| !model.debris.ticks.contains(it))
+    task_faults().find(|it| !model.debris.ticks.contains(it))
+}
+
+/// Returns the faults of the eight tasks, in the order in which the tasks are numbered and offered.
+fn task_faults() -> impl Iterator<Item = &'static str> {
+    fallacies().filter(|it| *it != SECURE).chain([SECURE])
 }
 
 /// Handles a click on the button in the diagram's caption. `OwnRun` restores the learner's run. Every other

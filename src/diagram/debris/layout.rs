@@ -98,12 +98,29 @@ impl Layout {
         }
     }
 
-    /// Returns each event's x coordinate, adjusted so that nearby dots do not overlap. The debris impact
-    /// stays in place; earlier events move left and later ones move right. A point to the right of a
-    /// cluster's last dot is therefore really later in time.
+    /// Returns each event's x coordinate, adjusted so that nearby dots do not overlap. The debris impact stays
+    /// at its true time, and so does each anchor that leaves the more important ones in place. A point to the
+    /// right of a cluster's last dot is really later in time.
     fn spread(&self) -> Vec<f64> {
-        let DebrisDiagram { events, arrows, impact, .. } = &self.timetable;
+        let DebrisDiagram { events, impact, anchors, .. } = &self.timetable;
         let mut columns = Vec::from_iter(events.iter().map(|dot| self.x(dot.at)));
+        let mut fixed: Vec<usize> = Vec::new();
+        let first = impact.unwrap_or(events.len().saturating_sub(1));
+        for &event in std::iter::once(&first).chain(anchors).filter(|it| **it < events.len()) {
+            let moved = self.spread_around(event, columns.clone());
+            if fixed.iter().all(|&it| (moved[it] - columns[it]).abs() < 0.01) {
+                columns = moved;
+                fixed.push(event);
+            }
+        }
+        columns
+    }
+
+    /// Puts the event `fixed` at its true time. Moves earlier events left and later ones right until no dots
+    /// overlap.
+    fn spread_around(&self, fixed: usize, mut columns: Vec<f64>) -> Vec<f64> {
+        let DebrisDiagram { events, arrows, impact, .. } = &self.timetable;
+        columns[fixed] = self.x(events[fixed].at);
         let step = if self.is_compact { 10.0 } else { 16.0 };
         // The minimum distance between two events, or `None` if they are unconstrained.
         let apart = |early: usize, late: usize| {
@@ -117,7 +134,6 @@ impl Layout {
                 false => arrows.iter().any(joins).then_some(0.0),
             }
         };
-        let fixed = impact.unwrap_or(events.len().saturating_sub(1));
         for early in (0..fixed).rev() {
             let limits = (early + 1..=fixed).filter_map(|late| Some(columns[late] - apart(early, late)?));
             columns[early] = limits.fold(columns[early], f64::min).max(self.ends.0);

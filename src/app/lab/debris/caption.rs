@@ -11,7 +11,7 @@ use lightcone_words::say;
 use super::sentences::{self, seconds};
 use super::{
     AnalysedRun, Inquiry, LastAction, asks_for_forgery, card, clock, gesture, is_whole, last_action,
-    next_fault, pair, selected, study,
+    next_fault, pair, selected, study, task_faults,
 };
 use crate::Model;
 
@@ -254,9 +254,10 @@ fn task(model: &Model, study: &AnalysedRun) -> String {
     let is_alone = run.faults().len() == 1 && run.plan.partition.is_none();
     let lacks_tick = is_alone && !ticks.contains(&run.faults()[0]);
     let is_healthy = run.faults().is_empty() && run.plan.partition.is_none();
-    let numbered = |task: &str| match lacks_tick {
-        true => say!("debris.task-numbered", n = ticks.len() + 1, task),
-        false => task.to_owned(),
+    let index = task_faults().position(|fault| lacks_tick && fault == run.faults()[0]);
+    let numbered = |task: &str| match index {
+        Some(index) => say!("debris.task-numbered", n = index + 1, task),
+        None => task.to_owned(),
     };
     match run.allowance() {
         _ if asks_for_forgery(model, run) => numbered(forgery_task(model, run)),

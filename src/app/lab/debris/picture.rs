@@ -84,6 +84,7 @@ pub fn picture(model: &Model) -> Option<DebrisDiagram> {
         cones: view.cones(),
         remarks: view.remarks(),
         impact: Some(run.meeting.index()),
+        anchors: quoted_arrivals(run),
         is_saved: run.is_saved(),
         outcome: if run.is_saved() { say!("debris.event-dodges") } else { say!("debris.event-hit") }
             .to_owned(),
@@ -102,6 +103,14 @@ pub fn poster(fault: Option<&str>, size: (f64, f64)) -> (Drawing, String) {
     model.dispatch(fault.map_or(Msg::Reset, |fault| Msg::Assume(fault.to_owned(), false)));
     let drawing = picture(&model).map(|it| it.lay_out(size).draw().drawing());
     drawing.zip(study(&model).map(|it| sentences::verdict(&it))).unwrap_or_default()
+}
+
+/// Returns the indices of the receive events whose times a caption may quote: those of the learner's newest
+/// message, of the message that failed, and of the warning that saves Draco.
+fn quoted_arrivals(run: &Run) -> Vec<usize> {
+    let flights = [run.newest(), run.failure().map(|(flight, _)| flight)];
+    let arrivals = flights.into_iter().flatten().filter_map(|flight| flight.received);
+    arrivals.chain(run.first_warned(DRACO)).map(EventId::index).collect()
 }
 
 fn secs(at: TrueTime) -> f64 {
