@@ -75,7 +75,7 @@ pageTest("the first puzzle is won and fixed by keyboard with animation enabled, 
   await page.keyboard.press("Enter");
   await page.locator(".duel-slot button:focus").waitFor();
   for (const name of ["leave", "highest", "Test the fix"]) await button(page, name).press("Enter");
-  await says(page, /^No run breaks this fix/);
+  await says(page, /^The oven now ends up off, .* No run breaks this fix/);
   await page.locator(".game-history .good").waitFor();
   await eventually.equal(() => focused(page), "Next puzzle");
   await page.getByRole("heading", { name: "Reordering" }).waitFor();
@@ -117,7 +117,7 @@ pageTest("in a short iframe custom fixes are rejected, refuted or proved, and th
   await attempt(given.replace("votes == 2", "votes == 3"), /^Safe, but/);
   await page.locator(".duel-checks .is-missed").waitFor();
   await expectAccessible();
-  await attempt(cure(""), /^No run breaks this fix/);
+  await attempt(cure(""), /^The two banks now always reach the same decision/);
   await eventually.match(() => page.url(), /\/own\./);
   const { hash } = new URL(page.url());
   await code(page).fill(cure("// later"));
@@ -125,6 +125,6 @@ pageTest("in a short iframe custom fixes are rejected, refuted or proved, and th
   await page.reload();
   await eventually.equal(() => code(page).text(), cure("// later"));
   const other = await another({ hash });
-  await says(other, /^No run breaks this fix/);
+  await says(other, /^The two banks now always reach the same decision/);
   assert.equal(await code(other).text(), cure(""));
 });

@@ -203,6 +203,11 @@ fn following_the_hints_solves_every_puzzle_in_the_minimum_number_of_moves() {
             assert_eq!(game.reason(nth), Some(fix.why.as_str()), "{id}");
             let broken = if game.phase() == Phase::Playing { Mood::Won } else { Mood::Harm };
             assert_eq!(game.caption().mood, if fix.is_sound { Mood::Safe } else { broken }, "{id}");
+            if matches!(game.fix_status(nth), Some(FixStatus::Holds(proof)) if !proof.is_limited) {
+                let caption = game.caption();
+                assert!(!spec.fixed.is_empty() && caption.lead == spec.fixed, "{id}: {caption:?}");
+                assert!(caption.text.starts_with("No run breaks this fix. Proved"), "{id}: {caption:?}");
+            }
         }
         game.update(GameMsg::Round(Round::Break));
         assert_eq!(game.board().moves(), won, "{id}");
@@ -382,4 +387,24 @@ fn label_template_rewrites_only_the_message_labels_that_match_its_pattern() {
     let spec = game.spec().expect("a puzzle");
     assert_eq!(spec.reworded("Set 100 110").as_deref(), Some("Set 110 if 100"));
     assert_eq!(["Set 110", "Get 100 110", ""].map(|label| spec.reworded(label)), [None, None, None]);
+}
+
+#[test]
+fn cause_tag_covers_no_lane_of_another_node_on_a_phone() {
+    let mut game = puzzle("chat");
+    settle(&mut game);
+    game.update(GameMsg::Start);
+    follow_hints(&mut game, &mut |_| ()).expect("a win");
+    let view = game.shown().view;
+    for height in [300.0, 380.0, 460.0] {
+        let whole = view.picture(374.0, view.min_height(374.0).max(height)).whole();
+        let names = texts(&whole, "lane-name");
+        for (tag, area) in texts(&whole, "cause") {
+            let covers = |name: &Rect| (area.x..area.right()).contains(&name.middle().x);
+            assert!(
+                names.iter().all(|(name, at)| name == "Cy" || !covers(at)),
+                "{height} px: {tag} at {area:?}"
+            );
+        }
+    }
 }

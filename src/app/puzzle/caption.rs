@@ -38,13 +38,19 @@ pub(super) fn plain(lead: impl Into<String>, text: impl Into<String>) -> Caption
     Caption { lead: lead.into(), text: text.into(), ..Caption::default() }
 }
 
-impl Proof {
-    pub(super) fn caption(&self) -> Caption {
-        Caption { mood: Mood::Safe, ..plain(&self.lead, &self.bounds) }
-    }
-}
-
 impl Game {
+    /// Returns the caption of a fix that holds. It opens with what the fix achieves in the puzzle's story,
+    /// unless a limit that the search had to add must come first.
+    pub(super) fn of_proof(&self, proof: &Proof) -> Caption {
+        let fixed = self.spec.as_ref().map_or("", |spec| spec.fixed.as_str());
+        let caption = if fixed.is_empty() || proof.is_limited {
+            plain(&proof.lead, &proof.bounds)
+        } else {
+            plain(fixed, format!("{} {}", proof.lead, proof.bounds))
+        };
+        Caption { mood: Mood::Safe, ..caption }
+    }
+
     /// Returns the caption to show above the board.
     pub fn caption(&self) -> Caption {
         if let Some(caption) = self.of_free_play() {
@@ -108,7 +114,7 @@ impl Game {
             _ if self.is_running() => plain(say!("puzzle.replay"), self.describe_last_move()),
             None => plain(unharmed, say!("puzzle.searching-all")),
             Some(FixStatus::Unproven(why)) => plain(unharmed, why),
-            Some(FixStatus::Holds(proof)) => proof.caption(),
+            Some(FixStatus::Holds(proof)) => self.of_proof(proof),
             Some(FixStatus::Refuted(why)) => plain(unharmed, say!("puzzle.yet-fails", why)),
             Some(FixStatus::Open | FixStatus::OtherOrder | FixStatus::SameOrder) => {
                 plain(unharmed, say!("puzzle.another-order"))

@@ -29,6 +29,8 @@ pub struct Proof {
     pub lead: String,
     /// A description of the bounds of the search.
     pub bounds: String,
+    /// Whether the search had to add a limit of its own.
+    pub is_limited: bool,
 }
 
 impl Proof {
@@ -42,7 +44,7 @@ impl Proof {
             Some(end) => verdict.split_at(end + 1),
             None => (verdict, ""),
         };
-        Self { lead: lead.to_owned(), bounds: bounds.trim_start().to_owned() }
+        Self { lead: lead.to_owned(), bounds: bounds.trim_start().to_owned(), is_limited }
     }
 
     pub(super) fn of_fix(verifier: &FixVerifier, verdict: &str) -> Self {

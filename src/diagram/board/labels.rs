@@ -16,6 +16,8 @@ const MAX_WITHOUT_LEADER: f64 = 21.0;
 const CELL: f64 = 6.0;
 /// Placement penalty for each line that a label covers beyond the first, which may be the label's own arrow.
 const COVERED_LINE_COST: f64 = 40.0;
+/// Placement penalty for a tag that covers the lane of another node, which it would seem to describe.
+const OTHER_LANE_COST: f64 = 80.0;
 const PADDING: (f64, f64) = (12.0, 6.0);
 
 enum Content {
@@ -37,8 +39,14 @@ impl Label {
         let mut all = Vec::from_iter(starts.filter_map(|lane| stamp(Origin { lane, moves: 0 })));
         let width = if lanes.is_vertical { lanes.breadth - 2.0 * PADDING.0 } else { 300.0 };
         let wrapped = |text: &str| {
-            let narrow = (Font::Bold.width(text) / 2.0 + 34.0).clamp(120.0, 300.0);
-            Lines::new(text, Font::Bold, if lanes.is_vertical { width } else { narrow }, 3)
+            let two_lines = Font::Bold.width(text) / 2.0 + 34.0;
+            let max = match (lanes.is_vertical, lanes.count) {
+                (false, _) => two_lines.clamp(120.0, 300.0),
+                (true, ..=2) => width,
+                // A tag that fits between two lanes need not cover another node's.
+                (true, _) => two_lines.max(lanes.gap - 2.0 * REACH - PADDING.0).min(width),
+            };
+            Lines::new(text, Font::Bold, max, 3)
         };
         for (moves, column) in (1..).zip(&view.columns) {
             let at = Origin { lane: column.lane, moves };
@@ -164,6 +172,13 @@ impl Obstacles {
         2.0 * f64::from(count) + COVERED_LINE_COST * f64::from(u32::count_ones(lines).saturating_sub(1))
     }
 
+    /// Returns whether `rect` covers any lane except `own`.
+    fn covers_other_lane(&self, rect: Rect, own: usize) -> bool {
+        let [from, to] = [Point::new(rect.x, rect.y), Point::new(rect.right(), rect.bottom())]
+            .map(|at| self.lanes.turn(at).y);
+        (0..self.lanes.count).any(|lane| lane != own && (from..=to).contains(&self.lanes.across(lane)))
+    }
+
     /// Finds and reserves a rectangle for `label` near `mark`. Returns `None` if no nearby position is free.
     pub(super) fn place(&mut self, label: &Label, mark: Point) -> Option<Rect> {
         let (width, height) = label.size();
@@ -191,6 +206,9 @@ impl Obstacles {
                 let is_tied = !is_stacked && (gap > MAX_WITHOUT_LEADER || is_ambiguous);
                 let is_on_lane = off.y.abs() < self.lanes.turn(Point::new(width, height)).y / 2.0;
                 cost += self.covered(rect) + 12.0 * (f64::from(is_ambiguous) + f64::from(is_on_lane));
+                if label.is_tag() && self.covers_other_lane(rect, label.at.lane) {
+                    cost += OTHER_LANE_COST;
+                }
                 if is_tied && cost < min {
                     let is_hidden = |at: &Point| taken.iter().any(|it| it.nearest(*at) == *at);
                     cost += 6.0 * steps(mark, rect.nearest(mark)).skip(3).filter(is_hidden).count() as f64;

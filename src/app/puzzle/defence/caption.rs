@@ -29,7 +29,7 @@ impl Game {
                 let html = self.authored().map(|fix| fix.price.clone()).unwrap_or_default();
                 Caption { html, ..plain(say!("duel.price"), "") }
             }
-            (_, Some(verifier)) if !self.is_running() => Proof::of_fix(verifier, bounds).caption(),
+            (_, Some(verifier)) if !self.is_running() => self.of_proof(&Proof::of_fix(verifier, bounds)),
             _ => plain(say!("puzzle.replay"), self.describe_last_move()),
         }
     }

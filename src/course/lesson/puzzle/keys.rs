@@ -8,9 +8,9 @@ use crate::lesson::syntax::block::{BlockError, list};
 use crate::lesson::syntax::suggestions;
 use crate::scenes::sandbox::Source;
 
-const PUZZLE: [&str; 20] = [
+const PUZZLE: [&str; 21] = [
     "title", "moves", "par", "healthy", "rule", "card", "harm", "idea", "guilty", "story", "lesson", "slots",
-    "check", "locked", "round", "message", "picture", "good", "band", "model",
+    "check", "locked", "round", "message", "picture", "good", "band", "model", "fixed",
 ];
 const FIX: [&str; 19] = [
     "say",
@@ -55,6 +55,7 @@ impl PuzzleSpec {
         let (key, value) = split(line);
         match key.as_str() {
             "title" => value.clone_into(&mut self.title),
+            "fixed" => value.clone_into(&mut self.fixed),
             "round" => {}
             "healthy" => self.healthy = html(value),
             "story" => self.story = html(value),

@@ -99,7 +99,8 @@ pub fn view(host: Host, table: GameHandle, head: El, text: &str, onward: Option<
 /// scrolls to the diagram and its caption. If the learner is composing a bug fix, scrolls to the fix instead.
 fn follow_ending(table: GameHandle, stage: &El, is_ending: Memo<bool>, is_drafting: Memo<bool>) {
     let (stage, mut was_ending) = (stage.raw().clone(), false);
-    let state = table.part(|game| (game.fix(), game.is_running(), game.is_writing(), game.mistake()));
+    let state = table
+        .part(|game| (game.fix(), game.is_running(), game.is_writing(), game.mistake(), game.caption().mood));
     follow(move || {
         state.get();
         let (is_ending, is_drafting) = (is_ending.get(), is_drafting.get());
