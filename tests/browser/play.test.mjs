@@ -158,6 +158,23 @@ pageTest("a newcomer who has broken the shop is offered its repair, and then the
   await page.locator(".play-dare.is-met .primary", { hasText: /oven/ }).waitFor();
 });
 
+pageTest("on a phone, the order that Ann paid twice opens with her retry and the second charge in view", { ...PLAY, viewport: { width: 390, height: 664 }, touch: true }, async ({ page }) => {
+  await page.evaluate(() => (localStorage["lightcone-dares"] = "pay-for-nothing"));
+  await page.reload();
+  await row(page, "Latency is zero").tap();
+  await page.getByRole("button", { name: /^Defend the shop/ }).tap();
+  await row(page, "Retry").tap();
+  await hurry(page);
+  await button(page, "Play").tap();
+  await page.locator(".play-dare.is-met").waitFor();
+  const events = [page.getByRole("button", { name: /^Shop receives “buy again”/ }).first(), page.getByRole("button", { name: /^Bank receives “charge”/ }).nth(1)];
+  await eventually.ok(async () => {
+    const [frame, retry, charge] = await Promise.all([page.locator(".play-lanes-viewport"), ...events].map((it) => it.boundingBox()));
+    // The margins hold the lanes' names and the two labels.
+    return frame.y + 45 <= retry.y && charge.y + 45 <= frame.y + frame.height;
+  }, "both events and their labels are in view");
+});
+
 pageTest("the playground fits on a phone, and a tap loses a message", { ...PLAY, viewport: { width: 390, height: 664 }, touch: true, colorScheme: "dark" }, async ({ page, expectAccessible }) => {
   const place = await row(page, "Latency is zero").boundingBox();
   await page.locator(".play-world").tap();
