@@ -239,6 +239,8 @@ pub(crate) struct Details {
     pub refusals: BTreeSet<MessageId>,
     /// The messages that are drawn as thin lines because other elements are highlighted.
     pub hairlines: BTreeSet<MessageId>,
+    /// The messages whose cross is grey, because their receiver's outage already shows why they were lost.
+    pub undeliverable: BTreeSet<MessageId>,
     /// The messages that are highlighted while others are dimmed.
     pub glowing: BTreeSet<MessageId>,
     /// The message that is highlighted in a compact diagram, because the accompanying text names it.

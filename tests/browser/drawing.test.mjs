@@ -60,7 +60,8 @@ pageTest("on a phone, an example runs and shows a switch together with its effec
   await page.getByRole("link", { name: "Run your own diagram" }).tap();
   await choose(page, "Examples", "Webhook race condition");
   await button(page, "Run").tap();
-  await switchOf(page, "Latency is zero").tap();
+  await switchOf(page, "No extra latency").tap();
+  assert.equal(await switchOf(page, "Latency is zero").count(), 0);
   await eventually.match(() => differences(page), /was delayed by .*, so .* before/);
   assert.deepEqual(await outOfSight(page, [".drawing-differences", ".pane-body"]), []);
   const before = await page.locator(".stage-caption").innerText() + (await differences(page));

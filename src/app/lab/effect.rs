@@ -110,7 +110,7 @@ fn describe(model: &Model, change: &session::Change) -> Option<String> {
         return Some(if is_idle { say!("effect.idle-setting", setting) } else { setting });
     }
     let entry = lightcone_faults::find(change.fault?)?;
-    let assumption = titles::fault(entry);
+    let assumption = settings::switch_name(model, entry);
     Some(match is_enabled(model, entry.id) {
         true => say!("effect.switched-off", assumption),
         false if entry.id == ids::LATENCY && drawing::current(model).is_none() => {
@@ -225,9 +225,13 @@ pub(super) fn note(model: &Model) -> Option<&'static str> {
 }
 
 fn outcome(model: &Model, fault: &'static str, story: &Story<'_>) -> String {
-    match Comparison::of(model, fault) {
+    let outcome = match Comparison::of(model, fault) {
         Some(comparison) => comparison.sentence(model, story),
         None => story.so_far(is_at_end(model)),
+    };
+    match story.other_losses() {
+        Some(others) => format!("{outcome} {others}"),
+        None => outcome,
     }
 }
 

@@ -3,8 +3,9 @@
 use lightcone_course::protocols::Setting;
 use lightcone_course::scenes::RunSpec;
 use lightcone_course::scenes::drawing::FLIPPED_DIAL;
+use lightcone_engine::sim::FaultEntry;
 use lightcone_faults::ids::LATENCY;
-use lightcone_words::translate;
+use lightcone_words::{say, translate};
 
 use super::{drawing, protocol};
 use crate::screen::{self, Assumption, Choices};
@@ -83,4 +84,9 @@ pub fn is_normal_latency(model: &Model, fault: &str) -> bool {
 /// Returns whether `fault` is the latency of a drawing, whose arrows take their drawn times even without it.
 pub fn is_drawn_latency(model: &Model, fault: &str) -> bool {
     fault == LATENCY && drawing::current(model).is_some()
+}
+
+/// Returns the name of a fault's switch. In a drawing, “Latency is zero” would contradict the slanted arrows.
+pub fn switch_name(model: &Model, entry: &'static FaultEntry) -> &'static str {
+    if is_drawn_latency(model, entry.id) { say!("drawing.latency-switch") } else { titles::fault(entry) }
 }

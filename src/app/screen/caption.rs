@@ -89,7 +89,7 @@ pub fn caption(model: &Model) -> Caption {
         Selection::Event(event)
             if is_there(event) && !model.is_advancing() && !model.page().is_open(Panel::World) =>
         {
-            say!("caption.cones", what = brief::single_event(model, event))
+            describe_cones(model, event, &|other| is_shown(other) && is_in_sight(other))
         }
         _ => ring_of_step(model, &marks)
             .or_else(|| is_silent(model).then(String::new))
@@ -98,6 +98,27 @@ pub fn caption(model: &Model) -> Caption {
             .unwrap_or_else(|| say!("said.nothing-has-happened-yet").to_owned()),
     };
     Caption { text, is_failure: false }
+}
+
+/// Describes the selected event, and gives the colour of each of its cones that contains a visible event.
+fn describe_cones(model: &Model, event: EventId, is_visible: &dyn Fn(EventId) -> bool) -> String {
+    let (trace, causality, what) = (model.trace(), model.causality(), brief::single_event(model, event));
+    // The events of one turn may share a dot.
+    let is_separate = |other| trace.turn_of(other) != trace.turn_of(event) || trace.is_of_log();
+    let [mut has_past, mut has_future] = [false; 2];
+    let first = event.index().saturating_sub(MAX_LOOKED_AT);
+    for other in trace.events_from(first).take(2 * MAX_LOOKED_AT) {
+        if other.max(event).index() < causality.len() && is_separate(other) && is_visible(other) {
+            has_past |= causality.before(other, event);
+            has_future |= causality.before(event, other);
+        }
+    }
+    match (has_past, has_future) {
+        (true, true) => say!("caption.cones", what),
+        (true, false) => say!("caption.past-cone", what),
+        (false, true) => say!("caption.future-cone", what),
+        (false, false) => sentence(&what),
+    }
 }
 
 /// Describes the selected dot of a protocol or a drawing, or how it is related to a second one. Returns `None`

@@ -8,7 +8,7 @@ use super::time_coordinate;
 use crate::kit::chip::{centred, text_shape};
 use crate::kit::marks::burst;
 use crate::layout::{PictureBuilder, VisibleLane};
-use crate::shape::{Anchor, DialState, Direction, Effect, Figure, Font, Handle, Point, Rect, Style};
+use crate::shape::{Anchor, DialState, Direction, Effect, Figure, Font, Handle, Point, Rect, Shape, Style};
 use crate::theme::{Colour, Tone};
 use crate::words::rough;
 use crate::{ViewAs, decimal_step};
@@ -82,8 +82,14 @@ pub(super) fn lay(sheet: &mut PictureBuilder<'_>, set: &FuseSet) {
             .with(bar(tip), Style::fill(Tone::Panel).edged(edge, 1.2).dashed(&[4.0, 3.0]))
             .with(bar(spark), Style::fill(Tone::Stage(fill)).edged(edge, 1.2));
         if fuse.cancelled_at.is_none() && spark < frame.right {
-            let spark = burst(frame.turned(Point::new(spark, row.y)), 1.8 * half);
-            figure = figure.with(spark, Style::fill(Tone::Stage(Colour::Orange)));
+            let (at, orange) =
+                (frame.turned(Point::new(spark, row.y)), Style::fill(Tone::Stage(Colour::Orange)));
+            // Only an expired timeout gets a starburst, because a running one may still be cancelled.
+            figure = if fuse.due <= now {
+                figure.with(burst(at, 1.8 * half), orange)
+            } else {
+                figure.with(Shape::Circle { at, radius: half }, orange.edged(edge, 1.2))
+            };
         }
         sheet.details.aids.bars.push(figure);
         sentences.push(sentence);

@@ -111,6 +111,10 @@ pub(super) fn tips(picture: &Picture, details: &Details) -> Vec<Figure> {
             return (arrow.kind == ArrowKind::Lost).then(|| crossed(figure, arrow.to, 3.5, style));
         }
         match arrow.kind {
+            ArrowKind::Lost if details.undeliverable.contains(&arrow.message) => {
+                let figure = Figure::new("tip", Role::Loss.class(), Tone::Dim);
+                Some(crossed(figure, arrow.to, 4.5, Style::line(Tone::Dim, 2.2)))
+            }
             ArrowKind::Lost => Some(loss("tip", arrow.to, radius)),
             ArrowKind::InFlight => Some(figure.with(disc(4.0), Style::fill(arrow.tone))),
             ArrowKind::Waiting => {

@@ -4,6 +4,7 @@
 use super::PictureBuilder;
 use crate::kit::arrow::head_length;
 use crate::kit::label_placement::{MISLEADING_COST, Obstacle};
+use crate::overlays::spans::outage_areas;
 use crate::picture::ArrowKind;
 use crate::shape::{Hit, Point, Rect, Shape};
 
@@ -20,6 +21,8 @@ const HAIRLINE: f64 = 1.0;
 const LANE: f64 = 6.0;
 /// Penalty for a label that covers a timeout indicator.
 const FUSE: f64 = 25.0;
+/// Penalty for a label that covers the band of a node that is down.
+const OUTAGE: f64 = 80.0;
 
 impl PictureBuilder<'_> {
     /// Returns whether there are few enough arrows for labels to avoid them.
@@ -63,6 +66,11 @@ impl PictureBuilder<'_> {
         for lane in &self.picture.lanes {
             let [from, to] = [lane.from, lane.to].map(|x| frame.turned(Point::new(x, lane.y)));
             self.field.add(Obstacle::Line(from, to, LANE));
+        }
+        if self.staging.is_compact && self.is_outside() {
+            for (node, area) in outage_areas(self) {
+                self.field.add(Obstacle::Area(area, OUTAGE, Some(Hit::Node(node))));
+            }
         }
         for figure in self.details.aids.bars.iter().chain(&self.details.signs) {
             match (figure.class, figure.shapes.first()) {

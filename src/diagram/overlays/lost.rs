@@ -106,7 +106,12 @@ fn draw_loss(sheet: &mut PictureBuilder<'_>, entry: &FateEntry, sent: EventId, f
         } else {
             Tone::Lost
         };
-        sheet.lost.push((before, text, tone));
+        // A compact diagram keeps red crosses and their reasons for the losses that the network caused.
+        if sheet.staging.is_compact && entry.fault == "crash" && sheet.details.named != Some(message) {
+            sheet.details.undeliverable.insert(message);
+        } else {
+            sheet.lost.push((before, text, tone));
+        }
     }
 }
 

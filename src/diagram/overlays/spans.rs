@@ -28,7 +28,7 @@ use lightcone_words::{english, say};
 use super::{Overlay, states};
 use crate::layout::{PictureBuilder, Text, VisibleLane};
 use crate::picture::{Band, BandKind};
-use crate::shape::{Font, Point};
+use crate::shape::{Font, Point, Rect};
 use crate::theme::Tone;
 use crate::view::Axis;
 use crate::words;
@@ -46,6 +46,8 @@ pub(super) const OVERLAY: Overlay = Overlay {
 const MAX_SPANS: usize = 80;
 /// Minimum drawn length of a pause, outage or partition that starts at the current instant, in pixels.
 const JUST_BEGUN: f64 = 12.0;
+/// Minimum lane spacing at which a label beside a band clearly belongs to that band's lane, in pixels.
+const MIN_GAP_FOR_LABEL: f64 = 60.0;
 
 fn draw(sheet: &mut PictureBuilder<'_>) {
     // No node can distinguish a pause or a partition from a slow network.
@@ -69,6 +71,20 @@ fn draw(sheet: &mut PictureBuilder<'_>) {
     for span in &spans {
         draw_span(sheet, span);
     }
+}
+
+/// Returns the screen area of each outage's band, with its node. A message's label there would seem to come from
+/// the node that is down.
+pub(crate) fn outage_areas(sheet: &PictureBuilder<'_>) -> Vec<(NodeId, Rect)> {
+    let area = |span: Span| {
+        let ((from, to), row) = (extent(sheet, &span, &span.nodes)?, sheet.row(*span.nodes.first()?)?);
+        let corners =
+            [Point::new(from, row.y - 4.0), Point::new(to, row.y + 4.0)].map(|at| sheet.frame.turned(at));
+        Some((row.node, Rect::between(corners[0], corners[1])))
+    };
+    let outages =
+        sheet.source.trace.spans().filter(|span| span.kind == SpanKind::Outage && is_visible(sheet, span));
+    outages.take(MAX_SPANS).filter_map(area).collect()
 }
 
 fn is_visible(sheet: &PictureBuilder<'_>, span: &Span) -> bool {
@@ -115,11 +131,37 @@ fn draw_span(sheet: &mut PictureBuilder<'_>, span: &Span) {
     let Some(row) = span.nodes.iter().find_map(|&node| sheet.row(node)) else { return };
     let (words, half) = (says(sheet, span), states::half_height(sheet));
     if !states::name_inside(sheet, row, Text(&words, Font::Bold, Tone::Lost), (from, to)) {
-        states::name_beside(sheet, row, Text(&words, Font::Tag, Tone::Lost), (from, to));
+        name_crowded_band(sheet, span, row, &words, (from, to));
     }
     let kind = if span.kind == SpanKind::Pause { BandKind::Pause } else { BandKind::Outage };
     let (at, name) = (Point::new(from, row.y - half), sheet.accessible_name(|| words));
     sheet.picture.bands.push(Band { kind, at, width: to - from, height: 2.0 * half, name });
+}
+
+/// Labels a pause or an outage whose band has no space for its description, `words`. Between close lanes, a
+/// label beside the band could belong to either node, so it is shortened to fit inside, or else names its node.
+fn name_crowded_band(
+    sheet: &mut PictureBuilder<'_>,
+    span: &Span,
+    row: VisibleLane,
+    words: &str,
+    extent: (f64, f64),
+) {
+    if sheet.frame.is_vertical || sheet.frame.gap >= MIN_GAP_FOR_LABEL {
+        return states::name_beside(sheet, row, Text(words, Font::Tag, Tone::Lost), extent);
+    }
+    let state = if span.kind == SpanKind::Pause { say!("span.paused") } else { say!("span.down") };
+    let (text, labels) = (Text(state, Font::Tag, Tone::Lost), sheet.picture.labels.len());
+    let clearance = |at: &Point| {
+        sheet.picture.arrows.iter().map(|arrow| arrow.to.distance(*at) as u32).min().unwrap_or(0)
+    };
+    let mut places = Vec::from_iter(sheet.along_band(text, extent, row.y));
+    places.order_by_key(|at| std::cmp::Reverse(clearance(at)));
+    sheet.put_pointed(text, &places);
+    if sheet.picture.labels.len() == labels {
+        let named = say!("span.of-node", node = sheet.source.trace.shown_name(row.node), state);
+        states::name_beside(sheet, row, Text(&named, Font::Tag, Tone::Lost), extent);
+    }
 }
 
 fn draw_walls(sheet: &mut PictureBuilder<'_>, span: &Span, (from, to): (f64, f64)) {

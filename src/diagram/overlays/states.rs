@@ -22,10 +22,10 @@ use lightcone_engine::sim::{EventKind, Note, NoteKind};
 use lightcone_words::{english, say};
 
 use super::Overlay;
-use crate::layout::{PictureBuilder, Text, VisibleLane};
+use crate::layout::{LabelAttachment, PictureBuilder, Text, VisibleLane};
 use crate::look::is_note_left_out;
 use crate::picture::{Band, BandKind};
-use crate::shape::{Font, Point};
+use crate::shape::{Font, Hit, Point};
 use crate::theme::{Colour, Tone};
 use crate::view::{Axis, ViewAs};
 
@@ -139,7 +139,11 @@ pub(super) fn name_inside(
         }
         return fitting.is_some();
     }
-    half_height(sheet) >= 7.0 && sheet.put(text, sheet.along_band(text, extent, row.y)).is_some()
+    let places = Vec::from_iter(sheet.along_band(text, extent, row.y));
+    // In a compact diagram, only its own node's label may cover an outage.
+    let owner = (sheet.staging.is_compact && text.2 == Tone::Lost).then_some(Hit::Node(row.node));
+    let tie = LabelAttachment { owner, ..LabelAttachment::default() };
+    half_height(sheet) >= 7.0 && sheet.put_tied(text, &places, tie).is_some()
 }
 
 /// Places a label beside a band on a lane, preferably on the side facing the other lanes. In a vertical

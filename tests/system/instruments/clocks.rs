@@ -307,3 +307,16 @@ fn phone_call_label_is_drawn_between_the_two_callers() {
     assert!((at("person", "Alice").y..at("person", "Bob").y).contains(&call.y));
     assert!((at("event", "wheels off").x..at("event", "turn").x).contains(&call.x));
 }
+
+#[test]
+fn stopwatch_tells_the_measured_duration_from_the_true_one() {
+    for (model, measured) in
+        [(asked("stopwatch", "plausible"), "30 ms"), (solved("stopwatch", "ping"), "−970 ms")]
+    {
+        for size in [DESKTOP, PHONE] {
+            let drawing = shown(&model, size).drawing;
+            assert_eq!(texts(&drawing, "result")[0].0, format!("Kourou measures {measured}"));
+            assert_eq!(texts(&drawing, "duration")[0].0, "really took 30 ms");
+        }
+    }
+}

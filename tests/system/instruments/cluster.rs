@@ -218,3 +218,8 @@ fn causal_arrows_appear_only_with_the_answer() {
     assert_eq!(count(&asked("five-outcomes", "stamps"), "cluster-arrow"), 0);
     assert!(count(&solved("five-outcomes", "stamps"), "cluster-arrow") > 0);
 }
+
+#[test]
+fn partitioned_ring_draws_only_the_links_within_each_side() {
+    assert_eq!(count(&asked("antarctica", "elect-in-time"), "pipe"), 4);
+}

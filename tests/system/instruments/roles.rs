@@ -237,3 +237,12 @@ fn commands_are_crossed_out_once_they_are_undone() {
     let rows = shown(&model, PHONE).text_table.rows;
     assert_eq!(rows.iter().filter(|row| row[1].ends_with("undone")).count(), 12);
 }
+
+#[test]
+fn duty_records_are_legible_from_the_start_of_the_run() {
+    let mut model = asked("vendor", "both-leave");
+    model.dispatch(Msg::Guide(lightcone::app::LessonMsg::Look(TrueTime(900_000_000))));
+    wait(&mut model);
+    let records = texts(&shown(&model, PHONE).drawing, "record");
+    assert_eq!(Vec::from_iter(records.into_iter().map(|it| it.0)), ["Alice: on duty", "Bob: on duty"]);
+}

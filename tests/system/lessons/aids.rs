@@ -98,6 +98,35 @@ fn timeout_bar_shows_the_state_of_the_timer_at_the_playback_time() {
 }
 
 #[test]
+fn only_an_expired_timeout_ends_in_a_starburst() {
+    let mut model = opened(&[FUSE]);
+    look_at(&mut model, 3_100);
+    let drawing = staged(&model, DESKTOP).draw();
+    let has_burst = |bar: &Figure| bar.shapes.iter().any(|(shape, _)| matches!(shape, Shape::Path { .. }));
+    let bars = figures(&drawing, "fuse").into_iter().map(|bar| (bar.kind, has_burst(bar)));
+    assert_eq!(Vec::from_iter(bars), [("burnt", true), ("burning", false)]);
+}
+
+#[test]
+fn outage_between_close_lanes_is_labelled_on_its_band_or_by_name() {
+    let model = solved("telemetry", "both-silent");
+    for height in [280.0, 320.0, 360.0, 400.0] {
+        let all = texts(&shown(&model, (378.0, height)).drawing, "");
+        let (label, area) = all.iter().find(|it| it.0.contains("down")).expect("a label");
+        let is_on_lane =
+            all.iter().any(|it| it.0 == "Vega" && (it.1.middle().y - area.middle().y).abs() < 6.0);
+        assert!(is_on_lane || label == "Vega down", "{height} px: {label} at {area:?}");
+    }
+}
+
+#[test]
+fn run_that_meets_its_deadline_fills_the_axis_up_to_the_deadline() {
+    let end = |model: &Model| (staged(model, DESKTOP).picture.frame.window.to / 1e6).round();
+    assert!((1_100.0..1_200.0).contains(&end(&asked("code-review", "in-series"))));
+    assert!(end(&solved("code-review", "in-series")) >= 1_710.0);
+}
+
+#[test]
 fn timeout_bar_is_draggable_only_if_the_step_lets_the_user_change_the_timeout() {
     let mut model = opened(&[FUSE]);
     let stage = staged(&model, DESKTOP);

@@ -454,3 +454,16 @@ fn caption_stays_visible_while_a_long_run_is_recomputed() {
         model.dispatch(Msg::Tick { passed: Duration::millis(16), turns_most: 500 });
     }
 }
+
+#[test]
+fn caption_names_only_the_cones_that_contain_a_visible_event() {
+    for step in ["write-later", "cross-again"] {
+        let mut model = asked("crossed-letters", step);
+        let caption = screen::caption(&model).text;
+        assert!(caption.ends_with("This event's causal future is amber."), "{caption}");
+        let trace = model.trace();
+        let arrival = trace.message_ids().find_map(|it| trace.first_arrival(it)).expect("an arrival");
+        model.dispatch(Msg::Select(Selection::Event(arrival)));
+        assert!(screen::caption(&model).text.contains("causal past is blue"));
+    }
+}

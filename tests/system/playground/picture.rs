@@ -391,3 +391,27 @@ fn a_long_duel_counts_its_routine_rounds_and_leaves_the_first_ones_legible() {
         |index: usize| picture.dots.iter().find(|dot| dot.event == keys[index].event).expect("a dot").at.x;
     assert!(x(keys.len() - 1) - x(0) > LAPTOP.0 / 6.0);
 }
+
+#[test]
+fn losses_at_a_crashed_node_are_told_apart_from_the_one_that_the_network_causes() {
+    let mut model = opened("raft");
+    actions::apply(&mut model, &[Act::Crash(NodeId(0))]);
+    super::controls::play_out(&mut model);
+    let crashed = stage(&model, PHONE);
+    let (drawing, vega) = (crashed.draw(), crashed.picture.lanes[0].y);
+    for chip in figures(&drawing).filter(|it| it.class == "chip") {
+        let area = box_of(chip).expect("a box");
+        assert!(!(area.y..area.bottom()).contains(&vega), "{} covers the lane of Vega", words(chip));
+    }
+    fit::flip(&mut model, "reliable", false);
+    super::controls::play_out(&mut model);
+    let sentence = effect::sentence(&model).expect("a sentence");
+    assert!(sentence.starts_with("The network loses one message."), "{sentence}");
+    assert!(sentence.ends_with("Messages to Vega were also lost while it was down."), "{sentence}");
+    for size in [LAPTOP, PHONE] {
+        let drawing = stage(&model, size).draw();
+        let red =
+            figures(&drawing).filter(|it| it.class == "tip" && it.tone == lightcone::diagram::Tone::Lost);
+        assert_eq!(red.count(), 1, "{size:?}");
+    }
+}

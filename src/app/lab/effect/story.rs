@@ -4,7 +4,7 @@ use lightcone_course::protocols::{Cost, Property};
 use lightcone_course::scenes::Verdict;
 use lightcone_diagram::words::{carried, is_replayed, original, rough};
 use lightcone_engine::base::{Duration, MessageId, NodeId};
-use lightcone_engine::sim::{Engine, Unit};
+use lightcone_engine::sim::{Engine, Outcome, Unit};
 use lightcone_faults::{fates, ids};
 use lightcone_words::say;
 
@@ -199,6 +199,20 @@ impl<'a> Story<'a> {
             Harm::Delayed => say!("effect.how.delayed", time),
         };
         Some(if n == 0 { say!("effect.was", what, how) } else { say!("effect.were", what, how) })
+    }
+
+    /// Explains the lost messages that a crash or a partition caused, if the fault has lost messages too. The
+    /// picture would otherwise show more losses than the story counts.
+    pub fn other_losses(&self) -> Option<String> {
+        self.first.filter(|it| it.harm == Harm::Lost)?;
+        let trace = self.engine.trace();
+        trace.fates().filter(|it| it.outcome == Outcome::Lost).find_map(|it| match it.fault {
+            fates::CRASH => {
+                Some(say!("effect.also-crash", node = trace.shown_name(trace.receiver(it.message))))
+            }
+            fates::PARTITION | fates::CUT => Some(say!("effect.also-partition").to_owned()),
+            _ => None,
+        })
     }
 
     /// Says what has happened to the messages, or why nothing has.

@@ -11,9 +11,9 @@ use lightcone_diagram::{CardView, is_left_out};
 use lightcone_engine::base::{NodeId, TrueTime};
 use lightcone_engine::sim::{Act, Engine, SpanKind, Trace, Widget};
 
-use crate::Model;
 use crate::lesson::Stop;
 use crate::picture::staging::MAX_PREVIEWED;
+use crate::{Model, Phase};
 
 /// The largest run, in nodes, for which empty fields are detected and hidden in the nodes' state panels.
 const MAX_NODES: usize = 12;
@@ -148,8 +148,10 @@ impl Model {
         let (guide, moment) = (self.guide(), self.present_moment().filter(|_| self.is_step_pictured()));
         let is_to_scale = moment.is_some_and(|moment| moment.look.window.is_some())
             && guide.staging().is_some_and(|staging| staging.is_true_scale);
+        // A run that meets its deadline would fill only a part of a window that is wide enough for a late one.
+        let deadline = guide.staging().and_then(|staging| staging.aids.deadline).filter(|_| is_to_scale);
         if moment.is_some() && guide.camera.is_fixed
-            || is_to_scale
+            || is_to_scale && deadline.is_none()
             || self.has_timed_instrument()
             || crate::aids::fixes_scale(self)
         {
@@ -157,11 +159,13 @@ impl Model {
         }
         let asked = guide.camera.asked.filter(|asked| from < *asked);
         let target = self.lesson.target().map(|target| target.now);
+        let target = target.filter(|_| deadline.is_none() || guide.phase != Phase::Asked);
         let min = moment.and_then(|moment| match guide.kind() {
             StepKind::Question | StepKind::Search => asked.max(target),
             StepKind::Text => None,
             _ => asked.filter(|_| self.session.is_run_of(&moment.run)),
         });
+        let min = min.max(deadline);
         let end = self.shown_now().max(min.max(guide.replay.end()).max(guide.camera.end).unwrap_or(from));
         (from, if from < end { end.min(to) } else { to })
     }

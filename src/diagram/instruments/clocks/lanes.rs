@@ -346,28 +346,35 @@ impl<'a> Lanes<'a> {
         let by_wall = second.reading - first.reading;
         let tone = if (by_wall as f64 - passed).abs() > passed * TOLERANCE { Tone::Lost } else { Tone::Ink };
         pen.class("duration");
-        let text = match monotonic {
-            Some(_) => say!("clocks.by-wall", time = signed_duration(by_wall)),
-            None => say!(
-                "clocks.passed",
-                passed = signed_duration(passed as i64),
-                time = signed_duration(by_wall)
-            ),
+        let (time, passed, result) =
+            (signed_duration(by_wall), signed_duration(passed as i64), self.result());
+        let (text, ink) = match monotonic {
+            Some(_) => (say!("clocks.by-wall", time), tone),
+            None if result.is_some() => (say!("clocks.really", passed), Tone::Ink),
+            None if time == passed => (say!("clocks.agrees", passed), tone),
+            None => (say!("clocks.passed", passed, time), tone),
         };
-        brace(pen, scale, stretch(&self.rulers[lane]), &text, tone);
+        brace(pen, scale, stretch(&self.rulers[lane]), &text, ink);
         if let Some(ruler) = monotonic {
             let time = signed_duration(ruler.read(second.at) - ruler.read(first.at));
             brace(pen, scale, stretch(ruler), &say!("clocks.by-monotonic", time), Tone::Ink);
         }
-        if let Some(event) = self.result() {
-            let (trace, font) = (self.input.trace(), scale.wide_or_narrow(Font::Huge, Font::Title));
-            let text = trace.spoken_label(event);
+        if let Some(event) = result {
+            let (text, font) = (self.measurement(event), scale.wide_or_narrow(Font::Larger, Font::Title));
             let at = Point::new(stretch(&self.rulers[lane]).middle().x, self.rulers[lane].area.y - self.lift);
             // The phone layout has no space for the result between the arrows.
             let at = Point::new(at.x, scale.wide_or_narrow(at.y, self.heights.0 + 16.0));
             pen.class("result");
-            annotation(pen, scale, at, &text, font, if text.contains('−') { Tone::Lost } else { Tone::Ink });
+            annotation(pen, scale, at, &text, font, if text.ends_with(&passed) { Tone::Ink } else { tone });
         }
+    }
+
+    /// Describes the duration that `event` reports as its node's measurement. The event's own label, such as
+    /// `took 15 ms`, would read as the true duration.
+    fn measurement(&self, event: EventId) -> String {
+        let label = self.input.trace().spoken_label(event);
+        let Some(start) = label.find(|it: char| it == '−' || it.is_ascii_digit()) else { return label };
+        say!("clocks.measures", node = self.name(self.input.trace().node(event)), time = &label[start..])
     }
 
     /// Returns the event at which the program reports the duration that it measured. The option `result`
@@ -387,7 +394,7 @@ impl<'a> Lanes<'a> {
             let stamp = mark.vector.clone().unwrap_or_else(reading);
             say!("clocks.says-event", node, event, stamp)
         };
-        let result = self.result().map(|event| format!("{}.", self.input.trace().spoken_label(event)));
+        let result = self.result().map(|event| format!("{}.", self.measurement(event)));
         let all = [say!("clocks.says").to_owned()].into_iter().chain(self.marks.iter().map(sentence));
         all.chain(result).collect::<Vec<_>>().join(" ")
     }

@@ -202,7 +202,10 @@ impl<'a> ClusterBuilder<'a> {
             (true, true) => (LinkState::Cut, '–'),
             (is_forth, _) => (LinkState::OneWay, if is_forth { '→' } else { '←' }),
         };
-        self.pen.figure(pipe.figure(state, 0.0));
+        // One barrier across the ring is enough, and the missing links show the two sides.
+        if !self.has_wall || matches!(state, LinkState::OneWay) {
+            self.pen.figure(pipe.figure(state, 0.0));
+        }
         if !self.has_wall {
             let reach = (0.6 * self.radius).max(23.0);
             self.pen.figure(wall(&zigzag(pipe.point(0.5, -reach), pipe.point(0.5, reach))));

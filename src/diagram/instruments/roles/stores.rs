@@ -136,7 +136,12 @@ fn draw_roster(pen: &mut Pen, rows: &Rows<'_>, store: NodeId) {
     pen.class("record");
     for (nth, &client) in clients.iter().enumerate() {
         for duty in duties(rows.input, store, client) {
-            let Some(span) = rows.span(store, duty.from, Some(duty.to)) else { continue };
+            let Some(mut span) = rows.span(store, duty.from, Some(duty.to)) else { continue };
+            // Widen an unchanged record, so that it is legible from the start of the run.
+            if !duty.is_off && duty.to == rows.input.now() {
+                span.width =
+                    span.width.max((Font::Bold.width(&duty.text) + 12.0).min(rows.time.right - span.x));
+            }
             let height = span.height / clients.len() as f64;
             let area = Rect { y: span.y + height * nth as f64, height, ..span };
             let tone = if duty.is_off { rows.tone(client).unwrap_or(Tone::Lane) } else { Tone::Lane };

@@ -59,11 +59,24 @@ pub fn switches(page: Page) -> El {
 struct Rows {
     all: Memo<Vec<Assumption>>,
     exceptions: Memo<Vec<(&'static str, String)>>,
+    /// The name of each fault's switch, in the order of the fault catalogue.
+    names: Memo<Vec<&'static str>>,
 }
 
 impl Rows {
     fn new(page: Page) -> Self {
-        Self { all: page.slow_part(settings::assumptions), exceptions: page.slow_part(screen::exceptions) }
+        Self {
+            all: page.slow_part(settings::assumptions),
+            exceptions: page.slow_part(screen::exceptions),
+            names: page.slow_part(|model| {
+                faults::ALL.iter().map(|entry| settings::switch_name(model, entry)).collect()
+            }),
+        }
+    }
+
+    fn name(self, entry: &FaultEntry) -> String {
+        let index = faults::ALL.iter().position(|it| it.id == entry.id);
+        self.names.with(|names| names.get(index?).copied()).unwrap_or_default().to_owned()
     }
 
     fn with<T>(self, entry: &FaultEntry, select: impl FnOnce(&Assumption) -> T) -> Option<T> {
@@ -87,7 +100,7 @@ impl Rows {
     /// Builds an assumption's switch, which calls `set` with whether the assumption should hold.
     fn switch(self, entry: &'static FaultEntry, set: impl Fn(bool) + 'static) -> El {
         let flip = move || set(!untrack(|| self.is_held(entry)));
-        switch(titles::fault(entry), move || self.is_held(entry), flip)
+        labelled_switch(el("span").text_by(move || self.name(entry)), move || self.is_held(entry), flip)
             .class_by("is-contradicted", move || self.exception(entry).is_some())
     }
 
@@ -118,11 +131,15 @@ impl Rows {
 /// Builds a toggle switch labelled `name`. `is_on` reports its state, and `flip` is called when it is
 /// pressed.
 pub fn switch(name: &str, is_on: impl Fn() -> bool + 'static, flip: impl Fn() + 'static) -> El {
+    labelled_switch(el("span").text(name), is_on, flip)
+}
+
+fn labelled_switch(label: El, is_on: impl Fn() -> bool + 'static, flip: impl Fn() + 'static) -> El {
     button("switch", flip)
         .attr("role", "switch")
         .flag_by("aria-checked", is_on)
         .child(el("span").class("switch-track").attr("aria-hidden", "true"))
-        .child(el("span").text(name))
+        .child(label)
 }
 
 /// Builds the Lab's row for an assumption: its switch, and a description for screen readers.
@@ -160,7 +177,7 @@ fn titled_dials(page: Page, entry: &'static FaultEntry, rows: Rows) -> El {
     };
     el("div")
         .class("switch-dials")
-        .child(el("b").child(el("s").text(titles::fault(entry))))
+        .child(el("b").child(el("s").text_by(move || rows.name(entry))))
         .child(el("p").attr("aria-hidden", "true").text_by(move || rows.note(entry).unwrap_or_default()))
         .shows(move || if count.get().is_some() { untrack(dials) } else { Vec::new() })
 }
