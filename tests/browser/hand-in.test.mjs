@@ -353,6 +353,7 @@ pageTest("an assignment asks for the student number before it saves", at("#cours
   await button(sheet, "Save the file").dblclick();
   await sheet.getByText(/^Enter your student number/).waitFor();
   await sheet.getByLabel("Student number", { exact: true }).fill("1815");
+  await button(sheet, "Save without a number").waitFor({ state: "hidden" });
   assert.match((await saved(button(sheet, "Save the file"))).text, /\nnumber 1815\n/);
   assert.equal(downloads, 1);
 });

@@ -140,7 +140,12 @@ fn own_work(page: Page) -> Vec<El> {
         {
             dom::when_settled(move || dom::focus(&save));
         }
-        vec![form.on("input", move |_: Event| update())]
+        vec![form.on("input", move |_: Event| {
+            update();
+            if saving.get_untracked() == Saving::NeedsNumber {
+                saving.set(Saving::Idle);
+            }
+        })]
     });
     let back = move || {
         returned.set(true);
