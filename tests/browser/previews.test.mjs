@@ -70,7 +70,7 @@ test("every lesson has a page with its claim and sources, tags, and a picture of
       assert.match(picture, /^<svg[^>]* role="img" aria-label="[^"]/, id);
       assert.ok(picture.match(/<(path|line|rect|circle|text) /g).length >= 6, `${id} has a blank picture`);
     }
-    for (const [, row] of lesson.matchAll(/^(?:claim|source): (.*)$/gm)) {
+    for (const [, row] of lesson.matchAll(/^(?:claim|source): (?:\d+\. )?(.*)$/gm)) {
       assert.ok(letters(page.slice(page.indexOf("<main")).replace(/<figure.*?<\/figure>/gs, "")).includes(letters(row.replace(/\]\(\S*\)/g, ""))), `${id} lacks ${row}`);
     }
     assert.match(page, /<h2>Sources<\/h2><ul><li>./, id);

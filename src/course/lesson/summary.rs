@@ -60,6 +60,15 @@ impl Summary {
     }
 }
 
+/// Appends the HTML of one line to a summary's `row`. Consecutive numbered lines form one list.
+fn add_line(row: &mut String, html: &str) {
+    let items = html.strip_prefix("<ol start=").and_then(|rest| rest.split_once('>'));
+    match (row.strip_suffix("</ol></dd>"), items) {
+        (Some(list), Some((_, items))) => *row = [list, items.trim_start(), "</dd>"].concat(),
+        _ => row.extend(["<dd>", html, "</dd>"]),
+    }
+}
+
 /// Parses a `summary` block of `key: Markdown` lines. Keys other than `ends on` and `board` may be repeated.
 pub(super) fn read(block: &str) -> Result<Summary, BlockError> {
     let mut values: [String; ROWS.len()] = Default::default();
@@ -97,7 +106,7 @@ pub(super) fn read(block: &str) -> Result<Summary, BlockError> {
         // Open external links in a new tab, so that the lesson stays open.
         let value =
             inline(&marked(value)).replace("<a href=\"h", "<a target=\"_blank\" rel=\"noopener\" href=\"h");
-        values[row].extend(["<dd>", &value, "</dd>"]);
+        add_line(&mut values[row], &value);
     }
     if values[0].is_empty() {
         return Err((0, "the summary has no claim; add a line `claim: …`".to_owned()));

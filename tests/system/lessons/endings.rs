@@ -154,6 +154,14 @@ fn summary_text_is_printed_in_the_answer_key_but_not_in_the_worksheet() {
 }
 
 #[test]
+fn consecutive_numbered_lines_of_a_summary_form_one_list() {
+    let lesson = lesson("claim: 1. One\nclaim: 2. Two\nclaim: 1. Again");
+    let html = lesson.lesson.steps[SUMMARY].text.replace('\n', "");
+    let lists = "<dd><ol><li>One</li><li>Two</li></ol></dd><dd><ol><li>Again</li></ol></dd>";
+    assert!(html.contains(lists), "{html}");
+}
+
+#[test]
 fn linter_requires_the_summary_diagram_to_come_from_a_previous_step() {
     let line = LESSON.lines().position(|line| line == "LAST").expect("a line") + 1;
     let said = |text: &str| lesson_file::lint("burns.md", text).to_string();

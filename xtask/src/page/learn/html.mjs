@@ -133,7 +133,7 @@ export function about(lesson) {
     };
   }
   // A teacher may have removed the summary card.
-  const claim = summary(lesson)["Key idea"]?.join(" ") ?? (steps[0].text.replace(/<\/?p>/g, " ") || steps[0].heading);
+  const claim = summary(lesson)["Key idea"]?.[0] ?? (steps[0].text.replace(/<\/?p>/g, " ") || steps[0].heading);
   if (lesson.after.length > 0) {
     return { group: "Challenges", kind: `Challenge in Rust · ${minutes} min`, subtitle: title, claim: `${steps[0].heading} ${claim}`, way: [id, "Take the challenge"], after: lesson.after };
   }
@@ -143,6 +143,16 @@ export function about(lesson) {
 /** @param {string} title @param {string} tag @param {string[]} items */
 const list = (title, tag, items = []) =>
   items.length > 0 ? `<section><h2>${title}</h2><${tag}>${items.map((item) => `<li>${item}</li>`).join("\n")}</${tag}></section>` : "";
+
+/**
+ * Returns a section with the rows of the key idea that follow its first row, which opens the page.
+ *
+ * @param {string[]} rows
+ */
+function details(rows = []) {
+  const blocks = rows.slice(1).map((row) => (/^<[ou]l\b/.test(row) ? row : `<p>${row}</p>`));
+  return blocks.length > 0 ? `<section><h2>The key idea in detail</h2>${blocks.join("\n")}</section>` : "";
+}
 
 /**
  * @param {Lesson} lesson with a picture for each of `sizes`
@@ -172,7 +182,7 @@ ${terms(lesson, entries)}
 <div class="learn-more">
 ${list("Rules", "ol", lesson.puzzle?.rules)}
 ${list(lesson.lab ? "Lessons" : "Learn it first", "ul", before.map((it) => link(it.id, escape(it.term))))}
-<div>${Object.entries(card).filter(([label]) => !["Key idea", "Sources"].includes(label)).map(([label, values]) => list(label, "ul", values)).join("")}</div>
+<div>${details(card["Key idea"])}${Object.entries(card).filter(([label]) => !["Key idea", "Sources"].includes(label)).map(([label, values]) => list(label, "ul", values)).join("")}</div>
 ${list("Sources", "ul", sources)}
 </div>
 </main>`;
