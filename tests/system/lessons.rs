@@ -27,6 +27,7 @@ mod guessing;
 mod hands;
 mod ink;
 mod laws;
+mod leads;
 mod leftovers;
 mod links;
 mod morals;

@@ -10,8 +10,8 @@ use super::walk::Stop::{Answered, Asked, Beat, Chosen, Lab, Lanes};
 use super::walk::{At, Law, Sight, Visit, Walked, walk};
 use super::{
     aids, camera, captions, causes, chosen_puzzles, chosen_topics, commit_marks, endings, fairness, flow,
-    form, frames, grammar, hands, ink, leftovers, links, morals, numbers, orientation, paper, pictures,
-    points, puzzles, report, rules, spotlight,
+    form, frames, grammar, hands, ink, leads, leftovers, links, morals, numbers, orientation, paper,
+    pictures, points, puzzles, report, rules, spotlight,
 };
 use crate::source::{code_of, files};
 
@@ -73,6 +73,7 @@ fn laws() -> Vec<Law> {
         Law::at(&[Asked, Answered, Lanes, Chosen, Beat], ink::collect_layout_flaws).also_without_run().counting(|lessons| 20 * lessons),
         Law::at(&[Asked, Answered, Lanes, Chosen, Beat], ink::no_message_covers_an_unrelated_node).also_without_run(),
         Law::at(&[Asked, Answered, Chosen, Beat], ink::no_picture_has_too_many_labels),
+        Law::at(&[Asked, Answered, Chosen], leads::leads_and_feedback_fit_a_phone).also_without_run().counting(|lessons| 4 * lessons),
         Law::at(&[Answered], morals::goal_to_satisfy_a_claim_shows_no_failure_when_solved).counting(|_| 5),
         Law::at(&[Asked], morals::winning_slider_values_show_no_extra_failure_marks).counting(|lessons| lessons),
         Law::at(&[Asked, Answered, Lanes, Chosen, Beat], orientation::a_picture_keeps_its_orientation_through_a_lesson).also_without_run().counting(|lessons| 20 * lessons),
@@ -136,6 +137,7 @@ fn every_puzzle_passes_the_puzzle_checks() {
         Law::of_step(grammar::waiting_message_badge_matches_its_tap_action),
         Law::of_step(paper::answers_are_in_the_answer_key_and_not_on_the_worksheet),
         Law::of_step(puzzles::worksheet_has_the_rules_and_key_has_the_solution_and_fix),
+        Law::at(&[Answered], leads::leads_and_feedback_fit_a_phone),
         Law::at(&[Asked, Answered], puzzles::a_shortest_win_names_the_bug_and_earns_the_point),
     ];
     report(&walk(chosen_puzzles(), &laws.map(Law::also_without_run)).violations());
