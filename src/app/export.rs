@@ -31,7 +31,7 @@ pub fn json(model: &Model) -> String {
 /// Draws the run's diagram at a size that depends only on its lanes.
 #[doc(hidden)]
 pub fn drawing(model: &Model) -> Drawing {
-    if model.protocol.is_none() {
+    if !model.features().is_previewed {
         return figure::drawing(model.title(), model.engine(), &model.view, &model.broken(), figure::WIDTH);
     }
     protocol_diagram(model, None)

@@ -150,11 +150,8 @@ impl Model {
 
     /// Returns the title of the displayed log, protocol or scene.
     pub fn title(&self) -> &str {
-        if let Some(plan) = crate::lab::drawing::current(self).filter(|plan| !plan.title.is_empty()) {
-            return &plan.title;
-        }
-        if let Some(protocol) = crate::lab::protocol::current(self) {
-            return lightcone_words::translate(protocol.heading.title);
+        if let Some(title) = self.run_kind().title() {
+            return title;
         }
         self.log.as_ref().map_or(titles::scene(self.scene()), ImportedLog::title)
     }

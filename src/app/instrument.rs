@@ -9,7 +9,6 @@ use lightcone_diagram::instruments::{self, DialState, Effect, InstrumentKind, In
 use lightcone_engine::base::Duration;
 use lightcone_engine::sim::NodeCard;
 
-use crate::lab::protocol;
 use crate::subject::Subject;
 use crate::{Model, Msg, NetworkMsg, Panel, ViewAs, titles};
 
@@ -92,9 +91,8 @@ impl Model {
         let subject = Subject::of(self);
         let is_step = subject.can_run() && self.pictured_moment().is_some_and(is_own);
         let of_step = self.guide().staging().filter(|_| is_step).and_then(|it| it.instrument.clone());
-        let protocol = protocol::current(self);
-        let of_step = protocol.map_or(of_step, |protocol| protocol.staging.instrument.clone());
-        if protocol.is_some() && !self.page.is_open(Panel::Tools) {
+        let of_step = self.run_kind().staging().map_or(of_step, |staging| staging.instrument.clone());
+        if self.features().has_few_controls && !self.page.is_open(Panel::Tools) {
             return of_step.into_iter().collect();
         }
         let declared = || subject.scene().map(scenes::instruments).unwrap_or_default();
@@ -123,7 +121,7 @@ impl Model {
     /// is now off. Enabling the bandwidth fault shows the queue view, if the Tools panel is open. The next
     /// toggle returns to the space-time diagram, where its effect is visible.
     pub(crate) fn follow_switch(&mut self, fault: &str, is_held: bool) {
-        if self.is_guided() || protocol::current(self).is_some() {
+        if self.is_guided() || self.features().has_few_controls {
             return;
         }
         let queue = InstrumentSpec::of(InstrumentKind::Queue);

@@ -14,6 +14,8 @@ pub mod drawing;
 pub mod effect;
 pub mod fit;
 pub mod forecast;
+#[doc(hidden)]
+pub mod kind;
 pub mod menu;
 pub mod opening;
 pub mod pacing;

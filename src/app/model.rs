@@ -282,8 +282,8 @@ impl Model {
 
     /// Returns the key under which this session is saved when the user opens another.
     pub(crate) fn session_key(&self) -> String {
-        match protocol::current(self) {
-            Some(open) => [protocol::KEY_PREFIX, open.heading.id].concat(),
+        match self.run_heading() {
+            Some(heading) => [protocol::KEY_PREFIX, heading.id].concat(),
             None => self.scene().id.to_owned(),
         }
     }

@@ -106,9 +106,7 @@ pub fn save(model: &Model) -> String {
         is_adversary: model.is_adversary,
         left: model.saved_sessions.clone().into_iter().collect(),
     };
-    saved
-        .left
-        .extend(protocol::current(model).map(|it| (OPEN_PROTOCOL.to_owned(), it.heading.id.to_owned())));
+    saved.left.extend(model.run_heading().map(|it| (OPEN_PROTOCOL.to_owned(), it.id.to_owned())));
     // After a reload, a survived run would count as the learner's own, and the next search would keep its
     // dials.
     let (spec, view) = match crate::survived::replaced(model) {

@@ -42,7 +42,8 @@ impl<'a> Subject<'a> {
         let (spec, engine) = (model.session.spec(), model.engine());
         match spec.program() {
             Some(program)
-                if model.protocol.is_none() && model.lesson.id().is_none_or(|id| id == sandbox::SCENE.id) =>
+                if !model.features().is_standalone
+                    && model.lesson.id().is_none_or(|id| id == sandbox::SCENE.id) =>
             {
                 Self::Sandbox { program, engine }
             }

@@ -286,7 +286,7 @@ impl Model {
             Msg::Find(find) => self.find(find),
             Msg::Select(selection) => {
                 self.view.selection = selection;
-                if self.protocol.is_some() && !matches!(selection, Selection::Event(_)) {
+                if self.features().has_dots && !matches!(selection, Selection::Event(_)) {
                     self.view.second = None;
                 }
                 self.compared.deselect();

@@ -15,8 +15,6 @@ mod scenarios;
 
 use std::sync::Arc;
 
-use lightcone_engine::base::{Duration, TrueTime};
-
 pub use self::commands::Command;
 pub use self::cost::Cost;
 pub use self::drawing::of_drawing;
@@ -40,14 +38,7 @@ pub struct Protocol {
     pub settings: Vec<Setting>,
     /// The full names of the scene's dials that only its lesson needs, such as those that script a failure.
     pub lesson_dials: Vec<&'static str>,
-    /// The time within which the protocol must settle, from the start or from the user's last action.
-    pub deadline: Duration,
-    /// The time before which no run ends, because its script is still issuing commands.
-    earliest_end: TrueTime,
-    /// The minimum time for which a run continues after an action such as a crash, so that timeouts can fire.
-    watch: Duration,
-    /// The minimum time for which a run continues after a pause, if that is longer than `watch`.
-    watch_pause: Duration,
+    ending: ending::Ending,
     /// The labels of periodic messages, whose arrival a run does not wait for.
     background: Vec<&'static str>,
     properties: Vec<properties::PropertySpec>,

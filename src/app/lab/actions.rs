@@ -35,15 +35,16 @@ pub fn heals(model: &Model) -> Vec<Act> {
 }
 
 fn repairs(model: &Model) -> impl Iterator<Item = Act> {
-    // Only a protocol's run can continue after its end.
-    let can_continue = model.protocol.is_some() || !is_at_end(model);
+    let can_continue = model.features().is_previewed || !is_at_end(model);
     screen::repairs(model).into_iter().filter(move |act| can_continue && model.engine().check(act).is_ok())
 }
 
 /// Returns a button for each repair that the open protocol needs now, unless one of its commands does the same.
 pub fn named_repairs(model: &Model) -> Vec<HandButton> {
-    let Some(protocol) = protocol::current(model) else { return Vec::new() };
-    let commands = protocol.commands(model.engine());
+    if !model.features().has_dots {
+        return Vec::new();
+    }
+    let commands = model.run_kind().commands(model);
     let needed = repairs(model).filter(|act| commands.iter().all(|it| it.act.as_ref() != Some(act)));
     let button = |act| HandButton {
         text: protocol::edits::repair_label(model, &act),
@@ -55,22 +56,23 @@ pub fn named_repairs(model: &Model) -> Vec<HandButton> {
 
 /// Returns the buttons for the open protocol's own commands, such as *Write*.
 pub fn commands(model: &Model) -> Vec<HandButton> {
-    let commands = protocol::current(model).into_iter().flat_map(|it| it.commands(model.engine()));
+    let commands = model.run_kind().commands(model).into_iter();
     commands.map(|it| HandButton { text: it.label, msg: it.act.map(Msg::Act), is_cut: None }).collect()
 }
 
 /// Applies `acts` at the displayed time, as one undo step. If the run has ended and cannot continue, they would
 /// have no effect, so they are applied right after the last recorded action instead.
 pub fn apply(model: &mut Model, acts: &[Act]) {
-    if model.protocol.is_some() {
-        return protocol::apply(model, acts);
-    }
-    // A change of settings that is still being simulated is a separate step.
-    model.finish_rerun();
-    model.change_run(ChangeKind::Edit, |model| apply_to_scene(model, acts));
+    super::kind::apply(model, acts);
 }
 
-fn apply_to_scene(model: &mut Model, acts: &[Act]) {
+pub(super) fn apply_to_scene(model: &mut Model, acts: &[Act]) {
+    // A change of settings that is still being simulated is a separate step.
+    model.finish_rerun();
+    model.change_run(ChangeKind::Edit, |model| record(model, acts));
+}
+
+fn record(model: &mut Model, acts: &[Act]) {
     let has_ended = is_at_end(model) && !model.is_guided() && !acts.is_empty();
     if has_ended {
         let done = model.engine().tape().actions();

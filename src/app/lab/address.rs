@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use lightcone_course::protocols::{self, Protocol};
-use lightcone_course::scenes::{RunSpec, drawing};
+use lightcone_course::scenes::RunSpec;
 use lightcone_engine::base::{Duration, TrueTime};
 use lightcone_engine::sim::Position;
 use lightcone_words::say;
@@ -25,7 +25,7 @@ pub enum OpenError {
 
 /// Returns the title or question of the open protocol, or an empty string if there is none.
 pub fn title(model: &Model) -> &str {
-    if protocol::current(model).is_some() { &model.page.title } else { "" }
+    if model.features().has_address { &model.page.title } else { "" }
 }
 
 /// Sets the title or question of the open protocol. It is shown until another protocol is opened.
@@ -37,7 +37,7 @@ pub fn set_title(model: &mut Model, text: &str) {
 pub fn shortest(model: &Model) -> Option<ProtocolRoute> {
     let open = protocol::current(model)?;
     // Only a link holds a drawing, the timestamps and the selection.
-    if open.heading.id == drawing::ID || model.view != protocol::first_view(open) {
+    if !model.features().has_named_address || model.view != protocol::first_view(open) {
         return with_link(model);
     }
     if protocol::is_unchanged(model) && protocol::is_at_end(model) {
@@ -113,7 +113,7 @@ pub fn open(model: &mut Model, route: &ProtocolRoute) -> Result<(), OpenError> {
     }
     model.page.title.clone_from(&route.title);
     model.page.set(Panel::Heartbeats, route.shows_routine);
-    let picture = protocol::current(model).and_then(|open| Some(open.staging.instrument.as_ref()?.kind));
+    let picture = model.run_kind().staging().and_then(|staging| Some(staging.instrument.as_ref()?.kind));
     model.update_instrument(InstrumentMsg::Show(picture.filter(|_| route.view == ProtocolView::Picture)));
     model.page.set(Panel::World, route.view == ProtocolView::Map);
     Ok(())

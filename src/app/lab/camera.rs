@@ -3,13 +3,12 @@
 //! The long `clock-sync` run is shown one gossip round at a time, without bookkeeping events unless *Tools* is
 //! open. The classic protocols are framed by `picture::protocol`.
 
-use lightcone_course::scenes::debris;
 use lightcone_diagram::{Staging, View, Window};
 use lightcone_engine::base::{Duration, TrueTime};
 use lightcone_engine::sim::{EventKind, Widget};
 use lightcone_faults::ids;
 
-use super::{continued, protocol};
+use super::continued;
 use crate::subject::Subject;
 use crate::{Axis, Model, Panel, ViewAs};
 
@@ -33,11 +32,11 @@ fn is_enabled(model: &Model, fault: &str) -> bool {
         let scene = model.scene();
         !model.is_guided()
             && !continued::pictures_step(model)
-            && scene.id != debris::ID
+            && !model.features().has_own_picture
             && !scene.breaks.contains(&fault)
     };
     model.engine().fault(fault).is_some_and(|(is_held, _)| !is_held)
-        && (protocol::current(model).is_some() || is_ordinary())
+        && (model.features().is_previewed || is_ordinary())
 }
 
 /// Returns a window that ends with the last activity of the nodes, if only a periodic fault has kept the
@@ -67,8 +66,8 @@ pub(crate) fn mark_faults(model: &Model, staging: &mut Staging<'_>) {
 
 /// Returns the IDs of the parts of the picture that the open protocol or the lesson step leaves out.
 pub(crate) fn absent(model: &Model) -> &[String] {
-    match protocol::current(model) {
-        Some(protocol) => &protocol.staging.absent,
+    match model.run_kind().staging() {
+        Some(staging) => &staging.absent,
         None => continued::absent(model),
     }
 }
@@ -108,7 +107,7 @@ pub(crate) fn is_plain(model: &Model) -> bool {
 
 /// Restricts `view` to the interesting part of the run, and hides routine events.
 pub(crate) fn narrow(model: &Model, view: &mut View) {
-    if protocol::current(model).is_some() {
+    if model.features().is_previewed {
         view.without = model.hidden_labels().to_vec();
         // The proof of a consistency violation would take its space from the lanes.
         view.overlays.retain(|id| *id != "bands" || model.page().is_open(Panel::Tools));

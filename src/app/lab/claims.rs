@@ -27,14 +27,7 @@ pub(crate) fn findings(model: &Model) -> &[Finding] {
 
 /// Returns a caption for the first failure in the run so far. If the run has ended without one, the caption
 /// says that all claims held.
-pub(crate) fn outcome(model: &Model) -> Option<Caption> {
-    if model.protocol.is_some() {
-        let mut caption = super::protocol::caption(model)?;
-        if let Some(note) = super::effect::note(model) {
-            caption.text.extend([" ", note]);
-        }
-        return Some(caption);
-    }
+pub(super) fn outcome(model: &Model) -> Option<Caption> {
     let (scene, findings) = (model.scene(), visible_findings(model));
     let broken = || {
         let is_broken = |finding: &&Finding| matches!(finding.verdict, Verdict::Broken(_));

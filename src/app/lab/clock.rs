@@ -12,7 +12,7 @@ const BASIC_CLOCKS: [&str; 3] = ["lamport", "vector", "wall"];
 /// Returns the options of the clock selector. The first has an empty value, and hides timestamps.
 pub fn choices(model: &Model) -> Choices {
     let mut clocks = screen::header(model).clocks;
-    if model.protocol.is_some() && !model.page().is_open(Panel::Tools) {
+    if model.features().has_few_controls && !model.page().is_open(Panel::Tools) {
         clocks.options.retain(|(id, _)| BASIC_CLOCKS.contains(&id.as_str()) || *id == clocks.chosen);
     }
     clocks.options.insert(0, (String::new(), say!("lab.no-stamps").to_owned()));

@@ -131,7 +131,7 @@ pub fn show_whole(model: &mut Model) {
 /// step advances by one event, and toggling a fault or resetting shows the complete run.
 pub(crate) fn intercept(model: &mut Model, msg: Msg) -> Option<Msg> {
     let is_special = matches!(msg, Msg::Assume(..) | Msg::Step | Msg::StepBack | Msg::Run | Msg::Reset);
-    if model.scene().id != ID || !is_special {
+    if !is_special {
         return Some(msg);
     }
     match (study(model), msg) {

@@ -22,7 +22,7 @@ pub(crate) fn of(model: &Model) -> Option<Arc<Dots>> {
 
 /// Returns whether the diagram groups events into dots.
 pub fn are_shown(model: &Model) -> bool {
-    model.protocol.is_some() && model.others().is_empty()
+    model.features().has_dots && model.others().is_empty()
 }
 
 /// Returns a predicate that rejects the events that have no dot, if the diagram groups events into dots.

@@ -1,6 +1,6 @@
 //! The user's drawing in the Lab: opening it, its address, and the search for another outcome.
 //!
-//! The Lab treats a drawing as a protocol, so [`super::protocol`] steps it, saves it and applies actions.
+//! A drawing shares a protocol's timeline, so [`super::protocol`] steps it, saves it and applies actions.
 
 #[doc(hidden)]
 pub mod assumptions;
@@ -155,8 +155,11 @@ fn narrator<'a>(model: &'a Model, run: &'a Comparison<'a>) -> Narrator<'a> {
     Narrator { run, engine: model.engine(), flipped: drawing::flipped(model.session.spec()) }
 }
 
-/// Returns the headline at the end of the open drawing's run, if a drawing is open.
+/// Returns the headline of the open drawing's run, once that has ended. A single node's view has none.
 pub(super) fn headline(model: &Model) -> Option<Caption> {
+    if model.view.view_as != ViewAs::Outside || !protocol::is_at_end(model) {
+        return None;
+    }
     let comparison = comparison(model)?;
     if let Some(news) = narrator(model, &comparison).headline() {
         return Some(news);

@@ -18,6 +18,7 @@ pub(crate) use self::baseline::Baselines;
 use self::baseline::Variant;
 use self::consequence::Comparison;
 use self::story::Story;
+use super::kind::Features;
 use super::undo::is_at_end;
 use super::{drawing, fit, protocol, settings};
 use crate::screen::{self, ClaimRow};
@@ -94,7 +95,7 @@ pub(crate) fn record_rerun(model: &mut Model, outcome: &session::RerunResult, be
         is_rerun: true,
         subject: outcome.change.fault,
         // A protocol shows its own properties instead of the scene's claims.
-        compared: protocol::current(model).is_none().then(|| (model.position(), result)),
+        compared: (!model.features().has_properties).then(|| (model.position(), result)),
         claims: changed.iter().map(|(now, _)| now.id).collect(),
     });
 }
@@ -113,7 +114,7 @@ fn describe(model: &Model, change: &session::Change) -> Option<String> {
     let assumption = settings::switch_name(model, entry);
     Some(match is_enabled(model, entry.id) {
         true => say!("effect.switched-off", assumption),
-        false if entry.id == ids::LATENCY && drawing::current(model).is_none() => {
+        false if entry.id == ids::LATENCY && !model.features().follows_drawing => {
             say!("effect.set.no-latency").to_owned()
         }
         false => say!("effect.switched-on", assumption),
@@ -238,11 +239,8 @@ fn outcome(model: &Model, fault: &'static str, story: &Story<'_>) -> String {
 /// Returns the network fault that the sentence is about: the one that was just enabled or adjusted, or else one
 /// that the user enabled earlier. Of several, it prefers the one whose removal repairs the most properties.
 fn described_fault(model: &Model) -> Option<&'static str> {
-    let is_protocol = protocol::current(model).is_some();
-    if model.view.view_as != ViewAs::Outside || model.is_guided() && !is_protocol {
-        return None;
-    }
-    if drawing::current(model).is_some() {
+    let Features { is_standalone, follows_drawing, .. } = model.features();
+    if model.view.view_as != ViewAs::Outside || model.is_guided() && !is_standalone || follows_drawing {
         return None;
     }
     if let Some(fault) = current(model).and_then(|it| it.fault) {
@@ -252,7 +250,7 @@ fn described_fault(model: &Model) -> Option<&'static str> {
     if current(model).is_some_and(|it| it.actions > 0) {
         return None;
     }
-    if !is_protocol && model.pictured_moment().is_some_and(|it| model.session.is_run_of(&it.run)) {
+    if !is_standalone && model.pictured_moment().is_some_and(|it| model.session.is_run_of(&it.run)) {
         return None;
     }
     let failures_without = |id| Some(baseline::ending(model, Variant::Without(id))?.failures().count());
@@ -265,7 +263,7 @@ fn is_enabled(model: &Model, fault: &str) -> bool {
 
 /// Returns the labels that are hidden by default, so that showing heartbeats does not change the sentence.
 fn hidden_labels(model: &Model) -> &[String] {
-    protocol::current(model).map_or(&[], |it| &it.moment.look.without)
+    model.run_kind().routine_labels().unwrap_or_default()
 }
 
 /// Returns the message that [`sentence`] names, if any.

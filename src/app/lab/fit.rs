@@ -46,7 +46,7 @@ pub fn flip(model: &mut Model, fault: &str, held: bool) {
 fn may_fit(model: &Model, fault: &str) -> bool {
     // The grader rejects a run with dials that the task does not offer.
     let is_graded = model.guide().kind().follows_learner() || model.workload().is_some();
-    let is_free = protocol::current(model).is_some() || !(model.is_guided() || is_graded);
+    let is_free = model.features().is_standalone || !(model.is_guided() || is_graded);
     let changes_whole_run = !model.is_from_now_on || model.position() == Position::default();
     is_free && changes_whole_run && is_adjustable(model, fault) && is_held(&start(model), fault)
 }
@@ -59,7 +59,7 @@ pub(super) fn is_adjustable(model: &Model, fault: &str) -> bool {
 
 /// Returns the run as it was before the user changed anything.
 pub(super) fn start(model: &Model) -> RunSpec {
-    protocol::current(model).map_or_else(|| model.session.spec().anew(), |it| it.moment.run.clone())
+    model.run_kind().start().cloned().unwrap_or_else(|| model.session.spec().anew())
 }
 
 /// Returns whether the assumption `fault` is on at the beginning of `run`.

@@ -4,7 +4,6 @@ use lightcone_course::lesson::syllabus::{self, Part, Topic};
 use lightcone_course::{protocols, scenes};
 use lightcone_words::{say, translate};
 
-use super::protocol;
 use crate::route::Route;
 use crate::subject::Subject;
 use crate::{Model, screen, titles};
@@ -70,7 +69,7 @@ pub fn cards(model: &Model) -> Vec<Card> {
         summary,
         is_current: chosen(model) == scene.id,
     });
-    let current = protocol::current(model).map(|protocol| protocol.heading.id);
+    let current = model.run_heading().map(|heading| heading.id);
     let card = |heading: &protocols::Heading| Card {
         id: heading.id,
         title: translate(heading.title),
@@ -107,7 +106,7 @@ fn name(scene: &'static scenes::Scene) -> &'static str {
 
 /// Returns the title of the current protocol, scene or log. A lesson's program is named after the lesson.
 pub fn title(model: &Model) -> &str {
-    match Subject::of(model).scene().filter(|_| protocol::current(model).is_none()) {
+    match Subject::of(model).scene().filter(|_| !model.features().is_standalone) {
         Some(scene) => shown_lesson(model).map_or_else(|| name(scene), titles::term),
         None => model.title(),
     }
@@ -117,7 +116,7 @@ pub fn title(model: &Model) -> &str {
 pub fn chosen(model: &Model) -> &'static str {
     match Subject::of(model) {
         Subject::Log { .. } => screen::LOG,
-        _ if protocol::current(model).is_some() => PROTOCOL,
+        _ if model.features().is_standalone => PROTOCOL,
         Subject::Scene { .. } | Subject::Sandbox { .. } => {
             shown_lesson(model).map_or(model.scene().id, |topic| topic.id)
         }
@@ -127,7 +126,7 @@ pub fn chosen(model: &Model) -> &'static str {
 /// Returns the lesson that is selected in the menu, if any. The `debris` scene has a separate entry from its
 /// lesson, so showing that scene does not select the lesson.
 fn shown_lesson(model: &Model) -> Option<&'static Topic> {
-    lesson(model.lesson_id()).filter(|_| model.scene().id != scenes::debris::ID || is_loading(model))
+    lesson(model.lesson_id()).filter(|_| !model.features().has_own_picture || is_loading(model))
 }
 
 /// Returns whether the selected entry is still waiting for its lesson, which defines the run, to load.

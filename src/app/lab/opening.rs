@@ -14,7 +14,7 @@ pub fn is_shown(model: &Model) -> bool {
 /// Returns whether the Lab is showing its opening scene or a protocol. These have addresses of their own, and
 /// keep the Lab's layout in an embedded page.
 pub fn is_playground(model: &Model) -> bool {
-    is_shown(model) || model.protocol.is_some()
+    is_shown(model) || model.features().has_address
 }
 
 /// Returns the key under which the current session is saved when the user opens another.
@@ -25,7 +25,7 @@ pub fn session_key(model: &Model) -> String {
 /// Returns whether the Lab is showing a protocol, or is showing its opening scene and is not about to open a
 /// lesson. The scene works without its lesson, whose programs need the interpreter.
 pub fn needs_no_lesson(model: &Model) -> bool {
-    model.protocol.is_some()
+    model.features().is_standalone
         || is_shown(model)
             && model.lesson_id() == debris::SCENE.lesson_id()
             && !super::menu::is_loading(model)

@@ -292,9 +292,6 @@ pub(crate) fn caption(model: &Model) -> Option<Caption> {
     if !is_at_end(model) {
         return scenario::caption(model).map(|text| Caption { text: text.to_owned(), is_failure: false });
     }
-    if let Some(headline) = drawing::headline(model) {
-        return Some(headline);
-    }
     let all = properties(model);
     let failed = all.iter().find(|it| it.is_violated()).or_else(|| all.iter().find(|it| it.is_blocked));
     let Some(property) = failed.or_else(|| all.iter().find(|it| it.verdict == Verdict::Undecided)) else {

@@ -7,17 +7,17 @@ use lightcone_engine::sim::FaultEntry;
 use lightcone_faults::ids::LATENCY;
 use lightcone_words::{say, translate};
 
-use super::{drawing, protocol};
+use super::protocol;
 use crate::screen::{self, Assumption, Choices};
 use crate::{Model, titles};
 
 /// Returns the current protocol's settings.
 pub fn offered(model: &Model) -> Vec<Setting> {
-    protocol::current(model).map_or_else(Vec::new, |protocol| protocol.settings.clone())
+    model.run_kind().settings().to_vec()
 }
 
 fn is_offered(model: &Model, dial: &str) -> bool {
-    protocol::current(model).is_some_and(|protocol| protocol.settings.iter().any(|it| it.name == dial))
+    model.run_kind().settings().iter().any(|it| it.name == dial)
 }
 
 /// Returns the assumptions, without the dials that the protocol offers as its own settings.
@@ -74,8 +74,8 @@ pub fn has_effect(model: &Model, name: &str) -> bool {
 /// Returns whether `fault` is the ordinary latency with which the simulation starts. Without it, all events
 /// would happen at one instant.
 pub fn is_normal_latency(model: &Model, fault: &str) -> bool {
-    let start = || match protocol::current(model) {
-        Some(protocol) => protocol.moment.run.all_settings(),
+    let start = || match model.run_kind().start() {
+        Some(run) => run.all_settings(),
         None => RunSpec::of(model.scene()).all_settings(),
     };
     fault == LATENCY && start().assume.get(LATENCY) == Some(&false)
@@ -83,7 +83,7 @@ pub fn is_normal_latency(model: &Model, fault: &str) -> bool {
 
 /// Returns whether `fault` is the latency of a drawing, whose arrows take their drawn times even without it.
 pub fn is_drawn_latency(model: &Model, fault: &str) -> bool {
-    fault == LATENCY && drawing::current(model).is_some()
+    fault == LATENCY && model.features().follows_drawing
 }
 
 /// Returns the name of a fault's switch. In a drawing, “Latency is zero” would contradict the slanted arrows.

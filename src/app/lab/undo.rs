@@ -117,7 +117,7 @@ pub fn undo(model: &mut Model) {
     let Some(earlier) = is_possible(model).then(|| model.undo.entries.pop()).flatten() else { return };
     let is_at_start = model.position().turn == 0;
     let instant = match earlier.kind == ChangeKind::Restart && is_at_start {
-        _ if model.protocol.is_some() => earlier.instant,
+        _ if model.features().is_previewed => earlier.instant,
         true => earlier.instant,
         false => (!is_at_end(model)).then_some(shown),
     };
@@ -152,7 +152,7 @@ pub fn is_at_end(model: &Model) -> bool {
 
 /// Seeks to the end of the run. A long run is completed over the following ticks.
 pub(super) fn run_to_end(model: &mut Model) {
-    if model.protocol.is_some() {
+    if model.features().is_previewed {
         return protocol::show_outcome(model);
     }
     model.run_until(Until::End);

@@ -77,7 +77,7 @@ impl Model {
     /// `None`.
     pub fn begin_lesson(&mut self, lesson: impl Into<StagedLesson>, step: Option<usize>) {
         // The file may have been requested before the protocol was opened.
-        if self.protocol.is_some() {
+        if self.features().is_standalone {
             return;
         }
         let is_named = step.is_some();
@@ -100,7 +100,7 @@ impl Model {
     pub(crate) fn update_lesson(&mut self, what: LessonMsg) {
         match what {
             LessonMsg::Show(is_shown) => {
-                if is_shown && self.protocol.is_some() {
+                if is_shown && self.features().is_standalone {
                     self.open_lesson(self.lesson_id());
                 }
                 self.page.end_embedding();

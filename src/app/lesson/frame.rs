@@ -37,8 +37,8 @@ impl Model {
 
     /// Returns the labels of the events that are hidden from the picture.
     pub(crate) fn hidden_labels(&self) -> &[String] {
-        if let Some(protocol) = crate::lab::protocol::current(self) {
-            return if self.page.is_open(Panel::Heartbeats) { &[] } else { &protocol.moment.look.without };
+        if let Some(routine) = self.run_kind().routine_labels() {
+            return if self.page.is_open(Panel::Heartbeats) { &[] } else { routine };
         }
         let shows_all = self.guide().is_cluster() && self.page.is_open(Panel::Heartbeats);
         self.pictured_moment().filter(|_| !shows_all).map_or(&[], |moment| &moment.look.without)
@@ -50,7 +50,7 @@ impl Model {
         let actions = self.engine().tape().actions();
         let has_moves = self.guide().kind() == StepKind::Goal
             && self.present_moment().is_some_and(|moment| moment.run.tape.actions() != actions);
-        let must_keep = self.protocol.is_some()
+        let must_keep = self.features().is_previewed
             || self.guide().is_shown
                 && !self.is_by_hand()
                 && (has_moves || actions.iter().any(|action| matches!(action.act, Act::Idle(_))));

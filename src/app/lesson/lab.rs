@@ -68,7 +68,7 @@ pub fn fill_lab(model: &mut Model) {
         && spec.tape.actions().is_empty()
         && model.lesson_id() == first.id
         && model.guide().step == 0;
-    if !Subject::of(model).can_run() || model.is_guided() || model.protocol.is_some() {
+    if !Subject::of(model).can_run() || model.is_guided() || model.features().is_standalone {
         return;
     }
     if is_untouched {
@@ -114,7 +114,7 @@ fn open(model: &mut Model, scene: &'static Scene) {
 
 /// Opens an entry of the Lab's menu, and starts its run.
 pub fn choose(model: &mut Model, id: &str) {
-    if model.protocol.is_none() && id == menu::chosen(model) {
+    if !model.features().is_standalone && id == menu::chosen(model) {
         return;
     }
     model.page.opening = menu::lesson(id).map(|topic| topic.id);
@@ -163,7 +163,7 @@ fn start(model: &mut Model) {
     if super::open_question::is_at_stake_in_lab(model) {
         return;
     }
-    if model.scene().id == scenes::debris::ID {
+    if model.features().has_own_picture {
         if model.position().turn == 0 {
             crate::lab::debris::show_whole(model);
         }

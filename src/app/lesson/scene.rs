@@ -12,8 +12,8 @@ use crate::{Model, Msg};
 impl Model {
     /// Returns the current lesson's ID, as used in URLs, stored progress and messages.
     pub fn lesson_id(&self) -> &'static str {
-        let of_protocol = protocol::current(self).map(|it| it.heading.lesson);
-        of_protocol.or(self.lesson.id()).unwrap_or_else(|| match Subject::of(self) {
+        let of_run = self.run_heading().map(|heading| heading.lesson);
+        of_run.or(self.lesson.id()).unwrap_or_else(|| match Subject::of(self) {
             Subject::Sandbox { .. } => self.scene().id,
             Subject::Scene { .. } | Subject::Log { .. } => self.scene().lesson_id(),
         })

@@ -52,8 +52,7 @@ pub(crate) fn of(model: &Model) -> Vec<Card> {
 pub(crate) fn of_step(model: &Model) -> Vec<Card> {
     let is_elsewhere = !model.is_guided() || model.instrument().is_none();
     let is_of_lesson = is_elsewhere && model.program().is_some() && Subject::of(model).has_steps();
-    let of_protocol = crate::lab::protocol::current(model).map(|protocol| &protocol.staging);
-    let staging = of_protocol.or_else(|| model.guide().staging().filter(|_| is_of_lesson));
+    let staging = model.run_kind().staging().or_else(|| model.guide().staging().filter(|_| is_of_lesson));
     let spec = staging.and_then(|it| it.instrument.as_ref());
     let Some(spec) = spec.filter(|spec| spec.option("icons").is_some()) else { return Vec::new() };
     let listed = |option: &str| {

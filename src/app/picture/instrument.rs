@@ -5,7 +5,7 @@ use lightcone_diagram::shape::Drawing;
 use lightcone_diagram::{Axis, Stage, View};
 
 use super::PictureCache;
-use crate::lab::{camera, protocol};
+use crate::lab::camera;
 use crate::subject::Subject;
 use crate::{Model, pacing};
 
@@ -35,14 +35,13 @@ impl PictureCache {
         }
         self.follow(model, &view);
         // The other instruments choose their own part of the run, such as the latest exchange.
-        if protocol::current(model).is_some()
-            && matches!(spec.kind, InstrumentKind::Roles | InstrumentKind::Waits)
+        if model.features().is_previewed && matches!(spec.kind, InstrumentKind::Roles | InstrumentKind::Waits)
         {
             view.window = self.framed(model, &view).window;
             view.is_brief = true;
         }
         // A protocol offers its diagram separately, so its lesson's picture gets the whole stage.
-        let has_strip = model.guide().has_strip() && protocol::current(model).is_none();
+        let has_strip = model.guide().has_strip() && !model.features().is_standalone;
         let state = &model.page().instrument;
         let pinned = pacing::keeps_labels(model).then(|| self.pins.positions(model, size));
         let drawn = self.with_source(model, None, |source| {

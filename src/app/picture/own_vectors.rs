@@ -39,7 +39,7 @@ pub(super) fn differ(model: &Model, view: &View) -> bool {
     };
     view.shows("stamps")
         && model.view.clock == "vector"
-        && model.protocol.is_none()
+        && !model.features().is_standalone
         && model.instrument().is_none()
         && model.staging().cards.iter().any(differs)
 }

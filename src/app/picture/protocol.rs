@@ -167,7 +167,7 @@ impl Preview {
         if scrolls(model) {
             view.gap_most = scrolling::MAX_GAP;
         }
-        view.stamps_first |= drawing::current(model).is_some() || view.shows("stamps");
+        view.stamps_first |= model.features().follows_drawing || view.shows("stamps");
         if view.selection == Selection::Nothing && view.view_as == ViewAs::Outside {
             // The latest key event gets a ring.
             let latest = self.keys.iter().rev().find_map(|key| self.dots.get(key.event));
@@ -195,7 +195,7 @@ impl Preview {
         let is_stretched = !model.page().is_open(Panel::TrueScale)
             && !model.has_timed_instrument()
             && !aids::fixes_scale(model);
-        let is_drawing = drawing::current(model).is_some();
+        let is_drawing = model.features().follows_drawing;
         let is_linear = |it: &Framing| is_drawing && super::drawing::fits_linear_axis(view, it.window);
         staging.stretch = match (framing.as_ref().filter(|_| is_stretched), rows) {
             (Some(_), Some(rows)) => Some(rows.scale),

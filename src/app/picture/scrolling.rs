@@ -5,7 +5,6 @@ use lightcone_diagram::{Rows, View};
 
 use super::PictureCache;
 use crate::Model;
-use crate::lab::drawing;
 
 /// The maximum height of a picture, in pixels. Browsers limit the size of a canvas.
 #[doc(hidden)]
@@ -17,7 +16,7 @@ pub(super) const MAX_GAP: f64 = 420.0;
 #[doc(hidden)]
 pub fn scrolls(model: &Model) -> bool {
     model.view.look.is_vertical
-        && drawing::current(model).is_some()
+        && model.features().follows_drawing
         && model.others().is_empty()
         && model.instrument().is_none()
 }

@@ -8,7 +8,7 @@ use lightcone_engine::base::{NodeId, Seed, TrueTime};
 use lightcone_engine::sim::{Engine, Settings, Tape, Trace, Widget};
 
 use super::cast;
-use crate::lab::{camera, continued, protocol};
+use crate::lab::{camera, continued};
 use crate::session::Revision;
 use crate::subject::Subject;
 use crate::{Axis, Model, Panel, Phase};
@@ -32,8 +32,8 @@ impl Model {
     }
 
     pub(crate) fn picked_rows(&self) -> &[(String, Vec<String>)] {
-        if let Some(protocol) = protocol::current(self) {
-            return &protocol.staging.cards;
+        if let Some(staging) = self.run_kind().staging() {
+            return &staging.cards;
         }
         match self.guide().staging().filter(|it| continued::pictures_step(self) && !it.cards.is_empty()) {
             Some(staging) => &staging.cards,
@@ -110,7 +110,7 @@ impl StagingCache {
         if view.drawn_axis() == Axis::TrueTime
             && !model.page().is_open(Panel::TrueScale)
             && !is_dragged
-            && protocol::current(model).is_none()
+            && !model.features().is_previewed
             && !crate::aids::fixes_scale(model)
             && !model.has_timed_instrument()
         {

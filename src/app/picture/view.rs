@@ -9,7 +9,7 @@ use lightcone_engine::base::{Duration, TrueTime};
 use lightcone_engine::sim::{Act, Action};
 
 use crate::figure::{MAX_GAP, broken};
-use crate::lab::{camera, claims, continued, protocol};
+use crate::lab::{camera, claims, continued};
 use crate::subject::Subject;
 use crate::{Axis, Model, Phase, Selection, ViewAs, screen};
 
@@ -64,7 +64,7 @@ impl Model {
     /// and events.
     pub fn lesson_view(&self, (width, height): (f64, f64), is_vertical: bool) -> diagram::View {
         let mut view = self.lab_view((width, height));
-        if protocol::current(self).is_some() {
+        if self.features().is_standalone {
             return view;
         }
         view.overlays = self.lesson_overlays();
@@ -97,7 +97,7 @@ impl Model {
         if !Subject::of(self).can_run() || self.is_advancing() && !claims::is_playing(self) {
             return harms(self, self.trace());
         }
-        if protocol::current(self).is_some() {
+        if self.features().has_properties {
             return super::protocol::violations(self);
         }
         if let Some(of_order) = continued::harms(self) {

@@ -24,7 +24,7 @@ impl Model {
             ..NetworkView::new(width.max(1.0), height.max(1.0))
         });
         if !self.guide().is_shown && !continued::is_as_left(self) {
-            if crate::lab::protocol::current(self).is_some() {
+            if self.features().is_standalone {
                 view.without = self.hidden_labels().to_vec();
             }
             view.named.extend(match self.view.selection {

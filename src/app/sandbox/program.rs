@@ -33,7 +33,7 @@ impl Model {
     /// Leaves the lesson and opens the sandbox, keeping the current run if it has a program.
     pub fn open_sandbox(&mut self) {
         self.close_log();
-        if self.program().is_none() || self.protocol.is_some() {
+        if self.program().is_none() || self.features().is_standalone {
             self.resume(&sandbox::SCENE);
             self.show_instrument(None);
             tidying::reset_stage(self);

@@ -11,6 +11,7 @@ use lightcone_engine::sim::Outcome;
 use lightcone_words::{say, translate};
 
 use super::{Eyes, chosen_sentence, is_told_of_another_run, sentences, sentences_told, story};
+use crate::lab::kind;
 use crate::lab::{camera, claims, continued, dots};
 use crate::picture::cast;
 use crate::subject::Subject;
@@ -54,7 +55,7 @@ pub fn caption(model: &Model) -> Caption {
         .guide()
         .frame
         .filter(|_| model.guide().is_shown)
-        .or_else(|| camera::frame(model).filter(|_| model.protocol.is_none()));
+        .or_else(|| camera::frame(model).filter(|_| !model.features().is_previewed));
     let is_in_sight = |event| is_on_lane(event) && frame.is_none_or(|(from, _)| from <= trace.at(event));
     let decides = model.guide().decides;
     let mut marks = model.broken();
@@ -65,14 +66,16 @@ pub fn caption(model: &Model) -> Caption {
     if let Some((_, caption)) = of_step(model, breach.is_some()) {
         return with_switches(model, caption);
     }
-    if let Some(breach) = breach.filter(|it| model.protocol.is_none() && !has_stepped_past(model, it.event)) {
+    if let Some(breach) =
+        breach.filter(|it| !model.features().has_properties && !has_stepped_past(model, it.event))
+    {
         return Caption { text: describe_mark(model, breach), is_failure: true };
     }
     // Selected dots have a sentence of their own, below the caption.
     let selection = if dots::are_shown(model) { Selection::Nothing } else { model.view.selection };
     if (model.is_advancing() || !matches!(selection, Selection::Event(_)))
-        && (camera::frame(model).is_none() || model.session.is_over() || model.protocol.is_some())
-        && let Some(outcome) = claims::outcome(model)
+        && (camera::frame(model).is_none() || model.session.is_over() || model.features().is_previewed)
+        && let Some(outcome) = kind::outcome(model)
     {
         return outcome;
     }
@@ -312,7 +315,11 @@ fn narrated(model: &Model) -> Option<Caption> {
 
 /// Returns the labels of the events that the step or protocol hides.
 fn left_out(model: &Model) -> &[String] {
-    if continued::pictures_step(model) || model.protocol.is_some() { model.hidden_labels() } else { &[] }
+    if continued::pictures_step(model) || model.features().is_standalone {
+        model.hidden_labels()
+    } else {
+        &[]
+    }
 }
 
 /// Returns whether the current lesson step hides `event`. A step can hide events by label, and can hide

@@ -135,6 +135,33 @@ pub enum Along {
     WallClocks,
 }
 
+impl Moment {
+    /// Returns a moment that shows `run` to its end, and asks nothing.
+    pub(crate) fn of_run(run: RunSpec) -> Self {
+        Self {
+            run,
+            asked_at: None,
+            before: None,
+            until: Until::End,
+            look: Look::default(),
+            picks: Vec::new(),
+            drag: None,
+            solution: None,
+            tried: Vec::new(),
+            miss: Said::default(),
+            button: None,
+            beat: None,
+            lost_at: None,
+            controls: Vec::new(),
+            flips: Vec::new(),
+            board: None,
+            search: None,
+            quiz: Vec::new(),
+            shows: Vec::new(),
+        }
+    }
+}
+
 /// The view settings of a lesson step. The page chooses defaults for anything left unset.
 #[derive(Clone, Debug, Default)]
 pub struct Look {

@@ -1,4 +1,4 @@
-//! Presents a user's drawing as a protocol, so that everything in the Lab works on it.
+//! The properties, settings and end of a user's drawing.
 
 use std::sync::Arc;
 
@@ -7,9 +7,10 @@ use lightcone_engine::sim::{Act, Engine, EventKind};
 use lightcone_words::say;
 
 use super::checks::{Check, PropertyState};
+use super::ending::Ending;
 use super::properties::PropertySpec;
 use super::{Heading, Protocol, Setting};
-use crate::lesson::read_run;
+use crate::lesson::{Moment, Staging};
 use crate::scenes::drawing::{self, Plan, compare};
 use crate::scenes::{Evidence, RunSpec};
 
@@ -30,8 +31,7 @@ const MAX_TURNS: u64 = 30_000;
 
 /// Returns the protocol that runs `plan`.
 pub fn of_drawing(plan: &Arc<Plan>) -> Arc<Protocol> {
-    let run = RunSpec::of_drawing(Arc::clone(plan));
-    let (mut moment, staging) = read_run(run, &[(1, "until", "1 s")]).expect("the line is valid");
+    let mut moment = Moment::of_run(RunSpec::of_drawing(Arc::clone(plan)));
     moment.look.clock = lightcone_engine::clocks::find(&plan.clock).map(|clock| clock.id);
     let checks: [(&str, Check); 3] = [
         (say!("drawing.complete"), complete),
@@ -43,7 +43,7 @@ pub fn of_drawing(plan: &Arc<Plan>) -> Arc<Protocol> {
     Arc::new(Protocol {
         heading: &HEADING,
         moment,
-        staging,
+        staging: Staging::default(),
         settings: vec![
             setting(
                 drawing::RETRY_DIAL,
@@ -59,10 +59,7 @@ pub fn of_drawing(plan: &Arc<Plan>) -> Arc<Protocol> {
             ),
         ],
         lesson_dials: Vec::new(),
-        deadline: Duration::ZERO,
-        earliest_end: TrueTime::ZERO,
-        watch: MARGIN,
-        watch_pause: Duration::ZERO,
+        ending: Ending::RunsOut(Arc::clone(plan)),
         background: Vec::new(),
         properties: properties.map(|(claim, (name, check))| PropertySpec::new(claim, name, check)).collect(),
         commands: Vec::new(),

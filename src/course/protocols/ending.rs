@@ -6,17 +6,49 @@ use lightcone_engine::base::{Duration, TrueTime};
 use lightcone_engine::sim::{Act, Engine};
 
 use super::Protocol;
+use crate::scenes::drawing::Plan;
 use crate::scenes::{Evidence, RunSpec};
 
+/// The way in which a run ends.
+#[derive(Debug)]
+pub(super) enum Ending {
+    /// The run could go on, but is stopped when it has settled or at a deadline.
+    Settles(Settling),
+    /// The nodes run out of steps of this drawing.
+    RunsOut(Arc<Plan>),
+}
+
+/// The times within which a run is watched.
+#[derive(Debug, Default)]
+pub(super) struct Settling {
+    /// The time within which the protocol must settle, from the start or from the user's last action.
+    pub deadline: Duration,
+    /// The time before which no run ends, because its script is still issuing commands.
+    pub earliest_end: TrueTime,
+    /// The minimum time for which a run continues after an action such as a crash, so that timeouts can fire.
+    pub watch: Duration,
+    /// The minimum time for which a run continues after a pause, if that is longer than `watch`.
+    pub watch_pause: Duration,
+}
+
 impl Protocol {
+    /// Returns the time within which the protocol must settle, or `None` if its run ends by itself.
+    pub const fn deadline(&self) -> Option<Duration> {
+        match &self.ending {
+            Ending::Settles(settling) => Some(settling.deadline),
+            Ending::RunsOut(_) => None,
+        }
+    }
+
     /// Returns the time at which the protocol has settled after the last recorded action, or else its
     /// deadline. It has settled when no property is pending and only background messages are in flight.
     pub fn end(&self, run: &RunSpec) -> TrueTime {
-        if let Some(plan) = run.drawing() {
-            return super::drawing::end(plan, run);
-        }
+        let settling = match &self.ending {
+            Ending::Settles(settling) => settling,
+            Ending::RunsOut(plan) => return super::drawing::end(plan, run),
+        };
         let mut engine = Engine::with_tape(Arc::new(run.setup()), run.tape.clone(), true);
-        let (earliest, deadline) = self.replay_actions(run, &mut engine);
+        let (earliest, deadline) = settling.replay_actions(run, &mut engine);
         while engine.halt().is_none() {
             let settled = (!self.is_pending(run, &engine)).then(|| self.last_arrival(&engine).max(earliest));
             let end = settled.map_or(deadline, |settled| settled.min(deadline));
@@ -27,6 +59,23 @@ impl Protocol {
         engine.now()
     }
 
+    fn is_pending(&self, run: &RunSpec, engine: &Engine) -> bool {
+        let evidence = Evidence::new(engine, run, false);
+        // Liveness properties are listed last, so this order usually saves the other checks.
+        self.properties.iter().rev().any(|spec| spec.outcome(&evidence).is_open())
+    }
+
+    /// Returns the time at which the messages in flight complete their current hop, ignoring background ones.
+    fn last_arrival(&self, engine: &Engine) -> TrueTime {
+        let trace = engine.trace();
+        let awaited = engine.in_flight().into_iter().filter(|packet| {
+            trace.sent(packet.message).is_some_and(|sent| !self.background.contains(&trace.label_word(sent)))
+        });
+        engine.now() + awaited.map(|packet| packet.remaining).max().unwrap_or(Duration::ZERO)
+    }
+}
+
+impl Settling {
     /// Returns the time of the deadline as the axis shows it, truncated to three significant digits.
     pub(super) fn shown_deadline(&self, run: &RunSpec) -> TrueTime {
         let mut engine = Engine::with_tape(Arc::new(run.setup()), run.tape.clone(), true);
@@ -51,20 +100,5 @@ impl Protocol {
             }
         }
         (earliest, (engine.now() + self.deadline).max(earliest).min(engine.setup().horizon))
-    }
-
-    fn is_pending(&self, run: &RunSpec, engine: &Engine) -> bool {
-        let evidence = Evidence::new(engine, run, false);
-        // Liveness properties are listed last, so this order usually saves the other checks.
-        self.properties.iter().rev().any(|spec| spec.outcome(&evidence).is_open())
-    }
-
-    /// Returns the time at which the messages in flight complete their current hop, ignoring background ones.
-    fn last_arrival(&self, engine: &Engine) -> TrueTime {
-        let trace = engine.trace();
-        let awaited = engine.in_flight().into_iter().filter(|packet| {
-            trace.sent(packet.message).is_some_and(|sent| !self.background.contains(&trace.label_word(sent)))
-        });
-        engine.now() + awaited.map(|packet| packet.remaining).max().unwrap_or(Duration::ZERO)
     }
 }

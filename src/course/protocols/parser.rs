@@ -2,10 +2,11 @@
 
 use std::sync::Arc;
 
-use lightcone_engine::base::Duration;
+use lightcone_engine::base::TrueTime;
 use lightcone_engine::sim::Settings;
 
 use super::commands::CommandSpec;
+use super::ending::{Ending, Settling};
 use super::headings::{self, Entry, Line};
 use super::news::{News, Placeholder};
 use super::properties::PropertySpec;
@@ -83,10 +84,7 @@ pub(super) fn protocol(heading: &'static Heading, entry: &Entry) -> Result<Proto
         staging,
         settings: Vec::new(),
         lesson_dials: Vec::new(),
-        deadline: Duration::ZERO,
-        earliest_end,
-        watch: Duration::ZERO,
-        watch_pause: Duration::ZERO,
+        ending: Ending::Settles(settling(entry, earliest_end)?),
         background: Vec::new(),
         properties: Vec::new(),
         commands: Vec::new(),
@@ -101,16 +99,26 @@ pub(super) fn protocol(heading: &'static Heading, entry: &Entry) -> Result<Proto
     Ok(protocol)
 }
 
+fn settling(entry: &Entry, earliest_end: TrueTime) -> Result<Settling, String> {
+    let mut settling = Settling { earliest_end, ..Settling::default() };
+    for &(line, key, value) in &entry.lines {
+        let field = match key {
+            "deadline" => &mut settling.deadline,
+            "watch" => &mut settling.watch,
+            "watch pause" => &mut settling.watch_pause,
+            _ => continue,
+        };
+        let error = || located(line, &format!("{value:?} is not a duration; write `2 s`"));
+        *field = parse_duration(value).ok_or_else(error)?;
+    }
+    Ok(settling)
+}
+
 fn read_line(protocol: &mut Protocol, entry: &Entry, reader: &Reader, line: Line) -> Result<(), String> {
     let (_, key, value) = line;
     let run = &protocol.moment.run;
     let fields = Vec::from_iter(value.split('|').map(str::trim));
-    let duration =
-        || parse_duration(value).ok_or_else(|| format!("{value:?} is not a duration; write `2 s`"));
     match key {
-        "deadline" => protocol.deadline = duration()?,
-        "watch" => protocol.watch = duration()?,
-        "watch pause" => protocol.watch_pause = duration()?,
         "background" => protocol.background.extend(value.split(',').map(str::trim)),
         "command" => protocol.commands.push(CommandSpec::read(run, &fields)?),
         "property" if protocol.properties.len() == MAX_PROPERTIES => {

@@ -6,6 +6,7 @@ use lightcone_words::{fill, say, translate};
 
 use super::Protocol;
 use super::checks::{self, Check, PropertyState};
+use super::ending::Ending;
 use crate::scenes::{Claim, Evidence, RunSpec, Scene, Verdict};
 
 /// A property and its verdict at one moment. Its texts are translated.
@@ -130,8 +131,7 @@ impl Protocol {
     /// Evaluates the properties in the engine's current state. `is_over` says whether the moment on screen is
     /// at or after [`Self::end`], when anything that is still pending has missed the deadline.
     pub fn properties(&self, run: &RunSpec, engine: &Engine, is_over: bool) -> Vec<Property> {
-        // Only a drawing's run really ends. The others are stopped at a deadline.
-        let evidence = Evidence::new(engine, run, is_over && run.drawing().is_some());
+        let evidence = Evidence::new(engine, run, is_over && matches!(self.ending, Ending::RunsOut(_)));
         let evaluate = |spec: &PropertySpec| {
             let state = spec.outcome(&evidence);
             let is_overdue = is_over && engine.halt().is_none();
@@ -139,10 +139,12 @@ impl Protocol {
             let (verdict, detail, nodes) = match state {
                 PropertyState::Holds => (Verdict::Holds, String::new(), Vec::new()),
                 PropertyState::Unknown(detail) => (Verdict::Undecided, detail, Vec::new()),
-                PropertyState::Pending(detail, nodes) | PropertyState::Wrong(detail, nodes) if is_overdue => {
+                PropertyState::Pending(detail, nodes) | PropertyState::Wrong(detail, nodes)
+                    if is_overdue && let Ending::Settles(settling) = &self.ending =>
+                {
                     (
                         Verdict::Broken(None),
-                        say!("property.deadline", detail, deadline = self.shown_deadline(run)),
+                        say!("property.deadline", detail, deadline = settling.shown_deadline(run)),
                         nodes,
                     )
                 }

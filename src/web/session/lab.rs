@@ -75,7 +75,7 @@ pub fn lab(page: Page, menus: Menus, frame: El) -> El {
     let is_debris = page.part(move |model| !has_tools.get() && lightcone_app::lab::debris::is_shown(model));
     let testing = debris::HarnessDialog::default();
     let partition = move || Vec::from_iter(is_debris.get().then(|| untrack(|| debris::partition(page))));
-    let protocol_id = page.part(|model| lightcone_app::lab::protocol::current(model).map(|it| it.heading.id));
+    let protocol_id = page.part(|model| model.run_heading().map(|it| it.id));
     let stage = el("div")
         .class("lab-stage")
         .shows(question_note(page))

@@ -222,7 +222,7 @@ fn each_press_of_write_commits_a_new_value() {
         let write = protocol.commands(&engine).remove(0).act.expect("an enabled button");
         engine.act(&write).expect("a write");
     }
-    while engine.step().is_ok_and(|turn| turn.at < end + protocol.deadline) {}
+    while engine.step().is_ok_and(|turn| turn.at < end + protocol.deadline().unwrap()) {}
     let follower = engine.program::<Server>(NodeId(1)).expect("a server");
     let committed = &follower.log()[..follower.commit_index() as usize];
     assert_eq!(Vec::from_iter(committed.iter().filter_map(|entry| entry.value)), [1, 2, 3, 4]);

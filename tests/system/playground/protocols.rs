@@ -78,7 +78,7 @@ fn every_start_is_healthy_and_leaves_time_for_its_commands() {
         let start = &protocol.moment.run;
         let end = protocol.end(start);
         assert_eq!(failures(&protocol, start), [""; 0], "{id}");
-        assert!(end.since_epoch() < protocol.deadline, "{id} ends at {end}");
+        assert!(end.since_epoch() < protocol.deadline().unwrap(), "{id} ends at {end}");
         assert!(start.setup().horizon.since_epoch() >= Duration::secs(60), "{id}");
         assert!(syllabus::find(heading.lesson).is_some(), "{id}");
         for setting in &protocol.settings {

@@ -12,7 +12,7 @@ use crate::lesson::design::{AnswerProgram, DesignLine};
 use crate::lesson::range::DialRange;
 use crate::lesson::sanitize::{inline, marked};
 use crate::lesson::source::ParsedExtent;
-use crate::lesson::{AnswerMatrix, Look, Moment, Said, Staging, Until};
+use crate::lesson::{AnswerMatrix, Moment, Staging, Until};
 use crate::scenes::{RunSpec, board, every_order};
 
 /// The maximum number of controls displayed next to a step's text.
@@ -53,27 +53,7 @@ pub(in crate::lesson) fn moment(
     let reader = Reader::new(&run);
     let is_goal = is_mended || lines.iter().any(|(_, key, _)| *key == "solved by");
     let (mut until, mut staging) = (None, Staging::default());
-    let mut moment = Moment {
-        run: run.clone(),
-        asked_at: None,
-        before: None,
-        until: Until::End,
-        look: Look::default(),
-        picks: Vec::new(),
-        drag: None,
-        solution: None,
-        tried: Vec::new(),
-        miss: Said::default(),
-        button: None,
-        beat: None,
-        lost_at: None,
-        controls: Vec::new(),
-        flips: Vec::new(),
-        board: None,
-        search: None,
-        quiz: Vec::new(),
-        shows: Vec::new(),
-    };
+    let mut moment = Moment::of_run(run.clone());
     let mut read = |&(place, key, value): &Line<'_>, bad: &mut Vec<BlockError>| {
         let at = |why: String| (place, why);
         match key {

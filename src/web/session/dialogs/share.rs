@@ -2,7 +2,7 @@
 //! two runs.
 
 use lightcone_app::Model;
-use lightcone_app::lab::{address as situation, drawing, protocol};
+use lightcone_app::lab::address as situation;
 use lightcone_app::route::{MAX_TITLE, ProtocolRoute, Route};
 use lightcone_app::screen::{self, Share};
 use lightcone_engine::sim::Settings;
@@ -39,7 +39,7 @@ pub fn sheet(page: Page) -> Vec<El> {
             .child(button("", move || export::download_svg(page)).text(say!("figure.download")))
             .child(button("", move || export::download_png(page)).text(say!("figure.download-png"))),
     ];
-    let above = page.read(|model| protocol::current(model).is_some()).then(|| title_field(page));
+    let above = page.read(|model| model.features().has_address).then(|| title_field(page));
     share::live_sheet("share", sharing, above, own)
 }
 
@@ -83,8 +83,8 @@ fn links(page: Page) -> Sharing {
             framed = opening::fragment(false);
         }
     }
-    let is_drawing = page.read(|model| drawing::current(model).is_some());
-    if let Some(route) = page.read(situation::shortest).filter(|_| !is_drawing) {
+    let is_named = page.read(|model| model.features().has_named_address);
+    if let Some(route) = page.read(situation::shortest).filter(|_| is_named) {
         links
             .push((say!("share.protocol"), address::full_url(&ProtocolRoute::bare(&route.id).to_fragment())));
         framed = route.to_fragment();

@@ -1,6 +1,6 @@
 //! The Lab's buttons for acting on the run: the protocol's commands, *Crash*, *Partition* and the repairs.
 
-use lightcone_app::lab::{actions, drawing, protocol};
+use lightcone_app::lab::actions;
 use lightcone_app::{Model, Msg, Selection};
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::Act;
@@ -18,8 +18,8 @@ use crate::session::pictures::menus::{Menus, Target, Tool};
 /// Builds the row of action buttons.
 pub fn actions(page: Page, menus: Menus) -> El {
     let can_run = page.can_run();
-    let is_drawing = page.part(|model| drawing::current(model).is_some());
-    let is_protocol = page.part(|model| protocol::current(model).is_some());
+    let is_drawing = page.part(|model| model.features().follows_drawing);
+    let has_dots = page.part(|model| model.features().has_dots);
     el("div")
         .class("lab-commands")
         .attrs(&[("role", "group"), ("aria-label", say!("actions.title"))])
@@ -27,7 +27,7 @@ pub fn actions(page: Page, menus: Menus) -> El {
         .shows(super::scenarios::scenarios(page))
         .shows_if(move || is_drawing.get(), move || super::drawing::buttons(page))
         .shows(hand::buttons(page, actions::commands))
-        .shows(move || match is_protocol.get() {
+        .shows(move || match has_dots.get() {
             true => vec![
                 tool_button(page, menus, Tool::Crash),
                 tool_button(page, menus, Tool::Partition).attr("id", "lab-partition"),

@@ -1,6 +1,5 @@
 //! The inspector panel, which shows the details of the selection or the run's history.
 
-use lightcone_app::lab::protocol;
 use lightcone_app::{Msg, PageMsg, Panel, Selection};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
@@ -101,10 +100,10 @@ fn follow_selection(page: Page) {
         if now == std::mem::replace(&mut before, now) {
             return;
         }
-        let is_protocol = page.read(|model| protocol::current(model).is_some());
-        if now != Selection::Nothing && !is_protocol {
+        let has_dots = page.read(|model| model.features().has_dots);
+        if now != Selection::Nothing && !has_dots {
             page.open_drawer(Drawer::Details);
-        } else if now == Selection::Nothing && is_protocol && !page.has_tools.get_untracked() {
+        } else if now == Selection::Nothing && has_dots && !page.has_tools.get_untracked() {
             page.arrange(PageMsg::Close(Panel::Inspector));
         }
     });

@@ -1,7 +1,7 @@
 //! The Lab's headline and the text under it. Their height is fixed, so that the picture does not move when they
 //! change.
 
-use lightcone_app::lab::{address, drawing, effect, protocol};
+use lightcone_app::lab::{address, drawing, effect};
 use lightcone_app::screen;
 use lightcone_course::scenes;
 use lightcone_words::translate;
@@ -16,7 +16,7 @@ use crate::session::page::Page;
 /// Returns a view of the headline, which `caption` builds, and of the text under it. In a protocol or a drawing
 /// they share one box, so that a long headline can use the space that a short text leaves.
 pub fn headline(page: Page, caption: impl Fn() -> El + 'static) -> impl Fn() -> Vec<El> {
-    let open = page.part(|model| protocol::current(model).map(|it| (it.heading.id, it.heading.summary)));
+    let open = page.part(|model| model.run_heading().map(|it| (it.id, it.summary)));
     let shared = move |caption, text| {
         vec![el("div").class("stage-headline").shows(title(page)).children([caption, text])]
     };

@@ -52,7 +52,7 @@ pub fn stands_alone(page: Page, model: &Model) -> bool {
 /// the *Lesson* tab. Subscribes the calling effect to changes of the panels.
 pub fn defers_lesson(page: Page, model: &Model) -> bool {
     let has_tabs = || page.has_tools.get() || page.is_table.get() || page.is_measures.get();
-    protocol::current(model).is_some()
+    model.features().is_standalone
         || stands_alone(page, model) && !(has_tabs() && page.tab.get() == Tab::Lesson)
 }
 

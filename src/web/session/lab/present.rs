@@ -1,6 +1,5 @@
 //! *Present*, which shows a protocol or a drawing to a room: the headline, the picture and the playback bar.
 
-use lightcone_app::lab::protocol;
 use lightcone_app::{PageMsg, Panel};
 
 use super::properties;
@@ -30,12 +29,12 @@ pub fn set(page: Page, is_on: bool) {
 
 /// Returns a memo of whether a protocol or a drawing is being presented.
 pub fn is_on(page: Page) -> Memo<bool> {
-    page.part(move |model| page.is_projected.get() && protocol::current(model).is_some())
+    page.part(move |model| page.is_projected.get() && model.features().has_address)
 }
 
 /// Returns a view of the *Present* button, which only protocols and drawings have.
 pub fn opener(page: Page) -> impl Fn() -> Vec<El> {
-    let is_offered = page.part(|model| protocol::current(model).is_some());
+    let is_offered = page.part(|model| model.features().has_address);
     let opener = move || {
         button("to-present", move || set(page, !page.is_projected.get_untracked()))
             .attrs(&[("id", BUTTON_ID), ("title", say!("present.hint"))])

@@ -1,7 +1,7 @@
 //! The Lab's controls for how the run is drawn: the view, the timestamps and the routine events.
 
 use lightcone_app::instrument::InstrumentMsg;
-use lightcone_app::lab::{drawing, protocol};
+use lightcone_app::lab::protocol;
 use lightcone_app::{Msg, PageMsg, Panel};
 use lightcone_diagram::instruments::{self, InstrumentKind};
 
@@ -15,15 +15,15 @@ use crate::session::page::Page;
 
 /// Builds the controls that change the picture without changing the run.
 pub fn views(page: Page) -> El {
-    let is_protocol = page.part(|model| protocol::current(model).is_some());
+    let has_few_controls = page.part(|model| model.features().has_few_controls);
     let views = Views::new(page);
     let choices = el("fieldset")
         .class("lab-views")
         .attr("aria-label", say!("lab.views"))
-        .shows_if(move || is_protocol.get(), move || views.menu().into())
-        .shows_if(move || !is_protocol.get(), move || vec![views.button(View::Diagram)])
-        .shows(move || if is_protocol.get() { Vec::new() } else { views.instrument_buttons() })
-        .shows_if(move || !is_protocol.get(), move || vec![views.button(View::Map)])
+        .shows_if(move || has_few_controls.get(), move || views.menu().into())
+        .shows_if(move || !has_few_controls.get(), move || vec![views.button(View::Diagram)])
+        .shows(move || if has_few_controls.get() { Vec::new() } else { views.instrument_buttons() })
+        .shows_if(move || !has_few_controls.get(), move || vec![views.button(View::Map)])
         .child(stage_switches::time_scale(page, views.shown));
     el("div").class("lab-looks").children(tools::clocks(page)).child(choices)
 }
@@ -123,8 +123,7 @@ impl Views {
         };
         let mut items =
             Vec::from_iter(views.filter(|it| page.has_tools.get() || !self.is_tool(*it)).map(item));
-        // A drawing has no routine events.
-        if page.read(|model| drawing::current(model).is_none()) {
+        if page.read(|model| model.features().hides_routine) {
             let routine_events = Item::Toggle {
                 name: say!("lab.routine-events").to_owned(),
                 is_checked: page.has_heartbeats.get(),

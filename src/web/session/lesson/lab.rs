@@ -5,7 +5,6 @@
 mod trial;
 mod worlds;
 
-use lightcone_app::lab::protocol;
 use lightcone_app::{LessonMsg, Model, Msg, Phase, titles};
 use lightcone_course::protocols::{self, Heading};
 use lightcone_course::scenes::{self, Scene, every_order};
@@ -50,7 +49,7 @@ fn of_scene(page: Page, scene: &'static Scene) -> Vec<El> {
     let lesson = page.part(|model| (model.course(), model.lesson_id()));
     let neighbours = el("div").shows(move || lesson.with(|_| vec![neighbours(page)]));
     let is_sandbox = page.subject(|subject| subject.own_program().is_some());
-    let protocol = page.part(|model| protocol::current(model).map(|it| it.heading.id));
+    let protocol = page.part(|model| model.run_heading().map(|it| it.id));
     let steps = el("div").shows(move || match is_sandbox.get() {
         _ if let Some(heading) = protocol.get().and_then(protocols::heading) => {
             vec![of_protocol(page, heading)]

@@ -42,7 +42,6 @@ use crate::session::pictures::table;
 use web_sys::HtmlCanvasElement;
 
 use lightcone_analysis::history::Level;
-use lightcone_app::lab::protocol;
 use lightcone_app::picture::PictureCache;
 use lightcone_app::{Model, Selection};
 use lightcone_diagram::{Half, Index, Picture, Stage, View, Window};
@@ -192,7 +191,7 @@ impl Diagram {
         self.is_guided
             && self.page.is_phone.get_untracked()
             && self.page.read(|model| {
-                protocol::current(model).is_none()
+                !model.features().is_standalone
                     && model.instrument().is_none()
                     && !model.guide().is_time_rightwards()
             })
@@ -203,7 +202,7 @@ impl Diagram {
     /// Changing the scene's settings keeps them, except in a protocol, which must show the effect of each change.
     fn reset_view_on_change(self) {
         let what = self.page.part(|model| {
-            let run = protocol::current(model).map(|_| model.revision());
+            let run = model.features().is_previewed.then(|| model.revision());
             (model.scene().id, run, model.guide().step, model.view.axis, model.view.view_as)
         });
         let mut before = what.get_untracked();

@@ -9,7 +9,7 @@ mod items;
 
 use std::collections::BTreeSet;
 
-use lightcone_app::lab::protocol::{self, edits::When};
+use lightcone_app::lab::protocol::edits::When;
 use lightcone_app::{Model, Msg, NetworkMsg, PageMsg, Panel, Selection, message_named, tap_loses};
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_engine::sim::MessageRef;
@@ -117,9 +117,8 @@ impl Menus {
                 menu::hide(&self.menu.get_value());
             }
         });
-        let shown = self
-            .page
-            .part(|model| protocol::current(model).map(|it| (it.heading.id, model.engine().tape().clone())));
+        let shown =
+            self.page.part(|model| model.run_heading().map(|it| (it.id, model.engine().tape().clone())));
         follow(move || {
             shown.with(|_| {});
             self.tool.set(None);

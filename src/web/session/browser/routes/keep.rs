@@ -5,7 +5,7 @@
 //! session anyway. A protocol is the exception: its URL always describes its run.
 
 use lightcone_app::Model;
-use lightcone_app::lab::{opening, protocol};
+use lightcone_app::lab::opening;
 use lightcone_app::route::{Form, ProtocolRoute, Route};
 use lightcone_app::shell::Screen;
 use lightcone_app::storage_keys::BORROWED_SCENE;
@@ -56,8 +56,8 @@ pub fn keep(page: Page) {
         if is_leaving {
             return;
         }
-        let is_protocol = page.read(|model| protocol::current(model).is_some());
-        if is_protocol && !page.is_embedded && page.opened_from.with_untracked(|link| !link.is_empty()) {
+        let has_address = page.read(|model| model.features().has_address);
+        if has_address && !page.is_embedded && page.opened_from.with_untracked(|link| !link.is_empty()) {
             // A plain link has opened a drawing, whose own address replaces it.
             page.opened_from.set(String::new());
         }
@@ -75,12 +75,12 @@ pub fn keep(page: Page) {
         }
         let is_left_alone = wanted.form() == Some(Form::Lab)
             && matches!(now, Route::Start | Route::Link(_))
-            && (page.is_embedded || !is_protocol);
+            && (page.is_embedded || !has_address);
         if now == wanted || is_left_alone || is_same_protocol(&now, &wanted) {
             return;
         }
         let is_same_entry = page.read(|model| is_same_location(model, &now, &wanted));
-        if is_protocol {
+        if has_address {
             untrack(|| situation::write_address(page, &now, is_same_entry));
         } else {
             write(&wanted, is_same_entry);
@@ -94,9 +94,9 @@ pub fn keep(page: Page) {
 /// than the lesson's own.
 fn current_route(page: Page, model: &Model) -> Option<(Route, String)> {
     let Screen::Session(form) = page.screen() else { return None };
-    if let Some(open) = protocol::current(model) {
+    if let Some(heading) = model.run_heading() {
         // The rest of the address is too costly to compute for every frame, so `situation` adds it.
-        return Some((Route::Protocol(ProtocolRoute::bare(open.heading.id)), String::new()));
+        return Some((Route::Protocol(ProtocolRoute::bare(heading.id)), String::new()));
     }
     // An embedded page shows a link in the guided layout without entering a lesson step.
     let form = if model.guide().is_shown { form } else { Form::Lab };

@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use lightcone_app::lab::{address, protocol};
+use lightcone_app::lab::address;
 use lightcone_app::route::{Form, ProtocolRoute, Route};
 use lightcone_app::shell::Screen;
 use lightcone_app::storage_keys::LAST_PROTOCOL;
@@ -95,7 +95,7 @@ pub(super) fn write_address(page: Page, now: &Route, is_same_entry: bool) {
 }
 
 fn open_id(model: &Model) -> Option<&'static str> {
-    protocol::current(model).map(|open| open.heading.id)
+    model.run_heading().map(|heading| heading.id)
 }
 
 /// Stores which protocol the Lab showed last, or that it showed something else.

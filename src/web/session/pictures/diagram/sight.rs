@@ -2,7 +2,6 @@
 //!
 //! Must not depend on which key or pointer triggered a change.
 
-use lightcone_app::lab::protocol;
 use lightcone_app::subject::Subject;
 use lightcone_app::{Axis, Model};
 use lightcone_course::scenes::RunSpec;
@@ -199,7 +198,7 @@ impl PaintCache {
             Axis::TrueTime => view.present(model.trace().now()).0 as f64,
             Axis::Causal | Axis::Lamport | Axis::Wall => self.cache.index().extent(model.trace()).to,
         };
-        let is_framed = protocol::current(model).is_some() && view.drawn_axis() == Axis::TrueTime;
+        let is_framed = model.features().is_previewed && view.drawn_axis() == Axis::TrueTime;
         match range {
             VisibleRange::Latest if is_framed => None,
             VisibleRange::Whole if is_framed => Some(Window::new(0.0, end())),
@@ -229,7 +228,7 @@ impl PaintCache {
     pub(super) fn follow_scale(&mut self, model: &Model) {
         let scene = model.scene();
         // The sandbox's default run is no guide to the scale of another program.
-        if !Subject::of(model).can_run() || model.program().is_some() || protocol::current(model).is_some() {
+        if !Subject::of(model).can_run() || model.program().is_some() || model.features().is_previewed {
             self.scale = None;
         } else if self.scale.as_ref().is_none_or(|(of, _)| *of != scene.id) {
             let mut engine = RunSpec::of(scene).start();

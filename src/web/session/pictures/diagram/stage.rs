@@ -1,7 +1,7 @@
 //! The elements around the canvas: the caption, the sky background, the backdrop, and the world view that can
 //! replace the lanes.
 
-use lightcone_app::lab::{drawing, protocol};
+use lightcone_app::lab::protocol;
 use lightcone_app::picture::{PictureKind, scrolls};
 use lightcone_app::{Selection, screen};
 use lightcone_diagram::{Theme, svg};
@@ -168,7 +168,7 @@ impl Diagram {
     /// Magnifies a presented picture, and a drawing in a large window.
     fn magnify_in_lab(self, room: &El) {
         let (page, size, is_presented) = (self.page, dom::size_of(room), present::is_on(self.page));
-        let is_drawing = page.part(|model| drawing::current(model).is_some());
+        let is_drawing = page.part(|model| model.features().follows_drawing);
         let is_alone = page.part(|model| model.instrument().is_none() && model.others().is_empty());
         // The lanes of a picture that scrolls stand side by side, and need no height.
         let lane_count = page.part(|model| if scrolls(model) { 0 } else { model.trace().nodes() });

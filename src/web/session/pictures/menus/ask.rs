@@ -2,7 +2,6 @@
 //!
 //! Must not depend on the code that opens them.
 
-use lightcone_app::lab::protocol;
 use lightcone_app::lab::protocol::edits::{Edit, When};
 use lightcone_app::{Msg, screen};
 use lightcone_engine::base::{Duration, WallReading};
@@ -58,18 +57,18 @@ pub(super) fn clock(menus: Menus) -> El {
         let (node, _) = asked()?;
         Some(say!("ask.set-the-clock-of", node = menus.page.read(|model| model.shown_name(node).to_owned())))
     };
-    let is_protocol = menus.page.part(|model| protocol::current(model).is_some());
+    let has_dots = menus.page.part(|model| model.features().has_dots);
     let here = move || match asked() {
         Some((_, When::Event(_))) => say!("ask.this-event").to_owned(),
         Some((_, When::Start | When::Now)) | None => say!("ask.now").to_owned(),
     };
     let begins =
         el("select").child(el("option").text_by(here)).child(el("option").text(say!("ask.the-start")));
-    let field = el("label").class("field").has_by("hidden", move || !is_protocol.get());
+    let field = el("label").class("field").has_by("hidden", move || !has_dots.get());
     let field = field.child(el("span").text(say!("ask.from"))).child(begins.clone());
     let then = move |nanos: f64| {
         let Some((node, when)) = untrack(asked) else { return };
-        if is_protocol.get_untracked() {
+        if has_dots.get_untracked() {
             let is_from_start = begins.cast::<HtmlSelectElement>().is_some_and(|it| it.selected_index() == 1);
             menus.edit(&Edit::SetClock(if is_from_start { When::Start } else { when }, node, nanos as i64));
         } else {

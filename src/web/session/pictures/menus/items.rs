@@ -4,7 +4,7 @@
 //! is displayed.
 
 use lightcone_app::lab::protocol::edits::When;
-use lightcone_app::lab::{actions, protocol, written};
+use lightcone_app::lab::{actions, written};
 use lightcone_app::subject::Subject;
 use lightcone_app::{Model, Msg, NetworkMsg, Selection, Sight, ViewAs, ViewMsg, message_named, screen};
 use lightcone_engine::base::{Duration, NodeId, Sort};
@@ -96,7 +96,7 @@ pub(super) fn heading(menus: Menus, target: Target) -> MenuHeading {
 pub(super) fn items(menus: Menus, target: Target) -> Vec<Item> {
     match target {
         Target::Packet(name) => of_packet(menus, name),
-        Target::Message(name) if menus.page.read(is_protocol) => edits::of_message(menus, name),
+        Target::Message(name) if menus.page.read(has_dots) => edits::of_message(menus, name),
         Target::Message(name) => of_message(menus, name),
         Target::Event(node, event) => edits::of_dot(menus, node, event),
         Target::Partition(node, when) => edits::of_partition(menus, node, when),
@@ -114,12 +114,12 @@ fn act(menus: Menus, name: impl Into<String>, act: Act) -> Item {
     Item::when(is_possible, name, move || menus.page.send(Msg::Act(act.clone())))
 }
 
-fn is_protocol(model: &Model) -> bool {
-    protocol::current(model).is_some()
+fn has_dots(model: &Model) -> bool {
+    model.features().has_dots
 }
 
 pub(super) fn select(menus: Menus, selection: Selection) -> Item {
-    if menus.page.read(is_protocol) {
+    if menus.page.read(has_dots) {
         let show = move || crate::session::lab::drawer::show_details(menus.page, selection);
         return Item::new(say!("menu.details"), show);
     }
