@@ -17,11 +17,11 @@ use lightcone_words::translate;
 
 use super::switches::switch;
 use super::tools::field;
-use crate::kit::dom;
 use crate::kit::el::{El, button, el, follow};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
+use crate::kit::{dom, double_tap};
 use crate::session::page::Page;
 use crate::shell::address;
 
@@ -155,14 +155,19 @@ fn rows(page: Page, findings: Vec<Finding>) -> Vec<El> {
 fn opener(page: Page, finding: &Rc<Finding>) -> (El, Memo<bool>) {
     let (played, compared) = (Rc::clone(finding), Rc::clone(finding));
     let is_shown = page.slow_part(move |model| review::is_shown(model, &compared));
-    let play = move || {
+    let play = move |click: web_sys::MouseEvent| {
+        // The first tap moves the list, so the second of a double tap would land on another finding.
+        if double_tap::is_second(&click) {
+            return;
+        }
         page.act(|model| review::play(model, &played));
         // In a narrow window, the open list pushes the diagram out of view.
         if let Ok(Some(stage)) = document().query_selector(".lab-stage") {
             dom::when_settled(move || dom::reveal(stage));
         }
     };
-    (button("finding", play).flag_by("aria-current", move || is_shown.get()), is_shown)
+    let opener = el("button").class("finding").attr("type", "button").on("click", play);
+    (opener.flag_by("aria-current", move || is_shown.get()), is_shown)
 }
 
 /// Builds the assumption, fix and lesson of `finding`, which appear while its run `is_shown`.
