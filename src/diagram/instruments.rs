@@ -84,7 +84,7 @@ pub fn label_keys(trace: &Trace, message: MessageId) -> [String; 2] {
     let sent = trace.sent(message).map_or(0, |event| trace.at(event).0);
     let (from, to) = (trace.sender(message).0, trace.receiver(message).0);
     let nth = trace.message_ref(message, 0).nth;
-    ["x", "y"].map(|axis| format!("label {from} {to} {nth} {sent} {axis}"))
+    ["x", "y"].map(|axis| format!("label-{from}-{to}-{nth}-{sent}-{axis}"))
 }
 
 impl Input<'_> {

@@ -34,6 +34,7 @@ mod morals;
 mod networks;
 mod numbers;
 mod orientation;
+mod pacing;
 mod paper;
 pub mod pictures;
 mod points;

@@ -285,6 +285,23 @@ fn caption_and_diagrams_all_refer_to_the_same_purchase() {
 }
 
 #[test]
+fn picture_keeps_the_loss_that_the_caption_describes() {
+    let (mut play, mut kept) = (flipped(&[LOSS]), 0);
+    for _ in 0..60 {
+        play.update(PlayMsg::Tick(Duration::millis(900)));
+        let (caption, drawing) = (play.caption(), play.world(WORLD).drawing);
+        let Some(number) = caption.order.filter(|_| caption.text.contains("was lost")) else { continue };
+        let labels = crate::players::pictures::texts(&drawing, "callout");
+        kept += labels.iter().filter(|(text, _)| text.ends_with(&format!("lost (#{number})"))).count();
+        for figure in drawing.layers.iter().flatten().filter(|figure| figure.class == "callout") {
+            let Some(Hit::Message(message, _)) = figure.hit else { continue };
+            assert!(play.focus().unwrap().messages.contains(&message), "{}", caption.text);
+        }
+    }
+    assert!(kept > 10, "{kept}");
+}
+
+#[test]
 fn defence_gets_no_credit_when_purchases_succeed_because_the_firewall_opened() {
     let mut play = flipped(&[Flip::Fault(5, true)]);
     watch(&mut play, 17);

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use lightcone_diagram::instruments::{Action, Instrument};
+use lightcone_diagram::shape::Point;
 use lightcone_diagram::{Hit, label_placement};
 use lightcone_engine::base::MessageId;
 
@@ -25,7 +26,12 @@ pub(super) fn signs(model: &Model) -> BTreeMap<MessageId, &'static str> {
 }
 
 /// Adds icons to a specialised view (instrument) that show which messages a tap would drop or restore.
-pub(super) fn add(model: &Model, Instrument { drawing, targets, .. }: &mut Instrument) {
+/// Returns their centres. They keep the positions in `previous` where they can.
+pub(super) fn add(
+    model: &Model,
+    Instrument { drawing, targets, .. }: &mut Instrument,
+    previous: &[Point],
+) -> Vec<Point> {
     let (signs, mut all) = (signs(model), Vec::new());
     for target in targets.iter_mut().filter(|_| !signs.is_empty()) {
         let Action::Lose(name) = target.action else { continue };
@@ -35,5 +41,5 @@ pub(super) fn add(model: &Model, Instrument { drawing, targets, .. }: &mut Instr
             all.push((Hit::Message(message, name.copy), *sign, &mut target.area));
         }
     }
-    label_placement::add_badges(drawing, all);
+    label_placement::add_badges_at(drawing, all, previous)
 }

@@ -15,7 +15,12 @@ impl PictureCache {
     pub fn instrument(&mut self, model: &Model, size: (f64, f64)) -> Option<Result<Instrument, String>> {
         let mut drawn = self.twins(model, size).or_else(|| self.single(model, size))?;
         if let Some(drawn) = drawn.as_mut().ok().filter(|_| !self.is_still) {
-            super::badges::add(model, drawn);
+            let is_pinned = pacing::keeps_labels(model);
+            let has_tapped = is_pinned && pacing::added_acts(model) > 0;
+            let centres = super::badges::add(model, drawn, if has_tapped { &self.pins.badges } else { &[] });
+            if is_pinned {
+                self.pins.badges = centres;
+            }
         }
         Some(drawn)
     }

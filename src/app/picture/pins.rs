@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use lightcone_diagram::instruments::{Action, Instrument, label_keys};
+use lightcone_diagram::shape::Point;
 
 use crate::{Model, message_named, pacing};
 
@@ -12,6 +13,8 @@ pub(super) struct Pins {
     /// The lesson ID, step index and picture size for which the positions hold.
     place: (&'static str, usize, (f64, f64)),
     positions: BTreeMap<String, i64>,
+    /// The centres of the labels' badges in the previous picture.
+    pub badges: Vec<Point>,
 }
 
 impl Pins {

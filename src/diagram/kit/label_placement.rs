@@ -7,8 +7,8 @@
 mod badges;
 mod leaders;
 
-pub use self::badges::add_badges;
 pub(crate) use self::badges::{BADGE, add_clear_badges, badge};
+pub use self::badges::{add_badges, add_badges_at};
 use crate::shape::{Anchor, Drawing, Font, Hit, Point, Rect, Role, Shape, distance_to_segment};
 
 /// Cost of a position at which a label would be misleading. Lower costs only rank acceptable positions.

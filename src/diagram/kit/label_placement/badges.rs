@@ -18,8 +18,20 @@ pub(crate) fn badge(sign: &str, at: Point, owner: Option<Hit>) -> Figure {
 /// Adds a badge at the edge of each message's area, and enlarges the area to include it. Each tuple holds a
 /// message, the badge's symbol and the area.
 pub fn add_badges(drawing: &mut Drawing, all: Vec<(Hit, &str, &mut Rect)>) {
+    add_badges_at(drawing, all, &[]);
+}
+
+/// Adds badges like [`add_badges`], and returns their centres. A badge keeps its position in `previous` if
+/// that is still at the edge of its area.
+#[doc(hidden)]
+pub fn add_badges_at(
+    drawing: &mut Drawing,
+    all: Vec<(Hit, &str, &mut Rect)>,
+    previous: &[Point],
+) -> Vec<Point> {
+    let mut centres = Vec::new();
     if all.is_empty() {
-        return;
+        return centres;
     }
     let mut field = LabelPlacer::of(drawing);
     for (owner, _, area) in &all {
@@ -55,11 +67,14 @@ pub fn add_badges(drawing: &mut Drawing, all: Vec<(Hit, &str, &mut Rect)>) {
             (field.overlap_cost(own, &wish) + stray) as u32
                 + if field.has_room(own) { 0 } else { u32::from(u16::MAX) }
         };
-        let at = places.into_iter().min_by_key(cost).unwrap_or_default();
+        let kept = places.iter().copied().find(|at| previous.iter().any(|old| old.distance(*at) < 2.0));
+        let at = kept.or_else(|| places.into_iter().min_by_key(cost)).unwrap_or_default();
+        centres.push(at);
         field.block(at, BADGE / 2.0);
         *area = area.joined(Rect::around(at, (BADGE, BADGE)));
         drawing.layers.push(vec![badge(sign, at, Some(owner))]);
     }
+    centres
 }
 
 /// Adds a badge with the symbol `sign` to each moving message in `all`, to show what tapping it does. Skips
