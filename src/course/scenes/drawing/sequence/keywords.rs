@@ -1,6 +1,6 @@
-//! Looks for the words of `keywords.txt` in a label.
+//! Looks for the words of `vocabulary.txt` in a label.
 
-const FILE: &str = include_str!("keywords.txt");
+const FILE: &str = include_str!("vocabulary.txt");
 
 /// A list of words that suggest what a label means.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
