@@ -5,6 +5,7 @@
 //! |---|---|
 //! | `state`, `progress` | the current step and its phase; progress in all lessons |
 //! | `flow` | entering a step, and behaviour shared by all step kinds |
+//! | `hidden_facts` | what an unanswered step's picture hides, and whether another view shows it |
 //! | `open_question` | keeping the result hidden until a question is answered |
 //! | `tidying` | clearing state left by the previous screen |
 //! | `beats`, `replay` | the beats (short animations) before a step's task; playback after a change |
@@ -38,9 +39,10 @@ pub mod file;
 mod flips;
 mod flow;
 mod frame;
+#[doc(hidden)]
+mod hidden_facts;
 mod kinds;
 mod lab;
-#[doc(hidden)]
 pub mod open_question;
 #[doc(hidden)]
 pub mod pacing;
@@ -67,7 +69,7 @@ pub use cell::CellRun;
 pub use feedback::right_answer;
 pub(crate) use feedback::{plain, verdict};
 pub use flow::LessonMsg;
-pub use flow::visits::restore_solution;
+pub use flow::visits::{restore_attempt, restore_solution, save_attempt};
 pub use frame::Playing;
 pub(crate) use frame::reserved_lanes;
 pub(crate) use kinds::ByHand;

@@ -10,6 +10,7 @@
 //! | `view` | what the picture shows of the focused order |
 //! | `lanes` | one order as a space-time diagram |
 //! | `dares` | the current dare (a short task) and the completed ones |
+//! | `repair` | replays the order that a warm-up dare broke, with the visitor's defences |
 //! | `hurry` | fast-forwards to the order that completes a dare |
 //! | `day` | the last dare, a fixed run with a score |
 //! | `labels` | the names of switches and outcomes |
@@ -20,6 +21,7 @@ pub mod day;
 mod hurry;
 pub mod labels;
 mod lanes;
+mod repair;
 mod replay;
 mod round;
 mod saved;
@@ -34,6 +36,8 @@ use self::caption::Topic;
 pub use self::caption::{Caption, Mood};
 pub use self::dares::{DareCard, Dares};
 use self::day::{Day, Ending};
+#[doc(hidden)]
+pub use self::repair::Repair;
 pub use self::round::Round;
 pub use self::tally::{FlipLabel, Tile, Tiles};
 use crate::{Link, Selection};
@@ -105,6 +109,7 @@ pub struct Playground {
     /// The remaining real-time budget for fast-forwarding.
     hurry: Duration,
     dares: Dares,
+    repair: Option<Repair>,
     day: Option<Day>,
 }
 
@@ -123,6 +128,7 @@ impl Playground {
             is_touched: false,
             hurry: Duration::ZERO,
             dares,
+            repair: None,
             day: None,
         }
     }
@@ -137,6 +143,7 @@ impl Playground {
         };
         self.opened = parcel.map(|parcel| OpenOrder { number: parcel.order, selected: None, resumes: false });
         (self.round, self.is_playing, self.is_touched, self.day) = (round, false, true, None);
+        self.repair = None;
         self.renew_topic();
         true
     }
@@ -199,12 +206,7 @@ impl Playground {
                 self.renew_topic();
             }
             PlayMsg::Speed(speed) => self.speed = speed,
-            PlayMsg::Flip(flip) => {
-                self.close();
-                self.round.flip(flip);
-                (self.is_touched, self.hurry) = (true, hurry::FAST_FORWARD_BUDGET);
-                self.renew_topic();
-            }
+            PlayMsg::Flip(flip) => self.flip(flip),
             PlayMsg::Lose(message) => self.lose(message),
             PlayMsg::Open(number) => self.open(number),
             PlayMsg::Close => self.close(),
@@ -223,6 +225,7 @@ impl Playground {
             PlayMsg::ShowDare(place) => self.show_dare(place),
         }
         if !self.is_day() {
+            self.judge_repair();
             if let Some(dare) = self.dares.judge(self.round.ledger()) {
                 self.set_topic(
                     Topic::proof(dare, self.ledger()).unwrap_or_else(|| Topic::latest(&self.round)),
@@ -239,7 +242,18 @@ impl Playground {
         }
     }
 
+    fn flip(&mut self, flip: Flip) {
+        if self.try_repair(flip) {
+            return;
+        }
+        self.close();
+        self.round.flip(flip);
+        (self.is_touched, self.hurry) = (true, hurry::FAST_FORWARD_BUDGET);
+        self.renew_topic();
+    }
+
     fn show_dare(&mut self, index: usize) {
+        self.repair = None;
         if self.is_day() {
             self.update(PlayMsg::Reset);
             self.is_touched = true;
@@ -259,6 +273,7 @@ impl Playground {
     fn begin_day(&mut self, defences: [bool; 8]) {
         (self.round, self.opened, self.is_playing, self.is_touched) =
             (day::round(defences), None, false, true);
+        self.repair = None;
         self.renew_topic();
     }
 
@@ -295,7 +310,7 @@ impl Playground {
     /// Replaces a finished run with a new one that has the same switches, which bounds memory use.
     fn renew_round(&mut self) {
         if !self.is_day() && self.round.is_over() {
-            (self.round, self.opened) = (self.round.next(), None);
+            (self.round, self.opened, self.repair) = (self.round.next(), None, None);
             self.renew_topic();
         }
     }
@@ -348,7 +363,7 @@ impl Playground {
     fn replay_with_defence(&mut self, defence: Defence) {
         let Some(opened) = &mut self.opened else { return };
         opened.selected = None;
-        self.round.replay(opened.number, defence);
+        self.round.replay(opened.number, Flip::Defence(defence, true));
         (self.is_playing, self.is_touched) = (true, true);
         self.renew_topic();
     }

@@ -277,7 +277,7 @@ table! {
     TOOLS: Key = "tools", Tab, LeftOut;
     /// The draft ID and text that an editor shows, by editor ID.
     TAB_EDITOR: Family = "editor-", Tab, LeftOut;
-    /// The tab's own copy of [`UNFINISHED`].
+    /// The tab's own copy of [`UNFINISHED`], and the learner's changes to a lesson's goal.
     TAB_UNFINISHED: Family = "unfinished-", Tab, LeftOut;
     /// The index of the displayed problem of a mock exam, by the exam's path.
     EXAM_POSITION: Family = "exam-", Tab, LeftOut;

@@ -4,9 +4,9 @@ use lightcone_app::shell::Screen;
 use wasm_bindgen_futures::spawn_local;
 
 use crate::kit::el::{self, El, el};
-use crate::kit::frame;
 use crate::kit::prelude::*;
 use crate::kit::split::{BoxedFuture, SplitPoint, split};
+use crate::kit::{double_tap, frame};
 use crate::screens;
 use crate::session::root::{self, Attach, StartTiming};
 use crate::shell::host::{Host, split_point};
@@ -55,6 +55,7 @@ fn without_session(screen: Screen, visit: Visit, owner: Owner) {
 
 /// Builds everything except the session's UI, and returns the container for dialogs and other overlays.
 fn build(host: Host) -> El {
+    double_tap::watch();
     navigation::watch(host);
     drops::watch(host);
     theme::follow(host.theme);

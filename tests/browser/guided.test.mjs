@@ -220,9 +220,9 @@ function watchInk() {
   };
 }
 
-pageTest("the fog over what a node cannot see is labelled once, above the fog", { ...PHONE, hash: "#telemetry/second-opinion", released: ["telemetry"], before: watchInk }, async ({ page }) => {
+pageTest("the fog over what a node cannot see is labelled once, above the fog", { ...PHONE, hash: "#telemetry/second-opinion/show", released: ["telemetry"], before: watchInk }, async ({ page }) => {
   const says = "Hawaii cannot see this";
-  // On a phone the answers take the place of the bar.
+  // Only a lecture offers another picture before the answer, and on a phone the answers take the place of its bar.
   await page.setViewportSize({ width: 1440, height: 900 });
   await button(page, "Diagram").click();
   await page.setViewportSize(PHONE.viewport);

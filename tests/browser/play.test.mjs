@@ -143,19 +143,20 @@ pageTest("the next activity is offered after the learning path's last dare and o
   await page.waitForURL(/#step\/oven/);
 });
 
-pageTest("a newcomer who has broken the shop is offered its repair, and then the learning path", PLAY, async ({ page }) => {
-  const showDone = async (dares, name) => {
-    await page.evaluate((met) => (localStorage["lightcone-dares"] = met), dares);
-    await page.reload();
-    await button(page, "Play the shop game").click();
-    await page.getByRole("menuitem", { name }).click();
-  };
-  await showDone("pay-for-nothing pay-twice", /^2\./);
-  await button(page, "Skip the repair").waitFor();
+pageTest("a newcomer who has broken the shop repairs it under the same fault, and returns to the learning path", PLAY, async ({ page }) => {
+  await page.evaluate(() => (localStorage["lightcone-dares"] = "pay-for-nothing"));
+  await page.reload();
+  await button(page, "Task 2 of 8").waitFor();
+  for (const name of ["Latency is zero", "Retry"]) await row(page, name).click();
+  await button(page, "Play").click();
   await page.locator(".play-dare .primary", { hasText: "Repair the shop" }).click();
-  await button(page, "Task 3 of 8").waitFor();
-  await showDone("pay-for-nothing pay-twice survive-loss", /^3\./);
+  await page.getByText(/^Keep the fault\./).waitFor();
+  await button(page, "Skip the repair").waitFor();
+  await row(page, "Idempotency key").click();
+  await page.getByText(/^With the same fault, order \d+ is now served and paid once/).waitFor();
   await page.locator(".play-dare.is-met .primary", { hasText: /oven/ }).waitFor();
+  await page.evaluate(() => (location.hash = "#course"));
+  await page.getByText("The warm-up tasks in the shop are not counted.").waitFor();
 });
 
 pageTest("on a phone, the order that Ann paid twice opens with her retry and the second charge in view", { ...PLAY, viewport: { width: 390, height: 664 }, touch: true }, async ({ page }) => {

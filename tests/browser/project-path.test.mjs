@@ -34,8 +34,11 @@ function showsLine(field, pattern) {
   return document.elementFromPoint(left + 20, y) === field;
 }
 
+/** The fields that each exercise's code declares. */
+const FIELDS = { lamport: [/time: u64/], vector: [/me: usize,$/, /clock: Vec/], replica: [/value: u64/, /versions: Vec/] };
+
 for (const isPlain of [false, true]) {
-  pageTest(`the task, Skip and the first gap are in view in ${isPlain ? "the plain field" : "CodeMirror"}`, { ...BLANK, guided: true }, async ({ context, another }) => {
+  pageTest(`the task, Skip and the first gap or the fields are in view in ${isPlain ? "the plain field" : "CodeMirror"}`, { ...BLANK, guided: true }, async ({ context, another }) => {
     if (isPlain) await context.route(/\/editor\.js/, (route) => route.fulfill({ contentType: "text/javascript", body: "" }));
     const page = await another({ hash: "#write=lamport" });
     for (const viewport of [LAPTOP, PHONE]) {
@@ -47,8 +50,10 @@ for (const isPlain of [false, true]) {
         await opened(page, id);
         await inView(page.locator("#write .task"));
         await inView(button(page, "Skip for now"));
-        if (isPlain) await eventually.ok(() => page.locator("#write textarea").evaluate(showsLine, GAP), id);
-        else await inView(page.locator(".cm-line", { hasText: GAP }).first());
+        for (const line of viewport === PHONE ? FIELDS[id] : [GAP]) {
+          if (isPlain) await eventually.ok(() => page.locator("#write textarea").evaluate(showsLine, line), id);
+          else await inView(page.locator(".cm-line", { hasText: line }).first());
+        }
       }
     }
     await page.keyboard.press("Escape");

@@ -36,7 +36,7 @@ pageTest("Export saves the world view while that view is shown", async ({ page }
   assert.doesNotMatch(await exported(), /<title>Network</);
 });
 
-pageTest("in a lesson the world view shows only what the step's node knows", { guided: true, hash: "#thruster/1", released: ["thruster"] }, async ({ page, expectAccessible }) => {
+pageTest("in a lecture the world view shows only what the step's node knows", { guided: true, hash: "#thruster/1/show", released: ["thruster"] }, async ({ page, expectAccessible }) => {
   await button(page, "Network map").click();
   await world(page).getByRole("button", { name: /^Vega.*burns: \?.*not visible in this view/ }).waitFor();
   await expectAccessible();

@@ -154,26 +154,31 @@ pageTest("on a phone the open exercise's tab is in view", { ...PHONE, hash: "#wr
   await eventually.equal(isInView, true);
 });
 
-pageTest("on a phone lines keep their indentation, and the verdict and the task are in sight", PHONE, async ({ page, expectAccessible }) => {
-  const code = editor(page);
+pageTest("on a phone the task folds away, lines wrap, keys type symbols and the verdict stays below the code", { ...PHONE, touch: true }, async ({ page, expectAccessible }) => {
+  const [code, task, frame] = [editor(page), page.locator("#write .task"), page.locator("#write code-editor")];
   await page.getByText("Not written yet.").waitFor();
-  const text = (await code.text()).replace(GAP, "nwo");
-  await code.fill(text);
-  await page.getByText(/^Line \d+: /).waitFor();
-  await page.locator(".cm-line").first().evaluate((line) => line.scrollIntoView({ block: "center" }));
-  const { y, height } = await page.locator(".verdict").boundingBox();
-  assert.ok(y > 0 && y + height <= 740, `the verdict stands at ${y}`);
-  await page.locator(".cm-lineNumbers").getByText("2", { exact: true }).waitFor();
-  await eventually.ok(() => page.locator("#write").evaluate((it) => it.scrollWidth <= it.clientWidth), "only the editor scrolls sideways");
-  const tops = await page.locator(".cm-line").evaluateAll((all) => all.map((it) => it.getBoundingClientRect().y));
-  assert.equal(new Set(tops.slice(1).map((top, line) => Math.round(top - tops[line]))).size, 1, "no line wraps");
+  await code.box.waitFor();
+  assert.ok(await frame.evaluate((it) => parseFloat(getComputedStyle(it).fontSize) >= 14));
+  await frame.tap();
+  await task.waitFor({ state: "hidden" });
   await code.press("ControlOrMeta+End");
-  await code.type(`// ${"long ".repeat(15)}`);
-  await eventually.ok(() => code.box.evaluate((box) => box.parentElement.scrollLeft > 0), "the text scrolls with the caret");
+  for (const key of "(&);") await page.getByRole("group", { name: "Symbols" }).getByRole("button", { name: key, exact: true }).tap();
+  await code.type(` // ${"long ".repeat(15)}`);
+  assert.match(await code.text(), /\n\(&\); \/\/ long/, "the keys leave the focus in the editor");
+  await page.getByText(/^Line \d+: /).waitFor();
+  assert.ok(await code.box.evaluate(({ parentElement: it }) => it.scrollWidth <= it.clientWidth), "nothing scrolls sideways");
+
+  // The shorter window stands in for an on-screen keyboard.
+  for (const height of [740, 360]) {
+    await page.setViewportSize({ ...PHONE.viewport, height });
+    await eventually.ok(async () => {
+      const [line, keys, verdict] = await Promise.all([".cm-activeLine", ".symbol-keys", ".verdict"].map((it) => page.locator(it).boundingBox()));
+      return line.y > 0 && line.y + line.height <= keys.y + 2 && keys.y + keys.height <= verdict.y && verdict.y + 40 <= height;
+    }, `the edited line, the keys and the verdict are in view at ${height} px`);
+  }
   await page.locator('.answer[aria-busy="false"]').waitFor({ state: "attached" });
-  await page.getByText("The task", { exact: true }).click();
-  const task = await page.locator(".reminder p").boundingBox();
-  assert.ok(task.y > 0 && task.y + task.height <= 740, `the task stands at ${task.y}`);
+  await button(page, "The task").tap();
+  await task.waitFor();
   await expectAccessible({ include: "#write" });
 });
 

@@ -9,6 +9,7 @@
  * | Attribute | Holds |
  * |---|---|
  * | `data-mistakes` | JSON: errors with their source locations |
+ * | `data-exercise` | no value; if present, the editor gets the extensions of `phone.js` |
  * | `data-marked` | JSON: the first and last line of each highlighted range |
  * | `data-plain` | no value; if present, the text is not treated as Rust |
  * | `data-ran` | JSON: the `lines` that ran, and their `skipped` parts; if any ran, the rest is dimmed |
@@ -27,6 +28,7 @@ import { EditorState } from "@codemirror/state";
 import { EditorView, keymap } from "@codemirror/view";
 import { completion } from "./completion.js";
 import { markLines, markMistakes, markRun, scrollToLines } from "./marks.js";
+import { forPhones } from "./phone.js";
 import { setup } from "./setup.js";
 
 /** The `code-editor` custom element. */
@@ -92,7 +94,7 @@ export class CodeEditor extends HTMLElement {
 
   #state() {
     const field = this.#field;
-    const words = (this.dataset.words ?? "").split("\n").map((line) => line.split(/: (.*)/));
+    const words = Object.fromEntries((this.dataset.words ?? "").split("\n").map((line) => line.split(/: (.*)/)));
     const keys = keymap.of([
       { key: "Tab", run: (view) => this.#indents && indentMore(view), shift: (view) => this.#indents && indentLess(view) },
       // On a Mac `Mod` is Cmd, but the button's tooltip says Ctrl, so bind both.
@@ -106,9 +108,10 @@ export class CodeEditor extends HTMLElement {
     });
     const extensions = [
       this.hasAttribute("data-plain") ? [] : [rust(), completion(this.dataset)],
+      this.hasAttribute("data-exercise") ? forPhones(words.symbols) : [],
       keys,
       edits,
-      setup({ label: field.getAttribute("aria-label") ?? "", words: Object.fromEntries(words), isReadOnly: field.readOnly }),
+      setup({ label: field.getAttribute("aria-label") ?? "", words, isReadOnly: field.readOnly }),
     ];
     return EditorState.create({ doc: field.value, extensions });
   }

@@ -23,7 +23,7 @@ const BORDER = "1px solid var(--edge)";
  */
 const band = (token) => ({ boxShadow: `inset 3px 0 var(--${token})`, backgroundColor: `color-mix(in srgb, var(--${token}) 12%, transparent)` });
 
-// `--wrap` comes from the page's style sheet, as do the font and the height.
+// `--wrap` and `--keys` come from the page's style sheet, as do the font and the height.
 const theme = EditorView.theme({
   "&": { flex: "1 1 auto", minHeight: "0", color: "var(--ink)" },
   "&.cm-focused": { outline: "none" },
@@ -47,6 +47,8 @@ const theme = EditorView.theme({
   ".cm-searchMatch": { backgroundColor: "var(--tint-future)" },
   ".cm-searchMatch-selected": { backgroundColor: "var(--tint-future)", outline: "2px solid var(--future)" },
   ".cm-panels": { zIndex: "auto", borderColor: "var(--line)", backgroundColor: "var(--panel)", color: "var(--ink)", fontFamily: "var(--sans)" },
+  ".symbol-keys": { display: "var(--keys, flex)", gap: "3px", padding: "3px", overflowX: "auto", scrollbarWidth: "none" },
+  ".symbol-keys button": { flex: "1 0 28px", height: "36px", padding: "0", border: BORDER, borderRadius: "6px", background: "var(--raise)", color: "inherit", font: "1rem var(--mono)", touchAction: "manipulation" },
   ".cm-panel.cm-search": { paddingRight: "30px" },
   ".cm-panel.cm-search label": { display: "inline-flex", alignItems: "center", minHeight: "24px", fontSize: "inherit" },
   ".cm-panel.cm-search [name=close]": { width: "24px", height: "24px", color: "inherit" },

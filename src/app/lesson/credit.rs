@@ -51,6 +51,8 @@ impl Model {
     fn record_first_answer(&mut self) {
         let (guide, lesson) = (self.guide(), self.lesson_id());
         if let (Some(choice), place) = (guide.chosen.filter(|_| guide.asks()), guide.step) {
+            let is_first_try = guide.progress.awaits_first_answer(lesson, place);
+            self.lesson.watch_mut().is_first_try |= is_first_try;
             self.lesson.progress_mut().offer_first_answer(lesson, place, choice);
         }
     }
@@ -61,7 +63,7 @@ impl Model {
         self.record_first_answer();
         let (guide, lesson) = (self.guide(), self.lesson_id());
         match guide.recorded_choice() {
-            _ if !guide.asks() => {}
+            _ if !guide.asks() || guide.is_wrong_review(lesson) => {}
             Some(nth) => self.set_present_evidence(&format!("{ANSWER} {}", nth + 1)),
             None if guide.progress.way(lesson).done.contains(&guide.step) => {}
             None => self.set_present_evidence(SHOWN),

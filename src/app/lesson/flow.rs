@@ -293,10 +293,10 @@ impl Model {
         let node = |name: &String| self.trace().names().iter().position(|known| known == name);
         let node = |name: &String| node(name).map(|place| NodeId(place as u16));
         let lanes: Vec<NodeId> = look.lanes.iter().filter_map(node).collect();
-        let eyes = look.view_as.as_ref().filter(|_| asks).and_then(node);
+        let eyes = self.view_of_node(look.view_as.as_deref().filter(|_| asks));
         // A step that lists no lanes shows the scene's default lanes, not the previous step's.
         self.view.lanes = if lanes.is_empty() { crate::model::view_of(self.scene()).lanes } else { lanes };
-        self.view.view_as = eyes.map_or(ViewAs::Outside, |node| ViewAs::Node(node, Sight::Saw));
+        self.view.view_as = eyes;
         self.view.axis = match look.along {
             Along::Time => Axis::TrueTime,
             Along::Causes => Axis::Causal,
@@ -312,8 +312,14 @@ impl Model {
         let staging = self.guide().staging().cloned().unwrap_or_default();
         self.page.set(Panel::World, staging.is_world);
         // A node's view is always drawn to scale, and the outside view in the answer keeps that scale.
-        self.page.set(Panel::TrueScale, staging.is_true_scale || eyes.is_some());
+        self.page.set(Panel::TrueScale, staging.is_true_scale || eyes != ViewAs::Outside);
         self.show_instrument(staging.instrument);
+    }
+
+    /// Returns the view of the node called `name`, or the outside view if there is no such node.
+    pub(super) fn view_of_node(&self, name: Option<&str>) -> ViewAs {
+        let index = self.trace().names().iter().position(|known| Some(known.as_str()) == name);
+        index.map_or(ViewAs::Outside, |index| ViewAs::Node(NodeId(index as u16), Sight::Saw))
     }
 
     pub(super) fn select(&mut self, moment: &Moment) {

@@ -1,7 +1,7 @@
 //! Keeps a first answer a prediction, by watching the run while a question is unanswered.
 //!
-//! In a lesson, the run cannot be changed or played past the question. In lecture mode and in the step's Lab view it
-//! can, and the first answer is then recorded as shown.
+//! In a lesson, the run cannot be changed or played past the question, and a picture that hides something cannot be
+//! exchanged for another. Lecture mode and the step's Lab view allow both, and the first answer is then recorded as shown.
 
 use std::sync::OnceLock;
 
@@ -11,17 +11,20 @@ use lightcone_engine::sim::Position;
 use lightcone_words::say;
 
 use super::frame::{self, REVEAL_DURATION};
+use super::hidden_facts::{HidingPicture, restore_picture};
 use super::{Phase, Stop};
 use crate::comparing::Comparing;
 use crate::hand_in::evidence::SHOWN;
 use crate::subject::Subject;
-use crate::{LessonMsg, Model, Msg, Pace, Selection, ViewAs, screen};
+use crate::{LessonMsg, Model, Msg, Pace, Panel, Selection, ViewAs, screen};
 
 /// The state of the watch on the current step.
 #[derive(Default)]
 pub(super) struct Watch {
     /// Whether the learner opened this step, as opposed to a scene or a link that merely belongs to its lesson.
     pub is_opened: bool,
+    /// Whether the answer that was chosen in this visit to the step became the recorded first answer.
+    pub is_first_try: bool,
     /// The point at which the question is asked. It is cached, because finding it simulates the run.
     stop: OnceLock<Option<Stop>>,
     /// The displayed state at the last check. A restored session counts only once the learner moves or changes it.
@@ -52,6 +55,16 @@ pub fn is_locked(model: &Model) -> bool {
     model.guide().is_shown && !is_lecture(model) && question(model).is_some()
 }
 
+/// Returns whether the step offers no other view of its run, because its own picture hides something.
+pub fn withholds_views(model: &Model) -> bool {
+    model.guide().is_shown && !is_lecture(model) && HidingPicture::of(model).is_some()
+}
+
+/// Returns whether even a screen reader must not list the run's events, because the picture hides them on purpose.
+pub fn withholds_events(model: &Model) -> bool {
+    withholds_views(model) && HidingPicture::of(model).is_some_and(HidingPicture::conceals_events)
+}
+
 /// Returns the number of recorded turns that playback may reach.
 pub fn reachable_turns(model: &Model) -> u64 {
     let limit = (is_locked(model) && shows_own_run(model)).then(|| stop(model)).flatten();
@@ -69,13 +82,13 @@ pub fn set_lecture(model: &mut Model, is_lecture: bool) {
 }
 
 /// Returns whether the current step is a question whose first answer has yet to be recorded.
-fn is_at_stake(model: &Model) -> bool {
+pub fn is_at_stake(model: &Model) -> bool {
     let guide = model.guide();
     guide.asks() && guide.progress.awaits_first_answer(model.lesson_id(), guide.step)
 }
 
 /// Returns whether playback in the Lab would cost the learner their first answer.
-pub(super) fn is_at_stake_in_lab(model: &Model) -> bool {
+pub(crate) fn is_at_stake_in_lab(model: &Model) -> bool {
     !model.guide().is_shown && question(model).is_some() && is_at_stake(model)
 }
 
@@ -86,7 +99,7 @@ pub fn note(model: &Model) -> Option<&'static str> {
         None
     } else if guide.progress.first_answer(model.lesson_id(), guide.step_id()) == SHOWN {
         Some(say!("first-try.shown"))
-    } else if guide.phase == Phase::Asked && !is_at_stake(model) {
+    } else if !is_at_stake(model) && !guide.watch.is_first_try {
         Some(say!("first-try.used"))
     } else if model.lesson_id() == syllabus::ENDING.id {
         Some(say!("ending.first-counts"))
@@ -109,6 +122,10 @@ pub fn lab_warning(model: &Model) -> Option<&'static str> {
 pub(crate) fn intercept(model: &mut Model, msg: Msg) -> Option<Msg> {
     if matches!(msg, Msg::Open(_)) {
         model.lesson.watch_mut().is_opened = false;
+    }
+    if matches!(msg, Msg::Guide(LessonMsg::Show(false))) && withholds_views(model) {
+        // The lesson has no inspector, so the learner cannot know that the Lab would open with it.
+        model.page.set(Panel::Inspector, false);
     }
     let is_change =
         matches!(msg, Msg::Assume(..) | Msg::Dial(..) | Msg::Preset(..) | Msg::Seed(_) | Msg::Reset);
@@ -158,8 +175,11 @@ fn changes_question(model: &Model, msg: &Msg) -> bool {
 }
 
 /// Checks what is on screen after the model has changed. If that reveals the result of an unanswered question,
-/// returns to the question or records the first answer as shown.
+/// or a fact that its picture hides, returns to the question or records the first answer as shown.
 pub fn check(model: &mut Model) {
+    if withholds_views(model) && HidingPicture::of(model).is_some_and(|it| it.is_replaced(model)) {
+        restore_picture(model);
+    }
     let guide = model.guide();
     // Page Down in lecture mode reveals the result before the step is marked as answered.
     let is_revealing = guide.phase == Phase::Playing && guide.chosen.is_none();
@@ -172,7 +192,7 @@ pub fn check(model: &mut Model) {
     } else if (is_revealing || question(model).is_some()) && is_at_stake(model) {
         let seen = (model.position(), model.shown_now(), shows_own_run(model), model.view.view_as);
         let has_changed = model.lesson.watch_mut().seen.replace(seen).is_some_and(|before| before != seen);
-        if is_revealing || has_changed && shows_result(model) {
+        if is_revealing || shows_hidden_fact(model) || has_changed && shows_result(model) {
             let (lesson, step) = (model.lesson_id(), model.guide().step_id().to_owned());
             model.lesson.progress_mut().set_first_answer(lesson, &step, SHOWN);
         }
@@ -189,16 +209,19 @@ fn is_past(model: &Model, stop: Stop) -> bool {
     }
 }
 
+fn shows_hidden_fact(model: &Model) -> bool {
+    HidingPicture::of(model).is_some_and(|picture| {
+        // Before the first turn there are no events to reveal.
+        (model.position().turn > 0 || picture.conceals_state())
+            && (picture.is_replaced(model) || picture.is_extended_by_lab(model))
+    })
+}
+
 fn shows_result(model: &Model) -> bool {
     let Some(moment) = question(model) else { return false };
-    // Such a question is about another run or about what one node cannot see, so its result may come at any time.
+    // Such a question is about another run, so its result may come at any time.
     let is_other_run = moment.before.is_some() && !shows_own_run(model);
-    let is_other_view =
-        moment.look.view_as.as_deref().is_some_and(
-            |name| !matches!(model.view.view_as, ViewAs::Node(node, _) if model.name(node) == name),
-        );
-    (is_other_run || is_other_view) && model.position().turn > 0
-        || stop(model).is_some_and(|stop| is_past(model, stop))
+    is_other_run && model.position().turn > 0 || stop(model).is_some_and(|stop| is_past(model, stop))
 }
 
 fn return_to(model: &mut Model, stop: Stop) {

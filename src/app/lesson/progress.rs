@@ -91,7 +91,7 @@ impl Progress {
         Some(line)
     }
 
-    /// Returns `line` with the steps added that are completed in `stored`, so that a tab with older progress does not
+    /// Returns `line` with the steps added that are completed or corrected in `stored`, so that a tab with older progress does not
     /// erase another tab's results. Both are lines written by [`Progress::store`].
     #[doc(hidden)]
     pub fn keep_completed(line: &str, stored: &str) -> String {
@@ -103,7 +103,8 @@ impl Progress {
         );
         let merged = |word: &str| {
             let own = Record::read(word, false);
-            match stored.iter().find(|it| it.id == own.id && it.is_done && !own.is_done) {
+            let is_better = |it: &Record| it.is_done && (!own.is_done || own.is_missed && !it.is_missed);
+            match stored.iter().find(|it| it.id == own.id && is_better(it)) {
                 Some(done) => Record { is_done: true, is_missed: done.is_missed, ..own }.word(),
                 None => word.to_owned(),
             }

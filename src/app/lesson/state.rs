@@ -447,7 +447,7 @@ impl LessonState {
         let guide = &mut self.guide;
         let is_right =
             guide.present().and_then(|step| Some(step.choices.get(guide.recorded_choice()?)?.is_right));
-        if !guide.is_cluster() {
+        if !guide.is_cluster() && !guide.is_wrong_review(id) {
             guide.progress.done(id, guide.step, is_right);
         }
     }

@@ -6,6 +6,7 @@ use lightcone_diagram::{Axis, Stage, View};
 
 use super::PictureCache;
 use crate::lab::camera;
+use crate::lesson::open_question;
 use crate::subject::Subject;
 use crate::{Model, pacing};
 
@@ -63,7 +64,7 @@ impl PictureCache {
                 positions: pinned.as_ref().unwrap_or(&state.positions),
                 taps: &crate::screen::node_taps(model),
                 pointed: state.pointed,
-                is_asking: model.has_open_question(),
+                is_asking: model.has_open_question() || open_question::is_at_stake_in_lab(model),
                 is_network: model.is_network(),
                 is_stepped: model.guide().stepped_to == Some(model.position()) && !model.is_moving(),
             })

@@ -128,6 +128,11 @@ impl Dares {
         Dare::ALL.get(self.shown).copied().filter(|_| !self.is_met(self.shown))
     }
 
+    /// Returns the current dare if it is completed.
+    pub(super) fn completed(&self) -> Option<Dare> {
+        Dare::ALL.get(self.shown).copied().filter(|_| self.is_met(self.shown))
+    }
+
     /// Returns the dare that the visitor has selected but not yet completed.
     pub(super) fn pursued(&self) -> Option<Dare> {
         self.open().filter(|_| self.is_chosen)

@@ -280,14 +280,18 @@ impl Round {
         }
     }
 
-    /// Rewinds to the start of order `number` and enables `defence`. The visitor's actions during that order
+    /// Rewinds to the start of order `number` and applies `change`. The visitor's actions during that order
     /// are repeated.
-    pub(super) fn replay(&mut self, number: u32, defence: Defence) {
+    pub(super) fn replay(&mut self, number: u32, change: Flip) {
         let Some(order) = find_order(self.ledger(), number).cloned() else { return };
         let until = if order.is_settled { order.changed } else { self.now };
-        let during = self.ledger().flips().iter().filter(|(at, flip)| {
-            (order.begun..until).contains(at) && !matches!(flip, Flip::Defence(other, _) if *other == defence)
-        });
+        let is_overridden = |flip: &Flip| match (*flip, change) {
+            (Flip::Defence(one, _), Flip::Defence(other, _)) => one == other,
+            (Flip::Timeout(_), Flip::Timeout(_)) => true,
+            _ => false,
+        };
+        let flips = self.ledger().flips().iter();
+        let during = flips.filter(|(at, flip)| (order.begun..until).contains(at) && !is_overridden(flip));
         let mut interventions: Vec<_> = during.map(|&(at, flip)| (at, Intervention::Flip(flip))).collect();
         for &message in &order.messages {
             if let Some(parcel) =
@@ -300,7 +304,7 @@ impl Round {
             }
         }
         self.seek(TrueTime(order.begun.0.saturating_sub(1)));
-        self.flip(Flip::Defence(defence, true));
+        self.flip(change);
         for (at, intervention) in interventions {
             match intervention {
                 Intervention::Flip(flip) => {

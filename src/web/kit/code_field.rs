@@ -146,10 +146,11 @@ fn editor_element(tag: &str) -> El {
 }
 
 /// Returns the UI labels to pass to the JavaScript editor, one `name: text` pair per line. The names must
-/// match those in `www/editor/setup.js`.
+/// match those in `www/editor`.
 fn words() -> String {
     let words = [
         ("keys", say!("write.keys")),
+        ("symbols", say!("write.symbols")),
         ("find", say!("editor.find")),
         ("next", say!("editor.next")),
         ("previous", say!("editor.previous")),

@@ -1,10 +1,16 @@
 //! Guards against double taps and double clicks where the first tap changes what the second would hit.
 //!
 //! The browser's click count is enough if the control stays in place. Use [`FirstTap`] if a different control
-//! moves under the finger, because the browser may then restart its count.
+//! moves under the finger, because the browser may then restart its count. Mark a control that leads to another
+//! screen with [`once`].
 
-use web_sys::MouseEvent;
+use std::cell::Cell;
 
+use wasm_bindgen::JsCast;
+use web_sys::{Element, MouseEvent, PointerEvent};
+
+use crate::kit::dom;
+use crate::kit::el::El;
 use crate::kit::prelude::*;
 
 /// Time limit for the second click of a double click, in milliseconds.
@@ -21,6 +27,38 @@ pub fn is_repeat(click: &MouseEvent) -> bool {
 /// ignore an accidental double click while still allowing deliberate repeated clicking.
 pub fn is_second(click: &MouseEvent) -> bool {
     click.detail() == 2
+}
+
+/// Marks a control that leads to another screen, such as *Next*. The second tap of a double tap on it is
+/// ignored, whatever has appeared in its place.
+pub fn once(control: El) -> El {
+    control.attr("data-once", "")
+}
+
+/// Installs the listeners that implement [`once`] for the lifetime of the page.
+pub fn watch() {
+    let (is_touch, first_tap) = (StoredValue::new(false), FirstTap::new());
+    dom::listen_first(&window(), "pointerdown", move |event: PointerEvent| {
+        is_touch.set_value(event.pointer_type() == "touch");
+    });
+    let follows_marked = Cell::new(false);
+    dom::listen_first(&window(), "click", move |click: MouseEvent| {
+        // The keyboard and scripts have no click count.
+        if click.detail() == 0 {
+            return;
+        }
+        // Safari counts every tap of a finger as a first click.
+        let may_be_repeat = is_repeat(&click) || is_touch.get_value();
+        if follows_marked.take() && is_second(&click) || may_be_repeat && first_tap.is_repeated_by(&click) {
+            click.prevent_default();
+            return click.stop_immediate_propagation();
+        }
+        let target = click.target().and_then(|target| target.dyn_into::<Element>().ok());
+        if target.is_some_and(|it| matches!(it.closest("[data-once]"), Ok(Some(_)))) {
+            follows_marked.set(true);
+            first_tap.note(&click);
+        }
+    });
 }
 
 /// The time and position of a tap, recorded to detect a double tap. Copies of this handle share state.

@@ -17,6 +17,7 @@ use lightcone_formats::notation::source::from_run;
 
 use self::solved::Solved;
 use crate::kit::dom;
+use crate::kit::double_tap::once;
 use crate::kit::el::{El, button, el};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
@@ -98,7 +99,7 @@ fn next_button(address: Address) -> El {
         _ => (Some(solved::random_seed(address.seed)), say!("practise.another")),
     };
     let fragment = Route::Practice(seed.map(|seed| Address { seed, ..address })).to_fragment();
-    button("", move || crate::shell::address::go(&fragment)).text(name)
+    once(button("", move || crate::shell::address::go(&fragment))).text(name)
 }
 
 /// Builds the links for choosing a practice problem's difficulty. Most kinds of problem have three sizes. The

@@ -29,6 +29,7 @@ use lightcone_course::lesson::syllabus::puzzle_sets;
 use wasm_bindgen_futures::spawn_local;
 
 pub(crate) use self::table::{GameHandle, Hooks, admit};
+use crate::kit::double_tap::once;
 use crate::kit::el::{El, button, el, follow};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
@@ -264,7 +265,7 @@ impl Step {
         let onward = match next.filter(|_| !own.is_some_and(next::has_led_to)) {
             Some(next) => {
                 let name = if next == END { say!("puzzle-ladder.to-end") } else { say!("puzzles.next") };
-                button("", move || address::go(&fragment(&next))).text(name)
+                once(button("", move || address::go(&fragment(&next)))).text(name)
             }
             None => next::after(self.host, own).plain_button(self.host),
         };

@@ -318,7 +318,12 @@ impl Page {
             return;
         }
         self.mirrors.with_value(|mirrors| mirrors.renew(&change));
+        let was_at_stake = self.read(open_question::is_at_stake);
         self.model.update_value(|model| model.dispatch(Msg::Page(change)));
+        // A panel can reveal what a question hides, which changes the learner's progress.
+        if was_at_stake && !self.read(open_question::is_at_stake) {
+            return self.notify_changed();
+        }
         self.update_mirrors();
     }
 

@@ -10,6 +10,7 @@ use lightcone_app::route::Route;
 use lightcone_app::storage_keys::{FOLLOWED, IN_LAB, LAST_LESSON};
 use lightcone_app::titles;
 
+use crate::kit::double_tap::once;
 use crate::kit::el::{self, El, el};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
@@ -220,7 +221,7 @@ impl Next {
 
     fn labelled(&self, host: Host, label: &str) -> El {
         let next = self.clone();
-        el::button("to-next", move || next.go(host))
+        once(el::button("to-next", move || next.go(host)))
             .text(label)
             .child(el("span").attr("aria-hidden", "true").text(" →"))
     }

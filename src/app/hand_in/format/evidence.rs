@@ -48,9 +48,11 @@ pub(crate) fn is_well_formed(evidence: &str) -> bool {
 
 /// Serialises a run that solved the lesson task `goal`, so that a grader can replay it.
 pub(crate) fn of_run(goal: &Moment, run: &RunSpec) -> String {
-    if !is_offered(goal, run) {
-        return OTHER.to_owned();
-    }
+    if is_offered(goal, run) { write(goal, run) } else { OTHER.to_owned() }
+}
+
+/// Serialises `run` as its difference from the run of the task `goal`, for [`read`].
+pub(crate) fn write(goal: &Moment, run: &RunSpec) -> String {
     let mut words = vec![RUN.to_owned()];
     words.extend(changes(&goal.run, run).into_iter().map(|(name, value)| format!("{name}={value}")));
     if run.tape != goal.run.tape {

@@ -1,6 +1,6 @@
 //! Saves a step's state when the learner leaves it, and restores that state on the next visit.
 
-use lightcone_course::lesson::StepKind;
+use lightcone_course::lesson::{Moment, StepKind};
 use lightcone_course::scenes::RunSpec;
 use lightcone_engine::sim::Position;
 
@@ -31,6 +31,23 @@ struct SavedStep {
     is_over: bool,
 }
 
+impl SavedStep {
+    fn of_goal(model: &Model, run: RunSpec, at: Position, is_over: bool) -> Self {
+        let (lesson, step) = (model.lesson_id(), model.guide().step);
+        Self {
+            lesson,
+            step,
+            chosen: None,
+            corrected: None,
+            is_credited: false,
+            is_committed: false,
+            run,
+            at,
+            is_over,
+        }
+    }
+}
+
 impl Visits {
     /// Discards the saved steps of a lesson whose source has been replaced.
     pub(crate) fn forget(&mut self, lesson: &str) {
@@ -50,6 +67,36 @@ pub fn restore_solution(model: &mut Model) {
     }
 }
 
+/// Serialises the learner's changes to the run of a goal, for [`restore_attempt`]. Returns an empty string if there
+/// are none, and `None` if no goal is shown.
+pub fn save_attempt(model: &Model) -> Option<String> {
+    let goal = shown_goal(model).filter(|_| !model.shows_search_result())?;
+    Some(if model.session.is_run_of(&goal.run) {
+        String::new()
+    } else {
+        evidence::write(goal, &model.spec())
+    })
+}
+
+/// Shows the current goal with the changes that [`save_attempt`] serialised, or else as the learner solved it.
+pub fn restore_attempt(model: &mut Model, saved: &str) {
+    let step = model.guide().lesson(model.lesson_id()).and_then(|it| it.steps.get(model.guide().step));
+    let goal = step.and_then(|step| step.moment.as_ref()).filter(|_| !saved.is_empty());
+    let Some(run) = goal.filter(|it| it.solution.is_some()).and_then(|goal| evidence::read(goal, saved))
+    else {
+        return restore_solution(model);
+    };
+    if model.guide().is_shown {
+        // A goal finds its own stopping point.
+        model.restore_step(SavedStep::of_goal(model, run, Position::default(), false));
+    }
+}
+
+fn shown_goal(model: &Model) -> Option<&Moment> {
+    let guide = model.guide();
+    model.present_moment().filter(|_| model.has_lesson() && guide.is_shown && guide.kind() == StepKind::Goal)
+}
+
 fn stored_solution(model: &Model) -> Option<SavedStep> {
     let (guide, lesson) = (model.guide(), model.lesson_id());
     let record = Some(model.present_evidence()).filter(|it| guide.is_shown && evidence::kind(it) == RUN)?;
@@ -60,17 +107,7 @@ fn stored_solution(model: &Model) -> Option<SavedStep> {
     }
     let run = evidence::read(goal, record)?;
     let Stop { at, is_over, .. } = Stop::of(&goal.until.reach(&run)?);
-    Some(SavedStep {
-        lesson,
-        step: guide.step,
-        chosen: None,
-        corrected: None,
-        is_credited: false,
-        is_committed: false,
-        run,
-        at,
-        is_over,
-    })
+    Some(SavedStep::of_goal(model, run, at, is_over))
 }
 
 impl Model {
@@ -133,7 +170,7 @@ impl Model {
         });
         let is_begun = guide.kind().is_game()
             && moment
-                .and_then(lightcone_course::lesson::Moment::reach_question)
+                .and_then(Moment::reach_question)
                 .is_some_and(|it| it.engine.turns() < self.position().turn);
         let (run, at) = match self.lesson.interrupted() {
             Some(interrupted) => (interrupted.run.clone(), interrupted.at),

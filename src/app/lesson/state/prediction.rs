@@ -21,6 +21,15 @@ impl Guide {
         if self.is_credited { self.right_choice() } else { self.chosen }
     }
 
+    /// Returns whether the chosen answer is wrong although the learner has already completed this question in the
+    /// lesson `id`. Such an answer is shown, but not recorded.
+    pub(crate) fn is_wrong_review(&self, id: &str) -> bool {
+        let way = self.progress.way(id);
+        self.recorded_choice().is_some_and(|nth| Some(nth) == self.wrong_choice())
+            && way.done.contains(&self.step)
+            && !way.missed.contains(&self.step)
+    }
+
     /// Returns whether the run has shown the chosen answer to be wrong, and it has not been corrected yet.
     #[doc(hidden)]
     pub fn is_refuted(&self) -> bool {

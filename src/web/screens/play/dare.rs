@@ -2,7 +2,7 @@
 //! or a returning user's next activity.
 
 use lightcone_app::next::PathItem;
-use lightcone_app::play::{DareCard, Dares, PlayMsg, Playground};
+use lightcone_app::play::{DareCard, Dares, PlayMsg, Playground, Repair};
 use lightcone_course::scenes::shop::Dare;
 use web_sys::MouseEvent;
 
@@ -17,9 +17,6 @@ use crate::shell::next::{self, Next};
 
 /// The element ID of the button that opens the menu of playground challenges (dares).
 const LIST: &str = "play-dares";
-
-/// The first dare that asks the user to defend the shop instead of breaking it.
-const REPAIR: Dare = Dare::SurviveLoss;
 
 /// The state of the welcome message that tells a returning user what to do next. It is not shown if the next
 /// activity is one of the playground's own challenges (dares).
@@ -73,21 +70,23 @@ pub(super) fn headlines(play: Play, Welcome { shown, is_dismissed }: Welcome) ->
 /// They normally lead to the next item in the recommended course order. If challenges remain, only the next
 /// challenge is offered in three cases: in an embedded page, in lecture mode, or when the user is not
 /// following that order. A user who has only broken the shop is first offered its repair.
-fn continue_buttons(play: Play, dare: Option<Dare>, are_all_met: bool) -> Vec<El> {
+fn continue_buttons(play: Play, dare: Option<Dare>, are_all_met: bool, can_repair: bool) -> Vec<El> {
     let host = play.host;
     let is_done = |dare| untrack(|| next::is_done(host, PathItem::Dare(dare)));
-    let needs_repair = matches!(dare, Some(Dare::PayForNothing | Dare::PayTwice)) && !is_done(REPAIR);
-    // The repair is not on the learning path, which resumes after the dare that led to it.
-    let rejoins_path = dare == Some(REPAIR) && is_done(Dare::PayTwice);
+    // The third dare is not on the learning path, which resumes after the second.
+    let rejoins_path = dare == Some(Dare::SurviveLoss) && is_done(Dare::PayTwice);
     let ended = if rejoins_path { Some(Dare::PayTwice) } else { dare }.map(PathItem::Dare);
-    let labelled = |class, msg, label: &str| {
+    let to_dare = |class, msg| {
         let show = move || {
             play.send(msg);
             stage::focus(LIST);
         };
-        button(class, show).text(label)
+        double_tap::once(button(class, show)).text(say!("playground.next-dare"))
     };
-    let to_dare = |class, msg| labelled(class, msg, say!("playground.next-dare"));
+    let repair = move || {
+        play.change(Playground::begin_repair);
+        stage::focus(LIST);
+    };
     let is_on_path = host.course.get().is_listed || ended.is_some_and(|ended| next::is_on_path(host, ended));
     if !are_all_met && (host.is_embedded || play.is_lecture() || !is_on_path) {
         return vec![to_dare("primary", PlayMsg::NextDare)];
@@ -95,22 +94,36 @@ fn continue_buttons(play: Play, dare: Option<Dare>, are_all_met: bool) -> Vec<El
     match next::after(host, ended) {
         Next { item: PathItem::Dare(dare), .. } => vec![to_dare("primary", PlayMsg::ShowDare(dare as usize))],
         next if are_all_met => vec![next.button(host)],
-        next if needs_repair => vec![
-            button("link", move || next.go(host)).text(say!("playground.skip-repair")),
-            labelled("primary", PlayMsg::ShowDare(REPAIR as usize), say!("playground.repair")),
+        next if can_repair => vec![
+            skip_repair(play, next),
+            double_tap::once(button("primary", repair)).text(say!("playground.repair")),
         ],
         next => vec![to_dare("link", PlayMsg::NextDare), next.button(host)],
     }
 }
 
+fn skip_repair(play: Play, next: Next) -> El {
+    double_tap::once(button("link", move || next.go(play.host))).text(say!("playground.skip-repair"))
+}
+
 fn card(play: Play, stays: RwSignal<bool>) -> El {
-    let card = play.part(|state| state.dares().card(state.ledger()));
+    // A repair takes the place of the dare that led to it.
+    let repair = play.part(Playground::repair);
+    let card = play.part(|state| {
+        let card = state.dares().card(state.ledger());
+        match state.repair() {
+            Some(repair) => DareCard { is_met: repair.is_done(), progress: (0, 1), ..card },
+            None => card,
+        }
+    });
     let hinted = RwSignal::new(None);
     // The hint is hidden again when the dare changes or is completed.
     let state = move || card.with(|card| (card.number, card.is_met));
     let has_hint = move || hinted.get() == Some(state());
     let challenge = play.part(Playground::challenge);
     let heading = move || match card.get() {
+        card if card.is_met && repair.get().is_some() => say!("playground.repair-done").to_owned(),
+        _ if repair.get().is_some() => say!("playground.repair-title").to_owned(),
         card if card.are_all_met => say!("playground.dares-met").to_owned(),
         card if card.is_met => say!("playground.dare-met", number = card.number),
         card => say!("playground.dare", number = card.number, count = Dares::COUNT),
@@ -122,6 +135,7 @@ fn card(play: Play, stays: RwSignal<bool>) -> El {
     let score = play.part(Playground::running_score);
     let text = move || match score.get() {
         Some(score) => say!("playground.day.running", score),
+        None if let Some(repair) = repair.get() => repair.text(),
         None => challenge.get().unwrap_or_else(|| card.with(DareCard::text)),
     };
     let hint = button("link", move || hinted.set(untrack(|| (!has_hint()).then(state))))
@@ -129,6 +143,9 @@ fn card(play: Play, stays: RwSignal<bool>) -> El {
         .has_by("hidden", move || state().1)
         .text(say!("playground.hint"));
     let met = Memo::new(move || card.with(|card| card.is_met.then_some((card.dare, card.are_all_met))));
+    let hint_text = move || repair.get().map_or_else(|| card.with(DareCard::hint), |it| it.hint().to_owned());
+    let can_repair = play.part(Playground::can_repair);
+    let is_repairing = play.part(|state| state.repair().map(Repair::is_done) == Some(false));
     let is_day = play.part(Playground::is_day);
     // Use one button for all phases of the day challenge, so that it keeps focus.
     let onward = play.part(|state| match (state.is_day(), state.ending()) {
@@ -149,6 +166,9 @@ fn card(play: Play, stays: RwSignal<bool>) -> El {
     let opener = button("link", || {}).attr("id", LIST).text_by(heading);
     let [opener, list] = dares(play, stays, opener);
     let others = el("div").child(el("b").text_by(progress)).child(hint).shows(move || {
+        if is_repairing.get() {
+            return vec![skip_repair(play, next::after(play.host, Some(PathItem::Dare(Dare::PayTwice))))];
+        }
         Vec::from_iter(
             next::to_lab().filter(|_| !play.host.is_embedded && !play.is_lecture() && met.get().is_none()),
         )
@@ -160,14 +180,17 @@ fn card(play: Play, stays: RwSignal<bool>) -> El {
         .children([
             el("h2").attr("aria-live", "polite").child(opener),
             list,
-            el("p").attr("aria-live", "polite").child(el("span").text_by(text)).shows(move || {
-                Vec::from_iter(has_hint().then(|| el("small").text(&card.with(DareCard::hint))))
-            }),
+            el("p")
+                .attr("aria-live", "polite")
+                .child(el("span").text_by(text))
+                .shows(move || Vec::from_iter(has_hint().then(|| el("small").text(&hint_text())))),
             others,
             onward,
         ])
         .shows(move || {
-            met.get().map(|(dare, are_all_met)| continue_buttons(play, dare, are_all_met)).unwrap_or_default()
+            met.get()
+                .map(|(dare, are_all_met)| continue_buttons(play, dare, are_all_met, can_repair.get()))
+                .unwrap_or_default()
         })
 }
 

@@ -12,6 +12,7 @@ use lightcone_app::route::Route;
 use lightcone_app::storage_keys::{EXAM_ANSWERS, EXAM_POSITION, LATEST_EXAM};
 
 use super::{problem, solved};
+use crate::kit::double_tap::once;
 use crate::kit::el::{El, button, el, follow};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
@@ -161,7 +162,7 @@ impl ExamScreen {
                 }
             });
         });
-        let next = button("primary", move || self.go(index + 1)).text(say!("practise.next"));
+        let next = once(button("primary", move || self.go(index + 1))).text(say!("practise.next"));
         problem::board(attempt, None, false, None, Some(next))
     }
 

@@ -9,6 +9,7 @@ use web_sys::{Element, Event, HtmlElement};
 
 use super::GameHandle;
 use crate::kit::dom;
+use crate::kit::double_tap::once;
 use crate::kit::el::{El, button, el};
 use crate::kit::icons::{BACK, RESTART, STAR, icon};
 use crate::kit::menu::{self, Item};
@@ -54,7 +55,7 @@ pub(super) fn primary(table: GameHandle, class: &str) -> El {
 /// Builds the button that advances a puzzle to whatever comes next. If the learner must next pick a bug fix,
 /// clicking it calls `choose` with the button's element.
 fn next_action_button(table: GameHandle, class: &str, choose: impl Fn(&Element) + 'static) -> El {
-    let (own, name) = (button(class, || {}), table.part(name));
+    let (own, name) = (once(button(class, || {})), table.part(name));
     let at = own.raw().clone();
     let go_on = move |_: Event| match table.read(Game::next) {
         None | Some(Next::Wait) => {}

@@ -9,6 +9,7 @@ use lightcone_diagram::{Theme, svg};
 
 use super::ladder::{marks, puzzle_link};
 use super::{fragment, heading};
+use crate::kit::double_tap::once;
 use crate::kit::el::{El, button, el};
 use crate::kit::words::say;
 use crate::shell::host::Host;
@@ -42,7 +43,7 @@ pub(super) fn view(host: Host, ladder: &Ladder) -> El {
     let shared = title.clone();
     let share = button("", move || host.share(&shared, fragment(END))).text(say!("share.open"));
     let onward = move || match open.clone() {
-        Some(Puzzle { id, spec, .. }) => button("primary to-next", move || address::go(&fragment(&id)))
+        Some(Puzzle { id, spec, .. }) => once(button("primary to-next", move || address::go(&fragment(&id))))
             .text(&say!("lesson.next-is", what = spec.title))
             .child(el("span").attr("aria-hidden", "true").text(" →")),
         None => next::after(host, None).button(host),

@@ -40,6 +40,9 @@ const HEADING: &str = "write-heading";
 /// The element ID of the button that reveals the hints and the solution.
 const HINT_BUTTON: &str = "write-hint";
 
+/// The media query for windows that have room for either the task or a usable editor. `write.css` has the same.
+const NARROW: &str = "(width < 1000px) or (height < 600px)";
+
 /// The name of the macro that marks a gap in the starter code.
 const GAP_MACRO: &str = "todo";
 
@@ -89,6 +92,8 @@ struct OpenExercise {
     state: RwSignal<State>,
     /// Whether the code has changed since it was last checked.
     is_stale: RwSignal<bool>,
+    /// Whether a narrow window hides the task to make room for the editor.
+    is_task_folded: RwSignal<bool>,
     /// The number of hints revealed.
     hints: RwSignal<usize>,
     /// Whether the learner is being asked to confirm that they want to see the solution.
@@ -164,6 +169,18 @@ fn first_gap(text: &str) -> Option<u32> {
     u32::try_from(text.lines().position(has_gap)? + 1).ok()
 }
 
+/// Returns the one-based numbers of the lines that declare the structs, with their fields.
+fn struct_lines(text: &str) -> Vec<u32> {
+    let (mut lines, mut is_inside) = (Vec::new(), false);
+    for (number, line) in (1..).zip(text.lines()) {
+        is_inside = line.starts_with("struct ") || is_inside && !line.starts_with('}');
+        if is_inside {
+            lines.push(number);
+        }
+    }
+    lines
+}
+
 /// Returns an exercise's title, prefixed with a tick if it is solved.
 pub fn marked(page: Page, id: &str, english: &'static str) -> String {
     let title = titles::exercise(id, english);
@@ -190,6 +207,7 @@ pub fn exercise(page: Page, id: &str, linked: Option<String>) -> El {
         before: RwSignal::new(None),
         state: RwSignal::new(State::Loading),
         is_stale: RwSignal::new(false),
+        is_task_folded: RwSignal::new(false),
         hints: RwSignal::new(0),
         is_confirming: RwSignal::new(false),
         hint_tap: FirstTap::new(),
@@ -202,6 +220,7 @@ pub fn exercise(page: Page, id: &str, linked: Option<String>) -> El {
     let heading = el("div")
         .class("write-head")
         .child(el("h3").attrs(&[("id", HEADING), ("tabindex", "-1")]).text(name))
+        .child(writing.task_toggle())
         .shows(move || Vec::from_iter(writing.skip_button()));
     let aids = el("div")
         .class("aids")
@@ -214,6 +233,7 @@ pub fn exercise(page: Page, id: &str, linked: Option<String>) -> El {
         .child(el("p").class("muted small").children(with_inline_code(say!("write.known"))));
     el("section")
         .class("write")
+        .class_by("is-folded", move || writing.is_task_folded.get())
         .attr_by("aria-label", move || Some(title()))
         .child(heading)
         .child(writing.task().class("task"))
@@ -385,6 +405,23 @@ impl OpenExercise {
         })
     }
 
+    /// Builds the button that folds and unfolds the task in a narrow window.
+    fn task_toggle(self) -> El {
+        button("link task-toggle", move || self.is_task_folded.update(|is_folded| *is_folded = !*is_folded))
+            .flag_by("aria-expanded", move || !self.is_task_folded.get())
+            .text(say!("write.task"))
+    }
+
+    /// Gives the editor the task's room, because the learner has started to work in it.
+    fn fold_task(self) {
+        if dom::matches(NARROW) && !self.is_task_folded.get_untracked() {
+            self.is_task_folded.set(true);
+            if let Some(dialog) = dom::by_id("write") {
+                dialog.set_scroll_top(0);
+            }
+        }
+    }
+
     /// Returns the source error reported by the latest check, if any.
     fn mistake(self) -> Option<SourceError> {
         self.state.with(|state| match state.verdict() {
@@ -404,15 +441,25 @@ impl OpenExercise {
             mistakes: Box::new(move || Vec::from_iter(self.mistake())),
             marked: Box::new(Vec::new),
             is_read_only: false,
-            on_input: Box::new(move |text| self.set(text)),
+            on_input: Box::new(move |text| {
+                self.fold_task();
+                self.set(text);
+            }),
             on_run: Box::new(now),
         }
-        .view();
+        .view()
+        .attr("data-exercise", "")
+        // Folding on focus would move the code before the tap has placed the caret.
+        .on("click", move |_: MouseEvent| self.fold_task());
         let own = editor.clone();
         follow(move || {
             // The task arrives together with the code. Later edits must not scroll the editor.
             self.task.track();
-            if let Some(line) = self.text.with_untracked(|text| first_gap(text)) {
+            let fields = self.text.with_untracked(|text| struct_lines(text));
+            if dom::matches(NARROW) && !fields.is_empty() {
+                // There is no room for both the fields and the first gap, and the task refers to the fields.
+                code_field::scroll_to_lines(&own, fields);
+            } else if let Some(line) = self.text.with_untracked(|text| first_gap(text)) {
                 // The line above the gap is usually the function's signature.
                 code_field::scroll_to_lines(&own, vec![line - 1, line]);
             }

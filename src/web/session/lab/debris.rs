@@ -118,9 +118,8 @@ fn next_button(page: Page, testing: HarnessDialog, onward: Memo<Option<CaptionTa
         Some(CaptionTarget::Harness) => say!("harness.title"),
         Some(CaptionTarget::OwnRun) => say!("debris.own-run"),
     };
-    let go = move |click: MouseEvent| {
-        // The second click of a double click would skip an explanation.
-        let Some(to) = onward.get_untracked().filter(|_| !double_tap::is_second(&click)) else { return };
+    let go = move || {
+        let Some(to) = onward.get_untracked() else { return };
         page.change(|model| debris::follow_caption_button(model, to));
         match to {
             CaptionTarget::Harness => testing.open(),
@@ -129,7 +128,7 @@ fn next_button(page: Page, testing: HarnessDialog, onward: Memo<Option<CaptionTa
             CaptionTarget::FirstFault | CaptionTarget::NextFault | CaptionTarget::OwnRun => surface::focus(),
         }
     };
-    button("primary", || {}).on("click", go).text_by(move || name().to_owned())
+    double_tap::once(button("primary", go)).text_by(move || name().to_owned())
 }
 
 /// Builds the check mark on a fault's switch. It is hidden until the learner has overcome that fault.

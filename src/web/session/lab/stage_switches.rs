@@ -2,7 +2,7 @@
 //! true-to-scale time.
 
 use lightcone_app::instrument::InstrumentMsg;
-use lightcone_app::{Axis, Msg, PageMsg, Panel};
+use lightcone_app::{Axis, Msg, PageMsg, Panel, open_question};
 use lightcone_diagram::instruments::{self, InstrumentKind};
 
 use crate::kit::el::{El, button, el};
@@ -28,7 +28,8 @@ pub fn stage_switches(page: Page) -> El {
     let world = button("to-world", move || page.arrange(PageMsg::Toggle(Panel::World))).text_by(move || {
         if page.is_world.get() { say!("stage.show-lanes") } else { say!("stage.show-world") }.to_owned()
     });
-    let world = world.has_by("hidden", is_hidden);
+    let is_withheld = page.part(open_question::withholds_views);
+    let world = world.has_by("hidden", move || is_hidden() || is_withheld.get());
     let close_table = button("", move || page.arrange(PageMsg::Close(Panel::Table)))
         .has_by("hidden", move || !page.is_table.get())
         .text(say!("stage.close-table"));
@@ -36,7 +37,7 @@ pub fn stage_switches(page: Page) -> El {
         .class("stage-switches")
         .child(close_table)
         .child(time_scale(page, shown))
-        .shows(move || offered.get().into_iter().map(instrument).collect())
+        .shows(move || offered.get().into_iter().filter(|_| !is_withheld.get()).map(instrument).collect())
         .child(world)
 }
 

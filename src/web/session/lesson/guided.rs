@@ -40,7 +40,7 @@ pub use recap::recap;
 pub use step::score;
 
 use lightcone_app::beats::BeatMsg;
-use lightcone_app::storage_keys::{FIRST_RELEASE_PROGRESS, NUMBERED_PROGRESS, PROGRESS};
+use lightcone_app::storage_keys::{FIRST_RELEASE_PROGRESS, Key, NUMBERED_PROGRESS, PROGRESS, TAB_UNFINISHED};
 use lightcone_app::subject::Subject;
 use lightcone_app::{LessonMsg, Model, Msg, Progress, open_question, puzzle_step, titles};
 use lightcone_course::lesson::syllabus;
@@ -177,8 +177,24 @@ pub fn watch(page: Page) {
             fetch(page, scene);
         }
     });
+    store_attempts(page);
     path::watch(page);
     routes::keep(page);
+}
+
+fn attempt_key(model: &Model) -> Key {
+    TAB_UNFINISHED.of(&[model.lesson_id(), model.guide().step_id()].join("/"))
+}
+
+/// Installs an effect that stores the learner's changes to a goal, so that a reload of this tab keeps them.
+fn store_attempts(page: Page) {
+    let run = page.part(|model| (model.revision(), model.guide().step, model.guide().kind()));
+    follow(move || {
+        run.with(|_| ());
+        if let Some(attempt) = page.read(lightcone_app::save_attempt) {
+            storage::set_setting(&page.read(attempt_key), &attempt);
+        }
+    });
 }
 
 /// Loads a lesson's file asynchronously, and then starts the lesson.
@@ -203,7 +219,8 @@ fn fetch(page: Page, id: &'static str) {
                     let resumes = is_own_work && !model.is_to_play_from();
                     model.begin_lesson(lesson, step);
                     if resumes {
-                        lightcone_app::restore_solution(model);
+                        let saved = storage::setting(&attempt_key(model)).unwrap_or_default();
+                        lightcone_app::restore_attempt(model, &saved);
                     }
                 });
                 terms::load(page).await;

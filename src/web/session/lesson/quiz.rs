@@ -6,6 +6,7 @@
 use lightcone_app::screen::{self, QuizView};
 use lightcone_app::{Model, Msg, Phase, Quizzing};
 
+use crate::kit::double_tap::once;
 use crate::kit::el::{El, button, el, follow};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
@@ -79,7 +80,7 @@ fn asked(page: Page, view: &QuizView, end: impl Fn() + Clone + 'static) -> Vec<E
     let verdict = if given == right { say!("lesson.right") } else { say!("quiz.wrong") };
     let says = el("p").attr("role", "status").child(el("b").text(verdict)).text(" ").text(&view.says);
     let on = if nth < of {
-        button("primary", move || ask(page)).text(say!("quiz.next"))
+        once(button("primary", move || ask(page))).text(say!("quiz.next"))
     } else {
         let score = [("right", &*view.right.to_string()), ("all", &*of.to_string())];
         button("primary", over).text(&lightcone_words::fill(say!("quiz.end"), &score))

@@ -6,7 +6,7 @@
 use std::cell::Cell;
 use std::time::Duration;
 
-use lightcone_app::{Msg, NetworkMsg, beats, drag, tap_loses};
+use lightcone_app::{Msg, NetworkMsg, drag, tap_loses};
 use lightcone_diagram::shape::Point;
 use lightcone_engine::sim::MessageRef;
 use wasm_bindgen::JsCast;
@@ -131,8 +131,6 @@ pub(crate) fn watch(page: Page) {
     hold_height_while_pressed();
     watch_drags(page);
     separate_undo_steps(page);
-    suppress_double_click_after_narration(page);
-    end_double_clicks_on_answers();
     end_double_clicks_at_exercises(page);
     page.press.watch(PICTURES, move || {
         if has_taps(page) {
@@ -147,34 +145,6 @@ fn separate_undo_steps(page: Page) {
     dom::listen_first(&window(), "keydown", move |key: KeyboardEvent| {
         if !key.repeat() {
             page.end_drag();
-        }
-    });
-}
-
-/// Suppresses the second click of a double click if the first click ended a step's narration. The
-/// second click would otherwise hit whatever has just appeared at that position.
-fn suppress_double_click_after_narration(page: Page) {
-    let began_on_beat = Cell::new(false);
-    dom::listen_first::<MouseEvent>(&window(), "click", move |click| {
-        let is_on_beat = page.read(|model| beats::view(model).is_some());
-        if !double_tap::is_repeat(&click) {
-            began_on_beat.set(is_on_beat);
-        } else if began_on_beat.get() && !is_on_beat {
-            click.prevent_default();
-            click.stop_propagation();
-        }
-    });
-}
-
-/// Suppresses the second click of a double click on an answer. It could hit *Next* and skip the explanation.
-fn end_double_clicks_on_answers() {
-    let began_on_answer = Cell::new(false);
-    dom::listen_first::<MouseEvent>(&window(), "click", move |click| {
-        let target = click.target().and_then(|target| target.dyn_into::<Element>().ok());
-        let is_on_answer = target.is_some_and(|it| matches!(it.closest("button.answer"), Ok(Some(_))));
-        if began_on_answer.replace(is_on_answer) && !is_on_answer && double_tap::is_second(&click) {
-            click.prevent_default();
-            click.stop_propagation();
         }
     });
 }

@@ -6,7 +6,7 @@
 
 use lightcone_analysis::Relation;
 use lightcone_app::screen::{self, EventRow};
-use lightcone_app::{Model, Msg, Selection, ViewAs, beats, titles};
+use lightcone_app::{Model, Msg, Selection, ViewAs, beats, open_question, titles};
 use lightcone_engine::base::EventId;
 use wasm_bindgen::JsCast;
 use web_sys::{Event, HtmlElement, KeyboardEvent};
@@ -100,8 +100,10 @@ pub fn table(page: Page, painted: RwSignal<u32>) -> El {
         .on("keydown", move |event: KeyboardEvent| table.on_key(&event))
         .child(el("thead").child(head))
         .child(el("tbody").each(rows, key, move |row| table.row(row)));
+    let is_withheld = page.part(open_question::withholds_events);
     el("div")
         .class("events")
+        .has_by("hidden", move || is_withheld.get())
         .class_by("visually-hidden", move || !page.is_table.get())
         .child(whole)
         .shows(move || table.pagination().into_iter().collect())

@@ -10,12 +10,12 @@ pub mod identity;
 pub mod module;
 pub mod tasks;
 
-use lightcone_app::Progress;
 use lightcone_app::hand_in::{Best, HandIn, Program, faulty_question};
 use lightcone_app::storage_keys::{
     CODE, CODE_BEFORE, EVIDENCE, FIRST_ANSWER, Family, IS_SOLUTION_SHOWN, IS_SOLVED, Key, NAME, PASSED_CODE,
     PROGRESS, RESTORED, STUDENT_NUMBER, UNFORCED,
 };
+use lightcone_app::{Model, Progress};
 use lightcone_course::lesson::syllabus::Course;
 use lightcone_course::lesson::{StagedLesson, retired};
 
@@ -86,16 +86,53 @@ pub fn watch(page: Page) {
         (evidence_key(lesson, step), model.guide().progress.evidence(lesson, step).to_owned())
     });
     challenges::watch(page);
+    adopt_answers_of_other_tabs(page);
     let mut last_key = None;
     follow(move || {
         let (key, evidence) = present.get();
         // On entering a step, do not overwrite storage: another tab may have saved newer evidence.
-        let is_new = storage::setting(&key)
-            .is_none_or(|stored| last_key.as_ref() == Some(&key) && !Best::beats(&stored, &evidence));
+        let is_new = storage::setting(&key).is_none_or(|stored| {
+            last_key.as_ref() == Some(&key)
+                && !Best::beats(&stored, &evidence)
+                && !page.read(lacks_stored_point)
+        });
         if !evidence.is_empty() && is_new {
             store_evidence(&key, &evidence);
         }
         last_key = Some(key);
+    });
+}
+
+/// Returns the stored progress in the current lesson, with the grading data of only the current step.
+fn stored_step(model: &Model) -> Progress {
+    let (lesson, step) = (model.lesson_id(), model.guide().step_id());
+    let stored = |key: Key| storage::setting(&key).unwrap_or_default();
+    let mut progress = Progress::default();
+    progress.restore(lesson, &stored(PROGRESS.of(lesson)));
+    progress.set_evidence(lesson, step, &stored(evidence_key(lesson, step)));
+    progress.set_first_answer(lesson, step, &stored(FIRST_ANSWER.of(&[lesson, step].join("/"))));
+    progress
+}
+
+/// Returns whether another tab has earned the current step's point, and this tab has not.
+fn lacks_stored_point(model: &Model) -> bool {
+    let (lesson, step) = (model.lesson_id(), model.guide().step_id());
+    !model.guide().progress.has_point(lesson, step) && stored_step(model).has_point(lesson, step)
+}
+
+/// Installs an effect that tells this tab when another has answered the current question.
+fn adopt_answers_of_other_tabs(page: Page) {
+    let question = page
+        .part(|model| model.guide().asks().then(|| (model.lesson_id(), model.guide().step_id().to_owned())));
+    follow(move || {
+        storage::track_other_tabs();
+        let Some((lesson, step)) = question.get() else { return };
+        let (mut progress, stored) = page.read(|model| (model.guide().progress.clone(), stored_step(model)));
+        progress.adopt_answer(lesson, &step, &stored);
+        // Any change saves the session, which would run this effect in the other tab, and so on without end.
+        if page.read(|model| model.guide().progress != progress) {
+            untrack(|| page.change(|model| model.remember(progress)));
+        }
     });
 }
 

@@ -12,13 +12,10 @@ use crate::kit::{dom, storage};
 
 impl OpenExercise {
     pub(super) fn answer(self) -> El {
-        // Shown in layouts where the task itself scrolls out of view.
-        let reminder =
-            el("details").class("reminder").child(el("summary").text(say!("write.task"))).child(self.task());
         el("div")
             .class("answer")
             .flag_by("aria-busy", move || self.is_stale.get())
-            .child(el("div").class("bar").child(self.verdict()).child(reminder))
+            .child(self.verdict())
             .shows(move || self.tests())
             .shows(move || self.run())
     }

@@ -9,6 +9,7 @@ use lightcone_exercises::TITLES;
 
 use super::{HEADING, OpenExercise, name, open};
 use crate::kit::dialog::close_button;
+use crate::kit::double_tap::once;
 use crate::kit::el::{El, button, el};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
@@ -32,7 +33,7 @@ impl OpenExercise {
             storage::set_setting(&self.key(&IS_SKIPPED), "yes");
             follow_path(self.page, &untrack(|| next::after(self.page.host, Some(item))));
         };
-        let button = button("write-skip", skip)
+        let button = once(button("write-skip", skip))
             .attr("title", say!("write.skip-about"))
             .has_by("hidden", move || self.has_passed());
         Some(button.text(say!("write.skip")))
@@ -55,12 +56,12 @@ impl OpenExercise {
             let next = next::after(page.host, Some(item));
             let title = if let PathItem::Exercise(id) = next.item { name(id) } else { next.title.as_str() };
             let label = say!("write.next", title);
-            return Some(button("primary", move || follow_path(page, &next)).text(&label));
+            return Some(once(button("primary", move || follow_path(page, &next))).text(&label));
         }
         let own = self.id.get_value();
         let (id, _) = super::listed().into_iter().skip_while(|(id, _)| *id != own).nth(1)?;
         let label = say!("write.next", title = name(id));
-        Some(button("primary", move || switch_to(page, id)).text(&label))
+        Some(once(button("primary", move || switch_to(page, id))).text(&label))
     }
 }
 

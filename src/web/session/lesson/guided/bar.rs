@@ -2,6 +2,7 @@
 
 use lightcone_app::{LessonMsg, Model, Msg, screen};
 
+use crate::kit::double_tap::once;
 use crate::kit::el::{El, button, el};
 use crate::kit::icons::{BACK, CLOSE, STEP, icon_button};
 use crate::kit::memo::Memo;
@@ -25,7 +26,7 @@ pub fn bar(page: Page) -> El {
 
 /// Builds the buttons that advance and leave lecture mode, as alternatives to its keyboard shortcuts.
 pub(super) fn lecture(page: Page) -> Vec<El> {
-    let advance = button("primary advance", move || page.send(Msg::Guide(LessonMsg::Advance)));
+    let advance = once(button("primary advance", move || page.send(Msg::Guide(LessonMsg::Advance))));
     let leave = move || page.show_session();
     vec![
         advance.attr("title", say!("lecture.next-key")).child(super::onward::next_label()),

@@ -8,6 +8,7 @@ use lightcone_diagram::Theme;
 
 use super::{onward, step, terms};
 use crate::kit::dom;
+use crate::kit::double_tap::once;
 use crate::kit::el::{El, button, el, follow};
 use crate::kit::icons::{CLOSE, icon_button};
 use crate::kit::prelude::*;
@@ -57,7 +58,7 @@ pub fn sentence(page: Page) -> El {
 
 /// Builds an overlay for the picture. Tapping it advances the step's narration to its next sentence (beat).
 pub fn cover(page: Page) -> El {
-    el("div").class("beat-cover").on("click", move |_: web_sys::Event| send(page, BeatMsg::Next))
+    once(el("div").class("beat-cover")).on("click", move |_: web_sys::Event| send(page, BeatMsg::Next))
 }
 
 /// Builds the controls for moving through a step's narration: Back, a progress dot for each sentence (beat),
@@ -71,7 +72,7 @@ pub fn navigation(page: Page) -> El {
             let (index, count) = index.get();
             (0..count).map(|nth| el("i").class(if nth <= index { "is-shown" } else { "" })).collect()
         });
-    let back = button("beat-back", move || send(page, BeatMsg::Back)).child(onward::back_label());
+    let back = once(button("beat-back", move || send(page, BeatMsg::Back))).child(onward::back_label());
     let leave = move || {
         vec![icon_button("icon", say!("lecture.leave"), say!("lecture.leave-key"), CLOSE, move || {
             page.show_session();
@@ -82,7 +83,9 @@ pub fn navigation(page: Page) -> El {
         .attr("aria-label", say!("beats.name"))
         .child(back.flag_by("aria-disabled", move || is_first.get()))
         .child(dots)
-        .child(button("link beat-skip", move || send(page, BeatMsg::Skip)).text(say!("beats.skip")))
-        .child(button("primary beat-next", move || send(page, BeatMsg::Next)).child(onward::next_label()))
+        .child(once(button("link beat-skip", move || send(page, BeatMsg::Skip))).text(say!("beats.skip")))
+        .child(
+            once(button("primary beat-next", move || send(page, BeatMsg::Next))).child(onward::next_label()),
+        )
         .shows_if(move || page.is_lecture(), leave)
 }

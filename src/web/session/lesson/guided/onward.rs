@@ -11,6 +11,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent};
 
 use crate::kit::dom;
+use crate::kit::double_tap::once;
 use crate::kit::el::{El, button, el};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
@@ -132,7 +133,7 @@ fn next(page: Page, step: &StepView, to: Next, on_path: Option<shell::next::Next
         Some(_) if step.exercise.is_some() && !super::path::is_on_path(page) => "next",
         Some(_) => "primary next",
     };
-    button(class, press).child(next_label())
+    once(button(class, press)).child(next_label())
 }
 
 fn follow_path(page: Page, next: &shell::next::Next) {

@@ -8,6 +8,7 @@ use lightcone_app::screen;
 use lightcone_app::shell::Screen;
 use lightcone_app::subject::Subject;
 use lightcone_course::lesson::syllabus;
+use lightcone_course::scenes::shop::Dare;
 
 use super::points::share_bar;
 use crate::kit::el::{El, el, follow};
@@ -52,6 +53,8 @@ pub fn heading(page: Page) -> Option<El> {
     let says = el("p").child(el("b").text(&say!("lesson.next-is", what = next.title)));
     let says =
         says.children(if super::points::has_teacher(page) { Vec::new() } else { module_progress(page) });
+    let has_warmed_up = Dare::ALL.into_iter().any(|dare| next::is_done(page.host, PathItem::Dare(dare)));
+    let says = says.maybe(has_warmed_up.then(|| el("span").text(say!("next.warm-ups"))));
     Some(el("div").class("up-next").child(says).child(next.continue_button(page.host)))
 }
 

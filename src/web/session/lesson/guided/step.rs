@@ -9,14 +9,14 @@ use lightcone_course::lesson::sanitize::with_units_joined;
 use lightcone_course::lesson::syllabus::ENDING;
 use lightcone_course::lesson::{DRAWS, StepKind};
 use lightcone_diagram::{Theme, Tone};
-use web_sys::MouseEvent;
 
 use super::{ballot, challenge, explanation, hints, matrix, onward, orders, terms};
+use crate::kit::double_tap::once;
 use crate::kit::el::{El, button, el, follow};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
-use crate::kit::{dom, double_tap, interpreter};
+use crate::kit::{dom, interpreter};
 use crate::session::code::{exercise, sandbox};
 use crate::session::lab::switches;
 use crate::session::page::Page;
@@ -301,22 +301,17 @@ fn offers(page: Page, step: &StepView, view: Memo<Option<StepView>>) -> Vec<El> 
 fn answers(page: Page, step: &StepView, view: Memo<Option<StepView>>) -> El {
     let commit = move || page.send(Msg::Guide(LessonMsg::Commit));
     let is_pending = page.part(pacing::is_question_pending);
-    let has_skipped = StoredValue::new(false);
     let choice = |(nth, html): (usize, &String)| {
-        // Until the picture is ready, a tap only completes it. So does a double tap.
-        let answer = move |click: MouseEvent| {
-            let is_double = has_skipped.get_value() && double_tap::is_second(&click);
-            let skips = page.read(pacing::is_question_pending);
-            has_skipped.set_value(skips);
-            if skips {
+        // Until the picture is ready, a tap only completes it.
+        let answer = move || {
+            if page.read(pacing::is_question_pending) {
                 page.change(pacing::finish_playback);
-            } else if !is_double {
+            } else {
                 page.send(Msg::Guide(LessonMsg::Choose(nth)));
                 commit();
             }
         };
-        button("answer", || {})
-            .on("click", answer)
+        once(button("answer", answer))
             .attr_by("aria-disabled", move || is_pending.get().then(|| "true".to_owned()))
             .attr("value", &nth.to_string())
             .class_by("is-chosen", move || {

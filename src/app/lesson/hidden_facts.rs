@@ -1,0 +1,93 @@
+//! Determines whether a lesson step's picture hides facts of its run, and whether another view is on screen.
+//!
+//! Hiding is an option of one picture, so any other view of the same run may show what that picture omits.
+
+use lightcone_analysis::instrument::{InstrumentKind, InstrumentSpec};
+use lightcone_course::lesson::{Moment, Staging, StepKind};
+
+use crate::lab::continued;
+use crate::subject::Subject;
+use crate::{Model, Panel, Phase, ViewAs};
+
+/// The picture of an unanswered step that hides facts of its run.
+#[derive(Clone, Copy)]
+pub(super) struct HidingPicture<'a> {
+    moment: &'a Moment,
+    staging: &'a Staging,
+}
+
+impl<'a> HidingPicture<'a> {
+    /// Returns the picture of the current step or of its introduction, if it still hides something.
+    pub(super) fn of(model: &'a Model) -> Option<Self> {
+        let guide = model.guide();
+        let picture = Self { moment: model.present_moment()?, staging: guide.staging()? };
+        let step = guide.lesson(model.lesson_id())?.steps.get(guide.step)?;
+        let is_open = guide.is_in_beats() || guide.phase == Phase::Asked;
+        let hides = if step.choices.is_empty() {
+            // A task omits details only to stay readable, and another view may help to solve it.
+            guide.kind().is_goal() && (picture.moment.look.view_as.is_some() || picture.conceals_events())
+        } else {
+            (guide.is_in_beats() || guide.kind() == StepKind::Question) && picture.omits_anything()
+        };
+        // These choose their own picture.
+        let is_replaced =
+            model.shows_search_result() || model.workload().is_some() || model.open_question().is_some();
+        (is_open && hides && !is_replaced && Subject::of(model).has_steps()).then_some(picture)
+    }
+
+    fn omits_anything(self) -> bool {
+        let look = &self.moment.look;
+        self.staging.instrument.is_some()
+            || look.view_as.is_some()
+            || look.only_conversation
+            || !look.without.is_empty()
+            || !self.staging.absent.is_empty()
+    }
+
+    /// Returns the instrument that the step displays. A node's view replaces it until the answer.
+    fn instrument(self) -> Option<&'a InstrumentSpec> {
+        self.staging.instrument.as_ref().filter(|_| self.moment.look.view_as.is_none())
+    }
+
+    /// Returns whether the instrument hides the state of some nodes, which they have from the start of the run.
+    pub(super) fn conceals_state(self) -> bool {
+        self.instrument().is_some_and(|spec| spec.option("eyes").or(spec.option("eyes asked")).is_some())
+    }
+
+    /// Returns whether the instrument deliberately hides messages or their fate.
+    pub(super) fn conceals_events(self) -> bool {
+        let hides_messages = |spec: &InstrumentSpec| match spec.kind {
+            InstrumentKind::Stamps => !self.staging.has_strip,
+            _ => matches!(spec.option("causes"), Some("hidden" | "answered")),
+        };
+        self.conceals_state() || self.instrument().is_some_and(hides_messages)
+    }
+
+    /// Returns whether the stage shows a different kind of picture, or a different node's view.
+    pub(super) fn is_replaced(self, model: &Model) -> bool {
+        let is_open = |panel| model.page.is_open(panel);
+        let has_other_eyes = self.moment.look.view_as.as_deref().is_some_and(
+            |name| !matches!(model.view.view_as, ViewAs::Node(node, _) if model.name(node) == name),
+        );
+        model.instrument().map(|spec| spec.kind) != self.instrument().map(|spec| spec.kind)
+            || is_open(Panel::World) != self.staging.is_world
+            || is_open(Panel::Table)
+            || is_open(Panel::Measures)
+            || has_other_eyes
+    }
+
+    /// Returns whether the Lab shows more than the step did, even with the same kind of picture.
+    pub(super) fn is_extended_by_lab(self, model: &Model) -> bool {
+        !model.guide().is_shown && (model.page.is_open(Panel::Inspector) || !continued::pictures_step(model))
+    }
+}
+
+/// Puts the step's own picture back on the stage.
+pub(super) fn restore_picture(model: &mut Model) {
+    let Some(HidingPicture { moment, staging }) = HidingPicture::of(model) else { return };
+    let (is_world, instrument) = (staging.is_world, staging.instrument.clone());
+    model.view.view_as = model.view_of_node(moment.look.view_as.as_deref());
+    super::tidying::close_covering_panels(model);
+    model.page.set(Panel::World, is_world);
+    model.show_instrument(instrument);
+}

@@ -1,0 +1,75 @@
+/*! Tests that a learner loses no progress to a double tap, a reload or a second tab, and gains none from another view. */
+
+import assert from "node:assert/strict";
+import { pageTest } from "./harness.mjs";
+import { FINGER, middle } from "./player.mjs";
+import { started } from "./waiting.mjs";
+import { button, eventually, settled } from "./words.mjs";
+
+const PHONE = { guided: true, touch: true, viewport: { width: 390, height: 664 } };
+
+const stored = (page, key) => page.evaluate((key) => localStorage[`lightcone-${key}`], key);
+
+pageTest("a double tap on Next advances once", { ...PHONE, beats: true, hash: "#stopwatch/ping" }, async ({ page }) => {
+  const shown = () => page.locator(".beat-dots > .is-shown").count();
+  const next = await middle(page.locator(".beat-next"));
+  await Promise.all([FINGER.tap(page, next), FINGER.tap(page, next)]);
+  await settled(page);
+  assert.equal(await shown(), 2);
+  await button(page, "Skip").press("Enter");
+
+  await page.evaluate(() => (location.hash = "#five-outcomes/fallacy"));
+  await page.getByText("Final test: your first answer is recorded").or(page.locator(".beat-next")).first().waitFor();
+  if (await shown()) await button(page, "Skip").press("Enter");
+  // Safari reports both taps as first clicks.
+  await page.locator(".step-ways .skips").evaluate((next) => {
+    for (let taps = 0; taps < 2; taps += 1) next.dispatchEvent(new MouseEvent("click", { bubbles: true, detail: 1, clientX: 1, clientY: 300 }));
+  });
+  await page.waitForURL(/#five-outcomes\/clock$/);
+});
+
+pageTest("a double click on Next advances once, but every key press advances", { guided: true, hash: "#five-outcomes/fallacy" }, async ({ page }) => {
+  await button(page, "Next").dblclick({ delay: 90 });
+  await settled(page);
+  assert.match(page.url(), /#five-outcomes\/clock$/);
+  for (const step of [/stamps$/, /pacelc$/]) {
+    await button(page, "Next").press("Enter");
+    await page.waitForURL(step);
+  }
+});
+
+pageTest("a reload keeps a task's switches", { ...PHONE, hash: "#fallacies/wasted-bill" }, async ({ page }) => {
+  const toggle = page.locator(".flips").getByRole("switch", { name: "The network is secure" });
+  await toggle.tap();
+  await eventually.equal(() => toggle.getAttribute("aria-checked"), "false");
+  await page.reload();
+  await started(page);
+  await eventually.equal(() => toggle.getAttribute("aria-checked"), "false");
+});
+
+pageTest("a wrong answer in a second tab leaves a completed question completed", { guided: true, fresh: true, hash: "#stopwatch/ping" }, async ({ page, another }) => {
+  const other = await another({ hash: "#stopwatch/ping" });
+  await other.getByText("Your first answer will be recorded").waitFor();
+  await page.locator("button.answer", { hasText: "970" }).click();
+  await page.locator(".said.is-right").waitFor();
+  const records = () => Promise.all(["progress-stopwatch", "evidence-stopwatch/ping", "first-stopwatch/ping"].map((key) => stored(page, key)));
+  const completed = await records();
+  assert.match(completed[0], /ping\+/);
+  await other.getByText("Your first answer is already recorded").waitFor();
+  await other.locator("button.answer", { hasText: /^30/ }).click();
+  await other.locator(".said").waitFor();
+  await settled(other);
+  assert.deepEqual(await records(), completed);
+});
+
+pageTest("a question that hides something offers no other view, and a lecture that opens one records it", { guided: true, hash: "#constellation/who-knew" }, async ({ page }) => {
+  await page.locator("button.answer").first().waitFor();
+  await page.keyboard.press("t");
+  await settled(page);
+  assert.equal(await page.locator(".stage-switches button:visible").count(), 0);
+  await page.evaluate(() => (location.hash = "#constellation/who-knew/show"));
+  await button(page, "Diagram").waitFor();
+  assert.equal(await stored(page, "first-constellation/who-knew"), undefined);
+  await page.keyboard.press("t");
+  await eventually.equal(() => stored(page, "first-constellation/who-knew"), "shown");
+});
