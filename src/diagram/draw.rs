@@ -32,7 +32,7 @@ impl Picture {
     /// Returns the height in pixels of the lane names at the top of a vertical picture.
     #[doc(hidden)]
     pub fn lane_names_height(&self) -> f64 {
-        self.frame.left - 9.0
+        self.frame.left - 12.0
     }
 
     /// Draws only the lane names of a vertical picture, so that a page can keep them in view while it scrolls.

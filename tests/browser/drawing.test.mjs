@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { code } from "./editor.mjs";
 import { pageTest } from "./harness.mjs";
 import { outOfSight } from "./sight.mjs";
-import { choose, openSource, source } from "./sketch.mjs";
+import { choose, finger, openSource, source } from "./sketch.mjs";
 import { button, eventually, share, started, stored, switchOf } from "./words.mjs";
 
 const LAPTOP = { guided: true, calm: true, viewport: { width: 1366, height: 657 } };
@@ -68,4 +68,39 @@ pageTest("on a phone, an example runs and shows a switch together with its effec
   await button(page, "Another outcome").tap();
   await eventually.match(() => differences(page), /random seed \d+/);
   assert.notEqual(await page.locator(".stage-caption").innerText() + (await differences(page)), before);
+});
+
+const ESSAY = "Ask for the seat map of the northern hall, with the prices of this evening's show";
+const TALL = `${CHECKOUT}${"Browser->>Shop: ask again\nShop-->>Browser: not yet\n".repeat(8)}Browser->>Shop: ${ESSAY}\n`;
+
+/** Pastes and runs a diagram that is taller than its box. Returns a function that reads the box's scroll offsets. */
+async function runTall(page) {
+  await openSource(page);
+  await code(page).fill(TALL);
+  await button(page, "Run").click();
+  await page.locator(".lane-names text").first().waitFor();
+  return () => page.locator(".pane-body").evaluate((box) => ({ left: box.scrollLeft, top: box.scrollTop }));
+}
+
+pageTest("a tall diagram scrolls under its lane names, gives a whole label on a tap, and follows the steps", { ...LAPTOP, hash: "#draw" }, async ({ page }) => {
+  const offsets = await runTall(page);
+  const names = await page.locator(".lane-names").boundingBox();
+  await page.locator(".pane-body").hover();
+  await page.mouse.wheel(0, 5000);
+  await eventually.equal(async () => (await offsets()).top > 500, true);
+  assert.deepEqual(await page.locator(".lane-names").boundingBox(), names);
+  await page.getByRole("button", { name: /^“Ask for the seat map/ }).click();
+  await page.locator(".menu-title").getByText(ESSAY).waitFor();
+  await page.keyboard.press("Escape");
+  await page.locator("#transport button").first().click();
+  await eventually.equal(async () => (await offsets()).top, 0);
+});
+
+pageTest("a finger scrolls a tall diagram both ways, even from an arrowhead", { ...PHONE, hash: "#draw" }, async ({ page }) => {
+  const offsets = await runTall(page);
+  const { x, y, width, height } = await page.locator(".of-arrival").first().boundingBox();
+  const start = [x + width / 2, y + height / 2];
+  await (await finger(page)).drag(start, [start[0] - 80, start[1] - 80]);
+  await eventually.equal(async () => Object.values(await offsets()).every((offset) => offset > 20), true);
+  assert.doesNotMatch(await page.locator(".stage-headline").innerText(), /delayed/);
 });

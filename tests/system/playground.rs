@@ -3,6 +3,7 @@
 mod addresses;
 mod controls;
 mod dots;
+mod downward;
 mod drawings;
 pub(crate) mod drawn_runs;
 mod edits;

@@ -5,7 +5,7 @@ use lightcone_diagram::Rows;
 use super::Editor;
 
 /// The comment that keeps an imported diagram's direction after an edit has converted its text.
-pub(super) const DOWNWARDS: &str = "# direction: down";
+pub(super) const DOWNWARDS: &str = "# downwards";
 
 impl Editor {
     /// Returns the width in pixels of a figure that runs downwards on any screen, in a box `available` pixels

@@ -229,7 +229,12 @@ impl Layout {
             let shares = [0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78, 0.14, 0.86];
             let index = self.figure.arrows.iter().position(|other| std::ptr::eq(other, arrow));
             place((&arrow.label, index.map(Target::Arrow)), Font::Reply, arrow.tone, middle, &|size| {
-                shares.map(|share| Rect::around(at(share), size)).into()
+                let is_too_wide = self.is_vertical && size.0 > (head.x - tail.x).abs() - 4.0 * self.radius;
+                let beside = (size.0 / 2.0 + self.radius + 4.0).copysign(head.x - tail.x);
+                let above =
+                    [tail.moved(beside, -size.1 / 2.0), Point::new(middle.x, tail.y - self.radius - 15.0)];
+                let above = above.into_iter().filter(|_| is_too_wide);
+                above.chain(shares.map(at)).map(|middle| Rect::around(middle, size)).collect()
             });
         }
         for span in &self.figure.spans {

@@ -64,6 +64,9 @@ const CROWDED_PITCH: f64 = 42.0;
 /// Minimum distance along the time axis between identical labels in a crowded diagram, in pixels.
 const MIN_REPEAT_DISTANCE: f64 = 170.0;
 
+/// Minimum length of an arrow that its label leaves uncovered in a diagram with rows, in pixels.
+const MIN_UNCOVERED: f64 = 44.0;
+
 /// A message arrow that is eligible for a label.
 struct Candidate {
     /// The arrow's index in the picture.
@@ -316,8 +319,20 @@ fn positions(sheet: &PictureBuilder<'_>, index: usize, size: (f64, f64)) -> Vec<
         ArrowKind::Stub => vec![if received.is_some() { from } else { to }],
         _ => Vec::new(),
     };
-    places.extend(along(sheet, index, size));
+    let is_too_wide = kind != ArrowKind::InFlight && size.0 > (to.y - from.y).abs() - MIN_UNCOVERED;
+    if !(sheet.staging.has_rows && is_too_wide) {
+        places.extend(along(sheet, index, size));
+    }
+    if sheet.staging.has_rows {
+        places.extend(above(from, to, size));
+    }
     places
+}
+
+/// Returns candidate label positions above an arrow of a vertical diagram: beside its send event, or else over it.
+fn above(from: Point, to: Point, (width, height): (f64, f64)) -> [Point; 3] {
+    let (x, beside) = (from.x - height / 2.0, from.y + (width / 2.0 + 12.0).copysign(to.y - from.y));
+    [Point::new(x - 2.0, beside), Point::new(x - 8.0, from.y.midpoint(to.y)), Point::new(x - 8.0, from.y)]
 }
 
 /// Returns candidate label positions along an arrow, followed by positions beside it.
@@ -327,14 +342,6 @@ pub(crate) fn along(sheet: &PictureBuilder<'_>, index: usize, size: (f64, f64)) 
     if via.is_none() && sheet.labels_avoid_arrows() {
         let beside = beside_arrow(frame.turned(*from), frame.turned(*to), size);
         places.extend(beside.into_iter().map(|at| frame.turned(at)));
-    }
-    if sheet.staging.has_rows {
-        // A label that is wider than its arrow goes above it: beside the send event, or else over that event.
-        let (above, beside) = (from.x - size.1 / 2.0, (size.0 / 2.0 + 12.0).copysign(to.y - from.y));
-        places.extend([
-            Point::new(above - 2.0, from.y + beside),
-            Point::new(above - 8.0, from.y.midpoint(to.y)),
-        ]);
     }
     places
 }

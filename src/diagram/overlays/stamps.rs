@@ -110,7 +110,8 @@ fn write(sheet: &mut PictureBuilder<'_>, mut dots: Vec<usize>) {
             .filter(|place| (min..=max).contains(&place.x));
         let need = if wanted.len() <= MAX_NEEDED { LabelPriority::Named } else { LabelPriority::Wanted };
         // A leader line could move the timestamp out of order.
-        let leader_targets: &[Point] = if sheet.staging.orders_stamps { &[] } else { &[at] };
+        let is_ordered = sheet.staging.orders_stamps && !sheet.staging.has_rows;
+        let leader_targets: &[Point] = if is_ordered { &[] } else { &[at] };
         let tie = LabelAttachment {
             owner: Some(Hit::Event(event)),
             leader_targets,

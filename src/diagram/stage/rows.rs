@@ -108,7 +108,7 @@ impl Row {
                 // A lost message has a shorter arrow, and a note below its cross.
                 let is_lost = trace.first_arrival(message).is_none();
                 row.after = if is_lost { ROW } else { 0.0 };
-                gap * (crossed as f64 - if is_lost { 0.5 } else { 0.0 }) - ARROW_ENDS
+                gap * (crossed as f64 - if is_lost { 0.7 } else { 0.0 }) - ARROW_ENDS
             }
             _ => (view.width - RULER - ARROW_ENDS) / 2.0,
         };

@@ -288,3 +288,29 @@ fn branch_option_draws_either_branch_of_an_alt() {
         &["another diagram"],
     );
 }
+
+#[test]
+fn figure_grows_to_keep_its_labels_or_reports_those_that_it_omits() {
+    let mut source = "sequenceDiagram\n".to_owned();
+    let mut labels = Vec::new();
+    for thing in ["seat", "ticket", "receipt"] {
+        source += &format!("Kiosk->>Desk: {thing}\n");
+        for verb in ["check", "lock", "price", "log", "count"] {
+            labels.push(format!("{verb} {thing} in the journal"));
+            source += &format!("Desk->>Desk: {verb} {thing} in the journal\n");
+        }
+        source += "Desk->>Store: save\nDesk-->>Kiosk: ok\n";
+    }
+    let (from, to) = (file("journal.mmd", &source), file("journal.svg", ""));
+    let draw = |more: &[&str]| {
+        let answer = lightcone(&[&["draw", &from, "--svg", &to], more].concat());
+        let shown = texts(&std::fs::read_to_string(&to).expect("it was written"));
+        (labels.iter().filter(|label| !shown.contains(label)).count(), answer.err)
+    };
+    for more in [&[][..], &["--down"], &["--down", "--width", "500"]] {
+        let (missing, err) = draw(more);
+        assert!(missing == 0 && !err.contains("--svg"), "{more:?}: {missing}: {err}");
+    }
+    let (missing, err) = draw(&["--width", "700"]);
+    assert!(missing > 0 && err.contains("of the labels; try --down"), "{missing}: {err}");
+}

@@ -171,9 +171,9 @@ impl Diagram {
         };
         let target = match row.with_untracked(|it| it.kind) {
             Kind::Dot(_) => el("span").class("of-dot"),
-            Kind::Arrival(_) => {
-                el("span").class("of-arrival").on("touchmove", crate::shell::host_page::keep_drag)
-            }
+            Kind::Arrival(_) => el("span")
+                .class("of-arrival")
+                .on("touchmove", move |event: web_sys::Event| self.keep_drag(event)),
             Kind::Card(node) => {
                 let is_chosen = self.page.part(move |model| {
                     model.is_by_hand().then(|| lightcone_app::screen::acted_on(model) == Some(node))
@@ -204,7 +204,7 @@ impl Diagram {
                         row.with(|it| it.badge.is_none()).then(|| "menu".to_owned())
                     })
                     .attr_by("data-badge", move || row.with(|it| it.badge).map(|it| it.sign().to_owned()))
-                    .on("touchmove", crate::shell::host_page::keep_drag)
+                    .on("touchmove", move |event: web_sys::Event| self.keep_drag(event))
                     .attrs(&[("id", &id_of(name)), ("aria-describedby", "message-keys")])
                     .attr_by("tabindex", move || Some(if is_stop() { "0" } else { "-1" }.to_owned()))
                     .on("focus", move |_: web_sys::FocusEvent| {
@@ -242,6 +242,13 @@ impl Diagram {
             }
         });
         target
+    }
+
+    /// Keeps a finger that drags a message from scrolling the page, unless the picture itself scrolls.
+    fn keep_drag(self, event: web_sys::Event) {
+        if !self.is_scrolling() {
+            crate::shell::host_page::keep_drag(event);
+        }
     }
 
     /// Opens the menu for a node's state panel (card) at the given window position. In the Lab, this also
