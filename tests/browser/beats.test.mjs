@@ -104,7 +104,7 @@ pageTest("a beat's outcome and a question's answers wait for the picture, and th
   await page.emulateMedia({ reducedMotion: "reduce" });
   await settled(page);
   await answer.press("Enter");
-  const [more, card] = [button(page, "More"), page.getByRole("group", { name: "Explanation" })];
+  const [more, card] = [button(page, "Read on"), page.getByRole("group", { name: "Explanation" })];
   const place = await more.boundingBox();
   assert.ok(await card.isHidden());
   await more.click();
