@@ -92,24 +92,18 @@ const moving = (page) =>
   });
 
 /**
- * Gives each answer to the question at `place` in turn, and returns what is then out of sight. Leaves the question open.
+ * Gives each answer to the open question in turn, and returns what is then out of sight. Leaves the question open.
  * @param {import("playwright-core").Page} page
- * @param {number} place
  */
-async function faultsAfterEachAnswer(page, place) {
+async function faultsAfterEachAnswer(page) {
   const faults = [];
-  const [answers, marks] = [page.locator(".answer"), page.locator(".steps button")];
+  const answers = page.locator(".answer");
   const count = await answers.count();
   for (let nth = 0; nth < count; nth++) {
     await answers.nth(nth).dispatchEvent("click");
     await page.locator(".said").waitFor();
     faults.push(...(await stepOutOfSight(page, true)).map((what) => `answer ${nth + 1}: ${what}`));
-    // A step that is visited again offers to start again.
-    for (const to of [place === 0 ? 1 : place - 1, place]) {
-      await marks.nth(to).dispatchEvent("click");
-      await page.locator(`.steps button:nth-child(${to + 1})[aria-current=step]`).waitFor({ state: "attached" });
-    }
-    await page.getByText("Start this step again").dispatchEvent("click");
+    await page.locator(".site-header [role=menuitem]", { hasText: "Start this step again" }).dispatchEvent("click");
     await answers.first().waitFor();
   }
   return faults;
@@ -145,7 +139,7 @@ for (const [viewport, lessons] of PASSES) {
         await (step.win ? win(page, step.win) : measure(where, false));
         await eventually.equal(() => new URL(page.url()).hash, `#${id}/${step.id}`);
         if (viewport === PHONE && [...CORE, ENDING].includes(id) && step.hasRun) {
-          missed.push(...(await faultsAfterEachAnswer(page, place)).map((what) => `${where}, ${what}`));
+          missed.push(...(await faultsAfterEachAnswer(page)).map((what) => `${where}, ${what}`));
         }
         if (step.stamps) {
           await stamp(page, step.stamps);
