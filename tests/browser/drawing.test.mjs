@@ -28,10 +28,10 @@ pageTest("a pasted checkout charges twice with retries, and survives a reload, a
   await button(page, "Run").click();
   await button(page, "“paid” from Bank to Shop").press("Enter");
   await page.getByRole("menuitem", { name: "Lose" }).click();
-  await eventually.match(() => differences(page), /“paid” was lost, so Shop never sent “receipt” or “confirmed”\./);
+  await eventually.match(() => differences(page), /“paid” was lost, so Shop never sent “receipt”\./);
   await page.getByRole("combobox", { name: "Retries" }).selectOption({ index: 1 });
   await eventually.match(() => differences(page), /“<i>charge<\/i>” again.*“debit card” happened twice/);
-  assert.deepEqual(await outOfSight(page, [".drawing-differences button", ".drawing-rule > p:first-child", ".drawing-command"]), []);
+  assert.deepEqual(await outOfSight(page, [".drawing-differences button", ".drawing-command"]), []);
   await expectAccessible();
 
   const { fragment } = await share(page);

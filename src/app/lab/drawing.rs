@@ -15,7 +15,7 @@ use lightcone_course::protocols::{self, Property, Protocol};
 use lightcone_course::scenes::RunSpec;
 pub use lightcone_course::scenes::drawing::check_size;
 use lightcone_course::scenes::drawing::{self, Comparison, Plan};
-use lightcone_engine::base::Seed;
+use lightcone_engine::base::{EventId, Seed};
 use lightcone_engine::sim::{FaultKind, Position};
 use lightcone_formats::notation::Figure;
 use lightcone_words::say;
@@ -170,6 +170,23 @@ pub(super) fn headline(model: &Model) -> Option<Caption> {
     let mut letters = violated.detail.chars();
     let what = String::from_iter(letters.next().into_iter().flat_map(char::to_uppercase).chain(letters));
     Some(Caption { text: say!("caption.sentence", what), is_failure: true })
+}
+
+/// Returns the event at which the open drawing's finished run goes wrong, or at which a defence takes effect.
+#[doc(hidden)]
+pub fn headline_event(model: &Model) -> Option<EventId> {
+    let run = comparison(model).filter(|_| protocol::is_at_end(model))?;
+    if let Some((_, event)) = run.first_repetition() {
+        return Some(event);
+    }
+    if let Some(swap) = run.swaps().first().filter(|_| run.missing().is_empty()) {
+        return Some(swap.event);
+    }
+    match sentences(model).first()?.subject {
+        Selection::Event(event) => Some(event),
+        Selection::Message(message) => run.trace.sent(message),
+        Selection::Nothing | Selection::Node(_) => None,
+    }
 }
 
 /// Pauses playback and selects what the sentence with this index is about.

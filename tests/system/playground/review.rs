@@ -64,6 +64,8 @@ fn duplicate_detection_cures_a_finding_and_keeps_it_selected() {
     review::play(&mut model, &finding);
     model.dispatch(Msg::ToEnd);
     assert_eq!(count(&model, "charge the card"), 2);
+    let harm = drawing::headline_event(&model).unwrap();
+    assert_eq!(model.trace().label(harm), "charge the card");
     defend(&mut model, "deduplicate");
     assert_eq!((count(&model, "charge the card"), review::is_shown(&model, &finding)), (1, true));
 }

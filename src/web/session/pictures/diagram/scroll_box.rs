@@ -32,6 +32,7 @@ pub(super) struct Shown {
     /// The displayed time and the number of events up to it.
     moment: (TrueTime, usize),
     selection: Selection,
+    is_playing: bool,
 }
 
 /// The state of the scrolling box.
@@ -145,8 +146,8 @@ impl Diagram {
         self.request_repaint();
     }
 
-    /// Scrolls after a repaint: to the top of a new drawing, to a new selection, or to the latest event if the
-    /// run has been played or stepped.
+    /// Scrolls after a repaint: to the top of a new drawing, to a new selection, to the event that the headline
+    /// reports, or to the latest event if the run has been played or stepped.
     pub(super) fn follow_in_box(self) {
         let now = self.page.read(|model| {
             Some(Shown {
@@ -154,6 +155,7 @@ impl Diagram {
                 revision: model.revision(),
                 moment: (model.shown_now(), model.trace().len()),
                 selection: model.view.selection,
+                is_playing: model.is_moving(),
             })
         });
         let Some(now) = now else { return };
@@ -168,11 +170,15 @@ impl Diagram {
             // A changed run is shown at its end, but the user is still looking at the change.
             _ => !self.page.read(protocol::is_at_end),
         };
+        let has_finished = !is_same_run || before.as_ref().is_some_and(|it| it.is_playing);
+        let news = self.page.read(|model| has_finished.then(|| drawing::headline_event(model)).flatten());
         let is_new_selection = !is_same_run || before.is_some_and(|it| it.selection != selection);
         let selected =
             self.picture(|picture| place_of(picture, selection)).flatten().filter(|_| is_new_selection);
         if let Some(at) = selected {
             self.centre_if_hidden(at);
+        } else if let Some(event) = news {
+            self.reveal_in_box(event);
         } else if let Some(at) = self.picture(latest).flatten().filter(|_| has_moved) {
             let (right, down) = self.overshoot(at, PLAYBACK_MARGIN);
             self.scroll_by(right, down);
