@@ -187,7 +187,7 @@ impl Editor {
         if !drawn.ends_with('…') && Font::Reply.width(drawn) <= MAX_WHOLE_LABEL {
             return None;
         }
-        let lines = self.outline().unwrap_or_default().lines;
+        let lines = self.chosen_diagram().map(|(_, diagram)| diagram.written_lines()).unwrap_or_default();
         let written = lines.into_iter().find(|line| ends.contains(&End::Event(line.event.index())));
         Some(written.map_or_else(|| drawn.clone(), |line| line.label))
     }

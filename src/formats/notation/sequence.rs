@@ -97,6 +97,27 @@ impl Diagram {
     /// Returns the structure of the drawn path, whose event ids refer to [`Self::figure`]. Returns `None` if
     /// the diagram has errors or is only figure notation.
     pub fn outline(&self) -> Option<Outline> {
+        let (mut outline, trace) = self.located_outline()?;
+        let shift = outline.first_line - 1;
+        let branches = Branches::from_iter(outline.choices.iter().map(|it| (it.line - shift, it.taken)));
+        let alone = read_with(&outline.text, &branches).first().and_then(|it| it.figure().ok());
+        if alone.is_none_or(|alone| !described(&alone.trace).eq(described(&trace))) {
+            // Without its surroundings, the text is read as figure notation. A comment prevents that.
+            let sign = if self.language == Language::Mermaid { "%%" } else { "'" };
+            outline.text = format!("{}\n{sign} {}\n", outline.text.trim_end(), self.language.name());
+        }
+        Some(outline)
+    }
+
+    /// Returns the lines of the [`Self::outline`]. Unlike that, it does not refer to the parsers, so the screens
+    /// that only show a figure need not load them.
+    #[doc(hidden)]
+    pub fn written_lines(&self) -> Vec<Line> {
+        self.located_outline().map(|(outline, _)| outline.lines).unwrap_or_default()
+    }
+
+    /// Returns the outline with its event ids, and the events to which they refer.
+    fn located_outline(&self) -> Option<(Outline, Trace)> {
         let mut outline = self.outline.clone()?;
         let trace = self.read_with(super::read).ok()?.trace;
         let mut events = BTreeMap::<u32, Vec<EventId>>::new();
@@ -112,15 +133,7 @@ impl Diagram {
             outline.lines.push(Line { event, ..line });
             outline.lines.extend(own);
         }
-        let shift = outline.first_line - 1;
-        let branches = Branches::from_iter(outline.choices.iter().map(|it| (it.line - shift, it.taken)));
-        let alone = read_with(&outline.text, &branches).first().and_then(|it| it.figure().ok());
-        if alone.is_none_or(|alone| !described(&alone.trace).eq(described(&trace))) {
-            // Without its surroundings, the text is read as figure notation. A comment prevents that.
-            let sign = if self.language == Language::Mermaid { "%%" } else { "'" };
-            outline.text = format!("{}\n{sign} {}\n", outline.text.trim_end(), self.language.name());
-        }
-        Some(outline)
+        Some((outline, trace))
     }
 
     /// Returns whether the diagram is read as Mermaid or PlantUML, and so has an outline unless its figure

@@ -1,10 +1,11 @@
 //! The parts of the session that most lessons do not need: Teach, grading, the linter, the code views,
-//! puzzle steps, the chapters and the review of a diagram. Their code is in the split point `extras`.
+//! puzzle steps, the chapters, the review of a diagram and some of the Lab's tools. Their code is in the split point `extras`.
 //!
 //! The rest of the session reaches them only through [`Extras`], which cannot be obtained before the code has
 //! loaded. Calling one of its functions directly is safe, but adds that code to every lesson's download.
 
 use lightcone_app::route::{ChapterRoute, Route, TeachRoute};
+use lightcone_app::{Model, export};
 use lightcone_course::lesson::StagedLesson;
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::spawn_local;
@@ -15,6 +16,7 @@ use crate::kit::prelude::*;
 use crate::kit::split::{SplitPoint, split};
 use crate::session::browser::drops;
 use crate::session::code::{exercise, sandbox};
+use crate::session::lesson::lab::trial;
 use crate::session::lesson::{chapter, guided};
 use crate::session::page::Page;
 use crate::session::{dialogs, lab, root, teach};
@@ -42,6 +44,14 @@ pub struct Extras {
     pub puzzle: fn(Page) -> El,
     /// Builds the Lab's panels for an imported diagram.
     pub review: fn(Page) -> Vec<El>,
+    /// Builds the Lab's *Metrics* view.
+    pub measures: fn(Page) -> Vec<El>,
+    /// Builds the inspector's list of the run's branches.
+    pub history: fn(Page) -> El,
+    /// Builds the card that compares the clocks on the current run.
+    pub trial: fn(Page) -> El,
+    /// Returns the run as JSON.
+    pub run_json: fn(&Model) -> String,
 }
 
 split! { extras:
@@ -60,6 +70,7 @@ split! { extras:
             step_program: sandbox::beside_step,
             puzzle: guided::puzzle_step_view,
             review: lab::review::panels,
+ measures: lab::measures::measures, history: lab::history::history, trial: trial::trial, run_json: export::json,
         }
     }
 }

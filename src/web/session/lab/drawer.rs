@@ -9,7 +9,8 @@ use crate::kit::el::{El, el, follow};
 use crate::kit::icons::{CLOSE, icon_button};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
-use crate::session::lab::{history, inspector};
+use crate::session::lab::inspector;
+use crate::session::on_demand;
 use crate::session::page::{Drawer, Page};
 use crate::session::pictures::menus::Menus;
 
@@ -39,8 +40,10 @@ pub fn drawer(page: Page, menus: Menus) -> El {
         .attrs(&[("aria-label", say!("drawer.inspector")), ("tabindex", "0")])
         .child(head)
         .shows(move || {
-            let is_history = page.drawer.get() == Drawer::History;
-            vec![if is_history { history::history(page) } else { inspector::inspector(page, menus) }]
+            if page.drawer.get() == Drawer::History {
+                return on_demand::view(|extras| vec![(extras.history)(page)]);
+            }
+            vec![inspector::inspector(page, menus)]
         });
     restore_focus_on_close(page, &panel);
     follow_selection(page);

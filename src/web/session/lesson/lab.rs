@@ -2,7 +2,7 @@
 //!
 //! The steps are the same as in the guided form. Must not depend on the content of any lesson.
 
-mod trial;
+pub mod trial;
 mod worlds;
 
 use lightcone_app::{LessonMsg, Model, Msg, Phase, titles};

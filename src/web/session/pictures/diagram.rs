@@ -129,7 +129,10 @@ pub fn diagram(page: Page, menus: Menus) -> El {
         .child(tip::tip(diagram))
         .child(diagram.envelope())
         .child(table::table(page, diagram.painted))
-        .shows_if(move || page.is_measures.get(), move || crate::session::lab::measures::measures(page));
+        .shows(move || match page.is_measures.get() {
+            true => crate::session::on_demand::view(|extras| (extras.measures)(page)),
+            false => Vec::new(),
+        });
     el("section")
         .class("pane space-time")
         .attr("aria-label", say!("diagram.space-time-diagram"))

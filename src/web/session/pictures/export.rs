@@ -21,7 +21,10 @@ pub fn items(page: Page) -> Vec<Item> {
         Item::new(say!("export.diagram-as-png"), move || download_png(page)),
         Item::Line,
         Item::new(say!("export.run-as-json"), move || {
-            dom::download(&file_name(page, "json"), "application/json", &page.read(export::json));
+            wasm_bindgen_futures::spawn_local(async move {
+                let json = page.read(crate::session::on_demand::load().await.run_json);
+                dom::download(&file_name(page, "json"), "application/json", &json);
+            });
         }),
         Item::new(say!("export.run-as-text"), move || {
             let text = page.read(|model| figure::text(model.engine(), &model.view));

@@ -14,10 +14,12 @@ use lightcone_course::scenes::Scene;
 use lightcone_engine::base::EventId;
 
 use crate::kit::el::{El, button, el, follow};
+use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::kit::{dom, panic};
-use crate::session::page::Page;
+use crate::session::on_demand;
+use crate::session::page::{Page, Tab};
 
 /// How long playback must be paused before the clocks are checked for incorrectly ordered event pairs.
 const COUNT_DELAY: Duration = Duration::from_millis(300);
@@ -55,11 +57,16 @@ pub(super) fn card_or_opener(page: Page, scene: &Scene) -> Vec<El> {
     let is_asked = RwSignal::new(scene.is_about_clocks());
     let ask = move || vec![button("quiet", move || is_asked.set(true)).text(say!("trial.try-the-clocks-on"))];
     let way = el("div").class("trial-foot").shows_if(move || !is_asked.get(), ask);
-    vec![el("div").shows_if(move || is_asked.get(), move || vec![trial(page)]), way]
+    // The card's code is loaded on demand, so it is built only while its tab is open.
+    let is_shown = Memo::new(move || is_asked.get() && page.tab.get() == Tab::Lesson);
+    let card = move || {
+        if is_shown.get() { on_demand::view(|extras| vec![(extras.trial)(page)]) } else { Vec::new() }
+    };
+    vec![el("div").shows(card), way]
 }
 
 /// Builds the card that shows how often each clock orders events incorrectly.
-fn trial(page: Page) -> El {
+pub fn trial(page: Page) -> El {
     let counted = RwSignal::new(Counted::default());
     let place = page.slow_part(|model| {
         let run = std::sync::Arc::as_ptr(model.engine().setup()).addr();
