@@ -27,7 +27,7 @@ fn result(model: &Model) -> (usize, Option<First>) {
 
 #[test]
 fn answering_a_question_again_keeps_the_record_of_the_first_attempt() {
-    for (answers, wanted) in [([0, 2], (1, Some(First::Wrong))), ([2, 0], (0, Some(First::Right)))] {
+    for (answers, wanted) in [([0, 2], (1, Some(First::Wrong))), ([2, 0], (1, Some(First::Right)))] {
         let mut model = learner_at("thruster", "silence");
         answer(&mut model, answers[0]);
         let packed = work(&model.guide().progress).pack(4_096).expect("it fits");

@@ -74,6 +74,7 @@ fn laws() -> Vec<Law> {
         Law::at(&[Asked, Answered, Lanes, Chosen, Beat], ink::no_message_covers_an_unrelated_node).also_without_run(),
         Law::at(&[Asked, Answered, Chosen, Beat], ink::no_picture_has_too_many_labels),
         Law::at(&[Asked, Answered, Chosen], leads::leads_and_feedback_fit_a_phone).also_without_run().counting(|lessons| 4 * lessons),
+        Law::at(&[Answered, Chosen], leads::leads_end_in_whole_sentences_and_no_text_is_lost).also_without_run().counting(|_| 100),
         Law::at(&[Answered], morals::goal_to_satisfy_a_claim_shows_no_failure_when_solved).counting(|_| 5),
         Law::at(&[Asked], morals::winning_slider_values_show_no_extra_failure_marks).counting(|lessons| lessons),
         Law::at(&[Asked, Answered, Lanes, Chosen, Beat], orientation::a_picture_keeps_its_orientation_through_a_lesson).also_without_run().counting(|lessons| 20 * lessons),

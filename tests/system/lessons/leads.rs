@@ -62,3 +62,30 @@ fn plain(html: &str) -> String {
     let text = String::from_iter(text).replace("&lt;", "<").replace("&gt;", ">");
     text.trim().to_owned()
 }
+
+/// Checks that an answer's lead and feedback end in whole sentences, and that the card holds all the other text.
+pub fn leads_end_in_whole_sentences_and_no_text_is_lost(sight: &Sight<'_>) -> Vec<String> {
+    let letters = |html: &str| -> String {
+        html.split('<').flat_map(|part| part.rsplit('>').next()).flat_map(str::split_whitespace).collect()
+    };
+    let (model, is_question) = (sight.model, !sight.at.step.choices.is_empty());
+    let Some(mut view) = screen::step(model).filter(|_| is_question && sight.at.lesson.topic.is_core) else {
+        return Vec::new();
+    };
+    view.text.clone_from(&model.guide().told.answer);
+    sight.at.lesson.count();
+    let own = Explanation::of_step(model, &view);
+    let mut faults = Vec::new();
+    for text in [&own.lead, &own.feedback].map(|html| letters(html)) {
+        let text = text.trim_end_matches(['”', ')']);
+        if !text.is_empty() && !text.ends_with(['.', '!', '?']) {
+            faults.push(format!("this is no whole sentence: {text}"));
+        }
+    }
+    let whole = view.text + &view.outcome.map(|it| it.reply).unwrap_or_default();
+    let parts = [own.feedback, own.lead, own.rest, own.more_feedback].concat();
+    if letters(&parts).len() != letters(&whole).len() {
+        faults.push("the lead and the card do not add up to the explanation".to_owned());
+    }
+    faults
+}

@@ -2,14 +2,12 @@
 //! leaves the other targets in place.
 
 use lightcone::app::beats::{self, BeatMsg};
-use lightcone::app::explanation::Explanation;
 use lightcone::app::picture::PictureCache;
-use lightcone::app::{HandMsg, LessonMsg, Model, Msg, NetworkMsg, Phase, pacing, screen};
+use lightcone::app::{HandMsg, LessonMsg, Model, Msg, NetworkMsg, Phase, pacing};
 use lightcone::base::{Duration, NodeId};
 use lightcone::diagram::instruments::{Action, Instrument};
-use lightcone::scenes::lesson::syllabus;
 
-use crate::players::learner::{answer, learner_at, lesson, network_msg, step_index, wait};
+use crate::players::learner::{answer, learner_at, network_msg, step_index, wait};
 use crate::players::pictures::texts;
 
 /// The size of a phone's picture below a goal's instructions, in pixels.
@@ -34,33 +32,6 @@ fn draw(cache: &mut PictureCache, model: &Model) -> Instrument {
 
 fn shows(model: &Model, word: &str) -> bool {
     texts(&draw(&mut PictureCache::default(), model).drawing, "").iter().any(|(text, _)| text.contains(word))
-}
-
-#[test]
-fn every_answer_on_the_path_leads_with_whole_sentences_and_loses_no_text() {
-    let letters = |html: &str| -> String {
-        html.split('<').flat_map(|part| part.rsplit('>').next()).flat_map(str::split_whitespace).collect()
-    };
-    for topic in syllabus::path_lessons() {
-        for (index, step) in lesson(topic.id).lesson.steps.iter().enumerate() {
-            for choice in 0..step.choices.len() {
-                let mut model = learner_at(topic.id, index);
-                model.dispatch(Msg::Guide(LessonMsg::Choose(choice)));
-                model.dispatch(Msg::Guide(LessonMsg::Commit));
-                wait(&mut model);
-                let view = screen::step(&model).expect("a step");
-                let own = Explanation::of_step(&model, &view);
-                let place = format!("{}/{}, answer {choice}", topic.id, model.guide().step_id());
-                for text in [&own.lead, &own.feedback].map(|html| letters(html)) {
-                    let text = text.trim_end_matches(['”', ')']);
-                    assert!(text.is_empty() || text.ends_with(['.', '!', '?']), "{place}: {text}");
-                }
-                let whole = view.text + &view.outcome.map(|it| it.reply).unwrap_or_default();
-                let parts = [own.feedback, own.lead, own.rest, own.more_feedback].concat();
-                assert_eq!(letters(&parts).len(), letters(&whole).len(), "{place}");
-            }
-        }
-    }
 }
 
 #[test]
