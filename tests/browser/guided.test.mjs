@@ -102,7 +102,7 @@ pageTest("playback stops at a question, and passing it in the Lab or a lecture c
   assert.equal(await firstAnswer(page, "ping"), undefined);
 
   await page.evaluate(() => (location.hash = "#stopwatch/ping/lab"));
-  await page.getByText(/If you continue this run/).waitFor();
+  await page.getByText(/If you play this run/).waitFor();
   await button(page, "Step").click();
   await button(page, "Go to the question").click();
   await page.getByText("Not a first try: you saw the result").waitFor();

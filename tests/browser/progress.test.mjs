@@ -39,7 +39,7 @@ pageTest("a double click on Next advances once, but every key press advances", {
 });
 
 pageTest("a reload keeps a task's switches", { ...PHONE, hash: "#fallacies/wasted-bill" }, async ({ page }) => {
-  const toggle = page.locator(".flips").getByRole("switch", { name: "The network is secure" });
+  const toggle = page.locator(".flips").getByRole("switch").first();
   await toggle.tap();
   await eventually.equal(() => toggle.getAttribute("aria-checked"), "false");
   await page.reload();

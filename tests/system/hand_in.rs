@@ -215,11 +215,11 @@ fn solved_task_stays_passed_after_the_solution_is_revealed() {
 }
 
 #[test]
-fn grader_counts_a_corrected_answer_and_ignores_a_wrong_one_after_it() {
+fn question_stays_passed_once_it_is_answered_correctly() {
     let mut model = learner_at("thruster", "silence");
     send(&mut model, &[LessonMsg::Advance]);
     assert_eq!(outcomes_of(&model), [Outcome::Shown]);
-    for (choice, outcome) in [(0, Outcome::Failed), (2, Outcome::Passed), (0, Outcome::Passed)] {
+    for (choice, outcome) in [(0, Outcome::Shown), (2, Outcome::Passed), (0, Outcome::Passed)] {
         send(&mut model, &[LessonMsg::Step(0), LessonMsg::Choose(choice), LessonMsg::Commit]);
         assert_eq!(outcomes_of(&model), [outcome]);
     }

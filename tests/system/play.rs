@@ -449,6 +449,32 @@ fn purchase_is_shown_as_pending_while_its_messages_are_in_flight() {
 }
 
 #[test]
+fn repair_keeps_the_fault_and_replays_the_broken_order_until_a_defence_saves_it() {
+    let (sign, key) = (Flip::Defence(Defence::Sign, true), Flip::Defence(Defence::Key, true));
+    for (met, faults, useless, cure) in
+        [("pay-for-nothing", &[LATENCY, RETRY][..], sign, key), ("", &[LOSS], key, RETRY)]
+    {
+        let mut play = Playground::new(Dares::restore(met), true);
+        faults.iter().for_each(|&flip| play.update(PlayMsg::Flip(flip)));
+        assert!(!play.can_repair());
+        play_until_dare_is_met(&mut play);
+        let (broken, order) = (play.ledger().switches().broken, play.caption().order);
+        play.begin_repair();
+        for (flip, is_done) in [(useless, false), (cure, true)] {
+            assert!(!play.is_playing() && play.open_order().is_none(), "the switches are in view");
+            play.update(PlayMsg::Flip(flip));
+            watch(&mut play, 60);
+            let state =
+                (play.repair().map(|it| it.is_done()), play.ledger().switches().broken, play.caption().order);
+            assert_eq!(state, (Some(is_done), broken, order), "{flip:?}: {:?}", play.caption());
+        }
+        assert_eq!(play.open_order().map(|order| order.charges), Some(1));
+        play.update(PlayMsg::NextDare);
+        assert_eq!(play.repair(), None);
+    }
+}
+
+#[test]
 fn advancing_from_the_first_challenge_disables_all_faults() {
     let mut play = flipped(&[LOSS]);
     play_until_dare_is_met(&mut play);

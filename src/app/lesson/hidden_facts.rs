@@ -7,7 +7,7 @@ use lightcone_course::lesson::{Moment, Staging, StepKind};
 
 use crate::lab::continued;
 use crate::subject::Subject;
-use crate::{Model, Panel, Phase, ViewAs};
+use crate::{Model, Panel, Phase};
 
 /// The picture of an unanswered step that hides facts of its run.
 #[derive(Clone, Copy)]
@@ -66,9 +66,7 @@ impl<'a> HidingPicture<'a> {
     /// Returns whether the stage shows a different kind of picture, or a different node's view.
     pub(super) fn is_replaced(self, model: &Model) -> bool {
         let is_open = |panel| model.page.is_open(panel);
-        let has_other_eyes = self.moment.look.view_as.as_deref().is_some_and(
-            |name| !matches!(model.view.view_as, ViewAs::Node(node, _) if model.name(node) == name),
-        );
+        let has_other_eyes = model.view.view_as != model.view_of_node(self.moment.look.view_as.as_deref());
         model.instrument().map(|spec| spec.kind) != self.instrument().map(|spec| spec.kind)
             || is_open(Panel::World) != self.staging.is_world
             || is_open(Panel::Table)
@@ -78,7 +76,10 @@ impl<'a> HidingPicture<'a> {
 
     /// Returns whether the Lab shows more than the step did, even with the same kind of picture.
     pub(super) fn is_extended_by_lab(self, model: &Model) -> bool {
-        !model.guide().is_shown && (model.page.is_open(Panel::Inspector) || !continued::pictures_step(model))
+        // Rewinding to before the step's picture begins only reviews the run.
+        let is_rewound = model.guide().frame.is_some_and(|(from, _)| model.shown_now() < from);
+        let has_own_diagram = !continued::pictures_step(model) && !is_rewound;
+        !model.guide().is_shown && (model.page.is_open(Panel::Inspector) || has_own_diagram)
     }
 }
 

@@ -6,6 +6,7 @@ use lightcone_engine::sim::{Outcome, SpanKind};
 use lightcone_words::say;
 
 use crate::Model;
+use crate::lesson::open_question;
 use crate::subject::Subject;
 use crate::view::ViewAs;
 
@@ -19,8 +20,9 @@ pub fn exceptions(model: &Model) -> Vec<(&'static str, String)> {
     if !Subject::of(model).can_run() {
         return Vec::new();
     }
-    let asks = model.is_asking() && model.guide().asks();
-    let is_veiled = asks && model.view.view_as != ViewAs::Outside;
+    let asks = model.is_asking() && model.guide().asks() || open_question::is_at_stake_in_lab(model);
+    let hides_causes = model.instrument().is_some_and(|spec| spec.option("causes").is_some());
+    let is_veiled = asks && (model.view.view_as != ViewAs::Outside || hides_causes);
     let says = |fault: &str| match fault {
         "liars" if asks => exception(model, fault).map(|_| say!("exception.somebody-lies").to_owned()),
         _ if is_veiled || asks && fault == "clocks" => None,

@@ -57,6 +57,8 @@ pub fn watch() {
         if target.is_some_and(|it| matches!(it.closest("[data-once]"), Ok(Some(_)))) {
             follows_marked.set(true);
             first_tap.note(&click);
+            // A slow device may take longer to show the next screen than a double tap lasts.
+            request_animation_frame(move || first_tap.extend());
         }
     });
 }
@@ -75,6 +77,12 @@ impl FirstTap {
     pub fn note(self, click: &MouseEvent) {
         let tap = (click.detail() > 0).then(|| (click.time_stamp(), click.client_x(), click.client_y()));
         self.0.try_set_value(tap);
+    }
+
+    /// Makes the recorded tap last for at least half of the time limit from now.
+    fn extend(self) {
+        let earliest = dom::now_millis() - MAX_DELAY_MILLIS / 2.0;
+        self.0.update_value(|tap| *tap = tap.map(|(time, x, y)| (time.max(earliest), x, y)));
     }
 
     /// Returns whether `click` is close to the recorded tap in both time and position.

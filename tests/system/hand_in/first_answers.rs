@@ -4,6 +4,8 @@
 use lightcone::app::hand_in::First;
 use lightcone::app::hand_in::file_discovery::is_hidden;
 
+use lightcone::app::{open_question, restore_attempt, save_attempt};
+
 use super::*;
 
 fn answer(model: &mut Model, choice: usize) {
@@ -35,6 +37,62 @@ fn answering_a_question_again_keeps_the_record_of_the_first_attempt() {
         answer(&mut model, answers[1]);
         assert_eq!(result(&model), wanted);
     }
+}
+
+#[test]
+fn reviewing_a_completed_question_changes_no_record_and_says_so() {
+    let mut model = learner_at("thruster", "silence");
+    let answer_slowly = |model: &mut Model, choice| {
+        send(model, &[LessonMsg::Step(0), LessonMsg::Calm(false)]);
+        let before = open_question::note(model);
+        [LessonMsg::Choose(choice), LessonMsg::Commit]
+            .into_iter()
+            .for_each(|it| model.dispatch(Msg::Guide(it)));
+        assert_eq!((model.guide().phase, open_question::note(model)), (Phase::Playing, before));
+        watch(model);
+        before
+    };
+    assert_eq!(answer_slowly(&mut model, 2), Some("Your first answer will be recorded"));
+    let completed = model.guide().progress.clone();
+    for choice in [0, 1, 2] {
+        assert_eq!(answer_slowly(&mut model, choice), Some("Your first answer is already recorded"));
+        assert_eq!((model.guide().is_refuted(), &model.guide().progress), (choice != 2, &completed));
+    }
+}
+
+#[test]
+fn tab_with_a_wrong_answer_neither_erases_nor_misses_the_correction_in_another_tab() {
+    assert_eq!(Progress::keep_completed(">a! b! c+", "a+ b! >c!"), ">a+ b! c+");
+    let progress = |step| HandIn::read(&file(&format!("lesson l\n- {step}"))).expect("a hand-in").progress;
+    let stored = progress("a+ answer 3 first 2");
+    for here in ["a", "a! answer 1 first 1"] {
+        let mut own = progress(here);
+        own.adopt_answer("l", "a", &stored);
+        assert_eq!(own, stored, "{here}");
+    }
+}
+
+#[test]
+fn unsolved_attempt_at_a_goal_can_be_saved_and_restored() {
+    let open = || {
+        crate::players::learner::learner_at(
+            "fallacies",
+            lesson("fallacies").ids.place("wasted-bill").unwrap(),
+        )
+    };
+    let mut model = open();
+    assert_eq!(save_attempt(&model).as_deref(), Some(""));
+    model.dispatch(Msg::Assume("secure".to_owned(), false));
+    watch(&mut model);
+    let mut reloaded = open();
+    restore_attempt(&mut reloaded, &save_attempt(&model).expect("a goal"));
+    watch(&mut reloaded);
+    let state =
+        |it: &Model| (it.spec().all_settings(), it.position(), it.guide().phase, it.guide().told.clone());
+    assert_eq!(state(&reloaded), state(&model));
+    assert_ne!(state(&reloaded), state(&open()));
+    restore_attempt(&mut reloaded, "run damaged");
+    assert_eq!(state(&reloaded), state(&model));
 }
 
 #[test]

@@ -1,9 +1,12 @@
 //! Tests that no control reveals the result of one of the module's questions without costing the first try.
 
 use lightcone::app::beats::BeatMsg;
+use lightcone::app::instrument::InstrumentMsg;
 use lightcone::app::next::path;
-use lightcone::app::{Until, ViewAs, open_question, screen};
+use lightcone::app::picture::PictureCache;
+use lightcone::app::{PageMsg, Panel, Sight, Until, ViewAs, debugger, open_question, screen};
 use lightcone::base::{Duration, EventId, NodeId, TrueTime};
+use lightcone::diagram::Drawing;
 use lightcone::scenes::lesson::{Moment, Until as Stop};
 use lightcone::sim::Settings;
 
@@ -117,6 +120,111 @@ fn playing_past_a_question_in_a_lecture_or_the_lab_records_the_first_answer_as_s
         }
     }
     assert!(passed > 500, "playback is free, but passed only {passed} questions");
+}
+
+/// Returns the messages that show a run in another way, whether or not a lesson has a button for them.
+fn view_changes() -> Vec<Msg> {
+    let panels = [Panel::World, Panel::Table, Panel::Measures].map(|panel| Msg::Page(PageMsg::Toggle(panel)));
+    let views = [ViewAs::Outside, ViewAs::Node(NodeId(1), Sight::Saw)].map(Msg::ViewAs);
+    panels.into_iter().chain(views).chain([Msg::Instrument(InstrumentMsg::Show(None))]).collect()
+}
+
+/// Returns the step's picture, and which panels cover it.
+fn on_screen(model: &Model) -> (Drawing, [bool; 2]) {
+    let panels = [Panel::Table, Panel::Measures].map(|panel| model.page().is_open(panel));
+    (PictureCache::default().lesson_drawing(model, (390.0, 300.0), false), panels)
+}
+
+/// Returns whether the source of a step's `run` block has a line that starts with one of `keys`, or a picture with
+/// one of `options`.
+fn has_line(id: &str, index: usize, keys: &[&str], options: &[&str]) -> bool {
+    let text = std::fs::read_to_string(learner::lesson_path(id)).expect("a lesson");
+    let step = text.split("\n## ").nth(index + 1).expect("a step");
+    let block =
+        step.split_once("```run\n").and_then(|(_, rest)| rest.split("```").next()).unwrap_or_default();
+    block.lines().filter(|line| *line != "picture: world" && *line != "picture: lanes").any(|line| {
+        keys.iter().any(|key| line.starts_with(key))
+            || line.starts_with("picture:") && options.iter().any(|option| line.contains(option))
+    })
+}
+
+#[test]
+#[ignore = "slow"]
+fn no_other_view_reveals_what_a_question_hides_without_costing_the_first_try() {
+    let hides = |id, index| has_line(id, index, &["as:", "absent:", "without:", "only:", "picture:"], &[]);
+    let hiding = Vec::from_iter(questions().into_iter().filter(|(id, index, _)| hides(id, *index)));
+    assert!(hiding.len() > 45, "{} questions hide something", hiding.len());
+    for (id, index, _) in hiding {
+        let mut model = learner::learner_at(id, index);
+        let (own, untouched) = (on_screen(&model), model.guide().progress.clone());
+        let at = format!("{id}/{}", model.guide().step_id());
+        let has_begun = model.position().turn > 0;
+        assert!(open_question::withholds_views(&model) && debugger::invitation(&model).is_none(), "{at}");
+        for change in view_changes() {
+            model.dispatch(change.clone());
+            assert!(on_screen(&model) == own && first_answer(&model).is_empty(), "{at}: {change:?}");
+
+            open_question::set_lecture(&mut model, true);
+            model.dispatch(change.clone());
+            if has_begun && on_screen(&model) != own {
+                assert_eq!(first_answer(&model), "shown", "{at}: {change:?} in a lecture");
+            }
+            open_question::set_lecture(&mut model, false);
+            model.dispatch(Msg::Guide(LessonMsg::Step(index)));
+            model.remember(untouched.clone());
+        }
+        for panel in [Panel::Inspector, Panel::Table, Panel::World] {
+            model.dispatch(Msg::Guide(LessonMsg::Show(false)));
+            assert_eq!(first_answer(&model), "", "{at}: the Lab opens with the step's picture");
+            let hides_causes = has_line(id, index, &["as:"], &["causes"]);
+            assert!(!hides_causes || screen::exceptions(&model).is_empty(), "{at}: the Lab names a cause");
+            model.dispatch(Msg::Page(PageMsg::Toggle(panel)));
+            assert!(!has_begun || first_answer(&model) == "shown", "{at}: {panel:?} in the Lab");
+            model.dispatch(Msg::Guide(LessonMsg::Show(true)));
+            assert!(on_screen(&model) == own, "{at}: the lesson returns to its picture after {panel:?}");
+            model.remember(untouched.clone());
+        }
+        answer_correctly(&mut model);
+        assert!(!open_question::withholds_views(&model), "{at}");
+
+        let mut model = in_lab(id, Some(model.guide().step_id()));
+        // The first step may only apply one of the lesson's actions.
+        for _ in 0..2 {
+            model.dispatch(Msg::Step);
+            wait(&mut model);
+        }
+        assert!(model.position().turn > 0, "{at}");
+        assert_eq!(first_answer(&model), "shown", "{at}: the Lab's address opens without the step's picture");
+    }
+}
+
+/// A goal has no first answer to forfeit, so it must have nothing to hide.
+#[test]
+#[ignore = "slow"]
+fn no_goal_of_the_module_hides_a_fact_and_each_offers_the_other_views() {
+    let mut goals = 0;
+    for id in path::module().iter().flat_map(path::PathPart::lessons) {
+        for index in 0..lesson(id).lesson.steps.len() {
+            let model = learner::learner_at(id, index);
+            if model.guide().kind().is_goal() && !model.guide().asks() {
+                assert!(!has_line(id, index, &["as:"], &["eyes", "causes"]), "{id} {index}");
+                assert!(!open_question::withholds_views(&model), "{id} {index}");
+                goals += 1;
+            }
+        }
+    }
+    assert!(goals > 15, "{goals} goals");
+}
+
+#[test]
+fn state_that_a_question_hides_from_the_start_is_revealed_as_soon_as_the_lab_opens() {
+    assert_eq!(first_answer(&in_lab("five-outcomes", Some("fallacy"))), "shown");
+    for (id, step) in [("five-outcomes", "fallacy"), ("clock-sync", "vector"), ("telemetry", "mss-23")] {
+        assert!(
+            open_question::withholds_events(&learner::learner_at(id, learner::step_index(id, step))),
+            "{id}"
+        );
+    }
 }
 
 #[test]

@@ -58,6 +58,7 @@ pub const NO_PROSE: &[(&str, &str)] = &[
     // Diagnostics of a lesson's `picture` line, its options, and labels in a trace.
     ("src/diagram/instruments/cluster/commit.rs", "yes votes"),
     ("src/diagram/instruments/cluster/custom.rs", "eyes asked"),
+    ("src/app/lesson/hidden_facts.rs", "eyes asked"),
     ("src/diagram/instruments/cluster/election.rs", "vote for"),
     ("src/diagram/instruments/cluster/shelf.rs", "orders undone"),
     ("src/diagram/instruments/logs/state.rs", "entry term"),
@@ -143,6 +144,7 @@ pub const NO_PROSE: &[(&str, &str)] = &[
     ("src/web/session/pictures/network/targets.rs", "translate("),
     ("src/diagram/svg.rs", "ui-monospace,"),
     ("src/web/session/lesson/guided.rs", "(height < "),
+    ("src/web/session/code/exercise.rs", "(width < "),
     ("src/web/kit/keys.rs", "textarea,"),
     ("src/web/kit/keys.rs", "button,"),
 ];
