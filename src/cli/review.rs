@@ -43,6 +43,7 @@ struct DiagramReport {
     branches: Vec<BranchReport>,
     assumptions: Vec<AssumptionReport>,
     findings: Vec<FindingReport>,
+    omissions: Option<String>,
 }
 
 #[derive(Serialize)]
@@ -136,6 +137,7 @@ impl ReviewCommand {
             name: diagram.name.clone(),
             branches: branches.collect(),
             assumptions: assumptions.collect(),
+            omissions: review::omissions(&plan),
             findings: findings.into_iter().map(|finding| self.finding_report(&mut model, finding)).collect(),
         })
     }
@@ -179,7 +181,8 @@ fn write_report(file: &str, report: &DiagramReport, out: &mut dyn Write) -> io::
     if report.findings.is_empty() {
         writeln!(
             out,
-            "\nNo finding. That does not make the design safe: only four kinds of single fault are tried."
+            "\nNo finding. That does not make the design safe: only single faults that repeat, \
+             interrupt, reorder or silently lose work are tried."
         )?;
     } else {
         writeln!(
@@ -193,6 +196,9 @@ fn write_report(file: &str, report: &DiagramReport, out: &mut dyn Write) -> io::
         writeln!(out, "\n{number}. {} ({noun} {lines})\n   {}", finding.title, finding.text)?;
         writeln!(out, "   Relies on: {}\n   Usual fix: {}", finding.relies_on, finding.fix)?;
         writeln!(out, "   Lesson: {}\n   Run: {}", finding.lesson, finding.link)?;
+    }
+    if let Some(omissions) = &report.omissions {
+        writeln!(out, "\n{omissions}")?;
     }
     writeln!(out)
 }

@@ -6,7 +6,7 @@ import { firstUnlessExtended } from "./extended.mjs";
 import { openHandIn, savedHandIn } from "./hand-in.mjs";
 import { BLANK, pageTest } from "./harness.mjs";
 import * as sketch from "./sketch.mjs";
-import { button, eventually } from "./words.mjs";
+import { eventually } from "./words.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 

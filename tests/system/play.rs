@@ -464,8 +464,11 @@ fn repair_keeps_the_fault_and_replays_the_broken_order_until_a_defence_saves_it(
             assert!(!play.is_playing() && play.open_order().is_none(), "the switches are in view");
             play.update(PlayMsg::Flip(flip));
             watch(&mut play, 60);
-            let state =
-                (play.repair().map(|it| it.is_done()), play.ledger().switches().broken, play.caption().order);
+            let state = (
+                play.repair().map(lightcone_app::play::Repair::is_done),
+                play.ledger().switches().broken,
+                play.caption().order,
+            );
             assert_eq!(state, (Some(is_done), broken, order), "{flip:?}: {:?}", play.caption());
         }
         assert_eq!(play.open_order().map(|order| order.charges), Some(1));

@@ -110,6 +110,16 @@ fn namesakes_and_resubmissions_never_get_a_doubtful_grade() {
     }
 }
 
+#[test]
+fn a_short_name_is_not_confirmed_if_it_is_or_fits_a_classmates() {
+    let files = [("Maria Garcia", "2", 3), ("Maria Garcia Lopez", "2", 1)];
+    let (grades, notes) = grade_class(&["Garcia, Maria", "Garcia Lopez, Maria"], &files);
+    assert!(grades == ["", "20.00"] && notes.contains("the name of another student"), "{grades:?}\n{notes}");
+    let (grades, notes) =
+        grade_class(&["Garcia Lopez, Maria", "Garcia Ruiz, Maria"], &[("Maria Garcia", "1", 1)]);
+    assert!(grades == ["20.00", ""] && notes.contains("check the name"), "{grades:?}\n{notes}");
+}
+
 /// Returns a Canvas roster with one assignment, in which the student `S1`, `S2`… has the corresponding cell.
 fn canvas(points: &str, cells: &[&str]) -> String {
     let rows = String::from_iter((1..).zip(cells).map(|(n, cell)| format!("S{n},0,{n},A,{cell},7\n")));

@@ -186,6 +186,10 @@ fn duplicate_detection_does_not_survive_a_crash() {
 fn a_majority_is_enough_only_if_the_diagram_or_the_user_says_so() {
     assert_eq!(switches(QUORUM), ["false Leader waits for every answer to “append”, not for a majority"]);
     assert!(switches(&QUORUM.replace(" on a majority", "")).is_empty());
+    let calls = ["R1", "R2", "R3"].map(|it| format!("C->>{it}: write\n{it}-->>C: ack\n"));
+    let (parallel, serial) = (format!("par\n{}end\n", calls.join("and\n")), calls.concat());
+    let count_switches = |lines| switches(&format!("sequenceDiagram\n{lines}C->>C: quorum reached")).len();
+    assert_eq!((count_switches(parallel), count_switches(serial)), (1, 0));
     let mut model = opened(QUORUM);
     lose(&mut model, "ok 2");
     let mut stories = told(&mut model);
@@ -201,6 +205,11 @@ fn a_majority_is_enough_only_if_the_diagram_or_the_user_says_so() {
     "#]].assert_eq(&stories);
 }
 
+fn with_many_guesses() -> String {
+    let pairs = (0..18).map(|n| format!("A{0}-)B{0}: go\nC{0}->>C{0}: step {n}\n", n % 3));
+    format!("sequenceDiagram\n{}", String::from_iter(pairs))
+}
+
 #[test]
 fn every_guess_has_a_switch_up_to_the_limit() {
     assert_eq!(switches(TICKETS), ["true Desk waits until “book seat 14” is handled"]);
@@ -209,8 +218,9 @@ fn every_guess_has_a_switch_up_to_the_limit() {
         ["false A waits until “notify” is handled"]
     );
     assert!(switches("sequenceDiagram\nA-)B: event\nNote over C: idle\nA->>C: save").is_empty());
-    let pairs = (0..30).map(|n| format!("A{0}-)B{0}: go\nC{0}->>C{0}: step {n}\n", n % 3));
-    let many = switches(&format!("sequenceDiagram\n{}", String::from_iter(pairs)));
+    let background = "sequenceDiagram\nA->>B: upload\nB-)Q: job\nB-->>A: accepted\nQ->>W: deliver";
+    assert!(switches(background).is_empty());
+    let many = switches(&with_many_guesses());
     assert_eq!(
         (many.len(), many[MAX_SWITCHES - 1].as_str()),
         (MAX_SWITCHES, "true Every further step waits as drawn")
@@ -274,13 +284,11 @@ fn random_statement(draw: &mut Draw, lanes: u64, depth: u32) -> String {
 fn the_healthy_run_equals_the_drawing_under_every_setting_of_the_switches() {
     let texts = NAMES.map(input).into_iter().chain([TICKETS, QUORUM].map(str::to_owned));
     let mut settings = 0;
-    for text in texts.chain((0..120).map(random_diagram)) {
+    for text in texts.chain([with_many_guesses()]).chain((0..120).map(random_diagram)) {
         let (figure, plan) = imported(&text);
         let count = plan.sequence().unwrap().switches.len();
-        if figure.trace.len() > 60 || count > 6 {
-            continue;
-        }
-        for flipped in 0..1 << count {
+        // Beyond six switches, a large odd step samples 64 settings that vary in every bit.
+        for flipped in (0..1_i64 << count.min(6)).map(|nth| nth * 40_503 % (1 << count)) {
             let defends = flipped % 2;
             let run = with_dials(
                 &plan,

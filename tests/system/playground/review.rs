@@ -78,6 +78,11 @@ fn reads_drawn_checks_and_transactions_give_no_finding() {
         "A->>B: pay\nB->>B: CHECK\nB->>C: charge\nC-->>B: ok\nB->>D: book\nD-->>B: ok\nB-->>A: paid";
     assert_eq!(diagram(payment), [FindingKind::HappensTwice, FindingKind::StopsHalfway]);
     assert_eq!(diagram(&payment.replace("CHECK", "check the idempotency key")), []);
+    let guarded = imported(&format!("sequenceDiagram\n{}", payment.replace("CHECK", "dedup"))).1;
+    assert!(
+        review::omissions(&guarded).unwrap().contains("from line 3 on")
+            && review::omissions(&imported(TICKETS).1).is_none()
+    );
     assert_eq!(diagram(&payment.replace("CHECK", "BEGIN")), [FindingKind::HappensTwice]);
 }
 

@@ -56,7 +56,7 @@ pub fn choose_branch(model: &mut Model, line: u32, option: usize) -> Result<(), 
     let Some(plan) = current(model).cloned() else { return Ok(()) };
     let Some(open) = plan.sequence() else { return Ok(()) };
     // The text starts on line 1, but the choices are numbered as in the input from which it was taken.
-    let in_text = |line: u32| line.saturating_sub(open.first_line) + 1;
+    let in_text = |line: u32| line.saturating_sub(open.first_line).saturating_add(1);
     let mut branches = Branches::from_iter(open.choices.iter().map(|it| (in_text(it.line), it.taken)));
     branches.insert(in_text(line), option);
     let unreadable = || say!("drawing.branch-unreadable").to_owned();

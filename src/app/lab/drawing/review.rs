@@ -130,6 +130,12 @@ pub fn findings(plan: &Arc<Plan>, flipped: Flipped) -> Vec<Finding> {
     confirmed.into_iter().take(MAX_FINDINGS).map(|(.., finding)| finding).collect()
 }
 
+/// Says which effects the findings leave out because the diagram mentions a duplicate check, if it does.
+pub fn omissions(plan: &Plan) -> Option<String> {
+    let sequence = plan.sequence()?;
+    Some(say!("review.guarded", n = sequence.lines.get(candidates::guard(sequence)?)?.number))
+}
+
 /// Plays the run of `finding`, as one change that *Undo* reverts.
 pub fn play(model: &mut Model, finding: &Finding) {
     if super::current(model) == finding.scenario.run.drawing() {

@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize};
 pub(super) use self::inference::infer;
 pub use self::keywords::Keywords;
 pub use self::switches::{Flipped, MAX_SWITCHES, Switch, SwitchKind};
-use super::plan::{Plan, StepKind};
+use super::plan::{MAX_SOURCE, Plan, StepKind};
 
 /// What a line of the diagram is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -191,6 +191,7 @@ impl Sequence {
     pub(super) fn is_valid(&self, plan: &Plan) -> bool {
         let is_line = |index: usize| index < self.lines.len();
         self.switches.len() <= MAX_SWITCHES
+            && self.text.len() <= MAX_SOURCE
             && self.lines.len() <= plan.steps.len() + plan.arrows.len()
             && self.switches.iter().all(|it| is_line(it.line) && it.other.is_none_or(is_line))
             && self.choices.iter().all(|it| !it.branches.is_empty() && it.taken < it.branches.len().max(2))

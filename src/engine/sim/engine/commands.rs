@@ -73,7 +73,7 @@ impl Engine {
             }
             Command::LookUp(whose) => self.look_up(id, whose),
             Command::Cue { to, what, number } => {
-                self.cue(to, &Order { what: what.into(), number: number.into() })
+                self.cue(to, &Order { what: what.into(), number: number.into() });
             }
             Command::Pose { pose, ref label, start, end } => {
                 if self.is_agent(id) {

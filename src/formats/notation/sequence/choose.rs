@@ -70,7 +70,7 @@ pub fn parse_branches(text: &str, options: &[String]) -> Result<Branches, String
         wanted.push((option, offer.line));
     }
     let chosen = read_with(text, &branches);
-    let is_reached = |line: u32| chosen.iter().flat_map(|it| it.choices()).any(|it| it.line == line);
+    let is_reached = |line: u32| chosen.iter().flat_map(super::Diagram::choices).any(|it| it.line == line);
     let has_errors = chosen.iter().any(|it| it.source.is_err());
     match wanted.into_iter().find(|(_, line)| !has_errors && !is_reached(*line)) {
         Some((option, line)) => Err(format!(

@@ -13,6 +13,10 @@ const MAX_DEPTH: usize = 20;
 /// Expansion may produce this many bytes per byte of input, in addition to [`FREE_BYTES`].
 const MAX_GROWTH: usize = 50;
 const FREE_BYTES: usize = 20_000;
+/// The most bytes that any input may produce. The largest one needs twice its size without any macro.
+const MAX_BUDGET: usize = 3 * super::MAX_BYTES;
+/// The most bytes that are charged for looking for the end of a call.
+const SCAN_COST: usize = 20;
 
 /// Replaces a condition that has been evaluated, so that the parser still reports it as left out.
 const PLACEHOLDER: &str = "!pragma";
@@ -20,7 +24,8 @@ const PLACEHOLDER: &str = "!pragma";
 /// Expands the variables and macros in `lines`. The lines of a macro's body get the number of its call.
 pub(super) fn expand(lines: &[(u32, String)]) -> Result<Vec<(u32, String)>, Mistake> {
     let size: usize = lines.iter().map(|(_, line)| line.len()).sum();
-    let mut preprocessor = Preprocessor { budget: FREE_BYTES + MAX_GROWTH * size, ..Preprocessor::default() };
+    let budget = MAX_BUDGET.min(FREE_BYTES + MAX_GROWTH * size);
+    let mut preprocessor = Preprocessor { budget, ..Preprocessor::default() };
     preprocessor.run(lines, 0).map_err(|says| mistake(preprocessor.line, says))
 }
 
@@ -211,7 +216,7 @@ impl Preprocessor {
         }
         let mut values = Vec::new();
         for (index, (name, default)) in called.parameters.iter().enumerate() {
-            self.spend(name.len() + default.len() + 1)?;
+            self.spend(name.len() + default.len() + arguments.len() + 1)?;
             let named =
                 arguments.iter().find_map(|it| it.strip_prefix(name.as_str())?.trim().strip_prefix('='));
             let is_named = |it: &&str| it.starts_with('$') && split_name(it).1.trim().starts_with('=');
@@ -259,6 +264,9 @@ impl Preprocessor {
             let sign = if rest.starts_with(r"\n") { 2 } else { first.len_utf8() };
             let (name, behind) =
                 Some(split_name(rest)).filter(|it| !it.0.is_empty()).unwrap_or(rest.split_at(sign));
+            if behind.starts_with('(') {
+                self.spend(SCAN_COST.min(behind.len()))?;
+            }
             let (replacement, behind) = match (self.variables.get(name), Call::of(rest)) {
                 (Some(value), _) => (value.clone(), behind),
                 (_, Some(call)) if let Some(called) = self.macros.get(name).cloned() => {

@@ -108,7 +108,15 @@ fn findings_panel(page: Page, plan: Memo<Option<Arc<Plan>>>) -> El {
         let all = findings.get();
         untrack(|| rows(page, all))
     };
-    let body = el("div").class("findings-body").child(el("p").text(say!("review.caveat"))).shows(list);
+    let omissions = move || {
+        let remark = plan.get().and_then(|plan| review::omissions(&plan));
+        Vec::from_iter(remark.map(|text| el("p").text(&text)))
+    };
+    let body = el("div")
+        .class("findings-body")
+        .child(el("p").text(say!("review.caveat")))
+        .shows(list)
+        .shows(omissions);
     el("section")
         .class("findings")
         .class_by("is-open", move || is_open.get())

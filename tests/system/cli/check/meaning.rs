@@ -340,7 +340,7 @@ fn read_response_may_be_a_bare_nil_instead_of_a_key_value_pair() {
             &format!("0 :f :read :value [{key} nil] -> :ok :f :read :value nil"),
         ])
     };
-    assert_eq!([3, 1].map(|key| status("bare.edn", &history(key), &[])), [0, 1]);
+    assert_eq!([3, 1].map(|key| status("bare-nil.edn", &history(key), &[])), [0, 1]);
 }
 
 #[test]

@@ -154,9 +154,9 @@ fn check_name(own: &Spelling, entry: &Entry, entries: &[Entry]) -> Verdict {
         return Verdict::Confirmed;
     }
     let mut others = entries.iter().filter(|other| other.row != entry.row).map(|other| &other.name);
-    if names::fit(own, &entry.name) {
-        let has_namesake = others.any(|other| own.has_name_of(other));
-        return if has_namesake { Verdict::Plausible } else { Verdict::Confirmed };
+    if names::fit(own, &entry.name) && !others.clone().any(|other| own.has_name_of(other)) {
+        let is_ambiguous = others.any(|other| names::fit(own, other));
+        return if is_ambiguous { Verdict::Plausible } else { Verdict::Confirmed };
     }
     let (shared, name) = (names::shared_words(own, &entry.name), entry.identity.says());
     if others.any(|other| names::fit(own, other) || shared > 0 && names::shared_words(own, other) > shared) {

@@ -43,13 +43,21 @@ struct Search<'a> {
     effects: Vec<Vec<usize>>,
 }
 
+/// Returns the index of the line from which a duplicate check protects the effects, if the diagram mentions one.
+pub(super) fn guard(sequence: &Sequence) -> Option<usize> {
+    let is_check = |line: &Line| line.role != Role::Note && Keywords::DuplicateCheck.occur_in(&line.label);
+    sequence
+        .lines
+        .iter()
+        .position(is_check)
+        .or_else(|| Keywords::DuplicateCheck.occur_in(&sequence.text).then_some(0))
+}
+
 pub(super) fn of(plan: &Plan, sequence: &Sequence, flipped: Flipped) -> Vec<Candidate> {
     let lines = &sequence.lines[..];
-    let check =
-        lines.iter().position(|it| it.role != Role::Note && Keywords::DuplicateCheck.occur_in(&it.label));
-    let without_line = if Keywords::DuplicateCheck.occur_in(&sequence.text) { 0 } else { lines.len() };
     let effects = (0..lines.len()).map(|line| sequence.effects(line)).collect();
-    let search = Search { plan, sequence, lines, flipped, guard: check.unwrap_or(without_line), effects };
+    let search =
+        Search { plan, sequence, lines, flipped, guard: guard(sequence).unwrap_or(lines.len()), effects };
     let requests = Vec::from_iter((0..lines.len()).filter(|it| lines[*it].role == Role::Request));
 
     let mut candidates = Vec::new();

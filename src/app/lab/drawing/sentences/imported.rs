@@ -183,12 +183,29 @@ impl Narrator<'_> {
         }
         named.extend(&effects);
         let repeated = self.happened_again(sequence.lines[first].end());
-        let others = Vec::from_iter(others.iter().map(|it| self.step(sequence.lines[*it].end())));
+        let others = Vec::from_iter(others.iter().map(|it| self.located(&sequence.lines[*it])));
         if others.is_empty() {
             return Some(repeated);
         }
         let others = titles::listed(&Vec::from_iter(others.iter().map(String::as_str)));
         Some(say!("drawing.also-repeated", repeated, others))
+    }
+
+    fn located(&self, effect: &Line) -> String {
+        say!("review.at", what = self.step(effect.end()), node = self.node(effect.to))
+    }
+
+    /// Returns an effect on another lane that a handler has caused before it should have caused `missing`.
+    fn done_before<'s>(&self, sequence: &'s Sequence, missing: &Line) -> Option<&'s Line> {
+        let lines = &sequence.lines;
+        for call in std::iter::successors(Some(missing), |line| line.handles.map(|it| &lines[it])) {
+            let earlier = sequence.handler(call.handles?).filter(|(_, line)| line.step < call.step);
+            let mut effects = earlier.flat_map(|(index, _)| sequence.effects(index)).map(|it| &lines[it]);
+            if let Some(done) = effects.find(|it| it.to != missing.to && self.has_happened(it.end())) {
+                return Some(done);
+            }
+        }
+        None
     }
 
     fn happened_again(&self, step: usize) -> String {
@@ -249,7 +266,10 @@ impl Narrator<'_> {
         }
         if let Some(effect) = Self::effect_among(sequence, &missing) {
             let (what, node) = (self.step(effect.end()), self.node(effect.to));
-            return caption(say!("drawing.never-happened", what, node), true);
+            let omission = say!("drawing.never-happened", what, node);
+            let Some(done) = self.done_before(sequence, effect) else { return caption(omission, true) };
+            let (what, node) = (self.step(done.end()), self.node(done.to));
+            return caption(say!("drawing.although", omission, what, node), true);
         }
         if let Some(&last) = missing.last() {
             return caption(say!("drawing.never", node = self.node_of(last), what = self.action(last)), true);

@@ -87,8 +87,10 @@ impl Inference<'_> {
         while let Some(&(first, first_reply, _)) = rest.first() {
             let group: Vec<_>;
             (group, rest) = rest.into_iter().partition(|it| self.line(it.0).label == self.line(first).label);
+            let follows_reply =
+                |request| self.preceding(request).iter().any(|line| group.iter().any(|it| it.1 == *line));
             let is_broadcast = group.iter().any(|it| self.line(it.1).from != self.line(first_reply).from)
-                && group.iter().map(|it| it.0).max() < group.iter().map(|it| it.1).min();
+                && !group.iter().any(|it| follows_reply(it.0));
             let arrivals = Vec::from_iter(group.iter().map(|it| it.2));
             let mut switch = None;
             if is_broadcast && (self.names_majority || group.len() > 2) {
@@ -156,7 +158,11 @@ impl Inference<'_> {
         let line = self.line(index);
         let Some(&above) = self.above(index).last() else { return };
         let owes_reply = line.handles.is_some_and(|it| self.line(it).reply >= Some(index));
+        // Work in the background goes on whether or not the answer to its original request arrives.
+        let mut callers = std::iter::successors(line.handles, |it| self.line(*it).handles);
+        let is_background = callers.any(|it| self.line(it).reply == Some(above));
         let is_exempt = line.role == Role::Reply
+            || is_background
             || line.is_async
             || is_one_way_label(&line.label)
             || owes_reply
