@@ -148,7 +148,7 @@ fn sentences_name_the_repeated_effect_and_say_when_the_defences_worked() {
         Kiosk never received “201 booked”.
           “201 booked” was lost, so Kiosk cannot tell that “charge the card” happened at Bank.
         “charge the card” happened twice at Bank.
-          “201 booked” was lost, so Kiosk sent “POST /tickets” again. As a result, “charge the card” happened twice at Bank, and “book seat 14” and “print the ticket” happened again too.
+          “201 booked” was lost, so Kiosk sent “POST /tickets” again. As a result, “charge the card” happened twice at Bank, and “book seat 14” at Seats and “print the ticket” at Printer happened again too.
         The defences worked: every event happened exactly once.
           “201 booked” was lost, so Kiosk sent “POST /tickets” again. Desk recognised the second “POST /tickets” as a duplicate. The last event happened 1.12 s later than in your drawing.
         The defences worked: every event happened exactly once.
@@ -200,7 +200,7 @@ fn a_majority_is_enough_only_if_the_diagram_or_the_user_says_so() {
     expect![[r#"
         A majority was enough: Leader went on without “ok 2”.
           “ok 2” was lost, so Leader went on with a majority of the answers.
-        “commit on a majority” never happened at Leader.
+        “commit on a majority” never happened at Leader, although “append” happened at F1.
           “ok 2” was lost, so Leader never reached “commit on a majority”. This assumes that Leader waits for every answer to “append”, not for a majority.
     "#]].assert_eq(&stories);
 }
