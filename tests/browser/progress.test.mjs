@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { pageTest } from "./harness.mjs";
 import { FINGER, middle } from "./player.mjs";
+import { outOfSight } from "./sight.mjs";
 import { started } from "./waiting.mjs";
 import { button, eventually, settled } from "./words.mjs";
 
@@ -72,4 +73,14 @@ pageTest("a question that hides something offers no other view, and a lecture th
   assert.equal(await stored(page, "first-constellation/who-knew"), undefined);
   await page.keyboard.press("t");
   await eventually.equal(() => stored(page, "first-constellation/who-knew"), "shown");
+});
+
+pageTest("a hint and the explanation of a goal scroll into view", { ...PHONE, hash: "#fallacies/long-wait" }, async ({ page }) => {
+  const hidden = async (selector) => JSON.stringify(await outOfSight(page, [selector]));
+  await page.getByRole("switch", { name: "Latency is zero" }).tap();
+  await button(page, "Give me a hint").tap();
+  await eventually.equal(() => hidden(".hints .hint"), "[]");
+  await page.getByRole("switch", { name: "Bandwidth is infinite" }).tap();
+  await page.getByText("Goal reached").first().waitFor();
+  await eventually.equal(() => page.evaluate(() => scrollY), 0);
 });

@@ -130,7 +130,7 @@ impl Progress {
     }
 
     /// Marks a step as completed. `is_right` is whether the answer was correct, or `None` if the step has no
-    /// question. Only the latest answer counts.
+    /// question. This replaces the step's earlier result.
     pub fn done(&mut self, scene: &str, step: usize, is_right: Option<bool>) {
         let way = self.ways.entry(scene.to_owned()).or_default();
         way.done.insert(step);

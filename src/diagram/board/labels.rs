@@ -18,6 +18,8 @@ const CELL: f64 = 6.0;
 const COVERED_LINE_COST: f64 = 40.0;
 /// Placement penalty for a tag that covers the lane of another node, which it would seem to describe.
 const OTHER_LANE_COST: f64 = 80.0;
+/// The maximum number of lanes between which a tag fits on a phone.
+const MAX_SPACIOUS_LANES: usize = 3;
 const PADDING: (f64, f64) = (12.0, 6.0);
 
 enum Content {
@@ -42,9 +44,9 @@ impl Label {
             let two_lines = Font::Bold.width(text) / 2.0 + 34.0;
             let max = match (lanes.is_vertical, lanes.count) {
                 (false, _) => two_lines.clamp(120.0, 300.0),
-                (true, ..=2) => width,
                 // A tag that fits between two lanes need not cover another node's.
-                (true, _) => two_lines.max(lanes.gap - 2.0 * REACH - PADDING.0).min(width),
+                (true, MAX_SPACIOUS_LANES) => two_lines.max(lanes.gap - 2.0 * REACH - PADDING.0).min(width),
+                (true, _) => width,
             };
             Lines::new(text, Font::Bold, max, 3)
         };
@@ -206,7 +208,10 @@ impl Obstacles {
                 let is_tied = !is_stacked && (gap > MAX_WITHOUT_LEADER || is_ambiguous);
                 let is_on_lane = off.y.abs() < self.lanes.turn(Point::new(width, height)).y / 2.0;
                 cost += self.covered(rect) + 12.0 * (f64::from(is_ambiguous) + f64::from(is_on_lane));
-                if label.is_tag() && self.covers_other_lane(rect, label.at.lane) {
+                if label.is_tag()
+                    && self.lanes.count <= MAX_SPACIOUS_LANES
+                    && self.covers_other_lane(rect, label.at.lane)
+                {
                     cost += OTHER_LANE_COST;
                 }
                 if is_tied && cost < min {

@@ -48,6 +48,8 @@ const MAX_SPANS: usize = 80;
 const JUST_BEGUN: f64 = 12.0;
 /// Minimum lane spacing at which a label beside a band clearly belongs to that band's lane, in pixels.
 const MIN_GAP_FOR_LABEL: f64 = 60.0;
+/// Minimum distance from a label inside a band to an arrow, in pixels.
+const ARROW_MARGIN: f64 = 4.0;
 
 fn draw(sheet: &mut PictureBuilder<'_>) {
     // No node can distinguish a pause or a partition from a slow network.
@@ -153,9 +155,15 @@ fn name_crowded_band(
     let state = if span.kind == SpanKind::Pause { say!("span.paused") } else { say!("span.down") };
     let (text, labels) = (Text(state, Font::Tag, Tone::Lost), sheet.picture.labels.len());
     let clearance = |at: &Point| {
-        sheet.picture.arrows.iter().map(|arrow| arrow.to.distance(*at) as u32).min().unwrap_or(0)
+        let distance = |from: Point, to: Point| {
+            let share = (at.y - from.y) / (to.y - from.y);
+            let nearest = from.toward(to, if share.is_finite() { share.clamp(0.0, 1.0) } else { 1.0 });
+            nearest.distance(*at) as u32
+        };
+        sheet.picture.arrows.iter().map(|arrow| distance(arrow.from, arrow.to)).min().unwrap_or(u32::MAX)
     };
     let mut places = Vec::from_iter(sheet.along_band(text, extent, row.y));
+    places.retain(|at| f64::from(clearance(at)) > sheet.label_size(text).x / 2.0 + ARROW_MARGIN);
     places.order_by_key(|at| std::cmp::Reverse(clearance(at)));
     sheet.put_pointed(text, &places);
     if sheet.picture.labels.len() == labels {

@@ -20,14 +20,14 @@ impl Session for Page {
         match request {
             Request::Route(route) => routes::open(page, route),
             Request::Imported(figure, outline, stamps) => {
-                drawing::open_imported(page, &figure, &outline, stamps)
+                drawing::open_imported(page, &figure, &outline, stamps);
             }
             Request::Dialog(dialog) => page.open(dialog),
             Request::Lab => guided::show(page, false),
             Request::LinkInLab(link) => routes::go_to_lab(page, &link),
             Request::Log(file, view) => logs::show(page, file, view),
             Request::Drawing(figure, source, stamps, is_vertical) => {
-                drawing::open(page, &figure, &source, stamps, is_vertical)
+                drawing::open(page, &figure, &source, stamps, is_vertical);
             }
             Request::Files(files, folders) => drops::open_with(page, files, folders),
         }

@@ -178,8 +178,10 @@ pub fn a_tap_or_a_choice_plays_before_its_verdict_and_a_drag_does_not(
     for (name, held) in solved.assume.iter().filter(|(name, held)| own.assume.get(*name) != Some(held)) {
         moves.push((Msg::Assume(name.clone(), *held), true));
     }
-    for action in moment.solving_actions() {
-        moves.push((network_msg(&action.act)?, matches!(action.act, Act::Drop(_))));
+    // A replay after an earlier loss would take away the message that the learner is about to tap.
+    let last_loss = moment.solving_actions().iter().rposition(|action| matches!(action.act, Act::Drop(_)));
+    for (index, action) in moment.solving_actions().iter().enumerate() {
+        moves.push((network_msg(&action.act)?, Some(index) == last_loss));
     }
     for (msg, is_played) in moves {
         model.dispatch(msg.clone());

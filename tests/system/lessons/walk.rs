@@ -12,6 +12,7 @@ use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Mutex;
 
+use lightcone::app::Progress;
 use lightcone::app::beats::{self, BeatMsg};
 use lightcone::app::paper::{self, Print, PrintedStep};
 use lightcone::app::picture::{PictureCache, PictureKind};
@@ -182,6 +183,8 @@ pub struct Visit<'w> {
     pub at: At<'w>,
     model: &'w mut Model,
     state: Option<State>,
+    /// The progress before the step. A completed question keeps its point, so each answer starts from here.
+    progress: Progress,
 }
 
 impl Visit<'_> {
@@ -220,6 +223,9 @@ impl Visit<'_> {
     fn go(&mut self, state: State) {
         if self.state == Some(state) {
             return;
+        }
+        if !matches!(state, State::Beat(_)) && self.state != Some(State::Asked) {
+            self.model.remember(self.progress.clone());
         }
         let mut guide = |msgs: [LessonMsg; 2]| {
             msgs.into_iter().for_each(|msg| self.model.dispatch(Msg::Guide(msg)));
@@ -409,7 +415,11 @@ fn walk_lesson(lesson: &Walked, laws: &[Law], outcome: &mut WalkReport) {
         // Driving the model may also panic outside a law. In that case, continue with the next step.
         let mut of_walk = WalkReport::default();
         let has_returned = of_walk.call("the walk", lesson, &format!("/{}", at.id()), || {
-            walk_step(&mut Visit { at, model: &mut model, state: None }, &laws, outcome);
+            walk_step(
+                &mut Visit { at, progress: model.guide().progress.clone(), model: &mut model, state: None },
+                &laws,
+                outcome,
+            );
             Vec::new()
         });
         if !has_returned {

@@ -5,10 +5,10 @@ use lightcone_app::{LessonMsg, Msg, Phase};
 use web_sys::MouseEvent;
 
 use super::terms;
-use crate::kit::double_tap;
 use crate::kit::el::{El, button, el};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
+use crate::kit::{dom, double_tap};
 use crate::session::page::Page;
 
 /// Builds the current step's hints, which are visible while the step is unsolved. They are rebuilt for each
@@ -25,8 +25,13 @@ pub fn hints(page: Page) -> Option<El> {
     let is_solved = page.part(|model| model.guide().phase != Phase::Asked);
     let texts =
         move || all.iter().take(given.get()).map(|hint| terms::prose(page, "hint", hint.clone())).collect();
+    let told = el("div").attr("aria-live", "polite").shows(texts);
+    let revealed = told.clone();
     let more = move |click: MouseEvent| match given.get_untracked() {
-        nth if nth < count => given.set(nth + 1),
+        nth if nth < count => {
+            given.set(nth + 1);
+            dom::reveal(revealed.raw().clone());
+        }
         // The first click of a double click on the last hint turns this button into *Show a solution*.
         _ if double_tap::is_repeat(&click) => {}
         _ => page.send(Msg::Guide(LessonMsg::Advance)),
@@ -38,7 +43,6 @@ pub fn hints(page: Page) -> Option<El> {
     };
     let hints = el("div").class("hints").has_by("hidden", move || is_solved.get());
     let is_next = move || has_solution && given.get() == count;
-    let told = el("div").attr("aria-live", "polite").shows(texts);
     let hints = hints.child(told.shows_if(is_next, move || vec![solution_warning(page)]));
     let more = button("link", || {})
         .on("click", more)

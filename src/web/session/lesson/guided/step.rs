@@ -156,12 +156,16 @@ fn scroll_to_what_is_new(page: Page, step: &El) {
         let (lesson, step, phase, is_chosen) = place.get();
         let is_new = before.replace((lesson, step)) != Some((lesson, step));
         let own = own.clone();
+        let focused = document().active_element();
+        let is_won_by_button = phase != Phase::Asked && focused.is_some_and(|it| it.tag_name() == "BUTTON");
         // Scrolling forces a layout, so wait until all updates are done.
         dom::when_settled(move || {
             own.set_scroll_top(0);
             // On a phone the window itself scrolls. It must not move when the step is answered by dragging a
             // dial.
-            if page.is_guided.get_untracked() && (is_new || is_chosen || phase == Phase::Playing) {
+            if page.is_guided.get_untracked()
+                && (is_new || is_chosen || is_won_by_button || phase == Phase::Playing)
+            {
                 let top = if phase == Phase::Playing && !is_new { scroll_for_stage() } else { None };
                 window().scroll_to_with_x_and_y(0.0, top.unwrap_or(0.0));
             }
