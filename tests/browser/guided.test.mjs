@@ -50,6 +50,7 @@ pageTest("an answer comes within twelve seconds, and nothing gives it away befor
   await page.locator(".answer").first().waitFor();
   await eventually.equal(() => page.getByText(/Two worlds|answer is lost/).count(), 0);
   await eventually.equal(() => page.locator(".claims").count(), 0);
+  await page.locator(".answer:not([aria-disabled])").first().waitFor();
   // Playback goes by the page's clock alone, which from here on moves only when the test says so.
   await page.clock.install();
   await page.clock.pauseAt(Date.now() + 60_000);

@@ -153,7 +153,7 @@ pageTest("restoring the ladder, dares, practice, exams and figures into an empty
 });
 
 pageTest("Next after a wrong answer earns the point even while the run is still playing", at("#thruster/silence", { ...NAMED, reducedMotion: "no-preference" }), async ({ page }) => {
-  await button(page, "Vega did not burn").waitFor();
+  await page.locator(".answer:not([aria-disabled])", { hasText: "Vega did not burn" }).waitFor();
   // No animation frame runs between the two clicks, so the run cannot finish first.
   const hadResult = await button(page, "Vega did not burn").evaluate(async (wrong) => {
     wrong.click();

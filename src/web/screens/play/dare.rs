@@ -94,7 +94,7 @@ fn continue_buttons(play: Play, dare: Option<Dare>, are_all_met: bool, can_repai
     match next::after(host, ended) {
         Next { item: PathItem::Dare(dare), .. } => vec![to_dare("primary", PlayMsg::ShowDare(dare as usize))],
         next if are_all_met => vec![next.button(host)],
-        next if can_repair => vec![
+        next if can_repair && !is_done(Dare::SurviveLoss) => vec![
             skip_repair(play, next),
             double_tap::once(button("primary", repair)).text(say!("playground.repair")),
         ],
