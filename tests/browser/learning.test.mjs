@@ -37,7 +37,7 @@ pageTest("a term is explained on hover and on focus, until Escape", at("#thruste
 });
 
 pageTest("on a phone a tap explains a term inside the window", at("#thruster/summary", PHONE), async ({ page }) => {
-  await unfoldCard(page);
+  await page.getByText("Assumptions and sources").tap();
   await page.locator(".term").last().tap();
   await page.getByRole("tooltip").waitFor();
   const { x, y, width, height } = await page.getByRole("tooltip").boundingBox();

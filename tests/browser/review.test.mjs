@@ -41,7 +41,8 @@ pageTest("a finding plays with one tap, and the list follows the branch", LAPTOP
   await eventually.match(() => guess.getAttribute("aria-checked"), /false/);
   await button(page, "Reset").click();
   await page.getByRole("combobox", { name: "Branch choice 1" }).selectOption({ label: "sold out" });
-  await page.getByText("That does not make the design safe").waitFor();
+  await finding(page, "“POST /tickets”").and(page.locator(".is-folded > *")).waitFor();
+  assert.equal(await page.locator(".finding").count(), 1);
   assert.equal(await guess.count(), 0);
 });
 
