@@ -36,7 +36,8 @@ pageTest("a term is explained on hover and on focus, until Escape", at("#thruste
   await tooltip.waitFor({ state: "hidden" });
 });
 
-pageTest("on a phone a tap explains a term inside the window", at("#thruster/summary", PHONE), async ({ page }) => {
+// A reused tab has a mouse pointer, which would leave the term again after each tap.
+pageTest("on a phone a tap explains a term inside the window", at("#thruster/summary", { ...PHONE, fresh: true }), async ({ page }) => {
   await page.getByText("Assumptions and sources").tap();
   await page.locator(".term").last().tap();
   await page.getByRole("tooltip").waitFor();
