@@ -158,6 +158,8 @@ for (const [viewport, lessons] of PASSES) {
         }
         if (place + 1 === all.length) break;
         await page.locator(step.isGame || (step.isProblem && !step.stamps) ? ".skips" : ".next").click();
+        // The browser would count the next goal's first tap as the second of a double tap, which follows Next.
+        if (width < 700 && step.isGoal && all[place + 1].isGoal) await page.waitForTimeout(400);
       }
       assert.deepEqual(missed, []);
       const stored = await page.evaluate((id) => localStorage[`lightcone-progress-${id}`], id);
