@@ -30,8 +30,11 @@ term.thruster: Wiederholung und Idempotenz
 /** Runs the checkout example, and loses the bank's reply. @param {Page} page */
 async function losePayment(page) {
   await button(page, "Examples").click();
-  await page.getByRole("menuitem", { name: "Online checkout" }).click();
+  await page.getByRole("menuitem", { name: "Paste Mermaid or PlantUML…" }).click();
+  const guide = readFileSync(inRepository("docs/guide/running-a-diagram.md"), "utf8");
+  await code(page).fill(guide.split("```")[1].replace("text\n", ""));
   await button(page, "Run").click();
+  await page.locator(".finding").first().waitFor();
   await button(page, "“paid” from Bank to Shop").press("Enter");
   await page.getByRole("menuitem", { name: "Lose" }).click();
 }
