@@ -66,7 +66,7 @@ pageTest("an exercise returns to the lesson that linked to it, but the path open
   await opened(page, "lamport");
   await page.locator(".is-debris").waitFor();
   await page.goBack();
-  await page.getByRole("link", { name: "Lamport's clock" }).click();
+  await page.getByRole("link", { name: "in Rust" }).click();
   await opened(page, "lamport");
   await page.reload();
   await started(page);
