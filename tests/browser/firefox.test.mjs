@@ -113,6 +113,7 @@ firefoxTest("a lesson step is played to its answer", "#thruster/1", async (page)
   assert.ok(asked.colours > 20, `the canvas has ${asked.colours} colours`);
   assert.equal(await page.$(".said"), null);
 
+  await page.waitForSelector(".answer:not([aria-disabled])");
   await right.click();
   const verdict = await page.waitForSelector(".said", { visible: true });
   assert.match(await verdict.evaluate((it) => it.innerText), /Right/);
