@@ -1,4 +1,4 @@
-//! What a sequence diagram says beyond its events: the style of each arrow, and the blocks around it.
+//! The arrow styles and enclosing blocks of a sequence diagram, which its events do not record.
 //!
 //! The importer writes an outline, and the simulator infers from it which step waits for which.
 

@@ -70,7 +70,7 @@ pub struct PuzzleSpec {
     pub answer: String,
     /// A sentence that links this puzzle to the previous one. May be empty.
     pub story: String,
-    /// What a working fix achieves in the puzzle's story, as one sentence of plain text. May be empty.
+    /// The outcome of a working fix in the puzzle's story, as one sentence of plain text. May be empty.
     pub fixed: String,
     /// The lesson that teaches this bug, as `ID` or `ID/STEP`. May be empty.
     pub lesson: String,

@@ -17,7 +17,7 @@ pub use self::keywords::Keywords;
 pub use self::switches::{Flipped, MAX_SWITCHES, Switch, SwitchKind};
 use super::plan::{MAX_SOURCE, Plan, StepKind};
 
-/// What a line of the diagram is.
+/// The role of a line in the diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Role {
@@ -51,7 +51,7 @@ pub struct Line {
     pub number: u32,
     /// The label, not shortened.
     pub label: String,
-    /// What the line is.
+    /// The line's role.
     pub role: Role,
     /// The lane that acts.
     pub from: NodeId,

@@ -28,7 +28,7 @@ impl Roster {
     /// Writes the grades in `book` into the column `target`. A cell that is not empty never changes.
     ///
     /// # Errors
-    /// The same as for [`Self::check_target`] and [`Self::check_numbers`].
+    /// Fails if [`Self::check_target`] or [`Self::check_numbers`] does.
     pub fn fill(
         &self,
         book: &Gradebook,

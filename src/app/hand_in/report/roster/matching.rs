@@ -44,7 +44,7 @@ pub(super) enum Verdict {
     Unmatched(String),
 }
 
-/// What the hand-ins mean for one student on the roster.
+/// The result of matching the hand-ins to one student on the roster.
 pub(super) enum Finding<'a> {
     /// The file `counted` gives the grade, and the student's files `unused` do not.
     Graded { counted: &'a Lookup<'a>, unused: Vec<&'a Lookup<'a>> },

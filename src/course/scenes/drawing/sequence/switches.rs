@@ -28,7 +28,7 @@ impl Flipped {
     }
 }
 
-/// What a switch assumes while it is on.
+/// The kind of assumption that a switch makes while it is on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum SwitchKind {
