@@ -205,6 +205,8 @@ enum Statement {
     Participant(String, Option<String>, i32),
     /// The id of a participant that is a person.
     Actor(String),
+    /// The id of a known participant that is declared again, which moves its lane behind the others.
+    Redeclared(String),
     Arrow(Arrow),
     Note(Vec<String>, String),
     /// The opening line of a block, such as `alt` or `loop`.
@@ -220,10 +222,18 @@ enum Statement {
 }
 
 impl Statement {
+    /// Returns the id of the participant that the statement declares, if it is a declaration.
+    fn declared(&self) -> Option<&str> {
+        match self {
+            Self::Participant(id, ..) | Self::Actor(id) | Self::Redeclared(id) => Some(id),
+            _ => None,
+        }
+    }
+
     /// Calls `change` with the id of each participant that the statement names.
     fn change_ids(&mut self, change: &mut dyn FnMut(&mut String)) {
         match self {
-            Self::Participant(id, ..) | Self::Actor(id) => change(id),
+            Self::Participant(id, ..) | Self::Actor(id) | Self::Redeclared(id) => change(id),
             Self::Arrow(arrow) => arrow.from.iter_mut().chain(&mut arrow.to).for_each(change),
             Self::Note(ids, _) => ids.iter_mut().for_each(change),
             _ => {}
@@ -407,7 +417,8 @@ fn read_all(original: &str, branches: &Branches, keeps_outlined_figure: bool) ->
             || keeps_outlined_figure && diagram.is_imported();
         return Vec::from_iter(is_kept.then_some(diagram));
     }
-    let raw_lines = if all.is_empty() { Vec::new() } else { find::raw_lines(original) };
+    let last_line = all.iter().map(|found| found.end).max().unwrap_or(0);
+    let raw_lines = Vec::from_iter(find::raw_lines(original).take(last_line as usize));
     let (mut diagrams, mut others) = (Vec::new(), Vec::new());
     for found in &all {
         match translated(found, branches) {

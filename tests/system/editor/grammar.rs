@@ -88,6 +88,9 @@ const PLANTUML: &[(&str, &str)] = &[
     ("' why \\\nA -> C: no\nA -> B: x", ONE),
     ("A -> B: x\n@pause\nA -> C: no\n@unpause\n@newpage", ONE),
     ("participant \"One\" as A\nparticipant \"Two\" as A ORDER 1", "One"),
+    ("A -> B: x\nparticipant A\nC -> A: y", "B,A,C | A>B x | C>A y"),
+    ("A -> B: x\nactor A as \"Z\" order -5\nB -> C: y", "B,A,C | A>B x | B>C y"),
+    ("A -> B: x\ncreate A", ONE),
     ("ref over C, \"a:b\"\nA -> D: no\nend ref", "C,a:b"),
     ("A -> B: x\ndestroy C", "A,B,C | A>B x"),
     ("hide unlinked\nactor C\nactor D\nA -> B: x\nactivate D", "D,A,B | A>B x"),
@@ -220,4 +223,22 @@ fn label_keeps_its_double_quotes_through_import_and_editing() {
     let typed = notation::source::Edit::Label(0, label.to_owned());
     let (edited, _) = Document::read("A -> B").expect("a figure").edited(&typed).expect("a valid edit");
     assert_eq!(edited.label(0), label);
+}
+
+#[test]
+fn line_ends_may_be_mixed() {
+    for (head, arrow) in [("sequenceDiagram", "->>"), ("@startuml\nautonumber", "->")] {
+        let text = format!("{head}\r\nA{arrow}B: x\rB{arrow}A: y\nA{arrow}C: z\r");
+        assert_eq!(read(&text), "A,B,C | A>B x | B>A y | A>C z");
+        let kept = diagram(&text).outline().expect("an imported diagram").text;
+        assert_eq!(kept.lines().count(), head.lines().count() + 3, "{kept:?}");
+    }
+}
+
+#[test]
+fn only_the_top_level_of_front_matter_has_the_title() {
+    let name = |keys: &str| diagram(&format!("---\n{keys}\n---\nsequenceDiagram\nA->>B: x")).name;
+    assert_eq!(name("config:\n  theme:\n    title: red\ntitle: Shop"), "Shop");
+    assert_eq!(name("  title: Shop\n  config:\n    title: red"), "Shop");
+    assert_eq!(name("config:\n  title: red"), "");
 }

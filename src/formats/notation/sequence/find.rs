@@ -63,8 +63,9 @@ impl<'t> LocatedDiagram<'t> {
     /// `needs_head`, a header takes the place of the line above it.
     pub(super) fn excerpt(&self, raw_lines: &[&str], needs_head: bool) -> (u32, String) {
         let lines = raw_lines.iter().take(self.end as usize).skip(self.start as usize - 1);
-        let text: String = lines.copied().collect();
-        let text = if text.contains('\n') { text } else { text.replace('\r', "\n") };
+        // The excerpt is later divided by `str::lines`, which does not know a lone carriage return.
+        let text: String =
+            lines.flat_map(|line| line.strip_suffix('\r').map_or([line, ""], |it| [it, "\n"])).collect();
         match self.language {
             _ if !needs_head || self.start == 1 => (self.start, text),
             Language::Mermaid => (self.start - 1, format!("sequenceDiagram\n{text}")),
@@ -138,15 +139,25 @@ fn continues_in_note(line: &str, is_in_note: bool) -> bool {
 
 /// Returns the numbered lines of `text`, with whitespace and leading `>` quotation markers removed.
 pub(super) fn lines(text: &str) -> impl Iterator<Item = (u32, &str)> {
-    let text = searched(text);
-    let is_margin = |it: char| it.is_whitespace() || it == '>' || it == '\u{feff}';
-    let lines = text.split(if text.contains('\n') { '\n' } else { '\r' });
-    (1..).zip(lines.map(move |line| line.trim_start_matches(is_margin).trim_end()))
+    (1..).zip(raw_lines(searched(text)).map(|line| unindented(line).trim_end()))
 }
 
-/// Returns the unchanged lines of `text` with their terminators, split as by [`lines`].
-pub(super) fn raw_lines(text: &str) -> Vec<&str> {
-    text.split_inclusive(if searched(text).contains('\n') { '\n' } else { '\r' }).take(MAX_BYTES).collect()
+/// Returns the unchanged lines of `text` with their terminators, which are LF, CR LF or CR.
+pub(super) fn raw_lines(mut text: &str) -> impl Iterator<Item = &str> {
+    std::iter::from_fn(move || {
+        let end = match text.find(['\n', '\r']) {
+            Some(at) if text[at..].starts_with("\r\n") => at + 2,
+            Some(at) => at + 1,
+            None => text.len(),
+        };
+        let line;
+        (line, text) = text.split_at(end);
+        (!line.is_empty()).then_some(line)
+    })
+}
+
+fn unindented(line: &str) -> &str {
+    line.trim_start_matches(|it: char| it.is_whitespace() || it == '>' || it == '\u{feff}')
 }
 
 /// Replaces no-break and other Unicode spaces with plain ones, and removes spaces without width. Text that is
@@ -175,8 +186,10 @@ pub(super) fn all(text: &str) -> Vec<LocatedDiagram<'_>> {
     let (mut fenced, mut is_first, mut heading, mut title) = (None, true, "", "");
     // The terminator of the front matter or directive that is being skipped.
     let mut until = None;
+    // The indentation of the front matter's keys. Deeper ones, such as those under `config`, are not its own.
+    let mut key_margin = None;
     let (mut is_in_note, mut last_fence) = (false, 0);
-    for (number, line) in lines(text).filter(|(_, line)| !line.is_empty()) {
+    for ((number, line), raw) in lines(text).zip(raw_lines(text)).filter(|((_, line), _)| !line.is_empty()) {
         // The text of a note may contain a code fence or another diagram's header.
         let framed = all.last_mut().filter(|it| is_open && it.is_framed && !line.starts_with("@end"));
         is_in_note = framed.is_some() && continues_in_note(line, is_in_note);
@@ -204,10 +217,13 @@ pub(super) fn all(text: &str) -> Vec<LocatedDiagram<'_>> {
                 open.end = number;
             }
         } else if let Some(end) = until {
-            title = line.strip_prefix("title:").filter(|_| title.is_empty()).unwrap_or(title);
+            let margin = raw.len() - unindented(raw).len();
+            if !line.starts_with('#') && margin <= *key_margin.get_or_insert(margin) {
+                title = line.strip_prefix("title:").unwrap_or(title);
+            }
             until = until.filter(|_| !line.ends_with(end));
         } else if line == "---" && is_first {
-            until = Some("---");
+            (until, key_margin) = (Some("---"), None);
         } else if line.starts_with("%%{") && !line.ends_with("}%%") {
             until = Some("}%%");
         } else if line.starts_with('#') {

@@ -81,10 +81,8 @@ pub(super) fn parse(lines: &[(u32, &str)], branches: &Branches) -> Parsed {
         }
     }
     if reader.hides_unlinked {
-        reader.parsed.statements.retain(|(_, statement)| match statement {
-            Statement::Participant(id, ..) | Statement::Actor(id) => reader.is_linked.get(id) != Some(&false),
-            _ => true,
-        });
+        let is_unlinked = |id: &str| reader.is_linked.get(id) == Some(&false);
+        reader.parsed.statements.retain(|(_, statement)| !statement.declared().is_some_and(is_unlinked));
     }
     for (line, what) in unsupported {
         if reader.is_linked.is_empty() {
@@ -278,8 +276,7 @@ struct Reader {
 impl Reader {
     /// Records the participants of a line's statements. As in PlantUML, only the first mention can give a name.
     fn mention(&mut self, statements: &mut [Statement]) {
-        let is_declaration =
-            statements.iter().all(|it| matches!(it, Statement::Participant(..) | Statement::Actor(_)));
+        let is_declaration = statements.iter().all(|it| it.declared().is_some());
         for statement in statements {
             if let Statement::Participant(id, name, _) = statement
                 && self.is_linked.contains_key(id)
@@ -399,7 +396,12 @@ impl Reader {
         let block = BLOCKS.iter().find(|(words, _)| is_among(word, words));
         let statement = match word {
             _ if is_among(word, PARTICIPANTS) => {
-                return Some(declaration(word, self.participant(opening, rest, lines)?));
+                return Some(match self.participant(opening, rest, lines)? {
+                    Statement::Participant(id, ..) if self.is_linked.contains_key(&id) => {
+                        vec![Statement::Redeclared(id)]
+                    }
+                    participant => declaration(word, participant),
+                });
             }
             "create" => {
                 let (kind, behind) = first_word(rest);

@@ -39,6 +39,8 @@ struct Lane {
     id: String,
     name: String,
     order: i32,
+    /// The lane's position among those with the same `order`.
+    place: usize,
     is_person: bool,
 }
 
@@ -223,6 +225,10 @@ impl Run<'_> {
                     let lane = self.lane(id);
                     self.lanes[lane].is_person = true;
                 }
+                Statement::Redeclared(id) => {
+                    let lane = self.lane(id);
+                    self.lanes[lane].place = self.last_place();
+                }
                 Statement::Note(ids, _) => ids.iter().for_each(|id| _ = self.lane(id)),
                 _ => {}
             }
@@ -308,9 +314,15 @@ impl Run<'_> {
         let known = self.lanes.iter().position(|lane| lane.id == id || Some(lane.name.as_str()) == name);
         known.unwrap_or_else(|| {
             let name = label::plain(name.unwrap_or(id));
-            self.lanes.push(Lane { id: id.to_owned(), name, order: 0, is_person: false });
+            let place = self.last_place();
+            self.lanes.push(Lane { id: id.to_owned(), name, order: 0, place, is_person: false });
             self.lanes.len() - 1
         })
+    }
+
+    /// Returns a place behind all lanes.
+    fn last_place(&self) -> usize {
+        self.lanes.iter().map(|lane| lane.place + 1).max().unwrap_or(0)
     }
 
     fn arrow(&mut self, index: usize, arrow: &Arrow) {
@@ -430,7 +442,7 @@ impl Run<'_> {
     /// Returns the indices of the lanes, in the order in which they are drawn.
     fn lane_order(&self) -> Vec<usize> {
         let mut indices = Vec::from_iter(0..self.lanes.len());
-        indices.order_by_key(|index| self.lanes[*index].order);
+        indices.order_by_key(|index| (self.lanes[*index].order, self.lanes[*index].place));
         indices
     }
 
