@@ -45,10 +45,13 @@ pub(crate) struct GradeCommand {
     #[arg(long, value_name = "ID", conflicts_with = "csv")]
     accept_lesson: Vec<String>,
     /// Grade against the lessons in this folder instead of the course that each hand-in names. Uses the
-    /// lessons listed in course.txt, or all lessons if that file is missing. --gradebook and --roster need it
-    /// unless every hand-in names the whole module
+    /// lessons listed in course.txt, or all lessons if that file is missing. --gradebook and --roster need this
+    /// or --task, unless every hand-in names the whole module
     #[arg(long, value_name = "DIR")]
     lessons: Option<PathBuf>,
+    /// Grade against the Lab task with this link or id, instead of the course that each hand-in names
+    #[arg(long, value_name = "LINK", value_parser = GradedCourse::of_task, conflicts_with = "lessons")]
+    task: Option<GradedCourse>,
 }
 
 impl GradeCommand {
@@ -57,8 +60,11 @@ impl GradeCommand {
         let mut book = files::gather(&self.files, err)?;
         let confirmed = self.roster_options.confirmed_files(&book)?;
         let policy = Policy { weights: self.weights, accepted: self.accept_lesson };
-        let (course, own) = course(self.lessons.as_deref(), err)?;
-        let scope = if self.lessons.is_some() { Scope::All } else { Scope::BuiltIn };
+        let scope = if self.lessons.is_some() || self.task.is_some() { Scope::All } else { Scope::BuiltIn };
+        let (course, own) = match self.task {
+            Some(task) => (task, Vec::new()),
+            None => course(self.lessons.as_deref(), err)?,
+        };
         host::grade(&mut book, &course, scope, &own, err)?;
         for row in book.rows() {
             let problem = book.describe_problem(row);

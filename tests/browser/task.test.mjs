@@ -1,14 +1,14 @@
 /*! Tests solving a task on a protocol from its link. Native tests check the rules, and what the task locks. */
 
 import assert from "node:assert/strict";
-import { savedHandIn } from "./hand-in.mjs";
+import { saved, savedHandIn } from "./hand-in.mjs";
 import { pageTest } from "./harness.mjs";
 import { button, dialog, eventually } from "./words.mjs";
 
 const TASK = "task-paxos-oslo";
 const LAPTOP = { guided: true, calm: true, viewport: { width: 1366, height: 657 }, hash: `#${TASK}`, waitFor: ".task-goal" };
 
-pageTest("a task's faults survive a reload, and its solution is handed in", LAPTOP, async ({ page, expectAccessible }) => {
+pageTest("a task's faults survive a reload, and its solution is handed in and graded against its link", LAPTOP, async ({ page, expectAccessible }) => {
   const counted = (n) => page.getByText(`Faults: ${n}, target 2`).waitFor();
   const lose = async (name, n) => {
     await page.getByRole("button", { name }).and(page.locator(".of-message")).first().press("Enter");
@@ -33,7 +33,26 @@ pageTest("a task's faults survive a reload, and its solution is handed in", LAPT
   await sheet.getByLabel("Your name").fill("Ada");
   await sheet.getByText(/^You are handing in the task “.*\(Paxos.*\)”/).waitFor();
   await sheet.getByText("Your points: 1 of 1").waitFor();
-  assert.match((await savedHandIn(sheet)).text, new RegExp(`\ncourse .+\nedition ${TASK} [\\w-]+\nlesson [^]*run .*acts=`));
+  const { name, text } = await savedHandIn(sheet);
+  assert.match(text, new RegExp(`\ncourse .+\nedition ${TASK} [\\w-]+\nlesson [^]*run .*acts=`));
+
+  const link = page.url();
+  await page.keyboard.press("Escape");
+  await page.evaluate(() => (location.hash = "#teach"));
+  await page.getByRole("heading", { name: "Host it yourself" }).waitFor();
+  await page.evaluate(([name, text]) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([text], name));
+    document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+  }, [name, text]);
+  await button(page, "Save the gradebook").and(page.locator(":disabled")).waitFor();
+  const field = page.getByLabel("Link to the task that you assigned");
+  await field.fill(link.replace("oslo", "osl"));
+  await field.press("Enter");
+  await page.getByText(/this is not a whole link to a task/).waitFor();
+  await field.fill(link);
+  await button(page, "Grade against this task").click();
+  assert.match((await saved(button(page, "Save the gradebook"))).text, /"Ada",100\.00,/);
 });
 
 pageTest("the second tap of a double tap on a menu's item does not reach the diagram", { ...LAPTOP, touch: true, viewport: { width: 390, height: 664 } }, async ({ page }) => {

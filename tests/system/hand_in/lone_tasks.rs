@@ -73,13 +73,26 @@ fn open_task_is_handed_in_alone_unless_the_course_lists_it() {
 }
 
 #[test]
-fn class_that_solved_one_link_is_exported_without_a_course_or_a_warning() {
+fn class_is_exported_against_the_link_to_its_task() {
     let files = [solved("Bo", SET), with_task(MODULE_WORK, SET), solved("Carla", (SET.0, "AQgDAAMBAQ"))];
-    let (csv, notes) = grade("link", &files.each_ref().map(String::as_str), &[], GRADEBOOK);
+    let link = format!(" https://example.org/week-3/#{}/solve\n", SET.0);
+    let options = ["--gradebook", "--task", &link];
+    let (csv, notes) = grade("link", &files.each_ref().map(String::as_str), &[], &options);
     assert!(csv.contains("\n2,\"Bo\",100.00,,") && csv.contains("\n5,\"Carla\",0.00,,"), "{csv}{notes}");
     assert!(csv.matches(",100.00,").count() == 2 && !csv.contains("not graded"), "{csv}");
     let task = format!("out of the 1 point in the task Violate Agreement (Two-phase commit) ({})", SET.0);
     assert!(notes.contains(&task) && notes.lines().count() == 1, "{notes}");
+}
+
+#[test]
+fn file_cannot_choose_the_task_for_which_it_is_exported() {
+    let file = solved("Eve", OTHER);
+    let (csv, why) = grade("alone", &[&file], &[], GRADEBOOK);
+    assert!(csv.is_empty() && why.contains("pass it as --task"), "{csv}{why}");
+    let (csv, _) = grade("alone", &[&file], &[], &["--gradebook", "--task", SET.0]);
+    assert!(csv.contains("\n3,\"Eve\",,\"no grade"), "{csv}");
+    let (csv, why) = grade("alone", &[&file], &[], &["--gradebook", "--task", &SET.0[..SET.0.len() - 1]]);
+    assert!(csv.is_empty() && why.contains("not a whole link to a task"), "{csv}{why}");
 }
 
 #[test]
@@ -97,7 +110,7 @@ fn own_task_earns_no_grade_beside_the_assigned_one() {
     let files = [solved("Bo", SET), solved("Carla", SET), solved("Eve", OTHER)];
     let files = files.each_ref().map(String::as_str);
     let (csv, why) = grade("mixed", &files, &[], GRADEBOOK);
-    assert!(csv.is_empty() && why.contains("your course is needed"), "{csv}{why}");
+    assert!(csv.is_empty() && why.contains("the link to your task is needed"), "{csv}{why}");
     let (report, _) = grade("mixed", &files, &[], &[]);
     let (_, of_eve) = report.split_once(&format!("  task {}\n", OTHER.0)).expect("the task's ID");
     assert!(of_eve.contains("warning: the students did not all have the same assignment"), "{report}");

@@ -1,12 +1,36 @@
 //! Hand-ins for a [task](task_link) that was opened outside any course that lists it. Such a file names the task as
 //! its whole course. It keeps the learner's other work, so it still earns its grade in any course that a teacher gives.
 
-use lightcone_course::lesson::Lesson;
+use lightcone_course::lesson::{Lesson, id_of};
+use lightcone_words::say;
 
 use super::courses::{GradedCourse, NamedCourse};
 use crate::hand_in::points::Tasks;
 use crate::hand_in::{Gradebook, HandIn, Row};
 use crate::task_link;
+
+impl GradedCourse {
+    /// Returns the course that consists of one task, given its link or its ID.
+    ///
+    /// # Errors
+    /// Fails if `link` does not lead to a task.
+    pub fn of_task(link: &str) -> Result<Self, String> {
+        let address = link.split_once('#').map_or(link, |(_, fragment)| fragment).trim();
+        let id = address.split_once('/').map_or(address, |(id, _step)| id);
+        if !task_link::is_task(id) {
+            return Err(say!("assignment.no-task").to_owned());
+        }
+        Ok(Self { lessons: vec![id_of(id)], ..Self::default() })
+    }
+
+    /// Returns the ID of the task, if the course is nothing else.
+    pub(crate) fn task(&self) -> Option<&str> {
+        match self.lessons[..] {
+            [id] if self.module.is_none() && task_link::is_task(id) => Some(id),
+            _ => None,
+        }
+    }
+}
 
 impl HandIn {
     /// Names `task` as the whole course of this hand-in.
@@ -42,8 +66,13 @@ impl Row {
 }
 
 impl Gradebook {
+    /// Returns whether a file is graded against a task that it chose for itself.
+    pub fn has_own_tasks(&self) -> bool {
+        self.rows.iter().any(|row| row.own_task().is_some())
+    }
+
     /// Returns the task that every readable file is graded against by its own choice, if there is one.
-    pub(crate) fn common_task(&self) -> Option<&str> {
+    fn common_task(&self) -> Option<&str> {
         let mut tasks = self.rows.iter().filter(|row| row.hand_in.is_ok()).map(Row::own_task);
         let first = tasks.next()??;
         tasks.all(|task| task == Some(first)).then_some(first)

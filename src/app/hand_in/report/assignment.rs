@@ -25,7 +25,7 @@ impl Gradebook {
             [assignment] => say!("assignment.one", assignment),
             _ => say!("assignment.several", assignments = all.join("; ")),
         };
-        Some(if self.common_task().is_some() {
+        Some(if self.has_own_tasks() {
             [&sentence, " ", say!("assignment.task-from-files")].concat()
         } else if self.rows.iter().any(|row| row.has_own_course) {
             [&sentence, " ", say!("assignment.from-files")].concat()
@@ -36,7 +36,7 @@ impl Gradebook {
 
     fn describe_maximum(&self, row: &Row) -> Option<String> {
         let graded = row.course.as_ref()?;
-        let course = match row.own_task() {
+        let course = match graded.task() {
             // Different tasks can share a title, and the one in the file could be forged.
             Some(id) => say!("assignment.task", task = self.name_lessons(&[id])),
             None if graded.is_built_in => say!("assignment.built-in").to_owned(),
@@ -51,18 +51,16 @@ impl Gradebook {
     }
 
     /// Checks that the grades may be exported: either all files are graded against the teacher's course, or
-    /// none is and all name the whole module or the same task.
+    /// none is and each names the whole module.
     ///
     /// # Errors
     /// Names a file that would choose its own maximum, and asks for the course.
     pub fn check_course(&self) -> Result<(), String> {
-        if self.common_task().is_some() {
-            return Ok(());
-        }
         let readable = || self.rows.iter().filter(|row| row.hand_in.is_ok());
         let is_teachers = |row: &Row| self.has_teachers_course && !row.has_own_course;
         let is_mixed = readable().any(is_teachers);
         match readable().find(|row| !is_teachers(row) && (is_mixed || !row.has_whole_module())) {
+            Some(row) if row.own_task().is_some() => Err(say!("assignment.task-needed").to_owned()),
             Some(row) => Err(say!("assignment.needed", file = printable(&row.file))),
             None => Ok(()),
         }

@@ -31,6 +31,8 @@ pub(crate) struct Report {
     /// Set if a hand-in names a course other than the teacher's. It holds an alternative scope to grade against,
     /// and the label of the button that selects it.
     pub other: Option<(Scope, String)>,
+    /// Whether the hand-ins are graded against a task's link.
+    pub is_for_task: bool,
     /// The lessons and the course list that were dropped with the hand-ins.
     pub lent: Lent,
 }
@@ -41,6 +43,8 @@ pub(crate) struct Settings {
     pub weights: [String; 3],
     /// The heading of the column that is added to a roster.
     pub column: String,
+    /// The link of the task that was assigned, as typed.
+    pub task_link: String,
     /// The IDs of the changed lessons that are accepted for this batch of hand-ins.
     pub accepted: Vec<String>,
     /// The batch that this one replaced.
@@ -82,6 +86,7 @@ impl Default for Settings {
         Self {
             weights: stored.unwrap_or_default().values().map(|it| it.to_string()),
             column: roster::COLUMN.to_owned(),
+            task_link: String::new(),
             accepted: Vec::new(),
             earlier: None,
             roster: None,

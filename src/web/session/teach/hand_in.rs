@@ -24,7 +24,7 @@ use lightcone_course::lesson::syllabus::Course;
 use lightcone_course::lesson::{Lesson, retired};
 use lightcone_exercises::{Answer, Ask};
 
-pub(crate) use self::grading::{grade, grade_book, grade_if_any, read_roster, take_roster};
+pub(crate) use self::grading::{Against, grade, grade_book, grade_if_any, read_roster, take_roster};
 use crate::kit::el::follow;
 use crate::kit::prelude::*;
 use crate::kit::versions::SavedText;

@@ -3,13 +3,14 @@
 use std::cell::Cell;
 use std::sync::Arc;
 
+use lightcone_app::hand_in::courses::GradedCourse;
 use lightcone_app::hand_in::module_report::meaning_of_points;
 use lightcone_app::hand_in::weights::Grade;
 use lightcone_app::hand_in::{Gradebook, Outcome, Row, Task};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Event;
 
-use super::{class, gradebook, module_table};
+use super::{class, field, gradebook, module_table};
 use crate::kit::dom;
 use crate::kit::el::{El, button, el};
 use crate::kit::memo::Memo;
@@ -17,7 +18,7 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::page::Page;
 use crate::session::page::grading::Report;
-use crate::session::teach::hand_in;
+use crate::session::teach::hand_in::{self, Against};
 use crate::shell::address;
 use crate::shell::library::lent;
 
@@ -45,11 +46,13 @@ pub(super) struct Notes {
 }
 
 /// Builds the report.
-pub(super) fn results(page: Page, Report { book, other, .. }: &Report) -> Vec<El> {
+pub(super) fn results(page: Page, Report { book, other, is_for_task, .. }: &Report) -> Vec<El> {
     let regrade = other.as_ref().map(|(scope, label)| {
         let (files, scope) = (Arc::clone(book), *scope);
-        button("regrade", move || spawn_local(hand_in::grade_book(page, files.ungraded(), Some(scope))))
-            .text(label)
+        button("regrade", move || {
+            spawn_local(hand_in::grade_book(page, files.ungraded(), Against::Scope(scope)))
+        })
+        .text(label)
     });
     let download = |name: &'static str, csv: fn(&Gradebook) -> String| {
         let book = Arc::clone(book);
@@ -75,9 +78,30 @@ pub(super) fn results(page: Page, Report { book, other, .. }: &Report) -> Vec<El
         el("p").class("small").text(&book.describe_assignment().unwrap_or_default()),
         el("div").class("row").maybe(regrade),
     ];
+    let task = (*is_for_task || book.has_own_tasks()).then(|| task_form(page, book));
+    let actions = actions.into_iter().chain(task);
     let exports = [gradebook::section(book, page.gradebook_settings), learners(page, book)];
     let rest = [marks].into_iter().chain(class::first_answers(book));
     earlier_batch(page, book).into_iter().chain(actions).chain(skipped).chain(exports).chain(rest).collect()
+}
+
+/// Builds the form that grades the files against the task that the teacher assigned by its link.
+fn task_form(page: Page, book: &Arc<Gradebook>) -> El {
+    let (settings, book, problem) = (page.gradebook_settings, Arc::clone(book), RwSignal::new(None));
+    let grade = move |event: Event| {
+        event.prevent_default();
+        match settings.with_untracked(|settings| GradedCourse::of_task(&settings.task_link)) {
+            Ok(task) => spawn_local(hand_in::grade_book(page, book.ungraded(), Against::Task(task))),
+            Err(why) => problem.set(Some(say!("report.bad-task", why))),
+        }
+    };
+    let link = gradebook::text_input(settings, |settings| &mut settings.task_link);
+    let submit = el("button").attr("type", "submit").text(say!("report.grade-task"));
+    el("form")
+        .class("task-link")
+        .on("submit", grade)
+        .child(el("div").class("row").children([field(say!("report.task-link"), link), submit]))
+        .shows(move || problem.get().iter().map(|why| gradebook::error(why)).collect())
 }
 
 /// Says that these hand-ins have replaced others, and offers to grade both batches together.
@@ -87,7 +111,7 @@ fn earlier_batch(page: Page, book: &Arc<Gradebook>) -> Option<El> {
     let book = Arc::clone(book);
     let add = move || {
         lent::add_earlier(&earlier.lent);
-        spawn_local(hand_in::grade_book(page, book.joined_with(&earlier.book), None));
+        spawn_local(hand_in::grade_book(page, book.joined_with(&earlier.book), Against::Usual));
     };
     (n > 0).then(|| {
         el("div")

@@ -31,6 +31,16 @@ thread_local! {
     static DROPS: Cell<u32> = const { Cell::new(0) };
 }
 
+/// The assignment that hand-ins are graded against.
+pub(crate) enum Against {
+    /// The site's course, or else the one that each file names.
+    Usual,
+    /// The teacher's course, for the files that the teacher has chosen.
+    Scope(Scope),
+    /// The task whose link the teacher has pasted.
+    Task(GradedCourse),
+}
+
 /// Grades the dropped files and folders if they include a hand-in, and returns whether they do. An unreadable
 /// zip archive counts as a hand-in.
 pub(crate) async fn grade_if_any(page: Page, files: &[File], folders: &[JsValue]) -> bool {
@@ -44,7 +54,7 @@ pub(crate) async fn grade_if_any(page: Page, files: &[File], folders: &[JsValue]
     let is_any = is_among || book.rows().iter().any(is_one);
     if is_any {
         start_batch(page, roster);
-        grade_book(page, book, None).await;
+        grade_book(page, book, Against::Usual).await;
     }
     is_any
 }
@@ -111,13 +121,12 @@ pub(crate) async fn grade(page: Page, files: Vec<File>) {
     let show = begin(page);
     start_batch(page, None);
     lent::replace(Lent::default());
-    check(files::gather(&files, &[]).await, None, &show).await;
+    check(files::gather(&files, &[]).await, Against::Usual, &show).await;
 }
 
-/// Grades the hand-ins in `book` and shows the results. `scope` selects which hand-ins are graded against the
-/// teacher's course, if the teacher has made that choice.
-pub(crate) async fn grade_book(page: Page, book: Gradebook, scope: Option<Scope>) {
-    check(book, scope, &begin(page)).await;
+/// Grades the hand-ins in `book` and shows the results.
+pub(crate) async fn grade_book(page: Page, book: Gradebook, against: Against) {
+    check(book, against, &begin(page)).await;
 }
 
 /// Opens the dialog for a new request, and returns a function that shows the request's state there. That function
@@ -140,22 +149,23 @@ fn begin(page: Page) -> impl Fn(Grading) -> Option<()> {
     }
 }
 
-async fn check(
-    mut book: Gradebook,
-    scope: Option<Scope>,
-    show: &dyn Fn(Grading) -> Option<()>,
-) -> Option<()> {
+async fn check(mut book: Gradebook, against: Against, show: &dyn Fn(Grading) -> Option<()>) -> Option<()> {
     if book.rows().is_empty() {
         return show(Grading::Stopped(say!("hand-in.none").to_owned()));
     }
     let (course, usual) = own_lessons::graded().await;
-    let scope = scope.unwrap_or(usual);
     let title = if course.is_assignment() { course.title } else { "" };
-    let own = GradedCourse {
+    let course = GradedCourse {
         title: title.to_owned(),
         lessons: course.topics().map(|topic| topic.id).collect(),
         module: course.module,
         is_built_in: !course.is_listed,
+    };
+    let is_for_task = matches!(against, Against::Task(_));
+    let (own, scope) = match against {
+        Against::Usual => (course, usual),
+        Against::Scope(scope) => (course, scope),
+        Against::Task(task) => (task, Scope::All),
     };
     let report = |says| show(Grading::Running(says));
     match driver::grade(&mut book, &own, scope, &mut Browser::new(&report)).await {
@@ -171,6 +181,6 @@ async fn check(
         }
         Scope::BuiltIn => None,
     };
-    let other = if differs { other } else { None };
-    show(Grading::Done(Arc::new(Report { book: Arc::new(book), other, lent: lent::get() })))
+    let other = if differs && !is_for_task { other } else { None };
+    show(Grading::Done(Arc::new(Report { book: Arc::new(book), other, is_for_task, lent: lent::get() })))
 }

@@ -9,7 +9,7 @@ use lightcone_app::{Dialog, Msg, PageMsg, titles};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
 
-use super::{files, grade_book, note_restored, restore};
+use super::{Against, files, grade_book, note_restored, restore};
 use crate::kit::dom;
 use crate::kit::double_tap::once;
 use crate::kit::el::{El, button, el, follow};
@@ -111,7 +111,7 @@ fn question(page: Page, state: State, work: &HandIn, book: Arc<Gradebook>) -> Ve
         });
     };
     let grade = move || {
-        spawn_local(grade_book(page, book.ungraded(), None));
+        spawn_local(grade_book(page, book.ungraded(), Against::Usual));
         state.set(None);
     };
     let answers = [
