@@ -4,6 +4,7 @@
 //! API. Must not depend on what the shapes represent.
 
 use std::cell::RefCell;
+use std::ops::Range;
 
 use js_sys::JsString;
 use lightcone_diagram::canvas::{self, Canvas, Texts};
@@ -48,6 +49,8 @@ extern "C" {
 /// Paints drawings on a canvas, caching the page's colours until they change.
 #[derive(Debug, Default)]
 pub struct Painter {
+    /// The range of y coordinates that the canvas holds, or `None` for the whole drawing.
+    pub band: Option<Range<f64>>,
     /// The canvas's computed style, from which `colours` and `fonts` are read on demand.
     style: Option<web_sys::CssStyleDeclaration>,
     colours: RefCell<Vec<(Tone, JsString)>>,
@@ -91,7 +94,7 @@ impl Painter {
         let ratio = window().device_pixel_ratio() * dom::display_scale(canvas);
         // A scaled-down canvas is resampled again, so oversample to keep small text legible.
         let ratio = if ratio < 0.95 { 2.0 * ratio } else { ratio };
-        self.put(canvas, drawing, ratio.min(max_ratio(drawing)));
+        self.put(canvas, drawing, ratio);
     }
 
     /// Renders `drawing` to a new canvas for export, with an opaque background and at up to double
@@ -104,7 +107,7 @@ impl Painter {
             cached(&painter.colours, Tone::Ink, || "#000000".into());
             cached(&painter.colours, Tone::Panel, || "#ffffff".into());
         }
-        let context = painter.put(&canvas, drawing, max_ratio(drawing).min(2.0))?;
+        let context = painter.put(&canvas, drawing, 2.0)?;
         // Paint the background behind the existing content.
         context.set_global_composite_operation("destination-over").ok()?;
         context.unchecked_ref::<Context>().set_fill_style(&painter.colour(Tone::Panel));
@@ -119,15 +122,17 @@ impl Painter {
         ratio: f64,
     ) -> Option<CanvasRenderingContext2d> {
         let context: CanvasRenderingContext2d = canvas.get_context("2d").ok().flatten()?.dyn_into().ok()?;
+        let Range { start: top, end: bottom } = self.band.clone().unwrap_or(0.0..drawing.height);
+        let ratio = ratio.min(max_ratio(drawing.width, bottom - top));
         let pixels = |length: f64| (length * ratio).round() as u32;
-        let (width, height) = (pixels(drawing.width), pixels(drawing.height));
+        let (width, height) = (pixels(drawing.width), pixels(bottom - top));
         // Setting the size clears the canvas, and takes time even if it stays the same.
         if (canvas.width(), canvas.height()) != (width, height) {
             canvas.set_width(width);
             canvas.set_height(height);
         }
-        let _ = context.set_transform(ratio, 0.0, 0.0, ratio, 0.0, 0.0);
-        context.clear_rect(0.0, 0.0, drawing.width, drawing.height);
+        let _ = context.set_transform(ratio, 0.0, 0.0, ratio, 0.0, -top * ratio);
+        context.clear_rect(0.0, top, drawing.width, bottom - top);
         context.set_line_join("round");
         canvas::paint(
             drawing,
@@ -137,7 +142,8 @@ impl Painter {
     }
 
     fn read_style(&mut self, element: &web_sys::Element) {
-        *self = Self { style: window().get_computed_style(element).ok().flatten(), ..Self::default() };
+        let style = window().get_computed_style(element).ok().flatten();
+        *self = Self { band: self.band.take(), style, ..Self::default() };
     }
 
     fn token(&self, token: &str) -> Option<String> {
@@ -165,12 +171,12 @@ impl Painter {
     }
 }
 
-/// Returns the maximum number of canvas pixels per pixel of `drawing` at which all browsers paint it.
-fn max_ratio(drawing: &Drawing) -> f64 {
+/// Returns the maximum number of canvas pixels per pixel of an area at which all browsers paint it.
+fn max_ratio(width: f64, height: f64) -> f64 {
     // Safari's limits are 16,777,216 pixels, and 16,384 on a side. The differences allow for rounding.
     const MAX_AREA: f64 = 16_700_000.0;
     const MAX_SIDE: f64 = 16_300.0;
-    (MAX_AREA / (drawing.width * drawing.height)).sqrt().min(MAX_SIDE / drawing.width.max(drawing.height))
+    (MAX_AREA / (width * height)).sqrt().min(MAX_SIDE / width.max(height))
 }
 
 /// A stroke style without its colour: width, dash pattern, and whether the caps are round.

@@ -6,6 +6,7 @@
 mod aids;
 mod anchors;
 mod arrange;
+mod band;
 mod beside;
 mod cutting;
 mod dot_menu;
@@ -40,7 +41,6 @@ use crate::kit::words::say;
 use crate::session::page::Page;
 use crate::session::pictures::menus::Menus;
 use crate::session::pictures::table;
-use web_sys::HtmlCanvasElement;
 
 use lightcone_analysis::history::Level;
 use lightcone_app::picture::PictureCache;
@@ -119,6 +119,8 @@ struct PaintCache {
     /// `None` outside a comparison.
     half: Option<Half>,
     painter: Painter,
+    /// The height at which the picture was laid out, in pixels.
+    height: f64,
     /// A scene id and the complete default run of that scene, which determines the picture's scale.
     scale: Option<(&'static str, Box<(Trace, Index)>)>,
 }
@@ -190,6 +192,7 @@ impl Diagram {
             diagram.picture(events).unwrap_or_default()
         })));
         page.revealer.set_value(Some(Rc::new(move |event| diagram.reveal(event))));
+        let body = diagram.watch_band(body, colours);
         let body = body.child(diagram.backdrop()).child(canvas).child(diagram.set_up_overlay(stage));
         (diagram, body.shows(anchors::marks(diagram)))
     }
@@ -291,6 +294,7 @@ impl Diagram {
             if !self.page.is_table.get() && !self.page.is_measures.get() && width >= 1.0 && height >= 1.0 {
                 self.paint((width, height), view, is_focused, !is_moving.get(), colours.get());
                 untrack(|| self.follow_in_box());
+                self.follow_scroll(colours.get());
                 painted_moment = moment;
                 self.painted.update(|n| *n = n.wrapping_add(1));
                 let lacks_stamps = self.picture(|picture| picture.counts.unstamped > 0) == Some(true);
@@ -309,11 +313,8 @@ impl Diagram {
         follow(move || {
             let (message, event) = (self.page.pointed.get(), self.hover.get());
             self.kept.update_value(|kept| {
-                if let Some(stage) = &mut kept.stage
-                    && stage.point_at(message, event)
-                    && let Some(canvas) = self.canvas.with_value(El::cast::<HtmlCanvasElement>)
-                {
-                    untrack(|| kept.painter.paint(&canvas, &stage.draw(), colours.get()));
+                if kept.stage.as_mut().is_some_and(|stage| stage.point_at(message, event)) {
+                    self.paint_stage(kept, colours.get_untracked());
                 }
             });
         });
@@ -336,6 +337,8 @@ impl Diagram {
         self.kept.update_value(|kept| {
             self.page.read(|model| {
                 let (width, height) = self.size_picture(kept, model, (width, height));
+                kept.height = height;
+                self.move_band(kept, height);
                 let view = match self.is_guided {
                     true => model.lesson_view(
                         (width, height),
@@ -369,10 +372,8 @@ impl Diagram {
                 if kept.cache.is_gliding() {
                     self.repaint_in_next_frame();
                 }
-                if let Some(canvas) = self.canvas.with_value(El::cast::<HtmlCanvasElement>) {
-                    kept.painter.paint(&canvas, &stage.draw(), changes);
-                }
                 (kept.picture, kept.stage) = (None, Some(stage));
+                self.paint_stage(kept, changes);
             });
         });
     }
