@@ -56,6 +56,32 @@ pageTest("on a phone, the list is folded above the diagram, and a question shows
   await finding(page, /If Desk crashes/).tap();
   await eventually.match(() => headline(page), /Desk never sent “book seat 14”/);
   await eventually.match(async () => JSON.stringify(await outOfSight(page, [".stage-headline"])), /^\[\]$/);
+  await finding(page, /from happening twice/).tap();
+  await eventually.match(() => headline(page), /happened twice/);
+  await eventually.deepEqual(() => outOfSight(page, [".finding[aria-expanded=true]", ".finding-answers button", ".stage-headline"]), []);
+});
+
+pageTest("a tall diagram paints only the part around its window, wherever that is scrolled, and prints whole", LAPTOP, async ({ page }) => {
+  await run(page, readFileSync(new URL("../system/playground/downward/crowded/100-messages.mmd", import.meta.url), "utf8"));
+  const box = page.locator(".pane-body.is-scrolling");
+  const compare = async (box, fraction) => {
+    const canvas = box.querySelector("canvas.space-time-picture");
+    const visiblePixels = () => {
+      const top = box.getBoundingClientRect().top - canvas.getBoundingClientRect().top;
+      return canvas.getContext("2d").getImageData(0, Math.round(top), box.clientWidth, box.clientHeight).data;
+    };
+    box.scrollTop = fraction * box.scrollHeight;
+    await new Promise((scrolled) => requestAnimationFrame(() => setTimeout(scrolled)));
+    const [part, partHeight] = [visiblePixels(), canvas.height];
+    dispatchEvent(new Event("beforeprint"));
+    const whole = visiblePixels();
+    const [ink, differences] = [whole.filter((it) => it > 0), whole.filter((it, index) => Math.abs(it - part[index]) > 64)];
+    return { isSame: differences.length < ink.length / 100, isPart: partHeight < canvas.height / 2 };
+  };
+  await box.locator(".lane-names svg").waitFor();
+  for (const fraction of [0.5, 1, 0, 0.2]) {
+    assert.deepEqual(await box.evaluate(compare, fraction), { isSame: true, isPart: true }, `at ${fraction}`);
+  }
 });
 
 pageTest("a long explanation is shown whole, and moves no control", LAPTOP, async ({ page }) => {
