@@ -71,7 +71,7 @@
       const canStream = answer.headers.get("Content-Type") === "application/wasm";
       return await (canStream ? WebAssembly.compileStreaming(answer) : WebAssembly.compile(await answer.arrayBuffer()));
     } catch (cause) {
-      throw new Error(`The program's file ${name} came incomplete or damaged, or this browser cannot compile it.`, { cause });
+      throw new Error(`The program's file ${name} came incomplete or damaged, or this browser cannot compile it (${cause}).`, { cause });
     }
   }
 
