@@ -1,4 +1,4 @@
-/*! Times a control by the longest frame that follows its use. */
+/*! Times a control by the longest frame or the download that follows its use. */
 
 /**
  * Runs in a page: presses a button or chooses `value` in a menu, and gives the milliseconds of the longest of the next ten frames.
@@ -29,4 +29,17 @@ export async function longestFrameAfter(control, value) {
 export async function timePress(control, name) {
   await control.page().waitForTimeout(700);
   return [await control.first().evaluate(longestFrameAfter), name];
+}
+
+/**
+ * Runs in a page: presses a button, and gives the milliseconds until its file is ready to download.
+ * @param {HTMLButtonElement} control
+ * @returns {Promise<number>}
+ */
+export function timeDownload(control) {
+  const from = performance.now();
+  return new Promise((done) => {
+    HTMLAnchorElement.prototype.click = () => done(performance.now() - from);
+    control.click();
+  });
 }

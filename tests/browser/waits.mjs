@@ -11,17 +11,17 @@ import { tmpdir } from "node:os";
 import { basename, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { listFolder } from "./folders.mjs";
-import { longestFrameAfter, timePress } from "./frame-times.mjs";
+import { longestFrameAfter, timeDownload, timePress } from "./frame-times.mjs";
 import { code } from "./editor.mjs";
 import { tab, unfold } from "./lab.mjs";
 import { MOUNT, launch, serve } from "./serve.mjs";
 import { openSource } from "./sketch.mjs";
+import { jaeger, otlp, zipkin } from "./span-logs.mjs";
 import { EXERCISES, judgeAll, solutions } from "./solutions.mjs";
 import { button, changeAndTime, scene, skipBeats, switchOf, toLab, watchPaints } from "./words.mjs";
 
 const ROOT = resolve(fileURLToPath(import.meta.url), "../../..");
 const LESSON = "#thruster/2";
-const SPANS = 100_000;
 const EVENTS = 1_000_000;
 const VISITS = Number(process.env.VISITS ?? 5);
 
@@ -30,7 +30,7 @@ const servers = await Promise.all(folders.map((folder) => serve(folder)));
 const browser = await launch();
 try {
   print("what", ...folders, "bar");
-  for (const part of [spans, judge, changes, taps, drawings, reviews, rules, debris, handles, playing, searches, keys, sandbox, submissions, million, frames]) {
+  for (const part of [spans, judge, changes, taps, drawings, reviews, exports, rules, tasks, debris, handles, playing, searches, keys, sandbox, submissions, million, frames]) {
     if (!process.env.ONLY || process.env.ONLY.split(",").includes(part.name)) await part();
   }
 } finally {
@@ -93,65 +93,6 @@ async function openSpans(format) {
   }
   rmSync(folder, { recursive: true });
   report(`100,000 spans (${format.name}), the first file of a visit`, visits, 1_000);
-}
-
-/** Traces of five calls in a chain through 20 services, as a collector writes them. */
-function otlp() {
-  const hex = (n, digits) => ((BigInt(n + 1) * 0x9e3779b97f4a7c15f39cc0605cedc835n) % 16n ** BigInt(digits)).toString(16).padStart(digits, "0");
-  const tag = (key, stringValue) => ({ key, value: { stringValue } });
-  const services = Array.from({ length: 20 }, () => []);
-  for (let span = 0; span < SPANS; span++) {
-    const [trace, depth] = [Math.floor(span / 10), span % 10];
-    const at = (micros) => String(1_700_000_000_000_000_000n + BigInt(trace * 3_000 + micros) * 1_000n);
-    services[(trace + 3 * Math.ceil(depth / 2)) % services.length].push({
-      traceId: hex(trace, 32),
-      spanId: hex(span, 16),
-      parentSpanId: depth ? hex(span - 1, 16) : "",
-      name: `GET /orders/${trace % 50}`,
-      kind: depth % 2 ? 2 : 3,
-      startTimeUnixNano: at(depth * 470),
-      endTimeUnixNano: at(10_000 - depth * 430),
-      attributes: [tag("http.request.method", "GET"), tag("url.path", `/orders/${trace}`)],
-      status: { code: 1 },
-    });
-  }
-  const resource = (spans, nth) => ({ resource: { attributes: [tag("service.name", `service-${nth}`)] }, scopeSpans: [{ spans }] });
-  return { resourceSpans: services.map(resource) };
-}
-
-/** The same spans, each with its service and in microseconds. */
-function flat() {
-  const micros = (nanos) => Number(BigInt(nanos) / 1_000n);
-  return otlp().resourceSpans.flatMap(({ scopeSpans: [{ spans }] }, nth) =>
-    spans.map((span) => ({
-      ...span,
-      serviceName: `service-${nth}`,
-      kind: span.kind === 2 ? "server" : "client",
-      timestamp: micros(span.startTimeUnixNano),
-      duration: micros(span.endTimeUnixNano) - micros(span.startTimeUnixNano),
-      tags: span.attributes.map(({ key, value }) => [key, value.stringValue]),
-    })),
-  );
-}
-
-function jaeger() {
-  const traces = {};
-  for (const { traceId: traceID, spanId, parentSpanId, name, kind, serviceName, timestamp, duration, tags } of flat()) {
-    const trace = (traces[traceID] ??= { traceID, spans: [], processes: {} });
-    const processID = serviceName.replace("service-", "p");
-    trace.processes[processID] = { serviceName, tags: [] };
-    const references = parentSpanId ? [{ refType: "CHILD_OF", traceID, spanID: parentSpanId }] : [];
-    const typed = [...tags, ["span.kind", kind]].map(([key, value]) => ({ key, type: "string", value }));
-    trace.spans.push({ traceID, spanID: spanId, operationName: name, references, startTime: timestamp, duration, tags: typed, processID });
-  }
-  return { data: Object.values(traces) };
-}
-
-function zipkin() {
-  return flat().map(({ traceId, spanId: id, parentSpanId, name, kind, serviceName, timestamp, duration, tags }) => {
-    const [parentId, localEndpoint] = [parentSpanId || undefined, { serviceName }];
-    return { traceId, id, parentId, name, kind: kind.toUpperCase(), timestamp, duration, localEndpoint, tags: Object.fromEntries(tags) };
-  });
 }
 
 /** Every solution that the judge's own tests know, each in a worker that has judged nothing but the given text. */
@@ -302,6 +243,55 @@ async function rules() {
   }
   report("a step, to its rule", visits.map((pages) => pages.map((it) => it.steps)), 100);
   report("a flip or a defence", visits.map((pages) => pages.map((it) => it.changes)), 200);
+}
+
+/** Each protocol: pinning a run and changing it, setting it as a task, and adding and removing a fault in the built-in task. */
+async function tasks() {
+  const file = readFileSync(join(ROOT, "src/course/protocols/protocols.txt"), "utf8");
+  const visits = [];
+  for (const [, id] of file.matchAll(/^\[(.+)\]$/gm)) {
+    visits.push(await visitAll({ hash: `#home/${id}`, before: () => (sessionStorage["lightcone-tools"] = "no") }, async (page) => {
+      const scenarios = page.locator(".scenario-row button[aria-pressed]");
+      await scenarios.first().click();
+      const pins = [await timePress(button(page, "Pin this run"), id), await timePress(scenarios.nth(1), id)];
+      await button(page, "Unpin").click();
+      await scenarios.first().click();
+      await button(page, "Share").click();
+      const forms = [await timePress(button(page, "Set as task"), id)];
+      await page.keyboard.press("Escape");
+      await page.locator(".to-task").click();
+      await page.getByText(/^Faults: 0/).waitFor();
+      await page.locator(".of-message").first().press("Enter");
+      await page.getByRole("menuitem").first().waitFor();
+      const lose = page.getByRole("menuitem", { name: "Lose" });
+      if ((await lose.count()) === 0) return { pins, forms, faults: [] };
+      return { pins, forms, faults: [await timePress(lose, id), await timePress(button(page, /^Remove: /), id)] };
+    }));
+  }
+  report("pinning a run, or changing it", visits.map((pages) => pages.map((it) => it.pins)), 200);
+  report("opening Set as task", visits.map((pages) => pages.map((it) => it.forms)), 200);
+  report("adding or removing a task's loss", visits.map((pages) => pages.map((it) => it.faults)), 200);
+}
+
+/** A small diagram and the largest ones in the Lab: from the press of an export's button to the start of its download. */
+async function exports() {
+  const folder = join(ROOT, "tests/system/playground/downward/crowded");
+  for (const path of [join(ROOT, "examples/tickets.mmd"), ...listFolder(folder).map((name) => join(folder, name))]) {
+    const visit = await visitAll({ hash: "#draw", before: () => sessionStorage.removeItem("lightcone-tools") }, async (page) => {
+      await openSource(page);
+      await code(page).fill(readFileSync(path, "utf8"));
+      await button(page, "Run").click();
+      const times = [];
+      for (const format of ["SVG", "PNG"]) {
+        await button(page, "Share").click();
+        await page.waitForTimeout(1_000);
+        times.push([await page.getByRole("button", { name: format }).evaluate(timeDownload), format]);
+        await page.keyboard.press("Escape");
+      }
+      return times;
+    });
+    report(`${basename(path)}, an export`, [visit], 200);
+  }
 }
 
 /** A small diagram and the largest ones: playing a question, answering it and unfolding the others. */
