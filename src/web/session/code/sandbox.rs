@@ -203,9 +203,10 @@ pub(crate) fn beside_step(page: Page, is_edited: bool) -> Vec<El> {
     let debug = button("link", move || debugger::open(page))
         .has_by("hidden", move || is_folded.get() || !can_debug.get())
         .text(say!("debugger.open"));
+    let access = if is_edited { say!("sandbox.editable") } else { say!("sandbox.read-only") };
     let tools = el("div")
         .class("program-tools")
-        .child(el("span").text(if is_edited { say!("sandbox.editable") } else { say!("sandbox.read-only") }))
+        .child(el("span").class("program-access").text(access))
         .child(guided::best(page, editor.text, move |text| editor.open(text)))
         .maybe(start_over)
         .shows(move || others.as_ref().map_or_else(Vec::new, |menu| menu()))

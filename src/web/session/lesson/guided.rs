@@ -305,6 +305,7 @@ pub(crate) fn guided(page: Page, menus: Menus, frame: El) -> Vec<El> {
         .class_by("has-program", move || is_sandbox.get() || has_program.get())
         .class_by("is-in-beats", move || is_in_beats.get())
         .class_by("is-lecture", move || page.is_lecture())
+        .class_by("is-split", move || is_split.get())
         .child(main.shows_if(move || is_split.get(), move || vec![step::below_stage(page)]));
     vec![app, assume::drawer(page)]
 }

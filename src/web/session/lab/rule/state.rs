@@ -19,7 +19,8 @@ pub(super) fn changes(state: &[StateChange]) -> El {
 fn change(change: &StateChange) -> El {
     let before = el("dd").child(value(&change.before)).text(" ");
     if change.before == change.after {
-        return row(change.name, before.child(el("i").text(say!("rule.unchanged")))).class("is-unchanged");
+        return row(change.name, before.child(el("i").text(say!("rule.unchanged"))))
+            .class("rule-variable is-unchanged");
     }
     let arrow = el("span").attr("aria-hidden", "true").text("→ ");
     let after = value(&change.after).class("rule-value is-new");
@@ -27,7 +28,7 @@ fn change(change: &StateChange) -> El {
 }
 
 fn row(name: &str, values: El) -> El {
-    el("div").child(el("dt").text(name)).child(values)
+    el("div").class("rule-variable").child(el("dt").text(name)).child(values)
 }
 
 fn value(text: &str) -> El {
