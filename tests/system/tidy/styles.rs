@@ -66,7 +66,8 @@ fn is_broad(compound: &str) -> bool {
     if simple.contains(['.', '#', '[', '&']) {
         return false;
     }
-    match pseudo.strip_prefix("is(").and_then(|rest| rest.rsplit_once(')')) {
+    let arguments = pseudo.strip_prefix("is(").or_else(|| pseudo.strip_prefix("where("));
+    match arguments.and_then(|rest| rest.rsplit_once(')')) {
         Some((list, _)) if simple.is_empty() => outside_brackets(list, ",")
             .into_iter()
             .any(|it| outside_brackets(it, " >+~").pop().is_some_and(is_broad)),
