@@ -128,8 +128,8 @@ impl Panel {
             page.act(|model| review::play(model, &question));
             opened.set(question.key);
             dom::when_settled(|| {
-                // In a narrow window, the open list pushes the diagram out of view.
-                for part in [".finding-advice", ".lab-stage"] {
+                // In a narrow window, the open list pushes the diagram out of view. The last part matters most.
+                for part in [".finding-advice", ".lab-stage", ".finding[aria-expanded=true]"] {
                     if let Ok(Some(part)) = document().query_selector(part) {
                         dom::reveal(part);
                     }
