@@ -91,6 +91,7 @@ fn file_cannot_choose_the_task_for_which_it_is_exported() {
     assert!(csv.is_empty() && why.contains("pass it as --task"), "{csv}{why}");
     let (csv, _) = grade("alone", &[&file], &[], &["--gradebook", "--task", SET.0]);
     assert!(csv.contains("\n3,\"Eve\",,\"no grade"), "{csv}");
+    assert!(csv.contains("not the one that you assigned") && !csv.contains("course"), "{csv}");
     let (csv, why) = grade("alone", &[&file], &[], &["--gradebook", "--task", &SET.0[..SET.0.len() - 1]]);
     assert!(csv.is_empty() && why.contains("not a whole link to a task"), "{csv}{why}");
 }
@@ -113,7 +114,7 @@ fn own_task_earns_no_grade_beside_the_assigned_one() {
     assert!(csv.is_empty() && why.contains("the link to your task is needed"), "{csv}{why}");
     let (report, _) = grade("mixed", &files, &[], &[]);
     let (_, of_eve) = report.split_once(&format!("  task {}\n", OTHER.0)).expect("the task's ID");
-    assert!(of_eve.contains("warning: the students did not all have the same assignment"), "{report}");
+    assert!(of_eve.contains(&format!("same assignment; this file is for the task {}", OTHER.0)), "{report}");
     let (csv, _) = grade("mixed-course", &files, &[("course.txt", SET.0)], GRADEBOOK);
     assert!(csv.contains("\n2,\"Bo\",100.00,,") && csv.contains("\n3,\"Eve\",,\"no grade"), "{csv}");
 }

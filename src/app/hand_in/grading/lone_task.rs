@@ -57,6 +57,11 @@ impl Row {
         self.lone_task().filter(|_| self.has_own_course)
     }
 
+    /// Returns the task that the file is graded against, if its course is nothing else.
+    pub(crate) fn assigned_task(&self) -> Option<&str> {
+        self.course.as_ref()?.task()
+    }
+
     /// Returns whether the file was handed in for a task that counts towards the grade in its course.
     pub(crate) fn is_for_assigned_task(&self) -> bool {
         let counts =

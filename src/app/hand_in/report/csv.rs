@@ -97,7 +97,8 @@ impl Gradebook {
         };
         let absent = self.absent_lessons(row);
         // A task's hand-in also holds whatever else the learner has done, and fits any course that lists the task.
-        let is_for_task = row.is_for_assigned_task();
+        let other_task = row.lone_task().zip(row.assigned_task()).filter(|(named, own)| named != own);
+        let is_for_task = row.is_for_assigned_task() || other_task.is_some();
         let mut left = Vec::from_iter(progress.lessons().filter(is_left));
         left.retain(|id| !is_for_task && !absent.contains(id));
         let courses = row.named_course().zip(row.course.as_ref());
@@ -105,9 +106,14 @@ impl Gradebook {
         let listed = |ids: &[&str]| (!ids.is_empty()).then(|| list(ids));
         let other_module = row.course.as_ref().filter(|own| courses.is_none() && row.names_other_module(own));
         let problems = [
+            other_task.map(|(named, own)| say!("grade.other-task", named, own)),
             courses.map(|(named, own)| {
                 let named = course_name(&named.title, named.lessons.len());
-                say!("grade.other-course", named, own = course_name(&own.title, own.lessons.len()))
+                let own = match own.task().filter(|_| own.title.is_empty()) {
+                    Some(task) => say!("assignment.task", task),
+                    None => course_name(&own.title, own.lessons.len()),
+                };
+                say!("grade.other-course", named, own)
             }),
             other_module.map(|own| {
                 say!("grade.other-course", named = module_name(module), own = module_name(own.module))

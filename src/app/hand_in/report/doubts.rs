@@ -97,6 +97,7 @@ impl Gradebook {
             Some(say!("doubt.disputed-task", task = self.name_lessons(&[id])))
         } else if row.is_for_another_course() {
             Some(match row.lone_task() {
+                Some(id) if row.assigned_task().is_some() => say!("doubt.not-the-task", id),
                 Some(id) => say!("doubt.another-task", id),
                 None => say!("doubt.another-course").to_owned(),
             })

@@ -233,6 +233,9 @@ impl Gradebook {
 
 impl Row {
     fn other_assignment(&self) -> String {
+        if let Some(id) = self.own_task() {
+            return say!("student.other-task", id);
+        }
         match self.module() {
             Some(report) => say!("student.other-tasks", n = report.score(Metric::Tasks).of),
             None if self.max_points() == 1 => say!("student.other-lessons-one").to_owned(),

@@ -211,12 +211,15 @@ fn waiting(page: Page) -> Vec<El> {
     let heading = el("h1").text(&page.read(|model| super::term(model).to_owned()));
     match page.lesson_failed.get() {
         Some(why) => {
-            let lab = button("", move || super::show(page, false)).text(say!("lesson.to-lab"));
+            // Without its text, a task has no simulation of its own to show.
+            let is_task = page.read(|model| model.lesson_id().starts_with(lightcone_app::task_link::PREFIX));
+            let lab =
+                (!is_task).then(|| button("", move || super::show(page, false)).text(say!("lesson.to-lab")));
             let again = move || {
                 interpreter::forget_failure();
                 super::reload(page);
             };
-            let ways = el("div").class("row").child(button("", again).text(say!("write.again"))).child(lab);
+            let ways = el("div").class("row").child(button("", again).text(say!("write.again"))).maybe(lab);
             vec![heading, el("p").text(&say!("lesson.failed", why)), ways]
         }
         None => vec![heading, el("p").class("muted").text(say!("lesson.loading"))],
