@@ -1,7 +1,7 @@
 //! Prepares a drawing for a file, in which no tap can reveal the rest of a shortened text.
 //!
 //! An exported layout wraps long names and labels instead. Until [`finish`] has split them, the lines of a text are
-//! separated by [`LINE_BREAK`].
+//! separated by a vertical tab, `LINE_BREAK`.
 
 use lightcone_engine::base::EventId;
 use lightcone_engine::sim::{EventKind, Trace};
