@@ -50,7 +50,7 @@ pub(super) fn results(page: Page, Report { book, other, is_for_task, .. }: &Repo
     let regrade = other.as_ref().map(|(scope, label)| {
         let (files, scope) = (Arc::clone(book), *scope);
         button("regrade", move || {
-            spawn_local(hand_in::grade_book(page, files.ungraded(), Against::Scope(scope)))
+            spawn_local(hand_in::grade_book(page, files.ungraded(), Against::Scope(scope)));
         })
         .text(label)
     });
