@@ -171,6 +171,8 @@ pageTest("Escape first lets Tab leave the editor, and only then closes the dialo
   await page.keyboard.press("Tab");
   await sheet.locator("button:focus").waitFor();
   assert.equal(await code.text(), "a");
+  // A caret that the user has not moved is no use of the editor.
+  await code.select(0, 0);
   await code.press("Escape");
   await sheet.waitFor({ state: "hidden" });
 });

@@ -100,8 +100,10 @@ export class CodeEditor extends HTMLElement {
       // On a Mac `Mod` is Cmd, but the button's tooltip says Ctrl, so bind both.
       ...["Mod-Enter", "Ctrl-Enter"].map((key) => ({ key, run: () => this.dispatchEvent(new Event("run")) })),
     ]);
-    const edits = EditorView.updateListener.of(({ changes, docChanged, selectionSet, state }) => {
-      this.#indents ||= !field.readOnly && (docChanged || selectionSet);
+    const edits = EditorView.updateListener.of(({ changes, docChanged, state, transactions }) => {
+      // The browser may also move the caret, for example when the focus returns.
+      const hasMoved = transactions.some((it) => it.isUserEvent("select"));
+      this.#indents ||= !field.readOnly && (docChanged || hasMoved);
       if (!docChanged) return;
       field.value = state.doc.toString();
       /** @type {string[]} */
