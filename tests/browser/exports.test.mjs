@@ -26,10 +26,10 @@ function remember() {
       return arc.apply(this, circle);
     },
   });
-  const { toBlob } = HTMLCanvasElement.prototype;
-  HTMLCanvasElement.prototype.toBlob = function (...then) {
+  const { toDataURL } = HTMLCanvasElement.prototype;
+  HTMLCanvasElement.prototype.toDataURL = function (...then) {
     globalThis.poster = { ...this.shown, width: this.width, height: this.height };
-    return toBlob.apply(this, then);
+    return toDataURL.apply(this, then);
   };
 }
 

@@ -33,7 +33,7 @@ pageTest("Draw accepts Ctrl+Z on a Russian layout, ignores keys during IME compo
   for (const key of [{ key: "Enter", keyCode: 229 }, { key: "Escape", isComposing: true }]) assert.equal(await send(field, key), false, key.key);
   assert.equal(await send(field, { key: "Enter", keyCode: 13 }), true);
 
-  await page.evaluate(() => (HTMLCanvasElement.prototype.toBlob = (then) => then(null)));
+  await page.evaluate(() => (HTMLCanvasElement.prototype.toDataURL = () => "data:,"));
   await choose(page, "Export", "Download PNG");
   await page.getByText("too large for a PNG").waitFor();
 });

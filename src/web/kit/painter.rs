@@ -6,14 +6,13 @@
 use std::cell::RefCell;
 use std::ops::Range;
 
-use js_sys::JsString;
+use js_sys::{JsString, Uint8Array};
 use lightcone_diagram::canvas::{self, Canvas, Texts};
 use lightcone_diagram::shape::{Anchor, Drawing, Font, Point};
 use lightcone_diagram::{Theme, Tone};
-use wasm_bindgen::closure::Closure;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
+use web_sys::{Blob, BlobPropertyBag, CanvasRenderingContext2d, HtmlCanvasElement};
 
 use crate::kit::dom;
 use crate::kit::prelude::*;
@@ -316,11 +315,19 @@ impl Canvas for Brush<'_> {
 
 /// Downloads `canvas` as a PNG file. Calls `failed` if there is no canvas or the browser cannot encode it,
 /// for example because it is too large.
-pub(crate) fn download_png(name: String, canvas: Option<HtmlCanvasElement>, failed: impl FnOnce() + 'static) {
-    let Some(canvas) = canvas else { return failed() };
-    let then = Closure::once_into_js(move |blob: Option<web_sys::Blob>| match blob {
-        Some(blob) => dom::download_blob(&name, &blob),
+pub(crate) fn download_png(name: &str, canvas: Option<&HtmlCanvasElement>, failed: impl FnOnce()) {
+    match canvas.and_then(png) {
+        Some(blob) => dom::download_blob(name, &blob),
         None => failed(),
-    });
-    let _ = canvas.to_blob(then.unchecked_ref());
+    }
+}
+
+/// Encodes `canvas` at once. Chromium's `toBlob` waits for an idle period, often for a whole second.
+fn png(canvas: &HtmlCanvasElement) -> Option<Blob> {
+    let url = canvas.to_data_url().ok()?;
+    let decoded = window().atob(url.strip_prefix("data:image/png;base64,")?).ok()?;
+    let bytes = Uint8Array::from(&Vec::from_iter(decoded.chars().map(|byte| byte as u8))[..]);
+    let options = BlobPropertyBag::new();
+    options.set_type("image/png");
+    Blob::new_with_u8_array_sequence_and_options(&js_sys::Array::of1(&bytes), &options).ok()
 }

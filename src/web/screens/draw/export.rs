@@ -89,7 +89,7 @@ impl DrawScreen {
         let fits = drawing.width.max(drawing.height) <= MAX_PNG;
         let canvas = fits.then(|| Painter::poster(&drawing, self.is_monochrome())).flatten();
         let failed = move || _ = self.notice.try_set(Some(Notice::Says(say!("figure.too-long"))));
-        painter::download_png("figure.png".to_owned(), canvas, failed);
+        painter::download_png("figure.png", canvas.as_ref(), failed);
     }
 
     pub(super) fn share(self) {

@@ -102,7 +102,7 @@ fn poster(table: GameHandle, puzzle: &Puzzle) -> Vec<El> {
     let save = move || {
         let saved = saved.clone();
         let failed = move || saved.raw().set_text_content(Some(say!("puzzles.no-png")));
-        painter::download_png(file.clone(), canvas.clone(), failed);
+        painter::download_png(&file, canvas.as_ref(), failed);
     };
     vec![picture, el("div").class("row").children([button("", save).text(say!("share.download")), status])]
 }

@@ -56,7 +56,7 @@ pub(crate) fn download_png(page: Page) {
     let failed = move || _ = page.remarks.try_update(|remarks| remarks.push(BrowserNotice::NoPng));
     wasm_bindgen_futures::spawn_local(async move {
         let canvas = Painter::poster(&drawing(page).await, false);
-        painter::download_png(file_name(page, "png"), canvas, failed);
+        painter::download_png(&file_name(page, "png"), canvas.as_ref(), failed);
     });
 }
 
