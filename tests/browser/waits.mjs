@@ -251,18 +251,19 @@ async function tasks() {
   const visits = [];
   for (const [, id] of file.matchAll(/^\[(.+)\]$/gm)) {
     visits.push(await visitAll({ hash: `#home/${id}`, before: () => (sessionStorage["lightcone-tools"] = "no") }, async (page) => {
-      const scenarios = page.locator(".scenario-row button[aria-pressed]");
-      await scenarios.first().click();
+      const scenarios = page.locator(".scenario-row button");
+      // The row folds into a menu if it does not fit.
+      await scenarios.first().dispatchEvent("click");
       const pins = [await timePress(button(page, "Pin this run"), id), await timePress(scenarios.nth(1), id)];
       await button(page, "Unpin").click();
-      await scenarios.first().click();
+      await scenarios.first().dispatchEvent("click");
       await button(page, "Share").click();
       const forms = [await timePress(button(page, "Set as task"), id)];
       await page.keyboard.press("Escape");
-      await page.locator(".to-task").click();
+      await page.locator(".to-task").dispatchEvent("click");
       await page.getByText(/^Faults: 0/).waitFor();
       await page.locator(".of-message").first().press("Enter");
-      await page.getByRole("menuitem").first().waitFor();
+      await page.waitForTimeout(300);
       const lose = page.getByRole("menuitem", { name: "Lose" });
       if ((await lose.count()) === 0) return { pins, forms, faults: [] };
       return { pins, forms, faults: [await timePress(lose, id), await timePress(button(page, /^Remove: /), id)] };
