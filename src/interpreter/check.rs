@@ -62,7 +62,7 @@ pub(crate) fn read_file(file: &syn::File, is_marked: bool) -> Result<Program, Di
     // Saved programs must keep compiling. They may have invalid code in an unused `impl Debug` or
     // `impl Display`, or rely on `Some` or `Ok` meaning the prelude's variant despite an imported one.
     let is_read_leniently = |item: &syn::Item| match item {
-        syn::Item::Impl(syn::ItemImpl { trait_: Some((_, path, _)), .. }) => {
+        syn::Item::Impl(syn::ItemImpl { trait_: Some((path, _)), .. }) => {
             path.segments.last().is_some_and(|last| last.ident == "Debug" || last.ident == "Display")
         }
         syn::Item::Enum(own) => own
@@ -164,8 +164,7 @@ fn function(
         patterns.push(match input {
             syn::FnArg::Receiver(receiver) => {
                 checker.slots[slot].name = "self".to_owned();
-                checker.slots[slot].is_mutable =
-                    receiver.reference.is_none() && receiver.mutability.is_some();
+                checker.slots[slot].is_mutable = receiver.mutability.is_some();
                 checker.names.push(("self".to_owned(), slot as u16));
                 Pat::Any
             }
@@ -389,7 +388,7 @@ pub(crate) fn start(expr: &syn::Expr) -> SourcePos {
         Break(it) => it.break_token.span.into(),
         Call(it) => start(&it.func),
         Cast(it) => start(&it.expr),
-        Closure(it) => it.or1_token.span.into(),
+        Closure(it) => it.inputs_begin.span.into(),
         Const(it) => it.const_token.span.into(),
         Continue(it) => it.continue_token.span.into(),
         Field(it) => start(&it.base),

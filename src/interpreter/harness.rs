@@ -142,7 +142,7 @@ fn program_of(test: &ItemFn, rest: &[&Item], helpers: &[Item]) -> syn::File {
     entry.sig.ident = syn::Ident::new(ENTRY, test.sig.ident.span());
     entry.block.stmts.splice(..0, helpers.iter().cloned().map(Stmt::Item));
     let items = rest.iter().copied().cloned().chain([Item::Fn(entry)]).collect();
-    syn::File { shebang: None, attrs: Vec::new(), items }
+    syn::File { shebang: None, frontmatter: None, attrs: Vec::new(), items }
 }
 
 fn run(file: &syn::File, test: &ItemFn, printed: &mut Vec<String>) -> Outcome {

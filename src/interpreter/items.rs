@@ -238,7 +238,7 @@ impl<'a> Declared<'a> {
                 self.world.imports.read(&item.tree, Vec::new());
                 Ok(())
             }
-            Item::Impl(syn::ItemImpl { trait_: Some((_, path, _)), self_ty, .. }) => {
+            Item::Impl(syn::ItemImpl { trait_: Some((path, _)), self_ty, .. }) => {
                 let last = |path: &syn::Path| path.segments.last().map(|it| it.ident.to_string());
                 if let syn::Type::Path(ty) = &**self_ty {
                     self.trait_impls.extend(last(path).zip(last(&ty.path)));
@@ -441,6 +441,24 @@ impl<'a> Declared<'a> {
         Ok(())
     }
 
+    fn ty_of_receiver(&self, receiver: &syn::Receiver, scope: &Scope) -> Result<Ty, Diagnostic> {
+        let at = receiver.self_token.span;
+        let Some(on) = scope.on.clone() else {
+            let fault = Diagnostic::compile_error(at, "`self` is only allowed in `impl`");
+            return Err(fault.help("move the function into `impl`, or give it a parameter"));
+        };
+        match &receiver.kind {
+            syn::ReceiverKind::Value => Ok(on),
+            syn::ReceiverKind::Reference(_, _, mutability) => Ok(on.into_ref(mutability.is_some())),
+            syn::ReceiverKind::Typed(_, ty) => self.ty(ty, scope),
+            _ => Err(Diagnostic::unsupported(
+                at,
+                "this kind of `self`",
+                "write `self`, `&self` or `&mut self`",
+            )),
+        }
+    }
+
     fn signature(
         &self,
         sig: &syn::Signature,
@@ -449,7 +467,7 @@ impl<'a> Declared<'a> {
     ) -> Result<Signature, Diagnostic> {
         let refused = [
             (sig.asyncness.as_ref().map(|it| it.span), "async"),
-            (sig.unsafety.as_ref().map(|it| it.span), "unsafe"),
+            (if let syn::Safety::Unsafe(it) = &sig.safety { Some(it.span) } else { None }, "unsafe"),
             (sig.abi.as_ref().map(|it| it.extern_token.span), "extern"),
         ];
         if let Some((at, what)) = refused.into_iter().find_map(|(at, what)| Some((at?, what))) {
@@ -461,20 +479,7 @@ impl<'a> Declared<'a> {
             params.push(match input {
                 syn::FnArg::Receiver(receiver) => {
                     has_self = true;
-                    let Some(on) = scope.on.clone() else {
-                        let fault = Diagnostic::compile_error(
-                            receiver.self_token.span,
-                            "`self` is only allowed in `impl`",
-                        );
-                        return Err(fault.help("move the function into `impl`, or give it a parameter"));
-                    };
-                    if receiver.colon_token.is_some() {
-                        self.ty(&receiver.ty, scope)?
-                    } else if receiver.reference.is_some() {
-                        on.into_ref(receiver.mutability.is_some())
-                    } else {
-                        on
-                    }
+                    self.ty_of_receiver(receiver, scope)?
                 }
                 syn::FnArg::Typed(param) => self.ty_of_param(&param.ty, scope)?,
             });

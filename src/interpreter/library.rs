@@ -133,7 +133,10 @@ fn read_function(
         syn::FnArg::Receiver(receiver) => {
             has_self = true;
             let on = on.cloned().unwrap_or_else(Ty::unit);
-            if receiver.reference.is_some() { on.into_ref(receiver.mutability.is_some()) } else { on }
+            match &receiver.kind {
+                syn::ReceiverKind::Reference(_, _, mutability) => on.into_ref(mutability.is_some()),
+                _ => on,
+            }
         }
         syn::FnArg::Typed(param) => types.read(&param.ty),
     });
@@ -203,7 +206,7 @@ impl Reader<'_> {
                 args.args.iter().map(ty).collect()
             }
             PathArguments::Parenthesized(args) => {
-                let params = args.inputs.iter().map(|input| self.read(input)).collect();
+                let params = args.inputs.iter().map(|input| self.read(&input.ty)).collect();
                 return Ty::Fn(params, Box::new(self.read_return(&args.output)));
             }
         };

@@ -15,7 +15,7 @@ impl Checker<'_> {
         expr: &syn::ExprClosure,
         want: Option<&Ty>,
     ) -> Result<Typed, Diagnostic> {
-        let at = SourcePos::from(expr.or1_token.span);
+        let at = SourcePos::from(expr.inputs_begin.span);
         if expr.asyncness.is_some() {
             return Err(unknown(at, "async"));
         }

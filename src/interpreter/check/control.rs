@@ -344,11 +344,9 @@ impl Checker<'_> {
         let mut ty = Ty::Never;
         for arm in &expr.arms {
             let names = self.names.len();
-            let pat = self.pattern(&arm.pat, &placed.ty)?;
-            let guard = match &arm.guard {
-                Some((_, guard)) => Some(self.test(guard)?),
-                None => None,
-            };
+            let (pat, guard) = split_guard(arm);
+            let pat = self.pattern(pat, &placed.ty)?;
+            let guard = guard.map(|guard| self.test(guard)).transpose()?;
             let body = self.expr(&arm.body, self.wanted_after(&ty, want).as_ref())?;
             self.names.truncate(names);
             if self.widens(&ty, &body.ty) {
@@ -509,4 +507,12 @@ fn drops_temporaries(local: &syn::Local) -> bool {
 
 fn pattern_alone(pat: &syn::Pat) -> &syn::Pat {
     if let syn::Pat::Type(typed) = pat { &typed.pat } else { pat }
+}
+
+/// Returns the pattern of a match arm without its guard, and the guard's condition.
+pub(super) fn split_guard(arm: &syn::Arm) -> (&syn::Pat, Option<&Expr>) {
+    match &arm.pat {
+        syn::Pat::Guard(guarded) => (&guarded.pat, Some(&guarded.guard)),
+        pat => (pat, None),
+    }
 }

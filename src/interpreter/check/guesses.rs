@@ -83,7 +83,7 @@ impl Checker<'_> {
             return Ok(false);
         }
         self.made.learnt.has_untyped = true;
-        let (at, all) = (SourcePos::from(closure.or1_token.span), Ty::Tuple(params.to_vec()));
+        let (at, all) = (SourcePos::from(closure.inputs_begin.span), Ty::Tuple(params.to_vec()));
         if let Some((_, learnt)) = self.made.learnt.closures.iter().find(|(known, _)| *known == at) {
             let learnt = learnt.map(&mut |part| match part {
                 Ty::Var(_) => Some(self.infer.fresh()),

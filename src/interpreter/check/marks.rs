@@ -47,7 +47,7 @@ impl Checker<'_> {
     /// therefore included in the guard's source range, or in the body's if there is no guard.
     pub(super) fn mark_arm(&mut self, Arm { pat, guard, body }: Arm, arm: &syn::Arm) -> Arm {
         let arrow = || SourcePos::from(arm.fat_arrow_token.spans[0]);
-        let pattern = || match &arm.pat {
+        let pattern = || match super::control::split_guard(arm).0 {
             syn::Pat::Range(range) => start(&Expr::Range(range.clone())),
             pat => super::pat::start(pat),
         };

@@ -89,7 +89,9 @@ impl<'a> Declared<'a> {
             .filter_map(|arg| if let GenericArgument::Type(ty) = arg { Some(ty) } else { None });
         let read = |param: &syn::TypeParam| match (given.next(), &param.default) {
             (Some(ty), _) => self.ty(ty, scope),
-            (None, Some(default)) => self.ty(default, &Scope { on: Some(on.clone()), ..Scope::default() }),
+            (None, Some((_, default))) => {
+                self.ty(default, &Scope { on: Some(on.clone()), ..Scope::default() })
+            }
             (None, None) => Err(Diagnostic::compile_error(
                 written.ident.span(),
                 format!("missing generics for trait `{}`", item.ident),

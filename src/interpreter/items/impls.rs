@@ -22,7 +22,7 @@ impl<'a> Declared<'a> {
     /// Resolves the header of an `impl` of a user-defined trait, `From` or an operator trait. Returns `None`
     /// for other blocks.
     fn header(&self, item: &syn::ItemImpl) -> Result<Option<Impl>, Diagnostic> {
-        let Some(written) = item.trait_.as_ref().and_then(|(_, path, _)| path.segments.last()) else {
+        let Some(written) = item.trait_.as_ref().and_then(|(path, _)| path.segments.last()) else {
             return Ok(None);
         };
         let Some(trait_name) = self.trait_name(&written.ident.to_string()) else { return Ok(None) };
@@ -112,7 +112,7 @@ impl<'a> Declared<'a> {
 
     /// Returns whether the implemented trait has a type argument other than `Self`, as in `PartialEq<u64>`.
     fn has_other_operand(&self, item: &syn::ItemImpl, scope: &Scope) -> bool {
-        let written = item.trait_.as_ref().and_then(|(_, path, _)| path.segments.last());
+        let written = item.trait_.as_ref().and_then(|(path, _)| path.segments.last());
         written.and_then(super::types::first_argument).is_some_and(|ty| self.ty(ty, scope).ok() != scope.on)
     }
 
@@ -138,7 +138,7 @@ impl<'a> Declared<'a> {
                 Diagnostic::compile_error(last.ident.span(), "implicit elided lifetime not allowed here");
             return Err(fault.help(format!("write `{name}<'_>`")));
         }
-        let of = item.trait_.as_ref().and_then(|(_, path, _)| Some(path.segments.last()?.ident.to_string()));
+        let of = item.trait_.as_ref().and_then(|(path, _)| Some(path.segments.last()?.ident.to_string()));
         if let Some(of) = &of {
             // A bound on anything but a type parameter could refer back to this `impl`.
             let bounds = Vec::from_iter(scope.bounds.iter().filter(|it| written::is_plain(it)).cloned());

@@ -16,19 +16,27 @@ impl Lifetimes {
     fn of(input: &FnArg) -> Self {
         let mut found = Self::default();
         match input {
-            FnArg::Receiver(receiver) => found.read(&receiver.ty),
+            FnArg::Receiver(receiver) => match &receiver.kind {
+                syn::ReceiverKind::Reference(and, lifetime, _) => found.borrow(and, lifetime.as_ref()),
+                syn::ReceiverKind::Typed(_, ty) => found.read(ty),
+                _ => {}
+            },
             FnArg::Typed(param) => found.read(&param.ty),
         }
         found
     }
 
+    fn borrow(&mut self, and: &syn::token::And, lifetime: Option<&syn::Lifetime>) {
+        match lifetime {
+            Some(name) if name.ident != "_" => self.names.push(name.ident.to_string()),
+            _ => self.unnamed.push(and.span.into()),
+        }
+    }
+
     fn read(&mut self, ty: &Type) {
         match ty {
             Type::Reference(to) => {
-                match &to.lifetime {
-                    Some(name) if name.ident != "_" => self.names.push(name.ident.to_string()),
-                    _ => self.unnamed.push(to.and_token.span.into()),
-                }
+                self.borrow(&to.and_token, to.lifetime.as_ref());
                 self.read(&to.elem);
             }
             Type::Tuple(parts) => parts.elems.iter().for_each(|part| self.read(part)),

@@ -17,7 +17,7 @@ impl Declared<'_> {
             let syn::Item::Impl(item) = item else { continue };
             let syn::Type::Path(ty) = &*item.self_ty else { continue };
             let Some(ty) = last(&ty.path) else { continue };
-            let of = item.trait_.as_ref().and_then(|(_, path, _)| last(path));
+            let of = item.trait_.as_ref().and_then(|(path, _)| last(path));
             let declaration = of.as_ref().and_then(|of| self.traits.get(of));
             let declared = declaration.into_iter().flat_map(|it| &it.items).filter_map(|part| match part {
                 syn::TraitItem::Fn(function) => Some(&function.sig.ident),

@@ -163,7 +163,7 @@ impl<'a> Declared<'a> {
         let mut types = Vec::new();
         for input in &signature.inputs {
             types.push(match input {
-                syn::FnArg::Receiver(receiver) => self.ty(&receiver.ty, &scope)?,
+                syn::FnArg::Receiver(receiver) => self.ty_of_receiver(receiver, &scope)?,
                 syn::FnArg::Typed(param) => self.ty_of_param(&param.ty, &mut scope)?,
             });
         }

@@ -127,7 +127,7 @@ impl Declared<'_> {
     ) -> Result<Option<Ty>, Diagnostic> {
         match (&segment.arguments, segment.ident.to_string().as_str()) {
             (syn::PathArguments::Parenthesized(args), "Fn" | "FnMut" | "FnOnce") => {
-                let params = args.inputs.iter().map(|it| self.ty(it, scope)).collect::<Result<_, _>>()?;
+                let params = args.inputs.iter().map(|it| self.ty(&it.ty, scope)).collect::<Result<_, _>>()?;
                 let gives = match &args.output {
                     ReturnType::Default => Ty::unit(),
                     ReturnType::Type(_, ty) => self.ty(ty, scope)?,
@@ -200,7 +200,7 @@ impl Declared<'_> {
             syn::Type::Group(inner) => return self.ty(&inner.elem, scope),
             syn::Type::Never(_) => Ty::Never,
             syn::Type::Infer(_) => Ty::named("_", []),
-            syn::Type::BareFn(function) => {
+            syn::Type::FnPtr(function) => {
                 let params =
                     function.inputs.iter().map(|it| self.ty(&it.ty, scope)).collect::<Result<_, _>>()?;
                 let gives = match &function.output {
@@ -209,10 +209,15 @@ impl Declared<'_> {
                 };
                 Ty::Fn(params, Box::new(gives))
             }
-            syn::Type::ImplTrait(syn::TypeImplTrait { bounds, impl_token: syn::token::Impl { span } })
+            syn::Type::ImplTrait(syn::TypeImplTrait {
+                bounds,
+                impl_token: syn::token::Impl { span },
+                ..
+            })
             | syn::Type::TraitObject(syn::TypeTraitObject {
                 bounds,
                 dyn_token: Some(syn::token::Dyn { span }),
+                ..
             }) => {
                 if let Some(TypeParamBound::Trait(bound)) = bounds.first()
                     && let Some(last) = bound.path.segments.last()
@@ -384,7 +389,7 @@ impl Declared<'_> {
             }
             let arg = match (args.get(nth), &param.default) {
                 (Some(arg), _) => arg.clone(),
-                (None, Some(default)) => self.ty(default, &inner)?,
+                (None, Some((_, default))) => self.ty(default, &inner)?,
                 (None, None) => {
                     return Err(count_error(at, &name, alias.generics.type_params().count(), args.len()));
                 }
