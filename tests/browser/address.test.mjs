@@ -158,8 +158,7 @@ pageTest("the sandbox opens with its own program after a lesson's program was sh
  */
 async function holdLesson(context, id) {
   const file = new RegExp(`lessons/${id}\\.md`);
-  let release;
-  const gate = new Promise((open) => (release = open));
+  const { promise: gate, resolve: release } = Promise.withResolvers();
   await context.route(file, (route) => gate.then(() => route.continue()));
   return { requested: context.waitForEvent("request", (request) => file.test(request.url())), release };
 }

@@ -37,8 +37,7 @@ const drawn = (page) => page.locator(".sketch :is(.event, .arrow) title").allTex
 
 /** Delays responses to requests that match `pattern` until the returned function is called. */
 async function hold(context, pattern) {
-  let release;
-  const released = new Promise((done) => (release = done));
+  const { promise: released, resolve: release } = Promise.withResolvers();
   await context.route(pattern, (route) => released.then(() => route.fallback()).catch(() => {}));
   return release;
 }

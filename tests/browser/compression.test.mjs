@@ -10,9 +10,7 @@ import { MOUNT, serve } from "./serve.mjs";
 
 /** Lists the files in a folder recursively. */
 const filesIn = (folder) =>
-  readdirSync(folder, { withFileTypes: true }).flatMap((entry) =>
-    entry.isDirectory() ? filesIn(join(folder, entry.name)) : [join(folder, entry.name)],
-  );
+  readdirSync(folder, { recursive: true, withFileTypes: true }).filter((entry) => !entry.isDirectory()).map((entry) => join(entry.parentPath, entry.name));
 
 test("every file but the lessons' pages has a brotli and a gzip copy of the same content", () => {
   const files = filesIn(DIST).filter((file) => !/\.(br|gz)$/.test(file) && !file.startsWith(join(DIST, "learn", sep)));

@@ -174,7 +174,7 @@ pageTest("an excerpt is syntax-highlighted and not parsed as HTML", { guided: tr
 });
 
 pageTest("the textarea works before the editor loads, and the editor keeps its text and caret", BLANK, async ({ context, another }) => {
-  const { promise: isWanted, resolve: deliver } = deferred();
+  const { promise: isWanted, resolve: deliver } = Promise.withResolvers();
   await context.route(/editor\.js/, (route) => isWanted.then(() => route.continue()));
   const page = await another({ hash: "#course" });
   await fromExercises(page, "Sandbox");
@@ -192,12 +192,6 @@ pageTest("the textarea works before the editor loads, and the editor keeps its t
   await page.keyboard.type("b");
   await holds(page, `// ab${SKELETON}`);
 });
-
-/** Returns a promise and its `resolve` function. */
-function deferred() {
-  let resolve;
-  return { promise: new Promise((done) => (resolve = done)), resolve };
-}
 
 sandboxTest("the editor bundle starts with the licence of each bundled package", () => {
   const [notice] = readFileSync(join(DIST, "editor.js"), "utf8").split("*/");

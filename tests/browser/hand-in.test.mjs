@@ -408,8 +408,7 @@ pageTest("an assignment asks for the student number before it saves", at("#cours
 });
 
 pageTest("grading shows a count and can be cancelled", at("#teach"), async ({ page }) => {
-  let resume;
-  const gate = new Promise((done) => (resume = done));
+  const { promise: gate, resolve: resume } = Promise.withResolvers();
   await page.route(/lessons\/vendor\.md/, (route) => gate.then(() => route.continue()));
   const file = { name: "a.txt", mimeType: "text/plain", buffer: Buffer.from("lightcone-hand-in 3\nname Ada\ncourse C\nedition thruster\nedition vendor\nend\n") };
   await page.getByLabel("Choose lesson files to check").setInputFiles(file);

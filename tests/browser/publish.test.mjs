@@ -8,7 +8,7 @@ import { delimiter, dirname, join } from "node:path";
 import { after, test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { unzipSync } from "fflate";
-import yaml from "js-yaml";
+import { load } from "js-yaml";
 import { BLANK, CLI, DIST, pageTest } from "./harness.mjs";
 import { MOUNT, serve } from "./serve.mjs";
 import { eventually } from "./waiting.mjs";
@@ -17,7 +17,7 @@ const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const LESSON = readFileSync(join(ROOT, "examples/retries.md"), "utf8");
 const WRONG = LESSON.replace("until: decide", "till: decide");
 const BASE = "https://teacher.example/spring";
-const { jobs } = yaml.load(readFileSync(join(ROOT, ".github/workflows/pages.yml"), "utf8"));
+const { jobs } = load(readFileSync(join(ROOT, ".github/workflows/pages.yml"), "utf8"));
 
 const desk = mkdtempSync(join(tmpdir(), "lightcone-fork-"));
 after(() => rmSync(desk, { recursive: true }));

@@ -136,8 +136,7 @@ pageTest("Find a bug finds a counterexample, and the fixed program passes", SAND
 });
 
 pageTest("Find a bug waits for the interpreter and finds the same counterexample as the CLI", { guided: true, hash: "#thruster", reducedMotion: "reduce" }, async ({ page, context }) => {
-  let resolve;
-  const pressed = new Promise((later) => (resolve = later));
+  const { promise: pressed, resolve } = Promise.withResolvers();
   await context.route(/judge/, (route) => pressed.then(() => route.continue()));
   await fromExercises(page, "Sandbox");
   await button(page, "Find a bug").click();
@@ -345,8 +344,7 @@ pageTest("a search that finishes after the user leaves the step credits only a c
   // The lesson is a teacher's own, so its keys have the site's scope.
   const stored = (name) => page.evaluate((name) => localStorage[`lightcone-site${location.pathname}#${name}`] ?? "", name);
   const leaveDuringSearch = async (program) => {
-    let release;
-    const gate = new Promise((open) => (release = open));
+    const { promise: gate, resolve: release } = Promise.withResolvers();
     await context.route(/crew/, (route) => gate.then(() => route.continue()));
     await code(page).fill(program);
     await says(page, "being tested in more runs, with random faults");

@@ -11,8 +11,7 @@ import { build } from "esbuild";
 import { DOWNLOADS } from "../harness.mjs";
 import { MOUNT, launch, serve } from "../serve.mjs";
 
-/** The last major version that runs on Node 18. */
-const VITE = "vite@6.4.6";
+const VITE = "vite@8.4.6";
 const TSC = fileURLToPath(new URL("../node_modules/typescript/bin/tsc", import.meta.url));
 
 /** The native program's trace hash for the `thruster` scene. */
