@@ -68,10 +68,10 @@ Measure:
   bench-waits [FOLDER]…
       Measure how long the site takes to read a large log, judge a program, and redraw after a change.
 
-Each command installs the tools that it needs. `serve` and `build` require only Rust's WebAssembly target.
-Without Node, they omit the code editor, the search and the single HTML file, and `build` also omits wasm-opt,
-compression and the static lesson pages. `dist` requires Node. `check` and `test` require Node, Chromium and
-chromedriver; `ci` also requires Firefox.
+Each command installs the tools that it needs, except Node 26 or newer. `serve` and `build` require only Rust's
+WebAssembly target. Without Node, they omit the code editor, the search and the single HTML file, and `build`
+also omits wasm-opt, compression and the static lesson pages. `dist` requires Node. `check` and `test` require
+Node, Chromium and chromedriver; `ci` also requires Firefox.
 ";
 
 fn main() -> ExitCode {

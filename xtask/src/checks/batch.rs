@@ -54,10 +54,6 @@ pub fn run(files: &[File], node: &mut Command) -> Counts {
     };
     let mut counts = Counts::default();
     output.lines().for_each(|line| counts.read_node(line));
-    if let [(_, Some(_))] = files {
-        // Before version 22, Node reports filtered-out tests as skipped.
-        counts.skipped = 0;
-    }
     if counts.failed == 0 && (!succeeded || counts.passed == 0) {
         counts.failed = 1;
     }
@@ -65,8 +61,7 @@ pub fn run(files: &[File], node: &mut Command) -> Counts {
     for name in &names {
         slowest::record("browser test files", name, suite_seconds(&output, name).unwrap_or(watch.seconds()));
     }
-    let shown: Vec<&str> = output.lines().filter(|line| !line.contains("does not match pattern")).collect();
-    say::line(&format!("--- {}: {counts} ({} s)\n{}", names.join(", "), watch.seconds(), shown.join("\n")));
+    say::line(&format!("--- {}: {counts} ({} s)\n{}", names.join(", "), watch.seconds(), output.trim_end()));
     counts
 }
 

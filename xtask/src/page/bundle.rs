@@ -178,13 +178,13 @@ mod tests {
             let mut said = String::new();
             let script = EDITOR.script_by(NO_NODE, form, &folder.0, |warning| said = warning.to_owned());
             assert_eq!(script.as_deref(), Ok(EDITOR.fallback));
-            assert!(said.contains("plain text field") && said.contains("Node 18.19"), "{said}");
+            assert!(said.contains("plain text field") && said.contains("Node 26"), "{said}");
         }
         assert!(
             EDITOR
                 .script_by(NO_NODE, BuildMode::Optimised, &folder.0, |_| ())
                 .unwrap_err()
-                .contains("Node 18.19")
+                .contains("Node 26")
         );
     }
 

@@ -30,7 +30,7 @@ pub fn put(files: &mut Files, main: &Program, workers: &[(&str, Program)]) -> Ta
     let single = bundle::esbuild().map(|esbuild| bundles(esbuild, files, main, workers)).transpose()?;
     if single.is_none() {
         say::warning(
-            "no Node: the page can pack a course for SCORM or as a zip, but not as a single HTML file.",
+            "no Node 26 or newer: the page can pack a course for SCORM or as a zip, but not as a single HTML file.",
         );
     }
     let launch = Files::read(&shell::root().join("www/scorm"))?;

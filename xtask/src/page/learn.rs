@@ -30,7 +30,7 @@ pub fn pages(site: &Files, form: BuildMode) -> TaskResult<Files> {
 
 fn pages_by(node: &str, site: &Files, form: BuildMode, warn: impl FnOnce(&str)) -> TaskResult<Files> {
     if !node::is_recent(node) || node::script("@resvg/resvg-js/index.js").is_none() {
-        let why = "they need Node, and the npm packages that `cargo xtask build` installs";
+        let why = "they need Node 26 or newer, and the npm packages that `cargo xtask build` installs";
         if form.needs_tools() {
             return Err(format!("cannot make the pages below {FOLDER}: {why}."));
         }

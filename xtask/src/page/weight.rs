@@ -11,6 +11,7 @@ use lightcone_pack::previews;
 use super::BuildMode;
 use super::files::Files;
 use super::protocols::{self, Protocol};
+use crate::tools::node;
 use crate::{TaskResult, say, shell};
 
 /// Download size limits per route, in KB after Brotli. They cover everything that is loaded before the route
@@ -49,8 +50,10 @@ pub fn compress_and_check(
     loaded: &[Vec<String>],
     form: BuildMode,
 ) -> TaskResult {
-    if shell::find("node").is_none() {
-        say::warning("no Node: the page works, but has no .br and .gz files, and its size is not checked.");
+    if !node::is_recent("node") {
+        say::warning(
+            "no Node 26 or newer: the page works, but has no .br and .gz files, and its size is not checked.",
+        );
         return Ok(());
     }
     let script = shell::root().join("xtask/src/page/compress.mjs");

@@ -1,26 +1,23 @@
-//! Installs Node and the npm packages of `tests/browser`: the optimiser, the minifier, the linters and the
-//! browser driver.
+//! Checks for Node, and installs the npm packages of `tests/browser`: the optimiser, the minifier, the
+//! linters and the browser driver.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use crate::{TaskResult, say, shell, tools::system};
+use crate::{TaskResult, say, shell};
 
-const MIN_NODE: u32 = 18;
+const MIN_NODE: u32 = 26;
 
 /// The error message shown when Node is missing or too old.
-pub const ADVICE: &str = "Node 18.19 or newer with npm is needed: install it from nodejs.org or your system's packages, and try again.";
+pub const ADVICE: &str = "Node 26 or newer with npm is needed: install it from nodejs.org, and try again.";
 
-/// Ensures that Node, npm and the locked npm packages are installed.
+/// Checks for Node and npm, and ensures that the locked npm packages are installed.
 ///
 /// # Errors
-/// Returns installation advice if Node cannot be installed, or an error if npm fails.
+/// Returns installation advice if Node is missing or too old, or an error if npm fails.
 pub fn install() -> TaskResult {
     if !is_recent("node") || shell::capture(npm().arg("--version")).is_none() {
-        system::install(&["nodejs", "npm"], "Installing Node (once; about two minutes)", ADVICE)?;
-        if !is_recent("node") {
-            return Err(ADVICE.to_owned());
-        }
+        return Err(ADVICE.to_owned());
     }
     packages(&folder())
 }
@@ -65,19 +62,36 @@ fn npm() -> Command {
     shell::command(if cfg!(windows) { "npm.cmd" } else { "npm" })
 }
 
-/// Parses the major version from output such as `v20.20.2`.
+/// Parses the major version from output such as `v26.15.1`.
 fn major(output: Option<String>) -> Option<u32> {
     output?.strip_prefix('v')?.split('.').next()?.parse().ok()
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{MIN_NODE, major};
+    use super::{ADVICE, MIN_NODE, major};
+    use crate::shell;
 
     #[test]
     fn missing_or_outdated_nodejs_fails_the_minimum_version_check() {
-        assert_eq!(major(Some("v20.20.2".into())), Some(20));
+        assert_eq!(major(Some("v26.15.1".into())), Some(26));
+        assert!(major(Some("v24.21.0".into())) < Some(MIN_NODE));
         assert!(major(Some("v9.1.0".into())) < Some(MIN_NODE));
         assert!(major(None) < Some(MIN_NODE));
+    }
+
+    #[test]
+    fn manifests_and_advice_name_the_minimum_version() {
+        assert!(ADVICE.starts_with(&format!("Node {MIN_NODE} or newer")));
+        for path in [
+            "tests/browser/package.json",
+            "www/editor/package.json",
+            "www/search/package.json",
+            "xtask/src/dist/npm/manifest.json",
+        ] {
+            let text = std::fs::read_to_string(shell::root().join(path)).expect("the manifest");
+            let manifest: serde_json::Value = serde_json::from_str(&text).expect("JSON");
+            assert_eq!(manifest["engines"]["node"], format!(">={MIN_NODE}"), "{path}");
+        }
     }
 }
