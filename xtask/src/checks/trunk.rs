@@ -40,8 +40,7 @@ pub fn tests(size: Size) -> TaskResult<Counts> {
     let _absent = std::fs::remove_dir_all(&served);
     let address = bind()?.1;
     let mut serve = shell::command(trunk);
-    // trunk 0.21 rejects `NO_COLOR=1` as a bad value of its own option.
-    serve.args(["serve", "--port", &address.port().to_string()]).envs(shared).env_remove("NO_COLOR");
+    serve.args(["serve", "--port", &address.port().to_string()]).envs(shared);
     cut_network(&mut serve)?;
     let mut server = Background::start(&mut serve)?;
     wait_for(&mut server, address)?;

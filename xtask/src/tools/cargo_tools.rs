@@ -1,26 +1,18 @@
 //! Installs the Rust tools that only the tests need: trunk, wasm-pack and wasm-bindgen's test runner.
 //!
-//! If possible, conda-forge's build is installed in a private folder under Cargo's home. Otherwise Cargo
-//! compiles the tool without optimisation, which takes a third of the time and costs little, since these
-//! tools mostly wait for the compiler. The result goes into Cargo's `bin` folder so that it can also be run
-//! manually, or into the private folder if another version is already installed.
+//! Cargo compiles each tool without optimisation, which takes a third of the time and costs little, since
+//! these tools mostly wait for the compiler. The result goes into Cargo's `bin` folder so that it can also be
+//! run manually, or into a private folder under Cargo's home if another version is already installed.
 
 use std::path::{Path, PathBuf};
 
-use crate::tools::conda;
 use crate::tools::rust::cargo_home;
 use crate::{TaskResult, say, shell};
 
-/// The version of trunk to install. Older versions are unsupported, and newer ones do not compile with this
-/// project's minimum Rust version. The manual also names this version.
-const TRUNK: &str = "0.21.14";
+/// The version of trunk to install. The manual also names it.
+const TRUNK: &str = "0.22.1";
 
-/// C flags for building trunk. Trunk's lock file pins libdeflate 1.23, whose AVX-512 code GCC 16 rejects.
-/// These flags disable that code.
-const TRUNK_C_FLAGS: &str =
-    "-DLIBDEFLATE_ASSEMBLER_DOES_NOT_SUPPORT_VPCLMULQDQ -DLIBDEFLATE_ASSEMBLER_DOES_NOT_SUPPORT_AVX512VNNI";
-
-const WASM_PACK: &str = "0.14.0";
+const WASM_PACK: &str = "0.15.2";
 
 /// A tool that Cargo can install, pinned to one version.
 struct Tool {
@@ -28,10 +20,6 @@ struct Tool {
     program: &'static str,
     version: String,
     options: &'static [&'static str],
-    /// Flags appended to `CFLAGS` when compiling the tool.
-    c_flags: &'static str,
-    /// Whether conda-forge has a prebuilt package of this version, with the same name as the crate.
-    is_prebuilt: bool,
     /// The approximate compile time on two cores, for the progress message.
     duration: &'static str,
 }
@@ -41,7 +29,14 @@ struct Tool {
 /// # Errors
 /// Fails if trunk cannot be built.
 pub fn install_trunk() -> TaskResult<PathBuf> {
-    trunk().ensure()
+    let tool = Tool {
+        krate: "trunk",
+        program: "trunk",
+        version: TRUNK.to_owned(),
+        options: &["--locked", "--no-default-features", "--features", "rustls"],
+        duration: "about three minutes",
+    };
+    tool.ensure()
 }
 
 /// Installs wasm-pack if necessary and returns the folder of its executable. Only the `wasm-pack` check needs
@@ -55,8 +50,6 @@ pub fn install_wasm_pack() -> TaskResult<PathBuf> {
         program: "wasm-pack",
         version: WASM_PACK.to_owned(),
         options: &["--locked"],
-        c_flags: "",
-        is_prebuilt: true,
         duration: "about two minutes",
     };
     tool.ensure()
@@ -70,18 +63,6 @@ pub fn install_wasm_bindgen() -> TaskResult<PathBuf> {
     wasm_bindgen()?.ensure()
 }
 
-fn trunk() -> Tool {
-    Tool {
-        krate: "trunk",
-        program: "trunk",
-        version: TRUNK.to_owned(),
-        options: &["--locked", "--no-default-features", "--features", "rustls"],
-        c_flags: TRUNK_C_FLAGS,
-        is_prebuilt: true,
-        duration: "about three minutes",
-    }
-}
-
 fn wasm_bindgen() -> TaskResult<Tool> {
     let lock = std::fs::read_to_string(shell::root().join("Cargo.lock"))
         .map_err(|why| format!("cannot read Cargo.lock: {why}"))?;
@@ -93,8 +74,6 @@ fn wasm_bindgen() -> TaskResult<Tool> {
         version: version.to_owned(),
         // Omit `--locked`, because the crate's lock file refers to a yanked version.
         options: &["--no-default-features"],
-        c_flags: "",
-        is_prebuilt: false,
         duration: "a few minutes",
     })
 }
@@ -121,9 +100,6 @@ impl Tool {
         };
         let program = root.join("bin").join(self.program);
         if !self.has_required_version(&program) {
-            if self.download(&private) {
-                return Ok(private.join("bin"));
-            }
             self.build(&root)?;
         }
         if self.has_required_version(&program) {
@@ -139,16 +115,8 @@ impl Tool {
     }
 
     fn has_required_version(&self, program: &Path) -> bool {
-        // trunk parses `NO_COLOR` as one of its own options and rejects its value.
-        shell::capture(shell::command(program).arg("--version").env_remove("NO_COLOR"))
+        shell::capture(shell::command(program).arg("--version"))
             .is_some_and(|said| said.split_whitespace().any(|word| word == self.version))
-    }
-
-    /// Tries to install a prebuilt copy of the tool into `root`. Returns whether it was installed and runs.
-    fn download(&self, root: &Path) -> bool {
-        self.is_prebuilt
-            && conda::install(self.krate, &self.version, root).is_ok()
-            && self.has_required_version(&root.join("bin").join(self.program))
     }
 
     fn build(&self, root: &Path) -> TaskResult {
@@ -167,7 +135,6 @@ impl Tool {
                 .arg(root)
                 .args(self.options)
                 .arg(self.krate)
-                .env("CFLAGS", format!("{} {}", std::env::var("CFLAGS").unwrap_or_default(), self.c_flags))
                 .env("CARGO_TARGET_DIR", build_folder())
                 .env("CARGO_INCREMENTAL", "0")
                 .env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0")
@@ -207,22 +174,19 @@ fn locked_version<'lock>(lock: &'lock str, package: &str) -> Option<&'lock str> 
 
 #[cfg(test)]
 mod tests {
-    use super::{locked_version, trunk};
+    use super::{TRUNK, locked_version};
 
     #[test]
-    fn documented_command_to_install_trunk_matches_the_automatic_installation() {
-        let tool = trunk();
-        let install = format!("cargo install --locked trunk --version {}", tool.version);
-        let with_flags = format!("CFLAGS=\"{}\" \\\n  {install}", tool.c_flags);
+    fn manual_names_the_version_of_trunk_that_is_tested() {
         let page = include_str!("../../../docs/reference/install.md");
-        assert_eq!([&install, &with_flags].map(|line| page.matches(line.as_str()).count()), [1, 1]);
+        assert!(page.contains(&format!("trunk ({TRUNK} or later)")));
     }
 
     #[test]
     fn version_lookup_in_the_lock_file_requires_an_exact_package_name() {
         let lock = "[[package]]\nname = \"wasm-bindgen-macro\"\nversion = \"9.9.9\"\n\n\
-                    [[package]]\nname = \"wasm-bindgen\"\nversion = \"0.2.130\"\n";
-        assert_eq!(locked_version(lock, "wasm-bindgen"), Some("0.2.130"));
+                    [[package]]\nname = \"wasm-bindgen\"\nversion = \"0.2.132\"\n";
+        assert_eq!(locked_version(lock, "wasm-bindgen"), Some("0.2.132"));
         assert_eq!(locked_version(lock, "wasm"), None);
     }
 }
