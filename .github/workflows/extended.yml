@@ -17,7 +17,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - uses: ./.github/actions/rust
@@ -32,10 +32,13 @@ jobs:
       # The runner's chromedriver has the version of its Chrome, not of its Chromium.
       CHROMIUM: /usr/bin/google-chrome
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - uses: ./.github/actions/rust
+      - uses: actions/setup-node@v7
+        with:
+          node-version: "26"
       - name: Run `cargo xtask serve`, and use its page
         run: cargo xtask test --only readme-serve
       - name: Run `cargo test`
@@ -50,12 +53,15 @@ jobs:
       # The runner's chromedriver has the version of its Chrome, not of its Chromium.
       CHROMIUM: /usr/bin/google-chrome
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - uses: ./.github/actions/rust
         with:
           cache: xtask ci
+      - uses: actions/setup-node@v7
+        with:
+          node-version: "26"
       - name: Install the font that the layout is measured with
         run: sudo apt-get update && sudo apt-get install --yes fonts-liberation
       - run: cargo xtask ci --only extended

@@ -22,7 +22,7 @@ jobs:
       contents: read
       pages: read
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       # First, so that a repository without Pages fails before the build.
@@ -32,18 +32,22 @@ jobs:
         name: Hash the sources
         run: bash .github/pages.sh key >> "$GITHUB_OUTPUT"
       - id: cache
-        uses: actions/cache/restore@v5
+        uses: actions/cache/restore@v6
         with:
           path: target/pages-built
           key: ${{ steps.sources.outputs.key }}
       - if: steps.cache.outputs.cache-hit != 'true'
         uses: ./.github/actions/rust
       - if: steps.cache.outputs.cache-hit != 'true'
+        uses: actions/setup-node@v7
+        with:
+          node-version: "26"
+      - if: steps.cache.outputs.cache-hit != 'true'
         name: Build the page and the program
         run: bash .github/pages.sh build
       # Before the linter, so that a mistake in a lesson does not cost the build.
       - if: steps.cache.outputs.cache-hit != 'true'
-        uses: actions/cache/save@v5
+        uses: actions/cache/save@v6
         with:
           path: target/pages-built
           key: ${{ steps.sources.outputs.key }}

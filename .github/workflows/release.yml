@@ -20,10 +20,13 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - uses: ./.github/actions/rust
+      - uses: actions/setup-node@v7
+        with:
+          node-version: "26"
       - name: Build the site and its downloads
         run: cargo xtask dist site html scorm npm
       - uses: actions/upload-artifact@v7
@@ -49,7 +52,7 @@ jobs:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - uses: ./.github/actions/rust

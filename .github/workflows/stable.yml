@@ -20,12 +20,15 @@ jobs:
       # The runner's chromedriver has the version of its Chrome, not of its Chromium.
       CHROMIUM: /usr/bin/google-chrome
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - uses: ./.github/actions/rust
         with:
           toolchain: stable
+      - uses: actions/setup-node@v7
+        with:
+          node-version: "26"
       - name: Install the font that the layout is measured with
         run: sudo apt-get update && sudo apt-get install --yes fonts-liberation
       - run: cargo test --locked
@@ -45,7 +48,7 @@ jobs:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 180
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - uses: ./.github/actions/rust

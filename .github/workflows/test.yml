@@ -24,14 +24,14 @@ jobs:
       fail-fast: false
       matrix:
         command: ${{ fromJSON(inputs.all && '["xtask test --all"]' || '["test", "xtask ci"]') }}
-    # Pinned: later images lack conda, with which xtask installs actionlint and a prebuilt trunk.
+    # Pinned: later images lack conda, with which xtask installs actionlint.
     runs-on: ubuntu-24.04
     timeout-minutes: ${{ inputs.all && 360 || 180 }}
     env:
       # The runner's chromedriver has the version of its Chrome, not of its Chromium.
       CHROMIUM: /usr/bin/google-chrome
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
           # `cargo install --git` cannot fetch from a shallow clone.
@@ -39,6 +39,9 @@ jobs:
       - uses: ./.github/actions/rust
         with:
           cache: ${{ matrix.command }}
+      - uses: actions/setup-node@v7
+        with:
+          node-version: "26"
       - name: Install the font that the layout is measured with
         if: matrix.command != 'test'
         run: sudo apt-get update && sudo apt-get install --yes fonts-liberation

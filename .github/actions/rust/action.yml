@@ -22,13 +22,15 @@ runs:
         rustup override set "$version"
         echo CARGO_INCREMENTAL=0 >> "$GITHUB_ENV"
         echo "version=$(rustc --version | cut -d ' ' -f 2)" >> "$GITHUB_OUTPUT"
-    - uses: actions/cache@v5
+    - uses: actions/cache@v6
       with:
         # Cargo's own folders only, so that no page or download of an earlier run is published.
         path: |
           ~/.cargo/registry
           ~/.cargo/lightcone
+          ~/.cargo/bin/trunk
           ~/.cargo/bin/wasm-bindgen*
+          ~/.cargo/bin/wasm-pack
           target/debug
           target/page-dev
           target/program
