@@ -79,5 +79,5 @@ pub(crate) fn find(written: &str) -> Option<Builtin> {
 
 /// Strips the internal `std::` prefix from a type name.
 pub(crate) fn short(name: &str) -> &str {
-    name.strip_prefix("std::").unwrap_or(name)
+    name.trim_prefix("std::")
 }

@@ -384,8 +384,7 @@ impl Declarations {
                 "TryFromIntError" => !matches!(trait_name, "Default" | "PartialOrd" | "Ord"),
                 _ => {
                     let own = self.types.get(name);
-                    let has =
-                        |own: &Type| own.traits.iter().any(|it| it.trim_start_matches("impl ") == trait_name);
+                    let has = |own: &Type| own.traits.iter().any(|it| it.trim_prefix("impl ") == trait_name);
                     own.is_some_and(has) && (each(args) || self.has_manually(ty, trait_name, params))
                 }
             },

@@ -35,7 +35,7 @@ pub(crate) const OPERATORS: [(Math, &str); 10] = [
 /// Returns the operator for a trait name such as `Add` or `AddAssign`.
 pub(crate) fn operator(trait_name: &str) -> Option<Math> {
     let name = short(trait_name);
-    let name = name.strip_suffix("Assign").unwrap_or(name);
+    let name = name.trim_suffix("Assign");
     OPERATORS.iter().find(|(_, known)| *known == name).map(|(math, _)| *math)
 }
 
@@ -135,7 +135,7 @@ impl Ty {
     /// name and type arguments, or `None` for any other type.
     pub(crate) fn as_bound(&self) -> Option<(&str, &[Self])> {
         let Self::Named(name, args) = self else { return None };
-        Some((name.strip_prefix('<')?.strip_suffix('>')?, args))
+        Some((name.strip_circumfix('<', '>')?, args))
     }
 
     /// Encodes the associated type or method `<T as Trait<Args>>::name` as a `Ty`, where `T` is `self`.

@@ -9,6 +9,7 @@ pub(crate) mod lifetimes;
 mod shadowing;
 mod traits;
 mod types;
+pub(crate) mod unstable;
 mod written;
 
 use std::cell::{Cell, RefCell};
@@ -148,6 +149,9 @@ const UNSUPPORTED_NAMES: &[(&str, &str)] = &[
     ("OnceLock", "use an `Option`"),
     ("Wrapping", "use a plain integer, with `wrapping_add` and the like"),
     ("Saturating", "use a plain integer, with `saturating_add` and the like"),
+    ("assert_matches!", "write `assert!(matches!(…))`"),
+    ("debug_assert_matches!", "write `debug_assert!(matches!(…))`"),
+    ("cfg_select!", "write `#[cfg(…)]` or `if cfg!(…)`"),
     ("io", NO_IO),
     ("fs", NO_IO),
     ("File", NO_IO),
@@ -176,6 +180,7 @@ pub(crate) fn declare<'a>(file: &'a syn::File, mode: Mode<'a>) -> Result<Declare
     let mut items: Vec<&Item> = file.items.iter().filter(|item| !is_test(item)).collect();
     declared.hoist_local_types(&mut items);
     for item in &items {
+        mode.recover(unstable::check(item), || ())?;
         match declared.name(item) {
             // Checking cannot continue if a type was not registered.
             Err(fault) if matches!(item, Item::Struct(_) | Item::Enum(_)) => return Err(fault),
@@ -251,6 +256,12 @@ impl<'a> Declared<'a> {
                 "a module in another file",
                 "write its items in braces: `mod name { … }`",
             )),
+            Item::Macro(item)
+                if let Some(last) = item.mac.path.segments.last()
+                    && last.ident == "cfg_select" =>
+            {
+                Err(unknown(last.ident.span(), "cfg_select!"))
+            }
             Item::Macro(item) => {
                 let at = item
                     .mac
@@ -266,7 +277,10 @@ impl<'a> Declared<'a> {
                     .help("use `enum`"))
             }
             _ => {
-                Err(Diagnostic::compile_error(SourcePos::default(), "this declaration isn't supported here")
+                let first =
+                    if let Item::Verbatim(tokens) = item { tokens.clone().into_iter().next() } else { None };
+                let at = first.map_or_else(SourcePos::default, |it| it.span().into());
+                Err(Diagnostic::compile_error(at, "this declaration isn't supported here")
                     .help("use `struct`, `enum`, `impl`, `fn` and `const`"))
             }
         }

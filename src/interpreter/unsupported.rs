@@ -83,7 +83,7 @@ pub(crate) fn complete(first: Diagnostic, file: &syn::File, text: &str) -> Diagn
 
 /// Returns the first name in backticks in a diagnostic's message.
 fn subject(fault: &Diagnostic) -> &str {
-    fault.what.split('`').nth(1).unwrap_or_default().trim_end_matches('!')
+    fault.what.split('`').nth(1).unwrap_or_default().trim_suffix('!')
 }
 
 #[derive(Default)]

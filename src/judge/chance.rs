@@ -10,7 +10,7 @@ impl Chance {
         // Fill the state with SplitMix64, as the generator's authors do.
         let mut state = [0; 32];
         let mut word = seed;
-        for part in state.chunks_exact_mut(8) {
+        for part in state.as_chunks_mut::<8>().0 {
             word = word.wrapping_add(0x9E37_79B9_7F4A_7C15);
             let mut mixed = (word ^ (word >> 30)).wrapping_mul(0xBF58_476D_1CE4_E5B9);
             mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94D0_49BB_1331_11EB);

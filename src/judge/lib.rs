@@ -80,6 +80,7 @@ pub(crate) type Example = Result<Run, Box<FailedClaim>>;
 pub(crate) const SATELLITES: [&str; 4] = ["Vega", "Lyra", "Orion", "Draco"];
 
 /// The outcome of testing a solution that compiles: a counterexample or a pass.
+#[derive(Debug)]
 pub(crate) enum JudgeOutcome {
     Broken(FailedClaim),
     /// No violation was found. Holds the number of random runs and the largest number of nodes tested.
@@ -119,11 +120,13 @@ impl Exercise {
     /// Tests the solution in `text` against all small runs and one random run per seed.
     ///
     /// ```
+    /// use std::assert_matches;
+    ///
     /// use lightcone_judge::{Exercise, SEEDS, Verdict};
     ///
     /// let lamport = Exercise::find("lamport").unwrap();
-    /// assert!(matches!(lamport.judge(lamport.solution, SEEDS), Verdict::Kept { .. }));
-    /// assert!(matches!(lamport.judge(lamport.given, SEEDS), Verdict::Unwritten(_)));
+    /// assert_matches!(lamport.judge(lamport.solution, SEEDS), Verdict::Kept { .. });
+    /// assert_matches!(lamport.judge(lamport.given, SEEDS), Verdict::Unwritten(_));
     /// ```
     #[must_use]
     pub fn judge(&self, text: &str, seeds: Range<u64>) -> Verdict {

@@ -6,6 +6,8 @@ mod remarks;
 mod replica;
 mod reports;
 
+use std::assert_matches;
+
 use lightcone_interpreter::{Program, Value};
 
 use crate::{ALL, Exercise, SEEDS, Verdict};
@@ -148,7 +150,7 @@ fn solution_with_overflowing_16_bit_counters_is_rejected_quickly() {
         let exercise = Exercise::find(id).expect("it is there");
         let wrong = load_solutions(exercise, "wrong").into_iter().find(|it| it.title.ends_with(title));
         let program = Program::read(&wrong.expect("it is there").text).expect("it can be read");
-        assert!(matches!((exercise.judge)(&program, SEEDS), Ok(crate::JudgeOutcome::Broken(_))), "{title}");
+        assert_matches!((exercise.judge)(&program, SEEDS), Ok(crate::JudgeOutcome::Broken(_)), "{title}");
         assert!(program.spent() < 800_000, "{title}: {} steps", program.spent());
     }
 }

@@ -19,6 +19,10 @@ impl Checker<'_> {
         if expr.asyncness.is_some() {
             return Err(unknown(at, "async"));
         }
+        if let Some(keyword) = expr.constness {
+            return Err(Diagnostic::unsupported(keyword.span, "a `const` closure", "remove `const`"));
+        }
+        crate::items::unstable::modifiers(expr.modifiers.require_empty())?;
         let (wanted, gives) = match want.map(|want| self.look(want)) {
             Some(Ty::Fn(params, gives)) => (params, *gives),
             _ => (expr.inputs.iter().map(|_| self.infer.fresh()).collect(), self.infer.fresh()),

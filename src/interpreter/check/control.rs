@@ -100,7 +100,7 @@ impl Checker<'_> {
                 }
                 Stmt::Expr(of, semicolon) => {
                     let unit = Ty::unit();
-                    let value = self.expr(of, Some(&unit).filter(|_| semicolon.is_none()))?;
+                    let value = self.expr(of, semicolon.is_none().then_some(&unit))?;
                     never_ends |= self.diverges || self.look(&value.ty) == Ty::Never;
                     let ir = if semicolon.is_none() {
                         self.coerce(value, &Ty::unit(), start(of))?
@@ -165,6 +165,7 @@ impl Checker<'_> {
 
     /// Checks a `let` statement. Returns its IR and whether the initialiser diverges.
     fn local(&mut self, local: &syn::Local) -> Result<(Ir, bool), Diagnostic> {
+        crate::items::unstable::modifiers(local.modifiers.require_empty())?;
         let (pat, ty) = match &local.pat {
             syn::Pat::Type(typed) => (&*typed.pat, self.resolve_annotation(&typed.ty)?),
             pat => (pat, self.infer.fresh()),

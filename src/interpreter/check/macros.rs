@@ -16,7 +16,7 @@ pub(crate) fn is_macro(name: &str) -> bool {
         matches!(name, "print" | "println" | "eprint" | "eprintln" | "dbg" | "format" | "write" | "writeln");
     printing
         || matches!(name, "todo" | "unimplemented" | "panic" | "unreachable" | "vec" | "matches")
-        || matches!(name.trim_start_matches("debug_"), "assert" | "assert_eq" | "assert_ne")
+        || matches!(name.trim_prefix("debug_"), "assert" | "assert_eq" | "assert_ne")
 }
 
 impl Checker<'_> {
@@ -143,7 +143,7 @@ impl Checker<'_> {
             "write" => self.write(&parts(invocation)?, "", at),
             "writeln" => self.write(&parts(invocation)?, "\n", at),
             "dbg" => self.dbg(invocation, want, at),
-            _ => Err(Diagnostic::compile_error(at, format!("`{name}!` isn't supported here"))),
+            _ => Err(crate::items::unknown(at, &format!("{name}!"))),
         }
     }
 

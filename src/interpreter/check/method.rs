@@ -70,6 +70,14 @@ const UNSUPPORTED_METHODS: &[(&str, &[&str], &str)] = &[
         &["trim_start", "trim_end", "trim_start_matches", "trim_end_matches"],
         "write `.trim()` or `.strip_prefix(…)`",
     ),
+    ("t", &["trim_prefix"], "write `text.strip_prefix(…).unwrap_or(text)`"),
+    ("t", &["trim_suffix"], "write `text.strip_suffix(…).unwrap_or(text)`"),
+    ("t", &["strip_circumfix"], "write `.strip_prefix(…)` and then `.strip_suffix(…)`"),
+    (
+        "f",
+        &["algebraic_add", "algebraic_sub", "algebraic_mul", "algebraic_div", "algebraic_rem"],
+        "write the operator, such as `+`, whose result is the same on every machine",
+    ),
     ("t", &["replace", "repeat", "to_uppercase", "to_lowercase"], "write a `for` loop with `.push(…)`"),
     (
         "c",
@@ -166,6 +174,7 @@ impl Checker<'_> {
             if let Some((signature, receiver, on)) =
                 self.receiver(&placed, &ty, &name, skipped, &call.receiver).map_err(explain)?
             {
+                self.check_not_hidden(&ty, &name, at)?;
                 let of_range = library::find("Subslice", &name).filter(|_| {
                     matches!(on, Ty::Slice(_)) && args.first().is_some_and(|arg| self.is_range(arg))
                 });
@@ -271,6 +280,26 @@ impl Checker<'_> {
                 None => return Err(explain(self.no_method(&name, &whole, &ty, at))),
             }
         }
+    }
+
+    /// Rejects a call of a trait's method if recent Rust gives the receiver an inherent method of that name,
+    /// which the interpreter lacks. `rustc` would call the inherent one.
+    fn check_not_hidden(&self, receiver: &Ty, name: &str, at: SourcePos) -> Result<(), Diagnostic> {
+        let is_on = |test: fn(&Ty) -> bool| test(self.infer.resolve_deep(receiver).pointee());
+        let is_hidden = match name {
+            "trim_prefix" | "trim_suffix" | "strip_circumfix" => {
+                is_on(|ty| matches!(ty, Ty::Str | Ty::Slice(_)))
+            }
+            "algebraic_add" | "algebraic_sub" | "algebraic_mul" | "algebraic_div" | "algebraic_rem" => {
+                is_on(|ty| ty.is(FLOAT) || ty.is(FLOAT32))
+            }
+            _ => false,
+        };
+        if is_hidden {
+            let help = "Rust calls it instead of your trait's method: give yours another name";
+            return Err(Diagnostic::unsupported(at, &format!("the standard method `{name}`"), help));
+        }
+        Ok(())
     }
 
     /// Returns whether an expression is evidently a range, without type-checking it.

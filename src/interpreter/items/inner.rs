@@ -78,6 +78,7 @@ impl<'a> Declared<'a> {
         let mut imports = self.bodies[index].scope.imports.clone();
         let home = format!("{}#{index}", self.bodies[index].signature.name);
         for item in items() {
+            super::unstable::check(item)?;
             match item {
                 Item::Use(item) => imports.read(&item.tree, Vec::new()),
                 Item::Fn(syn::ItemFn { sig: syn::Signature { ident, .. }, .. })

@@ -234,8 +234,8 @@ impl<'a> Declared<'a> {
             .flat_map(|param| ty.traits.iter().map(|it| (param.clone(), it.clone())))
             .collect();
         for of in &ty.traits {
-            let bare = of.trim_start_matches("impl ");
-            let has = |needed: &str| ty.traits.iter().any(|it| it.trim_start_matches("impl ") == needed);
+            let bare = of.trim_prefix("impl ");
+            let has = |needed: &str| ty.traits.iter().any(|it| it.trim_prefix("impl ") == needed);
             if let Some((_, needed)) = NEEDS.iter().find(|(it, needed)| *it == bare && !has(needed)) {
                 let what = format!("`{bare}` needs `{needed}` as well");
                 return Err(Diagnostic::compile_error(ty.at, what)

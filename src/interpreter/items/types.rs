@@ -65,7 +65,17 @@ impl Declared<'_> {
     ) -> Result<(), Diagnostic> {
         let name = &*subject.to_string();
         for bound in bounds {
+            if let TypeParamBound::Verbatim(tokens) = bound
+                && let Some(first) = tokens.clone().into_iter().next()
+            {
+                return Err(Diagnostic::unsupported(
+                    first.span(),
+                    "this kind of bound",
+                    "write only the trait",
+                ));
+            }
             let TypeParamBound::Trait(bound) = bound else { continue };
+            super::unstable::modifiers(bound.modifiers.require_empty())?;
             let Some(last) = bound.path.segments.last() else { continue };
             let of = last.ident.to_string();
             if let Some(ty) = self.trait_type(last, scope)? {

@@ -136,10 +136,12 @@ impl Machine<'_> {
                 into.text += if name == "RangeInclusive" { "..=" } else { ".." };
                 parts[1..].iter().for_each(|end| self.write(end, &args[0], into));
             }
-            "TryFromIntError" if !into.style.is_debug => {
-                into.write_str("out of range integral type conversion attempted");
-            }
-            "TryFromIntError" => into.text += "TryFromIntError(())",
+            "TryFromIntError" => match (into.style.is_debug, matches!(value, Value::Variant(1, _))) {
+                (true, true) => into.text += "TryFromIntError(PosOverflow)",
+                (true, false) => into.text += "TryFromIntError(NegOverflow)",
+                (false, true) => into.write_str("number too large to fit in target type"),
+                (false, false) => into.write_str("number too small to fit in target type"),
+            },
             FORMAT_ERROR => into.text += "Error",
             INT_ERROR | FLOAT_ERROR | BOOL_ERROR if into.style.is_debug => into.text += &parts[1].to_string(),
             INT_ERROR | FLOAT_ERROR | BOOL_ERROR => into.write_str(&parts[0].to_string()),
@@ -166,7 +168,7 @@ impl Machine<'_> {
             Kind::Named => {
                 for (index, (part, (field, ty))) in value.parts().iter().zip(&variant.fields).enumerate() {
                     into.text += if index > 0 { ", " } else { " { " };
-                    into.text += &format!("{}: ", field.trim_start_matches("r#"));
+                    into.text += &format!("{}: ", field.trim_prefix("r#"));
                     self.write(part, &self.program.declarations.normalised(own.with(ty, args)), into);
                 }
                 into.text += " }";

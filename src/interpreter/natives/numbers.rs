@@ -125,11 +125,13 @@ fn try_convert(m: &mut Machine<'_>, a: Vec<Value>, site: &CallSite) -> EvalResul
         Ty::Named(_, parts) => parts.first().cloned(),
         _ => None,
     };
-    let fits = match (wanted, &value) {
-        (Some(Ty::Int(int)), Value::Int(value)) => int.holds(*value),
-        _ => true,
-    };
-    Ok(if fits { Value::Variant(0, vec![value]) } else { Value::Variant(1, vec![Value::unit()]) })
+    Ok(match (wanted, &value) {
+        // A `TryFromIntError` is variant 0 for a number that is too small, and 1 for one that is too large.
+        (Some(Ty::Int(int)), Value::Int(number)) if !int.holds(*number) => {
+            Value::Variant(1, vec![Value::Variant((*number > 0).into(), Vec::new())])
+        }
+        _ => Value::Variant(0, vec![value]),
+    })
 }
 
 pub(super) fn find(name: &str) -> Option<Native> {
@@ -157,7 +159,7 @@ pub(super) fn find(name: &str) -> Option<Native> {
                     int.max()
                 })));
             }
-            int_or_panic(power, "attempt to multiply with overflow", site)
+            int_or_panic(power, "attempt to exponentiate with overflow", site)
         },
         "ilog2" | "ilog10" => |m, a, site| {
             let (_, [value]) = numbers(m, a, site);

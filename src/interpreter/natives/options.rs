@@ -21,7 +21,7 @@ pub(super) fn find(owner: &str, name: &str) -> Option<Native> {
             },
             "then_some" => |_, a, _| {
                 let [test, value] = args(a);
-                some(Some(value).filter(|_| is_true(&test)))
+                some(is_true(&test).then_some(value))
             },
             _ => return None,
         }),
@@ -144,7 +144,7 @@ fn option(name: &str) -> Option<Native> {
             let [value, f] = args(a);
             let Some(value) = payload(value) else { return some(None) };
             let keeps = is_true(&with_ref(m, &value, |m, it| m.invoke(&mut closure(f), [it]))?);
-            some(Some(value).filter(|_| keeps))
+            some(keeps.then_some(value))
         },
         "ok_or" => |_, a, _| {
             let [value, error] = args(a);

@@ -107,26 +107,22 @@ fn substring(m: &mut Machine<'_>, a: &[Value], at: SourcePos) -> EvalResult {
     let (whole, bounds) = (text(m, &a[0]), a[1].parts());
     let length = whole.len() as u64;
     let (start, end) = (super::amount(&bounds[0]), bounds.get(1).map_or(length, super::amount));
-    let shown = &whole[..whole.floor_char_boundary(256)];
-    let quoted = || format!("`{shown}`{}", if shown.len() < whole.len() { "[...]" } else { "" });
     let named = [("start", start), ("end", end)];
     if let Some((name, index)) = named.iter().find(|(_, index)| *index > length) {
-        return m.fail(at, format!("{name} byte index {index} is out of bounds of {}", quoted()));
+        return m
+            .fail(at, format!("{name} byte index {index} is out of bounds for string of length {length}"));
     }
     if start > end {
-        return m.fail(at, format!("begin > end ({start} > {end}) when slicing {}", quoted()));
+        return m.fail(at, format!("byte range starts at {start} but ends at {end}"));
     }
     if let Some((name, index)) = named.iter().find(|(_, index)| !whole.is_char_boundary(*index as usize)) {
         let bytes = whole.floor_char_boundary(*index as usize)..whole.ceil_char_boundary(*index as usize);
-        let inside =
-            format!("{:?} (bytes {bytes:?})", whole[bytes.clone()].chars().next().unwrap_or_default());
-        return m.fail(
-            at,
-            format!(
-                "{name} byte index {index} is not a char boundary; it is inside {inside} of {}",
-                quoted()
-            ),
+        let inside = format!(
+            "{:?} (bytes {bytes:?} of string)",
+            whole[bytes.clone()].chars().next().unwrap_or_default()
         );
+        return m
+            .fail(at, format!("{name} byte index {index} is not a char boundary; it is inside {inside}"));
     }
     m.string(&whole[start as usize..end as usize])
 }

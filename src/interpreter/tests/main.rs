@@ -17,6 +17,7 @@ mod limits;
 mod lists;
 #[expect(clippy::all, clippy::pedantic, reason = "written as learners write")]
 mod measures;
+mod newer;
 mod numbers;
 #[expect(clippy::all, clippy::pedantic, reason = "written as learners write")]
 mod orders;

@@ -17,7 +17,7 @@ fn cases() -> impl Iterator<Item = &'static str> {
 /// Wraps each test case in a program whose `run` function returns the case's value formatted with `{:?}`.
 pub(super) fn programs() -> impl Iterator<Item = String> {
     cases().map(|case| {
-        let case = case.trim_start_matches(UNSUPPORTED);
+        let case = case.trim_prefix(UNSUPPORTED);
         let (items, body) = case.split_once("@@").unwrap_or(("", case));
         let ordering = if items.contains("enum Ordering") { "" } else { "use std::cmp::Ordering;" };
         format!(

@@ -254,7 +254,9 @@ impl Flattener {
             {
                 let items = inside(body);
                 let attributes = items
-                    .chunks_exact(3)
+                    .as_chunks::<3>()
+                    .0
+                    .iter()
                     .take_while(|three| is_punct(&three[0], '#') && is_punct(&three[1], '!'))
                     .count();
                 flat.extend(self.rewrite(&items[3 * attributes..], inner, Content::Code)?);

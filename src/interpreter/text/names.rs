@@ -24,7 +24,7 @@ pub(crate) fn demangle(text: &str) -> String {
 
 /// Returns a unique identifier for the `nth` of several items called `name` in different modules.
 pub(super) fn distinct(name: &str, nth: usize) -> String {
-    PREFIX.to_string().repeat(nth + 2) + name.trim_start_matches("r#")
+    PREFIX.to_string().repeat(nth + 2) + name.trim_prefix("r#")
 }
 
 /// Returns whether `name` is a standard library name that a program may use without importing it explicitly.

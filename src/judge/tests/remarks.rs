@@ -1,5 +1,7 @@
 //! Tests the advice on clocks that count unconventionally, discard a result or lower an entry.
 
+use std::assert_matches;
+
 use super::GAP;
 use crate::{ALL, Exercise, Verdict};
 
@@ -7,7 +9,7 @@ use crate::{ALL, Exercise, Verdict};
 fn remark(id: &str, tick: &str, merge: &str) -> String {
     let exercise = Exercise::find(id).expect("it is there");
     let report = exercise.report(&exercise.given.replacen(GAP, tick, 1).replacen(GAP, merge, 1), 0..5);
-    assert!(matches!(report.verdict, Verdict::Kept { .. }), "{tick} {merge}: {:?}", report.verdict);
+    assert_matches!(report.verdict, Verdict::Kept { .. }, "{tick} {merge}");
     report.remark.unwrap_or_default()
 }
 

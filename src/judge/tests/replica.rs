@@ -53,7 +53,7 @@ fn correct_compare_is_acknowledged_while_receive_is_unfinished() {
 #[ignore = "slow"]
 fn example_run_keeps_both_writes_until_a_later_one_replaces_them() {
     let run = REPLICA.report(REPLICA.solution, 0..5).example.expect("it passes");
-    let held: Vec<&str> = run.steps.iter().map(|step| step.stamp.trim_start_matches("holds ")).collect();
+    let held: Vec<&str> = run.steps.iter().map(|step| step.stamp.trim_prefix("holds ")).collect();
     assert_eq!(held, ["A", "A", "B", "B", "", "B and A", "", "A and B", "C", "C", "C", "C"]);
 }
 

@@ -1,6 +1,8 @@
 //! Tests the parts of a report other than the verdict: the example run, printed output, test results and
 //! panic locations.
 
+use std::assert_matches;
+
 use super::GAP;
 use crate::{ALL, Exercise, Report, Run, Verdict};
 
@@ -80,7 +82,7 @@ fn printed_output_is_attached_to_the_event_being_handled() {
         let (id, printing) = (exercise.id, format!("{head} println!(\"{{{name}:?}}\");"));
         let kept = report(id, head, &printing).example.expect("printing changes no verdict");
         let unwritten = report(id, head, &format!("{printing} {GAP};"));
-        assert!(matches!(unwritten.verdict, Verdict::Unwritten(_)), "{id}");
+        assert_matches!(unwritten.verdict, Verdict::Unwritten(_), "{id}");
         for run in [kept, unwritten.example.expect("something is printed")] {
             let is_arrival = |step: &&crate::Step| matches!(step.kind, crate::Kind::Gets(_));
             assert_eq!(run.steps.iter().find(is_arrival).expect("one arrives").printed, [first], "{id}");
@@ -113,7 +115,7 @@ fn output_printed_by_a_constructor_is_included_in_the_report() {
 fn failing_test_written_by_the_learner_does_not_change_the_verdict() {
     let test = "#[test] fn first() { assert_eq!(Lamport::default().tick(), 0); }";
     let report = report("lamport", "// exercise: lamport", test);
-    assert!(matches!(report.verdict, Verdict::Kept { .. }));
+    assert_matches!(report.verdict, Verdict::Kept { .. });
     let says = "Your test `first` failed: line 1: assertion `left == right` failed (left: 1, right: 0).";
     assert_eq!(report.tests, [crate::Test { passed: Some(false), says: says.into(), printed: Vec::new() }]);
 }
@@ -125,6 +127,6 @@ fn verdict_reports_the_largest_cluster_tested() {
         let head = "nodes: usize) -> Self {";
         let up_to = |nodes: usize| report(id, head, &format!("{head} assert!(nodes <= {nodes});")).verdict;
         assert_eq!(up_to(max), Verdict::Kept { runs: 5, nodes: max }, "{id}");
-        assert!(matches!(up_to(max - 1), Verdict::Broken(_)), "{id}");
+        assert_matches!(up_to(max - 1), Verdict::Broken(_), "{id}");
     }
 }
