@@ -32,4 +32,5 @@ mod sandbox;
 mod size;
 mod state;
 mod stored;
+mod tasks;
 mod translation;

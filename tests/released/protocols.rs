@@ -2,30 +2,38 @@
 //!
 //! Only the protocol and the trace hash are compared. Verdicts, captions and displayed timestamps may change.
 
+use std::assert_matches;
 use std::collections::BTreeMap;
 
-use lightcone_app::lab::{address, drawing, protocol, scenario};
+use lightcone_app::lab::{address, drawing, pin, protocol, scenario};
 use lightcone_app::route::Route;
-use lightcone_app::{self as app, Model, Msg, Panel};
+use lightcone_app::{self as app, ComparedRunSource, Model, Msg, Panel};
+use lightcone_course::scenes::drawing::sequence::Answer;
+use lightcone_course::scenes::drawing::sequence::answers::addressed;
 use lightcone_engine::base::Duration;
 use serde_json::json;
 
 use crate::fixture::{assert_contains, lines, lines_since, split, text};
 
 /// Opens a link of the form `#home/ID/v2:…` as the page does.
-fn open(link: &str) -> Model {
+pub fn open(link: &str) -> Model {
     let route = Route::protocol_in(link).unwrap_or_else(|| panic!("{link} leads to no protocol"));
     let mut model = Model::new(lightcone_course::scenes::OPENING);
     address::open(&mut model, &route).unwrap_or_else(|why| panic!("{}: {why:?}", route.id));
     model
 }
 
-/// Asserts that, once it has reached its position, `model` shows the protocol `id` with the trace hash `hash`.
-#[track_caller]
-fn assert_shows(model: &mut Model, id: &str, hash: &str) {
+/// Plays `model` until it has reached its position.
+pub fn settle(model: &mut Model) {
     while model.is_moving() {
         model.update(Msg::Tick { passed: Duration::secs(1), turns_most: 10_000 });
     }
+}
+
+/// Asserts that, once it has reached its position, `model` shows the protocol `id` with the trace hash `hash`.
+#[track_caller]
+fn assert_shows(model: &mut Model, id: &str, hash: &str) {
+    settle(model);
     assert!(model.notices.is_empty(), "{id}: {:?}", model.notices);
     assert_eq!(protocol::current(model).map(|open| open.heading.id), Some(id));
     assert_eq!(model.trace().hash().to_string(), hash, "{id}");
@@ -103,4 +111,43 @@ fn links_keep_the_plans_of_their_drawings() {
         let plan = serde_json::to_value(&**drawing::current(&model).expect("a drawing")).expect("JSON");
         assert_contains(&plan, &serde_json::from_str(released).expect("JSON"), "plan");
     }
+}
+
+#[test]
+fn links_keep_their_pinned_runs() {
+    for line in lines_since("a2413604", "pinned-runs.txt") {
+        let [turns, hash, link] = split(&line);
+        let model = open(link);
+        assert!(pin::is_on(&model) && !pin::is_current(&model), "{link}");
+        let ComparedRunSource::Scene { seed, settings, tape } = &model.view.beside.rivals[0].of else {
+            panic!("{link} pins no simulated run");
+        };
+        let mut pinned = model.spec().anew();
+        pinned.set(settings.clone()).expect("valid settings");
+        (pinned.seed, pinned.tape) = (*seed, tape.clone());
+        let mut engine = pinned.start();
+        for _ in 0..turns.parse().expect("a number") {
+            engine.step().expect("a step");
+        }
+        assert_eq!(engine.trace().hash().to_string(), hash, "{link}");
+    }
+}
+
+#[test]
+fn answers_in_a_diagram_keep_their_meaning() {
+    let diagram = text("a2413604/answers.mmd");
+    let answers = Vec::from_iter(diagram.lines().filter_map(addressed).filter_map(Answer::parse));
+    assert_matches!(
+        answers[..],
+        [
+            Answer::Handled(_),
+            Answer::CanHappen(_),
+            Answer::ChangesNothing(_),
+            Answer::Assumes { is_on: false, .. }
+        ]
+    );
+    let model = open(split::<2>(&lines("a2413604/plans.txt")[0])[0]);
+    let plan = drawing::current(&model).expect("a drawing");
+    assert_eq!(plan.sequence().expect("an imported diagram").text, diagram);
+    assert_eq!(drawing::answers::problems(plan), [""; 0]);
 }
