@@ -58,7 +58,7 @@ struct ExecutionHead {
 /// Encodes a request for the worker.
 pub fn ask(ask: &Ask) -> Vec<u8> {
     // Writing to memory cannot fail.
-    postcard::to_allocvec(ask).unwrap_or_default()
+    postcard::to_vec(ask).unwrap_or_default()
 }
 
 /// Decodes the worker's reply, or returns `None` if the bytes are invalid.
@@ -107,7 +107,7 @@ pub fn pack_figure(read: Result<Figure, Vec<Mistake>>) -> Vec<u8> {
 }
 
 fn pack(head: &Head, traces: &[Trace]) -> Vec<u8> {
-    let mut bytes = postcard::to_allocvec(head).unwrap_or_default();
+    let mut bytes = postcard::to_vec(head).unwrap_or_default();
     bytes.reserve(traces.iter().map(Trace::memory).sum());
     traces.iter().for_each(|trace| trace.pack(&mut bytes));
     bytes

@@ -217,7 +217,7 @@ mod tests {
         record.write(NodeId(3), &Context::default(), "v".to_owned());
         let text = serde_json::to_string(&record).expect("plain data");
         assert_eq!(serde_json::from_str::<Siblings<String>>(&text).expect("as written"), record);
-        let bytes = postcard::to_allocvec(&record).expect("plain data");
+        let bytes = postcard::to_vec(&record).expect("plain data");
         assert_eq!(postcard::from_bytes::<Siblings<String>>(&bytes).expect("as written"), record);
     }
 

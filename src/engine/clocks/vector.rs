@@ -244,7 +244,7 @@ mod tests {
     #[test]
     fn timestamp_serialises_as_a_plain_list() {
         let stamp = stamp(&[1, 0, 300]);
-        let bytes = postcard::to_allocvec(&stamp).expect("a list of numbers");
+        let bytes = postcard::to_vec(&stamp).expect("a list of numbers");
         assert_eq!(bytes, [3, 1, 0, 0xac, 0x02], "a length, and one byte for each small count");
         assert_eq!(serde_json::to_string(&stamp).expect("a list of numbers"), "[1,0,300]");
     }

@@ -3,7 +3,6 @@
 //! Must not depend on the meaning of any message.
 
 use crc::{CRC_32_ISO_HDLC, Crc, NoTable};
-use postcard::ser_flavors::Flavor;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
@@ -28,9 +27,9 @@ impl Codec {
     /// a bug in the program's message type, and shows up at the first send.
     pub fn encode<M: Serialize>(self, message: &M, bytes: &mut Vec<u8>) {
         let written = match self {
-            Self::Compact => {
-                postcard::serialize_with_flavor(message, Appender(bytes)).map_err(|e| e.to_string())
-            }
+            Self::Compact => postcard::serialize_with_flavor(message, std::mem::take(bytes))
+                .map(|extended| *bytes = extended)
+                .map_err(|e| e.to_string()),
             Self::Json => serde_json::to_writer(bytes, message).map_err(|e| e.to_string()),
         };
         if let Err(error) = written {
@@ -41,10 +40,7 @@ impl Codec {
     /// Deserialises a message. Returns `None` if `bytes` is invalid or has trailing data.
     pub fn decode<M: DeserializeOwned>(self, bytes: &[u8]) -> Option<M> {
         match self {
-            Self::Compact => match postcard::take_from_bytes(bytes) {
-                Ok((message, [])) => Some(message),
-                Ok(_) | Err(_) => None,
-            },
+            Self::Compact => postcard::from_bytes_exact(bytes).ok(),
             Self::Json => serde_json::from_slice(bytes).ok(),
         }
     }
@@ -65,29 +61,6 @@ const CHECKSUM: Crc<u32, NoTable> = Crc::<u32, NoTable>::new(&CRC_32_ISO_HDLC);
 /// Computes a frame's checksum over its payload.
 pub(crate) fn checksum(payload: &[u8]) -> u32 {
     CHECKSUM.checksum(payload)
-}
-
-/// Lets postcard write to the end of a `Vec` without a copy in between.
-struct Appender<'a>(&'a mut Vec<u8>);
-
-impl Flavor for Appender<'_> {
-    type Output = ();
-
-    #[inline]
-    fn try_push(&mut self, byte: u8) -> postcard::Result<()> {
-        self.0.push(byte);
-        Ok(())
-    }
-
-    #[inline]
-    fn try_extend(&mut self, bytes: &[u8]) -> postcard::Result<()> {
-        self.0.extend_from_slice(bytes);
-        Ok(())
-    }
-
-    fn finalize(self) -> postcard::Result<()> {
-        Ok(())
-    }
 }
 
 #[cfg(test)]

@@ -60,29 +60,7 @@ impl Visitor<'_> for BytesVisitor {
 }
 
 fn encode(value: &impl Serialize) -> Vec<u8> {
-    postcard::serialize_with_flavor(value, Buffer(Vec::with_capacity(USUAL_BYTES))).unwrap_or_default()
-}
-
-/// A preallocated output buffer for the `postcard` serialiser. It exists for speed: postcard's own buffers
-/// either start with no capacity or copy slices byte by byte.
-struct Buffer(Vec<u8>);
-
-impl postcard::ser_flavors::Flavor for Buffer {
-    type Output = Vec<u8>;
-
-    fn try_push(&mut self, byte: u8) -> postcard::Result<()> {
-        self.0.push(byte);
-        Ok(())
-    }
-
-    fn try_extend(&mut self, bytes: &[u8]) -> postcard::Result<()> {
-        self.0.extend_from_slice(bytes);
-        Ok(())
-    }
-
-    fn finalize(self) -> postcard::Result<Vec<u8>> {
-        Ok(self.0)
-    }
+    postcard::serialize_with_flavor(value, Vec::with_capacity(USUAL_BYTES)).unwrap_or_default()
 }
 
 impl Request {
