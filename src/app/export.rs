@@ -55,7 +55,7 @@ pub fn write_json(
     let Some(program) = spec.program() else { return write(&mut out) };
     let mut object = Vec::new();
     write(&mut object)?;
-    out.write_all(object.strip_suffix(b"}\n").unwrap_or(&object))?;
+    out.write_all(object.trim_suffix(b"}\n"))?;
     writeln!(Escaping(out), ",\"program\":{}}}", serde_json::Value::from(program))
 }
 

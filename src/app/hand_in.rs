@@ -264,7 +264,7 @@ impl<'t> Reader<'t> {
                 _ => &mut programs.last_mut()?.draft,
             };
             text.extend(std::mem::replace(has_line, true).then_some('\n'));
-            *text += code.strip_prefix(' ').unwrap_or(code);
+            *text += code.trim_prefix(' ');
             return Some(());
         }
         let (word, rest) = first_word(line);

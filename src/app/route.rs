@@ -161,7 +161,7 @@ pub struct LessonRoute {
 impl Route {
     /// Parses a URL fragment, including its `#`.
     pub fn parse(fragment: &str, own: OwnLessons<'_>) -> Self {
-        let path = fragment.strip_prefix('#').unwrap_or(fragment);
+        let path = fragment.trim_prefix('#');
         if let Some((id, text)) = exercise::address::read_link(fragment) {
             return Self::Exercise(id, text);
         }

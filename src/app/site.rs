@@ -36,7 +36,7 @@ impl Site {
     pub fn new(path: &str, list: &List) -> Self {
         // A server offers one page under several spellings, such as `/one/`, `/one/index` and `/one//index.html`.
         let path = path.replace("%7E", "~").replace("%7e", "~").replace("//", "/");
-        let page = path.strip_suffix(".html").unwrap_or(&path);
+        let page = path.trim_suffix(".html");
         let page = page.strip_suffix("index").filter(|folder| folder.ends_with('/')).unwrap_or(page);
         let files = list.entries.iter().filter(|entry| entry.is_file).map(|entry| entry.id).collect();
         Self { scope: ["site", page, END].concat(), files, dropped: Vec::new() }
@@ -77,7 +77,7 @@ impl Site {
 
     /// Returns the name of the key that is stored as `name`, or `None` if this site does not use that entry.
     pub fn key_name<'n>(&self, name: &'n str) -> Option<&'n str> {
-        let plain = name.strip_prefix(&self.scope).unwrap_or(name);
+        let plain = name.trim_prefix(&self.scope);
         (self.name(&Key::parse(plain)?) == name).then_some(plain)
     }
 
@@ -86,7 +86,7 @@ impl Site {
     pub fn encode(&self, key: &Key, value: &str) -> String {
         map_lessons(key, value, &|id| match self.is_own_reference(key, id) {
             true => self.scoped(id),
-            false => id.strip_prefix(END).unwrap_or(id).to_owned(),
+            false => id.trim_prefix(END).to_owned(),
         })
     }
 
@@ -123,9 +123,7 @@ impl Site {
     /// stay, because any other site of the host may have written them.
     pub fn inherit(&mut self, names: &[String], read: Read<'_>) -> Vec<(String, String)> {
         for name in names {
-            if let Some(id) =
-                name.strip_prefix(&self.scope).unwrap_or(name).strip_prefix(OWN_LESSON.row.prefix())
-            {
+            if let Some(id) = name.trim_prefix(&self.scope).strip_prefix(OWN_LESSON.row.prefix()) {
                 self.set_dropped(id, true);
             }
         }

@@ -71,7 +71,7 @@ pub struct Row {
 impl Row {
     /// Returns the key's name up to its ID.
     pub fn prefix(&self) -> &'static str {
-        self.start.strip_prefix(NAMESPACE).unwrap_or(self.start)
+        self.start.trim_prefix(NAMESPACE)
     }
 }
 
@@ -93,7 +93,7 @@ impl Key {
     /// Returns the key with the given name, or `None` if it is not in the table. The first matching row applies.
     pub fn parse(name: &str) -> Option<Self> {
         TABLE.iter().find_map(|row| {
-            let id = name.strip_prefix(row.prefix())?.strip_suffix(row.end)?;
+            let id = name.strip_circumfix(row.prefix(), row.end)?;
             (row.has_id || id.is_empty()).then(|| Self { row, id: id.to_owned() })
         })
     }

@@ -225,7 +225,7 @@ pub(crate) fn generated_advice(id: &str) -> Option<String> {
 /// Returns advice for an unknown lesson `id` that resembles the name of a built-in puzzle. The advice lists
 /// the valid lesson IDs for that puzzle.
 fn puzzle_advice(id: &str) -> Option<String> {
-    let name = id.strip_prefix("puzzle-").unwrap_or(id);
+    let name = id.trim_prefix("puzzle-");
     let find = |name: &str| SinglePuzzle::all().find(|single| single.puzzle == name);
     let single = find(name).or_else(|| find(id.strip_prefix("puzzle-")?.rsplit_once('-')?.0))?;
     Some(format!(

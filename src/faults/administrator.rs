@@ -352,7 +352,7 @@ impl Fault for Administrator {
             | Act::Drop(name)
             | Act::Duplicate(name)
             | Act::Delay(name, _)
-            | Act::Choose(name) => Some(name.from).filter(|_| !is_yours(name.from) && !is_yours(name.to)),
+            | Act::Choose(name) => (!is_yours(name.from) && !is_yours(name.to)).then_some(name.from),
             Act::ChooseTimer(node)
             | Act::Timeout(node)
             | Act::Order { node, .. }
@@ -364,7 +364,7 @@ impl Fault for Administrator {
             | Act::SetClock(node, _)
             | Act::SetSpeed(node, _) => Some(*node).filter(|node| !is_yours(*node)),
             Act::Cut { from, to, .. } | Act::Heal { from, to } => {
-                Some(*from).filter(|_| !is_yours(*from) && !is_yours(*to))
+                (!is_yours(*from) && !is_yours(*to)).then_some(*from)
             }
             Act::Partition { group, .. } | Act::Join { group } => {
                 group.iter().copied().find(|node| !is_yours(*node))

@@ -178,7 +178,7 @@ fn is_yaml<'a>(lines: impl Iterator<Item = &'a str>) -> bool {
     let (mut all, mut named, mut nested) = (0, 0, 0);
     for line in lines.filter(|line| !line.trim_start().starts_with('#')) {
         let inside = line.trim_start();
-        let entry = inside.strip_prefix("- ").unwrap_or(inside);
+        let entry = inside.trim_prefix("- ");
         let is_name = |name: &str| {
             !name.is_empty() && !name.contains(|it: char| it.is_whitespace() || "([{".contains(it))
         };

@@ -200,7 +200,7 @@ pub(crate) fn without_origin(line: &str) -> Option<&str> {
         name.contains(|it: char| it.is_ascii_digit())
             && name.chars().all(|it| it.is_ascii_alphanumeric() || "_-.".contains(it))
     };
-    (name.ends_with(' ') && is_name(name.trim_end())).then(|| rest.strip_prefix(' ').unwrap_or(rest))
+    (name.ends_with(' ') && is_name(name.trim_end())).then(|| rest.trim_prefix(' '))
 }
 
 /// Joins lines without collecting them first, since a list of short lines would be many times larger than the
@@ -218,7 +218,7 @@ fn join(lines: impl IntoIterator<Item: AsRef<str>>) -> String {
 /// Removes a byte order mark, terminal colours and common margin, and converts line endings to `\n`. A
 /// carriage return that does not end a line is kept.
 fn normalised(text: &str) -> Cow<'_, str> {
-    let text = text.strip_prefix('\u{feff}').unwrap_or(text);
+    let text = text.trim_prefix('\u{feff}');
     let mut text = Cow::Borrowed(text);
     let is_plain = !text.as_bytes().chunks(1 << 12).any(has_return_or_escape);
     if !is_plain && text.contains('\r') {
@@ -299,7 +299,7 @@ impl<'a> Part<'a> {
 
     /// Iterates over (line number, line) pairs. A trailing newline does not start another line.
     pub(crate) fn lines(self) -> impl Iterator<Item = (u32, &'a str)> + Clone {
-        let text = self.text.strip_suffix('\n').unwrap_or(self.text);
+        let text = self.text.trim_suffix('\n');
         let lines = (!self.text.is_empty()).then(|| text.split('\n'));
         (self.line..).zip(lines.into_iter().flatten())
     }

@@ -107,8 +107,7 @@ pub fn update(site: &mut Files, base: Option<&BaseUrl>) -> PackResult {
 /// Removes the static pages whose source lesson has changed since they were generated. Returns the IDs of the
 /// remaining generated pages.
 fn keep_current_pages(site: &mut Files) -> Vec<String> {
-    let id =
-        |name: &String| Some(name.strip_prefix(FOLDER)?.strip_suffix(INDEX)?.strip_suffix('/')?.to_owned());
+    let id = |name: &String| Some(name.strip_circumfix(FOLDER, INDEX)?.strip_suffix('/')?.to_owned());
     let mut ids = Vec::from_iter(site.0.keys().filter_map(id));
     ids.retain(|id| {
         let folder = format!("{FOLDER}{id}/");

@@ -165,7 +165,7 @@ impl Oral {
         let can_prove = |burns: bool| self.is_commander() || self.proven[usize::from(burns)];
         let told = |burns: bool| Told {
             burns,
-            proof: Some(secret(burns)).filter(|_| self.pact.is_signed && can_prove(burns)),
+            proof: (self.pact.is_signed && can_prove(burns)).then(|| secret(burns)),
         };
         others.enumerate().filter_map(|(nth, to)| Some((to, told(says(nth)?)))).collect()
     }

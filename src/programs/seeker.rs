@@ -176,7 +176,7 @@ impl Actor for Seeker {
             (Word::Answer { call }, Some((open, Some(to)))) if call == open && from == to => {
                 self.open = None;
                 self.avoids = None;
-                self.trusts = Some(from).filter(|_| matches!(self.source, Source::Rediscovery(_)));
+                self.trusts = matches!(self.source, Source::Rediscovery(_)).then_some(from);
                 cx.cancel_timer(TIMEOUT);
                 cx.decide_nth(ANSWERED, call);
             }

@@ -208,7 +208,7 @@ impl Vote {
         };
         let next = self.told.half();
         self.heard.retain(|(_, told)| told.half() >= next);
-        Some(self.told).filter(|_| !self.is_silent())
+        (!self.is_silent()).then_some(self.told)
     }
 
     fn announce(&self, cx: &mut Context<'_>) {

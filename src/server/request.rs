@@ -60,8 +60,8 @@ impl Request {
 fn is_loopback(host: &str) -> bool {
     let is_port = |(_, port): &(&str, &str)| port.bytes().all(|it| it.is_ascii_digit());
     let name = host.rsplit_once(':').filter(is_port).map_or(host, |(name, _)| name);
-    let name = name.strip_suffix('.').unwrap_or(name);
-    let address = name.strip_prefix('[').and_then(|it| it.strip_suffix(']')).unwrap_or(name);
+    let name = name.trim_suffix('.');
+    let address = name.strip_circumfix('[', ']').unwrap_or(name);
     name.rsplit('.').next() == Some("localhost") || address.parse::<IpAddr>().is_ok_and(|it| it.is_loopback())
 }
 

@@ -1,5 +1,6 @@
 //! Tests the rows of the fault matrix with no faults, with each single fault, and with each pair of faults.
 
+use std::assert_matches;
 use std::sync::Arc;
 
 use lightcone_course::explore::matrix::{Cell, Column, Figures, Worker};
@@ -66,12 +67,7 @@ fn simulation_of_every_protocol_terminates_under_every_pair_of_faults() {
                     break ended;
                 }
             };
-            assert!(
-                matches!(ended, Ended::Idle | Ended::Horizon),
-                "{} without {}: {ended}",
-                row.id,
-                pair.id()
-            );
+            assert_matches!(ended, Ended::Idle | Ended::Horizon, "{} without {}: {ended}", row.id, pair.id());
         }
     }
 }

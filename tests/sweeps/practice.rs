@@ -5,6 +5,7 @@ mod oracle;
 mod raft;
 mod registers;
 
+use std::assert_matches;
 use std::collections::{BTreeMap, BTreeSet};
 
 use lightcone_analysis::practice::{Answer, Kind, MistakeKind, Problem, Side, Size, Task, log_part};
@@ -110,8 +111,9 @@ fn answers_about_lamport_timestamps_are_graded_the_same_as_by_the_oracle() {
         );
         for answer in [learner(case, 1, 1, |had, _, _| had), learner(case, 1, 1, |_, brought, _| brought)] {
             // Both mistakes give the same timestamp when the clocks differ by one.
-            assert!(
-                matches!(case.expect(&answer, false), Some(MistakeKind::NoMaximum | MistakeKind::NoTick)),
+            assert_matches!(
+                case.expect(&answer, false),
+                Some(MistakeKind::NoMaximum | MistakeKind::NoTick),
                 "{}",
                 case.name
             );

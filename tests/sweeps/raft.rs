@@ -1,6 +1,8 @@
 //! Tests Raft under random faults with 1,000 seeds, and checks that the search finds every planted bug and
 //! none in correct Raft.
 
+use std::assert_matches;
+
 use lightcone_analysis::history::History;
 use lightcone_course::explore::searcher::{self, Searched};
 use lightcone_course::scenes::{self, Evidence, RunSpec, Verdict, narration};
@@ -242,14 +244,14 @@ fn search_finds_a_counterexample_for_each_planted_bug() {
 fn search_finds_no_violation_in_correct_raft() {
     let (result, states) = search(&raft(&[]));
     // An empty reason would mean that the search stopped at its state limit.
-    assert!(matches!(&result, Searched::NoneFound(why) if why.contains("skips")), "{result:?}");
+    assert_matches!(&result, Searched::NoneFound(why) if why.contains("skips"), "{result:?}");
     assert!(states > 100_000, "{states}");
 }
 
 #[test]
 fn no_op_entry_hides_the_bug_of_committing_old_terms_only_if_entries_are_batched() {
     let dials = |entries| [("raft.bug", "old-term-commit"), ("raft.no-op", "on"), ("raft.entries", entries)];
-    assert!(matches!(search(&raft(&dials("all"))).0, Searched::NoneFound(_)));
+    assert_matches!(search(&raft(&dials("all"))).0, Searched::NoneFound(_));
     assert_eq!(counterexample(&dials("one")).0, "leader-completeness");
 }
 

@@ -1,5 +1,6 @@
 //! Tests that a shrunk run still fails, passes if any part is removed, and consists of the planted fault.
 
+use std::assert_matches;
 use std::collections::BTreeSet;
 
 use lightcone_course::explore::matrix::Column;
@@ -16,7 +17,7 @@ fn finish(spec: &RunSpec) -> Engine {
             break ended;
         }
     };
-    assert!(matches!(ended, Ended::Idle | Ended::Horizon), "{ended}");
+    assert_matches!(ended, Ended::Idle | Ended::Horizon, "{ended}");
     engine
 }
 

@@ -1,6 +1,7 @@
 //! Tests the three rounds of a puzzle, and the verification of user-written fixes. `tests/cures` contains
 //! both genuine fixes and cheats.
 
+use std::assert_matches;
 use std::sync::Arc;
 
 use lightcone_app::lesson_file;
@@ -96,7 +97,7 @@ fn every_multi_round_puzzle_can_be_played_to_completion() {
                 let words = Vec::from_iter(paused.iter().map(|(_, words)| words));
                 assert_eq!((words, &marks(&game)), (vec![&fix.version.blame.words], &paused), "{name}");
                 let missed = game.checklist().into_iter().filter(|it| it.1 == Some(false));
-                assert!(matches!(&Vec::from_iter(missed)[..], [(one, _)] if !one.contains(". ")), "{name}");
+                assert_matches!(&Vec::from_iter(missed)[..], [(one, _)] if !one.contains(". "), "{name}");
             }
             is_cured |= fix.is_sound;
             assert_eq!((game.is_fixed(), game.is_bug_known()), (is_cured, fix.is_sound), "{name}");
@@ -322,8 +323,7 @@ fn predefined_fix_is_rejected_when_it_fails_on_other_inputs() {
     // This fix passes the assertion, and fails only with the varied inputs.
     game.resume(&format!("{WIN}/cure-2")).expect("a cure");
     settle(&mut game);
-    assert!(
-        matches!(game.fix_status(1), Some(FixStatus::Refuted(why)) if why.starts_with("With a falling price"))
+    assert_matches!(game.fix_status(1), Some(FixStatus::Refuted(why)) if why.starts_with("With a falling price")
     );
     assert!(!game.is_fixed() && game.shown().view.good.is_none());
 }

@@ -1,5 +1,6 @@
 //! Tests the Lab's initial run, and how each of the eight fallacy switches is visualised.
 
+use std::assert_matches;
 use std::collections::BTreeSet;
 
 use lightcone_app::lab::{choose, opening};
@@ -108,8 +109,7 @@ fn displayed_cost_of_a_node_equals_the_price_of_the_traffic_it_sent() {
         // The scene charges 25 cents per 1,000 bytes and 5 cents per frame.
         let euros: f64 = frames.map(|frame| frame.size as f64 * 0.25 / 1_000.0 + 0.05).sum();
         let bill = card.view.rows.iter().find(|row| row.label == "cost").map(|row| &row.widget);
-        assert!(
-            matches!(bill, Some(Widget::Value(item)) if item.text == format!("{euros:.2} €")),
+        assert_matches!(bill, Some(Widget::Value(item)) if item.text == format!("{euros:.2} €"),
             "{bill:?} {euros}"
         );
     }

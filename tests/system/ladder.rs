@@ -1,6 +1,8 @@
 //! Tests of programming challenges as lessons: the seven built-in challenges, custom ones written by
 //! teachers, best scores, and the grading of hand-ins.
 
+use std::assert_matches;
+
 use lightcone_app::hand_in::{Best, Draft, Gradebook, HandIn, Outcome};
 use lightcone_app::screen::{self, Next};
 use lightcone_app::{LessonMsg, Model, Msg, Phase, lesson_file};
@@ -136,7 +138,7 @@ fn course_includes_a_coding_challenge_only_when_explicitly_listed() {
     let mut model = learner(&lesson(IDS));
     assert_eq!(screen::next(&model), Next::Lesson("challenge-broadcast", "Broadcast"));
     model.set_course(course);
-    assert!(matches!(screen::next(&model), Next::Lesson("gossip", _)));
+    assert_matches!(screen::next(&model), Next::Lesson("gossip", _));
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Checks that the third-party notices in the downloads include the licence of every crate in the executable
 //! and in the page's WebAssembly modules.
 
+use std::assert_matches;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::source::files;
@@ -32,7 +33,7 @@ fn notice_check_detects_a_missing_crate_version_or_licence_text() {
     let entry = NOTICES.split("\n- ").find(|entry| entry.starts_with("package_name: rawzip\n")).expect("it");
     let (head, _) = entry.split_once("text: ").expect("its text");
     for wrong in [String::new(), entry.replace("version: ", "version: 9"), format!("{head}text: NOT FOUND")] {
-        assert!(matches!(missing(&NOTICES.replace(entry, &wrong))[..], [("rawzip", _)]), "{wrong}");
+        assert_matches!(missing(&NOTICES.replace(entry, &wrong))[..], [("rawzip", _)], "{wrong}");
     }
 }
 
@@ -52,7 +53,7 @@ fn shipped() -> BTreeSet<Crate<'static>> {
     let mut locked = BTreeMap::new();
     for entry in LOCK.split("[[package]]").skip(1) {
         let mut values = entry.split('"').skip(1).step_by(2);
-        let needs = entry.lines().filter_map(|line| line.strip_prefix(" \"")?.strip_suffix("\","));
+        let needs = entry.lines().filter_map(|line| line.strip_circumfix(" \"", "\","));
         let needs = needs.map(|need| need.split_once(' ').unwrap_or((need, "")));
         locked.insert(values.next().zip(values.next()).expect("a name and a version"), Vec::from_iter(needs));
     }

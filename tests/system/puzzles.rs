@@ -1,6 +1,7 @@
 //! Tests of boards and puzzles: the solver agrees with the engine, the built-in puzzles meet their design
 //! rules, and the linter rejects invalid puzzles.
 
+use std::assert_matches;
 use std::sync::Arc;
 
 use lightcone_app::picture::PictureCache;
@@ -171,7 +172,7 @@ fn solver_proves_nothing_if_the_program_uses_time_or_randomness() {
     };
     assert_eq!(verdict("self.n += 1;"), Verdict::Safe);
     for handler in ["self.n = net.now;", "self.n = net.random(9) as u64;"] {
-        assert!(matches!(verdict(handler), Verdict::Unproven(_)), "{handler}");
+        assert_matches!(verdict(handler), Verdict::Unproven(_), "{handler}");
     }
     assert!(Solver::new(&board(&format!("// calm: 1 s\n{EDGE_CASE_PROGRAM}"), "")).is_err());
 }

@@ -19,6 +19,8 @@ mod turns;
 mod unchecked;
 mod unrun;
 
+use std::assert_matches;
+
 use lightcone_app::{FORMAT, Link, Model, Msg, View, export, figure, restore, save};
 use lightcone_course::explore::searcher::{self, Searched};
 use lightcone_course::scenes::{RunSpec, Verdict, narration, sandbox};
@@ -222,9 +224,9 @@ fn search_injects_only_faults_listed_in_the_header() {
         searcher::start(&run).expect("its settings fit").expect("the sandbox can be searched")
     };
     let nothing = start("").advance(3_000);
-    assert!(matches!(&nothing, Some(Searched::NoneFound(why)) if why.contains("// faults:")), "{nothing:?}");
+    assert_matches!(&nothing, Some(Searched::NoneFound(why)) if why.contains("// faults:"), "{nothing:?}");
     assert!(start("latency, pauses").advance(3_000).is_none());
-    assert!(matches!(start("reliable").advance(3_000), Some(Searched::Counterexample { .. })));
+    assert_matches!(start("reliable").advance(3_000), Some(Searched::Counterexample { .. }));
 }
 
 #[test]

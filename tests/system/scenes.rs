@@ -19,6 +19,7 @@ mod silence;
 mod stopwatch;
 mod stores;
 
+use std::assert_matches;
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
@@ -50,7 +51,7 @@ fn finish(spec: RunSpec) -> (RunSpec, Engine) {
             break ended;
         }
     };
-    assert!(matches!(ended, Ended::Idle | Ended::Horizon), "{}: {ended}", spec.scene.id);
+    assert_matches!(ended, Ended::Idle | Ended::Horizon, "{}: {ended}", spec.scene.id);
     (spec, engine)
 }
 

@@ -13,6 +13,8 @@ mod looks;
 mod settings;
 mod worlds;
 
+use std::assert_matches;
+
 use lightcone_app::screen::{self, Inspector};
 use lightcone_app::{self as app, Compare, Dialog, Link, Model, Msg, Selection, Sight, Until, ViewAs};
 use lightcone_course::scenes;
@@ -206,7 +208,7 @@ fn valid_manual_interventions_are_recorded() {
 fn chosen_message_is_delivered_next() {
     let mut model = crossing();
     let second = model.engine().choices()[1];
-    assert!(matches!(second, Choice::Message(name) if name.from == BOB));
+    assert_matches!(second, Choice::Message(name) if name.from == BOB);
     model.dispatch(Msg::Choose(second));
     let last = model.trace().events().next_back().expect("events");
     let first_read =
@@ -286,7 +288,7 @@ fn inspector_shows_the_details_of_a_selected_receive_event() {
     let whos: Vec<&str> = message.journey.iter().map(|step| step.who.as_str()).collect();
     assert!(whos.contains(&"“Latency is zero” is off:"), "{whos:?}");
     model.dispatch(Msg::Select(Selection::Node(BOB)));
-    assert!(matches!(screen::inspector(&model), Inspector::Node(node) if node.memory.is_some()));
+    assert_matches!(screen::inspector(&model), Inspector::Node(node) if node.memory.is_some());
 }
 
 #[test]
@@ -333,7 +335,7 @@ fn inspector_in_a_node_view_hides_what_the_node_cannot_know() {
     assert_eq!((letter.state, letter.journey.len(), letter.in_flight.len()), (None, 1, 0), "{letter:?}");
     assert!(event.readings.iter().all(|(name, _)| *name != "true time"));
     model.dispatch(Msg::Select(Selection::Node(ALICE)));
-    assert!(matches!(screen::inspector(&model), Inspector::Node(node) if node.memory.is_some()));
+    assert_matches!(screen::inspector(&model), Inspector::Node(node) if node.memory.is_some());
 }
 
 #[test]

@@ -262,8 +262,7 @@ fn declarations(file: &File) -> Vec<String> {
             .collect::<Vec<_>>()
     };
     let paths = lines_like(&file.text, &["#[path"]);
-    let by_path =
-        paths.iter().filter_map(|(_, line)| line.trim().strip_prefix("#[path = \"")?.strip_suffix("\"]"));
+    let by_path = paths.iter().filter_map(|(_, line)| line.trim().strip_circumfix("#[path = \"", "\"]"));
     names.into_iter().flat_map(places).chain(by_path.map(|path| joined(folder, path))).collect()
 }
 

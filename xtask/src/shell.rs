@@ -128,7 +128,7 @@ pub fn output(command: &mut Command) -> TaskResult<String> {
     let output =
         command.stderr(Stdio::inherit()).output().map_err(|why| format!("cannot start `{line}`: {why}"))?;
     if output.status.success() {
-        Ok(String::from_utf8_lossy(&output.stdout).into_owned())
+        Ok(String::from_utf8_lossy_owned(output.stdout))
     } else {
         Err(format!("`{line}` failed ({})", output.status))
     }

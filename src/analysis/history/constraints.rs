@@ -200,7 +200,7 @@ impl<'a> Builder<'a> {
             rank: operation.answer.filter(|_| !is_optional).unwrap_or(u32::MAX),
             successors: Vec::new(),
         });
-        self.indices[index] = Some(item).filter(|_| self.kept[index]);
+        self.indices[index] = self.kept[index].then_some(item);
         item
     }
 

@@ -6,6 +6,8 @@ mod isolation;
 mod long;
 mod random;
 
+use std::assert_matches;
+
 use super::bands::Contradiction;
 use super::*;
 
@@ -163,7 +165,7 @@ fn linearizability_violation_is_explained_by_conflicting_time_intervals() {
     let twice = history("A w1 0-1; B w1 2-3");
     assert_eq!(twice.bands(0), None, "nobody can tell which of the two was read");
     let both = history("A w1 0-1; A w2 2-3; B r1 4-5; B r2 6-7; C r1 8-9").bands(0);
-    assert!(matches!(both, Some(bands) if matches!(*bands.contradictions, [Contradiction::Both(..), ..])));
+    assert_matches!(both, Some(bands) if matches!(*bands.contradictions, [Contradiction::Both(..), ..]));
 }
 
 #[test]

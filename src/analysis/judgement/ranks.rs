@@ -119,7 +119,7 @@ impl Fenwick {
         let mut at = number + 1;
         while at < self.0.len() {
             self.0[at] += 1;
-            at += at & at.wrapping_neg();
+            at += at.isolate_lowest_one();
         }
     }
 

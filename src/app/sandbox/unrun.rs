@@ -28,5 +28,5 @@ pub fn link(model: &Model, text: &str) -> Result<Option<String>, SourceError> {
 
 /// Returns the text that the editor shows for `program`, which may come from a [`link`].
 pub fn text_of(program: &str) -> &str {
-    program.strip_prefix(INVALID_HEADER).unwrap_or(program)
+    program.trim_prefix(INVALID_HEADER)
 }

@@ -90,6 +90,6 @@ fn files_below(folder: &Path) -> Result<Vec<PathBuf>, CliError> {
 /// Returns a read error's message without the file name, which the gradebook already shows.
 fn without_name(stop: CliError, file: &Path) -> String {
     let CliError::Refused(sentence) = stop else { return "cannot be read".to_owned() };
-    let rest = sentence.strip_prefix(&file.display().to_string()).unwrap_or(&sentence);
+    let rest = sentence.trim_prefix(&file.display().to_string());
     rest.trim_start_matches([':', ' ']).to_owned()
 }

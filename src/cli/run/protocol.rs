@@ -95,7 +95,7 @@ impl ProtocolReport {
         };
         let id = Value::from(self.protocol.heading.id);
         let properties: Value = self.properties(run, engine).iter().map(row).collect();
-        out.write_all(object.strip_suffix(b"}\n").unwrap_or(object))?;
+        out.write_all(object.trim_suffix(b"}\n"))?;
         writeln!(Escaping(out), ",\"protocol\":{id},\"properties\":{properties}}}")
     }
 }

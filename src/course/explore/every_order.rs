@@ -160,6 +160,8 @@ impl Searching {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use super::*;
     use crate::scenes::{self, Verdict, every_order};
 
@@ -175,7 +177,7 @@ mod tests {
             while engine.step().is_ok() {}
             let findings = run.findings(&engine, true);
             let own = findings.iter().find(|finding| finding.claim.id == claim.claim).expect("its claim");
-            assert!(matches!(own.verdict, Verdict::Broken(Some(_))), "{:?}", own.verdict);
+            assert_matches!(own.verdict, Verdict::Broken(Some(_)), "{:?}", own.verdict);
         }
         (searching.states(), found)
     }
@@ -210,9 +212,9 @@ mod tests {
     fn only_causal_delivery_keeps_cause_before_effect_in_all_interleavings() {
         let search = |reads| search("answer-first", &[("answer-first.reads", reads)]);
         for reads in ["as-it-comes", "each-sender-in-order"] {
-            assert!(matches!(search(reads).1, Found::Broken { steps: 3, .. }), "{reads}");
+            assert_matches!(search(reads).1, Found::Broken { steps: 3, .. }, "{reads}");
         }
-        assert!(matches!(search("causes-first"), (11.., Found::Nothing)));
+        assert_matches!(search("causes-first"), (11.., Found::Nothing));
     }
 
     /// Checks three statements of the lessons: unpersisted votes allow two leaders in one term, a read
@@ -237,9 +239,9 @@ mod tests {
     fn search_finds_a_disagreement_only_when_participants_abort_unilaterally() {
         let told = [("in-doubt.crash", "told-one")];
         let search = |doubt| search("in-doubt", &[("in-doubt.doubt", doubt), told[0]]).1;
-        assert!(matches!(search("give-up"), Found::Broken { steps: 9, run: Ok(_), .. }));
-        assert!(matches!(search("wait"), Found::Nothing));
+        assert_matches!(search("give-up"), Found::Broken { steps: 9, run: Ok(_), .. });
+        assert_matches!(search("wait"), Found::Nothing);
         // This strategy uses random timeouts and unbounded terms, so the search cannot be complete.
-        assert!(matches!(search("settle"), Found::Unproven(_)));
+        assert_matches!(search("settle"), Found::Unproven(_));
     }
 }

@@ -136,7 +136,7 @@ fn match_length(form: &str, text: &str) -> Option<usize> {
             _ => rest.strip_prefix(wanted),
         }?;
     }
-    let rest = rest.strip_prefix('s').unwrap_or(rest);
+    let rest = rest.trim_prefix('s');
     (!rest.starts_with(is_word)).then_some(text.len() - rest.len())
 }
 

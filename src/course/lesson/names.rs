@@ -215,7 +215,7 @@ impl Names {
 /// and `wrote 3` give `("{n}", "3")`. A pattern without a placeholder is treated as ending in ` {n}`.
 fn match_placeholder<'t>(pattern: &str, text: &'t str) -> Option<(&'static str, &'t str)> {
     match PLACEHOLDERS.into_iter().find_map(|hole| Some((hole, pattern.split_once(hole)?))) {
-        Some((hole, (before, after))) => Some((hole, text.strip_prefix(before)?.strip_suffix(after)?)),
+        Some((hole, (before, after))) => Some((hole, text.strip_circumfix(before, after)?)),
         None => Some(("{n}", text.strip_prefix(pattern)?.strip_prefix(' ')?)),
     }
 }

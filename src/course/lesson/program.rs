@@ -17,7 +17,7 @@ pub(super) fn apply_diff(text: &str, diff: &str) -> Result<(String, Vec<Lines>),
     let diff: Vec<(usize, &str)> = diff.lines().enumerate().collect();
     for hunk in diff.split(|(_, line)| line.trim().is_empty()).filter(|hunk| !hunk.is_empty()) {
         let kept = hunk.iter().filter(|(_, line)| !line.starts_with('+'));
-        let old: Vec<&str> = kept.map(|(_, line)| line.strip_prefix('-').unwrap_or(line).trim()).collect();
+        let old: Vec<&str> = kept.map(|(_, line)| line.trim_prefix('-').trim()).collect();
         if old.is_empty() {
             let why = "the position of these lines is unknown; add the unchanged line before them";
             return Err((hunk[0].0, why.to_owned()));
@@ -29,7 +29,7 @@ pub(super) fn apply_diff(text: &str, diff: &str) -> Result<(String, Vec<Lines>),
             unique_match((0..lines.len()).filter(is_here), old[0]).map_err(|why| (hunk[0].0, why))?;
         for (_, line) in hunk {
             if let Some(new) = line.strip_prefix('+') {
-                lines.insert(at, (new.strip_prefix(' ').unwrap_or(new), true));
+                lines.insert(at, (new.trim_prefix(' '), true));
             } else if line.starts_with('-') {
                 lines.remove(at);
                 continue;

@@ -86,7 +86,7 @@ pub fn render(pieces: &[Piece<'_>]) -> String {
 /// Renders Markdown events as HTML, omitting the enclosing `<p>` if there is only one paragraph.
 pub fn inline(pieces: &[Piece<'_>]) -> String {
     let html = render(pieces);
-    match html.strip_prefix("<p>").and_then(|inner| inner.strip_suffix("</p>")) {
+    match html.strip_circumfix("<p>", "</p>") {
         Some(inner) if !inner.contains("<p>") => inner.to_owned(),
         _ => html,
     }

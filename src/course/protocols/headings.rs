@@ -58,7 +58,7 @@ impl Entry {
 fn entries(file: &'static str) -> Vec<Entry> {
     let mut entries = Vec::new();
     for (number, line) in (1..).zip(file.lines().map(str::trim)) {
-        if let Some(id) = line.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')) {
+        if let Some(id) = line.strip_circumfix('[', ']') {
             entries.push(Entry { id, first_line: number, lines: Vec::new() });
         } else if let Some(entry) = entries.last_mut().filter(|_| !line.is_empty() && !line.starts_with('#'))
         {

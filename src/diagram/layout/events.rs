@@ -164,7 +164,7 @@ impl PictureBuilder<'_> {
         let left = self.frame.x(from).max(self.frame.left);
         let width = self.frame.x(to).min(self.frame.right) - left - 1.0;
         // The height is logarithmic, so that blocks of ten and of ten thousand events are both legible.
-        let steps = f64::from(usize::BITS - events.leading_zeros());
+        let steps = f64::from(events.bit_width());
         let half = (3.0 + steps * 1.2).min(self.frame.half_band() * 0.9);
         let at = Point::new(left, row.y - half);
         let name = self.accessible_name(|| {

@@ -52,7 +52,7 @@ impl<'a> NetworkBuilder<'a> {
         // Chips avoid only each other, so that other labels do not jump as a chip passes.
         let mut chips = LabelPlacer::new(self.view.width, self.view.height);
         for packet in all.iter().take(MAX_PACKETS) {
-            self.lay_packet(packet, Some(&mut chips).filter(|_| all.len() <= MAX_CHIPS));
+            self.lay_packet(packet, (all.len() <= MAX_CHIPS).then_some(&mut chips));
         }
         self.count_undrawn(all.len());
     }

@@ -37,9 +37,9 @@ impl NetworkBuilder<'_> {
             // A node cannot observe that it is paused or down.
             let status = if self.reveals_status(node) { source.status[node.index()] } else { NodeStatus::Up };
             let off = source.trace.wall_at(node, self.at).0.saturating_sub(self.at.0 as i64);
-            let clock_off = Some(off)
-                .filter(|_| self.view.asked_of.is_none())
-                .filter(|off| self.is_outside() && off.unsigned_abs() >= MIN_CLOCK_OFF.unsigned_abs());
+            let shows_clocks = self.view.asked_of.is_none() && self.is_outside();
+            let clock_off =
+                (shows_clocks && off.unsigned_abs() >= MIN_CLOCK_OFF.unsigned_abs()).then_some(off);
             let at = self.plan.middle(node);
             let role = source.roles[node.index()];
             let name = self.lay_card(node, is_known);

@@ -187,7 +187,7 @@ impl Font {
 /// Splits a vector timestamp such as `[1 3 0]` into its components. Any other timestamp is returned as a
 /// single cell.
 pub(crate) fn cells(stamp: &str) -> Vec<&str> {
-    let inner = stamp.strip_prefix('[').and_then(|rest| rest.strip_suffix(']'));
+    let inner = stamp.strip_circumfix('[', ']');
     let numbers: Vec<&str> = inner.into_iter().flat_map(|inner| inner.split(' ')).collect();
     let is_vector =
         (1..=MAX_CELLS).contains(&numbers.len()) && numbers.iter().all(|it| it.parse::<u64>().is_ok());

@@ -79,8 +79,8 @@ impl Chance {
         let b = scramble(a ^ pair);
         let c = scramble(b ^ cause.nth);
         let mut state = [0; 32];
-        for (part, word) in state.chunks_exact_mut(8).zip([a, b, c, scramble(c ^ a)]) {
-            part.copy_from_slice(&word.to_le_bytes());
+        for (part, word) in state.as_chunks_mut().0.iter_mut().zip([a, b, c, scramble(c ^ a)]) {
+            *part = word.to_le_bytes();
         }
         Draw(Xoshiro256PlusPlus::from_seed(state))
     }

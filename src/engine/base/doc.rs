@@ -19,7 +19,7 @@ impl Doc {
         let mut doc = Self { summary: String::new(), sections: Vec::new() };
         for line in comment.lines() {
             let line = line.trim_start_matches("//!");
-            let line = line.strip_prefix(' ').unwrap_or(line);
+            let line = line.trim_prefix(' ');
             if let Some(heading) = line.strip_prefix("# ") {
                 doc.sections.push((heading.trim().to_owned(), String::new()));
                 continue;

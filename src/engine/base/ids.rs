@@ -29,24 +29,34 @@ macro_rules! id {
 
 id!(
     /// The ID of a node: its index in the scene's list of nodes.
-    NodeId, u16, "node "
+    NodeId,
+    u16,
+    "node "
 );
 id!(
     /// The ID of an event: its index in the trace. All causes of an event have smaller IDs.
-    EventId, u32, "e"
+    EventId,
+    u32,
+    "e"
 );
 id!(
     /// The ID of a message, which is one send to one receiver. IDs are assigned in sending order.
-    MessageId, u32, "m"
+    MessageId,
+    u32,
+    "m"
 );
 id!(
     /// The ID of a directed link: its index in the topology's list of links.
-    LinkId, u32, "link "
+    LinkId,
+    u32,
+    "link "
 );
 id!(
     /// The ID of a span (a time interval, such as that of a partition): its index in the trace's list of
     /// spans.
-    SpanId, u32, "span "
+    SpanId,
+    u32,
+    "span "
 );
 
 impl NodeId {

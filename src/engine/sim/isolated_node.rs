@@ -130,7 +130,7 @@ impl IsolatedNode {
     #[must_use]
     pub fn crash_after(&self, commands: u16) -> Self {
         let mut doomed = self.clone();
-        doomed.node.crash_after = Some(commands).filter(|_| self.is_up());
+        doomed.node.crash_after = self.is_up().then_some(commands);
         doomed
     }
 

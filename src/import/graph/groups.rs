@@ -51,7 +51,7 @@ pub(crate) fn sorted<T: Copy + Ord>(
     let widen = |(min, max, count): (i64, i64, u64), it: i64| (min.min(it), max.max(it), count + 1);
     let (min, max, count) = all.clone().map(|it| lead(&it)).fold((i64::MAX, i64::MIN, 0), widen);
     let bits = (count / 2).max(2).ilog2();
-    let shift = (u64::BITS - max.abs_diff(min).leading_zeros()).saturating_sub(bits);
+    let shift = max.abs_diff(min).bit_width().saturating_sub(bits);
     let numbered = all.map(|it| ((lead(&it).abs_diff(min) >> shift) as u32, it));
     let Groups { bounds, mut values } = Groups::of(1 << bits, numbered);
     bounds.windows(2).for_each(|group| values[group[0] as usize..group[1] as usize].sort_unstable());

@@ -146,7 +146,7 @@ impl MessageEvent {
 /// Looks up a key in a Clojure map.
 fn field<'a>(items: &'a [Item], name: &str) -> Option<&'a Item> {
     let is_it = |item: &Item| matches!(item, Item::Word(word, _) if word == name);
-    items.chunks_exact(2).find(|pair| is_it(&pair[0])).map(|pair| &pair[1])
+    items.as_chunks().0.iter().find(|[key, _]| is_it(key)).map(|[_, value]| value)
 }
 
 fn word(item: &Item) -> String {

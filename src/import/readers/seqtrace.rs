@@ -111,7 +111,7 @@ impl<'a> Step<'a> {
         let (label, host) = words.next()?.split_once(':')?;
         let action = words.next()?;
         let (_, _, role) = ACTIONS.into_iter().find(|(_, name, _)| *name == action)?;
-        let serial = words.next()?.strip_prefix('{')?.strip_suffix('}')?;
+        let serial = words.next()?.strip_circumfix('{', '}')?;
         let peer = words.next().filter(|word| ["TO", "FROM"].contains(word)).and_then(|_| words.next());
         let (is_last, peer) = (line.trim_end().ends_with("WITH"), peer.unwrap_or_default());
         let (from, to) = if role == Some(Role::Receives) { (peer, host) } else { (host, peer) };

@@ -130,7 +130,7 @@ fn counts_nothing(text: &str) -> bool {
 
 /// Strips the quotes from a clock that is stored as a string of JSON.
 fn without_quotes(text: &str) -> &str {
-    text.strip_prefix('"').and_then(|text| text.strip_suffix('"')).unwrap_or(text)
+    text.strip_circumfix('"', '"').unwrap_or(text)
 }
 
 fn by_host(log: &mut Log, state: &State<'_>, before: Option<&State<'_>>) -> Result<(), BadLog> {

@@ -80,7 +80,7 @@ fn read_plain(text: &str, hosts: &mut Hosts, out: &mut Vec<Entry>) -> bool {
 
 /// Parses a list-style clock such as `[1, 0, 3]`, and returns whether it succeeded.
 fn read_list(text: &str, hosts: &mut Hosts, out: &mut Vec<Entry>) -> bool {
-    let Some(inside) = text.strip_prefix('[').and_then(|it| it.strip_suffix(']')) else { return false };
+    let Some(inside) = text.strip_circumfix('[', ']') else { return false };
     let counts = || inside.split(',').map(|count| count.trim_start_matches(' '));
     if !counts().all(|count| is_number(count) && count.len() <= MAX_DIGITS) {
         return false;
@@ -210,7 +210,8 @@ fn counts(items: &[Item], depth: usize) -> Option<Counts<'_>> {
         // `{:a 1, :b 2}`.
         let is_map =
             words.len().is_multiple_of(2) && words.iter().skip(1).step_by(2).all(|word| is_number(word));
-        return is_map.then(|| Ok(words.chunks_exact(2).map(|it| (Name::Of(it[0]), it[1])).collect()));
+        return is_map
+            .then(|| Ok(words.as_chunks().0.iter().map(|&[name, count]| (Name::Of(name), count)).collect()));
     }
     // `VectorClock { counts: {"a": 1} }`, `defaultdict(<class 'int'>, {'a': 1})`.
     match items.last() {

@@ -273,7 +273,7 @@ impl<'a> Reader<'a> {
     /// Parses an unquoted word, or a key and value joined by a colon, such as `a:1` or `10.0.0.1:80:1`.
     fn bare(&mut self) -> Result<Item, String> {
         // Clojure keywords and Ruby symbols start with a colon, and are never type names.
-        let rest = self.rest().strip_prefix(':').unwrap_or(self.rest());
+        let rest = self.rest().trim_prefix(':');
         let is_keyword = rest.len() < self.rest().len();
         self.at = self.text.len() - rest.len();
         let ends = |(at, letter): (usize, char)| {

@@ -49,7 +49,7 @@ pub(crate) fn scalar(text: &str) -> Option<Cow<'_, str>> {
 
 /// Unquotes and unescapes a JSON string, or returns `None` for any other value.
 pub(crate) fn string(text: &str) -> Option<Cow<'_, str>> {
-    let inside = text.strip_prefix('"')?.strip_suffix('"')?;
+    let inside = text.strip_circumfix('"', '"')?;
     if inside.contains('\\') {
         serde_json::from_str(text).ok().map(Cow::Owned)
     } else {
@@ -251,6 +251,8 @@ pub(crate) fn member<'a>(object: &'a str, wanted: &str) -> Option<&'a str> {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use super::*;
 
     fn members(text: &str) -> Result<Vec<String>, JsonError> {
@@ -285,13 +287,14 @@ mod tests {
     fn deeply_nested_json_does_not_overflow_the_stack() {
         let deep = format!("{{\"a\":{}{}}}", "[".repeat(1 << 20), "]".repeat(1 << 20));
         assert_eq!(members(&deep).map(|found| found.len()), Ok(1));
-        assert!(
-            matches!(members("{\"a\":1,\n\"b\":}"), Err(JsonError::Json(2, 5, _))),
+        assert_matches!(
+            members("{\"a\":1,\n\"b\":}"),
+            Err(JsonError::Json(2, 5, _)),
             "{:?}",
             members("{\"a\":1,\n\"b\":}")
         );
-        assert!(matches!(members("[]"), Err(JsonError::Json(..))));
-        assert!(matches!(members("{} x"), Err(JsonError::Json(..))));
+        assert_matches!(members("[]"), Err(JsonError::Json(..)));
+        assert_matches!(members("{} x"), Err(JsonError::Json(..)));
         assert_eq!(each_element("[1]", |_| Err("no".to_owned())), Err(JsonError::Said("no".to_owned())));
     }
 }

@@ -130,7 +130,7 @@ pub(crate) fn suggests_receive(word: &str) -> bool {
 pub(crate) fn trimmed(word: &str, is_sign: impl Fn(char) -> bool + Copy) -> &str {
     let inner = word.trim_start_matches(is_sign);
     // Treat Elixir's `#PID<0.85.0>` like an Erlang process ID.
-    let inner = inner.strip_prefix("#PID<").unwrap_or(inner);
+    let inner = inner.trim_prefix("#PID<");
     let end = inner.trim_end_matches(is_sign).len();
     let is_open = |(open, close): &(char, char)| {
         inner[..end].contains(*open) && !inner[..end].contains(*close) && inner[end..].starts_with(*close)

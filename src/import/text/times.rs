@@ -61,7 +61,7 @@ pub(crate) fn leading(line: &str) -> Option<(Timestamp<'_>, &str)> {
     });
     let (timestamp, rest) = found?;
     let rest = rest.trim_start_matches(|it: char| it.is_whitespace() || "]),:;|".contains(it));
-    Some((timestamp, rest.strip_prefix("- ").unwrap_or(rest)))
+    Some((timestamp, rest.trim_prefix("- ")))
 }
 
 /// Strips a prefix before the timestamp: a syslog priority such as `<14>1 ` (RFC 5424), a level letter as in
@@ -70,7 +70,7 @@ fn without_mark(line: &str) -> &str {
     let is_number = |text: &str| !text.is_empty() && text.bytes().all(|it| it.is_ascii_digit());
     let behind = line.strip_prefix('<').and_then(|rest| rest.split_once('>'));
     if let Some((_, rest)) = behind.filter(|(priority, _)| is_number(priority)) {
-        return rest.strip_prefix("1 ").unwrap_or(rest);
+        return rest.trim_prefix("1 ");
     }
     match line.split_once(' ') {
         Some((word, rest))

@@ -58,7 +58,7 @@ impl Workspace {
         cargo.envs([("CARGO_PROFILE_DEV_DEBUG", "0"), ("CARGO_INCREMENTAL", "1")]);
         let output =
             cargo.args(arguments.split(' ')).current_dir(self.path("crate")).output().expect("Cargo starts");
-        let text = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
+        let text = String::from_utf8_lossy_owned([output.stdout, output.stderr].concat());
         if output.status.success() { Ok(text) } else { Err(text) }
     }
 

@@ -13,7 +13,7 @@ pub fn log(terms: &[u32]) -> Log {
 }
 
 fn length(log: Log) -> u32 {
-    (Log::BITS - log.leading_zeros()).div_ceil(4)
+    log.bit_width().div_ceil(4)
 }
 
 fn prefix(log: Log, entries: u32) -> Log {

@@ -1,6 +1,8 @@
 //! Tests the random-fault search: finding known bugs, minimal counterexamples, determinism across thread
 //! counts, and the faults declared in a program's header.
 
+use std::assert_matches;
+
 use lightcone_app::{Link, screen};
 use lightcone_course::explore::searcher::random_faults::TURNS;
 use lightcone_course::scenes::RunSpec;
@@ -110,6 +112,6 @@ fn search_finds_a_violation_in_each_buggy_sample_program() {
             std::fs::read_to_string(format!("tests/system/sandbox/drafts/{name}.txt")).expect("a program");
         let run = search(&spec(&text), TURNS, 1).0.unwrap_or_else(|| panic!("{name}: nothing was found"));
         let claim = finish(&run).halt().map(|(_, halt)| halt.claim);
-        assert!(matches!(claim, Some("always" | "at-end")), "{name}: {claim:?}");
+        assert_matches!(claim, Some("always" | "at-end"), "{name}: {claim:?}");
     }
 }

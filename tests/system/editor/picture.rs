@@ -140,7 +140,7 @@ fn crowded(dice: &mut Dice, stamps: Stamps) -> Editor {
         editor.add_cut();
     }
     let arrows = editor.diagram().arrows.len();
-    editor.select(Some(Target::Arrow(dice.below(arrows.max(1)))).filter(|_| arrows > 0));
+    editor.select((arrows > 0).then_some(Target::Arrow(dice.below(arrows.max(1)))));
     editor
 }
 

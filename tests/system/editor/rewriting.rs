@@ -1,5 +1,7 @@
 //! Tests how graphical edits rewrite a figure's hand-typed source.
 
+use std::assert_matches;
+
 use lightcone_diagram::event_diagram::EventDiagram;
 use lightcone_formats::notation::source::{Arm, Edit, End, Refusal, Slot, from_run, to_run};
 
@@ -55,7 +57,7 @@ fn impossible_edits_are_refused() {
     assert_eq!(edited(delivery, &Edit::Rename(0, " r ".into())), Err(Refusal::NameTaken("r".into())));
     assert_eq!(edited(delivery, &Edit::RenameLane(0, " ".into())), Err(Refusal::NoName));
     let while_down = edited("a crashes", &Edit::Add(slot(0, 3)));
-    assert!(matches!(while_down, Err(Refusal::Impossible(why)) if why.contains("is down")));
+    assert_matches!(while_down, Err(Refusal::Impossible(why)) if why.contains("is down"));
     assert_eq!(document("a: x").edited(&Edit::DeleteLane(0)).err(), Some(Refusal::LastLane));
 }
 

@@ -203,7 +203,9 @@ fn stale_address_is_used_until_the_cached_record_expires() {
     let ends: Vec<usize> = (1..stale.len()).filter(|&beat| stale[beat - 1] && !stale[beat]).collect();
     assert!(ends.windows(2).all(|pair| (pair[1] - pair[0]) % 40 == 0), "a record lives for 40 beats");
     let lives: Vec<usize> = stale[ends[0] % 40..]
-        .chunks_exact(40)
+        .as_chunks::<40>()
+        .0
+        .iter()
         .map(|life| {
             assert!(life.is_sorted(), "what is out of date stays so until the next look-up");
             life.iter().filter(|stale| **stale).count()

@@ -1,5 +1,7 @@
 //! Tests dates that can only be read together with the other dates of a log.
 
+use std::assert_matches;
+
 use lightcone_engine::base::EventId;
 use lightcone_formats::Options;
 use lightcone_import::{LogFile, import_all};
@@ -69,7 +71,7 @@ fn ambiguous_dates_get_the_reading_with_the_shorter_log_and_a_warning() {
         for files in logs(times) {
             let (seconds, warnings) = transit(&files);
             assert_eq!(seconds, 3, "{files:?}");
-            assert!(matches!(&warnings[..], [one] if one.contains(reading)), "{files:?}: {warnings:?}");
+            assert_matches!(&warnings[..], [one] if one.contains(reading), "{files:?}: {warnings:?}");
         }
     }
 }

@@ -1,6 +1,8 @@
 //! Tests that the importers ignore nothing silently. Input that could affect the result is either parsed or
 //! reported in a warning or an actionable error.
 
+use std::assert_matches;
+
 use lightcone_formats::{Fields, Options, notation};
 use lightcone_import::import;
 
@@ -90,7 +92,7 @@ fn error_for_an_unsupported_file_states_the_detected_file_type() {
     let mermaid = "%% a comment\nsequenceDiagram\n    a->>b: hello\n    b-->>a: hi\n";
     assert!(refusal(mermaid, &Options::default()).contains("Mermaid"));
     let mistakes = notation::read(mermaid).expect_err("no figure");
-    assert!(matches!(&*mistakes, [only] if only.line == 2 && only.says.contains("Mermaid")), "{mistakes:?}");
+    assert_matches!(&*mistakes, [only] if only.line == 2 && only.says.contains("Mermaid"), "{mistakes:?}");
     for signal in ["Logs", "Metrics"] {
         let log = format!(
             r#"{{"resource{signal}":[{{"resource":{{"attributes":[{{"key":"a","value":1}},{{"key":"b","value":2}}]}}}}]}}"#

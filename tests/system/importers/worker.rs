@@ -1,5 +1,7 @@
 //! Tests that importing through the web worker protocol gives the same result as importing directly.
 
+use std::assert_matches;
+
 use lightcone_engine::sim::Trace;
 use lightcone_formats::worker_protocol::{Answer, Ask, ask, unpack};
 use lightcone_formats::{Execution, Fields, Options, notation};
@@ -111,10 +113,10 @@ fn log_for_draw_keeps_its_events_and_causes_on_the_columns_of_a_figure() {
         }
     }
     let typo = unpack(&answer(&ask(&Ask::Drawing), b"lanes a, b\na sends m1\nb receives m1"));
-    assert!(matches!(typo, Some(Answer::Figure(Err(_)))));
+    assert_matches!(typo, Some(Answer::Figure(Err(_))));
     let crowd: String = (0..65).map(|host| format!("h{host} {{\"h{host}\":1}}\nworks\n")).collect();
     let refusal = unpack(&answer(&ask(&Ask::Drawing), crowd.as_bytes()));
-    assert!(matches!(refusal, Some(Answer::Log(Err(why))) if why.contains("64 hosts")));
+    assert_matches!(refusal, Some(Answer::Log(Err(why))) if why.contains("64 hosts"));
 }
 
 #[test]

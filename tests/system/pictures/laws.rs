@@ -2,6 +2,7 @@
 //!
 //! A failing case prints the seed and the view needed to reproduce it.
 
+use std::assert_matches;
 use std::collections::BTreeSet;
 
 use lightcone_analysis::{Causality, Frontier};
@@ -280,8 +281,9 @@ fn hit_testing_finds_drawn_events_arrows_and_blocks() {
             for arrow in picture.arrows.iter().filter(|arrow| arrow.via.is_none()) {
                 let middle = arrow.from.toward(arrow.to, 0.5);
                 if is_free(middle) {
-                    assert!(
-                        matches!(picture.hit(picture.frame.turned(middle)), Some(Hit::Message(..))),
+                    assert_matches!(
+                        picture.hit(picture.frame.turned(middle)),
+                        Some(Hit::Message(..)),
                         "{arrow:?}"
                     );
                 }

@@ -1,5 +1,7 @@
 //! Tests that the sentences above a protocol's diagram are true of the step on screen.
 
+use std::assert_matches;
+
 use lightcone_app::lab::protocol::edits::{self, Edit, When};
 use lightcone_app::lab::{dots, effect, fit, protocol, scenario};
 use lightcone_app::{LessonMsg, Model, Msg, PageMsg, Panel, screen};
@@ -134,7 +136,7 @@ fn loss_heads_only_its_own_step_among_simultaneous_ones() {
         model.dispatch(Msg::Step);
     }
     captions.retain(|caption| caption.contains("never reaches"));
-    assert!(matches!(&captions[..], [only] if only.starts_with("Vega")), "{captions:?}");
+    assert_matches!(&captions[..], [only] if only.starts_with("Vega"), "{captions:?}");
 }
 
 #[test]

@@ -1,5 +1,7 @@
 //! Tests a drawing in the Lab: its faults, defences, sentences, links and saved session.
 
+use std::assert_matches;
+
 use expect_test::expect;
 use lightcone_analysis::Causality;
 use lightcone_app::editor::{EXAMPLES, Editor, Stamps};
@@ -102,7 +104,7 @@ fn a_lost_reply_leaves_a_debit_unconfirmed_and_a_retry_debits_twice() {
     assert_eq!((count(&model, "debit card"), count(&model, "confirmed")), (1, 0));
     expect!["“paid” was lost, so Shop never sent “receipt” or “confirmed”."].assert_eq(&story(&model));
     let awaited = |node: usize| model.engine().cards(model.shown_now())[node].rows[0].widget.clone();
-    assert!(matches!(awaited(1), Widget::Value(item) if item.text == "paid"));
+    assert_matches!(awaited(1), Widget::Value(item) if item.text == "paid");
     drawing::show_sentence(&mut model, 0);
     let Selection::Message(message) = model.view.selection else { panic!("no message is selected") };
     assert_eq!(model.trace().message_ref(message, 0), named(&model, "paid"));

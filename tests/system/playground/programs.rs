@@ -1,6 +1,7 @@
 //! Tests that the Lab's CRDT, Paxos, NTP, gossip and Raft behave as the textbooks say, and that their
 //! properties catch broken versions.
 
+use std::assert_matches;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -145,8 +146,7 @@ fn a_lasting_fault_is_reported_as_a_missed_deadline() {
         ("raft", "at 1 s crash S2; at 1 s crash S3", "Progress: the leader, Vega, cannot reach a majority"),
     ] {
         let failures = play(id, set).failures();
-        assert!(
-            matches!(&failures[..], [it] if it.starts_with(start) && it.contains("deadline")),
+        assert_matches!(&failures[..], [it] if it.starts_with(start) && it.contains("deadline"),
             "{set}: {failures:?}"
         );
     }

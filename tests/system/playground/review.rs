@@ -1,5 +1,6 @@
 //! Tests *What can go wrong?* on imported diagrams.
 
+use std::assert_matches;
 use std::sync::Arc;
 
 use lightcone_app::lab::drawing::review::{self, Kind, List, Question, Status};
@@ -233,7 +234,7 @@ fn an_answer_to_a_question_wins_over_a_general_one() {
         let mut model = opened(&text);
         let repeat = find(&model, Kind::HappensTwice).unwrap();
         let implied = repeat.status(&plan(&model));
-        assert!(matches!(implied, Status::SameProcess | Status::ChangesNothing), "{text}");
+        assert_matches!(implied, Status::SameProcess | Status::ChangesNothing, "{text}");
         assert_eq!(crash.status(&plan(&model)), Status::CanHappen, "{text}");
         for (given, shown) in [(Status::Handled, Status::Handled), (Status::Open, implied)] {
             review::answer(&mut model, &crash, given);

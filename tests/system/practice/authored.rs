@@ -1,6 +1,8 @@
 //! Tests practice problems based on an author's figure: their answer keys, the linter's diagnostics, and the
 //! explanatory note on total order.
 
+use std::assert_matches;
+
 use lightcone_analysis::practice::{Answer, Kind, Problem, Size};
 use lightcone_app::lesson_file;
 use lightcone_app::practice::{Attempt, Feedback, authored};
@@ -87,7 +89,7 @@ fn restored_drawing_keeps_the_names_of_the_figure() {
     assert_eq!(run.lanes, ["Alice", "Bob", "Carol"]);
     assert_eq!(String::from_iter(run.events.iter().map(|event| event.name.as_str())), "abcdef");
     attempt.toggle(Feedback::Key);
-    assert!(matches!(attempt.shown(), Answer::Run(key) if key.lanes == run.lanes));
+    assert_matches!(attempt.shown(), Answer::Run(key) if key.lanes == run.lanes);
 }
 
 #[test]
@@ -102,8 +104,7 @@ fn expected_delivery_order_follows_the_explicit_deliver_events() {
     ] {
         let source = format!("{figure}{deliveries}");
         let problem = authored::problem(Kind::Delivery, &source, "").expect("a problem");
-        assert!(
-            matches!(problem.key(), Answer::Delivery { holds, .. } if holds == wanted.map(Some)),
+        assert_matches!(problem.key(), Answer::Delivery { holds, .. } if holds == wanted.map(Some),
             "{source}"
         );
         assert_eq!(lint("delivery", &source), "t.md: no problems\n");

@@ -1,6 +1,8 @@
 //! Tests that programs which are invalid, never terminate or would exhaust memory stop with an error message
 //! and a line number.
 
+use std::assert_matches;
+
 use lightcone_course::scenes::{RunSpec, sandbox};
 use lightcone_engine::base::Seed;
 use lightcone_engine::sim::{Ended, Settings};
@@ -80,7 +82,7 @@ fn invalid_program_is_rejected_with_a_line_number() {
             mistake.line == line && format!("{} {}", mistake.what, mistake.help).contains(words),
             "{mistake:?}"
         );
-        assert!(matches!(finish(&spec(&text)).ended(), Some(Ended::Halted(_))), "{words}");
+        assert_matches!(finish(&spec(&text)).ended(), Some(Ended::Halted(_)), "{words}");
     }
 }
 

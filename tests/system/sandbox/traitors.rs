@@ -3,6 +3,7 @@
 //!
 //! The searches with traitors are tested in `tests/sweeps/sandbox/traitors.rs`.
 
+use std::assert_matches;
 use std::collections::BTreeSet;
 
 use lightcone_course::explore::searcher::random_faults::{Attempts, RandomFaults};
@@ -163,7 +164,7 @@ fn invariant_check_is_told_which_nodes_are_honest() {
             + &check.replace("== EXPECTED", &format!(".to_vec() == vec!{expected}"));
         assert_eq!(sandbox::check(&text), Ok(()));
         let searched = RandomFaults::new(&spec(&text), 1_000, Some(2)).advance(usize::MAX);
-        assert!(matches!(searched, Some(Searched::NoneFound(_))), "{header}");
+        assert_matches!(searched, Some(Searched::NoneFound(_)), "{header}");
     }
 }
 

@@ -1,6 +1,8 @@
 //! Tests checks, handlers and unit tests that a run would not normally call. Each must be run, rejected or
 //! warned about, and never silently reported as passing.
 
+use std::assert_matches;
+
 use lightcone_app::{Model, Msg, screen};
 use lightcone_course::scenes::Verdict;
 use lightcone_course::scenes::sandbox::{self, Review};
@@ -137,8 +139,7 @@ fn program_with_uncalled_helpers_or_ineffective_checks_runs_with_a_warning() {
     for (text, line, words) in cases {
         assert_eq!((sandbox::check(&text), finish(&spec(&text)).halt().is_some()), (Ok(()), false), "{text}");
         let warnings = Review::of(&spec(&text)).warnings;
-        assert!(
-            matches!(&warnings[..], [it] if it.line == line && it.what.contains(words)),
+        assert_matches!(&warnings[..], [it] if it.line == line && it.what.contains(words),
             "{warnings:?}\n{text}"
         );
     }

@@ -54,7 +54,7 @@ impl Program for Talkative {
 
     fn message(&mut self, from: NodeId, incoming: &Incoming<'_>, cx: &mut Context<'_>) {
         self.turn(cx, |program, cx| program.message(from, incoming, cx));
-        self.kept = Some(incoming.received()).filter(|_| self.delivers);
+        self.kept = self.delivers.then_some(incoming.received());
     }
 
     fn overhear(&mut self, overheard: &Overheard<'_>, cx: &mut Context<'_>) {

@@ -1,6 +1,8 @@
 //! Tests persistent state: links to an exact state, saved sessions, and the state of previously visited
 //! scenes.
 
+use std::assert_matches;
+
 use super::*;
 
 #[test]
@@ -40,7 +42,7 @@ fn invalid_link_opens_a_dialog_and_leaves_the_session_unchanged() {
     ] {
         model.dispatch(Msg::Close);
         model.dispatch(Msg::Open(bad.to_owned()));
-        assert!(matches!(&model.dialog, Some(Dialog::BadLink(why)) if why.len() > 20), "{bad:.40}");
+        assert_matches!(&model.dialog, Some(Dialog::BadLink(why)) if why.len() > 20, "{bad:.40}");
         assert_eq!(hash(&model), before);
     }
 }

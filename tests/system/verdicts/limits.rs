@@ -1,6 +1,8 @@
 //! Tests that the solver's self-imposed limits do not hide simple bugs, and that a limited verdict starts by
 //! stating the limit.
 
+use std::assert_matches;
+
 use lightcone_course::board::FailureEnding;
 use lightcone_course::explore::solver::Verdict;
 
@@ -73,7 +75,7 @@ fn solver_reaches_a_verdict_for_long_running_programs() {
         &["Proved: no check fails in any order of events"],
     );
     let start = board(include_str!("late-expiry.txt"), "lose 1, ring 3");
-    assert!(matches!(search(&start).0, Verdict::BreakableLater(run) if run.close == FailureEnding::TimeUp));
+    assert_matches!(search(&start).0, Verdict::BreakableLater(run) if run.close == FailureEnding::TimeUp);
     assert_verdict_contains(
         include_str!("fast-tick.txt"),
         "",

@@ -1,6 +1,8 @@
 //! Tests the runs of a submission: their faults, operation histories and score, and the effect of manual
 //! interventions.
 
+use std::assert_matches;
+
 use lightcone_analysis::history::{Action as Operation, History, Level};
 use lightcone_course::challenge::{self, BreachKind, nth_run};
 use lightcone_course::explore::searcher::{self, Searched};
@@ -133,7 +135,7 @@ fn random_search_finds_duplicate_ids_when_the_counter_is_not_persisted() {
     let mut search =
         searcher::start(&spec(&text("ids", "wrong-counter-in-memory"))).expect("a run").expect("a search");
     let searched = std::iter::repeat_with(|| search.advance(1_000)).flatten().next();
-    assert!(matches!(searched, Some(Searched::Counterexample { claim, .. }) if claim.id == "rule"));
+    assert_matches!(searched, Some(Searched::Counterexample { claim, .. }) if claim.id == "rule");
 }
 
 #[test]

@@ -47,9 +47,7 @@ pub fn command(files: &[File]) -> Command {
 pub fn run(files: &[File], node: &mut Command) -> Counts {
     let watch = say::Stopwatch::start();
     let (succeeded, output) = match node.output() {
-        Ok(it) => {
-            (it.status.success(), String::from_utf8_lossy(&[it.stdout, it.stderr].concat()).into_owned())
-        }
+        Ok(it) => (it.status.success(), String::from_utf8_lossy_owned([it.stdout, it.stderr].concat())),
         Err(why) => (false, format!("cannot start node: {why}")),
     };
     let mut counts = Counts::default();

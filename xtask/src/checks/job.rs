@@ -37,7 +37,7 @@ impl Job {
 
 /// Returns what the job called `name` has printed.
 pub fn output(name: &str) -> String {
-    String::from_utf8_lossy(&fs::read(log(name)).unwrap_or_default()).into_owned()
+    String::from_utf8_lossy_owned(fs::read(log(name)).unwrap_or_default())
 }
 
 /// Starts a job that continues after this process has ended. Nobody reads its result.

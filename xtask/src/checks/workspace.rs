@@ -63,7 +63,7 @@ impl Workspace {
         let packages = metadata["packages"].as_array().into_iter().flatten();
         for package in packages.filter(|package| package["name"] != super::native::UNITS) {
             let manifest = text(&package["manifest_path"]);
-            let folder = manifest.strip_prefix(&root).unwrap_or(&manifest).replace('\\', "/");
+            let folder = manifest.trim_prefix(&root).replace('\\', "/");
             let folder = folder.trim_start_matches('/').trim_end_matches("Cargo.toml");
             workspace.folders.insert(text(&package["name"]), folder.to_owned());
             for dependency in package["dependencies"].as_array().into_iter().flatten() {

@@ -41,7 +41,7 @@ fn chunk_section(chunk: &[u8]) -> Vec<u8> {
 fn manifest(cargo_toml: &str) -> TaskResult<String> {
     let mut package = cargo_toml.lines().skip_while(|line| *line != "[workspace.package]");
     let version = package
-        .find_map(|line| line.strip_prefix("version = \"")?.strip_suffix('"'))
+        .find_map(|line| line.strip_circumfix("version = \"", '"'))
         .ok_or("Cargo.toml has no `version` below `[workspace.package]`.")?;
     let fields = [("$VERSION", version), ("$LICENSE", env!("CARGO_PKG_LICENSE"))];
     // Use a text template, because the order of the conditions in `exports` matters and `serde_json` sorts

@@ -62,7 +62,7 @@ fn build(listed: &[&str]) -> TaskResult<BTreeMap<String, String>> {
             }
             None => {}
         }
-        let text = String::from_utf8_lossy(&read(&path)?).into_owned();
+        let text = String::from_utf8_lossy_owned(read(&path)?);
         // Store pictures as Base64 text, which every package format can hold.
         for picture in text.lines().filter_map(picture) {
             let bytes = read(&resolve(&path, picture))?;

@@ -37,7 +37,7 @@ pub fn script(files: &Files, main: &Program, judge: &Program) -> TaskResult<Stri
     let modules = files.0.iter().filter(|(name, _)| {
         [&main.wasm, &judge.wasm].contains(name) || POINTS.iter().any(|point| is_needed_by(point, name))
     });
-    let lessons = files.0.keys().filter_map(|name| name.strip_prefix("lessons/")?.strip_suffix(".md"));
+    let lessons = files.0.keys().filter_map(|name| name.strip_circumfix("lessons/", ".md"));
     let manifest = json!({
         "main": main.wasm,
         "judge": judge.wasm,

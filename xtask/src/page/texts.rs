@@ -105,7 +105,7 @@ fn about_faults() -> TaskResult<Vec<(String, String)>> {
 /// Extracts a Rust file's module documentation, starting at its first heading.
 fn sections(rust: &str) -> String {
     let comment = rust.lines().map_while(|line| line.strip_prefix("//!"));
-    let lines = comment.map(|line| line.strip_prefix(' ').unwrap_or(line));
+    let lines = comment.map(|line| line.trim_prefix(' '));
     lines.skip_while(|line| !line.starts_with("# ")).fold(String::new(), |text, line| text + line + "\n")
 }
 

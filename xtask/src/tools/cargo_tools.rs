@@ -169,7 +169,7 @@ fn folder_of(program: &Path) -> PathBuf {
 fn locked_version<'lock>(lock: &'lock str, package: &str) -> Option<&'lock str> {
     let name = format!("name = \"{package}\"");
     let mut lines = lock.lines().skip_while(|line| *line != name).skip(1);
-    lines.next()?.strip_prefix("version = \"")?.strip_suffix('"')
+    lines.next()?.strip_circumfix("version = \"", '"')
 }
 
 #[cfg(test)]

@@ -55,7 +55,7 @@ impl Backup {
                     Draft { at: 0, editor: DRAW, text: &value }.write(),
                 )),
                 Some(MergePolicy::Draft) => Draft::read(&value).map(|draft| {
-                    let editor = draft.editor.strip_prefix(&attempt).unwrap_or(draft.editor);
+                    let editor = draft.editor.trim_prefix(&attempt);
                     (key, Draft { editor, ..draft }.write())
                 }),
                 Some(_) => Some((key, value)),

@@ -275,8 +275,8 @@ pub fn step(model: &Model) -> Option<StepView> {
         },
         controls: step.run.as_ref().map(|shown| offered(model, &shown.controls.settings)).unwrap_or_default(),
         exercise: step.exercise.clone(),
-        way_around: Some(next.clone()).filter(|_| asks && is_task && !is_solved),
-        next: Some(next).filter(|_| is_answered || asks && is_solved),
+        way_around: (asks && is_task && !is_solved).then(|| next.clone()),
+        next: (is_answered || asks && is_solved).then_some(next),
         is_picked,
     })
 }

@@ -1,6 +1,7 @@
 //! Tests the interleaving search against a search that uses the full engine, and by replaying its
 //! counterexamples.
 
+use std::assert_matches;
 use std::collections::{BTreeSet, VecDeque};
 
 use lightcone_engine::sim::{Choice, Settings};
@@ -84,7 +85,7 @@ fn counterexample_found_by_the_search_can_be_replayed_in_the_simulator() {
         while engine.step().is_ok() {}
         let found = spec.findings(&engine, true);
         let finding = found.iter().find(|finding| finding.claim.id == "burns-once").expect("a claim");
-        assert!(matches!(finding.verdict, Verdict::Broken(_)), "{:?}", finding.verdict);
+        assert_matches!(finding.verdict, Verdict::Broken(_), "{:?}", finding.verdict);
     }
     // With persisted idempotency keys, the thruster burns at most once despite losses and crashes between
     // turns.

@@ -253,7 +253,7 @@ fn catalogue_word(label: &str) -> Option<String> {
     words.find(|word| {
         let hole = |sign: &str| {
             let (before, after) = word.split_once(sign)?;
-            label.strip_prefix(before)?.strip_suffix(after)
+            label.strip_circumfix(before, after)
         };
         let number =
             label.strip_prefix(word.as_str()).and_then(|rest| rest.strip_prefix(' ')).or_else(|| hole("{n}"));

@@ -111,7 +111,7 @@ impl List {
                 }
                 continue;
             }
-            if let Some(title) = text.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')) {
+            if let Some(title) = text.strip_circumfix('[', ']') {
                 part = title.trim();
                 continue;
             }

@@ -145,6 +145,8 @@ impl TaskKeys {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use crate::lesson::{Lesson, Task};
     use crate::scenes::find;
 
@@ -167,7 +169,7 @@ mod tests {
             let steps = Lesson::parse("t.md", &text, find("raft").expect("a scene")).expect(keys).steps;
             assert!(format!("{:?}", steps[0].task).starts_with(kind), "{keys}");
             assert_eq!(steps[0].task.is_goal(), is_goal, "{keys}");
-            assert!(matches!(steps[1].task, Task::Text), "{keys}");
+            assert_matches!(steps[1].task, Task::Text, "{keys}");
         }
     }
 }

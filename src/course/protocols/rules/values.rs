@@ -75,7 +75,7 @@ pub(crate) fn record_printed(line: &str, cx: &mut Context<'_>) -> bool {
 
 /// Reads a value in Rust's `Debug` format. `@2` is the node with index 2.
 pub(super) fn from_debug(text: &str) -> RuleValue {
-    let inside = |open: &str, close: char| text.strip_prefix(open)?.strip_suffix(close);
+    let inside = |open: &str, close: char| text.strip_circumfix(open, close);
     if let Some(value) = inside("Some(", ')') {
         return from_debug(value);
     }

@@ -134,7 +134,7 @@ static CLAIMS: [Claim; 3] = [
         says: say!("claim.audit.adds-up"),
         scope: Scope::ThisRun,
         check: |run| match sum(run.trace()) {
-            Some(event) => Verdict::unless(Some(event).filter(|_| !is_whole(run.trace(), event))),
+            Some(event) => Verdict::unless((!is_whole(run.trace(), event)).then_some(event)),
             None => Verdict::Undecided,
         },
     },
@@ -148,7 +148,7 @@ static CLAIMS: [Claim; 3] = [
                 return Verdict::Holds;
             };
             let is_right = is_whole(trace, sum) && cut(run).is_consistent(run.causality());
-            Verdict::unless(Some(sum).filter(|_| !is_right))
+            Verdict::unless((!is_right).then_some(sum))
         },
     },
     Claim {

@@ -170,7 +170,7 @@ static CLAIMS: [Claim; 8] = [
                 Some((reading, answer)) => {
                     let numbers = [reading, answer].map(|event| run.causality().lamport(event));
                     let is_so = numbers == [2, 3] && run.are_concurrent(reading, answer);
-                    Verdict::unless(Some(reading.max(answer)).filter(|_| !is_so))
+                    Verdict::unless((!is_so).then_some(reading.max(answer)))
                 }
                 None => Verdict::Undecided,
             }

@@ -179,7 +179,7 @@ fn warned(run: &Evidence<'_>) -> Verdict {
         return Verdict::by_the_end(run.is_over, false);
     };
     let has_dodged = run.engine.program::<Lookout>(DRACO).is_some_and(|draco| draco.has_dodged);
-    Verdict::unless(Some(meeting).filter(|_| !has_dodged || trace.at(meeting) > IMPACT + NEGLIGIBLE))
+    Verdict::unless((!has_dodged || trace.at(meeting) > IMPACT + NEGLIGIBLE).then_some(meeting))
 }
 
 const fn law<const NTH: usize>(id: &'static str, says: &'static str) -> Claim {

@@ -122,7 +122,7 @@ static CLAIMS: [Claim; 4] = [
         says: say!("claim.inquiry.could-not-know"),
         scope: Scope::ThisRun,
         check: |run| match (happened(run, HOT), happened(run, TURN)) {
-            (Some(hot), Some(turn)) => Verdict::unless(Some(turn).filter(|_| run.is_before(hot, turn))),
+            (Some(hot), Some(turn)) => Verdict::unless(run.is_before(hot, turn).then_some(turn)),
             _ => Verdict::Undecided,
         },
     },
@@ -131,7 +131,7 @@ static CLAIMS: [Claim; 4] = [
         says: say!("claim.inquiry.knew-then"),
         scope: Scope::ThisRun,
         check: |run| match (happened(run, HOT), happened(run, STOP)) {
-            (Some(hot), Some(stop)) => Verdict::unless(Some(stop).filter(|_| !run.is_before(hot, stop))),
+            (Some(hot), Some(stop)) => Verdict::unless((!run.is_before(hot, stop)).then_some(stop)),
             _ => Verdict::Undecided,
         },
     },
@@ -142,7 +142,7 @@ static CLAIMS: [Claim; 4] = [
         check: |run| match (happened(run, HOT), happened(run, TURN)) {
             (Some(hot), Some(turn)) => {
                 let number = |event| run.causality().lamport(event);
-                Verdict::unless(Some(turn).filter(|_| number(hot) >= number(turn)))
+                Verdict::unless((number(hot) >= number(turn)).then_some(turn))
             }
             _ => Verdict::Undecided,
         },

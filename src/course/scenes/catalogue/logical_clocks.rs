@@ -122,7 +122,7 @@ static CLAIMS: [Claim; 1] = [Claim {
     check: |run| match (first(run, S1, EventKind::Local), first(run, S2, EventKind::Send)) {
         (Some(photo), Some(send)) => {
             let count = |event| run.causality().lamport(event);
-            Verdict::unless(Some(photo.max(send)).filter(|_| count(photo) > count(send)))
+            Verdict::unless((count(photo) > count(send)).then_some(photo.max(send)))
         }
         _ => Verdict::Undecided,
     },

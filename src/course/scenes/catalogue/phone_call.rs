@@ -195,7 +195,7 @@ static CLAIMS: [Claim; 4] = [
                 trace.events().find(is_it)
             };
             match (first(WHEELS_OFF), first(TURN)) {
-                (Some(off), Some(turn)) => Verdict::unless(Some(turn).filter(|_| turn < off)),
+                (Some(off), Some(turn)) => Verdict::unless((turn < off).then_some(turn)),
                 // The satellite turned while its wheels were still on.
                 (None, Some(turn)) => Verdict::Broken(Some(turn)),
                 _ => Verdict::Undecided,

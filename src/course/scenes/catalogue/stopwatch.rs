@@ -288,7 +288,7 @@ static CLAIMS: [Claim; 6] = [
             };
             let waited = trace.at(gave_up).since(trace.at(pull));
             let is_in_time = (PATIENCE..=PATIENCE + LOOKS_EVERY).contains(&waited);
-            Verdict::unless(Some(gave_up).filter(|_| !is_in_time))
+            Verdict::unless((!is_in_time).then_some(gave_up))
         },
     },
     Claim {

@@ -230,7 +230,7 @@ fn stage(dials: Dials<'_>) -> Stage {
         // With three worlds, the default for ties would obscure that no decision rule can work.
         let trusts = of > 1;
         let pact = Pact { commander: world.first, lieutenants: count - 1, is_signed, trusts, until: UNTIL };
-        let lie = Some(world.lie.clone()).filter(|_| world.liar == Some(node));
+        let lie = (world.liar == Some(node)).then(|| world.lie.clone());
         Box::new(Oral::new(node, pact, world.burns, lie))
     };
     Stage {

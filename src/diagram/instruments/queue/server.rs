@@ -75,7 +75,7 @@ pub(super) fn read(input: &Input<'_>) -> Result<ServerQueue, String> {
     };
     let fall = |event: &EventId| {
         let age = input.now().since(trace.at(*event)).0 as f64 / REJECTION_DISPLAY_TIME.0 as f64;
-        Some((plain(trace.message(*event)?), age)).filter(|_| age < 1.0)
+        (age < 1.0).then_some((plain(trace.message(*event)?), age))
     };
     let held = |card: &NodeCard| count(input.row(card.node, spec.option("held")?));
     Ok(ServerQueue {

@@ -104,7 +104,7 @@ fn height(track: Rect) -> f64 {
 pub(super) fn overlap(rows: &Rows<'_>, node: NodeId) -> Option<f64> {
     let is_holder =
         rows.roles.tenures.iter().any(|tenure| tenure.node == node && tenure.from == TrueTime::ZERO);
-    Some(height(rows.track(node)?) / 2.0 + 2.0).filter(|_| is_holder && has_timeout(rows.input, node))
+    (is_holder && has_timeout(rows.input, node)).then_some(height(rows.track(node)?) / 2.0 + 2.0)
 }
 
 /// Draws one timeout bar and returns its end point, or `None` if it is not visible.

@@ -169,7 +169,7 @@ impl Column {
             let mut value = engine.chip(message, payload).unwrap_or_else(|| {
                 Item::new(trace.sent(message).map(|it| trace.label(it)).unwrap_or_default())
             });
-            value.text = gist(value.text.strip_prefix(kind).unwrap_or(&value.text)).to_owned();
+            value.text = gist(value.text.trim_prefix(kind)).to_owned();
             let note = input.spec.option("note").and_then(|name| {
                 let json = field(name)?.to_string().replace("null", NONE);
                 Some(format!("{name}: {}", gist(&json)))

@@ -1,5 +1,6 @@
 //! Tests that run small programs on the engine and check the resulting trace.
 
+use std::assert_matches;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
@@ -328,10 +329,9 @@ fn invalid_action_is_rejected_without_changing_the_run() {
     assert_eq!((engine.trace().hash(), engine.tape().clone()), before);
     let tape = Tape::new(vec![super::Action { after_turn: 1, act: Act::Restart(B) }]).expect("in order");
     let mut strict = Engine::with_tape(Arc::new(setup()), tape.clone(), false);
-    assert!(
-        matches!(finish(&mut strict), Ended::Refused(why) if why.contains("after step 1") && why.contains("b is not down"))
+    assert_matches!(finish(&mut strict), Ended::Refused(why) if why.contains("after step 1") && why.contains("b is not down")
     );
-    assert!(matches!(finish(&mut strict), Ended::Refused(_)), "asking again gives the same answer");
+    assert_matches!(finish(&mut strict), Ended::Refused(_), "asking again gives the same answer");
     strict.act(&Act::Crash(B)).expect("b is up");
     let crash = super::Action { after_turn: 1, act: Act::Crash(B) };
     assert_eq!(strict.tape().actions(), [crash], "what is done instead takes its place");
@@ -344,7 +344,7 @@ fn invalid_action_is_rejected_without_changing_the_run() {
 fn reaching_the_event_limit_ends_the_run_with_an_explanation() {
     let limits = Limits { events: 500, ..Limits::default() };
     let mut engine = Engine::new(Arc::new(Setup { limits, ..setup() }));
-    assert!(matches!(finish(&mut engine), Ended::Limit(why) if why.contains("500 events")));
+    assert_matches!(finish(&mut engine), Ended::Limit(why) if why.contains("500 events"));
 }
 
 #[test]
@@ -379,7 +379,7 @@ fn seeking_to_the_end_succeeds_after_a_run_hits_the_memory_limit() {
             break ended;
         }
     };
-    assert!(matches!(&ended, Ended::Limit(why) if why.contains("memory")), "{ended}");
+    assert_matches!(&ended, Ended::Limit(why) if why.contains("memory"), "{ended}");
     let end = recording.position();
     assert!(end.turn > 4_096, "it was measured before, and it was not too much");
     recording.seek(Position { turn: 17, actions: 0 }).expect("it was there");
@@ -434,7 +434,7 @@ impl Program for Misled {
 #[test]
 fn message_to_an_unknown_node_is_logged_instead_of_sent() {
     let mut engine = Engine::new(Arc::new(Setup { spawn: Arc::new(|_| Box::new(Misled)), ..setup() }));
-    assert!(matches!(finish(&mut engine), Ended::Idle | Ended::Horizon));
+    assert_matches!(finish(&mut engine), Ended::Idle | Ended::Horizon);
     assert_eq!(engine.trace().messages(), 0);
     let said: Vec<&str> = engine.trace().log(A).map(|line| line.text.as_str()).collect();
     assert!(said.iter().any(|line| line.contains("the address of node 77")), "{said:?}");

@@ -196,7 +196,7 @@ fn branch_label(language: Language, opening: &str) -> String {
         Language::Mermaid => label::plain(rest),
         Language::PlantUml => plantuml::branch_text(rest),
     };
-    let inside = text.strip_prefix('[').and_then(|it| it.strip_suffix(']')).filter(|it| !it.contains(']'));
+    let inside = text.strip_circumfix('[', ']').filter(|it| !it.contains(']'));
     match inside.unwrap_or(&text).trim() {
         "" => keyword.to_owned(),
         text => text.to_owned(),

@@ -69,7 +69,7 @@ pub(super) fn split_outside_quotes(mut text: &str, sign: char) -> Vec<&str> {
 /// Trims `text`, and removes single or double quotation marks around it.
 pub(super) fn unquoted(text: &str) -> &str {
     let text = text.trim();
-    ['"', '\''].into_iter().find_map(|mark| text.strip_prefix(mark)?.strip_suffix(mark)).unwrap_or(text)
+    ['"', '\''].into_iter().find_map(|mark| text.strip_circumfix(mark, mark)).unwrap_or(text)
 }
 
 /// Returns the statement for which a library's macro stands, such as `LambdaParticipant(id, "Name")` of the

@@ -59,7 +59,7 @@ impl Value {
     /// Returns the sources of the entries, if the value is JSON in the given brackets.
     fn entries(&self, [open, close]: [char; 2]) -> Option<Vec<&str>> {
         let Self::Text(text) = self else { return None };
-        let mut entries = split_outside_quotes(text.strip_prefix(open)?.strip_suffix(close)?, ',');
+        let mut entries = split_outside_quotes(text.strip_circumfix(open, close)?, ',');
         entries.pop_if(|last| last.is_empty());
         Some(entries)
     }

@@ -145,5 +145,5 @@ pub(super) fn quoted(line: &str) -> String {
 
 /// Strips the double quotes around `name`, or returns `None` if it is not quoted.
 pub(super) fn unquoted(name: &str) -> Option<&str> {
-    name.strip_prefix('"')?.strip_suffix('"')
+    name.strip_circumfix('"', '"')
 }

@@ -264,9 +264,7 @@ fn message(line: &str) -> Option<Vec<Statement>> {
         ArrowDirection::Backward => right.starts_with('-'),
         _ => left.ends_with('-') || sign.contains("--"),
     };
-    let right =
-        if way == ArrowDirection::Backward { right.strip_prefix('-').unwrap_or(right) } else { right }
-            .trim_start();
+    let right = if way == ArrowDirection::Backward { right.trim_prefix('-') } else { right }.trim_start();
     let bare = right.trim_start_matches(['+', '-']);
     // `()` joins an arrow to the middle of a lifeline.
     let left = id(left.trim_end_matches(['-', ' ']).trim_end_matches("()"))?;

@@ -51,7 +51,7 @@ fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
 
 /// Returns the execution name if `line` is an execution header.
 fn name(line: &str) -> Option<&str> {
-    line.trim().strip_prefix(EXECUTION.0)?.strip_suffix(EXECUTION.1).map(str::trim)
+    line.trim().strip_circumfix(EXECUTION.0, EXECUTION.1).map(str::trim)
 }
 
 /// Splits a file into named executions.

@@ -78,7 +78,7 @@ const CONTAINER_FORMATS: [ContainerFormat; 4] = [
 impl ContainerFormat {
     /// Detects the container format from the start of a file.
     fn of(text: &Text<'_>) -> Option<&'static Self> {
-        let head = Some(text.head()).filter(|_| text.whole().trim_start().starts_with(['{', '[']))?;
+        let head = text.whole().trim_start().starts_with(['{', '[']).then_some(text.head())?;
         CONTAINER_FORMATS.iter().find(|way| way.marks.iter().all(|mark| head.contains(mark)))
     }
 }

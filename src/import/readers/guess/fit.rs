@@ -92,7 +92,7 @@ pub(crate) fn owners(log: &Log) -> Option<Vec<u16>> {
             let mut first = same.iter().map(|(_, event)| *event).filter(|&event| is_first(event));
             if let Some(event) = first.next() {
                 let is_open = first.next().is_some() || owners[event as usize].is_some();
-                owners[event as usize] = Some(host).filter(|_| !is_open);
+                owners[event as usize] = (!is_open).then_some(host);
                 if is_open {
                     return None;
                 }

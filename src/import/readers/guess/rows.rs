@@ -112,7 +112,7 @@ impl<'a> EventObject<'a> {
                 Some(before) if value.starts_with('{') && !is_taken && depth < MAX_DEPTH => {
                     let before = before.clone();
                     // A span named `node` describes a node.
-                    let node = Some(value).filter(|_| before == SPAN).and_then(node_of);
+                    let node = (before == SPAN).then_some(value).and_then(node_of);
                     let path = node.as_ref().map_or(path.clone(), |node| format!("{path} {node}").into());
                     self.take(value, (&path, &node.unwrap_or(before)), depth + 1, names)?;
                 }

@@ -291,8 +291,7 @@ impl<'a> NoteFormatter<'a> {
             Edn::Text(text) => {
                 // Add a pair of quotes to a string that collides with an EDN-only value, even if it is
                 // already quoted.
-                let mut inner =
-                    std::iter::successors(Some(&**text), |it| it.strip_prefix('"')?.strip_suffix('"'));
+                let mut inner = std::iter::successors(Some(&**text), |it| it.strip_circumfix('"', '"'));
                 if inner.any(|it| self.foreign.contains(it)) {
                     format!("\"{text}\"")
                 } else {

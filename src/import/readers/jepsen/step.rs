@@ -148,7 +148,7 @@ impl Step {
         };
         // `{:process 0 :type :invoke` is a map.
         let does = words.next().filter(|_| !process.ends_with(":type"))?;
-        let rest = text[does.as_ptr().addr() - text.as_ptr().addr() + does.len()..].trim();
+        let rest = text[text.substr_range(does)?.end..].trim();
         let mut parser = Parser::new(rest, 0);
         let mut step = Self {
             process: process.trim_start_matches(':').to_owned(),

@@ -191,7 +191,13 @@ pub(super) fn name_of(text: &str) -> Option<String> {
 /// Decodes hexadecimal bytes, stopping at the first invalid digit.
 pub(super) fn bytes(digits: &str) -> Vec<u8> {
     let digit = |byte: u8| char::from(byte).to_digit(16).map(|digit| digit as u8);
-    digits.as_bytes().chunks_exact(2).map_while(|pair| Some(digit(pair[0])? << 4 | digit(pair[1])?)).collect()
+    digits
+        .as_bytes()
+        .as_chunks()
+        .0
+        .iter()
+        .map_while(|&[high, low]| Some(digit(high)? << 4 | digit(low)?))
+        .collect()
 }
 
 impl Fate<'_> {

@@ -36,7 +36,7 @@ fn field(line: &str) -> (&str, Option<(&str, &str)>) {
     let line = text::without_origin(line).unwrap_or(line);
     let pair = line.split_once(':').map(|(name, value)| {
         let value = value.trim().trim_end_matches(',');
-        (name.trim_end(), value.strip_prefix('\'').and_then(|it| it.strip_suffix('\'')).unwrap_or(value))
+        (name.trim_end(), value.strip_circumfix('\'', '\'').unwrap_or(value))
     });
     (line, pair)
 }

@@ -90,7 +90,7 @@ fn printed_states<'a>(text: &'a Text<'_>) -> Vec<State<'a>> {
 /// Parses the state number and action name from a header such as
 /// `State 2: <SendMsg line 118, col 3 to line 128, col 32 of module M>`. The output of `-tool` omits `State`.
 fn state_number(line: &str) -> Option<(u32, &str)> {
-    let (number, action) = line.strip_prefix("State ").unwrap_or(line).split_once(": ")?;
+    let (number, action) = line.trim_prefix("State ").split_once(": ")?;
     let action = action.strip_prefix('<')?.trim_end().strip_suffix('>')?;
     Some((number.parse().ok()?, action.split(" line ").next().unwrap_or(action)))
 }
@@ -101,7 +101,7 @@ fn is_name(name: &str) -> bool {
 
 /// Adds a line to a state, either as a new variable or as a continuation of the previous value.
 fn take<'a>(state: &mut State<'a>, line: u32, text: &'a str) {
-    let variable = text.strip_prefix("/\\ ").unwrap_or(text).split_once(" = ");
+    let variable = text.trim_prefix("/\\ ").split_once(" = ");
     match variable.filter(|(name, _)| is_name(name)) {
         Some((name, value)) => state.variables.push((line, name.into(), value.trim().into())),
         None => {

@@ -40,7 +40,7 @@ pub(crate) fn link(path: &str) -> El {
 pub(crate) fn view(host: Host, path: &str) -> Vec<El> {
     let exam = match Exam::parse(path) {
         Ok(exam) => exam,
-        Err(why) => return vec![setup::view(Some(why).filter(|_| !path.is_empty()))],
+        Err(why) => return vec![setup::view((!path.is_empty()).then_some(why))],
     };
     let at = storage::setting(&EXAM_POSITION.of(&exam.path())).and_then(|at| at.parse().ok()).unwrap_or(0);
     let desk = ExamScreen {

@@ -98,8 +98,7 @@ fn append(target: &El, name: &str, markdown: &str, contents: &El) {
 
 /// Builds the image that `line` describes, if any. The CSS reserves the image's space while it loads.
 fn picture(line: &str) -> Option<El> {
-    let (description, name) =
-        line.trim_end().strip_prefix("![")?.strip_suffix(".webp)")?.split_once("](pictures/")?;
+    let (description, name) = line.trim_end().strip_circumfix("![", ".webp)")?.split_once("](pictures/")?;
     let image = el("img").class("guide-picture").attr("alt", description);
     let (own, place) = (image.clone(), format!("guides/pictures/{name}.webp.txt"));
     spawn_local(async move {

@@ -34,7 +34,7 @@ pub(crate) fn remove(id: &str) {
 /// browsers add to repeated downloads.
 pub(crate) fn is_file_name(name: &str) -> bool {
     let name = name.to_ascii_lowercase();
-    let between = name.strip_prefix("course").and_then(|rest| rest.strip_suffix(".txt"));
+    let between = name.strip_circumfix("course", ".txt");
     between.is_some_and(|it| it == ".txt" || it.bytes().all(|byte| b" ()0123456789".contains(&byte)))
 }
 

@@ -1,5 +1,7 @@
 //! Tests what the Lab's diagram shows and says while a defence resends, rejects or delays messages.
 
+use std::assert_matches;
+
 use lightcone_app::lab::rules::{self, panel};
 use lightcone_app::lab::{defence, fit, protocol};
 use lightcone_app::picture::PictureCache;
@@ -127,7 +129,7 @@ fn a_rejected_message_has_a_reason_and_no_dot() {
         let mut model = defended(opened(id), "secure", "counter");
         let (message, picture) = (first_with(&model, fate), on_laptop(&model));
         let arrows = Vec::from_iter(picture.arrows.iter().filter(|it| it.message == message));
-        assert!(matches!(arrows[..], [it] if it.kind == ArrowKind::Lost && it.received.is_none()), "{id}");
+        assert_matches!(arrows[..], [it] if it.kind == ArrowKind::Lost && it.received.is_none(), "{id}");
         assert!(labels(&picture, reason) > 0, "{id}");
 
         panel::set_wide(&mut model, true);

@@ -1,6 +1,8 @@
 //! Tests the mapping from files to checks on a mock workspace, and verifies its hard-coded names against the
 //! real one.
 
+use std::assert_matches;
+
 use serde_json::{Value, json};
 
 use super::*;
@@ -193,7 +195,7 @@ fn hard_coded_paths_and_package_names_exist_in_the_repository() {
     let files = ["www/lessons/crossed-letters.md", "www/matrix.txt", "www/notation.md"].map(str::to_owned);
     let plan = Plan::new(&real, &files);
     for binary in ["system", SWEEPS] {
-        assert!(matches!(plan.binaries[binary], Modules::Only(_)), "a module of tests/{binary} is missing");
+        assert_matches!(plan.binaries[binary], Modules::Only(_), "a module of tests/{binary} is missing");
     }
     assert_eq!(plan.lessons, set("crossed-letters"));
     // The page's package is recognised as WebAssembly only.

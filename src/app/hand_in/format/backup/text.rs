@@ -46,7 +46,7 @@ impl Backup {
         for line in &lines[1..] {
             let (word, key) = first_word(line);
             if let Some((text, (_, value))) = line.strip_prefix('|').zip(open.as_mut()) {
-                value.push(text.strip_prefix(' ').unwrap_or(text));
+                value.push(text.trim_prefix(' '));
             } else if word == ITEM || *line == END {
                 if let Some((key, value)) = open.replace((key, Vec::new())) {
                     backup.is_partial |= !backup.add(key, &value.join("\n"));

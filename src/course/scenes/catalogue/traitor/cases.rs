@@ -46,7 +46,7 @@ pub(super) fn failing_cases(count: u16, is_signed: bool) -> (usize, Vec<Case>) {
 
 fn is_wrong(count: u16, is_signed: bool, case: &Case) -> bool {
     let pact = Pact { commander: C, lieutenants: count - 1, is_signed, trusts: false, until: UNTIL };
-    let lie = |node| Some(case.lie.clone()).filter(|_| node == case.liar);
+    let lie = |node| (node == case.liar).then(|| case.lie.clone());
     let mut all: Vec<Oral> =
         NodeId::first(usize::from(count)).map(|node| Oral::new(node, pact, case.burns, lie(node))).collect();
     let tell = |all: &mut Vec<Oral>, from: NodeId, words: Vec<(NodeId, Told)>| {

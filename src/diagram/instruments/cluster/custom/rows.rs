@@ -79,7 +79,7 @@ pub(super) fn cells(widget: &Widget) -> Vec<Item> {
     cells.retain(|cell| !["", "false", "None", "{}", "[]"].contains(&cell.text.as_str()));
     // The cell's box replaces a tuple's parentheses.
     for cell in &mut cells {
-        if let Some(inner) = cell.text.strip_prefix('(').and_then(|it| it.strip_suffix(')')) {
+        if let Some(inner) = cell.text.strip_circumfix('(', ')') {
             cell.text = inner.to_owned();
         }
     }

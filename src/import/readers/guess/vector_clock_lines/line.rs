@@ -336,7 +336,7 @@ fn is_sentence(before: &str, beside: &str) -> bool {
 
 /// Returns whether the text is a bracketed time such as `[10:00]`, which resembles a clock entry.
 fn is_time_of_day(text: &str) -> bool {
-    let inside = text.strip_prefix(['[', '(']).and_then(|it| it.strip_suffix([']', ')']));
+    let inside = text.strip_circumfix(['[', '('], [']', ')']);
     let is_part = |part: &str| part.len() == 2 && part.bytes().all(|it| it.is_ascii_digit());
     inside.is_some_and(|time| time.contains(':') && time.split(':').all(is_part))
 }

@@ -72,10 +72,10 @@ fn entries<'a>(words: &[Word<'a>]) -> Option<Entries<'a>> {
     if list.len() > 1 {
         return Some(list);
     }
-    let pairs = words
-        .chunks_exact(2)
-        .enumerate()
-        .take_while(|(at, pair)| (*at == 0 || continues(&pair[0])) && pair[1].before.contains([':', '=']));
+    let pairs =
+        words.as_chunks::<2>().0.iter().enumerate().take_while(|(at, pair)| {
+            (*at == 0 || continues(&pair[0])) && pair[1].before.contains([':', '='])
+        });
     let map =
         BTreeMap::from_iter(pairs.map_while(|(_, pair)| Some((pair[0].text, pair[1].text.parse().ok()?))));
     (list.is_empty() && !map.is_empty()).then(|| map.into_iter().collect())

@@ -303,9 +303,8 @@ fn number(token: &str, is_json: bool) -> Option<Edn> {
     if let Ok(number) = token.parse() {
         return Some(Edn::Int(number));
     }
-    let plain = token.strip_suffix(['N', 'M']).unwrap_or(token);
-    let (sign, unsigned) =
-        plain.strip_prefix('-').map_or(("", plain.strip_prefix('+').unwrap_or(plain)), |it| ("-", it));
+    let plain = token.trim_suffix(['N', 'M']);
+    let (sign, unsigned) = plain.strip_prefix('-').map_or(("", plain.trim_prefix('+')), |it| ("-", it));
     let (mantissa, exponent) = unsigned.split_once(['e', 'E']).unwrap_or((unsigned, "0"));
     let (whole, fraction) = mantissa.split_once('.').unwrap_or((mantissa, ""));
     if whole.is_empty() || !whole.bytes().chain(fraction.bytes()).all(|it| it.is_ascii_digit()) {

@@ -291,7 +291,7 @@ fn outcome(page: Page, step: &StepView, feedback: &str) -> Option<El> {
     let Some(Outcome { said, is_right, verdict, .. }) = &step.outcome else {
         return right.map(|html| terms::prose(page, "said is-right", html));
     };
-    let said = said.strip_prefix(['"', '“']).and_then(|said| said.strip_suffix(['"', '”'])).unwrap_or(said);
+    let said = said.strip_circumfix(['"', '“'], ['"', '”']).unwrap_or(said);
     let said = said.replace('“', "‘").replace('”', "’");
     let said = say!("lesson.said", what = said.trim_end_matches('.'));
     let right = right.unwrap_or_default();
