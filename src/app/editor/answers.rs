@@ -9,6 +9,7 @@ use lightcone_engine::base::map_of;
 use lightcone_engine::sim::Trace;
 
 use super::{Editor, Version};
+use crate::lab::drawing::answers::rewritten;
 
 /// Returns whether `line` may be the comment that an outline gains to name its language.
 fn names_language(line: &str) -> bool {
@@ -48,7 +49,46 @@ pub(super) fn is_same_text(one: &str, other: &str) -> bool {
     significant_lines(one).eq(significant_lines(other)) && numbered(one).eq(numbered(other))
 }
 
+fn unanswered(text: &str) -> impl Iterator<Item = &str> {
+    significant_lines(text).filter(|line| addressed(line).is_none())
+}
+
+/// Returns whether the outline `own` is `other` with further answers, such as those given in another tab.
+pub(super) fn has_more_answers(own: &str, other: &str) -> bool {
+    let ((_, own), (_, other)) = (unfenced(own), unfenced(other));
+    let statements = |text| Vec::from_iter(str::lines(text).filter_map(addressed));
+    let (all, some) = (statements(own), statements(other));
+    all.len() > some.len() && some.iter().all(|it| all.contains(it)) && unanswered(own).eq(unanswered(other))
+}
+
+/// Returns the answers in `text` that `other` lacks.
+fn answers_beyond(text: &str, other: &str) -> Vec<Answer> {
+    let answers = |text| str::lines(text).filter_map(addressed).filter_map(Answer::parse);
+    answers(text).filter(|answer| answers(other).all(|it| it != *answer)).collect()
+}
+
+/// Returns the answer that contradicts `answer`, if there is one.
+fn opposite(answer: &Answer) -> Option<Answer> {
+    match answer.clone() {
+        Answer::CanHappen(key) => Some(Answer::Handled(key)),
+        Answer::Handled(key) => Some(Answer::CanHappen(key)),
+        Answer::Assumes { kind, step, is_on } => Some(Answer::Assumes { kind, step, is_on: !is_on }),
+        Answer::ChangesNothing(_) | Answer::SameProcess(_) => None,
+    }
+}
+
 impl Editor {
+    /// Like [`Self::take_answers`], but the diagram may have more answers than `before`. Those stay, unless a new one
+    /// contradicts them.
+    pub fn merge_answers(&mut self, before: &str, after: &str) -> bool {
+        let Some(outline) = self.outline().filter(|it| has_more_answers(&it.text, before)) else {
+            return self.take_answers(before, after);
+        };
+        let (added, mut removed) = (answers_beyond(after, before), answers_beyond(before, after));
+        removed.extend(added.iter().filter_map(opposite));
+        self.take_answers(&outline.text, &rewritten(&outline.text, &removed, &added))
+    }
+
     /// Gives the displayed diagram the answers of the text `after`, if its text is `before`. The document around it
     /// and the chosen branches stay. Returns whether the diagram was that one.
     pub fn take_answers(&mut self, before: &str, after: &str) -> bool {
@@ -87,7 +127,6 @@ impl Editor {
     /// Shows `saved`, which is a result of [`Self::saved`], if it is the current figure with other answers.
     pub fn adopt_answers(&mut self, saved: &str) {
         let version: Version = self.read_saved(saved);
-        let unanswered = |text| significant_lines(text).filter(|line| addressed(line).is_none());
         if version.source != self.source && unanswered(&version.source).eq(unanswered(&self.source)) {
             self.advance(version);
         }

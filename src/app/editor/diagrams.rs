@@ -75,7 +75,8 @@ impl Editor {
     /// diagram, the document around it stays, and only its branches can change.
     pub fn open_linked(&mut self, linked: &str) -> bool {
         let (text, wanted) = branches::split(linked);
-        if let Some(outline) = self.outline().filter(|outline| answers::is_same_text(&outline.text, text)) {
+        let is_shown = |own: &str| answers::is_same_text(own, text) || answers::has_more_answers(own, text);
+        if let Some(outline) = self.outline().filter(|outline| is_shown(&outline.text)) {
             if wanted != branches::relative(outline.first_line, &outline.choices) {
                 let mut branches = self.branches.clone();
                 branches.retain(|line, _| outline.choices.iter().all(|choice| choice.line != *line));

@@ -134,6 +134,21 @@ pub(crate) fn open(editor_id: &str, text: &str) {
     }
 }
 
+/// Like [`open`], but if `text` is a saved draft, the next edit updates that draft.
+pub(crate) fn resume(editor_id: &str, text: &str) {
+    open(editor_id, text);
+    if !is_saved(editor_id)
+        && let Some(draft) = all(editor_id).iter().find(|draft| draft.text == text)
+    {
+        set_of_tab(editor_id, &draft.id, text);
+    }
+}
+
+/// Returns the stored text of the draft that this tab is editing, which another tab may have changed.
+pub(crate) fn stored(editor_id: &str) -> Option<String> {
+    Some(Draft::of(editor_id, &of_tab(editor_id)?.0)?.text)
+}
+
 /// Returns whether the editor's next edit would update a draft, rather than start a new one.
 pub(crate) fn is_saved(editor_id: &str) -> bool {
     own_id(editor_id).is_some()

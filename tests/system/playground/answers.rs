@@ -95,8 +95,36 @@ fn a_link_with_a_flipped_dial_keeps_its_correction() {
     assert!(protocol::open_link(&mut linked, &model.link().write()));
     assert!(plan(&linked).encoded().starts_with("2\n"));
     assert_eq!((waits(&linked), count(&linked, "reserve")), (false, 1));
+    linked.dispatch(Msg::Reset);
+    assert_eq!((waits(&linked), linked.engine().tape().actions().len()), (false, 0));
     assumptions::flip(&mut linked, 0);
     assert_eq!((waits(&linked), text(&linked).as_str()), (true, ORDER));
+}
+
+#[test]
+fn answers_from_two_tabs_merge_in_the_saved_document() {
+    let answered = |statements: &[&str]| {
+        let comments = Vec::from_iter(statements.iter().map(|it| ["  %% lightcone: ", it, "\n"].concat()));
+        format!("{ORDER}\n{}", comments.concat())
+    };
+    let document =
+        |statements: &[&str]| format!("# Orders\n```mermaid\n{}```\nMore.\n", answered(statements));
+    let [inert, happens, handled] = [
+        "changes nothing: Shop -> Stock: reserve",
+        "can happen: happens-twice Shop -> Bank: charge",
+        "handled: happens-twice Shop -> Bank: charge",
+    ];
+    let mut editor = Editor::with_diagrams(&document(&[happens]), Stamps::None);
+    assert!(editor.merge_answers(&answered(&[]), &answered(&[inert])));
+    assert_eq!(editor.source(), document(&[happens, inert]));
+    assert!(editor.merge_answers(&answered(&[inert]), &answered(&[inert, handled])));
+    assert_eq!(editor.source(), document(&[inert, handled]));
+    // *Edit drawing* in a tab that lacks an answer opens the same diagram.
+    assert!(!editor.open_linked(&answered(&[inert])));
+    assert!(editor.merge_answers(&answered(&[inert]), &answered(&[])));
+    assert_eq!(editor.source(), document(&[handled]));
+    // Somebody else's review of this diagram is a diagram of its own.
+    assert!(!editor.merge_answers(&answered(&[happens]), &answered(&[happens, inert])));
 }
 
 #[test]

@@ -36,7 +36,7 @@ pub fn sign(text: &str) -> &'static str {
 
 /// Returns `text` without the comments that state one of `remove`, and with one for each of `add`. New comments go
 /// at the end of the diagram, so that its lines keep their numbers.
-pub(super) fn rewritten(text: &str, remove: &[Answer], add: &[Answer]) -> String {
+pub(crate) fn rewritten(text: &str, remove: &[Answer], add: &[Answer]) -> String {
     let stated = |line: &str| Answer::parse(addressed(line)?).map(|it| it.comment());
     let states = |line: &str, answer: &Answer| stated(line) == Some(answer.comment());
     let mut lines = Vec::from_iter(text.split_inclusive('\n'));

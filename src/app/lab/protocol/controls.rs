@@ -2,6 +2,7 @@
 //! violation, before a question of *Predict*, and at the end of the protocol's timeline.
 
 use lightcone_course::scenes::Verdict;
+use lightcone_course::scenes::drawing::FLIPPED_DIAL;
 use lightcone_engine::base::{Duration, Sort, TrueTime};
 use lightcone_engine::sim::{Act, NodeStatus, Position};
 use lightcone_words::say;
@@ -424,7 +425,15 @@ fn is_inert(model: &Model) -> bool {
 
 fn reset(model: &mut Model) {
     let given = protocol_task::current(model).map(|task| &task.start);
-    let Some(start) = given.or(current(model).map(|protocol| &protocol.run.spec)).cloned() else { return };
+    let Some(mut start) = given.or(current(model).map(|protocol| &protocol.run.spec)).cloned() else {
+        return;
+    };
+    // An older link holds the author's corrections of a diagram in a setting, instead of in its text.
+    if let Some(&corrections) = model.session.spec().settings().dials.get(FLIPPED_DIAL) {
+        let mut settings = start.settings().clone();
+        settings.dials.insert(FLIPPED_DIAL.to_owned(), corrections);
+        let _ = start.set(settings);
+    }
     model.update(Msg::Pause);
     model.view.selection = Selection::Nothing;
     model.view.second = None;

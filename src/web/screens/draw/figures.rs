@@ -31,11 +31,11 @@ impl DrawScreen {
             let last = drafts::last(DRAW).filter(|source| !source.is_empty());
             self.editor.set(Editor::with_diagrams(last.as_deref().unwrap_or(EXAMPLE), Stamps::Lamport));
         }
-        // The Lab saves the answers that the user gives there.
-        if let Some(last) = drafts::last(DRAW) {
-            self.editor.update(|editor| editor.adopt_answers(&last));
+        // The Lab saves the answers that the user gives there, in this tab or another.
+        for saved in [drafts::last(DRAW), drafts::stored(DRAW)].into_iter().flatten() {
+            self.editor.update(|editor| editor.adopt_answers(&saved));
         }
-        drafts::open(DRAW, &self.saved());
+        drafts::resume(DRAW, &self.saved());
         follow(move || {
             restores::track();
             // A restored figure replaces only the untouched example.
@@ -43,7 +43,7 @@ impl DrawScreen {
             let newest = is_example.then(|| drafts::newest(DRAW)).flatten();
             if let Some(newest) = newest.filter(|newest| !newest.text.is_empty()) {
                 self.editor.update(|editor| editor.replace(&newest.text));
-                drafts::open(DRAW, &newest.text);
+                drafts::resume(DRAW, &newest.text);
             }
         });
         follow(move || {
@@ -51,7 +51,7 @@ impl DrawScreen {
                 let mut is_replaced = false;
                 self.editor.update(|editor| is_replaced = editor.open_linked(&linked));
                 if is_replaced {
-                    drafts::open(DRAW, &self.saved());
+                    drafts::resume(DRAW, &self.saved());
                 }
             }
         });
@@ -85,13 +85,13 @@ impl DrawScreen {
                     if let Some(original) = original {
                         drafts::adopt(DRAW, (js_sys::Date::now() as u64).saturating_sub(1), &original);
                     }
-                    drafts::open(DRAW, &source);
+                    drafts::resume(DRAW, &source);
                 }
                 let is_readable = |editor: &Editor| editor.is_readable() || report::history(editor).is_some();
                 if drafts::is_saved(DRAW) || self.editor.with_untracked(is_readable) {
                     drafts::keep(DRAW, &source);
                 } else {
-                    drafts::open(DRAW, &source);
+                    drafts::resume(DRAW, &source);
                     postponed = Some(source);
                 }
                 self.leave_link();
@@ -140,7 +140,7 @@ impl DrawScreen {
     /// restores it.
     pub(super) fn switch_figure(self, change: impl FnOnce(&mut Editor)) {
         self.editor.update(change);
-        drafts::open(DRAW, &self.saved());
+        drafts::resume(DRAW, &self.saved());
         self.leave_link();
     }
 

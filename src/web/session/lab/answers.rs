@@ -3,7 +3,7 @@
 //! It is in the split point `extras`.
 
 use lightcone_app::editor::{Editor, Stamps};
-use lightcone_app::lab::drawing::answers;
+use lightcone_app::lab::drawing::{self, answers};
 
 use crate::kit::drafts::{self, DRAW};
 use crate::kit::el::follow;
@@ -18,26 +18,37 @@ pub(super) fn save_to_draw(page: Page) {
     follow(move || {
         let latest = change.get();
         if let Some((before, after)) = latest.as_ref().filter(|_| latest != saved) {
-            untrack(|| save(before, after));
+            untrack(|| save(page, before, after));
         }
         saved = latest;
     });
 }
 
-fn save(before: &str, after: &str) {
+fn save(page: Page, before: &str, after: &str) {
     // Most saved diagrams can be ruled out without parsing them.
     let sample = before.lines().max_by_key(|line| line.len()).unwrap_or_default();
     let answered = |saved: &str| {
         let mut editor = saved.contains(sample).then(|| Editor::with_diagrams(saved, Stamps::None))?;
-        editor.take_answers(before, after).then(|| editor.saved())
+        editor.merge_answers(before, after).then(|| editor.saved())
     };
-    if let Some(text) = drafts::last(DRAW).and_then(|saved| answered(&saved)) {
-        // This starts another draft if a second tab has changed the diagram.
-        return drafts::keep(DRAW, &text);
-    }
-    for mut draft in drafts::distinct(DRAW) {
-        if let Some(text) = answered(&draft.text) {
-            return draft.rewrite(&text);
+    let of_tab = drafts::last(DRAW).and_then(|saved| answered(&saved));
+    if of_tab.is_none() || !drafts::is_saved(DRAW) {
+        // The diagram is not the one in this tab's Draw, or another tab has changed it.
+        for mut draft in drafts::distinct(DRAW) {
+            if let Some(text) = answered(&draft.text) {
+                draft.rewrite(&text);
+                if of_tab.is_some() {
+                    drafts::resume(DRAW, &text);
+                }
+                return;
+            }
         }
+    }
+    if let Some(text) = of_tab {
+        drafts::keep(DRAW, &text);
+    } else if let Some(text) = page.read(drawing::editable_text) {
+        // The diagram came from a link.
+        drafts::open(DRAW, &text);
+        drafts::keep(DRAW, &text);
     }
 }
