@@ -7,6 +7,7 @@
 // | `data-list` | the course as a `course.txt` of title, module marker, parts and ids. After a change the element sends the event `listed` |
 // | `data-module` | JSON: for each edition of the module, its parts as rows of id, title, `extras` and the lessons' ids |
 // | the event `replaced` | the page has changed `data-list` to another version of the draft |
+// | the events `replace-course`, `clear-course`, `keep-only-lessons` | the element is about to discard the teacher's work, unless the page cancels the event |
 // | a child `data` | a custom lesson: `value` is the id, and the content is the lesson's source |
 // | `input[data-term]` in its parent | a lesson's checkbox: `value` is the id, and `data-term` the name |
 // | `button[data-course]` in its parent | a preset course in the `data-list` format; a click makes it the draft |
@@ -205,8 +206,13 @@
       return [this.#edition, ...this.#parts.map(({ id }) => id)];
     }
 
+    /** Lets the page ask the teacher, and returns whether they agree. @param {string} action */
+    #isPermitted(action) {
+      return this.dispatchEvent(new Event(action, { cancelable: true }));
+    }
+
     #keepOnlyLessons() {
-      if (!confirm(this.#say("lessons-only-asks"))) return;
+      if (!this.#isPermitted("keep-only-lessons")) return;
       this.#parts = [];
       this.#changed();
       this.#title.focus();
@@ -218,8 +224,8 @@
      * @param {(string | undefined)[]} ready
      */
     #replace(list, ready) {
-      const isOwn = this.#lines.length > 0 && !ready.includes(this.#list(this.#title.value));
-      if (isOwn && !confirm(this.#say("replace-asks"))) return;
+      const isOwn = (this.#lines.length > 0 || this.#title.value !== "") && !ready.includes(this.#list(this.#title.value));
+      if (isOwn && !this.#isPermitted("replace-course")) return;
       this.#read(list);
       this.#changed();
       this.#title.focus();
@@ -287,7 +293,7 @@
     }
 
     #clear() {
-      if (!confirm(this.#say("clear-asks"))) return;
+      if (!this.#isPermitted("clear-course")) return;
       this.#read(undefined);
       this.#changed();
       this.#title.focus();

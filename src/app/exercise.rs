@@ -20,6 +20,10 @@ pub trait Storage {
     fn load_code(&mut self) -> Option<String>;
     /// Saves the learner's code. Another tab may have changed it since it was loaded.
     fn save_code(&mut self, text: &str);
+    /// Keeps code that is about to be replaced, as the newest of the other versions.
+    fn keep_version(&mut self, text: &str);
+    /// Returns the other versions of the code, newest first.
+    fn versions(&self) -> Vec<String>;
     /// Returns whether the page runs as a SCORM package.
     fn is_scorm(&self) -> bool;
 }
@@ -85,8 +89,6 @@ pub struct Editor {
     origin: CodeOrigin,
     /// The code that is not shown: the link's or the learner's own. `None` if no link was opened.
     other: Option<String>,
-    /// The code that *Start over*, the solution or the passing version replaced, saved for undo.
-    before: Option<String>,
     status: Status,
     is_stale: bool,
     version: Version,
@@ -101,7 +103,6 @@ impl Editor {
             text: String::new(),
             origin: if linked.is_some() { CodeOrigin::Linked } else { CodeOrigin::Mine },
             other: linked,
-            before: None,
             status: Status::Loading,
             is_stale: false,
             version: Version(0),
@@ -153,7 +154,12 @@ impl Editor {
             }
         };
         let mine = storage.load_code().unwrap_or_else(|| task.given.clone());
-        self.before = storage.get(&CODE_BEFORE.of(&self.id)).filter(|text| !text.is_empty());
+        // Releases up to 0.12 kept a single replaced text.
+        let former_key = CODE_BEFORE.of(&self.id);
+        if let Some(before) = storage.get(&former_key).filter(|text| !text.is_empty()) {
+            storage.keep_version(&before);
+            storage.set(&former_key, "");
+        }
         self.task = Some(task);
         self.text = match &mut self.other {
             Some(linked) => std::mem::replace(linked, mine),
@@ -215,7 +221,11 @@ impl Editor {
             return None;
         }
         let passed = storage.get(&PASSED_CODE.of(&self.id))?;
-        if self.text == passed || self.before.as_ref() == Some(&passed) { None } else { Some(passed) }
+        if self.text == passed || self.previous(storage).as_ref() == Some(&passed) {
+            None
+        } else {
+            Some(passed)
+        }
     }
 
     /// Replaces the code with the [passing version](Self::passing_version), if there is one.
@@ -225,25 +235,28 @@ impl Editor {
         }
     }
 
-    /// Replaces the code, and backs it up unless it is the starter code or the solution.
+    /// Returns whether `text` is neither the starter code nor the solution, which can be had again at any time.
+    fn is_written(&self, text: &str) -> bool {
+        self.task.as_ref().is_some_and(|task| text != task.given && text != task.solution)
+    }
+
+    /// Replaces the code, and keeps what the learner has written as another version.
     fn replace(&mut self, text: String, storage: &mut dyn Storage) {
-        if self.task.as_ref().is_some_and(|task| self.text != task.given && self.text != task.solution) {
-            storage.set(&CODE_BEFORE.of(&self.id), &self.text);
-            self.before = Some(self.text.clone());
+        if self.is_written(&self.text) {
+            storage.keep_version(&self.text);
         }
         self.edit(text, storage);
     }
 
-    /// Returns whether there is replaced code to bring back.
-    pub const fn can_undo(&self) -> bool {
-        self.before.is_some()
+    /// Returns the code that was replaced last, other than that in the editor.
+    pub fn previous(&self, storage: &dyn Storage) -> Option<String> {
+        storage.versions().into_iter().find(|text| *text != self.text && self.is_written(text))
     }
 
-    /// Brings back the code that *Start over*, the solution or the passing version replaced.
+    /// Replaces the code with the [previous](Self::previous) version, so that a second call reverts the first.
     pub fn undo(&mut self, storage: &mut dyn Storage) {
-        if let Some(before) = self.before.take() {
-            storage.set(&CODE_BEFORE.of(&self.id), "");
-            self.edit(before, storage);
+        if let Some(previous) = self.previous(storage) {
+            self.replace(previous, storage);
         }
     }
 

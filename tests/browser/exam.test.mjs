@@ -57,6 +57,7 @@ pageTest("an exam survives a reload, syncs with a second tab, is marked when fin
   await link(page, /^Lamport clocks.*1 solved · 1 right on the first try$/).waitFor();
   await link(page, /^Mock exam/).click();
   await link(page, "Your result in Mock exam 7").click();
+  page.once("dialog", (question) => question.accept());
   await button(page, "Clear answers and retake").click();
   await button(page, "1. Lamport clocks").waitFor();
 });

@@ -53,6 +53,7 @@ pageTest("the manual's example lesson can be dropped, played, reloaded and remov
   await button(page, "Next").click();
   await page.getByRole("link", { name: /Why retries need keys.*done/ }).waitFor();
   await expectAccessible();
+  page.once("dialog", (question) => question.accept());
   await button(page, "Remove Why retries need keys").click();
   await page.getByRole("heading", { name: "Your lessons" }).waitFor({ state: "detached" });
   await eventually.deepEqual(() => page.evaluate(() => Object.keys(localStorage).filter((key) => key.includes("own-lesson"))), []);
@@ -206,6 +207,7 @@ pageTest("a dropped file and the built-in lesson that it replaces keep separate 
   await page.getByText(/thruster\.md replaces the built-in lesson “Retries and idempotency”/).waitFor();
   await answer(page, "Yes");
   assert.deepEqual(await stepsAt(page, `${MOUNT}index.html#course`), ["lesson thruster", "- >ready+ answer 1 first 1"]);
+  page.once("dialog", (question) => question.accept());
   await button(page, "Remove Homework").click();
   await page.getByRole("heading", { name: "Your lessons" }).waitFor({ state: "detached" });
   assert.equal(await builtIn(), before);

@@ -10,6 +10,7 @@ const ID: &str = "lamport";
 #[derive(Default)]
 struct Memory {
     values: BTreeMap<String, String>,
+    versions: Vec<String>,
     is_scorm: bool,
 }
 
@@ -28,6 +29,14 @@ impl Storage for Memory {
 
     fn save_code(&mut self, text: &str) {
         self.set(&CODE.of(ID), text);
+    }
+
+    fn keep_version(&mut self, text: &str) {
+        self.versions.insert(0, text.to_owned());
+    }
+
+    fn versions(&self) -> Vec<String> {
+        self.versions.clone()
     }
 
     fn is_scorm(&self) -> bool {
@@ -79,7 +88,41 @@ fn edited_code_and_its_backup_survive_reopening() {
     assert_eq!(editor.text(), "given");
     editor.undo(storage);
     assert_eq!(editor.text(), "mine");
-    assert!(!open(None, storage).can_undo());
+    assert_eq!(open(None, storage).previous(storage), None);
+}
+
+#[test]
+fn no_sequence_of_buttons_loses_an_attempt() {
+    let buttons: [fn(&mut Editor, &mut dyn Storage); 4] =
+        [Editor::start_over, Editor::show_solution, Editor::restore_passing_version, Editor::undo];
+    for sequence in 0..4_usize.pow(4) {
+        let storage = &mut Memory::default();
+        pass(&mut open(None, storage), "passing", storage);
+        let attempts = ["first", "second", "third", "fourth"];
+        for (index, attempt) in attempts.into_iter().enumerate() {
+            let mut editor = open(None, storage);
+            editor.edit(attempt.to_owned(), storage);
+            buttons[sequence / 4_usize.pow(index as u32) % 4](&mut editor, storage);
+            if editor.text() == attempt {
+                // The button was not offered, so keep the next attempt from typing over this one.
+                editor.start_over(storage);
+            }
+            assert_eq!(editor.previous(storage).as_deref(), Some(attempt), "sequence {sequence}");
+        }
+        assert!(
+            attempts.iter().all(|it| storage.versions.contains(&(*it).to_owned())),
+            "sequence {sequence}"
+        );
+    }
+}
+
+#[test]
+fn the_replaced_code_of_an_earlier_release_becomes_a_version_once() {
+    let storage = &mut Memory::default();
+    storage.set(&CODE_BEFORE.of(ID), "old");
+    open(None, storage);
+    assert_eq!(open(None, storage).previous(storage).as_deref(), Some("old"));
+    assert_eq!(storage.versions, ["old"]);
 }
 
 #[test]

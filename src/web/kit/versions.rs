@@ -1,7 +1,7 @@
-//! Keeps both versions when two tabs edit a text that is stored under a single key.
+//! Keeps the other versions of a text that is stored under a single key.
 //!
-//! The key holds the latest edit. The text that the edit would have overwritten is set aside, and the editor
-//! offers it in a menu. Editors with any number of documents use `drafts` instead.
+//! The key holds the latest edit. A text that would be lost, for example because two tabs edit it, is set aside, and
+//! the editor offers it in a menu. Editors with any number of documents use `drafts` instead.
 
 use std::rc::Rc;
 
@@ -12,6 +12,7 @@ use crate::kit::el::{El, el};
 use crate::kit::memo::Memo;
 use crate::kit::menu::{Item, list_button};
 use crate::kit::prelude::*;
+use crate::kit::replacing::{Replacement, permit};
 use crate::kit::storage;
 use crate::kit::words::say;
 
@@ -45,6 +46,7 @@ impl SavedText {
     /// Like [`load`](Self::load), but prefers `own`, the tab's own copy of the text.
     pub(crate) fn resume(self, own: Option<String>) -> Option<String> {
         self.known.set_value(own.or_else(|| self.key.with_value(storage::setting)));
+        notify();
         self.known.get_value()
     }
 
@@ -58,11 +60,12 @@ impl SavedText {
         let (key, known) = (self.key.get_value(), self.known.get_value());
         let is_foreign = |stored: &String| stored != text && Some(stored) != known.as_ref();
         if let Some(other) = storage::setting(&key).filter(is_foreign) {
-            self.set_aside(&other);
+            permit(Replacement::OtherTab(&key, &other));
             self.has_conflict.set(true);
         }
         storage::set_setting(&key, text);
         self.known.set_value(Some(text.to_owned()));
+        notify();
     }
 
     /// Returns a view of the notice about a conflict and the menu of other versions. Choosing a version sets the
@@ -74,7 +77,7 @@ impl SavedText {
         };
         let open = move |text: String| {
             if let Some(current) = self.known.get_value() {
-                self.set_aside(&current);
+                permit(Replacement::OtherVersion(&self.key(), &current));
             }
             self.save(&text);
             show(text);
@@ -95,31 +98,52 @@ impl SavedText {
         }
     }
 
-    /// Returns the keys of the versions, and the start of this text's IDs among them.
-    fn version_keys(self) -> (&'static Family, String) {
-        let key = self.key.get_value();
-        (if key.row.merge == MergePolicy::LeftOut { &TEACHER_VERSION } else { &VERSION }, key.name() + "/")
+    /// Returns the key of the text.
+    pub(crate) fn key(self) -> Key {
+        self.key.get_value()
     }
 
     /// Returns the versions that were set aside, newest first.
-    fn versions(self) -> Vec<Version> {
-        let (family, start) = self.version_keys();
-        let mut ids = storage::names(family);
-        ids.order();
-        let read =
-            |id: &String| Some((id.strip_prefix(&start)?.parse().ok()?, storage::setting(&family.of(id))?));
-        ids.iter().rev().filter_map(read).collect()
+    pub(crate) fn versions(self) -> Vec<Version> {
+        stored(&self.key())
     }
 
-    /// Keeps `text` under *Other versions*.
+    /// Offers `text`, which replaces nothing, under *Other versions*.
     pub(crate) fn set_aside(self, text: &str) {
-        if !text.trim().is_empty() && self.versions().iter().all(|(_, kept)| kept != text) {
-            let (family, start) = self.version_keys();
-            let key = |time: &str| family.of(&[&start, time].concat());
-            storage::set_setting(&key(&free_time(key)), text);
-        }
-        notify();
+        set_aside(&self.key(), text);
     }
+}
+
+/// Returns the keys of the versions of `key`, and the start of its IDs among them.
+fn version_keys(key: &Key) -> (&'static Family, String) {
+    (if key.row.merge == MergePolicy::LeftOut { &TEACHER_VERSION } else { &VERSION }, key.name() + "/")
+}
+
+fn stored(key: &Key) -> Vec<Version> {
+    let (family, start) = version_keys(key);
+    let mut ids = storage::names(family);
+    ids.order();
+    let read =
+        |id: &String| Some((id.strip_prefix(&start)?.parse().ok()?, storage::setting(&family.of(id))?));
+    ids.iter().rev().filter_map(read).collect()
+}
+
+/// Makes `text` the newest of the other versions of `key`.
+pub(super) fn set_aside(key: &Key, text: &str) {
+    let versions = stored(key);
+    if !text.trim().is_empty() && versions.first().is_none_or(|(_, newest)| newest != text) {
+        let (family, start) = version_keys(key);
+        let key = |time: u64| family.of(&format!("{start}{time}"));
+        // A restored version may come from a browser whose clock is ahead.
+        let after_newest = versions.first().map_or(0, |(at, _)| (*at as u64).saturating_add(1));
+        storage::set_setting(&key(after_newest.max(js_sys::Date::now() as u64)), text);
+        for (at, _) in versions.iter().filter(|(_, older)| older == text) {
+            if !untrack(storage::is_full) {
+                storage::forget_setting(&key(*at as u64));
+            }
+        }
+    }
+    notify();
 }
 
 /// Returns the first time from now, in milliseconds since the Unix epoch, whose `key` is unused.
@@ -133,7 +157,7 @@ pub(super) fn time(at: f64) -> String {
     js_sys::Date::new(&at.into()).to_locale_string("en-GB", &wasm_bindgen::JsValue::UNDEFINED).into()
 }
 
-/// Tells this tab's menus that a version was added.
+/// Tells this tab's menus that their versions may have changed.
 pub(super) fn notify() {
     ADDED.with(|added| added.set(()));
 }

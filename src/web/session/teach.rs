@@ -7,6 +7,7 @@ pub(crate) mod hand_in;
 pub(crate) mod lms;
 mod maker;
 mod manual;
+mod open_report;
 pub(crate) mod own_lessons;
 mod paper;
 
@@ -17,11 +18,13 @@ use lightcone_app::route::{Form, Route, TeachRoute};
 use lightcone_app::{Model, task_link, tiles, titles};
 use lightcone_course::lesson::syllabus::single_puzzles::SinglePuzzle;
 use lightcone_course::lesson::syllabus::{self, Course, Topic};
-use lightcone_course::lesson::{FIRST_STEP, Outline};
+use lightcone_course::lesson::{FIRST_STEP, Outline, id_of};
+use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{HtmlElement, HtmlInputElement};
 
 use crate::kit::el::{El, button, el};
+use crate::kit::replacing::{Replacement, permit};
 use crate::kit::words::say;
 use crate::kit::{dom, texts};
 use crate::session::browser::drops;
@@ -178,18 +181,39 @@ fn puzzles(course: Course, set: &Topic) -> Vec<El> {
     [lesson(course, set).class("puzzle-set")].into_iter().chain(singles).collect()
 }
 
-/// Builds a list row for each of the teacher's tasks in the draft or in `course`, and for each built-in task.
+/// Builds a list row for each of the teacher's own tasks, for each in `course`, and for each built-in task.
 async fn task_rows(course: Course) -> Vec<El> {
-    let mut ids = Vec::from_iter(made::draft().entries.iter().map(|entry| entry.id));
+    let own = Vec::from_iter(made::tasks().iter().map(|id| id_of(id)));
+    let mut ids = own.clone();
     ids.extend(course.topics().map(|topic| topic.id));
     ids.retain(|id| task_link::is_task(id) && !task_link::BUILT_IN.contains(id));
     ids.extend(task_link::BUILT_IN);
     let mut rows = Vec::new();
     for (_, id) in ids.iter().enumerate().filter(|(place, id)| !ids[..*place].contains(id)) {
         let Ok(text) = library::text(id).await else { continue };
-        rows.push(checkbox_row(&Topic::of_task(id, Outline::of(&text).title.leak()), None));
+        let title = &*Outline::of(&text).title.leak();
+        let row = checkbox_row(&Topic::of_task(id, title), None);
+        let remove = own.contains(id).then(|| remove_task(id, title, &row));
+        rows.push(row.maybe(remove));
     }
     rows
+}
+
+/// Builds the button that removes a teacher's own task from the draft and from the list, in which it has `row`.
+fn remove_task(id: &'static str, title: &'static str, row: &El) -> El {
+    let row = row.raw().clone();
+    let remove = move || {
+        if !permit(Replacement::RemoveTask(title)) {
+            return;
+        }
+        // The course maker follows the checkbox.
+        if let Ok(Some(tick)) = row.query_selector("input:checked") {
+            tick.unchecked_ref::<HtmlElement>().click();
+        }
+        made::forget_task(id);
+        row.remove();
+    };
+    button("link", remove).attr("aria-label", &say!("own.remove-this", title)).text(say!("own.remove"))
 }
 
 /// Builds the row for a lesson that is not built in, with a remove button if its file was dropped on the

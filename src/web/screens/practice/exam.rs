@@ -179,7 +179,7 @@ impl ExamScreen {
             el("p").text(say!("exam.is-final")),
             el("div")
                 .class("exam-ways")
-                .children([button("primary", move || self.mark()).text(say!("exam.mark")), print()]),
+                .children([once(button("primary", move || self.mark())).text(say!("exam.mark")), print()]),
         ])
     }
 

@@ -14,6 +14,7 @@ use crate::kit::dom;
 use crate::kit::el::{El, button, el, follow};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
+use crate::kit::replacing::{Replacement, permit};
 use crate::kit::split::{SplitPoint, split};
 use crate::kit::versions::SavedText;
 use crate::kit::words::say;
@@ -122,11 +123,20 @@ pub(super) fn board(
     };
     let (kind, hint) = (problem.kind(), Feedback::Note(problem.hint().to_owned()));
     let clear = move || {
+        let text = attempt.with_untracked(|it| it.answer.to_text());
+        let is_permitted = match saved {
+            _ if text == problem.blank().to_text() => true,
+            Some(saved) => permit(Replacement::ClearAnswer(&saved.key(), &text)),
+            // Outside an exam, this is a copy of an answer that has been marked and stored.
+            None => is_marking || permit(Replacement::ClearExamAnswer),
+        };
+        if !is_permitted {
+            return;
+        }
         attempt.set(Attempt::new(problem.clone()));
         source.set(from_run(&problem.run));
     };
-    // A phone has space for only one of Clear and Undo. Timestamps can be retyped, and the editor has its own
-    // Undo.
+    // A phone has space for only one of Clear and Undo. The editor has its own Undo.
     let take_back = if matches!(answer, Answer::Stamps(_) | Answer::Run(_)) {
         button("", clear).text(say!("practice.clear"))
     } else {

@@ -17,6 +17,7 @@ use web_sys::File;
 use super::{file_input, paper};
 use crate::kit::el::{El, button, el};
 use crate::kit::prelude::*;
+use crate::kit::replacing::{Replacement, permit};
 use crate::kit::versions::SavedText;
 use crate::kit::words::say;
 use crate::kit::{dom, storage};
@@ -146,9 +147,9 @@ pub(crate) fn view(page: Page, title: El) -> El {
 }
 
 fn row(number: u32, exam: &RoomExam, removed: RwSignal<()>) -> El {
-    let asks = say!("room.remove-asks", title = exam.title);
+    let title = exam.title.clone();
     let remove = move || {
-        if window().confirm_with_message(&asks) == Ok(true) {
+        if permit(Replacement::RemoveExam(&title)) {
             storage::set_setting(&ROOM_EXAM.of(&number.to_string()), "-");
             removed.set(());
         }

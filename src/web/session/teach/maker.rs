@@ -19,6 +19,7 @@ use web_sys::Event;
 
 use crate::kit::el::{El, el};
 use crate::kit::prelude::*;
+use crate::kit::replacing::{Replacement, permit};
 use crate::kit::versions::SavedText;
 use crate::kit::words::{self, say};
 use crate::kit::{dom, storage, texts};
@@ -30,7 +31,7 @@ use crate::shell::library::{self, dropped};
 const SCRIPT: &str = "maker.js";
 
 /// The keys of the UI strings that the course maker's script displays.
-const WORDS: [&str; 43] = [
+const WORDS: [&str; 40] = [
     "maker.title",
     "maker.title-hint",
     "maker.empty",
@@ -38,7 +39,6 @@ const WORDS: [&str; 43] = [
     "maker.added",
     "maker.module-order",
     "maker.lessons-only",
-    "maker.lessons-only-asks",
     "maker.up",
     "maker.down",
     "maker.remove",
@@ -72,8 +72,6 @@ const WORDS: [&str; 43] = [
     "maker.no-file",
     "maker.save-list",
     "maker.clear",
-    "maker.clear-asks",
-    "maker.replace-asks",
 ];
 
 /// Returns the built-in lesson with this `id`. A course can repeat a problem set under a new id, and such an
@@ -189,8 +187,18 @@ pub(super) fn panel(page: Page, chooser: El) -> El {
         let _ = element.set_attribute("data-list", &text);
         let _ = Event::new("replaced").and_then(|event| element.dispatch_event(&event));
     };
+    let guard = |action: Replacement<'static>| {
+        move |event: Event| {
+            if !permit(action) {
+                event.prevent_default();
+            }
+        }
+    };
     panel
         .on("listed", store)
+        .on("replace-course", guard(Replacement::ReplaceCourse))
+        .on("clear-course", guard(Replacement::ClearCourse))
+        .on("keep-only-lessons", guard(Replacement::KeepOnlyLessons))
         .shows(saved.view(Rc::new(show)))
         .child(el("label").class("maker-own").child(el("span").text(say!("maker.own"))).child(chooser))
         .child(el("p").class("maker-length").text_by(summary))

@@ -10,8 +10,10 @@ use lightcone_course::scenes;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
 
+use super::open_report;
 use crate::kit::interpreter::admitting;
 use crate::kit::prelude::*;
+use crate::kit::replacing::{Replacement, permit};
 use crate::kit::storage;
 use crate::kit::words::say;
 use crate::session::browser::drops;
@@ -99,8 +101,11 @@ pub(crate) fn show_unusable(page: Page, files: Vec<OwnFile>) {
 
 /// Stores the usable `files`. A course list goes into the *Make a course* panel, as does any lesson dropped on the
 /// *Teach* page. There, the teacher is asked before anything is replaced. A single lesson dropped elsewhere is
-/// opened immediately.
+/// opened immediately. Files that are dropped on a grading report serve only that report.
 pub(crate) async fn take(page: Page, files: Vec<OwnFile>) {
+    if open_report::add(page, for_report(&files)) {
+        return show_unusable(page, files);
+    }
     let has_list = files.iter().any(|file| made::is_file_name(&file.name));
     let is_for_maker = has_list || is_on_teach();
     let (mut all, mut notices) = (Vec::new(), Vec::new());
@@ -115,11 +120,11 @@ pub(crate) async fn take(page: Page, files: Vec<OwnFile>) {
             Content::Lesson(id, text) => {
                 if let Some(title) = replaced_title(id, &text).await {
                     let is_built_in = site::is_built_in(id) && !storage::site::owns(id);
-                    let question = match is_built_in {
-                        true => say!("own.replace-built-in-asks", file = name, title),
-                        false => say!("own.replace-asks", file = name, title),
+                    let action = match is_built_in {
+                        true => Replacement::ReplaceBuiltInLesson { file: &name, title: &title },
+                        false => Replacement::ReplaceLesson { file: &name, title: &title },
                     };
-                    if is_for_maker && !confirm(&question) {
+                    if is_for_maker && !permit(action) {
                         notices.push(say!("own.not-added", file = name, title));
                         continue;
                     }
@@ -166,15 +171,11 @@ pub(crate) async fn take(page: Page, files: Vec<OwnFile>) {
     page.reports.set(all);
 }
 
-fn confirm(question: &str) -> bool {
-    window().confirm_with_message(question).unwrap_or(false)
-}
-
 /// Returns whether `list` may become the draft course. Asks the teacher if that would discard their work.
 fn may_replace_draft(list: &List) -> bool {
     let draft = made::draft();
     let is_blank = draft.entries.is_empty() && draft.title.is_empty();
-    is_blank || draft.write() == list.write() || confirm(say!("maker.replace-asks"))
+    is_blank || draft.write() == list.write() || permit(Replacement::ReplaceCourse)
 }
 
 /// Returns the title of the lesson that a file with this `id` and `text` would replace. Returns `None` if there is
@@ -213,8 +214,12 @@ pub(crate) fn open(page: Page, id: &str) {
     navigation::open(page.host, address::parse(&format!("#{id}")));
 }
 
-/// Removes a dropped lesson. Its progress is kept, in case the file is dropped again.
+/// Removes a dropped lesson if the teacher agrees. Its progress is kept, in case the file is dropped again.
 pub(crate) fn remove(page: Page, id: &'static str) {
+    let title = Outline::of(&dropped::text(id).unwrap_or_default()).title;
+    if !permit(Replacement::RemoveLesson(&title)) {
+        return;
+    }
     dropped::forget(id);
     page.remarks.update(|remarks| remarks.retain(|remark| !matches!(remark, BrowserNotice::Dropped(_))));
     let is_left = site::is_built_in(id) || library::known(id).is_some();

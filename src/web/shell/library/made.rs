@@ -2,8 +2,10 @@
 //! `course.txt`, and lists given in a URL.
 
 use lightcone_app::next::course_link;
-use lightcone_app::storage_keys::MADE_COURSE;
+use lightcone_app::storage_keys::{MADE_COURSE, OWN_TASK};
+use lightcone_app::task_link;
 use lightcone_course::lesson::syllabus::List;
+use lightcone_engine::base::Sort;
 
 use crate::kit::prelude::*;
 use crate::kit::storage;
@@ -15,7 +17,32 @@ pub(crate) fn draft() -> List {
 
 /// Replaces the draft course with `text`, which is in the format of `course.txt`.
 pub(crate) fn store(text: &str) {
+    keep_tasks();
     storage::set_setting(&MADE_COURSE, text);
+    keep_tasks();
+}
+
+/// Stores the teacher's own Lab tasks in the draft separately, because a task exists only as its ID.
+fn keep_tasks() {
+    for entry in draft().entries {
+        if task_link::is_task(entry.id) && !task_link::BUILT_IN.contains(&entry.id) {
+            storage::set_setting(&OWN_TASK.of(entry.id), "yes");
+        }
+    }
+}
+
+/// Returns the sorted IDs of the teacher's own Lab tasks that are or were in the draft.
+pub(crate) fn tasks() -> Vec<String> {
+    // Releases up to 0.12 stored them only in the draft.
+    keep_tasks();
+    let mut ids = storage::names(&OWN_TASK);
+    ids.order();
+    ids
+}
+
+/// Removes a task from [`tasks`]. It must have left the draft.
+pub(crate) fn forget_task(id: &str) {
+    storage::forget_setting(&OWN_TASK.of(id));
 }
 
 /// Appends a lesson to the draft course, unless it is already included.

@@ -10,6 +10,7 @@ use lightcone_course::lesson::FIRST_STEP;
 use super::{ExamScreen, print, setup, title};
 use crate::kit::el::{El, button, el};
 use crate::kit::prelude::*;
+use crate::kit::replacing::{Replacement, permit};
 use crate::kit::words::say;
 use crate::screens::practice::{problem, solved, to_kind};
 use crate::shell::host::Host;
@@ -56,8 +57,10 @@ pub(super) fn view(host: Host, desk: ExamScreen) -> El {
         false => el("p").class("exam-repeat").child(el("span").text(say!("exam.repeat"))).children(repeat),
     };
     let anew = move || {
-        desk.go(0);
-        desk.change(|sitting| *sitting = desk.exam.with_value(|exam| Sitting::read("", exam)));
+        if permit(Replacement::RetakeExam) {
+            desk.go(0);
+            desk.change(|sitting| *sitting = desk.exam.with_value(|exam| Sitting::read("", exam)));
+        }
     };
     let ways = [
         button("", move || setup::begin(exam.clone())).text(say!("exam.another")),

@@ -147,8 +147,8 @@ impl OpenExercise {
                     .text(say!("write.over")),
             )
             .shows_if(
-                move || self.editor.with(Editor::can_undo),
-                move || vec![button("quiet", undo).text(say!("write.back"))],
+                move || self.editor.with(|editor| editor.previous(&Browser(self.saved)).is_some()),
+                move || vec![double_tap::once(button("quiet", undo)).text(say!("write.back"))],
             )
             .shows_if(
                 move || self.has_passing_version(),

@@ -1,0 +1,170 @@
+/*! Tries every action that `src/web/kit/replacing.rs` lists, and checks that the user's work has a way back. */
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { code } from "./editor.mjs";
+import { pageTest } from "./harness.mjs";
+import { button, dialog, eventually, settled } from "./words.mjs";
+
+const LESSON = "# Ours\n\nscene: thruster\n\n## Ready? {#ready}\n\n- **Yes**\n- No\n\n```run\nuntil: 1 ms\n```\n";
+const HAND_IN = "lightcone-hand-in 1\nname Ada\nlesson homework\n- ready+ answer 1\nend\n";
+const TASK = "task-paxos-11800h1rqh549qfe6";
+const EXAM = "#practice/exam/5/small/lamport,cut";
+
+/** Returns the options for a page at `hash`, whose storage has `items` at first. */
+function at(hash, items = {}) {
+  const before = `if (location.protocol === "http:" && !localStorage.seeded)
+    for (const [name, value] of ${JSON.stringify(Object.entries(items))}) localStorage["lightcone-" + name] = localStorage.seeded = value;`;
+  return { guided: true, calm: true, hash, before, viewport: { width: 1366, height: 657 } };
+}
+
+const teach = (course) => at("#teach", { "made-course": course });
+const work = (page) => page.evaluate(() => Object.entries(localStorage).filter(([name]) => /own-|made-course|exam-/.test(name)).sort());
+const stamp = (page) => page.getByRole("textbox", { name: /^Timestamp of/ }).and(page.locator(":read-write")).first();
+
+/** Drops `files`, which maps names to contents, on the open dialog or else on the page. */
+async function drop(page, files) {
+  await page.locator(".maker-title").waitFor();
+  await page.evaluate((files) => {
+    const dataTransfer = new DataTransfer();
+    for (const [name, text] of Object.entries(files)) dataTransfer.items.add(new File([text], name));
+    // A question would block this call.
+    setTimeout(() => (document.querySelector("dialog[open]") ?? document.body).dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true })));
+  }, files);
+}
+
+/** Checks that `act` asks `question`, and changes the stored work only if the user agrees. */
+async function asks(page, question, act) {
+  const before = await work(page);
+  for (const reply of ["dismiss", "accept"]) {
+    assert.deepEqual(await work(page), before);
+    const asked = page.waitForEvent("dialog").then((it) => it[reply]().then(() => it.message()));
+    assert.match((await Promise.all([asked, act()]))[0], question);
+    await settled(page);
+  }
+  await eventually.notEqual(async () => String(await work(page)), String(before));
+}
+
+/** Presses a button of *Make a course*, once its script has loaded, and checks that it asks. */
+async function makerAsks(page, question, name) {
+  await page.locator(".maker-title").waitFor();
+  await asks(page, question, () => button(page, name).click());
+}
+
+async function chooseVersion(page) {
+  await button(page, "Other versions").click();
+  await page.getByRole("menuitem").first().click();
+}
+
+async function withLesson(page) {
+  await drop(page, { "homework.md": LESSON });
+  await page.getByRole("checkbox", { name: /^Ours/, checked: true }).waitFor();
+  await dialog(page, "Lesson file check").waitFor();
+  await page.keyboard.press("Escape");
+}
+
+/** For each variant of `Replacement`, the options and the body of its test. */
+const CASES = {
+  ExerciseCode: [at("#write=lamport", { "write-lamport": "// first" }), async ({ page }) => {
+    await eventually.equal(() => code(page).text(), "// first");
+    await button(page, "Start over").click();
+    await code(page).fill("// second");
+    await button(page, "Restore my code").dblclick();
+    await eventually.equal(() => code(page).text(), "// first");
+    await page.reload();
+    await button(page, "Restore my code").click();
+    await eventually.equal(() => code(page).text(), "// second");
+  }],
+  OtherTab: [teach("title: Mine\npaxos\n"), async ({ page }) => {
+    await page.locator(".maker-title").waitFor();
+    await page.evaluate(() => (localStorage["lightcone-made-course"] = "title: Other tab\nraft\n"));
+    await page.getByLabel("Course title").fill("This tab");
+    await chooseVersion(page);
+    await eventually.equal(() => page.getByLabel("Course title").inputValue(), "Other tab");
+  }],
+  OtherVersion: [at("#write=lamport", { "write-lamport": "// new", "write-lamport-before": "// old" }), async ({ page }) => {
+    for (const text of ["// old", "// new"]) {
+      await chooseVersion(page);
+      await eventually.equal(() => code(page).text(), text);
+    }
+  }],
+  ClearAnswer: [at("#practice/lamport/7/small"), async ({ page }) => {
+    await stamp(page).press("7");
+    await button(page, "Clear").click();
+    await eventually.equal(() => stamp(page).inputValue(), "");
+    await chooseVersion(page);
+    await eventually.equal(() => stamp(page).inputValue(), "7");
+  }],
+  ClearExamAnswer: [at(EXAM), async ({ page }) => {
+    await stamp(page).press("7");
+    await button(page, "1. Lamport clocks, answered").waitFor();
+    await asks(page, /^Erase your answer/, () => button(page, "Clear").click());
+  }],
+  RetakeExam: [at(EXAM), async ({ page }) => {
+    await button(page, "Finish").click();
+    await button(page, "Mark my answers").dblclick();
+    await asks(page, /^Erase your answers/, () => button(page, "Clear answers and retake").click());
+  }],
+  RemoveExam: [at("#teach/exam", { "room-exam-1": "lightcone-exam: 1\ntitle: Final\nsize: medium\nlamport: 10\nseed: 33c5714cb008716d\nend\n" }), async ({ page }) => {
+    await button(page, "Remove").waitFor();
+    await asks(page, /^Remove “Final”/, () => button(page, "Remove").click());
+  }],
+  ReplaceLesson: [at("#teach"), async ({ page }) => {
+    await withLesson(page);
+    await asks(page, /your lesson “Ours”/, () => drop(page, { "homework.md": LESSON.replace("Ours", "Newer") }));
+  }],
+  ReplaceBuiltInLesson: [at("#teach"), ({ page }) => asks(page, /built-in lesson/, () => drop(page, { "raft.md": LESSON }))],
+  RemoveLesson: [at("#teach"), async ({ page }) => {
+    await withLesson(page);
+    await makerAsks(page, /^Remove “Ours”/, "Remove Ours");
+  }],
+  RemoveTask: [teach(`title: \n${TASK}\n`), async ({ page }) => {
+    const task = page.locator(`input[value="${TASK}"]`);
+    await makerAsks(page, /^Replace the course/, "The project");
+    await page.reload();
+    await page.locator(".maker-title").waitFor();
+    await task.check();
+    await asks(page, /you need its link/, () => page.getByRole("listitem").filter({ has: task }).getByRole("button").click());
+    assert.equal(await task.count(), 0);
+    assert.doesNotMatch(String(await work(page)), /task-paxos/);
+  }],
+  ReplaceCourse: [teach("title: Only a title\n"), async ({ page }) => {
+    await makerAsks(page, /^Replace the course/, "The project");
+    await asks(page, /^Replace the course/, () => drop(page, { "course.txt": "raft" }));
+  }],
+  ClearCourse: [teach("title: Mine\npaxos\n"), ({ page }) => makerAsks(page, /^Discard/, "Start again")],
+  KeepOnlyLessons: [at("#teach"), async ({ page }) => {
+    await page.locator(".maker-title").waitFor();
+    await button(page, "The project").click();
+    await makerAsks(page, /^Keep only/, "Keep only the lessons");
+  }],
+  LeaveReport: [at("#teach"), async ({ page }) => {
+    await drop(page, { "ada.hand-in.txt": HAND_IN, "homework.md": LESSON });
+    const report = dialog(page, "Grading report");
+    await report.getByRole("row", { name: /Ada/ }).click();
+    const asked = page.waitForEvent("dialog").then((it) => it.dismiss().then(() => it.type()));
+    await page.evaluate(() => void setTimeout(() => location.reload()));
+    assert.equal(await asked, "beforeunload");
+    await report.getByRole("row", { name: /Ada/ }).waitFor();
+  }],
+};
+
+for (const [variant, [options, body]] of Object.entries(CASES)) pageTest(`${variant} keeps the user's work, or asks`, options, body);
+
+test("every replacement has a test", () => {
+  const read = (path) => readFileSync(new URL(path, import.meta.url), "utf8");
+  const [list] = /enum Replacement[^]*?\n\}/.exec(read("../../src/web/kit/replacing.rs"));
+  // This one needs a learning platform.
+  assert.match(read("scorm.test.mjs"), /UnsentCode keeps/);
+  assert.deepEqual(list.match(/(?<=^ {4})[A-Z]\w+/gm).sort(), [...Object.keys(CASES), "UnsentCode"].sort());
+});
+
+pageTest("a lesson that is dropped on a report grades it again, and leaves the draft alone", teach("title: This week\npaxos\n"), async ({ page }) => {
+  await drop(page, { "ada.hand-in.txt": HAND_IN });
+  const row = dialog(page, "Grading report").getByRole("row", { name: /Ada/ });
+  const [missing, before] = [await row.innerText(), await work(page)];
+  await drop(page, { "homework.md": LESSON });
+  await eventually.notEqual(() => row.innerText(), missing);
+  assert.deepEqual(await work(page), before);
+});
