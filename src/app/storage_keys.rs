@@ -185,7 +185,7 @@ table! {
     UNFORCED: Key = "unforced", Attempt, Graded;
 
     // Exercises, by exercise ID.
-    /// The code that *Start over*, the solution or a restored hand-in replaced.
+    /// The replaced code of releases up to 0.12. It becomes a [`VERSION`] when the exercise opens.
     CODE_BEFORE: Family = "write-" .. "-before", Attempt, Single;
     /// The code in the editor.
     CODE: Family = "write-", Attempt, Graded;
@@ -231,12 +231,14 @@ table! {
     FIGURE: Family = "figure-", Learner, Draft;
     /// A draft of a program, by draft ID.
     PROGRAM: Family = "program-", Learner, Draft;
-    /// A learner's text that was set aside because two tabs edited it, by `KEY/TIME`.
+    /// A learner's text that was replaced, or that two tabs edited, by `KEY/TIME`.
     VERSION: Family = "version-", Attempt, Single;
 
     // A teacher's drafts.
     /// A lesson file that was dropped on the page, by lesson ID.
     OWN_LESSON: Family = "own-lesson-", Learner, LeftOut;
+    /// Set for each Lab task that the teacher has added to a course, by task ID.
+    OWN_TASK: Family = "own-task-", Learner, LeftOut;
     /// The draft in *Make a course*, in the format of `course.txt`.
     MADE_COURSE: Key = "made-course", Attempt, LeftOut;
     /// The weights that the teacher last entered in a grading report.

@@ -27,6 +27,7 @@ pub(crate) mod panic;
 pub(crate) mod parser_client;
 pub mod prelude;
 pub(crate) mod press;
+pub(crate) mod replacing;
 pub(crate) mod restores;
 pub(crate) mod scorm;
 pub(crate) mod split;

@@ -331,6 +331,20 @@ test("a record without an attempt id resumes fully, and local work without one i
   await restored(profile, AT_QUESTION);
 });
 
+test("UnsentCode keeps the code that it replaces", async () => {
+  const handIn = "lightcone-hand-in 1\nname Ada\nprogram lamport\ndraft\n| // sent\nend\n";
+  const profile = await newProfile();
+  const first = await attend(profile, "ada", { core: {}, suspend_data: deflateRawSync(handIn).toString("base64url") }, WEEK_1);
+  await first.settled();
+  const record = await first.leave();
+  await first.page.evaluate(() => (localStorage[Object.keys(localStorage).find((key) => key.endsWith("write-lamport"))] = "// unsent"));
+  const { page, launcher } = await attend(profile, "ada", record, WEEK_1);
+  await launcher.getByRole("button", { name: "Restore it" }).click({ timeout: LONG });
+  const stored = (pattern) => page.evaluate((pattern) => Object.keys(localStorage).filter((key) => key.match(pattern)).map((key) => localStorage[key].trim()), pattern);
+  await until(async () => String(await stored("write-lamport$")) === "// unsent", "the unsent code", LONG);
+  assert.ok((await stored("version-write-lamport/")).includes("// sent"));
+});
+
 test("an unreadable record is not overwritten, and a lesson that fails to load is reported", async () => {
   const damaged = { core: { lesson_status: "incomplete", score: { raw: "80" } }, suspend_data: "cut off" };
   assert.deepEqual(await opened(await newProfile(), damaged), ["incomplete", "80", "unreadable"]);

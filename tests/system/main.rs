@@ -59,6 +59,7 @@ mod practice;
 mod puzzle_ladder;
 mod puzzles;
 mod raft_vectors;
+mod replacing;
 mod sandbox;
 mod scenes;
 mod screens;

@@ -20,6 +20,7 @@ pub(crate) use self::list::{marked, open, sheet};
 use crate::kit::double_tap::FirstTap;
 use crate::kit::el::{El, el};
 use crate::kit::prelude::*;
+use crate::kit::replacing::{Replacement, permit};
 use crate::kit::versions::SavedText;
 use crate::kit::words::say;
 use crate::kit::{judge, scorm, storage};
@@ -49,6 +50,14 @@ impl Storage for Browser {
 
     fn save_code(&mut self, text: &str) {
         self.0.save(text);
+    }
+
+    fn keep_version(&mut self, text: &str) {
+        permit(Replacement::ExerciseCode(&self.0.key(), text));
+    }
+
+    fn versions(&self) -> Vec<String> {
+        self.0.versions().into_iter().map(|(_, text)| text).collect()
     }
 
     fn is_scorm(&self) -> bool {

@@ -16,8 +16,8 @@ use std::sync::Arc;
 use lightcone_app::hand_in::backup::RestoredCode;
 use lightcone_app::hand_in::{Best, HandIn, Program, faulty_question};
 use lightcone_app::storage_keys::{
-    CODE, CODE_BEFORE, EVIDENCE, FIRST_ANSWER, Family, IS_SOLUTION_SHOWN, IS_SOLVED, Key, NAME, PASSED_CODE,
-    PROGRESS, RESTORED, STUDENT_NUMBER, UNFORCED,
+    CODE, EVIDENCE, FIRST_ANSWER, Family, IS_SOLUTION_SHOWN, IS_SOLVED, Key, NAME, PASSED_CODE, PROGRESS,
+    RESTORED, STUDENT_NUMBER, UNFORCED,
 };
 use lightcone_app::{Model, Progress};
 use lightcone_course::lesson::syllabus::Course;
@@ -27,6 +27,7 @@ use lightcone_exercises::{Answer, Ask};
 pub(crate) use self::grading::{Against, grade, grade_book, grade_if_any, read_roster, take_roster};
 use crate::kit::el::follow;
 use crate::kit::prelude::*;
+use crate::kit::replacing::{Replacement, permit};
 use crate::kit::versions::SavedText;
 use crate::kit::{judge, restores, storage};
 use crate::session::lesson::guided;
@@ -250,7 +251,7 @@ pub(crate) fn replace(page: Page, work: HandIn) {
 /// it.
 pub(crate) fn set_draft(exercise: &str, text: &str) {
     let name = CODE.of(exercise);
-    storage::set_setting(&CODE_BEFORE.of(exercise), &storage::setting(&name).unwrap_or_default());
+    permit(Replacement::UnsentCode(&name, &storage::setting(&name).unwrap_or_default()));
     storage::set_setting(&name, text);
 }
 

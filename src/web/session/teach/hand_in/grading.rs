@@ -20,7 +20,7 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::page::Page;
 use crate::session::page::grading::{Grading, Report, RosterFile};
-use crate::session::teach::own_lessons;
+use crate::session::teach::{open_report, own_lessons};
 use crate::shell::library::lent::{self, Lent};
 
 /// The size in bytes up to which a dropped table is examined for a roster while no report is open.
@@ -121,11 +121,14 @@ pub(crate) async fn grade(page: Page, files: Vec<File>) {
     let show = begin(page);
     start_batch(page, None);
     lent::replace(Lent::default());
-    check(files::gather(&files, &[]).await, Against::Usual, &show).await;
+    let book = files::gather(&files, &[]).await;
+    open_report::note(page, &book);
+    check(book, Against::Usual, &show).await;
 }
 
 /// Grades the hand-ins in `book` and shows the results.
 pub(crate) async fn grade_book(page: Page, book: Gradebook, against: Against) {
+    open_report::note(page, &book);
     check(book, against, &begin(page)).await;
 }
 
