@@ -5,6 +5,7 @@ pub(super) mod challenge_evidence;
 pub(crate) mod evidence;
 pub mod fixes;
 pub mod identity;
+pub(crate) mod numerals;
 pub(crate) mod pasted_html;
 pub mod problems;
 pub(crate) mod puzzles;

@@ -78,6 +78,7 @@ fn grades_are_scaled_to_the_points_in_the_rosters_notation() {
     for (points, cell) in [
         ("20", "4.00"),
         ("0.33", "0.07"),
+        ("20.000", "4.00"),
         ("\"12,5\"", "\"2,50\""),
         ("\"1,000.00\"", "200.00"),
         ("\"1.000,00\"", "\"200,00\""),
@@ -91,9 +92,12 @@ fn grades_are_scaled_to_the_points_in_the_rosters_notation() {
         ("-5", "has “-5” as"),
         ("NaN", "has “NaN” as"),
         ("\"1,000\"", "has “1,000” as"),
+        ("\"1,000,000\"", "has “1,000,000” as"),
+        ("1E+99", "has “1E+99” as"),
     ] {
         assert_refused(filled(points), error);
     }
+    assert_eq!(filled("2.000E+01"), Ok(canvas("20.00", &["4.00"])));
 }
 
 #[test]
@@ -166,11 +170,53 @@ fn worksheet_keeps_its_grades_feedback_and_locks() {
     let file = fill(&Roster::read(worksheet).expect("a roster"), &files, GRADE).expect("grades");
     assert_eq!(
         file.csv,
-        "Identifier,Full name,ID number,Grade,Last modified (grade)\nParticipant 11,Ada Lee,1001,8.00,-\n"
+        "Identifier,Full name,ID number,Grade,Maximum grade,Last modified (grade)\n\
+        Participant 11,Ada Lee,1001,8.00,20.00,-\n"
     );
     assert!(file.notes[0].starts_with("Cy Roe, 1003 gets no grade, because Moodle"), "{:?}", file.notes);
     assert_refused(import(worksheet, &files, NEW), "only one column");
     assert_refused(import(&worksheet.replace("Maximum grade", "Scale"), &files, GRADE), "no “Maximum grade”");
+}
+
+#[test]
+fn worksheet_may_have_any_number_of_decimals() {
+    for (maximum, grade) in [
+        ("20", "4.00"),
+        ("20.000", "4.00"),
+        ("5.000", "1.00"),
+        ("\"20,000\"", "\"4,00\""),
+        ("20.000000000000000000000", "4.00"),
+        ("2.000E+01", "4.00"),
+        ("5E-01", "0.10"),
+        ("２０", "4.00"),
+        ("0.125", "0.025"),
+        ("33.33333333", "6.66667"),
+    ] {
+        let sheet = |grade: &str| {
+            format!(
+                "Identifier,Full name,ID number,Grade,Maximum grade,Last modified (grade)\nP 1,Ada,1,{grade},{maximum},-\n"
+            )
+        };
+        assert_eq!(import(&sheet(""), &[("Ada", "1", 1)], GRADE), Ok(sheet(grade)));
+    }
+}
+
+#[test]
+fn only_the_points_of_a_moodle_item_can_be_filled() {
+    let export = |headings: &str| format!("First name,ID number,{headings}\nAda,1\n");
+    for (headings, points) in [
+        ("Quiz (Real),Quiz (Percentage),Quiz (Letter),Quiz (Feedback)", "Quiz (Real)"),
+        ("Quiz (Punkte),Quiz (Prozent),Quiz (Note)", "Quiz (Punkte)"),
+    ] {
+        assert_eq!(Roster::read(&export(headings)).expect("a roster").assignments(), [points]);
+        let target = Target::Existing { name: "Quiz", maximum: Some("10") };
+        let filled = format!("First name,ID number,{points}\nAda,1,2.00\n");
+        assert_eq!(import(&export(headings), &[("Ada", "1", 1)], target), Ok(filled));
+    }
+    for name in ["Quiz (Percentage)", "Quiz (Letter)"] {
+        let target = Target::Existing { name, maximum: Some("10") };
+        assert_refused(import(&export(name), &[], target), "does not hold points");
+    }
 }
 
 #[test]
@@ -188,8 +234,8 @@ fn translated_moodle_files_are_recognised() {
         Teilnehmer/in7,Ada Lovelace,ada@uni.example,Keine Abgabe,,\"10,00\",Ja,-,-,\n";
     assert_eq!(
         import(worksheet, &files, Target::Existing { name: "Bewertung", maximum: None }).as_deref(),
-        Ok("ID,Vollständiger Name,E-Mail-Adresse,Bewertung,Zuletzt geändert (Bewertung)\n\
-            Teilnehmer/in7,Ada Lovelace,ada@uni.example,\"4,00\",-\n")
+        Ok("ID,Vollständiger Name,E-Mail-Adresse,Bewertung,Bestwertung,Zuletzt geändert (Bewertung)\n\
+            Teilnehmer/in7,Ada Lovelace,ada@uni.example,\"4,00\",\"10,00\",-\n")
     );
 }
 

@@ -157,6 +157,67 @@ fn a_short_name_is_not_confirmed_if_it_is_or_fits_a_classmates() {
 }
 
 #[test]
+fn a_loose_match_is_doubtful_if_another_student_matches_more_closely() {
+    for (class, typed) in [
+        (["Li, Yue", "Li, Yu"], "Yue Li"),
+        (["Li, Yu", "Li, Yue"], "li yu"),
+        (["Lí, Yuè", "Li, Yu"], "Yue Li"),
+        (["Lê, An", "Le, An"], "An Lê"),
+        (["Smith, John", "Smith, John A."], "John Smith"),
+        (["Thomas, James", "James, Thomas"], "James Thomas"),
+    ] {
+        let (grades, notes) = grade_class(&class, &[(typed, "2", 1)]);
+        assert!(grades == ["", ""] && notes.starts_with("confirm: "), "{typed}: {grades:?}\n{notes}");
+        assert_eq!(grade_confirming(&class, &[(typed, "2", 1)], &[0]).0, ["", "20.00"], "{typed}");
+        assert_eq!(grade_class(&class, &[(typed, "1", 1)]).0, ["20.00", ""], "{typed}");
+
+        // The mistyped file is not taken for an earlier hand-in by the number's owner.
+        let (grades, notes) = grade_class(&class, &[(typed, "2", 1), (class[1], "2", 2)]);
+        assert!(
+            grades == ["", "40.00"] && notes.starts_with("confirm: the hand-in 0.txt"),
+            "{typed}: {notes}"
+        );
+    }
+    let rows =
+        |names: [&str; 2]| class(&names.map(|name| work(name, "8", 1))).students(&Policy::default()).len();
+    assert_eq!([rows(["Yue Li", "Yu Li"]), rows(["Jo Müller", "Jo Mueller"])], [2, 1]);
+}
+
+#[test]
+fn numbers_match_in_any_script_and_as_a_spreadsheet_writes_them() {
+    let is_graded = |listed: &str, typed: &str| {
+        let roster = Roster::read(&format!("First name,ID number\nAda,\"{listed}\"\n")).expect("a roster");
+        fill(&roster, &[("Ada", typed, 1)], NEW).expect("grades").count == 1
+    };
+    for form in [
+        "１００１",
+        "١٠٠١",
+        "۱۰۰۱",
+        "१००१",
+        "๑๐๐๑",
+        "一〇〇一",
+        "Ｓ１００１",
+        "1001.0",
+        "1001,00",
+        "1001.000",
+        "1,001",
+        "1,001.00",
+        "1.001E+03",
+        "1,001e+3",
+        "100.1E+01",
+    ] {
+        assert!(is_graded(form, "1001") && is_graded("01001", form), "{form}");
+    }
+    assert!(is_graded("12.000", "12000") && is_graded("21E3", "21e3"));
+    for (listed, typed) in
+        [("1001.5", "1001"), ("21E3", "21000"), ("1.23457E+11", "123456789012"), ("1E+999", "1")]
+    {
+        assert!(!is_graded(listed, typed), "{listed}");
+    }
+    assert_eq!(grade_confirming(&["Li, Ming"], &[("李明", "１", 1)], &[0]).0, ["20.00"]);
+}
+
+#[test]
 fn every_unmatched_file_and_student_is_explained() {
     let roster = "Student,ID,SIS User ID,SIS Login ID,Section\n\"Lovelace, Ada King\",11,0041,ada,A\n\
         \"Young, Cy\",13,0043,cy,A\n\"Zed, Di\",14,0044,di,A\n\"Wu, Li\",15,0045,li,A\n\"Wu, Mei\",16,0045,mei,A\n\

@@ -112,11 +112,20 @@ impl Row {
 impl Gradebook {
     /// Groups the files by student, in the order of each student's first file.
     pub fn students(&self, policy: &Policy) -> Vec<Student> {
+        self.students_if(policy, &|_, _| true)
+    }
+
+    /// Like [`Self::students`], but groups two files only if `may_join` also accepts their identities.
+    pub(super) fn students_if(
+        &self,
+        policy: &Policy,
+        may_join: &dyn Fn(&Spelling, &Spelling) -> bool,
+    ) -> Vec<Student> {
         let spellings = Vec::from_iter(self.rows.iter().map(Row::spelling));
         let mut groups: Vec<Vec<usize>> = Vec::new();
         for (index, own) in spellings.iter().enumerate() {
-            let is_own =
-                |group: &&mut Vec<usize>| group.iter().all(|other| own.is_same_student(&spellings[*other]));
+            let is_alike = |other: &Spelling| own.is_same_student(other) && may_join(own, other);
+            let is_own = |group: &&mut Vec<usize>| group.iter().all(|other| is_alike(&spellings[*other]));
             match groups.iter_mut().find(is_own) {
                 Some(group) => group.push(index),
                 None => groups.push(vec![index]),

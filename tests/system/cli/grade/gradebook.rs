@@ -200,7 +200,10 @@ fn late_batch_for_moodle_needs_the_maximum_and_a_confirmed_name() {
     has(&unconfirmed.err, "belongs to Robert Miller, 1, pass --confirm with the file's name: late/bob.txt");
     let confirmed = grade("export.csv,--fill,Week 3,--maximum,20,--confirm,bob.txt");
     assert_eq!(confirmed.out, format!("{heading}Robert,Miller,1,4.00\n"));
-    has(&grade("worksheet.csv,--confirm,late/bob.txt").out, "\nParticipant 5,Robert Miller,1,10.00,-\n");
+    has(
+        &grade("worksheet.csv,--confirm,late/bob.txt").out,
+        "\nParticipant 5,Robert Miller,1,10.00,50.00,-\n",
+    );
     for (more, error) in [
         ("export.csv,--fill,Week 3", "give its maximum grade (--maximum"),
         ("export.csv,--column,Week 3", "choose to fill its empty cells"),

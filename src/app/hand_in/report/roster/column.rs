@@ -5,7 +5,16 @@ use lightcone_words::say;
 
 use super::layout::Export;
 use super::{Roster, is_points_row};
+use crate::hand_in::format::numerals::Decimal;
 use crate::hand_in::weights::Grade;
+
+/// The maximum number of digits before the decimal separator of a column's maximum.
+const MAX_DIGITS: usize = 9;
+/// The number of decimal places that Moodle stores.
+const MAX_PLACES: usize = 5;
+
+/// The ways in which Moodle's export shows an item, other than as points.
+const MOODLE_DISPLAYS: [&str; 3] = ["Percentage", "Letter", "Feedback"];
 
 /// The column that receives the grades.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -26,31 +35,52 @@ pub(super) struct Column {
     /// The index among the headings, or their number if the column is new.
     pub(super) index: usize,
     pub(super) heading: String,
-    /// The maximum points, as the roster writes them.
+    /// The maximum points, as the roster writes them unless it uses an exponent or other digits than ASCII's.
     pub(super) points_text: String,
-    points: f64,
+    /// The maximum points, in units of the last decimal place of a grade.
+    units: u64,
+    /// The number of decimal places of a grade.
+    places: usize,
+    separator: char,
 }
 
 impl Column {
-    /// Formats `grade` as points of this column, with two decimal places and the roster's decimal separator.
+    /// Creates a column whose maximum is written as `text`. Returns `None` unless that is a usable number.
+    fn new(index: usize, heading: &str, text: &str) -> Option<Self> {
+        let Decimal { whole, fraction } = Decimal::parse(text).filter(|it| it.whole.len() <= MAX_DIGITS)?;
+        // With fewer places than the maximum, full marks could be rounded to more than the platform accepts.
+        let places = fraction.len().clamp(2, MAX_PLACES);
+        let units = format!("{whole}{fraction:0<places$.places$}").parse().ok()?;
+        let separator = if text.rfind(',') > text.rfind('.') { ',' } else { '.' };
+        let mut column = Self {
+            index,
+            heading: heading.to_owned(),
+            points_text: text.to_owned(),
+            units,
+            places,
+            separator,
+        };
+        if text.contains(|sign: char| !sign.is_ascii_digit() && !sign.is_whitespace() && !",.".contains(sign))
+        {
+            column.points_text = column.format(units);
+        }
+        Some(column)
+    }
+
+    /// Formats `grade` as points of this column, with the roster's decimal separator.
     pub(super) fn scale(&self, grade: Grade) -> String {
-        let hundredths = (f64::from(grade.hundredths) * self.points / 100.0).round() as u64;
-        let has_comma = self.points_text.rfind(',') > self.points_text.rfind('.');
-        format!("{}{}{:02}", hundredths / 100, if has_comma { ',' } else { '.' }, hundredths % 100)
+        self.format((u64::from(grade.hundredths) * self.units + 5_000) / 10_000)
+    }
+
+    fn format(&self, units: u64) -> String {
+        let (places, one) = (self.places, 10_u64.pow(self.places as u32));
+        format!("{}{}{:0places$}", units / one, self.separator, units % one)
     }
 }
 
-/// Parses a number whose last comma or full stop is the decimal separator, as Canvas does. Returns `None` for a
-/// number such as `1,000`, which may mean 1 or 1000.
-pub(super) fn parse_points(text: &str) -> Option<f64> {
-    let text = text.replace(char::is_whitespace, "");
-    let (whole, fraction) = text.rsplit_once([',', '.']).unwrap_or((&text, ""));
-    let whole = whole.replace([',', '.'], "");
-    if fraction.len() == 3 || !whole.chars().chain(fraction.chars()).all(|sign| sign.is_ascii_digit()) {
-        return None;
-    }
-    let digits: u32 = [&whole, fraction].concat().parse().ok()?;
-    Some(f64::from(digits) / f64::from(10_u32.checked_pow(fraction.len() as u32)?))
+/// Returns whether `text` is a number such as `1,000`, which may mean 1 or 1000 as an assignment's maximum.
+fn is_ambiguous(text: &str) -> bool {
+    matches!(text.as_bytes(), [b'1'..=b'9', b',' | b'.', _, _, _])
 }
 
 /// Splits off the brackets in which Canvas appends an assignment's ID, and Moodle the display type.
@@ -81,10 +111,25 @@ impl Roster {
             // Moodle names an activity's type before a colon, and computes totals itself.
             Export::Moodle => {
                 let is_total = title.split(' ').next_back() == Some("total") && !title.contains(':');
-                !is_total && !detail.is_empty() && detail != "Feedback"
+                !is_total && !detail.is_empty() && !self.is_other_display(index)
             }
             Export::Worksheet { grade, .. } => index == grade,
         }
+    }
+
+    /// Returns whether a column of Moodle's export shows an item's percentages, letters or feedback. Moodle would
+    /// import points as they are, so they do not belong there.
+    fn is_other_display(&self, index: usize) -> bool {
+        let (title, detail) = split_heading(&self.headings[index]);
+        // The headings may be translated, but the points come first among the columns of one item.
+        let is_repeated = detail != "Real"
+            && self.headings[..index]
+                .last()
+                .map(|it| split_heading(it))
+                .is_some_and(|it| it.0 == title && it.1 != detail);
+        MOODLE_DISPLAYS.contains(&detail)
+            || is_repeated
+            || self.rows.iter().any(|cells| cells[index].ends_with('%'))
     }
 
     /// Returns the heading of a worksheet's only grade column, or `None` for a gradebook's export.
@@ -134,14 +179,19 @@ impl Roster {
         } else if is_total && self.layout.export == Export::Canvas {
             Err(say!("roster.total-column", column))
         } else {
-            let (index, heading) = (self.headings.len(), column.to_owned());
-            Ok(Column { index, heading, points_text: "100.00".to_owned(), points: 100.0 })
+            let (index, heading, points_text) = (self.headings.len(), column.to_owned(), "100.00".to_owned());
+            Ok(Column { index, heading, points_text, units: 10_000, places: 2, separator: '.' })
         }
     }
 
     fn existing_column(&self, index: usize, maximum: Option<&str>) -> Result<Column, String> {
         let heading = printable(&self.headings[index]).into_owned();
         let given = maximum.map(str::trim).filter(|text| !text.is_empty());
+        // Moodle never groups the thousands in a worksheet.
+        let column = |text: &str| match is_ambiguous(text) && self.only_assignment().is_none() {
+            true => None,
+            false => Column::new(index, &self.headings[index], text),
+        };
         let points_text = match self.layout.export {
             Export::Canvas => {
                 let row = self.rows.iter().find(|cells| is_points_row(cells));
@@ -151,24 +201,25 @@ impl Roster {
                 self.rows.first().map_or("", |cells| &cells[at]).to_owned()
             }
             Export::Worksheet { maximum: None, .. } => return Err(say!("roster.scale").to_owned()),
+            Export::Moodle if self.assignments().is_empty() && self.is_other_display(index) => {
+                return Err(say!("roster.not-points", heading));
+            }
             Export::Moodle if !self.is_assignment(index) => {
                 let headings = quoted_list(self.assignments().into_iter());
                 return Err(say!("roster.not-an-item", heading, headings));
             }
             Export::Moodle => match given {
                 // The teacher's comma need not be Moodle's decimal separator.
-                Some(text) if parse_points(text).is_some_and(|points| points > 0.0) => text.replace(',', "."),
+                Some(text) if column(text).is_some_and(|column| column.units > 0) => text.replace(',', "."),
                 Some(text) => return Err(say!("roster.bad-maximum", maximum = printable(text))),
                 None => return Err(say!("roster.no-maximum", heading)),
             },
         };
-        match parse_points(&points_text) {
-            Some(points) if given.is_some_and(|text| parse_points(text) != Some(points)) => {
+        match column(&points_text) {
+            Some(_) if given.is_some_and(|text| Decimal::parse(text) != Decimal::parse(&points_text)) => {
                 Err(say!("roster.other-maximum", heading, points = points_text))
             }
-            Some(points) if points > 0.0 => {
-                Ok(Column { index, heading: self.headings[index].clone(), points_text, points })
-            }
+            Some(column) if column.units > 0 => Ok(column),
             Some(_) => Err(say!("roster.zero-points", heading)),
             None if points_text.is_empty() => Err(say!("roster.no-points", heading)),
             None => Err(say!("roster.bad-points", heading, points = printable(&points_text))),
@@ -199,10 +250,14 @@ impl Roster {
         if !exact.is_empty() {
             return exact;
         }
-        those(&|at| {
+        let mut titled = those(&|at| {
             let (title, detail) = split_heading(&self.headings[at]);
             let is_activity = title.split_once(':').is_some_and(|(_, title)| is_same_text(title, name));
             detail != "Feedback" && (is_same_text(title, name) || is_activity && self.lacks_maximum())
-        })
+        });
+        if titled.iter().any(|at| self.is_assignment(*at)) {
+            titled.retain(|at| self.is_assignment(*at));
+        }
+        titled
     }
 }

@@ -4,12 +4,13 @@ use csv::QuoteStyle;
 use lightcone_words::controls::printable;
 use lightcone_words::say;
 
-use super::column::{Column, Target, parse_points};
+use super::column::{Column, Target};
 use super::layout::Export;
-use super::matching::{Entry, Finding, Lookup, Verdict, finding};
+use super::matching::{Entry, Finding, Lookup, Verdict, closest_rows, finding};
 use super::{POINTS_ROW, Roster, table};
 use crate::hand_in::Gradebook;
 use crate::hand_in::doubts::Policy;
+use crate::hand_in::format::numerals::Decimal;
 use crate::hand_in::identity::Identity;
 
 /// The new grades in the format of a roster's platform.
@@ -64,7 +65,11 @@ impl Roster {
         book.check_course()?;
         self.check_numbers()?;
         let column = self.target_column(target)?;
-        let (entries, students) = (self.entries(), book.students(policy));
+        let entries = self.entries();
+        // Files with one number and similar names may be by two students, of whom one mistyped the number.
+        let is_one_student =
+            |one: &_, other: &_| closest_rows(one, &entries) == closest_rows(other, &entries);
+        let students = book.students_if(policy, &is_one_student);
         let lookups = Vec::from_iter(students.iter().map(|it| self.look_up(&entries, book, it, confirmed)));
 
         let (mut grades, mut missing, mut kept) = (Vec::new(), Vec::new(), 0_usize);
@@ -80,7 +85,7 @@ impl Roster {
             match (self.existing_entry(cells, &column), grade) {
                 (Some(cell), grade) => {
                     kept += 1;
-                    if let Some(grade) = grade.filter(|grade| parse_points(grade) != parse_points(cell)) {
+                    if let Some(grade) = grade.filter(|grade| Decimal::parse(grade) != Decimal::parse(cell)) {
                         remarks.push(say!("roster.kept", student, cell = printable(cell), grade));
                     }
                 }

@@ -1,10 +1,12 @@
 //! Recognises which export a roster is, and what its columns hold.
 
 use super::Record;
-use super::column::parse_points;
+use crate::hand_in::format::numerals::Decimal;
 
 /// The headings of name columns. This and the other lists are in the form that [`plain`] gives.
 const NAMES: [&str; 5] = ["student", "firstname", "lastname", "surname", "fullname"];
+/// Those of [`NAMES`] that hold only the family name.
+const FAMILY_NAMES: [&str; 2] = ["lastname", "surname"];
 /// The headings of columns that identify a student.
 const IDENTIFIERS: [&str; 6] =
     ["sisuserid", "sisloginid", "integrationid", "idnumber", "username", "emailaddress"];
@@ -35,11 +37,12 @@ pub(super) enum Export {
 #[derive(Clone, Debug)]
 pub(super) struct Layout {
     pub(super) export: Export,
-    /// The columns with parts of a student's name.
+    /// The columns with parts of a student's name, with the family name last.
     pub(super) names: Vec<usize>,
     /// The columns with a student's ID, login or email address.
     pub(super) identifiers: Vec<usize>,
-    /// The other columns that the importer requires. Moodle's dates stop it from overwriting a later grade.
+    /// The other columns that the import file keeps. Moodle's dates stop it from overwriting a later grade, and a
+    /// worksheet's maximum says what its grades are out of.
     pub(super) required: Vec<usize>,
 }
 
@@ -73,7 +76,8 @@ impl Layout {
             _ if column("lastmodifiedgrade").is_some() => {
                 let (maximum, unlocked) = (column("maximumgrade"), column("gradecanbechanged"));
                 let export = Export::Worksheet { grade: column("grade")?, maximum, unlocked };
-                (export, vec![column("identifier")?, column("lastmodifiedgrade")?])
+                let required = [column("identifier")?, column("lastmodifiedgrade")?];
+                (export, required.into_iter().chain(maximum).collect())
             }
             [_, _, ..] if column("firstname").is_some() => {
                 (Export::Moodle, columns(&["lastdownloadedfromthiscourse"]))
@@ -83,7 +87,10 @@ impl Layout {
                     .or_else(|| Self::translated_worksheet(first, rows));
             }
         };
-        Some(Self { export, names: columns(&NAMES), identifiers: columns(&IDENTIFIERS), required })
+        let (mut names, family) = (columns(&NAMES), columns(&FAMILY_NAMES));
+        names.retain(|at| !family.contains(at));
+        names.extend(family);
+        Some(Self { export, names, identifiers: columns(&IDENTIFIERS), required })
     }
 
     /// Recognises Moodle's export by its default columns, of which the last is the time of the export.
@@ -93,7 +100,7 @@ impl Layout {
         let is_export = last > MOODLE_EMAIL
             && !has_email(first)
             && has_email(row)
-            && cell(row, last).parse::<u64>().is_ok();
+            && Decimal::parse(cell(row, last)).is_some();
         is_export.then(|| Self {
             export: Export::Moodle,
             names: vec![0, 1],
@@ -116,7 +123,7 @@ impl Layout {
         }
         let modified = headings(first).iter().rposition(|heading| heading.trim().ends_with([')', '）']))?;
         let maximum = (4..modified).rfind(|at| {
-            parse_points(cell(row, *at)).is_some()
+            Decimal::parse(cell(row, *at)).is_some()
                 && rows.iter().all(|other| cell(other, *at) == cell(row, *at))
         })?;
         let grade = maximum - 1;
@@ -130,7 +137,7 @@ impl Layout {
             export: Export::Worksheet { grade, maximum: Some(maximum), unlocked: None },
             names: vec![1],
             identifiers: (2..grade).filter(is_identifier).collect(),
-            required: vec![0, modified],
+            required: vec![0, maximum, modified],
         })
     }
 }

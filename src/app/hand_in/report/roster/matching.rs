@@ -7,7 +7,8 @@ use lightcone_words::controls::printable;
 use lightcone_words::say;
 
 use super::{Roster, is_points_row, names};
-use crate::hand_in::identity::{Identity, Spelling};
+use crate::hand_in::format::numerals;
+use crate::hand_in::identity::{Identity, Likeness, Spelling};
 use crate::hand_in::students::Student;
 use crate::hand_in::{Gradebook, Row};
 
@@ -18,7 +19,7 @@ pub(super) struct Entry {
     /// The name and first identifier, for messages.
     pub(super) identity: Identity,
     name: Spelling,
-    /// Each of the student's identifiers, normalised and in lower case.
+    /// Each of the student's identifiers, normalised and in the form of [`numerals::student_number`].
     numbers: Vec<(Spelling, String)>,
 }
 
@@ -93,7 +94,8 @@ impl Roster {
                 continue;
             }
             let identity = Identity { name, number: numbers.first().copied().unwrap_or_default().to_owned() };
-            let numbers = numbers.iter().map(|number| (number_spelling(number), number.to_lowercase()));
+            let numbers =
+                numbers.iter().map(|number| (number_spelling(number), numerals::student_number(number)));
             entries.push(Entry { row, name: identity.spelling(), identity, numbers: numbers.collect() });
         }
         entries
@@ -109,7 +111,7 @@ impl Roster {
         confirmed: &[usize],
     ) -> Lookup<'a> {
         let file = &book.rows()[student.row];
-        let (spelling, number) = (file.spelling(), file.student_number().trim().to_lowercase());
+        let (spelling, number) = (file.spelling(), numerals::student_number(&file.student_number()));
         let those = |fits: &dyn Fn(&Entry) -> bool| {
             Vec::from_iter((0..entries.len()).filter(|index| fits(&entries[*index])))
         };
@@ -150,12 +152,21 @@ fn number_spelling(number: &str) -> Spelling {
     Identity { name: String::new(), number: number.to_owned() }.spelling()
 }
 
+/// Returns the rows of the students whose names match `name` most closely.
+pub(super) fn closest_rows(name: &Spelling, entries: &[Entry]) -> Vec<usize> {
+    let likeness = |entry: &Entry| name.likeness(&entry.name);
+    let best = entries.iter().map(likeness).max().unwrap_or(Likeness::Different);
+    entries.iter().filter(|entry| likeness(entry) == best).map(|entry| entry.row).collect()
+}
+
 /// Judges whether a hand-in with the name `own` belongs to `entry`, whose number it has.
 fn check_name(own: &Spelling, entry: &Entry, entries: &[Entry]) -> Verdict {
-    if own.has_name_of(&entry.name) {
-        return Verdict::Certain;
-    }
     let mut others = entries.iter().filter(|other| other.row != entry.row).map(|other| &other.name);
+    if own.has_name_of(&entry.name) {
+        let likeness = own.likeness(&entry.name);
+        let has_closer = others.any(|other| own.likeness(other) > likeness);
+        return if has_closer { Verdict::Doubtful } else { Verdict::Certain };
+    }
     if names::fit(own, &entry.name) && !others.clone().any(|other| own.has_name_of(other)) {
         let is_ambiguous = others.any(|other| names::fit(own, other));
         return if is_ambiguous { Verdict::Doubtful } else { Verdict::Certain };
