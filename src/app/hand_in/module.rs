@@ -134,19 +134,27 @@ pub fn scorm_scores(items: &[PathItem], work: &HandIn, lessons: &[Tasks]) -> Str
     items.iter().filter_map(line).collect()
 }
 
-/// Returns the results from which a SCORM package computes its weighted grade. `items` are the module's activities.
-pub fn scorm_components(items: &[PathItem], work: &HandIn, lessons: &[Tasks]) -> Components {
+/// Returns the results from which a SCORM package computes its weighted grade. `items` are the module's activities,
+/// and `added` the course's other lessons, whose points count only as tasks.
+pub fn scorm_components(
+    items: &[PathItem],
+    added: &[PathItem],
+    work: &HandIn,
+    lessons: &[Tasks],
+) -> Components {
     let mut all = Components::default();
     let add =
         |sum: &mut Score, more: Score| *sum = Score { count: sum.count + more.count, of: sum.of + more.of };
-    for item in items {
+    for item in items.iter().chain(added) {
         let tasks = tasks(*item, work, lessons, true);
         let score = Score { count: completed(&tasks), of: tasks.len() };
         add(&mut all.tasks, score);
         if let PathItem::Exercise(_) = item {
             add(&mut all.exercises, score);
         }
-        if let Some(lesson) = lessons.iter().find(|it| *item == PathItem::Lesson(it.lesson)) {
+        if let Some(lesson) = lessons.iter().find(|it| *item == PathItem::Lesson(it.lesson))
+            && !added.contains(item)
+        {
             add(&mut all.first_answers, lesson.first_answers(problems::counted(work)));
         }
     }

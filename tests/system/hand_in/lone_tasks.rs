@@ -10,7 +10,7 @@ use lightcone_course::lesson::syllabus::{Course, List};
 use lightcone_course::scenes;
 
 /// A teacher's task, and the run that solves it.
-const SET: (&str, &str) = ("task-two-phase-commit-11022g0r100b3a3zsp4r", "AQgDAAMBAA");
+pub(super) const SET: (&str, &str) = ("task-two-phase-commit-11022g0r100b3a3zsp4r", "AQgDAAMBAA");
 /// A task that a student might set instead, and the run that solves it.
 const OTHER: (&str, &str) = ("task-paxos-11800h1rqh549qfe6", "AwIIAQMIAgQIAw");
 
@@ -29,13 +29,18 @@ fn with_task(text: &str, (id, acts): (&str, &str)) -> String {
     work.write()
 }
 
-fn solved(name: &str, task: (&str, &str)) -> String {
+pub(super) fn solved(name: &str, task: (&str, &str)) -> String {
     with_task(&format!("lightcone-hand-in 4\nname {name}\nnumber {}\nend\n", name.len()), task)
 }
 
 /// Runs `lightcone grade` in the folder `name`, and returns its output and its standard error. `course` has the
 /// names and contents of the teacher's files.
-fn grade(name: &str, files: &[&str], course: &[(&str, &str)], options: &[&str]) -> (String, String) {
+pub(super) fn grade(
+    name: &str,
+    files: &[&str],
+    course: &[(&str, &str)],
+    options: &[&str],
+) -> (String, String) {
     let folder = format!("{}/lone-task-{name}", env!("CARGO_TARGET_TMPDIR"));
     let _ = fs::remove_dir_all(&folder);
     let (class, lessons) = (format!("{folder}/class"), format!("{folder}/course"));
@@ -58,7 +63,7 @@ fn grade(name: &str, files: &[&str], course: &[(&str, &str)], options: &[&str]) 
     (out, err)
 }
 
-const GRADEBOOK: &[&str] = &["--gradebook"];
+pub(super) const GRADEBOOK: &[&str] = &["--gradebook"];
 
 #[test]
 fn open_task_is_handed_in_alone_unless_the_course_lists_it() {

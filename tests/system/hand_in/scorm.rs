@@ -94,7 +94,7 @@ fn weighted_grade_counts_first_answers_out_of_all_questions() {
     let items = Vec::from_iter(parts.into_iter().flat_map(|part| part.items));
     let grade = |work: &HandIn| {
         Weights::default()
-            .grade(module::scorm_components(&items, work, &lessons))
+            .grade(module::scorm_components(&items, &[], work, &lessons))
             .expect("a grade")
             .to_string()
     };
@@ -102,5 +102,10 @@ fn weighted_grade_counts_first_answers_out_of_all_questions() {
     assert_eq!(grade(&finished()), "98.68");
     // One of 97 tasks, and one of 53 first answers.
     let one = HandIn::read(&file("lesson five-outcomes\n- fallacy+ answer 3 first 3\n- clock first shown"));
-    assert_eq!(grade(&one.expect("a hand-in")), "0.70");
+    let one = one.expect("a hand-in");
+    assert_eq!(grade(&one), "0.70");
+
+    let added = [lightcone_app::next::PathItem::Lesson("five-outcomes")];
+    let of_added = module::scorm_components(&[], &added, &one, &lessons);
+    assert_eq!((of_added.tasks.to_string().as_str(), of_added.first_answers.of), ("1 of 5", 0));
 }

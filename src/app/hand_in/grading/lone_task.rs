@@ -1,5 +1,5 @@
 //! Hand-ins for a [task](task_link) that was opened outside any course that lists it. Such a file names the task as
-//! its whole course. It keeps the learner's other work, so it still earns its grade in any course that a teacher gives.
+//! its whole course. It keeps the learner's other graded work, so it still earns its grade in any course that a teacher gives.
 
 use lightcone_course::lesson::{Lesson, id_of};
 use lightcone_words::say;
@@ -64,9 +64,7 @@ impl Row {
 
     /// Returns whether the file was handed in for a task that counts towards the grade in its course.
     pub(crate) fn is_for_assigned_task(&self) -> bool {
-        let counts =
-            |course: &GradedCourse, id: &str| course.module.is_none() && course.lessons.contains(&id);
-        self.course.as_ref().zip(self.lone_task()).is_some_and(|(course, id)| counts(course, id))
+        self.course.as_ref().zip(self.lone_task()).is_some_and(|(course, id)| course.lessons.contains(&id))
     }
 }
 

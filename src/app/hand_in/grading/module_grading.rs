@@ -8,7 +8,7 @@ use lightcone_words::say;
 
 use super::record_replay::{self, Replayer};
 use crate::hand_in::courses::GradedCourse;
-use crate::hand_in::module_report::{ActivityResult, ModuleReport, PartResult, TaskResult};
+use crate::hand_in::module_report::{ADDED, ActivityResult, ModuleReport, PartResult, TaskResult};
 use crate::hand_in::records::{self, RecordState, RecordedTask};
 use crate::hand_in::report::task_names::AssignedStep;
 use crate::hand_in::{First, Gradebook, HandIn, Mark, Outcome, Row, Task, module};
@@ -72,6 +72,11 @@ impl Gradebook {
             let activities = part.items.iter().copied().filter_map(&mut activity).collect();
             parts.push(PartResult { id: part.id, title: part.title(), activities });
         }
+        let added = row.added_lessons().into_iter().map(PathItem::Lesson);
+        let activities = Vec::from_iter(added.filter_map(&mut activity));
+        if !activities.is_empty() {
+            parts.push(PartResult { id: ADDED, title: say!("report.added"), activities });
+        }
         // The first format had no first answers, and also none of these lines.
         let has_first_answers = work.course.is_some()
             || work.module.is_some()
@@ -104,6 +109,15 @@ impl Row {
 
     pub(crate) fn module_lessons(&self) -> Vec<&'static str> {
         self.module_parts().iter().flat_map(PathPart::lessons).collect()
+    }
+
+    /// Returns the lessons and tasks that a teacher's course lists besides its parts of the module.
+    pub(crate) fn added_lessons(&self) -> Vec<&'static str> {
+        let Some(GradedCourse { module: Some(_), is_built_in: false, lessons, .. }) = &self.course else {
+            return Vec::new();
+        };
+        let of_module = self.module_lessons();
+        lessons.iter().copied().filter(|id| !of_module.contains(id)).collect()
     }
 
     fn lesson_results(&self, lesson: &str) -> Vec<TaskResult> {

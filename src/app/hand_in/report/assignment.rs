@@ -5,7 +5,7 @@ use lightcone_course::lesson::syllabus::ModuleMarker;
 use lightcone_words::controls::printable;
 use lightcone_words::say;
 
-use super::module_report::Metric;
+use super::module_report::{ADDED, Metric};
 use crate::hand_in::courses::course_name;
 use crate::hand_in::{Gradebook, Row};
 use crate::next::path::{self, PathPart};
@@ -43,6 +43,10 @@ impl Gradebook {
             None => course_name(&graded.title, graded.lessons.len()),
         };
         Some(match (row.module(), self.absent_lessons(row).len()) {
+            (Some(report), _) if let added @ 1.. = report.part_score(ADDED).of => {
+                let n = report.score(Metric::Tasks).of;
+                say!("assignment.tasks-and-added", n, course, module = n - added, added)
+            }
             (Some(report), _) => say!("assignment.tasks", n = report.score(Metric::Tasks).of, course),
             (None, 0) if row.max_points() == 1 => say!("assignment.points-one", course),
             (None, 0) => say!("assignment.points", n = row.max_points(), course),
@@ -51,7 +55,7 @@ impl Gradebook {
     }
 
     /// Checks that the grades may be exported: either all files are graded against the teacher's course, or
-    /// none is and each names the whole module.
+    /// none is and each names the whole module and nothing else.
     ///
     /// # Errors
     /// Names a file that would choose its own maximum, and asks for the course.
@@ -59,7 +63,8 @@ impl Gradebook {
         let readable = || self.rows.iter().filter(|row| row.hand_in.is_ok());
         let is_teachers = |row: &Row| self.has_teachers_course && !row.has_own_course;
         let is_mixed = readable().any(is_teachers);
-        match readable().find(|row| !is_teachers(row) && (is_mixed || !row.has_whole_module())) {
+        let is_standard = |row: &Row| row.has_whole_module() && row.added_lessons().is_empty();
+        match readable().find(|row| !is_teachers(row) && (is_mixed || !is_standard(row))) {
             Some(row) if row.own_task().is_some() => Err(say!("assignment.task-needed").to_owned()),
             Some(row) => Err(say!("assignment.needed", file = printable(&row.file))),
             None => Ok(()),

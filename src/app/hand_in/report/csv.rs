@@ -104,7 +104,10 @@ impl Gradebook {
         let courses = row.named_course().zip(row.course.as_ref());
         let courses = courses.filter(|(named, own)| !is_for_task && named.differs_from(own));
         let listed = |ids: &[&str]| (!ids.is_empty()).then(|| list(ids));
-        let other_module = row.course.as_ref().filter(|own| courses.is_none() && row.names_other_module(own));
+        let other_module = row
+            .course
+            .as_ref()
+            .filter(|own| !is_for_task && courses.is_none() && row.names_other_module(own));
         let problems = [
             other_task.map(|(named, own)| say!("grade.other-task", named, own)),
             courses.map(|(named, own)| {

@@ -26,9 +26,9 @@ pub struct ChangedLesson {
 }
 
 impl Row {
-    /// Keeps the lessons that affect the grade. With the module, lessons outside it do not.
+    /// Keeps the lessons that affect the grade. If the grade is only the module's, lessons outside it do not.
     fn counted<'a>(&self, mut lessons: Vec<&'a str>) -> Vec<&'a str> {
-        if self.module().is_some() {
+        if self.module().is_some() && self.added_lessons().is_empty() {
             lessons.retain(|id| self.module_lessons().contains(id));
         }
         lessons

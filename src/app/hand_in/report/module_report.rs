@@ -10,6 +10,10 @@ use crate::hand_in::{First, Outcome, Task};
 use crate::next::PathItem;
 use crate::next::path::{LearningOutcome, OUTCOMES};
 
+/// The ID of the part that holds the lessons and tasks which a teacher's course lists besides the module. Each of
+/// their points is one task, and none counts towards the other metrics.
+pub const ADDED: &str = "added";
+
 /// A learner's results in the assigned parts of the module.
 #[derive(Clone, Debug)]
 pub struct ModuleReport {
@@ -17,7 +21,7 @@ pub struct ModuleReport {
     pub edition: u8,
     /// Whether the release that saved the file recorded first answers.
     pub has_first_answers: bool,
-    /// The assigned parts, in order.
+    /// The assigned parts in order, followed by [`ADDED`] if the teacher added any points.
     pub parts: Vec<PartResult>,
     /// Each learning outcome with the first answer to its question, which is `None` if it is unanswered. Empty
     /// if the final test was not assigned.
@@ -215,7 +219,8 @@ impl ModuleReport {
     }
 
     fn questions(&self) -> impl Iterator<Item = &TaskResult> {
-        self.tasks().filter(|task| task.kind == Task::Question)
+        let activities = self.parts.iter().filter(|part| part.id != ADDED).flat_map(|part| &part.activities);
+        activities.flat_map(|activity| &activity.tasks).filter(|task| task.kind == Task::Question)
     }
 
     /// Returns the value of a metric.
@@ -287,7 +292,7 @@ impl ModuleReport {
     }
 
     pub(super) fn unknown_first_answers(&self) -> usize {
-        self.tasks().filter(|task| task.first == Some(First::Unknown)).count()
+        self.questions().filter(|task| task.first == Some(First::Unknown)).count()
     }
 
     /// Returns the numbers of open, shown, unverified and rejected tasks. A failed attempt leaves a task open.
@@ -326,7 +331,7 @@ pub(crate) fn csv_columns(report: Option<&ModuleReport>) -> Vec<(String, String)
         // `module:first-of` counts only the known first answers, and `module:questions` is the metric's
         // maximum.
         Metric::FirstTry => {
-            let known = report.tasks().filter_map(|task| task.first).filter(|it| *it != First::Unknown);
+            let known = report.questions().filter_map(|task| task.first).filter(|it| *it != First::Unknown);
             Score::from_results(known.map(|first| first == First::Right))
         }
         _ => report.score(metric),

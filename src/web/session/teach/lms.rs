@@ -173,8 +173,8 @@ fn scores(course: Course, tasks: &Tasks, work: &HandIn) -> String {
 fn weighted_grade(course: Course, tasks: &Tasks, work: &HandIn) -> Option<Grade> {
     let weights = Weights::parse(&text("weights")?).ok().filter(|_| course.module.is_some())?;
     let lessons = Vec::from_iter(tasks.iter().map(|(tasks, _)| tasks.clone()));
-    let [items, _] = hand_in::module::assigned(course);
-    weights.grade(module::scorm_components(&items, work, &lessons))
+    let [items, added] = hand_in::module::assigned(course);
+    weights.grade(module::scorm_components(&items, &added, work, &lessons))
 }
 
 /// Formats one line per scored lesson: its id, points, maximum points, tasks answered, steps completed, wrong

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use lightcone_app::hand_in::module_report::{ActivityResult, Metric, ModuleReport, PartResult, Score};
+use lightcone_app::hand_in::module_report::{ADDED, ActivityResult, Metric, ModuleReport, PartResult, Score};
 use lightcone_app::hand_in::{First, Gradebook, Row};
 use lightcone_app::next::path::{self, LearningOutcome, OUTCOMES};
 use lightcone_engine::base::Sort;
@@ -66,6 +66,8 @@ fn columns(reports: &[&ModuleReport]) -> Vec<(Column, &'static str)> {
             let mut parts = path::module();
             parts.retain(|part| reports.iter().any(|report| report.part_score(part.id).of > 0));
             all.extend(parts.iter().map(|part| (Column::Part(part.id), part.title())));
+            let added = reports.iter().flat_map(|report| &report.parts).find(|part| part.id == ADDED);
+            all.extend(added.map(|part| (Column::Part(ADDED), part.title)));
         }
     }
     if reports.iter().any(|report| !report.outcomes.is_empty()) {

@@ -155,9 +155,15 @@ async fn check(mut book: Gradebook, against: Against, show: &dyn Fn(Grading) -> 
     }
     let (course, usual) = own_lessons::graded().await;
     let title = if course.is_assignment() { course.title } else { "" };
+    let mut lessons = Vec::from_iter(course.topics().map(|topic| topic.id));
+    if course.module.is_some() {
+        // A lesson that was merely dropped on the page must not count as an addition to the module.
+        let listed = super::module::assigned(course).concat();
+        lessons.retain(|id| listed.contains(&lightcone_app::next::PathItem::Lesson(id)));
+    }
     let course = GradedCourse {
         title: title.to_owned(),
-        lessons: course.topics().map(|topic| topic.id).collect(),
+        lessons,
         module: course.module,
         is_built_in: !course.is_listed,
     };
