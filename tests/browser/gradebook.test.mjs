@@ -83,6 +83,20 @@ pageTest("a roster's assignment, number column and code page are chosen in the r
   await eventually.ok(() => page.locator("#hand-in .sheet-body").evaluate((body) => body.scrollWidth <= body.clientWidth));
 });
 
+pageTest("a double click on an export saves one file", COURSE, async ({ page }) => {
+  await drop(page, { "ada.txt": work("Ada", 1), "class.csv": "First name,ID number\nAda,1\n" });
+  /** @type {string[]} */
+  const names = [];
+  /** @param {import("playwright-core").Download} download */
+  const note = (download) => names.push(download.suggestedFilename());
+  page.on("download", note);
+  for (const label of ["Save the gradebook", "Save the import file", "Save as CSV"]) await button(page, label).dblclick({ timeout: 300_000 });
+  // A later download shows that no second copy is still on its way.
+  await button(page, "Save the gradebook").click();
+  await eventually.deepEqual(() => names, ["gradebook.csv", "class-graded.csv", "grades.csv", "gradebook.csv"]);
+  page.off("download", note);
+});
+
 pageTest("without the teacher's course nothing is exported, and hidden weights block nothing", TEACH, async ({ page }) => {
   await drop(page, { "ada.txt": work("Ada", 1).replace("end\n", "module 2 networks\nend\n") });
   await page.getByLabel("Tasks", { exact: true }).fill("-1", { timeout: 300_000 });

@@ -29,8 +29,8 @@ pub(crate) fn is_second(click: &MouseEvent) -> bool {
     click.detail() == 2
 }
 
-/// Marks a control that disappears when it is used, such as *Next* or a menu's item. The second tap of a double tap
-/// on it is ignored, whatever has appeared in its place.
+/// Marks a control that saves a file, or that disappears when it is used, such as *Next* or a menu's item. The second
+/// tap of a double tap on it is ignored, whatever has appeared in its place.
 pub(crate) fn once(control: El) -> El {
     control.attr("data-once", "")
 }

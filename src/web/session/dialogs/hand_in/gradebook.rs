@@ -9,6 +9,7 @@ use web_sys::{Event, HtmlInputElement};
 
 use super::{field, roster};
 use crate::kit::dom;
+use crate::kit::double_tap::once;
 use crate::kit::el::{El, button, el};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
@@ -34,7 +35,7 @@ pub(super) fn section(book: &Arc<Gradebook>, settings: RwSignal<Settings>) -> El
     });
     let refusal = book.check_course().err();
     let is_refused = refusal.is_some();
-    let save = save
+    let save = once(save)
         .text(say!("gradebook.save"))
         .has_by("disabled", move || is_refused || policy.with(Result::is_err));
     let titles = [say!("gradebook.tasks"), say!("gradebook.first-answers"), say!("gradebook.exercises")];

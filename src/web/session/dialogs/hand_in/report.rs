@@ -12,6 +12,7 @@ use web_sys::Event;
 
 use super::{class, field, gradebook, module_table};
 use crate::kit::dom;
+use crate::kit::double_tap::once;
 use crate::kit::el::{El, button, el};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
@@ -56,7 +57,7 @@ pub(super) fn results(page: Page, Report { book, other, is_for_task, .. }: &Repo
     });
     let download = |name: &'static str, csv: fn(&Gradebook) -> String| {
         let book = Arc::clone(book);
-        button("", move || dom::download(name, "text/csv;charset=utf-8", &csv(&book)))
+        once(button("", move || dom::download(name, gradebook::CSV, &csv(&book))))
     };
     let has_module = book.rows().iter().any(|row| row.module().is_some());
     let save_module =

@@ -12,6 +12,7 @@ use web_sys::{Event, HtmlElement, HtmlSelectElement};
 use super::gradebook::{CSV, check_box, collapsed, error, text_input, warnings};
 use super::{field, file_input};
 use crate::kit::dom;
+use crate::kit::double_tap::once;
 use crate::kit::el::{El, button, el};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
@@ -196,7 +197,8 @@ fn refusal(why: &str) -> El {
 
 fn save_row(roster_name: &str, ImportFile { csv, count, summary, .. }: ImportFile) -> El {
     let name = [roster_name.rsplit_once('.').map_or(roster_name, |(stem, _)| stem), "-graded.csv"].concat();
-    let save = button("primary", move || dom::download(&name, CSV, &csv)).text(say!("gradebook.save-roster"));
+    let save =
+        once(button("primary", move || dom::download(&name, CSV, &csv))).text(say!("gradebook.save-roster"));
     let save = if count == 0 { save.attr("disabled", "") } else { save };
     el("div").class("row").child(save).child(el("b").text(&summary))
 }
